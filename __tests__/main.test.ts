@@ -2,9 +2,9 @@ import { existsSync, mkdirSync, utimesSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { Failure } from '../src/failure.js'
-import { PLANS_FOR } from '../src/inputs/table.js'
+import { PLANNED_OPERATION_VARIABLE } from '../src/inputs/table.js'
 import { decideNextStep } from '../src/run/deploy/decide.js'
-import { PUBLIC_DIR_PREFIX } from '../src/run/ending/clean-up.js'
+import { CERTIFICATE_DIR_PREFIX } from '../src/run/ending/clean-up.js'
 import * as etcdctl from '../src/run/etcdctl.js'
 import { type Run, withDesired } from '../src/run/run.js'
 import { BOT, deny, TOKEN } from './forge/github-server.js'
@@ -25,7 +25,7 @@ const fail = (): never => {
 }
 
 const leakSecrets = (run: Run): never => {
-  run.keepSecret(GENERATED)
+  run.maskSecret(GENERATED)
   run.ci.info(`a host printed ${SECRET} and ${GENERATED}`)
   run.ci.warning(`a hook printed ${SECRET} and ${GENERATED}`)
   throw new Failure({ what: `denied for ${SECRET} and ${GENERATED}` })
@@ -167,14 +167,17 @@ describe('the report of a job', () => {
 
 it('the plan that --all makes before a deploy needs the inputs of the deploy, but only plans', async () => {
   const plan = (texts: Texts) =>
-    runMain({ args: ['plan'], env: { CI: 'true', [PLANS_FOR]: 'deploy', ...asVariables(texts) } })
+    runMain({
+      args: ['plan'],
+      env: { CI: 'true', [PLANNED_OPERATION_VARIABLE]: 'deploy', ...asVariables(texts) },
+    })
   expect((await plan({})).runs).toMatchObject([{ inputs: { desired: { mode: 'plan' } } }])
   expect((await plan({ 'ca-key': '' })).runs[0]?.inputs.missingKey).toBeDefined()
 })
 
 it('a job without a post step removes the temporary files of killed runs', async () => {
   const { home } = homeWith({})
-  const stale = join(home, 'etcd-deploy/temp', `${PUBLIC_DIR_PREFIX}old`)
+  const stale = join(home, 'etcd-deploy/temp', `${CERTIFICATE_DIR_PREFIX}old`)
   mkdirSync(stale, { recursive: true })
   utimesSync(stale, 0, 0)
   await runMain({ args: ['deploy'], env: { CI: 'true', XDG_CACHE_HOME: home, ...asVariables() } })

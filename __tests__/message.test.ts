@@ -5,7 +5,7 @@ import { aboutMembers } from '../src/plan/plan.js'
 import { limitedAnnotations } from '../src/report/annotations.js'
 import { mergeMessages, mergeSentences } from '../src/report/plan-steps.js'
 
-const ADVICE = { next: 'raise that limit in etcd-args', setsFlags: ['max-txn-ops'] }
+const ADVICE = { next: 'raise that limit in etcd-args', advisedFlags: ['max-txn-ops'] }
 
 it('a warning that is built from a finding keeps the flags of its advice', () => {
   const warning = findingAsMessage({
@@ -15,16 +15,16 @@ it('a warning that is built from a finding keeps the flags of its advice', () =>
     ...ADVICE,
   })
   expect(renderMessage(warning)).toBe('m1: is full (raise that limit in etcd-args)')
-  expect(partsOf(warning).setsFlags).toEqual(['max-txn-ops'])
+  expect(partsOf(warning).advisedFlags).toEqual(['max-txn-ops'])
 })
 
 it('advice to set etcd-args without a named flag differs from no such advice', () => {
-  const messages = [{ text: 'move them to etcd-args', setsFlags: [] }, 'wait']
-  expect(messages.map((message) => partsOf(ofMember('m1', message)).setsFlags)).toEqual([[], undefined])
+  const messages = [{ text: 'move them to etcd-args', advisedFlags: [] }, 'wait']
+  expect(messages.map((message) => partsOf(ofMember('m1', message)).advisedFlags)).toEqual([[], undefined])
 })
 
 it('a plain string has no facts, even if a message with the same text has', () => {
-  const text = renderMessage(ofMember('m1', { text: ADVICE.next, setsFlags: ADVICE.setsFlags }))
+  const text = renderMessage(ofMember('m1', { text: ADVICE.next, advisedFlags: ADVICE.advisedFlags }))
   expect(partsOf(text)).toEqual({ text })
 })
 

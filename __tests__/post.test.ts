@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { PUBLIC_DIR_PREFIX } from '../src/run/ending/clean-up.js'
+import { CERTIFICATE_DIR_PREFIX } from '../src/run/ending/clean-up.js'
 import { deny, TOKEN } from './forge/github-server.js'
 import { startJob } from './forge/job.fixture.js'
 
@@ -29,7 +29,7 @@ it('the post step imports only @actions/core and @actions/http-client', () => {
 it('the post step cleans up after a killed run, tries its notification, and hides the token', async () => {
   const { github, env, folder } = await startJob()
   deny(github, /^POST .*issues/, { status: 403, body: { message: `${TOKEN} may not` } })
-  const leftover = join(folder, `${PUBLIC_DIR_PREFIX}x`)
+  const leftover = join(folder, `${CERTIFICATE_DIR_PREFIX}x`)
   mkdirSync(leftover)
   const problem = { fingerprint: 'unfinished', markdown: 'It was killed.' }
   const notification = JSON.stringify({ kind: 'issue', cluster: 'a', subjects: ['a deploy'], problem })

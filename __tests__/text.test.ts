@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { escapeForLog, visible, visibleLine } from '../src/text.js'
+import { escapeForLog, escapeInvisible, visibleLine } from '../src/text.js'
 
 const steering = fc.constantFrom(
   ...[
@@ -37,15 +37,15 @@ describe('escaping invisible characters', () => {
     ],
     ['a\u200bb\u200dc\u2060d\ufeff\u{e0041}', 'a{U+200B}b{U+200D}c{U+2060}d{U+FEFF}{U+E0041}'],
     ['\ud800x', '{U+D800}x'],
-  ])('shows %j as %j', (text, shown) => expect(visible(text)).toBe(shown))
+  ])('shows %j as %j', (text, shown) => expect(escapeInvisible(text)).toBe(shown))
 
   it('escapes every invisible character, is idempotent, and keeps JSON valid', () => {
     fc.assert(
       fc.property(foreign, (text) => {
-        const shown = visible(text)
+        const shown = escapeInvisible(text)
         expect(shown.replace(/[\n\t]/g, '')).not.toMatch(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/u)
-        expect(visible(shown)).toBe(shown)
-        expect(() => void JSON.parse(visible(JSON.stringify({ text })))).not.toThrow()
+        expect(escapeInvisible(shown)).toBe(shown)
+        expect(() => void JSON.parse(escapeInvisible(JSON.stringify({ text })))).not.toThrow()
       }),
     )
   })

@@ -30,8 +30,8 @@ const readClusterId = async (site, { clientUrl }) => {
 	const answer = await queryClusterId({ run: (0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .etcdctlOn */ .z$)(site), access }).catch(() => undefined);
 	if (answer?.ok)
 		return answer.value.clusterId;
-	const excerpts = (0,_discovered_js__WEBPACK_IMPORTED_MODULE_4__/* .hasLayout */ .Dn)(site) ? await (0,_host_data_js__WEBPACK_IMPORTED_MODULE_1__/* .readDataExcerpts */ .XM)(site).catch(() => undefined) : undefined;
-	return excerpts && (0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_0__/* .walIdentity */ .h8)(excerpts.head)?.clusterId;
+	const excerpts = (0,_discovered_js__WEBPACK_IMPORTED_MODULE_4__/* .isLayoutKnown */ .s8)(site) ? await (0,_host_data_js__WEBPACK_IMPORTED_MODULE_1__/* .readDataExcerpts */ .XM)(site).catch(() => undefined) : undefined;
+	return excerpts && (0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_0__/* .walIdentity */ .h8)(excerpts.walHead)?.clusterId;
 };
 
 
@@ -83,10 +83,10 @@ __webpack_require__.r(__webpack_exports__);
 __webpack_require__.d(__webpack_exports__, {
   applyStep: function() { return /* reexport */ applyStep; },
   backup: function() { return /* reexport */ backup_backup; },
+  createFileProvider: function() { return /* reexport */ createFileProvider; },
   destroy: function() { return /* reexport */ destroy_destroy; },
   diagnose: function() { return /* reexport */ diagnose; },
   listSnapshotsAndOldData: function() { return /* reexport */ listSnapshotsAndOldData; },
-  makeMaterials: function() { return /* reexport */ makeMaterials; },
   reboot: function() { return /* reexport */ reboot; },
   restart: function() { return /* reexport */ restart; },
   restore: function() { return /* reexport */ restore_restore; },
@@ -120,20 +120,20 @@ var cluster_version = __webpack_require__(98898);
 // An observation is one query of all members. A gate is a health check that must pass before the engine
 // continues.
 const PASSED = { ok: true };
-const notYet = (reason) => ({ ok: false, reason, final: false });
-const describeRefusal = ({ member, reason }, currentMember) => (member === undefined || member === currentMember ? reason : `${member}: ${reason}`);
-const refusalFacts = (verdict) => verdict.ok ? {} : { member: verdict.member, why: verdict.reason };
+const notYet = (reason) => ({ ok: false, reason, isPermanent: false });
+const describeFailedCheck = ({ member, reason }, currentMember) => (member === undefined || member === currentMember ? reason : `${member}: ${reason}`);
+const failedCheckFacts = (verdict) => verdict.ok ? {} : { member: verdict.member, why: verdict.reason };
 
 ;// CONCATENATED MODULE: ./src/engine/view.ts
 
 const findMember = (view, name) => view.members.find((member) => member.name === name);
 const findLeader = (view) => view.members.find(({ status }) => status !== undefined && status.leader === status.memberId);
-const findMemberId = (view, name) => view.listed?.find((listed) => listed.name === name)?.id ?? findMember(view, name)?.status?.memberId;
+const findMemberId = (view, name) => view.memberList?.find((listed) => listed.name === name)?.id ?? findMember(view, name)?.status?.memberId;
 const isHostUnreachable = (view, member) => findMember(view, member)?.activeState === '';
 const newestRevision = ({ members }) => (0,divergence/* highestRevision */.se)(members.flatMap(({ status }) => status?.revision ?? []));
-const isOutsideCluster = ({ name, joins, leaves }, done) => (done.includes(name) ? leaves !== undefined : joins !== undefined);
-const voterNames = ({ members }) => members.filter(({ votes }) => votes).map(({ name }) => name);
-const restartsMembers = ({ act = 'roll' }) => ['roll', 'restart', 'reboot', 'move'].includes(act);
+const isOutsideCluster = ({ name, joiningPeerUrl, leavingId }, done) => (done.includes(name) ? leavingId !== undefined : joiningPeerUrl !== undefined);
+const voterNames = ({ members }) => members.filter(({ isVoter }) => isVoter).map(({ name }) => name);
+const restartsMembers = ({ kind = 'roll' }) => ['roll', 'restart', 'reboot', 'move'].includes(kind);
 
 ;// CONCATENATED MODULE: ./src/engine/gates.ts
 // The health checks that gate a rollout: pure functions from a view of the cluster to a verdict.
@@ -146,7 +146,7 @@ const restartsMembers = ({ act = 'roll' }) => ['roll', 'restart', 'reboot', 'mov
 
 const checkMember = (view, required) => {
 	const refusal = (condition, reason, final) => {
-		return { ok: false, reason, member: required.name, final, condition };
+		return { ok: false, reason, member: required.name, isPermanent: final, condition };
 	};
 	const waiting = (condition, reason) => refusal(condition, reason, false);
 	const finalRefusal = (condition, reason) => refusal(condition, reason, true);
@@ -166,7 +166,7 @@ const checkMember = (view, required) => {
 	}
 	if (activeState !== 'active')
 		return waiting('service runs', `systemd reports ${activeState}/${subState}`);
-	if (member.vouchedFor)
+	if (member.isReachedOnlyByPeers)
 		return PASSED;
 	if (!status)
 		return waiting('answers', member.reason || 'etcd does not answer');
@@ -190,8 +190,8 @@ const checkMember = (view, required) => {
 		return waiting('sees a leader', 'it sees no leader');
 	if (!member.ready)
 		return waiting('ready', 'it is not ready: it serves no linearizable reads');
-	if (required.index !== undefined && BigInt(status.raftAppliedIndex) < BigInt(required.index)) {
-		return waiting('caught up', `it has applied ${status.raftAppliedIndex} of the ${required.index} entries of the leader`);
+	if (required.leaderIndex !== undefined && BigInt(status.raftAppliedIndex) < BigInt(required.leaderIndex)) {
+		return waiting('caught up', `it has applied ${status.raftAppliedIndex} of the ${required.leaderIndex} entries of the leader`);
 	}
 	return PASSED;
 };
@@ -199,7 +199,10 @@ const checkLinks = (view, required) => {
 	const responding = view.members.filter(({ name, status }) => status !== undefined && !required.except.includes(name));
 	for (const from of responding) {
 		for (const to of responding) {
-			if (from === to || (required.of !== undefined && required.of !== from.name && required.of !== to.name))
+			if (from === to ||
+				(required.onlyMember !== undefined &&
+					required.onlyMember !== from.name &&
+					required.onlyMember !== to.name))
 				continue;
 			if (isLinked(from, to, required) || isMissingLinkExcused(from, to, responding, required))
 				continue;
@@ -208,7 +211,7 @@ const checkLinks = (view, required) => {
 				reason: `it has no outgoing connection to ${to.name}; search its journal for "dial", then check firewalls and routes to ` +
 					`the peer port of ${to.name}, and proxy variables in its environment`,
 				member: from.name,
-				final: false,
+				isPermanent: false,
 			};
 		}
 	}
@@ -216,16 +219,16 @@ const checkLinks = (view, required) => {
 };
 const isLinked = (from, to, { ids }) => {
 	const id = to.status?.memberId ?? ids.get(to.name);
-	return from.peers === undefined || id === undefined || from.peers.includes(id);
+	return from.connectedPeerIds === undefined || id === undefined || from.connectedPeerIds.includes(id);
 };
 const isMissingLinkExcused = (from, to, responding, required) => {
 	const [fromRepair, toRepair] = [pendingLinkRepair(from, required), pendingLinkRepair(to, required)];
 	if (fromRepair !== undefined && toRepair !== undefined && someoneReachesQuorum(responding, required))
 		return true;
-	return (fromRepair !== undefined || toRepair === 'all') && isLinked(to, from, required);
+	return (fromRepair !== undefined || toRepair === 'both-ways') && isLinked(to, from, required);
 };
-const pendingLinkRepair = ({ name: member }, { members, done }) => done.includes(member) ? undefined : linksRepairedBy(members.find(({ name }) => name === member));
-const linksRepairedBy = (member) => member?.repairedLinks ?? (member?.wasDown ? 'own' : undefined);
+const pendingLinkRepair = ({ name: member }, { members, mustBeConnected }) => mustBeConnected.includes(member) ? undefined : linksRepairedBy(members.find(({ name }) => name === member));
+const linksRepairedBy = (member) => member?.linksFixedByRestart ?? (member?.wasDown ? 'outgoing' : undefined);
 const someoneReachesQuorum = (responding, required) => {
 	const voters = voterNames(required);
 	return responding.some((one) => {
@@ -246,9 +249,9 @@ const checkCluster = (view, requirements) => {
 	return PASSED;
 };
 const forCurrentMembers = ({ task, except, ...required }) => {
-	const nonMembers = task.members.filter((member) => isOutsideCluster(member, required.done));
+	const nonMembers = task.members.filter((member) => isOutsideCluster(member, required.upToDate));
 	const members = task.members.filter((member) => !nonMembers.includes(member));
-	const changing = task.members.filter(({ joins, leaves }) => joins !== undefined || leaves !== undefined);
+	const changing = task.members.filter(({ joiningPeerUrl, leavingId }) => joiningPeerUrl !== undefined || leavingId !== undefined);
 	return {
 		...required,
 		changing,
@@ -256,29 +259,29 @@ const forCurrentMembers = ({ task, except, ...required }) => {
 		except: [...except, ...nonMembers.map(({ name }) => name)],
 	};
 };
-const isQuorumLost = ({ listed }, { task, except }) => {
+const isQuorumLost = ({ memberList }, { task, except }) => {
 	const voters = voterNames(task);
 	const remaining = voters.filter((name) => !except.includes(name));
-	return listed === undefined && remaining.length < (0,cluster_member/* quorumOf */.NI)(voters.length);
+	return memberList === undefined && remaining.length < (0,cluster_member/* quorumOf */.NI)(voters.length);
 };
 const finalRefusal = (reason, member) => ({
 	ok: false,
 	reason,
 	member,
-	final: true,
+	isPermanent: true,
 });
-const checkMemberList = ({ listed }, { ids, task, changing, except }) => {
-	if (!listed)
+const checkMemberList = ({ memberList }, { ids, task, changing, except }) => {
+	if (!memberList)
 		return notYet('no healthy member returned the member list');
 	// etcd 3.6 may not know the name of a 3.5 member until that restarts (plan/release/upgrade.ts). Its ID
 	// identifies it.
 	const isUnnamed = (name, row) => row.name === '' && ids.get(name) === row.id && except.includes(name);
 	const isKnown = (name, id) => task.members.some((member) => member.name === name) && (ids.get(name) ?? id) === id;
-	for (const row of listed) {
+	for (const row of memberList) {
 		const { name, id, isLearner, peerUrls, clientUrls } = row;
-		if (changing.some(({ leaves, joins = '' }) => leaves === id || (0,cluster_member/* hasPeerUrl */.Wc)({ peerUrls }, joins)))
+		if (changing.some(({ leavingId, joiningPeerUrl = '' }) => leavingId === id || (0,cluster_member/* hasPeerUrl */.Wc)({ peerUrls }, joiningPeerUrl)))
 			continue;
-		if (task.leftOut?.includes(id) === true || except.some((excepted) => isUnnamed(excepted, row)))
+		if (task.ignoredMemberIds?.includes(id) === true || except.some((excepted) => isUnnamed(excepted, row)))
 			continue;
 		if (name === '')
 			return finalRefusal(`the member ${id} at ${peerUrls.join(', ')} was added but has never started`);
@@ -293,22 +296,28 @@ const checkMemberList = ({ listed }, { ids, task, changing, except }) => {
 			return finalRefusal('it has never been up in the current cluster (no client URL in the member list), so its data is from before the cluster was re-created', name);
 		}
 	}
-	const missing = task.members.find(({ name, leaves }) => leaves === undefined && !listed.some((row) => row.name === name || isUnnamed(name, row)));
+	const missing = task.members.find(({ name, leavingId }) => leavingId === undefined && !memberList.some((row) => row.name === name || isUnnamed(name, row)));
 	return missing ? finalRefusal('it is no longer in the member list', missing.name) : PASSED;
 };
-const checkEachMember = (view, { task, ids, done, except, index }) => {
+const checkEachMember = (view, { task, ids, upToDate, except, leaderIndex }) => {
 	for (const { name, version } of task.members) {
 		if (except.includes(name))
 			continue;
-		const target = done.includes(name) ? version : undefined;
-		const required = { name, clusterId: task.clusterId, memberId: ids.get(name), version: target, index };
+		const target = upToDate.includes(name) ? version : undefined;
+		const required = {
+			name,
+			clusterId: task.clusterId,
+			memberId: ids.get(name),
+			version: target,
+			leaderIndex,
+		};
 		const verdict = checkMember(view, required);
 		if (!verdict.ok)
 			return verdict;
 	}
 	return PASSED;
 };
-const checkLeader = ({ members, listed }) => {
+const checkLeader = ({ members, memberList }) => {
 	const statuses = members.flatMap(({ status }) => (status ? [status] : []));
 	const leaders = new Set(statuses.map(({ leader }) => leader).filter((leader) => leader !== ''));
 	const [leader] = leaders;
@@ -316,7 +325,7 @@ const checkLeader = ({ members, listed }) => {
 		return notYet('no member sees a leader');
 	if (leaders.size > 1)
 		return notYet(`members do not agree on a leader (${[...leaders].join(', ')})`);
-	return listed?.some(({ id }) => id === leader)
+	return memberList?.some(({ id }) => id === leader)
 		? PASSED
 		: notYet(`the leader ${leader} is not in the member list`);
 };
@@ -340,31 +349,33 @@ const checkQuota = ({ members }, { task }) => {
 	return PASSED;
 };
 const checkNoRollbackTimer = ({ members }, { except }) => {
-	const armed = members.find((member) => member.armed && !except.includes(member.name));
+	const armed = members.find((member) => member.hasRollbackTimer && !except.includes(member.name));
 	return armed
 		? finalRefusal('its host is about to roll it back automatically: the timer is armed', armed.name)
 		: PASSED;
 };
-const checkClusterVersion = (view, { task, done }) => {
+const checkClusterVersion = (view, { task, upToDate }) => {
 	const minors = task.members.map(({ version }) => (0,cluster_version/* minorOf */.Hs)(version));
-	const allUpgraded = task.members.every(({ name }) => done.includes(name)) && new Set(minors).size === 1 && minors[0] !== '';
+	const allUpgraded = task.members.every(({ name }) => upToDate.includes(name)) &&
+		new Set(minors).size === 1 &&
+		minors[0] !== '';
 	if (!allUpgraded || view.clusterVersion === undefined || (0,cluster_version/* minorOf */.Hs)(view.clusterVersion) === minors[0])
 		return PASSED;
 	return notYet(`all members serve ${minors[0]}, but the cluster version is still ${view.clusterVersion}`);
 };
-const whyCannotDowngrade = ({ members, listed }, target) => {
+const whyCannotDowngrade = ({ members, memberList }, target) => {
 	const newerMembers = members.flatMap(({ name, status }) => target !== '' && status?.storageVersion && (0,cluster_version/* compareMinors */.I2)(status.version, target) > 0
 		? [{ name, ...status }]
 		: []);
 	const unready = newerMembers.find(({ storageVersion }) => (0,cluster_version/* compareMinors */.I2)(storageVersion, target) > 0);
 	if (unready)
 		return `the data of ${unready.name} has the format of ${(0,cluster_version/* minorOf */.Hs)(unready.storageVersion)}`;
-	return newerMembers.length === (listed ?? members).length &&
+	return newerMembers.length === (memberList ?? members).length &&
 		newerMembers.every(({ downgradeTo }) => downgradeTo === undefined)
 		? 'no downgrade is enabled any more, so the cluster version is about to rise'
 		: undefined;
 };
-const checkAllLinks = (view, { task, ids, done, except }) => checkLinks(view, { members: task.members, ids, done, except });
+const checkAllLinks = (view, { task, ids, upToDate, except }) => checkLinks(view, { members: task.members, ids, mustBeConnected: upToDate, except });
 const CLUSTER_CHECKS = {
 	'member list': checkMemberList,
 	'members healthy': checkEachMember,
@@ -446,7 +457,7 @@ class CrashWatch {
 
 
 
-const describeUnhealthy = (unhealthy) => unhealthy.map((one) => describeRefusal(one)).join('; ');
+const describeUnhealthy = (unhealthy) => unhealthy.map((one) => describeFailedCheck(one)).join('; ');
 const nextMember = (view, task, done, unhealthy) => {
 	const waiting = task.members
 		.filter(({ name, needsChange }) => needsChange && !done.includes(name))
@@ -484,9 +495,9 @@ const createState = (task, policy, driver, signal, rules, listener) => {
 		}),
 		ids: new Map(),
 		savedBaselines: new Map(),
-		deferredWatches: new Map(),
+		checksAfterHook: new Map(),
 		crashWatch: new CrashWatch(task),
-		changed: [],
+		finishedMembers: [],
 		rolledBackUnconfirmed: [...(task.rolledBack ?? [])],
 		cancelledAt: signal.aborted ? driver.now() : undefined,
 		leaderIndex: undefined,
@@ -497,7 +508,7 @@ const createState = (task, policy, driver, signal, rules, listener) => {
 	return engine;
 };
 const watchActions = (driver, onAction) => {
-	const { health, turns } = driver;
+	const { health, turnMarkers } = driver;
 	const action = (method) => (...args) => {
 		onAction();
 		return method.apply(driver, args);
@@ -506,17 +517,17 @@ const watchActions = (driver, onAction) => {
 		now: () => driver.now(),
 		say: (line) => driver.say(line),
 		writeGap: () => driver.writeGap(),
-		noteRestart: (member) => driver.noteRestart(member),
+		rememberRestart: (member) => driver.rememberRestart(member),
 		observe: (queryHosts) => driver.observe(queryHosts),
-		hook: (when, member) => driver.hook(when, member),
+		runHook: (when, member) => driver.runHook(when, member),
 		...(driver.hasCrashed && { hasCrashed: driver.hasCrashed.bind(driver) }),
 		sleep: action(driver.sleep),
 		hashKv: action(driver.hashKv),
 		moveLeader: action(driver.moveLeader),
-		arm: action(driver.arm),
-		swap: action(driver.swap),
+		startRollbackTimer: action(driver.startRollbackTimer),
+		swapFiles: action(driver.swapFiles),
 		restart: action(driver.restart),
-		disarm: action(driver.disarm),
+		confirmChange: action(driver.confirmChange),
 		rollBack: action(driver.rollBack),
 		requireRoomToDefragment: action(driver.requireRoomToDefragment),
 		defragment: action(driver.defragment),
@@ -527,10 +538,12 @@ const watchActions = (driver, onAction) => {
 		remove: action(driver.remove),
 		readExitReason: action(driver.readExitReason),
 		audit: action(driver.audit),
-		turns: { ...turns, save: action(turns.save), delete: action(turns.delete) },
+		turnMarkers: { ...turnMarkers, save: action(turnMarkers.save), delete: action(turnMarkers.delete) },
 		...(driver.inspectUnconfirmed && { inspectUnconfirmed: action(driver.inspectUnconfirmed) }),
-		...(driver.dependentsDown && { dependentsDown: action(driver.dependentsDown) }),
-		...(driver.dependentsLeftDown && { dependentsLeftDown: action(driver.dependentsLeftDown) }),
+		...(driver.awaitDependents && { awaitDependents: action(driver.awaitDependents) }),
+		...(driver.startLeftoverDependents && {
+			startLeftoverDependents: action(driver.startLeftoverDependents),
+		}),
 		connectedPeers: action(driver.connectedPeers),
 		...(driver.compareMembership && { compareMembership: action(driver.compareMembership) }),
 		...(health && {
@@ -551,7 +564,7 @@ const observe = async (engine, queryHosts) => {
 	const index = engine.leaderIndex;
 	engine.leaderIndex = findLeader(view)?.status?.raftIndex ?? index;
 	engine.listener.observed?.(view);
-	engine.cachedView = { view, index, queryHosts };
+	engine.cachedView = { view, leaderIndex: index, queryHosts };
 	return engine.cachedView;
 };
 const CACHE_VALID_MS = 500;
@@ -567,23 +580,23 @@ const markConfirmedInCache = (engine, member) => {
 	if (!engine.cachedView)
 		return;
 	const { view } = engine.cachedView;
-	const members = view.members.map((seen) => (seen.name === member ? { ...seen, armed: false } : seen));
+	const members = view.members.map((seen) => seen.name === member ? { ...seen, hasRollbackTimer: false } : seen);
 	engine.cachedView = { ...engine.cachedView, view: { ...view, members } };
 };
 const coversHosts = ({ queryHosts: queried }, queryHosts) => queried === undefined || (queryHosts?.every((name) => queried.includes(name)) ?? false);
-const doneMembers = ({ task, changed }) => task.members
-	.filter(({ name, needsChange }) => !needsChange || changed.includes(name))
+const upToDateMembers = ({ task, finishedMembers }) => task.members
+	.filter(({ name, needsChange }) => !needsChange || finishedMembers.includes(name))
 	.map(({ name }) => name);
 const remainingMembers = (engine) => {
-	const done = doneMembers(engine);
+	const done = upToDateMembers(engine);
 	return engine.task.members.map(({ name }) => name).filter((name) => !done.includes(name));
 };
-const successResult = ({ changed }) => ({
-	rolled: [...changed],
+const successResult = ({ finishedMembers }) => ({
+	rolled: [...finishedMembers],
 	reverted: undefined,
 	untouched: [],
 });
-const hostsToQuery = (engine) => engine.changed.length > 0 && remainingMembers(engine).length > 0 ? { queryHosts: [] } : {};
+const hostsToQuery = (engine) => engine.finishedMembers.length > 0 && remainingMembers(engine).length > 0 ? { queryHosts: [] } : {};
 const targetVersion = ({ task }, member) => task.members.find(({ name }) => name === member)?.version ?? '';
 const memberRequirements = ({ task, ids }, member) => ({
 	name: member,
@@ -594,9 +607,9 @@ const memberRequirements = ({ task, ids }, member) => ({
 const clusterCheckExcept = (engine, except) => (view, index) => engine.rules.checkCluster(view, {
 	task: engine.task,
 	ids: engine.ids,
-	done: doneMembers(engine),
+	upToDate: upToDateMembers(engine),
 	except,
-	index,
+	leaderIndex: index,
 });
 const preChangeCheck = (engine, member, unhealthy) => {
 	const isRepair = engine.task.members.some(({ name, wasDown }) => name === member && wasDown);
@@ -605,7 +618,7 @@ const preChangeCheck = (engine, member, unhealthy) => {
 const steadyMemberCheck = (engine, required, unhealthy = []) => {
 	let process = unhealthy.includes(required.name) ? undefined : required.process;
 	return (view, index) => {
-		const verdict = engine.rules.checkMember(view, { ...required, process, index });
+		const verdict = engine.rules.checkMember(view, { ...required, process, leaderIndex: index });
 		const current = findMember(view, required.name);
 		if (!verdict.ok || !current)
 			return verdict;
@@ -615,14 +628,25 @@ const steadyMemberCheck = (engine, required, unhealthy = []) => {
 };
 const checkMemberLinks = (engine, member, view) => {
 	const { task, ids } = engine;
-	const done = [...doneMembers(engine), member];
-	const verdict = checkLinks(view, { members: task.members, ids, done, except: [], of: member });
+	const done = [...upToDateMembers(engine), member];
+	const verdict = checkLinks(view, {
+		members: task.members,
+		ids,
+		mustBeConnected: done,
+		except: [],
+		onlyMember: member,
+	});
 	if (verdict.ok)
 		return verdict;
-	return { ...verdict, reason: describeRefusal(verdict, member), member, condition: 'links up' };
+	return { ...verdict, reason: describeFailedCheck(verdict, member), member, condition: 'links up' };
 };
 const unhealthyMembers = (engine, view, index) => engine.task.members.flatMap(({ name }) => {
-	const required = { name, clusterId: engine.task.clusterId, memberId: engine.ids.get(name), index };
+	const required = {
+		name,
+		clusterId: engine.task.clusterId,
+		memberId: engine.ids.get(name),
+		leaderIndex: index,
+	};
 	const verdict = engine.rules.checkMember(view, required);
 	return verdict.ok ? [] : [{ member: name, reason: verdict.reason }];
 });
@@ -642,17 +666,17 @@ const endPhase = (engine, ok, at = engine.driver.now()) => {
 	const summary = verdict && {
 		ok: verdict.ok,
 		condition: verdict.ok ? '' : (verdict.condition ?? ''),
-		reason: verdict.ok ? '' : describeRefusal(verdict, member),
+		reason: verdict.ok ? '' : describeFailedCheck(verdict, member),
 	};
 	listener.ended?.({ member, phase, from, to: at, ok, ...(summary ? { verdict: summary } : {}) });
 };
 const recordVerdict = (engine, verdict) => {
 	if (engine.currentPhase)
 		engine.currentPhase.verdict = verdict;
-	engine.listener.waiting?.(verdict.ok ? '' : describeRefusal(verdict, engine.currentPhase?.member));
+	engine.listener.waiting?.(verdict.ok ? '' : describeFailedCheck(verdict, engine.currentPhase?.member));
 };
 const servingVoters = (engine, { members }) => {
-	const done = doneMembers(engine);
+	const done = upToDateMembers(engine);
 	const outside = engine.task.members
 		.filter((member) => isOutsideCluster(member, done))
 		.map(({ name }) => name);
@@ -749,7 +773,7 @@ const WORDING = {
 	remove: REMOVE_WORDING,
 	move: MOVE_WORDING,
 };
-const wordingFor = ({ act = 'roll' }) => WORDING[act];
+const wordingFor = ({ kind = 'roll' }) => WORDING[kind];
 class RolloutFailure extends src_failure/* Failure */.HR {
 	result;
 	cancelled;
@@ -767,14 +791,16 @@ const FIX_AND_RESUME = { next: `fix this problem and ${src_failure/* RUN_AGAIN *
 const rolloutFailure = (engine, stop) => {
 	const { what, member, why, state, wasTouched = false, reverted = false, cancelled = false, cause } = stop;
 	const wording = wordingFor(engine.task);
-	const touched = [...engine.rolledBackUnconfirmed, stop.unsettled, ...(wasTouched ? [member] : [])];
+	const touched = [...engine.rolledBackUnconfirmed, stop.stillUnconfirmed, ...(wasTouched ? [member] : [])];
 	const remaining = engine.task.members.filter(({ name }) => remainingMembers(engine).includes(name) && !touched.includes(name));
 	const names = (unconfirmed) => remaining.filter((member) => (member.unconfirmed ?? false) === unconfirmed).map(({ name }) => name);
 	// An unconfirmed member does not count as untouched: its host may have rolled it back by now.
 	const [leftUnconfirmed, untouched] = [names(true), names(false)];
 	const states = [
 		state,
-		engine.changed.length > 0 ? `${wording.finished}: ${engine.changed.join(', ')}` : wording.none,
+		engine.finishedMembers.length > 0
+			? `${wording.finished}: ${engine.finishedMembers.join(', ')}`
+			: wording.none,
 		engine.rolledBackUnconfirmed.length > 0
 			? `rolled back because an earlier run left it unconfirmed: ${engine.rolledBackUnconfirmed.join(', ')}`
 			: undefined,
@@ -782,7 +808,7 @@ const rolloutFailure = (engine, stop) => {
 			? `still unconfirmed from an earlier run: ${leftUnconfirmed.join(', ')}`
 			: undefined,
 		untouched.length > 0 ? `not touched: ${untouched.join(', ')}` : undefined,
-		...[...engine.driver.turns.unfinished.values()].map(roll_turn/* describeUnfinishedTurn */.CJ),
+		...[...engine.driver.turnMarkers.unfinished.values()].map(roll_turn/* describeUnfinishedTurn */.CJ),
 	].filter((clause) => clause !== undefined);
 	return new RolloutFailure({
 		what,
@@ -793,7 +819,7 @@ const rolloutFailure = (engine, stop) => {
 		kinds: stop.kinds,
 		member: stop.blamedMember ?? (stop.skipJournal ? undefined : member),
 		...nextStepAfter(engine, stop),
-	}, { rolled: [...engine.changed], reverted: reverted ? member : undefined, untouched }, cancelled);
+	}, { rolled: [...engine.finishedMembers], reverted: reverted ? member : undefined, untouched }, cancelled);
 };
 const nextStepAfter = ({ slowMember, startingMember }, stop) => {
 	if (stop.cancelled)
@@ -848,7 +874,7 @@ const findCrashBlocker = (engine, turn) => {
 	const [member] = engine.crashWatch.crashed;
 	if (member === undefined || (turn.unhealthy.length > 0 && !engine.task.minorUpgrade))
 		return undefined;
-	const { upgradesFrom, stagesSettings } = engine.task;
+	const { upgradesFrom, hasStagedSettings } = engine.task;
 	const rollbackAdvice = upgradesFrom === undefined ? roll_history/* ROLL_BACK_SETTINGS */.i_ : (0,roll_history/* rollBackVersion */.RJ)(upgradesFrom);
 	const change = upgradesFrom === undefined ? wordingFor(engine.task).noun : 'upgrade';
 	return {
@@ -856,7 +882,7 @@ const findCrashBlocker = (engine, turn) => {
 		why: `etcd on ${member} has crashed since its ${change}`,
 		blamedMember: member,
 		kinds: ['crashed-since-change'],
-		...(upgradesFrom === undefined && !stagesSettings
+		...(upgradesFrom === undefined && !hasStagedSettings
 			? { next: `find the cause in the journal of ${member}, then ${src_failure/* RUN_AGAIN */.Bs}`, nextRun: {} }
 			: { next: (0,roll_history/* crashAdvice */.M1)(member, rollbackAdvice), nextRun: null }),
 	};
@@ -887,39 +913,40 @@ const toEndpointAnswers = ({ name, ready, status, reason }) => {
 	const health = answerOr(ready ? healthy : undefined, reason || 'it serves no linearizable reads');
 	return { endpoint, name, health, status: answerOr(status, reason) };
 };
-const evaluateSample = ({ member, view, signals }) => {
-	const queried = view.members.filter(({ vouchedFor }) => !vouchedFor);
+const evaluateSample = ({ member, view, readings }) => {
+	const queried = view.members.filter(({ isReachedOnlyByPeers }) => !isReachedOnlyByPeers);
 	const unanswered = 'no healthy member answered';
 	return (0,evaluate/* evaluateHealth */.IL)({
 		from: 'hosts',
-		changesRelease: true,
+		mayHaveChangedVersion: true,
 		// The engine checks identities itself, because it knows which of them the run changes.
 		expected: { members: undefined, maxLatencyMs: undefined, clusterId: '' },
 		answers: {
 			endpoints: queried.map(toEndpointAnswers),
-			members: answerOr(view.listed && { clusterId: '', memberId: '', members: view.listed }, unanswered),
+			members: answerOr(view.memberList && { clusterId: '', memberId: '', members: view.memberList }, unanswered),
 			alarms: answerOr(view.alarms, unanswered),
 		},
-		members: queried.map(({ name }) => (name === member ? signals : {})),
+		members: queried.map(({ name }) => (name === member ? readings : {})),
 	});
 };
 const errorFindings = ({ findings = [] }) => findings.filter(({ severity }) => severity === 'error');
 const errorKeys = ({ kind, members }) => (members.length > 0 ? members : ['*']).map((name) => `${kind} ${name}`);
 const createBaseline = (sample) => {
 	const verdict = evaluateSample(sample);
-	const { clientPort } = sample.signals;
+	const { clientPort } = sample.readings;
 	// A failed read is no evidence that an error existed, so it excuses none.
 	const unchecked = (verdict.unchecked ?? []).filter((gap) => !gap.isUnexpected).map(({ kind }) => kind);
 	return {
-		excused: [...errorFindings(verdict).flatMap(errorKeys), ...unchecked],
-		openAt: clientPort?.ok && clientPort.value.isOpen
+		knownErrors: [...errorFindings(verdict).flatMap(errorKeys), ...unchecked],
+		openEndpoints: clientPort?.ok && clientPort.value.isOpen
 			? [clientPort.value.address, ...(sample.listeners ?? [])]
 			: [],
 	};
 };
 const uncheckedRules = (sample) => evaluateSample(sample).unchecked ?? [];
 const compareWithBaseline = (before, after) => {
-	const isNew = (error) => !before.excused.includes(error.kind) && errorKeys(error).some((key) => !before.excused.includes(key));
+	const isNew = (error) => !before.knownErrors.includes(error.kind) &&
+		errorKeys(error).some((key) => !before.knownErrors.includes(key));
 	const errors = errorFindings(evaluateSample(after)).filter(isNew);
 	const port = compareClientPort(before, after);
 	return {
@@ -927,7 +954,7 @@ const compareWithBaseline = (before, after) => {
 		unchecked: [...uncheckedRules(after), ...(port.unchecked ?? [])],
 	};
 };
-const compareClientPort = ({ openAt: [oldAddress, ...oldListeners] }, { member, signals: { clientPort }, listeners = oldListeners }) => {
+const compareClientPort = ({ openEndpoints: [oldAddress, ...oldListeners] }, { member, readings: { clientPort }, listeners = oldListeners }) => {
 	if (oldAddress === undefined || !clientPort?.ok || clientPort.value.isOpen)
 		return {};
 	const { address, evidence } = clientPort.value;
@@ -978,11 +1005,11 @@ const CONDITIONS_WITHOUT_STATUS = new Set([
 const isBasedOnStatus = ({ condition }) => !CONDITIONS_WITHOUT_STATUS.has(condition);
 const withEarlierReason = (last, earlier) => earlier === undefined || isBasedOnStatus(last)
 	? last
-	: { ...last, reason: `${last.reason}; until then: ${describeRefusal(earlier, last.member)}` };
+	: { ...last, reason: `${last.reason}; until then: ${describeFailedCheck(earlier, last.member)}` };
 const findSlowMember = (view, index, { member }) => {
 	if (member === undefined)
 		return undefined;
-	const health = checkMember(view, { name: member, clusterId: '', memberId: undefined, index });
+	const health = checkMember(view, { name: member, clusterId: '', memberId: undefined, leaderIndex: index });
 	return !health.ok && (health.condition === 'ready' || health.condition === 'caught up') ? member : undefined;
 };
 const findStartingMember = (view, verdict) => {
@@ -993,11 +1020,11 @@ const findStartingMember = (view, verdict) => {
 const cancelDeadline = ({ cancelledAt, policy }, began = -Infinity) => cancelledAt === undefined
 	? Infinity
 	: Math.min(Math.max(began, cancelledAt) + policy.cancelGraceMs, cancelledAt + (policy.cancelDeadlineMs ?? Infinity));
-const waitFor = async (engine, check, { until, steadyMs, queryHosts, onCancel = 'stop', onPass }) => {
+const waitFor = async (engine, check, { until, soakMs, queryHosts, onCancel = 'stop', onPass }) => {
 	const { driver, policy } = engine;
 	// Even without a soak, the two observations are one poll interval apart: a member that cannot dial a peer
 	// seems connected to it until its next dial fails.
-	const samples = steadyMs === undefined ? 1 : 2;
+	const samples = soakMs === undefined ? 1 : 2;
 	let passes = 0;
 	let view;
 	let verdict = notYet('not checked yet');
@@ -1008,8 +1035,8 @@ const waitFor = async (engine, check, { until, steadyMs, queryHosts, onCancel = 
 	const deadline = () => onCancel === 'stop'
 		? until
 		: Math.min(until, cancelDeadline(engine, onCancel === 'shorten' ? began : undefined));
-	const earliestPass = () => (passingSince ?? driver.now()) + (steadyMs ?? 0);
-	const isCancelledInSoak = () => Boolean(steadyMs) && (passingSince ?? Infinity) < (engine.cancelledAt ?? -Infinity);
+	const earliestPass = () => (passingSince ?? driver.now()) + (soakMs ?? 0);
+	const isCancelledInSoak = () => Boolean(soakMs) && (passingSince ?? Infinity) < (engine.cancelledAt ?? -Infinity);
 	for (;;) {
 		const cancelled = engine.cancelledAt !== undefined && onCancel !== 'shorten';
 		if (cancelled && (onCancel === 'stop' || isCancelledInSoak() || earliestPass() > deadline()))
@@ -1018,9 +1045,9 @@ const waitFor = async (engine, check, { until, steadyMs, queryHosts, onCancel = 
 		try {
 			const latest = await observe(engine, queryHosts);
 			view = latest.view;
-			verdict = check(view, latest.index);
+			verdict = check(view, latest.leaderIndex);
 			if (!verdict.ok)
-				slowMember = findSlowMember(view, latest.index, verdict);
+				slowMember = findSlowMember(view, latest.leaderIndex, verdict);
 		}
 		catch (error) {
 			verdict = notYet((0,src_failure/* errorClause */.Y7)(error));
@@ -1034,7 +1061,7 @@ const waitFor = async (engine, check, { until, steadyMs, queryHosts, onCancel = 
 			passes += 1;
 			// Only the time between the start of the first observation and the start of this one is known to be
 			// healthy.
-			if (passes >= samples && started - passingSince >= (steadyMs ?? 0))
+			if (passes >= samples && started - passingSince >= (soakMs ?? 0))
 				return { verdict, view, cancelled: false };
 		}
 		else {
@@ -1042,7 +1069,7 @@ const waitFor = async (engine, check, { until, steadyMs, queryHosts, onCancel = 
 			passes = 0;
 			if (isBasedOnStatus(verdict))
 				lastStatusRefusal = verdict;
-			if (verdict.final)
+			if (verdict.isPermanent)
 				return { verdict, view, cancelled: false };
 		}
 		if (driver.now() + policy.pollMs > deadline()) {
@@ -1100,20 +1127,20 @@ const whyUnhealthy = async ({ driver }, member, reason, view) => {
 
 
 const markerBeforeSoak = (engine, member) => {
-	const { act = 'roll' } = engine.task;
+	const { kind = 'roll' } = engine.task;
 	const { hasBeforeHook = false, hasAfterHook = false } = engine.policy;
-	const earlier = engine.driver.turns.unfinished.get(member);
-	if (act === 'renew')
+	const earlier = engine.driver.turnMarkers.unfinished.get(member);
+	if (kind === 'renew')
 		return undefined;
 	return {
 		member,
-		act,
+		act: kind,
 		needsSoak: true,
 		needsHook: hasAfterHook || earlier?.needsHook === true,
 		mayBeDrained: (hasBeforeHook && hasAfterHook) || earlier?.mayBeDrained === true,
 	};
 };
-const pendingSoakMarker = (engine, member) => engine.policy.soakMs > 0 && !engine.driver.turns.unfinished.get(member)?.needsSoak
+const pendingSoakMarker = (engine, member) => engine.policy.soakMs > 0 && !engine.driver.turnMarkers.unfinished.get(member)?.needsSoak
 	? markerBeforeSoak(engine, member)
 	: undefined;
 const updateMarker = async (engine, member, update) => {
@@ -1128,27 +1155,27 @@ const updateMarker = async (engine, member, update) => {
 const recordTurnBegun = async (engine, member) => {
 	const turn = engine.policy.hasAfterHook && markerBeforeSoak(engine, member);
 	if (turn)
-		await updateMarker(engine, member, () => engine.driver.turns.save(turn));
+		await updateMarker(engine, member, () => engine.driver.turnMarkers.save(turn));
 };
 const recordSoakPassed = async (engine, member) => {
-	const { turns } = engine.driver;
-	const turn = turns.unfinished.get(member);
+	const { turnMarkers } = engine.driver;
+	const turn = turnMarkers.unfinished.get(member);
 	if (turn?.needsSoak && turn.needsHook)
-		await updateMarker(engine, member, () => turns.save({ ...turn, needsSoak: false }));
+		await updateMarker(engine, member, () => turnMarkers.save({ ...turn, needsSoak: false }));
 };
 const recordTurnEnded = async (engine, member) => {
-	const { turns } = engine.driver;
-	const turn = turns.unfinished.get(member);
-	const hasLeft = engine.task.members.some(({ name, leaves }) => name === member && leaves !== undefined);
+	const { turnMarkers } = engine.driver;
+	const turn = turnMarkers.unfinished.get(member);
+	const hasLeft = engine.task.members.some(({ name, leavingId }) => name === member && leavingId !== undefined);
 	if (turn && (engine.policy.hasAfterHook || hasLeft || !(0,roll_turn/* waitsForHook */.ju)(turn)))
-		await updateMarker(engine, member, () => turns.delete(member));
+		await updateMarker(engine, member, () => turnMarkers.delete(member));
 };
 const soakMember = async (engine, member, { check, busyMs = 0, soakMs = engine.policy.soakMs }) => {
 	const { driver, policy } = engine;
 	enterPhase(engine, member, 'join');
 	const waited = await waitFor(engine, check, {
 		until: driver.now() + busyMs + policy.timeoutMs + soakMs,
-		steadyMs: soakMs,
+		soakMs,
 		queryHosts: [member],
 		onCancel: 'finish',
 		onPass: (at) => enterPhase(engine, member, 'soak', at),
@@ -1156,9 +1183,9 @@ const soakMember = async (engine, member, { check, busyMs = 0, soakMs = engine.p
 	const isUnreachable = waited.view !== undefined && isHostUnreachable(waited.view, member);
 	const turn = waited.verdict.ok || isUnreachable ? undefined : pendingSoakMarker(engine, member);
 	if (turn)
-		await driver.turns
+		await driver.turnMarkers
 			.save(turn)
-			.catch((error) => engine.listener.skipped?.(`the next run will not repeat the soak of ${member}: ${(0,src_failure/* errorClause */.Y7)(error)}`));
+			.catch((error) => engine.listener.checkSkipped?.(`the next run will not repeat the soak of ${member}: ${(0,src_failure/* errorClause */.Y7)(error)}`));
 	return waited;
 };
 
@@ -1178,20 +1205,20 @@ const soakMember = async (engine, member, { check, busyMs = 0, soakMs = engine.p
 
 
 
-const sendConfirmation = async (engine, { member, armedUntil }, { journalEntry, isSoaked = false } = {}) => {
+const sendConfirmation = async (engine, { member, rollbackAt }, { journalEntry, isSoaked = false } = {}) => {
 	const { driver } = engine;
 	const turn = isSoaked ? undefined : pendingSoakMarker(engine, member);
 	const began = driver.now();
-	const outcome = await retry(engine, () => driver.disarm(member, journalEntry, turn), {
-		shouldStop: () => driver.now() > Math.min(armedUntil, cancelDeadline(engine, began)),
+	const outcome = await retry(engine, () => driver.confirmChange(member, journalEntry, turn), {
+		shouldStop: () => driver.now() > Math.min(rollbackAt, cancelDeadline(engine, began)),
 		onRetry: (error) => driver.say(`${member}: the confirmation may not have arrived, sending it again: ${(0,src_failure/* errorSentence */.O8)(error)}`),
 	}).catch(() => 'unknown');
 	if (turn && outcome === 'confirmed')
-		driver.turns.noteSaved(turn);
+		driver.turnMarkers.rememberSaved(turn);
 	return outcome;
 };
 const ATTEMPTS = 3;
-const RESERVE_MS = 15_000;
+const ROLLBACK_MARGIN_MS = 15_000;
 const rollBackAndExplain = async (engine, pending, { what, why: reason, blamedMember, cause, view, wasRestarted = true }) => {
 	const { member } = pending;
 	endPhase(engine, false);
@@ -1246,22 +1273,22 @@ const rollBackAndExplain = async (engine, pending, { what, why: reason, blamedMe
 	endPhase(engine, engine.currentPhase?.verdict?.ok === true);
 	return rolloutFailure(engine, { ...stop, reverted: true, state });
 };
-const describeTimer = ({ driver }, { armedUntil }) => `its host rolls it back automatically within ${(0,format/* formatDuration */.a3)(Math.max(0, armedUntil - driver.now()))}`;
-const findRollbackObstacle = async (engine, { member, armedUntil, pid }) => {
+const describeTimer = ({ driver }, { rollbackAt }) => `its host rolls it back automatically within ${(0,format/* formatDuration */.a3)(Math.max(0, rollbackAt - driver.now()))}`;
+const findRollbackObstacle = async (engine, { member, rollbackAt, pid }) => {
 	const check = (view, index) => {
 		if (pid && pid === findMember(view, member)?.mainPid)
 			return PASSED;
 		const unhealthy = unhealthyMembers(engine, view, index);
 		const other = unhealthy.find((each) => each.member !== member);
 		const isUnhealthy = unhealthy.some((each) => each.member === member) && !isHostUnreachable(view, member);
-		return other === undefined || isUnhealthy ? PASSED : { ok: false, ...other, final: false };
+		return other === undefined || isUnhealthy ? PASSED : { ok: false, ...other, isPermanent: false };
 	};
-	const wait = { until: armedUntil - RESERVE_MS, queryHosts: [member], onCancel: 'shorten' };
+	const wait = { until: rollbackAt - ROLLBACK_MARGIN_MS, queryHosts: [member], onCancel: 'shorten' };
 	const { verdict, view } = await waitFor(engine, check, wait);
 	if (verdict.ok || !view)
 		return undefined;
 	return {
-		reason: describeRefusal(verdict),
+		reason: describeFailedCheck(verdict),
 		member: verdict.member,
 		isUnreachable: isHostUnreachable(view, member),
 	};
@@ -1269,7 +1296,7 @@ const findRollbackObstacle = async (engine, { member, armedUntil, pid }) => {
 const awaitAndDescribeRollback = async (engine, { member, version }) => {
 	const { driver, policy, task, ids } = engine;
 	const required = { name: member, clusterId: task.clusterId, memberId: ids.get(member), version };
-	const soak = engine.cancelledAt === undefined ? { steadyMs: policy.soakMs } : {};
+	const soak = engine.cancelledAt === undefined ? { soakMs: policy.soakMs } : {};
 	const { verdict, view } = await waitFor(engine, steadyMemberCheck(engine, required), {
 		until: driver.now() + policy.timeoutMs + policy.soakMs,
 		...soak,
@@ -1278,9 +1305,9 @@ const awaitAndDescribeRollback = async (engine, { member, version }) => {
 	});
 	await driver.audit(member, roll_history/* ROLLED_BACK_ENTRY */.Wq).catch((error) => driver.say((0,src_failure/* errorSentence */.O8)(error)));
 	if (!verdict.ok) {
-		const { reason, final } = verdict;
+		const { reason, isPermanent } = verdict;
 		const why = engine.cancelledAt === undefined ? await whyUnhealthy(engine, member, reason, view) : reason;
-		return `it was rolled back, but ${final ? 'is still not healthy' : 'is not healthy yet'}: ${(0,src_failure/* withoutPeriod */.Kx)(why)}`;
+		return `it was rolled back, but ${isPermanent ? 'is still not healthy' : 'is not healthy yet'}: ${(0,src_failure/* withoutPeriod */.Kx)(why)}`;
 	}
 	return `it was rolled back and is healthy${version === undefined ? '' : ` with ${version}`}`;
 };
@@ -1301,22 +1328,22 @@ const resolveUnconfirmedMembers = async (engine, afterwards) => {
 		throw cancelledBefore(engine, 'the rolling restart began');
 	if (!verdict.ok) {
 		const what = 'cannot check whether an earlier run left it unconfirmed';
-		throw rolloutFailure(engine, { what, ...refusalFacts(verdict) });
+		throw rolloutFailure(engine, { what, ...failedCheckFacts(verdict) });
 	}
 	for (const memberView of view?.members ?? []) {
-		const { name, armed } = memberView;
+		const { name, hasRollbackTimer } = memberView;
 		// The timer may have fired since the task was built. The host reports that when it is disarmed.
 		const unconfirmed = engine.task.members.some((member) => member.name === name && member.unconfirmed);
-		if (!armed && !unconfirmed)
+		if (!hasRollbackTimer && !unconfirmed)
 			continue;
 		if (engine.signal.aborted)
 			throw cancelledBefore(engine, `an earlier run's change of ${name} was confirmed or rolled back`);
 		enterPhase(engine, name, 'earlier run');
 		driver.say(`${name} was left unconfirmed by an earlier run`);
 		// The timer's real deadline is unknown here. The host's response to `disarm` decides.
-		const armedUntil = driver.now() + policy.timeoutMs + policy.soakMs;
-		const pending = { member: name, version: undefined, armedUntil };
-		if (!doneMembers(engine).includes(name)) {
+		const rollbackAt = driver.now() + policy.timeoutMs + policy.soakMs;
+		const pending = { member: name, version: undefined, rollbackAt: rollbackAt };
+		if (!upToDateMembers(engine).includes(name)) {
 			await rollBackWhenSafe(engine, pending);
 			continue;
 		}
@@ -1345,7 +1372,7 @@ const checkHostsRespond = ({ members }) => {
 	if (!unreachable)
 		return PASSED;
 	const { name, reason } = unreachable;
-	return { ok: false, reason: reason || 'its host does not answer', member: name, final: false };
+	return { ok: false, reason: reason || 'its host does not answer', member: name, isPermanent: false };
 };
 const resolveEarlierChange = async (engine, pending, { mainPid, subState }) => {
 	const { driver, task } = engine;
@@ -1376,12 +1403,12 @@ const soakAndConfirm = async (engine, pending) => {
 	const { member } = pending;
 	const waited = await waitFor(engine, steadyMemberCheck(engine, memberRequirements(engine, member)), {
 		until: driver.now() + policy.timeoutMs + policy.soakMs,
-		steadyMs: policy.soakMs,
+		soakMs: policy.soakMs,
 	});
 	if (waited.cancelled)
 		throw cancelledBefore(engine, `an earlier run's change of ${member} was confirmed`);
 	const { verdict, view } = waited;
-	const hasTimerFired = view && !isHostUnreachable(view, member) && findMember(view, member)?.armed === false;
+	const hasTimerFired = view && !isHostUnreachable(view, member) && findMember(view, member)?.hasRollbackTimer === false;
 	if (!verdict.ok && hasTimerFired) {
 		await rollBackEarlierChange(engine, member);
 		return 'reverted';
@@ -1425,8 +1452,8 @@ const rollBackWhenSafe = async (engine, pending) => {
 	if (!verdict.ok) {
 		throw rolloutFailure(engine, {
 			what: `an earlier run left ${member} unconfirmed, and it cannot be rolled back while the cluster is not healthy`,
-			...refusalFacts(verdict),
-			unsettled: member,
+			...failedCheckFacts(verdict),
+			stillUnconfirmed: member,
 			state: `the host of ${member} rolls it back automatically when its timer fires`,
 		});
 	}
@@ -1476,26 +1503,26 @@ const sampleHostBeforeRestart = async (engine, member) => {
 const readGateSignals = (engine, member) => callKeepingCachedView(engine, async () => {
 	const reading = await engine.driver.health.read(member);
 	// One lost response must not disable the comparison.
-	const isIncomplete = [reading.signals.clientPort, reading.signals.host].some((answer) => answer?.ok === false);
+	const isIncomplete = [reading.readings.clientPort, reading.readings.host].some((answer) => answer?.ok === false);
 	return isIncomplete && !engine.signal.aborted ? engine.driver.health.read(member) : reading;
 });
 const recordBaseline = async (engine, member, view, host) => {
 	const sample = { ...host, member, view };
 	const earlier = engine.savedBaselines.get(member);
 	const watch = { member, baseline: earlier ?? createBaseline(sample), unchecked: uncheckedRules(sample) };
-	engine.healthWatch = watch;
+	engine.baselineCheck = watch;
 	// Without a rollback, the baseline must also survive if this run is killed or stops at another gate.
-	const isIrreversible = engine.task.act === 'restart' || engine.task.act === 'reboot';
+	const isIrreversible = engine.task.kind === 'restart' || engine.task.kind === 'reboot';
 	// During a repair the marker files have not been loaded, and an existing one must not be overwritten.
 	if (isIrreversible && engine.hasLoadedBaselines)
 		await persistBaseline(engine, watch);
 };
 const rollBackIfRegressed = async (engine, pending) => {
-	const { healthWatch: watch, driver, policy } = engine;
+	const { baselineCheck: watch, driver, policy } = engine;
 	if (!watch)
 		return;
 	const isAboutMember = concernsMember(watch.member);
-	const until = Math.min(driver.now() + policy.timeoutMs, pending.armedUntil - RESERVE_MS);
+	const until = Math.min(driver.now() + policy.timeoutMs, pending.rollbackAt - ROLLBACK_MARGIN_MS);
 	const regressions = await waitForBaseline(engine, watch, isAboutMember, until);
 	// A member without data files would not survive a rollback's restart. The run stops at the end of its turn.
 	if (regressions.length === 0 || regressions.some(({ kind }) => kind === 'data-missing'))
@@ -1514,7 +1541,7 @@ const rollBackIfRegressed = async (engine, pending) => {
 	});
 };
 const requireNoRegression = async (engine, unhealthy) => {
-	const { healthWatch: watch } = engine;
+	const { baselineCheck: watch } = engine;
 	if (!watch)
 		return;
 	// During a repair, errors of the other members only become visible as the quorum returns.
@@ -1522,11 +1549,11 @@ const requireNoRegression = async (engine, unhealthy) => {
 	await requireBaseline(engine, watch, exceptPortIfHookFollows(engine, isRelevant));
 };
 const requireReopenedPort = async (engine, member) => {
-	const watch = engine.deferredWatches.get(member);
+	const watch = engine.checksAfterHook.get(member);
 	if (!watch)
 		return;
-	engine.deferredWatches.delete(member);
-	await requireBaseline(engine, { ...watch, reading: undefined }, concernsMember(member));
+	engine.checksAfterHook.delete(member);
+	await requireBaseline(engine, { ...watch, sampleAfterRestart: undefined }, concernsMember(member));
 };
 const requireBaseline = async (engine, watch, isRelevant) => {
 	const regressions = await waitForBaseline(engine, watch, isRelevant);
@@ -1577,17 +1604,17 @@ const exceptPortIfHookFollows = ({ policy }, isRelevant) => policy.hasAfterHook 
 const waitForBaseline = async (engine, watch, isRelevant, until = engine.driver.now() + engine.policy.timeoutMs) => {
 	const { driver, signal } = engine;
 	enterPhase(engine, watch.member, 'compare health');
-	let regressions = watch.closedPort ? [watch.closedPort] : [];
+	let regressions = watch.closedPortFinding ? [watch.closedPortFinding] : [];
 	for (;;) {
 		const comparison = await compareHealthNow(engine, watch);
 		regressions = remainingRegressions(regressions, comparison, isRelevant);
 		recordVerdict(engine, regressions[0] ? notYet((0,finding/* causeWithEvidence */.tw)(regressions[0])) : PASSED);
 		if (regressions.length === 0) {
 			watch.unchecked = [...watch.unchecked, ...comparison.unchecked];
-			watch.closedPort = comparison.regressions.find(isClosedPort);
+			watch.closedPortFinding = comparison.regressions.find(isClosedPort);
 			return [];
 		}
-		watch.reading = undefined;
+		watch.sampleAfterRestart = undefined;
 		if (driver.now() + RETRY_MS > until)
 			return regressions;
 		await driver.sleep(RETRY_MS, signal);
@@ -1600,10 +1627,10 @@ const remainingRegressions = (earlier, { regressions, unchecked }, isRelevant) =
 	: earlier.filter(({ kind }) => unchecked.some((gap) => gap.kind === kind));
 const compareHealthNow = async (engine, watch) => {
 	const { member, baseline } = watch;
-	watch.reading ??= await readGateSignals(engine, member);
+	watch.sampleAfterRestart ??= await readGateSignals(engine, member);
 	try {
 		const { view } = await observe(engine, []);
-		return compareWithBaseline(baseline, { ...watch.reading, member, view });
+		return compareWithBaseline(baseline, { ...watch.sampleAfterRestart, member, view });
 	}
 	catch (error) {
 		const next = 'check the network between this machine and the hosts';
@@ -1616,11 +1643,11 @@ const compareHealthNow = async (engine, watch) => {
 	}
 };
 const acceptOrDefer = async (engine, watch) => {
-	if (!watch.closedPort)
+	if (!watch.closedPortFinding)
 		return acceptHealth(engine, watch);
 	// The hook may fail, or the run may be killed during it.
 	await persistBaseline(engine, watch);
-	engine.deferredWatches.set(watch.member, watch);
+	engine.checksAfterHook.set(watch.member, watch);
 };
 const acceptHealth = async (engine, { member, unchecked }) => {
 	for (const gaps of (0,group_by/* groupBy */.$)(unchecked, ({ reason, text }) => reason ?? text)) {
@@ -1628,7 +1655,7 @@ const acceptHealth = async (engine, { member, unchecked }) => {
 		const text = `health rules skipped for the ${wordingFor(engine.task).noun} of ${member} (${kinds.join(', ')}): ${gaps[0].reason ?? gaps[0].text}`;
 		// Other gaps in the host signals are normal during a repair and on older hosts, so they get no warning.
 		if (gaps[0].isUnexpected || kinds.includes('client-port'))
-			engine.listener.skipped?.(text);
+			engine.listener.checkSkipped?.(text);
 		else
 			engine.driver.say(text);
 	}
@@ -1656,7 +1683,7 @@ const persistBaseline = async (engine, { member, baseline }) => {
 		engine.savedBaselines.set(member, baseline);
 	}
 	catch (error) {
-		engine.listener.skipped?.(`a later run cannot compare the health of ${member} with that before its restart: ${(0,src_failure/* errorClause */.Y7)(error)}`);
+		engine.listener.checkSkipped?.(`a later run cannot compare the health of ${member} with that before its restart: ${(0,src_failure/* errorClause */.Y7)(error)}`);
 	}
 };
 const dropBaseline = async (engine, member) => {
@@ -1703,7 +1730,7 @@ const finishTurn = async (engine, member) => {
 const callHook = async (engine, when, member) => {
 	const { cachedView } = engine;
 	engine.cachedView = undefined;
-	if (!(await engine.driver.hook(when, member)))
+	if (!(await engine.driver.runHook(when, member)))
 		engine.cachedView = cachedView;
 };
 const runAfterHook = async (engine, member) => {
@@ -1713,7 +1740,7 @@ const runAfterHook = async (engine, member) => {
 	catch (cause) {
 		if (engine.signal.aborted)
 			throw cancelledBefore(engine, 'the next member was touched');
-		const what = engine.changed.includes(member)
+		const what = engine.finishedMembers.includes(member)
 			? `after-member failed; the member itself was ${wordingFor(engine.task).pastTense}`
 			: 'after-member failed, so the turn that an earlier run began is still unfinished';
 		throw rolloutFailure(engine, { what, member, ...causeFacts(cause), cause });
@@ -1725,19 +1752,19 @@ const DEPENDENTS_DOWN = {
 	kinds: ['dependent-unit-down'],
 };
 const requireDependents = async (engine, member) => {
-	if (!engine.driver.dependentsDown)
+	if (!engine.driver.awaitDependents)
 		return;
 	enterPhase(engine, member, 'other services');
-	const down = await engine.driver.dependentsDown(member).catch((cause) => [(0,src_failure/* errorClause */.Y7)(cause)]);
+	const down = await engine.driver.awaitDependents(member).catch((cause) => [(0,src_failure/* errorClause */.Y7)(cause)]);
 	if (down.length === 0)
 		return;
 	throw rolloutFailure(engine, { ...DEPENDENTS_DOWN, member, why: down.join(', '), skipJournal: true });
 };
 const earlierTurnsToFinish = (engine) => {
-	const done = doneMembers(engine);
-	return engine.task.members.flatMap(({ name, votes }) => {
-		const turn = engine.driver.turns.unfinished.get(name);
-		return turn && votes && done.includes(name) && (0,roll_turn/* canAdvanceTurn */.O1)(turn, engine.policy.hasAfterHook ?? false)
+	const done = upToDateMembers(engine);
+	return engine.task.members.flatMap(({ name, isVoter }) => {
+		const turn = engine.driver.turnMarkers.unfinished.get(name);
+		return turn && isVoter && done.includes(name) && (0,roll_turn/* canAdvanceTurn */.O1)(turn, engine.policy.hasAfterHook ?? false)
 			? name
 			: [];
 	});
@@ -1752,7 +1779,7 @@ const finishEarlierTurns = async (engine, members, afterEach) => {
 	}
 };
 const requireHealthyBeforeHook = async (engine, member) => {
-	const turn = engine.driver.turns.unfinished.get(member);
+	const turn = engine.driver.turnMarkers.unfinished.get(member);
 	engine.driver.say(`${member}: finishing the turn that an earlier run began`);
 	if (turn?.act === 'remove')
 		return;
@@ -1811,9 +1838,9 @@ const describeOutdatedMembership = async (engine, member) => {
 		const { view } = await observe(engine, []);
 		const version = findMember(view, member)?.status?.version;
 		// Unaffected versions are not queried, because that would discard the cached observation.
-		if (!(0,raft_members/* hasStaleRaftBug */.LS)(version ?? '') || view.listed === undefined)
+		if (!(0,raft_members/* hasStaleRaftBug */.LS)(version ?? '') || view.memberList === undefined)
 			return undefined;
-		return await driver.compareMembership?.(member, version, view.listed);
+		return await driver.compareMembership?.(member, version, view.memberList);
 	}
 	catch {
 		// The next gate reports a member that does not respond.
@@ -1885,8 +1912,10 @@ const moveLeadershipIfOutdated = async (engine, view) => {
 		await transferLeadership(engine, leader, view);
 };
 const rankSuccessors = (engine, member, view) => {
-	const done = doneMembers(engine);
-	const leaving = engine.task.members.filter(({ leaves }) => leaves !== undefined).map(({ name }) => name);
+	const done = upToDateMembers(engine);
+	const leaving = engine.task.members
+		.filter(({ leavingId }) => leavingId !== undefined)
+		.map(({ name }) => name);
 	const candidates = servingVoters(engine, view).filter(({ name }) => name !== member && !hasOutdatedMembership(engine, name));
 	const oldest = (0,cluster_version/* lowestVersion */.fN)(candidates.map(({ status }) => status.version));
 	return candidates
@@ -1911,9 +1940,9 @@ const checkNewLeader = ({ members }, member) => {
 		ok: false,
 		reason: 'the members do not agree on a new leader',
 		member,
-		final: leaders.size === 1 && oldLeaderId !== undefined && leaders.has(oldLeaderId),
+		isPermanent: leaders.size === 1 && oldLeaderId !== undefined && leaders.has(oldLeaderId),
 	};
-	return leaders.size === 1 && statuses.length >= 2 && !refusal.final ? PASSED : refusal;
+	return leaders.size === 1 && statuses.length >= 2 && !refusal.isPermanent ? PASSED : refusal;
 };
 const refuseDowntime = (engine) => {
 	const voters = voterNames(engine.task).length;
@@ -1939,14 +1968,14 @@ const stopIfCancelledOrWritesStalled = (engine) => {
 		nextRun: (0,src_failure/* advisedRun */.oF)('diagnose'),
 	});
 };
-const oneByOne = async (engine, takeTurn) => {
+const takeTurns = async (engine, takeTurn) => {
 	for (;;) {
 		stopIfCancelledOrWritesStalled(engine);
 		const turn = await chooseNext(engine);
 		if (!turn)
 			return;
 		// The plan postpones an earlier run's unfinished turns until now if a member had to be repaired first.
-		const unfinished = turn.unhealthy.length === 0 && engine.task.act !== 'renew' ? earlierTurnsToFinish(engine) : [];
+		const unfinished = turn.unhealthy.length === 0 && engine.task.kind !== 'renew' ? earlierTurnsToFinish(engine) : [];
 		if (unfinished.length > 0) {
 			await finishEarlierTurns(engine, unfinished);
 			continue;
@@ -1971,9 +2000,9 @@ const chooseNext = async (engine) => {
 	let unhealthy = [];
 	const check = (view, index) => {
 		unhealthy = unhealthyMembers(engine, view, index);
-		next = rules.nextMember(view, task, engine.changed, unhealthy);
+		next = rules.nextMember(view, task, engine.finishedMembers, unhealthy);
 		return next.kind === 'blocked'
-			? { ok: false, reason: next.reason, member: next.member, final: false }
+			? { ok: false, reason: next.reason, member: next.member, isPermanent: false }
 			: PASSED;
 	};
 	const wait = { until: driver.now() + policy.timeoutMs, ...hostsToQuery(engine) };
@@ -1981,23 +2010,23 @@ const chooseNext = async (engine) => {
 	if (cancelled)
 		throw cancelledBefore(engine, 'the next member was touched');
 	if (!verdict.ok)
-		throw rolloutFailure(engine, { what: wordingFor(task).blocked, ...refusalFacts(verdict) });
+		throw rolloutFailure(engine, { what: wordingFor(task).blocked, ...failedCheckFacts(verdict) });
 	const chosen = next;
 	if (chosen.kind !== 'next')
 		return undefined;
-	const begun = remainingMembers(engine).find((name) => driver.turns.unfinished.has(name));
+	const begun = remainingMembers(engine).find((name) => driver.turnMarkers.unfinished.has(name));
 	return {
-		member: begun !== undefined && unhealthy.length === 0 && task.act !== 'renew' ? begun : chosen.member,
+		member: begun !== undefined && unhealthy.length === 0 && task.kind !== 'renew' ? begun : chosen.member,
 		unhealthy: unhealthy.map(({ member }) => member),
 		unhealthyReasons: describeUnhealthy(unhealthy),
 	};
 };
 const changeMemberWithChecks = async (engine, turn, change) => {
 	await beginTurn(engine, turn.member);
-	await changeBetweenGates(engine, turn, change);
+	await changeBetweenHooks(engine, turn, change);
 	await finishTurn(engine, turn.member);
 };
-const changeBetweenGates = async (engine, turn, change) => {
+const changeBetweenHooks = async (engine, turn, change) => {
 	const { member } = turn;
 	const host = await sampleHostBeforeRestart(engine, member);
 	const view = await transferLeadership(engine, member, await gateBefore(engine, turn));
@@ -2014,10 +2043,12 @@ const changeBetweenGates = async (engine, turn, change) => {
 	});
 };
 const requireEarlierDependents = async (engine, member) => {
-	if (!engine.driver.dependentsLeftDown)
+	if (!engine.driver.startLeftoverDependents)
 		return;
 	enterPhase(engine, member, 'gate');
-	const down = await engine.driver.dependentsLeftDown(member).catch((cause) => causeFacts(cause));
+	const down = await engine.driver
+		.startLeftoverDependents(member)
+		.catch((cause) => causeFacts(cause));
 	if (engine.signal.aborted)
 		throw cancelledBefore(engine, `${member} was touched`);
 	if (down === undefined)
@@ -2035,7 +2066,7 @@ const gateBefore = async (engine, { member, unhealthy }) => {
 		return view;
 	throw rolloutFailure(engine, {
 		what: `the cluster is not healthy, so ${member} was not touched`,
-		...refusalFacts(verdict),
+		...failedCheckFacts(verdict),
 	});
 };
 const gateAfter = async (engine, { member, unhealthy }) => {
@@ -2051,10 +2082,10 @@ const gateAfter = async (engine, { member, unhealthy }) => {
 		return;
 	if (waited.cancelled)
 		throw cancelledBefore(engine, 'the next member was touched');
-	const itself = engine.task.act === 'remove' ? '' : ` (${member} itself is healthy)`;
+	const itself = engine.task.kind === 'remove' ? '' : ` (${member} itself is healthy)`;
 	throw rolloutFailure(engine, {
 		what: `the cluster is not healthy after ${member} was ${wordingFor(engine.task).pastTense}${itself}`,
-		...refusalFacts(waited.verdict),
+		...failedCheckFacts(waited.verdict),
 	});
 };
 
@@ -2091,7 +2122,7 @@ const identifyMembers = async (engine) => {
 			if (id !== undefined)
 				ids.set(name, id);
 		}
-		return view.listed ? PASSED : notYet('no healthy member returned the member list');
+		return view.memberList ? PASSED : notYet('no healthy member returned the member list');
 	};
 	// Without a quorum at planning time there is no point in waiting: only this change can restore it.
 	const waitMs = task.clusterId === '' ? 0 : policy.timeoutMs;
@@ -2107,13 +2138,13 @@ const waitForCluster = async (engine, except, what, soak = true) => {
 	const { driver, policy } = engine;
 	enterPhase(engine, '', 'whole cluster');
 	const until = driver.now() + policy.timeoutMs + policy.soakMs;
-	const wait = soak ? { until, steadyMs: policy.soakMs } : { until };
+	const wait = soak ? { until, soakMs: policy.soakMs } : { until };
 	const { verdict, cancelled } = await waitFor(engine, clusterCheckExcept(engine, except), wait);
 	if (cancelled)
 		throw cancelledBefore(engine, 'the health check of the whole cluster had finished');
 	if (verdict.ok)
 		return;
-	throw rolloutFailure(engine, { what, ...refusalFacts(verdict) });
+	throw rolloutFailure(engine, { what, ...failedCheckFacts(verdict) });
 };
 const HASH_ATTEMPTS = 4;
 const requireSameData = async (engine, when, compare = 'if all are healthy') => {
@@ -2157,9 +2188,9 @@ const requireSameData = async (engine, when, compare = 'if all are healthy') => 
 		...advice,
 	});
 };
-const oneByOneWithSameData = async (engine, when, takeTurn) => {
+const compareDataThenTakeTurns = async (engine, when, takeTurn) => {
 	let isCompared = await requireSameData(engine, when);
-	await oneByOne(engine, async (turn) => {
+	await takeTurns(engine, async (turn) => {
 		const { member, unhealthy, unhealthyReasons } = turn;
 		const orderNote = `${member} goes first, whatever the plan's order, because it is unhealthy (${unhealthyReasons})`;
 		if (unhealthy.length === 0)
@@ -2167,7 +2198,7 @@ const oneByOneWithSameData = async (engine, when, takeTurn) => {
 		else if (isCompared)
 			engine.driver.say(orderNote);
 		else
-			engine.listener.skipped?.(`the members' data was not compared before the restart of ${member}: ${orderNote}`);
+			engine.listener.checkSkipped?.(`the members' data was not compared before the restart of ${member}: ${orderNote}`);
 		await takeTurn(turn);
 		// A member that was down may come back with different data.
 		if (unhealthy.length > 0)
@@ -2214,10 +2245,10 @@ const defragmentMember = async (engine, { member }, before) => {
 		const what = cancelled
 			? `${(0,abort/* describeAbort */.e$)(engine.signal)} before it was seen to be healthy again`
 			: `${member} has not been healthy since it was defragmented`;
-		throw rolloutFailure(engine, { what, ...refusalFacts(verdict), member, wasTouched: true, cancelled });
+		throw rolloutFailure(engine, { what, ...failedCheckFacts(verdict), member, wasTouched: true, cancelled });
 	}
 	const sizeAfter = databaseSize(after, member) ?? dbSize;
-	engine.changed.push(member);
+	engine.finishedMembers.push(member);
 	engine.listener.defragmented?.({ member, before: dbSize, after: sizeAfter });
 	await driver
 		.audit(member, `defragmented, from ${(0,cluster_sizes/* inMebibytes */.Ko)(dbSize)} to ${(0,cluster_sizes/* inMebibytes */.Ko)(sizeAfter)}`)
@@ -2229,7 +2260,7 @@ const checkBeforeOutage = async (engine, member, before, except = []) => {
 	const check = (view, index) => {
 		const isLeader = voterNames(task).length > 1 && findLeader(view)?.name === member;
 		return isLeader
-			? { ok: false, reason: 'it has become the leader again', member, final: true }
+			? { ok: false, reason: 'it has become the leader again', member, isPermanent: true }
 			: checkOthers(view, index);
 	};
 	const wait = { until: driver.now() + policy.timeoutMs, queryHosts: [member] };
@@ -2240,7 +2271,7 @@ const checkBeforeOutage = async (engine, member, before, except = []) => {
 		return view ?? before;
 	throw rolloutFailure(engine, {
 		what: `${member} was not ${wordingFor(task).pastTense}`,
-		...refusalFacts(verdict),
+		...failedCheckFacts(verdict),
 	});
 };
 const waitUntilHealthyAgain = (engine, member, before, busyMs = 0) => {
@@ -2290,7 +2321,7 @@ const DEFRAGMENT_RULES = {
 };
 const defragmentEngine = defineEngine(async (engine) => {
 	refuseDowntime(engine);
-	await oneByOneWithSameData(engine, 'before the first member was defragmented', (turn) => changeMemberWithChecks(engine, turn, defragmentMember));
+	await compareDataThenTakeTurns(engine, 'before the first member was defragmented', (turn) => changeMemberWithChecks(engine, turn, defragmentMember));
 	// `false`: no soak, because each member has had one.
 	await waitForCluster(engine, [], 'all members were defragmented, but the cluster is not healthy', false);
 	await requireSameData(engine, 'after the last member was defragmented');
@@ -2390,7 +2421,10 @@ const withDependentUnitChecks = (context, engine) => (task, policy, driver, ...r
 		}
 		return undefined;
 	};
-	const checks = { dependentsDown, ...(hostsToRetry.size > 0 && { dependentsLeftDown }) };
+	const checks = {
+		awaitDependents: dependentsDown,
+		...(hostsToRetry.size > 0 && { startLeftoverDependents: dependentsLeftDown }),
+	};
 	return engine(task, policy, hosts.length === 0 ? driver : { ...driver, ...checks }, ...rest);
 };
 const resumeDependentsAfterStages = async (stages, context) => {
@@ -2456,8 +2490,8 @@ var risks = __webpack_require__(49689);
 
 const hasUnconfirmedPeerTls = ({ hosts }, name) => hosts.some(({ member, unconfirmed, adopted }) => member === name && unconfirmed && (0,drop_in_text/* readDropIn */.zO)(adopted?.override.unitText ?? '').tls?.step === 'peers');
 const isHeldBack = ({ rollout }, name) => rollout?.remaining.includes(name) === true;
-const versionAfter = ({ desired: { release }, observed, plan }, member) => release.kept || isHeldBack(plan, member.name)
-	? (0,versions/* servedVersion */.aw)((0,state_hosts/* hostOf */.w4)(observed, member), observed.cluster)
+const versionAfter = ({ desired: { release }, observed, plan }, member) => release.isRetained || isHeldBack(plan, member.name)
+	? (0,versions/* currentVersionOf */.dd)((0,state_hosts/* hostOf */.w4)(observed, member), observed.cluster)
 	: release.version;
 const otherListedIds = (members, { cluster }) => (cluster?.members ?? [])
 	.filter((row) => !members.some(({ name, peerUrl }) => name === row.name || (0,cluster_member/* hasPeerUrl */.Wc)(row, peerUrl)))
@@ -2472,20 +2506,20 @@ const rollingRestartTask = ({ desired, observed, plan }) => {
 		if (move === undefined || !restarting.includes(name))
 			return {};
 		const to = (0,moved_members/* peerUrlsAfterMove */.yr)(move);
-		return { moves: { id: move.row.id, from: move.row.peerUrls.join() || to, to } };
+		return { peerUrlChange: { id: move.listEntry.id, from: move.listEntry.peerUrls.join() || to, to } };
 	};
 	const upgradesFrom = plan.upgrade && (0,crashes/* versionBeforeUpgrade */.S)(plan.upgrade);
 	const changedEarlier = [
 		...(plan.upgrade?.from ?? []).filter(({ version }) => upgradesFrom && version === plan.upgrade?.to),
-		...(0,staged_settings/* membersWhoseSettingsSpread */.Kp)(plan, observed, desired.etcd.args),
+		...(0,staged_settings/* membersWithSettingsToRollOut */.Lz)(plan, observed, desired.etcd.args),
 	].map(({ member }) => member);
 	return {
 		members: desired.members.map((member) => ({
 			...addressChange(member),
 			name: member.name,
-			votes: isVoter(observed, member),
+			isVoter: isVoter(observed, member),
 			wasDown: (0,state_hosts/* isMemberDown */.Rd)(observed, member),
-			repairedLinks: (0,links/* linksRepairedByRestart */.Uu)(desired, observed, member),
+			linksFixedByRestart: (0,links/* linksRepairedByRestart */.Uu)(desired, observed, member),
 			version: versionAfter({ desired, observed, plan }, member),
 			quotaBytes: (0,flags/* databaseQuota */.Sg)(desired, member.name),
 			needsChange: restarting.includes(member.name),
@@ -2497,12 +2531,12 @@ const rollingRestartTask = ({ desired, observed, plan }) => {
 				? { changes: (0,staged_settings/* changesToRecord */._L)(plan, observed, member.name) }
 				: changedEarlier.includes(member.name) && processField(observed, member.name)),
 		})),
-		stagesSettings: (0,staged_settings/* hasStagedSettings */.C8)(plan, observed),
+		hasStagedSettings: (0,staged_settings/* hasStagedSettings */.C8)(plan, observed),
 		upgradesFrom,
 		// A rollback can begin while lost members are still listed (plan/change/first-rollback.ts).
-		...(plan.rollout && { leftOut: otherListedIds(desired.members, observed) }),
+		...(plan.rollout && { ignoredMemberIds: otherListedIds(desired.members, observed) }),
 		clusterId: cluster?.clusterId ?? '',
-		nearQuota: (0,risks/* membersNearQuota */.oq)(observed),
+		membersNearQuota: (0,risks/* membersNearQuota */.oq)(observed),
 		// `plan.rollout` is set only if members are held back, and this step then cannot complete the upgrade.
 		minorUpgrade: plan.upgrade?.minor === true && plan.rollout === undefined,
 	};
@@ -2516,7 +2550,7 @@ const unconfirmedChangesTask = (input) => {
 			...member,
 			needsChange: member.needsChange || isHeldBack(input.plan, member.name),
 		})),
-		...((0,plan/* bringsMembersBack */.U1)(input.plan) ? { act: 'renew' } : {}),
+		...((0,plan/* bringsMembersBack */.U1)(input.plan) ? { kind: 'renew' } : {}),
 	};
 };
 const renewalTask = ({ desired: { members }, observed, }, renewals) => ({
@@ -2525,32 +2559,32 @@ const renewalTask = ({ desired: { members }, observed, }, renewals) => ({
 		const renewal = renewals.find((item) => item.member === name);
 		return {
 			name,
-			votes: isVoter(observed, member),
+			isVoter: isVoter(observed, member),
 			version: '',
 			needsChange: renewal !== undefined,
 			wasDown: (0,state_hosts/* isMemberDown */.Rd)(observed, member),
-			cutOff: renewal?.cutOff ?? false,
+			isCertRejected: renewal?.cutOff ?? false,
 			unconfirmed: hasUnconfirmedChangeOn(observed, name),
 			...outdatedListField(observed, name),
 		};
 	}),
-	act: 'renew',
-	leftOut: otherListedIds(members, observed),
+	kind: 'renew',
+	ignoredMemberIds: otherListedIds(members, observed),
 	clusterId: observed.cluster?.clusterId ?? '',
-	nearQuota: (0,risks/* membersNearQuota */.oq)(observed),
+	membersNearQuota: (0,risks/* membersNearQuota */.oq)(observed),
 	minorUpgrade: false,
 });
 const defragmentTask = ({ desired: { members }, observed }, items) => ({
 	members: members.map((member) => ({
 		name: member.name,
-		votes: isVoter(observed, member),
+		isVoter: isVoter(observed, member),
 		version: '',
 		needsChange: items.some((item) => item.member === member.name),
 		...outdatedListField(observed, member.name),
 	})),
-	act: 'defragment',
+	kind: 'defragment',
 	clusterId: observed.cluster?.clusterId ?? '',
-	nearQuota: (0,risks/* membersNearQuota */.oq)(observed),
+	membersNearQuota: (0,risks/* membersNearQuota */.oq)(observed),
 	minorUpgrade: false,
 });
 const memberTask = ({ desired, observed }, act, { staying, moving }) => {
@@ -2563,7 +2597,7 @@ const memberTask = ({ desired, observed }, act, { staying, moving }) => {
 		members: [
 			...staying.map((member) => ({
 				name: member.name,
-				votes: isVoter(observed, member),
+				isVoter: isVoter(observed, member),
 				version: stayingVersion,
 				needsChange: false,
 				...outdatedListField(observed, member.name),
@@ -2571,16 +2605,16 @@ const memberTask = ({ desired, observed }, act, { staying, moving }) => {
 			...moving.map(({ member, ...joinOrLeave }) => ({
 				name: member.name,
 				...joinOrLeave,
-				votes: act !== 'join' && isVoter(observed, member),
+				isVoter: act !== 'join' && isVoter(observed, member),
 				version: act === 'join' ? (0,versions/* versionAtJoin */.er)((0,state_hosts/* hostOf */.w4)(observed, member), version) : stayingVersion,
 				needsChange: true,
 				// A joining member starts with empty data, so its member list cannot be outdated.
 				...(act === 'join' ? {} : outdatedListField(observed, member.name)),
 			})),
 		],
-		act,
+		kind: act,
 		clusterId: observed.cluster?.clusterId ?? '',
-		nearQuota: (0,risks/* membersNearQuota */.oq)(observed),
+		membersNearQuota: (0,risks/* membersNearQuota */.oq)(observed),
 		minorUpgrade: false,
 	};
 };
@@ -2604,7 +2638,13 @@ const hasUnconfirmedChangeOn = ({ hosts }, name) => hosts.some(({ member, unconf
 
 
 const removedMembers = ({ observed }) => (0,unfinished_turns/* recordedTurns */.d)(observed).flatMap(({ member: name, act, removal }) => act === 'remove' && removal
-	? (0,moved_members/* memberOfRow */.I6)({ id: removal.id, name, peerUrls: [], clientUrls: [removal.endpoint], isLearner: false })
+	? (0,moved_members/* memberOfListEntry */.oi)({
+		id: removal.id,
+		name,
+		peerUrls: [],
+		clientUrls: [removal.endpoint],
+		isLearner: false,
+	})
 	: []);
 const finishTurns = (items, context, afterEach) => {
 	const { desired, observed } = context;
@@ -2615,7 +2655,7 @@ const finishTurns = (items, context, afterEach) => {
 	const members = items.map(({ member }) => member);
 	const engine = defineEngine((state) => finishEarlierTurns(state, members, async (member) => afterEach?.(state, member)));
 	const isDefrag = desired.operation === 'defrag';
-	return context.runEngine(isDefrag ? task : { ...task, act: desired.operation === 'reboot' ? 'reboot' : 'restart' }, withDependentUnitChecks(context, engine), isDefrag ? DEFRAGMENT_RULES : DEFAULT_RULES, { checked, gone: removedMembers(context) });
+	return context.runEngine(isDefrag ? task : { ...task, kind: desired.operation === 'reboot' ? 'reboot' : 'restart' }, withDependentUnitChecks(context, engine), isDefrag ? DEFRAGMENT_RULES : DEFAULT_RULES, { checked, down: removedMembers(context) });
 };
 
 // EXTERNAL MODULE: ./src/host/restore.ts
@@ -2771,15 +2811,15 @@ const tryKeyAndCertificate = async (site, { etcd, caPem, certificatePem, private
 const etcdBinary = (layout, release) => release ? `${(0,host_release/* releasePath */.bD)({ binDir: layout.binDir, ...release })}/etcd` : (0,cluster_paths/* toolPath */.Ou)(layout, 'etcd');
 const MIN_UPLOAD_RATE = 50_000;
 const sendRelease = async (context, host, isMissing = false) => {
-	const [{ desired, materials, say, debug, live }, { member, machine, site }] = [context, host];
+	const [{ desired, fileProvider, say, debug, activity }, { member, machine, site }] = [context, host];
 	const [{ layout }, { release }] = [site, desired];
-	const { path, sha256, size, arch } = await materials.archiveFor(machine, release.version);
+	const { path, sha256, size, arch } = await fileProvider.archiveFor(machine, release.version);
 	const location = { binDir: layout.binDir, version: release.version, sha256 };
 	if (!isMissing && (await (0,host_release/* isReleaseInstalled */.A$)(site, location)))
 		debug(`${member.name}: etcd ${release.version} is already installed`);
 	else {
 		const timeoutMs = (0,cluster_sizes/* timeForBytes */.iR)(size, MIN_UPLOAD_RATE);
-		const onBytes = (bytes) => live.set(`sending etcd ${release.version} to ${member.name}: ${(0,format/* formatByteProgress */.d9)(bytes, size)}`, member.name);
+		const onBytes = (bytes) => activity.set(`sending etcd ${release.version} to ${member.name}: ${(0,format/* formatByteProgress */.d9)(bytes, size)}`, member.name);
 		onBytes(0);
 		const recordsDigest = layout.adopted !== undefined;
 		await (0,host_release/* uploadArchive */.wG)(site, {
@@ -2791,7 +2831,7 @@ const sendRelease = async (context, host, isMissing = false) => {
 			recordsDigest,
 			markerDir: temporary/* MARKER_DIR */.$,
 			onBytes,
-		}).finally(() => live.clear(member.name));
+		}).finally(() => activity.clear(member.name));
 		say(`${member.name}: etcd ${release.version} sent, ${(0,format/* formatByteProgress */.d9)(size, size)}`);
 	}
 	return { version: release.version, sha256 };
@@ -2842,12 +2882,12 @@ const adviceOnNewPair = (why) => {
 };
 const CLOCK_ADVICE = 'synchronise the clocks of that host and this machine (NTP)';
 const requireEtcdAcceptsCurrentPair = async (context, host, { release, caChanges }) => {
-	const { desired, observed, plan, materials, say } = context;
+	const { desired, observed, plan, fileProvider, say } = context;
 	const { member, site } = host;
 	const files = observed.hosts.find((seen) => seen.member === member.name)?.files;
 	// An earlier stage may have replaced the certificate that was observed.
 	const certificatePem = (0,stage/* membersIn */.Jp)(plan.stages, 'certificates').includes(member.name)
-		? (await materials.certificateFor(member)).certificatePem
+		? (await fileProvider.certificateFor(member)).certificatePem
 		: files?.serverCertificate?.text;
 	if (certificatePem === undefined)
 		return;
@@ -2978,7 +3018,7 @@ const correctAndCheckServing = async ({ member, site }, correct) => {
 };
 const POLL_INTERVAL_MS = 100;
 const waitUntilActive = async (context, onActive) => {
-	const { hosts, live, signal } = context;
+	const { hosts, activity, signal } = context;
 	const timeoutMs = timeToJoin(context);
 	let waiting = hosts;
 	const readState = async (host) => {
@@ -2996,7 +3036,7 @@ const waitUntilActive = async (context, onActive) => {
 				throw exitFailure(host, state);
 		return (waiting = states.filter(({ state }) => state.activeState !== 'active').map(({ host }) => host));
 	};
-	const onWaiting = () => live.set(`waiting for ${(0,apply_context/* namesOfHosts */.Z2)(waiting)} to join the cluster`);
+	const onWaiting = () => activity.set(`waiting for ${(0,apply_context/* namesOfHosts */.Z2)(waiting)} to join the cluster`);
 	const [lateHost] = await (0,poll/* pollUntil */.g)(observe, ({ length }) => length === 0, {
 		timeoutMs,
 		everyMs: POLL_INTERVAL_MS,
@@ -3066,7 +3106,7 @@ const byPeerUrl = (a, b) => (a.member.peerUrl < b.member.peerUrl ? -1 : 1);
 const removeBootstrapMarkers = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'the cluster is healthy; the next run removes the bootstrap markers', ({ site }) => finishBootstrap(site, filesReadAtStart(site, context)), context.signal);
 const fetchReleases = async (items, context) => {
 	try {
-		await Promise.all((0,apply_context/* itemsWithHosts */._n)(context, items).map(({ item, host }) => context.materials.archiveFor(host.machine, item.version)));
+		await Promise.all((0,apply_context/* itemsWithHosts */._n)(context, items).map(({ item, host }) => context.fileProvider.archiveFor(host.machine, item.version)));
 	}
 	catch (error) {
 		throw (0,apply_context/* withState */.Q2)(error, context.unchangedState);
@@ -3077,7 +3117,7 @@ const requireWalOnceActive = async (items, context) => {
 	const { say, signal } = context;
 	const unitWrites = [];
 	const requireWal = ({ member, site, unit }) => {
-		const unitWrite = (0,files/* putUnit */.Yj)(site, unit().settled);
+		const unitWrite = (0,files/* putUnit */.Yj)(site, unit().text);
 		// The error is logged at once, because the run may go on to fail with another member's error.
 		unitWrite.catch((error) => say(`${member.name}: its unit does not yet check that the data exists: ${(0,src_failure/* errorSentence */.O8)(error)}`));
 		unitWrites.push(unitWrite);
@@ -3099,7 +3139,7 @@ const requireWalOnceActive = async (items, context) => {
 };
 const NOTHING_STARTED = 'no member was started by this run';
 const prepareHosts = async (items, context) => {
-	const { hosts, materials, observed, signal } = context;
+	const { hosts, fileProvider, observed, signal } = context;
 	const isPlanned = ({ member }, act) => items.some((item) => item.member === member.name && item.act === act);
 	const perform = async (host, act) => {
 		if (isPlanned(host, act))
@@ -3130,7 +3170,7 @@ const prepareHosts = async (items, context) => {
 		await (0,apply_context/* awaitAll */.AV)([
 			setUp(),
 			...(isPlanned(host, 'install-release') ? [send(context, host)] : []),
-			...(installsCertificates ? [materials.certificateFor(member).then(() => undefined)] : []),
+			...(installsCertificates ? [fileProvider.certificateFor(member).then(() => undefined)] : []),
 		], { where: member.name, signal });
 		// The unit is written after the disk check: the next run skips the check on a host that has its files.
 		const writeUnit = async () => {
@@ -3151,7 +3191,7 @@ const prepareHosts = async (items, context) => {
 	await (0,apply_context/* onAllHosts */.ko)(hosts, NOTHING_STARTED, prepareHost, signal);
 	await (0,apply_context/* onAllHosts */.ko)(hosts, NOTHING_STARTED, (host) => perform(host, 'place-certificates'), signal);
 };
-const requireEtcdAcceptsFirstPair = async (context, host, release) => requireEtcdAcceptsNewPair(context, host, await context.materials.certificateFor(host.member), {
+const requireEtcdAcceptsFirstPair = async (context, host, release) => requireEtcdAcceptsNewPair(context, host, await context.fileProvider.certificateFor(host.member), {
 	release,
 	caPem: context.desired.certificates.caPem,
 }).catch((error) => {
@@ -3177,10 +3217,10 @@ const PREPARATIONS = {
 			say(`${member.name}: ${hidden ? `kept ${unit}, because it hides ${hidden}` : `removed ${unit}`}`);
 		}
 	},
-	'place-certificates': withDurationLogged('install certificates', async ({ desired, materials }, { member, site }) => {
+	'place-certificates': withDurationLogged('install certificates', async ({ desired, fileProvider }, { member, site }) => {
 		const { serviceUser } = site.layout;
 		const paths = (0,cluster_paths/* tlsFilePaths */.kT)(site.layout);
-		const { certificatePem, privateKeyPem } = await materials.certificateFor(member);
+		const { certificatePem, privateKeyPem } = await fileProvider.certificateFor(member);
 		// Key and certificate go in one call: etcd reads both at each handshake, and they must match.
 		await (0,files/* putFiles */.po)(site, [
 			{ path: paths.ca, mode: '644', owner: 'root', group: 'root', content: desired.certificates.caPem },
@@ -3190,7 +3230,7 @@ const PREPARATIONS = {
 	}),
 	'write-unit': withDurationLogged('write unit', async (_, { site, unit }) => {
 		const path = (0,cluster_paths/* unitPath */._c)(site.layout);
-		const content = unit().firstStart ?? unit().settled;
+		const content = unit().firstStartText ?? unit().text;
 		await (0,files/* putFiles */.po)(site, [{ path, mode: '644', owner: 'root', group: 'root', content }]);
 	}),
 };
@@ -3225,8 +3265,8 @@ const UNREF = { ref: false };
 const COMMAND_MS = 2000;
 const PROCESS_MS = 3000;
 const ANSWER_MS = 3500;
-const query_member_SLOW_MS = 1500;
-const QUICK_MS = 500;
+const SLOW_ANSWER_MS = 1500;
+const USUAL_ANSWER_MS = 500;
 const readServiceState = ({ siteOf }, { name }) => {
 	const site = siteOf(name);
 	return answerInTime(site &&
@@ -3239,9 +3279,9 @@ const readMetrics = async (hosts, member) => {
 	const metrics = metricsClientFor(hosts, member);
 	return metrics && (0,metrics_client/* readMetricsPort */.V_)(metrics, COMMAND_MS, { withStart: true });
 };
-const metricsClientFor = ({ siteOf, loopbackOf }, { name }) => {
+const metricsClientFor = ({ siteOf, metricsClientOf }, { name }) => {
 	const site = siteOf(name);
-	return site && (loopbackOf?.(name) ?? (0,metrics_client/* metricsGetter */.bv)(site));
+	return site && (metricsClientOf?.(name) ?? (0,metrics_client/* metricsGetter */.bv)(site));
 };
 const checkReady = (hosts, member, status) => {
 	const isLearner = status.then((reported) => reported.ok && reported.value.isLearner);
@@ -3260,7 +3300,7 @@ const servesReads = async (hosts, member, isLearner) => {
 		return ready;
 	if (await Promise.race([isClientPortClosed(site, member), (0,promises_.setTimeout)(COMMAND_MS, false, UNREF)]))
 		return false;
-	if (await Promise.race([isLearner, (0,promises_.setTimeout)(QUICK_MS, false, UNREF)]))
+	if (await Promise.race([isLearner, (0,promises_.setTimeout)(USUAL_ANSWER_MS, false, UNREF)]))
 		return false;
 	const health = await runEtcdctlFrom(hosts, member, member, query/* HEALTH */.Pg);
 	return health.ok && readSucceeded(health.value);
@@ -3398,7 +3438,7 @@ const startStoppedMembers = async (items, context) => {
 		context.warn((0,message/* ofMember */.mB)(member.name, 'etcd was started and does not serve; the cluster has a quorum without it'));
 };
 const waitUntilServing = async (context, starting, startErrors) => {
-	const { desired, observed, live, signal, startedAt } = context;
+	const { desired, observed, activity, signal, startedAt } = context;
 	// If the cluster already has a quorum, the following stages need every one of these members.
 	const { quorum, waiting: alreadyRunning } = (0,stopped/* quorumShortfall */.nK)(desired, observed, startedAt) ?? {
 		quorum: starting.length,
@@ -3417,7 +3457,7 @@ const waitUntilServing = async (context, starting, startErrors) => {
 		timeoutMs: timeToJoin(context),
 		everyMs: start_POLL_INTERVAL_MS,
 		signal,
-		onWaiting: ({ running, serving }) => live.set(`waiting for ${(0,apply_context/* namesOfHosts */.Z2)(running.filter((host) => !serving?.includes(host)))} to serve`),
+		onWaiting: ({ running, serving }) => activity.set(`waiting for ${(0,apply_context/* namesOfHosts */.Z2)(running.filter((host) => !serving?.includes(host)))} to serve`),
 	});
 	const serving = last.serving ?? (await servingHosts(context, last.running));
 	if (serving.length === 0)
@@ -3517,7 +3557,7 @@ const cancelRestore = async (items, context) => {
 	});
 };
 const requireNotCommitted = async ({ unchangedState }, host) => {
-	const { record } = await (0,host_restore/* readRestoreTraces */.Zb)(host.site);
+	const { record } = await (0,host_restore/* readRestoreHostFacts */.X0)(host.site);
 	if (!(0,restore_record/* isRestoreUnfinished */.sz)(record) || record?.phase === 'begun')
 		return;
 	throw new src_failure/* Failure */.HR({
@@ -3561,7 +3601,7 @@ const waitForOldMembers = async (context, started) => {
 		timeoutMs: timeToJoin(context),
 		everyMs: cancel_restore_POLL_INTERVAL_MS,
 		signal: context.signal,
-		onWaiting: (waiting) => context.live.set(`waiting for ${(0,apply_context/* namesOfHosts */.Z2)(waiting)} to serve`),
+		onWaiting: (waiting) => context.activity.set(`waiting for ${(0,apply_context/* namesOfHosts */.Z2)(waiting)} to serve`),
 	});
 };
 
@@ -3591,19 +3631,19 @@ const CERTIFICATE_WORDING = {
 	notConfirmed: () => 'its new certificate is served but could not be confirmed',
 	timerActs: () => 'rolls back to the old certificate automatically',
 };
-const swapWording = ({ task }) => (task.act === 'renew' ? CERTIFICATE_WORDING : FILES_WORDING);
-const armAndSwap = async (engine, member, view, beforeSwap) => {
+const swapWording = ({ task }) => (task.kind === 'renew' ? CERTIFICATE_WORDING : FILES_WORDING);
+const startTimerAndSwap = async (engine, member, view, beforeSwap) => {
 	const { driver, policy } = engine;
 	const seconds = Math.ceil((policy.timeoutMs + policy.soakMs + SLACK_MS) / 1000);
 	const pending = {
 		member,
 		version: findMember(view, member)?.status?.version,
-		armedUntil: driver.now() + seconds * 1000,
+		rollbackAt: driver.now() + seconds * 1000,
 	};
 	pending.pid = await stepOrRollBack(engine, pending, {
 		phase: 'arm',
 		what: 'the rollback timer on its host could not be started',
-		call: () => driver.arm(member, seconds),
+		call: () => driver.startRollbackTimer(member, seconds),
 	});
 	if (engine.cancelledAt === undefined)
 		await beforeSwap?.(pending);
@@ -3612,7 +3652,7 @@ const armAndSwap = async (engine, member, view, beforeSwap) => {
 	await stepOrRollBack(engine, pending, {
 		phase: 'swap',
 		what: swapWording(engine).notSwapped,
-		call: () => driver.swap(member),
+		call: () => driver.swapFiles(member),
 	});
 	return pending;
 };
@@ -3631,7 +3671,7 @@ const stepOrRollBack = async (engine, pending, { phase, what, call, wasRestarted
 	}
 };
 const confirmSwap = async (engine, pending, confirmation) => {
-	const { member, armedUntil } = pending;
+	const { member, rollbackAt } = pending;
 	const wording = swapWording(engine);
 	enterPhase(engine, member, 'confirm');
 	const outcome = await sendConfirmation(engine, pending, confirmation);
@@ -3646,7 +3686,7 @@ const confirmSwap = async (engine, pending, confirmation) => {
 		member,
 		wasTouched: true,
 		why: 'its host did not answer',
-		state: `unless the confirmation reached it, its host ${wording.timerActs(armedUntil - engine.driver.now())}`,
+		state: `unless the confirmation reached it, its host ${wording.timerActs(rollbackAt - engine.driver.now())}`,
 	});
 };
 
@@ -3668,7 +3708,7 @@ const nextRenewal = (view, task, done, unhealthy) => {
 	const waiting = task.members.filter(({ name, needsChange }) => needsChange && !done.includes(name));
 	if (waiting.length === 0)
 		return { kind: 'finished' };
-	const cutOff = waiting.find(({ name, cutOff }) => cutOff === true && !isHostUnreachable(view, name));
+	const cutOff = waiting.find(({ name, isCertRejected }) => isCertRejected === true && !isHostUnreachable(view, name));
 	if (cutOff)
 		return { kind: 'next', member: cutOff.name };
 	const blocker = unhealthy.find(({ member }) => unhealthy.length > 1 || !waiting.some(({ name }) => name === member));
@@ -3686,7 +3726,7 @@ const renewMember = async (engine, turn, verify) => {
 	const { member } = turn;
 	const { driver } = engine;
 	const view = await gateBeforeRenewal(engine, turn);
-	const pending = await armAndSwap(engine, member, view);
+	const pending = await startTimerAndSwap(engine, member, view);
 	if (engine.cancelledAt === undefined && findMember(view, member)?.mainPid === 0) {
 		const call = () => driver.restart(member);
 		await stepOrRollBack(engine, pending, { phase: 'restart', what: `${member} could not be started`, call });
@@ -3702,10 +3742,10 @@ const renewMember = async (engine, turn, verify) => {
 		journalEntry: 'certificate renewed, without a restart',
 		isSoaked: true,
 	});
-	engine.changed.push(member);
+	engine.finishedMembers.push(member);
 	endPhase(engine, true);
 };
-const wasCutOff = ({ task }, member) => task.members.some(({ name, cutOff }) => name === member && cutOff === true);
+const wasCutOff = ({ task }, member) => task.members.some(({ name, isCertRejected }) => name === member && isCertRejected === true);
 const gateBeforeRenewal = async (engine, { member, unhealthy }) => {
 	enterPhase(engine, member, 'gate');
 	const until = engine.driver.now() + engine.policy.timeoutMs;
@@ -3719,7 +3759,7 @@ const gateBeforeRenewal = async (engine, { member, unhealthy }) => {
 		return view;
 	throw rolloutFailure(engine, {
 		what: `the cluster is not healthy, so the certificate of ${member} was not replaced`,
-		...refusalFacts(verdict),
+		...failedCheckFacts(verdict),
 	});
 };
 const verifyOrRollBack = async (engine, turn, pending, verify) => {
@@ -3740,10 +3780,10 @@ const hadNoHandshake = (error) => (0,src_failure/* errorChain */.eB)(error).some
 const verifyWithRetries = async (engine, { member, unhealthy }, pending, verify) => {
 	const { driver, policy, task } = engine;
 	const timeoutMs = wasCutOff(engine, member) ? policy.timeoutMs : Math.min(VERIFY_MS, policy.timeoutMs);
-	const until = Math.min(driver.now() + timeoutMs, pending.armedUntil - RESERVE_MS);
+	const until = Math.min(driver.now() + timeoutMs, pending.rollbackAt - ROLLBACK_MARGIN_MS);
 	const peers = task.members
 		.map(({ name }) => name)
-		.filter((name) => name !== member && (engine.changed.includes(name) || !isUnfitAsPeer(engine, unhealthy, name)));
+		.filter((name) => name !== member && (engine.finishedMembers.includes(name) || !isUnfitAsPeer(engine, unhealthy, name)));
 	// The cluster ID is empty if there was no quorum, and the client port then serves nothing.
 	return retry(engine, () => verify(member, { peers, serves: task.clusterId !== '' }), {
 		shouldStop: () => engine.cancelledAt !== undefined || driver.now() + policy.pollMs > until,
@@ -3758,18 +3798,18 @@ const soakOrRollBack = async (engine, { member, unhealthy }, pending, before) =>
 	enterPhase(engine, member, 'soak');
 	const checkItself = steadyMemberCheck(engine, { ...memberRequirements(engine, member), process }, unhealthy);
 	const checkOthers = clusterCheckExcept(engine, [member, ...unhealthy]);
-	const until = Math.min(driver.now() + policy.timeoutMs + policy.soakMs, pending.armedUntil - RESERVE_MS);
+	const until = Math.min(driver.now() + policy.timeoutMs + policy.soakMs, pending.rollbackAt - ROLLBACK_MARGIN_MS);
 	const { verdict, view, cancelled } = await waitFor(engine, (latest, index) => {
 		const verdict = checkItself(latest, index);
 		return verdict.ok ? checkOthers(latest, index) : verdict;
-	}, { until, steadyMs: policy.soakMs, queryHosts: [member], onCancel: 'finish' });
+	}, { until, soakMs: policy.soakMs, queryHosts: [member], onCancel: 'finish' });
 	if (verdict.ok)
 		return;
 	throw await rollBackAndExplain(engine, pending, {
 		what: cancelled
 			? `${(0,abort/* describeAbort */.e$)(engine.signal)} before it was confirmed`
 			: `${member} did not stay healthy with its new certificate`,
-		...(cancelled ? {} : { why: describeRefusal(verdict, member), blamedMember: verdict.member }),
+		...(cancelled ? {} : { why: describeFailedCheck(verdict, member), blamedMember: verdict.member }),
 		view,
 		wasRestarted: false,
 	});
@@ -3786,13 +3826,13 @@ const RENEW_RULES = {
 };
 const createRenewalEngine = (verify) => defineEngine(async (engine) => {
 	await resolveUnconfirmedMembers(engine, 'continue');
-	await oneByOne(engine, (turn) => renewMember(engine, turn, verify));
+	await takeTurns(engine, (turn) => renewMember(engine, turn, verify));
 	await verifyAfterRenewal(engine);
 	return successResult(engine);
 });
 const verifyAfterRenewal = async (engine) => {
 	const { driver, policy, task } = engine;
-	if (engine.changed.length === 0)
+	if (engine.finishedMembers.length === 0)
 		return;
 	enterPhase(engine, '', 'whole cluster');
 	const { verdict, cancelled } = await waitFor(engine, (view, index) => checkRenewed(engine, view, index), {
@@ -3803,18 +3843,18 @@ const verifyAfterRenewal = async (engine) => {
 	if (verdict.ok)
 		return;
 	if (task.clusterId === '')
-		return driver.say(`the new certificates are served, but ${describeRefusal(verdict)}`);
+		return driver.say(`the new certificates are served, but ${describeFailedCheck(verdict)}`);
 	throw rolloutFailure(engine, {
 		what: 'the new certificates are served, but the cluster is not healthy',
-		...refusalFacts(verdict),
+		...failedCheckFacts(verdict),
 	});
 };
 const checkRenewed = (engine, view, leaderIndex) => {
 	const { task, rules } = engine;
-	const hasRepaired = task.members.some(({ name, cutOff }) => cutOff === true && engine.changed.includes(name));
+	const hasRepaired = task.members.some(({ name, isCertRejected }) => isCertRejected === true && engine.finishedMembers.includes(name));
 	if (!hasRepaired)
 		return clusterCheckExcept(engine, [])(view, leaderIndex);
-	for (const name of engine.changed) {
+	for (const name of engine.finishedMembers) {
 		const clusterId = task.clusterId || (findMember(view, name)?.status?.clusterId ?? '');
 		const verdict = rules.checkMember(view, { ...memberRequirements(engine, name), clusterId });
 		if (!verdict.ok)
@@ -3897,15 +3937,18 @@ const startLearnerAndCatchUp = async (engine, member, { before, isRunning }) => 
 	}
 };
 const assertCaughtUp = async (engine, member) => {
-	const { view, index } = await observe(engine, []);
-	const verdict = learnerCheck(engine, member)(view, index);
+	const { view, leaderIndex } = await observe(engine, []);
+	const verdict = learnerCheck(engine, member)(view, leaderIndex);
 	if (!verdict.ok)
 		throw new Error(verdict.reason);
 };
-const hasExited = ({ verdict }) => !verdict.ok && verdict.final && verdict.condition === 'service runs';
+const hasExited = ({ verdict }) => !verdict.ok && verdict.isPermanent && verdict.condition === 'service runs';
 const learnerCheck = (engine, member) => (view, index) => isLearnerRejectingAuth(findMember(view, member))
 	? { ok: true }
-	: engine.rules.checkMember(asVoter(view, member), { ...memberRequirements(engine, member), index });
+	: engine.rules.checkMember(asVoter(view, member), {
+		...memberRequirements(engine, member),
+		leaderIndex: index,
+	});
 const isLearnerRejectingAuth = (member) => member?.reason.includes('not supported for learner') === true;
 const asVoter = (view, name) => ({
 	...view,
@@ -3915,9 +3958,9 @@ const asVoter = (view, name) => ({
 });
 const createJoinEngine = (afterPromotion, beforePromotion) => defineEngine(async (engine) => {
 	const { driver } = engine;
-	await oneByOne(engine, (turn) => changeMemberWithChecks(engine, turn, async (_, { member }, view) => {
+	await takeTurns(engine, (turn) => changeMemberWithChecks(engine, turn, async (_, { member }, view) => {
 		const id = await joinMember(engine, member, view, beforePromotion);
-		engine.changed.push(member);
+		engine.finishedMembers.push(member);
 		const logDeferred = (error) => driver.say(`${member}: left to the next run: ${(0,src_failure/* errorSentence */.O8)(error)}`);
 		await afterPromotion(member).catch(logDeferred);
 		await driver.audit(member, `${roll_history/* JOINED_ENTRY */.lP} as member ${id}`).catch(logDeferred);
@@ -3959,14 +4002,14 @@ const soakNewVoter = async (engine, member) => {
 		throw cancelledBefore(engine, `${member} was seen to stay healthy; it is a voter now`);
 	throw rolloutFailure(engine, {
 		what: `${member} was promoted to a voter but is not healthy`,
-		...refusalFacts(verdict),
+		...failedCheckFacts(verdict),
 		member,
 		state: 'it remains a member, and the others are unchanged',
 	});
 };
-const createMoveEngine = (move) => defineEngine(async (engine) => {
+const createDataMoveEngine = (move) => defineEngine(async (engine) => {
 	refuseDowntime(engine);
-	await oneByOne(engine, (turn) => changeMemberWithChecks(engine, turn, async (_, { member }) => {
+	await takeTurns(engine, (turn) => changeMemberWithChecks(engine, turn, async (_, { member }) => {
 		enterPhase(engine, member, 'move');
 		try {
 			await move(member, () => chooseCoordinator(engine, member));
@@ -3980,32 +4023,32 @@ const createMoveEngine = (move) => defineEngine(async (engine) => {
 				cause,
 			});
 		}
-		engine.driver.noteRestart(member);
-		engine.changed.push(member);
+		engine.driver.rememberRestart(member);
+		engine.finishedMembers.push(member);
 	}));
 	return successResult(engine);
 });
 const removeEngine = defineEngine(async (engine) => {
-	await oneByOne(engine, (turn) => changeMemberWithChecks(engine, turn, removeMember));
+	await takeTurns(engine, (turn) => changeMemberWithChecks(engine, turn, removeMember));
 	return successResult(engine);
 });
 const removeMember = async (engine, { member, unhealthy }) => {
 	const { driver, task } = engine;
-	const id = task.members.find(({ name }) => name === member)?.leaves ?? '';
+	const id = task.members.find(({ name }) => name === member)?.leavingId ?? '';
 	await retryRequest(engine, member, {
 		phase: 'remove',
 		what: `${member} could not be removed from the member list`,
 		state: 'unless the answer was lost, it is still a member',
 		send: async () => {
 			// Another member may have gone down since the gate, especially before a retry.
-			const { view, index } = await observe(engine);
-			const others = clusterCheckExcept(engine, [...unhealthy, member])(view, index);
+			const { view, leaderIndex } = await observe(engine);
+			const others = clusterCheckExcept(engine, [...unhealthy, member])(view, leaderIndex);
 			if (!others.ok)
 				throw new Error(others.reason);
 			return driver.remove(id, await chooseCoordinator(engine, member));
 		},
 	});
-	engine.changed.push(member);
+	engine.finishedMembers.push(member);
 };
 const nextChange = (view, { members }, done, unhealthy) => {
 	const waiting = members
@@ -4019,7 +4062,7 @@ const nextChange = (view, { members }, done, unhealthy) => {
 	const next = waiting.find((name) => unhealthyInCluster.some(({ member }) => member === name)) ??
 		waiting.find((name) => name !== leader) ??
 		waiting[0];
-	const blocker = unhealthyInCluster.find(({ member }) => member !== next && taskFor(member).leaves === undefined);
+	const blocker = unhealthyInCluster.find(({ member }) => member !== next && taskFor(member).leavingId === undefined);
 	return blocker ? { kind: 'blocked', ...blocker } : { kind: 'next', member: next };
 };
 const MEMBER_RULES = { ...DEFAULT_RULES, nextMember: nextChange };
@@ -4060,10 +4103,10 @@ const swapAndRestart = async (engine, turn, view) => {
 			next,
 		});
 	}
-	const moves = engine.task.members.find(({ name }) => name === member)?.moves;
+	const moves = engine.task.members.find(({ name }) => name === member)?.peerUrlChange;
 	// Changing the member list needs a quorum, which may only return with this restart.
 	const hasQuorum = servingVoters(engine, view).length > 0;
-	const pending = await armAndSwap(engine, member, view, async (armed) => {
+	const pending = await startTimerAndSwap(engine, member, view, async (armed) => {
 		if (moves && hasQuorum)
 			await updatePeerUrlBeforeRestart(engine, armed, moves);
 	});
@@ -4078,7 +4121,7 @@ const swapAndRestart = async (engine, turn, view) => {
 	await gateAndConfirm(engine, turn, pending, required);
 	if (moves && !hasQuorum)
 		await updatePeerUrlAfterRestart(engine, member, moves);
-	engine.changed.push(member);
+	engine.finishedMembers.push(member);
 };
 const updatePeerUrlBeforeRestart = async (engine, pending, { id, from, to }) => {
 	const { member, version } = pending;
@@ -4108,7 +4151,7 @@ const restoreOldAddress = async (engine, member, { id, from, to }) => {
 const checkBeforeRestart = async (engine, turn, pending) => {
 	const { driver, policy, task } = engine;
 	const what = `${turn.member} was not restarted`;
-	const restartBy = pending.armedUntil - policy.timeoutMs - policy.soakMs - RESERVE_MS;
+	const restartBy = pending.rollbackAt - policy.timeoutMs - policy.soakMs - ROLLBACK_MARGIN_MS;
 	const until = Math.min(driver.now() + policy.timeoutMs, restartBy);
 	const wait = { until, queryHosts: [turn.member] };
 	// A member that was down at the start of its turn may serve again. All others must then be healthy.
@@ -4127,7 +4170,7 @@ const checkBeforeRestart = async (engine, turn, pending) => {
 	if (!verdict.ok)
 		throw await rollBackAndExplain(engine, pending, {
 			...notRestarted,
-			why: describeRefusal(verdict),
+			why: describeFailedCheck(verdict),
 			blamedMember: verdict.member,
 		});
 	const crash = findCrashBlocker(engine, turn);
@@ -4158,11 +4201,11 @@ const gateAndConfirm = async (engine, turn, pending, required) => {
 	const check = steadyMemberCheck(engine, required, turn.unhealthy);
 	enterPhase(engine, member, 'join');
 	const onPass = (at) => enterPhase(engine, member, 'soak', at);
-	const until = Math.min(driver.now() + policy.timeoutMs + policy.soakMs, pending.armedUntil - RESERVE_MS);
+	const until = Math.min(driver.now() + policy.timeoutMs + policy.soakMs, pending.rollbackAt - ROLLBACK_MARGIN_MS);
 	// Once the last member of a minor upgrade serves, the cluster may reject the old version. That member is
 	// confirmed first and soaked afterwards.
 	const isLast = task.minorUpgrade && remainingMembers(engine).length === 1;
-	const soak = isLast ? {} : { steadyMs: policy.soakMs };
+	const soak = isLast ? {} : { soakMs: policy.soakMs };
 	const common = { queryHosts: [member], onCancel: 'finish', onPass };
 	const waited = await waitFor(engine, check, { ...common, until, ...soak });
 	if (!waited.verdict.ok)
@@ -4176,10 +4219,10 @@ const gateAndConfirm = async (engine, turn, pending, required) => {
 	await (isLast ? send() : callKeepingCachedView(engine, send));
 	if (!isLast)
 		return markConfirmedInCache(engine, member);
-	const wait = { until: driver.now() + policy.timeoutMs + policy.soakMs, steadyMs: policy.soakMs };
+	const wait = { until: driver.now() + policy.timeoutMs + policy.soakMs, soakMs: policy.soakMs };
 	const soaked = await waitFor(engine, check, { ...common, ...wait });
 	if (soaked.cancelled && !soaked.verdict.ok) {
-		engine.changed.push(member);
+		engine.finishedMembers.push(member);
 		throw cancelledBefore(engine, `the soak of ${member} was over`);
 	}
 	if (!soaked.verdict.ok) {
@@ -4196,11 +4239,11 @@ const gateAndConfirm = async (engine, turn, pending, required) => {
 };
 const requirePeersWithTls = async (engine, turn, pending) => {
 	const { members } = engine.task;
-	const { moves } = members.find(({ name }) => name === turn.member) ?? {};
-	if (!moves || !(0,cluster_member/* isPlainUrl */.Aj)(moves.from) || (0,cluster_member/* isPlainUrl */.Aj)(moves.to))
+	const { peerUrlChange } = members.find(({ name }) => name === turn.member) ?? {};
+	if (!peerUrlChange || !(0,cluster_member/* isPlainUrl */.Aj)(peerUrlChange.from) || (0,cluster_member/* isPlainUrl */.Aj)(peerUrlChange.to))
 		return;
 	const others = members.filter(({ name }) => name !== turn.member && !turn.unhealthy.includes(name)).length;
-	const call = () => requireConnectedPeers(engine, turn.member, others, pending.armedUntil - RESERVE_MS);
+	const call = () => requireConnectedPeers(engine, turn.member, others, pending.rollbackAt - ROLLBACK_MARGIN_MS);
 	await stepOrRollBack(engine, pending, {
 		phase: 'prove',
 		what: PEERS_CANNOT_CONNECT,
@@ -4213,7 +4256,9 @@ const rollbackReason = ({ policy, signal }, member, waited) => {
 	if (cancelled)
 		return { what: `${(0,abort/* describeAbort */.e$)(signal)} before it was confirmed`, view };
 	const why = verdict.ok ? '' : verdict.reason;
-	const timeLimit = !verdict.ok && verdict.final ? '' : ` within ${Math.round(policy.timeoutMs / 1000)} s (health-timeout)`;
+	const timeLimit = !verdict.ok && verdict.isPermanent
+		? ''
+		: ` within ${Math.round(policy.timeoutMs / 1000)} s (health-timeout)`;
 	return { what: `${member} did not become healthy after its restart${timeLimit}`, why, view };
 };
 const rollingRestartEngine = defineEngine((engine) => restartAll(engine));
@@ -4226,7 +4271,7 @@ const restartAll = async (engine) => {
 	if (remainingMembers(engine).length === 0)
 		return successResult(engine);
 	refuseDowntime(engine);
-	await oneByOneWithSameData(engine, 'before the rolling restart', async (turn) => {
+	await compareDataThenTakeTurns(engine, 'before the rolling restart', async (turn) => {
 		if (engine.task.minorUpgrade && remainingMembers(engine).length === 1)
 			await checkBeforeLastMember(engine, turn.unhealthy);
 		await changeMemberWithChecks(engine, turn, swapAndRestart);
@@ -4297,17 +4342,17 @@ var certificates = __webpack_require__(39175);
 
 
 
-const issueAdoptedPairs = ({ desired, observed, materials, startedAt }, member) => Promise.all((0,certificates/* adoptedRenewal */.Y)(desired, (0,state_hosts/* hostOf */.w4)(observed, member), observed.hosts, startedAt).pairs.map(async ({ role, key, certificate, request }) => ({
+const issueAdoptedPairs = ({ desired, observed, fileProvider, startedAt }, member) => Promise.all((0,certificates/* adoptedRenewal */.Y)(desired, (0,state_hosts/* hostOf */.w4)(observed, member), observed.hosts, startedAt).pairs.map(async ({ role, key, certificate, request }) => ({
 	role,
 	keyPath: key.path,
 	certificatePath: certificate.path,
-	...(await materials.issue(member, request)),
+	...(await fileProvider.issue(member, request)),
 })));
 const issueNewPairs = async (context, { member, site }) => {
 	if (site.layout.adopted) {
 		return Object.fromEntries((await issueAdoptedPairs(context, member)).map((pair) => [pair.role, pair]));
 	}
-	const pair = await context.materials.certificateFor(member);
+	const pair = await context.fileProvider.certificateFor(member);
 	return { server: pair, peer: pair };
 };
 const stageAdoptedPairs = async (context, { member, site }) => {
@@ -4374,7 +4419,7 @@ class TestRestoreFailure extends src_failure/* Failure */.HR {
 const DAMAGED_KIND = 'snapshot-damaged';
 const DAMAGED_ADVICE = 'the database of that member is damaged, and it would not start again either: replace that member if others are intact, and otherwise restore an earlier snapshot';
 const requireTestRestoreMatches = async (snapshot) => {
-	const { site, access, scratchPair, saved, revision, freshness, verify, stepMs } = snapshot;
+	const { site, access, createScratchKeyPair, temporaryPath, revision, freshness, verify, stepMs } = snapshot;
 	const fail = (why, step, kinds) => new TestRestoreFailure({
 		kinds,
 		what: 'the test restore of the snapshot failed',
@@ -4393,16 +4438,21 @@ const requireTestRestoreMatches = async (snapshot) => {
 	if (!memberHash.ok)
 		throw fail(`its member returned no hash of its keys: ${memberHash.reason}`, src_failure/* RETRY */.p6);
 	const { compactRevision } = memberHash.value;
-	const explain = ({ why, isRejected, step }) => {
+	const explain = ({ why, isRejected, nextStep }) => {
 		if (!isRejected) {
 			const otherwise = verify === 'restore' ? { next: 'fix that, or set snapshot-verify to digest' } : (0,src_failure/* retryAfter */.P9)('fix that');
-			return fail(`it could not be tested: ${why}`, step ?? otherwise);
+			return fail(`it could not be tested: ${why}`, nextStep ?? otherwise);
 		}
 		return (0,snapshots/* isDamagedSnapshotError */.M2)(why)
 			? fail(`etcd does not start on it: ${why}`, { next: DAMAGED_ADVICE }, [DAMAGED_KIND])
 			: fail(`etcd does not start on it: ${why}`, (0,src_failure/* retryAfter */.P9)('check the disk there (dmesg)'));
 	};
-	const request = { path: saved, pair: await scratchPair(), stepMs, explain };
+	const request = {
+		path: temporaryPath,
+		tlsPair: await createScratchKeyPair(),
+		readTimeoutMs: stepMs,
+		explain,
+	};
 	const restored = await (0,scratch_member/* withNewSnapshotRestored */.T0)(site, request, async (etcdctl) => {
 		// A hash covers what the last compaction left. The command fails harmlessly if that was already done.
 		if (BigInt(compactRevision) > 0n)
@@ -4412,7 +4462,7 @@ const requireTestRestoreMatches = async (snapshot) => {
 	const scratch = restored.ok ? restored.value[0] : undefined;
 	if (scratch === undefined) {
 		const why = restored.ok ? 'the temporary etcd returned no hash' : restored.reason;
-		throw explain({ why, isRejected: false, step: undefined });
+		throw explain({ why, isRejected: false, nextStep: undefined });
 	}
 	const difference = restoreDifference(memberHash.value, scratch, at);
 	if (difference !== undefined)
@@ -4434,7 +4484,7 @@ const restoreDifference = (member, scratch, at) => {
 		: `the restored keys hash to ${scratch.hash}, and those of its member to ${member.hash}, at the same revision`;
 };
 const requireSnapshotMatchesMember = async (snapshot, { before, after }) => {
-	const { site, access, saved, revision, verify, stepMs } = snapshot;
+	const { site, access, temporaryPath, revision, verify, stepMs } = snapshot;
 	const fail = (what, why, step) => new src_failure/* Failure */.HR({ what, where: site.member, why, state: 'no member was touched', ...step });
 	const valueOrThrow = (answer) => {
 		if (answer.ok)
@@ -4455,10 +4505,10 @@ const requireSnapshotMatchesMember = async (snapshot, { before, after }) => {
 			? requireTestRestoreMatches({ ...snapshot, freshness })
 			: undefined;
 	}
-	throw fail('the snapshot does not match the data of its member', freshness.wrong, (0,src_failure/* retryAfter */.P9)(`check whether another program writes to ${(0,cluster_paths/* parentOf */.gN)((0,cluster_paths/* parentOf */.gN)(saved))} or has replaced etcdctl on that host`));
+	throw fail('the snapshot does not match the data of its member', freshness.wrong, (0,src_failure/* retryAfter */.P9)(`check whether another program writes to ${(0,cluster_paths/* parentOf */.gN)((0,cluster_paths/* parentOf */.gN)(temporaryPath))} or has replaced etcdctl on that host`));
 };
 const readStatusOn = async (site, access) => (0,replies/* statusAnswer */.p6)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointStatus */.WR)(access)), access.endpoint);
-const MIN_SAVE_RATE = 1_000_000;
+const MIN_SAVE_BYTES_PER_S = 1_000_000;
 const PACED_FROM_BYTES = 32 * 1024 ** 2;
 const UNTOUCHED = 'no member was touched';
 const requireHealthySource = async (site, access) => {
@@ -4481,7 +4531,7 @@ const searchForDamage = (snapshot) => requireTestRestoreMatches({ ...snapshot, f
 		throw error;
 	return { unchecked: `no test restore showed that etcd can read it (${error.facts.why})` };
 });
-const takeSnapshot = async ({ site, cleanupSite, access, scratchPair, status }, { dir, verify, deletes, compared, record: requestedRecord }, now) => {
+const takeSnapshot = async ({ site, cleanupSite, access, createScratchKeyPair, status }, { dir, verify, pathsToDelete, compared, record: requestedRecord }, now) => {
 	await requireHealthySource(site, access);
 	const saved = await (0,host_snapshot/* prepareSnapshot */.s5)(site, dir, (0,cluster_sizes/* spaceForSnapshot */.QR)(status.dbSize, verify), temporary/* MARKER_DIR */.$);
 	const valueOrThrow = (what, answer) => {
@@ -4498,14 +4548,14 @@ const takeSnapshot = async ({ site, cleanupSite, access, scratchPair, status }, 
 		});
 	};
 	try {
-		const stepMs = (0,cluster_sizes/* timeForBytes */.iR)(status.dbSize, MIN_SAVE_RATE);
+		const stepMs = (0,cluster_sizes/* timeForBytes */.iR)(status.dbSize, MIN_SAVE_BYTES_PER_S);
 		const save = (0,api_etcdctl/* snapshotSave */.ol)({ ...access, commandTimeoutMs: stepMs }, saved);
 		const saving = status.dbSize < PACED_FROM_BYTES ? (0,etcdctl/* runEtcdctl */.Rk)(site, save) : (0,etcdctl/* saveSnapshotPaced */.rv)(site, saved, save);
 		valueOrThrow('cannot save a snapshot', (0,replies/* toAnswer */.Gl)(await saving, String));
 		const [checked, statusAfter] = await Promise.all([(0,host_snapshot/* checkSnapshot */.Po)(site, saved), readStatusOn(site, access)]);
 		const { revision, hash, totalKeys } = valueOrThrow('the snapshot cannot be read back', (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,storage_data/* snapshotStatus */.xL)(status.version, saved)), storage_data/* parseSnapshotStatus */.C7));
 		const { version } = status;
-		const snapshot = { site, access, scratchPair, saved, revision, verify, stepMs };
+		const snapshot = { site, access, createScratchKeyPair, temporaryPath: saved, revision, verify, stepMs };
 		const restoredRevision = await requireSnapshotMatchesMember(snapshot, {
 			before: status.revision,
 			after: statusAfter,
@@ -4521,7 +4571,7 @@ const takeSnapshot = async ({ site, cleanupSite, access, scratchPair, status }, 
 			proven: proven !== undefined,
 			compared: isCompared,
 		};
-		const { path, deleted } = await (0,host_snapshot/* keepSnapshot */.ic)(site, { dir, saved, name, deletes, record }, temporary/* MARKER_DIR */.$);
+		const { path, deleted } = await (0,host_snapshot/* storeSnapshot */.MW)(site, { dir, temporaryPath: saved, name, pathsToDelete, record }, temporary/* MARKER_DIR */.$);
 		return {
 			member: site.member,
 			path,
@@ -4620,7 +4670,7 @@ const etcdPollOptions = ({ desired: { health }, signal }) => ({
 	signal,
 });
 const waitForEachMember = async (context, targets, { what, doing, check }) => {
-	const { live, signal } = context;
+	const { activity, signal } = context;
 	const pollOptions = etcdPollOptions(context);
 	const reasons = new Map();
 	const isDone = async (target) => {
@@ -4628,9 +4678,9 @@ const waitForEachMember = async (context, targets, { what, doing, check }) => {
 		return reasons.set(target, await check(target)).get(target) === undefined;
 	};
 	const namesOf = (some) => some.map(({ name }) => name).join(', ');
-	const onWaiting = (waiting) => live.set(`${doing} ${namesOf(waiting)}`, PROGRESS_KEY);
+	const onWaiting = (waiting) => activity.set(`${doing} ${namesOf(waiting)}`, PROGRESS_KEY);
 	const late = await (0,poll/* pollEach */.j)(targets, isDone, { ...pollOptions, onWaiting });
-	live.clear(PROGRESS_KEY);
+	activity.clear(PROGRESS_KEY);
 	const why = late[0] && reasons.get(late[0]);
 	if (why === undefined)
 		return;
@@ -4851,7 +4901,7 @@ const ensureDowngradeEnded = async (context, members, memberCount) => {
 	return isEnabled ? 'cancelled' : isOver ? 'none' : 'unknown';
 };
 const awaitEndByLeader = async (context, members, isUniform) => {
-	const observe = () => Promise.all(members.map(({ site }) => (0,data/* readMemberRows */.eb)(site, 'quick').then(database/* isDowngradeEnabledIn */.er, () => undefined)));
+	const observe = () => Promise.all(members.map(({ site }) => (0,data/* readMemberPages */.VM)(site, 'quick').then(database/* isDowngradeEnabledIn */.er, () => undefined)));
 	const pollOptions = { ...etcdPollOptions(context), everyMs: 500 };
 	const isEnabledOn = await (0,poll/* pollUntil */.g)(observe, (all) => all.includes(false) || !isUniform, pollOptions);
 	if (isEnabledOn.includes(false) || !isUniform)
@@ -4941,11 +4991,11 @@ const stageNewLayout = async ({ desired, observed }, { member, site, unit }) => 
 	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	if (!(0,adopted/* isAdopted */.YP)(host))
 		throw new Error(`${member.name} has no layout to leave`);
-	const flags = ((0,parse_unit/* parseExecStart */.z2)(unit().settled) ?? []).slice(1);
+	const flags = ((0,parse_unit/* parseExecStart */.z2)(unit().text) ?? []).slice(1);
 	await (0,host_release/* tryFlags */.VI)(site, { binary: etcdBinary(layout), version: release.version, flags });
 	await stageUnitMigration(site, {
 		from: host.adopted.layout,
-		unit: unit().settled,
+		unit: unit().text,
 		obsolete: (0,old_unit/* obsoleteFiles */.jR)(host, layout),
 	});
 };
@@ -4995,7 +5045,7 @@ const memberQueries = ({ name, clientUrl }, site) => ({
 const queriesForUnreached = (cluster, reached, site) => cluster.members
 	.filter((row) => !reached.some(({ peerUrl }) => (0,cluster_member/* hasPeerAddress */.l0)(row, peerUrl)))
 	.flatMap(({ name, clientUrls: [clientUrl] }) => clientUrl === undefined ? [] : memberQueries({ name, clientUrl }, site));
-const answeringFirst = (members, cluster) => {
+const sortResponsiveFirst = (members, cluster) => {
 	const answered = ({ name }) => cluster?.statuses?.some(({ member }) => member === name) === true;
 	return [...members.filter(answered), ...members.filter((peer) => !answered(peer))];
 };
@@ -5098,7 +5148,7 @@ async function* otherVotersLeaderLast(others, source, reasons) {
 // EXTERNAL MODULE: ./src/plan/warnings/v2-keys.ts
 var v2_keys = __webpack_require__(29126);
 // EXTERNAL MODULE: ./src/time/live.ts
-var time_live = __webpack_require__(9159);
+var live = __webpack_require__(9159);
 ;// CONCATENATED MODULE: ./src/apply/stages/snapshot.ts
 
 
@@ -5136,7 +5186,7 @@ const requireSameDataAsOthers = async ({ desired, observed, hosts, plan }, { mem
 		...(cluster ? queriesForUnreached(cluster, reached, sourceSite) : []),
 	];
 	const others = witnesses.filter((witness) => witness.name !== name);
-	const compared = await compareSnapshotSource(witnesses.find((witness) => witness.name === name), answeringFirst(others, observed.cluster), { voters: witnesses.length });
+	const compared = await compareSnapshotSource(witnesses.find((witness) => witness.name === name), sortResponsiveFirst(others, observed.cluster), { voters: witnesses.length });
 	if (compared.kind !== 'differ')
 		return compared;
 	throw new src_failure/* Failure */.HR({
@@ -5148,7 +5198,7 @@ const requireSameDataAsOthers = async ({ desired, observed, hosts, plan }, { mem
 	});
 };
 const takeAndLogSnapshot = async (context, host, { deletes = [], keeps }) => {
-	const { desired, say, live, startedAt } = context;
+	const { desired, say, activity, startedAt } = context;
 	const { member, currentMember, site } = host;
 	const compared = await requireSameDataAsOthers(context, host);
 	const access = { endpoint: currentMember.clientUrl };
@@ -5168,16 +5218,16 @@ const takeAndLogSnapshot = async (context, host, { deletes = [], keeps }) => {
 		site,
 		cleanupSite,
 		access,
-		scratchPair: context.materials.scratchPair,
+		createScratchKeyPair: context.fileProvider.createScratchKeyPair,
 		status: answer.value,
 	};
-	live.set(`taking a snapshot of ${member.name}, whose database has ${(0,format/* formatByteProgress */.d9)(answer.value.dbSize, undefined)}`, snapshot_PROGRESS_KEY);
+	activity.set(`taking a snapshot of ${member.name}, whose database has ${(0,format/* formatByteProgress */.d9)(answer.value.dbSize, undefined)}`, snapshot_PROGRESS_KEY);
 	const { dir, verify, keep: count, isKeepOmitted } = desired.snapshot;
 	const keep = isKeepOmitted ? keeps : { count, time: startedAt.toISOString() };
 	const record = { takenBy: desired.operation, ...(keep && { keep }) };
-	const request = { dir, verify, compared, record, deletes: deletes.map(({ path }) => path) };
+	const request = { dir, verify, compared, record, pathsToDelete: deletes.map(({ path }) => path) };
 	const taken = await takeSnapshot(source, request, startedAt);
-	live.clear(snapshot_PROGRESS_KEY);
+	activity.clear(snapshot_PROGRESS_KEY);
 	// The last line of a backup has the path and the revision.
 	if (desired.operation === 'backup')
 		say(`snapshot of ${taken.member}: ${taken.size} bytes`);
@@ -5202,15 +5252,15 @@ const takeAndLogSnapshot = async (context, host, { deletes = [], keeps }) => {
 	return { ...taken, unchecked: [...taken.unchecked, ...v2Warnings.map(message/* renderMessage */.e4)] };
 };
 const snapshot_PROGRESS_KEY = 'snapshot';
-const downloadSnapshot = async ({ desired: { snapshot: policy }, say, warn, live, encrypt }, { site }, { path, sha256, size }) => {
+const downloadSnapshot = async ({ desired: { snapshot: policy }, say, warn, activity, encrypt }, { site }, { path, sha256, size }) => {
 	if (policy.download === '')
 		return undefined;
 	await (0,external_node_fs_promises_.mkdir)(policy.download, { recursive: true });
 	const isEncrypted = policy.encryptTo.length > 0;
 	const to = (0,external_node_path_.join)(policy.download, `${(0,external_node_path_.basename)(path)}${isEncrypted ? '.age' : ''}`);
-	const logProgress = (0,time_live/* makeDownloadLogger */.Dk)((0,external_node_path_.basename)(to), say);
+	const logProgress = (0,live/* makeDownloadLogger */.Dk)((0,external_node_path_.basename)(to), say);
 	const onProgress = (bytes) => {
-		live.set(`copying ${(0,external_node_path_.basename)(to)}: ${(0,format/* formatByteProgress */.d9)(bytes, size)}`, snapshot_PROGRESS_KEY);
+		activity.set(`copying ${(0,external_node_path_.basename)(to)}: ${(0,format/* formatByteProgress */.d9)(bytes, size)}`, snapshot_PROGRESS_KEY);
 		logProgress(bytes, size);
 	};
 	const copy = await (0,host_snapshot/* fetchFile */.t2)(site, {
@@ -5222,7 +5272,7 @@ const downloadSnapshot = async ({ desired: { snapshot: policy }, say, warn, live
 		warn,
 		encrypt: isEncrypted ? encrypt : undefined,
 	});
-	live.clear(snapshot_PROGRESS_KEY);
+	activity.clear(snapshot_PROGRESS_KEY);
 	say(`copied to ${copy}${isEncrypted ? ', encrypted' : ''}`);
 	return copy;
 };
@@ -5332,13 +5382,13 @@ const explainConnectionError = (connecting, who) => connecting.catch((error) => 
 const renewCertificatesBeforeRestarts = (items, context) => renewPairs(items, context, []);
 const renewCertificatesAfterRestarts = (items, context) => renewPairs(items, context, (0,stage/* membersIn */.Jp)(context.plan.stages, 'roll'));
 const renewPairs = async (items, context, restarted) => {
-	const { desired, materials, cleanupSites, say } = context;
+	const { desired, fileProvider, cleanupSites, say } = context;
 	const caOf = peerCaLookup(context, restarted);
 	const renewing = (0,apply_context/* hostsOfItems */.hP)(context, items);
 	const stageOne = async (host) => {
 		if (host.site.layout.adopted)
 			return (0,staged_files/* stageNext */.cT)(host.site, {}).then(() => stageAdoptedPairs(context, host));
-		const pair = await materials.certificateFor(host.member);
+		const pair = await fileProvider.certificateFor(host.member);
 		await requireEtcdAcceptsNewPair(context, host, pair, { caPem: caOf(host.member.name) });
 		await (0,staged_files/* stageNext */.cT)(host.site, { pair });
 	};
@@ -5366,7 +5416,7 @@ const correctHosts = async (items, context) => {
 		const work = async () => {
 			await (0,files/* ensureDirectories */.m5)(site);
 			if (item.unit === true)
-				await (0,files/* putUnit */.Yj)(site, unit().settled);
+				await (0,files/* putUnit */.Yj)(site, unit().text);
 			await (0,files/* correctKeyAndEnableService */.P3)(site);
 		};
 		await (0,apply_context/* logDuration */.NQ)(context, host, 'corrected', () => correctAndCheckServing(host, work));
@@ -5406,7 +5456,7 @@ const applyRollingRestart = async (_, context) => {
 	if (result.rolled.length === 0)
 		context.say('no member needed a restart');
 };
-const stageRestarts = async (items, context) => {
+const stageFilesForRestarts = async (items, context) => {
 	await (0,apply_context/* awaitAllThenThrowFirst */.DP)((0,apply_context/* itemsWithHosts */._n)(context, items).map(({ item, host }) => (0,apply_context/* logDuration */.NQ)(context, host, 'new files staged', () => stageMember(item, context, host))));
 };
 const stageMember = async ({ parts }, context, host) => {
@@ -5422,16 +5472,16 @@ const stageMember = async ({ parts }, context, host) => {
 	await (0,apply_context/* awaitAllThenThrowFirst */.DP)(work);
 };
 const stageFiles = async (context, host, parts, release) => {
-	const { desired, materials } = context;
+	const { desired, fileProvider } = context;
 	const { member, site } = host;
-	const { settled: unit, config, flags } = host.unit();
+	const { text: unit, config, flags } = host.unit();
 	await (0,host_release/* tryFlags */.VI)(site, {
 		binary: etcdBinary(site.layout, release),
 		version: desired.release.version,
 		flags: flags?.map(({ name, value }) => `--${name}=${value}`) ?? ((0,parse_unit/* parseExecStart */.z2)(unit) ?? []).slice(1),
 	});
 	const renewsAdopted = parts.includes('certificate') && site.layout.adopted !== undefined;
-	const pair = parts.includes('certificate') && !renewsAdopted ? await materials.certificateFor(member) : undefined;
+	const pair = parts.includes('certificate') && !renewsAdopted ? await fileProvider.certificateFor(member) : undefined;
 	if (pair)
 		await requireEtcdAcceptsNewPair(context, host, pair, { release, caPem: desired.certificates.caPem });
 	const next = {
@@ -5621,8 +5671,8 @@ var keys_keys = __webpack_require__(56447);
 const goStringLiteral = (bytes) => `"${bytes.replace(/[^ !#-[\]-~]/g, keys_keys/* escapedByte */.AN)}"`;
 const transactionInput = (conditions, requests) => [...conditions, '', ...requests, '', '', ''].join('\n');
 const MAX_OPERATIONS = 128;
-const rangeRequestLine = ({ from, to, limit, withValues, isByValue, revision, isLocal, }) => {
-	const flags = `--limit=${limit} --rev=${revision} --keys-only=${!withValues} --consistency=${isLocal ? 's' : 'l'}`;
+const rangeRequestLine = ({ from, to, limit, withValues, isByValue, revision, isSerializable, }) => {
+	const flags = `--limit=${limit} --rev=${revision} --keys-only=${!withValues} --consistency=${isSerializable ? 's' : 'l'}`;
 	return `get ${flags}${isByValue ? ' --sort-by=VALUE' : ''} -- ${goStringLiteral(from)} ${goStringLiteral(to)}`;
 };
 const pageTransaction = (requests) => transactionInput([], requests.map(rangeRequestLine));
@@ -5700,7 +5750,7 @@ const clusterKeys = (site, access) => {
 		where: (0,run_script/* describeHost */.Ys)(site),
 		etcdctl: (args, stdin = '') => etcdctl(args, (0,as_member/* passwordLine */.A6)(site) + stdin),
 		revision: '0',
-		isLocal: false,
+		isSerializable: false,
 		maxRanges: MAX_OPERATIONS,
 	};
 };
@@ -5766,7 +5816,7 @@ const examineSnapshotEtcd = async (session, { etcdctl, status, pages, bump }) =>
 		where,
 		etcdctl,
 		revision: servedRevision,
-		isLocal: true,
+		isSerializable: true,
 		maxRanges: SNAPSHOT_MAX_TXN_OPS,
 	};
 	const hashAt = (at) => queryEndpointRow(keys, ['hashkv', `--rev=${at}`], replies/* parseEndpointHashKv */.CM);
@@ -5788,9 +5838,9 @@ const examineSnapshotEtcd = async (session, { etcdctl, status, pages, bump }) =>
 		sizeInUseBytes: dbSizeInUse,
 		release: (0,snapshot_file/* minorOfDatabase */.u$)(pages),
 		alarms: ['NOSPACE', 'CORRUPT'].filter((alarm) => errors.some((error) => error.includes(alarm))),
-		access: (0,database/* authenticationInDatabase */.hj)(pages) ?? { isOn: false, users: undefined, roles: undefined },
+		authState: (0,database/* authenticationInDatabase */.hj)(pages) ?? { isOn: false, users: undefined, roles: undefined },
 		leases: leases.size,
-		members: (0,database/* knownMembers */.ZR)(pages, '').rows,
+		members: (0,database/* membersInDatabase */.IQ)(pages, '').rows,
 	};
 	return { contents, keys };
 };
@@ -5907,7 +5957,7 @@ const writeKeys = async (items, context) => {
 		for (const { key } of puts)
 			results[outcome] = (0,keys_keys/* sampleWithKey */.gY)(results[outcome], key);
 		onWritten(results.written.count);
-		context.live.set(progress());
+		context.activity.set(progress());
 	};
 	try {
 		for await (const batch of readPutBatches(stores.snapshot, planned))
@@ -6061,10 +6111,10 @@ const loadBaseline = async (site) => {
 	const { stdout } = await runBaselineScript(site, 'read');
 	const rows = stdout.split('\n').map((line) => line.split('\t'));
 	const values = (key) => rows.find(([first]) => first === key)?.slice(1) ?? [];
-	return stdout === '' ? undefined : { excused: values('excused'), openAt: values('open') };
+	return stdout === '' ? undefined : { knownErrors: values('excused'), openEndpoints: values('open') };
 };
-const saveBaseline = async (site, { excused, openAt }) => {
-	const text = `${['excused', ...excused].join('\t')}\n${['open', ...openAt].join('\t')}\n`;
+const saveBaseline = async (site, { knownErrors, openEndpoints }) => {
+	const text = `${['excused', ...knownErrors].join('\t')}\n${['open', ...openEndpoints].join('\t')}\n`;
 	await runBaselineScript(site, 'write', text);
 };
 const deleteBaseline = async (site) => {
@@ -6095,12 +6145,12 @@ const readHostForGate = async (site) => {
 		const sockets = settings &&
 			(0,in_force/* socketsOf */.mg)(settings, 'listen-client-urls').filter(({ address }) => !(0,cluster_addresses/* isLoopbackAddress */.Ow)(address));
 		return {
-			signals: { host: { ok: true, value: host.signals } },
+			readings: { host: { ok: true, value: host.readings } },
 			listeners: sockets?.map(({ address, port }) => `${address}:${port}`),
 		};
 	}
 	catch (error) {
-		return { signals: { host: (0,signal/* unexpectedGap */.wu)((0,src_failure/* errorClause */.Y7)(error)) } };
+		return { readings: { host: (0,signal/* failedReading */.yK)((0,src_failure/* errorClause */.Y7)(error)) } };
 	}
 };
 const sshHealthHosts = (sites, memberOf) => {
@@ -6112,7 +6162,7 @@ const sshHealthHosts = (sites, memberOf) => {
 			const saved = await Promise.all(sites.map(async (site) => {
 				// All ports are tested at once, so that firewalls that drop packets cost one timeout in total.
 				const [baseline, port] = await Promise.all([loadBaseline(site), probe(memberOf(site.member))]);
-				if (!baseline?.openAt.length && port.ok && !port.value.isOpen)
+				if (!baseline?.openEndpoints.length && port.ok && !port.value.isOpen)
 					closed.add(site.member);
 				return baseline ? [[site.member, baseline]] : [];
 			}));
@@ -6123,7 +6173,7 @@ const sshHealthHosts = (sites, memberOf) => {
 				readHostForGate(siteOf(name)),
 				sites.length > 1 && !closed.has(name) ? probe(memberOf(name)) : undefined,
 			]);
-			return { ...host, signals: { ...host.signals, clientPort } };
+			return { ...host, readings: { ...host.readings, clientPort } };
 		},
 		save: (name, baseline) => saveBaseline(siteOf(name), baseline),
 		delete: (name) => deleteBaseline(siteOf(name)),
@@ -6157,23 +6207,23 @@ const observeOverSsh = async (hosts, queryHosts) => {
 		});
 	}
 	const clusterVersion = highestVersion(observations.map((each) => each.clusterVersion));
-	const reports = await (0,observe_links/* withOpenStreams */.uR)(observations.map(({ view: { name, status, peers } }) => ({
+	const reports = await (0,observe_links/* withRaftStreamPeers */.Hi)(observations.map(({ view: { name, status, connectedPeerIds } }) => ({
 		name,
 		memberId: status?.memberId ?? '',
-		peers: status && peers,
+		peers: status && connectedPeerIds,
 	})), hosts.siteOf);
 	const views = observations.map(({ view }, index) => {
 		const { peers } = reports[index];
-		return { ...view, ...(peers && { peers }) };
+		return { ...view, ...(peers && { connectedPeerIds: peers }) };
 	});
 	const completed = views.map((view) => hosts.siteOf(view.name) || view.status ? view : inferFromPeers(view, views, list?.members));
-	return { members: completed, listed: list?.members, alarms: reportedAlarms(completed), clusterVersion };
+	return { members: completed, memberList: list?.members, alarms: reportedAlarms(completed), clusterVersion };
 };
 const inferFromPeers = (view, views, listed = []) => {
 	const id = listed.find((row) => [row.name, row.id].includes(view.name))?.id;
-	const reported = views.flatMap(({ status, peers }) => (status && peers ? [peers] : []));
+	const reported = views.flatMap(({ status, connectedPeerIds }) => status && connectedPeerIds ? [connectedPeerIds] : []);
 	return id !== undefined && reported.length > 0 && reported.every((peers) => peers.includes(id))
-		? { ...view, ...SERVING_STATE, ready: true, vouchedFor: true }
+		? { ...view, ...SERVING_STATE, ready: true, isReachedOnlyByPeers: true }
 		: view;
 };
 const reportedAlarms = (members) => {
@@ -6196,7 +6246,7 @@ const observeMember = async (hosts, member, pending, queriesHost) => {
 	const first = await observeMemberOnce(hosts, member, pending, queriesHost);
 	const { status, activeState, ready } = first.view;
 	const isOutdated = status !== undefined && (activeState === 'activating' || !(ready || status.isLearner));
-	return isOutdated && performance.now() - began < query_member_SLOW_MS
+	return isOutdated && performance.now() - began < SLOW_ANSWER_MS
 		? observeMemberOnce(hosts, member, startQueries(hosts, member), queriesHost)
 		: first;
 };
@@ -6204,7 +6254,7 @@ const SERVING_STATE = { activeState: 'active', subState: 'running', restarts: 0,
 const SERVING = { ...SERVING_STATE, unconfirmed: false };
 const assumeOrReadServiceState = async (hosts, member, { ready, status }) => {
 	const serving = Promise.all([ready, status]).then(([isReady, reported]) => isReady && reported.ok);
-	const isServing = hosts.siteOf(member.name) ? (0,abort/* undefinedIfLate */.Sq)(serving, QUICK_MS) : serving;
+	const isServing = hosts.siteOf(member.name) ? (0,abort/* undefinedIfLate */.Sq)(serving, USUAL_ANSWER_MS) : serving;
 	return (await isServing) === true ? { ok: true, value: SERVING } : readServiceState(hosts, member);
 };
 const observeMemberOnce = async (hosts, member, pending, queriesHost) => {
@@ -6228,11 +6278,11 @@ const observeMemberOnce = async (hosts, member, pending, queriesHost) => {
 			subState: service?.subState ?? '',
 			restarts: service?.restarts ?? 0,
 			mainPid: service?.mainPid ?? 0,
-			armed: service?.unconfirmed ?? false,
+			hasRollbackTimer: service?.unconfirmed ?? false,
 			ready: isUp,
 			status: status.ok ? status.value : undefined,
 			reason: status.ok ? '' : status.reason,
-			...(peers === undefined ? {} : { peers }),
+			...(peers === undefined ? {} : { connectedPeerIds: peers }),
 			...(startedAt !== undefined && { startedAt }),
 		},
 	};
@@ -6353,7 +6403,7 @@ const memberListChangeFailure = ({ member }, why) => new src_failure/* Failure *
 	why,
 	...((0,status_answers/* stepOnAuthenticationError */.e2)(why) ?? (0,src_failure/* retryAfter */.P9)('check the health of the members')),
 });
-const sshDriver = ({ members, gone = [], atOldAddresses = [], sites, requestMs, gatewayOf = () => undefined, loopbackOf = () => undefined, run, hook, turns, writeGap, readExitReason, say, }) => {
+const sshDriver = ({ members, down = [], atOldAddresses = [], sites, requestMs, gatewayOf = () => undefined, metricsClientOf = () => undefined, run, runHook, turnMarkers, writeGap, readExitReason, say, }) => {
 	const byName = new Map(sites.map((site) => [site.member, site]));
 	const siteOf = (name) => {
 		const site = byName.get(name);
@@ -6364,17 +6414,17 @@ const sshDriver = ({ members, gone = [], atOldAddresses = [], sites, requestMs, 
 	const oldAddresses = new Map(atOldAddresses.map((member) => [member.name, member]));
 	const onRestarted = (name) => {
 		oldAddresses.delete(name);
-		loopbackOf(name)?.reconnect();
+		metricsClientOf(name)?.reconnect();
 	};
 	const onRolledBack = (name) => {
 		const atOldAddress = atOldAddresses.find((member) => member.name === name);
 		if (atOldAddress)
 			oldAddresses.set(name, atOldAddress);
-		loopbackOf(name)?.reconnect();
+		metricsClientOf(name)?.reconnect();
 	};
 	const currentMembers = () => members.map((member) => oldAddresses.get(member.name) ?? member);
 	const memberOf = (name) => {
-		const member = [...currentMembers(), ...gone].find((candidate) => candidate.name === name);
+		const member = [...currentMembers(), ...down].find((candidate) => candidate.name === name);
 		if (!member)
 			throw new Error(`there is no member ${name}`);
 		return member;
@@ -6391,7 +6441,7 @@ const sshDriver = ({ members, gone = [], atOldAddresses = [], sites, requestMs, 
 		// Gateways connect to the desired addresses, so they cannot reach a member at its old one.
 		gatewayOf: (name) => (oldAddresses.has(name) ? undefined : gatewayOf(name)),
 		siteOf: (name) => byName.get(name),
-		loopbackOf: (name) => loopbackOf(name)?.get,
+		metricsClientOf: (name) => metricsClientOf(name)?.get,
 	};
 	const queriesOf = (name) => memberQueries(memberOf(name), siteOf(name));
 	const dataQueries = {
@@ -6404,11 +6454,11 @@ const sshDriver = ({ members, gone = [], atOldAddresses = [], sites, requestMs, 
 		observe: (queryHosts) => observeOverSsh({ ...targets, members: currentMembers() }, queryHosts),
 		hashKv: (revision, pace, queried) => (0,observe_data/* compareHashes */.i0)(queried, dataQueries, { revision, pace }),
 		moveLeader: (from, to) => moveLeadership(byName.get(from) ?? siteOf(to.name), memberOf(from), to, requestMs),
-		arm: (name, seconds) => armRollbackTimer(siteOf(name), Math.ceil(seconds)),
-		swap: (name) => (0,staged_files/* swapStaged */.Ev)(siteOf(name)),
+		startRollbackTimer: (name, seconds) => armRollbackTimer(siteOf(name), Math.ceil(seconds)),
+		swapFiles: (name) => (0,staged_files/* swapStaged */.Ev)(siteOf(name)),
 		restart: (name) => (0,host_service/* restartService */.PE)(siteOf(name)).finally(() => onRestarted(name)),
-		noteRestart: onRestarted,
-		disarm: async (name, journalEntry, turn) => {
+		rememberRestart: onRestarted,
+		confirmChange: async (name, journalEntry, turn) => {
 			const site = siteOf(name);
 			const line = journalEntry === undefined ? '' : (0,host_service/* auditLine */.kk)(site, auditEntry(journalEntry));
 			const outcome = await disarmRollbackTimer(site, line, staged_files/* HOST_DIRS */.wL, turn);
@@ -6440,8 +6490,8 @@ const sshDriver = ({ members, gone = [], atOldAddresses = [], sites, requestMs, 
 		hasCrashed: async (name, version) => (await (0,start_history/* readMemberHistory */.D3)(siteOf(name), version)).hasCrashedSinceRestart,
 		health: sshHealthHosts(sites, memberOf),
 		readExitReason: (name) => readExitReason?.(siteOf(name)) ?? Promise.resolve(exit_reason/* NO_EXIT_REASON */.yc),
-		turns,
-		hook: (when, name) => hook(when, memberOf(name)),
+		turnMarkers,
+		runHook: (when, name) => runHook(when, memberOf(name)),
 		audit: (name, what) => (0,host_service/* writeAuditEntry */.v3)(siteOf(name), auditEntry(what)),
 		writeGap,
 		say,
@@ -6518,17 +6568,17 @@ var rewrite_start = __webpack_require__(67208);
 
 
 const setUpMember = async (context, host, setup) => {
-	const { folders, copy, firstStart } = setup;
-	for (const user of copy?.users ?? [])
+	const { dirs, installation, firstStart } = setup;
+	for (const user of installation?.users ?? [])
 		await (0,files/* ensureUser */.yw)(host.site, user);
-	await (0,entries/* putEntries */.a$)(host.site, folders);
+	await (0,entries/* putEntries */.a$)(host.site, dirs);
 	await (0,files/* ensureDirectories */.m5)(host.site);
-	if (folders.length > 0)
+	if (dirs.length > 0)
 		await startDiskCheck(context, host)();
 	if (firstStart)
 		await writeFirstStartFiles(host, setup, firstStart);
-	if (copy)
-		await installLikeModelMember(context, host, setup, copy);
+	if (installation)
+		await installLikeModelMember(context, host, setup, installation);
 	await (0,entries/* reloadUnits */.rS)(host.site);
 };
 const installLikeModelMember = async (context, host, setup, copy) => {
@@ -6557,17 +6607,17 @@ const writeFirstStartFiles = ({ site }, { layout }, { dropIn, settings }) => {
 		{ path: paths.dropIn, mode: '644', owner: 'root', group: 'root', content: dropIn },
 	]);
 };
-const binaryCopyEntries = ({ layout }, { program }) => ['etcd', 'etcdctl', 'etcdutl'].map((tool) => ({
+const binaryCopyEntries = ({ layout }, { etcdPath }) => ['etcd', 'etcdctl', 'etcdutl'].map((tool) => ({
 	kind: 'program',
-	path: tool === 'etcd' ? program : `${(0,cluster_paths/* parentOf */.gN)(program)}/${tool}`,
+	path: tool === 'etcd' ? etcdPath : `${(0,cluster_paths/* parentOf */.gN)(etcdPath)}/${tool}`,
 	source: `${layout.binDir}/${tool}`,
 	mode: '755',
 	owner: 'root',
 	group: 'root',
 }));
-const issuePairFiles = async ({ materials }, { member }, { pairs }) => {
+const issuePairFiles = async ({ fileProvider }, { member }, { pairs }) => {
 	const issued = pairs.map(async ({ key, certificate, request }) => {
-		const { privateKeyPem, certificatePem } = await materials.issue(member, request);
+		const { privateKeyPem, certificatePem } = await fileProvider.issue(member, request);
 		return [
 			{ ...key, content: privateKeyPem() },
 			{ ...certificate, content: certificatePem },
@@ -6623,7 +6673,7 @@ const removeFaultyMembers = async (items, context) => {
 		staying,
 		watched: {
 			checked: [...staying, ...leaving.filter(responds)],
-			gone: leaving.filter((each) => !responds(each)),
+			down: leaving.filter((each) => !responds(each)),
 		},
 	});
 };
@@ -6635,7 +6685,10 @@ const removeRunningMembers = async (items, context) => {
 	});
 };
 const removeFromMemberList = async (items, context, { staying, watched }) => {
-	const moving = leavingMembers(context, items).map((member, index) => ({ member, leaves: items[index].id }));
+	const moving = leavingMembers(context, items).map((member, index) => ({
+		member,
+		leavingId: items[index].id,
+	}));
 	await context.runEngine(memberTask(context, 'remove', { staying, moving }), removeEngine, MEMBER_RULES, watched);
 };
 const joinMembers = async (items, context) => {
@@ -6645,18 +6698,18 @@ const joinMembers = async (items, context) => {
 	if (context.desired.stopAfter !== undefined)
 		await Promise.all(joining.map((host) => context.audit(host, roll_history/* JOINS_ROLLOUT_ENTRY */.BH)));
 	const staying = membersBeforeJoin(context);
-	const moving = joining.map(({ member }) => ({ member, joins: member.peerUrl }));
+	const moving = joining.map(({ member }) => ({ member, joiningPeerUrl: member.peerUrl }));
 	const afterPromotion = async (name) => {
 		const { site, unit } = joining.find(({ member }) => member.name === name);
 		// From now on the unit does not start the member without its WAL.
-		if (!unit().setup)
-			await (0,files/* putUnit */.Yj)(site, unit().settled);
+		if (!unit().adoptedSetup)
+			await (0,files/* putUnit */.Yj)(site, unit().text);
 	};
 	const beforePromotion = async (name) => {
 		const { site, unit } = joining.find(({ member }) => member.name === name);
-		const { setup } = unit();
-		if (setup?.firstStart)
-			await (0,entries/* removeJoinDropIn */.Dm)(site, (0,facts_paths/* firstStartPaths */.R)(setup.layout));
+		const { adoptedSetup } = unit();
+		if (adoptedSetup?.firstStart)
+			await (0,entries/* removeJoinDropIn */.Dm)(site, (0,facts_paths/* firstStartPaths */.R)(adoptedSetup.layout));
 	};
 	await runEngine(memberTask(context, 'join', { staying, moving }), createJoinEngine(afterPromotion, beforePromotion), MEMBER_RULES, {
 		checked: [...staying, ...joining.map(({ member }) => member)],
@@ -6696,7 +6749,8 @@ const leavingMembers = ({ desired, observed }, items) => items.map(({ member, id
 	const row = observed.cluster?.members.find((each) => each.id === id);
 	if (!row)
 		throw new Error(`${member} (${id}) is in no member list`);
-	return ((0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).find(({ peerUrl }) => (0,cluster_member/* hasPeerUrl */.Wc)(row, peerUrl)) ?? (0,moved_members/* memberOfRow */.I6)(row));
+	return ((0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).find(({ peerUrl }) => (0,cluster_member/* hasPeerUrl */.Wc)(row, peerUrl)) ??
+		(0,moved_members/* memberOfListEntry */.oi)(row));
 });
 const retireOtherMembers = async (items, context) => {
 	const { startedAt, say, signal } = context;
@@ -6722,8 +6776,8 @@ const rebuildFromOneMember = async (items, context) => {
 			id: item.id,
 			at: startedAt,
 			timeoutMs: desired.health.timeoutMs,
-			members: raftState,
-			mark,
+			raftSnapshotState: raftState,
+			commitRecord: mark,
 		});
 		if (mark)
 			say(`${host.member.name}: the last log entries that it had applied were marked as committed`);
@@ -6741,9 +6795,9 @@ const rebuildFromOneMember = async (items, context) => {
 };
 const findMissingCommitMark = async ({ observed }, site) => {
 	const read = async () => {
-		const { end, endOffset, database } = await (0,data/* readDataExcerpts */.XM)(site);
-		const mark = (0,commit_mark/* missingCommitMark */.JF)(end, (0,commit_mark/* appliedIndex */._b)(database));
-		return mark && { ...mark, offset: endOffset + mark.offset };
+		const { walTail, walTailOffset, databasePages } = await (0,data/* readDataExcerpts */.XM)(site);
+		const mark = (0,commit_mark/* missingCommitRecord */.JD)(walTail, (0,commit_mark/* appliedIndex */._b)(databasePages));
+		return mark && { ...mark, offset: walTailOffset + mark.offset };
 	};
 	const { binaries } = observed.hosts.find(({ member }) => member === site.member);
 	if (!(0,commit_mark/* dropsAppliedEntries */.A2)(binaries.etcd?.version ?? '') || (await read()) === undefined)
@@ -6761,11 +6815,11 @@ const checkRaftSnapshotMembers = ({ observed }, { member }) => {
 const prepareJoiningHosts = async (items, context) => {
 	await retireRemovedMembers(items.flatMap((item) => (item.act === 'clear' ? [item] : [])), context);
 	const joining = (0,apply_context/* itemsWithHosts */._n)(context, items);
-	await prepareHosts(joining.flatMap(({ item, host }) => (item.act === 'clear' || host.unit().setup ? [] : [item])), context);
+	await prepareHosts(joining.flatMap(({ item, host }) => (item.act === 'clear' || host.unit().adoptedSetup ? [] : [item])), context);
 	const setUp = async (host) => {
-		const { setup } = host.unit();
-		if (setup)
-			await (0,apply_context/* logDuration */.NQ)(context, host, 'prepared in the layout of the others', () => setUpMember(context, host, setup));
+		const { adoptedSetup } = host.unit();
+		if (adoptedSetup)
+			await (0,apply_context/* logDuration */.NQ)(context, host, 'prepared in the layout of the others', () => setUpMember(context, host, adoptedSetup));
 	};
 	const hosts = [...new Set(joining.map(({ host }) => host))];
 	await (0,apply_context/* onAllHosts */.ko)(hosts, 'no member was started by this run', setUp, context.signal);
@@ -6776,7 +6830,7 @@ const updatePeerUrls = async (items, context) => {
 	for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
 		const { member, site } = host;
 		const row = observed.cluster.members.find(({ id }) => id === item.id);
-		await memberListEditor({ requestMs, site, member }).readdress(row.id, (0,moved_members/* peerUrlsAfterMove */.yr)({ member, row }));
+		await memberListEditor({ requestMs, site, member }).readdress(row.id, (0,moved_members/* peerUrlsAfterMove */.yr)({ member, listEntry: row }));
 		say(`${member.name} is listed at ${member.peerUrl}`);
 		await context.audit(host, `listed at ${member.peerUrl}`);
 	}
@@ -6799,8 +6853,8 @@ const parseOldDirectories = (stdout) => `\n${stdout}`
 		path: (0,etcdctl/* fromBase64 */.Ey)(path),
 		size: (Number(kibibytes) || 0) * 1024,
 		isShared: mark === 'shared',
-		logHead: Buffer.from(rows('log')[0] ?? '', 'base64'),
-		pages: lines.filter((line) => /^\d/.test(line)),
+		walHead: Buffer.from(rows('log')[0] ?? '', 'base64'),
+		databasePages: lines.filter((line) => /^\d/.test(line)),
 		lastKeys: rows('last').map((hex) => Buffer.from(hex, 'hex')),
 	};
 });
@@ -6892,7 +6946,7 @@ const moveData = async (site, move, roots = staged_files/* HOST_DIRS */.wL) => {
 	});
 	return (0,etcdctl/* nonEmptyLines */.yw)(stdout);
 };
-const settleMove = async (site, limits, roots = staged_files/* HOST_DIRS */.wL) => {
+const finishOrRollBackMove = async (site, limits, roots = staged_files/* HOST_DIRS */.wL) => {
 	const { layout } = site;
 	const stateDir = (0,staged_files/* memberStateDir */.lH)(layout, roots);
 	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
@@ -6939,7 +6993,7 @@ const relocate = async (items, context) => {
 		const site = cleanupSites.find(({ member }) => member === name) ?? host.site;
 		return relocateMemberData(context, { ...host, site }, item.moves);
 	};
-	const engine = withDependentUnitChecks(context, createMoveEngine(move));
+	const engine = withDependentUnitChecks(context, createDataMoveEngine(move));
 	await runEngine(memberTask(context, 'move', { staying, moving }), engine, MEMBER_RULES, {
 		checked: [...staying, ...moving.map(({ member }) => member)],
 	});
@@ -6949,11 +7003,11 @@ const relocateMemberData = async (context, host, moves) => {
 	const { startedAt: at, say } = context;
 	const { member, site } = host;
 	await (0,files/* ensureDirectories */.m5)(site);
-	if (moves.some(([, to]) => `${(0,cluster_paths/* logDirectory */.GU)(site.layout)}/`.startsWith(`${to}/`))) {
+	if (moves.some(([, to]) => `${(0,cluster_paths/* effectiveWalDir */.NU)(site.layout)}/`.startsWith(`${to}/`))) {
 		await startDiskCheck(context, host)();
 	}
 	let failure = new src_failure/* Failure */.HR({ what: 'etcd exited right after its start in the new directories' });
-	const move = { ...dataMoveTimeLimits(context), moves, at, unit: host.unit().settled };
+	const move = { ...dataMoveTimeLimits(context), moves, at, unit: host.unit().text };
 	const originals = await moveData(site, move).catch((error) => {
 		failure = error;
 		return undefined;
@@ -6974,13 +7028,13 @@ const relocateMemberData = async (context, host, moves) => {
 	await context.audit(host, moved === '' ? roll_history/* STARTED_AFTER_MOVE_ENTRY */.m7 : `${roll_history/* DATA_MOVED_ENTRY */.C9} ${moved}`);
 };
 const resolveEarlierChanges = async (items, context) => {
-	const { observed, say, live } = context;
-	const interrupted = (0,apply_context/* itemsWithHosts */._n)(context, items).filter(({ host }) => (0,state_hosts/* hostOf */.w4)(observed, host.member).moving);
+	const { observed, say, activity } = context;
+	const interrupted = (0,apply_context/* itemsWithHosts */._n)(context, items).filter(({ host }) => (0,state_hosts/* hostOf */.w4)(observed, host.member).isMovingData);
 	if (interrupted.length === 0)
 		return resolveUnconfirmedChanges(items, context);
 	for (const { host } of interrupted) {
 		const { name } = host.member;
-		live.set(`waiting for the host of ${name} to finish or roll back the move of its data`);
+		activity.set(`waiting for the host of ${name} to finish or roll back the move of its data`);
 		if (await finishOrUndoDataMove(context, host)) {
 			say(`${name}: the move of an earlier run is finished, and it serves from the new directory`);
 			continue;
@@ -6989,13 +7043,13 @@ const resolveEarlierChanges = async (items, context) => {
 		const serves = await waitForMemberAfterUndo(context, host);
 		say(`${name}: the move of an earlier run is rolled back, ${serves ? 'and it serves' : 'but it does not serve'}`);
 	}
-	live.clear();
+	activity.clear();
 };
 const dataMoveTimeLimits = ({ desired, observed }) => ({
 	copyMs: (0,cluster_sizes/* timeForDatabase */.eH)(Math.max(0, ...(observed.cluster?.statuses ?? []).map(({ dbSize }) => dbSize ?? 0))),
 	startMs: desired.health.timeoutMs,
 });
-const finishOrUndoDataMove = (context, { site }) => settleMove(site, dataMoveTimeLimits(context)).catch((error) => {
+const finishOrUndoDataMove = (context, { site }) => finishOrRollBackMove(site, dataMoveTimeLimits(context)).catch((error) => {
 	throw (0,apply_context/* withState */.Q2)(error, HOST_CONTINUES);
 });
 const waitForMemberAfterUndo = (context, host) => {
@@ -7045,19 +7099,19 @@ const callOrFail = async (engine, stop, call) => {
 const restartOrReboot = (hosts) => async (engine, { member, unhealthy }, before) => {
 	const { driver, task, signal } = engine;
 	const { pastTense } = wordingFor(task);
-	await callOrFail(engine, { what: `${member} was not ${pastTense}`, member, skipJournal: true }, () => hosts.markBegun(member));
+	await callOrFail(engine, { what: `${member} was not ${pastTense}`, member, skipJournal: true }, () => hosts.markTurnBegun(member));
 	const view = await checkBeforeOutage(engine, member, before, unhealthy);
-	const isReboot = task.act === 'reboot';
+	const isReboot = task.kind === 'reboot';
 	const what = isReboot ? 'the reboot of its host is not complete' : `${member} could not be restarted`;
 	enterPhase(engine, member, isReboot ? 'reboot' : 'restart');
 	await callOrFail(engine, { what, member, wasTouched: true, skipJournal: isReboot }, () => isReboot
-		? hosts.reboot(member, signal).finally(() => driver.noteRestart(member))
+		? hosts.reboot(member, signal).finally(() => driver.rememberRestart(member))
 		: unhealthy.includes(member)
-			? hosts.restartFrozen(member).finally(() => driver.noteRestart(member))
+			? hosts.restartFrozen(member).finally(() => driver.rememberRestart(member))
 			: driver.restart(member));
 	// A new boot may give etcd the PID that it had before.
 	await requireHealthyAgain(engine, member, isReboot ? undefined : findMember(view, member)?.mainPid);
-	engine.changed.push(member);
+	engine.finishedMembers.push(member);
 	await driver
 		.audit(member, isReboot ? roll_history/* REBOOTED_ENTRY */.sI : roll_history/* RESTARTED_ENTRY */.W3)
 		.catch((error) => driver.say(`${member}: could not write the audit line to its journal: ${(0,src_failure/* errorClause */.Y7)(error)}`));
@@ -7068,8 +7122,8 @@ const requireHealthyAgain = async (engine, member, oldPid) => {
 	const check = (view, index) => {
 		const verdict = checkSteady(view, index);
 		// At a boot, etcd may exit until the host has its address. systemd tries again, so the wait goes on.
-		const isRetried = task.act === 'reboot' && findMember(view, member)?.subState.startsWith('auto-restart');
-		return !verdict.ok && isRetried ? { ...verdict, final: false } : verdict;
+		const isRetried = task.kind === 'reboot' && findMember(view, member)?.subState.startsWith('auto-restart');
+		return !verdict.ok && isRetried ? { ...verdict, isPermanent: false } : verdict;
 	};
 	const { verdict, view, cancelled } = await soakMember(engine, member, { check });
 	const facts = { member, wasTouched: true, skipJournal: true, cancelled };
@@ -7080,7 +7134,7 @@ const requireHealthyAgain = async (engine, member, oldPid) => {
 		});
 	if (verdict.ok)
 		return;
-	const timeLimit = verdict.final ? '' : ` within ${(0,format/* formatDuration */.a3)(policy.timeoutMs)} (health-timeout)`;
+	const timeLimit = verdict.isPermanent ? '' : ` within ${(0,format/* formatDuration */.a3)(policy.timeoutMs)} (health-timeout)`;
 	throw rolloutFailure(engine, {
 		...facts,
 		what: `${member} did not become healthy after its ${wordingFor(task).noun}${timeLimit}`,
@@ -7093,7 +7147,7 @@ const requireHealthyAgain = async (engine, member, oldPid) => {
 const requireServicesBack = async (engine, hosts, member) => {
 	enterPhase(engine, member, 'other services');
 	const facts = { what: 'its progress marker could not be written', member, skipJournal: true };
-	const down = await callOrFail(engine, facts, () => hosts.markEnded(member));
+	const down = await callOrFail(engine, facts, () => hosts.markTurnEnded(member));
 	if (down === undefined)
 		return;
 	throw rolloutFailure(engine, {
@@ -7107,14 +7161,14 @@ const requireServicesBack = async (engine, hosts, member) => {
 const restartEngine = (hosts) => defineEngine(async (engine) => {
 	const { noun, pastTense } = wordingFor(engine.task);
 	refuseDowntime(engine);
-	await oneByOneWithSameData(engine, `before the first ${noun}`, async (turn) => {
+	await compareDataThenTakeTurns(engine, `before the first ${noun}`, async (turn) => {
 		const { member } = turn;
 		await beginTurn(engine, member);
 		const facts = { what: `${member} was not ${pastTense} after before-member`, member, skipJournal: true };
-		if (await callOrFail(engine, facts, () => hosts.isDue(member)))
-			await changeBetweenGates(engine, turn, restartOrReboot(hosts));
+		if (await callOrFail(engine, facts, () => hosts.needsRestart(member)))
+			await changeBetweenHooks(engine, turn, restartOrReboot(hosts));
 		else
-			engine.changed.push(member);
+			engine.finishedMembers.push(member);
 		await finishTurn(engine, member);
 		await requireServicesBack(engine, hosts, member);
 	});
@@ -7152,7 +7206,7 @@ const readBootFacts = async (site, operation, paths) => {
 			...restartArguments(site, operation),
 			site.root ?? '',
 			(0,data/* databasePath */.X6)(site.layout),
-			(0,cluster_paths/* logDirectory */.GU)(site.layout),
+			(0,cluster_paths/* effectiveWalDir */.NU)(site.layout),
 			...paths,
 		],
 		timeoutMs: 120_000,
@@ -7364,7 +7418,7 @@ const restartTask = (context, items) => {
 	// A restart needs the same task as a defragmentation, but in the plan's order.
 	const { members, ...task } = defragmentTask(context, items);
 	const position = ({ name }) => items.findIndex(({ member }) => member === name);
-	return { ...task, act: context.operation, members: members.toSorted((a, b) => position(a) - position(b)) };
+	return { ...task, kind: context.operation, members: members.toSorted((a, b) => position(a) - position(b)) };
 };
 const isDueAfterHook = async (context, { member, ifNeeded, edits = [] }) => {
 	if (context.desired.roll.beforeMember === '')
@@ -7378,11 +7432,11 @@ const isDueAfterHook = async (context, { member, ifNeeded, edits = [] }) => {
 	if (ifNeeded && facts.need?.answer !== 'yes')
 		return false;
 	const findings = [
-		...(0,start_obstacles/* startAgainFindings */.t)(desired, observed, member, new Date()),
+		...(0,start_obstacles/* restartObstacleFindings */.b)(desired, observed, member, new Date()),
 		...(0,neighbours/* disabledServiceFindings */.c4)(desired, (0,state_hosts/* hostOf */.w4)(observed, { name: member }), facts),
 	];
 	const newEdits = (0,checks_edits/* pendingEdits */.t)(desired, observed, desired.members.find(({ name }) => name === member))
-		.map(({ shown }) => shown)
+		.map(({ description }) => description)
 		.filter((shown) => !edits.includes(shown));
 	if (findings.length === 0 && newEdits.length > 0)
 		context.say((0,message/* renderMessage */.e4)((0,restart_turns/* describeEdits */.XP)(member, newEdits)));
@@ -7397,17 +7451,17 @@ const isDueAfterHook = async (context, { member, ifNeeded, edits = [] }) => {
 	});
 };
 const restartHosts = (context, items, skipped) => {
-	const { operation, desired, cleanupSites, live } = context;
+	const { operation, desired, cleanupSites, activity } = context;
 	const siteOf = (name) => cleanupSites.find(({ member }) => member === name);
 	let bootId = '';
 	return {
-		isDue: async (member) => {
+		needsRestart: async (member) => {
 			const isDue = await isDueAfterHook(context, items.find((item) => item.member === member));
 			if (!isDue)
 				skipped.add(member);
 			return isDue;
 		},
-		markBegun: async (member) => void (bootId = await beginRestart(siteOf(member), operation)),
+		markTurnBegun: async (member) => void (bootId = await beginRestart(siteOf(member), operation)),
 		restartFrozen: (member) => (0,host_service/* restartService */.PE)(siteOf(member), HUNG_STOP_SECONDS),
 		reboot: (member, signal) => rebootAndWait(siteOf(member), {
 			bootId,
@@ -7415,9 +7469,9 @@ const restartHosts = (context, items, skipped) => {
 			locks: [...context.locks].filter(({ target }) => target === siteOf(member).target),
 			timeoutMs: desired.reboot.timeoutMs,
 			signal,
-			onWaiting: (reason) => live.set(`${member}: rebooting its host: ${reason}`),
+			onWaiting: (reason) => activity.set(`${member}: rebooting its host: ${reason}`),
 		}),
-		markEnded: async (member) => {
+		markTurnEnded: async (member) => {
 			// After a cancel there is no time to wait for services, so the next run ends the turn.
 			if (skipped.has(member) || context.signal.aborted)
 				return undefined;
@@ -7449,7 +7503,7 @@ const restartInTurn = async (items, context) => {
 	}
 };
 const forgetTurns = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'all members are done, and the cluster is healthy', ({ site }) => deleteRestartMarker(site, context.operation), context.signal);
-const thawMembers = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'no member was restarted', async (host) => {
+const resumeSuspendedMembers = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'no member was restarted', async (host) => {
 	await thawService(host.site);
 	await context.audit(host, 'resumed its suspended process');
 }, context.signal);
@@ -7566,12 +7620,12 @@ const certificateFindings = ({ certificates, mode }, hosts) => {
 	});
 };
 const unchangeableFindings = ({ desired, observed, }) => observed.hosts.flatMap((host) => {
-	const { member, runBy, adopted } = host;
+	const { member, container, adopted } = host;
 	return (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member), [
 		...(0,remarks/* unsafeDataDirectoryFindings */.oD)(host),
-		...(0,plan_findings/* when */.z)(runBy !== undefined, {
+		...(0,plan_findings/* when */.z)(container !== undefined, {
 			kind: 'not-ours-to-change',
-			problem: `is run by ${runBy}, which this action cannot stop and start`,
+			problem: `is run by ${container}, which this action cannot stop and start`,
 			next: 'restore it with the tool that runs it, restore to other hosts, or use restore-keys',
 		}),
 		...(0,plan_findings/* when */.z)(adopted && !(0,cluster_desired/* layoutOf */.aH)(desired, { name: member }).adopted, {
@@ -7589,7 +7643,7 @@ const ownershipFindings = ({ desired, observed }) => (0,cluster_desired/* stayin
 		return [];
 	return (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), (0,other_services/* otherServiceFindings */.Q)((0,cluster_desired/* desiredFor */.ER)(desired, member), member, host));
 });
-const keptUnitFindings = ({ desired, observed }, { member, host, unit }) => unit === host.service.unit?.text
+const existingUnitFindings = ({ desired, observed }, { member, host, unit }) => unit === host.service.unit?.text
 	? environment/* settingsCheck */.O0.find({ desired: (0,cluster_desired/* desiredFor */.ER)(desired, member), observed, host, tasks: new Set(['start']) })
 	: [];
 const restoreHostFindings = (situation, snapshot, now) => {
@@ -7614,9 +7668,9 @@ const restoreHostFindings = (situation, snapshot, now) => {
 		...(0,bootstrap/* reachabilityFindings */.ei)(desired.members, observed),
 	];
 };
-const restoreDirectoryFindings = ({ desired, observed, traces }, member) => {
+const restoreDirectoryFindings = ({ desired, observed, hostFacts }, member) => {
 	const [layout, host] = [(0,cluster_desired/* layoutOf */.aH)(desired, member), (0,state_hosts/* hostOf */.w4)(observed, member)];
-	const { unrenamable = [], unwritable = [] } = traces.find((trace) => trace.member === member.name) ?? {};
+	const { unrenamable = [], unwritable = [] } = hostFacts.find((trace) => trace.member === member.name) ?? {};
 	const { serviceUser, adopted } = layout;
 	const settings = adopted ? undefined : (0,settings_settings/* unitSettings */.Ys)(host);
 	const inUnit = settings && {
@@ -7663,7 +7717,7 @@ const ourLayoutRestoreFindings = (situation, member, now) => {
 	const { service, hasMemberData } = (0,state_hosts/* hostOf */.w4)(observed, member);
 	const expectsFiles = service.unit !== undefined || (0,old_cluster/* restoreRecordOn */.xE)(situation, member.name) !== undefined;
 	const asNewMember = (0,bootstrap/* newMemberFindings */.vF)(desired, observed, member, { expectsFiles });
-	const forKeptUnit = keptUnitFindings(situation, planRestoredHost(situation, member, now));
+	const forKeptUnit = existingUnitFindings(situation, planRestoredHost(situation, member, now));
 	const findings = [
 		...asNewMember,
 		...forKeptUnit.filter(({ kind }) => !asNewMember.some((one) => one.kind === kind)),
@@ -7715,10 +7769,10 @@ const adviceOnOtherRelease = ({ hosts }, wanted) => {
 			advice: { set: { operation: 'deploy', version, 'stop-after': '' }, isFirst: true },
 		};
 };
-const restoreSpaceFindings = ({ desired, observed, traces }, member, { size }) => {
+const restoreSpaceFindings = ({ desired, observed, hostFacts }, member, { size }) => {
 	const [layout, host] = [(0,cluster_desired/* layoutOf */.aH)(desired, member), (0,state_hosts/* hostOf */.w4)(observed, member)];
 	const { dataDir, walDir, stateDir } = host;
-	const leftoverBytes = traces.find((trace) => trace.member === member.name)?.leftoverBytes ?? 0;
+	const leftoverBytes = hostFacts.find((trace) => trace.member === member.name)?.leftoverBytes ?? 0;
 	const copyBytes = dataDir.mount?.device === stateDir?.mount?.device ? size : 0;
 	// The old member needs space for its own WAL until it stops.
 	const walBytes = 2 * (0,cluster_sizes/* spaceForScratch */.kM)(0);
@@ -7975,11 +8029,11 @@ const revokeLeasesFromAllHosts = async ({ members }, ids) => {
 	return (0,src_text/* visibleLine */.P8)(lastError);
 };
 const revokeLeases = async (start) => {
-	const { members, pems, say, signal } = start;
+	const { members, trialPems, say, signal } = start;
 	const all = await trial_start_listLeases(start);
 	if (all.length === 0)
 		return say('there is no lease to revoke');
-	await revokeOverConnection(members[0].site, pems(), all, signal).catch((error) => {
+	await revokeOverConnection(members[0].site, trialPems(), all, signal).catch((error) => {
 		if (signal.aborted)
 			throw error;
 		say(`leases are revoked with etcdctl, which is slow if there are many: ${(0,src_failure/* errorClause */.Y7)(error)}`);
@@ -7996,7 +8050,7 @@ const revokeLeases = async (start) => {
 };
 const parseKeyCount = (stdout) => (0,replies/* asNumber */.i)((0,replies/* asFields */.qI)((0,replies/* parseExactJson */.lQ)(stdout, 'get'))['count']) ?? 0;
 const requireSnapshotData = async (start, firstHashes) => {
-	const { members, reference, say } = start;
+	const { members, expectedContents, say } = start;
 	const restoredAt = firstHashes[0].compactRevision;
 	// This read also waits until each member has caught up with the others.
 	const counts = await requireAllRestoredAnswers(start, ['get', '--from-key', '', '--keys-only', '--limit=1', `--rev=${restoredAt}`], parseKeyCount);
@@ -8005,8 +8059,8 @@ const requireSnapshotData = async (start, firstHashes) => {
 	const hashes = hashedAt === restoredAt
 		? firstHashes
 		: await requireAllRestoredAnswers(start, [...HASH, `--rev=${hashedAt}`], readHash);
-	const isComparable = hashedAt === restoredAt && reference.hash !== '';
-	const expected = isComparable ? reference.hash : hashes[0].hash;
+	const isComparable = hashedAt === restoredAt && expectedContents.hash !== '';
+	const expected = isComparable ? expectedContents.hash : hashes[0].hash;
 	for (const [index, { member }] of members.entries()) {
 		const [keys, { hash }] = [counts[index], hashes[index]];
 		if (hash !== expected)
@@ -8056,8 +8110,8 @@ const restoreSourceOf = (context) => {
 const staysInCluster = ({ desired }, { member }) => desired.members.some(({ name }) => name === member.name);
 const awaitOnEachHost = ({ signal }, hosts, work) => (0,apply_context/* awaitAll */.AV)(hosts.map(async (host, index) => void (await work(host, index))), { signal });
 const restoreRecordFor = (context, name, phase) => {
-	const { record, formerState } = context.restore;
-	return { ...record, ...formerState(name), phase };
+	const { record, stateBeforeRestore } = context.restore;
+	return { ...record, ...stateBeforeRestore(name), phase };
 };
 const isPlannedAfterCommit = ({ plan }, { member }, act) => plan.stages.some((stage) => stage.kind === 'restore-install' &&
 	stage.items.some((item) => item.member === member.name && item.act === act));
@@ -8065,7 +8119,7 @@ const restoreBinDirOn = async (context, host) => {
 	const [{ binDir }, { version }] = [host.site.layout, context.desired.release];
 	if (!isPlannedAfterCommit(context, host, 'install-release'))
 		return binDir;
-	const { sha256 } = await context.materials.archiveFor(host.machine, version);
+	const { sha256 } = await context.fileProvider.archiveFor(host.machine, version);
 	return (0,host_release/* releasePath */.bD)({ binDir, version, sha256 });
 };
 const restoreBinariesOn = async (context, host) => {
@@ -8082,7 +8136,7 @@ const restoreBinariesOn = async (context, host) => {
 	};
 };
 const prepareRestoreHosts = (items, context) => awaitOnEachHost(context, (0,apply_context/* hostsOfItems */.hP)(context, items), async (host) => {
-	const { desired, materials } = context;
+	const { desired, fileProvider } = context;
 	const { site, member } = host;
 	const { layout } = site;
 	const { userExists, account } = (0,state_hosts/* hostOf */.w4)(context.observed, member);
@@ -8094,20 +8148,23 @@ const prepareRestoreHosts = (items, context) => awaitOnEachHost(context, (0,appl
 	const release = isPlannedAfterCommit(context, host, 'install-release')
 		? await sendRelease(context, host)
 		: undefined;
-	const flags = ((0,parse_unit/* parseExecStart */.z2)(host.unit().settled) ?? []).slice(1);
+	const flags = ((0,parse_unit/* parseExecStart */.z2)(host.unit().text) ?? []).slice(1);
 	await (0,host_release/* tryFlags */.VI)(site, { binary: etcdBinary(layout, release), version: desired.release.version, flags });
 	if (isPlannedAfterCommit(context, host, 'place-certificates'))
-		await requireEtcdAcceptsNewPair(context, host, await materials.certificateFor(member), {
+		await requireEtcdAcceptsNewPair(context, host, await fileProvider.certificateFor(member), {
 			release,
 			caPem: desired.certificates.caPem,
 		});
 });
 const buildRestoreData = (items, context) => buildRestoreDataOn(context, (0,apply_context/* hostsOfItems */.hP)(context, items));
 const buildRestoreDataOn = async (context, hosts) => {
-	const [restore, { deliver, examine, pems }] = [context.restore, restoreSourceOf(context)];
+	const [restore, { copyToHosts, readBumpedContents, trialPems }] = [
+		context.restore,
+		restoreSourceOf(context),
+	];
 	const { token, snapshot, members } = restore.record;
 	const bump = (0,restore_record/* revisionBump */.wv)(restore.record);
-	const files = await deliver();
+	const files = await copyToHosts();
 	const buildOne = async (host, file) => {
 		const command = [
 			(await restoreBinariesOn(context, host)).tool,
@@ -8120,10 +8177,16 @@ const buildRestoreDataOn = async (context, hosts) => {
 			'--mark-compacted',
 			...(snapshot.hasHash ? [] : ['--skip-hash-check']),
 		];
-		await (0,host_restore/* buildRestoredData */.$p)(host.site, { file, token, command, pems, workMs: (0,cluster_sizes/* timeForDatabase */.eH)(snapshot.size) });
+		await (0,host_restore/* buildRestoredData */.$p)(host.site, {
+			file,
+			token,
+			command,
+			pems: trialPems,
+			workMs: (0,cluster_sizes/* timeForDatabase */.eH)(snapshot.size),
+		});
 	};
 	const readReference = async () => {
-		restore.reference = await examine(bump, await restoreBinDirOn(context, hosts[0]));
+		restore.expectedContents = await readBumpedContents(bump, await restoreBinDirOn(context, hosts[0]));
 	};
 	await (0,apply_context/* awaitAllThenThrowFirst */.DP)([
 		awaitOnEachHost(context, hosts, (host, index) => (0,apply_context/* logDuration */.NQ)(context, host, `new data, with the revision raised by ${bump}, built`, () => buildOne(host, files[index]))),
@@ -8132,11 +8195,11 @@ const buildRestoreDataOn = async (context, hosts) => {
 };
 const stopOldMembers = async (items, context) => {
 	const [restore, hosts] = [context.restore, (0,apply_context/* hostsOfItems */.hP)(context, items)];
-	await restoreSourceOf(context).protect();
-	restore.hooked = [];
+	await restoreSourceOf(context).protectFromDeletion();
+	restore.membersPastBeforeHook = [];
 	for (const { member } of hosts) {
 		await context.restoreHook('before', member);
-		restore.hooked.push(member);
+		restore.membersPastBeforeHook.push(member);
 	}
 	restore.hasBegun = true;
 	// This takes a reload of systemd, so it is done on all hosts while the members still serve.
@@ -8175,8 +8238,8 @@ const moveAllOldDataAside = async (items, context) => {
 };
 const runRestoreTrial = async (items, context) => {
 	const { say, signal, desired, observed } = context;
-	const { record, reference } = context.restore;
-	if (reference === undefined)
+	const { record, expectedContents } = context.restore;
+	if (expectedContents === undefined)
 		throw new Error('the new data was not built');
 	const members = await Promise.all((0,apply_context/* hostsOfItems */.hP)(context, items).map(async (host) => ({
 		...host,
@@ -8187,7 +8250,7 @@ const runRestoreTrial = async (items, context) => {
 		...restoreSourceOf(context),
 		members,
 		record,
-		reference,
+		expectedContents,
 		say,
 		signal,
 		timeoutMs: desired.health.timeoutMs,
@@ -8251,7 +8314,7 @@ const finishRestore = async (items, context) => {
 };
 const undoRestore = async (context, error) => {
 	const { desired, cleanupSites, warn } = context;
-	const { hasBegun, hooked } = context.restore;
+	const { hasBegun, membersPastBeforeHook } = context.restore;
 	const failedHosts = [];
 	const enqueue = newStartQueue(context);
 	await Promise.all(cleanupSites.map((site) => {
@@ -8262,9 +8325,9 @@ const undoRestore = async (context, error) => {
 			warn((0,src_failure/* errorSentence */.O8)(reason));
 		});
 	}));
-	if (failedHosts.length === 0 && (hasBegun || hooked))
+	if (failedHosts.length === 0 && (hasBegun || membersPastBeforeHook))
 		await Promise.allSettled(cleanupSites.map((site) => (0,stored_snapshots/* unprotectSnapshots */.sS)(site, desired.snapshot.dir)));
-	for (const member of hasBegun ? context.hosts.map(({ member }) => member) : (hooked ?? []))
+	for (const member of hasBegun ? context.hosts.map(({ member }) => member) : (membersPastBeforeHook ?? []))
 		await context
 			.restoreHook('after', member)
 			.catch((reason) => warn(`after-member did not complete for ${member.name}: ${(0,src_failure/* errorSentence */.O8)(reason)}`));
@@ -8296,7 +8359,7 @@ const adoptedFactsOf = ({ observed }, { member }) => {
 		throw new Error(`${member.name} has this action's layout`);
 	return host;
 };
-const issueFirstPair = (context, host) => context.materials.issue(host.member, (0,added_tls/* firstCertificateRequest */.R_)(context.desired, host.member, adoptedFactsOf(context, host)));
+const issueFirstPair = (context, host) => context.fileProvider.issue(host.member, (0,added_tls/* firstCertificateRequest */.R_)(context.desired, host.member, adoptedFactsOf(context, host)));
 const placeTlsFiles = (items, context) => {
 	const install = async (host) => {
 		const { site } = host;
@@ -8625,7 +8688,7 @@ const verifyLogins = async (items, context) => {
 	if (timerHost)
 		await confirmAuthentication(context, timerHost);
 	const marked = [
-		...observed.hosts.flatMap(({ member, unprovenUsers }) => (unprovenUsers ? member : [])),
+		...observed.hosts.flatMap(({ member, hasUnverifiedUsers }) => (hasUnverifiedUsers ? member : [])),
 		...(timerHost ? [] : (0,stage/* membersIn */.Jp)(plan.stages, 'users')),
 	];
 	await Promise.all(hostsIn(marked).map(({ site }) => (0,files/* removeUsersMarker */.xE)(site)));
@@ -8718,7 +8781,7 @@ const EXECUTORS = {
 		'save-snapshots': saveRaftSnapshots,
 		'member-rows': completeStoredMemberLists,
 		snapshot: takePlannedSnapshots,
-		staging: stageRestarts,
+		staging: stageFilesForRestarts,
 		'take-out': removeFaultyMembers,
 		'make-ready': prepareJoiningHosts,
 		join: joinMembers,
@@ -8746,7 +8809,11 @@ const EXECUTORS = {
 		disarm: disarmNoSpaceAlarm,
 		verify,
 	},
-	restart: { ...RESTART_AND_REBOOT_STAGES, thaw: thawMembers, restart: restartInTurn },
+	restart: {
+		...RESTART_AND_REBOOT_STAGES,
+		thaw: resumeSuspendedMembers,
+		restart: restartInTurn,
+	},
 	reboot: { ...RESTART_AND_REBOOT_STAGES, reboot: restartInTurn },
 	restore: {
 		fetch: fetchReleases,
@@ -8778,7 +8845,7 @@ const removeAbandonedFiles = async ({ desired, observed, cleanupSites, }) => {
 				await (0,temporary/* removeTemporaryFiles */.v)({ ...site, layout }, desired.snapshot.dir);
 		};
 		return [
-			...(host?.abandoned || host?.destination?.abandoned ? [removeFiles()] : []),
+			...(host?.hasLeftoverFiles || host?.destination?.hasLeftoverFiles ? [removeFiles()] : []),
 			...(host?.hasNewData && !isRestoring ? [(0,host_restore/* discardUnrecordedData */.MO)(site)] : []),
 			...(endsRestore ? [(0,stored_snapshots/* unprotectSnapshots */.sS)(site, desired.snapshot.dir)] : []),
 		];
@@ -8828,7 +8895,7 @@ const applyStageGroup = ({ title, parallel }, stages, context, execute) => {
 	const changesHosts = stages.some((stage) => (0,planners/* membersChangedBy */.zx)(stage).length > 0);
 	const runInLogGroup = () => title ? context.group(title(stages[0]?.items.length ?? 0), work, changesHosts) : work();
 	// The cleanup wraps the whole log group, because a cancelled run fails before the group's work begins.
-	return stages.some(({ kind }) => planners/* STAGES */.an[kind].stagesFiles)
+	return stages.some(({ kind }) => planners/* STAGES */.an[kind].leavesStagedFiles)
 		? clearStagedOnFailure(context, runInLogGroup)
 		: runInLogGroup();
 };
@@ -8861,7 +8928,7 @@ const sshTurnMarkers = ({ desired, observed, sites }) => {
 			const earlier = unfinished.get(turn.member);
 			if (earlier?.removal)
 				return { ...turn, host: earlier.host, removal: earlier.removal };
-			const id = task.members.find(({ name }) => name === turn.member)?.leaves;
+			const id = task.members.find(({ name }) => name === turn.member)?.leavingId;
 			if (id === undefined)
 				return { ...turn, host: turn.member };
 			const endpoint = members.find(({ name }) => name === turn.member)?.clientUrl ?? '';
@@ -8874,7 +8941,7 @@ const sshTurnMarkers = ({ desired, observed, sites }) => {
 				await writeOrDelete(recorded, recorded);
 				unfinished.set(turn.member, recorded);
 			},
-			noteSaved: (turn) => void unfinished.set(turn.member, { ...turn, host: turn.member }),
+			rememberSaved: (turn) => void unfinished.set(turn.member, { ...turn, host: turn.member }),
 			delete: async (member) => {
 				await writeOrDelete(unfinished.get(member), undefined);
 				unfinished.delete(member);
@@ -8927,7 +8994,7 @@ const changeClauses = (turn, timeline) => {
 		];
 	}
 	if (remove && span('gate after'))
-		return [`removed from the member list ${at(remove.to)} (ID ${turn.leaves})`];
+		return [`removed from the member list ${at(remove.to)} (ID ${turn.leavingId})`];
 	if (move && span('gate after'))
 		return [`began to move ${at(move.from)}`, `served again ${at(move.to)} ${describeElapsed(move, move.to)}`];
 	return joinClauses(timeline);
@@ -9017,7 +9084,7 @@ const installedVersion = ({ hosts }, name) => hosts.find(({ member }) => member 
 const turnVariables = (name, { observed, task, unfinished }) => {
 	const planned = task.members.find((member) => member.name === name && member.needsChange);
 	// A member that this task does not change finishes an earlier turn, which may be another operation's.
-	const act = (planned ? undefined : unfinished.get(name)?.act) ?? task.act;
+	const act = (planned ? undefined : unfinished.get(name)?.act) ?? task.kind;
 	const step = hookStepOf(act);
 	if (act === 'remove')
 		return { step, version: '' };
@@ -9070,7 +9137,7 @@ const signCertificatesInAdvance = async (run, stages, context) => {
 		const outcomes = await Promise.allSettled(waiting.map((host) => {
 			if ((0,stage/* membersIn */.Jp)(stages, 'tls-files').includes(host.member.name))
 				return issueFirstPair(context, host);
-			const copy = (0,stage/* membersIn */.Jp)(stages, 'join').includes(host.member.name) && host.unit().setup?.copy;
+			const copy = (0,stage/* membersIn */.Jp)(stages, 'join').includes(host.member.name) && host.unit().adoptedSetup?.installation;
 			return copy ? issuePairFiles(context, host, copy) : issueNewPairs(context, host);
 		}));
 		const failed = outcomes.find((outcome) => outcome.status === 'rejected');
@@ -9081,14 +9148,14 @@ const signCertificatesInAdvance = async (run, stages, context) => {
 		throw reason instanceof src_failure/* Failure */.HR ? reason.withState(state) : reason;
 	});
 };
-const makeMaterials = (run) => {
+const createFileProvider = (run) => {
 	const { desired } = run.inputs;
 	return {
 		// In shared mode every member asks for the same certificate.
 		certificateFor: memoize((member) => (desired.certificates.mode === 'shared' ? '' : member.name), (member) => certificateFor(run, member)),
 		issue: memoize((member, request) => JSON.stringify([member.name, request]), (member, request) => (0,certificates_issue/* issuePair */.w)(run, { holder: { member: member.name }, request })),
 		archiveFor: memoize((machine, version) => `${machine} ${version}`, (machine, version) => archiveFor(run, machine, version)),
-		scratchPair: async () => {
+		createScratchKeyPair: async () => {
 			// etcd takes the user from a client's certificate. If authentication is on, the user root exists and
 			// may read everything (server/auth/store.go, AuthEnable). Only the temporary etcd trusts this one.
 			const { certificatePem, privateKeyPem } = await (0,new_ca/* createCa */.x)(new Date(), 'root', 'ecdsa-p256');
@@ -9359,7 +9426,7 @@ const startWriteProbe = async ({ endpoints, everyMs = INTERVAL_MS, tryMs = 1000,
 		kind: 'running',
 		writeProbe: {
 			gap: () => writeGapSoFar(gaps, clock()),
-			limitedGap: () => writeGapSoFar(limitedGaps, clock()),
+			gapSincePreparation: () => writeGapSoFar(limitedGaps, clock()),
 			beginPreparation: async () => {
 				congestion = await watchCongestion(endpoints);
 				congestion.follow(key.currentEndpoint());
@@ -9460,12 +9527,12 @@ const phaseOfGap = (gap, spans) => {
 	const [span] = spans.filter((one) => overlap(one) > 0).sort((a, b) => overlap(b) - overlap(a));
 	return span && { member: span.member, phase: span.phase };
 };
-const startRolloutProbe = async (run, { clusterId, nearQuota = [] }, { sites, tls, atOldAddresses, isEarly }) => {
+const startRolloutProbe = async (run, { clusterId, membersNearQuota = [] }, { sites, tls, atOldAddresses, isEarly }) => {
 	if (!run.inputs.desired.roll.canary || clusterId === '')
 		return undefined;
-	const probeOrReason = nearQuota.length === 0
+	const probeOrReason = membersNearQuota.length === 0
 		? await connectWriteProbe(run, sites, tls, atOldAddresses)
-		: `No write probe, so the write gap is not measured: the database of ${nearQuota.join(', ')} is near its quota, so a write could raise the NOSPACE alarm`;
+		: `No write probe, so the write gap is not measured: the database of ${membersNearQuota.join(', ')} is near its quota, so a write could raise the NOSPACE alarm`;
 	if (typeof probeOrReason === 'string') {
 		// The rolling restart tries again, and logs the reason then.
 		if (!isEarly)
@@ -9576,9 +9643,9 @@ const rolloutListener = (run, writeProbe, task) => {
 			member,
 			spans,
 			clockZero: Date.now() - performance.now(),
-			isRenewal: task.act === 'renew',
+			isRenewal: task.kind === 'renew',
 			wasDown,
-			leaves: task.members.find(({ name }) => name === member)?.leaves,
+			leavingId: task.members.find(({ name }) => name === member)?.leavingId,
 			sizes: run.progress.defragmented?.find((sizes) => sizes.member === member),
 			gapMs,
 		});
@@ -9600,12 +9667,12 @@ const rolloutListener = (run, writeProbe, task) => {
 			if (phase === 'restart')
 				wasDown = run.progress.lastSeen?.find((seen) => seen.member === member)?.version === '';
 			activity = (0,phases/* describePhase */.$)({ member, phase });
-			run.live.clear();
-			run.live.set(activity);
+			run.activity.clear();
+			run.activity.set(activity);
 		},
-		waiting: (reason) => run.live.set(reason === '' ? activity : `${activity}: ${reason}`),
+		waiting: (reason) => run.activity.set(reason === '' ? activity : `${activity}: ${reason}`),
 		ended: (span) => {
-			run.live.clear();
+			run.activity.clear();
 			spans.push(span);
 			const rounded = { ...span, from: Math.round(span.from), to: Math.round(span.to) };
 			run.progress.phases = [...(run.progress.phases ?? []), rounded];
@@ -9622,9 +9689,9 @@ const rolloutListener = (run, writeProbe, task) => {
 		defragmented: (sizes) => {
 			run.progress.defragmented = [...(run.progress.defragmented ?? []), sizes];
 		},
-		skipped: (text) => {
+		checkSkipped: (text) => {
 			run.ci.warning(text);
-			run.progress.leftOut = [...(run.progress.leftOut ?? []), text];
+			run.progress.skippedChecks = [...(run.progress.skippedChecks ?? []), text];
 		},
 		decided: (what) => run.ci.notice(`${what} at ${(0,format/* formatTimeOfDay */.qY)(new Date())}`),
 	};
@@ -9640,13 +9707,13 @@ const context_POLL_MS = 100;
 const CANCEL_GRACE_MS = ending_cancel/* SHUTDOWN_MS */.O0 / 2;
 const REPORT_MS = 1500;
 const CANCEL_DEADLINE_MS = ending_cancel/* SHUTDOWN_MS */.O0 - REPORT_MS;
-const runEngineOverSsh = async (run, { observed, turns, cleanupSites: allSites, rolledBack = [], memberCas, requestMs, atOldAddresses = [], gone = [], earlyProbe, }, task, engine, rules = DEFAULT_RULES) => {
+const runEngineOverSsh = async (run, { observed, turnMarkers, cleanupSites: allSites, rolledBack = [], memberCas, requestMs, atOldAddresses = [], down = [], runningProbe, }, task, engine, rules = DEFAULT_RULES) => {
 	const { desired } = run.inputs;
 	const cleanupSites = allSites.filter(({ member }) => desired.members.some(({ name }) => name === member));
 	const tls = await (0,client_tls/* clientTls */.lR)(run, memberCas, allSites);
 	const gateways = (0,gateway/* openGateways */.KZ)(desired, cleanupSites, tls);
 	const loopbacks = new Map(cleanupSites.map((site) => [site.member, (0,metrics_client/* keepAliveClient */.KB)(site)]));
-	const probe = earlyProbe ?? (await startRolloutProbe(run, task, { sites: cleanupSites, tls, atOldAddresses }));
+	const probe = runningProbe ?? (await startRolloutProbe(run, task, { sites: cleanupSites, tls, atOldAddresses }));
 	const writeProbe = probe?.writeProbe;
 	const recorder = rolloutListener(run, writeProbe, task);
 	// An open connection cannot verify a new certificate. The renewed member is therefore queried with etcdctl,
@@ -9655,27 +9722,27 @@ const runEngineOverSsh = async (run, { observed, turns, cleanupSites: allSites, 
 	try {
 		const driver = sshDriver({
 			members: desired.members,
-			gone,
+			down,
 			atOldAddresses,
 			requestMs,
 			sites: cleanupSites,
 			gatewayOf: (name) => (name === renewedMember ? undefined : gateways.readerFor(name)),
-			loopbackOf: (name) => loopbacks.get(name),
+			metricsClientOf: (name) => loopbacks.get(name),
 			run: { url: run.environment.runUrl, actor: run.environment.actor },
-			turns,
-			hook: (when, member) => runTurnHook(run, when, member, { observed, task, unfinished: turns.unfinished }),
-			writeGap: () => writeProbe?.limitedGap(),
+			turnMarkers,
+			runHook: (when, member) => runTurnHook(run, when, member, { observed, task, unfinished: turnMarkers.unfinished }),
+			writeGap: () => writeProbe?.gapSincePreparation(),
 			readExitReason: (site) => (0,why_it_failed/* showLastStart */._6)(run, site),
 			say: (line) => run.ci.info(line),
 		});
 		const swap = (member) => {
-			renewedMember = task.act === 'renew' ? member : '';
-			return driver.swap(member);
+			renewedMember = task.kind === 'renew' ? member : '';
+			return driver.swapFiles(member);
 		};
-		return await engine({ ...task, rolledBack }, rolloutPolicy(run), { ...driver, swap }, run.signal, rules, recorder.listener);
+		return await engine({ ...task, rolledBack }, rolloutPolicy(run), { ...driver, swapFiles: swap }, run.signal, rules, recorder.listener);
 	}
 	catch (error) {
-		if (error instanceof RolloutFailure && hookStepOf(task.act) === 'roll')
+		if (error instanceof RolloutFailure && hookStepOf(task.kind) === 'roll')
 			run.progress.roll = error.result;
 		throw error;
 	}
@@ -9709,10 +9776,10 @@ const plannedUnit = ({ units }, { name }) => {
 		throw new Error(`no unit was planned for ${name}`);
 	return unit;
 };
-const createStageContext = ({ ci, progress, environment, inputs, live, signal, startedAt, group }, hosts) => ({
+const createStageContext = ({ ci, progress, environment, inputs, activity, signal, startedAt, group }, hosts) => ({
 	...hosts,
 	desired: inputs.desired,
-	live,
+	activity,
 	signal,
 	startedAt,
 	group,
@@ -9771,24 +9838,24 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, rolledBa
 		hosts,
 		plan,
 		unchangedState,
-		materials: makeMaterials(run),
+		fileProvider: createFileProvider(run),
 		restoreHook: (when, member) => runRestoreHook(run, when, member, observed),
 		encrypt: (plain) => (0,runner_files/* encryptStream */.UO)(inputs.desired.snapshot.encryptTo, plain),
-		runEngine: (task, engine, rules, { checked: members, gone } = { checked: inputs.desired.members }) => {
+		runEngine: (task, engine, rules, { checked: members, down } = { checked: inputs.desired.members }) => {
 			const narrowed = (0,run_run/* withDesired */.Be)(run, { ...inputs.desired, members });
 			const atOldAddresses = locateMoving(members);
 			const earlyProbe = preparation.handOver();
-			const turns = turnMarkersFor({ task, members: [...members, ...(gone ?? [])] });
+			const turns = turnMarkersFor({ task, members: [...members, ...(down ?? [])] });
 			return runEngineOverSsh(narrowed, {
 				observed,
-				turns,
+				turnMarkers: turns,
 				cleanupSites,
 				rolledBack,
 				memberCas,
 				requestMs,
 				atOldAddresses,
-				gone,
-				earlyProbe,
+				down,
+				runningProbe: earlyProbe,
 			}, task, engine, rules);
 		},
 		record: {
@@ -9829,15 +9896,15 @@ const listOldData = async (session, ...where) => {
 			path,
 			time: (0,old_data/* oldDataTime */.XQ)(path),
 			size,
-			clusterId: siblings.flatMap(({ logHead }) => (0,wal/* walIdentity */.h8)(logHead)?.clusterId ?? [])[0] ?? '',
+			clusterId: siblings.flatMap(({ walHead }) => (0,wal/* walIdentity */.h8)(walHead)?.clusterId ?? [])[0] ?? '',
 			...lastRevisionAndIndex(directory),
 			...(isShared && { isShared }),
 		};
 	});
 };
 const revisionOfDatabaseKey = (key) => key?.[0] === 0 && key.toString('latin1', 8, 9) === '_' ? key.readBigUInt64BE(0) : 1n;
-const lastRevisionAndIndex = ({ pages, lastKeys }) => {
-	const bucket = (0,database/* readDatabase */.SY)(pages);
+const lastRevisionAndIndex = ({ databasePages, lastKeys, }) => {
+	const bucket = (0,database/* readDatabase */.SY)(databasePages);
 	const meta = bucket('meta');
 	if (meta === undefined)
 		return { revision: '', index: '' };
@@ -9863,8 +9930,8 @@ var planned_work = __webpack_require__(32459);
 
 const peerAddressesOf = ({ peerUrls }) => peerUrls.map((peerUrl) => (0,cluster_member/* canonicalAddress */.Z5)((0,cluster_addresses/* peerAddressOf */.uN)({ peerUrl })));
 const isNameless = (row) => ['', row.id, ...peerAddressesOf(row)].includes(row.name);
-const ranOnHost = ({ member, confirmsName, addresses }, row, rows) => {
-	if (confirmsName && row.name === member.name)
+const ranOnHost = ({ member, hasRecordOfName, addresses }, row, rows) => {
+	if (hasRecordOfName && row.name === member.name)
 		return true;
 	const hostAddresses = [...(0,cluster_addresses/* allAddressesOf */.dG)(member), (0,cluster_addresses/* peerAddressOf */.uN)(member), ...addresses].map(cluster_member/* canonicalAddress */.Z5);
 	const isAtHost = (one) => peerAddressesOf(one).some((at) => hostAddresses.includes(at));
@@ -9897,7 +9964,7 @@ const goneMembersAdvice = (listed, { id, name }) => {
 
 const CANNOT_DESTROY = 'the cluster cannot be destroyed';
 const NOTHING_OBSERVED = { hosts: [], links: [], cluster: undefined };
-const withDestroyed = (present, destroyed) => [
+const withDestroyedEtcds = (present, destroyed) => [
 	...present,
 	...destroyed.filter(({ serviceName }) => !present.some((etcd) => etcd.serviceName === serviceName)),
 ];
@@ -9935,7 +10002,7 @@ const planDestroy = (desired, members) => {
 	const clusterId = clusterIdToDestroy(members, confirm);
 	const refusal = (0,guards/* refusalByGuards */._)(desired, {
 		cluster: clusterId === '' ? undefined : { clusterId },
-		hosts: members.map(({ member, isMoving }) => ({ member, ...(isMoving && { moving: true }) })),
+		hosts: members.map(({ member, isMoving }) => ({ member, ...(isMoving && { isMovingData: true }) })),
 	});
 	if (refusal)
 		return refusal;
@@ -10006,7 +10073,7 @@ const destroyFindings = (target, clusterId) => (0,plan_findings/* withSubject */
 ]);
 const sharedDataFindings = (target) => {
 	// A disabled unit is harmless, as a new layout leaves one behind, unless the member has no unit itself.
-	const sharer = target.sharers.find(({ isInUse }) => isInUse || target.unit === '');
+	const sharer = target.dataDirSharers.find(({ isInUse }) => isInUse || target.unit === '');
 	if (sharer === undefined)
 		return [];
 	return (0,plan_findings/* when */.z)(target.data.length > 0, {
@@ -10029,7 +10096,7 @@ const unlistedMemberFindings = ({ members, destroy }, found, clusterId) => {
 		.filter(({ data }) => data.length === 0)
 		.map(({ member, recordedClusterId, addresses }) => ({
 		member: members.find(({ name }) => name === member),
-		confirmsName: recordedClusterId === clusterId,
+		hasRecordOfName: recordedClusterId === clusterId,
 		addresses,
 	}));
 	return [...new Map(rows.map((row) => [row.id, row])).values()]
@@ -10038,7 +10105,7 @@ const unlistedMemberFindings = ({ members, destroy }, found, clusterId) => {
 		.filter((row) => !isInGoneMembers(destroy?.gone ?? [], row) && !emptyHosts.some((host) => ranOnHost(host, row, rows)))
 		.map((row) => ({
 		kind: 'destroy-unlisted',
-		about: { kind: 'listed', row },
+		about: { kind: 'listed-member', row },
 		problem: 'is a member, but is not in hosts',
 		next: `add it to hosts; ${goneMembersAdvice(members, row)}`,
 	}));
@@ -10087,7 +10154,7 @@ const oldDataLocations = (layout, own, etcds) => {
 	const isFormerUnit = (etcd) => etcd.enabled === false && !etcd.running && folders.includes(directoriesOfEtcd(etcd)[0] ?? '');
 	const others = etcds.filter((etcd) => !isOwn(etcd) && (0,found_start/* startSettings */.Y_)(etcd) && !isFormerUnit(etcd));
 	const inInputs = others.length > 0 ? [] : directoriesWithOldData({ ...layout, logDir: (0,cluster_paths/* walDirFlag */.iE)(layout) });
-	return { serviceName, folders: [...folders, ...inInputs], foreign: others.flatMap(directoriesOfEtcd) };
+	return { serviceName, dirs: [...folders, ...inInputs], otherServiceDirs: others.flatMap(directoriesOfEtcd) };
 };
 
 // EXTERNAL MODULE: ./src/plan/locate/choose-cluster.ts
@@ -10103,7 +10170,7 @@ var search = __webpack_require__(47434);
 
 
 
-const findOldData = async ({ ci, inputs: { desired, givenPlaces }, signal, startedAt }, sessions, dataDirs = []) => {
+const findOldData = async ({ ci, inputs: { desired, explicitLayout }, signal, startedAt }, sessions, dataDirs = []) => {
 	const warn = (error) => {
 		signal.throwIfAborted();
 		ci.warning((0,src_failure/* errorSentence */.O8)(error));
@@ -10114,23 +10181,23 @@ const findOldData = async ({ ci, inputs: { desired, givenPlaces }, signal, start
 		if (session === undefined)
 			return [];
 		const { etcds: present, destroyed } = await (0,search/* searchHost */.r0)(session, member, { withDestroyed: true });
-		return { member, session, etcds: withDestroyed(present, destroyed), all: [...present, ...destroyed] };
+		return { member, session, etcds: withDestroyedEtcds(present, destroyed), all: [...present, ...destroyed] };
 	});
 	const hosts = (await Promise.all(searches.map((search) => search.catch(warn)))).flat();
-	const choice = (0,choose_cluster/* chooseCluster */.mV)(hosts, givenPlaces, 'running or stopped');
+	const choice = (0,choose_cluster/* chooseCluster */.mV)(hosts, explicitLayout, 'running or stopped');
 	if (choice.kind === 'several')
 		ci.warning(`no old data is listed: ${choice.facts.what}; ${choice.facts.next}`);
 	const listings = hosts.map(async ({ session, etcds, all }, index) => {
 		// A host may have got another address since its member was set up.
-		const isByName = choice.kind === 'none' && (givenPlaces.peerPort ?? givenPlaces.clientPort) === undefined;
+		const isByName = choice.kind === 'none' && (explicitLayout.peerPort ?? explicitLayout.clientPort) === undefined;
 		const named = etcds.find(({ serviceName }) => isByName && serviceName === desired.layout.serviceName);
 		const selected = choice.kind === 'found' ? choice.etcds[index] : named;
-		const { serviceName, foreign, ...locations } = oldDataLocations(desired.layout, selected, all);
+		const { serviceName, otherServiceDirs, ...locations } = oldDataLocations(desired.layout, selected, all);
 		const listed = await listOldData(session, {
 			serviceName,
-			directories: [...locations.folders, ...dataDirs],
+			directories: [...locations.dirs, ...dataDirs],
 		});
-		const found = listed.map((one) => foreign.includes((0,old_data/* formerPath */.n2)(one.path)) ? { ...one, isShared: true } : one);
+		const found = listed.map((one) => otherServiceDirs.includes((0,old_data/* formerPath */.n2)(one.path)) ? { ...one, isShared: true } : one);
 		// Only old data of the service that the run has locked may be deleted.
 		const isLocked = serviceName === (session.discovery?.serviceName ?? desired.layout.serviceName);
 		return { member: session.member, serviceName, isLocked, found };
@@ -10143,7 +10210,7 @@ const findOldData = async ({ ci, inputs: { desired, givenPlaces }, signal, start
 		now: startedAt.toISOString(),
 	};
 };
-const withGivenDirectories = (found, requested) => ({
+const withRequestedDirectories = (found, requested) => ({
 	...found,
 	layout: { ...requested.layout, serviceName: found.layout.serviceName },
 });
@@ -10669,7 +10736,7 @@ var expected_plan = __webpack_require__(12346);
 
 const showPlan = (run, observed, plan) => run.group('Plan', () => {
 	const { desired } = run.inputs;
-	const target = { ...desired, waypoints: [], isFinal: true };
+	const target = { ...desired, laterTargets: [], isFinal: true };
 	const digest = (0,decide/* publishPlan */.JL)(run, observed, { plan, target, logLines: [] });
 	run.progress.recorded = undefined;
 	if (plan.kind === 'blocked')
@@ -10725,7 +10792,7 @@ const backupFromRunner = (run) => (0,runner_tools/* withRunnerTools */.c)(run, a
 	await run.group('Take the snapshot', () => withUnlinkedFile(tools.tempDir, (path) => streamSnapshot(run, { ...tools, readSnapshot, path }, seen, source)));
 });
 const observeEndpoints = async ({ inputs: { desired } }, run) => {
-	const probe = { endpoints: desired.endpoints.map((endpoint) => ({ endpoint, name: '' })), runners: [run] };
+	const probe = { endpoints: desired.endpoints.map((endpoint) => ({ endpoint, name: '' })), etcdctls: [run] };
 	const answers = await (0,health_probe/* probeHealth */.v_)(probe);
 	const first = evaluateEndpoints(answers, desired.health.expectClusterId);
 	const { endpoint } = sourceEndpoint(first) ?? {};
@@ -10787,8 +10854,8 @@ const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, s
 			? failure.withFacts({ next: DAMAGED_ADVICE, kinds: [DAMAGED_KIND] })
 			: failure;
 	};
-	run.live.set(`receiving the snapshot of ${name}, whose database has ${(0,format/* formatByteProgress */.d9)(dbSize, undefined)}`);
-	const save = (0,api_etcdctl/* snapshotSave */.ol)({ endpoint, commandTimeoutMs: (0,cluster_sizes/* timeForBytes */.iR)(dbSize, MIN_SAVE_RATE) }, path);
+	run.activity.set(`receiving the snapshot of ${name}, whose database has ${(0,format/* formatByteProgress */.d9)(dbSize, undefined)}`);
+	const save = (0,api_etcdctl/* snapshotSave */.ol)({ endpoint, commandTimeoutMs: (0,cluster_sizes/* timeForBytes */.iR)(dbSize, MIN_SAVE_BYTES_PER_S) }, path);
 	await valueOrThrow('cannot save a snapshot', (0,query/* runAndParse */._P)(etcdctl, save, (result) => (0,replies/* toAnswer */.Gl)(result, String)));
 	const sourceQueries = dataSourceAt(etcdctl, source);
 	const after = await valueOrThrow(NOT_COMPARED, sourceQueries.status());
@@ -10796,7 +10863,7 @@ const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, s
 		throw fail(NOT_COMPARED, `another member answers at ${endpoint} now`, {
 			next: "list each member's own URL in endpoints",
 		});
-	run.live.set('checking the snapshot');
+	run.activity.set('checking the snapshot');
 	const { facts } = await openSnapshotFile({ path, identities: [], signal: run.signal });
 	const problem = (0,snapshot_file/* snapshotFileProblem */.eV)(facts, false);
 	if (problem !== undefined)
@@ -10846,7 +10913,7 @@ const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, s
 };
 const NOT_COMPARED = 'cannot check the snapshot against the data of its member';
 const NO_TEST_RESTORE = 'no test restore showed that etcd can read it (that needs hosts)';
-const storeSnapshot = async ({ inputs: { desired }, ci, live, signal }, path, { name, sha256, size }) => {
+const storeSnapshot = async ({ inputs: { desired }, ci, activity, signal }, path, { name, sha256, size }) => {
 	const { download, encryptTo } = desired.snapshot;
 	const isEncrypted = encryptTo.length > 0;
 	const to = (0,external_node_path_.join)(download, `${name}${isEncrypted ? '.age' : ''}`);
@@ -10858,7 +10925,7 @@ const storeSnapshot = async ({ inputs: { desired }, ci, live, signal }, path, { 
 			size,
 			encrypt: isEncrypted ? (plain) => (0,runner_files/* encryptStream */.UO)(encryptTo, plain) : undefined,
 			warn: (message) => ci.warning(message),
-			onProgress: (bytes) => live.set(`writing ${to}: ${(0,format/* formatByteProgress */.d9)(bytes, size)}`),
+			onProgress: (bytes) => activity.set(`writing ${to}: ${(0,format/* formatByteProgress */.d9)(bytes, size)}`),
 		}, 
 		// An error destroys the stream, which fails the copy.
 		(content) => (0,external_node_stream_promises_.pipeline)((0,external_node_fs_.createReadStream)(path), content, { signal }).catch(() => undefined));
@@ -10900,7 +10967,7 @@ const decideBackup = async (initialRun, run, sites) => {
 			(0,backup_snapshots/* snapshotsForPlan */.al)(run, sites),
 			desired.removeOldDataMs === undefined
 				? undefined
-				: findOldData((0,run_run/* withDesired */.Be)(run, withGivenDirectories(run.inputs.desired, initialRun.inputs.desired)), sites),
+				: findOldData((0,run_run/* withDesired */.Be)(run, withRequestedDirectories(run.inputs.desired, initialRun.inputs.desired)), sites),
 		]);
 		const observed = { ...compared, snapshots: listing, ...(oldData && { oldData }) };
 		return { observed, ...(0,decide/* decideNextStep */.Ay)(run, observed) };
@@ -10922,7 +10989,7 @@ const withSourceCompared = async (run, sites, observed) => {
 		...reached.filter((one) => one !== source).map(({ member, site }) => memberQueries(member, site)),
 		...queriesForUnreached(cluster, reached.map(({ member }) => member), source.site),
 	].filter((other) => agreeing?.includes(other.name) ?? true);
-	const compared = await compareSnapshotSource(memberQueries(source.member, source.site), answeringFirst(others, cluster), { voters: (0,status_answers/* countVoters */.Tu)(cluster.members) });
+	const compared = await compareSnapshotSource(memberQueries(source.member, source.site), sortResponsiveFirst(others, cluster), { voters: (0,status_answers/* countVoters */.Tu)(cluster.members) });
 	if (compared.kind !== 'differ')
 		return { ...observed, source: compared };
 	const diverged = { ...cluster, divergence: compared.divergence };
@@ -10947,7 +11014,7 @@ var report_snapshots = __webpack_require__(59171);
 
 
 
-const listSnapshotsAndOldData = (run) => (0,run_sessions/* withReachable */.kB)(run, async (sessions) => {
+const listSnapshotsAndOldData = (run) => (0,run_sessions/* withReachableHosts */.ZV)(run, async (sessions) => {
 	const found = await run.group('List the snapshots', () => (0,backup_snapshots/* collectSnapshots */.Iq)(run, (0,backup_snapshots/* startSnapshotLists */.Al)(run, sessions)));
 	for (const line of (0,report_snapshots/* snapshotLines */.kR)(found))
 		run.ci.info(line);
@@ -11028,16 +11095,16 @@ const destroy_destroy = (initialRun) => {
 	});
 };
 const findMembersToDestroy = async (run, sessions) => {
-	const { desired, givenPlaces } = run.inputs;
+	const { desired, explicitLayout } = run.inputs;
 	const hosts = await run.group('Find the members', () => Promise.all(sessions.map(async (session, index) => {
 		const { member, etcds, destroyed } = await (0,search/* searchHost */.r0)(session, desired.members[index], {
 			withDestroyed: true,
 		});
-		return { member, etcds: withDestroyed(etcds, destroyed) };
+		return { member, etcds: withDestroyedEtcds(etcds, destroyed) };
 	})));
 	if (hosts.every(({ etcds }) => etcds.every((etcd) => (0,found_start/* startSettings */.Y_)(etcd) === undefined)))
 		return [];
-	const choice = (0,choose_cluster/* chooseCluster */.mV)(hosts, givenPlaces, 'running or stopped');
+	const choice = (0,choose_cluster/* chooseCluster */.mV)(hosts, explicitLayout, 'running or stopped');
 	if (choice.kind !== 'found')
 		throw (0,search/* failureBeforeAnyChange */.IZ)(choice.facts);
 	const matches = sessions.flatMap((session, index) => {
@@ -11049,21 +11116,21 @@ const findMembersToDestroy = async (run, sessions) => {
 	const findings = matches.flatMap(({ home }) => ('problem' in home ? home : []));
 	if (findings.length > 0)
 		await showPlan(run, NOTHING_OBSERVED, (0,blocked/* blocked */.Z5)(CANNOT_DESTROY, { findings }));
-	const located = matches.flatMap(({ session, home, etcds }) => 'problem' in home ? [] : { session, home, sharers: etcdsSharingDataDir(home, etcds) });
+	const located = matches.flatMap(({ session, home, etcds }) => 'problem' in home ? [] : { session, home, dataDirSharers: etcdsSharingDataDir(home, etcds) });
 	for (const { session, home } of located)
-		if ((givenPlaces.dataDir ?? home.dataDir) !== home.dataDir)
+		if ((explicitLayout.dataDir ?? home.dataDir) !== home.dataDir)
 			run.ci.warning((0,message/* ofMember */.mB)(session.member, `data-dir is not used, because its service has ${home.dataDir}`));
 	return located;
 };
-const inspectMemberToDestroy = async ({ session, home, sharers, }) => {
-	const { unitText, logHead, pages, ...state } = await (0,destroy/* inspectServiceAndData */.v_)(session, home);
-	const { clusterId = '', memberId = '' } = (0,wal/* walIdentity */.h8)(logHead) ?? {};
-	const { members } = (0,database/* knownMembers */.ZR)(pages, memberId);
+const inspectMemberToDestroy = async ({ session, home, dataDirSharers, }) => {
+	const { unitText, walHead, pages, ...state } = await (0,destroy/* inspectServiceAndData */.v_)(session, home);
+	const { clusterId = '', memberId = '' } = (0,wal/* walIdentity */.h8)(walHead) ?? {};
+	const { members } = (0,database/* membersInDatabase */.IQ)(pages, memberId);
 	return {
 		...state,
 		member: session.member,
 		home,
-		sharers,
+		dataDirSharers,
 		isOurUnit: (0,unit/* isOurUnit */.ru)(unitText),
 		clusterId,
 		memberId,
@@ -11085,7 +11152,7 @@ const planAndDestroy = async (run, located, opened) => {
 		run.progress.oldData = remaining.found.filter(({ isShared }) => !isShared);
 	}
 	else if (inspected.some(({ data }) => data.length > 0))
-		run.progress.wayBack = { name: `member.removed-${plan.clusterId}-${(0,format/* fileTimestamp */.NQ)(run.startedAt)}` };
+		run.progress.undoInputs = { name: `member.removed-${plan.clusterId}-${(0,format/* fileTimestamp */.NQ)(run.startedAt)}` };
 };
 
 // EXTERNAL MODULE: ./src/health/causes.ts
@@ -11475,7 +11542,7 @@ const figuresFromStatus = (status) => {
 	return { role, version, dbSize, dbSizeInUse };
 };
 const examineMember = (member, status, { host, metrics, settings, quota } = {}) => {
-	const disks = (0,health_host_signals/* hostSignal */.B)({ host }, 'disks');
+	const disks = (0,health_host_signals/* hostReading */.Z)({ host }, 'disks');
 	const freeBytes = disks?.ok ? disks.value[0]?.freeBytes : undefined;
 	const setting = (name) => (0,cluster_desired/* lastFlag */.p3)(settings ?? [], name) ?? '';
 	const retention = setting('auto-compaction-retention');
@@ -11579,9 +11646,9 @@ const uncheckedOnMembers = (verdict, members) => {
 			.map(({ name }) => `the timeouts and the compaction of ${name}: its settings could not be read`),
 	];
 };
-const alarmsSeenByCheck = ({ verdict, signals }) => [
+const alarmsSeenByCheck = ({ verdict, readings }) => [
 	...(verdict.alarms ?? []),
-	...(signals.answers?.endpoints ?? []).flatMap(({ status }) => status.ok ? (0,status_alarms/* parseAlarms */.ci)(status.value.errors) : []),
+	...(readings.answers?.endpoints ?? []).flatMap(({ status }) => status.ok ? (0,status_alarms/* parseAlarms */.ci)(status.value.errors) : []),
 ].map(({ alarm }) => alarm);
 const longestWindowMs = ({ members = [] }) => Math.max(WINDOW_MS, ...members.map(({ metrics }) => (metrics?.ok ? 1000 * Math.floor(metrics.value.windowMs / 1000) : 0)));
 const ROLE_PREFERENCE = [
@@ -11601,7 +11668,7 @@ const readOneDatabase = async (run, sites, members) => {
 		const site = sites.find((one) => one.member === member.name && (0,host_site/* siteDataDir */.H1)(one) !== '');
 		if (site === undefined)
 			continue;
-		const answer = await measureDatabase(site, member, (rows) => run.live.set(`${member.name}: ${(0,health_format/* withCommas */.rX)(rows)} revisions read`));
+		const answer = await measureDatabase(site, member, (rows) => run.activity.set(`${member.name}: ${(0,health_format/* withCommas */.rX)(rows)} revisions read`));
 		run.signal.throwIfAborted();
 		if (!answer.ok) {
 			reasons.push(`${member.name}: ${answer.reason}`);
@@ -11620,7 +11687,7 @@ const diagnose = (initialRun) => (0,run_sessions/* withLocatedMembers */.uA)(ini
 	const unverified = await guardDiagnosis(run, sites);
 	// The database is read afterwards, so that reading it does not distort the members' measurements.
 	const health = await run.group(`Watch the members for ${(0,format/* formatAge */.nV)(WINDOW_MS)}`, () => checkOnce(run, sites));
-	const members = await examineMembers(run, sites, health.signals);
+	const members = await examineMembers(run, sites, health.readings);
 	const { database, unchecked } = await run.group('Measure the keys', () => readOneDatabase(run, sites, members));
 	if (database === undefined && members.every(({ dbSize }) => dbSize === undefined)) {
 		const { each, problems } = (0,src_failure/* listOfProblems */.wV)(members.map(({ name, why }) => ({ where: name, what: why || 'its service is not active' })));
@@ -11635,7 +11702,7 @@ const diagnose = (initialRun) => (0,run_sessions/* withLocatedMembers */.uA)(ini
 		});
 	}
 	const examination = {
-		windowMs: longestWindowMs(health.signals),
+		windowMs: longestWindowMs(health.readings),
 		members,
 		alarms: [...new Set([...alarmsSeenByCheck(health), ...(database?.alarms ?? [])])],
 		...(database && { database }),
@@ -11692,7 +11759,7 @@ const restart_restartOrReboot = (operation) => (initialRun) => (0,run_observatio
 	const run = (0,run_run/* withDesired */.Be)(observation.run, target);
 	const checks = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites });
 	const hosts = { observed, sites, cleanupSites, rolledBack: [], unchangedState: src_failure/* NOTHING_CHANGED */.Dh };
-	const find = (0,for_changes/* newMemberFinder */.P)(initialRun, sites);
+	const find = (0,for_changes/* createMemberFinder */.T)(initialRun, sites);
 	const observeAgain = async () => {
 		const { desired, ...found } = await find();
 		return {
@@ -11772,7 +11839,7 @@ const countSnapshotClients = async ({ contents, keys }, version, counter) => {
 };
 const countRestoreLoss = async ({ contents, keys }, site, access, onGone) => {
 	try {
-		const cluster = { ...clusterKeys(site, access), isLocal: true };
+		const cluster = { ...clusterKeys(site, access), isSerializable: true };
 		const [status, total] = await Promise.all([readStoreStatus(cluster), countKeys(cluster)]);
 		const liveBytes = status.dbSizeInUse || status.dbSize;
 		const withValues = Math.max(contents.sizeInUseBytes, liveBytes) <= MAX_COMPARED_BYTES;
@@ -11889,13 +11956,13 @@ const refusalOfWrites = (desired, observed) => {
 };
 const NOTHING_IN_LATEST = 'no key comes back: if a backup has run since the mistake, pause the backups, and set restore-from to a time before it (the snapshots operation lists them)';
 const planRestoreKeys = (desired, observed, comparison) => {
-	const { member, snapshot, questions, surveys } = comparison;
+	const { member, snapshot, unresolvedLines, surveys } = comparison;
 	const { clusterId = '', members: listed = [] } = observed.cluster ?? {};
 	const overwrite = desired.restore?.overwrite === true;
 	const emptyPrefixes = surveys.filter(hasNoKeysInSnapshot);
 	const noKeys = (0,plan_findings/* when */.z)(emptyPrefixes.length > 0, emptyPrefixesFinding(emptyPrefixes));
 	const findings = [
-		...questions.map(unclearPrefixFinding),
+		...unresolvedLines.map(unclearPrefixFinding),
 		...(emptyPrefixes.length === surveys.length ? noKeys : []),
 		...keysOverQuotaFindings(observed, surveys),
 	];
@@ -12020,9 +12087,9 @@ const chooseBinariesForSnapshot = ({ release }, observed, member, snapshot) => {
 
 const scratch_MIN_UPLOAD_RATE = 50_000;
 const withScratchMember = async (run, site, { binaries, ...snapshot }, work) => {
-	const materials = makeMaterials(run);
-	const pair = await materials.scratchPair();
-	const open = (toolkit) => (0,scratch_member/* withScratchEtcd */.De)(site, { ...snapshot, clientTools: toolkit, pair }, async (etcd) => work({ ...(await examineSnapshotEtcd(site, etcd)), tryLogin: etcd.tryLogin }));
+	const materials = createFileProvider(run);
+	const pair = await materials.createScratchKeyPair();
+	const open = (toolkit) => (0,scratch_member/* withScratchEtcd */.De)(site, { ...snapshot, clientTools: toolkit, tlsPair: pair }, async (etcd) => work({ ...(await examineSnapshotEtcd(site, etcd)), tryLogin: etcd.tryLogin }));
 	const { binDir } = site.layout;
 	if (binaries === 'installed')
 		return open(installedClientTools(site));
@@ -12034,7 +12101,7 @@ const withScratchMember = async (run, site, { binaries, ...snapshot }, work) => 
 	return (0,scratch_member/* withScratchRelease */.sI)(site, release, (folder) => open((0,scratch_member/* unprivilegedTools */.AA)(folder)));
 };
 const installedClientTools = (site) => {
-	const toolkit = site.discovery?.toolkit ?? (0,scratch_member/* unprivilegedTools */.AA)(site.layout.binDir);
+	const toolkit = site.discovery?.toolsOrReason ?? (0,scratch_member/* unprivilegedTools */.AA)(site.layout.binDir);
 	if (typeof toolkit !== 'string' && toolkit.programs.etcd !== '')
 		return toolkit;
 	throw new src_failure/* Failure */.HR({
@@ -12059,8 +12126,8 @@ const makeSnapshotSource = (snapshot, read, live, holder) => {
 	}
 	return {
 		snapshot,
-		deliver: (to) => (0,stored_snapshots/* deliverSnapshot */.Uu)(snapshot, to, readWithProgress).finally(() => live.clear()),
-		protect: async () => holder && (0,stored_snapshots/* protectSnapshot */.Yr)(holder, (0,cluster_paths/* parentOf */.gN)(snapshot.path), snapshot.name),
+		copyToHosts: (to) => (0,stored_snapshots/* deliverSnapshot */.Uu)(snapshot, to, readWithProgress).finally(() => live.clear()),
+		protectFromDeletion: async () => holder && (0,stored_snapshots/* protectSnapshot */.Yr)(holder, (0,cluster_paths/* parentOf */.gN)(snapshot.path), snapshot.name),
 	};
 };
 
@@ -12182,26 +12249,26 @@ const sourceOnRunner = async (run, request, given) => {
 	const file = { path, identities: run.inputs.secrets.snapshotIdentities, signal: run.signal };
 	const { name, facts, read } = await openSnapshotFile(file);
 	const snapshot = requireIntactSnapshot({ name, member: '', path, release: '', sha256: '' }, facts, request);
-	return makeSnapshotSource(snapshot, read, run.live);
+	return makeSnapshotSource(snapshot, read, run.activity);
 };
-const peerUrlsInSnapshot = ({ pages }) => (0,database/* knownMembers */.ZR)(pages, '').rows.flatMap(({ peerUrls }) => peerUrls);
-const sourceInSnapshotDir = async (run, request, sessions, wanted, { clusterId, destroyedId, own }) => {
+const peerUrlsInSnapshot = ({ pages }) => (0,database/* membersInDatabase */.IQ)(pages, '').rows.flatMap(({ peerUrls }) => peerUrls);
+const sourceInSnapshotDir = async (run, request, sessions, wanted, { clusterId, destroyedId, restoredPeers }) => {
 	const files = (await Promise.all(sessions.map((session) => (0,backup_snapshots/* storedSnapshotsOn */.Cv)(session, wanted.dir)))).flat();
 	const holderOf = (file) => sessions.find(({ member }) => member === file.member);
 	const stored = (0,choose_snapshot/* chooseSnapshot */.Ip)(files, wanted);
 	const holder = holderOf(stored);
 	const facts = await (0,stored_snapshots/* inspectSnapshot */.XA)(holder, stored);
-	if (own && wanted.from.kind !== 'name') {
+	if (restoredPeers && wanted.from.kind !== 'name') {
 		if (![clusterId, destroyedId].includes(stored.clusterId))
-			(0,choose_snapshot/* refuseSnapshotOfNeighbour */.j8)(stored, peerUrlsInSnapshot(facts), own);
+			(0,choose_snapshot/* refuseSnapshotOfNeighbour */.j8)(stored, peerUrlsInSnapshot(facts), restoredPeers);
 		// The hosts keep their record of a destroy even after another cluster has run there and lost its data.
 		for (const later of wanted.clusterId === ''
 			? (0,choose_snapshot/* newestSnapshotsOfLaterClusters */.kI)(files, stored.clusterId)
 			: [])
-			(0,choose_snapshot/* refuseSnapshotOfSuccessor */.M)(later, peerUrlsInSnapshot(await (0,stored_snapshots/* inspectSnapshot */.XA)(holderOf(later), later)), own);
+			(0,choose_snapshot/* refuseSnapshotOfSuccessor */.M)(later, peerUrlsInSnapshot(await (0,stored_snapshots/* inspectSnapshot */.XA)(holderOf(later), later)), restoredPeers);
 	}
 	const snapshot = requireIntactSnapshot(stored, facts, request);
-	return makeSnapshotSource(snapshot, () => (0,stored_snapshots/* readStoredSnapshot */._Z)(holder, snapshot), run.live, holder);
+	return makeSnapshotSource(snapshot, () => (0,stored_snapshots/* readStoredSnapshot */._Z)(holder, snapshot), run.activity, holder);
 };
 const sourceAtHostPath = async (run, request, sessions, { path, member }) => {
 	const onlyHost = member === undefined ? undefined : namedHost(run, sessions, member);
@@ -12217,7 +12284,7 @@ const sourceAtHostPath = async (run, request, sessions, { path, member }) => {
 	};
 	const mayBePruned = (0,cluster_paths/* parentOf */.gN)(snapshot.path) === run.inputs.desired.snapshot.dir;
 	const read = () => (0,stored_snapshots/* readStoredSnapshot */._Z)(holder, snapshot);
-	return makeSnapshotSource(snapshot, read, run.live, mayBePruned ? holder : undefined);
+	return makeSnapshotSource(snapshot, read, run.activity, mayBePruned ? holder : undefined);
 };
 const openAndLogSnapshotSource = (run, state, open) => run.group('Check the snapshot', async () => {
 	const source = await open().catch((error) => {
@@ -12263,25 +12330,25 @@ const prepareSource = async (run) => {
 		};
 	}
 	return (sessions, context) => openAndLogSnapshotSource(run, src_failure/* NOTHING_CHANGED */.Dh, async () => {
-		const { locatedRun = run, pinned, destroyedId } = context;
+		const { locatedRun = run, earlierChoice, destroyedId } = context;
 		const clusterId = selectedClusterId(context);
 		const open = () => {
 			if (from.kind === 'path')
-				return sourceAtHostPath(locatedRun, request, sessions, pinned ?? from);
+				return sourceAtHostPath(locatedRun, request, sessions, earlierChoice ?? from);
 			if (from.kind === 'name' && (0,old_data/* parseOldDataDirectory */.UH)(from.name) !== '')
-				return sourceAtHostPath(locatedRun, request, sessions, pinned ?? { path: from.name });
-			const wanted = pinned ? { kind: 'name', name: pinned.name } : from;
+				return sourceAtHostPath(locatedRun, request, sessions, earlierChoice ?? { path: from.name });
+			const wanted = earlierChoice ? { kind: 'name', name: earlierChoice.name } : from;
 			return sourceInSnapshotDir(run, request, sessions, { from: wanted, clusterId, destroyedId, dir: policy.dir }, context);
 		};
-		if (!pinned)
+		if (!earlierChoice)
 			warnOfUnreadHosts(locatedRun, request, sessions);
 		const source = await open();
-		if (pinned && pinned.sha256 !== source.snapshot.sha256) {
+		if (earlierChoice && earlierChoice.sha256 !== source.snapshot.sha256) {
 			const why = 'it has changed since an earlier run of this restore used it';
 			throw unusableSnapshotFailure(source.snapshot.path, { why, next: snapshot_file/* ANOTHER_COPY */.YP });
 		}
 		requireSameByteOrder(source.snapshot, context);
-		warnAboutChosenSnapshot(run, request, source.snapshot, pinned ? '' : clusterId);
+		warnAboutChosenSnapshot(run, request, source.snapshot, earlierChoice ? '' : clusterId);
 		return source;
 	});
 };
@@ -12347,7 +12414,7 @@ const withOpenSnapshot = ({ run, observed }, { site }, source, work) => {
 		return open(snapshot.path);
 	return (0,scratch_member/* withScratchDir */.Cc)(site, async (folder) => {
 		const path = `${folder}/snapshot.db`;
-		await run.group('Send the snapshot', () => source.deliver([{ session: site, path }]));
+		await run.group('Send the snapshot', () => source.copyToHosts([{ session: site, path }]));
 		return open(path);
 	});
 };
@@ -12356,9 +12423,9 @@ const compareRequestedKeys = async (stores, request) => {
 	const candidates = (0,keys_prefixes/* candidatePrefixes */.O)(unclear);
 	const totals = await countKeysInRanges(stores.snapshot, candidates.map(keys_keys/* prefixRange */.EE));
 	const withKeys = new Set(candidates.filter((_, at) => totals[at] > 0));
-	const { prefixes, questions } = (0,keys_prefixes/* resolvePrefixes */.z)(keys, unclear, (prefix) => withKeys.has(prefix));
-	const surveys = questions.length > 0 ? [] : await surveyPrefixes(stores, (0,keys_keys/* widestPrefixes */.Hj)(prefixes), request);
-	return { questions, surveys };
+	const { prefixes, unresolvedLines } = (0,keys_prefixes/* resolvePrefixes */.z)(keys, unclear, (prefix) => withKeys.has(prefix));
+	const surveys = unresolvedLines.length > 0 ? [] : await surveyPrefixes(stores, (0,keys_keys/* widestPrefixes */.Hj)(prefixes), request);
+	return { questions: unresolvedLines, surveys };
 };
 const planAndWriteKeys = async ({ run, ...hosts }, { member, site }, snapshot, { contents, keys }) => {
 	const { desired } = run.inputs;
@@ -12376,7 +12443,7 @@ const planAndWriteKeys = async ({ run, ...hosts }, { member, site }, snapshot, {
 		run.progress.restored = { snapshot, revision: contents.revision, differences, keysWritten };
 	};
 	onWritten(0);
-	const surveyed = { member: member.name, snapshot, contents, questions, surveys };
+	const surveyed = { member: member.name, snapshot, contents, unresolvedLines: questions, surveys };
 	const plan = await showPlan(run, observed, planRestoreKeys(desired, observed, surveyed));
 	if (desired.mode === 'plan')
 		return;
@@ -12413,8 +12480,8 @@ var point_of_no_return = __webpack_require__(66128);
 const hasUnitInUse = (host) => host.service.unit !== undefined && !(0,bootstrap_evidence/* hasRetiredUnit */.YC)(host);
 const minorBeforeRestore = ({ desired, observed }, snapshot) => {
 	const hosts = observed.hosts.map((host) => (hasUnitInUse(host) ? host : { ...host, binaries: {} }));
-	const { minor, isAssumed } = (0,point_of_no_return/* oldestAcceptedMinor */.U7)(desired, { ...observed, hosts });
-	return minor === '' || isAssumed ? snapshot.minor : minor;
+	const { minor, isMinorGuessed } = (0,point_of_no_return/* oldestAcceptedMinor */.U7)(desired, { ...observed, hosts });
+	return minor === '' || isMinorGuessed ? snapshot.minor : minor;
 };
 const installedRelease = ({ desired, observed }, snapshot) => {
 	// A destroy removes the unit, but leaves the release on which the old data ran.
@@ -12440,7 +12507,7 @@ const restoreVersion = (situation, snapshot) => {
 		(0,old_cluster/* uncommittedRestore */.On)(situation)?.version ||
 		(!wouldUpgrade && installed) ||
 		(isReleaseUsable && release) ||
-		(upgrade_rules/* BEST_PATCH */.Gd[minor] ?? releases_release/* RECOMMENDED */.Q$));
+		(upgrade_rules/* BEST_PATCH */.Gd[minor] ?? releases_release/* RECOMMENDED_VERSION */.zG));
 };
 const upgradeCompletedByRestore = (situation, snapshot) => {
 	const [from, to] = [minorBeforeRestore(situation, snapshot), situation.desired.release.version];
@@ -12599,7 +12666,7 @@ const patroniEffect = ({ patroni }, isServing) => {
 	return `Patroni (${scopes}) gets its settings of that time, and fails over to the primary of that time if its leader key comes back. ${advice}; see docs/restore.md#patroni`;
 };
 const clientEffects = (clients, { leases }, isServing) => {
-	const { leased, patroni, hasKubernetes, hasApisix, hasOthers, unread } = clients;
+	const { leased, patroni, hasKubernetes, hasApisix, hasOthers, incompleteReason } = clients;
 	const isAnyKnown = patroni.length > 0 || hasKubernetes || hasApisix;
 	return [
 		...(0,plan_findings/* when */.z)(leased.length > 0, leaseEffect(clients, leases)),
@@ -12607,11 +12674,11 @@ const clientEffects = (clients, { leases }, isServing) => {
 		...(0,plan_findings/* when */.z)(hasKubernetes, 'Kubernetes needs the encryption keys of that time, a restart of its controllers, and a check of its nodes: see docs/restore.md#kubernetes'),
 		// APISIX reloads when its watch is compacted (apisix/core/config_etcd.lua).
 		...(0,plan_findings/* when */.z)(hasApisix, 'APISIX reads its configuration again by itself, and then serves the routes, consumers and certificates of that time'),
-		...(0,plan_findings/* when */.z)(hasOthers || unread !== undefined, `${isAnyKnown ? 'other clients' : 'clients'} lose their watches, and the leases that they got after the snapshot: restart those that do not read their keys again by themselves`),
+		...(0,plan_findings/* when */.z)(hasOthers || incompleteReason !== undefined, `${isAnyKnown ? 'other clients' : 'clients'} lose their watches, and the leases that they got after the snapshot: restart those that do not read their keys again by themselves`),
 	];
 };
 const leaseWarnings = (clients, { leases }) => [
-	...(0,plan_findings/* when */.z)(clients.unread !== undefined, `the plan may not name all clients, locks and leader keys of the snapshot: ${clients.unread}`),
+	...(0,plan_findings/* when */.z)(clients.incompleteReason !== undefined, `the plan may not name all clients, locks and leader keys of the snapshot: ${clients.incompleteReason}`),
 	...(0,plan_findings/* when */.z)(leases === undefined && clients.leased.length > 0, `keys with a lease, such as old locks and leader keys, become valid again: ${listLeasedPrefixes(clients)}; set restore-leases to revoke to leave them out, or to keep if they are wanted`),
 ];
 
@@ -12626,7 +12693,7 @@ const leaseWarnings = (clients, { leases }) => [
 
 
 const isOnHosts = ({ desired, observed }, row) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some(({ peerUrl }) => (0,cluster_member/* hasPeerAddress */.l0)(row, peerUrl)) ||
-	observed.hosts.some(({ dataOf }) => dataOf?.memberId === row.id);
+	observed.hosts.some(({ dataIdentity }) => dataIdentity?.memberId === row.id);
 const hostsWithoutData = ({ desired, observed }) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
 	const { hasMemberData, service, destroyed, addresses = [] } = (0,state_hosts/* hostOf */.w4)(observed, member);
 	if (hasMemberData)
@@ -12636,7 +12703,7 @@ const hostsWithoutData = ({ desired, observed }) => (0,cluster_desired/* staying
 	// After a move, a unit keeps its first peer URL, unless the member has `listen=` or `peer=`.
 	const firstUrls = confirmsName ? settings.urls('initial-advertise-peer-urls') : [];
 	const oldAddresses = firstUrls.map((peerUrl) => (0,cluster_addresses/* peerAddressOf */.uN)({ peerUrl }));
-	return { member, confirmsName, addresses: [...addresses, ...oldAddresses] };
+	return { member, hasRecordOfName: confirmsName, addresses: [...addresses, ...oldAddresses] };
 });
 const oldMembersNotInHosts = (situation, inSnapshot) => {
 	const { cluster, offlineData = [] } = situation.observed;
@@ -12656,13 +12723,13 @@ const oldMembersNotInHosts = (situation, inSnapshot) => {
 		ranOnHosts: emptyHosts.some((host) => ranOnHost(host, row, rows)),
 	}));
 };
-const outsiderFindings = ({ desired, asked }, found) => found
-	.filter((row) => row.answers || !(isInGoneMembers(asked.gone, row) || row.ranOnHosts))
+const outsiderFindings = ({ desired, restoreRequest }, found) => found
+	.filter((row) => row.isReachable || !(isInGoneMembers(restoreRequest.gone, row) || row.ranOnHosts))
 	.map((row) => {
 	const about = (0,plan/* aboutMembers */.zp)(row.name || row.id);
 	const problem = `is an old member at ${(0,src_text/* visibleLine */.P8)(row.peerUrls.join(', '))} whose host is not listed in hosts`;
 	const next = 'add its host to hosts, marked leave if it is not to be a member';
-	return row.answers
+	return row.isReachable
 		? { kind: 'unlisted-member-answers', about, problem: `${problem}, and something answers there`, next }
 		: {
 			kind: 'member-may-return',
@@ -12679,8 +12746,8 @@ var peer_names = __webpack_require__(729);
 
 
 
-const withPeerNamesAllowed = ({ certificates, layouts }, hosts) => {
-	if (layouts)
+const withPeerNamesAllowed = ({ certificates, adoptedLayouts }, hosts) => {
+	if (adoptedLayouts)
 		return hosts;
 	const names = hosts.map(({ host, differences }) => differences.some(({ aspect }) => aspect === 'certificate')
 		? (0,peer_names/* commonNameIn */.cp)(certificates.subject)
@@ -12695,7 +12762,7 @@ const withPeerNamesAllowed = ({ certificates, layouts }, hosts) => {
 		return {
 			...restored,
 			unit: unit.replace(flag(allowed), () => flag((0,peer_names/* allowedCnValue */.Xm)(names))),
-			differences: [...differences, { member: member.name, aspect: 'unit', removedBy: 'start', detail }],
+			differences: [...differences, { member: member.name, aspect: 'unit', fixedBy: 'start', detail }],
 		};
 	});
 };
@@ -12730,8 +12797,11 @@ const withPeerNamesAllowed = ({ certificates, layouts }, hosts) => {
 
 const refusalOfRestore = (findings) => (0,blocked/* blockedIfAny */.mV)('the snapshot cannot be restored now', findings);
 const withRestoreTarget = (situation, { version, token }) => {
-	const [{ observed }, desired] = [situation, (0,networks/* withSourceAddressesKept */.gp)(situation.desired, situation.observed)];
-	const withFlags = (0,release_and_token/* withKeptFlags */.q6)((0,release_and_token/* withToken */.ub)(desired, desired.etcd.clusterToken || token), desired, observed);
+	const [{ observed }, desired] = [
+		situation,
+		(0,networks/* withRetainedSourceAddresses */.E7)(situation.desired, situation.observed),
+	];
+	const withFlags = (0,release_and_token/* withRetainedFlags */.wp)((0,release_and_token/* withToken */.ub)(desired, desired.etcd.clusterToken || token), desired, observed);
 	return { ...situation, desired: { ...withFlags, release: { ...desired.release, version } } };
 };
 const planRestoredHosts = (situation, now) => withPeerNamesAllowed(situation.desired, situation.desired.members.map((member) => planRestoredHost(situation, member, now)));
@@ -12742,9 +12812,9 @@ const preflightFindings = (situation, snapshot, now) => {
 		...releaseFindings(desired.release.version, snapshot, observed.hosts.some(({ adopted }) => adopted)),
 		...stopAfterFindings(situation, snapshot),
 		...(0,release_and_token/* unknownFlagFindings */.z$)(desired, desired.release.version),
-		...(desired.layouts
+		...(desired.adoptedLayouts
 			? []
-			: [...(0,common_name/* peerNameFindings */.W8)(desired, observed), ...(0,common_name/* nameListFindings */.WK)(desired, desired)]),
+			: [...(0,common_name/* peerNameFindings */.W8)(desired, observed), ...(0,common_name/* multipleCnFindings */.q5)(desired, desired)]),
 		...(flagCheck.kind === 'blocked' && !(0,old_cluster/* uncommittedRestore */.On)(situation) ? flagCheck.findings : []),
 		...((0,old_cluster/* uncommittedRestore */.On)(situation) ? [] : (0,v2_keys/* v2RestoreFindings */.Le)(desired, observed)),
 		...(0,networks/* networkFindings */.n)(desired, { ...observed, links: [] }),
@@ -12760,7 +12830,7 @@ const planRestore = (situation, verified, now) => {
 		...outsiderFindings(situation, verified.outsiders),
 		...snapshotQuotaFindings(hosts, contents),
 		...emptySnapshotFindings(situation, verified),
-		...lockedOutFindings(situation, contents.access, verified.loginRefusal),
+		...lockedOutFindings(situation, contents.authState, verified.loginRefusal),
 	]);
 	if (refusal)
 		return refusal;
@@ -12768,12 +12838,12 @@ const planRestore = (situation, verified, now) => {
 	const isUnprepared = ({ member, host, differences }) => !(0,cluster_desired/* layoutOf */.aH)(desired, member).adopted && differences.length + (0,differences_differences/* directoryDifferences */.C6)(desired, host).length > 0;
 	const clusterId = (0,old_cluster/* oldClusterId */.Rk)(situation);
 	const isServing = situation.observed.cluster?.statuses?.some(({ isLeader }) => isLeader) ?? false;
-	const effects = clientEffects(verified.clients, situation.asked, isServing);
+	const effects = clientEffects(verified.clients, situation.restoreRequest, isServing);
 	const completesUpgrade = upgradeCompletedByRestore(situation, snapshot);
 	const plan = {
 		...readyRestorePlan(situation, hosts, {
 			sha256: snapshot.sha256,
-			revokesLeases: situation.asked.leases === 'revoke',
+			revokesLeases: situation.restoreRequest.leases === 'revoke',
 			unprepared: hosts.filter(isUnprepared).map(({ member }) => member.name),
 			building: desired.members.map(({ name }) => name),
 			stopping: allNames,
@@ -12800,12 +12870,12 @@ const readyRestorePlan = ({ desired, observed }, firstStarts, restore, hasAllMem
 			...planned_work/* NO_WORK */.I,
 			desired,
 			observed,
-			firstStarts,
+			firstStartHosts: firstStarts,
 			restore,
 			snapshotOn,
 			skipsVerify: !hasAllMembers,
 		}),
-		units: firstStarts.map(({ member, unit }) => ({ member: member.name, settled: unit })),
+		units: firstStarts.map(({ member, unit }) => ({ member: member.name, text: unit })),
 	};
 };
 const snapshotQuotaFindings = (hosts, { sizeInUseBytes, alarms }) => hosts
@@ -12816,11 +12886,12 @@ const snapshotQuotaFindings = (hosts, { sizeInUseBytes, alarms }) => hosts
 	problem: `has a quota of ${(0,cluster_sizes/* inMebibytes */.Ko)(quota)}, and the snapshot holds ${(0,cluster_sizes/* inMebibytes */.Ko)(sizeInUseBytes)}`,
 	next: 'raise --quota-backend-bytes',
 }));
-const describeLossToEmptySnapshot = (situation, { snapshot, contents, goneKeys }) => contents.keys > 0 || goneKeys === 0 || (0,old_cluster/* hostsWithMember */.kq)(situation).length === 0
+const describeLossToEmptySnapshot = (situation, { snapshot, contents, lostKeyCount }) => contents.keys > 0 || lostKeyCount === 0 || (0,old_cluster/* hostsWithMember */.kq)(situation).length === 0
 	? undefined
-	: `${snapshot.name} has no keys, so the cluster would lose ${goneKeys ? `all of its ${(0,src_text/* count */.U9)(goneKeys, 'key')}` : 'all that it has'}`;
+	: `${snapshot.name} has no keys, so the cluster would lose ${lostKeyCount ? `all of its ${(0,src_text/* count */.U9)(lostKeyCount, 'key')}` : 'all that it has'}`;
 const emptySnapshotFindings = (situation, verified) => {
-	const problem = ['latest', 'time'].includes(situation.asked.from.kind) && describeLossToEmptySnapshot(situation, verified);
+	const problem = ['latest', 'time'].includes(situation.restoreRequest.from.kind) &&
+		describeLossToEmptySnapshot(situation, verified);
 	const next = 'set it to the name of an earlier snapshot, or to this name if the cluster is to be empty';
 	return problem ? [{ kind: 'snapshot-empty', about: (0,plan/* aboutInput */.qj)('restore-from'), problem, next }] : [];
 };
@@ -12845,7 +12916,7 @@ const inputNotes = (situation, hosts) => {
 	return [
 		...(0,plan_findings/* when */.z)(Boolean(destroyed?.unitText) && hosts.every(({ host }) => host.service.unit === undefined), `cluster ${destroyed?.clusterId} was destroyed on these hosts: the members get its directories and ports unless inputs set others, but not its etcd-args`),
 		...(0,plan_findings/* when */.z)((0,old_cluster/* uncommittedRestore */.On)(situation) !== undefined, 'an earlier restore was interrupted before it was committed: this one takes its place'),
-		...(0,plan_findings/* when */.z)(id !== '' && situation.asked.confirm === '', `the restore needs confirm: ${id}`),
+		...(0,plan_findings/* when */.z)(id !== '' && situation.restoreRequest.confirm === '', `the restore needs confirm: ${id}`),
 		...(0,plan_findings/* when */.z)(hosts.some(({ unit, host }) => unit === host.service.unit?.text), 'existing members keep their settings: only a deploy changes those'),
 		...(0,plan_findings/* when */.z)(hosts.some(({ hasOtherCa }) => hasOtherCa), 'the members keep their CA, which is not ca-cert: only a deploy changes it'),
 		'the cluster gets a new ID from a random token: update expect-cluster-id wherever it is set',
@@ -12860,8 +12931,8 @@ const restoreWarnings = (situation, verified) => {
 		...[describeLossToEmptySnapshot(situation, verified) ?? []].flat(),
 		...(0,v2_keys/* v2RestoreWarnings */._m)(situation.observed),
 		...(0,plan_findings/* when */.z)(isClone, 'the snapshot comes from other hosts: this cluster will hold all their secrets, and applications that use it act on the same real systems; give a clone its own CA'),
-		...accessWarnings(situation.traces.flatMap(({ access }) => access ?? []), contents.access),
-		...leaseWarnings(verified.clients, situation.asked),
+		...accessWarnings(situation.hostFacts.flatMap(({ oldAuthState }) => oldAuthState ?? []), contents.authState),
+		...leaseWarnings(verified.clients, situation.restoreRequest),
 		...(0,plan_findings/* when */.z)(!isClone && contents.members.some(({ peerUrls }) => peerUrls.length > 1), 'each restored member is listed with one peer URL, at its address in hosts: add the others with etcdctl member update'),
 		...(0,plan_findings/* when */.z)(contents.alarms.includes('NOSPACE'), 'the snapshot has the alarm NOSPACE: the new data is compacted and defragmented, and the alarm disarmed'),
 		...(0,plan_findings/* when */.z)(contents.alarms.includes('CORRUPT'), 'the snapshot has the alarm CORRUPT, which is disarmed: it may come from the member whose data was wrong'),
@@ -12879,14 +12950,14 @@ const newRestoreRecord = (situation, { snapshot, contents }, token) => {
 		token,
 		clusterId: (0,storage_data/* computeClusterId */.rt)(members.map(({ peerUrl }) => (0,storage_data/* bootstrapMemberId */.up)([peerUrl], token))),
 		oldClusterId: (0,old_cluster/* oldClusterId */.Rk)(situation),
-		confirm: situation.asked.confirm,
+		confirm: situation.restoreRequest.confirm,
 		expectClusterId: situation.desired.health.expectClusterId,
-		from: situation.from,
+		from: situation.restoreFromKey,
 		snapshot,
 		digest: '',
 		version: release.version,
 		members: Object.fromEntries(members.map(({ name, peerUrl }) => [name, peerUrl])),
-		...(situation.asked.leases === 'revoke' && { revokesLeases: true }),
+		...(situation.restoreRequest.leases === 'revoke' && { revokesLeases: true }),
 		revision: contents.revision,
 		oldRevision: (0,old_cluster/* oldRevision */.hz)(situation, snapshot),
 	};
@@ -12895,9 +12966,9 @@ const stateBeforeRestore = (situation, name, { token, now }) => {
 	const record = (0,old_cluster/* restoreRecordOn */.xE)(situation, name);
 	if (record && ((0,restore_record/* isRestoreUnfinished */.sz)(record) || record.token === token))
 		return { suffix: record.suffix, wasRunning: record.wasRunning };
-	const { dataOf, service } = (0,state_hosts/* hostOf */.w4)(situation.observed, { name });
+	const { dataIdentity, service } = (0,state_hosts/* hostOf */.w4)(situation.observed, { name });
 	return {
-		suffix: `removed-${dataOf?.memberId ?? 'unknown'}-${(0,format/* fileTimestamp */.NQ)(now)}`,
+		suffix: `removed-${dataIdentity?.memberId ?? 'unknown'}-${(0,format/* fileTimestamp */.NQ)(now)}`,
 		wasRunning: ['active', 'activating'].includes(service.activeState),
 	};
 };
@@ -12916,7 +12987,7 @@ const planResumedRestore = (situation, record, now) => {
 		return refusal;
 	const { desired } = situation;
 	const { clusterId, snapshot } = record;
-	const participants = situation.traces.filter((trace) => trace.record?.token === record.token);
+	const participants = situation.hostFacts.filter((trace) => trace.record?.token === record.token);
 	const pending = participants
 		.filter((trace) => (0,restore_record/* isRestoreUnfinished */.sz)(trace.record))
 		.map(({ member }) => member);
@@ -12927,7 +12998,7 @@ const planResumedRestore = (situation, record, now) => {
 		: [
 			...otherInputFindings(situation, record, pending),
 			...certificateFindings(desired, hosts),
-			...hosts.flatMap((one) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(one.member.name), keptUnitFindings(situation, one))),
+			...hosts.flatMap((one) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(one.member.name), existingUnitFindings(situation, one))),
 		];
 	if (findings.length > 0)
 		return (0,blocked/* blocked */.Z5)('an earlier restore must be finished first', { findings });
@@ -12970,7 +13041,7 @@ const otherInputFindings = (situation, record, pending) => {
 	const confirm = record.oldClusterId && ` with confirm: ${record.oldClusterId}`;
 	return [
 		...(0,plan_findings/* when */.z)(!(0,old_cluster/* asksForSameRestore */.y1)(situation, record), otherInput('restore-from', `the earlier restore is of ${record.snapshot.name}${confirm}`)),
-		...(0,plan_findings/* when */.z)((situation.asked.leases ?? leases) !== leases, otherInput('restore-leases', `the earlier restore has built its data with ${leases}`)),
+		...(0,plan_findings/* when */.z)((situation.restoreRequest.leases ?? leases) !== leases, otherInput('restore-leases', `the earlier restore has built its data with ${leases}`)),
 		...(0,plan_findings/* when */.z)(hasOtherHosts, otherInput('hosts', `the earlier restore has the members ${recorded.join(', ')}`)),
 	];
 };
@@ -13048,23 +13119,23 @@ var stages_bootstrap = __webpack_require__(54533);
 
 
 
-const testSnapshotBeforeRestore = async (situation, { snapshot, deliver }, copy) => {
+const testSnapshotBeforeRestore = async (situation, { snapshot, copyToHosts }, copy) => {
 	const { run, desired } = situation;
-	await deliver([copy]);
+	await copyToHosts([copy]);
 	const firstHost = planRestoredHosts(situation, run.startedAt)[0];
 	const binaries = (0,stages_bootstrap/* needsRelease */.Do)(firstHost)
 		? { machine: firstHost.host.machine, version: desired.release.version }
 		: 'installed';
 	// etcdutl opens some files whose revision it cannot raise.
 	const bump = (0,restore_record/* revisionBump */.wv)({ revision: '0', oldRevision: '' });
-	return withScratchMember(run, copy.session, { path: copy.path, binaries, bump, skipHash: !snapshot.hasHash }, async (scratch) => {
+	return withScratchMember(run, copy.session, { path: copy.path, binaries, bumpRevisionBy: bump, skipHash: !snapshot.hasHash }, async (scratch) => {
 		const { contents } = scratch;
 		const probes = oldMembersNotInHosts(situation, contents.members).map(async (row) => ({
 			...row,
-			answers: (await (0,offline_data/* idIfReachable */.Q)(copy.session, row)).length > 0,
+			isReachable: (await (0,offline_data/* idIfReachable */.Q)(copy.session, row)).length > 0,
 		}));
 		const { login } = copy.session;
-		const loginResult = login && contents.access.isOn ? await scratch.tryLogin(login) : undefined;
+		const loginResult = login && contents.authState.isOn ? await scratch.tryLogin(login) : undefined;
 		return {
 			snapshot,
 			contents,
@@ -13077,7 +13148,7 @@ const testSnapshotBeforeRestore = async (situation, { snapshot, deliver }, copy)
 const readClientsAndKeyLoss = async (situation, scratch) => {
 	const counter = clientCounter();
 	const [countError, compared] = await Promise.all([
-		countSnapshotClients(scratch, situation.desired.release.version, counter).then(() => ({}), (error) => ({ unread: (0,src_failure/* errorClause */.Y7)(error) })),
+		countSnapshotClients(scratch, situation.desired.release.version, counter).then(() => ({}), (error) => ({ incompleteReason: (0,src_failure/* errorClause */.Y7)(error) })),
 		compareKeys(situation, scratch, counter),
 	]);
 	return { ...compared, clients: { ...counter.result(), ...countError } };
@@ -13097,22 +13168,27 @@ const compareKeys = async ({ run, desired, observed, sites }, scratch, counter) 
 		onlyInSnapshot: back,
 	}));
 	run.progress.restored &&= { ...run.progress.restored, differences };
-	return { loss: (0,keys_keys/* lossLines */.Tj)(loss.value), goneKeys: loss.value.gone };
+	return { loss: (0,keys_keys/* lossLines */.Tj)(loss.value), lostKeyCount: loss.value.gone };
 };
-const makeRestoreSource = async (situation, { snapshot, contents, deliver, protect }, copies) => {
+const makeRestoreSource = async (situation, { snapshot, contents, copyToHosts, protectFromDeletion }, copies) => {
 	const { run, desired } = situation;
 	const { session, path } = copies[0];
 	return {
 		contents,
-		protect,
+		protectFromDeletion,
 		quota: Math.min(...planRestoredHosts(situation, run.startedAt).map(({ quota }) => quota)),
-		pems: await createTrialCredentials(run, desired),
-		deliver: async () => {
+		trialPems: await createTrialCredentials(run, desired),
+		copyToHosts: async () => {
 			if (copies.length > 1)
-				await deliver(copies.slice(1));
+				await copyToHosts(copies.slice(1));
 			return copies.map((copy) => copy.path);
 		},
-		examine: (bump, folder) => withScratchMember(run, session, { path, bump, binaries: session.discovery ? 'installed' : { folder }, skipHash: !snapshot.hasHash }, (scratch) => Promise.resolve(scratch.contents)),
+		readBumpedContents: (bump, folder) => withScratchMember(run, session, {
+			path,
+			bumpRevisionBy: bump,
+			binaries: session.discovery ? 'installed' : { folder },
+			skipHash: !snapshot.hasHash,
+		}, (scratch) => Promise.resolve(scratch.contents)),
 	};
 };
 const createTrialCredentials = async (run, { members, certificates }) => {
@@ -13125,7 +13201,7 @@ const createTrialCredentials = async (run, { members, certificates }) => {
 		certificates: { ...certificates, mode: 'shared', sans: ['127.0.0.1'] },
 	});
 	const pair = await (0,issue/* issueForRequest */.Ed)(authority, { ...request, key, subject: [['CN', 'root']] }, { days: 1, now });
-	run.keepSecret(pair.privateKeyPem());
+	run.maskSecret(pair.privateKeyPem());
 	return () => [ca.certificatePem, pair.certificatePem, pair.privateKeyPem()];
 };
 
@@ -13172,7 +13248,7 @@ const createTrialCredentials = async (run, { members, certificates }) => {
 const restore_restore = async (initialRun) => {
 	const chooseSource = await prepareSource(initialRun);
 	await (0,run_observation/* withCluster */.Bq)(initialRun, async (observe) => {
-		const situation = await readRestoreSituation(await observe(), (0,digest/* settingsDigest */.KI)(initialRun.inputs.desired));
+		const situation = await readRestoreSituation(await observe(), (0,digest/* restoreInputsDigest */.Mr)(initialRun.inputs.desired));
 		const record = (0,old_cluster/* committedRestore */.Hz)(situation) ?? (0,old_cluster/* repeatedRestore */.Zf)(situation);
 		return record
 			? continueRestore(withRestoreTarget(situation, record), record)
@@ -13184,20 +13260,27 @@ const readRestoreSituation = async (observation, settings) => {
 	const asked = desired.restore;
 	// A file on the runner may have another path in the next run, or other content at the same path.
 	const from = progress.restored?.snapshot.sha256 ?? JSON.stringify(asked.from);
-	const situation = { ...observation, desired, asked, from, settings, traces: [] };
+	const situation = {
+		...observation,
+		desired,
+		restoreRequest: asked,
+		restoreFromKey: from,
+		inputsDigest: settings,
+		hostFacts: [],
+	};
 	const refusal = (0,guards/* refusalByGuards */._)(desired, observation.observed);
 	if (refusal)
 		publishRestorePlan(situation, refusal);
 	refuseRestoreOnFindings(situation, unchangeableFindings(situation));
 	return {
 		...situation,
-		traces: await Promise.all(observation.sites.map((site) => readRestoreFactsOfHost(situation, site))),
+		hostFacts: await Promise.all(observation.sites.map((site) => readRestoreFactsOfHost(situation, site))),
 	};
 };
 const readRestoreFactsOfHost = async ({ desired, observed }, site) => {
 	const { destroyed, restored, hasMemberData } = (0,state_hosts/* hostOf */.w4)(observed, { name: site.member });
 	const [traces, since, destroyedRevision, access] = await Promise.all([
-		(0,host_restore/* readRestoreTraces */.Zb)(site),
+		(0,host_restore/* readRestoreHostFacts */.X0)(site),
 		restored &&
 			(0,host_history/* readTimeSinceRestore */.cx)(site, {
 				...restored,
@@ -13206,27 +13289,27 @@ const readRestoreFactsOfHost = async ({ desired, observed }, site) => {
 			}),
 		destroyed && readPastRevision(site, destroyed),
 		// A restore is the fix for a damaged database, so it must work even if this read fails.
-		hasMemberData ? (0,data/* readMemberRows */.eb)(site).then(database/* authenticationInDatabase */.hj, () => undefined) : undefined,
+		hasMemberData ? (0,data/* readMemberPages */.VM)(site).then(database/* authenticationInDatabase */.hj, () => undefined) : undefined,
 	]);
 	return {
 		...traces,
-		...(since && { since }),
+		...(since && { sinceRestore: since }),
 		...(destroyedRevision && { destroyedRevision }),
-		...(access && { access }),
+		...(access && { oldAuthState: access }),
 	};
 };
-const unchangedStateOfRestore = ({ traces }) => {
-	if (!traces.some(({ record }) => (0,restore_record/* isRestoreUnfinished */.sz)(record)))
+const unchangedStateOfRestore = ({ hostFacts }) => {
+	if (!hostFacts.some(({ record }) => (0,restore_record/* isRestoreUnfinished */.sz)(record)))
 		return src_failure/* NOTHING_CHANGED */.Dh;
 	const state = 'this run changed nothing, and the earlier restore is still unfinished';
-	return traces.some(({ record }) => record?.phase === 'committed')
+	return hostFacts.some(({ record }) => record?.phase === 'committed')
 		? { state }
 		: {
 			state: `${state} (while no host has committed it, deploy with cancel-restore: true keeps the old cluster)`,
 		};
 };
 const publishRestorePlan = (situation, plan) => {
-	const target = { ...situation.desired, waypoints: [], isFinal: true };
+	const target = { ...situation.desired, laterTargets: [], isFinal: true };
 	const digest = (0,decide/* publishPlan */.JL)(situation.run, situation.observed, { plan, target, logLines: [] });
 	// The plan depends on the snapshot too, so the facts of the hosts could not replay it.
 	situation.run.progress.recorded = undefined;
@@ -13243,7 +13326,7 @@ const publishAndCheckApproval = (situation, plan, continued) => situation.run.gr
 	const { run, observed, desired } = situation;
 	const { expectPlan } = desired;
 	const published = publishRestorePlan(situation, plan);
-	const isStillApproved = expectPlan === continued?.digest && [undefined, situation.settings].includes(continued.settings);
+	const isStillApproved = expectPlan === continued?.digest && [undefined, situation.inputsDigest].includes(continued.settings);
 	if (!isStillApproved && !(0,expected_plan/* approvedPlan */.X)(run, observed, { plan: published.plan, target: desired }))
 		throw (0,refused_digest/* refusedDigestFailure */.r)(published.plan, published.digest, desired);
 	return Promise.resolve({ ...published, digest: expectPlan || published.digest });
@@ -13265,7 +13348,7 @@ const beginRestore = async (seen, chooseSource) => {
 	refuseRestoreOnFindings(seen, (0,old_cluster/* identityFindings */.XN)(seen));
 	const interrupted = (0,old_cluster/* uncommittedRestore */.On)(seen);
 	const pinned = interrupted && (0,old_cluster/* asksForSameRestore */.y1)(seen, interrupted) ? interrupted.snapshot : undefined;
-	const source = await chooseSource(sites, { ...factsForSnapshotChoice(seen), pinned });
+	const source = await chooseSource(sites, { ...factsForSnapshotChoice(seen), earlierChoice: pinned });
 	const token = (0,external_node_crypto_.randomBytes)(16).toString('hex');
 	const situation = withRestoreTarget(seen, { version: restoreVersion(seen, source.snapshot), token });
 	refuseRestoreOnFindings(situation, preflightFindings(situation, source.snapshot, run.startedAt));
@@ -13283,7 +13366,7 @@ const beginRestore = async (seen, chooseSource) => {
 		if (mode === 'plan')
 			return;
 		await applyRestore(situation, plan, {
-			record: { ...record, digest, settings: situation.settings },
+			record: { ...record, digest, settings: situation.inputsDigest },
 			source: await makeRestoreSource(situation, { ...source, ...verified }, copies),
 		});
 	});
@@ -13300,7 +13383,7 @@ const factsForSnapshotChoice = (situation) => {
 		clusterId: (0,old_cluster/* oldClusterId */.Rk)(situation),
 		machines: hosts.map(({ machine }) => machine),
 		destroyedId: (0,data_history/* firstDestroyedMember */.O)(hosts)?.clusterId,
-		own: { peerUrls: members.map(({ peerUrl }) => peerUrl), addresses, inUnits },
+		restoredPeers: { peerUrls: members.map(({ peerUrl }) => peerUrl), addresses, unitPeerUrls: inUnits },
 	};
 };
 const isSameRestore = (...records) => new Set(records.map(({ snapshot, members, version, revokesLeases }) => JSON.stringify([snapshot.sha256, members, version, revokesLeases]))).size === 1;
@@ -13312,7 +13395,7 @@ const applyRestore = async (situation, plan, given) => {
 	const state = {
 		...given,
 		hasBegun: (0,old_cluster/* uncommittedRestore */.On)(situation) !== undefined,
-		formerState: (name) => stateBeforeRestore(situation, name, { token, now: run.startedAt }),
+		stateBeforeRestore: (name) => stateBeforeRestore(situation, name, { token, now: run.startedAt }),
 	};
 	const checks = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites });
 	const base = createApplyContext(run, plan, {
@@ -13333,9 +13416,11 @@ const applyRestore = async (situation, plan, given) => {
 		throw await undoRestore(context, error);
 	});
 	recordRestoreForReport(run, state.record);
-	const suffix = observed.hosts.map(({ member }) => state.formerState(member).suffix).find(suffixHasMemberId);
+	const suffix = observed.hosts
+		.map(({ member }) => state.stateBeforeRestore(member).suffix)
+		.find(suffixHasMemberId);
 	if (suffix)
-		run.progress.wayBack = { name: `member.${suffix}`, confirm: expectClusterId };
+		run.progress.undoInputs = { name: `member.${suffix}`, confirm: expectClusterId };
 	await applyStages('restore', plan.stages.slice(reversible.length), context).catch((error) => {
 		throw withStateAfterCommit(error, run);
 	});
@@ -13372,4 +13457,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c87458a42754f1a2aff27fcae9febaa282f9a89efcf3b8c218dc98802cf55e8a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f28fb04dded668f0a02f2565592710bb1fa2932fe3b58dbfe07839244ed803fe') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -89,12 +89,12 @@ const fileCi = (log, { directory, dialect, setFailed }) => {
 		if (directory === undefined)
 			return;
 		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)(directory, { recursive: true });
-		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(directory, name), (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .visible */ .RK)(text));
+		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(directory, name), (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .escapeInvisible */ .ts)(text));
 	};
 	return {
 		...log,
 		mask: () => { },
-		state: () => { },
+		saveState: () => { },
 		output: (name, value) => {
 			// The metrics need their line ends, so they get a file of their own.
 			outputs.set(name, name === 'metrics' ? '' : value);
@@ -175,7 +175,7 @@ const plainLog = ({ print, printError = print, wrap = unstyled, wrapError = unst
 		},
 		info,
 		styled: (pieces) => print(pieces.map(({ text, tone }) => ((tone && style.tones?.[tone]) ?? unstyled)(sanitize(text))).join('')),
-		aside,
+		infoToStderr: aside,
 		progress: throttleLines(aside),
 		debugging,
 		debug: (line) => {
@@ -384,21 +384,21 @@ const runNumberInUrl = (env, giteaVersion = '') => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   LA: function() { return /* binding */ applyDetours; },
+/* harmony export */   AG: function() { return /* binding */ alternateBindAddress; },
 /* harmony export */   Ow: function() { return /* binding */ isLoopbackAddress; },
 /* harmony export */   PA: function() { return /* binding */ nonDefaultAddresses; },
 /* harmony export */   Qt: function() { return /* binding */ formatAddressOptions; },
-/* harmony export */   Wg: function() { return /* binding */ detoursTo; },
 /* harmony export */   Ws: function() { return /* binding */ LOOPBACK; },
 /* harmony export */   Yu: function() { return /* binding */ bindAddresses; },
+/* harmony export */   cI: function() { return /* binding */ locallyReachableAddress; },
 /* harmony export */   cz: function() { return /* binding */ urlHost; },
 /* harmony export */   dG: function() { return /* binding */ allAddressesOf; },
-/* harmony export */   fm: function() { return /* binding */ substituteAddress; },
 /* harmony export */   fr: function() { return /* binding */ hasAddressOptions; },
 /* harmony export */   pX: function() { return /* binding */ withAddress; },
 /* harmony export */   q8: function() { return /* binding */ localAddress; },
 /* harmony export */   rI: function() { return /* binding */ EVERY_ADDRESS; },
 /* harmony export */   uN: function() { return /* binding */ peerAddressOf; },
+/* harmony export */   x9: function() { return /* binding */ localRoutesTo; },
 /* harmony export */   xU: function() { return /* binding */ localUrl; }
 /* harmony export */ });
 /* harmony import */ var _member_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16918);
@@ -418,7 +418,7 @@ const formatAddressOptions = (member) => {
 	return [listen ? `listen=${listen.join('+')}` : [], peer ? `peer=${peer}` : []].flat().join(' ');
 };
 const hasAddressOptions = ({ listen, peer }) => (listen ?? peer) !== undefined;
-const substituteAddress = (member) => {
+const alternateBindAddress = (member) => {
 	const { listen } = nonDefaultAddresses(member);
 	if (listen === undefined || listen.includes(member.address))
 		return undefined;
@@ -426,12 +426,12 @@ const substituteAddress = (member) => {
 };
 const isLoopbackAddress = (address) => address === 'localhost' || address === '::1' || ((0,_member_js__WEBPACK_IMPORTED_MODULE_0__/* .isIpAddress */ .oX)(address) && address.startsWith('127.'));
 const localAddress = (member) => {
-	const substitute = substituteAddress(member);
+	const substitute = alternateBindAddress(member);
 	return substitute === undefined || substitute === EVERY_ADDRESS ? member.address : substitute;
 };
 const bindAddresses = (member) => {
 	const { listen = [bindAddressFor(member.address)], peer } = nonDefaultAddresses(member);
-	const substitute = substituteAddress(member);
+	const substitute = alternateBindAddress(member);
 	const loopback = substitute === undefined || substitute === EVERY_ADDRESS ? [] : [LOOPBACK];
 	return {
 		client: [...new Set([...listen, ...loopback])],
@@ -447,13 +447,13 @@ const allAddressesOf = (member) => {
 	const { address, listen = [], peer = address, sources = [] } = member;
 	return [...new Set([address, ...listen, peer, ...sources])].filter((one) => one !== EVERY_ADDRESS);
 };
-const detoursTo = (member) => {
-	const substitute = substituteAddress(member);
+const localRoutesTo = (member) => {
+	const substitute = alternateBindAddress(member);
 	if (substitute === undefined)
 		return {};
 	return { detours: [{ to: member.address, via: substitute === EVERY_ADDRESS ? LOOPBACK : substitute }] };
 };
-const applyDetours = (detours, address) => detours?.find(({ to }) => to === address)?.via ?? address;
+const locallyReachableAddress = (detours, address) => detours?.find(({ to }) => to === address)?.via ?? address;
 
 
 /***/ }),
@@ -463,13 +463,13 @@ const applyDetours = (detours, address) => detours?.find(({ to }) => to === addr
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   K: function() { return /* binding */ commonNameOf; },
-/* harmony export */   s: function() { return /* binding */ withTimeToLogIn; }
+/* harmony export */   n: function() { return /* binding */ withLoginDialTimeout; }
 /* harmony export */ });
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
 
 const MAX_LOGIN_MS = 5000;
-const withTimeToLogIn = (argv) => {
+const withLoginDialTimeout = (argv) => {
 	const parseMs = (arg = '') => Number.parseInt(arg.slice(arg.indexOf('=') + 1)) || 0;
 	const wanted = Math.min(MAX_LOGIN_MS, parseMs(argv.find((arg) => arg.startsWith('--command-timeout='))));
 	return argv.map((arg) => arg.startsWith('--dial-timeout=') && parseMs(arg) < wanted ? `--dial-timeout=${wanted}ms` : arg);
@@ -632,16 +632,16 @@ const candidateSnapshotNames = (name) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   $A: function() { return /* binding */ RETAINED_INPUTS; },
 /* harmony export */   ER: function() { return /* binding */ desiredFor; },
 /* harmony export */   Jr: function() { return /* binding */ requestedFlagValues; },
 /* harmony export */   K$: function() { return /* binding */ describeCluster; },
 /* harmony export */   KB: function() { return /* binding */ stayingAndLeavingMembers; },
 /* harmony export */   U7: function() { return /* binding */ withMembersReplaced; },
+/* harmony export */   Zu: function() { return /* binding */ isInputSet; },
 /* harmony export */   aH: function() { return /* binding */ layoutOf; },
-/* harmony export */   fe: function() { return /* binding */ KEPT_INPUTS; },
 /* harmony export */   oK: function() { return /* binding */ DEFAULT_KEEP; },
-/* harmony export */   p3: function() { return /* binding */ lastFlag; },
-/* harmony export */   qR: function() { return /* binding */ isGiven; }
+/* harmony export */   p3: function() { return /* binding */ lastFlag; }
 /* harmony export */ });
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48992);
 /* harmony import */ var _member_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16918);
@@ -650,7 +650,7 @@ const candidateSnapshotNames = (name) => {
 const lastFlag = (flags, name) => flags.findLast((flag) => flag.name === name)?.value;
 const requestedFlagValues = ({ args, inherited }, flag) => (inherited ?? [{ flags: [] }]).flatMap(({ flags }) => lastFlag([...flags, ...args], flag) ?? []);
 const DEFAULT_KEEP = 5;
-const KEPT_INPUTS = [
+const RETAINED_INPUTS = [
 	'bin-dir',
 	'ca-dir',
 	'data-dir',
@@ -667,10 +667,10 @@ const KEPT_INPUTS = [
 	'certificate-sans',
 	'certificate-key',
 ];
-const isGiven = ({ leftOut = [] }, input) => !leftOut.includes(input);
+const isInputSet = ({ unsetInputs = [] }, input) => !unsetInputs.includes(input);
 const stayingAndLeavingMembers = ({ members, leaving = [], }) => [...members, ...leaving];
 const withMembersReplaced = (desired, replacements) => {
-	const { members, leaving, force, etcd } = desired;
+	const { members, leaving, forceNewCluster, etcd } = desired;
 	const rename = (about) => {
 		const index = stayingAndLeavingMembers(desired).findIndex(({ name }) => name === about.member);
 		return { ...about, member: replacements[index]?.name ?? about.member };
@@ -680,11 +680,11 @@ const withMembersReplaced = (desired, replacements) => {
 		...(etcd.inherited && { etcd: { ...etcd, inherited: etcd.inherited.map(rename) } }),
 		members: replacements.slice(0, members.length),
 		...(leaving && { leaving: replacements.slice(members.length) }),
-		...(force && { force: rename(force) }),
+		...(forceNewCluster && { forceNewCluster: rename(forceNewCluster) }),
 	};
 };
-const layoutOf = ({ layout, layouts = {} }, { name }) => (Object.hasOwn(layouts, name) ? layouts[name] : layout);
-const desiredFor = (desired, member) => desired.layouts
+const layoutOf = ({ layout, adoptedLayouts = {} }, { name }) => (Object.hasOwn(adoptedLayouts, name) ? adoptedLayouts[name] : layout);
+const desiredFor = (desired, member) => desired.adoptedLayouts
 	? {
 		...desired,
 		layout: layoutOf(desired, member),
@@ -805,22 +805,22 @@ const startsProxy = ([, first = '', second = '']) => ['gateway', 'grpc-proxy'].i
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Lo: function() { return /* binding */ CLOCK_GRAIN_S; },
-/* harmony export */   fw: function() { return /* binding */ changedByRecord; },
-/* harmony export */   qc: function() { return /* binding */ changedByTimes; }
+/* harmony export */   dC: function() { return /* binding */ changedByChecksum; },
+/* harmony export */   rw: function() { return /* binding */ changedByTimestamps; }
 /* harmony export */ });
-const changedByRecord = (record, paths) => {
+const changedByChecksum = (record, paths) => {
 	const answers = paths.filter((path) => path !== '').map((path) => record.get(path));
 	if (answers.includes(true))
 		return true;
 	return answers.includes(undefined) ? undefined : false;
 };
 const CLOCK_GRAIN_S = 2;
-const changedByTimes = (file, directory, start) => {
+const changedByTimestamps = (file, directory, start) => {
 	const isLater = (time) => time - start.time > CLOCK_GRAIN_S;
 	const wasWritten = isLater(file.modified) || !(Math.abs(file.modified - file.created) <= CLOCK_GRAIN_S);
 	const wasMovedIn = isLater(directory.modified);
 	// `cp -p` restores the mtime when an edit is undone after a restart. A relabel includes the directory.
-	const mayBeCopiedBack = !start.isFirst && !isLater(directory.changed);
+	const mayBeCopiedBack = !start.isFirstSinceBoot && !isLater(directory.changed);
 	return isLater(file.changed) && (wasWritten || wasMovedIn || mayBeCopiedBack);
 };
 
@@ -978,7 +978,7 @@ const resolvePrefixes = (keys, unclear, hasKeys) => {
 			...keys.filter((key) => !lines.has(key)),
 			...resolved.flatMap((one) => ('prefixes' in one ? one.prefixes : [])),
 		],
-		questions: resolved.filter((one) => 'line' in one),
+		unresolvedLines: resolved.filter((one) => 'line' in one),
 	};
 };
 
@@ -1048,9 +1048,9 @@ const canonicalAddress = (address) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   H: function() { return /* binding */ keepsOtherLayout; }
+/* harmony export */   m: function() { return /* binding */ staysInForeignLayout; }
 /* harmony export */ });
-const keepsOtherLayout = ({ ownLayout }, { adopted, runBy }) => runBy !== undefined || (adopted !== undefined && !ownLayout);
+const staysInForeignLayout = ({ migrateLayout }, { adopted, container }) => container !== undefined || (adopted !== undefined && !migrateLayout);
 
 
 /***/ }),
@@ -1062,7 +1062,7 @@ const keepsOtherLayout = ({ ownLayout }, { adopted, runBy }) => runBy !== undefi
 /* harmony export */   Q: function() { return /* binding */ clusterNamed; },
 /* harmony export */   x: function() { return /* binding */ hasDowngradeMarker; }
 /* harmony export */ });
-const hasDowngradeMarker = (hosts) => hosts.some(({ downgradeNote }) => downgradeNote);
+const hasDowngradeMarker = (hosts) => hosts.some(({ hasDowngradeMarker }) => hasDowngradeMarker);
 const clusterNamed = (id) => id === undefined || id === '' ? 'a cluster of unknown id' : `cluster ${id}`;
 
 
@@ -1075,13 +1075,12 @@ const clusterNamed = (id) => id === undefined || id === '' ? 'a cluster of unkno
 /* harmony export */   A$: function() { return /* binding */ withoutTrailingSlashes; },
 /* harmony export */   Cq: function() { return /* binding */ unitName; },
 /* harmony export */   GQ: function() { return /* binding */ UNVERIFIED_TLS; },
-/* harmony export */   GU: function() { return /* binding */ logDirectory; },
 /* harmony export */   Kw: function() { return /* binding */ hasForeignDirectories; },
 /* harmony export */   Mq: function() { return /* binding */ SCRATCH_DIR_PREFIX; },
+/* harmony export */   NU: function() { return /* binding */ effectiveWalDir; },
 /* harmony export */   OX: function() { return /* binding */ SERVICE_NAME; },
 /* harmony export */   Ou: function() { return /* binding */ toolPath; },
 /* harmony export */   Pc: function() { return /* binding */ dataDirOnHost; },
-/* harmony export */   Tz: function() { return /* binding */ addedTlsDir; },
 /* harmony export */   UO: function() { return /* binding */ isWithin; },
 /* harmony export */   _: function() { return /* binding */ RELEASE_STORE; },
 /* harmony export */   _c: function() { return /* binding */ unitPath; },
@@ -1096,6 +1095,7 @@ const clusterNamed = (id) => id === undefined || id === '' ? 'a cluster of unkno
 /* harmony export */   ll: function() { return /* binding */ DEFAULT_PEER_PORT; },
 /* harmony export */   vC: function() { return /* binding */ UNIT_DIR; },
 /* harmony export */   wc: function() { return /* binding */ UNIT_HEADING; },
+/* harmony export */   wp: function() { return /* binding */ adoptedTlsDir; },
 /* harmony export */   zY: function() { return /* binding */ overridePaths; }
 /* harmony export */ });
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
@@ -1108,7 +1108,7 @@ const SERVICE_NAME = /^[A-Za-z0-9][A-Za-z0-9_.-]{0,199}$/;
 const unitName = ({ serviceName }) => `${serviceName}.service`;
 const unitPath = (layout, unitDir = UNIT_DIR) => `${unitDir}/${unitName(layout)}`;
 const adoptedBinDir = (serviceName) => `/opt/etcd-deploy/${serviceName}`;
-const addedTlsDir = (serviceName) => `/etc/etcd-deploy/${serviceName}/tls`;
+const adoptedTlsDir = (serviceName) => `/etc/etcd-deploy/${serviceName}/tls`;
 const overridePaths = (layout, unitDir = UNIT_DIR) => ({
 	// systemd applies drop-ins in the order of their names, and `systemctl edit` writes override.conf.
 	dropIn: `${unitPath(layout, unitDir)}.d/zz-etcd-deploy.conf`,
@@ -1116,7 +1116,7 @@ const overridePaths = (layout, unitDir = UNIT_DIR) => ({
 });
 const toolPath = ({ binDir, adopted }, tool) => adopted && tool === 'etcd' ? adopted.program : `${binDir}/${tool}`;
 const walDirFlag = ({ walDir, adopted, isLogInWalDir, }) => walDir === '' || adopted || isLogInWalDir ? walDir : `${walDir}/wal`;
-const logDirectory = (layout) => walDirFlag(layout) || `${layout.dataDir}/member/wal`;
+const effectiveWalDir = (layout) => walDirFlag(layout) || `${layout.dataDir}/member/wal`;
 const hasForeignDirectories = (layout) => layout.adopted !== undefined || layout.inheritsDirectories === true;
 const bootstrapMarkerPath = (serviceName) => `${STATE_DIR}/${serviceName}/bootstrap`;
 const downgradeMarkerPath = (serviceName) => `${STATE_DIR}/${serviceName}/downgrade`;
@@ -1139,7 +1139,7 @@ const SCRATCH_DIR_PREFIX = '/var/lib/.etcd-deploy-judge';
 const withoutTrailingSlashes = (path) => (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .trimEndMatching */ .ff)(path, /\//);
 const isWithin = (path, directory) => path === directory || path.startsWith(`${directory}/`);
 const parentOf = (path) => path.slice(0, path.lastIndexOf('/'));
-const UNVERIFIED_TLS = { ca: '', certificate: '', key: '', isUnverified: true };
+const UNVERIFIED_TLS = { ca: '', certificate: '', key: '', skipsVerify: true };
 const dataDirOnHost = ({ process, dataDir }) => process?.container ? `/proc/${process.pid}/root${dataDir}` : dataDir;
 const DEFAULT_PEER_PORT = 2380;
 
@@ -1310,7 +1310,7 @@ const MAX_QUOTA_SHARE = 0.8;
 const isNearQuota = (dbSize, quota) => quota > 0 && dbSize >= MAX_QUOTA_SHARE * quota;
 const NEAR_QUOTA_ADVICE = {
 	next: 'run the diagnose operation, which shows what fills it and how to free that, or deploy with a larger --quota-backend-bytes in etcd-args',
-	setsFlags: ['quota-backend-bytes'],
+	advisedFlags: ['quota-backend-bytes'],
 };
 const MIN_UNUSED_SHARE = 0.1;
 const MIN_DEFRAG_THRESHOLD = `${100 * MIN_UNUSED_SHARE}% 1MiB`;
@@ -1355,7 +1355,7 @@ const ALARM_TEXTS = {
 			'use etcdctl on one member, in this order: delete what is not needed (deletes still work), compact to the revision that endpoint status shows, ' +
 			'defrag every member, one after the other, the leader last, then alarm disarm; if nothing can be deleted, stop the clients that write, run ' +
 			'alarm disarm and deploy with a larger --quota-backend-bytes in etcd-args',
-		setsFlags: ['quota-backend-bytes'],
+		advisedFlags: ['quota-backend-bytes'],
 		nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .advisedRun */ .oF)('defrag', { 'recover-space': 'true' }),
 	},
 	CORRUPT: {
@@ -1371,7 +1371,7 @@ const alarmMeaning = ({ alarm, memberId }) => {
 const describeAlarm = (entry) => [`the alarm ${entry.alarm}`, alarmMeaning(entry)].filter(Boolean).join(': ');
 const alarmAdvice = (alarm) => ALARM_TEXTS[alarm]?.next ??
 	`check the journal of that member, and run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `etcdctl alarm disarm`} once the cause is gone`;
-const flagsInAlarmAdvice = (alarm) => ALARM_TEXTS[alarm]?.setsFlags;
+const flagsInAlarmAdvice = (alarm) => ALARM_TEXTS[alarm]?.advisedFlags;
 const alarmStep = (alarm) => ({
 	next: alarmAdvice(alarm),
 	nextRun: ALARM_TEXTS[alarm]?.nextRun,
@@ -1400,18 +1400,18 @@ const parseAlarm = (text) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   MH: function() { return /* binding */ CANNOT_BE_CHECKED; },
 /* harmony export */   Ne: function() { return /* binding */ isLockedOut; },
-/* harmony export */   Ny: function() { return /* binding */ NO_ALARM_LIST; },
 /* harmony export */   Tu: function() { return /* binding */ countVoters; },
 /* harmony export */   Y4: function() { return /* binding */ adviceOnAuthenticationError; },
 /* harmony export */   dz: function() { return /* binding */ authenticationRefusal; },
 /* harmony export */   e2: function() { return /* binding */ stepOnAuthenticationError; },
+/* harmony export */   eH: function() { return /* binding */ ALARM_LIST_ERROR; },
 /* harmony export */   jX: function() { return /* binding */ authenticationAdvice; },
 /* harmony export */   ro: function() { return /* binding */ DEADLINE_EXCEEDED; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 
 const DEADLINE_EXCEEDED = 'context deadline exceeded';
-const NO_ALARM_LIST = 'Unable to fetch the alarm list';
+const ALARM_LIST_ERROR = 'Unable to fetch the alarm list';
 const countVoters = (members) => members.filter(({ isLearner }) => !isLearner).length;
 const REFUSALS = [
 	[/\b(?:etcdserver|auth): (permission denied)/, 'no-role'],
@@ -1718,10 +1718,10 @@ const mostCompleteList = (lists) => {
 /* harmony export */   UA: function() { return /* binding */ minorIfBelow; },
 /* harmony export */   Zy: function() { return /* binding */ compareVersions; },
 /* harmony export */   fN: function() { return /* binding */ lowestVersion; },
+/* harmony export */   jk: function() { return /* binding */ isNegotiatedVersion; },
 /* harmony export */   ot: function() { return /* binding */ parseVersion; },
 /* harmony export */   qh: function() { return /* binding */ formatVersion; },
-/* harmony export */   qk: function() { return /* binding */ isDowngrade; },
-/* harmony export */   tJ: function() { return /* binding */ isAgreedVersion; }
+/* harmony export */   qk: function() { return /* binding */ isDowngrade; }
 /* harmony export */ });
 /* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47891);
 
@@ -1745,7 +1745,7 @@ const compareMinors = (a, b) => {
 	const [left, right] = [a, b].map((text) => parseVersion(text) ?? { major: 0, minor: 0 });
 	return left.major - right.major || left.minor - right.minor;
 };
-const isAgreedVersion = (clusterVersion) => compareMinors(clusterVersion, '3.0.0') > 0;
+const isNegotiatedVersion = (clusterVersion) => compareMinors(clusterVersion, '3.0.0') > 0;
 const minorIfBelow = (version, release) => version !== '' && compareMinors(version, release) < 0 ? minorOf(version) : undefined;
 const describeMixedVersions = (members) => {
 	const groups = (0,_group_by_js__WEBPACK_IMPORTED_MODULE_0__/* .groupBy */ .$)(members.filter(({ version }) => version !== ''), ({ version }) => version).map((group) => `${group.map(({ member }) => member).join(', ')} ${group.length === 1 ? 'runs' : 'run'} ${group[0].version}`);
@@ -1982,9 +1982,9 @@ const openJob = async (commandLine) => {
 		stdout: commandLine.json ? stderr : stdout,
 	}));
 	const { ci } = annotations;
-	ci.state(port/* STATE */.c4.partial, archive/* OWN_PARTIAL_PREFIX */.Ms);
-	const keepSecret = (secret) => {
-		secrets.keep(secret);
+	ci.saveState(port/* POST_STEP_STATE */.AX.partialFilePrefix, archive/* PROCESS_PARTIAL_PREFIX */.Ne);
+	const maskSecret = (secret) => {
+		secrets.add(secret);
 		for (const part of (0,report_redact/* maskableLines */.Wi)(secret))
 			ci.mask(part);
 	};
@@ -1993,18 +1993,18 @@ const openJob = async (commandLine) => {
 		commandLine,
 		plugin: system === 'woodpecker',
 		readFile: inputs_source/* readTextFile */.Gu,
-		...(!commandLine.all && { where: (0,port/* isInCi */._F)(env) ? 'ci' : 'terminal' }),
+		...(!commandLine.allClusters && { where: (0,port/* isInCi */._F)(env) ? 'ci' : 'terminal' }),
 		...(system === 'command-line' && {
 			fallbacks: { 'ssh-known-hosts': () => (0,inputs_source/* userKnownHosts */.ms)(env, inputs_source/* readTextFile */.Gu) },
 		}),
 	});
 	for (const secret of (0,inputs_secrets/* secretTexts */.V)(source.read))
-		keepSecret(secret);
-	return { startedAt, system, environment, secrets, keepSecret, annotations, ci, source };
+		maskSecret(secret);
+	return { startedAt, system, environment, secrets, maskSecret, annotations, ci, source };
 };
-const withInputsOfLaterDeploy = (job) => {
+const withDeployValidation = (job) => {
 	const { source } = job;
-	if (source.read('operation') !== 'plan' || process.env[table/* PLANS_FOR */.XW] !== 'deploy')
+	if (source.read('operation') !== 'plan' || process.env[table/* PLANNED_OPERATION_VARIABLE */.U5] !== 'deploy')
 		return job;
 	const read = (name) => (name === 'operation' ? 'deploy' : source.read(name));
 	return { ...job, source: { ...source, read }, onlyPlans: true };
@@ -2013,16 +2013,16 @@ const readJobInputs = ({ system, source, startedAt, ci, onlyPlans }, keyring) =>
 	for (const warning of system === 'github' ? source.inventoryWarnings : source.warnings)
 		ci.warning(warning);
 	// Without its cluster, every input that the file was to give would be reported as missing.
-	if (source.file && !source.cluster)
+	if (source.clustersFile && !source.cluster)
 		throw (0,table/* inputFailure */.vQ)(source.problems);
 	const inputs = (0,read/* readInputs */.Ko)(source.read, process.env, startedAt, {
 		...source,
 		keyring,
-		secrets: system === 'github' ? table/* GITHUB_WORDING */.xG : system === 'gitlab' ? table/* GITLAB_WORDING */.Vy : table/* GENERIC_WORDING */.h8,
+		wording: system === 'github' ? table/* GITHUB_WORDING */.xG : system === 'gitlab' ? table/* GITLAB_WORDING */.Vy : table/* GENERIC_WORDING */.h8,
 	});
-	const knownHosts = source.from['ssh-known-hosts'];
+	const knownHosts = source.fallbackFiles['ssh-known-hosts'];
 	if (knownHosts && !(keyring && source.cluster) && source.read('hosts') !== '')
-		(ci.aside ?? ci.info)(`Host keys are checked against ${knownHosts}.`);
+		(ci.infoToStderr ?? ci.info)(`Host keys are checked against ${knownHosts}.`);
 	for (const warning of inputs.warnings)
 		ci.warning(warning);
 	return onlyPlans ? { ...inputs, desired: { ...inputs.desired, mode: 'plan' } } : inputs;
@@ -2138,11 +2138,11 @@ const adviseAfterApprovedRun = (operation, progress, { failure, commandFor }, is
 
 const MAX_ISSUE_BYTES = 60_000;
 const fingerprint = (value) => (0,external_node_crypto_.createHash)('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 12);
-const clusterNames = ({ read, cluster, file }) => {
+const clusterNames = ({ read, cluster, clustersFile, }) => {
 	const given = read('cluster');
 	if (table/* CLUSTER_NAME */.H9.test(given) && (cluster || !(0,looks_secret/* looksSecret */.n0)(given)))
 		return [given];
-	const inputs = file
+	const inputs = clustersFile
 		? ['config']
 		: ['hosts', 'endpoints', 'service-name', 'client-port'];
 	const derived = `cluster-${fingerprint(inputs.map(read))}`;
@@ -2202,9 +2202,9 @@ const buildNotification = (inputs, outcome, errorText = '') => {
 		const digest = (failure === undefined && planDigest) || '';
 		// The job summary advises running `deploy`, but in a pull request the merge does that.
 		const isAppliedByMerge = outcome.operation === 'plan' && digest !== '' && (0,plan_kind/* planKind */.yM)(outcome.plan) !== 'none';
-		const hint = inputs.file && !inputs.cluster ? UNREADABLE_FILE : isAppliedByMerge ? howToApply(digest) : '';
+		const hint = inputs.clustersFile && !inputs.cluster ? UNREADABLE_FILE : isAppliedByMerge ? howToApply(digest) : '';
 		// Labels for control characters take space, so they must be in place before the plan is shortened.
-		const printable = (0,report_redact/* redactAll */.$I)({ ...outcome, operation: planOperation(outcome), ...(isAppliedByMerge && { planDigest: undefined }) }, { redact: src_text/* visible */.RK, redactName: src_text/* visible */.RK });
+		const printable = (0,report_redact/* redactAll */.$I)({ ...outcome, operation: planOperation(outcome), ...(isAppliedByMerge && { planDigest: undefined }) }, { redact: src_text/* escapeInvisible */.ts, redactName: src_text/* escapeInvisible */.ts });
 		const markdown = hint + (0,report_outputs/* renderOutputs */.$)(printable)['plan-markdown'];
 		return { kind: 'comment', ...about, digest, markdown };
 	}
@@ -2240,7 +2240,7 @@ const describeProblem = (outcome, errorText) => {
 		// Without findings, the cluster ID distinguishes a missed backup from an unreachable cluster.
 		fingerprint: fingerprint(labels.length > 0 ? labels : outputs['cluster-id']),
 		// In a code block, text from hosts cannot mention anyone or add Markdown.
-		markdown: (0,markdown/* layOut */.v8)([(0,markdown/* codeBlock */.DV)('text', (0,src_text/* visible */.RK)(text.join('\n')).split('\n').flatMap(wrapLine))], MAX_ISSUE_BYTES),
+		markdown: (0,markdown/* layOut */.v8)([(0,markdown/* codeBlock */.DV)('text', (0,src_text/* escapeInvisible */.ts)(text.join('\n')).split('\n').flatMap(wrapLine))], MAX_ISSUE_BYTES),
 	};
 };
 const wrapLine = (line) => (line.match(/.{1,100}(?: |$)|.{1,100}/gu) ?? ['']).map((part, index) => `${index === 0 ? '' : ' '.repeat('  Cause: '.length)}${part.trimEnd()}`);
@@ -2267,14 +2267,14 @@ const accessFor = (ci, { read }, signal) => ({
 const prepareNotification = (ci, inputs) => {
 	const notification = notificationIfKilled(inputs);
 	if (notification)
-		ci.state(port/* STATE */.c4.notification, JSON.stringify(notification));
+		ci.saveState(port/* POST_STEP_STATE */.AX.notification, JSON.stringify(notification));
 };
 const sendNotification = async (ci, inputs, outcome, errorText, cancel) => {
 	if (inputs.read('notify') === '')
 		return;
 	try {
 		const notification = buildNotification(inputs, outcome, errorText);
-		ci.state(port/* STATE */.c4.notification, JSON.stringify(notification ?? {}));
+		ci.saveState(port/* POST_STEP_STATE */.AX.notification, JSON.stringify(notification ?? {}));
 		if (notification === undefined && isPlannedOutage(outcome))
 			ci.info('No issue was opened, because maintenance is in progress and the cluster has a quorum.');
 		// After a cancel, the runner kills this step within seconds, whereas the post step has minutes.
@@ -2282,7 +2282,7 @@ const sendNotification = async (ci, inputs, outcome, errorText, cancel) => {
 			return;
 		const { notify } = await Promise.all(/* import() | forge */[__webpack_require__.e(942), __webpack_require__.e(432)]).then(__webpack_require__.bind(__webpack_require__, 47330));
 		if (await notify(notification, accessFor(ci, inputs, cancel)))
-			ci.state(port/* STATE */.c4.notification, '{}');
+			ci.saveState(port/* POST_STEP_STATE */.AX.notification, '{}');
 	}
 	catch (error) {
 		ci.warning(`The notification could not be sent: ${(0,src_failure/* errorSentence */.O8)(error)}`);
@@ -2302,10 +2302,10 @@ const failIfApprovalIsInvalid = async (ci, given, { operation, plan, planDigest:
 	ci.output('failure', redact(error.message));
 	ci.fail((0,error_layout/* layOutError */.B)(error, redact));
 };
-const clusterFiles = ({ file, cluster }) => {
-	if (file === undefined || cluster === undefined)
+const clusterFiles = ({ clustersFile, cluster }) => {
+	if (clustersFile === undefined || cluster === undefined)
 		return [];
-	const config = (0,external_node_path_.resolve)(file.path);
+	const config = (0,external_node_path_.resolve)(clustersFile.path);
 	const root = (0,git/* repositoryRoot */.Hn)(config) ?? (0,git/* realPath */.Ye)((0,external_node_path_.resolve)(process.env['GITHUB_WORKSPACE'] ?? ''));
 	const referenced = [...cluster.values.values()].flatMap(({ text }) => (0,chosen_cluster/* referencedFiles */.Rc)(text));
 	const paths = [config, ...referenced.map((path) => (0,external_node_path_.resolve)(config, '..', path.trim()))];
@@ -2347,7 +2347,7 @@ var run_run = __webpack_require__(19240);
 
 
 const runOperation = async (job, { yes }) => {
-	const { system, environment, startedAt, ci, keepSecret, source } = job;
+	const { system, environment, startedAt, ci, maskSecret, source } = job;
 	let run;
 	const isAtTerminal = (0,port/* isStartedAtTerminal */.hv)(process.env);
 	const printMemberStates = () => {
@@ -2362,10 +2362,10 @@ const runOperation = async (job, { yes }) => {
 		isAtTerminal,
 		beforeExit: printMemberStates,
 		say: (line) => ci.info(line),
-		doing: () => (run ? run.live.describe() || `the work ${run.progress.at}` : ''),
+		doing: () => (run ? run.activity.describe() || `the work ${run.progress.position}` : ''),
 	});
 	const { signal, abort } = cancellation;
-	const start = (inputs, log = ci) => (run = (0,run_run/* newRun */.uH)({ ci: log, inputs, environment, startedAt, signal, abort, keepSecret }));
+	const start = (inputs, log = ci) => (run = (0,run_run/* newRun */.uH)({ ci: log, inputs, environment, startedAt, signal, abort, maskSecret }));
 	const perform = async () => {
 		const clusterName = source.cluster?.name;
 		if ((0,port/* isInCi */._F)(process.env)) {
@@ -2431,13 +2431,13 @@ const commandBuilder = ({ flags, source, env, redact }) => ({ set = {}, asBefore
 		return undefined;
 	const options = new Map([...flags].filter(([name]) => isKept(name)));
 	// `--all` has added this option, not the user.
-	if (env[table/* PLANS_FOR */.XW])
+	if (env[table/* PLANNED_OPERATION_VARIABLE */.U5])
 		options.delete('expect-plan');
 	for (const [name, value] of Object.entries(changes)) {
 		// A value from a host must not make the command read a local file, and a masked value is useless.
 		if (!command_line_arguments/* INPUT_FLAGS */.$S.includes(name) || value.startsWith('@') || value.includes('***'))
 			return undefined;
-		if (value !== '' || name in source.origins || name in source.variables)
+		if (value !== '' || name in source.clusterFileLines || name in source.variables)
 			options.set(name, [value]);
 		else
 			options.delete(name);
@@ -2524,14 +2524,14 @@ const reportResult = async (job, commandLine, result) => {
 		commandFor,
 	});
 	// The outcome is reported, even if the step is killed while it waits for the API.
-	ci.state(port/* STATE */.c4.finished, 'true');
+	ci.saveState(port/* POST_STEP_STATE */.AX.finished, 'true');
 	if (system === 'github') {
 		await sendNotification(ci, source, redacted, errorText, signal);
 		await failIfApprovalIsInvalid(ci, source, redacted, { signal, redact });
 	}
 	annotations.end();
 	if (commandLine.json)
-		process.stdout.write((0,src_text/* visible */.RK)((0,json/* renderReportJson */.BK)(redacted, outputs)));
+		process.stdout.write((0,src_text/* escapeInvisible */.ts)((0,json/* renderReportJson */.BK)(redacted, outputs)));
 	return redacted;
 };
 const withNextRun = ({ system, source, secrets }, { flags }, { run, failure }) => {
@@ -2540,12 +2540,12 @@ const withNextRun = ({ system, source, secrets }, { flags }, { run, failure }) =
 	const commandFor = system === 'command-line' && run ? commandBuilder(invocation) : undefined;
 	const expectPlan = source.read('expect-plan');
 	// A confirmation prompt and `--all` set the digest themselves, and plan again in the next run.
-	const hasUserDigest = expectPlan !== '' && !process.env[table/* PLANS_FOR */.XW];
+	const hasUserDigest = expectPlan !== '' && !process.env[table/* PLANNED_OPERATION_VARIABLE */.U5];
 	// A refusal of the approval itself has its own advice.
 	if (!run || !hasUserDigest || run.inputs.desired.expectPlan === forge/* FROM_PULL_REQUEST */.L)
 		return { failure, commandFor };
 	const isFromPullRequest = expectPlan === forge/* FROM_PULL_REQUEST */.L;
-	return adviseAfterApprovedRun(run.given.operation, run.progress, { failure, commandFor }, isFromPullRequest);
+	return adviseAfterApprovedRun(run.inputDesired.operation, run.progress, { failure, commandFor }, isFromPullRequest);
 };
 
 // EXTERNAL MODULE: ./src/ssh/failure-kinds.ts
@@ -2579,7 +2579,7 @@ const main = async (commandLine) => {
 	const rerun = job.system === 'github' && rerunWarning(process.env);
 	if (rerun)
 		job.ci.warning(rerun);
-	const isFleet = commandLine.all || (0,table/* isFleetOperation */.kh)(job.source.read('operation'));
+	const isFleet = commandLine.allClusters || (0,table/* isFleetOperation */.kh)(job.source.read('operation'));
 	const end = await (isFleet ? runForFleet(job, commandLine) : runForCluster(job, commandLine));
 	if (end.hasInvalidInput && job.system !== 'github' && !commandLine.exitCode)
 		process.exitCode = BAD_INPUT;
@@ -2592,7 +2592,7 @@ const main = async (commandLine) => {
 const runForCluster = async (job, commandLine) => {
 	if (job.system === 'github')
 		prepareNotification(job.ci, job.source);
-	const result = await runOperation(withInputsOfLaterDeploy(job), commandLine);
+	const result = await runOperation(withDeployValidation(job), commandLine);
 	const { operation, plan } = await reportResult(job, commandLine, result);
 	const { run, failure, signal } = result;
 	return {
@@ -2621,7 +2621,7 @@ const runForFleet = async (job, commandLine) => {
 		confirm: prompt && ((question) => (0,terminal_question/* askYesOrNo */.v)(prompt, question)),
 	});
 	job.annotations.end();
-	ci.state(port/* STATE */.c4.finished, 'true');
+	ci.saveState(port/* POST_STEP_STATE */.AX.finished, 'true');
 	return end;
 };
 
@@ -3412,8 +3412,8 @@ const parseVitalMetrics = (readings, { now, heartbeatMs, electionMs }) => {
 		dbSizeInUse: gaugeIn(last, 'dbSizeInUse') ?? 0,
 		quota: Math.max(0, gaugeIn(last, 'quota') ?? 0),
 		...(compactedAt && { compactedAgoMs: Math.max(0, now - compactedAt) * 1000 }),
-		stalls: counter((samples) => latencyOf(samplesFor(samples, 'logSyncs'), [], electionMs).overHeartbeat),
-		keptLeader: earlier !== last && keptLeader(earlier, last),
+		syncStalls: counter((samples) => latencyOf(samplesFor(samples, 'logSyncs'), [], electionMs).overHeartbeat),
+		hadStableLeader: earlier !== last && keptLeader(earlier, last),
 		waitsForRaft: waitsForRaft(earlier, last),
 		isDefragmenting: [earlier, last].some((samples) => gaugeIn(samples, 'defragmenting')),
 		watchers: {
@@ -3498,13 +3498,13 @@ var cluster_version = __webpack_require__(98898);
 
 const lacksDefaults = (release) => ['3.4', '3.5'].includes((0,cluster_version/* minorOf */.Hs)(release));
 const isNamedIn = (flags, flag) => flags.some(({ name }) => name === flag.name);
-const configDefaultsFor = (set, { theirs, now }, { runs, version }) => {
+const configDefaultsFor = (set, { theirs, now }, { runningVersion, version }) => {
 	if (theirs.config === undefined)
 		return [];
 	const theirDefaults = (lacksDefaults(version) ? theirs.all : [])
 		.filter((setting) => !isNamedIn(set, setting))
 		.flatMap(({ name, value = '' }) => (0,config_keys/* configDefaultsNeededBy */.VG)({ name, value }))
-		.filter((flag) => !lacksDefaults(runs) || isNamedIn(now.all, flag));
+		.filter((flag) => !lacksDefaults(runningVersion) || isNamedIn(now.all, flag));
 	return [...set.flatMap(config_keys/* configDefaultsNeededBy */.VG), ...theirDefaults]
 		.filter((flag) => !isNamedIn([...set, ...theirs.all], flag))
 		.filter((flag) => lacksDefaults(version) || isNamedIn(now.all, flag));
@@ -3546,28 +3546,28 @@ var drop_in_text = __webpack_require__(50163);
 
 
 
-const mergeWithRecordedRequests = ({ units }, theirs, spec) => {
+const mergeWithRecordedOverrides = ({ units }, theirs, spec) => {
 	const recorded = (0,drop_in_text/* readDropIn */.zO)(units.find(foreign_start/* isOurOverrideFile */.bA)?.text ?? '');
-	const args = spec.args?.filter((flag) => flag !== upgrade_flags/* SNAPSHOT_COUNT */.DR) ?? [];
+	const args = spec.args?.filter((flag) => flag !== upgrade_flags/* TEMPORARY_SNAPSHOT_COUNT */.Lb) ?? [];
 	return {
 		program: spec.program ?? recorded.program,
 		args: args.length > 0
 			? [...recordedDisablingFlags(recorded.args ?? [], theirs, spec), ...args]
 			: recorded.args,
-		peers: spec.peers ?? recorded.peers,
+		peerFlags: spec.peerFlags ?? recorded.peerFlags,
 		tls: (0,settings_tls/* mergeTlsRequests */.Y6)(recorded.tls, spec.tls),
 		metricsUrls: spec.metricsUrls ?? recorded.metricsUrls,
 		localHttpListener: spec.localHttpListener ?? recorded.localHttpListener,
-		translated: recorded.translated,
+		translatedFlags: recorded.translatedFlags,
 	};
 };
 const recordedDisablingFlags = (recorded, theirs, { version, args = [] }) => {
 	// A step with SNAPSHOT_COUNT prepares for the next minor.
-	const nextHop = args.includes(upgrade_flags/* SNAPSHOT_COUNT */.DR) && upgrade_rules/* HOPS */.Jq.find(({ from }) => from === (0,cluster_version/* minorOf */.Hs)(version));
+	const nextHop = args.includes(upgrade_flags/* TEMPORARY_SNAPSHOT_COUNT */.Lb) && upgrade_rules/* MINOR_UPGRADES */.YK.find(({ from }) => from === (0,cluster_version/* minorOf */.Hs)(version));
 	const targetVersion = nextHop ? nextHop.minimumTo : version;
 	return recorded.filter((flag) => {
 		const original = theirs.find(({ name }) => name === flag.name);
-		const blocks = original && (0,upgrade_flags/* isDropped */.h0)(targetVersion, flag) && (0,upgrade_flags/* translateFlag */.bE)(targetVersion, original) === undefined;
+		const blocks = original && (0,upgrade_flags/* isRemovedFlag */.Td)(targetVersion, flag) && (0,upgrade_flags/* translateFlag */.bE)(targetVersion, original) === undefined;
 		return blocks && !(0,upgrade_flags/* isAlreadySetIn */.Y)(args, flag);
 	});
 };
@@ -3589,15 +3589,15 @@ const recordedDisablingFlags = (recorded, theirs, { version, args = [] }) => {
 
 const settingAsFlag = ({ name, value = '' }) => ({ name, value });
 const dropInFlagEdits = (theirs, requests, spec) => {
-	const { args = [], peers = [], metricsUrls, localHttpListener } = requests;
+	const { args = [], peerFlags = [], metricsUrls, localHttpListener } = requests;
 	const theirFlags = theirs.filter(({ value }) => value !== undefined).map(settingAsFlag);
-	const tls = (0,settings_tls/* tlsEdits */.hP)([...theirFlags, ...peers], requests.tls, localHttpListener);
-	const listener = listenerEdits([...theirFlags, ...tls], localHttpListener, spec.orElse);
+	const tls = (0,settings_tls/* tlsEdits */.hP)([...theirFlags, ...peerFlags], requests.tls, localHttpListener);
+	const listener = listenerEdits([...theirFlags, ...tls], localHttpListener, spec.adviceSuffix);
 	const requested = [
 		...args,
-		...peers,
+		...peerFlags,
 		...tls,
-		...(spec.args?.includes(upgrade_flags/* SNAPSHOT_COUNT */.DR) ? [upgrade_flags/* SNAPSHOT_COUNT */.DR] : []),
+		...(spec.args?.includes(upgrade_flags/* TEMPORARY_SNAPSHOT_COUNT */.Lb) ? [upgrade_flags/* TEMPORARY_SNAPSHOT_COUNT */.Lb] : []),
 		...(metricsUrls === undefined ? [] : [{ name: 'listen-metrics-urls', value: metricsUrls }]),
 		...listener.set,
 	];
@@ -3611,10 +3611,12 @@ const dropInFlagEdits = (theirs, requests, spec) => {
 	];
 	// A setting that the running release ignores stays ignored, unless a drop-in has translated it.
 	const needsTranslation = (isUnsupported, flag, isInEffect) => isUnsupported(spec.version, settingAsFlag(flag)) &&
-		(isInEffect || requests.translated.includes(flag.name) || !isUnsupported(spec.runs, settingAsFlag(flag)));
+		(isInEffect ||
+			requests.translatedFlags.includes(flag.name) ||
+			!isUnsupported(spec.runningVersion, settingAsFlag(flag)));
 	const tooNew = merged.filter((flag) => needsTranslation(downgrade_flags/* isTooNew */.lA, flag, false));
 	const unsupported = [
-		...merged.filter((flag) => needsTranslation(upgrade_flags/* isDropped */.h0, flag, flag.from === 'flag')),
+		...merged.filter((flag) => needsTranslation(upgrade_flags/* isRemovedFlag */.Td, flag, flag.from === 'flag')),
 		...tooNew,
 	];
 	const translate = (flag) => (tooNew.includes(flag) ? downgrade_flags/* translateForDowngrade */.P4 : upgrade_flags/* translateFlag */.bE)(spec.version, flag);
@@ -3624,8 +3626,8 @@ const dropInFlagEdits = (theirs, requests, spec) => {
 	for (const successor of unsupported.flatMap((flag) => translate(flag) ?? [])) {
 		if ((0,upgrade_flags/* isAlreadySetIn */.Y)(keptFlags, successor))
 			continue;
-		const gates = set.get(upgrade_flags/* GATES */.JH) ?? keptFlags.find(({ name }) => name === upgrade_flags/* GATES */.JH)?.value;
-		set.set(successor.name, successor.name === upgrade_flags/* GATES */.JH && gates ? `${gates},${successor.value}` : successor.value);
+		const gates = set.get(upgrade_flags/* FEATURE_GATES_FLAG */.tw) ?? keptFlags.find(({ name }) => name === upgrade_flags/* FEATURE_GATES_FLAG */.tw)?.value;
+		set.set(successor.name, successor.name === upgrade_flags/* FEATURE_GATES_FLAG */.tw && gates ? `${gates},${successor.value}` : successor.value);
 	}
 	const untranslatable = unsupported.filter((flag) => translate(flag) === undefined);
 	return {
@@ -3642,23 +3644,23 @@ const isRequestedUnderOtherName = (flag, requested) => {
 	return ((successor !== undefined && (0,upgrade_flags/* isAlreadySetIn */.Y)(requested, successor)) ||
 		requested.some(({ name }) => name === `experimental-${flag.name}`));
 };
-const droppedSettingFinding = ({ name, source }, { runs, version }, isNew) => ({
+const droppedSettingFinding = ({ name, source }, { runningVersion, version }, isNew) => ({
 	kind: 'setting-dropped',
 	problem: `it runs with --${name} (${source}), which etcd ${version} ${isNew ? 'does not have in that form' : 'has dropped'}, and which cannot be translated`,
 	...((0,config_keys/* isBooleanFlag */.f1)(name)
 		? {
-			next: `if nothing needs it, first deploy ${runs} with --${name}=false in etcd-args`,
-			setsFlags: [name],
+			next: `if nothing needs it, first deploy ${runningVersion} with --${name}=false in etcd-args`,
+			advisedFlags: [name],
 		}
 		: { next: 'if nothing needs it, remove it there and restart the member' }),
 });
-const moveEditsToConfigCopy = (start, theirs, edits, { version, folder, orElse = '' }) => {
+const moveEditsToConfigCopy = (start, theirs, edits, { version, dropInDir, adviceSuffix = '' }) => {
 	if (theirs.config === undefined)
 		return { onLine: edits };
 	const { path, text } = theirs.config;
 	// etcd parses its flags although it does not use them. A dropped key needs no copy, because it is ignored.
 	const removed = (0,foreign_start/* execStartFlags */.ZX)(start, theirs.line)
-		.filter((flag) => [upgrade_flags/* isDropped */.h0, downgrade_flags/* isTooNew */.lA].some((lacks) => lacks(version, settingAsFlag(flag))))
+		.filter((flag) => [upgrade_flags/* isRemovedFlag */.Td, downgrade_flags/* isTooNew */.lA].some((lacks) => lacks(version, settingAsFlag(flag))))
 		.map(({ name }) => name);
 	if (text !== undefined && edits.set.length === 0)
 		return { onLine: { ...edits, removed } };
@@ -3668,7 +3670,7 @@ const moveEditsToConfigCopy = (start, theirs, edits, { version, folder, orElse =
 		const problem = `it reads only ${path}, and --${flag.name} ${why}`;
 		return why === undefined
 			? []
-			: [{ kind: 'flag-has-no-key', problem, next: `change etcd-args${orElse}` }];
+			: [{ kind: 'flag-has-no-key', problem, next: `change etcd-args${adviceSuffix}` }];
 	});
 	const unreadable = {
 		kind: 'config-file-unreadable',
@@ -3676,13 +3678,13 @@ const moveEditsToConfigCopy = (start, theirs, edits, { version, folder, orElse =
 		next: 'make it readable for the member, and write its values without anchors',
 	};
 	const findings = [...edits.findings, ...noKeyFindings, ...(copy === undefined ? [unreadable] : [])];
-	const set = [{ name: 'config-file', value: `${folder}/${foreign_start/* CONFIG_COPY */.fV}` }];
+	const set = [{ name: 'config-file', value: `${dropInDir}/${foreign_start/* CONFIG_COPY */.fV}` }];
 	return { onLine: { set, removed, findings }, config: `# Copy of ${path}\n${drop_in_text/* DROP_IN_HEAD */.bT}\n${copy ?? ''}` };
 };
-const execStartFindings = (start, { line }, { removed }, { orElse = '' }) => {
+const execStartFindings = (start, { line }, { removed }, { adviceSuffix = '' }) => {
 	if (line.program === '') {
 		const problem = `ExecStart= in ${line.path} starts etcd through a script, or a shell that does more than set variables, which a drop-in cannot change`;
-		return [{ kind: 'start-wrapped', problem, next: `start etcd directly there${orElse}` }];
+		return [{ kind: 'start-wrapped', problem, next: `start etcd directly there${adviceSuffix}` }];
 	}
 	if (line.path.endsWith('.conf') && line.path.slice(line.path.lastIndexOf('/') + 1) > foreign_start/* DROP_IN */.Wn) {
 		const problem = `${line.path} sets ExecStart=, and would override ${foreign_start/* DROP_IN */.Wn}`;
@@ -3729,13 +3731,16 @@ const unmetRequests = (requests, current, changed) => {
 			[...args, ...args.flatMap(config_keys/* configDefaultsNeededBy */.VG)].some(({ name }) => changed.includes(name)),
 		],
 		['metrics-urls', metricsUrls !== undefined && changed.includes('listen-metrics-urls')],
-		['local-http-listener', listenerEdits(current.known, localHttpListener).set.length > 0],
+		['local-http-listener', listenerEdits(current.knownFlags, localHttpListener).set.length > 0],
 	];
 	return rows.flatMap(([input, isUnmet]) => (isUnmet ? input : []));
 };
-const unresolvedStartArguments = ({ line }) => [line.lead, ...line.args.flatMap(({ written, value }) => (value === undefined ? [written] : []))].join(' ');
+const unresolvedStartArguments = ({ line }) => [
+	line.beforeProgram,
+	...line.args.flatMap(({ rawText, value }) => (value === undefined ? [rawText] : [])),
+].join(' ');
 const riskyUnitChangeFindings = (names, { config, line }) => names
-	.filter((name) => catalogue/* FLAG_CATALOGUE */.de.get(name)?.owner !== undefined || name === 'force-new-cluster')
+	.filter((name) => catalogue/* FLAG_CATALOGUE */.de.get(name)?.owningInputs !== undefined || name === 'force-new-cluster')
 	.filter((name) => name !== 'listen-metrics-urls' && name !== 'listen-client-urls')
 	.map((name) => ({
 	kind: 'changed-below-drop-in',
@@ -3751,8 +3756,8 @@ const withDropInFiles = ({ units, configs = [] }, folder, files) => {
 };
 const planDropIn = (start, spec) => {
 	const current = (0,foreign_start/* foreignSettings */.UA)(start);
-	const theirs = (0,foreign_start/* foreignSettings */.UA)(start, withDropInFiles(start, spec.folder));
-	const requests = mergeWithRecordedRequests(start, theirs.all, spec);
+	const theirs = (0,foreign_start/* foreignSettings */.UA)(start, withDropInFiles(start, spec.dropInDir));
+	const requests = mergeWithRecordedOverrides(start, theirs.all, spec);
 	const flagEdits = dropInFlagEdits(theirs.all, requests, spec);
 	const edits = {
 		...flagEdits,
@@ -3762,9 +3767,9 @@ const planDropIn = (start, spec) => {
 	const unchanged = {
 		findings: [],
 		changes: [],
-		unmet: [],
+		unappliedInputs: [],
 		program,
-		theirProgram: theirs.program,
+		originalProgram: theirs.program,
 		flags: edits.set,
 	};
 	const isSet = (flag) => theirs.all.some((one) => one.name === flag.name && (0,config_keys/* canonicalValue */.ij)(settingAsFlag(one)) === (0,config_keys/* canonicalValue */.ij)(flag));
@@ -3779,13 +3784,14 @@ const planDropIn = (start, spec) => {
 	];
 	if (obstacles.length > 0)
 		return { ...unchanged, findings: obstacles };
-	const dropIn = (0,drop_in_text/* renderDropIn */.Fl)(start, theirs, { ...requests, translated: edits.removed }, onLine);
+	const dropIn = (0,drop_in_text/* renderDropIn */.Fl)(start, theirs, { ...requests, translatedFlags: edits.removed }, onLine);
 	const files = config === undefined ? { dropIn } : { dropIn, config };
-	const next = (0,foreign_start/* foreignSettings */.UA)(start, withDropInFiles(start, spec.folder, files));
-	const peerFlagNames = (spec.peers ?? []).map(({ name }) => name);
+	const next = (0,foreign_start/* foreignSettings */.UA)(start, withDropInFiles(start, spec.dropInDir, files));
+	const peerFlagNames = (spec.peerFlags ?? []).map(({ name }) => name);
 	const changed = settingChanges(current, next, peerFlagNames);
 	const isForTls = (name) => spec.tls !== undefined &&
-		(spec.tls.flags.some((flag) => flag.name === name) || (0,settings_tls/* keepsAddresses */.$W)(name, current.known, next.known));
+		(spec.tls.flags.some((flag) => flag.name === name) ||
+			(0,settings_tls/* keepsAddresses */.$W)(name, current.knownFlags, next.knownFlags));
 	const changedNames = changed.map(({ name }) => name).filter((name) => !peerFlagNames.includes(name));
 	// Without its copy the member cannot start, so every setting seems new.
 	const isCopyLost = current.config !== undefined && current.config.text === undefined;
@@ -3793,8 +3799,8 @@ const planDropIn = (start, spec) => {
 		? []
 		: [
 			...riskyUnitChangeFindings(changedNames.filter((name) => !isForTls(name)), theirs),
-			...(0,settings_tls/* clientCertAuthFindings */.Gc)(spec.args ?? [], current.known, next.known),
-			...(0,validate/* rejectedSettingFindings */.bw)({ version: spec.version, settings: next }, { version: spec.runs, settings: start.argv && current }),
+			...(0,settings_tls/* clientCertAuthFindings */.Gc)(spec.args ?? [], current.knownFlags, next.knownFlags),
+			...(0,validate/* rejectedSettingFindings */.bw)({ version: spec.version, settings: next }, { version: spec.runningVersion, settings: start.argv && current }),
 		];
 	const changes = [
 		...(isCopyLost ? [`${foreign_start/* CONFIG_COPY */.fV} is missing`] : changed.map(({ clause }) => clause)),
@@ -3804,13 +3810,14 @@ const planDropIn = (start, spec) => {
 	];
 	const isChange = changes.length > 0 || next.program !== current.program;
 	const unmet = isCopyLost ? [] : unmetRequests(requests, current, changedNames);
-	const endsTemporaryFlag = changedNames.includes(upgrade_flags/* SNAPSHOT_COUNT */.DR.name) && current.value(upgrade_flags/* SNAPSHOT_COUNT */.DR.name) === upgrade_flags/* SNAPSHOT_COUNT */.DR.value;
+	const endsTemporaryFlag = changedNames.includes(upgrade_flags/* TEMPORARY_SNAPSHOT_COUNT */.Lb.name) &&
+		current.value(upgrade_flags/* TEMPORARY_SNAPSHOT_COUNT */.Lb.name) === upgrade_flags/* TEMPORARY_SNAPSHOT_COUNT */.Lb.value;
 	return {
 		...unchanged,
 		findings,
 		changes,
-		unmet,
-		...(endsTemporaryFlag && { endsTemporaryFlag }),
+		unappliedInputs: unmet,
+		...(endsTemporaryFlag && { removesSnapshotCount: endsTemporaryFlag }),
 		...(isChange && findings.length === 0 && { files }),
 	};
 };
@@ -3866,22 +3873,22 @@ const readDropIn = (text) => {
 	return {
 		program: values('program')[0],
 		args: flags('etcd-args'),
-		peers: flags('peers'),
+		peerFlags: flags('peers'),
 		tls: step && { step, flags: flags('tls') },
 		metricsUrls: values('metrics-urls')[0],
 		localHttpListener: listener === undefined ? undefined : listener === 'true',
-		translated: values('translated'),
+		translatedFlags: values('translated'),
 	};
 };
 const flagAsArgument = ({ name, value }) => `--${name}=${value}`;
-const requestComments = ({ program, args = [], peers = [], tls, metricsUrls, localHttpListener, translated, }) => Object.entries({
+const requestComments = ({ program, args = [], peerFlags = [], tls, metricsUrls, localHttpListener, translatedFlags, }) => Object.entries({
 	program: [program],
 	'etcd-args': args.map(flagAsArgument),
-	peers: peers.map(flagAsArgument),
+	peers: peerFlags.map(flagAsArgument),
 	tls: tls ? [tls.step, ...tls.flags.map(flagAsArgument)] : [],
 	'metrics-urls': [metricsUrls],
 	'local-http-listener': [localHttpListener?.toString()],
-	translated,
+	translated: translatedFlags,
 }).flatMap(([key, values]) => values.flatMap((value) => (value === undefined ? [] : [`# ${key}: ${(0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteWord */ .XW)(value)}`])));
 const renderDropIn = (start, { line }, requests, { set, removed }) => {
 	const names = set.map(({ name }) => name);
@@ -3889,8 +3896,8 @@ const renderDropIn = (start, { line }, requests, { set, removed }) => {
 	const before = (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .mergeRepeated */ .TX)((0,_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .execStartFlags */ .ZX)(start, { ...line, args: kept }));
 	const appended = set.flatMap((flag) => (0,_flags_repeated_js__WEBPACK_IMPORTED_MODULE_5__/* .flagsToOverride */ .J)(before.find(({ name }) => name === flag.name)?.value, flag));
 	const args = [
-		line.lead + (requests.program === undefined ? line.program : (0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteBinaryPath */ .FA)(requests.program)),
-		...kept.map(({ written }) => written),
+		line.beforeProgram + (requests.program === undefined ? line.program : (0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteBinaryPath */ .FA)(requests.program)),
+		...kept.map(({ rawText }) => rawText),
 		...appended.map((flag) => (0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteArgument */ .on)(flagAsArgument(flag))),
 	];
 	return [
@@ -4164,7 +4171,7 @@ const rejectedPeers = (journal) => {
 		]
 			.flatMap(([, json = '', plain = '']) => [...`${json}${plain}`.matchAll(/"([^"]+)"/g)])
 			.map(([, name = '']) => name);
-		found.set(`${from} ${certificateNames.join()}`, { from, holder: certificateNames });
+		found.set(`${from} ${certificateNames.join()}`, { from, certificateNames });
 	}
 	return [...found.values()];
 };
@@ -4199,9 +4206,12 @@ const ruleWith = (verdict) => (clause, appliesTo) => ({
 });
 const refused = ruleWith('refused');
 const warned = ruleWith('warned');
-const kept = ruleWith('kept');
-const weakeningRule = (clause, appliesTo) => ({ ...warned(clause, appliesTo), weakens: true });
-const markRisky = (rule) => ({ ...rule, risk: true });
+const kept = ruleWith('refused-if-new');
+const weakeningRule = (clause, appliesTo) => ({
+	...warned(clause, appliesTo),
+	weakensMember: true,
+});
+const markRisky = (rule) => ({ ...rule, isRisky: true });
 const PRINTS_AND_EXITS = refused('makes etcd print something and exit, so that no member would ever start');
 const AUTO_TLS = 'is for certificates that etcd creates itself and nobody can verify: those of members come from ca-cert and ca-key';
 const NO_CERTIFICATE = markRisky(refused('lets anyone who can reach the port read and write everything, without a certificate', isOffValue));
@@ -4230,13 +4240,13 @@ const NAMES_ALLOWED = warned('must match the certificates of all members and cli
 const KEEPS_ALL_FILES = weakeningRule('keeps all old files until the disk is full', (value) => /^0+$/.test(value));
 const SAVES_CONSTANTLY = {
 	...weakeningRule('makes etcd save a raft snapshot after every few writes, which loads the disk; unless an upgrade is still using it, set it to 10000 or more in etcd-args', (value) => Number(value) > 0 && Number(value) < 100),
-	setsFlags: ['snapshot-count'],
+	advisedFlags: ['snapshot-count'],
 };
 const TRACES = weakeningRule('sends traces of requests to a collector without TLS', isOnValue);
 const LOCKS_MEMORY = warned('needs LimitMEMLOCK= in the unit, which this action does not set', isOnValue);
 const NO_RULES = {};
 const RECORDS = {
-	'advertise-client-urls': { owner: 'hosts and client-port' },
+	'advertise-client-urls': { owningInputs: 'hosts and client-port' },
 	'auth-token': {
 		rules: [
 			warned('creates tokens that a member forgets when it restarts, so that clients with a password log in again during a rolling restart; jwt does not', (value) => /^simple\b/.test(value)),
@@ -4255,7 +4265,7 @@ const RECORDS = {
 		],
 	},
 	'bootstrap-defrag-threshold-megabytes': NO_RULES,
-	'cert-file': { owner: 'ca-dir' },
+	'cert-file': { owningInputs: 'ca-dir' },
 	'cipher-suites': {
 		rules: [
 			weakeningRule('has suites that are known to be weak (RC4, 3DES, CBC, or a key exchange with only RSA)', (value) => /RC4|3DES|_CBC_|(?:^|,)TLS_RSA_/.test(value)),
@@ -4276,7 +4286,7 @@ const RECORDS = {
 			weakeningRule('lets web pages of these origins query etcd with the certificate that a browser holds', (value) => value !== ''),
 		],
 	},
-	'data-dir': { owner: 'data-dir' },
+	'data-dir': { owningInputs: 'data-dir' },
 	debug: { rules: [weakeningRule(DEBUG.clause, isOnValue)], instead: '--log-level=debug' },
 	discovery: { rules: [DISCOVERY] },
 	'discovery-cacert': { rules: [DISCOVERY_OPTION] },
@@ -4363,20 +4373,20 @@ const RECORDS = {
 	'host-whitelist': {
 		rules: [warned('has no effect: etcd checks the requested host name only without TLS')],
 	},
-	'initial-advertise-peer-urls': { owner: 'hosts and peer-port' },
-	'initial-cluster': { owner: 'hosts' },
-	'initial-cluster-state': { owner: 'cluster-state' },
-	'initial-cluster-token': { owner: 'cluster-token' },
+	'initial-advertise-peer-urls': { owningInputs: 'hosts and peer-port' },
+	'initial-cluster': { owningInputs: 'hosts' },
+	'initial-cluster-state': { owningInputs: 'cluster-state' },
+	'initial-cluster-token': { owningInputs: 'cluster-token' },
 	'initial-election-tick-advance': NO_RULES,
-	'key-file': { owner: 'ca-dir' },
+	'key-file': { owningInputs: 'ca-dir' },
 	'listen-client-http-urls': {
 		rules: [
 			markRisky(refused('opens another port to all data, without TLS if its URL begins with http, and takes the JSON gateway away from client-port, where this action needs it')),
 		],
 	},
-	'listen-client-urls': { owner: 'hosts, client-port and local-http-listener' },
-	'listen-metrics-urls': { owner: 'metrics-urls' },
-	'listen-peer-urls': { owner: 'hosts and peer-port' },
+	'listen-client-urls': { owningInputs: 'hosts, client-port and local-http-listener' },
+	'listen-metrics-urls': { owningInputs: 'metrics-urls' },
+	'listen-peer-urls': { owningInputs: 'hosts and peer-port' },
 	'log-format': NO_RULES,
 	'log-level': { rules: [weakeningRule(DEBUG.clause, (value) => value === 'debug')] },
 	'log-output': { rules: LOG_OUTPUT_RULES, instead: '--log-outputs' },
@@ -4395,7 +4405,7 @@ const RECORDS = {
 	'max-wals': { rules: [KEEPS_ALL_FILES] },
 	'memory-mlock': { rules: [LOCKS_MEMORY] },
 	metrics: NO_RULES,
-	name: { owner: 'hosts' },
+	name: { owningInputs: 'hosts' },
 	'next-cluster-version-compatible': { removed: { since: '3.5' } },
 	'peer-auto-tls': { rules: [markRisky(refused(AUTO_TLS, isOnValue)), refused(AUTO_TLS)] },
 	'peer-cert-allowed-cn': {
@@ -4404,14 +4414,14 @@ const RECORDS = {
 		],
 	},
 	'peer-cert-allowed-hostname': { rules: [NAMES_ALLOWED] },
-	'peer-cert-file': { owner: 'ca-dir' },
+	'peer-cert-file': { owningInputs: 'ca-dir' },
 	'peer-client-cert-auth': { rules: PEER_CERTIFICATE_AUTH },
 	'peer-client-cert-file': { rules: [OTHER_CERTIFICATE] },
 	'peer-client-key-file': { rules: [OTHER_CERTIFICATE] },
 	'peer-crl-file': { rules: [CRL_FILE] },
-	'peer-key-file': { owner: 'ca-dir' },
+	'peer-key-file': { owningInputs: 'ca-dir' },
 	'peer-skip-client-san-verification': { rules: [SKIPS_SAN_CHECK], neverBackported: true },
-	'peer-trusted-ca-file': { owner: 'ca-dir' },
+	'peer-trusted-ca-file': { owningInputs: 'ca-dir' },
 	'pre-vote': { rules: [weakeningRule('lets a member that comes back disturb the leader', isOffValue)] },
 	proxy: {
 		rules: [refused(V2_PROXY.clause, (value) => value !== 'off')],
@@ -4441,13 +4451,13 @@ const RECORDS = {
 	},
 	'tls-max-version': NO_RULES,
 	'tls-min-version': NO_RULES,
-	'trusted-ca-file': { owner: 'ca-dir' },
+	'trusted-ca-file': { owningInputs: 'ca-dir' },
 	'unsafe-no-fsync': {
 		rules: [markRisky(kept('loses writes that were acknowledged when a host goes down', isOnValue))],
 	},
 	'v2-deprecation': { removed: { since: '3.8' } },
 	version: { rules: [PRINTS_AND_EXITS] },
-	'wal-dir': { owner: 'wal-dir' },
+	'wal-dir': { owningInputs: 'wal-dir' },
 	'warning-apply-duration': NO_RULES,
 	'warning-unary-request-duration': NO_RULES,
 	'watch-progress-notify-interval': NO_RULES,
@@ -4458,7 +4468,7 @@ const matchingRules = ({ name, value }, allFlags = []) => {
 	const rules = FLAG_CATALOGUE.get(name)?.rules ?? [];
 	return rules.filter(({ appliesTo }) => appliesTo === undefined || appliesTo(value, flagValue));
 };
-const weaknessOf = (flag) => flag.value === '' ? undefined : matchingRules(flag).find((rule) => rule.weakens);
+const weaknessOf = (flag) => flag.value === '' ? undefined : matchingRules(flag).find((rule) => rule.weakensMember);
 
 
 /***/ }),
@@ -4540,27 +4550,27 @@ const explainUnknownFlag = (version, flag) => {
 		return {
 			flag: `--${flag.name}${removal.value === undefined ? '' : `=${removal.value}`}`,
 			why: `removed in ${removal.since}`,
-			use: removal.instead === '' ? 'leave it out' : `use ${removal.instead}`,
+			removalAdvice: removal.instead === '' ? 'leave it out' : `use ${removal.instead}`,
 		};
 	}
 	const since = catalogue/* FLAG_CATALOGUE */.de.get(flag.name)?.neverBackported && firstMinorWith(flag.name);
 	return since !== undefined && isBeforeMinor(version, since)
-		? { flag: `--${flag.name}`, why: `it was added in ${since}`, use: '' }
+		? { flag: `--${flag.name}`, why: `it was added in ${since}`, removalAdvice: '' }
 		: undefined;
 };
 const unknownFlags = (version, flags) => flags.flatMap((given) => {
 	const unknown = explainUnknownFlag(version, given);
 	if (unknown === undefined)
 		return [];
-	const { flag, why, use } = unknown;
-	return [`does not know ${flag} ${use === '' ? `yet (${why})` : `(${why}): ${use}`}`];
+	const { flag, why, removalAdvice } = unknown;
+	return [`does not know ${flag} ${removalAdvice === '' ? `yet (${why})` : `(${why}): ${removalAdvice}`}`];
 });
 const isBeforeMinor = (version, minor) => {
 	const [a, b] = [(0,cluster_version/* parseVersion */.ot)(`${(0,cluster_version/* minorOf */.Hs)(version)}.0`), (0,cluster_version/* parseVersion */.ot)(`${minor}.0`)];
 	return a !== undefined && b !== undefined && (0,cluster_version/* compareVersions */.Zy)(a, b) < 0;
 };
 const checkFlag = (version, flag, allFlags = []) => {
-	const owner = catalogue/* FLAG_CATALOGUE */.de.get(flag.name)?.owner;
+	const owner = catalogue/* FLAG_CATALOGUE */.de.get(flag.name)?.owningInputs;
 	const objection = (verdict, clause) => ({
 		verdict,
 		clause,
@@ -4592,8 +4602,8 @@ const describeOwningInputs = (owner) => `is set by the input${owner.includes(' a
 const whyFlagUnknown = (version, flag) => {
 	const unknown = explainUnknownFlag(version, flag);
 	if (unknown !== undefined) {
-		const { why, use } = unknown;
-		return `is not known to etcd ${version} (${why})${use === '' ? suggestExperimentalName(version, flag) : `: ${use}`}`;
+		const { why, removalAdvice } = unknown;
+		return `is not known to etcd ${version} (${why})${removalAdvice === '' ? suggestExperimentalName(version, flag) : `: ${removalAdvice}`}`;
 	}
 	const absent = whyFlagNotInTable(version, flag.name);
 	return absent && `${absent}${suggestExperimentalName(version, flag)}`;
@@ -4614,8 +4624,8 @@ const whyVariableIgnored = (version, name, value) => {
 	const unknown = flag === undefined ? undefined : explainUnknownFlag(version, { name: flag, value });
 	if (unknown === undefined)
 		return undefined;
-	const { flag: shownFlag, why, use } = unknown;
-	return use === '' ? `does not know ${shownFlag} yet (${why})` : `${why}: ${use}`;
+	const { flag: shownFlag, why, removalAdvice } = unknown;
+	return removalAdvice === '' ? `does not know ${shownFlag} yet (${why})` : `${why}: ${removalAdvice}`;
 };
 
 
@@ -4625,10 +4635,10 @@ const whyVariableIgnored = (version, name, value) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   $D: function() { return /* binding */ ADDRESS_PLACEHOLDER; },
 /* harmony export */   Ao: function() { return /* binding */ URL_FLAGS; },
 /* harmony export */   BI: function() { return /* binding */ inheritedSettingsOf; },
-/* harmony export */   D0: function() { return /* binding */ readMetricsUrl; },
-/* harmony export */   GO: function() { return /* binding */ OWN_ADDRESS; },
+/* harmony export */   Hv: function() { return /* binding */ splitListenUrl; },
 /* harmony export */   IX: function() { return /* binding */ isWildcardUrl; },
 /* harmony export */   Im: function() { return /* binding */ gatewayIsOff; },
 /* harmony export */   Ip: function() { return /* binding */ METRICS_PORT; },
@@ -4636,16 +4646,16 @@ const whyVariableIgnored = (version, name, value) => {
 /* harmony export */   TL: function() { return /* binding */ TOKEN_FLAG; },
 /* harmony export */   W4: function() { return /* binding */ coversLoopback; },
 /* harmony export */   WD: function() { return /* binding */ isLoopbackMetricsUrl; },
+/* harmony export */   Yl: function() { return /* binding */ flagsToRetain; },
 /* harmony export */   _O: function() { return /* binding */ METRICS_URL; },
 /* harmony export */   iV: function() { return /* binding */ metricsPorts; },
 /* harmony export */   mR: function() { return /* binding */ memberFlags; },
-/* harmony export */   ng: function() { return /* binding */ OWN_PORT; },
 /* harmony export */   oT: function() { return /* binding */ TUNING; },
-/* harmony export */   sb: function() { return /* binding */ flagsToKeep; },
 /* harmony export */   u7: function() { return /* binding */ metricsUrlAt; },
+/* harmony export */   uE: function() { return /* binding */ PORT_PLACEHOLDER; },
 /* harmony export */   ys: function() { return /* binding */ listenPeerUrls; }
 /* harmony export */ });
-/* unused harmony exports listenMetricsUrls, keptFlags */
+/* unused harmony exports listenMetricsUrls, retainedFlagsOf */
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52718);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(16918);
@@ -4669,10 +4679,10 @@ const whyVariableIgnored = (version, name, value) => {
 const METRICS_PORT = 2381;
 const metricsUrlAt = (port = METRICS_PORT) => `http://127.0.0.1:${port}`;
 const METRICS_URL = metricsUrlAt();
-const OWN_PORT = '{port}';
+const PORT_PLACEHOLDER = '{port}';
 const URL_FLAGS = ['listen-peer-urls', 'listen-client-urls', 'advertise-client-urls'];
-const OWN_ADDRESS = '{address}';
-const readMetricsUrl = (url) => {
+const ADDRESS_PLACEHOLDER = '{address}';
+const splitListenUrl = (url) => {
 	const [, scheme, host, port] = /^(https?):\/\/(\[[\da-f:.]+\]|[\w.{}-]+):(\d{1,5})\/?$/i.exec(url) ?? [];
 	if (scheme === undefined || host === undefined)
 		return undefined;
@@ -4681,19 +4691,19 @@ const readMetricsUrl = (url) => {
 const isWildcardUrl = ({ host }) => host === '0.0.0.0' || host === '[::]';
 const isLoopbackMetricsUrl = ({ host }) => host.startsWith('127.') || host === '[::1]';
 const coversLoopback = (url, port = METRICS_PORT) => {
-	const parts = readMetricsUrl(url);
+	const parts = splitListenUrl(url);
 	return (parts?.scheme === 'http' &&
 		parts.port === port &&
 		(isWildcardUrl(parts) || ['127.0.0.1', 'localhost'].includes(parts.host)));
 };
 const listenMetricsUrls = ({ etcd }, member) => {
 	const address = /^https:\/\/(.*):\d+$/.exec((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .localUrl */ .xU)(member, member.clientUrl))?.[1] ?? '';
-	const urls = (etcd.metricsUrls ?? []).map((url) => url.replace(OWN_ADDRESS, address));
+	const urls = (etcd.metricsUrls ?? []).map((url) => url.replace(ADDRESS_PLACEHOLDER, address));
 	const isCovered = urls.some((url) => coversLoopback(url, etcd.metricsPort));
 	return [...new Set(isCovered ? urls : [metricsUrlAt(etcd.metricsPort), ...urls])].join(',');
 };
 const metricsPorts = ({ metricsUrls = [], metricsPort = METRICS_PORT, }) => [
-	...new Set([metricsPort, ...metricsUrls.flatMap((url) => readMetricsUrl(url)?.port ?? [])]),
+	...new Set([metricsPort, ...metricsUrls.flatMap((url) => splitListenUrl(url)?.port ?? [])]),
 ];
 const inheritedSettingsOf = ({ etcd, tls, release: { version } }, member) => {
 	const inherited = etcd.inherited?.find((one) => one.member === member.name);
@@ -4702,7 +4712,7 @@ const inheritedSettingsOf = ({ etcd, tls, release: { version } }, member) => {
 	const flags = new Map();
 	for (const old of inherited.flags) {
 		for (const { name, value } of (version !== '' &&
-			(0,_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .isDropped */ .h0)(version, old) &&
+			(0,_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .isRemovedFlag */ .Td)(version, old) &&
 			(0,_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .translateFlag */ .bE)(version, old)) ||
 			(0,_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .translateIfTooNew */ .GL)(version, old)) {
 			flags.set(name, name === 'feature-gates' && flags.has(name) ? `${flags.get(name)},${value}` : value);
@@ -4715,11 +4725,13 @@ const inheritedSettingsOf = ({ etcd, tls, release: { version } }, member) => {
 };
 const inheritedUrls = (inherited, flag, url) => {
 	const template = inherited?.urls.find(({ name }) => name === flag)?.value;
-	return template?.replaceAll(OWN_ADDRESS, splitUrl(url).hostname).replaceAll(OWN_PORT, splitUrl(url).port);
+	return template
+		?.replaceAll(ADDRESS_PLACEHOLDER, splitUrl(url).hostname)
+		.replaceAll(PORT_PLACEHOLDER, splitUrl(url).port);
 };
 const TOKEN_FLAG = 'initial-cluster-token';
-const keptFlags = ({ etcd }, name) => etcd.kept?.find(({ member }) => member === name)?.flags ?? [];
-const flagsToKeep = ({ clusterToken, args }, currentValue, tuning) => [
+const retainedFlagsOf = ({ etcd }, name) => etcd.retainedFlags?.find(({ member }) => member === name)?.flags ?? [];
+const flagsToRetain = ({ clusterToken, args }, currentValue, tuning) => [
 	...(clusterToken === '' ? flagIfSet(TOKEN_FLAG, currentValue(TOKEN_FLAG)) : []),
 	...tuning.flatMap(({ name, formerDefaults = [] }) => {
 		const value = currentValue(name);
@@ -4745,7 +4757,7 @@ const memberFlags = (desired, member, options = {}) => {
 	limitPeerPort(desired, args);
 	// The list below always sets this flag.
 	args.delete('client-cert-auth');
-	const keptValues = new Map(keptFlags(desired, member.name).map(({ name, value }) => [name, value]));
+	const keptValues = new Map(retainedFlagsOf(desired, member.name).map(({ name, value }) => [name, value]));
 	const token = keptValues.get(TOKEN_FLAG) ?? etcd.clusterToken;
 	// Our values would change a cluster that has run with etcd's own, for example by compacting its history.
 	const tuning = TUNING.filter(({ name }) => inherited === undefined || args.has(name)).map(({ name, value }) => ({ name, value: args.get(name) ?? keptValues.get(name) ?? value }));
@@ -4779,14 +4791,14 @@ const memberFlags = (desired, member, options = {}) => {
 		{ name: 'listen-metrics-urls', value: listenMetricsUrls(desired, member) },
 		...[...args].filter(([name]) => !tuningNames.has(name)).map(([name, value]) => ({ name, value })),
 	];
-	return flags.map(({ name, value }) => ({ name, value: options.kept?.get(name) ?? value }));
+	return flags.map(({ name, value }) => ({ name, value: options.flagOverrides?.get(name) ?? value }));
 };
 const limitPeerPort = ({ etcd, layout, certificates }, args) => {
 	if (args.get(_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_6__/* .ALLOWED_CN */ .Dz) === '')
 		args.delete(_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_6__/* .ALLOWED_CN */ .Dz);
 	else if (etcd.membersOnly && !layout.adopted && !args.has(_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_6__/* .ALLOWED_CN */ .Dz) && !args.get(_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_6__/* .ALLOWED_HOSTNAME */ .H1)) {
 		const name = (0,_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_6__/* .commonNameIn */ .cp)(certificates.subject);
-		if ((0,_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_6__/* .canBeAllowed */ .SU)(name))
+		if ((0,_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_6__/* .isValidAllowedCn */ .Wl)(name))
 			args.set(_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_6__/* .ALLOWED_CN */ .Dz, name);
 	}
 };
@@ -4824,7 +4836,7 @@ const databaseQuota = (desired, name) => {
 		return (0,_settings_quota_js__WEBPACK_IMPORTED_MODULE_9__/* .quotaFor */ .Sv)(requested);
 	if (adopted)
 		return (0,_settings_quota_js__WEBPACK_IMPORTED_MODULE_9__/* .quotaFor */ .Sv)(adopted.quotaBytes);
-	return (0,_settings_quota_js__WEBPACK_IMPORTED_MODULE_9__/* .quotaFor */ .Sv)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .lastFlag */ .p3)([...(carriedOver ? [] : TUNING), ...keptFlags(desired, name)], _settings_quota_js__WEBPACK_IMPORTED_MODULE_9__/* .QUOTA_FLAG */ .EM));
+	return (0,_settings_quota_js__WEBPACK_IMPORTED_MODULE_9__/* .quotaFor */ .Sv)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .lastFlag */ .p3)([...(carriedOver ? [] : TUNING), ...retainedFlagsOf(desired, name)], _settings_quota_js__WEBPACK_IMPORTED_MODULE_9__/* .QUOTA_FLAG */ .EM));
 };
 
 
@@ -4942,15 +4954,15 @@ const FORMER_BEHAVIOR = new Map([
 ]);
 const predates = (version, minor) => version !== '' && minor !== undefined && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .compareMinors */ .I2)(version, `${minor}.0`) < 0;
 const gatesIn = (value) => value.split(',').filter((gate) => gate.trim() !== '');
-const lacksGate = (version, gate) => predates(version, LATER_GATES.get((0,_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .gateName */ .h2)(gate)) ?? (0,_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .firstMinorWith */ .OV)(_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .GATES */ .JH));
+const lacksGate = (version, gate) => predates(version, LATER_GATES.get((0,_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .gateName */ .h2)(gate)) ?? (0,_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .firstMinorWith */ .OV)(_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .FEATURE_GATES_FLAG */ .tw));
 const isTooNew = (version, { name, value }) => predates(version, (0,_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .firstMinorWith */ .OV)(name)) ||
-	(name === _upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .GATES */ .JH && gatesIn(value).some((gate) => lacksGate(version, gate)));
+	(name === _upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .FEATURE_GATES_FLAG */ .tw && gatesIn(value).some((gate) => lacksGate(version, gate)));
 const translateForDowngrade = (version, { name, value }) => {
 	if (_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .UNUSED_BY_MEMBERS */ .vd.test(name))
 		return [];
 	if (value === undefined)
 		return undefined;
-	if (name === _upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .GATES */ .JH)
+	if (name === _upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .FEATURE_GATES_FLAG */ .tw)
 		return translateGatesForDowngrade(version, gatesIn(value));
 	if (value === '' || FORMER_BEHAVIOR.get(name) === (0,_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .canonicalValue */ .ij)({ name, value }))
 		return [];
@@ -4963,13 +4975,16 @@ const translateGatesForDowngrade = (version, gates) => {
 	const flags = gates.filter((gate) => lacksGate(version, gate)).map(flagsForGate);
 	if (!flags.every((some) => some !== undefined))
 		return undefined;
-	return [...(staying.length > 0 ? [{ name: _upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .GATES */ .JH, value: staying.join(',') }] : []), ...flags.flat()];
+	return [
+		...(staying.length > 0 ? [{ name: _upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .FEATURE_GATES_FLAG */ .tw, value: staying.join(',') }] : []),
+		...flags.flat(),
+	];
 };
 const flagsForGate = (gate) => {
 	const value = gate.slice(gate.indexOf('=') + 1).trim();
 	const name = _flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .KNOWN_FLAGS */ .eI.find((flag) => {
 		const successor = (0,_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .successorOf */ .kz)({ name: flag, value: 'true' });
-		return successor?.name === _upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .GATES */ .JH && (0,_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .gateName */ .h2)(successor.value) === (0,_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .gateName */ .h2)(gate);
+		return successor?.name === _upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .FEATURE_GATES_FLAG */ .tw && (0,_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .gateName */ .h2)(successor.value) === (0,_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .gateName */ .h2)(gate);
 	});
 	if (name !== undefined)
 		return [{ name, value }];
@@ -4988,10 +5003,10 @@ const translateIfTooNew = (version, flag) => (isTooNew(version, flag) && transla
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
   Xe: function() { return /* binding */ ARCHITECTURES; },
-  Q$: function() { return /* binding */ RECOMMENDED; },
+  zG: function() { return /* binding */ RECOMMENDED_VERSION; },
   J4: function() { return /* binding */ archOfMachine; },
+  f_: function() { return /* binding */ digestFromInput; },
   yt: function() { return /* binding */ digestInSums; },
-  q7: function() { return /* binding */ givenDigest; },
   b9: function() { return /* binding */ newestPinned; },
   tN: function() { return /* binding */ pinnedDigest; },
   x6: function() { return /* binding */ publicUrl; },
@@ -5043,7 +5058,7 @@ const releaseOfDirectory = (name) => {
 	const arch = ARCHITECTURES.find((known) => known === given);
 	return version === undefined || arch === undefined ? undefined : { version, arch };
 };
-const givenDigest = (given, version, arch) => given.find((digest) => ['', version].includes(digest.version) && ['', arch].includes(digest.arch))?.sha256;
+const digestFromInput = (given, version, arch) => given.find((digest) => ['', version].includes(digest.version) && ['', arch].includes(digest.arch))?.sha256;
 const pinnedDigest = (version, arch) => Object.hasOwn(PINNED, version) ? PINNED[version]?.[arch] : undefined;
 const PINNED = release_digests_namespaceObject.sc;
 const newestPinned = (version, arch) => Object.keys(PINNED).find((release) => (0,cluster_version/* minorOf */.Hs)(release) === (0,cluster_version/* minorOf */.Hs)(version) && pinnedDigest(release, arch) !== undefined);
@@ -5055,7 +5070,7 @@ const digestInSums = (sums, fileName) => {
 	}
 	return undefined;
 };
-const RECOMMENDED = '3.6.15';
+const RECOMMENDED_VERSION = '3.6.15';
 
 
 /***/ }),
@@ -5064,22 +5079,22 @@ const RECOMMENDED = '3.6.15';
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   DR: function() { return /* binding */ SNAPSHOT_COUNT; },
-/* harmony export */   JH: function() { return /* binding */ GATES; },
+/* harmony export */   Lb: function() { return /* binding */ TEMPORARY_SNAPSHOT_COUNT; },
+/* harmony export */   Td: function() { return /* binding */ isRemovedFlag; },
 /* harmony export */   Y: function() { return /* binding */ isAlreadySetIn; },
 /* harmony export */   bE: function() { return /* binding */ translateFlag; },
-/* harmony export */   h0: function() { return /* binding */ isDropped; },
 /* harmony export */   h2: function() { return /* binding */ gateName; },
 /* harmony export */   kz: function() { return /* binding */ successorOf; },
+/* harmony export */   tw: function() { return /* binding */ FEATURE_GATES_FLAG; },
 /* harmony export */   vd: function() { return /* binding */ UNUSED_BY_MEMBERS; }
 /* harmony export */ });
 /* harmony import */ var _flags_check_flag_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(78766);
 /* harmony import */ var _settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59359);
 
 
-const GATES = 'feature-gates';
-const SNAPSHOT_COUNT = { name: 'snapshot-count', value: '10' };
-const isDropped = (version, flag) => Boolean((0,_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_0__/* .explainUnknownFlag */ .cT)(version, flag)?.use);
+const FEATURE_GATES_FLAG = 'feature-gates';
+const TEMPORARY_SNAPSHOT_COUNT = { name: 'snapshot-count', value: '10' };
+const isRemovedFlag = (version, flag) => Boolean((0,_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_0__/* .explainUnknownFlag */ .cT)(version, flag)?.removalAdvice);
 const successorOf = (flag) => {
 	// The levels of single packages cannot be expressed as one level.
 	if (flag.name === 'log-package-levels')
@@ -5090,12 +5105,13 @@ const successorOf = (flag) => {
 	if (fixedValue === undefined)
 		return { name, value: flag.value };
 	const value = (0,_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .canonicalValue */ .ij)(flag);
-	if (name === GATES)
+	if (name === FEATURE_GATES_FLAG)
 		return { name, value: `${gateName(fixedValue)}=${value}` };
 	return value === 'false' ? undefined : { name, value: fixedValue };
 };
 const gateName = (gate) => gate.split('=')[0]?.trim() ?? '';
-const isAlreadySetIn = (flags, flag) => flags.some(({ name, value }) => name === flag.name && (name !== GATES || value.split(',').map(gateName).includes(gateName(flag.value))));
+const isAlreadySetIn = (flags, flag) => flags.some(({ name, value }) => name === flag.name &&
+	(name !== FEATURE_GATES_FLAG || value.split(',').map(gateName).includes(gateName(flag.value))));
 const UNUSED_BY_MEMBERS = /^(?:proxy-|discovery)/;
 const translateFlag = (version, { name, value }) => {
 	if (UNUSED_BY_MEMBERS.test(name))
@@ -5116,10 +5132,10 @@ const translateFlag = (version, { name, value }) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Gd: function() { return /* binding */ BEST_PATCH; },
-/* harmony export */   Jq: function() { return /* binding */ HOPS; },
+/* harmony export */   Nz: function() { return /* binding */ oldWalObstacle; },
 /* harmony export */   R3: function() { return /* binding */ BAD_RELEASES; },
 /* harmony export */   Wj: function() { return /* binding */ missingFixes; },
-/* harmony export */   dU: function() { return /* binding */ oldLogObstacle; }
+/* harmony export */   YK: function() { return /* binding */ MINOR_UPGRADES; }
 /* harmony export */ });
 /* unused harmony export FIXES */
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(98898);
@@ -5191,7 +5207,7 @@ const BEST_PATCH = {
 	'3.6': '3.6.15',
 	'3.7': '3.7.3',
 };
-const HOPS = [
+const MINOR_UPGRADES = [
 	{
 		from: '3.4',
 		to: '3.5',
@@ -5212,7 +5228,7 @@ const HOPS = [
 		advice: 'the upgrade guide of etcd 3.6 asks for 3.5.32 or later on all members',
 		minimumTo: '3.6.5',
 		minimumToWhy: 'may not start on the log of a member that was promoted from a learner (fixed in 3.6.1 to 3.6.5)',
-		oldLog: {},
+		oldWal: {},
 		source: 'etcd.io docs/v3.6/upgrades/upgrade_3_6; etcd issues 19557, 20793, 20967; CHANGELOG-3.6',
 	},
 	{
@@ -5224,7 +5240,7 @@ const HOPS = [
 		advice: '',
 		minimumTo: '3.7.0',
 		minimumToWhy: '',
-		oldLog: {
+		oldWal: {
 			readSince: '3.7.4',
 			warning: 'a member that has saved no raft snapshot since it ran 3.5 does not start on 3.7.0 to 3.7.3, and is rolled back: see docs/upgrading.md#before-37',
 		},
@@ -5247,11 +5263,11 @@ const BAD_RELEASES = [
 		source: 'etcd CHANGELOG-3.5, 3.5.4 and 3.5.6; README: 3.5.6 or later in production',
 	},
 ];
-const oldLogObstacle = ({ oldLog }, release) => {
-	const [version, firstReader] = [release, oldLog?.readSince ?? ''].map(_cluster_version_js__WEBPACK_IMPORTED_MODULE_0__/* .parseVersion */ .ot);
+const oldWalObstacle = ({ oldWal }, release) => {
+	const [version, firstReader] = [release, oldWal?.readSince ?? ''].map(_cluster_version_js__WEBPACK_IMPORTED_MODULE_0__/* .parseVersion */ .ot);
 	return version !== undefined && firstReader !== undefined && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_0__/* .compareVersions */ .Zy)(version, firstReader) >= 0
 		? undefined
-		: oldLog;
+		: oldWal;
 };
 
 
@@ -5290,14 +5306,14 @@ const checkDowngrade = ({ to, allowDowngrade }, members) => {
 	if (target === '3.4' || target === '3.3') {
 		return refuseUpgrade(`this action cannot downgrade from ${from} to ${target}`, RESTORE_WITH_34);
 	}
-	const hop = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .HOPS */ .Jq.find((candidate) => candidate.to === minors.at(-1));
+	const hop = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .MINOR_UPGRADES */ .YK.find((candidate) => candidate.to === minors.at(-1));
 	if (hop !== undefined && hop.from !== target) {
 		return refuseUpgrade(`etcd is downgraded one minor version at a time, and ${from} to ${target} skips ${hop.from}`, `downgrade to ${_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd[hop.from] ?? hop.from} first${allowDowngrade ? '' : ', with allow-downgrade set to true'}`);
 	}
 	const isDataReady = members.every(({ storageVersion = '', downgradeTo = '' }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(storageVersion) === target && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(downgradeTo) === target);
 	if (isDataReady) {
 		const notes = [`a downgrade to ${target} is enabled, and the data is ready for it`];
-		return { ok: true, minor: false, notes };
+		return { ok: true, isMinorUpgrade: false, notes };
 	}
 	if (hop === undefined) {
 		return refuseUpgrade(`no rule is known for a downgrade from ${from}`, 'use a newer release of the action');
@@ -5316,12 +5332,12 @@ const checkDowngrade = ({ to, allowDowngrade }, members) => {
 		};
 	}
 	const note = `snapshots that were taken on ${from} can be restored as a whole only with ${from}: take a backup after this run`;
-	return { ok: true, minor: false, enablesDowngrade: true, notes: [note] };
+	return { ok: true, isMinorUpgrade: false, enablesDowngrade: true, notes: [note] };
 };
 const pathBetween = (from, to) => {
 	const path = [from];
 	for (let at = from; (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(at) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to); at = path.at(-1) ?? to) {
-		const hop = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .HOPS */ .Jq.find((candidate) => candidate.from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(at));
+		const hop = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .MINOR_UPGRADES */ .YK.find((candidate) => candidate.from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(at));
 		if (hop === undefined || isNewerRelease(at, to))
 			return [];
 		const bestPatch = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd[hop.from] ?? hop.recommendedFrom;
@@ -5375,9 +5391,9 @@ const checkV2Data = (facts, members) => {
 };
 const DELETE_V2_DATA = {
 	next: `delete the keys of the v2 API with their directories, and its users and roles (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `ETCDCTL_API=2 etcdctl ls`} and then rm --recursive), then run again; if that API is off, first deploy the version that runs now with --enable-v2=true in etcd-args; if the members are older than 3.5.32, deploy ${_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd['3.5']} before you run again`,
-	setsFlags: ['enable-v2'],
+	advisedFlags: ['enable-v2'],
 };
-const AWAIT_RAFT_SNAPSHOT = `write more than ${_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .SNAPSHOT_COUNT */ .DR.value} keys, so that the members save a new raft snapshot, then run again; if a member already runs 3.6, first deploy ${_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd['3.5']}`;
+const AWAIT_RAFT_SNAPSHOT = `write more than ${_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb.value} keys, so that the members save a new raft snapshot, then run again; if a member already runs 3.6, first deploy ${_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd['3.5']}`;
 const UPDATE_PATCH_FIRST = `deploy ${_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd['3.5']} first, so that the next plan can check this`;
 const memberNames = (facts) => facts.map(({ member }) => member).join(', ');
 const checkUpgrade = (request) => {
@@ -5389,14 +5405,14 @@ const checkUpgrade = (request) => {
 	}
 	const [clause] = (0,_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .unknownFlags */ .kX)(to, flags);
 	if (clause !== undefined)
-		return { ...refuseUpgrade(`etcd ${to} ${clause}`, 'correct that flag in etcd-args'), setsFlags: [] };
+		return { ...refuseUpgrade(`etcd ${to} ${clause}`, 'correct that flag in etcd-args'), advisedFlags: [] };
 	const downgrading = members.find(({ downgradeTo = '' }) => downgradeTo !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(downgradeTo) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to));
 	if (downgrading?.downgradeTo !== undefined) {
 		return refuseUpgrade(`a downgrade to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(downgrading.downgradeTo)} is enabled in etcd, and the cluster stays at that version until the downgrade is cancelled`, `run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `etcdctl downgrade cancel`} or set version to a release of ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(downgrading.downgradeTo)}`);
 	}
 	const changing = members.filter(({ version }) => version !== to);
 	if (changing.length === 0)
-		return { ok: true, minor: false, notes: [] };
+		return { ok: true, isMinorUpgrade: false, notes: [] };
 	const badRange = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BAD_RELEASES */ .R3.find(({ first, last }) => compareReleases(first, to) <= 0 && compareReleases(to, last) <= 0);
 	if (badRange?.refused === true) {
 		return refuseWithPath(`etcd ${to} ${badRange.why}`, pathBetween(oldest.version, _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to)] ?? to));
@@ -5435,10 +5451,10 @@ const checkPatchChange = (members, to) => {
 				].join(', ')} to ${to}: fixes made in between are lost`,
 			]),
 	];
-	return { ok: true, minor: false, notes };
+	return { ok: true, isMinorUpgrade: false, notes };
 };
 const checkMinorUpgrade = ({ to, facts = {} }, members, oldest) => {
-	const hop = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .HOPS */ .Jq.find(({ from }) => from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(oldest));
+	const hop = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .MINOR_UPGRADES */ .YK.find(({ from }) => from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(oldest));
 	const path = pathBetween(oldest, to);
 	if (hop === undefined) {
 		return refuseUpgrade(`no rule is known for an upgrade from ${oldest} to ${to}`, 'set version to a release that this action knows, or use a newer release of the action');
@@ -5459,11 +5475,11 @@ const checkMinorUpgrade = ({ to, facts = {} }, members, oldest) => {
 		return AUTHENTICATION_REFUSAL;
 	const v2 = hop.from === '3.5' ? checkV2Data(facts.v2 ?? [], old) : { notes: [] };
 	if ('refusal' in v2)
-		return { ...refuseUpgrade(v2.refusal, v2.next), setsFlags: v2.setsFlags };
-	return { ok: true, minor: true, notes: [...minorUpgradeNotes(hop, to, old, facts), ...v2.notes] };
+		return { ...refuseUpgrade(v2.refusal, v2.next), advisedFlags: v2.advisedFlags };
+	return { ok: true, isMinorUpgrade: true, notes: [...minorUpgradeNotes(hop, to, old, facts), ...v2.notes] };
 };
 const describePointOfNoReturn = (to, moment = `once the last member runs ${to}`) => {
-	const from = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .HOPS */ .Jq.find((hop) => hop.to === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to))?.from ?? 'an older minor version';
+	const from = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .MINOR_UPGRADES */ .YK.find((hop) => hop.to === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to))?.from ?? 'an older minor version';
 	const exception = from === '3.4' ? '' : ' except with allow-downgrade';
 	return `${moment}, none can downgrade to ${from}${exception}`;
 };
@@ -5667,7 +5683,9 @@ const asFlagValue = (name, value) => {
 const whyNotInConfigFile = (flag, version) => {
 	// Older releases ignore the key, or exit because it is a list.
 	if (flag.name === _peer_names_js__WEBPACK_IMPORTED_MODULE_4__/* .ALLOWED_CN */ .Dz)
-		return (0,_peer_names_js__WEBPACK_IMPORTED_MODULE_4__/* .takesNameList */ .wP)(version) ? undefined : `can be set there only with etcd ${_peer_names_js__WEBPACK_IMPORTED_MODULE_4__/* .NAME_LISTS_SINCE */ .DR} or later`;
+		return (0,_peer_names_js__WEBPACK_IMPORTED_MODULE_4__/* .supportsAllowedCnList */ .qb)(version)
+			? undefined
+			: `can be set there only with etcd ${_peer_names_js__WEBPACK_IMPORTED_MODULE_4__/* .NAME_LISTS_SINCE */ .DR} or later`;
 	const key = configKeyForFlag(flag.name);
 	if (key === '')
 		return 'has no key in a config file';
@@ -5987,12 +6005,12 @@ const usesAutoTls = (settings, name) => (0,_config_keys_js__WEBPACK_IMPORTED_MOD
 /* harmony export */   Dz: function() { return /* binding */ ALLOWED_CN; },
 /* harmony export */   H1: function() { return /* binding */ ALLOWED_HOSTNAME; },
 /* harmony export */   Nd: function() { return /* binding */ admitsNameExplicitly; },
-/* harmony export */   SU: function() { return /* binding */ canBeAllowed; },
 /* harmony export */   Sj: function() { return /* binding */ IMPERSONATES_MEMBER; },
+/* harmony export */   Wl: function() { return /* binding */ isValidAllowedCn; },
 /* harmony export */   Xm: function() { return /* binding */ allowedCnValue; },
 /* harmony export */   cp: function() { return /* binding */ commonNameIn; },
 /* harmony export */   i4: function() { return /* binding */ admitsName; },
-/* harmony export */   wP: function() { return /* binding */ takesNameList; },
+/* harmony export */   qb: function() { return /* binding */ supportsAllowedCnList; },
 /* harmony export */   wV: function() { return /* binding */ clientsNamed; }
 /* harmony export */ });
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(98898);
@@ -6000,9 +6018,9 @@ const usesAutoTls = (settings, name) => (0,_config_keys_js__WEBPACK_IMPORTED_MOD
 const ALLOWED_CN = 'peer-cert-allowed-cn';
 const ALLOWED_HOSTNAME = 'peer-cert-allowed-hostname';
 const NAME_LISTS_SINCE = '3.5.15';
-const takesNameList = (version) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isDowngrade */ .qk)([NAME_LISTS_SINCE], version);
+const supportsAllowedCnList = (version) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_0__/* .isDowngrade */ .qk)([NAME_LISTS_SINCE], version);
 const commonNameIn = (subject) => subject.findLast(([attribute]) => attribute === 'CN')?.[1] ?? '';
-const canBeAllowed = (name) => name !== '' && !name.includes(',');
+const isValidAllowedCn = (name) => name !== '' && !name.includes(',');
 const admitsName = (allowed, name) => allowed === '' || allowed === name || allowed.split(',').includes(name);
 const admitsNameExplicitly = (allowed, name) => allowed !== '' && admitsName(allowed, name);
 const allowedCnValue = (names) => [...new Set(names)].sort().join(',');
@@ -6165,12 +6183,12 @@ const resolveSettings = (sources) => {
 		.readConfig?.(path)
 		?.map((key) => ({ ...key, from: 'config file', source: path }));
 	return buildSettings(sources, configSettings ?? (sources.ignoresUnreadConfig ? given : []), {
-		path: resolvePath(sources.folder, path),
+		path: resolvePath(sources.workingDir, path),
 		source: configSetting.from === 'variable' ? `${path} (${configSetting.source})` : path,
 		isRead: configSettings !== undefined,
 	});
 };
-const buildSettings = ({ argv, folder }, given, configFile) => {
+const buildSettings = ({ argv, workingDir }, given, configFile) => {
 	const byName = new Map(given.map((setting) => [setting.name, setting]));
 	const all = [...byName.values()];
 	const unset = configFile
@@ -6181,14 +6199,14 @@ const buildSettings = ({ argv, folder }, given, configFile) => {
 	return {
 		program: argv[0] ?? '',
 		all,
-		known: all.flatMap(({ name, value }) => (value === undefined ? [] : { name, value })),
+		knownFlags: all.flatMap(({ name, value }) => (value === undefined ? [] : { name, value })),
 		configFile,
 		get: (name) => byName.get(name) ?? { name, ...unset },
 		value,
-		path: (name) => resolvePath(folder, value(name)),
+		path: (name) => resolvePath(workingDir, value(name)),
 		urls,
 		ports: (name) => urls(name).flatMap((url) => (/^https?:/.test(url) && URL.canParse(url) ? (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .portOf */ .HM)(url) : [])),
-		dataDir: resolvePath(folder, value('data-dir') || `${value('name') || 'default'}.etcd`),
+		dataDir: resolvePath(workingDir, value('data-dir') || `${value('name') || 'default'}.etcd`),
 		quota: (0,_quota_js__WEBPACK_IMPORTED_MODULE_6__/* .quotaFor */ .Sv)(value(_quota_js__WEBPACK_IMPORTED_MODULE_6__/* .QUOTA_FLAG */ .EM)),
 	};
 };
@@ -6291,7 +6309,7 @@ const unitSettings = memoizeByObject((host) => {
 const serviceSettings = (host) => runningSettings(host) ?? unitSettings(host);
 const knownSettings = (host, config) => {
 	const settings = runningSettings(config ? { ...host, config } : host);
-	return settings?.configFile?.isRead === false ? undefined : settings?.known;
+	return settings?.configFile?.isRead === false ? undefined : settings?.knownFlags;
 };
 const WILDCARD_ADDRESSES = ['0.0.0.0', '::'];
 const listensAt = (settings, target, to = 'peer') => {
@@ -6307,7 +6325,7 @@ const listensForPeersOf = (settings, member) => listensAt(settings, (0,_cluster_
 const isAtAddressesOf = (settings, member) => listensForPeersOf(settings, member) &&
 	listensAt(settings, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .localUrl */ .xU)(member, member.clientUrl), 'client') &&
 	// Behind NAT, the addresses that it binds do not show which one it has.
-	((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .substituteAddress */ .fm)(member) === undefined ||
+	((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .alternateBindAddress */ .AG)(member) === undefined ||
 		settings.urls('advertise-client-urls').some((url) => hostAndPort(url)?.host === member.address));
 const atCurrentAddress = (member, host) => atAddressIn(runningSettings(host), member);
 const atAddressIn = (settings, member) => {
@@ -6604,8 +6622,8 @@ const parseV2Check = (result) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   IQ: function() { return /* binding */ membersInDatabase; },
 /* harmony export */   SY: function() { return /* binding */ readDatabase; },
-/* harmony export */   ZR: function() { return /* binding */ knownMembers; },
 /* harmony export */   er: function() { return /* binding */ isDowngradeEnabledIn; },
 /* harmony export */   hj: function() { return /* binding */ authenticationInDatabase; }
 /* harmony export */ });
@@ -6701,7 +6719,7 @@ const authenticationInDatabase = (lines) => {
 	const isOn = auth.get('authEnabled')?.[0] === 1;
 	return { isOn, users: digests(bucket('authUsers')), roles: digests(bucket('authRoles')) };
 };
-const knownMembers = (lines, ownId, moves = []) => {
+const membersInDatabase = (lines, ownId, moves = []) => {
 	const bucket = readDatabase(lines);
 	const rows = moves.reduce(withMove, [...(bucket('members')?.values() ?? [])].flatMap(parseMemberRow));
 	const confState = bucket('meta')?.get('confState');
@@ -6712,9 +6730,13 @@ const knownMembers = (lines, ownId, moves = []) => {
 	});
 	const isConfigValid = members.some(({ id }) => id === ownId) && members.length === configuration.length;
 	if (!isConfigValid)
-		return { rows, members: rows, perhaps: [] };
+		return { rows, members: rows, uncertainMembers: [] };
 	const isKnown = (row) => members.some(({ id, peerUrls }) => id === row.id || peerUrls.some((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .hasPeerUrl */ .Wc)(row, url)));
-	return { rows, members: nameStartedMembers(members, rows), perhaps: rows.filter((row) => !isKnown(row)) };
+	return {
+		rows,
+		members: nameStartedMembers(members, rows),
+		uncertainMembers: rows.filter((row) => !isKnown(row)),
+	};
 };
 const withMove = (rows, { id, peerUrls }) => rows.some((row) => row.id !== id && peerUrls.some((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .hasPeerUrl */ .Wc)(row, url)))
 	? rows
@@ -6860,7 +6882,7 @@ const snapshotFileProblem = ({ head, size, digestMatches, pages }, allowUnhashed
 const minorOfDatabase = (pages) => {
 	const stored = (0,_database_js__WEBPACK_IMPORTED_MODULE_2__/* .readDatabase */ .SY)(pages)('cluster')?.get('clusterVersion')?.toString() ?? '';
 	const [minor = ''] = /^\d{1,3}\.\d{1,3}/.exec(stored) ?? [];
-	return (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isAgreedVersion */ .tJ)(`${minor}.0`) ? minor : '';
+	return (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isNegotiatedVersion */ .jk)(`${minor}.0`) ? minor : '';
 };
 const LEAF = 2;
 const MAX_KEPT_PAGES = 2000;
@@ -7163,9 +7185,9 @@ const parseStartLine = (units) => {
 	const { lead: shell, words } = splitShellCommand(all) ?? { lead: [], words: all };
 	const at = words.findIndex((word) => ETCD.test(unquoteUnitWord(word)));
 	if (at < 0 || !isHarmlessWrapper(words.slice(0, at)))
-		return { path, lead: '', program: '', args: [] };
+		return { path, beforeProgram: '', program: '', args: [] };
 	const lead = prefix + [...shell, ...words.slice(0, at), ''].join(' ');
-	return { path, lead, program: words[at] ?? '', args: groupArguments(words.slice(at + 1)) };
+	return { path, beforeProgram: lead, program: words[at] ?? '', args: groupArguments(words.slice(at + 1)) };
 };
 const groupArguments = (words) => {
 	const args = [];
@@ -7173,14 +7195,14 @@ const groupArguments = (words) => {
 		const [written = '', next] = [words[at], words[at + 1]];
 		const [, name = '', value] = /^--?([a-z][\w-]*)(?:=([^]*))?$/.exec(unquoteUnitWord(written)) ?? [];
 		if (name === '')
-			args.push({ written, name, value: undefined });
+			args.push({ rawText: written, name, value: undefined });
 		else if (value !== undefined)
-			args.push({ written, name, value: valueWithoutExpansion(value) });
+			args.push({ rawText: written, name, value: valueWithoutExpansion(value) });
 		else if (next === undefined || (0,_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_0__/* .isBooleanFlag */ .f1)(name) || /^--?[a-z]/.test(unquoteUnitWord(next))) {
-			args.push({ written, name, value: 'true' });
+			args.push({ rawText: written, name, value: 'true' });
 		}
 		else {
-			args.push({ written: `${written} ${next}`, name, value: valueWithoutExpansion(unquoteUnitWord(next)) });
+			args.push({ rawText: `${written} ${next}`, name, value: valueWithoutExpansion(unquoteUnitWord(next)) });
 			at++;
 		}
 	}
@@ -7317,10 +7339,14 @@ const startSettings = (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .m
 	if (config !== undefined) {
 		// The host has found the file, even if the command line shows it only through an unknown variable.
 		const configArgv = [argv[0] ?? '', `--config-file=${config.path}`];
-		return (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .resolveSettings */ .Mo)({ argv: configArgv, folder, readConfig: () => (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .settingsInConfig */ .P5)(config) });
+		return (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .resolveSettings */ .Mo)({
+			argv: configArgv,
+			workingDir: folder,
+			readConfig: () => (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .settingsInConfig */ .P5)(config),
+		});
 	}
 	// If no config file could be read, flags and variables are at least a hint.
-	return (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .resolveSettings */ .Mo)({ argv, variables, folder, ignoresUnreadConfig: true });
+	return (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .resolveSettings */ .Mo)({ argv, variables, workingDir: folder, ignoresUnreadConfig: true });
 });
 const expandVariables = (word, values) => {
 	const expanded = word.replace(/\$(?:\{(\w+)\}|(\w+))/g, (all, braced, bare) => values.get(braced ?? bare ?? '') ?? all);
@@ -7513,7 +7539,7 @@ const escapeCharacter = (character) => {
 
 
 const mainUrl = (flag, settings) => {
-	const urls = settings.urls(flag).flatMap((url) => (0,_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .readMetricsUrl */ .D0)(url) ?? []);
+	const urls = settings.urls(flag).flatMap((url) => (0,_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .splitListenUrl */ .Hv)(url) ?? []);
 	const url = urls.find(({ host }) => !/^(?:127\.|localhost$|\[::1\]$)/.test(host)) ?? urls[0];
 	return url && { ...url, address: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .bareHost */ .n0)(url.host) };
 };
@@ -7530,10 +7556,10 @@ const inputsFromUnit = (unitText, settings = settingsFromUnit(unitText)) => {
 		...(0,_found_start_js__WEBPACK_IMPORTED_MODULE_3__/* .directoryInputs */ .fl)(settings),
 		...metricsInputsFromSettings(settings, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .urlHost */ .cz)((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .localAddress */ .q8)({ ...addressOptions, address: client?.address ?? '' }))),
 		settings,
-		words: addressOptions,
+		addressOptions,
 		name: settings.get('name').value,
 		address: client?.address,
-		log: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutTrailingSlashes */ .A$)(settings.value('wal-dir')),
+		walDirValue: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutTrailingSlashes */ .A$)(settings.value('wal-dir')),
 		serviceUser: line('User') || 'root',
 		clientPort: client?.port,
 		peerPort: peer?.port,
@@ -7562,23 +7588,23 @@ const parseAddressOptions = (unitText) => {
 	};
 };
 const hasAddressesOf = (unitText, member) => {
-	const { address, words: addressOptions } = inputsFromUnit(unitText);
+	const { address, addressOptions } = inputsFromUnit(unitText);
 	return (address === member.address &&
 		(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .formatAddressOptions */ .Qt)({ address, ...addressOptions }) === (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .formatAddressOptions */ .Qt)(member));
 };
 const metricsInputsFromSettings = (settings, host) => {
 	const urls = settings.urls('listen-metrics-urls');
-	const ports = urls.flatMap((url) => (0,_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .readMetricsUrl */ .D0)(url)?.port ?? []);
+	const ports = urls.flatMap((url) => (0,_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .splitListenUrl */ .Hv)(url)?.port ?? []);
 	const metricsPort = [_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip, ...ports].find((port) => urls.some((url) => (0,_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .coversLoopback */ .W4)(url, port)));
 	const metricsUrls = urls
 		// etcd-deploy adds its own URL at the front, so that URL is not part of the input.
 		.filter((url, index) => index > 0 || url !== (0,_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .metricsUrlAt */ .u7)(metricsPort))
-		.map((url) => url.replace(`//${host}:`, `//${_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .OWN_ADDRESS */ .GO}:`));
+		.map((url) => url.replace(`//${host}:`, `//${_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .ADDRESS_PLACEHOLDER */ .$D}:`));
 	return { metricsPort, metricsUrls };
 };
 const RESOURCE_SETTING = /^(?:Nice|Slice|TasksMax|LimitMEMLOCK|LimitNPROC|(?:CPU|IO|NUMA)\w+|Memory(?:Min|Low|High|Max|SwapMax))$/;
 const inheritFrom = (unitText, names, settings = settingsFromUnit(unitText)) => {
-	const { clientPort, peerPort, words: addressOptions } = inputsFromUnit(unitText, settings);
+	const { clientPort, peerPort, addressOptions } = inputsFromUnit(unitText, settings);
 	const host = mainUrl('advertise-client-urls', settings)?.host;
 	const flags = names.flatMap((name) => {
 		const { value } = settings.get(name);
@@ -7593,7 +7619,9 @@ const inheritFrom = (unitText, names, settings = settingsFromUnit(unitText)) => 
 		const templates = settings
 			.urls(name)
 			.filter((url) => name !== 'listen-client-urls' || url !== `http://127.0.0.1:${port}`)
-			.map((url) => url.replace(`//${host}:`, `//${_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .OWN_ADDRESS */ .GO}:`).replace(new RegExp(`:${port}$`), `:${_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .OWN_PORT */ .ng}`));
+			.map((url) => url
+			.replace(`//${host}:`, `//${_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .ADDRESS_PLACEHOLDER */ .$D}:`)
+			.replace(new RegExp(`:${port}$`), `:${_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .PORT_PLACEHOLDER */ .uE}`));
 		return { name, value: templates.join(',') };
 	});
 	const lines = serviceLines(unitText).filter(({ key }) => RESOURCE_SETTING.test(key));
@@ -7640,9 +7668,9 @@ const inheritedFromUnit = (unitText) => {
 
 const walGuardLines = (layout) => [
 	...(layout.walDir === '' ? [] : [`RequiresMountsFor=${(0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteWord */ .XW)(layout.walDir)}`]),
-	`AssertPathExists=${(0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quotePath */ .WG)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(layout))}`,
+	`AssertPathExists=${(0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quotePath */ .WG)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .effectiveWalDir */ .NU)(layout))}`,
 ];
-const unitRequiresWal = (unitText, layout) => (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .parseUnit */ .E8)(unitText).some(({ section, key, value }) => section === 'Unit' && key === 'AssertPathExists' && value === (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quotePath */ .WG)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(layout)));
+const unitRequiresWal = (unitText, layout) => (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .parseUnit */ .E8)(unitText).some(({ section, key, value }) => section === 'Unit' && key === 'AssertPathExists' && value === (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quotePath */ .WG)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .effectiveWalDir */ .NU)(layout)));
 const sandboxLines = ({ layout, etcd }) => {
 	const paths = [layout.binDir, layout.caDir, layout.dataDir, layout.walDir].filter((path) => path !== '');
 	const usesNoneOf = (...roots) => !paths.some((path) => roots.some((root) => path === root || path.startsWith(`${root}/`)));
@@ -7893,7 +7921,7 @@ const checkLogLevel = (value, context) => {
 	}
 	const level = value.toLowerCase();
 	// zap 1.27.1 added "warning".
-	if (level === 'warning' && (isSinceMinor(context, '3.7') || context.mayHaveNewValues))
+	if (level === 'warning' && (isSinceMinor(context, '3.7') || context.allowsUnknownValues))
 		return undefined;
 	return level === '' ? undefined : checkKeyword(level, LOG_LEVELS);
 };
@@ -7906,11 +7934,11 @@ const checkRetention = (value, { version }) => {
 };
 const checkV2Deprecation = (value, context) => {
 	const isV2Gone = isSinceMinor(context, '3.6');
-	if (isV2Gone && !context.usesFlags)
+	if (isV2Gone && !context.isCommandLine)
 		return undefined;
 	if (isV2Gone && value === 'not-yet')
 		return { problem: 'was removed in etcd 3.6', next: 'use write-only' };
-	if (context.mayHaveNewValues || (value === '' && !context.usesFlags))
+	if (context.allowsUnknownValues || (value === '' && !context.isCommandLine))
 		return undefined;
 	const known = [
 		...(isV2Gone ? [] : ['not-yet']),
@@ -7939,11 +7967,11 @@ const CIPHER_SUITES = [
 	...[...AES_AND_RC4, ...CHACHA, '3DES_EDE_CBC_SHA'].map((cipher) => `TLS_ECDHE_RSA_WITH_${cipher}`),
 	...[...AES_AND_RC4, '3DES_EDE_CBC_SHA'].map((cipher) => `TLS_RSA_WITH_${cipher}`),
 ];
-const checkCipherSuites = (value, { usesFlags }) => {
+const checkCipherSuites = (value, { isCommandLine }) => {
 	// The copy of a config file gets a list without the empty entries.
 	const unknown = value
 		.split(',')
-		.find((suite) => !CIPHER_SUITES.includes(suite) && (usesFlags || suite !== ''));
+		.find((suite) => !CIPHER_SUITES.includes(suite) && (isCommandLine || suite !== ''));
 	if (unknown === undefined)
 		return undefined;
 	if (unknown === '')
@@ -7973,7 +8001,7 @@ const gateEntries = (value) => value
 const checkFeatureGates = (value, context) => {
 	const known = FEATURE_GATES.filter((gate) => isSinceMinor(context, downgrade_flags/* LATER_GATES */.II.get(gate) ?? '3.6'));
 	for (const [gate, isOn] of gateEntries(value)) {
-		if (!known.includes(gate) && !context.mayHaveNewValues)
+		if (!known.includes(gate) && !context.allowsUnknownValues)
 			return {
 				problem: `has the gate ${gate}, which etcd ${context.version} lacks`,
 				next: keywordAdvice(gate, known),
@@ -7984,8 +8012,8 @@ const checkFeatureGates = (value, context) => {
 	return undefined;
 };
 const ORIGIN = /^(?:unixs?:|https?:\/\/[^/?#]*:\d*(?:[?#]|$))/i;
-const checkOrigins = (value, { usesFlags }) => {
-	if (value === '*' || (value === '' && !usesFlags))
+const checkOrigins = (value, { isCommandLine }) => {
+	if (value === '*' || (value === '' && !isCommandLine))
 		return undefined;
 	const invalid = value.split(',').find((origin) => !ORIGIN.test(origin.trim()));
 	if (invalid === undefined)
@@ -8016,7 +8044,7 @@ const checkAuthToken = (value, context) => {
 	if (ttl && (0,go_syntax/* parseDurationNs */.PA)(ttl) === undefined)
 		return { problem: 'has a ttl that is not a duration', next: durationAdvice(ttl) };
 	const methods = ['RS', 'PS', 'ES', 'HS'].flatMap((family) => [256, 384, 512].map((bits) => `${family}${bits}`));
-	if (isSinceMinor(context, '3.6') || context.mayHaveNewValues)
+	if (isSinceMinor(context, '3.6') || context.allowsUnknownValues)
 		methods.push('EdDSA');
 	if (!methods.includes(method))
 		return { problem: 'has no supported sign-method', next: keywordAdvice(method, methods) };
@@ -8094,20 +8122,20 @@ const CHECKPOINT = 'experimental-enable-lease-checkpoint';
 const PERSIST = `${CHECKPOINT}-persist`;
 const persistNeedsCheckpoint = (context) => {
 	const { get, names } = context;
-	const gates = new Map(gateEntries(get(upgrade_flags/* GATES */.JH) ?? ''));
+	const gates = new Map(gateEntries(get(upgrade_flags/* FEATURE_GATES_FLAG */.tw) ?? ''));
 	const isEnabled = (gate, flag) => {
 		if (names.includes(flag))
 			return isFlagOn(context, flag);
-		const isKnown = get(flag) !== undefined && get(upgrade_flags/* GATES */.JH) !== undefined;
+		const isKnown = get(flag) !== undefined && get(upgrade_flags/* FEATURE_GATES_FLAG */.tw) !== undefined;
 		return gates.get(gate) ?? (isKnown ? gates.get('AllAlpha') === true : undefined);
 	};
 	const isSetByGate = !names.includes(PERSIST);
-	return conflictIf(isEnabled('LeaseCheckpointPersist', PERSIST) && isEnabled('LeaseCheckpoint', CHECKPOINT) === false, isSetByGate ? [upgrade_flags/* GATES */.JH, CHECKPOINT] : [PERSIST, CHECKPOINT, upgrade_flags/* GATES */.JH], 'persists lease checkpoints, which are disabled', `also set ${isSetByGate ? 'LeaseCheckpoint' : `--${CHECKPOINT}`}=true`);
+	return conflictIf(isEnabled('LeaseCheckpointPersist', PERSIST) && isEnabled('LeaseCheckpoint', CHECKPOINT) === false, isSetByGate ? [upgrade_flags/* FEATURE_GATES_FLAG */.tw, CHECKPOINT] : [PERSIST, CHECKPOINT, upgrade_flags/* FEATURE_GATES_FLAG */.tw], 'persists lease checkpoints, which are disabled', `also set ${isSetByGate ? 'LeaseCheckpoint' : `--${CHECKPOINT}`}=true`);
 };
-const mentionsGate = ({ get, usesFlags }, gate) => {
-	const gates = get(upgrade_flags/* GATES */.JH) ?? '';
+const mentionsGate = ({ get, isCommandLine }, gate) => {
+	const gates = get(upgrade_flags/* FEATURE_GATES_FLAG */.tw) ?? '';
 	const group = gate === 'TxnModeWriteWithSharedBuffer' ? 'AllBeta' : 'AllAlpha';
-	return gates.includes(gate) || (usesFlags && gates.includes(group));
+	return gates.includes(gate) || (isCommandLine && gates.includes(group));
 };
 const oldAndNewName = (context) => {
 	const { get, names } = context;
@@ -8119,8 +8147,8 @@ const oldAndNewName = (context) => {
 			return [];
 		const flags = [name, successor.name];
 		const gate = (0,upgrade_flags/* gateName */.h2)(successor.value);
-		if (successor.name === upgrade_flags/* GATES */.JH)
-			return conflictIf(mentionsGate(context, gate), flags, `cannot be combined with ${gate} in --${upgrade_flags/* GATES */.JH}`, `set it only in --${upgrade_flags/* GATES */.JH}`);
+		if (successor.name === upgrade_flags/* FEATURE_GATES_FLAG */.tw)
+			return conflictIf(mentionsGate(context, gate), flags, `cannot be combined with ${gate} in --${upgrade_flags/* FEATURE_GATES_FLAG */.tw}`, `set it only in --${upgrade_flags/* FEATURE_GATES_FLAG */.tw}`);
 		// server/etcdmain/config.go, parseWarningUnaryRequestDuration: zero counts as unset.
 		const areBothSet = !name.endsWith('unary-request-duration') || flags.every((flag) => (0,go_syntax/* parseDurationNs */.PA)(get(flag) ?? ''));
 		return conflictIf(areBothSet, flags, `cannot be combined with --${successor.name}`, `use only --${successor.name}`);
@@ -8239,7 +8267,7 @@ const findRejected = (settings, { isComplete, ...scope }) => {
 	}));
 };
 const rejectedArgs = (version, args) => {
-	const scope = { mayHaveNewValues: (0,check_flag/* isNewerThanTable */.xV)(version), usesFlags: false, isComplete: false };
+	const scope = { allowsUnknownValues: (0,check_flag/* isNewerThanTable */.xV)(version), isCommandLine: false, isComplete: false };
 	if (version !== '')
 		return findRejected(args, { ...scope, version });
 	const results = check_flag/* KNOWN_RELEASES */.PS.map((release) => ({
@@ -8254,8 +8282,8 @@ const rejectedSettings = ({ version, settings }) => settings === undefined || ve
 	? []
 	: findRejected(settings.all, {
 		version,
-		mayHaveNewValues: (0,check_flag/* isNewerThanTable */.xV)(version),
-		usesFlags: settings.configFile === undefined,
+		allowsUnknownValues: (0,check_flag/* isNewerThanTable */.xV)(version),
+		isCommandLine: settings.configFile === undefined,
 		isComplete: settings.configFile?.isRead !== false,
 	});
 const rejectedSettingFindings = (planned, running) => {
@@ -8820,7 +8848,7 @@ const expiryProblem = (pems, { caPem, issuerPem = caPem, renewBeforeMs, caChange
 	if (days * _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__/* .DAY_MS */ .sO >= renewBeforeMs)
 		return undefined;
 	const expiryClause = days < 0 ? `expired at ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatTimestamp */ .Ey)(first.notAfter)}` : `expires in ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(days, 'day')}`;
-	const directory = pems.find(({ selfMadeIn }) => selfMadeIn)?.selfMadeIn;
+	const directory = pems.find(({ autoTlsCertDir }) => autoTlsCertDir)?.autoTlsCertDir;
 	if (directory !== undefined)
 		return {
 			cause: `a certificate that etcd has made itself ${expiryClause}, and etcd does not renew it`,
@@ -8914,11 +8942,11 @@ const ONE_CLUSTER = (0,rule/* clusterRule */.pR)({
 	kind: 'cluster',
 	title: 'All agree on one cluster',
 	subject: 'the ID of the cluster',
-	signal: (input) => {
-		if (input.ports)
-			return rule/* NOT_AT_METRICS_PORT */._z;
+	reading: (input) => {
+		if (input.metricsAnswers)
+			return rule/* UNAVAILABLE_AT_METRICS_PORT */.Z;
 		// The member list also has the ID.
-		return (input.state.clusterId === '' && (0,rule/* gapIfNoneAnswers */.dW)(input)) || (0,signal/* knownSignal */.GK)(input.state.clusterId);
+		return ((input.state.clusterId === '' && (0,rule/* unavailableIfNoneAnswers */.R9)(input)) || (0,signal/* readingOf */.MU)(input.state.clusterId));
 	},
 	evaluate: (actualId, input) => {
 		const expectedId = input.expected.clusterId;
@@ -8940,10 +8968,10 @@ const splitWithEqualIds = ({ answers }) => {
 	return (0,rule/* clusterErrors */.mT)('cluster', causes, {
 		next: 'each of them was bootstrapped on its own, so take a snapshot of each (etcdctl snapshot save) and decide which data to keep; then stop the others, move their data directories aside, and add them as new members',
 		nextRun: null,
-	}).map((error) => ({ ...error, explains: { kinds: ['members', 'peer-link'], members: [] } }));
+	}).map((error) => ({ ...error, rootCauseOf: { kinds: ['members', 'peer-link'], members: [] } }));
 };
 const selfListing = (endpoint) => {
-	const listed = endpoint.ownList?.ok ? endpoint.ownList.value.members : [];
+	const listed = endpoint.listIfDuplicateId?.ok ? endpoint.listIfDuplicateId.value.members : [];
 	const entry = listed.find(({ id }) => id === (0,verdict/* responderIds */.Xf)(endpoint)?.memberId);
 	return entry && `${entry.name} at ${entry.clientUrls.join(', ')}`;
 };
@@ -8957,14 +8985,14 @@ const strayMemberAdvice = (members, { from }) => ({
 	members,
 	next: `if ${members.join(', ')} should be in another cluster, correct ${from === 'endpoints' ? 'endpoints' : 'hosts'}; otherwise stop etcd there, and move its data directory aside, which holds what clients wrote there; the plan operation then shows how a deploy adds it to this cluster again`,
 	nextRun: (0,failure/* advisedRun */.oF)('plan'),
-	explains: { kinds: ['members', 'peer-link'], members: [] },
+	rootCauseOf: { kinds: ['members', 'peer-link'], members: [] },
 });
 const ONE_LEADER = (0,rule/* clusterRule */.pR)({
 	kind: 'leader',
 	title: 'All agree on one leader',
-	narrowerTitles: { metrics: 'Exactly one member leads' },
+	titleBySource: { metrics: 'Exactly one member leads' },
 	subject: 'the leader',
-	signal: (input) => (0,rule/* gapIfNoneAnswers */.dW)(input) ?? (0,signal/* knownSignal */.GK)(input.state),
+	reading: (input) => (0,rule/* unavailableIfNoneAnswers */.R9)(input) ?? (0,signal/* readingOf */.MU)(input.state),
 	evaluate: (state, input) => {
 		const { answers, members } = input;
 		if (!answers)
@@ -8993,8 +9021,10 @@ const ONE_LEADER = (0,rule/* clusterRule */.pR)({
 			...(0,rule/* clusterErrors */.mT)('term', disagreeOn('disagree on the raft term', 'raftTerm'), (0,advice/* slownessAdvice */.JZ)()),
 		];
 	},
-	gaps: (_, input) => isSplit(input)
-		? [(0,rule/* ruleGap */.jr)({ kind: 'leader', subject: 'the leader' }, (0,signal/* expectedGap */.Jz)('they belong to different clusters'))]
+	uncheckedParts: (_, input) => isSplit(input)
+		? [
+			(0,rule/* uncheckedPart */._D)({ kind: 'leader', subject: 'the leader' }, (0,signal/* unavailable */.hU)('they belong to different clusters')),
+		]
 		: (0,health_state/* describeStatusDenied */.Dj)(input.answers).map((names) => ({
 			kind: 'leader',
 			text: `whether ${names} agree on the leader and the raft term`,
@@ -9031,20 +9061,20 @@ var database = __webpack_require__(90225);
 
 
 const alarmsSignal = (input) => {
-	const { answers, ports = [], state } = input;
+	const { answers, metricsAnswers = [], state } = input;
 	if (answers?.alarms.ok)
 		return answers.alarms;
-	if (ports.some(({ check }) => check?.alarm !== undefined && check.error === ''))
-		return (0,signal/* knownSignal */.GK)(state.alarms ?? []);
-	const isTooOld = !answers && ports.every(({ check }) => check?.alarm === undefined);
+	if (metricsAnswers.some(({ check }) => check?.alarm !== undefined && check.error === ''))
+		return (0,signal/* readingOf */.MU)(state.alarms ?? []);
+	const isTooOld = !answers && metricsAnswers.every(({ check }) => check?.alarm === undefined);
 	const reason = isTooOld ? 'the metrics port shows them since etcd 3.5' : 'no member lists them';
-	return (0,rule/* gapIfNoneAnswers */.dW)(input) ?? (0,signal/* expectedGap */.Jz)(reason);
+	return (0,rule/* unavailableIfNoneAnswers */.R9)(input) ?? (0,signal/* unavailable */.hU)(reason);
 };
 const NO_ALARM = (0,rule/* clusterRule */.pR)({
 	kind: 'alarm',
 	title: 'No alarm is raised',
 	subject: 'alarms',
-	signal: alarmsSignal,
+	reading: alarmsSignal,
 	evaluate: (alarms, input) => alarms.map((entry) => ({
 		kind: 'alarm',
 		severity: 'error',
@@ -9060,14 +9090,14 @@ const NO_ALARM = (0,rule/* clusterRule */.pR)({
 	})),
 });
 const smallQuotaAdvice = (input) => {
-	const { small, largest } = (0,database/* smallQuotas */.F4)(input);
+	const { small, largest } = (0,database/* findUndersizedQuotas */.Ie)(input);
 	if (small.length === 0)
 		return {};
 	return {
 		evidence: `the quota is ${small.map(({ name, quota }) => `${(0,sizes/* shortSize */.Q$)(quota)} on ${name}`).join(', ')}, but ${(0,sizes/* shortSize */.Q$)(largest)} on another member`,
 		next: `give every member the same quota, which deletes nothing: stop the clients that write, run ${(0,advised_command/* shell */.vf) `etcdctl alarm disarm`} and deploy with --quota-backend-bytes=${largest} in etcd-args`,
 		nextRun: null,
-		explains: { kinds: ['free-pages'], members: [] },
+		rootCauseOf: { kinds: ['free-pages'], members: [] },
 	};
 };
 const isFromRemovedMember = ({ memberId }, listed) => memberId !== '' && listed.length > 0 && !listed.some(({ id }) => id === memberId);
@@ -9120,29 +9150,29 @@ const DEPLOY_ISSUES_ONE = 'run the deploy operation with ca-cert and ca-key, whi
 const VALID_CERTIFICATES = (0,rule/* memberRule */.Rc)({
 	kind: 'certificates',
 	title: 'No certificate is due for renewal',
-	narrowerTitles: { endpoints: 'No certificate of a client port is due for renewal' },
+	titleBySource: { endpoints: 'No certificate of a client port is due for renewal' },
 	subject: 'when the certificates expire',
-	signal: ({ certificates, health }) => certificates?.ok &&
+	reading: ({ certificates, health }) => certificates?.ok &&
 		!(0,cluster_member/* isPlainUrl */.Aj)(health.endpoint) &&
 		(0,pki_certificate/* certificatesIn */.Yc)(certificates.value.certificate).length === 0
-		? (0,signal/* expectedGap */.Jz)('the certificate could not be read')
+		? (0,signal/* unavailable */.hU)('the certificate could not be read')
 		: certificates,
-	evaluate: (members, { renewal, members: all }) => {
-		if (renewal === undefined)
+	evaluate: (members, { certificateCheck, members: all }) => {
+		if (certificateCheck === undefined)
 			return [];
-		const { inputs, now } = renewal;
-		const due = members.filter(({ signal }) => (0,certificate_expiry/* expiryProblem */.rD)([signal], inputs, now));
-		const problem = (0,certificate_expiry/* expiryProblem */.rD)(due.map(({ signal }) => signal), inputs, now);
+		const { inputs, now } = certificateCheck;
+		const due = members.filter(({ reading }) => (0,certificate_expiry/* expiryProblem */.rD)([reading], inputs, now));
+		const problem = (0,certificate_expiry/* expiryProblem */.rD)(due.map(({ reading }) => reading), inputs, now);
 		if (problem === undefined)
 			return [];
 		const expired = due
-			.filter(({ signal, health }) => health.down && ((0,certificate_expiry/* certificateDaysLeft */.oe)([signal], now) ?? 0) < 0)
+			.filter(({ reading, health }) => health.down && ((0,certificate_expiry/* certificateDaysLeft */.oe)([reading], now) ?? 0) < 0)
 			.map(({ name }) => name);
 		const names = due.map(({ name }) => name);
 		const scope = due.length < all.length && { evidence: `on ${names.join(', ')}` };
 		const finding = { members: names, ...problem, ...scope };
 		return expired.length > 0
-			? [{ ...finding, severity: 'error', explains: { ...ranking/* OUTAGE */.c, members: expired } }]
+			? [{ ...finding, severity: 'error', rootCauseOf: { ...ranking/* OUTAGE_SYMPTOMS */.N, members: expired } }]
 			: [{ ...finding, severity: 'warning' }];
 	},
 });
@@ -9150,9 +9180,9 @@ const VALID_CLIENT_CERTIFICATE = (0,rule/* clusterRule */.pR)({
 	kind: 'certificates',
 	title: 'client-cert is not due for renewal',
 	subject: 'when client-cert expires',
-	signal: ({ renewal }) => {
-		const [certificate] = (0,pki_certificate/* certificatesIn */.Yc)(renewal?.clientCertificate ?? '');
-		return renewal && certificate && (0,signal/* knownSignal */.GK)({ ...renewal, certificate });
+	reading: ({ certificateCheck }) => {
+		const [certificate] = (0,pki_certificate/* certificatesIn */.Yc)(certificateCheck?.clientCertificate ?? '');
+		return certificateCheck && certificate && (0,signal/* readingOf */.MU)({ ...certificateCheck, certificate });
 	},
 	evaluate: ({ certificate: { notBefore, notAfter }, inputs, now }) => {
 		const days = (0,expiry/* daysUntil */.AQ)(notAfter, now);
@@ -9174,12 +9204,12 @@ const CERTIFICATE_HAS_ADDRESS = (0,rule/* memberRule */.Rc)({
 	kind: 'certificates',
 	title: 'No member is down because its certificate lacks its IP address',
 	subject: 'the addresses in the certificates',
-	signal: ({ health, certificates }, { from }) => from === 'hosts' && health.down && certificates?.ok ? certificates : undefined,
-	evaluate: (members) => members.flatMap(({ name, health, signal }) => {
-		if (signal.selfMadeIn || (0,cluster_member/* isPlainUrl */.Aj)(health.endpoint))
+	reading: ({ health, certificates }, { from }) => from === 'hosts' && health.down && certificates?.ok ? certificates : undefined,
+	evaluate: (members) => members.flatMap(({ name, health, reading }) => {
+		if (reading.autoTlsCertDir || (0,cluster_member/* isPlainUrl */.Aj)(health.endpoint))
 			return [];
 		const address = (0,cluster_member/* bareHost */.n0)((0,cluster_member/* urlHostname */.ry)(health.endpoint));
-		const listed = (0,pki_certificate/* certificatesIn */.Yc)(signal.certificate)[0]?.sans.ips.map(cluster_member/* canonicalAddress */.Z5);
+		const listed = (0,pki_certificate/* certificatesIn */.Yc)(reading.certificate)[0]?.sans.ips.map(cluster_member/* canonicalAddress */.Z5);
 		if (!(0,cluster_member/* isIpAddress */.oX)(address) || !listed || listed.includes((0,cluster_member/* canonicalAddress */.Z5)(address)))
 			return [];
 		return {
@@ -9187,7 +9217,7 @@ const CERTIFICATE_HAS_ADDRESS = (0,rule/* memberRule */.Rc)({
 			members: [name],
 			cause: `the certificate of ${name} is not valid for its address ${address}`,
 			next: DEPLOY_ISSUES_ONE,
-			explains: ranking/* OUTAGE */.c,
+			rootCauseOf: ranking/* OUTAGE_SYMPTOMS */.N,
 		};
 	}),
 });
@@ -9214,22 +9244,24 @@ const PEERS_ACCEPT_CERTIFICATES = (0,rule/* memberRule */.Rc)({
 	kind: 'certificates',
 	title: 'No peer certificate has an issuer, usage or common name that all peers reject',
 	subject: 'the peer certificates',
-	signal: (member, { members }) => {
+	reading: (member, { members }) => {
 		const tls = members.length > 1 ? peerTlsOf(member) : undefined;
-		return tls && (0,signal/* knownSignal */.GK)(tls);
+		return tls && (0,signal/* readingOf */.MU)(tls);
 	},
-	evaluate: (members, { renewal, members: all }) => {
+	evaluate: (members, { certificateCheck, members: all }) => {
 		// A running member that verifies no certificates accepts all of them.
-		if (renewal === undefined || members.length < all.filter(({ settings }) => settings).length)
+		if (certificateCheck === undefined || members.length < all.filter(({ settings }) => settings).length)
 			return [];
-		const caPems = members.map(({ signal }) => signal.ca);
-		return members.flatMap(({ name, health, signal }) => {
-			const isNameAllowed = members.some((peer) => (0,peer_names/* admitsName */.i4)(peer.signal.allowedNames, signal.commonName));
-			const problem = isNameAllowed ? (0,verify/* whyAllPeersReject */.Mc)(signal, caPems, [renewal.now]) : NAME_NOT_ALLOWED;
+		const caPems = members.map(({ reading }) => reading.ca);
+		return members.flatMap(({ name, health, reading }) => {
+			const isNameAllowed = members.some((peer) => (0,peer_names/* admitsName */.i4)(peer.reading.allowedNames, reading.commonName));
+			const problem = isNameAllowed
+				? (0,verify/* whyAllPeersReject */.Mc)(reading, caPems, [certificateCheck.now])
+				: NAME_NOT_ALLOWED;
 			// `VALID_CERTIFICATES` reports an expiry, and the hosts' clocks decide when a validity begins.
 			if (problem === undefined || problem.kind === 'time')
 				return [];
-			const fix = signal.isInContainer
+			const fix = reading.isInContainer
 				? 'replace it with the tool that set up the containers'
 				: `${DEPLOY_ISSUES_ONE}${problem.kind === 'usage' ? '' : '; in an adopted cluster, replace the file yourself'}`;
 			return {
@@ -9237,7 +9269,7 @@ const PEERS_ACCEPT_CERTIFICATES = (0,rule/* memberRule */.Rc)({
 				...(0,health_finding/* memberCause */.Of)(name, 'has a certificate that its peers reject on new connections'),
 				evidence: `it ${problem.rule}`,
 				next: `do not restart the member; ${fix}`,
-				...(health.down ? { severity: 'error', explains: ranking/* OUTAGE */.c } : { severity: 'warning' }),
+				...(health.down ? { severity: 'error', rootCauseOf: ranking/* OUTAGE_SYMPTOMS */.N } : { severity: 'warning' }),
 			};
 		});
 	},
@@ -9252,16 +9284,16 @@ const REACHABLE_CLIENT_PORTS = (0,rule/* memberRule */.Rc)({
 	kind: 'client-port',
 	title: 'Another host reaches each client port',
 	subject: 'whether the client port is reachable from other hosts',
-	signal: ({ clientPort }) => clientPort,
+	reading: ({ clientPort }) => clientPort,
 	evaluate: (members) => {
-		const open = members.filter(({ signal }) => signal.isOpen).map(({ name }) => name);
-		const closed = open.length === 0 ? [] : members.filter(({ signal }) => !signal.isOpen);
-		return closed.map(({ name, signal }) => ({
+		const open = members.filter(({ reading }) => reading.isOpen).map(({ name }) => name);
+		const closed = open.length === 0 ? [] : members.filter(({ reading }) => !reading.isOpen);
+		return closed.map(({ name, reading }) => ({
 			severity: 'warning',
 			members: [name],
 			cause: `other hosts reach the client port of ${open.join(', ')}, but not that of ${name}`,
-			evidence: signal.evidence,
-			next: `${(0,client_port/* openClientPortAdvice */.F)(signal.address)}; if only clients may connect, use the same rule on every host`,
+			evidence: reading.evidence,
+			next: `${(0,client_port/* openClientPortAdvice */.F)(reading.address)}; if only clients may connect, use the same rule on every host`,
 		}));
 	},
 });
@@ -9278,25 +9310,25 @@ const CLOCKS_IN_SYNC = (0,rule/* memberRule */.Rc)({
 	kind: 'clock',
 	title: "The hosts' clocks agree",
 	subject: 'clocks',
-	signal: (member) => (0,host_signals/* hostSignal */.B)(member, 'clock'),
+	reading: (member) => (0,host_signals/* hostReading */.Z)(member, 'clock'),
 	evaluate: (members) => {
 		// The reference is the clock that most hosts agree with. The runner's clock only breaks a tie.
 		const [reference] = members
-			.map(({ name, signal }) => ({
+			.map(({ name, reading }) => ({
 			name,
-			signal,
-			votes: members.filter((other) => (0,clock/* clocksAgree */.G$)(signal, other.signal)).length,
+			signal: reading,
+			votes: members.filter((other) => (0,clock/* clocksAgree */.G$)(reading, other.reading)).length,
 		}))
 			.toSorted((a, b) => b.votes - a.votes || Math.abs(a.signal.clockSkewMs) - Math.abs(b.signal.clockSkewMs));
 		if (reference === undefined)
 			return [];
 		return members
-			.filter(({ signal }) => !(0,clock/* clocksAgree */.G$)(signal, reference.signal))
-			.map(({ name, signal }) => ({
+			.filter(({ reading }) => !(0,clock/* clocksAgree */.G$)(reading, reference.signal))
+			.map(({ name, reading }) => ({
 			severity: 'warning',
 			members: [name],
 			cause: `the clock of ${name} is out of sync`,
-			evidence: `about ${(0,clock/* describeSkew */.mp)(signal.clockSkewMs - reference.signal.clockSkewMs)} that of ${reference.name}`,
+			evidence: `about ${(0,clock/* describeSkew */.mp)(reading.clockSkewMs - reference.signal.clockSkewMs)} that of ${reference.name}`,
 			next: `synchronize the hosts' clocks with NTP; timedatectl on ${name} shows the current state`,
 		}));
 	},
@@ -9314,13 +9346,13 @@ const DATA_FILES_IN_PLACE = (0,rule/* memberRule */.Rc)({
 	kind: 'data-missing',
 	title: 'The database and WAL files are in place',
 	subject: 'data files',
-	signal: (member) => (0,host_signals/* hostSignal */.B)(member, 'lostFiles'),
+	reading: (member) => (0,host_signals/* hostReading */.Z)(member, 'lostFiles'),
 	evaluate: (members, input) => members
-		.filter(({ signal }) => signal.length > 0)
+		.filter(({ reading }) => reading.length > 0)
 		.map((member) => {
 		const examples = [
-			member.signal.find(({ kind }) => kind !== 'wal'),
-			member.signal.find(({ kind }) => kind === 'wal'),
+			member.reading.find(({ kind }) => kind !== 'wal'),
+			member.reading.find(({ kind }) => kind === 'wal'),
 		].filter((file) => file !== undefined);
 		const fileKinds = examples.map(({ kind }) => (kind === 'wal' ? 'WAL' : 'database')).join(' and ');
 		return {
@@ -9329,13 +9361,13 @@ const DATA_FILES_IN_PLACE = (0,rule/* memberRule */.Rc)({
 			...(0,health_finding/* memberCause */.Of)(member.name, `is still running, but would not find its ${fileKinds} after a restart`),
 			evidence: examples.map(describeLostFile).join(', '),
 			...lostFilesAdvice(member, input),
-			explains: ranking/* OUTAGE */.c,
+			rootCauseOf: ranking/* OUTAGE_SYMPTOMS */.N,
 		};
 	}),
 });
 const describeLostFile = ({ path, movedTo }) => movedTo === undefined ? `${path} was deleted or replaced` : `${path} was moved to ${movedTo}`;
 const knownLostFiles = (member) => {
-	const files = (0,host_signals/* hostSignal */.B)(member, 'lostFiles');
+	const files = (0,host_signals/* hostReading */.Z)(member, 'lostFiles');
 	return files?.ok ? files.value : [];
 };
 const lostFilesAdvice = (member, { members }) => {
@@ -9346,7 +9378,7 @@ const lostFilesAdvice = (member, { members }) => {
 		return { next: `${keepRunning} before you have moved the files back with mv`, nextRun: null };
 	const voters = members.filter(({ health }) => !health.isLearner);
 	const serving = voters.filter(({ health }) => !health.down);
-	const process = (0,host_signals/* hostSignal */.B)(member, 'process');
+	const process = (0,host_signals/* hostReading */.Z)(member, 'process');
 	const service = process?.ok ? process.value.serviceName : undefined;
 	// A defragmentation copies the open database to a new file (etcd server/storage/backend/backend.go).
 	if (lost.every(({ kind }) => kind === 'database')) {
@@ -9388,15 +9420,15 @@ const NOT_DEFRAGMENTING = (0,rule/* memberRule */.Rc)({
 	kind: 'down',
 	title: 'No defragmentation blocks a member',
 	subject: 'defragmentations',
-	signal: ({ health, metrics }) => (health.down && metrics?.ok ? metrics : undefined),
+	reading: ({ health, metrics }) => (health.down && metrics?.ok ? metrics : undefined),
 	evaluate: (members) => members
-		.filter(({ signal }) => signal.isDefragmenting)
+		.filter(({ reading }) => reading.isDefragmenting)
 		.map(({ name, health }) => ({
 		severity: 'error',
 		members: [name],
 		...(0,health_finding/* memberCause */.Of)((0,verdict/* describeEndpoint */.N2)(health), 'is being defragmented, and serves no requests until that ends'),
 		next: 'wait for the defragmentation, and do not restart the member; if planned ones take this long, raise health-timeout',
-		explains: ranking/* OUTAGE */.c,
+		rootCauseOf: ranking/* OUTAGE_SYMPTOMS */.N,
 	})),
 });
 
@@ -9423,9 +9455,9 @@ const ROOM_ON_DISK = (0,rule/* memberRule */.Rc)({
 	kind: 'disk-full',
 	title: 'The disks are writable, and have free space and inodes',
 	subject: 'disk space',
-	signal: (member) => (0,host_signals/* hostSignal */.B)(member, 'disks'),
+	reading: (member) => (0,host_signals/* hostReading */.Z)(member, 'disks'),
 	evaluate: (members) => members.flatMap((member) => {
-		const problems = member.signal.flatMap((disk) => {
+		const problems = member.reading.flatMap((disk) => {
 			const problem = diskProblem(disk, member);
 			return problem ? { ...problem, path: disk.path } : [];
 		});
@@ -9442,7 +9474,7 @@ const ROOM_ON_DISK = (0,rule/* memberRule */.Rc)({
 				evidence,
 				next: crashed ? `${next}; then run ${(0,advised_command/* shell */.vf) `systemctl restart ${crashed}`} there` : next,
 				nextRun,
-				...(crashed && { explains: ranking/* OUTAGE */.c }),
+				...(crashed && { rootCauseOf: ranking/* OUTAGE_SYMPTOMS */.N }),
 			};
 		});
 	}),
@@ -9465,10 +9497,10 @@ const diskProblem = (disk, member) => {
 	const problems = [lowSpaceProblem(disk, member), lowInodesProblem(disk, member)];
 	return problems.find((problem) => problem?.isFatal) ?? problems.find(Boolean);
 };
-const lowSpaceProblem = ({ holds, path, freeBytes, totalBytes }, { name, health }) => {
+const lowSpaceProblem = ({ usedFor, path, freeBytes, totalBytes }, { name, health }) => {
 	const isFatal = freeBytes < MIN_FREE_BYTES;
 	const isLow = isFatal || freeBytes < Math.min(LOW_SHARE * totalBytes, LOW_BYTES);
-	if (!isLow && (holds === 'wal' || freeBytes >= health.dbSize))
+	if (!isLow && (usedFor === 'wal' || freeBytes >= health.dbSize))
 		return undefined;
 	const need = isLow ? '' : `, and a snapshot from the leader needs ${(0,sizes/* shortSize */.Q$)(health.dbSize)}`;
 	return {
@@ -9510,18 +9542,18 @@ const FREE_DESCRIPTORS = (0,rule/* memberRule */.Rc)({
 	kind: 'file-descriptors',
 	title: 'Every member has free file descriptors',
 	subject: 'file descriptors',
-	signal: ({ metrics }) => metrics?.ok && metrics.value.descriptors.limit === 0
-		? (0,signal/* expectedGap */.Jz)('the metrics lack the limit')
+	reading: ({ metrics }) => metrics?.ok && metrics.value.descriptors.limit === 0
+		? (0,signal/* unavailable */.hU)('the metrics lack the limit')
 		: metrics,
 	evaluate: (members, { from }) => {
-		const limited = members.filter(({ signal }) => signal.descriptors.limit > RESERVED);
+		const limited = members.filter(({ reading }) => reading.descriptors.limit > RESERVED);
 		// The limit does not apply to the metrics port, so a successful read there says nothing about clients.
-		const isExhausted = ({ health, signal: { descriptors } }) => descriptors.open >= descriptors.limit - RESERVED && (health.down || from === 'metrics');
-		const isLow = ({ signal: { descriptors: { open, limit }, }, }) => open >= Math.min(WARNING_SHARE * limit, limit - RESERVED);
+		const isExhausted = ({ health, reading: { descriptors } }) => descriptors.open >= descriptors.limit - RESERVED && (health.down || from === 'metrics');
+		const isLow = ({ reading: { descriptors: { open, limit }, }, }) => open >= Math.min(WARNING_SHARE * limit, limit - RESERVED);
 		return [
 			...(0,metrics/* combinedFinding */.XC)(limited.filter(isExhausted), describeDescriptors, (names) => ({
 				severity: 'error',
-				explains: ranking/* OUTAGE */.c,
+				rootCauseOf: ranking/* OUTAGE_SYMPTOMS */.N,
 				cause: `no file descriptors are left for new clients on ${names}`,
 				next: NEXT,
 			})),
@@ -9533,7 +9565,7 @@ const FREE_DESCRIPTORS = (0,rule/* memberRule */.Rc)({
 		];
 	},
 });
-const describeDescriptors = ({ signal: { descriptors } }) => `${(0,format/* withCommas */.rX)(descriptors.open)} of ${(0,format/* withCommas */.rX)(descriptors.limit)} are in use, and etcd reserves ${RESERVED} for itself`;
+const describeDescriptors = ({ reading: { descriptors } }) => `${(0,format/* withCommas */.rX)(descriptors.open)} of ${(0,format/* withCommas */.rX)(descriptors.limit)} are in use, and etcd reserves ${RESERVED} for itself`;
 
 ;// CONCATENATED MODULE: ./src/health/rules/frozen.ts
 
@@ -9545,24 +9577,24 @@ const NOT_FROZEN = (0,rule/* memberRule */.Rc)({
 	kind: 'frozen',
 	title: 'No etcd process is frozen',
 	subject: 'frozen processes',
-	signal: (member) => (0,host_signals/* hostSignal */.B)(member, 'process'),
-	evaluate: (members) => members.flatMap(({ name, health, signal }) => {
+	reading: (member) => (0,host_signals/* hostReading */.Z)(member, 'process'),
+	evaluate: (members) => members.flatMap(({ name, health, reading }) => {
 		// Container runtimes freeze a cgroup for a moment while they update it.
-		if (signal.frozen === undefined || !health.down)
+		if (reading.frozen === undefined || !health.down)
 			return [];
-		const manualResume = `${thawCommand(signal)} on ${name}`;
+		const manualResume = `${thawCommand(reading)} on ${name}`;
 		return {
 			severity: 'error',
 			members: [name],
 			cause: `the etcd process on ${name} exists, but is frozen and does not answer`,
-			evidence: signal.frozen.by === 'signal'
+			evidence: reading.frozen.by === 'signal'
 				? 'suspended by a signal such as SIGSTOP'
 				: 'suspended by the cgroup freezer',
-			next: signal.serviceName
+			next: reading.serviceName
 				? `run the restart operation, or resume the process with ${manualResume}`
 				: `unpause or restart its container, or resume the process with ${manualResume}`,
-			nextRun: signal.serviceName ? (0,failure/* advisedRun */.oF)('restart') : undefined,
-			explains: ranking/* OUTAGE */.c,
+			nextRun: reading.serviceName ? (0,failure/* advisedRun */.oF)('restart') : undefined,
+			rootCauseOf: ranking/* OUTAGE_SYMPTOMS */.N,
 		};
 	}),
 });
@@ -9594,15 +9626,15 @@ const WITHIN_MAX_LATENCY = (0,rule/* memberRule */.Rc)({
 	kind: 'latency',
 	title: 'Reads are within max-latency',
 	subject: 'max-latency',
-	signal: ({ health: { latencyMs, latencyMethod } }, { expected }) => {
+	reading: ({ health: { latencyMs, latencyMethod } }, { expected }) => {
 		if (expected.maxLatencyMs === undefined)
 			return undefined;
 		return latencyMs === undefined || latencyMethod === 'timeout'
-			? (0,signal/* expectedGap */.Jz)('no read was timed')
-			: (0,signal/* knownSignal */.GK)(latencyMs);
+			? (0,signal/* unavailable */.hU)('no read was timed')
+			: (0,signal/* readingOf */.MU)(latencyMs);
 	},
 	evaluate: (members, { expected: { maxLatencyMs = Infinity } }) => members
-		.filter(({ signal }) => signal > maxLatencyMs)
+		.filter(({ reading }) => reading > maxLatencyMs)
 		.map(({ name, health }) => ({
 		severity: 'error',
 		members: [name],
@@ -9630,15 +9662,16 @@ var raft_members = __webpack_require__(94772);
 const MEMBERSHIP = (0,rule/* clusterRule */.pR)({
 	kind: 'members',
 	title: 'The members are the expected voters',
-	narrowerTitles: { endpoints: 'Every listed member is a voter that has started' },
+	titleBySource: { endpoints: 'Every listed member is a voter that has started' },
 	subject: 'the member list',
-	signal: (input) => input.answers?.members.ok
-		? (0,signal/* knownSignal */.GK)(input)
-		: ((0,rule/* gapIfNoneAnswers */.dW)(input) ?? (input.ports ? (0,signal/* knownSignal */.GK)(input) : (0,signal/* expectedGap */.Jz)('no member returns it'))),
-	evaluate: ({ answers, ports = [], expected, members }) => {
+	reading: (input) => input.answers?.members.ok
+		? (0,signal/* readingOf */.MU)(input)
+		: ((0,rule/* unavailableIfNoneAnswers */.R9)(input) ??
+			(input.metricsAnswers ? (0,signal/* readingOf */.MU)(input) : (0,signal/* unavailable */.hU)('no member returns it'))),
+	evaluate: ({ answers, metricsAnswers = [], expected, members }) => {
 		// A learner has a status, but rejects linearizable reads (etcd server/etcdserver/api/v3rpc/util.go).
 		const learners = members.filter(({ health }) => health.isLearner).map(({ name }) => name);
-		const errors = (0,rule/* clusterErrors */.mT)('members', answers ? membershipProblems(answers, expected.members) : membershipProblemsFromMetrics(ports), {
+		const errors = (0,rule/* clusterErrors */.mT)('members', answers ? membershipProblems(answers, expected.members) : membershipProblemsFromMetrics(metricsAnswers), {
 			next: 'if hosts lists the right members, the plan operation shows how a deploy repairs the member list',
 			nextRun: (0,failure/* advisedRun */.oF)('plan'),
 		});
@@ -9646,10 +9679,10 @@ const MEMBERSHIP = (0,rule/* clusterRule */.pR)({
 			? errors
 			: errors.map((error) => ({
 				...error,
-				explains: { kinds: ['down', 'failed-requests'], members: learners },
+				rootCauseOf: { kinds: ['down', 'failed-requests'], members: learners },
 			}));
 	},
-	gaps: ({ ports }) => (ports ? gapsAtMetricsPorts(ports) : []),
+	uncheckedParts: ({ metricsAnswers }) => (metricsAnswers ? gapsAtMetricsPorts(metricsAnswers) : []),
 });
 const mayHideLearner = ({ report }) => report.ok &&
 	!report.value.isLeader &&
@@ -9658,15 +9691,15 @@ const mayHideLearner = ({ report }) => report.ok &&
 const gapsAtMetricsPorts = (ports) => [
 	'the member list, and so a member that is down and is not in hosts',
 	...(ports.some(mayHideLearner) ? ['whether a member is a learner, before etcd 3.6'] : []),
-].map((subject) => (0,rule/* ruleGap */.jr)({ kind: 'members', subject }, rule/* NOT_AT_METRICS_PORT */._z));
+].map((subject) => (0,rule/* uncheckedPart */._D)({ kind: 'members', subject }, rule/* UNAVAILABLE_AT_METRICS_PORT */.Z));
 const RAFT = { kind: 'raft', subject: 'whether raft uses the listed members' };
 const RAFT_MEMBERS = (0,rule/* clusterRule */.pR)({
 	...RAFT,
 	title: 'Raft uses the listed members',
-	signal: ({ atOdds, from }) => {
-		if (atOdds)
-			return (0,signal/* knownSignal */.GK)(atOdds);
-		return from === 'hosts' ? undefined : (0,rule/* gapWithoutRoot */.FE)(from);
+	reading: ({ raftMismatches, from }) => {
+		if (raftMismatches)
+			return (0,signal/* readingOf */.MU)(raftMismatches);
+		return from === 'hosts' ? undefined : (0,rule/* unavailableWithoutRoot */.Hi)(from);
 	},
 	evaluate: (atOdds) => atOdds.flatMap(({ member, works, says: description }) => {
 		const finding = { kind: 'raft', members: [member], ...(0,health_finding/* memberCause */.Of)(member, description) };
@@ -9677,9 +9710,11 @@ const RAFT_MEMBERS = (0,rule/* clusterRule */.pR)({
 			? { ...finding, severity: 'warning', next, nextRun: (0,failure/* advisedRun */.oF)('deploy') }
 			: [];
 	}),
-	gaps: (_, { raftUnknown = [] }) => raftUnknown.length === 0
+	uncheckedParts: (_, { membersWithUnreadRaft = [] }) => membersWithUnreadRaft.length === 0
 		? []
-		: [(0,rule/* ruleGap */.jr)(RAFT, (0,signal/* expectedGap */.Jz)(`the raft snapshot of ${raftUnknown.join(', ')} could not be read`))],
+		: [
+			(0,rule/* uncheckedPart */._D)(RAFT, (0,signal/* unavailable */.hU)(`the raft snapshot of ${membersWithUnreadRaft.join(', ')} could not be read`)),
+		],
 });
 const membershipProblems = (answers, expected) => {
 	if (!answers.members.ok)
@@ -9776,7 +9811,7 @@ const disconnectedMembers = (links, { state, members }) => {
 const PEER_LINKS = (0,rule/* clusterRule */.pR)({
 	...LINKS,
 	title: 'Every member is connected to every other one',
-	signal: ({ links }) => links && (0,signal/* knownSignal */.GK)(links),
+	reading: ({ links }) => links && (0,signal/* readingOf */.MU)(links),
 	evaluate: (links, input) => {
 		const disconnected = disconnectedMembers(links, input);
 		const others = links.filter(({ memberId }) => !disconnected.some(({ id }) => id === memberId));
@@ -9795,16 +9830,16 @@ const PEER_LINKS = (0,rule/* clusterRule */.pR)({
 			})),
 		].map((finding) => ({ kind: 'peer-link', severity: 'warning', ...finding }));
 	},
-	gaps: (links, { members }) => {
+	uncheckedParts: (links, { members }) => {
 		if (links.length === 1)
 			return [];
 		const uncheckedNames = links
 			.map(({ name }) => name)
 			.filter((name) => !members.some((one) => one.name === name));
 		return [
-			...(0,rule/* memberGaps */.m$)(LINKS, members, members.map(({ metrics }) => metrics)),
+			...(0,rule/* uncheckedMembers */.cm)(LINKS, members, members.map(({ metrics }) => metrics)),
 			...(uncheckedNames.length > 0
-				? [(0,rule/* ruleGap */.jr)(LINKS, (0,signal/* expectedGap */.Jz)(`endpoints has no URL of ${uncheckedNames.join(', ')}`))]
+				? [(0,rule/* uncheckedPart */._D)(LINKS, (0,signal/* unavailable */.hU)(`endpoints has no URL of ${uncheckedNames.join(', ')}`))]
 				: []),
 		];
 	},
@@ -9817,24 +9852,22 @@ const explainLostLeader = (failed, { members, answers }) => {
 		const status = answers?.endpoints[members.findIndex((one) => one.name === name)]?.status;
 		return status?.ok && status.value.leader === '';
 	});
-	return leaderless.length > 0 ? { explains: { kinds: ['down', 'leader'], members: leaderless } } : {};
+	return leaderless.length > 0 ? { rootCauseOf: { kinds: ['down', 'leader'], members: leaderless } } : {};
 };
 const NEW_PEER_CONNECTIONS = (0,rule/* clusterRule */.pR)({
 	...NEW_LINKS,
 	title: 'Every peer port accepts new TCP connections',
-	signal: ({ links, peerPorts, from }) => {
+	reading: ({ links, peerPorts, from }) => {
 		if (links === undefined || links.length === 1)
 			return undefined;
 		if (from !== 'hosts')
-			return (0,rule/* gapWithoutRoot */.FE)(from);
+			return (0,rule/* unavailableWithoutRoot */.Hi)(from);
 		if (peerPorts === undefined)
 			return undefined;
 		// `PEER_LINKS` already reports that link, with the same kind and member.
 		if ((0,peer_links/* deadLinks */.GK)(links).length > 0)
-			return (0,signal/* expectedGap */.Jz)('a connection between members is already missing');
-		return peerPorts.length > 0
-			? (0,signal/* knownSignal */.GK)(peerPorts)
-			: (0,signal/* expectedGap */.Jz)('there is no other host to connect from');
+			return (0,signal/* unavailable */.hU)('a connection between members is already missing');
+		return peerPorts.length > 0 ? (0,signal/* readingOf */.MU)(peerPorts) : (0,signal/* unavailable */.hU)('there is no other host to connect from');
 	},
 	evaluate: (attempts, input) => (0,group_by/* groupBy */.$)(attempts.filter(({ result }) => result === 'failed'), ({ from }) => from).map((failed) => ({
 		kind: 'peer-link',
@@ -9845,7 +9878,7 @@ const NEW_PEER_CONNECTIONS = (0,rule/* clusterRule */.pR)({
 		next: 'do not restart any member yet; check the firewalls and routes to the peer port, and that the names in the peer URLs resolve',
 		...explainLostLeader(failed, input),
 	})),
-	gaps: (attempts) => [...new Set(attempts.flatMap(({ result, reason }) => (result === 'untested' ? reason : [])))].map((reason) => (0,rule/* ruleGap */.jr)(NEW_LINKS, (0,signal/* expectedGap */.Jz)(reason))),
+	uncheckedParts: (attempts) => [...new Set(attempts.flatMap(({ result, reason }) => (result === 'untested' ? reason : [])))].map((reason) => (0,rule/* uncheckedPart */._D)(NEW_LINKS, (0,signal/* unavailable */.hU)(reason))),
 });
 
 // EXTERNAL MODULE: ./src/health/rules/requests.ts
@@ -9861,17 +9894,17 @@ var status_divergence = __webpack_require__(78663);
 
 
 const DATA = { kind: 'data', subject: 'whether the members hold the same data' };
-const DENIED = (0,signal/* expectedGap */.Jz)('etcd denies their hashes to a user without the role root');
+const DENIED = (0,signal/* unavailable */.hU)('etcd denies their hashes to a user without the role root');
 const SAME_DATA = (0,rule/* clusterRule */.pR)({
 	...DATA,
 	title: 'The members hold the same data',
-	signal: ({ answers, data, state }) => {
+	reading: ({ answers, data, state }) => {
 		if (!answers)
-			return rule/* NOT_AT_METRICS_PORT */._z;
+			return rule/* UNAVAILABLE_AT_METRICS_PORT */.Z;
 		if (data === undefined)
 			return undefined;
 		if (data.unknown === undefined)
-			return (0,signal/* knownSignal */.GK)(data);
+			return (0,signal/* readingOf */.MU)(data);
 		// A single voter has nothing to differ from.
 		if ((0,status_answers/* countVoters */.Tu)(state.members) === 1)
 			return undefined;
@@ -9880,7 +9913,7 @@ const SAME_DATA = (0,rule/* clusterRule */.pR)({
 		return { ok: false, reason: data.unknown, isUnexpected: data.isUnexpected === true };
 	},
 	evaluate: ({ divergence }) => (0,rule/* clusterErrors */.mT)('data', divergence ? [`${status_divergence/* DIVERGED */.TL}: ${(0,status_divergence/* describeDivergence */.SB)(divergence)}`] : [], status_divergence/* DIVERGED_STEP */.oJ),
-	gaps: ({ matching }, input) => (matching ? reasonsForPartialComparison(matching, input) : []).map((reason) => (0,rule/* ruleGap */.jr)(DATA, (0,signal/* expectedGap */.Jz)(reason))),
+	uncheckedParts: ({ matching }, input) => (matching ? reasonsForPartialComparison(matching, input) : []).map((reason) => (0,rule/* uncheckedPart */._D)(DATA, (0,signal/* unavailable */.hU)(reason))),
 });
 const reasonsForPartialComparison = (matching, { state, from }) => {
 	const hashed = state.endpoints.filter(({ name, endpoint }) => matching.includes(name) || matching.includes(endpoint));
@@ -9908,20 +9941,20 @@ const SERVICE_RUNNING = (0,rule/* memberRule */.Rc)({
 	kind: 'stopped',
 	title: 'No member is down because its service has stopped',
 	subject: 'service states',
-	signal: (member) => (0,host_signals/* hostSignal */.B)(member, 'service'),
+	reading: (member) => (0,host_signals/* hostReading */.Z)(member, 'service'),
 	evaluate: (members, input) => [
 		...members
-			.filter(({ health, signal }) => health.down &&
-			(signal.activeState === 'inactive' || (0,service_state/* hasCrashed */.rk)(signal) || isStuckStarting(signal, input)))
-			.map(({ name, signal: service }) => ({
+			.filter(({ health, reading }) => health.down &&
+			(reading.activeState === 'inactive' || (0,service_state/* hasCrashed */.rk)(reading) || isStuckStarting(reading, input)))
+			.map(({ name, reading: service }) => ({
 			severity: 'error',
 			members: [name],
 			cause: stoppedCause(name, service),
 			...((0,failure/* nextStepOf */.Vt)(input.unfinishedRestore ?? {}) ?? stoppedAdvice(name, service, input)),
-			explains: ranking/* OUTAGE */.c,
+			rootCauseOf: ranking/* OUTAGE_SYMPTOMS */.N,
 		})),
 		// A restore or a rebuild runs a temporary etcd outside the unit.
-		...(input.otherRun || input.unfinishedRestore ? [] : members).flatMap(({ name, health, signal }) => health.down ? [] : outsideProcessWarnings(name, signal)),
+		...(input.lockHolder || input.unfinishedRestore ? [] : members).flatMap(({ name, health, reading }) => health.down ? [] : outsideProcessWarnings(name, reading)),
 	],
 });
 const outsideProcessWarnings = (member, { name, activeState, outsidePid }) => outsidePid === undefined || activeState === 'active'
@@ -9934,7 +9967,7 @@ const outsideProcessWarnings = (member, { name, activeState, outsidePid }) => ou
 			evidence: `process ${outsidePid} has the member's database open`,
 			next: `${(0,advised_command/* shell */.vf) `systemctl status ${outsidePid}`} on ${member} shows what started it; while the other members are healthy, stop that process and run ${(0,advised_command/* shell */.vf) `systemctl restart ${name}`} there`,
 			nextRun: null,
-			explains: { kinds: ['restarts'] },
+			rootCauseOf: { kinds: ['restarts'] },
 		},
 	];
 const isStuckStarting = ({ activeState }, { members }) => activeState === 'activating' && members.some(({ health }) => health.healthy);
@@ -9986,10 +10019,10 @@ const NO_RECENT_RESTARTS = (0,rule/* memberRule */.Rc)({
 	kind: 'restarts',
 	title: 'No member has crashed recently',
 	subject: 'automatic restarts',
-	signal: (member) => (0,host_signals/* hostSignal */.B)(member, 'restarts'),
+	reading: (member) => (0,host_signals/* hostReading */.Z)(member, 'restarts'),
 	evaluate: (members) => members
-		.filter(({ signal }) => signal.recent > 0)
-		.map(({ name, health, signal: { service, recent } }) => {
+		.filter(({ reading }) => reading.recent > 0)
+		.map(({ name, health, reading: { service, recent } }) => {
 		const { lastExit } = service;
 		const journals = `${(0,advised_command/* shell */.vf) `journalctl -u ${service.name}`}${lastExit.ended.includes('SIGKILL') ? ` (and ${(0,advised_command/* shell */.vf) `journalctl -k`} for the OOM killer)` : ''}`;
 		return {
@@ -10003,7 +10036,7 @@ const NO_RECENT_RESTARTS = (0,rule/* memberRule */.Rc)({
 			...(health.down &&
 				!(0,service_state/* hasCrashed */.rk)(service) &&
 				health.memberId === '' && {
-				explains: ranking/* OUTAGE */.c,
+				rootCauseOf: ranking/* OUTAGE_SYMPTOMS */.N,
 				next: `check ${journals} on ${name}; if its data is lost, the plan operation shows how to recover`,
 				nextRun: (0,failure/* advisedRun */.oF)('plan'),
 			}),
@@ -10014,8 +10047,8 @@ const STARTS_AT_BOOT = (0,rule/* memberRule */.Rc)({
 	kind: 'boot',
 	title: 'Every unit is enabled, and has the files that it needs to start',
 	subject: 'start at boot',
-	signal: (member) => (0,host_signals/* hostSignal */.B)(member, 'boot'),
-	evaluate: (members) => members.flatMap(({ name, health, signal: { service, missing, unwritable, unreadable, shadowed } }) => {
+	reading: (member) => (0,host_signals/* hostReading */.Z)(member, 'boot'),
+	evaluate: (members) => members.flatMap(({ name, health, reading: { service, missing, unwritable, unreadable, shadowed } }) => {
 		// The rule `stopped` already reports a missing or masked unit that is not running.
 		if (['not-found', 'masked'].includes(service.loadState) && service.mainPid === 0)
 			return [];
@@ -10046,7 +10079,7 @@ const STARTS_AT_BOOT = (0,rule/* memberRule */.Rc)({
 			...(health.down &&
 				unreadable.length > 0 && {
 				cause: `etcd on ${name} has lost access to its files`,
-				explains: { kinds: ['tls', 'peer-link'] },
+				rootCauseOf: { kinds: ['tls', 'peer-link'] },
 			}),
 		};
 	}),
@@ -10102,7 +10135,7 @@ var addresses = __webpack_require__(52718);
 
 
 
-const sharedWarnings = (members) => (0,group_by/* groupBy */.$)(members.flatMap(({ name, signal }) => signal.map((risk) => ({ name, risk }))), ({ risk }) => risk).map((group) => {
+const sharedWarnings = (members) => (0,group_by/* groupBy */.$)(members.flatMap(({ name, reading }) => reading.map((risk) => ({ name, risk }))), ({ risk }) => risk).map((group) => {
 	const names = group.map(({ name }) => name);
 	return { severity: 'warning', members: names, cause: `${names.join(', ')}: ${group[0].risk}`, next: '' };
 });
@@ -10110,14 +10143,14 @@ const SAFE_SETTINGS = (0,rule/* memberRule */.Rc)({
 	kind: 'settings',
 	title: 'No setting is known to be broken or to endanger the data',
 	subject: 'insecure or risky settings of the members',
-	signal: ({ settingRisks }) => settingRisks,
+	reading: ({ settingRisks }) => settingRisks,
 	evaluate: sharedWarnings,
 });
 const SETTING_ADVICE = (0,rule/* memberRule */.Rc)({
 	kind: 'settings',
 	title: 'No setting weakens a member',
 	subject: 'weak settings',
-	signal: ({ settingAdvice }) => (settingAdvice?.length ? (0,signal/* knownSignal */.GK)(settingAdvice) : undefined),
+	reading: ({ settingAdvice }) => (settingAdvice?.length ? (0,signal/* readingOf */.MU)(settingAdvice) : undefined),
 	evaluate: (members) => sharedWarnings(members).map((finding) => ({ ...finding, isAdvice: true })),
 });
 const isLoopbackUrl = (url) => (0,addresses/* isLoopbackAddress */.Ow)((0,cluster_member/* bareHost */.n0)((0,cluster_member/* urlHostname */.ry)(url)));
@@ -10125,12 +10158,12 @@ const ADVERTISES_OWN_ADDRESS = (0,rule/* clusterRule */.pR)({
 	kind: 'settings',
 	title: 'No member advertises only a loopback URL',
 	subject: 'the advertised client URLs',
-	signal: ({ ports, state }) => {
-		if (ports)
-			return rule/* NOT_AT_METRICS_PORT */._z;
+	reading: ({ metricsAnswers, state }) => {
+		if (metricsAnswers)
+			return rule/* UNAVAILABLE_AT_METRICS_PORT */.Z;
 		return state.members.length > 0
-			? (0,signal/* knownSignal */.GK)(state.members)
-			: (0,signal/* expectedGap */.Jz)('no member returns the member list');
+			? (0,signal/* readingOf */.MU)(state.members)
+			: (0,signal/* unavailable */.hU)('no member returns the member list');
 	},
 	evaluate: (listed, { members }) => members.flatMap(({ name, health: { memberId, endpoint } }) => {
 		const urls = listed.find(({ id }) => id === memberId)?.clientUrls ?? [];
@@ -10149,7 +10182,7 @@ const ADVERTISES_TLS = (0,rule/* clusterRule */.pR)({
 	kind: 'no-tls',
 	title: 'Every advertised client URL uses TLS',
 	subject: 'the advertised client URLs',
-	signal: ({ knowsListeners, state }) => knowsListeners || state.members.length === 0 ? undefined : (0,signal/* knownSignal */.GK)(state.members),
+	reading: ({ hasListenerSettings, state }) => hasListenerSettings || state.members.length === 0 ? undefined : (0,signal/* readingOf */.MU)(state.members),
 	evaluate: (listed, { state, members }) => listed.flatMap(({ id, name, clientUrls }) => {
 		const urls = clientUrls.filter((url) => url.startsWith('http://'));
 		if (urls.length === 0)
@@ -10183,16 +10216,16 @@ const CLUSTER_VERSION = (0,rule/* clusterRule */.pR)({
 	kind: 'cluster-version',
 	title: 'No minor upgrade or downgrade is unfinished',
 	subject: 'the cluster version',
-	signal: ({ state, changesRelease }) => {
+	reading: ({ state, mayHaveChangedVersion }) => {
 		const minors = new Set(state.endpoints.flatMap(({ version }) => (version === '' ? [] : (0,cluster_version/* minorOf */.Hs)(version))));
 		const isSettled = minors.size === 1 && state.heldAt === undefined;
 		if (isSettled || state.downgradeTo !== undefined)
-			return (0,signal/* knownSignal */.GK)(state);
-		if (changesRelease)
+			return (0,signal/* readingOf */.MU)(state);
+		if (mayHaveChangedVersion)
 			return undefined;
 		if (state.heldAt !== undefined)
-			return (0,signal/* knownSignal */.GK)(state);
-		return (0,signal/* expectedGap */.Jz)(minors.size === 0
+			return (0,signal/* readingOf */.MU)(state);
+		return (0,signal/* unavailable */.hU)(minors.size === 0
 			? 'no member reports its release'
 			: 'the members run different minor releases, and none reports that version');
 	},
@@ -10213,7 +10246,7 @@ const NO_UNFINISHED_RESTORE = (0,rule/* clusterRule */.pR)({
 	kind: 'restore-unfinished',
 	title: 'No restore is unfinished',
 	subject: 'unfinished restores',
-	signal: ({ unfinishedRestore }) => unfinishedRestore && (0,signal/* knownSignal */.GK)(unfinishedRestore),
+	reading: ({ unfinishedRestore }) => unfinishedRestore && (0,signal/* readingOf */.MU)(unfinishedRestore),
 	evaluate: ({ why, next, nextRun }) => [
 		{ kind: 'restore-unfinished', severity: 'warning', members: [], cause: why, next, nextRun },
 	],
@@ -10327,16 +10360,16 @@ const uncheckedWarnings = (gaps, errors) => {
 
 const evaluateHealth = (signals) => {
 	const input = toRuleInput(signals);
-	const { answers, expected, data, atOdds = [], state } = input;
+	const { answers, expected, data, raftMismatches = [], state } = input;
 	const results = HEALTH_RULES.flatMap(({ check, ...rule }) => {
 		const evaluation = check(input);
 		return evaluation ? { ...rule, ...evaluation } : [];
 	});
 	// A permanent alert would hide new alerts, so advice about the cluster's setup is only a note.
-	const isNote = ({ isAdvice }) => isAdvice === true && !input.reportsPast;
+	const isNote = ({ isAdvice }) => isAdvice === true && !input.isDiagnosis;
 	const allFindings = results.flatMap((result) => result.findings);
 	const unranked = allFindings.filter((finding) => !isNote(finding));
-	const gaps = results.flatMap((result) => result.gaps);
+	const gaps = results.flatMap((result) => result.uncheckedParts);
 	const findings = (0,ranking/* rankFindings */.J)([...unranked, ...uncheckedWarnings(gaps, unranked.filter(health_finding/* isError */.bJ))]);
 	const errors = findings.filter(health_finding/* isError */.bJ);
 	const unchecked = gaps.map(({ unexpected, ...gap }) => unexpected ? { ...gap, isUnexpected: true } : gap);
@@ -10362,12 +10395,14 @@ const evaluateHealth = (signals) => {
 		...(notes.length > 0 && { notes }),
 		...(unchecked.length > 0 && { unchecked }),
 		...(data?.divergence && { divergence: data.divergence }),
-		...(atOdds.length > 0 && { atOdds }),
+		...(raftMismatches.length > 0 && { atOdds: raftMismatches }),
 	};
 };
 const toRuleInput = (signals) => {
-	const probed = signals.answers ? (0,health_state/* stateFromAnswers */.dQ)(signals.answers) : (0,metrics_port/* stateFromMetricsPorts */.R0)(signals.ports);
-	const endpoints = probed.endpoints.map((health, index) => (0,latency/* withLatency */.bv)(health, signals.reads?.[index], signals.answers ? 'etcdctl' : 'request'));
+	const probed = signals.answers
+		? (0,health_state/* stateFromAnswers */.dQ)(signals.answers)
+		: (0,metrics_port/* stateFromMetricsPorts */.R0)(signals.metricsAnswers);
+	const endpoints = probed.endpoints.map((health, index) => (0,latency/* withLatency */.bv)(health, signals.readLatencies?.[index], signals.answers ? 'etcdctl' : 'request'));
 	const state = { ...probed, endpoints };
 	const members = state.endpoints.map((health, index) => ({
 		...signals.members?.[index],
@@ -10376,14 +10411,14 @@ const toRuleInput = (signals) => {
 	}));
 	return { ...signals, state, members };
 };
-const ruleOutcome = (kind, { findings, gaps }) => {
+const ruleOutcome = (kind, { findings, uncheckedParts }) => {
 	if (findings.some(health_finding/* isError */.bJ))
 		return 'error';
 	if (findings.length > 0)
 		return 'warning';
-	return gaps.some((gap) => gap.kind === kind) ? 'not checked' : 'passed';
+	return uncheckedParts.some((gap) => gap.kind === kind) ? 'not checked' : 'passed';
 };
-const evaluateAnswers = (answers, expected) => evaluateHealth({ answers, expected, from: expected.members ? 'hosts' : 'endpoints', atOdds: [] });
+const evaluateAnswers = (answers, expected) => evaluateHealth({ answers, expected, from: expected.members ? 'hosts' : 'endpoints', raftMismatches: [] });
 const withSkippedChecks = (verdict, texts = []) => {
 	const skipped = texts.map((text) => ({ kind: 'during-run', text }));
 	return skipped.length === 0
@@ -10409,7 +10444,7 @@ const memberCause = (subject, predicate) => ({
 	subject,
 });
 const withoutUnreportedFields = (finding) => {
-	const { nextRun, fixFirst, nextInDiagnosis, subject, symptom, alarm, isAdvice, explains, ...reported } = finding;
+	const { nextRun, fixFirst, nextInDiagnosis, subject, symptom, alarm, isAdvice, rootCauseOf, ...reported } = finding;
 	return reported;
 };
 const isError = ({ severity }) => severity === 'error';
@@ -10440,11 +10475,11 @@ const cliCommand = ({ clusterName }, subcommand, args) => (0,_advised_command_js
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B: function() { return /* binding */ hostSignal; },
-/* harmony export */   O: function() { return /* binding */ RECENT_RESTART_MINUTES; }
+/* harmony export */   O: function() { return /* binding */ RECENT_RESTART_MINUTES; },
+/* harmony export */   Z: function() { return /* binding */ hostReading; }
 /* harmony export */ });
 const RECENT_RESTART_MINUTES = 60;
-const hostSignal = ({ host }, name) => (host?.ok ? host.value[name] : host);
+const hostReading = ({ host }, name) => (host?.ok ? host.value[name] : host);
 
 
 /***/ }),
@@ -10498,13 +10533,13 @@ const exportedLatency = ({ healthy, tookMs, latencyMs = tookMs, latencyMethod, }
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Ke: function() { return /* binding */ mustInaccessibleBeDown; },
 /* harmony export */   R0: function() { return /* binding */ stateFromMetricsPorts; },
 /* harmony export */   WM: function() { return /* binding */ NO_FORWARDING; },
 /* harmony export */   XB: function() { return /* binding */ METRICS_PORT_CLOSED; },
 /* harmony export */   hv: function() { return /* binding */ NO_METRICS_PORTS; },
 /* harmony export */   jm: function() { return /* binding */ isPortInaccessible; },
-/* harmony export */   tC: function() { return /* binding */ NO_SESSION; },
-/* harmony export */   uW: function() { return /* binding */ areInaccessibleDown; }
+/* harmony export */   tC: function() { return /* binding */ NO_SESSION; }
 /* harmony export */ });
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(98898);
 
@@ -10512,7 +10547,7 @@ const NO_FORWARDING = 'sshd does not let this login forward to the metrics port'
 const NO_SESSION = 'its host cannot be reached over SSH';
 const NO_METRICS_PORTS = 'nothing listens there, nor on any other host';
 const isPortInaccessible = (error) => [NO_FORWARDING, NO_SESSION, NO_METRICS_PORTS].includes(error);
-const areInaccessibleDown = (members) => {
+const mustInaccessibleBeDown = (members) => {
 	const reports = members.flatMap(({ report }) => (report.ok ? report.value : []));
 	const ids = reports.map(({ memberId }) => memberId);
 	return reports.length > 0 && reports.every(({ peers }) => peers.every((id) => ids.includes(id)));
@@ -10573,7 +10608,7 @@ const endpointFromMetrics = ({ name, endpoint, report, check }) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   XC: function() { return /* binding */ combinedFinding; },
 /* harmony export */   bR: function() { return /* binding */ SPAN_TEXT; },
-/* harmony export */   bm: function() { return /* binding */ isFrequent; },
+/* harmony export */   fZ: function() { return /* binding */ occursAtLeastEvery; },
 /* harmony export */   gx: function() { return /* binding */ metricsRule; },
 /* harmony export */   kg: function() { return /* binding */ MINUTE_MS; }
 /* harmony export */ });
@@ -10581,8 +10616,8 @@ const endpointFromMetrics = ({ name, endpoint, report, check }) => {
 
 const SPAN_TEXT = { window: 'just now', sinceStart: 'since its start' };
 const MINUTE_MS = 60_000;
-const metricsRule = (rule) => (0,_rule_js__WEBPACK_IMPORTED_MODULE_0__/* .memberRule */ .Rc)({ ...rule, signal: ({ metrics }) => metrics });
-const isFrequent = (events, { speed }, everyMs) => events >= Math.max(1, speed.uptimeMs / everyMs);
+const metricsRule = (rule) => (0,_rule_js__WEBPACK_IMPORTED_MODULE_0__/* .memberRule */ .Rc)({ ...rule, reading: ({ metrics }) => metrics });
+const occursAtLeastEvery = (events, { speed }, everyMs) => events >= Math.max(1, speed.uptimeMs / everyMs);
 const combinedFinding = (members, evidenceOf, describe) => {
 	const affected = members.filter(evidenceOf);
 	if (affected.length === 0)
@@ -10605,9 +10640,9 @@ const combinedFinding = (members, evidenceOf, describe) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   J: function() { return /* binding */ rankFindings; },
-/* harmony export */   c: function() { return /* binding */ OUTAGE; }
+/* harmony export */   N: function() { return /* binding */ OUTAGE_SYMPTOMS; }
 /* harmony export */ });
-const OUTAGE = {
+const OUTAGE_SYMPTOMS = {
 	kinds: [
 		'down',
 		'tls',
@@ -10621,9 +10656,9 @@ const OUTAGE = {
 	],
 };
 const explains = (cause, symptom) => {
-	if (cause === symptom || !cause.explains?.kinds.includes(symptom.kind))
+	if (cause === symptom || !cause.rootCauseOf?.kinds.includes(symptom.kind))
 		return false;
-	const { members = cause.members } = cause.explains;
+	const { members = cause.members } = cause.rootCauseOf;
 	return (members.length === 0 ||
 		(symptom.members.length > 0 && symptom.members.every((member) => members.includes(member))));
 };
@@ -10637,7 +10672,7 @@ const rankFindings = (all) => {
 		const root = causeChain(finding)[0];
 		if (root !== finding)
 			return asSymptomOf(root, finding);
-		const isRootCause = finding.explains !== undefined &&
+		const isRootCause = finding.rootCauseOf !== undefined &&
 			distinct.some((one) => one.severity === 'error' && (one === finding || explains(finding, one)));
 		return isRootCause ? { ...finding, isRootCause } : finding;
 	});
@@ -10651,12 +10686,12 @@ const asSymptomOf = ({ kind, next, nextRun, fixFirst, nextInDiagnosis }, symptom
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   FE: function() { return /* binding */ gapWithoutRoot; },
+/* harmony export */   Hi: function() { return /* binding */ unavailableWithoutRoot; },
+/* harmony export */   R9: function() { return /* binding */ unavailableIfNoneAnswers; },
 /* harmony export */   Rc: function() { return /* binding */ memberRule; },
-/* harmony export */   _z: function() { return /* binding */ NOT_AT_METRICS_PORT; },
-/* harmony export */   dW: function() { return /* binding */ gapIfNoneAnswers; },
-/* harmony export */   jr: function() { return /* binding */ ruleGap; },
-/* harmony export */   m$: function() { return /* binding */ memberGaps; },
+/* harmony export */   Z: function() { return /* binding */ UNAVAILABLE_AT_METRICS_PORT; },
+/* harmony export */   _D: function() { return /* binding */ uncheckedPart; },
+/* harmony export */   cm: function() { return /* binding */ uncheckedMembers; },
 /* harmony export */   mT: function() { return /* binding */ clusterErrors; },
 /* harmony export */   pR: function() { return /* binding */ clusterRule; }
 /* harmony export */ });
@@ -10668,15 +10703,15 @@ const clusterRule = (rule) => ({
 	kind: rule.kind,
 	title: rule.title,
 	check: (input) => {
-		const signal = rule.signal(input);
+		const signal = rule.reading(input);
 		if (signal === undefined)
 			return undefined;
 		if (!signal.ok)
-			return { findings: [], gaps: [ruleGap(rule, signal)] };
+			return { findings: [], uncheckedParts: [uncheckedPart(rule, signal)] };
 		return {
-			title: rule.narrowerTitles?.[input.from] ?? rule.title,
+			title: rule.titleBySource?.[input.from] ?? rule.title,
 			findings: rule.evaluate(signal.value, input),
-			gaps: rule.gaps?.(signal.value, input) ?? [],
+			uncheckedParts: rule.uncheckedParts?.(signal.value, input) ?? [],
 		};
 	},
 });
@@ -10684,31 +10719,31 @@ const memberRule = (rule) => ({
 	kind: rule.kind,
 	title: rule.title,
 	check: (input) => {
-		const signals = input.members.map((member) => rule.signal(member, input));
+		const signals = input.members.map((member) => rule.reading(member, input));
 		if (signals.every((signal) => signal === undefined))
 			return undefined;
 		const read = input.members.flatMap((member, index) => {
 			const signal = signals[index];
-			return signal?.ok ? { ...member, signal: signal.value } : [];
+			return signal?.ok ? { ...member, reading: signal.value } : [];
 		});
 		return {
-			title: rule.narrowerTitles?.[input.from] ?? rule.title,
+			title: rule.titleBySource?.[input.from] ?? rule.title,
 			findings: rule.evaluate(read, input).map((finding) => ({ kind: rule.kind, ...finding })),
-			gaps: memberGaps(rule, input.members, signals),
+			uncheckedParts: uncheckedMembers(rule, input.members, signals),
 		};
 	},
 });
-const ruleGap = ({ kind, subject }, gap, { members = [], where = '' } = {}) => {
+const uncheckedPart = ({ kind, subject }, gap, { members = [], where = '' } = {}) => {
 	const reason = `${where}${gap.reason}`;
 	const unexpected = gap.isUnexpected && { unexpected: { members, reason: gap.reason } };
 	return { kind, text: `${subject} (${reason})`, subject, reason, ...unexpected };
 };
-const memberGaps = (rule, all, signals) => {
+const uncheckedMembers = (rule, all, signals) => {
 	const unread = signals.flatMap((gap, index) => (gap?.ok === false ? { member: all[index], gap } : []));
 	return (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_0__/* .groupBy */ .$)(unread, ({ gap }) => gap.reason).map((group) => {
 		const members = group.map(({ member }) => member);
 		const where = members.length < all.length ? `on ${members.map(({ name }) => name).join(', ')}, ` : '';
-		return ruleGap(rule, group[0].gap, { members, where });
+		return uncheckedPart(rule, group[0].gap, { members, where });
 	});
 };
 const clusterErrors = (kind, causes, step) => causes.map((cause) => ({
@@ -10718,10 +10753,10 @@ const clusterErrors = (kind, causes, step) => causes.map((cause) => ({
 	...(typeof cause === 'string' ? { cause } : cause),
 	...step,
 }));
-const gapWithoutRoot = (from) => (0,_signal_js__WEBPACK_IMPORTED_MODULE_1__/* .expectedGap */ .Jz)(from === 'metrics' ? 'this needs root' : 'this needs a login to the hosts');
-const NOT_AT_METRICS_PORT = (0,_signal_js__WEBPACK_IMPORTED_MODULE_1__/* .expectedGap */ .Jz)('this needs root or endpoints');
-const gapIfNoneAnswers = ({ state }) => state.endpoints.every(({ memberId }) => memberId === '')
-	? (0,_signal_js__WEBPACK_IMPORTED_MODULE_1__/* .expectedGap */ .Jz)('no member reports its status')
+const unavailableWithoutRoot = (from) => (0,_signal_js__WEBPACK_IMPORTED_MODULE_1__/* .unavailable */ .hU)(from === 'metrics' ? 'this needs root' : 'this needs a login to the hosts');
+const UNAVAILABLE_AT_METRICS_PORT = (0,_signal_js__WEBPACK_IMPORTED_MODULE_1__/* .unavailable */ .hU)('this needs root or endpoints');
+const unavailableIfNoneAnswers = ({ state }) => state.endpoints.every(({ memberId }) => memberId === '')
+	? (0,_signal_js__WEBPACK_IMPORTED_MODULE_1__/* .unavailable */ .hU)('no member reports its status')
 	: undefined;
 
 
@@ -10731,7 +10766,7 @@ const gapIfNoneAnswers = ({ state }) => state.endpoints.every(({ memberId }) => 
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   F4: function() { return /* binding */ smallQuotas; },
+/* harmony export */   Ie: function() { return /* binding */ findUndersizedQuotas; },
 /* harmony export */   J$: function() { return /* binding */ FEW_FREE_PAGES; },
 /* harmony export */   T4: function() { return /* binding */ isLargeShare; },
 /* harmony export */   cZ: function() { return /* binding */ ROOM_IN_DATABASE; },
@@ -10755,9 +10790,9 @@ const databaseSizes = (member, { members, answers }) => {
 	const measured = metrics?.ok ? metrics.value : undefined;
 	const { dbSize = health.dbSize, dbSizeInUse } = (status?.ok ? status.value : measured) ?? {};
 	if (dbSize === 0)
-		return metrics?.ok === false ? metrics : (0,_signal_js__WEBPACK_IMPORTED_MODULE_4__/* .expectedGap */ .Jz)('etcd does not report the size');
+		return metrics?.ok === false ? metrics : (0,_signal_js__WEBPACK_IMPORTED_MODULE_4__/* .unavailable */ .hU)('etcd does not report the size');
 	const quota = health.dbSizeQuota ?? measured?.quota ?? member.quota;
-	return (0,_signal_js__WEBPACK_IMPORTED_MODULE_4__/* .knownSignal */ .GK)({ dbSize, quota, freeBytes: dbSize - (dbSizeInUse || dbSize) });
+	return (0,_signal_js__WEBPACK_IMPORTED_MODULE_4__/* .readingOf */ .MU)({ dbSize, quota, freeBytes: dbSize - (dbSizeInUse || dbSize) });
 };
 const sizeAndQuota = (member, input) => {
 	const sizes = databaseSizes(member, input);
@@ -10765,10 +10800,10 @@ const sizeAndQuota = (member, input) => {
 		return member.metrics || member.quota !== undefined ? sizes : undefined;
 	const { dbSize, quota } = sizes.value;
 	if (quota !== undefined)
-		return (0,_signal_js__WEBPACK_IMPORTED_MODULE_4__/* .knownSignal */ .GK)({ dbSize, quota });
+		return (0,_signal_js__WEBPACK_IMPORTED_MODULE_4__/* .readingOf */ .MU)({ dbSize, quota });
 	return member.metrics?.ok === false ? member.metrics : undefined;
 };
-const smallQuotas = (input) => {
+const findUndersizedQuotas = (input) => {
 	const all = input.members.flatMap((member) => {
 		const sizes = sizeAndQuota(member, input);
 		return sizes?.ok ? { name: member.name, ...sizes.value } : [];
@@ -10782,8 +10817,8 @@ const ROOM_IN_DATABASE = (0,_rule_js__WEBPACK_IMPORTED_MODULE_3__/* .memberRule 
 	kind: 'database-full',
 	title: 'Every database is below 80 % of its quota',
 	subject: 'the database quota',
-	signal: sizeAndQuota,
-	evaluate: (members, input) => members.flatMap(({ name, signal: { dbSize, quota } }) => {
+	reading: sizeAndQuota,
+	evaluate: (members, input) => members.flatMap(({ name, reading: { dbSize, quota } }) => {
 		if (!(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .isNearQuota */ .Bw)(dbSize, quota) || hasSpaceAlarm(input))
 			return [];
 		const percent = Math.floor((100 * dbSize) / quota);
@@ -10806,9 +10841,9 @@ const FEW_FREE_PAGES = (0,_rule_js__WEBPACK_IMPORTED_MODULE_3__/* .memberRule */
 	kind: 'free-pages',
 	title: 'No database needs defragmentation',
 	subject: 'fragmentation',
-	signal: (member, input) => member.metrics && databaseSizes(member, input),
+	reading: (member, input) => member.metrics && databaseSizes(member, input),
 	evaluate: (members, input) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_2__/* .combinedFinding */ .XC)(members
-		.map(({ name, signal }) => ({ name, ...signal }))
+		.map(({ name, reading }) => ({ name, ...reading }))
 		.filter((sizes) => sizes.freeBytes > MIB && isLargeShare(sizes.freeBytes, sizes)), ({ freeBytes, dbSize }) => `${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .shortSize */ .Q$)(freeBytes)} of ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .shortSize */ .Q$)(dbSize)} are free`, (names, affected) => {
 		const meetsDefaultThreshold = affected.every(({ freeBytes, dbSize }) => freeBytes >= Math.max(100 * MIB, 0.4 * dbSize));
 		return {
@@ -10941,26 +10976,26 @@ const logGap = ({ journal, settings = [] }) => {
 	const { since, loggedSince } = journal.value;
 	const outputs = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)(settings, 'log-outputs') || 'default';
 	if (loggedSince === undefined || !/\b(?:default|stderr|stdout|systemd\/journal)\b/.test(outputs))
-		return (0,_signal_js__WEBPACK_IMPORTED_MODULE_6__/* .expectedGap */ .Jz)('etcd does not log to the journal');
+		return (0,_signal_js__WEBPACK_IMPORTED_MODULE_6__/* .unavailable */ .hU)('etcd does not log to the journal');
 	if (!['info', 'debug'].includes((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)(settings, 'log-level') || 'info'))
-		return (0,_signal_js__WEBPACK_IMPORTED_MODULE_6__/* .expectedGap */ .Jz)('etcd logs them only with --log-level=info');
+		return (0,_signal_js__WEBPACK_IMPORTED_MODULE_6__/* .unavailable */ .hU)('etcd logs them only with --log-level=info');
 	return loggedSince > since && !(0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .isNewMember */ .jo)(journal.value)
-		? (0,_signal_js__WEBPACK_IMPORTED_MODULE_6__/* .expectedGap */ .Jz)(`etcd's log was read only back to ${timeOfDay(loggedSince)}`)
+		? (0,_signal_js__WEBPACK_IMPORTED_MODULE_6__/* .unavailable */ .hU)(`etcd's log was read only back to ${timeOfDay(loggedSince)}`)
 		: undefined;
 };
 const SUBJECT = { kind: 'recent-outage', subject: 'outages and elections in the last hour' };
 const JOURNAL_RULE = (0,_rule_js__WEBPACK_IMPORTED_MODULE_2__/* .memberRule */ .Rc)({
 	...SUBJECT,
 	title: 'The journals show no outage in the last hour',
-	signal: ({ journal }) => journal,
+	reading: ({ journal }) => journal,
 	evaluate: (_, input) => recentOutages(input),
 });
 const NO_RECENT_OUTAGE = {
 	...JOURNAL_RULE,
 	check: (input) => {
 		const evaluation = JOURNAL_RULE.check(input);
-		const gaps = (0,_rule_js__WEBPACK_IMPORTED_MODULE_2__/* .memberGaps */ .m$)(SUBJECT, input.members, input.members.map(logGap));
-		return evaluation && { ...evaluation, gaps: [...evaluation.gaps, ...gaps] };
+		const gaps = (0,_rule_js__WEBPACK_IMPORTED_MODULE_2__/* .uncheckedMembers */ .cm)(SUBJECT, input.members, input.members.map(logGap));
+		return evaluation && { ...evaluation, uncheckedParts: [...evaluation.uncheckedParts, ...gaps] };
 	},
 };
 const electionBurst = ({ members }) => {
@@ -11006,14 +11041,14 @@ const METRICS_RULE = (0,_metrics_js__WEBPACK_IMPORTED_MODULE_2__/* .metricsRule 
 	kind: 'leader-changes',
 	title: 'The leader rarely changes',
 	subject: 'leader changes',
-	narrowerTitles: { metrics: AVERAGE_TITLE, endpoints: AVERAGE_TITLE },
-	evaluate: (members, { reportsPast }) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_2__/* .combinedFinding */ .XC)(members, ({ signal }) => {
-		const { window, sinceStart } = signal.speed.leaderChanges;
+	titleBySource: { metrics: AVERAGE_TITLE, endpoints: AVERAGE_TITLE },
+	evaluate: (members, { isDiagnosis }) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_2__/* .combinedFinding */ .XC)(members, ({ reading }) => {
+		const { window, sinceStart } = reading.speed.leaderChanges;
 		// A scheduled check may coincide with the one transfer of a rolling restart.
-		const isUnstable = window >= (reportsPast ? 1 : 2) ||
-			(sinceStart >= 3 && (0,_metrics_js__WEBPACK_IMPORTED_MODULE_2__/* .isFrequent */ .bm)(sinceStart, signal, THREE_A_DAY_MS));
+		const isUnstable = window >= (isDiagnosis ? 1 : 2) ||
+			(sinceStart >= 3 && (0,_metrics_js__WEBPACK_IMPORTED_MODULE_2__/* .occursAtLeastEvery */ .fZ)(sinceStart, reading, THREE_A_DAY_MS));
 		return (isUnstable &&
-			`${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(sinceStart, 'change')} in the ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_0__/* .formatAge */ .nV)(signal.speed.uptimeMs)} since its start${window > 0 ? `, ${window} of them just now` : ''}`);
+			`${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(sinceStart, 'change')} in the ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_0__/* .formatAge */ .nV)(reading.speed.uptimeMs)} since its start${window > 0 ? `, ${window} of them just now` : ''}`);
 	}, (names, affected) => ({
 		severity: 'warning',
 		...(members.some((other) => affected.every((member) => isLeaderWithFewerChanges(other, member)))
@@ -11041,10 +11076,10 @@ const STABLE_LEADER = {
 			evidence,
 			...(0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .slownessAdvice */ .JZ)((clause) => `${clause}; ${LONGER_TIMEOUT}`),
 		};
-		return { findings: [finding], gaps: evaluation?.gaps ?? [] };
+		return { findings: [finding], uncheckedParts: evaluation?.uncheckedParts ?? [] };
 	},
 };
-const isLeaderWithFewerChanges = ({ health, signal: { speed } }, { signal: { speed: other } }) => health.isLeader &&
+const isLeaderWithFewerChanges = ({ health, reading: { speed } }, { reading: { speed: other } }) => health.isLeader &&
 	speed.leaderChanges.window === 0 &&
 	(other.leaderChanges.window > 0 ||
 		(speed.uptimeMs >= other.uptimeMs &&
@@ -11072,7 +11107,7 @@ const isLeaderWithFewerChanges = ({ health, signal: { speed } }, { signal: { spe
 
 const DISRUPTION = {
 	kinds: [
-		..._ranking_js__WEBPACK_IMPORTED_MODULE_0__/* .OUTAGE */ .c.kinds,
+		..._ranking_js__WEBPACK_IMPORTED_MODULE_0__/* .OUTAGE_SYMPTOMS */ .N.kinds,
 		'stopped',
 		'unread',
 		'term',
@@ -11091,7 +11126,7 @@ const NO_MAINTENANCE = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .clusterRule *
 	kind: 'maintenance',
 	title: 'No other run is working on the cluster',
 	subject: 'other runs',
-	signal: ({ otherRun }) => otherRun && (0,_signal_js__WEBPACK_IMPORTED_MODULE_2__/* .knownSignal */ .GK)(otherRun),
+	reading: ({ lockHolder }) => lockHolder && (0,_signal_js__WEBPACK_IMPORTED_MODULE_2__/* .readingOf */ .MU)(lockHolder),
 	evaluate: (lockHolder) => [
 		{
 			kind: 'maintenance',
@@ -11100,7 +11135,7 @@ const NO_MAINTENANCE = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .clusterRule *
 			cause: 'another run of etcd-deploy has locked the cluster for maintenance',
 			evidence: (0,_cluster_lock_holder_js__WEBPACK_IMPORTED_MODULE_3__/* .describeLockHolder */ .H)(lockHolder),
 			next: 'let that run finish without changing anything by hand, and then check again',
-			...(!NON_DISRUPTIVE_OPERATIONS.includes(lockHolder.operation ?? '') && { explains: DISRUPTION }),
+			...(!NON_DISRUPTIVE_OPERATIONS.includes(lockHolder.operation ?? '') && { rootCauseOf: DISRUPTION }),
 		},
 	],
 });
@@ -11117,8 +11152,8 @@ const isDisruptedByRun = (verdict) => verdict?.findings.some(({ kind, isRootCaus
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Gc: function() { return /* binding */ WATCHERS_KEEP_UP; },
+/* harmony export */   PS: function() { return /* binding */ hasUnconfirmedSlowness; },
 /* harmony export */   eT: function() { return /* binding */ hasFrequentFailures; },
-/* harmony export */   ik: function() { return /* binding */ hasTooFewSlowRequests; },
 /* harmony export */   ku: function() { return /* binding */ FAST_REQUESTS; },
 /* harmony export */   pX: function() { return /* binding */ PROPOSALS_SUCCEED; },
 /* harmony export */   qu: function() { return /* binding */ REQUESTS_SUCCEED; }
@@ -11154,15 +11189,15 @@ const failedCalls = (signal) => ({
 	verb: 'ended with a server error',
 });
 const MIN_EVENTS = { window: 10, sinceStart: 100 };
-const rateEvidence = ({ bad, all, noun, verb }, { reportsPast }) => {
-	const spans = reportsPast ? ['window', 'sinceStart'] : ['window'];
+const rateEvidence = ({ bad, all, noun, verb }, { isDiagnosis }) => {
+	const spans = isDiagnosis ? ['window', 'sinceStart'] : ['window'];
 	const span = spans.find((name) => bad[name] >= Math.max(MIN_EVENTS[name], all[name] / 100));
 	return (span &&
 		`${(0,_format_js__WEBPACK_IMPORTED_MODULE_2__/* .withCommas */ .rX)(bad[span])} of about ${(0,_format_js__WEBPACK_IMPORTED_MODULE_2__/* .withCommas */ .rX)(Math.max(bad[span], all[span]))} ${noun} ${_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .SPAN_TEXT */ .bR[span]} ${verb}`);
 };
 const hasFrequentFailures = (signal) => [slowApplies(signal), failedProposals(signal), failedCalls(signal)].some(({ bad, all }) => bad.sinceStart >= Math.max(MIN_EVENTS.window, all.sinceStart / 1000) &&
-	(0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .isFrequent */ .bm)(bad.sinceStart, signal, _metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .MINUTE_MS */ .kg));
-const hasTooFewSlowRequests = (signal) => {
+	(0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .occursAtLeastEvery */ .fZ)(bad.sinceStart, signal, _metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .MINUTE_MS */ .kg));
+const hasUnconfirmedSlowness = (signal) => {
 	const { bad, all } = slowApplies(signal);
 	return bad.window >= Math.max(1, all.window / 100) && bad.window < MIN_EVENTS.window;
 };
@@ -11174,8 +11209,8 @@ const FAST_REQUESTS = (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .metricsRule
 	evaluate: (members, input) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .combinedFinding */ .XC)(
 	// etcd also counts the reads that wait for a slow disk, a slow link or a leader.
 	members.filter((member) => (0,_slow_disk_js__WEBPACK_IMPORTED_MODULE_3__/* .slowDiskEvidence */ .YN)(member, input) === undefined &&
-		member.signal.role !== 'no leader' &&
-		!isBehindSlowLinks(member.signal)), ({ signal }) => rateEvidence(slowApplies(signal), input), (names) => ({
+		member.reading.role !== 'no leader' &&
+		!isBehindSlowLinks(member.reading)), ({ reading }) => rateEvidence(slowApplies(reading), input), (names) => ({
 		severity: 'warning',
 		cause: `requests are slow on ${names}, although its disk keeps up`,
 		next: 'search its journal for "took too long", which names each request: clients may read large ranges without a limit, the host may lack processor time or memory, or its link to the leader may be slow',
@@ -11185,8 +11220,8 @@ const WATCHERS_KEEP_UP = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .memberRule 
 	kind: 'slow-requests',
 	title: 'Every watcher keeps up',
 	subject: 'slow watchers',
-	signal: ({ metrics }, { reportsPast }) => (reportsPast ? metrics : undefined),
-	evaluate: (members) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .combinedFinding */ .XC)(members, ({ signal: { watchers } }) => watchers.behind > 0 &&
+	reading: ({ metrics }, { isDiagnosis }) => (isDiagnosis ? metrics : undefined),
+	evaluate: (members) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .combinedFinding */ .XC)(members, ({ reading: { watchers } }) => watchers.behind > 0 &&
 		`${(0,_format_js__WEBPACK_IMPORTED_MODULE_2__/* .withCommas */ .rX)(watchers.behind)} of ${(0,_format_js__WEBPACK_IMPORTED_MODULE_2__/* .withCommas */ .rX)(Math.max(watchers.all, watchers.behind))} watchers have unsent events`, (names) => ({
 		severity: 'warning',
 		cause: `watchers on ${names} have fallen behind, so their clients act on old data`,
@@ -11197,7 +11232,7 @@ const PROPOSALS_SUCCEED = (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .metrics
 	kind: 'failed-proposals',
 	title: 'Few proposals fail',
 	subject: 'failed proposals',
-	evaluate: (members, input) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .combinedFinding */ .XC)(members.filter(({ health }) => !health.down), ({ signal }) => rateEvidence(failedProposals(signal), input), (names) => ({
+	evaluate: (members, input) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .combinedFinding */ .XC)(members.filter(({ health }) => !health.down), ({ reading }) => rateEvidence(failedProposals(reading), input), (names) => ({
 		severity: 'warning',
 		cause: `writes through ${names} time out or are dropped before they are committed`,
 		next: 'search the journal for "lost leader" and "slow fdatasync"; if neither appears, give the clients longer timeouts',
@@ -11208,14 +11243,14 @@ const REQUESTS_SUCCEED = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .memberRule 
 	kind: 'failed-requests',
 	title: 'Few requests fail',
 	subject: 'failed requests',
-	signal: ({ metrics, health }, input) => metrics?.ok &&
+	reading: ({ metrics, health }, input) => metrics?.ok &&
 		COUNTS_ONE_LISTENER.test(health.version) &&
 		!rateEvidence(failedCalls(metrics.value), input)
-		? (0,_signal_js__WEBPACK_IMPORTED_MODULE_5__/* .expectedGap */ .Jz)('etcd 3.6.0 to 3.6.5 counts the requests of only one client listener')
+		? (0,_signal_js__WEBPACK_IMPORTED_MODULE_5__/* .unavailable */ .hU)('etcd 3.6.0 to 3.6.5 counts the requests of only one client listener')
 		: metrics,
 	evaluate: (members, input) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .combinedFinding */ .XC)(
 	// An outage or an alarm already explains the failures, which then include this check's own requests.
-	members.filter(({ health }) => !health.down && input.state.alarms === undefined), ({ signal }) => rateEvidence(failedCalls(signal), input), (names) => ({
+	members.filter(({ health }) => !health.down && input.state.alarms === undefined), ({ reading }) => rateEvidence(failedCalls(reading), input), (names) => ({
 		severity: 'warning',
 		cause: `client requests fail on ${names}`,
 		next: "look for the errors in the clients' logs; the metric grpc_server_handled_total lists them by method and code",
@@ -11252,20 +11287,20 @@ const REQUESTS_SUCCEED = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .memberRule 
 const SERVING = (0,_rule_js__WEBPACK_IMPORTED_MODULE_2__/* .clusterRule */ .pR)({
 	kind: 'down',
 	title: 'Every endpoint is healthy',
-	narrowerTitles: { metrics: 'Every member reports at its metrics port that it is healthy' },
+	titleBySource: { metrics: 'Every member reports at its metrics port that it is healthy' },
 	subject: 'the health of the endpoints',
 	// A missing answer is what this rule reports.
-	signal: ({ members }) => (0,_signal_js__WEBPACK_IMPORTED_MODULE_4__/* .knownSignal */ .GK)(members),
+	reading: ({ members }) => (0,_signal_js__WEBPACK_IMPORTED_MODULE_4__/* .readingOf */ .MU)(members),
 	evaluate: (members, input) => {
-		const { answers, ports, state } = input;
+		const { answers, metricsAnswers, state } = input;
 		if (members.length === 0)
 			return (0,_rule_js__WEBPACK_IMPORTED_MODULE_2__/* .clusterErrors */ .mT)('endpoints', ['there is no endpoint to check'], { next: 'set hosts or endpoints' });
 		return members.flatMap(({ name, health }, index) => (answers
 			? answerProblems(answers.endpoints[index], state.alarms ?? [], doAllFailTls(answers))
-			: selfCheckProblems(health, ports[index], ports)).map((problem) => withAdvice(problem, [name], input)));
+			: selfCheckProblems(health, metricsAnswers[index], metricsAnswers)).map((problem) => withAdvice(problem, [name], input)));
 	},
-	gaps: (_, { answers, ports }) => [
-		...(ports ? uncheckedAtMetricsPorts(ports) : []),
+	uncheckedParts: (_, { answers, metricsAnswers }) => [
+		...(metricsAnswers ? uncheckedAtMetricsPorts(metricsAnswers) : []),
 		...(0,_state_js__WEBPACK_IMPORTED_MODULE_3__/* .describeStatusDenied */ .Dj)(answers).map((names) => ({
 			kind: 'status',
 			text: `the version and the database size of ${names}: etcd denies their status to a user without the role root`,
@@ -11276,8 +11311,8 @@ const READABLE = (0,_rule_js__WEBPACK_IMPORTED_MODULE_2__/* .clusterRule */ .pR)
 	kind: 'unread',
 	title: 'The member list and the alarms are readable',
 	subject: 'the member list and the alarms',
-	signal: ({ answers }) => answers?.endpoints.some(({ health }) => health.ok && health.value.healthy)
-		? (0,_signal_js__WEBPACK_IMPORTED_MODULE_4__/* .knownSignal */ .GK)(answers)
+	reading: ({ answers }) => answers?.endpoints.some(({ health }) => health.ok && health.value.healthy)
+		? (0,_signal_js__WEBPACK_IMPORTED_MODULE_4__/* .readingOf */ .MU)(answers)
 		: undefined,
 	evaluate: ({ members, alarms }, input) => Object.entries({ 'the member list': members, 'the alarms': alarms }).flatMap(([what, answer]) => {
 		if (answer.ok)
@@ -11318,7 +11353,7 @@ const selfCheckProblems = (health, { report }, all) => {
 	if (!health.down)
 		return [];
 	const predicate = (0,_metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .isPortInaccessible */ .jm)(health.error) ? 'cannot be checked' : 'is unhealthy';
-	const mayBeUp = [_metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .NO_SESSION */ .tC, _metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .NO_FORWARDING */ .WM].includes(health.error) && !(0,_metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .areInaccessibleDown */ .uW)(all);
+	const mayBeUp = [_metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .NO_SESSION */ .tC, _metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .NO_FORWARDING */ .WM].includes(health.error) && !(0,_metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .mustInaccessibleBeDown */ .Ke)(all);
 	return [
 		{
 			kind: mayBeUp ? 'status' : 'down',
@@ -11342,13 +11377,13 @@ const uncheckedAtMetricsPorts = (ports) => {
 };
 const answerProblems = (answers, alarms, isResetTlsError) => {
 	const { health } = answers;
-	const status = answers.identity ?? answers.status;
+	const status = answers.listInsteadOfStatus ?? answers.status;
 	const endpointError = (0,_state_js__WEBPACK_IMPORTED_MODULE_3__/* .healthError */ .hH)(health, []);
 	if (isLoginSlow(answers))
 		return [
 			{ kind: 'down', ...endpointCause(answers, `${_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .SLOW_LOGIN */ .CF}: ${endpointError}`), symptom: 'slow-login' },
 		];
-	if (endpointError === _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .NO_ALARM_LIST */ .Ny)
+	if (endpointError === _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .ALARM_LIST_ERROR */ .eH)
 		return [
 			{
 				kind: 'latency',
@@ -11442,35 +11477,35 @@ const FAST_DISKS = (0,_rule_js__WEBPACK_IMPORTED_MODULE_5__/* .memberRule */ .Rc
 	kind: 'slow-disk',
 	title: 'Every disk keeps up',
 	subject: 'disk speed',
-	signal: (member, input) => {
+	reading: (member, input) => {
 		const { metrics } = member;
 		if (!metrics?.ok || metrics.value.speed.logSyncs.window.samples > 0)
 			return metrics;
 		const isInconclusive = slowSyncsSinceStart(metrics.value, false) &&
-			!slowDiskEvidence({ ...member, signal: metrics.value }, input);
+			!slowDiskEvidence({ ...member, reading: metrics.value }, input);
 		return isInconclusive
-			? (0,_signal_js__WEBPACK_IMPORTED_MODULE_8__/* .expectedGap */ .Jz)('earlier syncs were slow, and nothing was written during the check; the diagnose operation shows them')
+			? (0,_signal_js__WEBPACK_IMPORTED_MODULE_8__/* .unavailable */ .hU)('earlier syncs were slow, and nothing was written during the check; the diagnose operation shows them')
 			: metrics;
 	},
 	evaluate: (members, input) => 
 	// One error for the members that their disk has taken down, and one warning for the others.
 	[true, false].flatMap((isOutage) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .combinedFinding */ .XC)(members.filter((member) => isOutage ===
-		(member.health.down && (member.signal.stalls.window > 0 || isSyncHanging(member, input)))), (member) => slowDiskEvidence(member, input), (names, slowMembers) => ({
+		(member.health.down && (member.reading.syncStalls.window > 0 || isSyncHanging(member, input)))), (member) => slowDiskEvidence(member, input), (names, slowMembers) => ({
 		...(isOutage
-			? { severity: 'error', explains: _ranking_js__WEBPACK_IMPORTED_MODULE_4__/* .OUTAGE */ .c }
+			? { severity: 'error', rootCauseOf: _ranking_js__WEBPACK_IMPORTED_MODULE_4__/* .OUTAGE_SYMPTOMS */ .N }
 			: { severity: 'warning' }),
-		cause: `the disk of ${names} ${slowMembers.some((member) => isSyncHanging(member, input) || slowSyncsNow(member.signal)) ? 'is' : 'has been'} too slow`,
+		cause: `the disk of ${names} ${slowMembers.some((member) => isSyncHanging(member, input) || slowSyncsNow(member.reading)) ? 'is' : 'has been'} too slow`,
 		next: slowDiskAdvice(slowMembers, members, input),
 	}))),
 });
 const slowDiskEvidence = (member, input) => {
-	const { signal } = member;
+	const { reading } = member;
 	if (isSyncHanging(member, input))
-		return `a sync seems to hang: none finished in ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .formatAge */ .nV)(signal.windowMs)}, while the member had a leader and requests were waiting`;
-	return slowSyncsNow(signal) ?? (input.reportsPast ? slowSyncsSinceStart(signal, true) : undefined);
+		return `a sync seems to hang: none finished in ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .formatAge */ .nV)(reading.windowMs)}, while the member had a leader and requests were waiting`;
+	return slowSyncsNow(reading) ?? (input.isDiagnosis ? slowSyncsSinceStart(reading, true) : undefined);
 };
 const slowSyncsNow = (signal) => {
-	if (signal.stalls.window > 0)
+	if (signal.syncStalls.window > 0)
 		return describeStalls(signal, 'window');
 	const type = SYNC_TYPES.find((candidate) => countHarmfulSyncs(signal.speed[candidate].window, candidate) > 0);
 	if (type)
@@ -11478,27 +11513,28 @@ const slowSyncsNow = (signal) => {
 	return hasSlowSyncsInWindow(signal) ? slowSyncsSinceStart(signal, false) : undefined;
 };
 const hasSlowSyncsInWindow = ({ speed }) => SYNC_TYPES.some((type) => speed[type].window.overHeartbeat > 0 || hasSlowMedian(speed[type].window, type));
-const isSyncHanging = (member, input) => seemsBlocked(member, input) && syncedNothingWithLeader(member.signal) && !hasOtherCause(member, input);
-const seemsBlocked = ({ health, signal }, { from }) => {
+const isSyncHanging = (member, input) => seemsBlocked(member, input) && syncedNothingWithLeader(member.reading) && !hasOtherCause(member, input);
+const seemsBlocked = ({ health, reading }, { from }) => {
 	// A learner rejects reads as Unavailable, which counts as no reply (api/v3rpc/rpctypes/error.go).
 	if (!health.down || health.isLearner)
 		return false;
 	// A follower that serves reads is not blocked. It syncs nothing if the entries do not reach it.
-	if (!health.isLeader && health.error === _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .NO_ALARM_LIST */ .Ny)
+	if (!health.isLeader && health.error === _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .ALARM_LIST_ERROR */ .eH)
 		return false;
 	// A read at the metrics port is not a gRPC call, and has no TLS or login that could fail instead.
-	return signal.waitsForRaft || from === 'metrics';
+	return reading.waitsForRaft || from === 'metrics';
 };
-const syncedNothingWithLeader = ({ keptLeader, speed, windowMs, electionMs }) => keptLeader && speed.logSyncs.window.samples === 0 && windowMs >= 2 * electionMs;
-const hasOtherCause = ({ name, signal }, { links = [] }) => signal.isDefragmenting ||
-	(0,_slow_link_js__WEBPACK_IMPORTED_MODULE_7__/* .slowRoundTrips */ .k)(signal).length > 0 ||
+const syncedNothingWithLeader = ({ hadStableLeader, speed, windowMs, electionMs, }) => hadStableLeader && speed.logSyncs.window.samples === 0 && windowMs >= 2 * electionMs;
+const hasOtherCause = ({ name, reading }, { links = [] }) => reading.isDefragmenting ||
+	(0,_slow_link_js__WEBPACK_IMPORTED_MODULE_7__/* .slowRoundTrips */ .k)(reading).length > 0 ||
 	(0,_cluster_status_peer_links_js__WEBPACK_IMPORTED_MODULE_9__/* .deadLinks */ .GK)(links).some((link) => link.from === name || link.to.includes(name));
 const slowSyncsSinceStart = (signal, includeRare) => {
-	const { speed, stalls } = signal;
+	const { speed, syncStalls } = signal;
 	const { sinceStart } = speed.logSyncs;
-	if (stalls.sinceStart >= sinceStart.samples / 100 && (0,_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .isFrequent */ .bm)(stalls.sinceStart, signal, 15 * _metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .MINUTE_MS */ .kg))
+	if (syncStalls.sinceStart >= sinceStart.samples / 100 &&
+		(0,_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .occursAtLeastEvery */ .fZ)(syncStalls.sinceStart, signal, 15 * _metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .MINUTE_MS */ .kg))
 		return describeStalls(signal, 'sinceStart');
-	const type = SYNC_TYPES.find((candidate) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .isFrequent */ .bm)(countHarmfulSyncs(speed[candidate].sinceStart, candidate), signal, includeRare ? Infinity : _metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .MINUTE_MS */ .kg));
+	const type = SYNC_TYPES.find((candidate) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .occursAtLeastEvery */ .fZ)(countHarmfulSyncs(speed[candidate].sinceStart, candidate), signal, includeRare ? Infinity : _metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .MINUTE_MS */ .kg));
 	return type && describeSyncs(signal, type, 'sinceStart');
 };
 const hasSlowMedian = ({ medianMs = 0 }, type) => medianMs / 2 >= _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_1__/* .SLOW_MS */ .lm[type];
@@ -11510,7 +11546,7 @@ const countHarmfulSyncs = (latency, type) => {
 		return Math.max(samples / 2, overHeartbeat);
 	return overHeartbeat >= Math.max(ENOUGH_SYNCS.count, samples / 100) ? overHeartbeat : 0;
 };
-const describeStalls = ({ stalls, speed, electionMs, knowsTimeouts }, span) => `${(0,_format_js__WEBPACK_IMPORTED_MODULE_6__/* .withCommas */ .rX)(stalls[span])} of ${(0,_format_js__WEBPACK_IMPORTED_MODULE_6__/* .withCommas */ .rX)(speed.logSyncs[span].samples)} ${SYNC_LABELS.logSyncs} ${_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .SPAN_TEXT */ .bR[span]} outlasted the ${knowsTimeouts ? '' : 'default '}election timeout of ${electionMs} ms`;
+const describeStalls = ({ syncStalls, speed, electionMs, knowsTimeouts }, span) => `${(0,_format_js__WEBPACK_IMPORTED_MODULE_6__/* .withCommas */ .rX)(syncStalls[span])} of ${(0,_format_js__WEBPACK_IMPORTED_MODULE_6__/* .withCommas */ .rX)(speed.logSyncs[span].samples)} ${SYNC_LABELS.logSyncs} ${_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .SPAN_TEXT */ .bR[span]} outlasted the ${knowsTimeouts ? '' : 'default '}election timeout of ${electionMs} ms`;
 const describeSyncs = ({ speed, heartbeatMs, knowsTimeouts }, type, span) => {
 	const { samples, medianMs = 0, p99Ms = 0, overHeartbeat } = speed[type][span];
 	return `${(0,_format_js__WEBPACK_IMPORTED_MODULE_6__/* .withCommas */ .rX)(samples)} ${SYNC_LABELS[type]} ${_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .SPAN_TEXT */ .bR[span]} had a median of up to ${(0,_format_js__WEBPACK_IMPORTED_MODULE_6__/* .shortMs */ .xc)(medianMs)} and a p99 of up to ${(0,_format_js__WEBPACK_IMPORTED_MODULE_6__/* .shortMs */ .xc)(p99Ms)}, where etcd recommends ${_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_1__/* .RECOMMENDED_MS */ .DF[type]} ms, and ${(0,_format_js__WEBPACK_IMPORTED_MODULE_6__/* .withCommas */ .rX)(overHeartbeat)} outlasted the ${knowsTimeouts ? '' : 'default '}heartbeat of ${heartbeatMs} ms`;
@@ -11520,13 +11556,13 @@ const slowDiskAdvice = (slowMembers, members, input) => {
 	if (slowMembers.some(({ health }) => health.down))
 		return `check the disk of ${slowMembers.map(({ name }) => name).join(', ')} for errors (dmesg), for throttling and for other writers (iostat -x 1); etcd recovers by itself once its syncs are fast again`;
 	const fix = 'stop what else writes to that disk, or deploy with wal-dir or data-dir on a faster one and move-data: true; if iostat -x 1 shows a fast disk, etcd lacks CPU time, which also delays its syncs';
-	const leader = slowMembers.find(({ signal }) => signal.role === 'leader');
+	const leader = slowMembers.find(({ reading }) => reading.role === 'leader');
 	if (leader === undefined)
 		return fix;
-	const fast = members.find((member) => member.signal.role === 'follower' && !slowDiskEvidence(member, input));
+	const fast = members.find((member) => member.reading.role === 'follower' && !slowDiskEvidence(member, input));
 	// A check without root does not know the client URLs.
 	return fast && input.from !== 'metrics'
-		? `first move the leadership to ${fast.name}, whose disk keeps up: ${(0,_format_js__WEBPACK_IMPORTED_MODULE_6__/* .cliCommand */ .mX)(input, 'etcdctl', ['--', `--endpoints=${leader.health.endpoint}`, 'move-leader', fast.signal.id])}; then ${fix}`
+		? `first move the leadership to ${fast.name}, whose disk keeps up: ${(0,_format_js__WEBPACK_IMPORTED_MODULE_6__/* .cliCommand */ .mX)(input, 'etcdctl', ['--', `--endpoints=${leader.health.endpoint}`, 'move-leader', fast.reading.id])}; then ${fix}`
 		: `${fix}; until then, a longer --heartbeat-interval and --election-timeout in etcd-args avoid elections`;
 };
 
@@ -11554,7 +11590,7 @@ const FAST_LINKS = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .memberRule */ .Rc
 	title: 'The network is fast enough for the election timeout',
 	subject: 'network speed',
 	// The metrics lack the timeouts, and a cluster across regions may be tuned for long round trips.
-	signal: ({ metrics, settingRisks }) => {
+	reading: ({ metrics, settingRisks }) => {
 		if (!metrics?.ok || metrics.value.knowsTimeouts)
 			return metrics;
 		return settingRisks?.ok === false
@@ -11562,7 +11598,7 @@ const FAST_LINKS = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .memberRule */ .Rc
 			: { ok: false, reason: 'the election timeout is unknown' };
 	},
 	evaluate: (members) => {
-		const links = members.flatMap(({ name, signal }) => slowRoundTrips(signal).map((trip) => ({ from: name, signal, ...trip })));
+		const links = members.flatMap(({ name, reading }) => slowRoundTrips(reading).map((trip) => ({ from: name, signal: reading, ...trip })));
 		if (links.length === 0)
 			return [];
 		const { signal } = links[0];
@@ -11620,13 +11656,13 @@ const isEnabledAtBoot = ({ unitFileState }) => ['enabled', 'generated'].includes
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   GK: function() { return /* binding */ knownSignal; },
-/* harmony export */   Jz: function() { return /* binding */ expectedGap; },
-/* harmony export */   wu: function() { return /* binding */ unexpectedGap; }
+/* harmony export */   MU: function() { return /* binding */ readingOf; },
+/* harmony export */   hU: function() { return /* binding */ unavailable; },
+/* harmony export */   yK: function() { return /* binding */ failedReading; }
 /* harmony export */ });
-const knownSignal = (value) => ({ ok: true, value });
-const expectedGap = (reason) => ({ ok: false, reason });
-const unexpectedGap = (reason) => ({ ok: false, reason, isUnexpected: true });
+const readingOf = (value) => ({ ok: true, value });
+const unavailable = (reason) => ({ ok: false, reason });
+const failedReading = (reason) => ({ ok: false, reason, isUnexpected: true });
 
 
 /***/ }),
@@ -11668,7 +11704,7 @@ const stateFromAnswers = (answers) => {
 };
 const agreedValue = (values) => (new Set(values).size === 1 ? values[0] : '');
 const describeStatusDenied = (answers) => {
-	const denied = answers?.endpoints.filter(({ identity }) => identity !== undefined) ?? [];
+	const denied = answers?.endpoints.filter(({ listInsteadOfStatus }) => listInsteadOfStatus !== undefined) ?? [];
 	if (denied.length === 0)
 		return [];
 	return [
@@ -11900,7 +11936,7 @@ const timesWithoutQuorum = (members) => {
 
 
 const problemTexts = (problems) => problems.map(({ text }) => text);
-const responderIds = ({ status, identity, }) => status.ok ? status.value : identity?.ok ? identity.value : undefined;
+const responderIds = ({ status, listInsteadOfStatus, }) => status.ok ? status.value : listInsteadOfStatus?.ok ? listInsteadOfStatus.value : undefined;
 const describeEndpoint = ({ endpoint, name }) => name === '' ? endpoint : `${name} (${endpoint})`;
 const isInOtherCluster = ({ findings }, { name, endpoint }) => findings.some(({ kind, members }) => kind === 'cluster' && (members.includes(name) || members.includes(endpoint)));
 const reportedVerdict = (verdict) => ({
@@ -11948,21 +11984,23 @@ const tlsPaths = ({ process, tls }) => {
 	if (tls === undefined)
 		return { ca: '', certificate: '', key: '' };
 	// For root in a container, as-member.sh opens the files and passes them as descriptors.
-	return process.container !== '' && process.uid === 0 && !tls.isUnverified
+	return process.container !== '' && process.uid === 0 && !tls.skipsVerify
 		? { ca: '/proc/self/fd/3', certificate: '/proc/self/fd/4', key: '/proc/self/fd/5' }
 		: tls;
 };
 const EXEC_OR_FALLBACK = 'program=$0; [ -x "$program" ] || program=$1; shift; exec "$program" "$@"';
-const binaryArgs = ({ programs, store }, tool) => store ? ['sh', '-c', EXEC_OR_FALLBACK, `${store.folder}/${tool}`, store.fallback[tool]] : [programs[tool]];
-const clientToolsOf = ({ discovery }) => typeof discovery?.toolkit === 'object' ? discovery.toolkit : undefined;
-const canQuery = ({ discovery }) => typeof discovery?.toolkit !== 'string';
+const binaryArgs = ({ programs, preferredBinaries }, tool) => preferredBinaries
+	? ['sh', '-c', EXEC_OR_FALLBACK, `${preferredBinaries.dir}/${tool}`, preferredBinaries.fallback[tool]]
+	: [programs[tool]];
+const clientToolsOf = ({ discovery }) => typeof discovery?.toolsOrReason === 'object' ? discovery.toolsOrReason : undefined;
+const canQuery = ({ discovery }) => typeof discovery?.toolsOrReason !== 'string';
 const clientFiles = (site) => {
 	const tools = clientToolsOf(site);
 	const { ca, serverCertificate: certificate, serverKey: key } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(site.layout);
 	return tools ? tlsPaths(tools) : { ca, certificate, key };
 };
-const withClientFiles = (argv, { ca, certificate, key, isUnverified }) => /^--endpoints=(?!http:)/.test(argv[1] ?? '')
-	? argv.toSpliced(2, 0, ...(isUnverified
+const withClientFiles = (argv, { ca, certificate, key, skipsVerify }) => /^--endpoints=(?!http:)/.test(argv[1] ?? '')
+	? argv.toSpliced(2, 0, ...(skipsVerify
 		? ['--insecure-transport=false', '--insecure-skip-tls-verify']
 		: [`--cacert=${ca}`, ...(certificate === '' ? [] : [`--cert=${certificate}`, `--key=${key}`])]))
 	: argv;
@@ -11981,7 +12019,7 @@ const toolCommand = ({ layout, discovery, detours }, [name, ...originalArgs]) =>
 	const tool = name === 'etcdutl' ? name : 'etcdctl';
 	if (discovery === undefined)
 		return [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .toolPath */ .Ou)(layout, tool), ...args];
-	const { toolkit: tools } = discovery;
+	const { toolsOrReason: tools } = discovery;
 	if (typeof tools === 'string')
 		return ['sh', '-c', 'printf "Error: %s\\n" "$0" >&2; exit 127', tools];
 	const program = binaryArgs(tools, tool);
@@ -12007,7 +12045,7 @@ const withLoginScript = ({ user }, when) => [
 const passwordLine = ({ login }) => (login ? `${login.password()}\n` : '');
 const commandOnHost = (site, argv, isPasswordVerified = false) => [
 	...loginPrefix(site, argv, isPasswordVerified),
-	...toolCommand(site, withClientFiles(site.login ? (0,_cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_0__/* .withTimeToLogIn */ .s)(argv) : argv, clientFiles(site))),
+	...toolCommand(site, withClientFiles(site.login ? (0,_cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_0__/* .withLoginDialTimeout */ .n)(argv) : argv, clientFiles(site))),
 ];
 
 
@@ -12017,12 +12055,12 @@ const commandOnHost = (site, argv, isPasswordVerified = false) => [
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   VM: function() { return /* binding */ readMemberPages; },
 /* harmony export */   WR: function() { return /* binding */ measureSyncTimes; },
 /* harmony export */   X6: function() { return /* binding */ databasePath; },
 /* harmony export */   XM: function() { return /* binding */ readDataExcerpts; },
 /* harmony export */   aM: function() { return /* binding */ retireRemovedMember; },
 /* harmony export */   ak: function() { return /* binding */ forceNewCluster; },
-/* harmony export */   eb: function() { return /* binding */ readMemberRows; },
 /* harmony export */   tF: function() { return /* binding */ stopSurvivor; }
 /* harmony export */ });
 /* unused harmony export parseSyncTimes */
@@ -12041,7 +12079,7 @@ const commandOnHost = (site, argv, isPasswordVerified = false) => [
 
 
 const COPY_MS = 900_000;
-const forceNewCluster = async (site, { id, at, timeoutMs, members, mark }) => {
+const forceNewCluster = async (site, { id, at, timeoutMs, raftSnapshotState, commitRecord }) => {
 	const { serviceName, serviceUser, dataDir, ...layout } = site.layout;
 	const failureAfterStart = {
 		state: 'its data is still there, with a copy from before this attempt next to it',
@@ -12060,9 +12098,9 @@ const forceNewCluster = async (site, { id, at, timeoutMs, members, mark }) => {
 			(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .walDirFlag */ .iE)(layout),
 			`kept-${id}-${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .fileTimestamp */ .NQ)(at)}`,
 			String(Math.ceil(timeoutMs / 1000)),
-			members ?? '',
-			String(mark?.offset ?? ''),
-			mark?.record.toString('base64') ?? '',
+			raftSnapshotState ?? '',
+			String(commitRecord?.offset ?? ''),
+			commitRecord?.record.toString('base64') ?? '',
 			...(layout.inheritsDirectories ? ['inherited'] : []),
 		],
 		timeoutMs: COPY_MS + 2 * timeoutMs,
@@ -12092,7 +12130,7 @@ const stopSurvivor = (site) => (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* 
 	args: [site.layout.serviceName],
 	timeoutMs: COPY_MS,
 });
-const readMemberRows = async (site, ...mode) => {
+const readMemberPages = async (site, ...mode) => {
 	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
 		label: 'read the members in its database',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['member-list-pages'],
@@ -12107,19 +12145,19 @@ const readDataExcerpts = async (site) => {
 	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
 		label: 'read the log position of its member',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['data-excerpts'],
-		args: [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(site.layout), databasePath(site.layout)],
+		args: [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .effectiveWalDir */ .NU)(site.layout), databasePath(site.layout)],
 		timeoutMs: 120_000,
 		maxBytes: 4 * 1024 * 1024,
 	});
 	const [head = '', tail = '', published = '', moves = '', ...database] = stdout.split('\n');
 	const [endOffset, end = ''] = tail.split(' ');
 	return {
-		endOffset: Number(endOffset),
-		head: Buffer.from(head, 'hex'),
-		end: Buffer.from(end, 'base64'),
-		published: published.split(' ').flatMap((path) => path.split('/')[3] ?? []),
-		moves: moves.split(' ').filter((entry) => entry !== ''),
-		database: database.filter((line) => line !== ''),
+		walTailOffset: Number(endOffset),
+		walHead: Buffer.from(head, 'hex'),
+		walTail: Buffer.from(end, 'base64'),
+		startedMemberIds: published.split(' ').flatMap((path) => path.split('/')[3] ?? []),
+		peerUrlEntries: moves.split(' ').filter((entry) => entry !== ''),
+		databasePages: database.filter((line) => line !== ''),
 	};
 };
 const retireRemovedMember = async (site, { id, at }) => {
@@ -12250,7 +12288,7 @@ const inspectServiceAndData = async (session, paths) => {
 		unrenamable: texts('fixed'),
 		addresses: texts('address'),
 		recordedClusterId: texts('note').flatMap((marker) => (0,_history_js__WEBPACK_IMPORTED_MODULE_4__/* .markerClusterId */ .Sd)(marker) || [])[0] ?? '',
-		logHead: Buffer.from(rawValues('log')[0] ?? '', 'base64'),
+		walHead: Buffer.from(rawValues('log')[0] ?? '', 'base64'),
 		pages: lines.filter((line) => /^\d/.test(line)),
 	};
 };
@@ -12772,7 +12810,7 @@ const parseCandidates = (text) => {
 	const rootCgroup = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .fromBase64 */ .Ey)(rows('first')[0]?.[0]);
 	return [
 		...rows('running').flatMap((row) => parseRunning(row, rootCgroup)),
-		...(0,_parse_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .parseEtcds */ .hp)(rows).dormantEtcd.map(({ kind, name, ...start }) => ({
+		...(0,_parse_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .parseEtcds */ .hp)(rows).otherStoppedEtcds.map(({ kind, name, ...start }) => ({
 			...start,
 			...(kind === 'unit'
 				? ownedByUnit(name)
@@ -12834,7 +12872,7 @@ const checkMemberFiles = async (session, process, files, serviceName = '') => {
 		return {
 			...file,
 			state: state === 'ok' || state === 'unsafe' ? state : 'missing',
-			pem: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .fromBase64 */ .Ey)(pem),
+			content: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .fromBase64 */ .Ey)(pem),
 			...(mode && { stat: { mode, owner, group, modified: Number(modified) } }),
 			...((obstacle === 'content' || obstacle === 'link' || obstacle === 'name-taken') && { obstacle }),
 		};
@@ -12932,8 +12970,8 @@ const parseHostHistory = (serviceName, all) => {
 	const oldData = all('aside').flatMap(([path = '']) => ((0,_cluster_data_old_data_js__WEBPACK_IMPORTED_MODULE_6__/* .oldDataTime */ .XQ)(path) === '' ? [] : path));
 	const unprovenSwitch = /^[0-9a-f]{1,16}$/m.exec((0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .fromBase64 */ .Ey)(all('switched')[0]?.[0]))?.[0];
 	return {
-		...(unprovenSwitch && { unprovenSwitch }),
-		...(all('users').length > 0 && { unprovenUsers: true }),
+		...(unprovenSwitch && { unverifiedAuthClusterId: unprovenSwitch }),
+		...(all('users').length > 0 && { hasUnverifiedUsers: true }),
 		...(unfinished && { unfinishedRestore: toUnfinishedRestore(unfinished) }),
 		...(all('newdata').length > 0 && { hasNewData: true }),
 		...(oldData.length > 0 && { oldData }),
@@ -12976,17 +13014,17 @@ const readTimeSinceRestore = async (session, { serviceName, snapshotDir, cluster
 	return { ms: (Number(seconds) || 0) * 1000, hasBackup: laterSnapshot !== undefined };
 };
 const withoutLeftoverUnit = (host) => {
-	const { destroyed, service, process, dormantEtcd = [] } = host;
+	const { destroyed, service, process, otherStoppedEtcds = [] } = host;
 	if (!destroyed?.unitText || service.loadState !== 'loaded' || service.unit || process)
 		return host;
 	const isStartBlocked = service.dropIns?.some((path) => path.endsWith('/etcd-deploy-destroyed.conf'));
-	const packageUnit = dormantEtcd.find(({ name }) => name === `${destroyed.serviceName}.service`);
+	const packageUnit = otherStoppedEtcds.find(({ name }) => name === `${destroyed.serviceName}.service`);
 	if (!isStartBlocked || packageUnit?.dataIn.length)
 		return host;
 	return {
 		...host,
 		service: { ...service, loadState: 'not-found' },
-		dormantEtcd: dormantEtcd.filter((etcd) => etcd !== packageUnit),
+		otherStoppedEtcds: otherStoppedEtcds.filter((etcd) => etcd !== packageUnit),
 	};
 };
 
@@ -13219,7 +13257,7 @@ const parseRunningFacts = (site, stdout) => {
 		...(sockets.length > 0 && { sockets }),
 		isUnconfined: rows.some(([key]) => key === 'unconfined'),
 		isRestoring: rows.some(([key]) => key === 'restoring'),
-		...((timer === 'runs' || timer === 'gone') && { authTimer: timer }),
+		...((timer === 'runs' || timer === 'gone') && { authRollbackTimer: timer }),
 		unitHeading: first('heading') ?? '',
 		pems: { certificate: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .fromBase64 */ .Ey)(first('certificate')), ca: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .fromBase64 */ .Ey)(first('ca')) },
 	};
@@ -13282,8 +13320,8 @@ const parseEtcds = (all) => {
 	return {
 		...(hiddenUnit && { hiddenUnit }),
 		...(unsearched.length > 0 && { unsearched }),
-		foreignEtcd: running.filter(({ argv }) => !(0,_cluster_facts_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .startsProxy */ .u)(argv)),
-		dormantEtcd: parseDormantEtcds(all, new Set(running.map(({ unit }) => unit))),
+		otherRunningEtcds: running.filter(({ argv }) => !(0,_cluster_facts_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .startsProxy */ .u)(argv)),
+		otherStoppedEtcds: parseDormantEtcds(all, new Set(running.map(({ unit }) => unit))),
 		foundData: all('found-data').map(([dir = '', pid = '0', command = '']) => ({
 			dir,
 			...(Number(pid) > 0 ? { holder: { pid: Number(pid), command } } : {}),
@@ -13409,13 +13447,13 @@ const trimQuotes = (text) => (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .trimMat
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
-  rE: function() { return /* binding */ extractRecordedChanges; },
+  Qm: function() { return /* binding */ extractChecksumChanges; },
   KI: function() { return /* binding */ extractWalHead; },
   Nq: function() { return /* binding */ parseEnvironment; },
   hx: function() { return /* binding */ parseFacts; }
 });
 
-// UNUSED EXPORTS: estimateClockSkew, filesByRole, parseAccount, parseCapabilities, parseExposed
+// UNUSED EXPORTS: estimateClockSkew, filesByRole, parseAccount, parseCapabilities, parseExposedDirectories
 
 // EXTERNAL MODULE: ./src/cluster/facts/file-changes.ts
 var file_changes = __webpack_require__(69854);
@@ -13512,12 +13550,12 @@ const DIRECTORY_LABELS = [
 	'state',
 	'snapshot',
 ];
-const parseExposed = (exposed, nested) => {
+const parseExposedDirectories = (exposed, nested) => {
 	const facts = [
 		...exposed.flatMap((row) => parseExposedRow(row, false)),
 		...nested.flatMap((row) => parseExposedRow(row, true)),
 	];
-	return facts.length === 0 ? {} : { exposed: facts };
+	return facts.length === 0 ? {} : { exposedParents: facts };
 };
 const parseExposedRow = ([label, how = '', path = ''], isEtcds) => {
 	const of = DIRECTORY_LABELS.find((known) => known === label);
@@ -13558,7 +13596,7 @@ const parseFacts = (input) => {
 		member,
 		init: first('init')?.[0] ?? '',
 		machine: first('machine')?.[0] ?? '',
-		offers: parseCapabilities(all('offer')),
+		capabilities: parseCapabilities(all('offer')),
 		...estimateClockSkew(values('clock'), trip),
 		service: {
 			...(0,service/* parseServiceState */.Et)(values('show')),
@@ -13570,14 +13608,16 @@ const parseFacts = (input) => {
 		files: filesByRole(layout, (label, path) => parseFile(output, label, path)),
 		...(first('kubernetes') && { kubernetesCertificates: values('kubernetes') }),
 		hasMemberData: first('data') !== undefined,
-		...(deleted && { deleted: { path: (0,src_text/* visibleLine */.P8)(deleted), isRewritable: rewritable === 'rewritable' } }),
+		...(deleted && {
+			deletedOpenFile: { path: (0,src_text/* visibleLine */.P8)(deleted), isRewritable: rewritable === 'rewritable' },
+		}),
 		...parseRaftSnapshotName(first('snap')?.[0]),
 		...parseInaccessiblePath(first('locked')),
 		...(first('address') === undefined ? {} : { addresses: values('address') }),
-		...(hasStoppedUnit ? { unitHolds } : {}),
+		...(hasStoppedUnit ? { stoppedUnitDataDirs: unitHolds } : {}),
 		...parseDirectories(output, input),
 		...(first('unmounted') === undefined ? {} : { unmounted: values('unmounted') }),
-		...parseExposed(all('exposed'), all('nested')),
+		...parseExposedDirectories(all('exposed'), all('nested')),
 		userExists: first('user') !== undefined,
 		...(account === undefined ? {} : { account }),
 		listeners: parseListeners(all('listener')),
@@ -13586,11 +13626,11 @@ const parseFacts = (input) => {
 		bootstrapMarker: output.texts.get('marker'),
 		...(first('unconfirmed') === undefined ? {} : { unconfirmed: true }),
 		...(first('turn') && { unfinishedTurns: (0,turn_marker/* parseTurnMarkers */.Y4)(member, all('turn')) }),
-		...(first('abandoned') && { abandoned: true }),
-		...(first('moving') && { moving: true, unconfirmed: true }),
-		...(first('folder') && { dataFolders: values('folder') }),
+		...(first('abandoned') && { hasLeftoverFiles: true }),
+		...(first('moving') && { isMovingData: true, unconfirmed: true }),
+		...(first('folder') && { existingDataDirs: values('folder') }),
 		...(first('restoring') === undefined ? {} : { restoring: true }),
-		...(first('downgrade') === undefined ? {} : { downgradeNote: true }),
+		...(first('downgrade') === undefined ? {} : { hasDowngradeMarker: true }),
 		environment: parseEnvironment(all('env')),
 	});
 };
@@ -13680,7 +13720,7 @@ const parseProcess = (output, layout, installed) => {
 const extractWalHead = (text) => Buffer.from(/^log\t(.*)$/m.exec(text)?.[1] ?? '', 'base64');
 const parseInaccessiblePath = (row) => {
 	const [path = '', user = '', owner = ''] = row ?? [];
-	return path === '' ? {} : { locked: { path, user, owner } };
+	return path === '' ? {} : { inaccessibleData: { path, user, owner } };
 };
 const parseRaftSnapshotName = (file = '') => {
 	const [, term, index] = /^([0-9a-f]{16})-([0-9a-f]{16})\.snap$/.exec(file) ?? [];
@@ -13696,14 +13736,14 @@ const caChangedSinceStart = ({ all, first, values, stats }, layout) => {
 	const file = stats.get(path)?.times;
 	const start = {
 		time: Number.parseInt(first('born')?.[0] ?? ''),
-		isFirst: values('show').includes('ActiveExitTimestampMonotonic=0'),
+		isFirstSinceBoot: values('show').includes('ActiveExitTimestampMonotonic=0'),
 	};
 	if (file === undefined || Number.isNaN(file.changed + start.time))
 		return {};
-	return { caChangedSince: (0,file_changes/* changedByTimes */.qc)(file, stats.get(layout.caDir)?.times ?? file, start) };
+	return { caChangedSince: (0,file_changes/* changedByTimestamps */.rw)(file, stats.get(layout.caDir)?.times ?? file, start) };
 };
 const parseRecordedChanges = (rows) => new Map(rows.map(([state, path = '']) => [path, state !== 'same']));
-const extractRecordedChanges = (text) => parseRecordedChanges([...text.matchAll(/^loaded\t(.*)$/gm)].map(([, row = '']) => row.split('\t')));
+const extractChecksumChanges = (text) => parseRecordedChanges([...text.matchAll(/^loaded\t(.*)$/gm)].map(([, row = '']) => row.split('\t')));
 const estimateClockSkew = (nanoseconds, { sentMs, receivedMs }) => {
 	const [began = Number.NaN, done = Number.NaN] = nanoseconds.map(parseEpochMs);
 	const networkMs = Math.max(0, receivedMs - sentMs - (done - began));
@@ -14003,9 +14043,9 @@ const tryFlags = async (session, { binary, version, flags }) => {
 /* harmony export */   Ss: function() { return /* binding */ withIsolatedMember; },
 /* harmony export */   U0: function() { return /* binding */ activateRestoredData; },
 /* harmony export */   Uj: function() { return /* binding */ tryParseRestoreRecord; },
+/* harmony export */   X0: function() { return /* binding */ readRestoreHostFacts; },
 /* harmony export */   XY: function() { return /* binding */ readUnfinishedRestores; },
 /* harmony export */   Xu: function() { return /* binding */ moveOldDataAside; },
-/* harmony export */   Zb: function() { return /* binding */ readRestoreTraces; },
 /* harmony export */   hZ: function() { return /* binding */ writeRestoreRecord; },
 /* harmony export */   jR: function() { return /* binding */ rollBackRestore; },
 /* harmony export */   om: function() { return /* binding */ queryIsolatedMember; },
@@ -14013,7 +14053,7 @@ const tryFlags = async (session, { binary, version, flags }) => {
 /* harmony export */   tn: function() { return /* binding */ revokeLeasesWithEtcdctl; },
 /* harmony export */   wc: function() { return /* binding */ EXIT_ETCD_STOPPED; }
 /* harmony export */ });
-/* unused harmony export parseRestoreTraces */
+/* unused harmony export parseRestoreHostFacts */
 /* harmony import */ var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
@@ -14089,7 +14129,7 @@ const parseRestoreRecord = (member, text) => {
 		next: 'use the version of the action that wrote it, or see docs/restore.md#an-interrupted-restore',
 	});
 };
-const parseRestoreTraces = (member, stdout) => {
+const parseRestoreHostFacts = (member, stdout) => {
 	const rows = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .nonEmptyLines */ .yw)(stdout).map((line) => line.split('\t'));
 	const values = (name) => rows.flatMap(([key, value = '']) => (key === name ? [value] : []));
 	const [record] = values('record');
@@ -14101,7 +14141,7 @@ const parseRestoreTraces = (member, stdout) => {
 		leftoverBytes: (Number(values('left')[0]) || 0) * 1024,
 	};
 };
-const readRestoreTraces = async (site) => parseRestoreTraces(site.member, await runRestoreScript(site, {
+const readRestoreHostFacts = async (site) => parseRestoreHostFacts(site.member, await runRestoreScript(site, {
 	label: 'inspect the directories for a restore',
 	script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['restore-inspect'],
 }));
@@ -14358,17 +14398,17 @@ const toStartError = ({ facts }) => {
 	return {
 		why: (0,_cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_2__/* .withoutQuotedRecord */ .gy)(rejection ?? message),
 		isRejected: rejection !== undefined && step === undefined,
-		step,
+		nextStep: step,
 	};
 };
-const explainForRestore = ({ why, isRejected, step }, failure) => isRejected
+const explainForRestore = ({ why, isRejected, nextStep }, failure) => isRejected
 	? failure.withFacts({
 		why: `etcd rejects it (${why})`,
 		next: (0,_cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_2__/* .isDamagedSnapshotError */ .M2)(why)
 			? 'the database in this file is damaged: set restore-from to an older snapshot, or to one of another member (the snapshots operation lists them)'
 			: 'use an etcd release that is not older than the snapshot, or set restore-from to another complete file from the backup operation or etcdctl snapshot save',
 	})
-	: failure.withFacts({ why, ...step });
+	: failure.withFacts({ why, ...nextStep });
 const withTempDir = (session, { parent, mode, markerDir = '', }, work) => {
 	const dir = newScratchPath(parent);
 	const command = { script: _scripts_js__WEBPACK_IMPORTED_MODULE_9__.sh['scratch-directory'], args: [dir, mode, markerDir], timeoutMs: 60_000 };
@@ -14409,9 +14449,9 @@ const CONNECTION_FLAGS = [
 	'--dial-timeout=30s',
 	'--write-out=json',
 ];
-const scratchCommands = ({ path, clientTools: { process, programs }, pair, bump = '0', skipHash }, { dir, kind, stepS }) => {
+const scratchCommands = ({ path, clientTools: { process, programs }, tlsPair, bumpRevisionBy = '0', skipHash }, { dir, kind, stepS }) => {
 	const flags = [
-		...(bump === '0' ? [] : [`--bump-revision=${BigInt(bump)}`, '--mark-compacted']),
+		...(bumpRevisionBy === '0' ? [] : [`--bump-revision=${BigInt(bumpRevisionBy)}`, '--mark-compacted']),
 		...(skipHash ? ['--skip-hash-check'] : []),
 	].join(' ');
 	const prefix = (0,_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .asMemberPrefix */ .n4)({ process, programs }, dir);
@@ -14420,7 +14460,7 @@ const scratchCommands = ({ path, clientTools: { process, programs }, pair, bump 
 		label: 'open the snapshot in a temporary etcd',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_9__.sh['scratch-member'],
 		args: [dir, path, etcd, etcdctl, etcdutl, String(stepS), flags, kind, ...prefix],
-		stdin: Buffer.from(pair()).toString('base64'),
+		stdin: Buffer.from(tlsPair()).toString('base64'),
 		timeoutMs: 4 * stepS * 1000,
 	};
 	return { command, client: [...prefix, etcdctl, ...CONNECTION_FLAGS] };
@@ -14442,12 +14482,12 @@ const withScratchEtcd = (session, request, work) => {
 			tryLogin: (login) => dataEtcdctl(session, [...(0,_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .withLoginScript */ .HH)(login, 'always'), ...client])(['role', 'list'], (0,_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .passwordLine */ .A6)({ login })),
 			status,
 			pages,
-			bump: request.bump ?? '0',
+			bump: request.bumpRevisionBy ?? '0',
 		});
 	});
 };
-const withNewSnapshotRestored = (site, { stepMs, explain, ...snapshot }, work) => {
-	const [dir, stepS] = [newScratchPath((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_3__/* .parentOf */ .gN)(snapshot.path)), Math.ceil(stepMs / 1000)];
+const withNewSnapshotRestored = (site, { readTimeoutMs, explain, ...snapshot }, work) => {
+	const [dir, stepS] = [newScratchPath((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_3__/* .parentOf */ .gN)(snapshot.path)), Math.ceil(readTimeoutMs / 1000)];
 	const request = { ...snapshot, clientTools: (0,_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .clientToolsOf */ .KS)(site) ?? unprivilegedTools(site.layout.binDir) };
 	const { command, client } = scratchCommands(request, { dir, kind: 'new', stepS });
 	return whileScriptRuns(site, command, () => work(dataEtcdctl(site, client, stepS)), explain);
@@ -14697,7 +14737,7 @@ const restartService = async (site, killAfterSeconds) => {
 
 const siteDataDir = ({ discovery, layout }) => discovery ? (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .dataDirOnHost */ .Pc)(discovery) : layout.dataDir;
 const socketOnHost = ({ detours }, url) => [
-	(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_2__/* .applyDetours */ .LA)(detours, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .bareHost */ .n0)(new URL(url).hostname)),
+	(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_2__/* .locallyReachableAddress */ .cI)(detours, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .bareHost */ .n0)(new URL(url).hostname)),
 	String((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .portOf */ .HM)(url)),
 ];
 const systemctlOn = (verb, sites) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(sites, ({ layout }) => layout.serviceName)
@@ -14714,11 +14754,11 @@ const systemctlOn = (verb, sites) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_M
 /* harmony export */   A5: function() { return /* binding */ timeForTransfer; },
 /* harmony export */   BO: function() { return /* binding */ queryFreeSpace; },
 /* harmony export */   MB: function() { return /* binding */ requireRunnerSpace; },
+/* harmony export */   MW: function() { return /* binding */ storeSnapshot; },
 /* harmony export */   Po: function() { return /* binding */ checkSnapshot; },
 /* harmony export */   Vm: function() { return /* binding */ storeOnRunner; },
 /* harmony export */   XI: function() { return /* binding */ streamFromHost; },
 /* harmony export */   Zy: function() { return /* binding */ discardSnapshot; },
-/* harmony export */   ic: function() { return /* binding */ keepSnapshot; },
 /* harmony export */   s5: function() { return /* binding */ prepareSnapshot; },
 /* harmony export */   t2: function() { return /* binding */ fetchFile; }
 /* harmony export */ });
@@ -14804,17 +14844,17 @@ const recordLine = ({ release, proven, sha256, size, compared, takenBy, keep, })
 })
 	.flatMap(([name, value]) => (value === undefined ? [] : `${name}=${value}`))
 	.join(' ');
-const keepSnapshot = async (session, { dir, saved, name, deletes, record }, markerDir) => {
+const storeSnapshot = async (session, { dir, temporaryPath, name, pathsToDelete, record }, markerDir) => {
 	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_13__/* .runScript */ .j3)(session, {
 		label: 'keep the snapshot',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_14__.sh['keep-snapshot'],
 		args: [
 			dir,
-			(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_6__/* .parentOf */ .gN)(saved),
+			(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_6__/* .parentOf */ .gN)(temporaryPath),
 			(0,_cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_5__/* .candidateSnapshotNames */ .YE)(name).join(' '),
 			recordLine(record),
 			markerDir,
-			...deletes.map((path) => path.slice(path.lastIndexOf('/') + 1)),
+			...pathsToDelete.map((path) => path.slice(path.lastIndexOf('/') + 1)),
 		],
 		timeoutMs: LARGE_FILE_TIMEOUT_MS,
 		state: 'no member was touched',
@@ -15796,8 +15836,8 @@ const terminalPrompt = (input, output) => (question, kind) => new Promise((resol
 		timer = setTimeout(finish, PASTE_MS);
 	});
 	if (isSecret)
-		output.write((0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .visible */ .RK)(question));
-	reader.setPrompt((0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .visible */ .RK)(question));
+		output.write((0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .escapeInvisible */ .ts)(question));
+	reader.setPrompt((0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .escapeInvisible */ .ts)(question));
 	reader.prompt();
 });
 const askQuestion = async ({ print, prompt }, { text, given, suggested, check, kind }) => {
@@ -15952,11 +15992,11 @@ const leavesCheckout = (path) => {
 
 const CLUSTERS_FILE = 'etcd-clusters.yml';
 const DISCOURAGED_IN_FILE = new Map(_table_js__WEBPACK_IMPORTED_MODULE_3__/* .INPUT_NAMES */ .Qh.flatMap((name) => {
-	const { file } = (0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .specOf */ .rI)(name);
-	return typeof file === 'object' ? [[name, file.warning]] : [];
+	const { inClusterFile } = (0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .specOf */ .rI)(name);
+	return typeof inClusterFile === 'object' ? [[name, inClusterFile.warning]] : [];
 }));
 const COMMAND_INPUTS = [...(0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .inputsOfType */ .$f)('command')];
-const FILE_KEYS = (0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .inputsWhere */ .tz)(({ file }) => file !== false);
+const FILE_KEYS = (0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .inputsWhere */ .tz)(({ inClusterFile }) => inClusterFile !== false);
 const isFileKey = (name) => FILE_KEYS.includes(name);
 const MAX_CLUSTERS = 10_000;
 const MAX_WAVE = 1000;
@@ -16075,7 +16115,7 @@ const whyNotInFile = ({ key, value }, isPullRequest) => {
 		return secret;
 	if (value.kind === 'text' && (0,_mirror_js__WEBPACK_IMPORTED_MODULE_2__/* .containsMirrorLogin */ .We)(key, value.text))
 		return `has a login, which ${secret}`;
-	if ((0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .isInputName */ .wp)(key) && (0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .specOf */ .rI)(key).file === false)
+	if ((0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .isInputName */ .wp)(key) && (0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .specOf */ .rI)(key).inClusterFile === false)
 		return 'applies to a single run and is not allowed in this file; pass it as an input';
 	if (isPullRequest && COMMAND_INPUTS.includes(key))
 		return 'is a command, which a pull or merge request must not be able to change; pass it as an input';
@@ -16152,7 +16192,7 @@ const LIST_INPUTS = [...(0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .inputsOfTyp
 const MAX_SHOWN = 5;
 const EMPTY_ITEM_ADVICE = 'check that every variable or output in the list is set';
 const describeEmptyItems = (input, text) => {
-	const items = (0,_list_js__WEBPACK_IMPORTED_MODULE_0__/* .itemsWithEmpty */ .m4)(text, (0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .specOf */ .rI)(input).freeText ? LINE_END : _list_js__WEBPACK_IMPORTED_MODULE_0__/* .BETWEEN_ITEMS */ .Ih);
+	const items = (0,_list_js__WEBPACK_IMPORTED_MODULE_0__/* .itemsWithEmpty */ .m4)(text, (0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .specOf */ .rI)(input).mayLookLikeKey ? LINE_END : _list_js__WEBPACK_IMPORTED_MODULE_0__/* .BETWEEN_ITEMS */ .Ih);
 	const empty = items.flatMap((item, index) => (item === '' ? index + 1 : []));
 	if (empty.length === 0)
 		return undefined;
@@ -16172,7 +16212,7 @@ const reportEmptyItems = (form) => {
 	if (emptyHosts === undefined)
 		return {};
 	// This explains other errors, such as an even number of hosts.
-	form.suspect('hosts', {
+	form.rejectTentatively('hosts', {
 		value: '',
 		rule: `is incomplete: ${emptyHosts}; ${EMPTY_ITEM_ADVICE}`,
 		example: '',
@@ -16269,7 +16309,7 @@ const etcdLoginOf = ({ desired, secrets, }) => desired.etcdUser === undefined
 
 
 const METRICS_INPUT = 'metrics-urls';
-const METRICS_URL_EXAMPLE = `http://${_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .OWN_ADDRESS */ .GO}:2381`;
+const METRICS_URL_EXAMPLE = `http://${_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .ADDRESS_PLACEHOLDER */ .$D}:2381`;
 const readMetricsUrls = (form, ports, members) => {
 	if ((0,_layout_js__WEBPACK_IMPORTED_MODULE_12__/* .isSetToNone */ ._K)(form, METRICS_INPUT))
 		return [];
@@ -16280,7 +16320,7 @@ const readMetricsUrls = (form, ports, members) => {
 	const urls = [...new Set(values)];
 	const memberWithDnsName = members.find((member) => (0,node_net__WEBPACK_IMPORTED_MODULE_1__.isIP)((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_18__/* .localAddress */ .q8)(member)) === 0);
 	const accepted = urls.flatMap((url) => {
-		const parts = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .readMetricsUrl */ .D0)(url);
+		const parts = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .splitListenUrl */ .Hv)(url);
 		if (parts === undefined)
 			return [];
 		// `readPorts` reports a clash with the default URL.
@@ -16301,13 +16341,13 @@ const readMetricsUrls = (form, ports, members) => {
 const INVALID_URL = 'is not http:// or https:// with an address and a port, and nothing after them';
 const parseMetricsUrl = (text) => {
 	const url = text.replace(/\/$/, '');
-	return (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .readMetricsUrl */ .D0)(url) === undefined ? (0,_table_js__WEBPACK_IMPORTED_MODULE_17__/* .bad */ .MB)(url, INVALID_URL, METRICS_URL_EXAMPLE) : (0,_table_js__WEBPACK_IMPORTED_MODULE_17__/* .good */ .uw)(url);
+	return (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .splitListenUrl */ .Hv)(url) === undefined ? (0,_table_js__WEBPACK_IMPORTED_MODULE_17__/* .bad */ .MB)(url, INVALID_URL, METRICS_URL_EXAMPLE) : (0,_table_js__WEBPACK_IMPORTED_MODULE_17__/* .good */ .uw)(url);
 };
 const whyNotForAllMembers = ({ host }, members) => {
 	const owner = members.find((member) => [member.address, member.peer].includes((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_19__/* .bareHost */ .n0)(host)));
 	return owner === undefined || members.length === 1
 		? undefined
-		: `has the address of ${owner.name}, where no other member can listen; ${_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .OWN_ADDRESS */ .GO} expands to the address of each member`;
+		: `has the address of ${owner.name}, where no other member can listen; ${_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .ADDRESS_PLACEHOLDER */ .$D} expands to the address of each member`;
 };
 const whyCannotListen = (url, { client, peer }, dnsMember) => {
 	const { scheme, host, port } = url;
@@ -16316,11 +16356,11 @@ const whyCannotListen = (url, { client, peer }, dnsMember) => {
 	if (port === client || port === peer) {
 		return `has the port of ${port === client ? 'client-port' : 'peer-port'}; each needs its own`;
 	}
-	if (host === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .OWN_ADDRESS */ .GO && dnsMember !== undefined) {
+	if (host === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .ADDRESS_PLACEHOLDER */ .$D && dnsMember !== undefined) {
 		return `cannot be used for ${dnsMember.name}, because etcd listens only on IP addresses, and ${dnsMember.address} is a name`;
 	}
-	if (host !== _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .OWN_ADDRESS */ .GO && (0,node_net__WEBPACK_IMPORTED_MODULE_1__.isIP)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_19__/* .bareHost */ .n0)(host)) === 0) {
-		return `does not contain an IP address, and etcd listens on nothing else; ${_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .OWN_ADDRESS */ .GO} expands to the address of each member`;
+	if (host !== _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .ADDRESS_PLACEHOLDER */ .$D && (0,node_net__WEBPACK_IMPORTED_MODULE_1__.isIP)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_19__/* .bareHost */ .n0)(host)) === 0) {
+		return `does not contain an IP address, and etcd listens on nothing else; ${_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .ADDRESS_PLACEHOLDER */ .$D} expands to the address of each member`;
 	}
 	const takesDefaultPort = port === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .METRICS_PORT */ .Ip && ((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .isWildcardUrl */ .IX)(url) || (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .isLoopbackMetricsUrl */ .WD)(url));
 	return scheme === 'https' && takesDefaultPort
@@ -16387,9 +16427,9 @@ const readEtcdArgs = (form, version, { writesUnits, allowsDowngrade }) => {
 			refusedNames.add(flag.name);
 			return [{ value: check.flag, rule: check.clause }];
 		}
-		if (check?.verdict === 'kept') {
+		if (check?.verdict === 'refused-if-new') {
 			const rule = `${(0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_4__/* .clauseWithFix */ .T2)(check)}; only a cluster that runs with it already keeps it`;
-			form.suspect('etcd-args', { value: check.flag, rule, example: FLAG_EXAMPLE });
+			form.rejectTentatively('etcd-args', { value: check.flag, rule, example: FLAG_EXAMPLE });
 		}
 		const isRepeated = names.has(flag.name);
 		names.add(flag.name);
@@ -16432,7 +16472,7 @@ const releaseWarning = (version) => {
 	}
 	const best = _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_9__/* .BEST_PATCH */ .Gd[minor];
 	// No better release has a pinned digest, so only the plan that installs this one warns (release-advice.ts).
-	if (best === undefined || (version === best && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .compareMinors */ .I2)(version, _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_8__/* .RECOMMENDED */ .Q$) >= 0))
+	if (best === undefined || (version === best && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .compareMinors */ .I2)(version, _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_8__/* .RECOMMENDED_VERSION */ .zG) >= 0))
 		return undefined;
 	return (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_9__/* .missingFixes */ .Wj)(version).every((fix) => (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_9__/* .missingFixes */ .Wj)(best).includes(fix))
 		? describeMissingFixes(version)
@@ -16543,7 +16583,7 @@ const parseExpectedPlan = (text) => {
 		: (0,_parse_js__WEBPACK_IMPORTED_MODULE_1__/* .parseSha256 */ .tz)(text);
 };
 const readForgeInputs = (form, requested, env) => {
-	const given = form.parseOr('expect-plan', (0,_safeguards_js__WEBPACK_IMPORTED_MODULE_2__/* .rejectingFallback */ .uM)(parseExpectedPlan), '');
+	const given = form.parseOr('expect-plan', (0,_safeguards_js__WEBPACK_IMPORTED_MODULE_2__/* .rejectingMissingPlaceholder */ .V7)(parseExpectedPlan), '');
 	const changesNothing = requested !== undefined && (requested.mode === 'plan' || !_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .OPERATIONS */ .xb[requested.operation].locks);
 	const expectPlan = given === FROM_PULL_REQUEST && changesNothing ? '' : given;
 	const notify = form.parseOr('notify', (0,_parse_js__WEBPACK_IMPORTED_MODULE_1__/* .choiceParser */ .X7)('notify'), '');
@@ -16635,10 +16675,10 @@ const createForm = (read, secrets = _table_js__WEBPACK_IMPORTED_MODULE_3__/* .GI
 		return undefined;
 	};
 	return {
-		secrets,
+		wording: secrets,
 		text,
 		isSet: (input) => givenText(input) !== '',
-		isGivenEmpty: (input) => givenEmpty.includes(input),
+		isSetEmpty: (input) => givenEmpty.includes(input),
 		isFromFile: (input) => fromFile.includes(input),
 		warnUnused: (input, why) => {
 			if (!fromFile.includes(input))
@@ -16652,10 +16692,10 @@ const createForm = (read, secrets = _table_js__WEBPACK_IMPORTED_MODULE_3__/* .GI
 		parseOr,
 		parseList: (input, parse) => parseOr(input, (0,_list_js__WEBPACK_IMPORTED_MODULE_0__/* .listParser */ .mL)(parse), []),
 		reject,
-		suspect: (input, found) => record(suspected, input, found),
+		rejectTentatively: (input, found) => record(suspected, input, found),
 		warn: (warning) => void warnings.push(warning),
 		problems,
-		suspected,
+		tentativeProblems: suspected,
 		warnings,
 	};
 };
@@ -16671,7 +16711,7 @@ const rejectMisplacedSecrets = (form) => {
 		if (_table_js__WEBPACK_IMPORTED_MODULE_3__/* .SECRET_INPUTS */ .pH.has(input))
 			continue;
 		const text = form.text(input);
-		const words = (0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .specOf */ .rI)(input).freeText ? [] : text.split(/[\s,;:@="']+/);
+		const words = (0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .specOf */ .rI)(input).mayLookLikeKey ? [] : text.split(/[\s,;:@="']+/);
 		if ((0,_looks_secret_js__WEBPACK_IMPORTED_MODULE_1__/* .containsPem */ .aF)(text) || words.some(_looks_secret_js__WEBPACK_IMPORTED_MODULE_1__/* .looksLikeKeyLine */ .vf)) {
 			form.reject(input, { value: text, rule: MISPLACED_SECRET, example: '', secret: true });
 		}
@@ -17502,8 +17542,8 @@ const addChildGroup = (parent, child) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   M0: function() { return /* binding */ readInputsLeftToCluster; },
 /* harmony export */   T4: function() { return /* binding */ readLayout; },
-/* harmony export */   X9: function() { return /* binding */ givenPathsAndPorts; },
 /* harmony export */   _K: function() { return /* binding */ isSetToNone; },
+/* harmony export */   iw: function() { return /* binding */ explicitPathsAndPorts; },
 /* harmony export */   tt: function() { return /* binding */ readTlsRequest; },
 /* harmony export */   z9: function() { return /* binding */ pathProblem; }
 /* harmony export */ });
@@ -17610,13 +17650,13 @@ const readLayout = (form, requested) => {
 };
 const isSetToNone = (form, input) => form.text(input).toLowerCase() === 'none';
 const readInputsLeftToCluster = (form, requested) => {
-	const leftOut = _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .KEPT_INPUTS */ .fe.filter((input) => !form.isSet(input));
+	const leftOut = _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .RETAINED_INPUTS */ .$A.filter((input) => !form.isSet(input));
 	if (form.parseOr('layout', (0,_parse_js__WEBPACK_IMPORTED_MODULE_3__/* .choiceParser */ .X7)('layout'), '') !== 'own')
-		return { leftOut };
+		return { unsetInputs: leftOut };
 	if (requested === undefined || requested.operation === 'deploy')
-		return { leftOut, ownLayout: true };
+		return { unsetInputs: leftOut, migrateLayout: true };
 	form.warnUnused('layout', 'only the deploy operation changes the layout of members');
-	return { leftOut };
+	return { unsetInputs: leftOut };
 };
 const readTlsRequest = (form, requested) => {
 	const tls = form.parseOr('tls', (0,_parse_js__WEBPACK_IMPORTED_MODULE_3__/* .choiceParser */ .X7)('tls'), '');
@@ -17627,7 +17667,7 @@ const readTlsRequest = (form, requested) => {
 	form.warnUnused('tls', 'only the deploy operation moves members to TLS');
 	return {};
 };
-const givenPathsAndPorts = (form, { layout, etcd }) => ({
+const explicitPathsAndPorts = (form, { layout, etcd }) => ({
 	...(form.isSet('bin-dir') && { binDir: layout.binDir }),
 	...(form.isSet('ca-dir') && { caDir: layout.caDir }),
 	...(form.isSet('data-dir') && { dataDir: layout.dataDir }),
@@ -18062,7 +18102,7 @@ const toMember = (line, defaults, ports) => {
 		ssh,
 		...(listen && { listen }),
 		...(peer !== undefined && { peer }),
-		...(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .detoursTo */ .Wg)(line),
+		...(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .localRoutesTo */ .x9)(line),
 	};
 };
 const sshTarget = ({ ssh, address }) => ssh ?? { user: undefined, host: address, port: undefined };
@@ -18406,7 +18446,7 @@ const unexpectedWordError = (word) => {
 
 
 
-const VERSION_EXAMPLE = _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_0__/* .RECOMMENDED */ .Q$;
+const VERSION_EXAMPLE = _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_0__/* .RECOMMENDED_VERSION */ .zG;
 const parseVersionInput = (text) => {
 	const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_3__/* .parseVersion */ .ot)(text);
 	if (version === undefined) {
@@ -18421,7 +18461,7 @@ const parseVersionInput = (text) => {
 		return (0,_table_js__WEBPACK_IMPORTED_MODULE_2__/* .bad */ .MB)(text, 'is not supported: the major version must be 3', VERSION_EXAMPLE);
 	return (0,_table_js__WEBPACK_IMPORTED_MODULE_2__/* .good */ .uw)((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_3__/* .formatVersion */ .qh)(version));
 };
-const DIGEST_EXAMPLE = `${_etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_0__/* .RECOMMENDED */ .Q$}/amd64 ${'0123456789abcdef'.repeat(4)}`;
+const DIGEST_EXAMPLE = `${_etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_0__/* .RECOMMENDED_VERSION */ .zG}/amd64 ${'0123456789abcdef'.repeat(4)}`;
 const SUMS_LINE = new RegExp(String.raw `^(?<digest>[0-9a-f]{64})\s+\*?(?:\S*/)?etcd-v(?<version>\d+\.\d+\.\d+)-linux-(?<arch>${_etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_0__/* .ARCHITECTURES */ .Xe.join('|')})\.tar\.gz$`, 'i');
 const archiveDigestParser = (version) => (line) => {
 	const sumsLine = SUMS_LINE.exec(line)?.groups;
@@ -18915,7 +18955,7 @@ const parsePrefixes = (text) => {
 	return (0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .good */ .uw)({
 		keys: [...new Set(entries.map(({ line }) => line))],
 		unclear: entries.filter(({ readings }) => readings.length > 0),
-		hidden: allLines.length === 1 ? (plainLines[0]?.comment.split(/\s+/).filter(startsWithSlash) ?? []) : [],
+		prefixesInComment: allLines.length === 1 ? (plainLines[0]?.comment.split(/\s+/).filter(startsWithSlash) ?? []) : [],
 	});
 };
 
@@ -19213,17 +19253,17 @@ const readCa = (form, { requested, tlsEndpoints, now }) => {
 	if (cert === '' && key !== '' && !needsCert)
 		form.warnUnused('ca-key', 'ca-cert is not set');
 	if (cert === '' && needsCert)
-		form.reject('ca-cert', (0,table/* emptySecretError */.CM)(form.secrets, 'ca-cert', because));
+		form.reject('ca-cert', (0,table/* emptySecretError */.CM)(form.wording, 'ca-cert', because));
 	// An adopted cluster may have no CA, which is known only after observation (run/deploy/requirements.ts).
 	else if (cert === '' && usesCa)
-		form.suspect('ca-cert', (0,table/* emptySecretError */.CM)(form.secrets, 'ca-cert'));
+		form.rejectTentatively('ca-cert', (0,table/* emptySecretError */.CM)(form.wording, 'ca-cert'));
 	if (key !== '' && signCommand !== '') {
 		const rule = 'is set together with ca-key; set only the one that signs';
 		form.reject('ca-sign-command', { value: signCommand, rule, example: '' });
 	}
 	// An adopted cluster needs the key only for a new certificate, so run/deploy/requirements.ts decides.
 	if (key === '' && signCommand === '' && usesCa && requested?.mode === 'do')
-		form.suspect('ca-key', (0,table/* emptySecretError */.CM)(form.secrets, 'ca-key'));
+		form.rejectTentatively('ca-key', (0,table/* emptySecretError */.CM)(form.wording, 'ca-key'));
 	if (cert === '')
 		return { caPem: needsCert ? undefined : '' };
 	const checkWithoutKey = signCommand === '' ? ca_bundle/* checkCaBundle */.BJ : issuer/* checkIssuer */.oP;
@@ -19247,9 +19287,9 @@ const readClientPair = (form, { tlsEndpoints, now }, caPem) => {
 	if (cert === '' && key === '' && (!tlsEndpoints || form.isSet('etcd-user')))
 		return undefined;
 	if (cert === '')
-		form.reject('client-cert', (0,table/* emptySecretError */.CM)(form.secrets, 'client-cert'));
+		form.reject('client-cert', (0,table/* emptySecretError */.CM)(form.wording, 'client-cert'));
 	if (key === '')
-		form.reject('client-key', (0,table/* emptySecretError */.CM)(form.secrets, 'client-key'));
+		form.reject('client-key', (0,table/* emptySecretError */.CM)(form.wording, 'client-key'));
 	if (cert === '' || key === '')
 		return undefined;
 	const { pair, problems } = checkClientPair(cert, key, now, caPem);
@@ -19262,7 +19302,7 @@ const reportPemProblems = (form, problems) => {
 		form.reject(input, {
 			value,
 			rule: (0,secret_text/* whyNotPem */.qW)((0,secret_text/* cleanPem */.mE)(value)) ?? rule,
-			example: form.secrets.example(input),
+			example: form.wording.example(input),
 		});
 	}
 };
@@ -19288,7 +19328,7 @@ const checkCaNames = (form, { requested, members, certificates, now }) => {
 				'(name constraints), and etcd would reject the whole certificate; ' +
 				(avoidable.length > 0 ? `remove ${avoidable.join(', ')} from certificate-sans, or ` : '') +
 				'use a CA whose name constraints allow all of them',
-			example: form.secrets.example('ca-cert'),
+			example: form.wording.example('ca-cert'),
 		});
 	}
 };
@@ -19314,22 +19354,22 @@ var forge = __webpack_require__(51966);
 var inputs_members = __webpack_require__(5018);
 ;// CONCATENATED MODULE: ./src/inputs/refusal.ts
 
-const invalidInputsFailure = (form, { problems, from, origins }) => {
+const invalidInputsFailure = (form, { problems, fallbackFiles, clusterFileLines }) => {
 	// A cluster without TLS needs no CA, so a missing CA is usually not reported. It is reported if the SSH key
 	// is missing too, because the job then probably received none of its secrets.
-	const lacksSshKey = [...form.problems, ...form.suspected].some(({ input, value }) => input === 'ssh-private-key' && value === '');
-	const mayHaveNoCa = form.isSet('hosts') && !lacksSshKey && form.suspected.some(({ input }) => input === 'ca-cert');
-	const suspected = form.suspected.filter(({ input }) => !mayHaveNoCa || !['ca-cert', 'ca-key'].includes(input));
+	const lacksSshKey = [...form.problems, ...form.tentativeProblems].some(({ input, value }) => input === 'ssh-private-key' && value === '');
+	const mayHaveNoCa = form.isSet('hosts') && !lacksSshKey && form.tentativeProblems.some(({ input }) => input === 'ca-cert');
+	const suspected = form.tentativeProblems.filter(({ input }) => !mayHaveNoCa || !['ca-cert', 'ca-key'].includes(input));
 	// An input whose flag or key has an error is empty only because of that error.
 	const formProblems = [...form.problems, ...suspected].filter(({ input, value }) => value !== '' ||
 		!problems.some((problem) => [input, `--${input}`].includes(problem.input) || problem.input.endsWith(`: ${input}`)));
-	const hasNoSource = !form.isSet('hosts') && problems.length === 0 && Object.keys(origins).length === 0;
+	const hasNoSource = !form.isSet('hosts') && problems.length === 0 && Object.keys(clusterFileLines).length === 0;
 	return (0,table/* inputFailure */.vQ)([...problems, ...formProblems].map(({ input, rule, ...problem }) => {
-		const located = origins[input] === undefined ? input : `${origins[input]}: ${input}`;
+		const located = clusterFileLines[input] === undefined ? input : `${clusterFileLines[input]}: ${input}`;
 		return {
 			...problem,
-			input: from[input] === undefined ? located : `${input}, which is ${from[input]},`,
-			rule: input === 'hosts' && hasNoSource ? `${rule}${form.secrets.withoutHosts}` : rule,
+			input: fallbackFiles[input] === undefined ? located : `${input}, which is ${fallbackFiles[input]},`,
+			rule: input === 'hosts' && hasNoSource ? `${rule}${form.wording.noHostsAdvice}` : rule,
 		};
 	}));
 };
@@ -19339,7 +19379,7 @@ var restore = __webpack_require__(49319);
 // EXTERNAL MODULE: ./src/inputs/safeguards.ts
 var safeguards = __webpack_require__(64502);
 // EXTERNAL MODULE: ./src/inputs/secrets.ts
-var inputs_secrets = __webpack_require__(73332);
+var secrets = __webpack_require__(73332);
 // EXTERNAL MODULE: ./src/inputs/ssh.ts
 var inputs_ssh = __webpack_require__(18043);
 // EXTERNAL MODULE: ./src/cluster/auth/users.ts
@@ -19414,7 +19454,7 @@ const checkUserPasswords = (form, users, { requested, enablesAuth }) => {
 	if (missing.length > 0 && text !== '')
 		reject(`has no line for ${names}, with login: password in users`);
 	else if (missing.length > 0 && requested.mode === 'do')
-		form.reject('user-passwords', (0,table/* emptySecretError */.CM)(form.secrets, 'user-passwords', `, but ${names} must have one`));
+		form.reject('user-passwords', (0,table/* emptySecretError */.CM)(form.wording, 'user-passwords', `, but ${names} must have one`));
 };
 
 // EXTERNAL MODULE: ./src/inputs/yaml-tree.ts
@@ -19519,11 +19559,11 @@ const parseGrantPrefixes = (tree, reject) => {
 		const rule = parsed.errors[0]?.rule;
 		return refuse(`a prefix that ${rule === inputs_prefixes/* ENDS_WITH_STAR */.bT ? STAR_IN_YAML : rule}`);
 	}
-	const { keys, unclear, hidden } = parsed.value;
+	const { keys, unclear, prefixesInComment } = parsed.value;
 	if (keys.length === 0)
 		return refuse("an empty prefix or none; for all keys write '*'", LIST_EXAMPLE);
 	// `restore-keys` resolves such an ambiguity with the snapshot's keys. Here, a guess could grant too much.
-	const isUnclear = hidden.length > 0 ||
+	const isUnclear = prefixesInComment.length > 0 ||
 		unclear.some(({ readings }) => readings.some(({ fit }) => fit === 'possible')) ||
 		(!text.startsWith('[') && keys.some((key) => /[^\s,;]\s\s?\//.test(key)));
 	if (isUnclear) {
@@ -19673,7 +19713,7 @@ const readSnapshotPolicy = (form) => {
 		const rule = 'is inside data-dir, which only etcd may use, and would be lost with it';
 		form.reject('snapshot-dir', { value: dir, rule, example: '/var/backups/etcd' });
 	}
-	const encryptTo = form.parseList('snapshot-encrypt-to', (0,safeguards/* rejectingFallback */.uM)(parse/* parseAgeRecipient */.Ak));
+	const encryptTo = form.parseList('snapshot-encrypt-to', (0,safeguards/* rejectingMissingPlaceholder */.V7)(parse/* parseAgeRecipient */.Ak));
 	if (new Set(encryptTo?.map((recipient) => ['age1pq1', 'age1tagpq1'].some((start) => recipient.startsWith(start)))).size > 1) {
 		// age itself rejects such a mix.
 		const rule = 'mixes post-quantum keys with classic ones, which would make the copy only as safe as a classic key; use keys of one kind';
@@ -19734,7 +19774,7 @@ const readOptionalSettings = (form, requested, members) => {
 	const moveData = form.parse('move-data', parse/* parseBoolean */.yG);
 	return {
 		...(prune === true && { prune }),
-		...(force && { force }),
+		...(force && { forceNewCluster: force }),
 		...(typeof maxFsync === 'number' && { maxFsyncMs: maxFsync }),
 		...(moveData === true && { moveData }),
 	};
@@ -19807,29 +19847,29 @@ const readDesired = (form, env, now, hasKeyring = false) => {
 	(0,inputs_form/* rejectInvalidUtf8 */["in"])(form);
 	return { desired, ...connection, ...credentials };
 };
-const readInputs = (read, env, now, { problems = [], secrets, from = {}, variables = {}, keyring, empty, origins = {}, given = [], cluster, } = {}) => {
-	const form = (0,inputs_form/* createForm */.DG)(read, secrets, empty, Object.keys(origins));
+const readInputs = (read, env, now, { problems = [], wording, fallbackFiles = {}, variables = {}, keyring, empty, clusterFileLines = {}, setByInvocation = [], cluster, } = {}) => {
+	const form = (0,inputs_form/* createForm */.DG)(read, wording, empty, Object.keys(clusterFileLines));
 	const { desired, sshProxy, waitMs, authority, issuer, client } = readDesired(form, env, now, !!keyring);
 	if (desired === undefined || problems.length + form.problems.length > 0)
-		throw invalidInputsFailure(form, { problems, from, origins });
-	const [missingCa, missingKey] = ['ca-cert', 'ca-key'].map((name) => form.suspected.find(({ input }) => input === name));
+		throw invalidInputsFailure(form, { problems, fallbackFiles, clusterFileLines });
+	const [missingCa, missingKey] = ['ca-cert', 'ca-key'].map((name) => form.tentativeProblems.find(({ input }) => input === name));
 	return Object.freeze({
 		...(missingCa && { missingCa: (0,table/* renderProblem */.yM)(missingCa) }),
 		...(missingKey && { missingKey: (0,table/* renderProblem */.yM)(missingKey) }),
 		desired: deepFreeze(desired),
-		givenPlaces: Object.freeze((0,inputs_layout/* givenPathsAndPorts */.X9)(form, desired)),
-		secrets: (0,inputs_secrets/* gatherSecrets */.b)(form.text, client),
+		explicitLayout: Object.freeze((0,inputs_layout/* explicitPathsAndPorts */.iw)(form, desired)),
+		secrets: (0,secrets/* gatherSecrets */.b)(form.text, client),
 		commands: Object.freeze({ sshProxy, caSign: form.text('ca-sign-command').trim() }),
 		waitForHostsMs: waitMs,
 		...(keyring && { keyring }),
 		...(cluster && { clusterName: cluster.name }),
 		...(authority === undefined ? {} : { authority }),
 		...(issuer === undefined ? {} : { issuer }),
-		...(Object.keys({ ...variables, ...origins }).length > 0 && {
+		...(Object.keys({ ...variables, ...clusterFileLines }).length > 0 && {
 			origins: {
-				...Object.fromEntries(given.map((name) => [name, 'an input of this run'])),
+				...Object.fromEntries(setByInvocation.map((name) => [name, 'an input of this run'])),
 				...variables,
-				...origins,
+				...clusterFileLines,
 			},
 		}),
 		warnings: Object.freeze([...form.warnings]),
@@ -19982,17 +20022,17 @@ const readGoneMembers = (form, members) => {
 	return gone;
 };
 const readKeyPrefixes = (form, { operation }, overwrite) => {
-	const list = form.parseOr('restore-keys', prefixes/* parsePrefixes */.mC, { keys: [], unclear: [], hidden: [] });
+	const list = form.parseOr('restore-keys', prefixes/* parsePrefixes */.mC, { keys: [], unclear: [], prefixesInComment: [] });
 	if (list === undefined)
 		return { keys: undefined };
-	const { keys, unclear, hidden } = list;
+	const { keys, unclear, prefixesInComment } = list;
 	if (keys.length === 0 && (operation === 'restore-keys' || overwrite === true)) {
 		const rule = 'has no prefix; list the keys to restore, or restore the whole cluster with the restore operation, ' +
 			'without restore-keys and restore-overwrite';
 		form.reject('restore-keys', { value: '', rule, example: prefixes/* PREFIX_EXAMPLE */.kx });
 	}
-	if (hidden.length > 0)
-		form.warn(`restore-keys has ${(0,table/* quoted */.TL)(hidden.join(' '))} after a #, so it is part of a comment; ` +
+	if (prefixesInComment.length > 0)
+		form.warn(`restore-keys has ${(0,table/* quoted */.TL)(prefixesInComment.join(' '))} after a #, so it is part of a comment; ` +
 			'write each prefix on its own line (in YAML with |, not with >)');
 	return { keys, ...(unclear.length > 0 && { unclear }) };
 };
@@ -20103,8 +20143,8 @@ const readOperationSpecificInputs = (form, requested, members = []) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Oz: function() { return /* binding */ reportEmptyGuards; },
-/* harmony export */   oH: function() { return /* binding */ readExpectedClusterId; },
-/* harmony export */   uM: function() { return /* binding */ rejectingFallback; }
+/* harmony export */   V7: function() { return /* binding */ rejectingMissingPlaceholder; },
+/* harmony export */   oH: function() { return /* binding */ readExpectedClusterId; }
 /* harmony export */ });
 /* unused harmony exports GUARD_INPUTS, unexpandedVariableOf */
 /* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
@@ -20141,7 +20181,7 @@ const reportEmptyGuards = (form, requested, env) => {
 		// Scripts leave this flag empty until the cluster exists, and an empty flag already causes a warning.
 		if (input === 'expect-cluster-id')
 			continue;
-		if (form.isGivenEmpty(input) || hasOnlyEmptyItems(form.text(input)))
+		if (form.isSetEmpty(input) || hasOnlyEmptyItems(form.text(input)))
 			form.reject(input, { value: '', rule, example: '' });
 	}
 };
@@ -20156,7 +20196,7 @@ const hasOnlyEmptyItems = (text) => {
 	const items = (0,_list_js__WEBPACK_IMPORTED_MODULE_1__/* .itemsWithEmpty */ .m4)(text);
 	return items.length > 0 && items.every((item) => item === '');
 };
-const rejectingFallback = (parse) => (text) => text === 'missing' ? (0,_table_js__WEBPACK_IMPORTED_MODULE_4__/* .bad */ .MB)(text, FALLBACK_RULE, '') : parse(text);
+const rejectingMissingPlaceholder = (parse) => (text) => text === 'missing' ? (0,_table_js__WEBPACK_IMPORTED_MODULE_4__/* .bad */ .MB)(text, FALLBACK_RULE, '') : parse(text);
 const FALLBACK_RULE = 'is the fallback for an empty value; check that the variable or output it reads is set and available to this step';
 const readExpectedClusterId = (form) => form.text('expect-cluster-id').toLowerCase() === 'none'
 	? ''
@@ -20456,8 +20496,8 @@ const collectInputTexts = (options) => {
 	const collector = createCollector(options);
 	const { problems, blanks, hostsParts } = collector;
 	const { texts: given, variables } = readInvocationTexts(options, collector);
-	const { file, cluster } = loadFileAndCluster(options, inputReaderFor(given), problems);
-	const { texts: fromFile, origins } = readClusterTexts({ file, cluster, given, env }, collector);
+	const { clustersFile, cluster } = loadFileAndCluster(options, inputReaderFor(given), problems);
+	const { texts: fromFile, origins } = readClusterTexts({ clustersFile, cluster, given, env }, collector);
 	const explicit = { ...fromFile, ...given };
 	const flagOrInput = options.commandLine.flags.has('hosts') ? '--hosts' : 'hosts';
 	const hosts = (0,hosts_text/* hostsAsList */.G)(hostsParts.length > 0 ? hostsParts : [{ text: explicit.hosts ?? '' }], {
@@ -20483,7 +20523,7 @@ const collectInputTexts = (options) => {
 	return {
 		read,
 		problems: [...problems, ...unknownFlagsAndSettings(options)],
-		from,
+		fallbackFiles: from,
 		variables,
 		empty: blanks.map(({ name }) => name).filter((name) => read(name) === ''),
 		inventoryWarnings: hosts.warnings,
@@ -20495,10 +20535,10 @@ const collectInputTexts = (options) => {
 				.filter((name) => !NON_INPUT_VARIABLE.test(name))
 				.map((name) => `${name} matches no input and is ignored${suggestVariable(name) || '.'}`),
 		],
-		file,
+		clustersFile,
 		cluster,
-		origins,
-		given: table/* INPUT_NAMES */.Qh.filter((name) => name in given),
+		clusterFileLines: origins,
+		setByInvocation: table/* INPUT_NAMES */.Qh.filter((name) => name in given),
 	};
 };
 const singleRunWarnings = (origins, read) => [...clusters_file/* DISCOURAGED_IN_FILE */.OD]
@@ -20576,9 +20616,9 @@ const readInvocationTexts = ({ env, commandLine, plugin }, collector) => {
 };
 const loadFileAndCluster = ({ env, readFile, where, ...preselected }, read, problems) => {
 	if (preselected.cluster !== undefined)
-		return { file: preselected.file, cluster: preselected.cluster };
+		return { clustersFile: preselected.file, cluster: preselected.cluster };
 	if ((0,table/* isFleetOperation */.kh)(read('operation')))
-		return { file: undefined, cluster: undefined };
+		return { clustersFile: undefined, cluster: undefined };
 	const request = {
 		config: (0,tilde/* expandTilde */.X)(read('config'), env),
 		cluster: read('cluster'),
@@ -20588,29 +20628,29 @@ const loadFileAndCluster = ({ env, readFile, where, ...preselected }, read, prob
 	const file = where && (0,chosen_cluster/* openClustersFile */.Cs)({ ...request, env, readFile });
 	problems.push(...(file?.problems ?? []));
 	if (file === undefined || file.clusters.length === 0)
-		return { file, cluster: undefined };
+		return { clustersFile: file, cluster: undefined };
 	const choice = (0,chosen_cluster/* selectCluster */.Nu)(file, request.cluster);
 	if ('problem' in choice)
 		problems.push(choice.problem);
-	return { file, cluster: 'cluster' in choice ? choice.cluster : undefined };
+	return { clustersFile: file, cluster: 'cluster' in choice ? choice.cluster : undefined };
 };
 const ALTERNATIVE = {
 	hosts: 'endpoints',
 	endpoints: 'hosts',
 };
-const readClusterTexts = ({ file, cluster, given, env }, { problems, readInputFile }) => {
+const readClusterTexts = ({ clustersFile, cluster, given, env, }, { problems, readInputFile }) => {
 	const texts = {};
 	const origins = {};
-	if (file === undefined || cluster === undefined)
+	if (clustersFile === undefined || cluster === undefined)
 		return { texts, origins };
 	const resolveFromFile = (written) => {
 		const path = (0,tilde/* expandTilde */.X)(written.trim(), env);
-		return (0,external_node_path_.isAbsolute)(path) ? path : (0,external_node_path_.join)((0,external_node_path_.dirname)(file.path), path);
+		return (0,external_node_path_.isAbsolute)(path) ? path : (0,external_node_path_.join)((0,external_node_path_.dirname)(clustersFile.path), path);
 	};
 	for (const [name, { text, line }] of cluster.values) {
 		if (name in given || given[ALTERNATIVE[name] ?? name] || text.trim() === '')
 			continue;
-		origins[name] = `${file.path}:${line}`;
+		origins[name] = `${clustersFile.path}:${line}`;
 		const label = `${origins[name]}: ${name}`;
 		const paths = (0,chosen_cluster/* referencedFiles */.Rc)(text).map(resolveFromFile);
 		if ((0,chosen_cluster/* isForPullRequest */.wx)(env) && paths.some(chosen_cluster/* leavesCheckout */.$l))
@@ -20795,16 +20835,16 @@ const reportRepeatedJumpHost = (form, jumps) => {
 };
 const checkLoginKey = (form, { needed, agent, hasKeyring }) => {
 	const text = form.text('ssh-private-key');
-	const example = form.secrets.example('ssh-private-key');
+	const example = form.wording.example('ssh-private-key');
 	if (text === '') {
 		if (!needed || hasKeyring || (agent !== undefined && agent !== ''))
 			return;
 		const noAgent = ', and there is no SSH agent either (SSH_AUTH_SOCK is not set)';
-		const error = (0,_table_js__WEBPACK_IMPORTED_MODULE_11__/* .emptySecretError */ .CM)(form.secrets, 'ssh-private-key', noAgent);
+		const error = (0,_table_js__WEBPACK_IMPORTED_MODULE_11__/* .emptySecretError */ .CM)(form.wording, 'ssh-private-key', noAgent);
 		if (form.isSet('ssh-passphrase') || form.isSet('ssh-certificate'))
 			form.reject('ssh-private-key', error);
 		else
-			form.suspect('ssh-private-key', {
+			form.rejectTentatively('ssh-private-key', {
 				...error,
 				rule: `${error.rule}; ignore this if the hosts need no key`,
 			});
@@ -20832,7 +20872,7 @@ const checkKnownHosts = (form, text, { targets, strict }) => {
 	const reject = (value, rule) => form.reject('ssh-known-hosts', { value, rule, example: KNOWN_HOSTS_EXAMPLE });
 	if (text === '') {
 		if (strict) {
-			reject('', `is empty, so the hosts cannot be verified: ${form.secrets.emptyBecause}; ` +
+			reject('', `is empty, so the hosts cannot be verified: ${form.wording.emptyBecause}; ` +
 				'give the lines that ssh-keyscan prints for them, after comparing the fingerprints');
 		}
 		return;
@@ -21315,8 +21355,8 @@ const memberHashes = (voters, answers) => voters.flatMap(({ name, status }, inde
 	return [{ name, version: status.version, hash, compactRevision }];
 });
 const toSample = ({ name, status }) => ({ name, status });
-const observedComparison = ({ cluster, silent = [] }) => {
-	if (!cluster || silent.length > 0 || cluster.elsewhere !== undefined)
+const observedComparison = ({ cluster, silentMembers = [] }) => {
+	if (!cluster || silentMembers.length > 0 || cluster.elsewhere !== undefined)
 		return undefined;
 	return cluster.statuses?.length === cluster.members.length ? cluster.dataCompared : undefined;
 };
@@ -21695,7 +21735,7 @@ const writeFailure = (probe, cause) => new _failure_js__WEBPACK_IMPORTED_MODULE_
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Z: function() { return /* binding */ inspectMemberHost; }
 /* harmony export */ });
-/* unused harmony export parseHostSignals */
+/* unused harmony export parseHostReadings */
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_exit_reason_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(6193);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
@@ -21723,7 +21763,7 @@ const inspectMemberHost = async (site, files = {}) => {
 	const sentMs = Date.now();
 	const { facts, stdout } = await (0,_host_network_js__WEBPACK_IMPORTED_MODULE_5__/* .queryHostSignals */ .OF)(site, _health_host_signals_js__WEBPACK_IMPORTED_MODULE_8__/* .RECENT_RESTART_MINUTES */ .O * 60, expectedPaths(site), files);
 	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .runningSettings */ .t)({ ...facts, config: discovery?.config });
-	const signals = parseHostSignals(stdout, {
+	const signals = parseHostReadings(stdout, {
 		// An etcd that no unit runs has `pid:\u2026` in place of a service name.
 		serviceName: layout.serviceName.startsWith('pid:') ? undefined : layout.serviceName,
 		isInContainer: Boolean(discovery?.process?.container),
@@ -21734,7 +21774,12 @@ const inspectMemberHost = async (site, files = {}) => {
 	const rows = signalRows(stdout);
 	const [holder] = rows('locked');
 	const turns = (0,_host_turn_marker_js__WEBPACK_IMPORTED_MODULE_7__/* .parseTurnMarkers */ .Y4)(site.member, rows('turn'));
-	return { ...facts, signals, turns, ...(holder && { lockHolder: (0,_host_lock_js__WEBPACK_IMPORTED_MODULE_4__/* .parseLockHolder */ .$h)(holder[0] ?? '') }) };
+	return {
+		...facts,
+		readings: signals,
+		turnMarkers: turns,
+		...(holder && { lockHolder: (0,_host_lock_js__WEBPACK_IMPORTED_MODULE_4__/* .parseLockHolder */ .$h)(holder[0] ?? '') }),
+	};
 };
 const expectedPaths = ({ layout, discovery }) => [
 	{ name: 'data-dir', value: discovery?.dataDir || layout.dataDir },
@@ -21746,11 +21791,11 @@ const signalRows = (text) => {
 	const lines = text.split('\n').map((line) => line.split('\t'));
 	return (key) => lines.filter(([first]) => first === key).map((row) => row.slice(1));
 };
-const DISK_TIMED_OUT = (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .unexpectedGap */ .wu)('the disk did not respond in time');
-const parseHostSignals = (text, context) => {
+const DISK_TIMED_OUT = (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .failedReading */ .yK)('the disk did not respond in time');
+const parseHostReadings = (text, context) => {
 	const rows = signalRows(text);
 	const service = parseService(rows, context);
-	const unknownPaths = context.hasUnknownPaths && (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .expectedGap */ .Jz)("etcd's data-dir setting could not be read");
+	const unknownPaths = context.hasUnknownPaths && (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)("etcd's data-dir setting could not be read");
 	return {
 		service,
 		restarts: service.ok ? parseRestarts(rows, service.value) : service,
@@ -21767,12 +21812,12 @@ const unitProperty = (rows, name) => rows('unit')
 	.find(([key]) => key === name)?.[1];
 const parseService = (rows, { serviceName, isInContainer }) => {
 	if (serviceName === undefined)
-		return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .expectedGap */ .Jz)('etcd is not a systemd service');
+		return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)('etcd is not a systemd service');
 	if (!unitProperty(rows, 'ActiveState'))
-		return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .unexpectedGap */ .wu)('systemd did not respond');
+		return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .failedReading */ .yK)('systemd did not respond');
 	// The unit may have started a process since its state was read.
 	const outside = rows('holder').find(([, cgroups]) => !cgroups?.includes(`/${serviceName}.service`));
-	return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .knownSignal */ .GK)({
+	return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)({
 		...(outside && !isInContainer && { outsidePid: Number(outside[0]) }),
 		...(0,_host_service_js__WEBPACK_IMPORTED_MODULE_6__/* .parseServiceState */ .Et)(rows('unit').map(([line = '']) => line)),
 		name: serviceName,
@@ -21784,10 +21829,10 @@ const parseService = (rows, { serviceName, isInContainer }) => {
 	});
 };
 const parseRestarts = (rows, service) => unitProperty(rows, 'NRestarts') === undefined
-	? (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .expectedGap */ .Jz)('this needs systemd 235 or later')
-	: (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .knownSignal */ .GK)({ service, recent: Number(rows('restarts')[0]?.[0]) || 0 });
+	? (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)('this needs systemd 235 or later')
+	: (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)({ service, recent: Number(rows('restarts')[0]?.[0]) || 0 });
 const parseBoot = (rows, service) => wasPartRead(rows, 'files')
-	? (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .knownSignal */ .GK)({
+	? (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)({
 		service,
 		missing: [...new Set(rows('missing').map(([path = '']) => path))],
 		unwritable: inaccessiblePaths(rows('foreign')),
@@ -21798,13 +21843,13 @@ const parseBoot = (rows, service) => wasPartRead(rows, 'files')
 const inaccessiblePaths = (rows) => [
 	...new Map(rows.map(([path = '', uid]) => [path, { path, uid: Number(uid) }])).values(),
 ];
-const NOT_RUNNING = (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .expectedGap */ .Jz)('no etcd process was found');
+const NOT_RUNNING = (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)('no etcd process was found');
 const parseProcess = (rows, { serviceName, isInContainer }) => {
 	const pid = Number(rows('state')[0]?.[0]);
 	if (!(pid > 0))
 		return NOT_RUNNING;
 	const frozen = parseFrozen(rows);
-	return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .knownSignal */ .GK)({
+	return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)({
 		pid,
 		...(serviceName && !isInContainer && { serviceName }),
 		...(frozen && { frozen }),
@@ -21823,8 +21868,8 @@ const parseLostFiles = (rows) => {
 	if (!wasPartRead(rows, 'all'))
 		return DISK_TIMED_OUT;
 	if (!wasPartRead(rows, 'data'))
-		return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .expectedGap */ .Jz)("etcd's open files could not be inspected");
-	return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .knownSignal */ .GK)(rows('lost').map(([kind, path = '', target = '']) => ({
+		return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)("etcd's open files could not be inspected");
+	return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)(rows('lost').map(([kind, path = '', target = '']) => ({
 		kind: kind === 'wal' || kind === 'snap-directory' ? kind : 'database',
 		path,
 		...(!['', path].includes(target) && !target.endsWith(' (deleted)') && { movedTo: target }),
@@ -21837,7 +21882,7 @@ const parseDisks = (rows) => {
 		const [mode, ...numbers] = figures.split(' ');
 		const [blockSize = 0, blocks = 0, freeBlocks = 0, totalInodes = 0, freeInodes = 0] = numbers.map(Number);
 		return {
-			holds: holds === 'wal' ? 'wal' : 'data',
+			usedFor: holds === 'wal' ? 'wal' : 'data',
 			path,
 			isReadOnly: mode === 'ro',
 			totalBytes: blocks * blockSize,
@@ -21846,17 +21891,17 @@ const parseDisks = (rows) => {
 			freeInodes,
 		};
 	});
-	if (disks[0]?.holds !== 'data')
-		return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .expectedGap */ .Jz)('the data directory was not found');
+	if (disks[0]?.usedFor !== 'data')
+		return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)('the data directory was not found');
 	return disks.every(({ totalBytes }) => totalBytes > 0)
-		? (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .knownSignal */ .GK)(disks)
-		: (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .expectedGap */ .Jz)('the file system does not report its size');
+		? (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)(disks)
+		: (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)('the file system does not report its size');
 };
 const parseClock = (rows, { sentMs, receivedMs }) => {
 	const hostMs = Number(rows('now')[0]?.[0]) * 1000;
 	if (!(hostMs > 0))
-		return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .unexpectedGap */ .wu)('the host did not report its time');
-	return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .knownSignal */ .GK)({
+		return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .failedReading */ .yK)('the host did not report its time');
+	return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)({
 		clockSkewMs: hostMs + 500 - (sentMs + receivedMs) / 2,
 		clockErrorMs: 500 + Math.abs(receivedMs - sentMs) / 2,
 	});
@@ -22060,12 +22105,12 @@ const formatRequest = ({ url, headers = {}, body }) => [
 
 
 const probeHealth = async (probe, attempt = 0) => {
-	const { endpoints, runners, prefetch } = probe;
-	if (runners.length === 0)
+	const { endpoints, etcdctls, prefetch } = probe;
+	if (etcdctls.length === 0)
 		return noAnswers(endpoints);
-	const prefetching = runners.map((run, index) => prefetch?.(index, commandsIfHealthy(probe, index)) ?? run);
-	const checks = endpoints.map((target) => checkEndpoint({ ...probe, runners: prefetching }, target, attempt));
-	const collectAnswers = async ({ endpoint, name, ownRunner }, index) => {
+	const prefetching = etcdctls.map((run, index) => prefetch?.(index, commandsIfHealthy(probe, index)) ?? run);
+	const checks = endpoints.map((target) => checkEndpoint({ ...probe, etcdctls: prefetching }, target, attempt));
+	const collectAnswers = async ({ endpoint, name, localEtcdctlIndex }, index) => {
 		const check = await checks[index];
 		const { runner } = check;
 		const status = await queryIfReached(check, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ);
@@ -22078,15 +22123,15 @@ const probeHealth = async (probe, attempt = 0) => {
 			name,
 			health,
 			status,
-			...(identity && { identity }),
-			...(runner !== ownRunner && { askedBy: runner }),
+			...(identity && { listInsteadOfStatus: identity }),
+			...(runner !== localEtcdctlIndex && { fallbackEtcdctlIndex: runner }),
 		};
 	};
 	const pendingChecks = Promise.all(checks);
 	const pendingMembers = pendingChecks.then((all) => queryIfReached(all.find(({ health }) => isHealthy(health)) ?? all.find(({ health }) => isReached(health)) ?? all[0], _query_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH));
 	const [members, ...rows] = await Promise.all([pendingMembers, ...endpoints.map(collectAnswers)]);
 	const statusAlarms = alarmsFromStatuses(rows);
-	const deniedCheck = (await pendingChecks).find((_, index) => rows[index].identity?.ok);
+	const deniedCheck = (await pendingChecks).find((_, index) => rows[index].listInsteadOfStatus?.ok);
 	const alarms = statusAlarms.ok || !deniedCheck ? statusAlarms : await queryIfReached(deniedCheck, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .ALARMS */ .Pu);
 	return { endpoints: await withOwnLists(rows, await pendingChecks), members, alarms };
 };
@@ -22101,28 +22146,28 @@ const noAnswers = (endpoints) => {
 const withWriteTested = async ({ health, route }) => {
 	if (!health.ok || !health.value.healthy)
 		return health;
-	const commit = await (0,_query_js__WEBPACK_IMPORTED_MODULE_3__/* .queryEndpoint */ ._L)(route, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .COMMIT */ .cJ);
+	const commit = await (0,_query_js__WEBPACK_IMPORTED_MODULE_3__/* .queryEndpoint */ ._L)(route, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .WRITE_TEST */ .hs);
 	if (commit.ok)
 		return health;
-	const error = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .authenticationRefusal */ .dz)(commit.reason) ? commit.reason : _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .NO_ALARM_LIST */ .Ny;
+	const error = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .authenticationRefusal */ .dz)(commit.reason) ? commit.reason : _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .ALARM_LIST_ERROR */ .eH;
 	return { ok: true, value: { ...health.value, healthy: false, error } };
 };
 const withOwnLists = (rows, checks) => Promise.all(rows.map(async (row, index) => {
 	const id = (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .responderIds */ .Xf)(row)?.memberId;
 	const isShared = id && rows.some((other) => other !== row && (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .responderIds */ .Xf)(other)?.memberId === id);
-	return isShared ? { ...row, ownList: await queryIfReached(checks[index], _query_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH) } : row;
+	return isShared ? { ...row, listIfDuplicateId: await queryIfReached(checks[index], _query_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH) } : row;
 }));
-const routeVia = ({ runners, commandTimeoutMs }, { endpoint, client }, runner) => ({ run: runners[runner], access: { endpoint, commandTimeoutMs }, client });
+const routeVia = ({ etcdctls, commandTimeoutMs }, { endpoint, client }, runner) => ({ run: etcdctls[runner], access: { endpoint, commandTimeoutMs }, client });
 const SECOND_HOST_MS = 2000;
 const checkEndpoint = async (probe, target, attempt) => {
 	const checkFrom = async (runner, commandTimeoutMs = probe.commandTimeoutMs) => {
 		const route = routeVia({ ...probe, commandTimeoutMs }, target, runner);
 		return { health: await withCause(await (0,_query_js__WEBPACK_IMPORTED_MODULE_3__/* .queryEndpoint */ ._L)(route, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .HEALTH */ .Pg), route), route, runner };
 	};
-	const ownCheck = target.ownRunner === undefined ? undefined : await checkFrom(target.ownRunner);
+	const ownCheck = target.localEtcdctlIndex === undefined ? undefined : await checkFrom(target.localEtcdctlIndex);
 	if (ownCheck && isReached(ownCheck.health))
 		return ownCheck;
-	const others = [...probe.runners.keys()].filter((runner) => runner !== target.ownRunner);
+	const others = [...probe.etcdctls.keys()].filter((runner) => runner !== target.localEtcdctlIndex);
 	let firstFailure = ownCheck;
 	for (const offset of others.keys()) {
 		const runner = others[(attempt + offset) % others.length];
@@ -22167,18 +22212,18 @@ const withFirewallHint = (entry, { isHostUp }, ownFailure) => {
 	return { ok: true, value: { ...withHint(`${FIREWALL_HINT}, or the host is off`), isHostUnreachable: true } };
 };
 const commandsIfHealthy = ({ endpoints, commandTimeoutMs, mayHaveOldEtcdctl }, runner) => {
-	const target = endpoints.find(({ ownRunner }) => ownRunner === runner);
+	const target = endpoints.find(({ localEtcdctlIndex }) => localEtcdctlIndex === runner);
 	if (target === undefined)
 		return [];
 	const reads = target === endpoints[0] ? [_query_js__WEBPACK_IMPORTED_MODULE_3__/* .HEALTH */ .Pg, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH] : [_query_js__WEBPACK_IMPORTED_MODULE_3__/* .HEALTH */ .Pg, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ];
-	const queries = mayHaveOldEtcdctl ? [...reads, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .COMMIT */ .cJ] : reads;
+	const queries = mayHaveOldEtcdctl ? [...reads, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .WRITE_TEST */ .hs] : reads;
 	return queries.map(({ command }) => command({ endpoint: target.endpoint, commandTimeoutMs }));
 };
-const comparableMembers = ({ endpoints, members }) => endpoints.flatMap(({ endpoint, name, health, status, ownList }) => {
+const comparableMembers = ({ endpoints, members }) => endpoints.flatMap(({ endpoint, name, health, status, listIfDuplicateId }) => {
 	if (!status.ok || !isHealthy(health))
 		return [];
 	// Endpoints with one member ID would get one name.
-	const listed = members.ok && !ownList ? members.value.members : [];
+	const listed = members.ok && !listIfDuplicateId ? members.value.members : [];
 	const memberName = name || listed.find(({ id }) => id === status.value.memberId)?.name;
 	return [{ name: memberName || endpoint, status: status.value }];
 });
@@ -22186,7 +22231,7 @@ const dataQueries = (probe, answers) => {
 	const queryAll = (members, query) => Promise.all(members.map(({ status }) => {
 		const index = probe.endpoints.findIndex(({ endpoint }) => endpoint === status.endpoint);
 		const target = probe.endpoints[index];
-		return (0,_query_js__WEBPACK_IMPORTED_MODULE_3__/* .queryEndpoint */ ._L)(routeVia(probe, target, answers.endpoints[index].askedBy ?? target.ownRunner), query);
+		return (0,_query_js__WEBPACK_IMPORTED_MODULE_3__/* .queryEndpoint */ ._L)(routeVia(probe, target, answers.endpoints[index].fallbackEtcdctlIndex ?? target.localEtcdctlIndex), query);
 	}));
 	return {
 		statuses: (members) => queryAll(members, _query_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ),
@@ -22298,7 +22343,7 @@ const toSelfReport = (reply) => {
 const noReplyReason = (reply) => {
 	if (reply.kind === 'failed')
 		return (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .visibleLine */ .P8)(reply.reason);
-	return reply.kind === 'nobody' ? _health_metrics_port_js__WEBPACK_IMPORTED_MODULE_4__/* .METRICS_PORT_CLOSED */ .XB : _health_metrics_port_js__WEBPACK_IMPORTED_MODULE_4__/* .NO_FORWARDING */ .WM;
+	return reply.kind === 'not-listening' ? _health_metrics_port_js__WEBPACK_IMPORTED_MODULE_4__/* .METRICS_PORT_CLOSED */ .XB : _health_metrics_port_js__WEBPACK_IMPORTED_MODULE_4__/* .NO_FORWARDING */ .WM;
 };
 const runSelfCheck = async (get, version, timeoutMs) => {
 	const hasHealth = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseVersion */ .ot)(version) !== undefined && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .compareMinors */ .I2)(version, '3.5.0') >= 0;
@@ -22382,13 +22427,13 @@ const readResponse = (request, { timeoutMs, timeoutMessage, stopAt, keepAlive = 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   CB: function() { return /* binding */ tryConnection; },
 /* harmony export */   Fe: function() { return /* binding */ areAllLinked; },
+/* harmony export */   Hi: function() { return /* binding */ withRaftStreamPeers; },
 /* harmony export */   Pz: function() { return /* binding */ metricsForObservation; },
 /* harmony export */   UC: function() { return /* binding */ isHostOf; },
 /* harmony export */   aV: function() { return /* binding */ withoutDeadPeers; },
 /* harmony export */   gN: function() { return /* binding */ waitForPeerLinks; },
 /* harmony export */   gw: function() { return /* binding */ mayBePartitioned; },
-/* harmony export */   m2: function() { return /* binding */ observeLinks; },
-/* harmony export */   uR: function() { return /* binding */ withOpenStreams; }
+/* harmony export */   m2: function() { return /* binding */ observeLinks; }
 /* harmony export */ });
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
@@ -22473,13 +22518,13 @@ const firstLine = (stream) => new Promise((resolve) => {
 	stream.once('close', done);
 	stream.once('error', done);
 });
-const isHostOf = ({ host, member }, row) => host.dataOf?.memberId === row.id || (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .hasPeerUrl */ .Wc)(row, member.peerUrl);
+const isHostOf = ({ host, member }, row) => host.dataIdentity?.memberId === row.id || (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .hasPeerUrl */ .Wc)(row, member.peerUrl);
 const observeLinks = async (desired, hosts) => {
 	const clientPortTests = hosts.filter(({ host }) => !host.hasMemberData).map(testOwnClientPort);
 	return (await Promise.all([observePeerLinks(desired, hosts), ...clientPortTests])).flat();
 };
 const testOwnClientPort = async ({ member, site }) => {
-	const address = (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_10__/* .applyDetours */ .LA)(site.detours, member.address);
+	const address = (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_10__/* .locallyReachableAddress */ .cI)(site.detours, member.address);
 	const tryPort = (url) => tryConnection(site, address, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .portOf */ .HM)(url), undefined);
 	const result = await tryPort(member.clientUrl);
 	if (result.outcome !== 'failed' || (await tryPort(member.peerUrl)).outcome === 'failed')
@@ -22530,7 +22575,7 @@ const METRICS_TIMEOUT_MS = 3000;
 const POLL_INTERVAL_MS = 250;
 const LINK_TIMEOUT_MS = 5000;
 const metricsForObservation = (site) => (0,_metrics_client_js__WEBPACK_IMPORTED_MODULE_8__/* .readMemberMetrics */ .o9)(site, METRICS_TIMEOUT_MS);
-const withOpenStreams = (reports, siteOf) => {
+const withRaftStreamPeers = (reports, siteOf) => {
 	const dead = (0,_cluster_status_peer_links_js__WEBPACK_IMPORTED_MODULE_11__/* .deadLinks */ .GK)(reports);
 	return Promise.all(reports.map(async (report) => {
 		const missingPeers = dead.find(({ from }) => from === report.name)?.to;
@@ -22546,7 +22591,7 @@ const waitForPeerLinks = async (hosts, cluster, peers, timeoutMs = LINK_TIMEOUT_
 	const siteOf = (name) => hosts.find(({ member }) => member.name === name)?.site;
 	const firstReading = [peers];
 	const readAll = () => Promise.all(hosts.map(async ({ site, host }) => host.service.activeState === 'active' ? (await metricsForObservation(site)).peers : undefined));
-	const observe = async () => withOpenStreams(peerReports(hosts, cluster, firstReading.pop() ?? (await readAll())), siteOf);
+	const observe = async () => withRaftStreamPeers(peerReports(hosts, cluster, firstReading.pop() ?? (await readAll())), siteOf);
 	const reports = await (0,_time_poll_js__WEBPACK_IMPORTED_MODULE_7__/* .pollUntil */ .g)(observe, areAllLinked, { timeoutMs, everyMs: POLL_INTERVAL_MS });
 	return reports.map((report) => report.peers);
 };
@@ -22662,7 +22707,7 @@ const startMetricsRequest = (agent, { path, timeoutMs, stopAt, compressed, spent
 };
 const errorReply = (error) => {
 	if (error instanceof _ssh_host_session_js__WEBPACK_IMPORTED_MODULE_3__/* .OpenFailure */ .B && error.kind === 'refused')
-		return { kind: 'nobody' };
+		return { kind: 'not-listening' };
 	if (error instanceof _ssh_host_session_js__WEBPACK_IMPORTED_MODULE_3__/* .OpenFailure */ .B && error.kind === 'prohibited')
 		return { kind: 'no-forwarding' };
 	if (error instanceof _ssh_host_session_js__WEBPACK_IMPORTED_MODULE_3__/* .OpenFailure */ .B && error.kind === 'failed')
@@ -22672,7 +22717,7 @@ const errorReply = (error) => {
 const isReady = async (get, timeoutMs) => {
 	const reply = await get({ path: '/readyz?exclude=data_corruption', timeoutMs });
 	const unavailable = reply.kind === 'no-forwarding' ||
-		reply.kind === 'nobody' ||
+		reply.kind === 'not-listening' ||
 		(reply.kind === 'answered' && reply.status === 404);
 	return unavailable ? undefined : reply.kind === 'answered' && reply.status === 200;
 };
@@ -22754,8 +22799,8 @@ const revisionFromMetrics = async (site, timeoutMs) => {
 /* harmony export */   XQ: function() { return /* binding */ STATUS; },
 /* harmony export */   _L: function() { return /* binding */ queryEndpoint; },
 /* harmony export */   _P: function() { return /* binding */ runAndParse; },
-/* harmony export */   cJ: function() { return /* binding */ COMMIT; },
 /* harmony export */   gC: function() { return /* binding */ LATEST_REVISION; },
+/* harmony export */   hs: function() { return /* binding */ WRITE_TEST; },
 /* harmony export */   kH: function() { return /* binding */ MEMBERS; },
 /* harmony export */   z6: function() { return /* binding */ probeRootAccess; }
 /* harmony export */ });
@@ -22792,7 +22837,7 @@ const ALARMS = {
 	parse: (result) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .toAnswer */ .Gl)(result, _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .parseAlarmList */ .Bc),
 	call: async (client, timeoutMs) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .alarmEntries */ .sw)(await client.call(_etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_3__/* .ALARMS_RPC */ .XE, timeoutMs)),
 };
-const COMMIT = { ...ALARMS, parse: (result) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .toAnswer */ .Gl)(result, String) };
+const WRITE_TEST = { ...ALARMS, parse: (result) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .toAnswer */ .Gl)(result, String) };
 const LATEST_REVISION = '0';
 const hashAt = (revision) => ({
 	command: (access) => (0,_etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointHashKv */ .jd)({ ...access, commandTimeoutMs: HASH_TIMEOUT_MS }, revision),
@@ -22885,7 +22930,7 @@ const currentRaftMembers = (evidence, snapshot) => {
 	return evidence === 'unknown' ? undefined : (0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .parseConfigSwitch */ .o8)(evidence.line);
 };
 const observeMemberRows = async (site) => {
-	const read = async (...mode) => (0,_etcd_storage_database_js__WEBPACK_IMPORTED_MODULE_2__/* .knownMembers */ .ZR)(await (0,_host_data_js__WEBPACK_IMPORTED_MODULE_4__/* .readMemberRows */ .eb)(site, ...mode).catch(() => []), '').rows;
+	const read = async (...mode) => (0,_etcd_storage_database_js__WEBPACK_IMPORTED_MODULE_2__/* .membersInDatabase */ .IQ)(await (0,_host_data_js__WEBPACK_IMPORTED_MODULE_4__/* .readMemberPages */ .VM)(site, ...mode).catch(() => []), '').rows;
 	const rows = await read('quick');
 	return { member: site.member, rows: rows.length > 0 ? rows : await read() };
 };
@@ -22894,7 +22939,7 @@ const observeRejectedAddresses = async (hosts) => {
 	return hosts.map(({ member }) => {
 		const rejected = rejectionsByHost.flatMap((rejections, index) => hosts[index]?.member === member
 			? []
-			: rejections.filter(({ holder }) => holder.includes(member.address)));
+			: rejections.filter(({ certificateNames }) => certificateNames.includes(member.address)));
 		return [...new Set(rejected.map(({ from }) => from))];
 	});
 };
@@ -22994,7 +23039,7 @@ const checkReadAndAlarms = async (endpoint, send) => {
 	const value = { endpoint, healthy: true, took: `${tookMs}ms`, tookMs, error: '', cause: '' };
 	const error = await send(_etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_6__/* .ALARMS_RPC */ .XE).then((reply) => (0,_health_state_js__WEBPACK_IMPORTED_MODULE_7__/* .healthError */ .hH)({ ok: true, value }, (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_5__/* .alarmEntries */ .sw)(reply)), (failure) => {
 		if (failure instanceof RpcError && failure.message.endsWith(_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_4__/* .DEADLINE_EXCEEDED */ .ro))
-			return _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_4__/* .NO_ALARM_LIST */ .Ny;
+			return _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_4__/* .ALARM_LIST_ERROR */ .eH;
 		throw failure;
 	});
 	return { ...value, healthy: error === '', error };
@@ -23133,7 +23178,7 @@ const observeUnmanagedUsers = async (desired, { hosts: members, serving, metrics
 	if (!voter)
 		return { usersUnread: 'no member answers' };
 	try {
-		const { roleNames, ...accounts } = await queryUsers(callRunnerOn(voter.seen), {
+		const { roleNames, ...accounts } = await queryUsers(callRunnerOn(voter.observed), {
 			names: relevantUserNames(desired, hosts),
 			isOn34: mayHave34(hosts, cluster, clusterVersion),
 		});
@@ -23146,24 +23191,24 @@ const observeUnmanagedUsers = async (desired, { hosts: members, serving, metrics
 };
 const mayIssueNewName = (desired, hosts) => {
 	const { clients = [], subject } = desired.certificates;
-	const getsNewName = (host) => !(0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_11__/* .keepsOtherLayout */ .H)(desired, host) &&
+	const getsNewName = (host) => !(0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_11__/* .staysInForeignLayout */ .m)(desired, host) &&
 		(!host.hasMemberData || (0,_cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_0__/* .commonNameOf */ .K)(host.files.serverCertificate?.text ?? '') !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__/* .commonNameIn */ .cp)(subject));
 	return clients.length > 0 || hosts.some(getsNewName);
 };
 const withObservedUsers = async (desired, { sites, observed }, passwords) => {
-	const { cluster, hosts, silent = [] } = observed;
+	const { cluster, hosts, silentMembers = [] } = observed;
 	if (!(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .managesUsers */ .F8)(desired) || cluster === undefined)
 		return observed;
 	const isLearner = (name) => cluster.members.some((row) => row.name === name && row.isLearner);
 	const [serving] = (0,_gateway_js__WEBPACK_IMPORTED_MODULE_9__/* .memberSites */ .$f)({ members: [...desired.members, ...(desired.leaving ?? [])] }, sites).flatMap(({ member, site }) => {
 		const host = hosts.find((candidate) => candidate.member === member.name);
-		const serves = host?.process && !isLearner(member.name) && !silent.some((one) => one.member === member.name);
+		const serves = host?.process && !isLearner(member.name) && !silentMembers.some((one) => one.member === member.name);
 		return serves && host.service.activeState === 'active'
 			? { member: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .atCurrentAddress */ .D2)(member, host), site }
 			: [];
 	});
 	if (!serving)
-		return { ...observed, usersUnread: silent[0]?.reason ?? 'no member answers' };
+		return { ...observed, usersUnread: silentMembers[0]?.reason ?? 'no member answers' };
 	const run = callRunnerOn(serving);
 	const isOn34 = mayHave34(hosts, cluster, observed.clusterVersion);
 	try {
@@ -23960,8 +24005,8 @@ const daysUntil = (date, now) => Math.floor((date.getTime() - now.getTime()) / _
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Ed: function() { return /* binding */ issueForRequest; },
-/* harmony export */   I9: function() { return /* binding */ isMarkedShared; },
 /* harmony export */   R6: function() { return /* binding */ signingRequest; },
+/* harmony export */   c: function() { return /* binding */ isSharedModeCertificate; },
 /* harmony export */   i1: function() { return /* binding */ clientSubject; },
 /* harmony export */   rh: function() { return /* binding */ generateKey; },
 /* harmony export */   sO: function() { return /* binding */ DAY_MS; },
@@ -23999,7 +24044,7 @@ const issueCertificate = (authority, template) => {
 	return (0,_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .writePem */ .I6)('CERTIFICATE', (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .encodeDer */ .qH)((0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .sequence */ .K2)(toBeSigned, authority.signatureAlgorithm(), (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .bits */ .Lz)(signature))));
 };
 const SHARED_COMMENT = (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .ia5 */ .cm)('etcd-deploy: certificate-mode shared');
-const isMarkedShared = ({ extensions }) => (0,_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .extensionValue */ .Nd)(extensions, _der_js__WEBPACK_IMPORTED_MODULE_6__/* .EXTENSION */ .Ys.comment)?.equals((0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .encodeDer */ .qH)(SHARED_COMMENT)) ?? false;
+const isSharedModeCertificate = ({ extensions }) => (0,_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .extensionValue */ .Nd)(extensions, _der_js__WEBPACK_IMPORTED_MODULE_6__/* .EXTENSION */ .Ys.comment)?.equals((0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .encodeDer */ .qH)(SHARED_COMMENT)) ?? false;
 const allExtensions = (authority, template) => [
 	...requestedExtensions(template),
 	encodeExtension(_der_js__WEBPACK_IMPORTED_MODULE_6__/* .EXTENSION */ .Ys.subjectKeyIdentifier, false, (0,_der_js__WEBPACK_IMPORTED_MODULE_6__/* .octets */ .tu)((0,_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .keyIdentifierOf */ .om)(template.publicKey))),
@@ -24244,7 +24289,9 @@ const reviewCertificate = ({ pem, caPem, trustedPem = caPem, wanted, now, renewB
 		...reviewValidity(found, issuer, now, renewBeforeMs),
 		...(found.isCa === true ? ['is a CA certificate, which no member may use'] : []),
 		...reviewSans(found.sans, wanted),
-		...((0,_issue_js__WEBPACK_IMPORTED_MODULE_3__/* .isMarkedShared */ .I9)(found) && !wanted.isShared ? ['is for all members, expected one of its own'] : []),
+		...((0,_issue_js__WEBPACK_IMPORTED_MODULE_3__/* .isSharedModeCertificate */ .c)(found) && !wanted.isShared
+			? ['is for all members, expected one of its own']
+			: []),
 		...reviewUsages(found, usages),
 		...encodingOrConstraintProblems(found, { certificatePem: pem, caPem: trustedPem, at: now, usages }),
 		...reviewSubjectAndKey(found, wanted),
@@ -24326,7 +24373,6 @@ const readSignedCertificate = (printed, { issuer, request, publicKey, now, renew
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   A0: function() { return /* binding */ casMissingFrom; },
 /* harmony export */   Eh: function() { return /* binding */ expiresSoon; },
-/* harmony export */   FF: function() { return /* binding */ droppedCaNames; },
 /* harmony export */   H_: function() { return /* binding */ daysLeft; },
 /* harmony export */   L6: function() { return /* binding */ sameCaBundle; },
 /* harmony export */   NM: function() { return /* binding */ issuerIn; },
@@ -24334,6 +24380,7 @@ const readSignedCertificate = (printed, { issuer, request, publicKey, now, renew
 /* harmony export */   Z8: function() { return /* binding */ isTrustedBy; },
 /* harmony export */   _g: function() { return /* binding */ bundleContains; },
 /* harmony export */   o$: function() { return /* binding */ otherCasInAll; },
+/* harmony export */   p6: function() { return /* binding */ caNamesMissingFrom; },
 /* harmony export */   qW: function() { return /* binding */ isFromSameAuthority; },
 /* harmony export */   qf: function() { return /* binding */ trustedCasAbove; }
 /* harmony export */ });
@@ -24367,8 +24414,8 @@ const bundleContains = (bundlePem, pem) => {
 	return (certificate !== undefined &&
 		(0,_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)(bundlePem).some(({ x509 }) => x509.fingerprint256 === certificate.x509.fingerprint256));
 };
-const droppedCaNames = (before, after) => casMissingFrom(before, after).map(({ subject }) => (0,_der_js__WEBPACK_IMPORTED_MODULE_1__/* .formatName */ .nD)(subject));
-const caNames = (pem) => [...new Set(droppedCaNames(pem, ''))];
+const caNamesMissingFrom = (before, after) => casMissingFrom(before, after).map(({ subject }) => (0,_der_js__WEBPACK_IMPORTED_MODULE_1__/* .formatName */ .nD)(subject));
+const caNames = (pem) => [...new Set(caNamesMissingFrom(pem, ''))];
 const casMissingFrom = (before, after) => {
 	const kept = (0,_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)(after);
 	return (0,_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)(before).filter((ca) => !kept.some((other) => (0,_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .isSameCa */ .Rj)(ca, other)));
@@ -24649,17 +24696,17 @@ const hiddenEditAdvice = ({ adopted }) => {
 	return `make them in ${where}, and run the restart operation`;
 };
 const hiddenEditFindings = (host, { cluster }) => {
-	const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .servedVersion */ .aw)(host, cluster);
+	const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .currentVersionOf */ .dd)(host, cluster);
 	if (host.adopted.override.unitText === undefined || host.unconfirmed || version === '')
 		return [];
 	const { dropIn } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(host.adopted.layout);
-	const { changes, findings, unmet } = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .planDropIn */ .A)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_4__/* .startConfigOf */ .uk)(host), {
-		folder: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(dropIn),
-		runs: version,
+	const { changes, findings, unappliedInputs } = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .planDropIn */ .A)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_4__/* .startConfigOf */ .uk)(host), {
+		dropInDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(dropIn),
+		runningVersion: version,
 		version,
 	});
 	// With findings, the edits must not be applied. Unmet inputs mean that our own files were edited.
-	if (changes.length === 0 || findings.length + unmet.length > 0)
+	if (changes.length === 0 || findings.length + unappliedInputs.length > 0)
 		return [];
 	return [
 		{
@@ -24718,11 +24765,13 @@ const withHiddenEditFindings = (plan, observed) => {
 
 const unitValue = ({ service }, name) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(service.unit?.text ?? '').findLast(({ key }) => key === name)?.value ?? '';
 const hasSandbox = (host) => ['strict', 'full'].includes(unitValue(host, 'ProtectSystem'));
-const unsafeDataDirectoryFindings = ({ adopted, dataDir, exposed = [], }) => {
+const unsafeDataDirectoryFindings = ({ adopted, dataDir, exposedParents = [], }) => {
 	if (adopted?.layout.serviceUser !== 'root')
 		return [];
 	const ownedByOthers = (0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(dataDir.exists && dataDir.owner !== 'root', adopted.layout.dataDir);
-	const writableByOthers = exposed.filter(({ of }) => of === 'data' || of === 'wal').map(({ path }) => path);
+	const writableByOthers = exposedParents
+		.filter(({ of }) => of === 'data' || of === 'wal')
+		.map(({ path }) => path);
 	return [...new Set([...writableByOthers, ...ownedByOthers])].map((path) => ({
 		kind: 'unsafe-directory',
 		problem: `runs etcd as root, but another user can write to ${path}, so a restore cannot safely work there`,
@@ -24731,7 +24780,7 @@ const unsafeDataDirectoryFindings = ({ adopted, dataDir, exposed = [], }) => {
 };
 const MANUAL_SANDBOX_ADVICE = 'ProtectSystem=full in its unit is a start';
 const layoutFindings = (desired, host) => {
-	const { givenLayout: given = {}, etcd } = desired;
+	const { explicitLayout: given = {}, etcd } = desired;
 	const { layout } = host.adopted;
 	const rows = [
 		['data-dir', given.dataDir, layout.dataDir],
@@ -24743,7 +24792,7 @@ const layoutFindings = (desired, host) => {
 		['service-user', given.serviceUser, layout.serviceUser],
 		[
 			'hardening',
-			(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isGiven */ .qR)(desired, 'hardening') ? String(etcd.hardening) : undefined,
+			(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isInputSet */ .Zu)(desired, 'hardening') ? String(etcd.hardening) : undefined,
 			String(hasSandbox(host)),
 		],
 	];
@@ -24752,7 +24801,7 @@ const layoutFindings = (desired, host) => {
 		.map(([input, requested, found]) => ({
 		kind: 'needs-own-layout',
 		problem: `another tool has set it up with ${input} ${found || 'none'}, and the inputs ask for ${requested || 'none'}`,
-		next: `leave ${input} out${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .orMigrateAdvice */ .Rc)(host)}`,
+		next: `leave ${input} out${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .migrationAdviceSuffix */ .eN)(host)}`,
 		// A new layout is a migration of its own, and refuses many changes that the same run may ask for.
 		advice: { set: { [input]: '' } },
 	}));
@@ -24760,9 +24809,9 @@ const layoutFindings = (desired, host) => {
 const adoptedUnitWarnings = (desired, host) => {
 	const { layout } = host.adopted;
 	const theirBinDir = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(host.adopted.program.path);
-	const { binDir = theirBinDir, caDir = layout.caDir } = desired.givenLayout ?? {};
+	const { binDir = theirBinDir, caDir = layout.caDir } = desired.explicitLayout ?? {};
 	const settings = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startConfigOf */ .uk)(host));
-	const [sandboxAdvice, emptyStartAdvice, moveAdvice] = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .canGetOurLayout */ .LN)(host)
+	const [sandboxAdvice, emptyStartAdvice, moveAdvice] = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .canMigrateLayout */ ._o)(host)
 		? ['layout: own gives it one', 'layout: own prevents that', '; layout: own moves its files there']
 		: [
 			MANUAL_SANDBOX_ADVICE,
@@ -24803,14 +24852,14 @@ const dropInRemarks = (host, version, baseline) => {
 	const isUnused = layout.adopted?.program !== program.path && program.version !== '';
 	const isNewer = isUnused && version !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isDowngrade */ .qk)([program.version], version);
 	const unusedNote = `${program.path} is ${program.version}, and is not used: ${dropIn} starts ${version || 'another etcd'}`;
-	const { changes = [], findings = [], unmet = [] } = baseline ?? {};
-	const inputs = unmet.join(' and ');
+	const { changes = [], findings = [], unappliedInputs = [] } = baseline ?? {};
+	const inputs = unappliedInputs.join(' and ');
 	return {
 		notes: [managingToolNote(host), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(isUnused && !isNewer, unusedNote)],
 		warnings: [
 			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(isNewer, `${unusedNote}; set version to ${program.version} to follow it`),
-			...findings.map(({ problem, next, setsFlags }) => ({ text: `${problem}; ${next}`, setsFlags })),
-			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(changes.length > 0 && findings.length === 0, unmet.length > 0
+			...findings.map(({ problem, next, advisedFlags }) => ({ text: `${problem}; ${next}`, advisedFlags })),
+			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(changes.length > 0 && findings.length === 0, unappliedInputs.length > 0
 				? `${dropIn} does not have the effect that ${inputs} once asked for (${changes.join(', ')}); deploy with ${inputs} again to correct that`
 				: `${dropIn} hides later edits of its settings (${changes.join(', ')}); the next change of version or etcd-args applies them; to have them sooner, ${(0,_hidden_edits_js__WEBPACK_IMPORTED_MODULE_7__/* .hiddenEditAdvice */ .p)(host)}`),
 		],
@@ -24906,10 +24955,10 @@ const differenceAsProblem = (difference) => [
 	describeDifference(difference),
 	{ where: difference.member, what: `${aspectTitle(difference.aspect)}: ${difference.detail}` },
 ];
-const findingAsMessage = ({ about, problem, next, setsFlags }) => ({
+const findingAsMessage = ({ about, problem, next, advisedFlags }) => ({
 	subject: (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .subjectName */ .wn)(about),
 	text: `${problem} (${next})`,
-	setsFlags,
+	advisedFlags,
 });
 const describeFinding = (finding) => (0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .renderMessage */ .e4)(findingAsMessage(finding));
 const findingsAsProblems = (findings) => new Map(findings.map((finding) => {
@@ -24962,24 +25011,24 @@ const caSummary = (desired) => {
 		? `${(0,_changes_js__WEBPACK_IMPORTED_MODULE_1__/* .describeRestartOfAll */ .P)(desired)}, to trust only ${describeNewCa(desired)}`
 		: undefined;
 };
-const caNotes = (desired, later, { stillAccepted }) => {
+const caNotes = (desired, later, { removedCaWarnings }) => {
 	const hasStep = (step) => [desired, ...later].some(({ certificates }) => certificates.caChange?.step === step);
 	if (!hasStep('renew') && !hasStep('drop'))
 		return [];
 	return [
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(hasStep('renew'), `clients that do not trust ${describeNewCa(desired)} reject each member once it has a certificate from it`),
 		// The step that drops the CA has its own note.
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(later.length > 0 && hasStep('drop') && stillAccepted.length === 0, `clients with a certificate from ${describeOldCa(desired)} are rejected in the last step`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(later.length > 0 && hasStep('drop') && removedCaWarnings.length === 0, `clients with a certificate from ${describeOldCa(desired)} are rejected in the last step`),
 	];
 };
-const caWarnings = (desired, later, hosts, { stillAccepted }) => {
+const caWarnings = (desired, later, hosts, { removedCaWarnings }) => {
 	const { caChange } = desired.certificates;
 	if (caChange?.step !== 'trust' || later.some(({ certificates }) => certificates.caChange?.step === 'renew'))
 		return [];
 	return [
 		`the CA rotation pauses once every member trusts both ${describeOldCa(desired)} and ${describeNewCa(desired)}; ` +
 			`members' certificates are from ${describeIssuers(hosts, caChange.oldPem)}. Have every client trust the new CA too, and give it a certificate ` +
-			`from it: then set ca-rotation to finish${stillAccepted.length === 0 ? ', which locks out all other clients' : ''}`,
+			`from it: then set ca-rotation to finish${removedCaWarnings.length === 0 ? ', which locks out all other clients' : ''}`,
 	];
 };
 const describeIssuers = (hosts, oldPem) => {
@@ -24991,7 +25040,7 @@ const describeIssuers = (hosts, oldPem) => {
 		: `the old one, except for ${ahead.map(({ member }) => member).join(' and ')}`;
 };
 const describeOldCa = ({ certificates: { caChange } }) => `the old CA (${(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_0__/* .caNames */ .Rn)(caChange?.oldPem ?? '').join(' and ')})`;
-const describeNewCa = ({ certificates: { caPem, caChange } }) => `the new CA (${[...new Set((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_0__/* .droppedCaNames */ .FF)(caPem, caChange?.oldPem ?? ''))].join(' and ')})`;
+const describeNewCa = ({ certificates: { caPem, caChange } }) => `the new CA (${[...new Set((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_0__/* .caNamesMissingFrom */ .p6)(caPem, caChange?.oldPem ?? ''))].join(' and ')})`;
 
 
 /***/ }),
@@ -25136,10 +25185,10 @@ const describeRestartOfAll = ({ members }) => members.length === 1 ? 'restart it
 
 
 
-const authenticationFindings = ({ refused = [], silent = [] }, purpose = 'restart members one at a time') => {
-	const refusingNames = refused.flatMap(({ members }) => members);
-	const silentRefusals = silent.flatMap(({ member, reason }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(!refusingNames.includes(member), { members: [member], user: '', reason }));
-	return [...refused, ...silentRefusals].flatMap(({ members, user, reason }) => {
+const authenticationFindings = ({ deniedAccess = [], silentMembers = [] }, purpose = 'restart members one at a time') => {
+	const refusingNames = deniedAccess.flatMap(({ members }) => members);
+	const silentRefusals = silentMembers.flatMap(({ member, reason }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(!refusingNames.includes(member), { members: [member], user: '', reason }));
+	return [...deniedAccess, ...silentRefusals].flatMap(({ members, user, reason }) => {
 		const refusal = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .authenticationRefusal */ .dz)(reason);
 		if (refusal === undefined)
 			return [];
@@ -25154,9 +25203,9 @@ const authenticationFindings = ({ refused = [], silent = [] }, purpose = 'restar
 		];
 	});
 };
-const deniesAccess = ({ silent = [] }, name) => silent.some(({ member, reason }) => member === name && (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .authenticationRefusal */ .dz)(reason) !== undefined);
+const deniesAccess = ({ silentMembers = [] }, name) => silentMembers.some(({ member, reason }) => member === name && (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .authenticationRefusal */ .dz)(reason) !== undefined);
 const refusalOfLockedOut = (observed, renews) => {
-	const causes = [...(observed.refused ?? []), ...(observed.silent ?? [])]
+	const causes = [...(observed.deniedAccess ?? []), ...(observed.silentMembers ?? [])]
 		.filter(({ reason }) => (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .isLockedOut */ .Ne)(reason))
 		.map(({ reason }) => (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .authenticationRefusal */ .dz)(reason)?.cause);
 	return causes.every((cause) => renews && cause === 'no-user')
@@ -25197,22 +25246,22 @@ const certificateNameWarnings = ({ etcd }, { hosts }) => (0,_etcd_settings_tls_j
 
 
 
-const deletedDataFindings = (desired, observed, host) => host.deleted && host.process
+const deletedDataFindings = (desired, observed, host) => host.deletedOpenFile && host.process
 	? [
 		{
 			kind: 'data-missing',
-			problem: `${host.deleted.path} was deleted while etcd was running, so a restart would lose the member's data`,
+			problem: `${host.deletedOpenFile.path} was deleted while etcd was running, so a restart would lose the member's data`,
 			next: adviceOnDeletedData(desired, observed, host),
 		},
 	]
 	: [];
 const adviceOnDeletedData = (desired, { hosts, cluster }, host) => {
 	const voters = cluster ? (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .countVoters */ .Tu)(cluster.members) : desired.members.length;
-	const intact = hosts.filter(({ member, hasMemberData, deleted }) => hasMemberData && !deleted && cluster?.statuses?.some((status) => status.member === member));
+	const intact = hosts.filter(({ member, hasMemberData, deletedOpenFile }) => hasMemberData && !deletedOpenFile && cluster?.statuses?.some((status) => status.member === member));
 	const { serviceName } = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .layoutOf */ .aH)(desired, { name: host.member });
 	const replaceAdvice = `run the backup operation, then ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl stop ${serviceName}`} on that host, then the deploy operation, which replaces the member`;
 	const isReplaceable = intact.length >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .quorumOf */ .NI)(voters);
-	if (!host.deleted?.isRewritable) {
+	if (!host.deletedOpenFile?.isRewritable) {
 		return isReplaceable
 			? replaceAdvice
 			: 'do not stop it: run the backup operation now, then restore that snapshot (docs/restore.md)';
@@ -25225,12 +25274,12 @@ const adviceOnDeletedData = (desired, { hosts, cluster }, host) => {
 };
 const deletedDataCheck = {
 	name: 'data files exist',
-	blocks: ['restart', 'start', 'rework'],
+	blocks: ['restart', 'start', 'move-or-rewrite-data'],
 	// A restore replaces the data.
 	find: ({ desired, observed, host }) => desired.operation === 'restore' ? [] : deletedDataFindings(desired, observed, host),
 };
 const preferringIntactData = (sources) => {
-	const intact = sources.filter(({ host }) => !host.deleted);
+	const intact = sources.filter(({ host }) => !host.deletedOpenFile);
 	return intact.length > 0 ? intact : sources;
 };
 
@@ -25286,7 +25335,7 @@ const pendingEdits = (desired, observed, member) => {
 	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP)(host))
 		return (0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_8__/* .pendingEditsOfAdopted */ .d$)(host);
 	const { argv } = host.process;
-	const next = (0,_environment_js__WEBPACK_IMPORTED_MODULE_11__/* .nextStartOf */ .fp)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_13__/* .desiredFor */ .ER)(desired, member), host)?.replaced?.argv ??
+	const next = (0,_environment_js__WEBPACK_IMPORTED_MODULE_11__/* .nextStartOf */ .fp)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_13__/* .desiredFor */ .ER)(desired, member), host)?.commandOverride?.argv ??
 		(0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .parseExecStart */ .z2)(host.service.unit?.text ?? '') ??
 		argv;
 	const [running, atNextStart] = [
@@ -25300,7 +25349,7 @@ const pendingEdits = (desired, observed, member) => {
 			name: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .isPositional */ .jA)(flag) ? '' : flag.slice(2),
 			from: running.get(flag)?.at(-1) ?? '',
 			to: atNextStart.get(flag)?.at(-1) ?? '',
-			shown,
+			description: shown,
 		}));
 	});
 	return [...flags, ...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_8__/* .editedVariables */ .fT)(host)];
@@ -25351,7 +25400,9 @@ const editedSettings = (desired, host) => {
 	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP)(host))
 		return (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startConfigOf */ .uk)(host));
 	const start = (0,_environment_js__WEBPACK_IMPORTED_MODULE_11__/* .nextStartOf */ .fp)(desired, host);
-	return start?.replaced ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .resolveSettings */ .Mo)({ ...start, argv: start.replaced.argv }) : (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .unitSettings */ .Ys)(host);
+	return start?.commandOverride
+		? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .resolveSettings */ .Mo)({ ...start, argv: start.commandOverride.argv })
+		: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .unitSettings */ .Ys)(host);
 };
 const refusedEditFindings = (desired, observed, member, facts) => {
 	const [host, edits] = [(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member), pendingEdits(desired, observed, member)];
@@ -25366,7 +25417,7 @@ const refusedEditFindings = (desired, observed, member, facts) => {
 		if (invalid)
 			return {
 				kind: 'edit-refused',
-				problem: `its settings were edited after it started (${edit.shown}), and ${invalid.shown} ${invalid.problem}`,
+				problem: `its settings were edited after it started (${edit.description}), and ${invalid.shown} ${invalid.problem}`,
 				next: invalid.next,
 			};
 		const why = edit.kind === 'config file'
@@ -25378,7 +25429,7 @@ const refusedEditFindings = (desired, observed, member, facts) => {
 			return [];
 		return {
 			kind: 'edit-refused',
-			problem: `its settings were edited after it started (${edit.shown}), and ${why}`,
+			problem: `its settings were edited after it started (${edit.description}), and ${why}`,
 			next: 'undo or correct that edit; deploy moves data, and changes addresses and TLS',
 		};
 	});
@@ -25436,8 +25487,8 @@ const nextStartOf = (desired, { environment }) => {
 	const unset = desired.etcd.keepProxy ? [] : _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .PROXY_VARIABLES */ .bD;
 	return {
 		variables: (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .nextStartVariables */ .fZ)(environment, { without: unit, unset }),
-		replaced: dropInCommand(environment),
-		missing: missingEnvironmentFiles(environment.given.filter(({ by }) => by !== unit)),
+		commandOverride: dropInCommand(environment),
+		missingEnvFiles: missingEnvironmentFiles(environment.given.filter(({ by }) => by !== unit)),
 	};
 };
 const missingEnvironmentFiles = (rows) => rows
@@ -25469,7 +25520,7 @@ const environmentFindings = (desired, member, host) => {
 		...variableConflictFindings(start, wantedFlags(desired, member)),
 		...dropInCommandFindings(start, (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_11__/* .wantedUnit */ .uM)(desired, member), host),
 		...missingFileFindings(start),
-		...forceFlagFindingsIn((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .resolveSettings */ .Mo)({ argv: start.replaced?.argv ?? [], variables: start.variables })),
+		...forceFlagFindingsIn((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .resolveSettings */ .Mo)({ argv: start.commandOverride?.argv ?? [], variables: start.variables })),
 		...droppedVariableFindings(desired, host, start),
 	];
 };
@@ -25483,7 +25534,9 @@ const flagValueFindings = (desired, member, host) => {
 const forceFlagFindings = (desired, host) => {
 	const start = host.adopted ? undefined : nextStartOf(desired, host);
 	// A drop-in may start another command than the unit.
-	return forceFlagFindingsIn(start?.replaced ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .resolveSettings */ .Mo)({ ...start, argv: start.replaced.argv }) : (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .unitSettings */ .Ys)(host));
+	return forceFlagFindingsIn(start?.commandOverride
+		? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .resolveSettings */ .Mo)({ ...start, argv: start.commandOverride.argv })
+		: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .unitSettings */ .Ys)(host));
 };
 const forceFlagFindingsIn = (settings) => {
 	const { value = '', source } = settings?.get('force-new-cluster') ?? {};
@@ -25498,7 +25551,7 @@ const settingsCheck = {
 	blocks: ['start'],
 	find: ({ desired, host }) => [
 		...forceFlagFindings(desired, host),
-		...missingFileFindings({ missing: missingEnvironmentFiles(host.environment?.given ?? []) }),
+		...missingFileFindings({ missingEnvFiles: missingEnvironmentFiles(host.environment?.given ?? []) }),
 	],
 };
 const RELOAD = `then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`;
@@ -25511,7 +25564,7 @@ const configFileFindings = ({ variables }) => {
 			kind: 'config-file-variable',
 			problem: `ETCD_CONFIG_FILE makes etcd read all settings from ${file.source} and ignore its flags`,
 			next: `remove that variable, move the settings that you need from the file to etcd-args, ${RELOAD}`,
-			setsFlags: [],
+			advisedFlags: [],
 		},
 	];
 };
@@ -25530,20 +25583,20 @@ const variableConflictFindings = ({ variables }, flags) => {
 		];
 	});
 };
-const dropInCommandFindings = ({ replaced }, unitText, host) => {
+const dropInCommandFindings = ({ commandOverride }, unitText, host) => {
 	const wanted = (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_8__/* .parseExecStart */ .z2)(unitText);
-	if (replaced === undefined || wanted === undefined)
+	if (commandOverride === undefined || wanted === undefined)
 		return [];
-	const differs = replaced.argv[0] !== wanted[0] ||
-		(0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_11__/* .flagChanges */ .Ut)(replaced.argv, unitText, { isBootstrap: !host.hasMemberData }).length > 0;
+	const differs = commandOverride.argv[0] !== wanted[0] ||
+		(0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_11__/* .flagChanges */ .Ut)(commandOverride.argv, unitText, { isBootstrap: !host.hasMemberData }).length > 0;
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(differs, {
 		kind: 'drop-in-replaces-command',
-		problem: `a drop-in overrides the command in its unit (${replaced.source})`,
+		problem: `a drop-in overrides the command in its unit (${commandOverride.source})`,
 		next: `move the flags that you need to etcd-args, remove ExecStart= from the drop-in, ${RELOAD}`,
-		setsFlags: [],
+		advisedFlags: [],
 	});
 };
-const missingFileFindings = ({ missing: files }) => files.map(({ path, source }) => ({
+const missingFileFindings = ({ missingEnvFiles: files, }) => files.map(({ path, source }) => ({
 	kind: 'environment-file-missing',
 	problem: `there is no ${path}, which ${source} names as EnvironmentFile=, and systemd does not start a service without it`,
 	next: `create that file, or put a - before its path, ${RELOAD}`,
@@ -25565,7 +25618,7 @@ const droppedVariableFindings = (desired, host, { variables }) => {
 				kind: 'variable-dropped',
 				problem: `${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .formatVariable */ .Sz)(variable)} (${variable.source}) is in use, and etcd ${version} ignores it (${why})`,
 				next: `unset it there, put what you still need in etcd-args, in the form that ${version} accepts, ${RELOAD}`,
-				setsFlags: [],
+				advisedFlags: [],
 			},
 		];
 	});
@@ -25621,7 +25674,7 @@ const environmentNotesAndWarnings = (desired, observed) => {
 				const values = members.map(({ member, used }) => `${member} ${describeVariable(used, name)}`);
 				return {
 					text: `the members do not run with the same ${name}: ${values.join(', ')}; set it for all members in etcd-args, and remove the variable`,
-					setsFlags: [],
+					advisedFlags: [],
 				};
 			}),
 			...members.flatMap(({ member, next }) => tlsPolicyWarnings(desired, next).map((warning) => (0,_message_js__WEBPACK_IMPORTED_MODULE_14__/* .ofMember */ .mB)(member, warning))),
@@ -25673,9 +25726,9 @@ const variableSource = (variable, next) => next.find(({ name, value }) => name =
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Gb: function() { return /* binding */ describeFrozen; },
 /* harmony export */   Kd: function() { return /* binding */ remedyForFrozen; },
-/* harmony export */   Ml: function() { return /* binding */ hostsToRevive; },
 /* harmony export */   c6: function() { return /* binding */ frozenHosts; },
-/* harmony export */   nh: function() { return /* binding */ hostsToThaw; }
+/* harmony export */   sV: function() { return /* binding */ frozenHostsToResume; },
+/* harmony export */   yx: function() { return /* binding */ frozenHostsToRestart; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90672);
@@ -25687,18 +25740,17 @@ const variableSource = (variable, next) => next.find(({ name, value }) => name =
 
 const frozenHosts = (observed) => observed.hosts.filter((host) => host.process?.suspended !== undefined || isHung(observed, host));
 const isHung = (observed, { member, service, process }) => {
-	const { cluster, silent = [] } = observed;
+	const { cluster, silentMembers = [] } = observed;
 	return (process !== undefined &&
 		service.activeState === 'active' &&
-		silent.some((one) => one.member === member && one.statusTimedOut) &&
+		silentMembers.some((one) => one.member === member && one.statusTimedOut) &&
 		!cluster?.statuses?.some((status) => status.member === member) &&
 		!(0,_authentication_js__WEBPACK_IMPORTED_MODULE_1__/* .deniesAccess */ .$l)(observed, member));
 };
 const isBusy = ({ boots = [] }, { member, process }) => !process?.suspended && boots.some((facts) => facts.member === member && facts.isWritingDatabase);
-const othersServeAsQuorum = ({ members }, { cluster, silent = [] }) => (cluster?.statuses ?? []).filter(({ member, raft }) => raft && !silent.some((one) => one.member === member))
-	.length >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .quorumOf */ .NI)(members.length);
-const hostsToThaw = (desired, observed) => othersServeAsQuorum(desired, observed) ? [] : observed.hosts.filter(({ process }) => process?.suspended);
-const hostsToRevive = (desired, observed) => othersServeAsQuorum(desired, observed) || desired.members.length === 1
+const othersServeAsQuorum = ({ members }, { cluster, silentMembers = [] }) => (cluster?.statuses ?? []).filter(({ member, raft }) => raft && !silentMembers.some((one) => one.member === member)).length >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .quorumOf */ .NI)(members.length);
+const frozenHostsToResume = (desired, observed) => othersServeAsQuorum(desired, observed) ? [] : observed.hosts.filter(({ process }) => process?.suspended);
+const frozenHostsToRestart = (desired, observed) => othersServeAsQuorum(desired, observed) || desired.members.length === 1
 	? frozenHosts(observed).filter((host) => !isBusy(observed, host))
 	: [];
 const SUSPENSIONS = {
@@ -25707,8 +25759,8 @@ const SUSPENSIONS = {
 };
 const describeFrozen = ({ process }) => process?.suspended ? SUSPENSIONS[process.suspended] : 'its process runs but does not answer';
 const remedyForFrozen = (desired, observed, host) => {
-	const canRevive = host.process?.suspended !== undefined || hostsToRevive(desired, observed).includes(host);
-	return canRevive && desired.operation !== 'restart' && !host.deleted
+	const canRevive = host.process?.suspended !== undefined || frozenHostsToRestart(desired, observed).includes(host);
+	return canRevive && desired.operation !== 'restart' && !host.deletedOpenFile
 		? {
 			next: 'run the restart operation, which revives that member first',
 			advice: { set: { operation: 'restart' }, isFirst: true },
@@ -25722,7 +25774,7 @@ const manualRevivalAdvice = (desired, observed, host, canRevive) => {
 		return `run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl kill --signal=CONT ${serviceName}`} on that host to resume it`;
 	if (suspended === 'freezer')
 		return 'thaw its cgroup; the health operation prints the command';
-	if (host.deleted)
+	if (host.deletedOpenFile)
 		return 'check its journal, and do not restart it: its data files were deleted';
 	const byHand = `run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl restart ${serviceName}`} on that host`;
 	if (isBusy(observed, host))
@@ -25782,7 +25834,7 @@ const editedVariables = ({ environment }) => {
 		const isSame = value.includes('%') || value === from;
 		return isSame || flag === undefined || _unit_js__WEBPACK_IMPORTED_MODULE_4__/* .ONLY_AT_BOOTSTRAP */ .qQ.includes(`--${flag}`)
 			? []
-			: { kind: 'variable', name: flag, from, to: value, shown: `${name} (${source})` };
+			: { kind: 'variable', name: flag, from, to: value, description: `${name} (${source})` };
 	});
 };
 const editedFlags = (host) => {
@@ -25803,7 +25855,7 @@ const editedFlags = (host) => {
 		name: flag.slice(2),
 		from: current.get(flag)?.at(-1) ?? '',
 		to: next.get(flag) ?? '',
-		shown: `${flag} (${path})`,
+		description: `${flag} (${path})`,
 	}));
 };
 const pendingEditsOfAdopted = (host) => {
@@ -25812,14 +25864,14 @@ const pendingEditsOfAdopted = (host) => {
 	return [
 		...editedFlags(host),
 		...editedVariables(host),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(configChangedSince, { kind: 'config file', name: '', from: '', to: '', shown }),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(configChangedSince, { kind: 'config file', name: '', from: '', to: '', description: shown }),
 	];
 };
 const pendingEditFindings = (host) => {
 	// The files of an unconfirmed change are ours, and are rolled back or confirmed first.
 	if (host.unconfirmed)
 		return [];
-	const edited = pendingEditsOfAdopted(host).map(({ shown }) => shown);
+	const edited = pendingEditsOfAdopted(host).map(({ description }) => description);
 	const missing = (host.environment?.given ?? []).filter(({ kind }) => kind === 'missing');
 	return [
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(edited.length > 0, {
@@ -25972,7 +26024,7 @@ const unitForExistingMember = (desired, member, host, cluster) => {
 	const token = kept.get('initial-cluster-token') ?? (text === undefined ? desired.etcd.clusterToken : DEFAULT_TOKEN);
 	if (joinedAfterBootstrap(member, token, cluster))
 		kept.set('initial-cluster-state', 'existing');
-	return (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .renderUnit */ .Bl)(desired, member, { kept, requiresWal: true });
+	return (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .renderUnit */ .Bl)(desired, member, { flagOverrides: kept, requiresWal: true });
 };
 const joinedAfterBootstrap = ({ peerUrl }, token, cluster) => {
 	const listed = cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_6__/* .findListedMember */ .TB)(cluster, peerUrl);
@@ -26343,7 +26395,7 @@ const filesToCheck = (kind, paths) => [...new Set(paths)].filter((path) => path.
 const usableFileAt = ({ files }, path, kind) => files.find((file) => file.path === path && file.state === 'ok' && (kind ?? file.kind) === file.kind);
 const configTextAt = (examined, path) => {
 	const file = usableFileAt(examined, path, 'text');
-	return file && { path, lines: file.pem };
+	return file && { path, lines: file.content };
 };
 const SYSTEMD_PATH = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin'];
 const systemdPathCandidates = (service, files) => nextStart(service, files).argv[0] === 'etcd' ? SYSTEMD_PATH.map((directory) => `${directory}/etcd`) : [];
@@ -26389,7 +26441,7 @@ const filesToCheckForAdopted = (examined, given) => {
 	];
 	return [...new Map(all.map((file) => [`${file.kind} ${file.path}`, file])).values()];
 };
-const adoptedLayoutOf = (examined, { toolkit, metricsUrl }) => {
+const adoptedLayoutOf = (examined, { toolsOrReason, metricsUrl }) => {
 	const etcd = asRunningEtcd(examined);
 	const { path } = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .startSettings */ .Y_)(etcd);
 	const { serviceName, user, group } = examined.service;
@@ -26397,7 +26449,7 @@ const adoptedLayoutOf = (examined, { toolkit, metricsUrl }) => {
 		const { mode = '', owner = '', group = '' } = usableFileAt(examined, path(flag))?.stat ?? {};
 		return { path: path(flag), mode, owner, group };
 	};
-	const clientCertificate = typeof toolkit === 'string' ? path('cert-file') : toolkit.tls?.certificate;
+	const clientCertificate = typeof toolsOrReason === 'string' ? path('cert-file') : toolsOrReason.tls?.certificate;
 	return {
 		binDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(serviceName),
 		caDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(path('cert-file')),
@@ -26423,7 +26475,7 @@ const adoptedLayoutOf = (examined, { toolkit, metricsUrl }) => {
 	};
 };
 const releaseAt = (examined, path) => {
-	const text = usableFileAt(examined, path, 'release')?.pem;
+	const text = usableFileAt(examined, path, 'release')?.content;
 	return text === undefined
 		? undefined
 		: { sha256: text.slice(0, 64), version: /Version: (\d+\.\d+\.\d+\S*)/.exec(text)?.[1] ?? '' };
@@ -26444,7 +26496,7 @@ const adoptedFactOf = (examined, layout, { metricsUrl }) => {
 		...(config && { config }),
 		override: { ...(dropIn && { unitText: dropIn.unitText }), ...(copy && { config: copy }) },
 		...(isNewerThanProcess(examined, configPath(currentStart(examined))) && { configChangedSince: true }),
-		peerCaPem: usableFileAt(examined, layout.adopted?.files.peerCa.path ?? '')?.pem ?? '',
+		peerCaPem: usableFileAt(examined, layout.adopted?.files.peerCa.path ?? '')?.content ?? '',
 		...(metricsUrl !== undefined && { metricsUrl }),
 	};
 };
@@ -26455,7 +26507,7 @@ const preferInstalledBinaries = (examined, toolkit, store) => {
 	const theirs = { ...toolkit.programs, etcdutl: toolkit.programs.etcdutl || toolkit.programs.etcdctl };
 	const best = (tool) => usableFileAt(examined, `${store}/${tool}`)?.path ?? theirs[tool];
 	const programs = { etcd: etcdBinaryOf(examined, 'all'), etcdctl: best('etcdctl'), etcdutl: best('etcdutl') };
-	return { ...toolkit, programs, store: { folder: store, fallback: theirs } };
+	return { ...toolkit, programs, preferredBinaries: { dir: store, fallback: theirs } };
 };
 const binariesOf = (examined, given) => {
 	const etcd = releaseAt(examined, etcdBinaryOf(examined, 'all'));
@@ -26475,7 +26527,7 @@ const describeAdopted = (member, examined, given) => {
 	const layout = adoptedLayoutOf(examined, discovery);
 	const { files } = layout.adopted;
 	const fileFact = ({ path, mode, owner }) => {
-		const text = usableFileAt(examined, path, 'certificate')?.pem ?? '';
+		const text = usableFileAt(examined, path, 'certificate')?.content ?? '';
 		const obstacle = usableFileAt(examined, path)?.obstacle;
 		return mode === '' ? undefined : { path, mode, owner, text, ...(obstacle && { obstacle }) };
 	};
@@ -26484,7 +26536,7 @@ const describeAdopted = (member, examined, given) => {
 			...discovery,
 			layout,
 			dataDir: layout.dataDir,
-			toolkit: preferInstalledBinaries(examined, discovery.toolkit, layout.binDir),
+			toolsOrReason: preferInstalledBinaries(examined, discovery.toolsOrReason, layout.binDir),
 		},
 		facts: {
 			adopted: adoptedFactOf(examined, layout, discovery),
@@ -26514,7 +26566,7 @@ const discoveryFromLayout = (layout) => {
 	const toolkit = {
 		process: { pid: 0, uid: layout.serviceUser, gid: adopted.serviceGroup, groups: '', container: '' },
 		programs,
-		store: { folder: binDir, fallback: programs },
+		preferredBinaries: { dir: binDir, fallback: programs },
 		...(pair && {
 			tls: { ca, certificate: files[`${pair}Certificate`].path, key: files[`${pair}Key`].path },
 		}),
@@ -26528,7 +26580,7 @@ const discoveryFromLayout = (layout) => {
 		dataDir,
 		layout,
 		pems,
-		toolkit,
+		toolsOrReason: toolkit,
 		...(metricsUrl && { metricsUrl }),
 	};
 };
@@ -26649,7 +26701,7 @@ const chooseCluster = (hosts, given, state = 'running') => {
 	}
 	return {
 		kind: 'found',
-		model,
+		sampleEtcd: model,
 		etcds: chosen.map(({ etcds }, index) => running[index]?.etcds[0] ?? etcds[0]),
 	};
 };
@@ -26706,7 +26758,7 @@ const withAdvertisedUrls = (member, etcd, model) => {
 const isLocalUrl = (url) => URL.canParse(url) && LOCAL_HOSTNAMES.includes(new URL(url).hostname);
 const withReachablePeerUrl = (member, etcd) => {
 	const certificate = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_3__/* .startSettings */ .Y_)(etcd)?.value('peer-cert-file') ?? '';
-	const mayMove = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .isPlainUrl */ .Aj)(member.peerUrl) || (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(certificate) === (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .addedTlsDir */ .Tz)(etcd.serviceName ?? '');
+	const mayMove = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .isPlainUrl */ .Aj)(member.peerUrl) || (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(certificate) === (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedTlsDir */ .wp)(etcd.serviceName ?? '');
 	return mayMove && isLocalUrl(member.peerUrl) && !isLocalUrl(member.clientUrl)
 		? { ...member, peerUrl: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .originOf */ .yv)(new URL(member.peerUrl), new URL(member.clientUrl).hostname) }
 		: member;
@@ -26780,7 +26832,7 @@ const binaryCandidates = ({ running }, { binDir }, tool) => {
 		return [program];
 	return [...new Set([(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(program), '/usr/local/bin', '/usr/bin'])].map((directory) => `${directory}/${tool}`);
 };
-const autoTlsDirectory = (etcd) => etcd.running && (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .usesAutoTls */ .l3)((0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_5__/* .startSettings */ .Y_)(etcd)?.known ?? [], 'auto-tls')
+const autoTlsDirectory = (etcd) => etcd.running && (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .usesAutoTls */ .l3)((0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_5__/* .startSettings */ .Y_)(etcd)?.knownFlags ?? [], 'auto-tls')
 	? `${etcd.running.dataDir}/fixtures`
 	: undefined;
 const tlsFiles = (etcd, { caDir }) => {
@@ -26801,7 +26853,7 @@ const tlsFiles = (etcd, { caDir }) => {
 };
 const separatePeerFiles = (etcd) => {
 	const settings = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_5__/* .startSettings */ .Y_)(etcd);
-	if (!settings || (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__/* .listensOnlyPlain */ .tD)(settings.known, 'peer'))
+	if (!settings || (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__/* .listensOnlyPlain */ .tD)(settings.knownFlags, 'peer'))
 		return undefined;
 	const { path } = settings;
 	const [certificate, ca] = [path('peer-cert-file'), path('peer-trusted-ca-file')];
@@ -26823,13 +26875,13 @@ const filesToCheckForDiscovery = (etcd, given) => {
 	return [...wanted('program', binaries), ...wanted('certificate', certificates), ...wanted('key', keys)];
 };
 const isUsable = (files, path) => files.some((file) => file.path === path && file.state === 'ok');
-const pemAt = (files, path) => files.find((file) => file.path === path)?.pem ?? '';
+const pemAt = (files, path) => files.find((file) => file.path === path)?.content ?? '';
 const decideDiscovery = (member, etcd, given, files) => {
 	const { owner = '', serviceName, isPod } = etcd ?? {};
 	const names = { owner, ...(serviceName !== undefined && { serviceName }), ...(isPod && { isPod }) };
 	if (etcd?.running === undefined) {
 		const toolkit = etcd ? `${owner} is stopped` : 'its host has no etcd of this cluster';
-		return { ...names, dataDir: '', pems: { certificate: '', ca: '' }, toolkit };
+		return { ...names, dataDir: '', pems: { certificate: '', ca: '' }, toolsOrReason: toolkit };
 	}
 	const { process, dataDir } = etcd.running;
 	const { served, trusted, ca } = tlsFiles(etcd, given);
@@ -26852,9 +26904,9 @@ const decideDiscovery = (member, etcd, given, files) => {
 			ca: pemAt(files, trusted) || pemAt(files, ca),
 			...(peer && { peer: { certificate: pemAt(files, peer.certificate), ca: pemAt(files, peer.ca) } }),
 			...(process.container !== '' && { isInContainer: true }),
-			...(selfMadeIn && { selfMadeIn }),
+			...(selfMadeIn && { autoTlsCertDir: selfMadeIn }),
 		},
-		toolkit: typeof programs === 'string'
+		toolsOrReason: typeof programs === 'string'
 			? programs
 			: typeof tls === 'string'
 				? tls
@@ -26934,35 +26986,35 @@ const RUN_PLAN = 'and run the plan operation, which changes nothing and shows wh
 const ADVICE = {
 	'member elsewhere': (desired, facts) => `${LEAVE_RUNNING}: it is the member itself; ${inputAdvice(desired, facts)} ${RUN_PLAN}`,
 	'member in a container': () => `${LEAVE_RUNNING}: it is the member itself, and this action cannot manage an etcd in a container; use other hosts`,
-	'member by a file': (_, { places }) => `${LEAVE_RUNNING}: it is the member itself, with its settings in ${places.configFile}; ${OMIT_LOCATING_INPUTS} ${RUN_PLAN}`,
+	'member by a file': (_, { locations }) => `${LEAVE_RUNNING}: it is the member itself, with its settings in ${locations.configFile}; ${OMIT_LOCATING_INPUTS} ${RUN_PLAN}`,
 	'member by hand': () => `${LEAVE_RUNNING}: it is the member itself, and this action only manages systemd services; use other hosts`,
 	'data in use': () => `${LEAVE_RUNNING}; choose another data-dir and wal-dir, or another host`,
 	'ports in use': () => `${LEAVE_RUNNING}; choose another host, or another client-port and peer-port`,
 	'name in use': () => `${LEAVE_RUNNING}; choose another service-name, or another host`,
-	'member at rest': (desired, facts) => `${KEEP_DATA}; if that is the cluster you mean, start it there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${facts.unit}`}) and ${facts.places.configFile === ''
+	'member at rest': (desired, facts) => `${KEEP_DATA}; if that is the cluster you mean, start it there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${facts.unit}`}) and ${facts.locations.configFile === ''
 		? `${inputAdvice(desired, facts)} ${RUN_PLAN}`
 		: `${OMIT_LOCATING_INPUTS} ${RUN_PLAN}`}; otherwise use other hosts`,
 	'another at rest': () => `${KEEP_DATA}; choose another host, or another data-dir, client-port and peer-port`,
 	'static pod at rest': () => `${KEEP_DATA}: the kubelet starts it again; use other hosts`,
 	'container at rest': (_, { unit }) => `${KEEP_DATA}; if that is the cluster you mean, start its container again (${unit}), which this action cannot manage; otherwise use other hosts`,
 	'unit alone': () => `first check whether its disk is mounted, because the unit suggests that a member ran here; if nobody needs the unit, ${SEE_DOCS}`,
-	'data alone': (_, { places }) => `${KEEP_DATA}; if it belongs to this cluster, set data-dir to ${places.dataDir}; otherwise use another host, or ${SEE_DOCS}`,
+	'data alone': (_, { locations }) => `${KEEP_DATA}; if it belongs to this cluster, set data-dir to ${locations.dataDir}; otherwise use another host, or ${SEE_DOCS}`,
 	moved: (desired, facts) => {
 		const inputs = inputChanges(desired, facts);
 		return inputs === ''
-			? `its data can stay where it is, in ${facts.places.dataDir} with the log in ${facts.places.walDir}, but no input can describe that layout; leave it as it is`
+			? `its data can stay where it is, in ${facts.locations.dataDir} with the log in ${facts.locations.walDir}, but no input can describe that layout; leave it as it is`
 			: `its data can stay where it is: ${inputs}, as it runs now`;
 	},
 	beside: () => 'no action is needed',
 };
-const inputChanges = ({ layout, etcd }, { places, unit }) => {
+const inputChanges = ({ layout, etcd }, { locations, unit }) => {
 	const name = unit.replace(/\.service$/, '');
 	const isOtherName = name !== '' && name !== layout.serviceName;
-	const wal = walInput(places);
-	const [clientPort, peerPort] = presentPorts(places);
+	const wal = walInput(locations);
+	const [clientPort, peerPort] = presentPorts(locations);
 	const sets = [
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(isOtherName && _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .SERVICE_NAME */ .OX.test(name), `service-name to ${name}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(places.dataDir !== '' && places.dataDir !== layout.dataDir, `data-dir to ${places.dataDir}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(locations.dataDir !== '' && locations.dataDir !== layout.dataDir, `data-dir to ${locations.dataDir}`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(wal !== undefined && wal !== '' && wal !== layout.walDir, `wal-dir to ${wal}`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(clientPort !== undefined && clientPort !== etcd.clientPort, `client-port to ${clientPort}`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(peerPort !== undefined && peerPort !== etcd.peerPort, `peer-port to ${peerPort}`),
@@ -26977,7 +27029,7 @@ const inputAdvice = (desired, facts) => `${inputChanges(desired, facts) || 'chec
 const renameFirstAdvice = (desired, places) => {
 	const { clientPort, peerPort } = desired.etcd;
 	const [client, peer] = presentPorts(places);
-	if (!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__/* .isGiven */ .qR)(desired, 'service-name') || !client || !peer)
+	if (!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__/* .isInputSet */ .Zu)(desired, 'service-name') || !client || !peer)
 		return undefined;
 	if (client === clientPort && peer === peerPort)
 		return undefined;
@@ -27058,19 +27110,19 @@ const tcpPorts = (urls, standard) => {
 };
 const conflictsWithMember = ({ relation }) => relation !== 'beside';
 const DEFAULT_DIRECTORY = 'its default directory';
-const runningOtherEtcds = (desired, member, host, which = 'strangers') => (which === 'all' ? host.foreignEtcd : outsideOwnService(desired, host)).map((fact) => describeRunningEtcd(desired, member, fact));
+const runningOtherEtcds = (desired, member, host, which = 'strangers') => (which === 'all' ? host.otherRunningEtcds : outsideOwnService(desired, host)).map((fact) => describeRunningEtcd(desired, member, fact));
 const otherEtcdsBeforeBootstrap = (desired, member, host) => [
-	...host.foreignEtcd.map((fact) => describeRunningEtcd(desired, member, fact, relationBeforeBootstrap)),
+	...host.otherRunningEtcds.map((fact) => describeRunningEtcd(desired, member, fact, relationBeforeBootstrap)),
 	...dormantOtherEtcds(desired, member, host, relationBeforeBootstrap),
 ];
 const dormantOtherEtcds = (desired, member, host, classify = relationOf) => {
-	const { foreignEtcd, dormantEtcd = [], foundData = [] } = host;
-	const runningLocations = foreignEtcd.map((fact) => (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .locationsOf */ .Ue)(fact) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW);
+	const { otherRunningEtcds, otherStoppedEtcds = [], foundData = [] } = host;
+	const runningLocations = otherRunningEtcds.map((fact) => (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .locationsOf */ .Ue)(fact) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW);
 	// Our own running service is among these facts if its unit is not one that an administrator wrote.
 	const isOwnService = (name) => host.process !== undefined && name === (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(desired.layout);
-	const dormant = dormantEtcd.flatMap((fact) => {
+	const dormant = otherStoppedEtcds.flatMap((fact) => {
 		const places = isOwnService(fact.name) ? undefined : (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .locationsOf */ .Ue)(fact);
-		return places === undefined || isRunningStaticPod(fact, places, foreignEtcd, runningLocations)
+		return places === undefined || isRunningStaticPod(fact, places, otherRunningEtcds, runningLocations)
 			? []
 			: [{ fact, places }];
 	});
@@ -27079,7 +27131,7 @@ const dormantOtherEtcds = (desired, member, host, classify = relationOf) => {
 		...dormant.flatMap(({ fact, places }) => [...fact.dataIn, places.dataDir, places.walDir]),
 	]);
 	// Data has another path inside a container, so it is matched by the process that has it open.
-	const isOpen = ({ holder }) => foreignEtcd.some(({ pid }) => pid === holder?.pid);
+	const isOpen = ({ holder }) => otherRunningEtcds.some(({ pid }) => pid === holder?.pid);
 	return [
 		...dormant.map(({ fact, places }) => describeDormantEtcd(desired, member, fact, places, classify)),
 		...foundData
@@ -27108,7 +27160,11 @@ const describeRunningEtcd = (desired, member, fact, classify = relationOf) => {
 		relation,
 		inUse: true,
 		clause: `runs ${what} (pid ${pid}${where}) with ${data}${configFileClause(places)}`,
-		next: (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviceOnOtherEtcd */ .Mh)(desired, { situation: runningSituation(relation, fact, places), places, unit }) +
+		next: (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviceOnOtherEtcd */ .Mh)(desired, {
+			situation: runningSituation(relation, fact, places),
+			locations: places,
+			unit,
+		}) +
 			secondClusterAdvice(desired, member, places, relation) +
 			(advice ? '; to rename it, first deploy the new service-name with its present ports' : ''),
 		...(advice && { advice }),
@@ -27165,7 +27221,7 @@ const describeDormantEtcd = (desired, member, fact, places, classify) => {
 		clause: `${what} with ${data}${configFileClause(places)}`,
 		next: (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviceOnOtherEtcd */ .Mh)(desired, {
 			situation,
-			places: { ...places, dataDir: dataIn[0] ?? places.dataDir },
+			locations: { ...places, dataDir: dataIn[0] ?? places.dataDir },
 			unit: name,
 		}) + secondClusterAdvice(desired, member, places, relation),
 		name: `${name}${state === '' ? '' : ` (${state})`}, data in ${places.dataDir || DEFAULT_DIRECTORY}`,
@@ -27181,7 +27237,7 @@ const describeOrphanData = (desired, member, { dir, holder }) => {
 		clause: `holds the data of an etcd member in ${dir}${ownerSuffix(dir)}${who}`,
 		next: (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviceOnOtherEtcd */ .Mh)(desired, {
 			situation: relation === 'beside' ? 'beside' : holder === undefined ? 'data alone' : 'data in use',
-			places,
+			locations: places,
 			unit: '',
 		}),
 		name: `a member's data in ${dir}${ownerSuffix(dir)}`,
@@ -27200,10 +27256,10 @@ const ownerSuffix = (dir) => {
 	const owner = OWNERS.find(([pattern]) => pattern.test(dir))?.[1];
 	return owner === undefined ? '' : ` (${owner})`;
 };
-const outsideOwnService = ({ layout }, { foreignEtcd }) => foreignEtcd.filter(({ unit }) => unit !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout));
+const outsideOwnService = ({ layout }, { otherRunningEtcds }) => otherRunningEtcds.filter(({ unit }) => unit !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout));
 const adviceOnMovedData = (desired, host) => (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviceOnOtherEtcd */ .Mh)(desired, {
 	situation: 'moved',
-	places: (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMemberOn */ .Pv)(host) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW,
+	locations: (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMemberOn */ .Pv)(host) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW,
 	unit: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(desired.layout),
 });
 const adviceOnSameServiceName = (desired, member, host) => {
@@ -27217,7 +27273,7 @@ const adviceOnSameServiceName = (desired, member, host) => {
 		ports: isRunning ? 'ports in use' : 'another at rest',
 		beside: 'name in use',
 	};
-	return (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviceOnOtherEtcd */ .Mh)(desired, { situation: SITUATIONS[relation], places, unit });
+	return (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviceOnOtherEtcd */ .Mh)(desired, { situation: SITUATIONS[relation], locations: places, unit });
 };
 
 
@@ -27236,7 +27292,7 @@ const adviceOnSameServiceName = (desired, member, host) => {
 
 
 const isRetired = ({ unitText = '', state, enabled, dataIn }) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurUnit */ .ru)(unitText) && ['inactive', 'failed'].includes(state) && !enabled && dataIn.length === 0;
-const replacedUnits = (layout, member, { dormantEtcd = [] }) => {
+const replacedUnits = (layout, member, { otherStoppedEtcds = [] }) => {
 	const isReplaced = (unit) => {
 		const settings = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__/* .startSettings */ .Y_)(unit);
 		return (settings !== undefined &&
@@ -27244,7 +27300,7 @@ const replacedUnits = (layout, member, { dormantEtcd = [] }) => {
 				(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(settings.path('cert-file')) === layout.caDir ||
 				settings.urls('initial-advertise-peer-urls').includes(member.peerUrl)));
 	};
-	return dormantEtcd
+	return otherStoppedEtcds
 		.filter((unit) => !layout.adopted && unit.name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout) && isRetired(unit) && isReplaced(unit))
 		.map(({ name }) => name);
 };
@@ -27284,15 +27340,15 @@ const touchesMembers = (plan) => planKind(plan) === 'bootstrap' || plan.stages.s
 /* harmony export */   AZ: function() { return /* binding */ describeRemaining; },
 /* harmony export */   Dk: function() { return /* binding */ allStages; },
 /* harmony export */   Dw: function() { return /* binding */ ABOUT_CLUSTER; },
+/* harmony export */   F1: function() { return /* binding */ KEEP_URLS_FIRST_ADVICE; },
 /* harmony export */   FZ: function() { return /* binding */ stepsIn; },
 /* harmony export */   U1: function() { return /* binding */ bringsMembersBack; },
-/* harmony export */   X2: function() { return /* binding */ DEPLOY_FIRST; },
-/* harmony export */   e0: function() { return /* binding */ OLD_URLS_FIRST; },
-/* harmony export */   lZ: function() { return /* binding */ OWN_LAYOUT_FIRST; },
+/* harmony export */   kN: function() { return /* binding */ DEPLOY_FIRST_ADVICE; },
 /* harmony export */   qj: function() { return /* binding */ aboutInput; },
 /* harmony export */   rq: function() { return /* binding */ clusterSummary; },
 /* harmony export */   vJ: function() { return /* binding */ shownPlan; },
 /* harmony export */   wn: function() { return /* binding */ subjectName; },
+/* harmony export */   z3: function() { return /* binding */ MIGRATE_LAYOUT_FIRST_ADVICE; },
 /* harmony export */   zp: function() { return /* binding */ aboutMembers; }
 /* harmony export */ });
 /* unused harmony export PLAN_KINDS */
@@ -27302,12 +27358,15 @@ const touchesMembers = (plan) => planKind(plan) === 'bootstrap' || plan.stages.s
 
 
 
-const OLD_URLS_FIRST = { asBefore: ['hosts', 'client-port', 'peer-port'], isFirst: true };
-const OWN_LAYOUT_FIRST = { set: { layout: 'own' }, ...OLD_URLS_FIRST };
-const DEPLOY_FIRST = { set: { operation: 'deploy' }, isFirst: true };
+const KEEP_URLS_FIRST_ADVICE = {
+	asBefore: ['hosts', 'client-port', 'peer-port'],
+	isFirst: true,
+};
+const MIGRATE_LAYOUT_FIRST_ADVICE = { set: { layout: 'own' }, ...KEEP_URLS_FIRST_ADVICE };
+const DEPLOY_FIRST_ADVICE = { set: { operation: 'deploy' }, isFirst: true };
 const clusterSummary = (clusterId, work) => ({
 	summary: `${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_0__/* .clusterNamed */ .Q)(clusterId)}: ${work}`,
-	brief: work,
+	shortSummary: work,
 });
 const describeRemaining = (names) => `stop-after leaves ${names.join(', ')} for a later run`;
 const aboutMembers = (...names) => ({ kind: 'members', names });
@@ -27317,9 +27376,9 @@ const subjectName = (about) => {
 	switch (about.kind) {
 		case 'members':
 			return about.names.join(', ');
-		case 'asked':
+		case 'requested-member':
 			return (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_1__/* .nameWithAddress */ .Y6)(about.member);
-		case 'listed':
+		case 'listed-member':
 			return nameOfRow(about.row);
 		case 'cluster':
 			return 'the cluster';
@@ -27329,7 +27388,7 @@ const subjectName = (about) => {
 			return about.name;
 	}
 };
-const nameOfRow = ({ id, name, peerUrls }) => name === '' ? `${id} (${peerUrls.join(', ')}, never started)` : `${name} (${id})`;
+const nameOfRow = ({ id, name, peerUrls, }) => name === '' ? `${id} (${peerUrls.join(', ')}, never started)` : `${name} (${id})`;
 const PLAN_KINDS = (/* unused pure expression or super */ null && (['none', 'bootstrap', 'change', 'blocked']));
 const bringsMembersBack = ({ stages, rollout }) => rollout === undefined &&
 	(0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'verify').length === 0 &&
@@ -27356,10 +27415,10 @@ const shownPlan = (plan) => {
 /* harmony export */   $3: function() { return /* binding */ revivedSettingWarnings; },
 /* harmony export */   LT: function() { return /* binding */ downgradeEnableFindings; },
 /* harmony export */   V7: function() { return /* binding */ enabledDowngradeFindings; },
+/* harmony export */   eQ: function() { return /* binding */ withLeftoverDowngradeCancelled; },
 /* harmony export */   fJ: function() { return /* binding */ downgradeTarget; },
 /* harmony export */   kN: function() { return /* binding */ untranslatedFlagFindings; },
-/* harmony export */   ps: function() { return /* binding */ isMinorDowngrade; },
-/* harmony export */   u$: function() { return /* binding */ withoutOurDowngrade; }
+/* harmony export */   ps: function() { return /* binding */ isMinorDowngrade; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(90672);
@@ -27391,7 +27450,7 @@ const shownPlan = (plan) => {
 
 
 const downgradeTarget = (cluster) => cluster?.statuses?.find(({ downgradeTo }) => downgradeTo !== undefined)?.downgradeTo;
-const withoutOurDowngrade = (observed) => {
+const withLeftoverDowngradeCancelled = (observed) => {
 	const { hosts, cluster } = observed;
 	if (cluster?.statuses === undefined || !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__/* .hasDowngradeMarker */ .x)(hosts))
 		return observed;
@@ -27432,7 +27491,7 @@ const downgradeEnableFindings = (changes) => {
 		}),
 	];
 };
-const untranslatedFlagFindings = (desired, changes) => changes.flatMap(({ member, override, version }) => (override ? [] : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .desiredFor */ .ER)(desired, member), member))
+const untranslatedFlagFindings = (desired, changes) => changes.flatMap(({ member, adoptedDropIn, version }) => (adoptedDropIn ? [] : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .desiredFor */ .ER)(desired, member), member))
 	.filter((flag) => (0,_etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .isTooNew */ .lA)(desired.release.version, flag))
 	.map(({ name, value }) => ({
 	kind: 'flag-unknown-to-release',
@@ -27442,11 +27501,11 @@ const untranslatedFlagFindings = (desired, changes) => changes.flatMap(({ member
 		? { next: 'if nothing needs it, take it out of etcd-args' }
 		: {
 			next: `if nothing needs it, first deploy ${version} with --${name} at its default in etcd-args`,
-			setsFlags: [name],
+			advisedFlags: [name],
 		}),
 })));
-const revivedSettingWarnings = ({ release }, changes) => changes.flatMap(({ member, host, version }) => ((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)?.all ?? []).flatMap(({ name, value = '', source }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)((0,_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .isDropped */ .h0)(version, { name, value }) &&
-	!(0,_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .isDropped */ .h0)(release.version, { name, value }) &&
+const revivedSettingWarnings = ({ release }, changes) => changes.flatMap(({ member, host, version }) => ((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)?.all ?? []).flatMap(({ name, value = '', source }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)((0,_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .isRemovedFlag */ .Td)(version, { name, value }) &&
+	!(0,_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .isRemovedFlag */ .Td)(release.version, { name, value }) &&
 	(0,_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .translateFlag */ .bE)(version, { name, value }) === undefined, (0,_message_js__WEBPACK_IMPORTED_MODULE_11__/* .ofMember */ .mB)(member.name, `etcd ${version} ignores --${name} (${source}), and ${release.version} obeys it`))));
 
 
@@ -27488,14 +27547,14 @@ const revivedSettingWarnings = ({ release }, changes) => changes.flatMap(({ memb
 
 const memberVersions = (desired, { hosts, cluster, clusterVersion }) => {
 	const names = cluster?.members.flatMap((row) => {
-		const nameByData = hosts.find(({ dataOf }) => dataOf?.memberId === row.id)?.member;
+		const nameByData = hosts.find(({ dataIdentity }) => dataIdentity?.memberId === row.id)?.member;
 		// A member that has never started is no sign of an older version.
 		if (nameByData === undefined && row.name === '' && clusterVersion === undefined)
 			return [];
 		const declared = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__/* .stayingAndLeavingMembers */ .KB)(desired).find(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasPeerAddress */ .l0)(row, peerUrl));
 		return nameByData ?? declared?.name ?? (row.name || row.id);
-	}) ?? [...hosts.map(({ member }) => member), ...(desired.force?.gone ?? [])];
-	const versions = new Map(hosts.map((host) => [host.member, (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .servedVersion */ .aw)(host, cluster)]));
+	}) ?? [...hosts.map(({ member }) => member), ...(desired.forceNewCluster?.gone ?? [])];
+	const versions = new Map(hosts.map((host) => [host.member, (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .currentVersionOf */ .dd)(host, cluster)]));
 	return new Map(names.map((name) => [name, versions.get(name) ?? '']));
 };
 const oldestAcceptedMinor = (desired, observed) => {
@@ -27503,18 +27562,18 @@ const oldestAcceptedMinor = (desired, observed) => {
 	const versions = [...memberVersions(desired, observed).values()];
 	const servedNow = statuses.map(({ version }) => version);
 	const reported = [observed.clusterVersion ?? '', ...statuses.map(({ storageVersion }) => storageVersion)];
-	const clusterVersion = reported.find(_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isAgreedVersion */ .tJ);
+	const clusterVersion = reported.find(_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isNegotiatedVersion */ .jk);
 	// Once all members answer, the cluster version follows them within seconds.
 	if (clusterVersion !== undefined && servedNow.length < versions.length)
 		return { minor: (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .lowestVersion */ .fN)([clusterVersion, ...servedNow])) };
 	const minor = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .lowestVersion */ .fN)(versions));
 	const isMixed = versions.some((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .compareMinors */ .I2)(version, `${minor}.0`) > 0);
-	const previous = _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_0__/* .HOPS */ .Jq.find(({ to }) => to === minor)?.from;
-	return versions.includes('') && !isMixed && previous ? { minor: previous, isAssumed: true } : { minor };
+	const previous = _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_0__/* .MINOR_UPGRADES */ .YK.find(({ to }) => to === minor)?.from;
+	return versions.includes('') && !isMixed && previous ? { minor: previous, isMinorGuessed: true } : { minor };
 };
 const versionsAfter = (before, stage, { target, rollout }, observed) => {
 	const names = stage.items.map(({ member }) => member);
-	const { version, kept } = target.release;
+	const { version, isRetained } = target.release;
 	const withVersions = (members, versionOf) => new Map([...before, ...members.map((name) => [name, versionOf(name)])]);
 	const { kind } = stage;
 	if (kind === 'take-out' || kind === 'remove')
@@ -27523,7 +27582,7 @@ const versionsAfter = (before, stage, { target, rollout }, observed) => {
 		return new Map([...before].filter(([name]) => names.includes(name)));
 	if (kind === 'join')
 		return withVersions(names, (name) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .versionAtJoin */ .er)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, { name }), version));
-	if (kind === 'roll' && version !== '' && !kept)
+	if (kind === 'roll' && version !== '' && !isRetained)
 		return withVersions(names.filter((name) => !rollout?.remaining.includes(name)), () => version);
 	return STARTING_STAGES.includes(kind) ? before : undefined;
 };
@@ -27550,7 +27609,7 @@ const upgradeCompletedBy = (step, observed) => {
 	}
 	return undefined;
 };
-const describeUncertainty = ({ isAssumed }) => isAssumed ? ' (unless it is complete already: the cluster version could not be read)' : '';
+const describeUncertainty = ({ isMinorGuessed }) => isMinorGuessed ? ' (unless it is complete already: the cluster version could not be read)' : '';
 const describeCompletionEffect = (upgrade) => `leaves no member on ${upgrade.from} and so completes the upgrade to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(upgrade.to)}${describeUncertainty(upgrade)}`;
 const describeCompletedUpgrade = (upgrade) => {
 	const { removed, to } = upgrade;
@@ -27598,10 +27657,10 @@ const stopAfterExceededFinding = (upgrade, requestedVersion, undo) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   EM: function() { return /* binding */ oldLogPrecaution; },
 /* harmony export */   LS: function() { return /* reexport safe */ _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__.LS; },
 /* harmony export */   Oh: function() { return /* binding */ raftSnapshotsNeeded; },
 /* harmony export */   SS: function() { return /* binding */ snapshotObstacle; },
+/* harmony export */   UV: function() { return /* binding */ oldWalPrecaution; },
 /* harmony export */   Y0: function() { return /* binding */ snapshotsMustWait; },
 /* harmony export */   bv: function() { return /* binding */ hasTemporarySnapshotCount; },
 /* harmony export */   hW: function() { return /* binding */ limitChangesUntilRaftSnapshots; },
@@ -27698,10 +27757,10 @@ const snapshotObstacle = (desired, observed) => {
 	}
 	return (0,_downgrade_js__WEBPACK_IMPORTED_MODULE_8__/* .enabledDowngradeFindings */ .V7)(observed)[0];
 };
-const hasTemporarySnapshotCount = (host) => (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .runningSettings */ .t)(host)?.value(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .SNAPSHOT_COUNT */ .DR.name) === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .SNAPSHOT_COUNT */ .DR.value;
-const oldLogPrecaution = (desired, observed, upgrade) => {
-	const hop = _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_2__/* .HOPS */ .Jq.find(({ from }) => upgrade?.from.every(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(version) === from));
-	const note = hop && upgrade?.minor && (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_2__/* .oldLogObstacle */ .dU)(hop, upgrade.to)?.warning;
+const hasTemporarySnapshotCount = (host) => (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .runningSettings */ .t)(host)?.value(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb.name) === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb.value;
+const oldWalPrecaution = (desired, observed, upgrade) => {
+	const hop = _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_2__/* .MINOR_UPGRADES */ .YK.find(({ from }) => upgrade?.from.every(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(version) === from));
+	const note = hop && upgrade?.minor && (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_2__/* .oldWalObstacle */ .Nz)(hop, upgrade.to)?.warning;
 	if (!note || observed.hosts.every(hasTemporarySnapshotCount))
 		return undefined;
 	// Before 3.6, etcdctl cannot enable the downgrade that triggers the snapshots. The version of another
@@ -27717,7 +27776,7 @@ const limitChangesUntilRaftSnapshots = (desired, observed, changes) => {
 	const obstacle = need && snapshotObstacle(desired, observed);
 	if (need === undefined || obstacle === undefined)
 		return unlimited;
-	const restarted = changes.filter(({ parts }) => parts.size > 0);
+	const restarted = changes.filter(({ restartCauses }) => restartCauses.size > 0);
 	const running = restarted.filter(({ down }) => !down);
 	// One more restart is harmless for members outside `need.atRisk`, and for those that leave 3.6.
 	const restartsMemberAtRisk = running.some(({ member }) => need.atRisk.includes(member.name));
@@ -27733,7 +27792,7 @@ const limitChangesUntilRaftSnapshots = (desired, observed, changes) => {
 	}
 	return {
 		...unlimited,
-		changes: changes.map((change) => change.down ? change : { ...change, parts: new Map(), rewritesUnit: false }),
+		changes: changes.map((change) => change.down ? change : { ...change, restartCauses: new Map(), rewritesUnit: false }),
 		notes: ['the others are restarted once all members are up and have saved a raft snapshot'],
 	};
 };
@@ -27749,7 +27808,6 @@ const limitChangesUntilRaftSnapshots = (desired, observed, changes) => {
 /* harmony export */   Gd: function() { return /* binding */ staleVersionAdvice; },
 /* harmony export */   Iy: function() { return /* binding */ versionChangeOf; },
 /* harmony export */   LL: function() { return /* binding */ snapshotCountNotes; },
-/* harmony export */   Ox: function() { return /* binding */ lowestServedVersion; },
 /* harmony export */   QC: function() { return /* binding */ changesVersion; },
 /* harmony export */   RJ: function() { return /* binding */ describeIntermediateStep; },
 /* harmony export */   Vj: function() { return /* binding */ releaseFinding; },
@@ -27757,7 +27815,8 @@ const limitChangesUntilRaftSnapshots = (desired, observed, changes) => {
 /* harmony export */   Z6: function() { return /* binding */ snapshotToolFindings; },
 /* harmony export */   Z8: function() { return /* binding */ incompleteMemberListFindings; },
 /* harmony export */   me: function() { return /* binding */ checkRelease; },
-/* harmony export */   qK: function() { return /* binding */ incompleteMemberLists; }
+/* harmony export */   qK: function() { return /* binding */ incompleteMemberLists; },
+/* harmony export */   w3: function() { return /* binding */ lowestReportedVersion; }
 /* harmony export */ });
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94772);
@@ -27801,12 +27860,12 @@ const checkRelease = (desired, { cluster, upgrade }, changes, later) => {
 const staleVersionAdvice = (to, running) => running.length > 0 && running.every((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isDowngrade */ .qk)([version], to))
 	? `set version, or the variable that it comes from, to ${[...new Set(running)].join(' or ')}, or leave it out`
 	: undefined;
-const releaseFinding = ({ reason, next, setsFlags, advice, }) => ({
+const releaseFinding = ({ reason, next, advisedFlags, advice, }) => ({
 	kind: 'release-unreachable',
 	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('version'),
 	problem: reason,
 	next,
-	setsFlags,
+	advisedFlags,
 	...(advice && { advice }),
 });
 const changesVersion = ({ release }, restarting) => restarting.some(({ version, keepsVersion }) => !keepsVersion && version !== release.version);
@@ -27820,7 +27879,7 @@ const versionChangeOf = ({ release }, restarting, changes, minor) => changesVers
 const describeIntermediateStep = (previous, target) => {
 	const [from, to] = [previous.release.version, target.release.version];
 	const work = from === to ? 'remove the temporary --snapshot-count' : `upgrade it from ${from} to ${to}`;
-	const savesRaftSnapshots = target.waypoints.length === 0 && (0,_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_8__/* .hasStaleRaftBug */ .LS)(to) && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorOf */ .Hs)(from) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorOf */ .Hs)(to);
+	const savesRaftSnapshots = target.laterTargets.length === 0 && (0,_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_8__/* .hasStaleRaftBug */ .LS)(to) && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorOf */ .Hs)(from) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorOf */ .Hs)(to);
 	return ((0,_certificates_ca_summary_js__WEBPACK_IMPORTED_MODULE_6__/* .caSummary */ .BN)(target) ??
 		`${work}: ${(0,_changes_js__WEBPACK_IMPORTED_MODULE_10__/* .describeRestartOfAll */ .P)(target)}${savesRaftSnapshots ? ', then save raft snapshots' : ''}`);
 };
@@ -27839,7 +27898,7 @@ const archiveFindings = ({ release }, later) => {
 	if (release.archive === '' || release.archive.includes('{version}'))
 		return [];
 	const releases = [release, ...later.map((target) => target.release)];
-	const versions = releases.filter(({ kept }) => !kept).map(({ version }) => version);
+	const versions = releases.filter(({ isRetained }) => !isRetained).map(({ version }) => version);
 	if (versions.length < 2)
 		return [];
 	return [
@@ -27894,19 +27953,19 @@ const snapshotCountNotes = (desired, later, { upgrade }) => {
 const incompleteMemberLists = ({ release }, { cluster, upgrade }) => cluster === undefined || (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .compareMinors */ .I2)(release.version, '3.5.0') <= 0
 	? []
 	: (upgrade?.rows ?? []).filter(({ rows }) => !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .sameMembers */ .Od)(rows, cluster.members));
-const lowestServedVersion = ({ cluster }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .lowestVersion */ .fN)((cluster?.statuses ?? []).map(({ version }) => version));
+const lowestReportedVersion = ({ cluster }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .lowestVersion */ .fN)((cluster?.statuses ?? []).map(({ version }) => version));
 const incompleteMemberListFindings = (desired, observed) => incompleteMemberLists(desired, observed)
 	.filter(({ member }) => observed.cluster?.statuses?.some((status) => status.member === member) === false)
 	.map(({ member }) => ({
 	kind: 'member-rows-incomplete',
 	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(member),
 	problem: `is down, and the member list in its database is incomplete, so it would not start on ${desired.release.version}`,
-	next: `deploy ${lowestServedVersion(observed)} first, which starts it so that the list can be completed; then deploy this version`,
-	advice: { set: { version: lowestServedVersion(observed) }, isFirst: true },
+	next: `deploy ${lowestReportedVersion(observed)} first, which starts it so that the list can be completed; then deploy this version`,
+	advice: { set: { version: lowestReportedVersion(observed) }, isFirst: true },
 }));
 const snapshotToolFindings = ({ release, layout }, { host, version }, next = `set version to ${version}, which installs it, or snapshot to never`) => {
 	const tool = (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_5__/* .snapshotTool */ .xz)(version);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(release.kept === true && host.binaries[tool] === undefined, {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(release.isRetained === true && host.binaries[tool] === undefined, {
 		kind: 'snapshot-tool-missing',
 		problem: `there is no ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, tool)}, which is needed to verify a snapshot`,
 		next,
@@ -28013,7 +28072,7 @@ const newestSnapshotsOfLaterClusters = (files, clusterId) => {
 	return newest.slice(0, Math.max(0, newest.findIndex((one) => one.clusterId === clusterId)));
 };
 const refuseSnapshotOfSuccessor = ({ name, clusterId }, inSnapshot, peers) => {
-	const peerUrls = [...peers.peerUrls, ...peers.inUnits];
+	const peerUrls = [...peers.peerUrls, ...peers.unitPeerUrls];
 	if (neighbourPeerUrl(inSnapshot, { ...peers, peerUrls }) !== undefined)
 		return;
 	throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
@@ -28090,13 +28149,13 @@ const fetch = {
 	label: { mark: ' ', action: ({ version }) => `fetch etcd ${version}`, housekeeping: true },
 	writes: false,
 	needsNoApproval: true,
-	plan: ({ desired, later, firstStarts, membership, changes, newLayoutHosts = [] }) => {
+	plan: ({ desired, laterReleases, firstStartHosts, membership, changes, newLayoutHosts = [] }) => {
 		const needingRelease = [
-			...[...firstStarts, ...newLayoutHosts, ...(membership?.firstStarts ?? [])].filter(needsRelease),
-			...changes.filter(({ parts, tools }) => parts.has('release') || tools.length > 0),
+			...[...firstStartHosts, ...newLayoutHosts, ...(membership?.firstStartHosts ?? [])].filter(needsRelease),
+			...changes.filter(({ restartCauses, toolInstallReasons }) => restartCauses.has('release') || toolInstallReasons.length > 0),
 		];
 		// Every member needs the later releases, even if it has the first one already.
-		const laterItems = later.flatMap(({ release, members }) => members.map(({ name }) => ({ member: name, version: release.version })));
+		const laterItems = laterReleases.flatMap(({ release, members }) => members.map(({ name }) => ({ member: name, version: release.version })));
 		return [
 			...needingRelease.map(({ member }) => ({ member: member.name, version: desired.release.version })),
 			...laterItems,
@@ -28125,7 +28184,7 @@ const prepare = {
 	label: { mark: '+', action: ({ act }) => PREPARATION_LABELS[act], noun: 'host' },
 	writes: ({ act }) => act !== 'note-bootstrap',
 	certifies: ({ act }) => act === 'place-certificates',
-	plan: ({ desired: { layout }, firstStarts }) => firstStarts.flatMap((host) => {
+	plan: ({ desired: { layout }, firstStartHosts }) => firstStartHosts.flatMap((host) => {
 		const writeMarker = {
 			member: host.member.name,
 			act: 'note-bootstrap',
@@ -28169,9 +28228,9 @@ const startAll = {
 	description: 'Enables and starts all members at once, and restarts any that use outdated files from an unfinished bootstrap. Reports call this stage `found`.',
 	label: { mark: '+', action: 'start', noun: 'member' },
 	writes: true,
-	plan: ({ firstStarts }) => {
-		const reasons = [...new Set(firstStarts.map(startReason).filter((reason) => reason !== ''))].join(', ');
-		return firstStarts
+	plan: ({ firstStartHosts }) => {
+		const reasons = [...new Set(firstStartHosts.map(startReason).filter((reason) => reason !== ''))].join(', ');
+		return firstStartHosts
 			.filter((host) => startReason(host) !== '')
 			.map(({ member }) => ({ member: member.name, reason: reasons }));
 	},
@@ -28181,16 +28240,14 @@ const startReason = ({ host, differences }) => {
 		return host.hasMemberData
 			? 'members that stopped'
 			: 'all at once, since no member becomes ready without a quorum';
-	return differences.some(({ removedBy }) => removedBy === 'start')
-		? 'members that run with outdated files'
-		: '';
+	return differences.some(({ fixedBy }) => fixedBy === 'start') ? 'members that run with outdated files' : '';
 };
 const requireWal = {
 	kind: 'guard',
 	description: 'Waits until each member is active, then makes its unit require the WAL directory.',
 	label: { mark: ' ', action: 'wait for', noun: 'member', housekeeping: true },
 	writes: false,
-	plan: ({ firstStarts }) => firstStarts.map(({ member }) => ({
+	plan: ({ firstStartHosts }) => firstStartHosts.map(({ member }) => ({
 		member: member.name,
 		reason: 'until etcd has started and joined the cluster',
 	})),
@@ -28201,10 +28258,10 @@ const removeMarkers = {
 	label: { mark: '-', action: 'remove the bootstrap marker from', noun: 'host', housekeeping: true },
 	writes: false,
 	finishesEarlierWork: true,
-	plan: ({ observed, firstStarts, skipsVerify }) => {
+	plan: ({ observed, firstStartHosts, skipsVerify }) => {
 		const withMarker = skipsVerify
 			? []
-			: observed.hosts.filter(({ member, bootstrapMarker }) => bootstrapMarker !== undefined || firstStarts.some((host) => host.member.name === member));
+			: observed.hosts.filter(({ member, bootstrapMarker }) => bootstrapMarker !== undefined || firstStartHosts.some((host) => host.member.name === member));
 		return withMarker.map(({ member }) => ({ member, reason: 'the bootstrap is finished' }));
 	},
 };
@@ -28244,9 +28301,9 @@ const resolveUnconfirmed = {
 	description: 'Confirms or rolls back a change that an earlier run left unconfirmed.',
 	label: { mark: '~', action: 'confirm or roll back', noun: 'member' },
 	writes: true,
-	stagesFiles: true,
+	leavesStagedFiles: true,
 	finishesEarlierWork: true,
-	digest: 'nothing',
+	digestCovers: 'nothing',
 	plan: (facts) => facts.observed.hosts
 		.filter(({ unconfirmed }) => unconfirmed)
 		.map(({ member }) => ({
@@ -28262,11 +28319,11 @@ const correct = {
 	label: { mark: '~', action: 'correct', noun: 'host' },
 	writes: true,
 	plan: ({ changes }) => changes
-		.filter((change) => change.correct.length > 0)
-		.map(({ member, correct: reasons, rewritesUnit, parts }) => ({
+		.filter((change) => change.fileFixReasons.length > 0)
+		.map(({ member, fileFixReasons: reasons, rewritesUnit, restartCauses }) => ({
 		member: member.name,
 		reason: reasons.join('; '),
-		...(rewritesUnit && !parts.has('unit') && { unit: true }),
+		...(rewritesUnit && !restartCauses.has('unit') && { unit: true }),
 	})),
 };
 const tools = {
@@ -28275,8 +28332,8 @@ const tools = {
 	label: { mark: '+', action: 'install release on', noun: 'host' },
 	writes: true,
 	plan: ({ changes }) => changes
-		.filter((change) => change.tools.length > 0)
-		.map((change) => ({ member: change.member.name, reason: change.tools.join('; ') })),
+		.filter((change) => change.toolInstallReasons.length > 0)
+		.map((change) => ({ member: change.member.name, reason: change.toolInstallReasons.join('; ') })),
 };
 const certificates = {
 	kind: 'certificates',
@@ -28284,9 +28341,11 @@ const certificates = {
 	label: { mark: '~', action: 'renew certificate of', noun: 'member', oneAtATime: true },
 	writes: true,
 	certifies: true,
-	stagesFiles: true,
+	leavesStagedFiles: true,
 	affectsMember: true,
-	plan: (facts) => orderedRenewals(renewalsWaitForRestarts(facts) ? facts.changes.filter(({ cutOff }) => cutOff) : facts.changes),
+	plan: (facts) => orderedRenewals(renewalsWaitForRestarts(facts)
+		? facts.changes.filter(({ isCertRejected }) => isCertRejected)
+		: facts.changes),
 };
 const lateCertificates = {
 	kind: 'late-certificates',
@@ -28294,21 +28353,21 @@ const lateCertificates = {
 	label: certificates.label,
 	writes: true,
 	certifies: true,
-	stagesFiles: true,
+	leavesStagedFiles: true,
 	affectsMember: true,
-	plan: (facts) => orderedRenewals(renewalsWaitForRestarts(facts) ? facts.changes.filter(({ cutOff }) => !cutOff) : []),
+	plan: (facts) => orderedRenewals(renewalsWaitForRestarts(facts) ? facts.changes.filter(({ isCertRejected }) => !isCertRejected) : []),
 };
-const renewalsWaitForRestarts = (facts) => (0,_planned_work_js__WEBPACK_IMPORTED_MODULE_2__/* .changesWithRestart */ .h)(facts).some(({ down, repairedLinks, parts }) => down || repairedLinks !== undefined || parts.has('address'));
+const renewalsWaitForRestarts = (facts) => (0,_planned_work_js__WEBPACK_IMPORTED_MODULE_2__/* .changesWithRestart */ .h)(facts).some(({ down, linksFixedByRestart, restartCauses }) => down || linksFixedByRestart !== undefined || restartCauses.has('address'));
 const orderedRenewals = (changes) => {
-	const renewing = changes.filter(({ renew }) => renew.length > 0);
+	const renewing = changes.filter(({ renewalReasons }) => renewalReasons.length > 0);
 	return [
-		...renewing.filter(({ cutOff }) => cutOff),
-		...renewing.filter(({ cutOff, isLeader }) => !cutOff && !isLeader),
-		...renewing.filter(({ cutOff, isLeader }) => !cutOff && isLeader),
-	].map(({ member, renew, cutOff }) => ({
+		...renewing.filter(({ isCertRejected }) => isCertRejected),
+		...renewing.filter(({ isCertRejected, isLeader }) => !isCertRejected && !isLeader),
+		...renewing.filter(({ isCertRejected, isLeader }) => !isCertRejected && isLeader),
+	].map(({ member, renewalReasons, isCertRejected }) => ({
 		member: member.name,
-		reason: renew.join('; '),
-		...(cutOff && { cutOff }),
+		reason: renewalReasons.join('; '),
+		...(isCertRejected && { cutOff: isCertRejected }),
 	}));
 };
 const start = {
@@ -28324,7 +28383,7 @@ const snapshot = {
 	description: "Takes and verifies a snapshot on the member's host, then deletes the older snapshots listed in `deletes`.",
 	label: { mark: '+', action: 'take snapshot on', noun: 'host', deletions: ({ deletes = [] }) => deletes },
 	writes: true,
-	digest: 'kind',
+	digestCovers: 'kind',
 	plan: ({ snapshotOn, desired, observed }) => snapshotOn === undefined
 		? []
 		: [{ ...snapshotOn, ...(0,_retention_js__WEBPACK_IMPORTED_MODULE_3__/* .planRetention */ .S)(desired, observed, snapshotOn.member) }],
@@ -28346,12 +28405,12 @@ const staging = {
 	},
 	writes: true,
 	certifies: ({ parts }) => parts.includes('certificate'),
-	stagesFiles: true,
+	leavesStagedFiles: true,
 	needsNoApproval: true,
-	plan: (facts) => (0,_planned_work_js__WEBPACK_IMPORTED_MODULE_2__/* .changesWithRestart */ .h)(facts).map(({ member, parts }) => ({
+	plan: (facts) => (0,_planned_work_js__WEBPACK_IMPORTED_MODULE_2__/* .changesWithRestart */ .h)(facts).map(({ member, restartCauses }) => ({
 		member: member.name,
-		parts: [...parts.keys()],
-		reason: [...parts.keys()].join(', '),
+		parts: [...restartCauses.keys()],
+		reason: [...restartCauses.keys()].join(', '),
 	})),
 };
 const rollingRestart = {
@@ -28365,20 +28424,20 @@ const rollingRestart = {
 		detail: ({ parts }) => parts.join(', '),
 	},
 	writes: true,
-	stagesFiles: true,
+	leavesStagedFiles: true,
 	affectsMember: true,
 	plan: (facts) => {
 		const restarting = (0,_planned_work_js__WEBPACK_IMPORTED_MODULE_2__/* .changesWithRestart */ .h)(facts);
 		const inOrder = [
 			...restarting.filter(({ down }) => down),
-			...restarting.filter(({ down, isLeader, repairedLinks }) => !down && !isLeader && repairedLinks !== undefined),
-			...restarting.filter(({ down, isLeader, repairedLinks }) => !down && !isLeader && repairedLinks === undefined),
+			...restarting.filter(({ down, isLeader, linksFixedByRestart }) => !down && !isLeader && linksFixedByRestart !== undefined),
+			...restarting.filter(({ down, isLeader, linksFixedByRestart }) => !down && !isLeader && linksFixedByRestart === undefined),
 			...restarting.filter(({ down, isLeader }) => !down && isLeader),
 		];
 		return inOrder.map((change) => ({
 			member: change.member.name,
-			parts: [...change.parts.keys()],
-			reason: [...change.parts.values()].flat().join('; '),
+			parts: [...change.restartCauses.keys()],
+			reason: [...change.restartCauses.values()].flat().join('; '),
 			...firstOrLastTurn(change),
 		}));
 	},
@@ -28407,7 +28466,7 @@ const verify = {
 	label: { mark: ' ', action: 'check', noun: 'member', housekeeping: true },
 	writes: false,
 	finishesEarlierWork: true,
-	digest: 'nothing',
+	digestCovers: 'nothing',
 	plan: ({ desired, observed, skipsVerify }) => {
 		// The check does not hash large databases.
 		const isHashed = (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_0__/* .hashPaceFor */ .FG)(observed.cluster?.statuses ?? []) === 'together';
@@ -28454,7 +28513,7 @@ const defragment = {
 		const isAfterCompaction = (0,_state_database_js__WEBPACK_IMPORTED_MODULE_1__/* .recoversFromNoSpace */ .zy)(desired, observed);
 		const selected = (observed.cluster?.statuses ?? [])
 			.map((status) => (0,_state_database_js__WEBPACK_IMPORTED_MODULE_1__/* .estimateDefragGain */ .R9)(desired.defrag.threshold, status))
-			.map((gain) => observed.hosts.some(({ member, deleted }) => member === gain.member && deleted?.isRewritable)
+			.map((gain) => observed.hosts.some(({ member, deletedOpenFile }) => member === gain.member && deletedOpenFile?.isRewritable)
 			? { ...gain, isWorthwhile: true, clause: 'its database file was deleted' }
 			: gain)
 			.filter(({ isWorthwhile }) => isWorthwhile || isAfterCompaction);
@@ -28525,13 +28584,13 @@ const membersWithTurn = (facts) => {
 		? [_restart_js__WEBPACK_IMPORTED_MODULE_6__/* .restart */ .S8]
 		: operation === 'defrag'
 			? [_defrag_js__WEBPACK_IMPORTED_MODULE_3__/* .defragment */ .w]
-			: [_members_js__WEBPACK_IMPORTED_MODULE_4__/* .takeOut */ .gu, _members_js__WEBPACK_IMPORTED_MODULE_4__/* .join */ .fj, _members_js__WEBPACK_IMPORTED_MODULE_4__/* .remove */ .TF, _members_js__WEBPACK_IMPORTED_MODULE_4__/* .relocate */ .sU, _change_js__WEBPACK_IMPORTED_MODULE_2__/* .rollingRestart */ .TR];
+			: [_members_js__WEBPACK_IMPORTED_MODULE_4__/* .removeDownMembers */ .IP, _members_js__WEBPACK_IMPORTED_MODULE_4__/* .join */ .fj, _members_js__WEBPACK_IMPORTED_MODULE_4__/* .removeServingMembers */ .uV, _members_js__WEBPACK_IMPORTED_MODULE_4__/* .relocate */ .sU, _change_js__WEBPACK_IMPORTED_MODULE_2__/* .rollingRestart */ .TR];
 	return stages.flatMap(({ plan }) => plan(facts).map(({ member }) => member));
 };
 const revivesMembers = ({ observed, stopped = [], force, changes }) => observed.cluster === undefined ||
 	stopped.length > 0 ||
 	force !== undefined ||
-	changes.some(({ cutOff }) => cutOff) ||
+	changes.some(({ isCertRejected }) => isCertRejected) ||
 	(0,_checks_frozen_js__WEBPACK_IMPORTED_MODULE_1__/* .frozenHosts */ .c6)(observed).length > 0;
 const recordedTurnItems = (facts) => {
 	const { desired, observed } = facts;
@@ -28553,7 +28612,7 @@ const finishTurns = {
 	label: { mark: '~', action: 'finish the remaining steps for', noun: 'member' },
 	writes: true,
 	finishesEarlierWork: true,
-	digest: 'nothing',
+	digestCovers: 'nothing',
 	plan: (facts) => {
 		const restarts = openRestartItems(facts);
 		return [
@@ -28571,16 +28630,16 @@ const summariseEarlierTurns = (stages) => `finish the turn of ${(0,_stage_js__WE
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ep: function() { return /* binding */ disband; },
+/* harmony export */   IP: function() { return /* binding */ removeDownMembers; },
 /* harmony export */   S5: function() { return /* binding */ retire; },
-/* harmony export */   TF: function() { return /* binding */ remove; },
 /* harmony export */   _Y: function() { return /* binding */ readdress; },
 /* harmony export */   fj: function() { return /* binding */ join; },
-/* harmony export */   gu: function() { return /* binding */ takeOut; },
+/* harmony export */   qd: function() { return /* binding */ retireAllButSurvivor; },
 /* harmony export */   s$: function() { return /* binding */ force; },
 /* harmony export */   sU: function() { return /* binding */ relocate; },
+/* harmony export */   uV: function() { return /* binding */ removeServingMembers; },
 /* harmony export */   wE: function() { return /* binding */ makeReady; },
-/* harmony export */   yZ: function() { return /* binding */ memberRows; }
+/* harmony export */   z8: function() { return /* binding */ completeStoredMemberList; }
 /* harmony export */ });
 /* harmony import */ var _changes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51766);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
@@ -28590,7 +28649,7 @@ const summariseEarlierTurns = (stages) => `finish the turn of ${(0,_stage_js__WE
 
 
 
-const disband = {
+const retireAllButSurvivor = {
 	kind: 'disband',
 	description: 'After a loss of quorum, stops and disables all members but one, and renames their data.',
 	label: { mark: '-', action: 'stop and disable etcd, and rename its data directory, on', noun: 'host' },
@@ -28620,7 +28679,7 @@ const force = {
 			: [{ member: force.survivor, id, reason: force.reason }];
 	},
 };
-const memberRows = {
+const completeStoredMemberList = {
 	kind: 'member-rows',
 	description: 'Completes the member list that an older release left in the database, before etcd 3.6 starts from it.',
 	label: {
@@ -28630,7 +28689,7 @@ const memberRows = {
 		housekeeping: true,
 	},
 	writes: true,
-	digest: 'nothing',
+	digestCovers: 'nothing',
 	plan: ({ desired, observed, upgrade }) => upgrade === undefined
 		? []
 		: (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_0__/* .incompleteMemberLists */ .qK)(desired, observed).map(({ member }) => ({
@@ -28638,14 +28697,14 @@ const memberRows = {
 			reason: 'etcd 3.6 starts with the members in its database, and releases before 3.5.20 left them there without names, or as learners',
 		})),
 };
-const takeOut = {
+const removeDownMembers = {
 	kind: 'take-out',
 	description: 'Removes members that are down, or that use an outdated member list.',
 	label: { mark: '-', action: 'remove from the member list', noun: 'member', oneAtATime: true },
 	writes: true,
 	plan: ({ membership }) => [
-		...(membership?.joining ?? []).flatMap(({ member, replaces, reason }) => replaces?.listed ? [{ member: member.name, id: replaces.id, reason }] : []),
-		...(membership?.leaving ?? []).flatMap(({ member, id, listed, up, reason }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(listed && !up, { member: member.name, id, reason: `${reason}; it does not answer` })),
+		...(membership?.joining ?? []).flatMap(({ member, replaces, reason }) => replaces?.isListed ? [{ member: member.name, id: replaces.id, reason }] : []),
+		...(membership?.leaving ?? []).flatMap(({ member, id, isListed, isServing, reason }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(isListed && !isServing, { member: member.name, id, reason: `${reason}; it does not answer` })),
 	],
 };
 const makeReady = {
@@ -28660,7 +28719,7 @@ const makeReady = {
 	certifies: ({ act }) => act === 'place-certificates',
 	plan: ({ desired: { layout }, membership }) => [
 		...(membership?.joining ?? []).flatMap(({ member, replaces, reason }) => replaces ? [{ member: member.name, act: 'clear', id: replaces.id, reason }] : []),
-		...(membership?.firstStarts ?? []).flatMap((host) => (0,_bootstrap_js__WEBPACK_IMPORTED_MODULE_1__/* .preparationItems */ .MQ)(layout, host)),
+		...(membership?.firstStartHosts ?? []).flatMap((host) => (0,_bootstrap_js__WEBPACK_IMPORTED_MODULE_1__/* .preparationItems */ .MQ)(layout, host)),
 	],
 };
 const join = {
@@ -28670,12 +28729,12 @@ const join = {
 	writes: true,
 	plan: ({ membership }) => (membership?.joining ?? []).map(({ member, reason }) => ({ member: member.name, reason })),
 };
-const remove = {
+const removeServingMembers = {
 	kind: 'remove',
 	description: 'Removes one running member at a time. A leader transfers leadership first.',
-	label: takeOut.label,
+	label: removeDownMembers.label,
 	writes: true,
-	plan: ({ membership }) => (membership?.leaving ?? []).flatMap(({ member, id, listed, up, reason }) => listed && up ? [{ member: member.name, id, reason }] : []),
+	plan: ({ membership }) => (membership?.leaving ?? []).flatMap(({ member, id, isListed, isServing, reason }) => isListed && isServing ? [{ member: member.name, id, reason }] : []),
 };
 const retire = {
 	kind: 'retire',
@@ -28695,10 +28754,10 @@ const readdress = {
 	description: 'Updates the member list for a member that already serves at its new address.',
 	label: { mark: '~', action: 'correct the address in the member list of', noun: 'member' },
 	writes: true,
-	plan: ({ misaddressed = [] }) => misaddressed.map(({ member, row }) => ({
+	plan: ({ listedAtOldAddress = [] }) => listedAtOldAddress.map(({ member, listEntry }) => ({
 		member: member.name,
-		id: row.id,
-		reason: `listed at ${row.peerUrls.join(', ')}, and serves at ${member.peerUrl}`,
+		id: listEntry.id,
+		reason: `listed at ${listEntry.peerUrls.join(', ')}, and serves at ${member.peerUrl}`,
 	})),
 };
 const relocate = {
@@ -28706,8 +28765,8 @@ const relocate = {
 	description: 'Stops one member at a time and moves its data or WAL. The host rolls the move back if the member does not start.',
 	label: { mark: '~', action: 'move the data of', noun: 'member', oneAtATime: true },
 	writes: true,
-	stagesFiles: true,
-	plan: ({ relocated = [] }) => relocated.map(({ member, moves }) => ({
+	leavesStagedFiles: true,
+	plan: ({ dataMoves = [] }) => dataMoves.map(({ member, moves }) => ({
 		member: member.name,
 		moves,
 		reason: moves.map(([from, to]) => `${from} -> ${to}`).join(', then ') ||
@@ -28726,13 +28785,13 @@ const relocate = {
 /* harmony export */   h: function() { return /* binding */ changesWithRestart; }
 /* harmony export */ });
 const NO_WORK = {
-	later: [],
-	firstStarts: [],
+	laterReleases: [],
+	firstStartHosts: [],
 	changes: [],
 	snapshotOn: undefined,
 	upgrade: undefined,
 };
-const changesWithRestart = ({ changes }) => changes.filter(({ parts }) => parts.size > 0);
+const changesWithRestart = ({ changes }) => changes.filter(({ restartCauses }) => restartCauses.size > 0);
 
 
 /***/ }),
@@ -28760,13 +28819,13 @@ var change = __webpack_require__(58699);
 // EXTERNAL MODULE: ./src/plan/stages/defrag.ts
 var defrag = __webpack_require__(53728);
 ;// CONCATENATED MODULE: ./src/plan/stages/dependents.ts
-const resume = {
+const startDependents = {
 	kind: 'resume',
 	description: 'Starts dependent units that an interrupted run left stopped.',
 	label: { mark: '~', action: 'start the units that depend on etcd on', noun: 'host' },
 	writes: true,
 	finishesEarlierWork: true,
-	digest: 'nothing',
+	digestCovers: 'nothing',
 	plan: ({ observed: { hosts, cluster } }) => hosts
 		.filter(({ service }) => service.notedDependents && service.activeState === 'active')
 		// The units may need a working cluster. Confirming or rolling back a change starts them anyway.
@@ -28818,11 +28877,11 @@ const cancelDowngrade = {
 	label: { mark: '~', action: 'cancel the downgrade of the cluster' },
 	writes: true,
 	finishesEarlierWork: true,
-	digest: 'nothing',
+	digestCovers: 'nothing',
 	plan: ({ observed, upgrade }) => observed.cluster === undefined || (0,downgrade/* isMinorDowngrade */.ps)(upgrade)
 		? []
 		: observed.hosts
-			.filter(({ downgradeNote }) => downgradeNote)
+			.filter(({ hasDowngradeMarker }) => hasDowngradeMarker)
 			.map(({ member }) => ({
 			member,
 			reason: 'an earlier run enabled it, and was stopped before it finished',
@@ -28833,7 +28892,7 @@ const enableDowngrade = {
 	description: "Enables etcd's downgrade, and waits until every member has its data in the format of the older minor.",
 	label: { mark: '~', action: 'enable the downgrade on', noun: 'member' },
 	writes: true,
-	stagesFiles: true,
+	leavesStagedFiles: true,
 	plan: ({ desired: { members, release }, enablesDowngrade }) => (enablesDowngrade ? members : []).map(({ name }) => ({
 		member: name,
 		reason: `etcd ${(0,cluster_version/* minorOf */.Hs)(release.version)} starts only on data in its own format`,
@@ -28844,7 +28903,7 @@ const endDowngrade = {
 	description: 'Ends any enabled downgrade once all members run the same minor version.',
 	label: { mark: '~', action: 'end the downgrade of the cluster' },
 	writes: true,
-	digest: 'nothing',
+	digestCovers: 'nothing',
 	plan: ({ desired, observed, upgrade, enablesDowngrade }) => {
 		const changesMinor = upgrade?.from.some(({ version }) => (0,cluster_version/* minorOf */.Hs)(version) !== (0,cluster_version/* minorOf */.Hs)(upgrade.to));
 		const isUnderWay = enablesDowngrade ||
@@ -28898,7 +28957,7 @@ const removeOldData = {
 		deletions: ({ paths }) => paths.map((path) => ({ path, reason: 'it is older than remove-old-data' })),
 	},
 	writes: true,
-	digest: 'nothing',
+	digestCovers: 'nothing',
 	plan: ({ removals = [] }) => removals,
 };
 
@@ -28919,12 +28978,12 @@ const saveSnapshots = {
 	description: 'Makes every member save a raft snapshot, so that restarts of etcd 3.6 cannot bring back removed members, and 3.7 can read the log.',
 	label: { mark: '+', action: 'save a raft snapshot of', noun: 'member', housekeeping: true },
 	writes: true,
-	digest: 'nothing',
+	digestCovers: 'nothing',
 	plan: (facts) => {
-		const { desired, observed, membership, misaddressed } = facts;
+		const { desired, observed, membership, listedAtOldAddress } = facts;
 		const need = facts.enablesDowngrade ? undefined : (0,raft_snapshots/* raftSnapshotsNeeded */.Oh)(observed);
-		const reason = need?.reason ?? ((0,raft_snapshots/* oldLogPrecaution */.EM)(desired, observed, facts.upgrade) === 'save' && BEFORE_37);
-		if (!reason || misaddressed || changesMemberList(membership) || (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed))
+		const reason = need?.reason ?? ((0,raft_snapshots/* oldWalPrecaution */.UV)(desired, observed, facts.upgrade) === 'save' && BEFORE_37);
+		if (!reason || listedAtOldAddress || changesMemberList(membership) || (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed))
 			return [];
 		return desired.members.map(({ name }) => ({ member: name, reason }));
 	},
@@ -28934,11 +28993,11 @@ const lateSaveSnapshots = {
 	description: 'Saves raft snapshots after a change of members or an upgrade to 3.6.',
 	label: saveSnapshots.label,
 	writes: true,
-	digest: 'nothing',
+	digestCovers: 'nothing',
 	plan: (facts) => {
-		const { desired, later, observed, membership, upgrade } = facts;
+		const { desired, laterReleases, observed, membership, upgrade } = facts;
 		const { version } = desired.release;
-		if (!(0,raft_snapshots/* hasStaleRaftBug */.LS)(version) || later.length > 0 || facts.rollout)
+		if (!(0,raft_snapshots/* hasStaleRaftBug */.LS)(version) || laterReleases.length > 0 || facts.rollout)
 			return [];
 		if (upgrade?.from.some(({ version: from }) => (0,cluster_version/* minorOf */.Hs)(from) !== (0,cluster_version/* minorOf */.Hs)(version))) {
 			return desired.members.map(({ name }) => ({ member: name, reason: AFTER_UPGRADE }));
@@ -28956,7 +29015,7 @@ const lateSaveSnapshots = {
 	},
 };
 const changesMemberList = (membership) => membership !== undefined &&
-	(membership.joining.length > 0 || membership.leaving.some(({ listed }) => listed));
+	(membership.joining.length > 0 || membership.leaving.some(({ isListed }) => isListed));
 const BEFORE_37 = 'a precaution, because this 3.7 release cannot read what 3.5 may have left in the log';
 const AFTER_UPGRADE = 'a precaution, because etcd 3.6 can restart with an outdated member list';
 const AFTER_CHANGE = 'without it, restarts of etcd 3.6 could bring back the members from before this change';
@@ -28981,7 +29040,7 @@ const tlsFiles = {
 		if (desired.tlsStep !== 'listen' || !(0,adopted/* isAdopted */.YP)(host) || !(0,added_tls/* needsTlsFiles */.g0)(host))
 			return [];
 		const { dns, ips } = (0,added_tls/* firstCertificateRequest */.R_)(desired, member, host).sans;
-		const directory = (0,paths/* addedTlsDir */.Tz)(host.adopted.layout.serviceName);
+		const directory = (0,paths/* adoptedTlsDir */.wp)(host.adopted.layout.serviceName);
 		return { member: member.name, reason: `in ${directory}, for ${[...dns, ...ips].join(', ')}` };
 	}),
 };
@@ -29012,7 +29071,7 @@ const authentication = {
 	description: 'Enables or disables authentication. After enabling, a timer on a host disables it again unless the logins are verified.',
 	label: { mark: '~', action: ({ isOn }) => `${isOn ? 'enable' : 'disable'} authentication` },
 	writes: true,
-	plan: ({ usersWork }) => usersWork?.switches ?? [],
+	plan: ({ usersWork }) => usersWork?.authSwitches ?? [],
 };
 const logins = {
 	kind: 'logins',
@@ -29020,7 +29079,7 @@ const logins = {
 	label: { mark: ' ', action: 'test the logins on', noun: 'member' },
 	writes: false,
 	finishesEarlierWork: true,
-	digest: 'nothing',
+	digestCovers: 'nothing',
 	plan: ({ usersWork }) => usersWork?.logins ?? [],
 };
 
@@ -29059,12 +29118,15 @@ const STAGE_GROUPS = {
 			title: (n) => `Confirm or roll back ${(0,src_text/* count */.U9)(n, 'member')} of an earlier run`,
 			stages: [change/* resolveUnconfirmed */.pu],
 		},
-		{ stages: [resume] },
+		{ stages: [startDependents] },
 		{
 			title: () => 'Roll back the authentication change of an earlier run',
 			stages: [rollBackAuthentication],
 		},
-		{ title: () => 'Rebuild the cluster from one member', stages: [members/* disband */.Ep, members/* force */.s$] },
+		{
+			title: () => 'Rebuild the cluster from one member',
+			stages: [members/* retireAllButSurvivor */.qd, members/* force */.s$],
+		},
 		{ title: () => 'Fetch the release', stages: [bootstrap/* fetch */.hd] },
 		{
 			title: () => 'Bootstrap the cluster',
@@ -29081,13 +29143,19 @@ const STAGE_GROUPS = {
 		},
 		{ title: () => 'Cancel the downgrade of an earlier run', stages: [cancelDowngrade] },
 		{ title: raftSnapshotTitle, stages: [saveSnapshots] },
-		{ title: (n) => `Complete the member list on ${(0,src_text/* count */.U9)(n, 'host')}`, stages: [members/* memberRows */.yZ] },
+		{
+			title: (n) => `Complete the member list on ${(0,src_text/* count */.U9)(n, 'host')}`,
+			stages: [members/* completeStoredMemberList */.z8],
+		},
 		// Both are slow, so they run in parallel.
 		{ title: () => 'Prepare the change', stages: [change/* snapshot */.P9, change/* staging */.mr], parallel: true },
-		{ title: (n) => `Take ${(0,src_text/* count */.U9)(n, 'member')} out of the member list`, stages: [members/* takeOut */.gu] },
+		{
+			title: (n) => `Take ${(0,src_text/* count */.U9)(n, 'member')} out of the member list`,
+			stages: [members/* removeDownMembers */.IP],
+		},
 		{ title: () => 'Prepare the hosts of new members', stages: [members/* makeReady */.wE] },
 		{ title: (n) => `Add ${(0,src_text/* count */.U9)(n, 'member')}`, stages: [members/* join */.fj] },
-		{ title: (n) => `Remove ${(0,src_text/* count */.U9)(n, 'member')}`, stages: [members/* remove */.TF] },
+		{ title: (n) => `Remove ${(0,src_text/* count */.U9)(n, 'member')}`, stages: [members/* removeServingMembers */.uV] },
 		{ title: (n) => `Stop etcd on ${(0,src_text/* count */.U9)(n, 'host')} without a member`, stages: [members/* retire */.S5] },
 		{ title: (n) => `Correct the address of ${(0,src_text/* count */.U9)(n, 'member')}`, stages: [members/* readdress */._Y] },
 		{ title: (n) => `Move the data of ${(0,src_text/* count */.U9)(n, 'member')}`, stages: [members/* relocate */.sU] },
@@ -29209,7 +29277,7 @@ const planTurn = (desired, observed, member) => {
 	const facts = bootFactsOf(observed, member.name);
 	const { need } = facts;
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .hostOf */ .w4)(observed, member);
-	if (!reboot && (0,_checks_frozen_js__WEBPACK_IMPORTED_MODULE_1__/* .hostsToRevive */ .Ml)(desired, observed).includes(host))
+	if (!reboot && (0,_checks_frozen_js__WEBPACK_IMPORTED_MODULE_1__/* .frozenHostsToRestart */ .yx)(desired, observed).includes(host))
 		return { turn: 'first', reason: (0,_checks_frozen_js__WEBPACK_IMPORTED_MODULE_1__/* .describeFrozen */ .Gb)(host) };
 	// After a failed restart, people may edit the files of all members, including those already restarted.
 	const isDone = recentRestartMarker(facts)?.hadEffect === true &&
@@ -29239,7 +29307,7 @@ const restartTurns = (desired, observed) => {
 		const [member, turn] = [one.name, planTurn(desired, observed, one)];
 		if (turn === undefined)
 			return [];
-		const edits = (0,_checks_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .pendingEdits */ .t)(desired, observed, one).map(({ shown }) => shown);
+		const edits = (0,_checks_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .pendingEdits */ .t)(desired, observed, one).map(({ description }) => description);
 		return [
 			{
 				member,
@@ -29274,7 +29342,10 @@ const thaw = {
 	description: 'Resumes suspended members if the cluster has no quorum without them.',
 	label: { mark: '~', action: 'resume', noun: 'member' },
 	writes: true,
-	plan: ({ desired, observed }) => (0,_checks_frozen_js__WEBPACK_IMPORTED_MODULE_0__/* .hostsToThaw */ .nh)(desired, observed).map((host) => ({ member: host.member, reason: (0,_checks_frozen_js__WEBPACK_IMPORTED_MODULE_0__/* .describeFrozen */ .Gb)(host) })),
+	plan: ({ desired, observed }) => (0,_checks_frozen_js__WEBPACK_IMPORTED_MODULE_0__/* .frozenHostsToResume */ .sV)(desired, observed).map((host) => ({
+		member: host.member,
+		reason: (0,_checks_frozen_js__WEBPACK_IMPORTED_MODULE_0__/* .describeFrozen */ .Gb)(host),
+	})),
 };
 const restart = {
 	kind: 'restart',
@@ -29296,7 +29367,7 @@ const forgetTurns = {
 	label: { mark: ' ', action: 'delete the progress marker on', noun: 'host', housekeeping: true },
 	writes: false,
 	finishesEarlierWork: true,
-	digest: 'nothing',
+	digestCovers: 'nothing',
 	plan: ({ desired, observed }) => {
 		const turns = (0,_restart_turns_js__WEBPACK_IMPORTED_MODULE_1__/* .restartTurns */ .Ab)(desired, observed).map(({ member }) => member);
 		return desired.members
@@ -29340,7 +29411,7 @@ const prepare = {
 	description: 'Creates the user and directories if needed, and validates a new release, unit or certificate with etcd.',
 	label: { mark: '+', action: 'prepare', noun: 'host' },
 	writes: true,
-	digest: 'nothing',
+	digestCovers: 'nothing',
 	plan: itemsForGroup('unprepared', 'the user and directories if missing; new files are checked before anything stops'),
 };
 const build = {
@@ -29386,7 +29457,7 @@ const install = {
 	label: { mark: '+', action: ({ act }) => _bootstrap_js__WEBPACK_IMPORTED_MODULE_0__/* .PREPARATION_LABELS */ .mK[act], noun: 'host' },
 	writes: true,
 	certifies: ({ act }) => act === 'place-certificates',
-	plan: ({ desired, firstStarts }) => firstStarts
+	plan: ({ desired, firstStartHosts }) => firstStartHosts
 		.flatMap((host) => (0,_bootstrap_js__WEBPACK_IMPORTED_MODULE_0__/* .preparationItems */ .MQ)(desired.layout, host))
 		.filter(({ act }) => act !== 'create-user' && act !== 'make-directories'),
 };
@@ -29513,8 +29584,8 @@ const otherClustersNotes = ({ snapshots, cluster }) => {
 /* harmony export */   VP: function() { return /* binding */ nextStartFlags; },
 /* harmony export */   dw: function() { return /* binding */ addedTlsFiles; },
 /* harmony export */   g0: function() { return /* binding */ needsTlsFiles; },
-/* harmony export */   iE: function() { return /* binding */ withoutAddedTls; },
-/* harmony export */   lK: function() { return /* binding */ withAddedTlsFiles; }
+/* harmony export */   lK: function() { return /* binding */ withAddedTlsFiles; },
+/* harmony export */   u3: function() { return /* binding */ withoutDropInTls; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(16918);
@@ -29536,8 +29607,8 @@ const otherClustersNotes = ({ snapshots, cluster }) => {
 
 
 
-const nextStartFlags = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .memoizeByObject */ .jH)((host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)((0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startConfigOf */ .uk)(host)).known);
-const addedTlsFiles = ({ adopted }) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)({ caDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .addedTlsDir */ .Tz)(adopted.layout.serviceName) });
+const nextStartFlags = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .memoizeByObject */ .jH)((host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)((0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startConfigOf */ .uk)(host)).knownFlags);
+const addedTlsFiles = ({ adopted }) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)({ caDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedTlsDir */ .wp)(adopted.layout.serviceName) });
 const usesAddedTlsFiles = (host) => nextStartFlags(host).some(({ value }) => value === addedTlsFiles(host).serverCertificate);
 const needsTlsFiles = (host) => !usesAddedTlsFiles(host) && (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .portsWithoutCertificate */ .Ku)(nextStartFlags(host)).length > 0;
 const tlsRequestFor = ({ tlsStep: step, etcdUser }, host) => {
@@ -29563,7 +29634,7 @@ const tlsRequestFor = ({ tlsStep: step, etcdUser }, host) => {
 		flags: [...files, ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(usesCertificateAuth, { name: 'client-cert-auth', value: 'true' })],
 	};
 };
-const withoutAddedTls = (model, flags) => {
+const withoutDropInTls = (model, flags) => {
 	if (!usesAddedTlsFiles(model))
 		return flags;
 	const start = (0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startConfigOf */ .uk)(model);
@@ -29572,7 +29643,7 @@ const withoutAddedTls = (model, flags) => {
 		units: start.units.filter(isOtherToolFile),
 		configs: start.configs?.filter(isOtherToolFile),
 	};
-	const ports = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .portsWithoutCertificate */ .Ku)((0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)(start, files).known);
+	const ports = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .portsWithoutCertificate */ .Ku)((0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)(start, files).knownFlags);
 	const names = ports.flatMap((prefix) => prefix === ''
 		? ['listen-client-urls', 'advertise-client-urls']
 		: ['listen-peer-urls', 'initial-advertise-peer-urls']);
@@ -29607,7 +29678,7 @@ const withAddedTlsFiles = (host, { certificates }) => {
 		...(forPeers && { peerCertificate: certificate, peerKey: key }),
 	};
 	const files = { ...layout.adopted.files, ...added, ...(forPeers && { peerCa: ca }) };
-	const caDir = ports.includes('') ? (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .addedTlsDir */ .Tz)(layout.serviceName) : layout.caDir;
+	const caDir = ports.includes('') ? (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedTlsDir */ .wp)(layout.serviceName) : layout.caDir;
 	return {
 		...host,
 		files: { ...host.files, ...added },
@@ -29626,11 +29697,11 @@ const withAddedTlsFiles = (host, { certificates }) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   LN: function() { return /* binding */ canGetOurLayout; },
+/* harmony export */   P: function() { return /* binding */ canAllMigrateLayout; },
 /* harmony export */   PZ: function() { return /* binding */ runsWithoutCa; },
-/* harmony export */   Rc: function() { return /* binding */ orMigrateAdvice; },
 /* harmony export */   YP: function() { return /* binding */ isAdopted; },
-/* harmony export */   gW: function() { return /* binding */ allCanGetOurLayout; },
+/* harmony export */   _o: function() { return /* binding */ canMigrateLayout; },
+/* harmony export */   eN: function() { return /* binding */ migrationAdviceSuffix; },
 /* harmony export */   uk: function() { return /* binding */ startConfigOf; }
 /* harmony export */ });
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
@@ -29651,15 +29722,15 @@ const startConfigOf = ({ adopted, environment, process }) => {
 		configs: [adopted.config, copy].flatMap((file) => (file ? { path: file.path, text: file.lines } : [])),
 	};
 };
-const runsWithoutCa = (hosts) => hosts.some(({ adopted, runBy }) => adopted ?? runBy) &&
-	hosts.every(({ adopted, runBy, files }) => {
+const runsWithoutCa = (hosts) => hosts.some(({ adopted, container }) => adopted ?? container) &&
+	hosts.every(({ adopted, container, files }) => {
 		// A configured file counts even if it cannot be read.
 		const configured = Object.values(adopted?.layout.adopted?.files ?? {}).filter(({ path }) => path !== '');
-		return (adopted ?? runBy) === undefined || (!files.ca?.text && configured.length === 0);
+		return (adopted ?? container) === undefined || (!files.ca?.text && configured.length === 0);
 	});
-const canGetOurLayout = ({ files, adopted }) => Boolean(files.ca?.text) && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_2__/* .sameCaBundle */ .L6)(files.ca?.text ?? '', adopted?.peerCaPem ?? '');
-const allCanGetOurLayout = (hosts) => hosts.filter(isAdopted).every(canGetOurLayout);
-const orMigrateAdvice = (host) => canGetOurLayout(host) ? ', or set layout to own' : '';
+const canMigrateLayout = ({ files, adopted }) => Boolean(files.ca?.text) && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_2__/* .sameCaBundle */ .L6)(files.ca?.text ?? '', adopted?.peerCaPem ?? '');
+const canAllMigrateLayout = (hosts) => hosts.filter(isAdopted).every(canMigrateLayout);
+const migrationAdviceSuffix = (host) => canMigrateLayout(host) ? ', or set layout to own' : '';
 
 
 /***/ }),
@@ -29683,12 +29754,12 @@ const orMigrateAdvice = (host) => canGetOurLayout(host) ? ', or set layout to ow
 
 const unitTextOf = ({ adopted, service }) => adopted?.units[0]?.unitText ?? service.unit?.text ?? '';
 const currentMemberOn = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .memoizeByObject */ .jH)((host) => {
-	const { adopted, runBy, process, service, unitHolds = [] } = host;
-	if (!(adopted ?? runBy ?? process ?? service.unit) && service.loadState !== 'loaded')
+	const { adopted, container, process, service, stoppedUnitDataDirs = [] } = host;
+	if (!(adopted ?? container ?? process ?? service.unit) && service.loadState !== 'loaded')
 		return undefined;
 	return {
-		managedBy: runBy ? 'container' : (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .isOurUnit */ .ru)(unitTextOf(host)) ? 'etcd-deploy' : 'other-tool',
-		holdsData: process !== undefined || (adopted ? host.hasMemberData : unitHolds.length > 0),
+		managedBy: container ? 'container' : (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .isOurUnit */ .ru)(unitTextOf(host)) ? 'etcd-deploy' : 'other-tool',
+		holdsData: process !== undefined || (adopted ? host.hasMemberData : stoppedUnitDataDirs.length > 0),
 		...(pathsAndPortsOf(host) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW),
 	};
 });
@@ -29810,20 +29881,26 @@ const membershipDifferences = (desired, cluster) => {
 			if (listed !== undefined) {
 				return entryDifferences(desired, listed, member).map((difference) => ({
 					...difference,
-					about: { kind: 'asked', member },
+					about: { kind: 'requested-member', member },
 				}));
 			}
 			const moved = extra.find(({ name }) => name === member.name);
 			const detail = moved
 				? `is in the member list with the peer URL ${moved.peerUrls.join(', ')}, expected ${member.peerUrl}`
 				: `is not a member of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_2__/* .clusterNamed */ .Q)(cluster.clusterId)}`;
-			return [{ kind: moved ? 'peer-url-differs' : 'not-a-member', about: { kind: 'asked', member }, detail }];
+			return [
+				{
+					kind: moved ? 'peer-url-differs' : 'not-a-member',
+					about: { kind: 'requested-member', member },
+					detail,
+				},
+			];
 		}),
 		...extra
 			.filter(({ name }) => name === '' || !members.some((member) => member.name === name))
 			.map((row) => ({
 			kind: 'not-in-hosts',
-			about: { kind: 'listed', row },
+			about: { kind: 'listed-member', row },
 			detail: 'is in the member list but not in hosts',
 		})),
 	];
@@ -29863,11 +29940,11 @@ const oldPortAdvice = (desired, { peerUrls: [url = ''] }) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   P6: function() { return /* binding */ presentMembers; },
 /* harmony export */   QR: function() { return /* binding */ parseOurUnit; },
+/* harmony export */   cF: function() { return /* binding */ unsetInputResolver; },
 /* harmony export */   dV: function() { return /* binding */ mayHoldSecret; },
 /* harmony export */   es: function() { return /* binding */ flagsToInherit; },
 /* harmony export */   fA: function() { return /* binding */ mostCommon; },
-/* harmony export */   pX: function() { return /* binding */ presentMemberOn; },
-/* harmony export */   ue: function() { return /* binding */ inputChooser; }
+/* harmony export */   pX: function() { return /* binding */ presentMemberOn; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
@@ -29894,14 +29971,16 @@ const flagsToInherit = (host) => {
 	return all.filter(({ name, value = '' }) => !NOT_INHERITED_FLAGS.test(name) && (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .checkFlag */ .hw)('', { name, value }, flags)?.verdict !== 'refused');
 };
 const mayHoldSecret = ({ name, value }) => value === undefined || (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_2__/* .redactValue */ .FI)(`--${name}`, value) !== value;
-const parseOurUnit = (text) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .isOurUnit */ .ru)(text) ? { ...(0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inputsFromUnit */ .Ae)(text), isOurs: true, inherited: (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inheritedFromUnit */ .Fx)(text) } : undefined;
+const parseOurUnit = (text) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .isOurUnit */ .ru)(text)
+	? { ...(0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inputsFromUnit */ .Ae)(text), hasOurUnit: true, inherited: (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inheritedFromUnit */ .Fx)(text) }
+	: undefined;
 const memberFromOurUnit = (host, text) => {
 	const unit = parseOurUnit(text);
 	return unit && { ...unit, host };
 };
-const presentMemberOn = ({ ownLayout }, host) => {
+const presentMemberOn = ({ migrateLayout }, host) => {
 	const ours = memberFromOurUnit(host, (0,_current_member_js__WEBPACK_IMPORTED_MODULE_7__/* .unitTextOf */ .X7)(host));
-	if (ours || !ownLayout || !(0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .isAdopted */ .YP)(host))
+	if (ours || !migrateLayout || !(0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .isAdopted */ .YP)(host))
 		return ours;
 	const { layout } = host.adopted;
 	const settings = { ...(0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .foreignSettings */ .UA)((0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startConfigOf */ .uk)(host)), program: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd') };
@@ -29912,10 +29991,10 @@ const presentMemberOn = ({ ownLayout }, host) => {
 	return {
 		...(0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inputsFromUnit */ .Ae)(withDropIns, settings),
 		dataDir: layout.dataDir,
-		log: layout.walDir,
+		walDirValue: layout.walDir,
 		serviceUser: layout.serviceUser,
 		host,
-		isOurs: false,
+		hasOurUnit: false,
 		inherited: (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inheritFrom */ .sf)(withDropIns, names, settings),
 	};
 };
@@ -29935,7 +30014,7 @@ const mostCommon = (values, fallback) => {
 	const votes = (value) => texts.filter((text) => text === JSON.stringify(value)).length;
 	return known.reduce((best, value) => (votes(value) > votes(best) ? value : best), fallback);
 };
-const inputChooser = (request) => (input, value, found, fallback = value) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .isGiven */ .qR)(request, input) ? value : mostCommon(found, fallback);
+const unsetInputResolver = (request) => (input, value, found, fallback = value) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .isInputSet */ .Zu)(request, input) ? value : mostCommon(found, fallback);
 
 
 /***/ }),
@@ -29965,17 +30044,17 @@ const hasAfterHook = ({ roll }) => roll.afterMember !== '';
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   RI: function() { return /* binding */ servedVersions; },
-/* harmony export */   aw: function() { return /* binding */ servedVersion; },
+/* harmony export */   dd: function() { return /* binding */ currentVersionOf; },
 /* harmony export */   er: function() { return /* binding */ versionAtJoin; },
 /* harmony export */   nU: function() { return /* binding */ installedVersion; },
-/* harmony export */   tc: function() { return /* binding */ isDowngradeEnabled; }
+/* harmony export */   tc: function() { return /* binding */ isDowngradeEnabled; },
+/* harmony export */   u7: function() { return /* binding */ currentVersionsOf; }
 /* harmony export */ });
 /* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(96556);
 
-const servedVersion = (host, cluster) => cluster?.statuses?.find(({ member }) => member === host.member)?.version ?? installedVersion(host);
-const servedVersions = ({ hosts, cluster, }) => [
-	...new Set(hosts.flatMap((host) => servedVersion(host, cluster) || [])),
+const currentVersionOf = (host, cluster) => cluster?.statuses?.find(({ member }) => member === host.member)?.version ?? installedVersion(host);
+const currentVersionsOf = ({ hosts, cluster, }) => [
+	...new Set(hosts.flatMap((host) => currentVersionOf(host, cluster) || [])),
 ];
 const isDowngradeEnabled = ({ hosts, cluster }) => (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_0__/* .hasDowngradeMarker */ .x)(hosts) ||
 	cluster?.statuses?.some(({ downgradeTo }) => downgradeTo !== undefined) === true;
@@ -29992,9 +30071,9 @@ const versionAtJoin = (host, release) => (host.adopted && host.binaries.etcd?.ve
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $7: function() { return /* binding */ withUsableDetours; },
-/* harmony export */   l5: function() { return /* binding */ withKeptAddresses; },
-/* harmony export */   oE: function() { return /* binding */ withCurrentAddresses; }
+/* harmony export */   ar: function() { return /* binding */ withUsableLocalRoutes; },
+/* harmony export */   oE: function() { return /* binding */ withCurrentAddresses; },
+/* harmony export */   rA: function() { return /* binding */ withRetainedAddresses; }
 /* harmony export */ });
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52718);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90672);
@@ -30006,22 +30085,22 @@ const versionAtJoin = (host, release) => (host.adopted && host.binaries.etcd?.ve
 
 
 
-const withKeptAddresses = (inputs, units, cluster) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .withMembersReplaced */ .U7)(inputs, (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .stayingAndLeavingMembers */ .KB)(inputs).map((member, index) => {
+const withRetainedAddresses = (inputs, units, cluster) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .withMembersReplaced */ .U7)(inputs, (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .stayingAndLeavingMembers */ .KB)(inputs).map((member, index) => {
 	const unit = units[index];
-	if (unit?.isOurs)
+	if (unit?.hasOurUnit)
 		return withAddressesOfUnit(member, unit);
 	const listed = (cluster?.members ?? []).map(({ clientUrls, peerUrls }) => [clientUrls, peerUrls]);
 	const advertised = unit && [unit.settings.urls(CLIENT_URLS), unit.settings.urls(PEER_URLS)];
 	const peer = (advertised ? [advertised] : listed)
 		.map((urls) => separatePeerAddress(member, ...urls))
 		.find(Boolean);
-	return withUsableDetours(withPeer(member, member.peer ?? peer), unit?.settings);
+	return withUsableLocalRoutes(withPeer(member, member.peer ?? peer), unit?.settings);
 }));
-const withUsableDetours = (member, settings) => {
+const withUsableLocalRoutes = (member, settings) => {
 	const { detours, ...direct } = member;
 	const bound = (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_0__/* .socketsIn */ .GJ)(settings?.urls('listen-client-urls').join() ?? '');
 	const bindsAddress = bound.some(({ address }) => address === member.address);
-	return bindsAddress && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .substituteAddress */ .fm)(member) === _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .EVERY_ADDRESS */ .rI ? direct : member;
+	return bindsAddress && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .alternateBindAddress */ .AG)(member) === _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .EVERY_ADDRESS */ .rI ? direct : member;
 };
 const [CLIENT_URLS, PEER_URLS] = ['advertise-client-urls', 'initial-advertise-peer-urls'];
 const separatePeerAddress = ({ address }, clientUrls, peerUrls) => {
@@ -30030,23 +30109,23 @@ const separatePeerAddress = ({ address }, clientUrls, peerUrls) => {
 	return addressesIn(clientUrls).includes(address) && !peers.includes(address) ? peers[0] : undefined;
 };
 const withPeer = (member, peer) => peer === undefined ? member : { ...member, peer, peerUrl: (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .withAddress */ .pX)(member.peerUrl, peer) };
-const withAddressesOfUnit = (given, { address, name, words }) => {
+const withAddressesOfUnit = (given, { address, name, addressOptions }) => {
 	if (address === undefined || (address !== given.address && name !== given.name))
 		return given;
 	const { detours, ...member } = given;
-	const listen = member.listen ?? words.listen?.map((one) => (one === address ? member.address : one));
-	const kept = withPeer({ ...member, ...(listen && { listen }) }, member.peer ?? words.peer);
-	return { ...kept, ...detoursDuringChange({ address, ...words }, kept) };
+	const listen = member.listen ?? addressOptions.listen?.map((one) => (one === address ? member.address : one));
+	const kept = withPeer({ ...member, ...(listen && { listen }) }, member.peer ?? addressOptions.peer);
+	return { ...kept, ...detoursDuringChange({ address, ...addressOptions }, kept) };
 };
 const detoursDuringChange = (current, next) => {
-	const [from, to] = [(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .substituteAddress */ .fm)(current), (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .substituteAddress */ .fm)(next)];
+	const [from, to] = [(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .alternateBindAddress */ .AG)(current), (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .alternateBindAddress */ .AG)(next)];
 	const viaLoopback = { to: current.address, via: _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .LOOPBACK */ .Ws };
 	if (current.address !== next.address)
 		return from === undefined
-			? (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .detoursTo */ .Wg)(next)
-			: { detours: [viaLoopback, ...((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .detoursTo */ .Wg)(next).detours ?? [])] };
+			? (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .localRoutesTo */ .x9)(next)
+			: { detours: [viaLoopback, ...((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .localRoutesTo */ .x9)(next).detours ?? [])] };
 	if (from === undefined)
-		return to === _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .EVERY_ADDRESS */ .rI ? {} : (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .detoursTo */ .Wg)(next);
+		return to === _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .EVERY_ADDRESS */ .rI ? {} : (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .localRoutesTo */ .x9)(next);
 	return to === undefined ? {} : { detours: [viaLoopback] };
 };
 const withCurrentAddresses = (inputs, units) => ({
@@ -30092,34 +30171,34 @@ var plan = __webpack_require__(48720);
 
 
 
-const adviceOnImpersonation = ({ users = [], etcdUser }, { seen }, exposedUsers) => {
+const adviceOnImpersonation = ({ users = [], etcdUser }, { currentAuth }, exposedUsers) => {
 	const names = exposedUsers.map(auth_users/* showName */.$i).join(', ');
 	if (exposedUsers.includes(auth_users/* ROOT */.Dl))
 		return 'first give the members another CN with certificate-subject, and this action etcd-user and etcd-password';
 	const steps = [
-		...(0,findings/* when */.z)(etcdUser === undefined, seen.isOn
+		...(0,findings/* when */.z)(etcdUser === undefined, currentAuth.isOn
 			? 'deploy only a further user with root: true and login: password, then make it etcd-user and etcd-password'
 			: 'set etcd-user to root, and etcd-password to the password that you want root to have'),
 		...(0,findings/* when */.z)(exposedUsers.includes(etcdUser ?? ''), 'set etcd-user to a different user'),
 		...(0,findings/* when */.z)(users.some(({ name }) => exposedUsers.includes(name)), `take ${names} out of users`),
-		...(0,findings/* when */.z)(exposedUsers.some((name) => seen.names.includes(name)), `delete ${names} with etcdctl user delete`),
+		...(0,findings/* when */.z)(exposedUsers.some((name) => currentAuth.names.includes(name)), `delete ${names} with etcdctl user delete`),
 	];
 	return steps.join('; then ');
 };
 const checkGatewayImpersonation = (desired, auth) => {
-	const { authConfigs, seen, willBeOn, changes } = auth;
+	const { authConfigs, currentAuth, willAuthBeOn, changes } = auth;
 	const { users = [], certificates } = desired;
 	const isUser = (name) => (0,client_auth/* deployUserNames */.dv)(desired, authConfigs).includes(name) ||
 		users.some((user) => user.name === name) ||
-		seen.users.some((user) => user.name === name && user.roles.length > 0);
-	const exposedConfigs = authConfigs.filter(({ gatewayUser }) => willBeOn && isUser(gatewayUser));
+		currentAuth.users.some((user) => user.name === name && user.roles.length > 0);
+	const exposedConfigs = authConfigs.filter(({ gatewayUser }) => willAuthBeOn && isUser(gatewayUser));
 	const plainAddresses = exposedConfigs.flatMap((authConfig) => authConfig.plainAddresses);
 	// A root user gains nothing by impersonation, and is needed to switch to `etcd-user` under authentication.
 	const nonRootPasswordUsers = users
 		.filter(({ usesPassword, isRoot }) => usesPassword && !isRoot)
 		.map(({ name }) => name);
 	const hasRoot = (name) => users.find((user) => user.name === name)?.isRoot ??
-		seen.users.some((user) => user.name === name && user.roles.includes(auth_users/* ROOT */.Dl));
+		currentAuth.users.some((user) => user.name === name && user.roles.includes(auth_users/* ROOT */.Dl));
 	const certsWithoutCn = (certificates.clients ?? []).filter(({ name, usesPassword }) => usesPassword && !hasRoot(name));
 	const hasClientsWithoutCn = nonRootPasswordUsers.length > 0 || certsWithoutCn.length > 0;
 	const isPlainOnNetwork = !plainAddresses.every(addresses/* isLoopbackAddress */.Ow);
@@ -30132,7 +30211,7 @@ const checkGatewayImpersonation = (desired, auth) => {
 	const exposedUsers = [...new Set(exposedConfigs.map(({ gatewayUser }) => gatewayUser))];
 	const problem = `whoever ${clientClauses.join(', or ')}, can act as the members' user ${exposedUsers.map(auth_users/* showName */.$i).join(', ')} without any password, because etcd's JSON gateway lends it that name`;
 	const next = adviceOnImpersonation(desired, auth, exposedUsers);
-	if (seen.isOn && certsWithoutCn.length > 0) {
+	if (currentAuth.isOn && certsWithoutCn.length > 0) {
 		const names = certsWithoutCn.map(({ name }) => name).join(', ');
 		const finding = {
 			kind: 'members-name-lent',
@@ -30142,13 +30221,13 @@ const checkGatewayImpersonation = (desired, auth) => {
 		};
 		return { findings: [finding], warnings: [] };
 	}
-	const isNewlyExposed = seen.isOn
+	const isNewlyExposed = currentAuth.isOn
 		? changes.some(({ user, account }) => nonRootPasswordUsers.includes(user) && (account === 'add-with-password' || account === 'replace'))
 		: hasClientsWithoutCn || isPlainOnNetwork;
 	return {
 		findings: (0,findings/* when */.z)(isNewlyExposed, {
 			kind: 'members-name-lent',
-			about: (0,plan/* aboutInput */.qj)(seen.isOn ? 'users' : 'authentication'),
+			about: (0,plan/* aboutInput */.qj)(currentAuth.isOn ? 'users' : 'authentication'),
 			problem: `after this run, ${problem}`,
 			next,
 		}),
@@ -30165,15 +30244,15 @@ const checkClientAccess = (desired, auth) => {
 	const { findings, warnings } = checkGatewayImpersonation(desired, auth);
 	return { findings, warnings: [...warnings, ...missingUserWarnings(desired, auth)] };
 };
-const missingUserWarnings = (desired, { authConfigs, seen, willBeOn }) => {
+const missingUserWarnings = (desired, { authConfigs, currentAuth, willAuthBeOn }) => {
 	const { users = [], certificates } = desired;
 	const knownUsers = [
 		auth_users/* ROOT */.Dl,
 		...(0,client_auth/* deployUserNames */.dv)(desired, authConfigs),
 		...users.map(({ name }) => name),
-		...seen.names,
+		...currentAuth.names,
 	];
-	const missing = (certificates.clients ?? []).filter(({ name }) => willBeOn && !knownUsers.includes(name));
+	const missing = (certificates.clients ?? []).filter(({ name }) => willAuthBeOn && !knownUsers.includes(name));
 	const acceptsCnLogin = authConfigs.some((authConfig) => authConfig.acceptsCnLogin);
 	const byCertificate = missing.filter(({ usesPassword }) => acceptsCnLogin && !usesPassword);
 	const byPassword = missing.filter((client) => !byCertificate.includes(client));
@@ -30227,12 +30306,12 @@ const authConfigOfRunningMember = (member, name, flags) => {
 	return { member, acceptsCnLogin, etcdctlUser: '', gatewayUser, plainAddresses: [], isNew: false };
 };
 const effectiveFlags = (host) => host.environment?.process
-	? ((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .serviceSettings */ .xw)(host)?.known ?? [])
-	: [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .unitSettings */ .Ys)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)].flatMap((settings) => settings?.known ?? []);
+	? ((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .serviceSettings */ .xw)(host)?.knownFlags ?? [])
+	: [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .unitSettings */ .Ys)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)].flatMap((settings) => settings?.knownFlags ?? []);
 const authConfigsOf = (desired, observed) => desired.members.map((member) => {
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w4)(observed, member);
 	const { adopted, files } = host;
-	const isForeign = adopted !== undefined || host.runBy !== undefined;
+	const isForeign = adopted !== undefined || host.container !== undefined;
 	const flags = isForeign ? effectiveFlags(host) : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .desiredFor */ .ER)(desired, member), member);
 	const checksCommonNames = !adopted || hasCertificateLogin(flags);
 	const acceptsCnLogin = member.clientUrl.startsWith('https:') && checksCommonNames;
@@ -30273,7 +30352,7 @@ const neededUsers = (desired, authConfigs) => {
 	}));
 };
 const lockOutFindings = (desired, auth) => {
-	const { authConfigs, seen, willBeOn, changes } = auth;
+	const { authConfigs, currentAuth, willAuthBeOn, changes } = auth;
 	const { users = [], etcdUser } = desired;
 	const deployUsers = deployUserNames(desired, authConfigs);
 	const membersWith = (test) => authConfigs.filter(test).map(({ member }) => member);
@@ -30283,18 +30362,18 @@ const lockOutFindings = (desired, auth) => {
 	];
 	const byCertificate = users.filter(({ usesPassword }) => !usesPassword).map(({ name }) => name);
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(willBeOn && !seen.isOn && etcdUser === undefined && withoutEtcdctlUser.length > 0, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(willAuthBeOn && !currentAuth.isOn && etcdUser === undefined && withoutEtcdctlUser.length > 0, {
 			kind: 'no-login-of-action',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...withoutEtcdctlUser),
 			problem: 'would not identify this action by a certificate, so authentication would lock it out',
 			next: 'set etcd-user to root, and etcd-password to the password that you want root to have',
 		}),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(willBeOn && byCertificate.length > 0 && withoutCertificateLogin.length > 0, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(willAuthBeOn && byCertificate.length > 0 && withoutCertificateLogin.length > 0, {
 			kind: 'certificates-name-nobody',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...withoutCertificateLogin),
 			problem: `serves plain HTTP, or runs without --client-cert-auth, so no certificate can log in ${byCertificate.join(', ')}`,
 			next: 'give each of them login: password in users, and a line in user-passwords; or, once the members serve only TLS, add --client-cert-auth=true to etcd-args',
-			setsFlags: ['client-cert-auth'],
+			advisedFlags: ['client-cert-auth'],
 		}),
 		...users.flatMap(({ name, isRoot }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(deployUsers.includes(name) && !isRoot, {
 			kind: 'user-is-the-action',
@@ -30302,13 +30381,13 @@ const lockOutFindings = (desired, auth) => {
 			problem: `takes the role root from ${name}, the name (CN) in the members' certificates, as which this action logs in`,
 			next: 'give it root: true, or give the client another name',
 		})),
-		...changes.flatMap(({ user, account }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(seen.isOn && account === 'replace' && [_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl, ...deployUsers].includes(user), {
+		...changes.flatMap(({ user, account }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(currentAuth.isOn && account === 'replace' && [_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl, ...deployUsers].includes(user), {
 			kind: 'user-takes-no-password',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('users'),
 			problem: `asks for a password for ${user}, which was added without one, and cannot be added again while authentication is on`,
 			next: 'declare a user of another name with root: true and login: password',
 		})),
-		...(seen.isOn && etcdUser === undefined ? newNameFindings(authConfigs, seen) : []),
+		...(currentAuth.isOn && etcdUser === undefined ? newNameFindings(authConfigs, currentAuth) : []),
 	];
 };
 const newNameFindings = (authConfigs, { users }) => authConfigs.flatMap(({ member, etcdctlUser, isNew }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isNew && !users.some(({ name, roles }) => name === etcdctlUser && roles.includes(_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl)), {
@@ -30373,7 +30452,8 @@ const riskySettings = (desired, host, keepsUnit = false) => [
 	...variableRisks(desired, host),
 ];
 const riskWarnings = (desired, host, keepsUnit = false) => riskySettings(desired, host, keepsUnit).map(({ text }) => (0,_message_js__WEBPACK_IMPORTED_MODULE_8__/* .ofMember */ .mB)(host.member, text));
-const isNeededForTls = (host, name) => (name === 'auto-tls' || name === 'peer-auto-tls') && (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .usesAutoTls */ .l3)((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)?.known ?? [], name);
+const isNeededForTls = (host, name) => (name === 'auto-tls' || name === 'peer-auto-tls') &&
+	(0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .usesAutoTls */ .l3)((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)?.knownFlags ?? [], name);
 const flagRisks = ({ etcd }, host) => ((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)?.all ?? []).flatMap(({ name, value, from }) => {
 	if (value === undefined || from === 'variable' || isNeededForTls(host, name))
 		return [];
@@ -30400,7 +30480,7 @@ const variableRisks = (desired, host) => {
 const describeRisk = (flag, isInEtcdArgs = false) => {
 	if (flag.value === '')
 		return undefined;
-	const rule = (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__/* .matchingRules */ .vB)(flag).find(({ risk, verdict }) => risk === true || (isInEtcdArgs && verdict === 'kept'));
+	const rule = (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__/* .matchingRules */ .vB)(flag).find(({ isRisky, verdict }) => isRisky === true || (isInEtcdArgs && verdict === 'refused-if-new'));
 	return rule && (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__/* .clauseWithFix */ .T2)(rule);
 };
 const otherEtcdNotes = (desired, observed) => desired.members.flatMap((member) => {
@@ -30477,10 +30557,10 @@ const settingWarnings = (settings, isInContainer = false) => {
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)((0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .usesAutoTls */ .l3)(settings, 'auto-tls') || (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .usesAutoTls */ .l3)(settings, 'peer-auto-tls'), 'etcd makes its own certificates (auto-tls), which encrypt but authenticate nobody, so unless authentication is on, anyone who can reach it can read and write all data; no input changes that in a running cluster'),
 		...metricsPorts.map((port) => `anyone who can reach port ${port} can read the metrics, which name members and show what they do; let only your monitoring in${canUseTls ? ', or write https in metrics-urls, which requires a client certificate' : ''}`),
 		...settings.flatMap(({ name, value }) => {
-			const { clause, setsFlags } = (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__/* .weaknessOf */ .v0)({ name, value }) ?? {};
+			const { clause, advisedFlags } = (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__/* .weaknessOf */ .v0)({ name, value }) ?? {};
 			return clause === undefined
 				? []
-				: { text: `--${name}=${(0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactValue */ .FI)(`--${name}`, value)} ${clause}`, setsFlags };
+				: { text: `--${name}=${(0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactValue */ .FI)(`--${name}`, value)} ${clause}`, advisedFlags };
 		}),
 	];
 };
@@ -30960,7 +31040,7 @@ const listItemLines = (item, commandFor) => [
 /* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48720);
 /* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(74445);
 /* harmony import */ var _publish_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(59834);
-/* harmony import */ var _recorded_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35156);
+/* harmony import */ var _recorded_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48227);
 /* harmony import */ var _status_table_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(49187);
 
 
@@ -30984,7 +31064,7 @@ const KIND_IN_REPORT = {
 	change: 'roll',
 	blocked: 'blocked',
 };
-const planJson = (plan) => (0,_publish_js__WEBPACK_IMPORTED_MODULE_5__/* .published */ .H3)('Plan', planDocument(plan));
+const planJson = (plan) => (0,_publish_js__WEBPACK_IMPORTED_MODULE_5__/* .withoutInternalFields */ .Xc)('Plan', planDocument(plan));
 const planDocument = (plan) => plan.kind === 'blocked'
 	? {
 		kind: 'blocked',
@@ -31030,7 +31110,7 @@ const continuationFields = (plan) => {
 	return { ...(later.length > 0 && { later }), ...(anew && { anew }) };
 };
 const REPORT_SCHEMA = 3;
-const reportDocument = (outcome) => (0,_publish_js__WEBPACK_IMPORTED_MODULE_5__/* .published */ .H3)('Report', allFields(outcome));
+const reportDocument = (outcome) => (0,_publish_js__WEBPACK_IMPORTED_MODULE_5__/* .withoutInternalFields */ .Xc)('Report', allFields(outcome));
 const allFields = (outcome) => ({
 	schema: REPORT_SCHEMA,
 	operation: outcome.operation,
@@ -31050,7 +31130,7 @@ const allFields = (outcome) => ({
 	defragmented: outcome.defragmented ?? null,
 	phases: outcome.phases ?? null,
 	verdict: outcome.verdict ? { ...outcome.verdict, problems: (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_10__/* .problemTexts */ .iy)(outcome.verdict.problems) } : null,
-	...(outcome.readings && { status: (0,_status_table_js__WEBPACK_IMPORTED_MODULE_7__/* .statusOfOutcome */ .IW)(outcome) }),
+	...(outcome.statusDetails && { status: (0,_status_table_js__WEBPACK_IMPORTED_MODULE_7__/* .statusOfOutcome */ .IW)(outcome) }),
 	...(outcome.diagnosis && { diagnosis: outcome.diagnosis }),
 	plan: outcome.plan ? planDocument(outcome.plan) : null,
 	planDigest: outcome.planDigest ?? null,
@@ -31541,7 +31621,7 @@ const renderMetrics = (outcome) => {
 	].join('');
 };
 const memberSamples = (outcome) => {
-	const { verdict, readings, targets = [], commitLatencies } = outcome;
+	const { verdict, statusDetails, targets = [], commitLatencies } = outcome;
 	// Another operation can fail before its check, and then knows nothing about the members.
 	if (!verdict)
 		return (0,operations/* isHealthCheck */.v9)((0,operations/* operationAndMode */.SQ)(outcome.operation).operation)
@@ -31549,7 +31629,7 @@ const memberSamples = (outcome) => {
 			: [];
 	return verdict.endpoints.map((health, index) => {
 		// Without root, the verdict has the URL of the metrics port instead of the client URL.
-		const { endpoint } = (readings?.from === 'metrics' && targets[index]) || health;
+		const { endpoint } = (statusDetails?.from === 'metrics' && targets[index]) || health;
 		// With `endpoints`, only the member list has the name of a member that is down.
 		const member = health.name || verdict.members.find(({ clientUrls }) => clientUrls.includes(endpoint))?.name;
 		const { latencyMs } = health;
@@ -31645,7 +31725,7 @@ const renderOutputs = (outcome) => ({
 	'cluster-id': outcome.verdict?.clusterId ?? plannedClusterId(outcome.plan),
 	leader: outcome.verdict?.leader ?? '',
 	version: outcome.verdict?.version ?? '',
-	members: JSON.stringify((0,publish/* published */.H3)('MemberListed', outcome.verdict?.members ?? [])),
+	members: JSON.stringify((0,publish/* withoutInternalFields */.Xc)('MemberListed', outcome.verdict?.members ?? [])),
 	changed: String(outcome.changed),
 	plan: JSON.stringify(outcome.plan ? (0,json/* planJson */.iY)(outcome.plan) : null),
 	'plan-kind': outcome.plan ? (0,plan_kind/* planKind */.yM)(outcome.plan) : '',
@@ -31658,7 +31738,7 @@ const renderOutputs = (outcome) => ({
 	'snapshot-sha256': outcome.snapshot?.sha256 ?? '',
 	'snapshot-revision': outcome.snapshot?.revision ?? '',
 	'snapshot-file': outcome.snapshot?.copy ?? '',
-	snapshots: JSON.stringify((0,publish/* published */.H3)('StoredSnapshot', outcome.snapshots?.found ?? [])),
+	snapshots: JSON.stringify((0,publish/* withoutInternalFields */.Xc)('StoredSnapshot', outcome.snapshots?.found ?? [])),
 	...restoreOutputs(outcome),
 	'certificate-days-left': numberText(outcome.certificateDaysLeft),
 	// Only the operation `clusters` has them.
@@ -31666,7 +31746,9 @@ const renderOutputs = (outcome) => ({
 	waves: '',
 	// New outputs go here: GitLab's limit on variables drops empty ones from the end.
 	remaining: remainingText(outcome),
-	diagnosis: outcome.operation === 'diagnose' ? JSON.stringify((0,publish/* published */.H3)('Diagnosis', outcome.diagnosis ?? null)) : '',
+	diagnosis: outcome.operation === 'diagnose'
+		? JSON.stringify((0,publish/* withoutInternalFields */.Xc)('Diagnosis', outcome.diagnosis ?? null))
+		: '',
 	findings: JSON.stringify((outcome.findings ?? outcome.verdict?.findings ?? []).flatMap(findingEntries)),
 	metrics: renderMetrics(outcome),
 	report: outcome.reportPath ?? '',
@@ -32067,7 +32149,7 @@ const describeOrder = (items) => items
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
   Ev: function() { return /* binding */ isObjectOrArray; },
-  H3: function() { return /* binding */ published; }
+  Xc: function() { return /* binding */ withoutInternalFields; }
 });
 
 // UNUSED EXPORTS: fieldsOf
@@ -32308,16 +32390,16 @@ const fieldsOf = (type) => {
 	fieldsCache.set(type, fields);
 	return fields;
 };
-const published = (type, value) => {
+const withoutInternalFields = (type, value) => {
 	if (!isObjectOrArray(value))
 		return value;
 	if (Array.isArray(value))
-		return value.map((item) => published(type, item));
+		return value.map((item) => withoutInternalFields(type, item));
 	const fields = fieldsOf(type);
 	return Object.fromEntries(Object.entries(value).flatMap(([name, inner]) => {
 		const key = fields.has(name) ? name : '*';
 		const innerType = fields.get(key);
-		return fields.has(key) ? [[name, innerType ? published(innerType, inner) : inner]] : [];
+		return fields.has(key) ? [[name, innerType ? withoutInternalFields(innerType, inner) : inner]] : [];
 	}));
 };
 const isObjectOrArray = (value) => typeof value === 'object' && value !== null;
@@ -32325,34 +32407,82 @@ const isObjectOrArray = (value) => typeof value === 'object' && value !== null;
 
 /***/ }),
 
-/***/ 35156:
+/***/ 48227:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   P: function() { return /* binding */ recordedJson; },
-/* harmony export */   U: function() { return /* binding */ parseRecorded; }
-/* harmony export */ });
-/* harmony import */ var _publish_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(59834);
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  U: function() { return /* binding */ parseRecorded; },
+  P: function() { return /* binding */ recordedJson; }
+});
+
+// EXTERNAL MODULE: ./src/report/publish.ts + 2 modules
+var publish = __webpack_require__(59834);
+;// CONCATENATED MODULE: ./src/report/released-names.ts
+const RELEASED_FIELD_NAMES = {
+	adoptedLayouts: 'layouts',
+	explicitLayout: 'givenLayout',
+	forceNewCluster: 'force',
+	migrateLayout: 'ownLayout',
+	unsetInputs: 'leftOut',
+	deniedAccess: 'refused',
+	silentMembers: 'silent',
+	capabilities: 'offers',
+	connectedPeerIds: 'peers',
+	container: 'runBy',
+	dataIdentity: 'dataOf',
+	deletedOpenFile: 'deleted',
+	existingDataDirs: 'dataFolders',
+	exposedParents: 'exposed',
+	hasDowngradeMarker: 'downgradeNote',
+	hasLeftoverFiles: 'abandoned',
+	hasUnverifiedUsers: 'unprovenUsers',
+	inaccessibleData: 'locked',
+	isMovingData: 'moving',
+	keyPairError: 'pairRefused',
+	otherRunningEtcds: 'foreignEtcd',
+	otherStoppedEtcds: 'dormantEtcd',
+	stoppedUnitDataDirs: 'unitHolds',
+	unverifiedAuthClusterId: 'unprovenSwitch',
+};
+const NAMES_IN_CODE = Object.fromEntries(Object.entries(RELEASED_FIELD_NAMES).map(([inCode, released]) => [released, inCode]));
+const toReleasedNames = (facts) => renameFacts(facts, RELEASED_FIELD_NAMES);
+const fromReleasedNames = (facts) => renameFacts(facts, NAMES_IN_CODE);
+const renameFacts = (facts, names) => {
+	const { desired, observed } = facts;
+	const renameHost = (host) => renameFields({ ...host, ...(host.destination && { destination: renameHost(host.destination) }) }, names);
+	return {
+		...facts,
+		desired: renameFields(desired, names),
+		observed: renameFields({ ...observed, hosts: observed.hosts.map(renameHost) }, names),
+	};
+};
+const renameFields = (value, names) => Object.fromEntries(Object.entries(value).map(([name, field]) => [names[name] ?? name, field]));
+
+;// CONCATENATED MODULE: ./src/report/recorded.ts
+
 
 const REPLAY_DATA_VERSION = 1;
 const recordedJson = (facts) => {
-	const shown = (0,_publish_js__WEBPACK_IMPORTED_MODULE_0__/* .published */ .H3)('Recorded', facts);
-	return { ...shown, replayData: { version: REPLAY_DATA_VERSION, ...missingFrom(shown, facts) } };
+	const whole = toReleasedNames(facts);
+	const shown = (0,publish/* withoutInternalFields */.Xc)('Recorded', whole);
+	return { ...shown, replayData: { version: REPLAY_DATA_VERSION, ...missingFrom(shown, whole) } };
 };
 const parseRecorded = ({ replayData, ...shown }) => {
 	if (!replayData)
-		return withPodsMarked(shown);
+		return withPodsMarked(fromReleasedNames(shown));
 	const { version, ...internal } = replayData;
 	if (version !== REPLAY_DATA_VERSION)
 		throw new Error(`its replay data has version ${version}, which needs a newer release of etcd-deploy`);
-	return mergeMissing(shown, internal);
+	return fromReleasedNames(mergeMissing(shown, internal));
 };
 const withPodsMarked = (facts) => {
-	const hosts = facts.observed.hosts.map((host) => /^the (?:static pod |container kubepods)/.test(host.runBy ?? '') ? { ...host, isPod: true } : host);
+	const hosts = facts.observed.hosts.map((host) => /^the (?:static pod |container kubepods)/.test(host.container ?? '') ? { ...host, isPod: true } : host);
 	return { ...facts, observed: { ...facts.observed, hosts } };
 };
 const missingFrom = (part, whole) => {
-	if (!(0,_publish_js__WEBPACK_IMPORTED_MODULE_0__/* .isObjectOrArray */ .Ev)(part) || !(0,_publish_js__WEBPACK_IMPORTED_MODULE_0__/* .isObjectOrArray */ .Ev)(whole))
+	if (!(0,publish/* isObjectOrArray */.Ev)(part) || !(0,publish/* isObjectOrArray */.Ev)(whole))
 		return undefined;
 	const missing = Object.entries(whole)
 		.map(([name, value]) => [name, Object.hasOwn(part, name) ? missingFrom(part[name], value) : value])
@@ -32360,7 +32490,7 @@ const missingFrom = (part, whole) => {
 	return missing.length > 0 ? Object.fromEntries(missing) : undefined;
 };
 const mergeMissing = (part, missing) => {
-	if (!(0,_publish_js__WEBPACK_IMPORTED_MODULE_0__/* .isObjectOrArray */ .Ev)(part) || !(0,_publish_js__WEBPACK_IMPORTED_MODULE_0__/* .isObjectOrArray */ .Ev)(missing))
+	if (!(0,publish/* isObjectOrArray */.Ev)(part) || !(0,publish/* isObjectOrArray */.Ev)(missing))
 		return part;
 	if (Array.isArray(part))
 		return part.map((item, index) => mergeMissing(item, missing[index]));
@@ -32463,7 +32593,7 @@ const makeSecretRegistry = () => {
 	let textRedactor = makeRedactor(secrets);
 	let nameRedactor = makeRedactor(secrets);
 	return {
-		keep: (secret) => {
+		add: (secret) => {
 			secrets.push(secret);
 			textRedactor = makeRedactor(secrets);
 			nameRedactor = makeRedactor(secrets.filter((known) => known.trim().length >= MIN_LENGTH_IN_NAMES));
@@ -32534,9 +32664,9 @@ const snapshotLines = (snapshots) => {
 	return (0,_columns_js__WEBPACK_IMPORTED_MODULE_5__/* .alignedColumns */ .u)(shown(COLUMNS), snapshots.map(snapshotRow).map(shown));
 };
 const oldDataLines = (oldData) => (0,_columns_js__WEBPACK_IMPORTED_MODULE_5__/* .alignedColumns */ .u)(OLD_DATA_COLUMNS, oldData.map(oldDataRow));
-const undoOrDeleteLines = ({ wayBack, destroy, oldData = [] }, commandFor) => {
-	if (wayBack) {
-		const { name, confirm = '' } = wayBack;
+const undoOrDeleteLines = ({ undoInputs, destroy, oldData = [] }, commandFor) => {
+	if (undoInputs) {
+		const { name, confirm = '' } = undoInputs;
 		const command = commandFor?.({
 			set: { operation: 'restore', 'restore-from': name, confirm, 'expect-plan': '' },
 		});
@@ -32637,7 +32767,7 @@ const restoreSection = ({ restored, startedAt }) => {
 
 
 
-const statusOfOutcome = ({ verdict, readings }) => verdict && readings && (0,_health_status_js__WEBPACK_IMPORTED_MODULE_3__/* .clusterStatus */ .r)(verdict, readings);
+const statusOfOutcome = ({ verdict, statusDetails }) => verdict && statusDetails && (0,_health_status_js__WEBPACK_IMPORTED_MODULE_3__/* .clusterStatus */ .r)(verdict, statusDetails);
 const statusLines = (outcome) => {
 	const status = statusOfOutcome(outcome);
 	if (status === undefined)
@@ -33837,12 +33967,12 @@ const issueClientFiles = async (run, { name, folder, usesPassword }, { memberCas
 
 
 const CERTIFICATE_HOURS = 1;
-const clientTls = async ({ inputs, startedAt, keepSecret }, memberCas, sites) => {
+const clientTls = async ({ inputs, startedAt, maskSecret }, memberCas, sites) => {
 	const { authority, secrets, desired } = inputs;
 	if (desired.members.some(({ clientUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .isPlainUrl */ .Aj)(clientUrl)))
 		return undefined;
 	// Members with auto-tls have no certificate that `ca-cert` could verify.
-	if (sites.some(({ discovery }) => discovery?.pems.selfMadeIn))
+	if (sites.some(({ discovery }) => discovery?.pems.autoTlsCertDir))
 		return undefined;
 	const { caPem } = desired.certificates;
 	const ca = [caPem, ...(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .otherCasInAll */ .o$)(memberCas, caPem).map(({ pem }) => pem)].join('');
@@ -33853,7 +33983,7 @@ const clientTls = async ({ inputs, startedAt, keepSecret }, memberCas, sites) =>
 			now: startedAt,
 			usesPassword: desired.etcdUser !== undefined,
 		});
-		keepSecret(privateKeyPem());
+		maskSecret(privateKeyPem());
 		if (isAcceptedByAll(certificatePem))
 			return { ca, cert: certificatePem, key: privateKeyPem() };
 	}
@@ -33898,28 +34028,28 @@ const readMemberPems = (sites) => Promise.all(sites.map(async (site) => {
 	const [certificate, ca] = await Promise.all([paths.serverCertificate, paths.ca].map((path) => (0,_host_files_js__WEBPACK_IMPORTED_MODULE_2__/* .readPublicFile */ .un)(site, path)));
 	return { certificate: certificate ?? '', ca: ca ?? '' };
 }));
-const currentPems = async (site, { pems, layout, toolkit }) => {
-	if (!layout || typeof toolkit === 'string')
+const currentPems = async (site, { pems, layout, toolsOrReason }) => {
+	if (!layout || typeof toolsOrReason === 'string')
 		return pems;
 	const { serverCertificate, peerCertificate } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout);
 	const paths = [...new Set([serverCertificate, peerCertificate])].filter((path) => path !== '');
 	if (paths.length === 0)
 		return pems;
-	const files = await (0,_host_find_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .checkMemberFiles */ .CM)(site, toolkit.process, paths.map((path) => ({ kind: 'certificate', path })));
-	const read = (path) => files.find((file) => file.path === path)?.pem;
+	const files = await (0,_host_find_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .checkMemberFiles */ .CM)(site, toolsOrReason.process, paths.map((path) => ({ kind: 'certificate', path })));
+	const read = (path) => files.find((file) => file.path === path)?.content;
 	return {
 		...pems,
 		certificate: read(serverCertificate) ?? pems.certificate,
 		...(pems.peer && { peer: { ...pems.peer, certificate: read(peerCertificate) ?? '' } }),
 	};
 };
-const observedPems = ({ files, runBy }, discovery) => {
+const observedPems = ({ files, container }, discovery) => {
 	// No setting refers to a certificate that etcd generated itself, so only the search has read it.
-	if (discovery?.pems.selfMadeIn)
+	if (discovery?.pems.autoTlsCertDir)
 		return discovery.pems;
 	const peer = discovery?.pems.peer;
 	return {
-		isInContainer: runBy !== undefined,
+		isInContainer: container !== undefined,
 		certificate: files.serverCertificate?.text ?? '',
 		ca: files.ca?.text ?? discovery?.pems.ca ?? '',
 		...(peer && { peer: { ...peer, certificate: files.peerCertificate?.text || peer.certificate } }),
@@ -33970,7 +34100,7 @@ const signWithCommand = async (run, issuer, { holder, request }) => {
 	const { desired, commands } = run.inputs;
 	const { certificates } = desired;
 	const key = await (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_1__/* .generateKey */ .rh)(request.key);
-	run.keepSecret(key.privateKeyPem());
+	run.maskSecret(key.privateKeyPem());
 	const printed = await (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_3__/* .runSigner */ .aU)(commands.caSign, {
 		request: (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_1__/* .signingRequest */ .R6)(request, key),
 		holder,
@@ -34008,7 +34138,7 @@ const issuePair = async (run, { holder, request }) => {
 		days: desired.certificates.days,
 		now: run.startedAt,
 	});
-	run.keepSecret(pair.privateKeyPem());
+	run.maskSecret(pair.privateKeyPem());
 	return pair;
 };
 
@@ -34042,9 +34172,9 @@ class Cancelled extends _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .
 	}
 }
 class CancelledAtTerminal extends Cancelled {
-	isPatient = true;
+	hasNoDeadline = true;
 }
-const watchSignals = (source, { say, doing, windUpMs = SHUTDOWN_MS, isAtTerminal, beforeExit }) => {
+const watchSignals = (source, { say, doing, shutdownMs = SHUTDOWN_MS, isAtTerminal, beforeExit }) => {
 	const controller = new AbortController();
 	(0,node_events__WEBPACK_IMPORTED_MODULE_0__.setMaxListeners)(MAX_LISTENERS, controller.signal);
 	let signalled = false;
@@ -34070,7 +34200,7 @@ const watchSignals = (source, { say, doing, windUpMs = SHUTDOWN_MS, isAtTerminal
 		}
 		say(`${name}: cancelling. Work in progress on a host has a few seconds to finish, nothing new is started, and locks and connections ` +
 			'are released. A second signal stops it now.');
-		timer = setTimeout(() => rejectOverdue(shutdownTimeoutFailure(windUpMs, doing())), windUpMs);
+		timer = setTimeout(() => rejectOverdue(shutdownTimeoutFailure(shutdownMs, doing())), shutdownMs);
 		controller.abort(new Cancelled(`by ${name}`));
 	};
 	const names = ['SIGINT', 'SIGTERM'];
@@ -34107,7 +34237,7 @@ const abortedRunFailure = (signal, error, progress) => {
 	// An unfinished restore has its own advice, because running it again is only one of the options.
 	const isRestore = facts?.kinds?.includes('restore-unfinished');
 	const unchangedState = progress?.changed ? undefined : _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .NOTHING_CHANGED */ .Dh.state;
-	const at = `${why}${progress?.at ?? 'before it began'}`;
+	const at = `${why}${progress?.position ?? 'before it began'}`;
 	// If the run aborted itself and the work failed too, both become one message with one next step.
 	if (!isOnlyTheAbort && !isCancelled(signal) && facts?.fixFirst !== undefined && !facts.each && !isRestore)
 		return new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
@@ -34146,7 +34276,7 @@ const abortReason = ({ reason }) => reason instanceof _failure_js__WEBPACK_IMPOR
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $e: function() { return /* binding */ removeStaleRunnerFiles; },
-/* harmony export */   ZU: function() { return /* binding */ PUBLIC_DIR_PREFIX; }
+/* harmony export */   F0: function() { return /* binding */ CERTIFICATE_DIR_PREFIX; }
 /* harmony export */ });
 /* unused harmony export cleanUpAfterMainStep */
 /* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51455);
@@ -34160,21 +34290,21 @@ const abortReason = ({ reason }) => reason instanceof _failure_js__WEBPACK_IMPOR
 
 
 
-const PUBLIC_DIR_PREFIX = 'etcd-deploy-public-';
-const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { at, partial, finished }) => {
+const CERTIFICATE_DIR_PREFIX = 'etcd-deploy-public-';
+const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { position, partialFilePrefix, finished }) => {
 	if (!finished) {
-		ci.warning(`The run was killed ${at || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
+		ci.warning(`The run was killed ${position || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
 			'connections, at most a minute after the network is lost, and a member whose change was not confirmed is rolled back by its ' +
 			`own host, which also finishes or undoes a move of data. To complete the change, ${RUN_AGAIN}.`);
 	}
 	const removed = [
-		...(await removeUnfinishedCacheFiles(cacheDir, partial)),
+		...(await removeUnfinishedCacheFiles(cacheDir, partialFilePrefix)),
 		...(await removePublicDirs(tempDir)),
 	];
 	ci.info(removed.length === 0 ? 'Nothing was left on this machine.' : `Removed ${removed.join(', ')}.`);
 };
 const removePublicDirs = async (tempDir) => {
-	const names = (await readdir(tempDir).catch(() => [])).filter((name) => name.startsWith(PUBLIC_DIR_PREFIX));
+	const names = (await readdir(tempDir).catch(() => [])).filter((name) => name.startsWith(CERTIFICATE_DIR_PREFIX));
 	for (const name of names)
 		await rm(join(tempDir, name), { recursive: true, force: true });
 	return names;
@@ -34183,7 +34313,7 @@ const STALE_MS = 24 * 3_600_000;
 const removeStaleRunnerFiles = async ({ cacheDir, tempDir }, now) => {
 	const kinds = [
 		{ folder: cacheDir, prefix: _runner_archive_js__WEBPACK_IMPORTED_MODULE_3__/* .PARTIAL_PREFIX */ .Zj },
-		{ folder: tempDir, prefix: PUBLIC_DIR_PREFIX },
+		{ folder: tempDir, prefix: CERTIFICATE_DIR_PREFIX },
 	];
 	for (const { folder, prefix } of kinds) {
 		const names = (await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_0__.readdir)(folder).catch(() => [])).filter((name) => name.startsWith(prefix));
@@ -34298,7 +34428,7 @@ const whyServiceIsDown = async (site) => {
 	const why = (0,_health_service_state_js__WEBPACK_IMPORTED_MODULE_9__/* .describeServiceDown */ .VH)(member, serviceName, state);
 	if (['not-found', 'masked'].includes(state.loadState))
 		return { member, site, kind: 'other', why };
-	if (state.startRefused === 'assert' && !(await (0,_host_service_js__WEBPACK_IMPORTED_MODULE_6__/* .walDirectoryExists */ .K7)(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(layout)))) {
+	if (state.startRefused === 'assert' && !(await (0,_host_service_js__WEBPACK_IMPORTED_MODULE_6__/* .walDirectoryExists */ .K7)(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .effectiveWalDir */ .NU)(layout)))) {
 		return { member, site, kind: 'refused', why: '' };
 	}
 	if ((0,_health_service_state_js__WEBPACK_IMPORTED_MODULE_9__/* .isStoppedCleanly */ .KS)(state))
@@ -34365,7 +34495,7 @@ const memberToShow = (run, member, down) => {
 };
 const withCauses = (run, { why, causes }, down) => {
 	const refused = down.filter(({ kind }) => kind === 'refused').map(({ site }) => site);
-	const lostWalClauses = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_11__/* .groupBy */ .$)(refused, ({ layout }) => `${layout.serviceName} ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(layout)}`).map(describeRefusedStart);
+	const lostWalClauses = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_11__/* .groupBy */ .$)(refused, ({ layout }) => `${layout.serviceName} ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .effectiveWalDir */ .NU)(layout)}`).map(describeRefusedStart);
 	const added = [...down.map((one) => one.why), ...lostWalClauses].filter((cause) => cause !== '' && why?.includes(cause) !== true);
 	return {
 		why: [why, ...added].filter((clause) => clause !== undefined && clause !== '').join('; ') || undefined,
@@ -34373,7 +34503,7 @@ const withCauses = (run, { why, causes }, down) => {
 		...adviceForDown(run, down),
 	};
 };
-const describeRefusedStart = (sites) => `systemd refuses to start ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(sites[0].layout)} on ${sites.map(({ member }) => member).join(', ')} without ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(sites[0].layout)}, the member's write-ahead log: ${sites.length === 1 ? 'its disk is' : 'their disks are'} lost, or not mounted`;
+const describeRefusedStart = (sites) => `systemd refuses to start ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(sites[0].layout)} on ${sites.map(({ member }) => member).join(', ')} without ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .effectiveWalDir */ .NU)(sites[0].layout)}, the member's write-ahead log: ${sites.length === 1 ? 'its disk is' : 'their disks are'} lost, or not mounted`;
 const adviceForDown = ({ inputs, progress: { verdict } }, down) => {
 	if (down.some(({ kind }) => kind === 'refused')) {
 		return {
@@ -34551,7 +34681,7 @@ __webpack_require__.d(__webpack_exports__, {
   FE: function() { return /* binding */ requireHealthy; }
 });
 
-// UNUSED EXPORTS: releaseNotes, verdictWarnings
+// UNUSED EXPORTS: verdictWarnings, versionAdvisories
 
 // EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
@@ -34676,7 +34806,7 @@ const assessHealth = async (run, collector) => {
 		everyMs: collector.everyMs,
 		signal: run.signal,
 		onWaiting: (text) => {
-			run.live.set(`waiting up to ${(0,format/* formatDuration */.a3)(timeoutMs)} for every endpoint: ${text}`);
+			run.activity.set(`waiting up to ${(0,format/* formatDuration */.a3)(timeoutMs)} for every endpoint: ${text}`);
 			run.ci.info(`waiting up to ${(0,format/* formatDuration */.a3)(timeoutMs)}: ${text}`);
 		},
 	});
@@ -34691,8 +34821,8 @@ const assessHealth = async (run, collector) => {
 			collectDetails(collector, {
 				verdict: probeVerdict,
 				passedFirstProbe: false,
-				reads: timedReads,
-				earlier,
+				readLatencies: timedReads,
+				detailsBeforeWait: earlier,
 			}),
 	]), run.signal);
 	const members = probeVerdict.endpoints.map(({ name }, index) => {
@@ -34703,10 +34833,10 @@ const assessHealth = async (run, collector) => {
 			quota: memberSignals?.quota ?? (desired.members.length > 0 ? (0,flags/* databaseQuota */.Sg)(desired, name) : undefined),
 		};
 	});
-	const signals = { ...context, ...lastProbe.probed, ...details, members, reads };
+	const signals = { ...context, ...lastProbe.probed, ...details, members, readLatencies: reads };
 	// This is the final verdict. The earlier evaluations only decided whether to keep waiting or measuring.
 	const verdict = withAttempts((0,health_evaluate/* evaluateHealth */.IL)(signals), attempts, run.progress.changed);
-	return { signals, verdict: (0,health_evaluate/* withSkippedChecks */.My)(verdict, run.progress.leftOut), isStopped };
+	return { readings: signals, verdict: (0,health_evaluate/* withSkippedChecks */.My)(verdict, run.progress.skippedChecks), isStopped };
 };
 const probeOnce = async (collector, context, isFirst) => {
 	const probed = await collector.probe();
@@ -34721,22 +34851,22 @@ const probeOnce = async (collector, context, isFirst) => {
 		return { probed, verdict };
 	const timedReads = timeReads(collector, verdict);
 	const details = isFirst
-		? collectDetails(collector, { verdict, passedFirstProbe: true, reads: timedReads })
+		? collectDetails(collector, { verdict, passedFirstProbe: true, readLatencies: timedReads })
 		: undefined;
 	// After a cancel, nothing awaits the details.
 	details?.catch(() => undefined);
 	const measured = await timedReads;
-	const hasTrouble = !isFirst || evaluate({ ...(await details), reads: measured }).findings.some(isAboutSpeed);
+	const hasTrouble = !isFirst || evaluate({ ...(await details), readLatencies: measured }).findings.some(isAboutSpeed);
 	const reads = hasTrouble ? await watchForStalls(collector, context, verdict, measured) : measured;
-	return { probed, verdict: evaluate({ reads }), reads, details };
+	return { probed, verdict: evaluate({ readLatencies: reads }), reads, details };
 };
-const watchForStalls = async (collector, { expected }, verdict, measured) => expected.maxLatencyMs !== undefined && collector.timeReads
-	? collector.timeReads((0,read_latency/* membersToTime */._s)(verdict), measured)
+const watchForStalls = async (collector, { expected }, verdict, measured) => expected.maxLatencyMs !== undefined && collector.measureLatency
+	? collector.measureLatency((0,read_latency/* membersToTime */._s)(verdict), measured)
 	: measured;
 const isAboutSpeed = ({ kind }) => ['latency', 'slow-disk', 'slow-link', 'slow-requests'].includes(kind);
-const timeReads = (collector, verdict) => collector.timeReads?.((0,read_latency/* membersToTime */._s)(verdict)) ?? Promise.resolve([]);
+const timeReads = (collector, verdict) => collector.measureLatency?.((0,read_latency/* membersToTime */._s)(verdict)) ?? Promise.resolve([]);
 const HEAD_START_MS = 60;
-const collectDetails = (collector, probeResult) => (0,abort/* waitAtMost */._R)(probeResult.reads, HEAD_START_MS).then(() => collector.details(probeResult));
+const collectDetails = (collector, probeResult) => (0,abort/* waitAtMost */._R)(probeResult.readLatencies, HEAD_START_MS).then(() => collector.readDetails(probeResult));
 const isWaitingPointless = (verdict, { expected }) => (0,advice/* isBlockedByAuthentication */.OD)(verdict) ||
 	(expected.clusterId !== '' && verdict.clusterId !== '' && verdict.clusterId !== expected.clusterId);
 const ruleContext = ({ inputs: { desired, clusterName, secrets }, startedAt }, from) => {
@@ -34748,11 +34878,11 @@ const ruleContext = ({ inputs: { desired, clusterName, secrets }, startedAt }, f
 			maxLatencyMs: health.maxLatencyMs,
 			clusterId: health.expectClusterId,
 		},
-		renewal: { now: startedAt, inputs: certificates, clientCertificate: secrets.clientCert },
-		knowsListeners: members.length > 0 && ['deploy', 'health', 'status', 'diagnose'].includes(operation),
-		reportsPast: operation === 'diagnose',
+		certificateCheck: { now: startedAt, inputs: certificates, clientCertificate: secrets.clientCert },
+		hasListenerSettings: members.length > 0 && ['deploy', 'health', 'status', 'diagnose'].includes(operation),
+		isDiagnosis: operation === 'diagnose',
 		clusterName,
-		changesRelease: operations/* OPERATIONS */.xb[operation].configuresMembers,
+		mayHaveChangedVersion: operations/* OPERATIONS */.xb[operation].configuresMembers,
 	};
 };
 const requireHealthy = (run, collector) => run.group(collector.from === 'metrics' ? 'Health of every member, by its metrics port' : 'Health of every endpoint', async () => {
@@ -34760,8 +34890,8 @@ const requireHealthy = (run, collector) => run.group(collector.from === 'metrics
 	const { verdict: assessed, isStopped } = await assessHealth(run, collector);
 	const notes = [
 		...(assessed.notes ?? []),
-		...releaseNotes(assessed, run.inputs.desired.operation),
-		...(0,repair_login/* repairLoginNotes */.k)(assessed, collector.from),
+		...versionAdvisories(assessed, run.inputs.desired.operation),
+		...(0,repair_login/* rootLoginHints */.q)(assessed, collector.from),
 	];
 	const verdict = { ...assessed, ...(notes.length > 0 && { notes }) };
 	run.progress.verdict = verdict;
@@ -34780,7 +34910,7 @@ const verdictWarnings = (verdict) => [
 	...(0,advice/* alarmWarnings */.Z3)(verdict, (0,advice/* healthAdvice */.z8)(verdict, { queriedFrom: 'hosts' })),
 	...verdict.findings.filter(({ severity }) => severity === 'warning').map(finding/* findingMessage */.pG),
 ];
-const releaseNotes = ({ endpoints }, operation) => {
+const versionAdvisories = ({ endpoints }, operation) => {
 	const versions = new Set(endpoints.map(({ version }) => version).filter(Boolean));
 	return operations/* OPERATIONS */.xb[operation].configuresMembers
 		? []
@@ -34811,15 +34941,19 @@ const probeFromHosts = ({ inputs: { desired }, progress }, sites) => {
 	return {
 		endpoints: desired.members.map(({ name, clientUrl }) => {
 			const ownRunner = usable.findIndex(({ member }) => member === name);
-			const isHostUp = sites.some(({ member }) => member === name) || progress.refusingHosts?.includes(name);
-			return { name, endpoint: clientUrl, ...(ownRunner >= 0 ? { ownRunner } : isHostUp && { isHostUp }) };
+			const isHostUp = sites.some(({ member }) => member === name) || progress.hostsDenyingLogin?.includes(name);
+			return {
+				name,
+				endpoint: clientUrl,
+				...(ownRunner >= 0 ? { localEtcdctlIndex: ownRunner } : isHostUp && { isHostUp }),
+			};
 		}),
-		runners: usable.map(_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .etcdctlOn */ .z$),
+		etcdctls: usable.map(_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .etcdctlOn */ .z$),
 		mayHaveOldEtcdctl: usable.some(({ discovery }) => discovery !== undefined),
 		prefetch: (runner, commands) => (0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .prefetchingEtcdctl */ .R4)(usable[runner], commands),
 	};
 };
-const clientCollector = (run, probe, { compared, details, isStopped }) => {
+const clientCollector = (run, probe, { compared, readDetails, isStopped }) => {
 	let attempts = 0;
 	let answers;
 	return {
@@ -34829,12 +34963,12 @@ const clientCollector = (run, probe, { compared, details, isStopped }) => {
 			answers = await (0,_observe_health_probe_js__WEBPACK_IMPORTED_MODULE_3__/* .probeHealth */ .v_)(probe, attempts++);
 			return { answers };
 		},
-		details: async (probeResult) => {
+		readDetails: async (probeResult) => {
 			const [others, data] = await Promise.all([
-				details?.(probeResult),
+				readDetails?.(probeResult),
 				// Data is compared only once: waiting does not fix a difference, and hashing all keys is expensive.
 				compared ??
-					probeResult.earlier?.data ??
+					probeResult.detailsBeforeWait?.data ??
 					(answers && (0,_observe_data_js__WEBPACK_IMPORTED_MODULE_2__/* .compareData */ .E5)((0,_observe_health_probe_js__WEBPACK_IMPORTED_MODULE_3__/* .comparableMembers */ .Y7)(answers), (0,_observe_health_probe_js__WEBPACK_IMPORTED_MODULE_3__/* .dataQueries */ .jG)(probe, answers))),
 			]);
 			return { ...others, data };
@@ -35155,13 +35289,13 @@ const hostCollector = (run, sites, windowMs) => {
 	const finishPeerPorts = startPeerPortChecks(run.inputs.desired.members, sites);
 	const collector = (0,client_collector/* clientCollector */.f)(run, (0,client_collector/* probeFromHosts */.G)(run, sites), {
 		isStopped: () => (0,stopped/* isClusterStopped */.A)(run, sites),
-		details: async ({ verdict, passedFirstProbe }) => {
+		readDetails: async ({ verdict, passedFirstProbe }) => {
 			if (!passedFirstProbe) {
 				inspection = (0,running_members/* inspectRunningMembers */.v)(run, sites);
 				finishClientPorts = (0,client_port/* startClientPortChecks */.we)(run.inputs.desired.members, sites);
 			}
 			const serving = verdict.endpoints.flatMap(({ name, down }) => (down ? [] : name));
-			const [{ members, otherRun }, peerPorts, raft, unfinishedRestore] = await Promise.all([
+			const [{ members, lockHolder }, peerPorts, raft, unfinishedRestore] = await Promise.all([
 				inspection,
 				finishPeerPorts(verdict.endpoints),
 				(0,raft_members/* findRaftMismatches */.N)(verdict, sites),
@@ -35170,16 +35304,16 @@ const hostCollector = (run, sites, windowMs) => {
 			const ports = await finishClientPorts(serving);
 			const withPorts = members.map((member, index) => ({ ...member, clientPort: ports[index] }));
 			// A run that has ended since the start explains failed attempts, but no error that remains.
-			const endedRun = verdict.healthy ? (await atStart).otherRun : undefined;
-			return { members: withPorts, peerPorts, ...raft, unfinishedRestore, otherRun: otherRun ?? endedRun };
+			const endedRun = verdict.healthy ? (await atStart).lockHolder : undefined;
+			return { members: withPorts, peerPorts, ...raft, unfinishedRestore, lockHolder: lockHolder ?? endedRun };
 		},
 	});
 	return {
 		...(0,metrics/* withMetrics */.m)(run, collector, { sources: (0,metrics_sources/* metricsFromHosts */.XP)(run, sites), sites, windowMs }),
 		// Reads are timed after the probe, and the inspection of the hosts would compete with them.
 		probe: () => collector.probe().finally(() => (0,abort/* waitAtMost */._R)(inspection, INSPECTION_WAIT_MS)),
-		timeReads: (0,read_latency/* readTimerOverSsh */.Ch)(run.inputs.desired, sites),
-		inspection: () => inspection,
+		measureLatency: (0,read_latency/* latencyMeterOverSsh */.yR)(run.inputs.desired, sites),
+		latestInspection: () => inspection,
 	};
 };
 
@@ -35211,7 +35345,7 @@ const hostCollector = (run, sites, windowMs) => {
 
 const startReading = (read) => {
 	const first = read();
-	return { first: () => first, again: read };
+	return { initialReading: () => first, readAgain: read };
 };
 const UNREACHED_SOURCE = startReading(() => Promise.resolve((0,_observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .noMetrics */ .zc)(_health_metrics_port_js__WEBPACK_IMPORTED_MODULE_5__/* .NO_SESSION */ .tC)));
 const metricsFromHosts = ({ inputs: { desired } }, sites) => desired.members.map((member) => {
@@ -35235,8 +35369,8 @@ const metricsFromProbe = (ask) => {
 				first ??= reply.then(_observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .toMetricsReading */ .jA);
 			return reply;
 		},
-		first: () => first ?? again(),
-		again,
+		initialReading: () => first ?? again(),
+		readAgain: again,
 	};
 };
 const metricsFromEndpoints = ({ inputs }) => inputs.desired.endpoints.map((endpoint) => {
@@ -35246,7 +35380,7 @@ const metricsFromEndpoints = ({ inputs }) => inputs.desired.endpoints.map((endpo
 			const path = new URL(_observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .ALL_METRICS */ .qr.path, endpoint).href;
 			const reading = (0,_observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .toMetricsReading */ .jA)(await (0,_observe_metrics_client_js__WEBPACK_IMPORTED_MODULE_2__/* .startMetricsRequest */ .B0)(agent, { ..._observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .ALL_METRICS */ .qr, path }, true).reply);
 			// A client URL need not serve HTTP, for example behind a proxy or with --listen-client-http-urls.
-			return reading.ok ? reading : (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_6__/* .expectedGap */ .Jz)(reading.reason);
+			return reading.ok ? reading : (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_6__/* .unavailable */ .hU)(reading.reason);
 		}
 		catch (error) {
 			// Node throws at once for a key that it cannot load.
@@ -35293,7 +35427,7 @@ const needsLongerWindow = (signal, all) => (0,slow_disk/* slowSyncsNow */.Wm)(si
 	(signal.windowMs === 0 ||
 		isSyncing(signal, all) ||
 		(0,slow_disk/* hasSlowSyncsInWindow */.nr)(signal) ||
-		(0,requests/* hasTooFewSlowRequests */.ik)(signal));
+		(0,requests/* hasUnconfirmedSlowness */.PS)(signal));
 const isSyncing = (signal, all) => 
 // etcd records a sync only when it ends, and every member syncs every write.
 signal.speed.logSyncs.window.samples === 0 &&
@@ -35324,10 +35458,10 @@ const LINK_WAIT_MS = 5000;
 const LINK_POLL_MS = 250;
 const withMetrics = (run, collector, request) => ({
 	...collector,
-	details: async (probeResult) => {
+	readDetails: async (probeResult) => {
 		try {
 			const [details, afterProbe] = await Promise.all([
-				collector.details(probeResult),
+				collector.readDetails(probeResult),
 				readAfterProbe(probeResult, request),
 			]);
 			return {
@@ -35342,23 +35476,23 @@ const withMetrics = (run, collector, request) => ({
 	},
 });
 const readAfterProbe = async ({ passedFirstProbe }, { sources }) => {
-	const first = await Promise.all(sources.map((source) => source.first()));
+	const first = await Promise.all(sources.map((source) => source.initialReading()));
 	const readings = valuesOf(first);
 	const isCheap = !readings.some(({ wasReadOnHost }) => wasReadOnHost);
 	if (!passedFirstProbe || !isCheap || !readings.some(({ text }) => (0,vital_signs/* hasHadSlowSync */.E2)(text)))
 		return [];
-	return Promise.all(sources.map(async (source, index) => (first[index].ok ? source.again() : first[index])));
+	return Promise.all(sources.map(async (source, index) => (first[index].ok ? source.readAgain() : first[index])));
 };
-const collectMetrics = async (run, { verdict, passedFirstProbe, reads }, members, { sources, sites = [], windowMs }, afterProbe) => {
-	let first = await Promise.all(sources.map((source) => source.first()));
+const collectMetrics = async (run, { verdict, passedFirstProbe, readLatencies }, members, { sources, sites = [], windowMs }, afterProbe) => {
+	let first = await Promise.all(sources.map((source) => source.initialReading()));
 	const signalsUpTo = (last, roundTrips = []) => last.map((reading, index) => {
 		const signal = metricsSignal(first[index], reading, members[index]?.timeouts);
 		return withNamedRoundTrips(signal, peersInReadings(run, verdict, last), roundTrips[index]);
 	});
 	// A member that did not respond and is still down would only cost another timeout.
-	const readAgain = () => Promise.all(sources.map((source, index) => !first[index].ok && verdict.endpoints[index].down ? source.first() : source.again()));
+	const readAgain = () => Promise.all(sources.map((source, index) => !first[index].ok && verdict.endpoints[index].down ? source.initialReading() : source.readAgain()));
 	let [last, signals] = [first, signalsUpTo(first)];
-	const latencies = await reads;
+	const latencies = await readLatencies;
 	// The counters of a member that has run for months hardly move when it becomes slow, but its reads do.
 	const wasSlow = verdict.endpoints.some(({ tookMs = 0 }, index) => {
 		const timeouts = members[index]?.timeouts ?? vital_signs/* DEFAULT_TIMEOUTS */.Rh;
@@ -35390,7 +35524,7 @@ const collectMetrics = async (run, { verdict, passedFirstProbe, reads }, members
 	// The first poll reuses the last reading.
 	const unused = [last];
 	const siteOf = (name) => sites.find(({ member }) => member === name);
-	const links = await (0,poll/* pollUntil */.g)(async () => (0,observe_links/* withOpenStreams */.uR)(peersInReadings(run, verdict, unused.pop() ?? (await readAgain())), siteOf), observe_links/* areAllLinked */.Fe, {
+	const links = await (0,poll/* pollUntil */.g)(async () => (0,observe_links/* withRaftStreamPeers */.Hi)(peersInReadings(run, verdict, unused.pop() ?? (await readAgain())), siteOf), observe_links/* areAllLinked */.Fe, {
 		// An unhealthy cluster has been waited for already.
 		timeoutMs: verdict.healthy ? Math.min(run.inputs.desired.health.timeoutMs, LINK_WAIT_MS) : 0,
 		everyMs: LINK_POLL_MS,
@@ -35475,8 +35609,8 @@ const findRaftMismatches = async ({ endpoints, members }, sites) => {
 		return { name, seen, mayDisagree: version === '' || (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .hasStaleRaftBug */ .LS)(version) };
 	}));
 	return {
-		atOdds: replies.flatMap(({ name, seen }) => (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .findRaftMismatch */ .bb)(name, seen, members) ?? []),
-		raftUnknown: replies.flatMap(({ name, seen, mayDisagree }) => (mayDisagree && !seen ? name : [])),
+		raftMismatches: replies.flatMap(({ name, seen }) => (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .findRaftMismatch */ .bb)(name, seen, members) ?? []),
+		membersWithUnreadRaft: replies.flatMap(({ name, seen, mayDisagree }) => mayDisagree && !seen ? name : []),
 	};
 };
 
@@ -35489,9 +35623,9 @@ const findRaftMismatches = async ({ endpoints, members }, sites) => {
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
-  _s: function() { return /* binding */ membersToTime; },
-  Dg: function() { return /* binding */ readTimerAtEndpoints; },
-  Ch: function() { return /* binding */ readTimerOverSsh; }
+  hL: function() { return /* binding */ latencyMeterAtEndpoints; },
+  yR: function() { return /* binding */ latencyMeterOverSsh; },
+  _s: function() { return /* binding */ membersToTime; }
 });
 
 // EXTERNAL MODULE: ./src/cluster/member.ts
@@ -35609,14 +35743,14 @@ const timerOnRoutes = (routes) => (members, measured) => Promise.all(routes.map(
 		return undefined;
 	return measured ? watchReadLatency(route, member, measured[index]) : measureReadLatency(route, member);
 }));
-const readTimerOverSsh = ({ members }, sites) => timerOnRoutes(members.map(({ name, clientUrl }) => {
+const latencyMeterOverSsh = ({ members }, sites) => timerOnRoutes(members.map(({ name, clientUrl }) => {
 	const site = sites.find(({ member }) => member === name);
 	if (site?.metricsUrl === undefined)
 		return undefined;
 	const url = site.metricsUrl;
 	return { url, isClientPort: (0,member/* portOf */.HM)(url) === (0,member/* portOf */.HM)(clientUrl), connect: (0,metrics_client/* preconnect */.kZ)(site, OPEN_MS) };
 }));
-const readTimerAtEndpoints = ({ inputs }) => timerOnRoutes(inputs.desired.endpoints.map((url) => ({
+const latencyMeterAtEndpoints = ({ inputs }) => timerOnRoutes(inputs.desired.endpoints.map((url) => ({
 	url,
 	isClientPort: true,
 	connect: () => (0,endpoint_connection/* connectToEndpoint */.F)(url, (0,client_tls/* endpointTls */.B6)(inputs)),
@@ -35629,8 +35763,8 @@ const readTimerAtEndpoints = ({ inputs }) => timerOnRoutes(inputs.desired.endpoi
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   h: function() { return /* binding */ withRepairLogin; },
-/* harmony export */   k: function() { return /* binding */ repairLoginNotes; }
+/* harmony export */   I: function() { return /* binding */ withRootLoginAdvice; },
+/* harmony export */   q: function() { return /* binding */ rootLoginHints; }
 /* harmony export */ });
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
 
@@ -35638,10 +35772,10 @@ const REPAIR_LOGIN = {
 	metrics: 'with the ssh-user and SSH key that you deploy with, because this login cannot become root',
 	endpoints: 'with hosts and the SSH login that you deploy with, instead of endpoints',
 };
-const repairLoginNotes = ({ findings }, from) => from === 'hosts' || findings.length === 0
+const rootLoginHints = ({ findings }, from) => from === 'hosts' || findings.length === 0
 	? []
 	: [`run any command or operation that repairs the cluster ${REPAIR_LOGIN[from]}`];
-const withRepairLogin = (error, from = 'hosts') => {
+const withRootLoginAdvice = (error, from = 'hosts') => {
 	if (from === 'hosts' || !(error instanceof _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR))
 		return error;
 	const withLogin = (step) => {
@@ -35672,7 +35806,7 @@ const withRepairLogin = (error, from = 'hosts') => {
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
   v: function() { return /* binding */ inspectRunningMembers; },
-  W: function() { return /* binding */ withoutHostSignals; }
+  e: function() { return /* binding */ withoutHostReadings; }
 });
 
 // EXTERNAL MODULE: ./src/advised-command.ts
@@ -35736,21 +35870,21 @@ const UNIT_EVENTS = new Map([
 const readMemberJournal = async (site) => {
 	const { serviceName } = site.layout;
 	if (serviceName.startsWith('pid:'))
-		return (0,signal/* expectedGap */.Jz)('etcd is not a systemd service');
+		return (0,signal/* unavailable */.hU)('etcd is not a systemd service');
 	return (0,run_script/* runScript */.j3)(site, {
 		label: 'read the last hour of the journal',
 		script: scripts.sh['last-hour'],
 		args: [serviceName, String(timeline/* RECENT_OUTAGE_MINUTES */.mx * 60), ...UNIT_EVENTS.keys()],
 		timeoutMs: 15_000,
 		what: 'cannot read the journal',
-	}).then(({ stdout }) => parseMemberJournal(stdout, serviceName), (error) => (0,signal/* unexpectedGap */.wu)((0,failure/* errorClause */.Y7)(error)));
+	}).then(({ stdout }) => parseMemberJournal(stdout, serviceName), (error) => (0,signal/* failedReading */.yK)((0,failure/* errorClause */.Y7)(error)));
 };
 const parseMemberJournal = (output, serviceName) => {
 	const lines = output.split('\n').map((line) => line.split('\t'));
 	const rows = (key) => lines.flatMap(([first, ...fields]) => (first === key ? [fields] : []));
 	const since = Number(rows('since')[0]?.[0]) * 1000;
 	if (!(since > 0) || rows('read').length === 0)
-		return (0,signal/* expectedGap */.Jz)('journalctl failed or took too long');
+		return (0,signal/* unavailable */.hU)('journalctl failed or took too long');
 	const lastAlive = new Map(rows('alive').map(([boot, time]) => [boot, Number(time) / 1000]));
 	const entries = rows('entry').flatMap(([time, boot, id = '', result, message = ''], index, all) => {
 		const at = Number(time) / 1000;
@@ -35765,7 +35899,7 @@ const parseMemberJournal = (output, serviceName) => {
 	const logged = rows('line').flatMap((fields) => loggedEvents(fields.join('\t')));
 	const events = [...entries, ...logged.toReversed()].filter(({ at, aliveAt = at }) => isTime(at) && isTime(aliveAt));
 	const oldest = Number(rows('oldest')[0]?.[0]) * 1000;
-	return (0,signal/* knownSignal */.GK)({
+	return (0,signal/* readingOf */.MU)({
 		since,
 		loggedSince: isTime(oldest) ? Math.max(since, oldest) : undefined,
 		events: events.toSorted((a, b) => a.at - b.at),
@@ -35843,7 +35977,7 @@ const runningWarnings = (desired, host, discovery) => {
 	const isOurs = (0,unit/* isOurUnit */.ru)(host.unitHeading);
 	const settings = (0,settings_settings/* knownSettings */.Xd)(host, config);
 	const { mismatches } = (0,in_force/* compareWithSettings */.pM)({ settings, sockets: host.sockets, quotaBytes: undefined });
-	const service = host.signals.service.ok ? host.signals.service.value : undefined;
+	const service = host.readings.service.ok ? host.readings.service.value : undefined;
 	const risks = (0,warnings_risks/* riskySettings */.e8)(desired, { ...host, config }, !isOurs);
 	const advice = [
 		...risks.flatMap(({ name, text }) => (LOSES_DATA.includes(name) ? [] : text)),
@@ -35857,11 +35991,11 @@ const runningWarnings = (desired, host, discovery) => {
 		...(service?.activeState === 'activating' ? [] : mismatches.map(({ problem }) => problem)),
 		...(0,in_force/* misadvertisedUrls */.pY)(settings ?? []).map((url) => `it advertises ${url}, but serves only TLS on that port, so clients that use the member list fail; ${isOurs ? 'the deploy operation corrects the unit' : 'correct --advertise-client-urls, then restart it'}`),
 		...(service?.forcesNewClusterIn ? [forcedStartWarning(service.forcesNewClusterIn)] : []),
-		...(host.authTimer && desired.operation !== 'deploy'
-			? [(0,weak_settings/* unverifiedAuthenticationWarning */.KF)(host.authTimer)]
+		...(host.authRollbackTimer && desired.operation !== 'deploy'
+			? [(0,weak_settings/* unverifiedAuthenticationWarning */.KF)(host.authRollbackTimer)]
 			: []),
 		// While a run holds the lock, the turn may be in progress.
-		...(!host.lockHolder && host.turns.some(turn/* waitsForHook */.ju) ? [MAY_BE_DRAINED] : []),
+		...(!host.lockHolder && host.turnMarkers.some(turn/* waitsForHook */.ju) ? [MAY_BE_DRAINED] : []),
 	];
 	return { warnings, advice };
 };
@@ -35873,7 +36007,7 @@ const hostGaps = (gap) => ({
 	host: gap,
 	journal: gap,
 });
-const withoutHostSignals = (reason) => hostGaps((0,signal/* expectedGap */.Jz)(reason));
+const withoutHostReadings = (reason) => hostGaps((0,signal/* unavailable */.hU)(reason));
 const filesOfOtherRuns = (desired, site) => ({
 	lock: (0,lock/* lockFilePath */.zq)((0,sites/* locksToTake */.Rw)({ desired, sites: [site] })[0].serviceName),
 	turn: (0,turn_marker/* turnMarkerPath */.$O)(site.layout.serviceName, {}),
@@ -35895,15 +36029,15 @@ const inspectRunningMembers = async ({ inputs: { desired }, startedAt, locks }, 
 		members: desired.members.map(({ name }) => {
 			const host = hosts.find(({ member }) => member === name);
 			if (host === undefined)
-				return hostGaps((0,signal/* unexpectedGap */.wu)(reasons.get(name) ?? 'there is no login as root to the host'));
+				return hostGaps((0,signal/* failedReading */.yK)(reasons.get(name) ?? 'there is no login as root to the host'));
 			return {
 				certificates: { ok: true, value: host.pems },
 				settings: host.settings,
 				settingRisks: host.settings || host.warnings.length > 0
-					? (0,signal/* knownSignal */.GK)(host.warnings)
-					: (0,signal/* expectedGap */.Jz)('the settings of etcd could not be read'),
+					? (0,signal/* readingOf */.MU)(host.warnings)
+					: (0,signal/* unavailable */.hU)('the settings of etcd could not be read'),
 				settingAdvice: host.advice,
-				host: { ok: true, value: host.signals },
+				host: { ok: true, value: host.readings },
 				journal: host.journal,
 				quota: (0,quota/* quotaInSettings */.h8)(host.settings),
 				timeouts: host.settings && (0,vital_signs/* timeoutsInSettings */.pP)(host.settings),
@@ -35912,8 +36046,8 @@ const inspectRunningMembers = async ({ inputs: { desired }, startedAt, locks }, 
 		certificates: hosts.map(({ pems }) => pems),
 		requestMs: (0,etcdctl/* requestTimeoutMs */.Hl)(desired, hosts),
 		mayBeRestoring: reasons.size > 0 || hosts.some(({ isRestoring }) => isRestoring),
-		otherRun: hosts.find(({ lockHolder }) => lockHolder)?.lockHolder,
-		readings: hosts.map(({ member, pems, settings }) => ({
+		lockHolder: hosts.find(({ lockHolder }) => lockHolder)?.lockHolder,
+		statusDetails: hosts.map(({ member, pems, settings }) => ({
 			of: member,
 			certificateDaysLeft: (0,certificate_expiry/* certificateDaysLeft */.oe)([pems], startedAt),
 			quota: (0,quota/* quotaInSettings */.h8)(settings),
@@ -36016,7 +36150,7 @@ const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_req
 
 const filesMissingOnAllHosts = (layout, replies) => _units_js__WEBPACK_IMPORTED_MODULE_14__/* .NEEDED_FILES */ .Ki.filter(({ fileIn }) => replies.every(({ missing }) => missing.includes(fileIn(layout))));
 const findMembers = async (initialRun, sessions, unitDir = _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .UNIT_DIR */ .vC) => {
-	const { desired: requested, givenPlaces: given } = initialRun.inputs;
+	const { desired: requested, explicitLayout: given } = initialRun.inputs;
 	const { dropIn } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(requested.layout, unitDir);
 	const unitsIn = async (layout) => (await (0,_units_js__WEBPACK_IMPORTED_MODULE_14__/* .readUnits */ .g9)(sessions, { layout }, unitDir)).flatMap((reply, index) => reply ? { member: (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOn */ .oA)(requested, sessions[index]), ...reply } : []);
 	const units = await unitsIn(requested.layout);
@@ -36046,7 +36180,7 @@ const findMembers = async (initialRun, sessions, unitDir = _cluster_paths_js__WE
 		return (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .locatedByInputs */ .r1)(desired, sessions);
 	return run.group('Find the members', () => searchHosts(run, sessions, hasCopies));
 };
-const mergeLayout = ({ ci, inputs: { desired, givenPlaces: given } }, inUnits, missing) => {
+const mergeLayout = ({ ci, inputs: { desired, explicitLayout: given } }, inUnits, missing) => {
 	const misplaced = missing.filter(({ key }) => inUnits[key] !== desired.layout[key]);
 	const wrong = misplaced.filter(({ key }) => key in given);
 	if (wrong.length > 0) {
@@ -36061,38 +36195,40 @@ const mergeLayout = ({ ci, inputs: { desired, givenPlaces: given } }, inUnits, m
 	return { ...inUnits, ...Object.fromEntries(Object.entries(given).filter(([key]) => key in inUnits)) };
 };
 const searchHosts = async (run, sessions, hasCopies) => {
-	const { desired, givenPlaces } = run.inputs;
+	const { desired, explicitLayout } = run.inputs;
 	const hosts = await Promise.all(sessions.map((session) => (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .searchHost */ .r0)(session, (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOn */ .oA)(desired, session))));
 	// A health check reports why each member has stopped.
 	const state = (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isHealthCheck */ .v9)(desired.operation) ? 'running or stopped' : 'running';
-	const choice = (0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .chooseCluster */ .mV)(hosts, givenPlaces, state);
+	const choice = (0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .chooseCluster */ .mV)(hosts, explicitLayout, state);
 	if (choice.kind === 'none' && hasCopies)
 		return (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .locatedByInputs */ .r1)(desired, sessions);
 	if (choice.kind !== 'found')
 		throw (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .failureBeforeAnyChange */ .IZ)(choice.facts);
-	const { etcds, model } = choice;
+	const { etcds, sampleEtcd } = choice;
 	const etcdOf = (member) => etcds[hosts.findIndex((host) => host.member === member)];
 	const atUrls = {
 		...desired,
-		members: desired.members.map((one) => (0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .withAdvertisedUrls */ .ew)(one, etcdOf(one), model)),
+		members: desired.members.map((one) => (0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .withAdvertisedUrls */ .ew)(one, etcdOf(one), sampleEtcd)),
 	};
 	const unnamedSites = await Promise.all(sessions.map(async (session, index) => (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .makeSite */ .KK)(session, desired, await (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .discoverMember */ .An)(run, session, (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOn */ .oA)(atUrls, session), etcds[index]))));
-	if (hasCopies && model.running && !unnamedSites.some(_host_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canQuery */ .Nt))
+	if (hasCopies && sampleEtcd.running && !unnamedSites.some(_host_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canQuery */ .Nt))
 		return (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .locatedByInputs */ .r1)(desired, sessions);
 	(0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .requireClientTools */ .mt)(run, unnamedSites);
 	const members = (0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .withListedNames */ .aU)(atUrls.members, await requireMemberList(atUrls, unnamedSites.filter(_host_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canQuery */ .Nt)));
-	const found = withDataOf((0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .withPortsOf */ .yl)({ ...desired, members }, model), model, givenPlaces.dataDir);
+	const found = withDataOf((0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .withPortsAndServiceOf */ .Sh)({ ...desired, members }, sampleEtcd), sampleEtcd, explicitLayout.dataDir);
 	const sites = unnamedSites.map((site, index) => {
 		const { name } = members[desired.members.indexOf(hosts[index].member)];
 		return (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .makeSite */ .KK)({ ...site, member: name }, found, site.discovery);
 	});
 	for (const site of sites)
 		run.ci.info(`${site.member}: ${describeQueryAccess(site.discovery, (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOn */ .oA)(found, site))}`);
-	if ('serviceUser' in givenPlaces)
+	if ('serviceUser' in explicitLayout)
 		run.ci.info('service-user is not used: the binaries run as the user of etcd');
 	return { desired: found, sites };
 };
-const describeQueryAccess = ({ owner, toolkit }, { clientUrl }) => typeof toolkit === 'string' ? toolkit : `${owner} at ${clientUrl}, queried with ${toolkit.programs.etcdctl}`;
+const describeQueryAccess = ({ owner, toolsOrReason }, { clientUrl }) => typeof toolsOrReason === 'string'
+	? toolsOrReason
+	: `${owner} at ${clientUrl}, queried with ${toolsOrReason.programs.etcdctl}`;
 const withDataOf = (desired, model, dataDir = model.running?.dataDir ?? '') => {
 	const quota = { name: 'quota-backend-bytes', value: String((0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .quotaOf */ .Ot)(model)) };
 	return {
@@ -36134,10 +36270,10 @@ const requireMemberList = async (desired, sites) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   An: function() { return /* binding */ discoverMember; },
 /* harmony export */   IZ: function() { return /* binding */ failureBeforeAnyChange; },
+/* harmony export */   Sh: function() { return /* binding */ withPortsAndServiceOf; },
 /* harmony export */   mt: function() { return /* binding */ requireClientTools; },
 /* harmony export */   oA: function() { return /* binding */ memberOn; },
-/* harmony export */   r0: function() { return /* binding */ searchHost; },
-/* harmony export */   yl: function() { return /* binding */ withPortsOf; }
+/* harmony export */   r0: function() { return /* binding */ searchHost; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(16918);
@@ -36175,7 +36311,7 @@ const searchHost = async (session, member, { withDestroyed = false } = {}) => {
 	const aliases = await Promise.all((0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .possibleAliases */ .KP)({ member, etcds }).map(async (name) => (await (0,_host_network_js__WEBPACK_IMPORTED_MODULE_7__/* .resolveOwnAddresses */ .nk)(session, name)).includes(member.address) ? name : []));
 	return { session, member, etcds, destroyed, aliases: aliases.flat() };
 };
-const withPortsOf = (desired, model) => {
+const withPortsAndServiceOf = (desired, model) => {
 	const peerPort = (0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .peerPortOf */ .ri)(model);
 	// The lock needs a stable name, and a container's own name changes when it is created again.
 	const serviceName = model.serviceName ?? (peerPort === _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .DEFAULT_PEER_PORT */ .ll ? 'etcd' : `etcd-${peerPort}`);
@@ -36185,27 +36321,30 @@ const withPortsOf = (desired, model) => {
 		etcd: { ...desired.etcd, clientPort: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_12__/* .portOf */ .HM)(desired.members[0].clientUrl), peerPort },
 	};
 };
-const discoverMember = async ({ inputs: { desired, givenPlaces } }, session, member, etcd) => {
+const discoverMember = async ({ inputs: { desired, explicitLayout } }, session, member, etcd) => {
 	const files = etcd?.running
-		? await (0,_host_find_etcds_js__WEBPACK_IMPORTED_MODULE_6__/* .checkMemberFiles */ .CM)(session, etcd.running.process, (0,_plan_locate_client_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .filesToCheckForDiscovery */ .CY)(etcd, givenPlaces))
+		? await (0,_host_find_etcds_js__WEBPACK_IMPORTED_MODULE_6__/* .checkMemberFiles */ .CM)(session, etcd.running.process, (0,_plan_locate_client_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .filesToCheckForDiscovery */ .CY)(etcd, explicitLayout))
 		: [];
-	const discovery = (0,_plan_locate_client_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .decideDiscovery */ .tC)(member, etcd, givenPlaces, files);
+	const discovery = (0,_plan_locate_client_tools_js__WEBPACK_IMPORTED_MODULE_9__/* .decideDiscovery */ .tC)(member, etcd, explicitLayout, files);
 	if (desired.operation !== 'backup')
 		return discovery;
-	return { ...discovery, toolkit: await withSnapshotTool((0,_sites_js__WEBPACK_IMPORTED_MODULE_10__/* .makeSite */ .KK)(session, desired, discovery), discovery) };
+	return {
+		...discovery,
+		toolsOrReason: await withSnapshotTool((0,_sites_js__WEBPACK_IMPORTED_MODULE_10__/* .makeSite */ .KK)(session, desired, discovery), discovery),
+	};
 };
-const withSnapshotTool = async (site, { toolkit }) => {
-	if (typeof toolkit === 'string' || toolkit.programs.etcdutl !== '')
-		return toolkit;
-	const { etcdctl } = toolkit.programs;
+const withSnapshotTool = async (site, { toolsOrReason }) => {
+	if (typeof toolsOrReason === 'string' || toolsOrReason.programs.etcdutl !== '')
+		return toolsOrReason;
+	const { etcdctl } = toolsOrReason.programs;
 	const { stdout } = await (0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_5__/* .runEtcdctl */ .Rk)(site, { argv: ['etcdctl', 'version'], timeoutMs: 10_000 });
 	return /^etcdctl version: 3\.[45]\./.test(stdout)
-		? { ...toolkit, programs: { ...toolkit.programs, etcdutl: etcdctl } }
+		? { ...toolsOrReason, programs: { ...toolsOrReason.programs, etcdutl: etcdctl } }
 		: `there is no etcdutl, which is needed to verify a snapshot (install it beside ${etcdctl})`;
 };
 const requireClientTools = ({ ci, inputs: { desired } }, sites) => {
-	const { each, problems } = (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .listOfProblems */ .wV)(sites.flatMap(({ member, discovery }) => discovery?.process && typeof discovery.toolkit === 'string'
-		? { where: member, what: discovery.toolkit }
+	const { each, problems } = (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .listOfProblems */ .wV)(sites.flatMap(({ member, discovery }) => discovery?.process && typeof discovery.toolsOrReason === 'string'
+		? { where: member, what: discovery.toolsOrReason }
 		: []));
 	const needsAll = desired.operation === 'defrag' || (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isRestartOperation */ .fp)(desired.operation);
 	if (each.length > 0 && (needsAll || !sites.some(_host_as_member_js__WEBPACK_IMPORTED_MODULE_3__/* .canQuery */ .Nt))) {
@@ -36271,7 +36410,7 @@ const makeSite = (session, desired, discovery) => {
 		...(discovery && { discovery }),
 	};
 };
-const takingDetours = (openTcp, detours) => detours ? (address, ...rest) => openTcp((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .applyDetours */ .LA)(detours, address), ...rest) : openTcp;
+const takingDetours = (openTcp, detours) => detours ? (address, ...rest) => openTcp((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .locallyReachableAddress */ .cI)(detours, address), ...rest) : openTcp;
 const NOWHERE = '/dev/null/none';
 const layoutWithoutFiles = (layout, { serviceName, process, dataDir }) => ({
 	...layout,
@@ -36295,11 +36434,14 @@ const sitesForStep = (sites, { target, stages, observed }) => sites.map((site) =
 	const wasInterrupted = unconfirmed && binaries?.etcdctl && files?.serverKey;
 	if (wasInterrupted || (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_7__/* .membersInNewLayout */ .XL)(stages).includes(name))
 		return makeSite(site, target);
-	const isSetUp = Object.hasOwn(target.layouts ?? {}, name) && (0,_host_as_member_js__WEBPACK_IMPORTED_MODULE_1__/* .clientToolsOf */ .KS)(site) === undefined;
+	const isSetUp = Object.hasOwn(target.adoptedLayouts ?? {}, name) && (0,_host_as_member_js__WEBPACK_IMPORTED_MODULE_1__/* .clientToolsOf */ .KS)(site) === undefined;
 	return makeSite(site, target, (isSetUp && (0,_plan_locate_adopted_layout_js__WEBPACK_IMPORTED_MODULE_2__/* .discoveryFromLayout */ .xP)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .layoutOf */ .aH)(target, { name }))) || site.discovery);
 });
-const locksToTake = ({ desired: { layout, ownLayout }, sites }) => sites.flatMap((session) => {
-	const names = [session.discovery?.serviceName ?? layout.serviceName, ownLayout ? layout.serviceName : []];
+const locksToTake = ({ desired: { layout, migrateLayout }, sites }) => sites.flatMap((session) => {
+	const names = [
+		session.discovery?.serviceName ?? layout.serviceName,
+		migrateLayout ? layout.serviceName : [],
+	];
 	return [...new Set(names.flat())].map((serviceName) => ({ session, serviceName }));
 });
 
@@ -36394,7 +36536,7 @@ const readClientAccess = async ({ certificates: { clients = [] } }, runCalls, re
 		const names = [...authConfigs.map(({ gatewayUser }) => gatewayUser), ...clients.map(({ name }) => name)];
 		const accounts = await (0,observe_users/* queryAccounts */.bY)(runCalls, [...new Set(names)].filter(Boolean));
 		const users = { ...accounts, isOn: true, roles: [], withOtherPair: [] };
-		return { authConfigs, seen: users, willBeOn: true, changes: [] };
+		return { authConfigs, currentAuth: users, willAuthBeOn: true, changes: [] };
 	}
 	catch (error) {
 		return { unread: (0,failure/* errorClause */.Y7)(error) };
@@ -36405,7 +36547,7 @@ const readAuthConfig = async (site) => {
 	const name = (0,auth_access/* commonNameOf */.K)(site.discovery?.pems.certificate ?? facts.pems.certificate);
 	return (0,client_auth/* authConfigOfRunningMember */.nh)(site.member, name, (0,settings/* knownSettings */.Xd)(facts, site.discovery?.config));
 };
-const startClientAccess = ({ inputs: { desired } }, sites) => {
+const startReadingAuth = ({ inputs: { desired } }, sites) => {
 	const [first] = (0,gateway/* memberSites */.$f)(desired, sites.filter(as_member/* canQuery */.Nt));
 	const read = async () => first
 		? readClientAccess(desired, (0,observe_users/* callRunnerOn */.U4)(first), () => Promise.all(sites.map(readAuthConfig)))
@@ -36413,13 +36555,13 @@ const startClientAccess = ({ inputs: { desired } }, sites) => {
 	const early = read();
 	return () => early.then((access) => (access && 'unread' in access ? read() : access));
 };
-const clientAccessFromRunner = ({ inputs: { desired } }, { etcdctl, etcdctlAs, served }) => {
+const readAuthFromRunner = ({ inputs: { desired } }, { etcdctl, etcdctlAs, endpointCertificates }) => {
 	const access = { endpoint: desired.endpoints.join() };
 	const runCalls = (calls) => Promise.all(calls.map(({ args, login }) => {
 		const { argv, timeoutMs } = (0,api_etcdctl/* etcdctlCall */.wd)(access, args);
 		return (login ? etcdctlAs(login) : etcdctl)(argv, timeoutMs);
 	}));
-	return readClientAccess(desired, runCalls, async () => (await served).map(({ certificate }, at) => (0,client_auth/* authConfigOfRunningMember */.nh)(desired.endpoints[at], (0,auth_access/* commonNameOf */.K)(certificate))));
+	return readClientAccess(desired, runCalls, async () => (await endpointCertificates).map(({ certificate }, at) => (0,client_auth/* authConfigOfRunningMember */.nh)(desired.endpoints[at], (0,auth_access/* commonNameOf */.K)(certificate))));
 };
 const issueCheckedCertificates = async (run, sites, access) => {
 	for (const warning of requireSafeAccess(run.inputs.desired, access))
@@ -36476,24 +36618,24 @@ var running_members = __webpack_require__(42489);
 
 
 
-const endpointCollector = (run, { etcdctl, clients, served }) => {
+const endpointCollector = (run, { etcdctl, clients, endpointCertificates }) => {
 	const endpoints = run.inputs.desired.endpoints.map((endpoint) => ({
 		endpoint,
 		name: '',
 		client: clients.get(endpoint),
 	}));
 	const signalsOf = (value, index) => ({
-		...(0,running_members/* withoutHostSignals */.W)('this needs a login to the hosts'),
+		...(0,running_members/* withoutHostReadings */.e)('this needs a login to the hosts'),
 		certificates: value.certificate !== '' || (0,member/* isPlainUrl */.Aj)(endpoints[index].endpoint)
 			? { ok: true, value }
 			: { ok: false, reason: 'the TLS handshake failed' },
 	});
-	const collector = (0,client_collector/* clientCollector */.f)(run, { endpoints, runners: [etcdctl], mayLackPermissions: true, mayHaveOldEtcdctl: true }, {
-		details: async () => ({ members: (await served).map(signalsOf) }),
+	const collector = (0,client_collector/* clientCollector */.f)(run, { endpoints, etcdctls: [etcdctl], mayLackPermissions: true, mayHaveOldEtcdctl: true }, {
+		readDetails: async () => ({ members: (await endpointCertificates).map(signalsOf) }),
 	});
 	return {
 		...(0,metrics/* withMetrics */.m)(run, collector, { sources: (0,metrics_sources/* metricsFromEndpoints */.GU)(run) }),
-		timeReads: (0,read_latency/* readTimerAtEndpoints */.Dg)(run),
+		measureLatency: (0,read_latency/* latencyMeterAtEndpoints */.hL)(run),
 	};
 };
 
@@ -36564,11 +36706,11 @@ const reconnectingCollector = (run, first) => {
 	let collector = (0,host_collector/* hostCollector */.k)(run, sites);
 	let [locatedCount, isClosed] = [0, false];
 	const sessionOf = ({ name }) => [...logins.sessions, ...lateSessions].find(({ member }) => member === name);
-	const connect = async (member, { name, health, askedBy }) => {
+	const connect = async (member, { name, health, fallbackEtcdctlIndex }) => {
 		const site = sites.find((one) => one.member === name);
 		if (site) {
 			// Only a failed command distinguishes a lost connection from a host that merely cannot query etcd.
-			if ((0,as_member/* canQuery */.Nt)(site) && (!health.ok || askedBy !== undefined))
+			if ((0,as_member/* canQuery */.Nt)(site) && (!health.ok || fallbackEtcdctlIndex !== undefined))
 				await (0,service/* readServiceState */.zl)(site).catch(() => site.reconnect?.());
 		}
 		else if (sessionOf(member) === undefined) {
@@ -36616,10 +36758,10 @@ const reconnectingCollector = (run, first) => {
 			await includeLateHosts();
 			return collector.probe();
 		},
-		details: (probeResult) => collector.details(probeResult),
-		timeReads: (...args) => collector.timeReads(...args),
+		readDetails: (probeResult) => collector.readDetails(probeResult),
+		measureLatency: (...args) => collector.measureLatency(...args),
 		isStopped: () => (0,stopped/* isClusterStopped */.A)(run, sites),
-		inspection: () => collector.inspection(),
+		latestInspection: () => collector.latestInspection(),
 		sites: () => sites,
 		close: () => {
 			isClosed = true;
@@ -36725,12 +36867,12 @@ const metricsPortCollector = (run, hosts, metricsUrl) => {
 				const answers = await (0,self_report/* querySelfReport */.TQ)(sources[index].ask, api_etcdctl/* COMMAND_TIMEOUT_MS */.Pg);
 				return { name, endpoint: `${metricsUrl} on ${address}`, ...answers };
 			}));
-			return { ports };
+			return { metricsAnswers: ports };
 		},
 		isRejected: () => hosts.some((host) => host.isRejected()) ||
 			ports?.some(({ report }) => !report.ok && report.reason === metrics_port/* NO_FORWARDING */.WM) === true,
-		timeReads: (0,read_latency/* readTimerOverSsh */.Ch)(run.inputs.desired, routes),
-		details: () => Promise.resolve({ members: members.map(() => (0,running_members/* withoutHostSignals */.W)('this needs root')) }),
+		measureLatency: (0,read_latency/* latencyMeterOverSsh */.yR)(run.inputs.desired, routes),
+		readDetails: () => Promise.resolve({ members: members.map(() => (0,running_members/* withoutHostReadings */.e)('this needs root')) }),
 	};
 	return {
 		...(0,metrics/* withMetrics */.m)(run, collector, { sources }),
@@ -36771,7 +36913,7 @@ const healthWithoutRoot = async (run, logins) => {
 		run.ci.info(`${member}: ${whyNotRoot?.facts.what}, so only its metrics port is queried`);
 	const hosts = desired.members.map((member) => hostRoute(member, logins));
 	const collector = metricsPortCollector(run, hosts, metricsUrl);
-	run.progress.readings = { from: 'metrics', members: [] };
+	run.progress.statusDetails = { from: 'metrics', members: [] };
 	try {
 		await (0,check/* requireHealthy */.FE)(run, collector);
 	}
@@ -36867,19 +37009,19 @@ const rewordForMetricsCheck = (failure, verdict, { metricsUrl, refusals }) => {
 
 
 const healthFromRunner = (run) => (0,runner_tools/* withRunnerTools */.c)(run, async (tools) => {
-	const { etcdctl, served } = tools;
+	const { etcdctl, endpointCertificates } = tools;
 	await (0,check/* requireHealthy */.FE)(run, endpointCollector(run, tools)).finally(async () => {
-		const members = (await served).map((pems, index) => ({
+		const members = (await endpointCertificates).map((pems, index) => ({
 			of: run.inputs.desired.endpoints[index],
 			certificateDaysLeft: (0,certificate_expiry/* certificateDaysLeft */.oe)([pems], run.startedAt),
 		}));
-		run.progress.readings = { from: 'endpoints', members };
+		run.progress.statusDetails = { from: 'endpoints', members };
 	});
 	await (0,commit_latency/* probeCommitsFromRunner */.N)(run, etcdctl);
-	await issueCheckedCertificates(run, [], await clientAccessFromRunner(run, tools));
+	await issueCheckedCertificates(run, [], await readAuthFromRunner(run, tools));
 });
 const health = (run) => checkHealth(run).catch((error) => {
-	throw (0,repair_login/* withRepairLogin */.h)(error, run.progress.readings?.from);
+	throw (0,repair_login/* withRootLoginAdvice */.I)(error, run.progress.statusDetails?.from);
 });
 const checkHealth = async (run) => {
 	if (run.inputs.desired.endpoints.length > 0)
@@ -36900,13 +37042,13 @@ const healthFromHosts = async (run, connection) => {
 const checkWithRoot = async (run, collector) => {
 	const sites = collector.sites();
 	const lists = (0,snapshots/* startSnapshotLists */.Al)(run, sites);
-	const clientAccess = startClientAccess(run, sites);
+	const clientAccess = startReadingAuth(run, sites);
 	await withLostQuorumAdvice(run, sites, () => (0,check/* requireHealthy */.FE)(run, collector).finally(async () => {
-		const { certificates, readings: members } = await collector.inspection();
+		const { certificates, statusDetails: members } = await collector.latestInspection();
 		(0,expiry/* recordCertificateExpiry */.K2)(run, certificates);
-		run.progress.readings = { from: 'hosts', members, snapshots: await (0,snapshots/* findNewestSnapshot */.qS)(run, lists) };
+		run.progress.statusDetails = { from: 'hosts', members, snapshots: await (0,snapshots/* findNewestSnapshot */.qS)(run, lists) };
 	}));
-	await (0,commit_latency/* probeCommits */.t)(run, collector.sites(), (await collector.inspection()).requestMs);
+	await (0,commit_latency/* probeCommits */.t)(run, collector.sites(), (await collector.latestInspection()).requestMs);
 	await (0,snapshots/* checkSnapshotAge */.KD)(run, lists);
 	await issueCheckedCertificates(run, sites, await clientAccess());
 };
@@ -37044,25 +37186,25 @@ const findUnfinishedRestore = async (sessions) => {
 
 const NO_RESULTS = { changed: false, commitLatencies: [] };
 const withoutRoutineLines = (ci) => ci.debugging ? ci : { ...ci, info: () => undefined, group: (_, work) => work() };
-const newRun = ({ ci: log, inputs, environment, startedAt, signal, abort, keepSecret, }) => {
+const newRun = ({ ci: log, inputs, environment, startedAt, signal, abort, maskSecret, }) => {
 	// `status` prints only its table.
 	const ci = inputs.desired.operation === 'status' ? withoutRoutineLines(log) : log;
 	const phases = new _time_live_js__WEBPACK_IMPORTED_MODULE_4__/* .Phases */ .Vw();
-	const progress = { ...NO_RESULTS, at: 'before its first part' };
+	const progress = { ...NO_RESULTS, position: 'before its first part' };
 	const live = (0,_time_live_js__WEBPACK_IMPORTED_MODULE_4__/* .makeActivityReporter */ .zm)((text, ms) => ci.progress(`${text} (${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(ms)} so far)`, ms));
 	const setPosition = (at) => {
-		progress.at = at;
-		ci.state(_ci_port_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE */ .c4.at, at);
+		progress.position = at;
+		ci.saveState(_ci_port_js__WEBPACK_IMPORTED_MODULE_0__/* .POST_STEP_STATE */ .AX.position, at);
 	};
 	return {
 		ci,
 		inputs,
-		given: inputs.desired,
+		inputDesired: inputs.desired,
 		environment,
 		phases,
-		live,
+		activity: live,
 		startedAt,
-		keepSecret,
+		maskSecret,
 		signal,
 		abort,
 		progress,
@@ -37174,7 +37316,7 @@ const runLocalEtcdctl = async (argv, timeoutMs, login) => {
 	const program = argv[0] ?? '';
 	// @actions/exec cannot kill a process that hangs, so coreutils' timeout does.
 	const limit = ['-k', String(KILL_AFTER_S), String(Math.ceil(timeoutMs / 1000))];
-	const args = login ? (0,access/* withTimeToLogIn */.s)(argv) : argv;
+	const args = login ? (0,access/* withLoginDialTimeout */.n)(argv) : argv;
 	const startedAt = Date.now();
 	const { exitCode, stdout, stderr } = await getExecOutput('timeout', [...limit, ...args], {
 		silent: true,
@@ -37353,7 +37495,7 @@ const withRunnerTools = async (run, work) => {
 	const { desired, secrets } = run.inputs;
 	const binary = await findTool(run, 'etcdctl');
 	await (0,promises_.mkdir)(run.environment.tempDir, { recursive: true });
-	const tempDir = await (0,promises_.mkdtemp)((0,external_node_path_.join)(run.environment.tempDir, clean_up/* PUBLIC_DIR_PREFIX */.ZU));
+	const tempDir = await (0,promises_.mkdtemp)((0,external_node_path_.join)(run.environment.tempDir, clean_up/* CERTIFICATE_DIR_PREFIX */.F0));
 	try {
 		const caFile = (0,external_node_path_.join)(tempDir, 'ca.pem');
 		const certFile = (0,external_node_path_.join)(tempDir, 'client.pem');
@@ -37372,7 +37514,14 @@ const withRunnerTools = async (run, work) => {
 			const files = { ca: caFile, certificate: secrets.clientCert && certFile, key: keyFile };
 			const etcdctlAs = (login) => ([, ...args], timeoutMs) => runLocalEtcdctl((0,as_member/* withClientFiles */.rv)([binary, ...args], files), timeoutMs, login);
 			const attach = (args) => attachLocalEtcdctl((0,as_member/* withClientFiles */.rv)([binary, ...args], files), user, run.signal);
-			return work({ etcdctl: etcdctlAs(user), etcdctlAs, attach, clients, tempDir, served });
+			return work({
+				etcdctl: etcdctlAs(user),
+				etcdctlAs,
+				attach,
+				clients,
+				tempDir,
+				endpointCertificates: served,
+			});
 		}).finally(async () => (0,expiry/* recordCertificateExpiry */.K2)(run, await served));
 	}
 	finally {
@@ -37380,7 +37529,7 @@ const withRunnerTools = async (run, work) => {
 	}
 };
 const findSnapshotReader = async (run) => {
-	const binary = await findTool(run, (0,data/* snapshotTool */.xz)(run.inputs.desired.release.version || release/* RECOMMENDED */.Q$));
+	const binary = await findTool(run, (0,data/* snapshotTool */.xz)(run.inputs.desired.release.version || release/* RECOMMENDED_VERSION */.zG));
 	return ([, ...args], timeoutMs) => runLocalEtcdctl([binary, ...args], timeoutMs);
 };
 const findTool = (run, tool) => run.group(`Find ${tool}`, async () => {
@@ -37393,7 +37542,7 @@ const findTool = (run, tool) => run.group(`Find ${tool}`, async () => {
 		return found;
 	}
 	// The binaries of any supported release work with any member.
-	const version = run.inputs.desired.release.version || release/* RECOMMENDED */.Q$;
+	const version = run.inputs.desired.release.version || release/* RECOMMENDED_VERSION */.zG;
 	const why = found === undefined ? `no ${tool} on PATH` : `${found} cannot be used (${unusable})`;
 	run.ci.info(`${why}: using the one from etcd ${version}`);
 	const arch = (0,release/* archOfMachine */.J4)(MACHINES[process.arch] ?? process.arch, 'this machine');
@@ -37418,7 +37567,7 @@ const MACHINES = {
 __webpack_require__.d(__webpack_exports__, {
   uA: function() { return /* binding */ withLocatedMembers; },
   X6: function() { return /* binding */ withLocks; },
-  kB: function() { return /* binding */ withReachable; },
+  ZV: function() { return /* binding */ withReachableHosts; },
   sH: function() { return /* binding */ withSessions; }
 });
 
@@ -37541,7 +37690,7 @@ const withMoreAdvice = (failure, advice) => failure instanceof src_failure/* Fai
 		nextRun: failure.facts.nextRun,
 	})
 	: failure;
-const withReachable = async (run, work, withoutRoot) => {
+const withReachableHosts = async (run, work, withoutRoot) => {
 	const { members, operation } = run.inputs.desired;
 	let failures = new Map();
 	const sessions = await connectToHosts(run, async (options) => {
@@ -37549,7 +37698,7 @@ const withReachable = async (run, work, withoutRoot) => {
 		const opened = await (0,first_connection/* untilAnyHostAnswers */.Ex)(run, open);
 		const missing = members.filter(({ name }) => !opened.sessions.some(({ member }) => member === name));
 		failures = new Map(missing.map(({ name }, index) => [name, opened.failures[index]]));
-		run.progress.refusingHosts = [
+		run.progress.hostsDenyingLogin = [
 			...opened.sessions.flatMap((session) => (isRootSession(session) ? [] : session.member)),
 			...[...failures].flatMap(([name, failure]) => ((0,connect_failure/* isKeyRejected */.IG)(failure) ? name : [])),
 		];
@@ -37615,7 +37764,7 @@ const useAndClose = async (run, opened, work) => {
 		return await work(sessions.map((session) => (0,wrappers/* withCancellation */.a)(session, run.signal)), sessions);
 	}
 	finally {
-		run.live.set('closing the connections');
+		run.activity.set('closing the connections');
 		const closing = (0,first_connection/* closeSessions */.MK)(sessions);
 		// Reporting need not wait for connections to close. Only the user's proxy command must end before the
 		// run.
@@ -37671,7 +37820,7 @@ const newRunLock = (run, wanted) => {
 		run: run.environment.runUrl || 'a run from a command line',
 		actor: run.environment.actor,
 		since: run.startedAt.toISOString(),
-		operation: run.given.operation,
+		operation: run.inputDesired.operation,
 	};
 	let held;
 	let abortsIfLost = false;
@@ -37698,7 +37847,7 @@ const newRunLock = (run, wanted) => {
 	};
 };
 class LockLost extends src_failure/* Failure */.HR {
-	isOwnDecision = true;
+	isSelfAbort = true;
 }
 const lostLockFailure = ({ session: { member, target }, serviceName }) => new LockLost({
 	what: `the lock of ${serviceName} was lost`,
@@ -37727,7 +37876,7 @@ const withLocatedMembers = (initialRun, work, withoutRoot) => {
 	});
 	return hosts === 'all'
 		? withSessions(initialRun, workOrExplain)
-		: withReachable(initialRun, workOrExplain, withoutRoot);
+		: withReachableHosts(initialRun, workOrExplain, withoutRoot);
 };
 
 
@@ -37739,8 +37888,8 @@ const withLocatedMembers = (initialRun, work, withoutRoot) => {
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
-  Ms: function() { return /* binding */ OWN_PARTIAL_PREFIX; },
   Zj: function() { return /* binding */ PARTIAL_PREFIX; },
+  Ne: function() { return /* binding */ PROCESS_PARTIAL_PREFIX; },
   CT: function() { return /* binding */ obtainArchive; },
   UB: function() { return /* binding */ withPartialFile; }
 });
@@ -38096,7 +38245,7 @@ const findCached = async (cacheDir, sha256, fileName, signal) => {
 	return undefined;
 };
 const PARTIAL_PREFIX = '.partial-';
-const OWN_PARTIAL_PREFIX = `${PARTIAL_PREFIX}${(0,external_node_crypto_.randomUUID)()}-`;
+const PROCESS_PARTIAL_PREFIX = `${PARTIAL_PREFIX}${(0,external_node_crypto_.randomUUID)()}-`;
 const removeUnfinishedCacheFiles = async (cacheDir, prefix) => {
 	// An empty or shorter prefix would match the files of other processes.
 	if (!/^\.partial-[0-9a-f-]{36}-$/.test(prefix))
@@ -38108,7 +38257,7 @@ const removeUnfinishedCacheFiles = async (cacheDir, prefix) => {
 };
 const withPartialFile = async (cacheDir, work) => {
 	await makeCacheDirectory(cacheDir);
-	const path = (0,external_node_path_.join)(cacheDir, `${OWN_PARTIAL_PREFIX}${(0,external_node_crypto_.randomUUID)()}`);
+	const path = (0,external_node_path_.join)(cacheDir, `${PROCESS_PARTIAL_PREFIX}${(0,external_node_crypto_.randomUUID)()}`);
 	try {
 		return await work(path, async (sha256, fileName, inside = '') => {
 			const directory = archiveDirectory(cacheDir, sha256);
@@ -38219,7 +38368,7 @@ const obtainFromMirror = async (options) => {
 	});
 };
 const knownDigest = ({ version, archiveSha256 }, arch) => {
-	const given = (0,releases_release/* givenDigest */.q7)(archiveSha256, version, arch);
+	const given = (0,releases_release/* digestFromInput */.f_)(archiveSha256, version, arch);
 	if (given !== undefined)
 		return { sha256: given, source: 'archive-sha256' };
 	const pinned = (0,releases_release/* pinnedDigest */.tN)(version, arch);
@@ -39298,7 +39447,7 @@ const connectProblems = (error) => (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/*
 const isLoginKeyMissing = (error) => connectProblems(error).some((problem) => problem.kind === 'login' &&
 	problem.attempt.source !== 'agent' &&
 	problem.attempt.keys.length === 0 &&
-	problem.attempt.offered.includes('publickey'));
+	problem.attempt.serverAuthMethods.includes('publickey'));
 
 
 /***/ }),
@@ -39476,10 +39625,10 @@ const ignoreLateWrites = (stream) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Pl: function() { return /* binding */ frameReader; },
 /* harmony export */   WJ: function() { return /* binding */ streamReader; },
-/* harmony export */   WU: function() { return /* binding */ MAX_NOISE; },
+/* harmony export */   YL: function() { return /* binding */ MAX_NOISE_BYTES; },
+/* harmony export */   b4: function() { return /* binding */ STORED_NOISE_BYTES; },
 /* harmony export */   e0: function() { return /* binding */ newMark; },
 /* harmony export */   fY: function() { return /* binding */ STATUS_BYTES; },
-/* harmony export */   kh: function() { return /* binding */ KEPT_NOISE; },
 /* harmony export */   uT: function() { return /* binding */ countedReader; }
 /* harmony export */ });
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
@@ -39489,8 +39638,8 @@ const newMark = () => {
 	const text = (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.randomBytes)(16).toString('hex');
 	return { text, halves: [text.slice(0, 16), text.slice(16)] };
 };
-const KEPT_NOISE = 4096;
-const MAX_NOISE = 16 * 1024 * 1024;
+const STORED_NOISE_BYTES = 4096;
+const MAX_NOISE_BYTES = 16 * 1024 * 1024;
 const HEAD = /^ (\d{1,12}) $/;
 const MAX_HEAD_LENGTH = 14;
 const frameReader = (mark, maxBytes, onFrame) => {
@@ -39503,9 +39652,9 @@ const frameReader = (mark, maxBytes, onFrame) => {
 	let noiseBytes = 0;
 	const keepAsNoise = (foreign) => {
 		noiseBytes += foreign.length;
-		if (noise.length < KEPT_NOISE)
-			noise = Buffer.concat([noise, foreign.subarray(0, KEPT_NOISE - noise.length)]);
-		if (noiseBytes > MAX_NOISE && state === 'before')
+		if (noise.length < STORED_NOISE_BYTES)
+			noise = Buffer.concat([noise, foreign.subarray(0, STORED_NOISE_BYTES - noise.length)]);
+		if (noiseBytes > MAX_NOISE_BYTES && state === 'before')
 			state = 'too-much';
 	};
 	const keepOnly = (rest) => {
@@ -39567,7 +39716,7 @@ const frameReader = (mark, maxBytes, onFrame) => {
 		},
 		state: () => state,
 		noise: () => Buffer.concat([noise, state === 'before' ? Buffer.concat(chunks) : Buffer.alloc(0)])
-			.subarray(0, KEPT_NOISE)
+			.subarray(0, STORED_NOISE_BYTES)
 			.toString('utf8'),
 	};
 };
@@ -39589,12 +39738,12 @@ const streamReader = (mark, onText, onStatus) => {
 	const findHead = () => {
 		const start = pending.indexOf(head);
 		const foreign = pending.subarray(0, start < 0 ? Math.max(0, pending.length - head.length + 1) : start);
-		noise = (noise + foreign.toString('utf8', 0, KEPT_NOISE)).slice(0, KEPT_NOISE);
+		noise = (noise + foreign.toString('utf8', 0, STORED_NOISE_BYTES)).slice(0, STORED_NOISE_BYTES);
 		noiseBytes += foreign.length;
 		pending = pending.subarray(foreign.length + (start < 0 ? 0 : head.length));
 		if (start >= 0)
 			state = 'within';
-		else if (noiseBytes > MAX_NOISE)
+		else if (noiseBytes > MAX_NOISE_BYTES)
 			state = 'too-much';
 	};
 	const passText = () => {
@@ -39624,7 +39773,7 @@ const streamReader = (mark, onText, onStatus) => {
 				passText();
 		},
 		state: () => state,
-		noise: () => (state === 'before' ? (noise + pending.toString('utf8')).slice(0, KEPT_NOISE) : noise),
+		noise: () => state === 'before' ? (noise + pending.toString('utf8')).slice(0, STORED_NOISE_BYTES) : noise,
 	};
 };
 const countedReader = (mark, maxBytes, onFrame) => {
@@ -40002,7 +40151,7 @@ const certificateAdvice = ({ principals, authority }, user) => {
 };
 const MAX_BANNER_LENGTH = 4096;
 const createLoginRecorder = (user, credentials, client) => {
-	const { key, certificate, agentSocket, hostIdentities } = credentials;
+	const { key, certificate, agentSocket, loginKeys } = credentials;
 	let certificates = [];
 	let serverMethods = [];
 	let allowsPublicKey = false;
@@ -40023,8 +40172,8 @@ const createLoginRecorder = (user, credentials, client) => {
 		methods.push({ type: 'publickey', username: user, key: key.key });
 	else if (agentSocket)
 		methods.push({ type: 'agent', username: user, agent: agentSocket });
-	if (hostIdentities) {
-		const agent = (0,_agent_js__WEBPACK_IMPORTED_MODULE_1__/* .identityAgent */ .aC)(() => Promise.resolve(hostIdentities.identities), client);
+	if (loginKeys) {
+		const agent = (0,_agent_js__WEBPACK_IMPORTED_MODULE_1__/* .identityAgent */ .aC)(() => Promise.resolve(loginKeys.identities), client);
 		methods.push({ type: 'agent', username: user, agent });
 	}
 	const handler = (methodsLeft, partialSuccess) => {
@@ -40055,15 +40204,15 @@ const createLoginRecorder = (user, credentials, client) => {
 		attempt: async () => ({
 			user,
 			partial: isPartialSuccess,
-			offered: serverMethods,
+			serverAuthMethods: serverMethods,
 			source: key ? 'key' : agentSocket ? 'agent' : 'nothing',
 			keys: key ? [typeAndFingerprint(key)] : agentSocket ? await agentKeys(agentSocket) : [],
 			certificates,
 			certificateWithoutKey: certificates.length === 0 ? certificate : undefined,
-			...(hostIdentities && {
+			...(loginKeys && {
 				source: 'keyring',
-				keys: hostIdentities.identities.map(({ publicKey }) => (0,_wire_js__WEBPACK_IMPORTED_MODULE_3__/* .keyIdOf */ .yg)(publicKey)),
-				keySummary: hostIdentities.keySummary,
+				keys: loginKeys.identities.map(({ publicKey }) => (0,_wire_js__WEBPACK_IMPORTED_MODULE_3__/* .keyIdOf */ .yg)(publicKey)),
+				keySummary: loginKeys.keySummary,
 			}),
 		}),
 	};
@@ -40085,13 +40234,13 @@ const keyIdsOfIdentity = (identity) => {
 };
 const MAX_LISTED_KEYS = 4;
 const explainLogin = (attempt, ending, banner) => {
-	const { user, offered, source, keys, partial } = attempt;
+	const { user, serverAuthMethods, source, keys, partial } = attempt;
 	const keyList = formatKeys(keys);
-	const acceptedMethods = offered.length > 0 ? `the server accepts ${offered.join(', ')}` : '';
+	const acceptedMethods = serverAuthMethods.length > 0 ? `the server accepts ${serverAuthMethods.join(', ')}` : '';
 	const quotedBanner = banner === '' ? '' : `the host printed: ${banner}`;
 	const refusal = (tried, ...more) => [`login as ${user} was refused: ${tried}`, ...more, quotedBanner].filter((part) => part !== '').join('; ');
 	if (partial) {
-		const rest = offered.length > 0 ? offered.join(' or ') : 'more';
+		const rest = serverAuthMethods.length > 0 ? serverAuthMethods.join(' or ') : 'more';
 		return {
 			why: refusal(`the server accepted the key (${keyList}), and the server also requires ${rest}`),
 			next: `let ${user} log in with only a key ("AuthenticationMethods publickey" below "Match User ${user}" in its sshd_config), ` +
@@ -40104,7 +40253,7 @@ const explainLogin = (attempt, ending, banner) => {
 			next: 'set ssh-private-key to the one key for these hosts (the agent is then not used), or keep only that key in the agent',
 		};
 	}
-	if (banner !== '' && offered.length === 0) {
+	if (banner !== '' && serverAuthMethods.length === 0) {
 		return {
 			why: refusal('the server offered no authentication method'),
 			next: `allow this machine to log in as ${user} in the server's access policy (docs/ssh.md#log-in-without-a-key)`,
@@ -40114,7 +40263,7 @@ const explainLogin = (attempt, ending, banner) => {
 	if (banner !== '' && ending === 'closed') {
 		return { why: refusal('the account may not log in now'), next: accountAdvice(banner, user) };
 	}
-	if (source === 'keyring' && (offered.length === 0 || offered.includes('publickey'))) {
+	if (source === 'keyring' && (serverAuthMethods.length === 0 || serverAuthMethods.includes('publickey'))) {
 		const tooMany = ending === 'too-many' ? 'the server closed the connection after too many wrong keys' : '';
 		return {
 			why: refusal(attempt.keySummary ?? '', tooMany),
@@ -40139,7 +40288,7 @@ const explainLogin = (attempt, ending, banner) => {
 		: '';
 	const otherType = isTypeSuspect ? `use an ECDSA key (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `ssh-keygen -t ecdsa`}) if so; otherwise ` : '';
 	const certificateHint = explainCertificateLogin(attempt);
-	if (certificateHint && (offered.length === 0 || offered.includes('publickey'))) {
+	if (certificateHint && (serverAuthMethods.length === 0 || serverAuthMethods.includes('publickey'))) {
 		const plainKeyClause = keys.length > 0 ? `nor was the key without it (${keyList})` : '';
 		return {
 			why: refusal(certificateHint.tried, plainKeyClause, acceptedMethods, suspicion),
@@ -40152,7 +40301,7 @@ const explainLogin = (attempt, ending, banner) => {
 			next: 'add the key to the agent with ssh-add, or set ssh-private-key',
 		};
 	}
-	if (offered.length > 0 && !offered.includes('publickey')) {
+	if (serverAuthMethods.length > 0 && !serverAuthMethods.includes('publickey')) {
 		return {
 			why: refusal(`the server does not accept public keys (tried ${keyList})`, acceptedMethods),
 			next: 'set "PubkeyAuthentication yes" in the sshd_config of that host',
@@ -40452,7 +40601,7 @@ const commandStarter = (client, lost) => {
 	const startIn = async (channel, line, input) => {
 		try {
 			return await new Promise((resolve, reject) => {
-				execOnChannel(client, channel, line, (error) => error ? reject(error) : resolve({ ...recordExit(channel), hasInput }));
+				execOnChannel(client, channel, line, (error) => error ? reject(error) : resolve({ ...recordExit(channel), wasInputSent: hasInput }));
 				const hasInput = input !== undefined && sendInputAhead(client, channel, input);
 			});
 		}
@@ -40591,7 +40740,7 @@ const connect = async (request) => {
 		}
 	}
 	try {
-		return await connectOnce(hostIdentities ? { ...request, credentials: { hostIdentities } } : request, deadline);
+		return await connectOnce(hostIdentities ? { ...request, credentials: { loginKeys: hostIdentities } } : request, deadline);
 	}
 	catch (error) {
 		if (!(error instanceof keyring/* KeyLocked */.S))
@@ -40956,7 +41105,7 @@ const sendCommandLine = async (context, command, kind, sudo) => {
 	}
 };
 const isRefusedCommand = (error) => error instanceof Error && error.message === REFUSED_COMMAND;
-const trackExecution = (context, { label, stdin }, mark, { channel, socket, exitStatus, onLost, hasInput = false }, releaseSlot) => {
+const trackExecution = (context, { label, stdin }, mark, { channel, socket, exitStatus, onLost, wasInputSent = false }, releaseSlot) => {
 	const abandon = () => {
 		// A channel is closed only once all of it has been read.
 		channel.removeAllListeners('data').resume();
@@ -40989,10 +41138,10 @@ const trackExecution = (context, { label, stdin }, mark, { channel, socket, exit
 		channel.on('data', onStdout);
 		channel.stderr.on('data', onStderr);
 	};
-	return { channel, socket, mark, hasInput, ended, read, abandon };
+	return { channel, socket, mark, wasInputSent, ended, read, abandon };
 };
-const sendInput = ({ channel, socket, hasInput }, stdin, keepOpen) => {
-	if (hasInput)
+const sendInput = ({ channel, socket, wasInputSent }, stdin, keepOpen) => {
+	if (wasInputSent)
 		return;
 	const end = () => {
 		if (!keepOpen)
@@ -41780,7 +41929,7 @@ const authenticateToSudo = async (execution, login, where) => {
 				channel.write('\n');
 				return finish();
 			}
-			messages = text.split(prompt).at(-1).slice(-_frame_js__WEBPACK_IMPORTED_MODULE_1__/* .KEPT_NOISE */ .kh);
+			messages = text.split(prompt).at(-1).slice(-_frame_js__WEBPACK_IMPORTED_MODULE_1__/* .STORED_NOISE_BYTES */ .b4);
 			if (!text.includes(prompt))
 				return;
 			login.account ??= ACCOUNT.exec(text.slice(0, text.indexOf(prompt)))?.[1];
@@ -41794,7 +41943,7 @@ const authenticateToSudo = async (execution, login, where) => {
 		channel.on('data', (chunk) => {
 			stdout.push(chunk);
 			bytes += chunk.length;
-			if (bytes > _frame_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_NOISE */ .WU)
+			if (bytes > _frame_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_NOISE_BYTES */ .YL)
 				giveUp('the login printed too much output before sudo started the command');
 		});
 		const timeoutMessage = `sudo did not start the command within ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_0__/* .formatDuration */ .a3)(AUTH_TIMEOUT_MS)}`;
@@ -42353,8 +42502,8 @@ const untilAborted = (work, signal) => new Promise((resolve, reject) => {
 		signal.addEventListener('abort', abort, { once: true });
 	work.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
 });
-const mustHurry = ({ aborted, reason }) => aborted && reason?.isPatient !== true;
-const describeAbort = ({ reason }) => reason?.isOwnDecision ? 'the run stopped' : 'the run was cancelled';
+const mustHurry = ({ aborted, reason }) => aborted && reason?.hasNoDeadline !== true;
+const describeAbort = ({ reason }) => reason?.isSelfAbort ? 'the run stopped' : 'the run was cancelled';
 const waitAtMost = async (work, ms) => {
 	let timer;
 	const late = new Promise((resolve) => (timer = setTimeout(resolve, ms)));
@@ -42561,7 +42710,7 @@ const wrapperFor = async (stream, env) => {
 		const { columns } = stream;
 		if (!columns)
 			return text;
-		const lines = (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .visible */ .RK)(text)
+		const lines = (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .escapeInvisible */ .ts)(text)
 			.split('\n')
 			.flatMap((line) => wrapLine(line, columns, wrapAnsi));
 		// Wrapping can move a host's `::` to the start of a line, where it would be a workflow command.
@@ -42611,4 +42760,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c87458a42754f1a2aff27fcae9febaa282f9a89efcf3b8c218dc98802cf55e8a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f28fb04dded668f0a02f2565592710bb1fa2932fe3b58dbfe07839244ed803fe') throw new Error('etcd-deploy was updated during this run; run it again');

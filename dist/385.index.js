@@ -297,7 +297,7 @@ const environmentLines = ({ environment, server }, { id }) => {
 		: [`environment: { name: ${name}, deployment: false }`];
 };
 const renderJob = (settings, clusterInputs, spec) => {
-	const { cluster, runsOn, uses } = settings;
+	const { cluster, runsOn, actionRef } = settings;
 	const { id, minutes, lines = [], permissions = [], checkout = [], before = [], after = [] } = spec;
 	const secrets = secretInputs(clusterInputs, id === 'deploy' ? 'changes' : 'read-only').filter((name) => name !== 'user-passwords' || id === 'plan' || id === 'deploy');
 	const inputs = {
@@ -320,7 +320,7 @@ const renderJob = (settings, clusterInputs, spec) => {
 		'- id: etcd',
 		...indented([
 			...(spec.condition ? [`if: ${spec.condition}`] : []),
-			`uses: ${uses}${howToPin(uses)}`,
+			`uses: ${actionRef}${howToPin(actionRef)}`,
 			'with:',
 			...indented([inputLines]),
 		]),
@@ -607,7 +607,7 @@ const inheritedInputs = (path, name, env) => {
 	});
 	if (source.problems.length > 0)
 		throw (0,table/* inputFailure */.vQ)(source.problems);
-	return Object.fromEntries(clusters_file/* FILE_KEYS */.AH.filter((key) => key in source.origins).map((key) => [key, source.read(key)]));
+	return Object.fromEntries(clusters_file/* FILE_KEYS */.AH.filter((key) => key in source.clusterFileLines).map((key) => [key, source.read(key)]));
 };
 const PUBLIC_FILES = {
 	'ssh-known-hosts': 'known_hosts',
@@ -618,19 +618,19 @@ const splitUses = (uses) => {
 	const [, server, repository, ref] = /^(\w+:\/\/[^/]+\/)?([^/@]+\/[^/@]+)(?:\/[^@]*)?@(.+)$/.exec(uses) ?? [];
 	return { server, repository, ref };
 };
-const schemaUrl = ({ uses, root, configPath }) => {
+const schemaUrl = ({ actionRef, root, configPath }) => {
 	const schema = 'docs/clusters.schema.json';
-	if (uses.startsWith('./'))
-		return (0,external_node_path_.relative)((0,external_node_path_.dirname)(configPath), (0,external_node_path_.join)(root, uses, schema));
-	const { server, repository, ref } = splitUses(uses);
+	if (actionRef.startsWith('./'))
+		return (0,external_node_path_.relative)((0,external_node_path_.dirname)(configPath), (0,external_node_path_.join)(root, actionRef, schema));
+	const { server, repository, ref } = splitUses(actionRef);
 	return server
 		? `${server}${repository}/raw/${ref}/${schema}`
 		: `https://raw.githubusercontent.com/${repository}/${ref}/${schema}`;
 };
-const manualPageUrl = ({ uses }, page) => {
-	if (uses.startsWith('./'))
-		return (0,external_node_path_.join)(uses, 'docs', page);
-	const { server, repository, ref } = splitUses(uses);
+const manualPageUrl = ({ actionRef }, page) => {
+	if (actionRef.startsWith('./'))
+		return (0,external_node_path_.join)(actionRef, 'docs', page);
+	const { server, repository, ref } = splitUses(actionRef);
 	return server
 		? `${server}${repository}/src/${ref}/docs/${page}`
 		: `https://github.com/${repository}/blob/${ref}/docs/${page}`;
@@ -789,7 +789,7 @@ const askJobSettings = async ({ flags }, { cluster, root, remotes, others }, dia
 	const environment = await askFor('environment', 'GitHub environment for the secrets', /^\w[\w.-]*$/, 'one word of letters, digits, dots and dashes');
 	if (server === 'gitea' && ci !== 'none')
 		checkSecretPrefix(secretPrefix(environment), others);
-	return { ci, server, uses, runsOn, environment };
+	return { ci, server, actionRef: uses, runsOn, environment };
 };
 const checkSecretPrefix = (prefix, others) => {
 	const next = 'choose another prefix for their names (--environment)';
@@ -851,7 +851,7 @@ const askWave = async ({ flags }, others, dialog) => {
 
 
 const parseInputs = (texts, env) => (0,read/* readInputs */.Ko)((name) => (texts[name] ?? table/* DEFAULTS */.zY.get(name) ?? '').trim(), env, new Date(), {
-	secrets: table/* GENERIC_WORDING */.h8,
+	wording: table/* GENERIC_WORDING */.h8,
 	// `init` finds its own SSH keys, so a passphrase or a certificate needs no `ssh-private-key`.
 	keyring: () => undefined,
 });
@@ -907,7 +907,7 @@ const readInitRequest = async (commandLine, environment) => {
 	if (routeInputs.length > 0)
 		dialog.print(`${routeInputs.join(' and ')}: as in ~/.ssh/config.`);
 	const given = { ...withAnswers, ...login?.texts };
-	(0,secrets/* secretTexts */.V)((name) => given[name] ?? '').forEach(environment.keepSecret);
+	(0,secrets/* secretTexts */.V)((name) => given[name] ?? '').forEach(environment.maskSecret);
 	const [firstMember] = parseForSurvey(withInheritedLogin(given, inherited), env).desired.members;
 	const flagFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) => value.startsWith('@') && more.length === 0
 		? [[name, (0,external_node_path_.resolve)(cwd, (0,tilde/* expandTilde */.X)(value.slice(1), env))]]
@@ -918,9 +918,9 @@ const readInitRequest = async (commandLine, environment) => {
 	const remotes = await readRemotes(location.root, dialog.print);
 	const jobs = await askJobSettings(commandLine, { ...location, remotes, others: otherClusters }, dialog);
 	return {
-		given,
+		givenInputs: given,
 		login,
-		inputFiles: Object.fromEntries(inputFiles.filter(([, path]) => (0,init_files/* isPlainFile */.Dn)(path))),
+		inputFilePaths: Object.fromEntries(inputFiles.filter(([, path]) => (0,init_files/* isPlainFile */.Dn)(path))),
 		...location,
 		home: (0,tilde/* expandTilde */.X)('~', env),
 		branches: remotes.branches,
@@ -968,7 +968,7 @@ const askCluster = async ({ flags }, given, environment) => {
 	const inherited = inheritedInputs(configPath, cluster, environment.env);
 	return { cluster, inherited, cwd, root, configPath };
 };
-const readGivenInputs = (commandLine, { env, dialog, keepSecret }) => {
+const readGivenInputs = (commandLine, { env, dialog, maskSecret }) => {
 	const flags = new Map([...commandLine.flags].filter(([name]) => !Object.hasOwn(command_line_arguments/* INIT_FLAGS */.jQ, name)));
 	const source = (0,inputs_source/* collectInputTexts */.DD)({
 		env,
@@ -976,7 +976,7 @@ const readGivenInputs = (commandLine, { env, dialog, keepSecret }) => {
 		plugin: false,
 		readFile: inputs_source/* readTextFile */.Gu,
 	});
-	(0,secrets/* secretTexts */.V)(source.read).forEach(keepSecret);
+	(0,secrets/* secretTexts */.V)(source.read).forEach(maskSecret);
 	const isNonDefault = (name) => (source.read(name) || (table/* NEW_CLUSTER_DEFAULTS */.vI[name] ?? '')) !== (0,table/* defaultOf */.HA)(name);
 	const unsupported = [
 		['--json', commandLine.json, 'it makes no report'],
@@ -1136,12 +1136,12 @@ const createSshKey = (type, comment) => {
 
 
 
-const keyFiles = ({ keysDir, given }, { inputs, isNewCluster }, keyType) => {
+const keyFiles = ({ keysDir, givenInputs }, { inputs, isNewCluster }, keyType) => {
 	const sshKey = isNewCluster ? createSshKey(keyType, 'etcd-deploy') : undefined;
 	return Object.entries({
 		[key_records/* KEY_FILE_NAMES */._Q['ssh-known-hosts']]: inputs['ssh-known-hosts'],
 		[key_records/* KEY_FILE_NAMES */._Q['ca-cert']]: inputs['ca-cert'],
-		[key_records/* KEY_FILE_NAMES */._Q['ca-key']]: given['ca-key'] ? undefined : inputs['ca-key'],
+		[key_records/* KEY_FILE_NAMES */._Q['ca-key']]: givenInputs['ca-key'] ? undefined : inputs['ca-key'],
 		[key_records/* KEY_FILE_NAMES */._Q['ssh-private-key']]: sshKey?.privateKey,
 		[`${key_records/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`]: sshKey?.publicKey,
 	}).flatMap(([name, text]) => text ? [{ path: (0,external_node_path_.join)(keysDir, name), text: `${text.trimEnd()}\n`, isPrivate: true }] : []);
@@ -1182,17 +1182,17 @@ const keysAdvice = ({ keysDir, home, server }, { isNewCluster }, setup) => [
 const terminalSteps = (request, survey, clusters) => {
 	const { cluster, configPath, cwd } = request;
 	const isConfigDiscovered = configPath.endsWith(clusters_file/* CLUSTERS_FILE */.ZW) && !(0,external_node_path_.relative)((0,external_node_path_.dirname)(configPath), cwd).startsWith('..');
-	const commands = clusters_file/* COMMAND_INPUTS */.GP.filter((name) => request.given[name]);
+	const commands = clusters_file/* COMMAND_INPUTS */.GP.filter((name) => request.givenInputs[name]);
 	const args = [
 		...(clusters > 1 ? [cluster] : []),
 		...(isConfigDiscovered ? [] : [`--config=${(0,external_node_path_.relative)(cwd, configPath)}`]),
-		...commands.map((name) => `--${name}=${request.given[name]}`),
+		...commands.map((name) => `--${name}=${request.givenInputs[name]}`),
 	];
 	const command = (operation) => `  ${(0,advised_command/* shell */.vf) `etcd-deploy ${[operation, ...args]}`}`;
-	const recorded = new Set(key_records/* RECORDED_INPUTS */.hh.filter((name) => request.inputFiles[name]));
+	const recorded = new Set(key_records/* RECORDED_INPUTS */.hh.filter((name) => request.inputFilePaths[name]));
 	const notStored = [
-		...key_records/* CLI_CREDENTIALS */.En.filter((name) => request.given[name] && !recorded.has(name)).map((name) => `${name} was not stored. Set ${(0,table/* variableOf */.Qn)(name)}, or add --${name} @FILE.`),
-		...(hasMirrorLogin(request.given)
+		...key_records/* CLI_CREDENTIALS */.En.filter((name) => request.givenInputs[name] && !recorded.has(name)).map((name) => `${name} was not stored. Set ${(0,table/* variableOf */.Qn)(name)}, or add --${name} @FILE.`),
+		...(hasMirrorLogin(request.givenInputs)
 			? [`The mirror's login was not stored. Set ${(0,table/* variableOf */.Qn)('download-base-url')} to the full URL.`]
 			: []),
 	];
@@ -1237,10 +1237,10 @@ const setupFile = (request, survey, files) => {
 	return { path: `${name}.txt`, text: `${[...heading, ...lines].join('\n')}\n`, isPrivate: true };
 };
 const secretFiles = (request, { inputs }, keys) => {
-	const { keysDir, inputFiles, home } = request;
+	const { keysDir, inputFilePaths, home } = request;
 	const fileNames = key_records/* KEY_FILE_NAMES */._Q;
 	const knownPath = (input) => keys.find(({ path }) => path === (0,external_node_path_.join)(keysDir, fileNames[input] ?? input))?.path ??
-		(input === 'ssh-private-key' ? undefined : inputFiles[input]);
+		(input === 'ssh-private-key' ? undefined : inputFilePaths[input]);
 	return {
 		inputs,
 		pathOf: (input) => shellPath(knownPath(input) ?? `PATH/TO/${input}`, home),
@@ -1354,9 +1354,9 @@ const howToDeploy = ({ ci, server, branches, workflowPath }) => {
 	];
 };
 const lastSteps = (request, { toCommit }) => {
-	const { uses, root, workflowPath } = request;
+	const { actionRef, root, workflowPath } = request;
 	return [
-		...(uses.startsWith('your-org/')
+		...(actionRef.startsWith('your-org/')
 			? [{ text: ['In the files to commit, replace your-org with the owner of this action.'] }]
 			: []),
 		{
@@ -1381,9 +1381,9 @@ const sshOptionPath = (path) => {
 	const escaped = path.replaceAll('%', '%%').replace(/["\\]/g, '\\$&');
 	return /[\s']/.test(path) ? `"${escaped}"` : escaped;
 };
-const authorizeKey = ({ keysDir, inputFiles, home, login }, { desired, inputs }) => {
+const authorizeKey = ({ keysDir, inputFilePaths, home, login }, { desired, inputs }) => {
 	const { jumps } = desired.ssh;
-	const userKey = inputFiles['ssh-private-key'];
+	const userKey = inputFilePaths['ssh-private-key'];
 	const proxy = inputs['ssh-proxy-command'];
 	// The commands normally `cd` to the key directory. That would break a proxy command that is a script in the
 	// repository, so use absolute paths then, unless ssh-copy-id's `eval` would misread their characters.
@@ -1505,11 +1505,11 @@ var current_member = __webpack_require__(68763);
 
 
 const otherEtcdServices = (hosts) => {
-	const units = hosts.flatMap(({ foreignEtcd, dormantEtcd = [] }) => [
-		...foreignEtcd
+	const units = hosts.flatMap(({ otherRunningEtcds, otherStoppedEtcds = [] }) => [
+		...otherRunningEtcds
 			.filter(({ container, byHand }) => container === undefined && !byHand)
 			.map(({ unit }) => unit),
-		...dormantEtcd
+		...otherStoppedEtcds
 			.filter((etcd) => etcd.kind === 'unit' && etcd.dataIn.length > 0 && (0,found_start/* locationsOf */.Ue)(etcd))
 			.map(({ name }) => name),
 	]);
@@ -1521,8 +1521,10 @@ const inputsForMembers = (desired, hosts, login) => {
 		const settings = host && (0,settings_settings/* serviceSettings */.xw)(host);
 		return settings ? [{ name: member.name, ...inputsForMember(desired, member, host, settings) }] : [];
 	});
-	const gaps = [...new Set(described.flatMap((member) => member.gaps))].map((gap) => {
-		const names = described.filter((member) => member.gaps.includes(gap)).map(({ name }) => name);
+	const gaps = [...new Set(described.flatMap((member) => member.inexpressibleFacts))].map((gap) => {
+		const names = described
+			.filter((member) => member.inexpressibleFacts.includes(gap))
+			.map(({ name }) => name);
 		return `${names.join(', ')}: ${gap}`;
 	});
 	const inputs = {
@@ -1542,7 +1544,7 @@ const inputsForMembers = (desired, hosts, login) => {
 		if (differing.length > 0)
 			gaps.push(`${differing.join(', ')}: ${input} differs from that of the other members`);
 	}
-	return { inputs, gaps };
+	return { inputs, inexpressibleFacts: gaps };
 };
 const hostLine = (member, host, login) => {
 	const settings = (host && (0,settings_settings/* serviceSettings */.xw)(host)) ?? (0,settings_settings/* resolveSettings */.Mo)({ argv: [] });
@@ -1561,7 +1563,7 @@ const hostLine = (member, host, login) => {
 const addressingOf = (member, unit, settings) => {
 	const [client, peer] = ['advertise-client-urls', 'initial-advertise-peer-urls'].map((flag) => (0,read_unit/* mainUrl */.FI)(flag, settings)?.address);
 	if ((0,unit_unit/* isOurUnit */.ru)(unit))
-		return { address: client ?? member.address, ...(0,read_unit/* inputsFromUnit */.Ae)(unit).words };
+		return { address: client ?? member.address, ...(0,read_unit/* inputsFromUnit */.Ae)(unit).addressOptions };
 	if (peer === undefined)
 		return member;
 	const areBothRoutable = client !== undefined && [client, peer].every((one) => !(0,addresses/* isLoopbackAddress */.Ow)(one) && !(0,in_force/* isEveryAddress */.SW)(one));
@@ -1571,8 +1573,8 @@ const inputsForMember = (desired, member, host, settings) => {
 	const ca = host.files.ca?.text ? { 'ca-cert': host.files.ca.text } : {};
 	const unit = (0,current_member/* unitTextOf */.X7)(host);
 	if ((0,current_member/* managerOf */.dM)(host) !== 'etcd-deploy')
-		return { inputs: ca, gaps: [] };
-	const { inputs, gaps } = etcdArgsInput(desired, member, settings);
+		return { inputs: ca, inexpressibleFacts: [] };
+	const { inputs, inexpressibleFacts } = etcdArgsInput(desired, member, settings);
 	return {
 		inputs: {
 			...inputs,
@@ -1580,7 +1582,7 @@ const inputsForMember = (desired, member, host, settings) => {
 			...certificateLifetimeInputs(desired, host),
 			'keep-proxy': String((0,read_unit/* inputsFromUnit */.Ae)(unit).keepProxy),
 		},
-		gaps,
+		inexpressibleFacts,
 	};
 };
 const etcdArgsInput = (desired, member, settings) => {
@@ -1588,7 +1590,7 @@ const etcdArgsInput = (desired, member, settings) => {
 	const standardNames = new Set([flags_flags/* TOKEN_FLAG */.TL, ...(0,flags_flags/* memberFlags */.mR)(withoutArgs, member).map(({ name }) => name)]);
 	const flags = settings.configFile
 		? [{ name: 'config-file', value: settings.configFile.path }]
-		: settings.known.filter(({ name }) => settings.get(name).from === 'flag');
+		: settings.knownFlags.filter(({ name }) => settings.get(name).from === 'flag');
 	const extraFlags = flags.filter(({ name, value }) => !standardNames.has(name) ||
 		(!desired.etcd.inherited && flags_flags/* TUNING */.oT.some((flag) => flag.name === name && flag.value !== value)));
 	const lines = [];
@@ -1603,7 +1605,7 @@ const etcdArgsInput = (desired, member, settings) => {
 		else
 			lines.push(line);
 	}
-	return { inputs: { 'etcd-args': lines.join('\n') }, gaps };
+	return { inputs: { 'etcd-args': lines.join('\n') }, inexpressibleFacts: gaps };
 };
 const certificateLifetimeInputs = ({ certificates }, { files }) => {
 	const ca = (0,pki_certificate/* readCertificate */.w$)(files.ca?.text ?? '');
@@ -1650,8 +1652,8 @@ const NEW_CLUSTER = {
 const directoriesToOmit = (plan, userInputs) => plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'place-of-other-cluster')
 	? ['bin-dir', 'ca-dir'].filter((name) => userInputs[name] === undefined)
 	: [];
-const RECONFIGURING_INPUTS = [...desired/* KEPT_INPUTS */.fe, 'etcd-args', 'layout'];
-const surveyHosts = async ({ given, inherited }, sessions, environment) => {
+const RECONFIGURING_INPUTS = [...desired/* RETAINED_INPUTS */.$A, 'etcd-args', 'layout'];
+const surveyHosts = async ({ givenInputs, inherited }, sessions, environment) => {
 	const { env, dialog } = environment;
 	const planWith = async (inputs) => {
 		const parsed = parseAfterLogin(() => parseInputs({ ...inputs, operation: 'plan' }, env));
@@ -1659,8 +1661,8 @@ const surveyHosts = async ({ given, inherited }, sessions, environment) => {
 		const plan = (0,make_plan/* makePlan */.Cs)(desired, observed, { now: new Date() });
 		return { inputs, desired, plan, warnings: parsed.warnings, clusterId: observed.cluster?.clusterId ?? '' };
 	};
-	const detected = await detectClusterInputs({ ...withInheritedLogin(given, inherited), ...given }, sessions, environment);
-	const userInputs = { ...inherited, ...given };
+	const detected = await detectClusterInputs({ ...withInheritedLogin(givenInputs, inherited), ...givenInputs }, sessions, environment);
+	const userInputs = { ...inherited, ...givenInputs };
 	const firstChoice = detected.isRunning
 		? { ...inherited, ...(detected.version && { version: detected.version }), ...detected.inputs }
 		: {
@@ -1691,19 +1693,19 @@ const surveyHosts = async ({ given, inherited }, sessions, environment) => {
 		isNewCluster: !detected.isRunning,
 		inputs: {
 			'expect-cluster-id': clusterId,
-			...(!detected.isRunning && { version: release/* RECOMMENDED */.Q$ }),
+			...(!detected.isRunning && { version: release/* RECOMMENDED_VERSION */.zG }),
 			...inputs,
 		},
 		desired,
 		plan,
 	};
 };
-const observeAsDeploy = (inputs, sessions, { dialog }) => (0,for_changes/* newMemberFinder */.P)({ inputs, ci: { warning: (message) => dialog.print(`Warning: ${(0,src_message/* renderMessage */.e4)(message)}`) } }, (0,locate_sites/* withEtcdLogin */.oX)(sessions, inputs))();
-const caForNewCluster = async (given, { keepSecret }) => {
+const observeAsDeploy = (inputs, sessions, { dialog }) => (0,for_changes/* createMemberFinder */.T)({ inputs, ci: { warning: (message) => dialog.print(`Warning: ${(0,src_message/* renderMessage */.e4)(message)}`) } }, (0,locate_sites/* withEtcdLogin */.oX)(sessions, inputs))();
+const caForNewCluster = async (given, { maskSecret }) => {
 	if (given['ca-cert'] || given['ca-key'] || given['ca-sign-command'])
 		return {};
 	const { certificatePem, privateKeyPem } = await (0,new_ca/* createCa */.x)(new Date());
-	keepSecret(privateKeyPem());
+	maskSecret(privateKeyPem());
 	return { 'ca-cert': certificatePem, 'ca-key': privateKeyPem() };
 };
 const detectClusterInputs = async (given, sessions, environment) => {
@@ -1736,18 +1738,18 @@ const detectClusterInputs = async (given, sessions, environment) => {
 	const serviceFacts = await observe((index) => service ?? servicesByHost[index]?.[0]);
 	const hostsInput = (members) => inputsForMembers({ ...requested, members }, serviceFacts, login).inputs.hosts ?? '';
 	const { desired, sites, observed } = await observeAsDeploy(parseAfterLogin(() => parseForSurvey({ ...serviceInputs, hosts: hostsInput(requested.members) }, env)), sessions, environment);
-	const hasEtcd = (host) => host && (host.runBy ?? (0,settings_settings/* serviceSettings */.xw)(host));
+	const hasEtcd = (host) => host && (host.container ?? (0,settings_settings/* serviceSettings */.xw)(host));
 	const advertised = requested.members.map(async (one, index) => hasEtcd(observed.hosts[index]) ? one : withoutSshAlias(one, requested.members, environment));
 	const hosts = hostsInput(await Promise.all(advertised));
 	const etcdHost = observed.hosts.find(hasEtcd);
 	if (etcdHost === undefined)
 		return { isRunning: false, inputs: { hosts } };
-	const { inputs, gaps } = inputsForMembers(desired, observed.hosts, login);
-	dialog.print(`Found etcd as ${etcdHost.runBy ?? (0,paths/* unitName */.Cq)(sites[observed.hosts.indexOf(etcdHost)].layout)}.`);
-	if (gaps.length > 0)
-		dialog.print(['No input can describe this:', ...gaps].join('\n  - '));
+	const { inputs, inexpressibleFacts } = inputsForMembers(desired, observed.hosts, login);
+	dialog.print(`Found etcd as ${etcdHost.container ?? (0,paths/* unitName */.Cq)(sites[observed.hosts.indexOf(etcdHost)].layout)}.`);
+	if (inexpressibleFacts.length > 0)
+		dialog.print(['No input can describe this:', ...inexpressibleFacts].join('\n  - '));
 	const merged = { ...inputs, ...(services.length > 1 ? serviceInputs : given), hosts };
-	const [version = '', ...otherVersions] = new Set(observed.hosts.map((host) => (0,versions/* servedVersion */.aw)(host, observed.cluster)));
+	const [version = '', ...otherVersions] = new Set(observed.hosts.map((host) => (0,versions/* currentVersionOf */.dd)(host, observed.cluster)));
 	const isOneVersion = otherVersions.length === 0 && version !== '' && (0,parse_release/* parseVersionInput */.gX)(version).ok;
 	if (merged['ca-cert'] || (0,adopted/* runsWithoutCa */.PZ)(observed.hosts))
 		return { isRunning: true, inputs: merged, ...(isOneVersion && { version }) };
@@ -1765,9 +1767,9 @@ const etcdServicesOn = (hosts) => [
 ];
 const portInputs = (service, hosts) => {
 	const unit = (0,paths/* unitName */.Cq)({ serviceName: service });
-	const [found] = hosts.flatMap(({ foreignEtcd, dormantEtcd = [] }) => [
-		...foreignEtcd.filter((etcd) => etcd.unit === unit),
-		...dormantEtcd.filter(({ name }) => name === unit),
+	const [found] = hosts.flatMap(({ otherRunningEtcds, otherStoppedEtcds = [] }) => [
+		...otherRunningEtcds.filter((etcd) => etcd.unit === unit),
+		...otherStoppedEtcds.filter(({ name }) => name === unit),
 	]);
 	// The service that was observed is in neither list.
 	const settings = found ? (0,found_start/* startSettings */.Y_)(found) : hosts.map(settings_settings/* serviceSettings */.xw).find(Boolean);
@@ -1842,7 +1844,7 @@ const init = async (commandLine, ssh) => {
 		print: printTo(stderr, wrapErr),
 		prompt: isInteractive ? (0,init_dialog/* terminalPrompt */.l7)(stdin, stderr) : undefined,
 	};
-	const environment = { env, dialog, cwd: process.cwd(), keepSecret: secrets.keep, ...ssh };
+	const environment = { env, dialog, cwd: process.cwd(), maskSecret: secrets.add, ...ssh };
 	let request;
 	try {
 		request = await readInitRequest(commandLine, environment);
@@ -1863,18 +1865,18 @@ const surveyAndWriteFiles = async (answers, environment) => {
 	const { env, dialog } = environment;
 	const { hops = [], keyring } = answers.login ?? {};
 	const inputs = {
-		...parseForSurvey(withInheritedLogin(answers.given, answers.inherited), env),
+		...parseForSurvey(withInheritedLogin(answers.givenInputs, answers.inherited), env),
 		...(keyring && { keyring }),
 	};
 	dialog.print(`Inspecting ${(0,src_text/* count */.U9)(inputs.desired.members.length, 'host')} (read-only).`);
 	const { sessions, knownHosts, keyType, sudoPassword } = await (0,log_in/* logInConfirmingHostKeys */.g)(inputs, environment);
 	const request = {
 		...answers,
-		given: { ...answers.given, ...(sudoPassword && { 'sudo-password': sudoPassword }) },
+		givenInputs: { ...answers.givenInputs, ...(sudoPassword && { 'sudo-password': sudoPassword }) },
 	};
 	let survey;
 	try {
-		survey = await surveyHosts({ ...request, given: { ...request.given, 'ssh-known-hosts': knownHosts } }, sessions, environment);
+		survey = await surveyHosts({ ...request, givenInputs: { ...request.givenInputs, 'ssh-known-hosts': knownHosts } }, sessions, environment);
 	}
 	finally {
 		await Promise.all(sessions.map((session) => session.close()));
@@ -1888,9 +1890,9 @@ const surveyAndWriteFiles = async (answers, environment) => {
 	const identityFiles = Object.fromEntries(hops.map((hop) => [(0,known_hosts/* formatTarget */.P4)(hop.target), hop.identityFiles]));
 	(0,key_records/* writeKeyRecord */.Ic)({
 		hosts,
-		user: request.given['ssh-user'],
+		user: request.givenInputs['ssh-user'],
 		folder: request.keysDir,
-		files: request.inputFiles,
+		files: request.inputFilePaths,
 		identityFiles,
 	}, env, dialog.print);
 	return [
@@ -2024,7 +2026,7 @@ const writeKeyRecord = ({ hosts, user, folder, files, identityFiles }, env, prin
 
 
 
-const logInConfirmingHostKeys = async ({ desired, secrets, commands, keyring }, { env, dialog, keepSecret }) => {
+const logInConfirmingHostKeys = async ({ desired, secrets, commands, keyring }, { env, dialog, maskSecret }) => {
 	const { members, ssh } = desired;
 	const auth = {
 		privateKey: secrets.sshPrivateKey,
@@ -2073,7 +2075,7 @@ const logInConfirmingHostKeys = async ({ desired, secrets, commands, keyring }, 
 			sudoPassword = await askSudoPassword(dialog);
 			if (sudoPassword === '')
 				throw error;
-			keepSecret(sudoPassword);
+			maskSecret(sudoPassword);
 			sudoLogins = (0,_ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__/* .createSudoLogins */ .o)(sudoPassword);
 		}
 	}
@@ -2164,4 +2166,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c87458a42754f1a2aff27fcae9febaa282f9a89efcf3b8c218dc98802cf55e8a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f28fb04dded668f0a02f2565592710bb1fa2932fe3b58dbfe07839244ed803fe') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -89,8 +89,8 @@ const jsonOrMissing = (value) => (value === undefined ? 'missing' : JSON.stringi
 var json = __webpack_require__(32794);
 // EXTERNAL MODULE: ./src/report/lines.ts + 1 modules
 var lines = __webpack_require__(98774);
-// EXTERNAL MODULE: ./src/report/recorded.ts
-var report_recorded = __webpack_require__(35156);
+// EXTERNAL MODULE: ./src/report/recorded.ts + 1 modules
+var report_recorded = __webpack_require__(48227);
 ;// CONCATENATED MODULE: ./src/report/replay.ts
 
 
@@ -123,7 +123,7 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }) => {
 	const approvedPlan = digest ? limitedByDigest(digest, replanned, requested, observed) : undefined;
 	const shown = (0,plan_plan/* shownPlan */.vJ)((0,host_notices/* withHostNotices */.m)(approvedPlan ?? replanned.plan, requested, observed));
 	const newDigest = (0,steps_digest/* planDigest */.Gb)(replanned.plan, replanned.target, {
-		request: requested,
+		runDesired: requested,
 		hosts: observed.hosts,
 	});
 	const { differences, unreported } = comparePlans(plan, (0,json/* planJson */.iY)(shown));
@@ -189,7 +189,7 @@ const replayFile = (path) => {
 	try {
 		const { lines, same } = replay(readReport(path));
 		for (const line of lines)
-			process.stdout.write(`${(0,src_text/* visible */.RK)(line)}\n`);
+			process.stdout.write(`${(0,src_text/* escapeInvisible */.ts)(line)}\n`);
 		return same ? 0 : DIFFERS;
 	}
 	catch (error) {
@@ -290,7 +290,7 @@ const requireDeployToPass = async (run, observed, plan) => {
 	if ((0,stage/* membersIn */.Jp)(plan.stages, ...UNBLOCKS_DEFRAG).length > 0)
 		for (const warning of (0,alarms/* alarmsAfterRepair */.A)(observed.cluster))
 			run.ci.warning(warning);
-	await checkReleases(run, plan, { observed, next: [], state: failure/* NOTHING_CHANGED */.Dh });
+	await prefetchReleases(run, plan, { observed, next: [], state: failure/* NOTHING_CHANGED */.Dh });
 };
 const UNBLOCKS_DEFRAG = ['restore-cancel', 'revert-authentication'];
 const requireNoAlarms = ({ cluster }, { stages }) => {
@@ -308,7 +308,7 @@ const requireNoAlarms = ({ cluster }, { stages }) => {
 		kinds: (0,failure/* kindsOf */.tG)(findings),
 	});
 };
-const checkReleases = async (run, plan, { observed, next, state }) => {
+const prefetchReleases = async (run, plan, { observed, next, state }) => {
 	const archivesIn = (stages) => stages
 		.flatMap((stage) => (stage.kind === 'fetch' ? stage.items : []))
 		.map(({ member, version }) => ({ version, machine: (0,hosts/* hostOf */.w4)(observed, { name: member }).machine }));
@@ -316,7 +316,7 @@ const checkReleases = async (run, plan, { observed, next, state }) => {
 	const archives = archivesIn((0,plan_plan/* allStages */.Dk)(plan)).filter(({ version, machine }) => !fetched.some((other) => other.version === version && other.machine === machine));
 	if (archives.length === 0)
 		return;
-	const materials = (await (0,load_executors/* loadExecutors */.P)()).makeMaterials(run);
+	const materials = (await (0,load_executors/* loadExecutors */.P)()).createFileProvider(run);
 	await run.group('Check the releases', () => Promise.all(archives.map(({ machine, version }) => materials.archiveFor(machine, version))).catch((error) => {
 		throw (0,context/* withState */.Q2)(error, state);
 	}));
@@ -333,13 +333,13 @@ const requireCaInputs = ({ inputs, progress }, { hosts }, stages = []) => {
 	throw new failure/* Failure */.HR((0,table/* invalidInputFacts */.j)(problems.length, problems, failure/* NOTHING_CHANGED */.Dh.state));
 };
 const needsSigner = (inputs, hosts, stages) => {
-	const hasAdoptedMember = hosts.some((host) => (0,observed_host/* keepsOtherLayout */.H)(inputs.desired, host));
+	const hasAdoptedMember = hosts.some((host) => (0,observed_host/* staysInForeignLayout */.m)(inputs.desired, host));
 	return (!hasAdoptedMember ||
 		(0,planners/* membersWithNewCertificate */.pw)(stages).length > 0 ||
 		(0,credentials/* testsCertificateLogins */.n)({ inputs }, stages));
 };
 const MAX_ATTEMPTS = 3;
-const progressGuard = () => {
+const createLoopGuard = () => {
 	const attempts = new Map();
 	return (stages) => {
 		const fingerprint = (0,digest/* workFingerprint */.Y3)(stages);
@@ -363,7 +363,7 @@ var abort = __webpack_require__(2343);
 
 const MAX_OBSERVATIONS = 4;
 const RETRY_MS = 2000;
-const observeUntilSettled = async (observe) => {
+const observeUntilUnblocked = async (observe) => {
 	const first = await observe();
 	const { ci, signal, startedAt: now } = first.run;
 	return retryWhileBlocked(first, ({ run, observed }) => (0,make_plan/* planRun */.nY)(run.inputs.desired, observed, { now }).plan.kind === 'blocked', async () => {
@@ -473,12 +473,14 @@ var host_collector = __webpack_require__(46902);
 
 
 
-const withHistories = async (observed, sites, previous, next) => {
+const withMemberHistories = async (observed, sites, previous, next) => {
 	const members = memberVersions(observed);
 	// If the last old member is lost, only the plan shows that the others are ahead.
 	const [completed] = next.kind === 'ready' ? (0,point_of_no_return/* completedUpgrades */.df)((0,plan_plan/* stepsIn */.FZ)(next)) : [];
 	const isNewer = (version) => members.some((other) => (0,cluster_version/* isDowngrade */.qk)([version], other.version)) ||
-		(completed !== undefined && !completed.isAssumed && (0,cluster_version/* compareMinors */.I2)(version, `${completed.from}.0`) > 0);
+		(completed !== undefined &&
+			!completed.isMinorGuessed &&
+			(0,cluster_version/* compareMinors */.I2)(version, `${completed.from}.0`) > 0);
 	if (!members.some(({ version }) => isNewer(version)) && !dependsOnHistories(next))
 		return observed;
 	const replies = await Promise.all(members.flatMap(({ member, version }) => sites.filter((site) => site.member === member).map((site) => readOrExplain(site, version))));
@@ -503,10 +505,10 @@ const readOrExplain = (site, version) => (0,start_history/* readMemberHistory */
 	const release = { member: site.member, version, unread: (0,failure/* errorClause */.Y7)(error) };
 	return { release, settings: { ...release, state: 'unknown' } };
 });
-const memberVersions = ({ hosts, cluster }) => hosts.map((host) => ({ member: host.member, version: (0,versions/* servedVersion */.aw)(host, cluster) }));
+const memberVersions = ({ hosts, cluster }) => hosts.map((host) => ({ member: host.member, version: (0,versions/* currentVersionOf */.dd)(host, cluster) }));
 const showUpgradeEvidence = async (run, sites, observed, next) => {
 	const unchanged = next.kind === 'ready' ? [...(0,staged_settings/* membersRestartedFor */.vz)((0,plan_plan/* allStages */.Dk)(next), 'unit'), ...(next.remaining ?? [])] : [];
-	const histories = observed.histories ?? (0,staged_settings/* membersAhead */.Fs)(observed, unchanged);
+	const histories = observed.histories ?? (0,staged_settings/* historiesOfUpdatedMembers */.CM)(observed, unchanged);
 	if (histories.length === 0)
 		return;
 	const { desired } = run.inputs;
@@ -595,7 +597,10 @@ const socketsThatNeedTls = ({ etcd }, member, host) => {
 	return [...new Map(reachable.map((socket) => [`${socket.address} ${socket.port}`, socket])).values()];
 };
 const checkPlainHttpRefused = async (site, sockets) => {
-	const targets = sockets.map(({ address, port }) => ({ address: (0,cluster_addresses/* applyDetours */.LA)(site.detours, address), port }));
+	const targets = sockets.map(({ address, port }) => ({
+		address: (0,cluster_addresses/* locallyReachableAddress */.cI)(site.detours, address),
+		port,
+	}));
 	const answers = await (0,connections/* probePlainHttp */.$)(site, targets);
 	const where = (answer) => sockets.filter((_, at) => answers[at] === answer).map(({ address, port }) => `port ${port} of ${address}`);
 	return {
@@ -662,7 +667,7 @@ const planStep = async (observation, previous) => {
 	requireCaInputs(run, observation.observed);
 	const draft = (0,decide/* planFrom */.MI)(run, observation.observed);
 	const observed = operation === 'deploy'
-		? await withHistories(observation.observed, sites, previous?.plan, draft.plan)
+		? await withMemberHistories(observation.observed, sites, previous?.plan, draft.plan)
 		: observation.observed;
 	if (mode === 'plan')
 		await showUpgradeEvidence(run, sites, observed, draft.plan);
@@ -680,18 +685,18 @@ const approveStep = async ({ run, sites }, { observed, planned }, previous) => {
 		await logConnectedClients(run, sites, caveat);
 	return decision;
 };
-const hasAbandonedFiles = ({ hosts }) => hosts.some(({ abandoned, hasNewData }) => abandoned || hasNewData);
+const hasAbandonedFiles = ({ hosts }) => hosts.some(({ hasLeftoverFiles, hasNewData }) => hasLeftoverFiles || hasNewData);
 const newStepApplier = () => {
-	const requireProgress = progressGuard();
+	const requireProgress = createLoopGuard();
 	const rolledBack = [];
-	return async (observation, { plan, target, isPublished }, previous) => {
+	return async (observation, { plan, target, wasPlanPrinted }, previous) => {
 		const { observed } = observation;
 		const stages = (0,stage/* stagesBeforeReplan */.tX)(plan.stages);
 		const unchangedState = (0,blocked/* describeStateBeforeStep */.OE)(previous?.plan);
 		requireProgress(stages);
 		requireCaInputs(observation.run, observed, (0,plan_plan/* allStages */.Dk)(plan));
-		if (isPublished)
-			await checkReleases(observation.run, plan, { observed, next: stages, state: unchangedState });
+		if (wasPlanPrinted)
+			await prefetchReleases(observation.run, plan, { observed, next: stages, state: unchangedState });
 		const run = (0,run_run/* withDesired */.Be)(observation.run, target);
 		const sites = (0,locate_sites/* sitesForStep */.wp)(observation.sites, { target, stages, observed });
 		const checks = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites });
@@ -729,7 +734,7 @@ const verifyAndFinish = async ({ run, sites, observed, checks }) => {
 const deploy = (initialRun, withObserver = observation/* withCluster */.Bq) => withObserver(initialRun, async (observe) => {
 	const apply = newStepApplier();
 	for (let previous;;) {
-		const observation = await observeUntilSettled(observe);
+		const observation = await observeUntilUnblocked(observe);
 		const { observed, decision } = await observation.run.group(previous ? 'Plan the rest' : 'Plan', async () => {
 			const proposal = await planStep(observation, previous);
 			return { ...proposal, decision: await approveStep(observation, proposal, previous) };
@@ -793,7 +798,7 @@ const planOrFinishDeploy = async (planning, begin) => {
 
 
 
-const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { refusingHosts = [] } }, sites, { each = [], kinds = [] }) => {
+const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { hostsDenyingLogin = [] } }, sites, { each = [], kinds = [] }) => {
 	const members = desired.members.filter(({ name }) => sites.some(({ member }) => member === name));
 	const observed = await (0,_observe_observe_js__WEBPACK_IMPORTED_MODULE_1__/* .observe */ .lB)({ ...desired, members }, sites);
 	const started = (0,_plan_recovery_stopped_js__WEBPACK_IMPORTED_MODULE_4__/* .startedByDeploy */ .EP)(desired, observed, startedAt);
@@ -807,7 +812,7 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { re
 	if (options.length === 0)
 		return {};
 	// The options would treat these members as lost, and a rebuild without them risks a split brain.
-	const unread = refusingHosts.filter((name) => !members.some((member) => member.name === name));
+	const unread = hostsDenyingLogin.filter((name) => !members.some((member) => member.name === name));
 	if (unread.length > 0) {
 		return {
 			next: `restore the SSH login on ${unread.join(', ')}, and run again: a host that answers may still have its data, so do not treat it as lost; see docs/lost-quorum.md`,
@@ -826,4 +831,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { re
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c87458a42754f1a2aff27fcae9febaa282f9a89efcf3b8c218dc98802cf55e8a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f28fb04dded668f0a02f2565592710bb1fa2932fe3b58dbfe07839244ed803fe') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -220,7 +220,7 @@ const writeKeyRecord = ({ hosts, user, folder, files, identityFiles }, env, prin
 
 
 
-const logInConfirmingHostKeys = async ({ desired, secrets, commands, keyring }, { env, dialog, keepSecret }) => {
+const logInConfirmingHostKeys = async ({ desired, secrets, commands, keyring }, { env, dialog, maskSecret }) => {
 	const { members, ssh } = desired;
 	const auth = {
 		privateKey: secrets.sshPrivateKey,
@@ -269,7 +269,7 @@ const logInConfirmingHostKeys = async ({ desired, secrets, commands, keyring }, 
 			sudoPassword = await askSudoPassword(dialog);
 			if (sudoPassword === '')
 				throw error;
-			keepSecret(sudoPassword);
+			maskSecret(sudoPassword);
 			sudoLogins = (0,_ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__/* .createSudoLogins */ .o)(sudoPassword);
 		}
 	}
@@ -349,8 +349,8 @@ const readClusterId = async (site, { clientUrl }) => {
 	const answer = await queryClusterId({ run: (0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .etcdctlOn */ .z$)(site), access }).catch(() => undefined);
 	if (answer?.ok)
 		return answer.value.clusterId;
-	const excerpts = (0,_discovered_js__WEBPACK_IMPORTED_MODULE_4__/* .hasLayout */ .Dn)(site) ? await (0,_host_data_js__WEBPACK_IMPORTED_MODULE_1__/* .readDataExcerpts */ .XM)(site).catch(() => undefined) : undefined;
-	return excerpts && (0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_0__/* .walIdentity */ .h8)(excerpts.head)?.clusterId;
+	const excerpts = (0,_discovered_js__WEBPACK_IMPORTED_MODULE_4__/* .isLayoutKnown */ .s8)(site) ? await (0,_host_data_js__WEBPACK_IMPORTED_MODULE_1__/* .readDataExcerpts */ .XM)(site).catch(() => undefined) : undefined;
+	return excerpts && (0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_0__/* .walIdentity */ .h8)(excerpts.walHead)?.clusterId;
 };
 
 
@@ -360,9 +360,9 @@ const readClusterId = async (site, { clientUrl }) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Dn: function() { return /* binding */ hasLayout; },
+/* harmony export */   LA: function() { return /* binding */ withChecksumChanges; },
 /* harmony export */   NF: function() { return /* binding */ withAdoptedFacts; },
-/* harmony export */   mD: function() { return /* binding */ withRecordedChanges; },
+/* harmony export */   s8: function() { return /* binding */ isLayoutKnown; },
 /* harmony export */   uh: function() { return /* binding */ withDiscoveredFacts; }
 /* harmony export */ });
 /* harmony import */ var _cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69854);
@@ -371,18 +371,18 @@ const readClusterId = async (site, { clientUrl }) => {
 
 
 
-const hasLayout = ({ discovery }) => discovery === undefined || discovery.layout !== undefined;
-const withRecordedChanges = (host, record) => {
+const isLayoutKnown = ({ discovery }) => discovery === undefined || discovery.layout !== undefined;
+const withChecksumChanges = (host, record) => {
 	const { configChangedSince, ...adopted } = host.adopted;
 	const { ca, peerCa } = adopted.layout.adopted?.files ?? {};
 	const isConfigChanged = record.get(host.configInUse) ?? configChangedSince;
 	return {
 		...host,
 		adopted: { ...adopted, ...(isConfigChanged && { configChangedSince: true }) },
-		caChangedSince: (0,_cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByRecord */ .fw)(record, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
+		caChangedSince: (0,_cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByChecksum */ .dC)(record, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
 	};
 };
-const withAdoptedFacts = ({ unitHolds, ...host }, { unitText, given, caChangedSince, configInUse, ...facts }) => {
+const withAdoptedFacts = ({ stoppedUnitDataDirs, ...host }, { unitText, given, caChangedSince, configInUse, ...facts }) => {
 	const { layout } = facts.adopted;
 	const quotaBytes = layout.adopted?.quotaBytes;
 	return {
@@ -392,17 +392,17 @@ const withAdoptedFacts = ({ unitHolds, ...host }, { unitText, given, caChangedSi
 		service: { ...host.service, unit: { mode: '644', owner: 'root', text: unitText } },
 		process: host.process && { ...host.process, caChangedSince },
 		environment: { ...host.environment, given },
-		dormantEtcd: (host.dormantEtcd ?? []).filter(({ name }) => name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)),
+		otherStoppedEtcds: (host.otherStoppedEtcds ?? []).filter(({ name }) => name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)),
 	};
 };
 const withDiscoveredFacts = async (site, facts) => {
 	const { discovery } = site;
 	const host = discovery?.owner && discovery.serviceName === undefined
-		? { ...facts, runBy: discovery.owner, ...(discovery.isPod && { isPod: true }) }
+		? { ...facts, container: discovery.owner, ...(discovery.isPod && { isPod: true }) }
 		: facts;
-	if (typeof discovery?.toolkit !== 'object')
+	if (typeof discovery?.toolsOrReason !== 'object')
 		return host;
-	const { programs, tls } = discovery.toolkit;
+	const { programs, tls } = discovery.toolsOrReason;
 	const unversioned = { sha256: '-', version: '' };
 	const file = (text) => tls && { path: '', mode: '', owner: '', text };
 	return {
@@ -503,7 +503,7 @@ const performAfterApproval = async (inputs, approval) => {
 	const confirm = confirmValue(requested) || plan.needsConfirm || (requested.destroy ? ANY_CLUSTER_ID : '');
 	const approved = { ...withConfirm(requested, confirm), expectPlan: requested.expectPlan || planDigest };
 	const asksAgain = requested.expectPlan === '' && plan.openEnd !== undefined;
-	const applying = start({ ...inputs, desired: approved, asksAgain }, log.second);
+	const applying = start({ ...inputs, desired: approved, promptsOnNewPlan: asksAgain }, log.second);
 	await (0,operations/* performOperation */.R)(applying, requested).catch((error) => {
 		if (requested.expectPlan !== '' || !isNotApproved(error))
 			throw error;
@@ -514,7 +514,7 @@ const performAfterApproval = async (inputs, approval) => {
 };
 const performRest = async (inputs, approval, earlier) => {
 	// Carry over the results, but not the earlier run's current phase and plan.
-	const { at, plan, planDigest, recorded, ...results } = earlier;
+	const { position, plan, planDigest, recorded, ...results } = earlier;
 	const start = (next, ci) => {
 		const run = approval.start(next, ci);
 		Object.assign(run.progress, results);
@@ -607,14 +607,14 @@ var found_inputs = __webpack_require__(35993);
 
 const performOnConfiguredCluster = async (job) => {
 	const { source, isApproved, start } = job;
-	const { given } = source;
+	const { setByInvocation } = source;
 	// The placeholder passes input validation. The user types the real ID at the prompt.
-	const asksForId = !isApproved && source.read('operation') === 'destroy' && !given.includes('confirm');
+	const asksForId = !isApproved && source.read('operation') === 'destroy' && !setByInvocation.includes('confirm');
 	const read = (name) => asksForId && name === 'confirm' ? ANY_CLUSTER_ID : source.read(name);
 	const { inputs, log } = await (0,found_inputs.readWithFoundKeys)({ ...job, source: { ...source, read } });
-	if (isApproved || !mayNeedApproval(inputs.desired, given))
+	if (isApproved || !mayNeedApproval(inputs.desired, setByInvocation))
 		return (0,operations/* performOperation */.R)(start(inputs, log), inputs.desired);
-	return performAfterApproval(inputs, { ...job, ci: log, given, prompt: (0,question/* processPrompt */.K)() });
+	return performAfterApproval(inputs, { ...job, ci: log, given: setByInvocation, prompt: (0,question/* processPrompt */.K)() });
 };
 
 
@@ -737,7 +737,7 @@ const runUsersEtcdctl = async (run, call, streams) => {
 			return attach([`--endpoints=${endpoint}`, ...call.args]);
 		});
 	}
-	return (0,sessions/* withReachable */.kB)(run, async (sessions) => {
+	return (0,sessions/* withReachableHosts */.ZV)(run, async (sessions) => {
 		const { desired, sites } = await (0,for_queries/* findMembers */.h)(run, sessions);
 		const candidates = sites
 			.filter(as_member/* canQuery */.Nt)
@@ -840,12 +840,12 @@ const etcdctlCommand = async (commandLine) => {
 	});
 	const { signal } = controller;
 	// Routine log lines would be mixed with etcdctl's output.
-	const ci = { ...log, info: log.debug, aside: log.debug, progress: () => undefined };
+	const ci = { ...log, info: log.debug, infoToStderr: log.debug, progress: () => undefined };
 	const running = connectAndRun(commandLine, {
 		ci,
 		signal,
 		abort: () => controller.abort(),
-		keepSecret: secrets.keep,
+		maskSecret: secrets.add,
 	}).catch((error) => {
 		if (!signal.aborted)
 			ci.fail((0,error_layout/* layOutError */.B)(error, secrets.redact));
@@ -861,7 +861,7 @@ const etcdctlCommand = async (commandLine) => {
 };
 const connectAndRun = async (commandLine, context) => {
 	const { env } = process;
-	const { ci, keepSecret } = context;
+	const { ci, maskSecret } = context;
 	const startedAt = new Date();
 	const call = readEtcdctlCall(commandLine.etcdctlArgs ?? [], commandLine.beforeDashes);
 	const source = (0,inputs_source/* collectInputTexts */.DD)({
@@ -872,13 +872,13 @@ const connectAndRun = async (commandLine, context) => {
 		where: (0,port/* isInCi */._F)(env) ? 'ci' : 'terminal',
 		fallbacks: { 'ssh-known-hosts': () => (0,inputs_source/* userKnownHosts */.ms)(env, inputs_source/* readTextFile */.Gu) },
 	});
-	(0,secrets/* secretTexts */.V)(source.read).forEach(keepSecret);
+	(0,secrets/* secretTexts */.V)(source.read).forEach(maskSecret);
 	const parse = (completed, keyring) => {
 		for (const warning of completed.warnings)
 			ci.warning(warning);
-		if (completed.file && !completed.cluster)
+		if (completed.clustersFile && !completed.cluster)
 			throw (0,table/* inputFailure */.vQ)(completed.problems);
-		return (0,read/* readInputs */.Ko)(completed.read, env, startedAt, { ...completed, keyring, secrets: table/* GENERIC_WORDING */.h8 });
+		return (0,read/* readInputs */.Ko)(completed.read, env, startedAt, { ...completed, keyring, wording: table/* GENERIC_WORDING */.h8 });
 	};
 	const { inputs, log } = !(0,port/* isInCi */._F)(env)
 		? await (0,found_inputs.readWithFoundKeys)({ ...context, source, parse })
@@ -1057,7 +1057,7 @@ const newSearch = (fields) => ({
 	logLineParts: [],
 });
 const findKeys = async (source, context) => {
-	const isSet = (name) => source.given.includes(name) || source.empty.includes(name) || name in source.origins;
+	const isSet = (name) => source.setByInvocation.includes(name) || source.empty.includes(name) || name in source.clusterFileLines;
 	const readInput = (name) => (isSet(name) ? source.read(name) : '');
 	const addresses = [
 		...(0,list/* parseList */.E1)(readInput('hosts'), parse_host/* parseHostLine */.O2).values.map(({ address }) => address),
@@ -1076,12 +1076,12 @@ const findKeys = async (source, context) => {
 	const { keyring } = await findLogins(search);
 	const missingCaKeyHint = findCertificates(search, source);
 	const read = (name) => search.values[name]?.trim() ?? source.read(name);
-	(0,secrets/* secretTexts */.V)(read).forEach(context.keepSecret);
+	(0,secrets/* secretTexts */.V)(read).forEach(context.maskSecret);
 	return {
 		source: {
 			...source,
 			read,
-			from: { ...source.from, ...search.from },
+			fallbackFiles: { ...source.fallbackFiles, ...search.from },
 			warnings: [...source.warnings, ...warnings],
 		},
 		keyring,
@@ -1157,12 +1157,12 @@ const findCertificates = (search, source) => {
 		: wantsCaKey && values['ca-key'] === undefined;
 	return isKeyMissing ? `the key of ca-cert is not in ${searchedPaths('ca-key')}` : undefined;
 };
-const signsCertificates = ({ read, given }) => {
+const signsCertificates = ({ read, setByInvocation }) => {
 	const subcommand = read('operation');
 	if (!(0,operations/* isOperationName */.F)(subcommand))
 		return false;
 	const { operation, mode } = (0,operations/* operationAndMode */.SQ)(subcommand, read('restore-keys') !== '');
-	const hasClients = (0,operations/* isHealthCheck */.v9)(operation) && given.includes('client-certificates');
+	const hasClients = (0,operations/* isHealthCheck */.v9)(operation) && setByInvocation.includes('client-certificates');
 	return mode === 'do' && (operations/* OPERATIONS */.xb[operation].configuresMembers || hasClients);
 };
 const findLogins = async (search) => {
@@ -1225,7 +1225,7 @@ const findSshKeys = async (search, hops) => {
 	return (target) => {
 		const keys = byLogin.get((0,known_hosts/* formatTarget */.P4)(target));
 		if (keys?.locations.length !== 0)
-			return keys?.current();
+			return keys?.keysToOffer();
 		const reasons = [...noSavedKey, ...keys.missingReasons].join('; ');
 		return { identities: [], keySummary: `ssh-private-key is not set, and no key was found: ${reasons}` };
 	};
@@ -1299,14 +1299,17 @@ var identities = __webpack_require__(37924);
 
 
 const findDefaultKeys = async (source, context) => {
-	const { read, given } = source;
+	const { read, setByInvocation } = source;
 	const { env } = context;
 	const noKeys = { source, keyring: undefined, logLine: '', missingCaKeyHint: undefined };
 	// An empty --ssh-private-key is usually an unset variable, and must not select another key.
-	const hasKeyInput = given.includes('ssh-private-key') || source.empty.includes('ssh-private-key');
+	const hasKeyInput = setByInvocation.includes('ssh-private-key') || source.empty.includes('ssh-private-key');
 	if (read('hosts') === '' || hasKeyInput || env['SSH_AUTH_SOCK'])
 		return noKeys;
-	const { locations, current } = await (0,identities/* makeIdentityFinder */.dC)({ ...context, passphrase: read('ssh-passphrase') })({
+	const { locations, keysToOffer } = await (0,identities/* makeIdentityFinder */.dC)({
+		...context,
+		passphrase: read('ssh-passphrase'),
+	})({
 		configuredFiles: [],
 		defaultFiles: key_records/* DEFAULT_KEY_FILES */.QS.map((path) => (0,tilde/* expandTilde */.X)(path, env)),
 		agentSocket: undefined,
@@ -1316,7 +1319,7 @@ const findDefaultKeys = async (source, context) => {
 	});
 	if (locations.length === 0)
 		return noKeys;
-	return { ...noKeys, keyring: current, logLine: `Using SSH keys from ${locations.join(', ')}.` };
+	return { ...noKeys, keyring: keysToOffer, logLine: `Using SSH keys from ${locations.join(', ')}.` };
 };
 
 // EXTERNAL MODULE: ./src/terminal/find-keys.ts + 1 modules
@@ -1328,14 +1331,14 @@ var question = __webpack_require__(47170);
 
 
 
-const readWithFoundKeys = async ({ ci, source, signal, keepSecret, parse }) => {
+const readWithFoundKeys = async ({ ci, source, signal, maskSecret, parse }) => {
 	const { log, promptForKey } = makeMidRunPrompt(ci, (0,question/* processPrompt */.K)());
 	const find = source.cluster ? find_keys/* findKeys */.W : findDefaultKeys;
-	const search = find(source, { env: process.env, prompt: promptForKey, keepSecret });
+	const search = find(source, { env: process.env, prompt: promptForKey, maskSecret });
 	const { logLine, missingCaKeyHint, ...found } = await (0,abort/* untilAborted */.Eu)(search, signal);
 	// A mistyped argument has nothing to do with the keys.
 	if (logLine !== '' && source.problems.length === 0)
-		(ci.aside ?? ci.info)(logLine);
+		(ci.infoToStderr ?? ci.info)(logLine);
 	const inputs = parse(found.source, found.keyring);
 	if (missingCaKeyHint && source.read('operation') === 'plan') {
 		const missingKeyWarning = `deploy will fail on this machine without ca-key or ca-sign-command: ${missingCaKeyHint}`;
@@ -1491,10 +1494,10 @@ const makeIdentityFinder = (options) => {
 			certificateProblems: certificateFiles.flatMap(({ problem }) => problem ?? []),
 			identitiesOnly: locations.identitiesOnly,
 		});
-		return { ...arrange(), current: () => arrange().forHost };
+		return { ...arrange(), keysToOffer: () => arrange().forHost };
 	};
 };
-const readKeyFile = (path, { env, prompt, passphrase, keepSecret }, queuePrompt) => {
+const readKeyFile = (path, { env, prompt, passphrase, maskSecret }, queuePrompt) => {
 	const file = { path, name: (0,_ssh_config_js__WEBPACK_IMPORTED_MODULE_7__/* .withTilde */ .tQ)(path, env) };
 	let text;
 	try {
@@ -1523,7 +1526,7 @@ const readKeyFile = (path, { env, prompt, passphrase, keepSecret }, queuePrompt)
 		file.unlock = undefined;
 		if (unlocked === undefined)
 			return;
-		keepSecret(unlocked.passphrase);
+		maskSecret(unlocked.passphrase);
 		file.key = unlocked.key;
 		file.publicKey = unlocked.key.key.getPublicSSH();
 	}));
@@ -1896,4 +1899,4 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c87458a42754f1a2aff27fcae9febaa282f9a89efcf3b8c218dc98802cf55e8a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f28fb04dded668f0a02f2565592710bb1fa2932fe3b58dbfe07839244ed803fe') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -431,4 +431,4 @@ function wrapAnsi(string, columns, options) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c87458a42754f1a2aff27fcae9febaa282f9a89efcf3b8c218dc98802cf55e8a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f28fb04dded668f0a02f2565592710bb1fa2932fe3b58dbfe07839244ed803fe') throw new Error('etcd-deploy was updated during this run; run it again');

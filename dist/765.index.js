@@ -48,7 +48,7 @@ const MAX_V2_NAMES = 10;
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   A2: function() { return /* binding */ dropsAppliedEntries; },
-/* harmony export */   JF: function() { return /* binding */ missingCommitMark; },
+/* harmony export */   JD: function() { return /* binding */ missingCommitRecord; },
 /* harmony export */   _b: function() { return /* binding */ appliedIndex; }
 /* harmony export */ });
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98898);
@@ -68,7 +68,7 @@ const appliedIndex = (pages) => {
 	return value?.length === 8 ? value.readBigUInt64BE() : 0n;
 };
 const STATE = 3n;
-const missingCommitMark = (walTail, applied) => {
+const missingCommitRecord = (walTail, applied) => {
 	const records = (0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .recordsInWalTail */ ._6)(walTail);
 	const newest = records.findLast(({ kind }) => kind === STATE)?.data;
 	const state = newest && (0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .protobufFieldsByNumber */ .pt)(newest);
@@ -154,12 +154,12 @@ const describeV2Keys = ({ keys, names, moreNames }) => `${(0,_text_js__WEBPACK_I
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   M8: function() { return /* binding */ withoutDataChecks; },
 /* harmony export */   Tn: function() { return /* binding */ valuesInEffect; },
 /* harmony export */   YJ: function() { return /* binding */ isPlainValue; },
 /* harmony export */   aG: function() { return /* binding */ withEtcdctlPair; },
 /* harmony export */   nI: function() { return /* binding */ replaceFlagValues; },
 /* harmony export */   r4: function() { return /* binding */ renderFirstStart; },
+/* harmony export */   rT: function() { return /* binding */ withoutDataPathChecks; },
 /* harmony export */   sO: function() { return /* binding */ withVariables; }
 /* harmony export */ });
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
@@ -193,8 +193,8 @@ const valuesInEffect = (unitText, name) => {
 };
 const PATH_CHECK = /^(?:Assert|Condition)(?:PathExists|PathExistsGlob|PathIsDirectory|DirectoryNotEmpty)$/;
 const requiresData = (layout, key, value) => PATH_CHECK.test(key) &&
-	[`${layout.dataDir}/member`, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(layout)].some((directory) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .isWithin */ .UO)(value, directory));
-const withoutDataChecks = (unitText, layout) => unitText
+	[`${layout.dataDir}/member`, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .effectiveWalDir */ .NU)(layout)].some((directory) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .isWithin */ .UO)(value, directory));
+const withoutDataPathChecks = (unitText, layout) => unitText
 	.split('\n')
 	.filter((line) => !requiresData(layout, line.split('=')[0].trim(), line.slice(line.indexOf('=') + 1).trim()))
 	.join('\n');
@@ -377,8 +377,8 @@ const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.n
 	return {
 		host,
 		results: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .batchResults */ .Hu)(site, commands, (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .batchRows */ .e1)(stdout)),
-		recordedChanges: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_4__/* .extractRecordedChanges */ .rE)(stdout),
-		logHead: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_4__/* .extractWalHead */ .KI)(stdout),
+		checksumChanges: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_4__/* .extractChecksumChanges */ .Qm)(stdout),
+		walHead: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_4__/* .extractWalHead */ .KI)(stdout),
 		raftSnapshot: (0,_raft_members_js__WEBPACK_IMPORTED_MODULE_5__/* .extractRaftSnapshot */ .tc)(stdout),
 	};
 };
@@ -390,9 +390,9 @@ const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.n
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Dn: function() { return /* binding */ hasLayout; },
+/* harmony export */   LA: function() { return /* binding */ withChecksumChanges; },
 /* harmony export */   NF: function() { return /* binding */ withAdoptedFacts; },
-/* harmony export */   mD: function() { return /* binding */ withRecordedChanges; },
+/* harmony export */   s8: function() { return /* binding */ isLayoutKnown; },
 /* harmony export */   uh: function() { return /* binding */ withDiscoveredFacts; }
 /* harmony export */ });
 /* harmony import */ var _cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69854);
@@ -401,18 +401,18 @@ const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.n
 
 
 
-const hasLayout = ({ discovery }) => discovery === undefined || discovery.layout !== undefined;
-const withRecordedChanges = (host, record) => {
+const isLayoutKnown = ({ discovery }) => discovery === undefined || discovery.layout !== undefined;
+const withChecksumChanges = (host, record) => {
 	const { configChangedSince, ...adopted } = host.adopted;
 	const { ca, peerCa } = adopted.layout.adopted?.files ?? {};
 	const isConfigChanged = record.get(host.configInUse) ?? configChangedSince;
 	return {
 		...host,
 		adopted: { ...adopted, ...(isConfigChanged && { configChangedSince: true }) },
-		caChangedSince: (0,_cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByRecord */ .fw)(record, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
+		caChangedSince: (0,_cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByChecksum */ .dC)(record, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
 	};
 };
-const withAdoptedFacts = ({ unitHolds, ...host }, { unitText, given, caChangedSince, configInUse, ...facts }) => {
+const withAdoptedFacts = ({ stoppedUnitDataDirs, ...host }, { unitText, given, caChangedSince, configInUse, ...facts }) => {
 	const { layout } = facts.adopted;
 	const quotaBytes = layout.adopted?.quotaBytes;
 	return {
@@ -422,17 +422,17 @@ const withAdoptedFacts = ({ unitHolds, ...host }, { unitText, given, caChangedSi
 		service: { ...host.service, unit: { mode: '644', owner: 'root', text: unitText } },
 		process: host.process && { ...host.process, caChangedSince },
 		environment: { ...host.environment, given },
-		dormantEtcd: (host.dormantEtcd ?? []).filter(({ name }) => name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)),
+		otherStoppedEtcds: (host.otherStoppedEtcds ?? []).filter(({ name }) => name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)),
 	};
 };
 const withDiscoveredFacts = async (site, facts) => {
 	const { discovery } = site;
 	const host = discovery?.owner && discovery.serviceName === undefined
-		? { ...facts, runBy: discovery.owner, ...(discovery.isPod && { isPod: true }) }
+		? { ...facts, container: discovery.owner, ...(discovery.isPod && { isPod: true }) }
 		: facts;
-	if (typeof discovery?.toolkit !== 'object')
+	if (typeof discovery?.toolsOrReason !== 'object')
 		return host;
-	const { programs, tls } = discovery.toolkit;
+	const { programs, tls } = discovery.toolsOrReason;
 	const unversioned = { sha256: '-', version: '' };
 	const file = (text) => tls && { path: '', mode: '', owner: '', text };
 	return {
@@ -567,8 +567,8 @@ const observeCluster = (hosts) => {
 	const elsewhere = lists
 		.filter((candidate) => candidate.clusterId !== clusterId)
 		.map(({ member, clusterId: other }) => ({ member, clusterId: other }));
-	const withStatus = replies.flatMap(({ seen, answer, status }) => status.ok ? [{ seen, answer, status: status.value }] : []);
-	const statuses = withStatus.map(({ seen, status }) => toMemberStatus(seen.member.name, status));
+	const withStatus = replies.flatMap(({ seen, answer, status }) => status.ok ? [{ observed: seen, answer, status: status.value }] : []);
+	const statuses = withStatus.map(({ observed, status }) => toMemberStatus(observed.member.name, status));
 	const alarms = (0,status_alarms/* parseAlarms */.ci)(withStatus.flatMap(({ status }) => status.errors));
 	const cluster = {
 		clusterId: reply.clusterId,
@@ -584,7 +584,7 @@ const observeMembersOutsideHosts = async (hosts, { cluster, serving }) => {
 	const responds = async ({ clientUrls: [clientUrl = ''] }) => {
 		const command = observe_query/* STATUS */.XQ.command({ endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS });
 		// All hosts ask in parallel, because a dead member costs each of them the full timeout.
-		const results = await Promise.all(serving.map(({ seen }) => (0,host_etcdctl/* runEtcdctl */.Rk)(seen.site, command).catch(() => undefined)));
+		const results = await Promise.all(serving.map(({ observed }) => (0,host_etcdctl/* runEtcdctl */.Rk)(observed.site, command).catch(() => undefined)));
 		return results.some((result) => result !== undefined && observe_query/* STATUS */.XQ.parse(result, clientUrl).ok);
 	};
 	const others = (cluster?.members ?? []).filter((row) => row.clientUrls.length > 0 && !hosts.some((seen) => (0,observe_links/* isHostOf */.UC)(seen, row)));
@@ -592,10 +592,10 @@ const observeMembersOutsideHosts = async (hosts, { cluster, serving }) => {
 	return respondingIds.flat();
 };
 const observeData = async (members) => {
-	const hostsByName = new Map(members.map(({ seen }) => [seen.member.name, seen]));
+	const hostsByName = new Map(members.map(({ observed }) => [observed.member.name, observed]));
 	const granted = new Set();
 	const queryAll = (group, query) => Promise.all(group.map(({ name }) => (0,observe_query/* queryEndpoint */._L)(routeFromOwnHost(hostsByName.get(name)), query)));
-	const dataCompared = await (0,observe_data/* compareData */.E5)(members.map(({ seen, status }) => ({ name: seen.member.name, status })), {
+	const dataCompared = await (0,observe_data/* compareData */.E5)(members.map(({ observed, status }) => ({ name: observed.member.name, status })), {
 		statuses: (group) => queryAll(group, observe_query/* STATUS */.XQ),
 		hashes: async (group, revision) => {
 			const answers = await queryAll(group, (0,observe_query/* hashAt */.Il)(revision));
@@ -612,7 +612,7 @@ const observeData = async (members) => {
 			...(divergence === undefined ? {} : { divergence }),
 			...(unknown === undefined ? {} : { dataUnknown: unknown }),
 		},
-		granted: [...granted],
+		membersWithRootRole: [...granted],
 	};
 };
 const toMemberStatus = (member, entry) => ({
@@ -661,13 +661,13 @@ var discovered = __webpack_require__(45464);
 const observeClusterVersion = async (hosts, cluster, metrics) => {
 	if (cluster !== undefined && cluster.statuses?.length === cluster.members.length)
 		return undefined;
-	const fromDatabase = ({ site }) => (0,host_data/* readMemberRows */.eb)(site, 'quick').then((pages) => `${(0,snapshot_file/* minorOfDatabase */.u$)(pages)}.0`, () => '');
-	const withData = hosts.filter(({ host, site }) => host.hasMemberData && (0,discovered/* hasLayout */.Dn)(site));
+	const fromDatabase = ({ site }) => (0,host_data/* readMemberPages */.VM)(site, 'quick').then((pages) => `${(0,snapshot_file/* minorOfDatabase */.u$)(pages)}.0`, () => '');
+	const withData = hosts.filter(({ host, site }) => host.hasMemberData && (0,discovered/* isLayoutKnown */.s8)(site));
 	const reported = newestAgreed(metrics.map((one) => one?.clusterVersion ?? ''));
 	const doAllHaveData = cluster?.members.every((row) => row.name === '' || withData.some((observed) => (0,observe_links/* isHostOf */.UC)(observed, row)));
 	return reported ?? (doAllHaveData ? undefined : newestAgreed(await Promise.all(withData.map(fromDatabase))));
 };
-const newestAgreed = (versions) => versions.filter(version/* isAgreedVersion */.tJ).sort(version/* compareMinors */.I2).at(-1);
+const newestAgreed = (versions) => versions.filter(version/* isNegotiatedVersion */.jk).sort(version/* compareMinors */.I2).at(-1);
 
 // EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
@@ -705,7 +705,7 @@ const findUnresolvedNames = async (session, names) => {
 
 
 const isNewOrMoving = ({ member, host }, cluster) => {
-	if (host.runBy !== undefined)
+	if (host.container !== undefined)
 		return false;
 	if (!host.hasMemberData)
 		return true;
@@ -723,7 +723,9 @@ const observeUnresolvedNames = async (desired, hosts, cluster) => {
 	const changing = staying.filter((seen) => isNewOrMoving(seen, cluster));
 	const peerAddresses = changing.map(({ member }) => (0,cluster_addresses/* peerAddressOf */.uN)(member));
 	const lookups = staying.map((seen) => {
-		const ownAddress = changing.includes(seen) ? [(0,cluster_addresses/* applyDetours */.LA)(seen.site.detours, seen.member.address)] : [];
+		const ownAddress = changing.includes(seen)
+			? [(0,cluster_addresses/* locallyReachableAddress */.cI)(seen.site.detours, seen.member.address)]
+			: [];
 		return findUnresolvedNames(seen.site, [...new Set([...peerAddresses, ...ownAddress])].filter((name) => !(0,cluster_member/* isIpAddress */.oX)(name)));
 	});
 	return (await Promise.all(lookups)).flat();
@@ -881,7 +883,7 @@ const observeV2Keys = async (desired, hosts, cluster) => {
 const observeUpgrade = async (desired, hosts, cluster, v2Keys) => {
 	// Without `version`, a deploy undoes a partial downgrade: the target is what the remaining members run.
 	const versionsWithMarker = hosts
-		.filter(({ host }) => host.downgradeNote)
+		.filter(({ host }) => host.hasDowngradeMarker)
 		.map((seen) => memberVersion(seen, cluster));
 	const targets = desired.release.version === '' ? versionsWithMarker : [desired.release.version];
 	const targetIsAbove = (minor) => targets.some((to) => (0,version/* compareMinors */.I2)(to, `${minor}.0`) > 0);
@@ -947,17 +949,17 @@ const retryAtCurrentAddress = async (member, site, { host, results }) => {
 	const retried = await Promise.all(memberCommands({ clientUrl }).map((command) => (0,host_etcdctl/* runEtcdctl */.Rk)(site, command)));
 	return { member: { ...member, clientUrl }, results: retried };
 };
-const observeExitReason = async (site, { service, process, deleted, raftSnapshot, }) => {
+const observeExitReason = async (site, { service, process, deletedOpenFile, raftSnapshot, }) => {
 	// Until its first raft snapshot, etcd rebuilds a missing database from the WAL.
-	if (process === undefined && deleted && (raftSnapshot || !deleted.isRewritable))
-		return { damaged: `${deleted.path} is missing` };
+	if (process === undefined && deletedOpenFile && (raftSnapshot || !deletedOpenFile.isRewritable))
+		return { damaged: `${deletedOpenFile.path} is missing` };
 	const hasExited = service.activeState === 'failed' || service.subState.startsWith('auto-restart');
 	if (process !== undefined || !hasExited)
 		return {};
 	const { fatalMessage } = (0,exit_reason/* exitReasonInJournal */.rH)(await (0,host_service/* lastStartJournal */.cI)(site));
 	const pairRefused = (0,exit_reason/* whyKeyPairRejected */.Gh)(fatalMessage);
 	if (pairRefused !== '')
-		return { pairRefused };
+		return { keyPairError: pairRefused };
 	return (0,data/* showsDamagedData */.YZ)(fatalMessage) ? { damaged: fatalMessage } : {};
 };
 const observeServedCertificate = async (site, { address, clientUrl }) => {
@@ -989,8 +991,8 @@ const completeObservation = async (desired, hosts, { cluster: reported, silent, 
 		observeUnresolvedNames(desired, hosts, reported),
 		pendingData,
 		observeMembersOutsideHosts(hosts, { cluster: reported, serving }),
-		pendingData.then(({ granted }) => observeAccess(hosts, granted)),
-		observeUpgrade(desired, hosts.filter(({ site }) => (0,discovered/* hasLayout */.Dn)(site)), reported, pendingV2Keys),
+		pendingData.then(({ membersWithRootRole }) => observeAccess(hosts, membersWithRootRole)),
+		observeUpgrade(desired, hosts.filter(({ site }) => (0,discovered/* isLayoutKnown */.s8)(site)), reported, pendingV2Keys),
 		hosts.some((seen) => mayGetNewMember(desired, seen)) || movesToNewAddress(hosts, reported)
 			? (0,observe_links/* observeLinks */.m2)(desired, hosts)
 			: [],
@@ -1015,15 +1017,15 @@ const completeObservation = async (desired, hosts, { cluster: reported, silent, 
 			...host,
 			...(handshakes[index] ? { handshake: handshakes[index] } : {}),
 			...exitReasons[index],
-			...(peers[index] ? { peers: peers[index] } : {}),
+			...(peers[index] ? { connectedPeerIds: peers[index] } : {}),
 			...(raftMembers[index] ? { raftMembers: raftMembers[index] } : {}),
 			...(rejected[index]?.length ? { rejectedFrom: rejected[index] } : {}),
 		})),
 		links,
 		cluster,
 		...(clusterVersion && { clusterVersion }),
-		...(silent.length > 0 ? { silent } : {}),
-		...(accessRefusals.length > 0 ? { refused: accessRefusals } : {}),
+		...(silent.length > 0 ? { silentMembers: silent } : {}),
+		...(accessRefusals.length > 0 ? { deniedAccess: accessRefusals } : {}),
 		...((await metrics).some((one) => one?.hasUsers) && { hasUsers: true }),
 		...(await pendingUsers),
 		...(networks && { networks }),
@@ -1033,7 +1035,7 @@ const completeObservation = async (desired, hosts, { cluster: reported, silent, 
 		...(v2Keys && { v2Keys }),
 	};
 };
-const mayGetNewMember = ({ members }, { member, host, site }) => !host.hasMemberData && (0,discovered/* hasLayout */.Dn)(site) && members.some(({ name }) => name === member.name);
+const mayGetNewMember = ({ members }, { member, host, site }) => !host.hasMemberData && (0,discovered/* isLayoutKnown */.s8)(site) && members.some(({ name }) => name === member.name);
 const observeHost = async (desired, member, sites, adopted) => {
 	const site = sites.find((candidate) => candidate.member === member.name);
 	if (!site)
@@ -1053,7 +1055,7 @@ const observeHost = async (desired, member, sites, adopted) => {
 		metrics,
 		...facts,
 		host: adopted
-			? (0,discovered/* withAdoptedFacts */.NF)(facts.host, (0,discovered/* withRecordedChanges */.mD)(adopted, facts.recordedChanges))
+			? (0,discovered/* withAdoptedFacts */.NF)(facts.host, (0,discovered/* withChecksumChanges */.LA)(adopted, facts.checksumChanges))
 			: await (0,discovered/* withDiscoveredFacts */.uh)(site, facts.host),
 		...(await retryAtCurrentAddress(member, site, facts)),
 	};
@@ -1069,8 +1071,8 @@ const servedCertificate = async (seen) => {
 	return observeServedCertificate(site, { address: (0,cluster_addresses/* peerAddressOf */.uN)(member), clientUrl: member.peerUrl });
 };
 const withIdentity = (facts) => {
-	const dataOf = (0,wal/* walIdentity */.h8)(facts.logHead);
-	return dataOf === undefined ? facts : { ...facts, host: { ...facts.host, dataOf } };
+	const dataOf = (0,wal/* walIdentity */.h8)(facts.walHead);
+	return dataOf === undefined ? facts : { ...facts, host: { ...facts.host, dataIdentity: dataOf } };
 };
 
 
@@ -1106,7 +1108,7 @@ const withIdentity = (facts) => {
 
 
 const observeOfflineData = async (hosts, cluster) => {
-	const withData = hosts.filter(({ host, site }) => host.hasMemberData && (0,_discovered_js__WEBPACK_IMPORTED_MODULE_6__/* .hasLayout */ .Dn)(site));
+	const withData = hosts.filter(({ host, site }) => host.hasMemberData && (0,_discovered_js__WEBPACK_IMPORTED_MODULE_6__/* .isLayoutKnown */ .s8)(site));
 	const isBootstrapping = hosts.some(({ host }) => host.bootstrapMarker !== undefined);
 	if (isBootstrapping || withData.length === 0 || !hasNoLeader(cluster))
 		return undefined;
@@ -1119,26 +1121,26 @@ const readOfflineData = async (seen, hosts) => {
 		(0,_host_data_js__WEBPACK_IMPORTED_MODULE_4__/* .readDataExcerpts */ .XM)(site).catch(() => undefined),
 		readRevision(seen).catch(() => undefined),
 	]);
-	const identity = excerpts && (0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .walIdentity */ .h8)(excerpts.head);
+	const identity = excerpts && (0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .walIdentity */ .h8)(excerpts.walHead);
 	if (identity === undefined)
 		return [];
-	const lastEntry = (0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .lastWalEntry */ .R0)(excerpts.end);
+	const lastEntry = (0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .lastWalEntry */ .R0)(excerpts.walTail);
 	const lastPosition = lastEntry ?? host.raftSnapshot;
-	const applied = (0,_etcd_storage_commit_mark_js__WEBPACK_IMPORTED_MODULE_0__/* .appliedIndex */ ._b)(excerpts.database);
+	const applied = (0,_etcd_storage_commit_mark_js__WEBPACK_IMPORTED_MODULE_0__/* .appliedIndex */ ._b)(excerpts.databasePages);
 	// A snapshot from the leader advances the log without adding an entry.
 	const isAppliedBeyondLog = lastEntry && applied > BigInt(lastEntry.index) && applied > BigInt(host.raftSnapshot?.index ?? 0);
 	// `perhaps` lists the members whose membership the database leaves uncertain.
-	const { members, perhaps } = (0,_etcd_storage_database_js__WEBPACK_IMPORTED_MODULE_2__/* .knownMembers */ .ZR)(excerpts.database, identity.memberId, newerPeerUrls(seen, excerpts));
+	const { members, uncertainMembers } = (0,_etcd_storage_database_js__WEBPACK_IMPORTED_MODULE_2__/* .membersInDatabase */ .IQ)(excerpts.databasePages, identity.memberId, newerPeerUrls(seen, excerpts));
 	// The ID identifies a member on one of our hosts even if its address or port is about to change.
-	const outsideHosts = [...members, ...perhaps].filter(({ id, peerUrls }) => !hosts.some(({ host, member }) => host.dataOf?.memberId === id || (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .hasPeerUrl */ .Wc)({ peerUrls }, member.peerUrl)));
+	const outsideHosts = [...members, ...uncertainMembers].filter(({ id, peerUrls }) => !hosts.some(({ host, member }) => host.dataIdentity?.memberId === id || (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .hasPeerUrl */ .Wc)({ peerUrls }, member.peerUrl)));
 	const answering = (await Promise.all(outsideHosts.map((row) => idIfReachable(site, row)))).flat();
 	return [
 		{
 			member: host.member,
 			of: identity,
 			members,
-			...(excerpts.published.length === 0 ? {} : { published: excerpts.published }),
-			...(perhaps.length === 0 ? {} : { perhaps }),
+			...(excerpts.startedMemberIds.length === 0 ? {} : { published: excerpts.startedMemberIds }),
+			...(uncertainMembers.length === 0 ? {} : { perhaps: uncertainMembers }),
 			...(lastPosition === undefined ? {} : { last: lastPosition }),
 			...(isAppliedBeyondLog && { appliedBeyondLog: String(applied) }),
 			...(revision === undefined ? {} : { revision }),
@@ -1146,8 +1148,8 @@ const readOfflineData = async (seen, hosts) => {
 		},
 	];
 };
-const newerPeerUrls = ({ host, raftSnapshot }, { moves }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(host.binaries.etcd?.version ?? '') === '3.5'
-	? [...(0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .peerUrlsInRaftSnapshot */ .vG)(raftSnapshot), ...moves.flatMap(_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .peerUrlsInLogEntry */ .Yw)]
+const newerPeerUrls = ({ host, raftSnapshot }, { peerUrlEntries }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(host.binaries.etcd?.version ?? '') === '3.5'
+	? [...(0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .peerUrlsInRaftSnapshot */ .vG)(raftSnapshot), ...peerUrlEntries.flatMap(_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .peerUrlsInLogEntry */ .Yw)]
 	: [];
 const idIfReachable = async (session, { id, peerUrls }) => {
 	const results = await Promise.all(peerUrls
@@ -1212,7 +1214,7 @@ const whyNotReissuable = ({ subject, sans, extensions, isCa, }) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Y: function() { return /* binding */ adoptedRenewal; },
-/* harmony export */   Z: function() { return /* binding */ withRenewedInPlace; }
+/* harmony export */   x: function() { return /* binding */ withPredictedRenewal; }
 /* harmony export */ });
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(52718);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
@@ -1238,7 +1240,7 @@ const whyNotReissuable = ({ subject, sans, extensions, isCa, }) => {
 
 
 
-const withRenewedInPlace = (files) => {
+const withPredictedRenewal = (files) => {
 	const asRenewed = (file) => file && { ...file, names: '' };
 	return {
 		...files,
@@ -1257,16 +1259,16 @@ const keyPairsOf = ({ files, adopted }) => ['server', 'peer'].flatMap((role) => 
 const renewalRequestFor = (desired, { leaf }) => {
 	const { sans, subject, key } = desired.certificates;
 	return {
-		...(0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_3__/* .requestLike */ .f)(leaf, { add: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isGiven */ .qR)(desired, 'certificate-sans') ? sans : [] }),
-		...((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isGiven */ .qR)(desired, 'certificate-subject') && { subject }),
-		...((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isGiven */ .qR)(desired, 'certificate-key') && { key }),
+		...(0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_3__/* .requestLike */ .f)(leaf, { add: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isInputSet */ .Zu)(desired, 'certificate-sans') ? sans : [] }),
+		...((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isInputSet */ .Zu)(desired, 'certificate-subject') && { subject }),
+		...((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isInputSet */ .Zu)(desired, 'certificate-key') && { key }),
 	};
 };
 const sharesKeyWithOthers = ({ leaf }, others) => others.flatMap(keyPairsOf).some((other) => other.leaf.x509.publicKey.equals(leaf.x509.publicKey));
 const requestedChanges = (desired, pair, others) => {
 	const request = renewalRequestFor(desired, pair);
-	const key = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isGiven */ .qR)(desired, 'certificate-key') ? pair.leaf.key : request.key;
-	const wantsUniqueKey = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isGiven */ .qR)(desired, 'certificate-mode') && desired.certificates.mode === 'per-member';
+	const key = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isInputSet */ .Zu)(desired, 'certificate-key') ? pair.leaf.key : request.key;
+	const wantsUniqueKey = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isInputSet */ .Zu)(desired, 'certificate-mode') && desired.certificates.mode === 'per-member';
 	return [
 		...(0,_pki_review_js__WEBPACK_IMPORTED_MODULE_4__/* .differencesFromRequest */ .w3)({ ...pair.leaf, key }, request),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(wantsUniqueKey && sharesKeyWithOthers(pair, others), 'has the same key as another member'),
@@ -1325,9 +1327,9 @@ const unrelatedCaFindings = ({ certificates: { caPem } }, host) => {
 };
 const keyWarnings = (desired, host, pair, isSharedAfter) => {
 	const { path, mode } = pair.key;
-	const wantsShared = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isGiven */ .qR)(desired, 'certificate-mode') && desired.certificates.mode === 'shared';
+	const wantsShared = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isInputSet */ .Zu)(desired, 'certificate-mode') && desired.certificates.mode === 'shared';
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(/[4-7]$/.test(mode), `${path} has mode 0${mode}, which lets every user read it; change that${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_8__/* .orMigrateAdvice */ .Rc)(host)}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(/[4-7]$/.test(mode), `${path} has mode 0${mode}, which lets every user read it; change that${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_8__/* .migrationAdviceSuffix */ .eN)(host)}`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isSharedAfter && !wantsShared, `other members have the same key as ${path}; set certificate-mode to per-member to give each its own`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!isSharedAfter && wantsShared, 'certificate-mode shared applies only if layout is own; in this layout each member gets its own key'),
 	];
@@ -1354,13 +1356,13 @@ const decidePairRenewal = (desired, pair, { host, others, now }) => {
 		...usages.warnings,
 		...keyWarnings(desired, host, pair, !renews && sharesKeyWithOthers(pair, others)),
 	];
-	const noRenewal = { pairs: [], renew: [], findings: [], warnings };
+	const noRenewal = { pairs: [], renewalReasons: [], findings: [], warnings };
 	if (renews) {
 		const request = {
 			...renewalRequestFor(desired, pair),
 			...(usages.reasons.length > 0 && { usages: _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__/* .MEMBER_USAGES */ .y }),
 		};
-		return { ...noRenewal, pairs: [{ ...pair, request }], renew: reasons };
+		return { ...noRenewal, pairs: [{ ...pair, request }], renewalReasons: reasons };
 	}
 	if (obstacle === undefined)
 		return noRenewal;
@@ -1378,9 +1380,9 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 	const reissued = (0,_certificates_outdated_ca_js__WEBPACK_IMPORTED_MODULE_6__/* .reviewReissuedCas */ .ib)(desired, host, renewed, now);
 	return {
 		pairs,
-		renew: [...new Set(decisions.flatMap((one) => one.renew))],
+		renewalReasons: [...new Set(decisions.flatMap((one) => one.renewalReasons))],
 		findings: [...unrelatedCaFindings(desired, host), ...reissued.findings, ...findings.values()],
-		notes: (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(pairs.length > 0 && host.foreignEtcd.length > 0, 'another etcd on its host that reads the same files gets the new certificate too, without a restart'),
+		notes: (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(pairs.length > 0 && host.otherRunningEtcds.length > 0, 'another etcd on its host that reads the same files gets the new certificate too, without a restart'),
 		warnings: [...new Set(decisions.flatMap((one) => one.warnings)), ...reissued.warnings],
 	};
 };
@@ -1444,9 +1446,9 @@ const planDropIns = (desired, member, host, runningVersion) => {
 	const { layout, release, etcd } = desired;
 	const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startConfigOf */ .uk)(host);
 	const common = {
-		folder: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn),
-		runs: runningVersion,
-		orElse: (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .orMigrateAdvice */ .Rc)(host),
+		dropInDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn),
+		runningVersion,
+		adviceSuffix: (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .migrationAdviceSuffix */ .eN)(host),
 	};
 	const metricsUrls = () => (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .memberFlags */ .mR)(desired, member).find(({ name }) => name === 'listen-metrics-urls')?.value;
 	const requested = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .planDropIn */ .A)(start, {
@@ -1454,18 +1456,20 @@ const planDropIns = (desired, member, host, runningVersion) => {
 		version: release.version,
 		program: host.binaries.etcd?.version === release.version ? undefined : `${layout.binDir}/etcd`,
 		args: etcd.args,
-		peers: desired.members.length === 1 ? (0,_lone_member_js__WEBPACK_IMPORTED_MODULE_15__/* .flagsForPeers */ ._)(member, host) : undefined,
+		peerFlags: desired.members.length === 1 ? (0,_lone_member_js__WEBPACK_IMPORTED_MODULE_15__/* .flagsForPeers */ ._)(member, host) : undefined,
 		tls: (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__/* .tlsRequestFor */ .E8)(desired, host),
-		metricsUrls: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isGiven */ .qR)(desired, 'metrics-urls') ? metricsUrls() : undefined,
-		localHttpListener: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isGiven */ .qR)(desired, 'local-http-listener') ? etcd.localHttpListener : undefined,
+		metricsUrls: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isInputSet */ .Zu)(desired, 'metrics-urls') ? metricsUrls() : undefined,
+		localHttpListener: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isInputSet */ .Zu)(desired, 'local-http-listener') ? etcd.localHttpListener : undefined,
 	});
 	return { requested, baseline: (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .planDropIn */ .A)(start, { ...common, version: runningVersion }) };
 };
 const dropInFingerprint = ({ changes, findings, program }) => JSON.stringify([changes, findings, program]);
 const inputsAskForNewDropIn = (desired, { requested, baseline }) => dropInFingerprint(requested) !== dropInFingerprint(baseline) ||
 	// An upgrade that stopped after an intermediate release is undone by setting that release.
-	(requested.endsTemporaryFlag === true && desired.release.version !== '' && !desired.release.kept) ||
-	requested.unmet.some((input) => input === 'etcd-args' ? desired.etcd.args.length > 0 : (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isGiven */ .qR)(desired, input));
+	(requested.removesSnapshotCount === true &&
+		desired.release.version !== '' &&
+		!desired.release.isRetained) ||
+	requested.unappliedInputs.some((input) => input === 'etcd-args' ? desired.etcd.args.length > 0 : (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isInputSet */ .Zu)(desired, input));
 const settingsAfterRun = (desired, member, host, runningVersion) => {
 	const finalTlsStep = desired.tls && {
 		tlsStep: desired.tls === 'only' ? 'close' : 'peers',
@@ -1474,7 +1478,7 @@ const settingsAfterRun = (desired, member, host, runningVersion) => {
 	const files = inputsAskForNewDropIn(desired, plans) ? plans.requested.files : undefined;
 	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .runningSettings */ .t)(host);
 	if (files === undefined && running !== undefined)
-		return running.known;
+		return running.knownFlags;
 	const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startConfigOf */ .uk)(host);
 	const folder = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(desired.layout).dropIn);
 	return (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__/* .foreignSettings */ .UA)(files ? (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .startAfterDropIn */ .J)(start, folder, files) : start).all.map(({ name, value = '' }) => ({
@@ -1506,7 +1510,7 @@ const adoptedDataFindings = ({ layout }, { hasMemberData }) => (0,_findings_js__
 const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved = [] }) => {
 	const { release } = desired;
 	const status = cluster?.statuses?.find((one) => one.member === member.name);
-	const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_19__/* .servedVersion */ .aw)(host, cluster);
+	const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_19__/* .currentVersionOf */ .dd)(host, cluster);
 	const { requested, baseline } = planDropIns(desired, member, host, version || release.version);
 	const keepsRelease = version === release.version && host.binaries.etcd?.version === version;
 	const dropIn = keepsRelease && !inputsAskForNewDropIn(desired, { requested, baseline }) ? undefined : requested;
@@ -1519,27 +1523,27 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved =
 	const renewal = (0,_certificates_js__WEBPACK_IMPORTED_MODULE_14__/* .adoptedRenewal */ .Y)(desired, host, hosts, now);
 	const isActive = host.service.activeState === 'active';
 	// As in our own layout, a new certificate revives a member that waits for its peers, or has no quorum.
-	const cutOff = renewal.renew.length > 0 &&
-		(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .isCutOff */ .o7)(host, hosts, now) &&
+	const cutOff = renewal.renewalReasons.length > 0 &&
+		(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .hasUnusableCertificate */ .pf)(host, hosts, now) &&
 		(host.process !== undefined || cluster === undefined);
 	if (!isActive && cutOff)
 		parts.delete('process');
-	if (!isActive && !cutOff && renewal.renew.length > 0)
-		parts.set('certificate', renewal.renew);
+	if (!isActive && !cutOff && renewal.renewalReasons.length > 0)
+		parts.set('certificate', renewal.renewalReasons);
 	const tool = (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__/* .snapshotTool */ .xz)(release.version);
 	const withMember = (message) => (0,_message_js__WEBPACK_IMPORTED_MODULE_20__/* .ofMember */ .mB)(member.name, message);
 	return {
 		member,
 		host,
 		down: !isActive || status === undefined,
-		cutOff,
+		isCertRejected: cutOff,
 		isLeader: status?.isLeader ?? false,
-		repairedLinks: undefined,
+		linksFixedByRestart: undefined,
 		version,
-		parts,
-		correct: [],
-		tools: (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(keepsRelease && !release.kept && !host.binaries[tool], `there is no ${tool}`),
-		renew: parts.has('certificate') ? [] : renewal.renew,
+		restartCauses: parts,
+		fileFixReasons: [],
+		toolInstallReasons: (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(keepsRelease && !release.isRetained && !host.binaries[tool], `there is no ${tool}`),
+		renewalReasons: parts.has('certificate') ? [] : renewal.renewalReasons,
 		findings: [
 			...adoptedDataFindings(desired, host),
 			...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .foreignDataFindings */ .jJ)(desired, member, host, cluster),
@@ -1549,10 +1553,13 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved =
 			...(parts.size > 0 ? restartBlockers : []),
 		],
 		unit: dropIn?.files?.dropIn ?? host.adopted.override.unitText ?? '',
-		override: { flags: requested.flags, config: dropIn?.files?.config },
+		adoptedDropIn: { flags: requested.flags, config: dropIn?.files?.config },
 		rewritesUnit: parts.has('unit'),
 		warnings: [
-			...restartBlockers.map(({ problem, next, setsFlags }) => ({ text: `${problem}; ${next}`, setsFlags })),
+			...restartBlockers.map(({ problem, next, advisedFlags }) => ({
+				text: `${problem}; ${next}`,
+				advisedFlags: advisedFlags,
+			})),
 			...remarks.warnings,
 			...renewal.warnings,
 			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(desired.members.length === 1 &&
@@ -1585,7 +1592,7 @@ const dropInFileChanges = ({ member, adopted }, dropIn, config) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   T: function() { return /* binding */ isClosedToPeers; },
+/* harmony export */   V: function() { return /* binding */ isLoneMemberUnreachable; },
 /* harmony export */   _: function() { return /* binding */ flagsForPeers; }
 /* harmony export */ });
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
@@ -1615,7 +1622,7 @@ const flagsForPeers = ({ peerUrl, address }, host) => {
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(!isOpen, { name: 'listen-peer-urls', value: listenUrl }),
 	];
 };
-const isClosedToPeers = (members, observed) => members.length === 1 && members.every((member) => flagsForPeers(member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .hostOf */ .w4)(observed, member)));
+const isLoneMemberUnreachable = (members, observed) => members.length === 1 && members.every((member) => flagsForPeers(member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .hostOf */ .w4)(observed, member)));
 
 
 /***/ }),
@@ -1656,12 +1663,12 @@ const STILL_WORKS = 'health, backup and defrag still work';
 const describeContainerKind = (isPod = false) => isPod
 	? 'a static pod, which the kubelet starts from its manifest'
 	: 'a container, which its engine starts from an image';
-const containerFindings = ({ hosts }) => hosts.flatMap(({ member, runBy, isPod, process }) => runBy === undefined
+const containerFindings = ({ hosts }) => hosts.flatMap(({ member, container, isPod, process }) => container === undefined
 	? []
 	: {
 		kind: process ? 'runs-in-container' : 'container-stopped',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member),
-		problem: process ? `runs in ${describeContainerKind(isPod)}` : `${runBy} is stopped`,
+		problem: process ? `runs in ${describeContainerKind(isPod)}` : `${container} is stopped`,
 		next: process
 			? `change it with the tool that set it up; ${STILL_WORKS}`
 			: 'keep its data, and start it with the tool that set it up',
@@ -1675,14 +1682,14 @@ const inputsAskingForChange = (desired, { hosts, cluster }) => {
 		hosts: cluster && (0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_2__/* .listMismatches */ .rx)(desired.members, cluster.members).length > 0,
 		'etcd-args': desired.etcd.args.length > 0,
 		'ca-cert': hosts.some(isOfOtherCa),
-		'force-new-cluster': desired.force,
+		'force-new-cluster': desired.forceNewCluster,
 		'move-data': desired.moveData,
-		layout: desired.ownLayout,
+		layout: desired.migrateLayout,
 		tls: desired.tls && desired.members.some(({ clientUrl, peerUrl }) => [clientUrl, peerUrl].some(_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .isPlainUrl */ .Aj)),
 	};
 	return [
 		...Object.entries(requestsChange).flatMap(([input, isRequested]) => (isRequested ? input : [])),
-		..._cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .KEPT_INPUTS */ .fe.filter((input) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .isGiven */ .qR)(desired, input) && !LOCATING_INPUTS.includes(input)),
+		..._cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .RETAINED_INPUTS */ .$A.filter((input) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .isInputSet */ .Zu)(desired, input) && !LOCATING_INPUTS.includes(input)),
 	];
 };
 const planContainers = (request, observed) => {
@@ -1706,12 +1713,15 @@ const planContainers = (request, observed) => {
 	}
 	const { clusterId } = cluster;
 	const summary = `nothing to change: ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__/* .clusterNamed */ .Q)(clusterId)} has ${(0,_text_js__WEBPACK_IMPORTED_MODULE_8__/* .count */ .U9)(hosts.length, 'member')} with etcd ${[...new Set(versions)].join(' and ')}`;
-	const warnings = hosts.flatMap(({ member, runBy, isPod }) => runBy
+	const warnings = hosts.flatMap(({ member, container, isPod }) => container
 		? (0,_message_js__WEBPACK_IMPORTED_MODULE_9__/* .ofMember */ .mB)(member, `etcd runs in ${describeContainerKind(isPod)}, so deploy changes and renews nothing; ${STILL_WORKS}`)
 		: []);
 	return {
 		plan: { kind: 'ready', stages: [], units: [], clusterId, summary, warnings },
-		desired: { ...request, release: { ...request.release, version: (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .lowestVersion */ .fN)(versions), kept: true } },
+		desired: {
+			...request,
+			release: { ...request.release, version: (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .lowestVersion */ .fN)(versions), isRetained: true },
+		},
 	};
 };
 const refusalOfIncompleteAdopted = (desired, observed) => {
@@ -1732,11 +1742,11 @@ const refusalOfIncompleteAdopted = (desired, observed) => {
 			kind: 'adopted-without-unit',
 			about,
 			problem,
-			...(!(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_4__/* .allCanGetOurLayout */ .gW)(observed.hosts)
+			...(!(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_4__/* .canAllMigrateLayout */ .P)(observed.hosts)
 				? { next: 'correct its address in hosts, or restore its unit' }
 				: {
 					next: 'correct its address in hosts, or restore its unit; to change an address, first deploy with the old one and layout set to own',
-					advice: _plan_js__WEBPACK_IMPORTED_MODULE_3__/* .OWN_LAYOUT_FIRST */ .lZ,
+					advice: _plan_js__WEBPACK_IMPORTED_MODULE_3__/* .MIGRATE_LAYOUT_FIRST_ADVICE */ .z3,
 				}),
 		};
 	});
@@ -1880,7 +1890,7 @@ const planBootstrap = (desired, observed, { now, kind, withRealToken }) => {
 		const phase = isFormed && host.process !== undefined ? 'formed' : 'starting';
 		return { member, host, differences: (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_5__/* .differencesOf */ .g6)(desired, member, host, { phase, unit, now }) };
 	});
-	const differences = hosts.flatMap((host) => host.differences.filter(({ removedBy }) => removedBy === 'impossible'));
+	const differences = hosts.flatMap((host) => host.differences.filter(({ fixedBy }) => fixedBy === 'impossible'));
 	if (differences.length > 0) {
 		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)('the members of an unfinished bootstrap are already running, but do not match the inputs', {
 			differences,
@@ -1905,14 +1915,14 @@ const planBootstrap = (desired, observed, { now, kind, withRealToken }) => {
 			..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_10__/* .NO_WORK */ .I,
 			desired,
 			observed,
-			firstStarts: hosts,
+			firstStartHosts: hosts,
 			skipsVerify: false,
 		}),
 		summary: `${verb} ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_16__/* .describeCluster */ .K$)(desired)}`,
 		units: hosts.map(({ member, host }) => ({
 			member: member.name,
-			firstStart: (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .unitForFirstStart */ .qs)(withRealToken, member, host),
-			settled: (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .unitForExistingMember */ .$9)(withRealToken, member, host, observed.cluster),
+			firstStartText: (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .unitForFirstStart */ .qs)(withRealToken, member, host),
+			text: (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .unitForExistingMember */ .$9)(withRealToken, member, host, observed.cluster),
 		})),
 		...(notes.length > 0 && { notes }),
 		...(warnings.length > 0 && { warnings }),
@@ -1982,7 +1992,7 @@ const layoutInUnit = (desired, host) => {
 	if (present === undefined)
 		return desired.layout;
 	const { isLogInWalDir, ...layout } = desired.layout;
-	return { ...layout, ...(0,_unset_inputs_kept_inputs_js__WEBPACK_IMPORTED_MODULE_8__/* .keptDirectories */ .WG)({ ...desired, leftOut: _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .KEPT_INPUTS */ .fe }, [present]) };
+	return { ...layout, ...(0,_unset_inputs_kept_inputs_js__WEBPACK_IMPORTED_MODULE_8__/* .retainedDirectories */ .qs)({ ...desired, unsetInputs: _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .RETAINED_INPUTS */ .$A }, [present]) };
 };
 const classifyHost = (desired, observed, member) => {
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w4)(observed, member);
@@ -2006,7 +2016,7 @@ const classifyHost = (desired, observed, member) => {
 	const { process, adopted } = host;
 	// The directories of an adopted member were read from its unit, so its data cannot be elsewhere.
 	if (adopted) {
-		const clause = `has ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(adopted.layout)}, but no log in ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(adopted.layout)}`;
+		const clause = `has ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(adopted.layout)}, but no log in ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .effectiveWalDir */ .NU)(adopted.layout)}`;
 		return host.service.activeState === 'active'
 			? evidence('unlinked', `${clause}, although it runs`)
 			: evidence('lost', clause);
@@ -2015,7 +2025,7 @@ const classifyHost = (desired, observed, member) => {
 		!hasOurMarker &&
 		usesRequestedDirectories(desired, member, (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .runningSettings */ .t)(host))) {
 		const service = `${desired.layout.serviceName}.service (pid ${process.pid})`;
-		return evidence('unlinked', `runs ${service}, and its log in ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(desired.layout)} was deleted while it was running`);
+		return evidence('unlinked', `runs ${service}, and its log in ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .effectiveWalDir */ .NU)(desired.layout)} was deleted while it was running`);
 	}
 	// Only the member list can confirm that the unit's member is gone. Otherwise its disk may just be missing.
 	const { cluster } = observed;
@@ -2041,7 +2051,7 @@ const describeLostLog = (desired, member, host) => {
 		return undefined;
 	if (!(0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .unitRequiresWal */ .hk)(text, desired.layout) || !usesRequestedDirectories(desired, member, settings))
 		return undefined;
-	const lost = `has lost the log of its member, which was in ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(desired.layout)}`;
+	const lost = `has lost the log of its member, which was in ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .effectiveWalDir */ .NU)(desired.layout)}`;
 	return service.startRefused === 'assert' ? `${lost}, so systemd refuses to start it` : lost;
 };
 const serviceWithDataElsewhere = (desired, member, host, hasOurMarker) => {
@@ -2105,14 +2115,14 @@ const usesRequestedDirectories = (desired, member, settings) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $x: function() { return /* binding */ explainNameStep; },
-/* harmony export */   E3: function() { return /* binding */ NAMES_REFUSED; },
+/* harmony export */   $0: function() { return /* binding */ nextCnChangeStep; },
+/* harmony export */   I$: function() { return /* binding */ COMMON_NAMES_REFUSED; },
 /* harmony export */   Tm: function() { return /* binding */ clientNameFindings; },
 /* harmony export */   W8: function() { return /* binding */ peerNameFindings; },
-/* harmony export */   WK: function() { return /* binding */ nameListFindings; },
+/* harmony export */   p3: function() { return /* binding */ explainCnChangeStep; },
+/* harmony export */   q5: function() { return /* binding */ multipleCnFindings; },
 /* harmony export */   t9: function() { return /* binding */ peerNameOn; },
-/* harmony export */   yA: function() { return /* binding */ isNameRejected; },
-/* harmony export */   zZ: function() { return /* binding */ nextNameStep; }
+/* harmony export */   yA: function() { return /* binding */ isNameRejected; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(90672);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
@@ -2167,10 +2177,10 @@ const withAllowedNames = (desired, value) => ({
 		args: [...desired.etcd.args.filter(({ name }) => name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz), { name: _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz, value }],
 	},
 });
-const nextNameStep = (request, { hosts, cluster }) => {
+const nextCnChangeStep = (request, { hosts, cluster }) => {
 	// A bootstrap restarts all its members at once, and other tools' members keep their flags.
 	const isBootstrap = cluster === undefined && hosts.some(({ bootstrapMarker }) => bootstrapMarker);
-	if (request.operation !== 'deploy' || request.layouts || isBootstrap)
+	if (request.operation !== 'deploy' || request.adoptedLayouts || isBootstrap)
 		return undefined;
 	const members = hostsOfMembers(hosts);
 	const [allowedNow, allowedAtEnd] = [members.flatMap(allowedNamesOn), requestedAllowedNames(request)];
@@ -2205,14 +2215,14 @@ const admittedSubject = ({ certificates }, members, isAdmitted) => {
 	const others = certificates.subject.filter(([attribute]) => attribute !== 'CN');
 	return name === undefined ? undefined : [...others, ['CN', name]];
 };
-const explainNameStep = (plan, { kind }, request) => {
+const explainCnChangeStep = (plan, { kind }, request) => {
 	if (plan.kind === 'blocked')
 		return plan;
 	const name = describeName((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(request.certificates.subject));
 	if (kind === 'admit' && (0,_step_js__WEBPACK_IMPORTED_MODULE_11__/* .onlyCleansUp */ ._E)(plan)) {
 		const problem = `has ${name}, which members reject because of a --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz} that is not in their units`;
 		const next = 'remove that setting (see systemctl cat of the service), or keep the present common name';
-		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blocked */ .Z5)(NAMES_REFUSED, {
+		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blocked */ .Z5)(COMMON_NAMES_REFUSED, {
 			findings: [
 				{ kind: 'peer-name-set-elsewhere', about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('certificate-subject'), problem, next },
 			],
@@ -2224,10 +2234,10 @@ const explainNameStep = (plan, { kind }, request) => {
 	return { ...plan, notes: [...(plan.notes ?? []), note] };
 };
 const describeName = (name) => (name === '' ? 'no common name' : `the common name ${name}`);
-const NAMES_REFUSED = 'the names in certificates do not match those that the peer port allows';
+const COMMON_NAMES_REFUSED = 'the names in certificates do not match those that the peer port allows';
 const adviceToAllow = (desired, value, purpose = '') => ({
 	next: `set --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${value} in etcd-args${purpose}`,
-	setsFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz],
+	advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz],
 	advice: {
 		set: {
 			'etcd-args': withAllowedNames(desired, value)
@@ -2238,11 +2248,11 @@ const adviceToAllow = (desired, value, purpose = '') => ({
 });
 const EMPTY_VALUE_CAVEAT = ', with nothing after the =, which lets every certificate of the CA impersonate a member';
 const peerNameFindings = (desired, { hosts }) => {
-	if (desired.layouts)
+	if (desired.adoptedLayouts)
 		return adoptedPeerNameFindings(desired, hostsOfMembers(hosts));
 	const [allowed, name] = [requestedAllowedNames(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(desired.certificates.subject)];
 	const isFlagUnset = !desired.etcd.args.some((flag) => flag.name.startsWith('peer-cert-allowed-'));
-	const canBeWritten = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .canBeAllowed */ .SU)(name) && !/\s/.test(name);
+	const canBeWritten = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .isValidAllowedCn */ .Wl)(name) && !/\s/.test(name);
 	return [
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, name), {
 			kind: 'peer-name-not-allowed',
@@ -2263,7 +2273,7 @@ const adoptedPeerNameFindings = (desired, members) => {
 	const names = [...new Set(members.flatMap((host) => peerNameOn(host) ?? []))];
 	const refused = names.filter((name) => given !== undefined && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(given, name));
 	const newName = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(desired.certificates.subject);
-	const isRenamed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isGiven */ .qR)(desired, 'certificate-subject') && names.some((name) => name !== newName);
+	const isRenamed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isInputSet */ .Zu)(desired, 'certificate-subject') && names.some((name) => name !== newName);
 	const limit = [...members.flatMap(allowedNamesOn), given ?? ''].find((allowed) => !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, newName));
 	return [
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(refused.length > 0, {
@@ -2277,15 +2287,15 @@ const adoptedPeerNameFindings = (desired, members) => {
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('certificate-subject'),
 			problem: `has ${describeName(newName)}, which members with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${limit} reject`,
 			next: `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .NAME_LISTS_SINCE */ .DR} or later)`,
-			setsFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz],
+			advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz],
 		}),
 	];
 };
-const nameListFindings = (request, target) => {
+const multipleCnFindings = (request, target) => {
 	const { version } = target.release;
-	const allowed = target.layouts ? '' : requestedAllowedNames(target);
+	const allowed = target.adoptedLayouts ? '' : requestedAllowedNames(target);
 	const isList = allowed.includes(',') && allowed !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(target.certificates.subject);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(isList && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .takesNameList */ .wP)(version), {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(isList && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .supportsAllowedCnList */ .qb)(version), {
 		kind: 'peer-name-list',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('version'),
 		problem: `the peer port must allow several common names (${allowed}), and etcd ${version} takes only one`,
@@ -2297,15 +2307,17 @@ const clientNameFindings = (desired, { hosts }) => {
 	if (clients.length === 0)
 		return [];
 	const members = hostsOfMembers(hosts);
-	const requested = desired.layouts ? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz) : requestedAllowedNames(desired);
+	const requested = desired.adoptedLayouts
+		? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz)
+		: requestedAllowedNames(desired);
 	const limits = requested === '' ? [] : [requested ?? '', ...members.flatMap(allowedNamesOn)];
-	const taken = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!desired.layouts, (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))].filter((name = '') => limits.some((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsNameExplicitly */ .Nd)(allowed, name)));
+	const taken = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!desired.adoptedLayouts, (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))].filter((name = '') => limits.some((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsNameExplicitly */ .Nd)(allowed, name)));
 	return (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .clientsNamed */ .wV)(clients, taken).map(({ name }) => ({
 		kind: 'client-named-like-members',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('client-certificates'),
 		problem: `${name} ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .IMPERSONATES_MEMBER */ .Sj}`,
 		next: `give the client another name; or ${adviceToAllow(desired, '', EMPTY_VALUE_CAVEAT).next}`,
-		setsFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz],
+		advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz],
 	}));
 };
 
@@ -2316,10 +2328,10 @@ const clientNameFindings = (desired, { hosts }) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Du: function() { return /* binding */ forecastCertificate; },
+/* harmony export */   IJ: function() { return /* binding */ whyReplacePredictedCertificate; },
 /* harmony export */   TF: function() { return /* binding */ namesOfCertificate; },
 /* harmony export */   Xz: function() { return /* binding */ subjectOfCertificate; },
-/* harmony export */   v5: function() { return /* binding */ whyReplaceForecastCertificate; }
+/* harmony export */   kw: function() { return /* binding */ predictedCertificate; }
 /* harmony export */ });
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
@@ -2333,7 +2345,7 @@ const clientNameFindings = (desired, { hosts }) => {
 
 
 
-const forecastCertificate = (target, member, trustedPem) => ({
+const predictedCertificate = (target, member, trustedPem) => ({
 	path: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(target.layout).serverCertificate,
 	mode: '644',
 	owner: 'root',
@@ -2348,7 +2360,7 @@ const namesOfCertificate = (file) => {
 	const { dns = [], ips = [] } = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .readCertificate */ .w$)(file?.text ?? '')?.sans ?? {};
 	return [...dns, ...ips].map(_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .canonicalAddress */ .Z5);
 };
-const whyReplaceForecastCertificate = (file, request, member) => {
+const whyReplacePredictedCertificate = (file, request, member) => {
 	if (!('names' in file))
 		return undefined;
 	const names = requestedNames(request, member);
@@ -2422,7 +2434,7 @@ const checkTrust = (desired, allHosts, now) => {
 		notes: rejectedHosts.length > 0
 			? []
 			: (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .caNames */ .Rn)((0,_pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_1__/* .writeBundle */ .Mf)(lockedOut)).map((name) => `clients with a certificate from ${name} are rejected once their member is restarted`),
-		stillAccepted: [...new Set(acceptedCas.map(describeStillAccepted))],
+		removedCaWarnings: [...new Set(acceptedCas.map(describeStillAccepted))],
 	};
 };
 const removedButAccepted = ({ certificates: { caPem, caChange } }, hosts, now) => {
@@ -2656,7 +2668,9 @@ const settingsAfter = (desired, { member, host, version }) => {
 const asVariable = ({ name, value = '', from }) => from === 'variable' ? [{ name, value }] : [];
 const isAuthenticationOn = ({ users, usersUnread, upgrade, hosts }) => users?.isOn ??
 	upgrade?.authentication ??
-	(usersUnread === undefined && hosts.some(({ peers }) => peers !== undefined) ? false : undefined);
+	(usersUnread === undefined && hosts.some(({ connectedPeerIds }) => connectedPeerIds !== undefined)
+		? false
+		: undefined);
 
 // EXTERNAL MODULE: ./src/plan/warnings/risks.ts
 var risks = __webpack_require__(49689);
@@ -2705,15 +2719,15 @@ var summary = __webpack_require__(66844);
 
 const limitWithoutQuorum = (change) => ({
 	...change,
-	parts: new Map(),
+	restartCauses: new Map(),
 	rewritesUnit: false,
-	renew: change.cutOff ? change.renew : [],
+	renewalReasons: change.isCertRejected ? change.renewalReasons : [],
 });
 const describeCurrentCluster = (desired, observed, rollout) => {
 	const { members, release } = desired;
 	if (rollout)
 		return `${rollout.updated.length} of ${(0,src_text/* count */.U9)(members.length, 'member')} with the requested version and settings`;
-	const version = release.kept ? (0,versions/* servedVersions */.RI)(observed).join(' and ') : release.version;
+	const version = release.isRetained ? (0,versions/* currentVersionsOf */.u7)(observed).join(' and ') : release.version;
 	return (0,cluster_desired/* describeCluster */.K$)({ ...desired, release: { ...release, version } });
 };
 const planWithoutChanges = ({ desired, observed, limit }, { stages, units }) => {
@@ -2751,9 +2765,9 @@ const assessChange = (desired, observed, { now, moved = [] }, laterTargets) => {
 	const allChanges = desired.members.map((member) => (0,change_member/* memberChange */.f)(desired, observed, member, { trust, now, moved }));
 	const { changes: withinLimit, ...limit } = (0,rollout/* limitRollout */.xU)(desired, observed, allChanges, releases);
 	const { changes, ...raftSnapshots } = (0,raft_snapshots/* limitChangesUntilRaftSnapshots */.hW)(desired, observed, withinLimit);
-	const restarting = changes.filter(({ parts }) => parts.size > 0);
+	const restarting = changes.filter(({ restartCauses }) => restartCauses.size > 0);
 	const voters = (0,quorum/* checkQuorum */.eh)(desired, observed, changes, restarting);
-	const repairsQuorum = !voters.held && mayRestoreQuorum(changes);
+	const repairsQuorum = !voters.hasQuorum && mayRestoreQuorum(changes);
 	const hasRestarts = !repairsQuorum && restarting.length > 0;
 	const versionChanges = (0,release_upgrade/* changesVersion */.QC)(desired, restarting);
 	const staysMixed = !versionChanges &&
@@ -2773,20 +2787,23 @@ const assessChange = (desired, observed, { now, moved = [] }, laterTargets) => {
 		voters,
 		repairsQuorum,
 		snapshotOn,
-		readiness: (0,quorum/* checkReadiness */.Ll)(desired, observed, possibleChanges, { snapshotOn, rolls: 1 + releases.length }),
+		readiness: (0,quorum/* checkReadiness */.Ll)(desired, observed, possibleChanges, {
+			snapshotOn,
+			rollingRestarts: 1 + releases.length,
+		}),
 		release: hasRestarts && !staysMixed ? (0,release_upgrade/* checkRelease */.me)(desired, observed, changes, releases) : undefined,
 		staleAdvice: (0,release_upgrade/* staleVersionAdvice */.Gd)(desired.release.version, changes.map(({ version }) => version)),
 		deadLinks: deadLinkFindings(desired, observed, changes),
 	};
 };
 const deadLinkFindings = (desired, observed, changes) => {
-	const repairs = changes.flatMap(({ member, repairedLinks, cutOff, down, parts, renew }) => {
-		const comesBack = cutOff || (down && parts.size + renew.length > 0);
+	const repairs = changes.flatMap(({ member, linksFixedByRestart, isCertRejected, down, restartCauses, renewalReasons }) => {
+		const comesBack = isCertRejected || (down && restartCauses.size + renewalReasons.length > 0);
 		// `own`: the member's outgoing connections are restored.
-		const links = repairedLinks ?? (comesBack ? 'own' : undefined);
+		const links = linksFixedByRestart ?? (comesBack ? 'outgoing' : undefined);
 		return links === undefined ? [] : [[member.name, links]];
 	});
-	const rejected = changes.flatMap(({ member, cutOff }) => (cutOff ? [member.name] : []));
+	const rejected = changes.flatMap(({ member, isCertRejected }) => (isCertRejected ? [member.name] : []));
 	return (0,links/* linkFindings */.To)(desired, observed, new Map(repairs), rejected);
 };
 const refusalOfImpossibleChange = ({ desired, observed, changes, trust, }) => (0,blocked/* blockedIfAny */.mV)('the cluster differs from the inputs in ways that restarting its members cannot change', [
@@ -2801,7 +2818,14 @@ const planQuorumRepair = (assessment) => {
 	const changes = assessment.changes.map(limitWithoutQuorum);
 	return {
 		kind: 'ready',
-		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, later: releases, changes, skipsVerify: true }),
+		stages: (0,planners/* planStages */.VC)({
+			...planned_work/* NO_WORK */.I,
+			desired,
+			observed,
+			laterReleases: releases,
+			changes,
+			skipsVerify: true,
+		}),
 		...(0,summary/* summariseChange */.N)({
 			clusterId: observed.cluster?.clusterId,
 			changes,
@@ -2827,7 +2851,7 @@ const refusalOfRelease = (assessment) => {
 const enablesDowngrade = ({ release }) => release?.ok === true && release.enablesDowngrade === true;
 const isMinorDowngradeStep = ({ desired, restarting, changes, release }) => release?.ok === true && (0,downgrade/* isMinorDowngrade */.ps)((0,release_upgrade/* versionChangeOf */.Iy)(desired, restarting, changes, false));
 const refusalOfUnsafeChange = ({ changes, restarting, voters, deadLinks, raftSnapshots, }) => {
-	if (restarting.length === 0 && changes.every(({ renew }) => renew.length === 0))
+	if (restarting.length === 0 && changes.every(({ renewalReasons }) => renewalReasons.length === 0))
 		return undefined;
 	const what = restarting.length > 0 ? 'restarting members' : 'replacing certificates';
 	return (0,blocked/* blockedIfAny */.mV)(`${what} now is not safe`, [
@@ -2841,7 +2865,7 @@ const refusalOfSnapshot = ({ desired, snapshotOn }) => snapshotOn &&
 const planAllowedChange = (assessment) => {
 	const { desired, observed, laterTargets, releases, changes, restarting, release } = assessment;
 	const clusterId = observed.cluster?.clusterId;
-	const upgrade = (0,release_upgrade/* versionChangeOf */.Iy)(desired, restarting, changes, release?.ok === true && release.minor);
+	const upgrade = (0,release_upgrade/* versionChangeOf */.Iy)(desired, restarting, changes, release?.ok === true && release.isMinorUpgrade);
 	const { rollout } = assessment.limit;
 	const snapshotOn = (0,change/* snapshotBeforeRestarts */.cu)(assessment.snapshotOn);
 	// Each stage picks its own work. stages/change.ts turns the restarts in `changes` into the stage `roll`.
@@ -2849,7 +2873,7 @@ const planAllowedChange = (assessment) => {
 		...planned_work/* NO_WORK */.I,
 		desired,
 		observed,
-		later: releases,
+		laterReleases: releases,
 		changes,
 		snapshotOn,
 		upgrade,
@@ -2868,8 +2892,8 @@ const planAllowedChange = (assessment) => {
 		return { ...planWithoutChanges(assessment, { stages, units }), ...common };
 	const files = changes
 		.filter(({ rewritesUnit }) => rewritesUnit)
-		.flatMap(({ host, unit, override }) => override && (0,adopted/* isAdopted */.YP)(host)
-		? (0,differences/* dropInFileChanges */.Qk)(host, unit, override.config)
+		.flatMap(({ host, unit, adoptedDropIn }) => adoptedDropIn && (0,adopted/* isAdopted */.YP)(host)
+		? (0,differences/* dropInFileChanges */.Qk)(host, unit, adoptedDropIn.config)
 		: (0,text_diff/* unitChange */.ZX)(desired, host, unit));
 	return {
 		kind: 'ready',
@@ -2892,10 +2916,10 @@ const planAllowedChange = (assessment) => {
 };
 const notesAndWarnings = (assessment, stages, upgrade) => {
 	const { desired, observed, laterTargets, changes, release, raftSnapshots, staleAdvice } = assessment;
-	const inOurLayout = changes.flatMap(({ member, override }) => (override ? [] : member));
+	const inOurLayout = changes.flatMap(({ member, adoptedDropIn }) => (adoptedDropIn ? [] : member));
 	const environment = (0,checks_environment/* environmentNotesAndWarnings */.Xv)({ ...desired, members: inOurLayout }, observed);
 	const { clientEffects, ...knownChanges } = knownChangesFor(desired, observed, assessment.restarting);
-	const oldLog = (0,raft_snapshots/* oldLogPrecaution */.EM)(desired, observed, upgrade);
+	const oldLog = (0,raft_snapshots/* oldWalPrecaution */.UV)(desired, observed, upgrade);
 	const notes = [
 		...(release?.ok === true ? release.notes : []),
 		...(typeof oldLog === 'object' ? [oldLog.note] : []),
@@ -2909,7 +2933,7 @@ const notesAndWarnings = (assessment, stages, upgrade) => {
 		...environment.notes,
 		...(0,risks/* otherEtcdNotes */.Ge)(desired, observed),
 	];
-	const mixedVersions = desired.release.kept && (0,cluster_version/* describeMixedVersions */.GJ)(observed.cluster?.statuses ?? []);
+	const mixedVersions = desired.release.isRetained && (0,cluster_version/* describeMixedVersions */.GJ)(observed.cluster?.statuses ?? []);
 	const warnings = [
 		...(mixedVersions ? [`${mixedVersions}: to continue or undo it, set version`] : []),
 		...assessment.limit.warnings,
@@ -2921,9 +2945,9 @@ const notesAndWarnings = (assessment, stages, upgrade) => {
 			]),
 		...(isMinorDowngradeStep(assessment) ? (0,downgrade/* revivedSettingWarnings */.$3)(desired, changes) : []),
 		...(0,ca_summary/* caWarnings */.e_)(desired, laterTargets, observed.hosts, assessment.trust),
-		...assessment.trust.stillAccepted,
+		...assessment.trust.removedCaWarnings,
 		...environment.warnings,
-		...observed.hosts.flatMap((host) => (0,risks/* riskWarnings */.f0)(desired, host, (0,observed_host/* keepsOtherLayout */.H)(desired, host))),
+		...observed.hosts.flatMap((host) => (0,risks/* riskWarnings */.f0)(desired, host, (0,observed_host/* staysInForeignLayout */.m)(desired, host))),
 		...changes.flatMap((member) => member.warnings),
 		...((0,stage/* membersIn */.Jp)(stages, 'late-save-snapshots').length > 0 ? [] : raftSnapshots.warnings),
 		...inOurLayout.flatMap((member) => (0,links/* proxyWarnings */.cc)(desired, observed, member)),
@@ -2935,12 +2959,13 @@ const notesAndWarnings = (assessment, stages, upgrade) => {
 		...(clientEffects.length > 0 && { clientEffects }),
 	};
 };
-const mayRestoreQuorum = (changes) => changes.some(({ cutOff }) => cutOff) ||
-	(changes.some(({ renew }) => renew.length > 0) && changes.some(({ tools }) => tools.length > 0));
-const plannedUnits = (changes) => changes.map(({ member, unit, override }) => ({ member: member.name, settled: unit, ...override }));
+const mayRestoreQuorum = (changes) => changes.some(({ isCertRejected }) => isCertRejected) ||
+	(changes.some(({ renewalReasons }) => renewalReasons.length > 0) &&
+		changes.some(({ toolInstallReasons }) => toolInstallReasons.length > 0));
+const plannedUnits = (changes) => changes.map(({ member, unit, adoptedDropIn }) => ({ member: member.name, text: unit, ...adoptedDropIn }));
 const membershipFindings = (desired, observed) => observed.cluster === undefined
 	? []
-	: (0,member_list/* membershipDifferences */.j6)(desired, observed.cluster).map(({ kind, about, detail, next }) => about.kind === 'listed'
+	: (0,member_list/* membershipDifferences */.j6)(desired, observed.cluster).map(({ kind, about, detail, next }) => about.kind === 'listed-member'
 		? (0,surplus_members/* surplusMemberFinding */.wJ)(desired, observed, about.row)
 		: {
 			kind,
@@ -2999,12 +3024,12 @@ const membershipFindings = (desired, observed) => observed.cluster === undefined
 const memberChange = (desired, observed, member, context) => {
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w4)(observed, member);
 	const { release } = desired;
-	const version = release.kept ? (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_15__/* .servedVersion */ .aw)(host, observed.cluster) : release.version;
+	const version = release.isRetained ? (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_15__/* .currentVersionOf */ .dd)(host, observed.cluster) : release.version;
 	const forMember = { ...(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_16__/* .desiredFor */ .ER)(desired, member), release: { ...release, version } };
 	const change = forMember.layout.adopted && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .isAdopted */ .YP)(host)
 		? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_5__/* .adoptedChange */ .SM)(forMember, observed, member, host, context)
 		: changeInOurLayout(forMember, observed, member, context);
-	return release.kept ? { ...change, keepsVersion: true } : change;
+	return release.isRetained ? { ...change, keepsVersion: true } : change;
 };
 const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }) => {
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w4)(observed, member);
@@ -3016,15 +3041,15 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 		phase: 'cluster',
 		unit,
 		now,
-		served: status?.version,
+		reportedVersion: status?.version,
 	});
 	const restartReasons = (...aspects) => matchingDetails(differences, 'restart', aspects);
-	const liveReasons = (...aspects) => matchingDetails(differences, 'nothing', aspects);
+	const liveReasons = (...aspects) => matchingDetails(differences, 'live-change', aspects);
 	const certificateReasons = liveReasons('certificate');
 	const isRejected = certificateReasons.length > 0 &&
-		((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .isCutOff */ .o7)(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host));
+		((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .hasUnusableCertificate */ .pf)(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host));
 	const renewal = decideRenewal(desired, host, certificateReasons, { trust, isRefused: isRejected });
-	const cutOff = renewal.renew.length > 0 && isRejected;
+	const cutOff = renewal.renewalReasons.length > 0 && isRejected;
 	// A process that waits for its peers needs no restart once they accept its certificate.
 	const waitsForPeers = cutOff && host.process !== undefined;
 	// Without a quorum, a member that has exited is started with its new certificate, because nothing else can
@@ -3041,7 +3066,7 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 		['unit', restartReasons('unit')],
 		['ca', restartReasons('ca')],
 		// Without a process there is no connection to verify the certificate on, so the start does that.
-		['certificate', canSwapWhileRunning ? [] : renewal.renew],
+		['certificate', canSwapWhileRunning ? [] : renewal.renewalReasons],
 		[
 			'process',
 			!isActive && canSwapWhileRunning ? [] : [...restartReasons('process', 'flags'), ...linkReasons],
@@ -3053,14 +3078,14 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 		member,
 		host,
 		down: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .isMemberDown */ .Rd)(observed, member),
-		cutOff: cutOff && canSwapWhileRunning,
+		isCertRejected: cutOff && canSwapWhileRunning,
 		isLeader: status?.isLeader ?? false,
-		repairedLinks: needsRestart ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .linksRepairedByRestart */ .Uu)(desired, observed, member) : undefined,
-		version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_15__/* .servedVersion */ .aw)(host, observed.cluster),
-		parts,
-		correct: liveReasons('modes', 'directories', 'boot', 'unit'),
-		tools: liveReasons('tools'),
-		renew: canSwapWhileRunning ? renewal.renew : [],
+		linksFixedByRestart: needsRestart ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .linksRepairedByRestart */ .Uu)(desired, observed, member) : undefined,
+		version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_15__/* .currentVersionOf */ .dd)(host, observed.cluster),
+		restartCauses: parts,
+		fileFixReasons: liveReasons('modes', 'directories', 'boot', 'unit'),
+		toolInstallReasons: liveReasons('tools'),
+		renewalReasons: canSwapWhileRunning ? renewal.renewalReasons : [],
 		findings: [
 			...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .memberIdentityFindings */ .Bp)(desired, member, host, observed.cluster !== undefined || moves.length > 0),
 			...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .foreignDataFindings */ .jJ)(desired, member, host, observed.cluster),
@@ -3072,9 +3097,9 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 		unit,
 		rewritesUnit: differences.some(({ aspect }) => aspect === 'unit'),
 		warnings: [
-			...(needsRestart ? [] : envFindings).map(({ problem, next, setsFlags }) => ({
+			...(needsRestart ? [] : envFindings).map(({ problem, next, advisedFlags }) => ({
 				text: `${member.name} would not come back from its next restart: ${problem}; ${next}`,
-				setsFlags,
+				advisedFlags,
 			})),
 			...writableUnitWarnings(desired, host).map((warning) => (0,_message_js__WEBPACK_IMPORTED_MODULE_17__/* .ofMember */ .mB)(member.name, warning)),
 		],
@@ -3093,30 +3118,30 @@ const renewalCoversRejectedSources = ({ members, certificates }, member, host) =
 	const { ips } = (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_3__/* .memberCertificateRequest */ .vK)({ member, members, certificates }).sans;
 	return uncovered.length > 0 && uncovered.every((address) => ips.includes(address));
 };
-const matchingDetails = (differences, removedBy, aspects) => differences.flatMap((entry) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(entry.removedBy === removedBy && aspects.includes(entry.aspect), entry.detail));
+const matchingDetails = (differences, removedBy, aspects) => differences.flatMap((entry) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(entry.fixedBy === removedBy && aspects.includes(entry.aspect), entry.detail));
 const dropInFindings = ({ service: { dropIns = [], needsReload } }, flags) => dropIns.length === 0 || needsReload
 	? []
 	: flags.map((detail) => ({
 		kind: 'drop-in-sets-flags',
 		problem: `${detail}, which a restart would not change: ${dropIns.join(', ')} may set them`,
 		next: `move what is set there to etcd-args, delete the file and run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`,
-		setsFlags: [],
+		advisedFlags: [],
 	}));
 const dropInNotes = ({ service: { dropIns = [] } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is`);
 const decideRenewal = ({ certificates }, { files: { serverCertificate: certificate } }, reasons, { trust: { mayRenew, remedy }, isRefused: isRejected, }) => {
 	if (reasons.length === 0)
-		return { renew: [], notes: [], findings: [] };
+		return { renewalReasons: [], notes: [], findings: [] };
 	const waitsForClients = certificates.caChange?.step === 'trust' && !isRejected;
 	if (mayRenew && !waitsForClients)
-		return { renew: reasons, notes: [], findings: [] };
+		return { renewalReasons: reasons, notes: [], findings: [] };
 	const isStillUsable = !isRejected && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(certificate?.text ?? '', certificates.caPem);
 	const until = waitsForClients
 		? 'until members get certificates from the new CA'
 		: 'in this run, and is renewed by the next';
 	return isStillUsable
-		? { renew: [], notes: [`its certificate stays ${until}: ${reasons.join('; ')}`], findings: [] }
+		? { renewalReasons: [], notes: [`its certificate stays ${until}: ${reasons.join('; ')}`], findings: [] }
 		: {
-			renew: [],
+			renewalReasons: [],
 			notes: [],
 			findings: [
 				{
@@ -3211,23 +3236,23 @@ const adviceToBringBack = (desired, { member, host: { service, process } }) => p
 	: `bring the members back first (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .layoutOf */ .aH)(desired, member).serviceName}`})`;
 const checkQuorum = (desired, observed, changes, restarting) => {
 	const { members, roll, health } = desired;
-	const { cluster, hosts, silent = [] } = observed;
+	const { cluster, hosts, silentMembers = [] } = observed;
 	const voters = cluster ? (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__/* .countVoters */ .Tu)(cluster.members) : members.length;
 	const quorum = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .quorumOf */ .NI)(voters);
 	const tolerance = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .faultTolerance */ .c8)(voters);
 	const down = changes.filter((change) => change.down);
-	const renewing = changes.filter(({ renew, cutOff }) => renew.length > 0 && !cutOff);
+	const renewing = changes.filter(({ renewalReasons, isCertRejected }) => renewalReasons.length > 0 && !isCertRejected);
 	const activeToRestart = restarting.filter(({ host }) => host.service.activeState === 'active');
 	const held = voters - down.length >= quorum;
 	const downClause = ({ member, host: { service } }) => {
 		if (service.activeState !== 'active')
 			return `its service is ${service.activeState}`;
-		const why = silent.find((one) => one.member === member.name)?.reason;
+		const why = silentMembers.find((one) => one.member === member.name)?.reason;
 		return `does not answer at its client URL${why === undefined ? '' : ` (${why})`}`;
 	};
-	const stayingDown = down.filter((change) => !restarting.includes(change) && !change.cutOff);
+	const stayingDown = down.filter((change) => !restarting.includes(change) && !change.isCertRejected);
 	return {
-		held,
+		hasQuorum: held,
 		quorum: {
 			voters,
 			quorum,
@@ -3258,7 +3283,7 @@ const checkQuorum = (desired, observed, changes, restarting) => {
 				: []),
 			...(held && restarting.length === 0 && renewing.some((change) => !change.down)
 				? stayingDown
-					.filter((change) => change.renew.length === 0 || down.length > 1)
+					.filter((change) => change.renewalReasons.length === 0 || down.length > 1)
 					.map((change) => ({
 					kind: 'renewal-while-member-down',
 					about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(change.member.name),
@@ -3282,11 +3307,11 @@ const describeDowntime = ({ voters, quorum, tolerance }, restarts, { timeoutMs }
 	return (`${(0,_text_js__WEBPACK_IMPORTED_MODULE_15__/* .count */ .U9)(voters, 'voter')}, quorum ${quorum}: writes stop ${times} as long as a restart takes: some seconds, more if the ` +
 		`database is large, and up to ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(timeoutMs)} (health-timeout) more if the member does not come up and is rolled back`);
 };
-const checkReadiness = (desired, observed, changes, { snapshotOn, rolls }) => {
-	const restarts = changes.some(({ parts }) => parts.size > 0);
+const checkReadiness = (desired, observed, changes, { snapshotOn, rollingRestarts }) => {
+	const restarts = changes.some(({ restartCauses }) => restartCauses.size > 0);
 	const hosts = changes.map((change) => ({
 		change,
-		planned: { ...plannedWork(desired, observed, change, change === snapshotOn), rolls },
+		planned: { ...plannedWork(desired, observed, change, change === snapshotOn), rollingRestarts },
 	}));
 	const clusterFindings = (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .restartFindings */ .Es)(desired, observed);
 	return {
@@ -3305,12 +3330,12 @@ const checkReadiness = (desired, observed, changes, { snapshotOn, rolls }) => {
 		],
 	};
 };
-const plannedWork = (desired, observed, { member, host, parts, tools, renew, correct }, isSnapshotTaken) => {
+const plannedWork = (desired, observed, { member, host, restartCauses, toolInstallReasons, renewalReasons, fileFixReasons }, isSnapshotTaken) => {
 	const tasks = [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(parts.size > 0, 'restart'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(parts.has('release') || tools.length > 0, 'install'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(renew.length > 0, 'renew'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(correct.length > 0, 'correct'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(restartCauses.size > 0, 'restart'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(restartCauses.has('release') || toolInstallReasons.length > 0, 'install'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(renewalReasons.length > 0, 'renew'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(fileFixReasons.length > 0, 'fix-files'),
 	];
 	const dbSize = observed.cluster?.statuses?.find((status) => status.member === member.name)?.dbSize ?? 0;
 	return {
@@ -3318,7 +3343,7 @@ const plannedWork = (desired, observed, { member, host, parts, tools, renew, cor
 		observed,
 		host,
 		tasks: new Set(tasks),
-		snapshotOf: isSnapshotTaken ? dbSize : undefined,
+		snapshotDbSize: isSnapshotTaken ? dbSize : undefined,
 	};
 };
 
@@ -3330,7 +3355,7 @@ const plannedWork = (desired, observed, { member, host, parts, tools, renew, cor
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   O_: function() { return /* binding */ refusalOfPause; },
-/* harmony export */   lX: function() { return /* binding */ refusalOfUnlimitedStep; },
+/* harmony export */   nx: function() { return /* binding */ refusalIfStepCannotPause; },
 /* harmony export */   xU: function() { return /* binding */ limitRollout; },
 /* harmony export */   zF: function() { return /* binding */ withoutIneffectiveStopAfter; }
 /* harmony export */ });
@@ -3380,30 +3405,32 @@ const limitRollout = (desired, observed, wanted, later) => {
 };
 const namesOf = (changes) => changes.map(({ member }) => member.name);
 const isStopped = ({ host }) => host.service.activeState !== 'active';
-const needsChange = (change) => change.parts.has('release') || change.parts.has('unit') || (change.parts.size > 0 && !isStopped(change));
+const needsChange = (change) => change.restartCauses.has('release') ||
+	change.restartCauses.has('unit') ||
+	(change.restartCauses.size > 0 && !isStopped(change));
 const inRolloutOrder = ({ release, etcd }, pending) => {
 	const distance = ({ version }) => version === release.version ? 0 : (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(release.version) ? 1 : 2;
 	const missingFlags = ({ host }) => {
-		const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .knownSettings */ .Xd)(host) ?? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host)?.known ?? [];
+		const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .knownSettings */ .Xd)(host) ?? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host)?.knownFlags ?? [];
 		return etcd.args.filter(({ name, value }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)(settings, name) !== value).length;
 	};
 	return pending.toSorted((a, b) => distance(a) - distance(b) ||
-		Number(a.parts.has('unit')) - Number(b.parts.has('unit')) ||
+		Number(a.restartCauses.has('unit')) - Number(b.restartCauses.has('unit')) ||
 		missingFlags(a) - missingFlags(b) ||
 		Number(b.down) - Number(a.down));
 };
 const holdBack = (change) => {
-	const { host, parts, override } = change;
-	const start = [...parts].filter(([part]) => isStopped(change) && ['process', 'certificate'].includes(part));
+	const { host, restartCauses, adoptedDropIn } = change;
+	const start = [...restartCauses].filter(([part]) => isStopped(change) && ['process', 'certificate'].includes(part));
 	return {
 		...change,
-		parts: new Map(start),
+		restartCauses: new Map(start),
 		keepsVersion: true,
-		repairedLinks: undefined,
-		...(override && { override: { flags: [] } }),
-		...(parts.has('unit') && {
+		linksFixedByRestart: undefined,
+		...(adoptedDropIn && { adoptedDropIn: { flags: [] } }),
+		...(restartCauses.has('unit') && {
 			rewritesUnit: false,
-			unit: (override ? host.adopted?.override.unitText : host.service.unit?.text) ?? '',
+			unit: (adoptedDropIn ? host.adopted?.override.unitText : host.service.unit?.text) ?? '',
 		}),
 	};
 };
@@ -3415,7 +3442,7 @@ const cannotStartFindings = (change) => (0,_findings_js__WEBPACK_IMPORTED_MODULE
 });
 const heldOnNewerVersionWarnings = ({ release }, held) => {
 	const newer = held.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isDowngrade */ .qk)([version], release.version));
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(newer.length > 0 && !release.kept, `stop-after keeps ${namesOf(newer).join(', ')} on a newer version than ${release.version}: to return all members to ${release.version}, deploy without stop-after`);
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(newer.length > 0 && !release.isRetained, `stop-after keeps ${namesOf(newer).join(', ')} on a newer version than ${release.version}: to return all members to ${release.version}, deploy without stop-after`);
 };
 const cannotPauseFindings = (desired, observed, wanted) => {
 	const differences = wanted
@@ -3429,17 +3456,17 @@ const cannotPauseFindings = (desired, observed, wanted) => {
 	if (desired.tlsStep !== undefined)
 		return [cannotPauseFinding('a migration to TLS')];
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(wanted.some(({ parts }) => parts.has('ca')), 'a change of the CA certificates'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(wanted.some(({ parts }) => parts.has('address')), 'a change of addresses or ports'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(wanted.some(({ restartCauses }) => restartCauses.has('ca')), 'a change of the CA certificates'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(wanted.some(({ restartCauses }) => restartCauses.has('address')), 'a change of addresses or ports'),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(wanted.some((change) => changesAuthToken(desired, change)), "a change of --auth-token, during which members reject each other's tokens"),
 	].map(cannotPauseFinding);
 };
-const changesAuthToken = (desired, { member, host, parts, override }) => {
+const changesAuthToken = (desired, { member, host, restartCauses, adoptedDropIn }) => {
 	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .knownSettings */ .Xd)(host);
-	if (!parts.has('unit') || running === undefined)
+	if (!restartCauses.has('unit') || running === undefined)
 		return false;
 	const present = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)(running, 'auth-token');
-	const requested = override
+	const requested = adoptedDropIn
 		? ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)(desired.etcd.args, 'auth-token') ?? present)
 		: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .desiredFor */ .ER)(desired, member), member), 'auth-token');
 	return (requested ?? 'simple') !== (present ?? 'simple');
@@ -3459,11 +3486,11 @@ const DOWNGRADE_CANNOT_PAUSE = {
 	advice: { set: { 'stop-after': '' } },
 };
 const refusalOfPause = (findings) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blockedIfAny */ .mV)('this change cannot be rolled out in stages', findings);
-const refusalOfUnlimitedStep = (request, observed, { stages, changesCommonName }) => {
+const refusalIfStepCannotPause = (request, observed, { stages, changesCommonName }) => {
 	if (request.stopAfter === undefined)
 		return undefined;
 	// An interrupted move is finished whatever the inputs are.
-	const beginsMove = (0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersIn */ .Jp)(stages, 'relocate').length > 0 && !observed.hosts.some(({ moving }) => moving);
+	const beginsMove = (0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersIn */ .Jp)(stages, 'relocate').length > 0 && !observed.hosts.some(({ isMovingData }) => isMovingData);
 	return refusalOfPause([
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)((0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersInNewLayout */ .XL)(stages).length > 0, cannotPauseFinding('a change of the layout')),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(beginsMove, cannotPauseFinding('a move of the data')),
@@ -3492,9 +3519,17 @@ const summariseChange = ({ clusterId, changes, restarting, upgrade, raftSnapshot
 	const from = old.filter((version) => version !== upgrade?.to).join(', ');
 	const countMembersWith = (reasons) => changes.filter((change) => reasons(change).length > 0).length;
 	const withoutRestart = [
-		{ verb: 'renew the certificate of', number: countMembersWith(({ renew }) => renew), noun: 'member' },
-		{ verb: 'correct', number: countMembersWith(({ correct }) => correct), noun: 'host' },
-		{ verb: 'install the tools on', number: countMembersWith(({ tools }) => tools), noun: 'host' },
+		{
+			verb: 'renew the certificate of',
+			number: countMembersWith(({ renewalReasons }) => renewalReasons),
+			noun: 'member',
+		},
+		{ verb: 'correct', number: countMembersWith(({ fileFixReasons }) => fileFixReasons), noun: 'host' },
+		{
+			verb: 'install the tools on',
+			number: countMembersWith(({ toolInstallReasons }) => toolInstallReasons),
+			noun: 'host',
+		},
 		{ verb: 'save a raft snapshot of', number: raftSnapshots, noun: 'member' },
 	].flatMap(({ verb, number, noun }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .when */ .z)(number > 0, `${verb} ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(number, noun)}`));
 	const restarts = (0,_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .when */ .z)(restarting.length > 0, `restart ${restarting.length} of ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(changes.length, 'member')}${restarting.length === 1 ? '' : ', one at a time'}`);
@@ -3504,10 +3539,14 @@ const summariseChange = ({ clusterId, changes, restarting, upgrade, raftSnapshot
 		...laterCaSteps,
 	];
 	if (upgrade === undefined)
-		return { summary: `change ${cluster}: ${work}`, brief: work, followedBy };
+		return { summary: `change ${cluster}: ${work}`, shortSummary: work, laterSummaries: followedBy };
 	const verb = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isDowngrade */ .qk)(old, upgrade.to) ? 'downgrade' : 'upgrade';
 	const rest = `from ${from} to ${upgrade.to}: ${work}`;
-	return { summary: `${verb} ${cluster} ${rest}`, brief: `${verb} ${rest}`, followedBy };
+	return {
+		summary: `${verb} ${cluster} ${rest}`,
+		shortSummary: `${verb} ${rest}`,
+		laterSummaries: followedBy,
+	};
 };
 
 
@@ -3544,7 +3583,7 @@ const unbindableAddresses = (host, settings) => {
 		return [];
 	const running = host.service.activeState === 'active' ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .runningSettings */ .t)(host) : undefined;
 	const bindable = new node_net__WEBPACK_IMPORTED_MODULE_0__.BlockList();
-	for (const range of [...host.addresses, ...addressesBoundBy(running?.known ?? [])]) {
+	for (const range of [...host.addresses, ...addressesBoundBy(running?.knownFlags ?? [])]) {
 		const [address = '', prefix] = range.split('/');
 		const bits = ipFamily(address) === 'ipv6' ? 128 : 32;
 		const length = Number(prefix ?? bits);
@@ -3599,7 +3638,7 @@ const alarmFindings = (cluster) => {
 			about: names.length === 0 ? _plan_js__WEBPACK_IMPORTED_MODULE_1__/* .ABOUT_CLUSTER */ .Dw : (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(...names),
 			problem: `has raised ${(0,_cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__/* .describeAlarm */ .Dd)(entry)}`,
 			next,
-			setsFlags: (0,_cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__/* .flagsInAlarmAdvice */ .sF)(entry.alarm),
+			advisedFlags: (0,_cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__/* .flagsInAlarmAdvice */ .sF)(entry.alarm),
 			...(nextRun && { advice: { ...nextRun, isFirst: true } }),
 		});
 	});
@@ -3670,10 +3709,10 @@ var settings_environment = __webpack_require__(53903);
 
 
 
-const CHANGING_TASKS = ['bootstrap', 'restart', 'start', 'install', 'renew', 'correct'];
+const CHANGING_TASKS = ['bootstrap', 'restart', 'start', 'install', 'renew', 'fix-files'];
 const hasServiceUser = ({ desired }) => desired.layout.serviceUser !== 'root';
 const runsAsServiceUser = ({ desired: { layout, maxFsyncMs }, host, tasks }) => {
-	if (tasks.has('restore') || tasks.has('cancel-restore') || tasks.has('rework'))
+	if (tasks.has('restore') || tasks.has('cancel-restore') || tasks.has('move-or-rewrite-data'))
 		return true;
 	// sh/inspect/sync-times.sh. Without a limit, the measurement is optional.
 	if (tasks.has('bootstrap') && maxFsyncMs !== undefined)
@@ -3681,8 +3720,8 @@ const runsAsServiceUser = ({ desired: { layout, maxFsyncMs }, host, tasks }) => 
 	if (layout.adopted)
 		return false;
 	// sh/install/directories.sh, below a directory that root does not control.
-	const { exposed = [] } = host;
-	return layout.inheritsDirectories === true && exposed.some(({ of }) => of === 'data' || of === 'wal');
+	const { exposedParents = [] } = host;
+	return layout.inheritsDirectories === true && exposedParents.some(({ of }) => of === 'data' || of === 'wal');
 };
 const REQUIRED_BINARIES = [
 	{
@@ -3724,7 +3763,7 @@ const REQUIRED_BINARIES = [
 		binaries: ['setpriv', 'runuser'],
 		inPackage: 'util-linux',
 		purpose: 'work as the service user',
-		tasks: ['bootstrap', 'restart', 'correct', 'restore', 'cancel-restore', 'rework'],
+		tasks: ['bootstrap', 'restart', 'fix-files', 'restore', 'cancel-restore', 'move-or-rewrite-data'],
 		onlyIf: (planned) => hasServiceUser(planned) && runsAsServiceUser(planned),
 	},
 	{ binaries: ['setsid'], inPackage: 'util-linux', purpose: 'test the restored data', tasks: ['restore'] },
@@ -3732,8 +3771,8 @@ const REQUIRED_BINARIES = [
 ];
 const binariesCheck = {
 	name: 'programs',
-	blocks: [...CHANGING_TASKS, 'backup', 'restore', 'cancel-restore', 'rework'],
-	find: (planned) => REQUIRED_BINARIES.filter(({ binaries, tasks, onlyIf }) => binaries.every((binary) => planned.host.offers?.lacks.includes(binary)) &&
+	blocks: [...CHANGING_TASKS, 'backup', 'restore', 'cancel-restore', 'move-or-rewrite-data'],
+	find: (planned) => REQUIRED_BINARIES.filter(({ binaries, tasks, onlyIf }) => binaries.every((binary) => planned.host.capabilities?.lacks.includes(binary)) &&
 		tasks.some((task) => planned.tasks.has(task)) &&
 		(onlyIf?.(planned) ?? true)).map(({ binaries, label = binaries.join(' or '), inPackage, purpose }) => ({
 		kind: 'program-missing',
@@ -3763,8 +3802,8 @@ const SYSTEMD_NEEDS = {
 const systemdVersionCheck = {
 	name: "systemd's version",
 	blocks: ['bootstrap', 'restart'],
-	find: ({ desired: { layout, etcd }, host: { offers, service, hasMemberData } }) => {
-		const version = offers?.systemd;
+	find: ({ desired: { layout, etcd }, host: { capabilities, service, hasMemberData } }) => {
+		const version = capabilities?.systemd;
 		if (layout.adopted || version === undefined)
 			return [];
 		const fails = ({ line, since }) => version < since && !(hasMemberData && service.unit?.text.includes(line));
@@ -3788,8 +3827,8 @@ const UNSET_SINCE = 235;
 const unsetCheck = {
 	name: 'systemd can unset a variable',
 	blocks: ['restart'],
-	find: ({ desired: { layout, etcd }, host: { offers, environment } }) => {
-		const version = offers?.systemd ?? UNSET_SINCE;
+	find: ({ desired: { layout, etcd }, host: { capabilities, environment } }) => {
+		const version = capabilities?.systemd ?? UNSET_SINCE;
 		if (!layout.adopted || environment === undefined || version >= UNSET_SINCE)
 			return [];
 		const variables = (0,settings_environment/* nextStartVariables */.fZ)(environment);
@@ -3815,11 +3854,11 @@ const arm64Check = {
 const directoryAccessCheck = {
 	name: 'the service user reaches its files',
 	blocks: ['bootstrap', 'restart', 'install'],
-	find: ({ desired: { layout }, host: { offers }, tasks }) => {
+	find: ({ desired: { layout }, host: { capabilities }, tasks }) => {
 		// An interrupted run may have left the WAL directory owned by root. The next run transfers it to the
 		// service user.
 		const walParent = layout.isLogInWalDir ? (0,paths/* parentOf */.gN)(layout.walDir) : '';
-		const closed = (offers?.closed ?? []).filter(({ of, path }) => layout.adopted ? of === 'bin' && tasks.has('install') : path !== walParent);
+		const closed = (capabilities?.closed ?? []).filter(({ of, path }) => layout.adopted ? of === 'bin' && tasks.has('install') : path !== walParent);
 		return [...new Map(closed.map(({ path, how }) => [path, how]))]
 			.sort(([a], [b]) => a.length - b.length)
 			.map(([path, how]) => ({
@@ -3846,7 +3885,7 @@ const selinuxCheck = {
 	name: 'SELinux',
 	blocks: ['bootstrap', 'install'],
 	find: ({ desired, host }) => {
-		const [type = '', { binDir }] = [host.offers?.selinuxType, desired.layout];
+		const [type = '', { binDir }] = [host.capabilities?.selinuxType, desired.layout];
 		const relabel = (0,advised_command/* shell */.vf) `install -d ${binDir} && semanage fcontext -a -t bin_t ${`${binDir}(/.*)?`} && restorecon -R ${binDir}`;
 		return (0,findings/* when */.z)(NON_EXECUTABLE_TYPES.has(type) && !runsFromBinDir(desired, host), {
 			kind: 'selinux-type',
@@ -3859,9 +3898,9 @@ const fapolicydCheck = {
 	name: 'fapolicyd',
 	blocks: ['install', 'restore'],
 	find: ({ desired, host, tasks }) => {
-		if (host.offers?.fapolicyd === undefined)
+		if (host.capabilities?.fapolicyd === undefined)
 			return [];
-		const { binDir, nearest, allowed } = host.offers.fapolicyd;
+		const { binDir, nearest, allowed } = host.capabilities.fapolicyd;
 		const allows = (directory) => allowed.some((start) => `${directory}/`.startsWith(start));
 		const create = (0,advised_command/* shell */.vf) `install -d ${binDir}`;
 		const rule = `allow perm=any all : dir=${binDir}/`;
@@ -3919,7 +3958,7 @@ var space = __webpack_require__(51075);
 
 const accountCheck = {
 	name: 'service user and group',
-	blocks: ['bootstrap', 'restart', 'start', 'renew', 'correct'],
+	blocks: ['bootstrap', 'restart', 'start', 'renew', 'fix-files'],
 	find: ({ desired: { layout }, host, tasks }) => {
 		const { serviceUser: user, dataDir } = layout;
 		if (user === 'root')
@@ -3999,7 +4038,7 @@ const hostSkewFindings = (host, hosts) => {
 };
 const systemdCheck = {
 	name: 'init',
-	blocks: ['bootstrap', 'restart', 'start', 'correct'],
+	blocks: ['bootstrap', 'restart', 'start', 'fix-files'],
 	find: ({ host }) => (0,findings/* when */.z)(host.init !== 'systemd', {
 		kind: 'no-systemd',
 		problem: `its init is ${host.init || 'unknown'}, not systemd`,
@@ -4017,7 +4056,7 @@ const architectureCheck = {
 };
 const maskedUnitCheck = {
 	name: 'masked unit',
-	blocks: ['bootstrap', 'restart', 'start', 'correct'],
+	blocks: ['bootstrap', 'restart', 'start', 'fix-files'],
 	find: ({ desired: { layout }, host: { service }, tasks }) => (0,findings/* when */.z)(service.loadState === 'masked', {
 		kind: 'unit-masked',
 		problem: `${layout.serviceName}.service is masked`,
@@ -4035,13 +4074,13 @@ const isSupportedArchitecture = (name) => {
 };
 const privatePathsCheck = {
 	name: 'only root can write to parent directories',
-	blocks: ['bootstrap', 'restart', 'install', 'renew', 'correct', 'backup'],
-	find: ({ desired, host: { exposed = [] }, tasks, snapshotOf }) => {
+	blocks: ['bootstrap', 'restart', 'install', 'renew', 'fix-files', 'backup'],
+	find: ({ desired, host: { exposedParents = [] }, tasks, snapshotDbSize }) => {
 		// Root follows no link in the data directories of an adopted member (sh/lib/user-owned-paths.sh).
 		const skipsDataDirectories = (0,paths/* hasForeignDirectories */.Kw)(desired.layout);
-		const exposedPaths = exposed
+		const exposedPaths = exposedParents
 			.filter(({ of }) => !(skipsDataDirectories && (of === 'data' || of === 'wal')))
-			.filter(({ of }) => tasks.has('backup') ? BACKUP_DIRECTORIES.has(of) : of !== 'snapshot' || snapshotOf !== undefined);
+			.filter(({ of }) => tasks.has('backup') ? BACKUP_DIRECTORIES.has(of) : of !== 'snapshot' || snapshotDbSize !== undefined);
 		// One directory may be a parent of several.
 		return [...new Map(exposedPaths.map((fact) => [fact.path, fact])).values()].map((fact) => unsafeDirectoryFinding(desired, fact));
 	},
@@ -4113,7 +4152,7 @@ const dataChangeFindings = (desired, observed, member) => (0,findings/* withSubj
 	desired: (0,cluster_desired/* desiredFor */.ER)(desired, member),
 	observed,
 	host: (0,hosts/* hostOf */.w4)(observed, member),
-	tasks: new Set(['rework']),
+	tasks: new Set(['move-or-rewrite-data']),
 }));
 const restartFindings = (desired, observed) => [
 	...(0,authentication/* authenticationFindings */.NJ)(observed),
@@ -4334,16 +4373,16 @@ const foreignDataFindings = ({ layout, members }, member, host, cluster) => {
 	}
 	if (!isStopped)
 		return [];
-	const { dataOf } = host;
-	if (dataOf !== undefined && dataOf.clusterId !== cluster.clusterId) {
-		return report('data-of-other-cluster', `it is the data of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_8__/* .clusterNamed */ .Q)(dataOf.clusterId)}, not of the one that answers`, replaceAdvice);
+	const { dataIdentity } = host;
+	if (dataIdentity !== undefined && dataIdentity.clusterId !== cluster.clusterId) {
+		return report('data-of-other-cluster', `it is the data of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_8__/* .clusterNamed */ .Q)(dataIdentity.clusterId)}, not of the one that answers`, replaceAdvice);
 	}
 	if (!isAheadOfCluster(host, cluster))
 		return [];
 	const { term, index } = host.raftSnapshot;
 	return report('data-ahead-of-cluster', `it is ahead of the running cluster: its newest raft snapshot is at term ${term}, index ${index}, ${describeRaftPosition(cluster)}, so it is from a cluster that was bootstrapped separately with the same IDs`, replaceAdvice);
 };
-const isServingAs = ({ member, dataOf }, { statuses = [] }, id) => (dataOf === undefined || dataOf.memberId === id) &&
+const isServingAs = ({ member, dataIdentity }, { statuses = [] }, id) => (dataIdentity === undefined || dataIdentity.memberId === id) &&
 	statuses.some((status) => status.member === member && status.raft !== undefined);
 const newerMinorVersions = ({ binaries }, { statuses = [] }) => {
 	const installed = binaries.etcd?.version ?? '';
@@ -4387,7 +4426,7 @@ const describeRaftPosition = (cluster) => {
 /* harmony export */   Wl: function() { return /* binding */ CERTIFICATE_UNUSABLE; },
 /* harmony export */   cc: function() { return /* binding */ proxyWarnings; },
 /* harmony export */   di: function() { return /* binding */ rejectedSourceCause; },
-/* harmony export */   o7: function() { return /* binding */ isCutOff; },
+/* harmony export */   pf: function() { return /* binding */ hasUnusableCertificate; },
 /* harmony export */   qs: function() { return /* binding */ proxyReasons; },
 /* harmony export */   x1: function() { return /* binding */ coversAddress; }
 /* harmony export */ });
@@ -4424,10 +4463,10 @@ const describeRaftPosition = (cluster) => {
 
 
 
-const isCutOff = (host, hosts, now) => {
-	const { handshake, pairRefused } = host;
+const hasUnusableCertificate = (host, hosts, now) => {
+	const { handshake, keyPairError } = host;
 	const { peerCertificate: certificate, peerKey: key } = host.files;
-	if (handshake?.kind === 'broken' || pairRefused !== undefined)
+	if (handshake?.kind === 'broken' || keyPairError !== undefined)
 		return true;
 	const clocks = [now, ...hosts.map((other) => hostTime(other, now))];
 	const [peerCert, serverCert] = [certificate, host.files.serverCertificate].map((file) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__/* .readCertificate */ .w$)(file?.text ?? ''));
@@ -4463,7 +4502,7 @@ const CERTIFICATE_UNUSABLE = {
 	kind: 'certificate-unusable',
 	problem: 'its certificate has expired, does not match its key, or is accepted by no member',
 	next: 'run deploy, which renews it without a restart',
-	advice: _plan_js__WEBPACK_IMPORTED_MODULE_9__/* .DEPLOY_FIRST */ .X2,
+	advice: _plan_js__WEBPACK_IMPORTED_MODULE_9__/* .DEPLOY_FIRST_ADVICE */ .kN,
 };
 const requiredPeerUsages = (host, hosts) => {
 	if (!(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP)(host))
@@ -4488,15 +4527,15 @@ const uncoveredSourceAddresses = ({ files, rejectedFrom = [] }) => {
 };
 const hostTime = ({ clockSkewMs }, now) => new Date(now.getTime() + clockSkewMs);
 const unreachedPeers = (desired, observed, member) => {
-	const { peers } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member);
-	if (peers === undefined || observed.cluster === undefined)
+	const { connectedPeerIds } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member);
+	if (connectedPeerIds === undefined || observed.cluster === undefined)
 		return [];
 	const { members: listed, statuses } = observed.cluster;
 	const isUp = ({ name }) => statuses?.some((status) => status.member === name) ??
 		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, { ...member, name }).service.activeState === 'active';
 	return desired.members.filter((other) => {
 		const id = listed.find(({ name }) => name === other.name)?.id;
-		return other.name !== member.name && id !== undefined && isUp(other) && !peers.includes(id);
+		return other.name !== member.name && id !== undefined && isUp(other) && !connectedPeerIds.includes(id);
 	});
 };
 const peerProxyVariable = (observed, member, others) => {
@@ -4519,8 +4558,8 @@ const proxyReasons = (desired, observed, member) => {
 const linksRepairedByRestart = (desired, observed, member) => {
 	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member));
 	if (settings !== undefined && !(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .listensForPeersOf */ .OJ)(settings, member))
-		return 'all';
-	return proxyReasons(desired, observed, member).length > 0 ? 'own' : undefined;
+		return 'both-ways';
+	return proxyReasons(desired, observed, member).length > 0 ? 'outgoing' : undefined;
 };
 const proxyWarnings = (desired, observed, member) => {
 	if (proxyReasons(desired, observed, member).length > 0)
@@ -4551,7 +4590,7 @@ const linkFindings = (desired, observed, repaired, rejected = []) => {
 			const [isRepaired, isOtherRepaired] = [repaired.has(name), repaired.has(other.name)];
 			if (isRepaired && isOtherRepaired)
 				return false;
-			return isUnreached(other.name, name) || !(isRepaired || repaired.get(other.name) === 'all');
+			return isUnreached(other.name, name) || !(isRepaired || repaired.get(other.name) === 'both-ways');
 		});
 		if (others.length === 0)
 			return [];
@@ -4634,7 +4673,7 @@ const KEY_PAIR_BYTES = 64 * 1024;
 const MIN_FREE_INODES = 16;
 const START_REASON = 'at each start etcd allocates two segments of its log, 64 MB each, before it serves';
 const spaceNeeds = (planned) => {
-	const { desired, host, tasks, snapshotOf, rolls = 1 } = planned;
+	const { desired, host, tasks, snapshotDbSize, rollingRestarts = 1 } = planned;
 	const { layout, snapshot } = desired;
 	const hasTask = (...any) => any.some((task) => tasks.has(task));
 	const smallBytes = hasTask('bootstrap', 'restart')
@@ -4644,25 +4683,25 @@ const spaceNeeds = (planned) => {
 			: 0;
 	const smallInodes = hasTask('bootstrap', 'restart', 'renew', 'install') ? MIN_FREE_INODES : 0;
 	// Every start creates a WAL segment.
-	const dataInodes = hasTask('start', 'rework') ? MIN_FREE_INODES : smallInodes;
-	const usesData = hasTask('bootstrap', 'restart', 'start', 'correct', 'rework');
+	const dataInodes = hasTask('start', 'move-or-rewrite-data') ? MIN_FREE_INODES : smallInodes;
+	const usesData = hasTask('bootstrap', 'restart', 'start', 'fix-files', 'move-or-rewrite-data');
 	const need = (path, fact, isUsed, bytes, inodes = smallInodes, why = '') => (fact === undefined || !isUsed ? [] : [{ path, fact, bytes, inodes, why }]);
 	const { data, log } = dataAndLogBytes(planned);
 	const why = hasTask('restart', 'start') ? START_REASON : '';
 	const logIsInDataDir = host.walDir === undefined;
 	return [
-		...need(layout.binDir, host.binDir, hasTask('bootstrap', 'install'), hasTask('install') ? RELEASE_BYTES * Math.min(rolls, MAX_RELEASES) : 0),
-		...need(layout.caDir, host.caDir, hasTask('bootstrap', 'restart', 'renew', 'correct'), smallBytes),
-		...need('the directory of systemd units', host.unitDir, hasTask('bootstrap', 'restart', 'start', 'correct'), smallBytes),
+		...need(layout.binDir, host.binDir, hasTask('bootstrap', 'install'), hasTask('install') ? RELEASE_BYTES * Math.min(rollingRestarts, MAX_RELEASES) : 0),
+		...need(layout.caDir, host.caDir, hasTask('bootstrap', 'restart', 'renew', 'fix-files'), smallBytes),
+		...need('the directory of systemd units', host.unitDir, hasTask('bootstrap', 'restart', 'start', 'fix-files'), smallBytes),
 		...need('the directory for temporary files', host.tempDir, hasTask('bootstrap', 'restart', 'renew', 'install'), smallBytes),
 		...need("the action's state directory", host.stateDir, hasTask('bootstrap', 'restart'), smallBytes),
 		...need(layout.dataDir, host.dataDir, usesData, logIsInDataDir ? data + log : data, dataInodes, logIsInDataDir ? why : ''),
 		...need(layout.walDir, host.walDir, usesData, log, dataInodes, why),
-		...need(snapshot.dir, host.snapshotDir, snapshotOf !== undefined, (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .spaceForSnapshot */ .QR)(snapshotOf ?? 0, snapshot.verify) + (snapshotOf ?? 0) * (rolls - 1), 2, whySnapshotNeedsSpace(planned)),
+		...need(snapshot.dir, host.snapshotDir, snapshotDbSize !== undefined, (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .spaceForSnapshot */ .QR)(snapshotDbSize ?? 0, snapshot.verify) + (snapshotDbSize ?? 0) * (rollingRestarts - 1), 2, whySnapshotNeedsSpace(planned)),
 	];
 };
-const whySnapshotNeedsSpace = ({ tasks, desired: { snapshot }, rolls = 1 }) => {
-	const taken = rolls > 1 ? 'before each minor' : 'before the first restart';
+const whySnapshotNeedsSpace = ({ tasks, desired: { snapshot }, rollingRestarts = 1 }) => {
+	const taken = rollingRestarts > 1 ? 'before each minor' : 'before the first restart';
 	const reason = tasks.has('backup') ? 'it holds the snapshot' : `a snapshot is taken ${taken}`;
 	return snapshot.verify === 'restore' ? `${reason}, and a test restore of it` : reason;
 };
@@ -4678,7 +4717,16 @@ const dataAndLogBytes = ({ host, tasks }) => {
 };
 const spaceCheck = {
 	name: 'space',
-	blocks: ['bootstrap', 'restart', 'start', 'install', 'renew', 'correct', 'backup', 'rework'],
+	blocks: [
+		'bootstrap',
+		'restart',
+		'start',
+		'install',
+		'renew',
+		'fix-files',
+		'backup',
+		'move-or-rewrite-data',
+	],
 	find: (planned) => {
 		const needs = spaceNeeds(planned);
 		const down = planned.host.service.activeState !== 'active' && planned.tasks.has('restart') ? { down: true } : {};
@@ -4777,7 +4825,7 @@ const mountCheck = {
 const snapshotMountCheck = {
 	name: 'the disk for snapshots is mounted',
 	blocks: spaceCheck.blocks,
-	find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotOf }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(point !== '' && snapshotOf !== undefined, (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_2__/* .unmountedDiskFinding */ .Q)(point, ', or choose another snapshot-dir')),
+	find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotDbSize }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(point !== '' && snapshotDbSize !== undefined, (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_2__/* .unmountedDiskFinding */ .Q)(point, ', or choose another snapshot-dir')),
 };
 const IN_MEMORY = /^(?:tmpfs|ramfs)$/;
 const OVER_NETWORK = /^(?:nfs\d?|cifs|smb\d?|smbfs|9p|ceph|afs|lustre|glusterfs|gfs2|ocfs2|fuse\.(?:glusterfs|ceph|sshfs|s3fs|rclone))$/;
@@ -4815,7 +4863,7 @@ const storageNotes = (host, { dataDir, walDir }) => [
 
 const surplusMemberFinding = (desired, observed, row) => ({
 	kind: 'not-in-hosts',
-	about: { kind: 'listed', row },
+	about: { kind: 'listed-member', row },
 	problem: 'is in the member list but not in hosts',
 	next: 'add its host to hosts to keep it; to remove it, add its host with leave at the end of the line, or, if that host is permanently lost, set prune to true',
 	...((0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_1__/* .oldPortAdvice */ .Nu)(desired, row) ?? pruneAdvice(observed, row)),
@@ -4838,7 +4886,7 @@ const pruneAdvice = (observed, row) => {
 };
 const isUp = ({ cluster, hosts }, { id, name }) => cluster?.statuses?.some(({ member }) => member === name) === true ||
 	cluster?.answering?.includes(id) === true ||
-	hosts.some(({ peers }) => peers?.includes(id) === true);
+	hosts.some(({ connectedPeerIds }) => connectedPeerIds?.includes(id) === true);
 
 
 /***/ }),
@@ -5015,9 +5063,9 @@ const refusalWithoutSource = ({ members }, observed, { purpose, ifDenied, ifDown
 	const down = members.flatMap(({ name }) => (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_7__/* .deniesAccess */ .$l)(observed, name) ? [] : downFinding(observed, name));
 	return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .blocked */ .Z5)(denied.length > 0 ? ifDenied : ifDown, { findings: [...denied, ...down] });
 };
-const downFinding = ({ hosts, silent = [] }, name) => {
+const downFinding = ({ hosts, silentMembers = [] }, name) => {
 	const state = hosts.find(({ member }) => member === name)?.service.activeState;
-	const reason = silent.find(({ member }) => member === name)?.reason;
+	const reason = silentMembers.find(({ member }) => member === name)?.reason;
 	const problem = state === undefined
 		? 'its host could not be reached'
 		: state === 'active'
@@ -5043,17 +5091,17 @@ const snapshotClusterFindings = (observed, cluster, purpose = PURPOSE) => [
 ];
 const sendsDeletedDatabase = (version) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .isDowngrade */ .qk)([(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .minorOf */ .Hs)(version) === '3.6' ? '3.6.15' : '3.5.30'], version);
 const snapshotHostFindings = (desired, observed, { member, host, status: { dbSize = 0, version } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_20__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_11__/* .aboutMembers */ .zp)(member.name), [
-	...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkHost */ .RC)({ desired, observed, host, tasks: new Set(['backup']), snapshotOf: dbSize }),
-	...(host.deleted?.isRewritable && !sendsDeletedDatabase(version)
+	...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkHost */ .RC)({ desired, observed, host, tasks: new Set(['backup']), snapshotDbSize: dbSize }),
+	...(host.deletedOpenFile?.isRewritable && !sendsDeletedDatabase(version)
 		? (0,_checks_database_js__WEBPACK_IMPORTED_MODULE_9__/* .deletedDataFindings */ .EZ)(desired, observed, host)
 		: []),
-	...(0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .snapshotToolFindings */ .Z6)({ ...desired, release: { ...desired.release, kept: true } }, { host, version }, `run deploy with version ${version}, which installs it`),
+	...(0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .snapshotToolFindings */ .Z6)({ ...desired, release: { ...desired.release, isRetained: true } }, { host, version }, `run deploy with version ${version}, which installs it`),
 ]);
-const backupWarnings = ({ hosts, silent = [] }, { alarms = [], statuses = [] }) => [
+const backupWarnings = ({ hosts, silentMembers = [] }, { alarms = [], statuses = [] }) => [
 	...hosts
-		.filter(({ member, service }) => service.activeState !== 'active' && !silent.some((one) => one.member === member))
+		.filter(({ member, service }) => service.activeState !== 'active' && !silentMembers.some((one) => one.member === member))
 		.map(({ member, service }) => `${member} is down: its service is ${service.activeState}`),
-	...silent.map(({ member, reason }) => `${member} does not answer: ${reason}`),
+	...silentMembers.map(({ member, reason }) => `${member} does not answer: ${reason}`),
 	...alarms.map((alarm) => `the cluster has raised ${(0,_cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_1__/* .describeAlarm */ .Dd)(alarm)}`),
 	...[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .describeMixedVersions */ .GJ)(statuses) ?? []].flat(),
 ];
@@ -5181,7 +5229,7 @@ const caDifferences = ({ certificates, layout }, file) => {
 	return [{ aspect: 'ca', detail: `${path} ${describeCaMismatch(file.text, certificates)}` }];
 };
 const describeCaMismatch = (text, { caPem, caChange }) => {
-	const [lacks, surplus] = [(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .droppedCaNames */ .FF)(caPem, text), (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .droppedCaNames */ .FF)(text, caPem)];
+	const [lacks, surplus] = [(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .caNamesMissingFrom */ .p6)(caPem, text), (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .caNamesMissingFrom */ .p6)(text, caPem)];
 	if (caChange === undefined || lacks.length + surplus.length === 0) {
 		return 'holds other CA certificates than ca-cert';
 	}
@@ -5194,7 +5242,7 @@ const leafDifferences = ({ members, certificates, layout }, member, { files: { c
 	const path = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate;
 	if (certificate === undefined)
 		return [{ aspect: 'certificate', detail: `there is no ${path}` }];
-	const forecastReasons = (0,_certificates_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .whyReplaceForecastCertificate */ .v5)(certificate, { members, certificates }, member);
+	const forecastReasons = (0,_certificates_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .whyReplacePredictedCertificate */ .IJ)(certificate, { members, certificates }, member);
 	if (forecastReasons)
 		return forecastReasons.map((reason) => ({ aspect: 'certificate', detail: `${path} ${reason}` }));
 	const trustedPem = certificates.caPem || (ca?.text ?? '');
@@ -5207,12 +5255,12 @@ const leafDifferences = ({ members, certificates, layout }, member, { files: { c
 		renewBeforeMs: certificates.renewBeforeMs,
 	}).map((reason) => ({ aspect: 'certificate', detail: `${path} ${reason}` }));
 };
-const servedCertificateDifferences = ({ layout }, { clientUrl, peerUrl }, { files, handshake, service, pairRefused }) => {
-	if (pairRefused !== undefined) {
+const servedCertificateDifferences = ({ layout }, { clientUrl, peerUrl }, { files, handshake, service, keyPairError }) => {
+	if (keyPairError !== undefined) {
 		return [
 			{
 				aspect: 'certificate',
-				detail: `etcd exited because it cannot use its key with ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate}: ${pairRefused}`,
+				detail: `etcd exited because it cannot use its key with ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate}: ${keyPairError}`,
 			},
 		];
 	}
@@ -5274,7 +5322,7 @@ const processDifferences = (desired, host, options) => {
 		return [differs(`${name} is ${service.activeState} (${service.subState})`)];
 	}
 	const runsOtherBinary = process !== undefined && process.exeSha256 !== '' && process.exeSha256 !== etcd?.sha256;
-	const runsOtherVersion = options.served !== undefined && options.served !== release.version;
+	const runsOtherVersion = options.reportedVersion !== undefined && options.reportedVersion !== release.version;
 	// If the unit is rewritten anyway, the next start brings the right flags.
 	const flags = process === undefined || unitNeedsRestart(options)
 		? []
@@ -5290,7 +5338,7 @@ const processDifferences = (desired, host, options) => {
 const unitNeedsRestart = ({ unit }) => unit.some(({ needsNoRestart }) => needsNoRestart === undefined);
 const FIRST_WITH_ETCDUTL = { major: 3, minor: 5, patch: 0 };
 const releaseDifferences = ({ release, layout }, host) => {
-	if (release.kept === true)
+	if (release.isRetained === true)
 		return [];
 	const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseVersion */ .ot)(release.version);
 	const withEtcdutl = version !== undefined && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .compareVersions */ .Zy)(version, FIRST_WITH_ETCDUTL) >= 0;
@@ -5326,7 +5374,7 @@ const REMOVED_BY = {
 	},
 	formed: {
 		// Only the next start needs the user.
-		user: 'nothing',
+		user: 'live-change',
 		release: 'impossible',
 		tools: 'impossible',
 		ca: 'impossible',
@@ -5340,18 +5388,18 @@ const REMOVED_BY = {
 	},
 	cluster: {
 		release: 'restart',
-		tools: 'nothing',
+		tools: 'live-change',
 		ca: 'restart',
-		certificate: 'nothing',
-		modes: 'nothing',
-		directories: 'nothing',
-		boot: 'nothing',
+		certificate: 'live-change',
+		modes: 'live-change',
+		directories: 'live-change',
+		boot: 'live-change',
 		unit: 'restart',
 		flags: 'restart',
 		process: 'restart',
 	},
 };
-const differencesOf = (desired, member, host, { phase, unit: wanted, now, served }) => {
+const differencesOf = (desired, member, host, { phase, unit: wanted, now, reportedVersion }) => {
 	const isBootstrap = phase !== 'cluster';
 	const unit = (0,_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .unitDifferences */ .$n)(desired.layout, host, wanted, { isBootstrap });
 	const all = [
@@ -5362,7 +5410,7 @@ const differencesOf = (desired, member, host, { phase, unit: wanted, now, served
 		...bootDifferences(desired, host),
 		// A bootstrap does not restart a process for these. It writes them once the member is active.
 		...unit.filter(({ needsNoRestart }) => !(isBootstrap && needsNoRestart !== undefined && host.process !== undefined)),
-		...processDifferences(desired, host, { wanted, unit, phase, served }),
+		...processDifferences(desired, host, { wanted, unit, phase, reportedVersion }),
 	];
 	return all.flatMap(({ aspect, detail, needsNoRestart }) => {
 		const removedBy = REMOVED_BY[phase][aspect];
@@ -5372,7 +5420,7 @@ const differencesOf = (desired, member, host, { phase, unit: wanted, now, served
 			{
 				member: member.name,
 				aspect,
-				removedBy: needsNoRestart !== undefined && removedBy === 'restart' ? 'nothing' : removedBy,
+				fixedBy: needsNoRestart !== undefined && removedBy === 'restart' ? 'live-change' : removedBy,
 				detail,
 			},
 		];
@@ -5521,18 +5569,18 @@ var unfinished_restore = __webpack_require__(87514);
 const TIMED_WORK = ['data-move', 'member-change', 'authentication-switch'];
 const unconfirmedKind = (operation) => operation !== 'restore' && operation !== 'destroy' ? 'unconfirmed-change' : 'change-unconfirmed';
 const DETECTORS = {
-	'data-move': ({ moving }, operation) => moving && {
+	'data-move': ({ isMovingData }, operation) => isMovingData && {
 		kind: unconfirmedKind(operation),
 		problem: 'its data is being moved, and may not be where its unit says',
 		next: 'run deploy, which finishes the move or rolls it back, or wait until its host has done so',
 	},
-	'member-change': ({ unconfirmed, moving }, operation) => unconfirmed &&
-		!moving && {
+	'member-change': ({ unconfirmed, isMovingData }, operation) => unconfirmed &&
+		!isMovingData && {
 		kind: unconfirmedKind(operation),
 		problem: 'an earlier run left an unconfirmed change on it',
 		next: 'run deploy, which confirms the change or rolls it back, or wait a few minutes until its host rolls it back',
 	},
-	'authentication-switch': ({ unprovenSwitch }) => unprovenSwitch !== undefined && {
+	'authentication-switch': ({ unverifiedAuthClusterId }) => unverifiedAuthClusterId !== undefined && {
 		kind: 'switch-unproven',
 		problem: 'an earlier run enabled authentication there, and ended before it had verified the logins',
 		next: 'run deploy first, which finishes the change or rolls it back',
@@ -5541,7 +5589,7 @@ const DETECTORS = {
 const refusalOfUnfinishedWork = (operation, { hosts }, isRefused) => {
 	const findings = hosts.flatMap((host) => TIMED_WORK.filter(isRefused)
 		.flatMap((kind) => DETECTORS[kind](host, operation) || [])
-		.map((finding) => ({ ...finding, about: (0,plan/* aboutMembers */.zp)(host.member), advice: plan/* DEPLOY_FIRST */.X2 })));
+		.map((finding) => ({ ...finding, about: (0,plan/* aboutMembers */.zp)(host.member), advice: plan/* DEPLOY_FIRST_ADVICE */.kN })));
 	// A restore comes first, because it also blocks the deploy that the other findings advise.
 	return ((isRefused('restore') ? (0,unfinished_restore/* refusalOfUnfinishedRestore */.xf)(hosts) : undefined) ??
 		(0,blocked/* blockedIfAny */.mV)(`${operation} cannot start while an earlier deploy is unfinished`, findings));
@@ -5661,11 +5709,11 @@ const refusalOfOtherCluster = (desired, state) => {
 		findings: [{ kind: 'unexpected-cluster', about: { kind: 'cluster-id' }, problem, next }],
 	});
 };
-const observedClusterId = ({ force }, { cluster, hosts, offlineData = [] }) => {
-	if (force && offlineData.some(({ of }) => of.clusterId === force.clusterId))
-		return force.clusterId;
-	const onDisks = hosts.flatMap(({ member, unfinishedRestore, dataOf }) => {
-		const data = dataOf ?? offlineData.find((entry) => entry.member === member)?.of;
+const observedClusterId = ({ forceNewCluster }, { cluster, hosts, offlineData = [] }) => {
+	if (forceNewCluster && offlineData.some(({ of }) => of.clusterId === forceNewCluster.clusterId))
+		return forceNewCluster.clusterId;
+	const onDisks = hosts.flatMap(({ member, unfinishedRestore, dataIdentity }) => {
+		const data = dataIdentity ?? offlineData.find((entry) => entry.member === member)?.of;
 		return unfinishedRestore?.oldClusterId || data?.clusterId || [];
 	});
 	return cluster?.clusterId ?? (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_2__/* .mostCommon */ .fA)(onDisks, undefined);
@@ -5675,13 +5723,13 @@ const refusalOfForeignWork = ({ health: { expectClusterId } }, { cluster, hosts 
 	// During and after a restore, hosts of one cluster have different IDs.
 	if (!ourId || hosts.some(({ unfinishedRestore }) => unfinishedRestore))
 		return undefined;
-	const findings = hosts.flatMap(({ member, dataOf, moving, unconfirmed, unprovenSwitch }) => {
-		const idOnHost = dataOf?.clusterId;
+	const findings = hosts.flatMap(({ member, dataIdentity, isMovingData, unconfirmed, unverifiedAuthClusterId }) => {
+		const idOnHost = dataIdentity?.clusterId;
 		if (!idOnHost || idOnHost === ourId || (0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_4__/* .isRestoredFrom */ .$)(hosts, ourId, idOnHost))
 			return [];
-		const wouldChange = (moving && finishes('data-move')) ||
+		const wouldChange = (isMovingData && finishes('data-move')) ||
 			(unconfirmed && finishes('member-change')) ||
-			(unprovenSwitch === idOnHost && finishes('authentication-switch'));
+			(unverifiedAuthClusterId === idOnHost && finishes('authentication-switch'));
 		if (!wouldChange)
 			return [];
 		return {
@@ -5749,8 +5797,8 @@ const unfinishedRestoreFindings = (hosts) => {
 };
 const committedHosts = (hosts) => {
 	const newIds = unfinishedRestoresOn(hosts).map(({ clusterId }) => clusterId);
-	return hosts.filter(({ unfinishedRestore, restored, dataOf }) => (unfinishedRestore && unfinishedRestore.phase !== 'begun') ??
-		[restored?.clusterId, dataOf?.clusterId].some((id) => newIds.includes(id)));
+	return hosts.filter(({ unfinishedRestore, restored, dataIdentity }) => (unfinishedRestore && unfinishedRestore.phase !== 'begun') ??
+		[restored?.clusterId, dataIdentity?.clusterId].some((id) => newIds.includes(id)));
 };
 
 
@@ -5760,7 +5808,7 @@ const committedHosts = (hosts) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   _: function() { return /* binding */ isTakeOverByInputs; },
+/* harmony export */   B: function() { return /* binding */ inputsImplyLayoutMigration; },
 /* harmony export */   m: function() { return /* binding */ searchCriteria; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
@@ -5777,10 +5825,10 @@ const committedHosts = (hosts) => {
 
 const hostHasOurUnit = (host) => (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_3__/* .managerOf */ .dM)(host) === 'etcd-deploy';
 const hasOtherUnit = (host) => host.service.loadState === 'loaded' && !hostHasOurUnit(host);
-const isTakeOverByInputs = (desired, hosts) => {
-	const { layout, ownLayout } = desired;
+const inputsImplyLayoutMigration = (desired, hosts) => {
+	const { layout, migrateLayout } = desired;
 	const withOtherUnit = hosts.filter(hasOtherUnit);
-	const isAnyGiven = (...inputs) => inputs.some((input) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .isGiven */ .qR)(desired, input));
+	const isAnyGiven = (...inputs) => inputs.some((input) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .isInputSet */ .Zu)(desired, input));
 	const isAtOurPaths = ({ files, binaries, service: { dropIns = [] } }) => files.serverCertificate !== undefined &&
 		binaries.etcd !== undefined &&
 		!dropIns.includes((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout).dropIn);
@@ -5788,7 +5836,7 @@ const isTakeOverByInputs = (desired, hosts) => {
 	const isRequested = hosts.some(hostHasOurUnit) ||
 		isAnyGiven('service-user') ||
 		(hasOurUser && isAnyGiven('bin-dir', 'ca-dir', 'hardening'));
-	return (!ownLayout &&
+	return (!migrateLayout &&
 		!layout.inheritsDirectories &&
 		isRequested &&
 		withOtherUnit.length > 0 &&
@@ -5801,11 +5849,11 @@ const searchCriteria = (desired, observed, given) => {
 	const { hosts } = observed;
 	if (portsMatchOtherService(desired, observed, given))
 		return given;
-	if (!(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isRestartOperation */ .fp)(desired.operation) && isTakeOverByInputs(desired, hosts))
+	if (!(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isRestartOperation */ .fp)(desired.operation) && inputsImplyLayoutMigration(desired, hosts))
 		return undefined;
 	if (hosts.some(hostHasOurUnit))
 		return hosts.some(hasOtherUnit) ? { ...given, serviceName: desired.layout.serviceName } : undefined;
-	const hasEtcd = (host) => hasOtherUnit(host) || host.foreignEtcd.length > 0 || (host.dormantEtcd ?? []).length > 0;
+	const hasEtcd = (host) => hasOtherUnit(host) || host.otherRunningEtcds.length > 0 || (host.otherStoppedEtcds ?? []).length > 0;
 	return hosts.some(hasEtcd) ? given : undefined;
 };
 
@@ -5847,14 +5895,14 @@ var state_adopted = __webpack_require__(56266);
 
 
 const withRecordedArgs = (plan, request, { hosts }) => {
-	if (request.etcd.args.length > 0 || request.ownLayout)
+	if (request.etcd.args.length > 0 || request.migrateLayout)
 		return plan;
 	const recorded = hosts
 		.filter(state_adopted/* isAdopted */.YP)
 		.flatMap((host) => (0,drop_in_text/* readDropIn */.zO)((0,state_adopted/* startConfigOf */.uk)(host).units.find(foreign_start/* isOurOverrideFile */.bA)?.text ?? '').args ?? []);
-	const withOtherFlags = (advice, setsFlags) => {
+	const withOtherFlags = (advice, advisedFlags) => {
 		const others = recorded
-			.filter(({ name }) => setsFlags?.includes(name) === false)
+			.filter(({ name }) => advisedFlags?.includes(name) === false)
 			.map(({ name, value }) => `--${name}=${(0,redact/* redactValue */.FI)(`--${name}`, value)}`);
 		if (others.length === 0)
 			return advice;
@@ -5866,12 +5914,12 @@ const withRecordedArgs = (plan, request, { hosts }) => {
 			...plan,
 			findings: plan.findings.map((finding) => ({
 				...finding,
-				next: withOtherFlags(finding.next, finding.setsFlags),
+				next: withOtherFlags(finding.next, finding.advisedFlags),
 			})),
 		};
 	const inWarning = (warning) => typeof warning === 'string'
 		? warning
-		: { ...warning, text: withOtherFlags(warning.text, warning.setsFlags) };
+		: { ...warning, text: withOtherFlags(warning.text, warning.advisedFlags) };
 	const inWarnings = (step) => step.warnings === undefined ? step : { ...step, warnings: step.warnings.map(inWarning) };
 	return { ...inWarnings(plan), ...(plan.steps && { steps: plan.steps.map(inWarnings) }) };
 };
@@ -6052,8 +6100,8 @@ const refusalWithoutMoveData = (desired, observed) => {
 };
 const hasOwnData = (desired, cluster, member, host) => host.hasMemberData &&
 	host.damaged === undefined &&
-	host.dataOf?.clusterId === cluster.clusterId &&
-	host.dataOf.memberId === (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl)?.id &&
+	host.dataIdentity?.clusterId === cluster.clusterId &&
+	host.dataIdentity.memberId === (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl)?.id &&
 	(0,identity/* foreignDataFindings */.jJ)(desired, member, host, cluster).length === 0;
 const currentDirectories = (host) => {
 	const settings = (0,settings_settings/* serviceSettings */.xw)(host);
@@ -6074,7 +6122,7 @@ const planDataMoves = (desired, observed, relocated) => {
 	const movingNames = relocated.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []));
 	const staying = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name, peerUrl }) => !names.includes(name) && (0,member_list/* findListedMember */.TB)(observed.cluster, peerUrl) !== undefined);
 	const hosts = relocated.map(({ member }) => (0,state_hosts/* hostOf */.w4)(observed, member));
-	const runningVersion = (0,cluster_version/* lowestVersion */.fN)(hosts.map((host) => (0,state_versions/* servedVersion */.aw)(host, observed.cluster)));
+	const runningVersion = (0,cluster_version/* lowestVersion */.fN)(hosts.map((host) => (0,state_versions/* currentVersionOf */.dd)(host, observed.cluster)));
 	const findings = [
 		...hosts.flatMap((host) => missingDataFindings(desired, host)),
 		...relocated.flatMap(({ member, moves }) => moves.length > 0 ? (0,checks/* dataChangeFindings */.l$)(desired, observed, member) : []),
@@ -6105,21 +6153,21 @@ const planDataMoves = (desired, observed, relocated) => {
 	const { clusterId } = observed.cluster;
 	const units = relocated.map(({ member }) => {
 		const host = { ...(0,state_hosts/* hostOf */.w4)(observed, member), hasMemberData: true };
-		return { member: member.name, settled: (0,differences_unit/* unitForExistingMember */.$9)(desired, member, host, observed.cluster) };
+		return { member: member.name, text: (0,differences_unit/* unitForExistingMember */.$9)(desired, member, host, observed.cluster) };
 	});
 	return {
 		kind: 'ready',
 		clusterId,
 		units,
 		files: units
-			.map(({ member, settled }) => (0,text_diff/* unitChange */.ZX)(desired, (0,state_hosts/* hostOf */.w4)(observed, { name: member }), settled))
+			.map(({ member, text }) => (0,text_diff/* unitChange */.ZX)(desired, (0,state_hosts/* hostOf */.w4)(observed, { name: member }), text))
 			.filter(({ before, after }) => before !== after),
 		stages: (0,planners/* planStages */.VC)({
 			...planned_work/* NO_WORK */.I,
 			desired,
 			observed,
 			skipsVerify: true,
-			relocated,
+			dataMoves: relocated,
 		}),
 		...(0,plan_plan/* clusterSummary */.rq)(clusterId, `move the data of ${movingNames.join(' and ')}${movingNames.length > 1 ? ', one at a time' : ''}`),
 		notes: [
@@ -6136,7 +6184,7 @@ const notInHostsDuringMoveFindings = (desired, observed, cluster) => cluster.mem
 	.filter((row) => !(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some(({ peerUrl }) => (0,member_list/* findListedMember */.TB)(cluster, peerUrl) === row))
 	.map((row) => ({
 	kind: 'unreached-during-move',
-	about: { kind: 'listed', row },
+	about: { kind: 'listed-member', row },
 	problem: 'is in the member list but not in hosts, and data is moved only while every member can be checked',
 	next: 'add its host to hosts; if it is permanently lost, first deploy with prune and the old data-dir and wal-dir',
 	...((0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some((member) => (0,member_list/* matchesNameOrAddress */.uW)(member, row)) &&
@@ -6146,7 +6194,7 @@ const notInHostsDuringMoveFindings = (desired, observed, cluster) => cluster.mem
 }));
 const listedElsewhereFindings = (desired, observed) => desired.members
 	.filter((member) => (0,member_list/* findListedMember */.TB)(observed.cluster, member.peerUrl))
-	.filter((member) => (0,links/* linksRepairedByRestart */.Uu)(desired, observed, member) === 'all')
+	.filter((member) => (0,links/* linksRepairedByRestart */.Uu)(desired, observed, member) === 'both-ways')
 	.map(({ name, peerUrl }) => ({
 	kind: 'old-address-during-move',
 	about: (0,plan_plan/* aboutMembers */.zp)(name),
@@ -6158,15 +6206,15 @@ const learnerDuringMoveFindings = ({ members }) => members
 	.filter(({ isLearner }) => isLearner)
 	.map((row) => ({
 	kind: 'learner-during-move',
-	about: { kind: 'listed', row },
+	about: { kind: 'listed-member', row },
 	problem: 'is a learner, and data is moved only while every member votes',
 	next: 'first deploy with the old data-dir and wal-dir: it is promoted if it is in hosts, and removed with leave or prune',
 	advice: DEPLOY_WITH_OLD_DIRECTORIES,
 }));
-const moveTargetExistsFindings = ({ member, moves }, { process, unitHolds = [], dataFolders = [] }) => {
-	const isAtSource = (from) => process !== undefined || unitHolds.some((dir) => from === dir || from === `${dir}/member`);
+const moveTargetExistsFindings = ({ member, moves }, { process, stoppedUnitDataDirs = [], existingDataDirs = [] }) => {
+	const isAtSource = (from) => process !== undefined || stoppedUnitDataDirs.some((dir) => from === dir || from === `${dir}/member`);
 	return moves
-		.filter(([from, to]) => dataFolders.includes(to) && isAtSource(from))
+		.filter(([from, to]) => existingDataDirs.includes(to) && isAtSource(from))
 		.slice(0, 1)
 		.map(([from, to]) => ({
 		kind: 'move-target-exists',
@@ -6175,7 +6223,7 @@ const moveTargetExistsFindings = ({ member, moves }, { process, unitHolds = [], 
 		next: `choose another directory, or rename what is in the way: ${(0,advised_command/* shell */.vf) `mv -T ${to} ${to}.kept-1`}`,
 	}));
 };
-const missingDataFindings = ({ layout }, { member, hasMemberData, unitHolds }) => (0,plan_findings/* when */.z)(!hasMemberData && unitHolds !== undefined && unitHolds.length === 0, {
+const missingDataFindings = ({ layout }, { member, hasMemberData, stoppedUnitDataDirs }) => (0,plan_findings/* when */.z)(!hasMemberData && stoppedUnitDataDirs !== undefined && stoppedUnitDataDirs.length === 0, {
 	kind: 'no-data-to-move',
 	about: (0,plan_plan/* aboutMembers */.zp)(member),
 	problem: `has no data in its old directory or in ${layout.dataDir}`,
@@ -6183,13 +6231,13 @@ const missingDataFindings = ({ layout }, { member, hasMemberData, unitHolds }) =
 	advice: DEPLOY_WITH_OLD_DIRECTORIES,
 });
 const planAddressCorrection = (desired, observed, moved) => {
-	const unlisted = moved.filter(({ member, row, up }) => {
+	const unlisted = moved.filter(({ member, listEntry, isServing }) => {
 		const settings = (0,settings_settings/* runningSettings */.t)((0,state_hosts/* hostOf */.w4)(observed, member));
-		if (!up || settings === undefined)
+		if (!isServing || settings === undefined)
 			return false;
 		// The host may have rolled back the restart with TLS, or the run may have ended before that restart.
-		if ((0,moved_members/* changesOnlyScheme */.NV)({ member, row })) {
-			const listeners = (0,tls/* urlsInEffect */.bv)(settings.known, 'listen-peer-urls');
+		if ((0,moved_members/* changesOnlyScheme */.NV)({ member, listEntry })) {
+			const listeners = (0,tls/* urlsInEffect */.bv)(settings.knownFlags, 'listen-peer-urls');
 			return listeners.some((url) => (0,cluster_member/* isPlainUrl */.Aj)(url) === (0,cluster_member/* isPlainUrl */.Aj)(member.peerUrl));
 		}
 		const flagHasPeerUrl = (flag) => (0,cluster_member/* hasPeerUrl */.Wc)({ peerUrls: settings.urls(flag) }, member.peerUrl);
@@ -6204,7 +6252,7 @@ const planAddressCorrection = (desired, observed, moved) => {
 		kind: 'ready',
 		clusterId,
 		units: [],
-		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, misaddressed: unlisted, skipsVerify: true }),
+		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, listedAtOldAddress: unlisted, skipsVerify: true }),
 		...(0,plan_plan/* clusterSummary */.rq)(clusterId, `correct the address of ${unlisted.map(({ member }) => member.name).join(' and ')} in the member list`),
 		notes: ['no member is restarted for that'],
 	};
@@ -6222,7 +6270,7 @@ var current_member = __webpack_require__(68763);
 
 
 const planUnfinishedMoves = (desired, observed) => {
-	const names = observed.hosts.flatMap(({ member, moving }) => (moving ? [member] : []));
+	const names = observed.hosts.flatMap(({ member, isMovingData }) => (isMovingData ? [member] : []));
 	if (names.length === 0)
 		return undefined;
 	return {
@@ -6244,15 +6292,15 @@ const planLearnersAndLostMembers = (requested, actual, now) => {
 		...inputs,
 		layout: learner ? (0,bootstrap_evidence/* layoutInUnit */.CR)(requested, (0,state_hosts/* hostOf */.w4)(actual, learner)) : requested.layout,
 		members: requested.members.filter((member) => {
-			const memberId = (0,state_hosts/* hostOf */.w4)(actual, member).dataOf?.memberId;
+			const memberId = (0,state_hosts/* hostOf */.w4)(actual, member).dataIdentity?.memberId;
 			return (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl) ?? cluster.members.some(({ id }) => id === memberId);
 		}),
 	};
 	const change = (0,membership_change/* membershipChange */.pA)({ ...desired, leaving }, observed);
 	if (change === undefined)
 		return undefined;
-	const removeLater = change.leaving.filter(({ up, votes }) => up && votes);
-	const removeNow = change.leaving.filter((entry) => entry.listed && !removeLater.includes(entry));
+	const removeLater = change.leaving.filter(({ isServing, isVoter }) => isServing && isVoter);
+	const removeNow = change.leaving.filter((entry) => entry.isListed && !removeLater.includes(entry));
 	if (change.joining.length + removeNow.length === 0 || removeLater.some(({ isInHosts }) => !isInHosts))
 		return undefined;
 	const leavingLater = removeLater.map(({ member }) => member);
@@ -6405,7 +6453,7 @@ const planLayoutRestarts = (target, observed, now) => {
 		}),
 		...(0,plan_plan/* clusterSummary */.rq)(clusterId, `restart ${(0,src_text/* count */.U9)(changes.length, 'member')} in a new layout, one at a time`),
 		quorum: quorumCheck.quorum,
-		units: changes.map(({ member, unit }) => ({ member: member.name, settled: unit })),
+		units: changes.map(({ member, unit }) => ({ member: member.name, text: unit })),
 		files: changes.map(({ host, unit }) => (0,text_diff/* unitChange */.ZX)(target, host, unit)),
 		notes: [...new Set(changes.flatMap(({ notes }) => notes))],
 		warnings: changes.flatMap(({ warnings }) => warnings),
@@ -6436,14 +6484,14 @@ const planLayoutChange = (target, observed, member, now) => {
 		member,
 		host,
 		down: false,
-		cutOff: false,
+		isCertRejected: false,
 		isLeader: observed.cluster?.statuses?.some((status) => status.member === member.name && status.isLeader) ?? false,
-		repairedLinks: undefined,
+		linksFixedByRestart: undefined,
 		version: target.release.version,
-		parts: new Map([['layout', describeLayoutChange(target, host)]]),
-		correct: [],
-		tools: [],
-		renew: [],
+		restartCauses: new Map([['layout', describeLayoutChange(target, host)]]),
+		fileFixReasons: [],
+		toolInstallReasons: [],
+		renewalReasons: [],
 		findings: [
 			...(0,obstacles/* memberObstacles */.HK)(target, observed, host, destination),
 			...(0,checks/* checkHost */.RC)({ desired: target, observed, host: withServiceUser(destination), tasks: hostTasks }),
@@ -6510,10 +6558,10 @@ var kept_inputs = __webpack_require__(35171);
 
 const PART_OF_FIELD = {
 	layout: 'layout',
-	layouts: 'layout',
-	givenLayout: 'layout',
-	ownLayout: 'layout',
-	leftOut: 'layout',
+	adoptedLayouts: 'layout',
+	explicitLayout: 'layout',
+	migrateLayout: 'layout',
+	unsetInputs: 'layout',
 	// While a new layout is pending, flags wait for its unit. Otherwise every phase gets them.
 	etcd: 'layout',
 	members: 'members',
@@ -6529,7 +6577,7 @@ const PART_OF_FIELD = {
 	operation: 'every',
 	mode: 'every',
 	emptyHosts: 'every',
-	force: 'every',
+	forceNewCluster: 'every',
 	restore: 'every',
 	reboot: 'every',
 	destroy: 'every',
@@ -6555,7 +6603,7 @@ const withCurrent = (part, request, current) => {
 const CURRENT_VALUES = {
 	addresses: (request, observed) => {
 		const moved = (0,moved_members/* findMovedMembers */.Qh)(request, observed);
-		return moved.length === 0 ? {} : (0,members_networks/* withSourceAddressesKept */.gp)((0,new_address/* withOldAddresses */.iT)(request, moved), observed);
+		return moved.length === 0 ? {} : (0,members_networks/* withRetainedSourceAddresses */.E7)((0,new_address/* withOldAddresses */.iT)(request, moved), observed);
 	},
 	members: ({ members, leaving = [] }, observed) => {
 		const { cluster } = observed;
@@ -6573,8 +6621,8 @@ const CURRENT_VALUES = {
 		};
 	},
 	directories: (request, { hosts }) => {
-		const directoriesIfUnset = (leftOut) => (0,kept_inputs/* keptDirectories */.WG)({ ...request, leftOut }, (0,present_members/* presentMembers */.P6)(request, hosts));
-		const current = directoriesIfUnset(cluster_desired/* KEPT_INPUTS */.fe);
+		const directoriesIfUnset = (leftOut) => (0,kept_inputs/* retainedDirectories */.qs)({ ...request, unsetInputs: leftOut }, (0,present_members/* presentMembers */.P6)(request, hosts));
+		const current = directoriesIfUnset(cluster_desired/* RETAINED_INPUTS */.$A);
 		// If the WAL stays in place, a set `wal-dir` is kept. Unlike an inherited unit, it shows whether the
 		// WAL's parent directory is etcd's.
 		const directories = (0,paths/* walDirFlag */.iE)(current) === (0,paths/* walDirFlag */.iE)(request.layout) ? directoriesIfUnset(['data-dir']) : current;
@@ -6582,7 +6630,7 @@ const CURRENT_VALUES = {
 	},
 	// An empty version keeps whatever each member runs.
 	release: ({ release }, { hosts, cluster }) => {
-		const running = new Set(hosts.flatMap((host) => (0,state_versions/* servedVersion */.aw)(host, cluster) || []));
+		const running = new Set(hosts.flatMap((host) => (0,state_versions/* currentVersionOf */.dd)(host, cluster) || []));
 		const [version = ''] = release.version !== '' && running.size === 1 ? running : [];
 		return { release: { ...release, version } };
 	},
@@ -6599,11 +6647,11 @@ const inCurrentLayout = (request, { hosts }) => {
 		return undefined;
 	const { inherited, ...etcd } = request.etcd;
 	const withRunningUrls = (members) => members.map((member) => withCurrentListeners(member, adopted.find((host) => host.member === member.name) ?? model));
-	const appliesNow = (input) => (0,cluster_desired/* isGiven */.qR)(request, input) && (input.startsWith('certificate-') || input === 'local-http-listener');
+	const appliesNow = (input) => (0,cluster_desired/* isInputSet */.Zu)(request, input) && (input.startsWith('certificate-') || input === 'local-http-listener');
 	return withCurrent('layout', request, {
 		layout: model.adopted.layout,
-		layouts: Object.fromEntries(adopted.map((host) => [host.member, host.adopted.layout])),
-		leftOut: cluster_desired/* KEPT_INPUTS */.fe.filter((input) => !appliesNow(input)),
+		adoptedLayouts: Object.fromEntries(adopted.map((host) => [host.member, host.adopted.layout])),
+		unsetInputs: cluster_desired/* RETAINED_INPUTS */.$A.filter((input) => !appliesNow(input)),
 		etcd: { ...etcd, args: [] },
 		release: { ...request.release, version: '' },
 		members: withRunningUrls(request.members),
@@ -6615,7 +6663,7 @@ const withCurrentListeners = (member, host) => {
 	const withSchemeInUse = (url, flag) => (0,cluster_member/* withScheme */.GV)(url, (0,tls/* urlsInEffect */.bv)(settings, flag).every(cluster_member/* isPlainUrl */.Aj) ? 'http' : 'https');
 	const { listen, ...withoutListen } = member;
 	// Behind NAT, `listen=` says how to reach the member.
-	const isBehindNat = (0,addresses/* substituteAddress */.fm)(member) !== undefined &&
+	const isBehindNat = (0,addresses/* alternateBindAddress */.AG)(member) !== undefined &&
 		!(0,in_force/* socketsOf */.mg)(settings, 'listen-client-urls').some(({ address }) => address === member.address);
 	return {
 		...(isBehindNat ? member : withoutListen),
@@ -6637,24 +6685,29 @@ const runState = (inputs, observed, options) => {
 	const applicable = inLayout ?? request;
 	return {
 		...options,
-		request,
-		applicable,
-		isReadOnly: inLayout === undefined,
-		givenToken: inputs.etcd.clusterToken,
+		runDesired: request,
+		currentLayoutDesired: applicable,
+		needsLayoutFirst: inLayout === undefined,
+		inputToken: inputs.etcd.clusterToken,
 		observed,
 		addressChanges: (0,moved_members/* findMovedMembers */.Qh)(applicable, observed),
 	};
 };
 const planPhase = (phase, state) => {
-	if (phase.owns === undefined)
+	if (phase.applies === undefined)
 		return phase.plan(state);
-	const { owns } = phase;
-	const movesNow = appliesAddresses(owns, state);
+	const { applies } = phase;
+	const movesNow = appliesAddresses(applies, state);
 	const moving = movesNow ? state.addressChanges : [];
 	const observed = (0,new_address/* withNewAddresses */.h7)(state.observed, moving);
-	const request = owns.includes('layout') ? state.request : state.applicable;
-	const isOwned = (part) => (part === 'addresses' ? movesNow : owns.includes(part));
-	return phase.plan({ ...state, observed, moving, target: targetFor(isOwned, request, observed) });
+	const request = applies.includes('layout') ? state.runDesired : state.currentLayoutDesired;
+	const isOwned = (part) => (part === 'addresses' ? movesNow : applies.includes(part));
+	return phase.plan({
+		...state,
+		observed,
+		addressChangesNow: moving,
+		target: targetFor(isOwned, request, observed),
+	});
 };
 const appliesAddresses = (owns, { observed, addressChanges }) => {
 	// No member moves before all have a certificate for their new address.
@@ -6663,9 +6716,9 @@ const appliesAddresses = (owns, { observed, addressChanges }) => {
 	// A member whose host has lost its old address can start only at the new one.
 	return addressChanges.some((change) => !(0,new_address/* hasOldAddress */.UT)(observed, change));
 };
-const withFlagsKept = (target, { givenToken, observed }) => (0,release_and_token/* withKeptFlags */.q6)(target, { etcd: { ...target.etcd, clusterToken: givenToken } }, observed);
+const targetWithRetainedFlags = (target, { inputToken, observed }) => (0,release_and_token/* withRetainedFlags */.wp)(target, { etcd: { ...target.etcd, clusterToken: inputToken } }, observed);
 const stepIfPlanned = (plan, target) => plan && (0,plan_step/* interimStep */.HL)(plan, target);
-const stepWithOwnTarget = (planned) => planned && (0,plan_step/* interimStep */.HL)(planned.plan, planned.desired);
+const stepFromPlannerResult = (planned) => planned && (0,plan_step/* interimStep */.HL)(planned.plan, planned.desired);
 
 ;// CONCATENATED MODULE: ./src/plan/phases/changes.ts
 
@@ -6679,23 +6732,23 @@ const stepWithOwnTarget = (planned) => planned && (0,plan_step/* interimStep */.
 
 
 const changeLayout = (input) => {
-	const { request, applicable, isReadOnly, target, observed, now } = input;
-	if (!isLayoutPending(request, observed))
+	const { runDesired, currentLayoutDesired, needsLayoutFirst, target, observed, now } = input;
+	if (!isLayoutPending(runDesired, observed))
 		return undefined;
-	if (!isReadOnly && (0,tls_steps/* needsTlsBeforeLayout */.s2)(applicable, observed))
+	if (!needsLayoutFirst && (0,tls_steps/* needsTlsBeforeLayout */.s2)(currentLayoutDesired, observed))
 		return undefined;
-	return stepWithOwnTarget(planNewLayout(withFlagsKept(target, input), request, observed, now));
+	return stepFromPlannerResult(planNewLayout(targetWithRetainedFlags(target, input), runDesired, observed, now));
 };
-const withRequestedRelease = ({ target, request }) => ({
+const withRequestedRelease = ({ target, runDesired }) => ({
 	...target,
-	release: request.release,
+	release: runDesired.release,
 });
 const settleLearnersAndLostMembers = (input) => {
 	const { target, observed, addressChanges, now } = input;
-	const needsAllVoters = (addressChanges.length > 0 && addressChanges.every(({ up }) => up)) ||
+	const needsAllVoters = (addressChanges.length > 0 && addressChanges.every(({ isServing }) => isServing)) ||
 		findDataMoves(target, observed).length > 0;
 	return needsAllVoters
-		? stepWithOwnTarget(planLearnersAndLostMembers(withRequestedRelease(input), observed, now))
+		? stepFromPlannerResult(planLearnersAndLostMembers(withRequestedRelease(input), observed, now))
 		: undefined;
 };
 const moveData = (input) => {
@@ -6703,7 +6756,7 @@ const moveData = (input) => {
 	const dataMoves = findDataMoves(input.target, observed);
 	if (dataMoves.length === 0)
 		return undefined;
-	const target = withFlagsKept(input.target, input);
+	const target = targetWithRetainedFlags(input.target, input);
 	return stepIfPlanned(planDataMoves(target, observed, dataMoves), target);
 };
 const changeMembers = (input) => {
@@ -6721,7 +6774,7 @@ const changeMembers = (input) => {
 	const learnerPlan = hasUntrustedCa(planned) &&
 		learnerOf(target, observed) &&
 		planLearnersAndLostMembers(target, observed, now);
-	return stepWithOwnTarget(learnerPlan || planned);
+	return stepFromPlannerResult(learnerPlan || planned);
 };
 
 // EXTERNAL MODULE: ./src/plan/adopted/unmanaged.ts
@@ -6755,8 +6808,8 @@ var state_survivors = __webpack_require__(19018);
 const MIGRATE_FIRST_ADVICE = 'deploy with the old address and ports and with layout set to own, then change them';
 const ADOPTED_LAYOUT_SUMMARY = 'this cannot be done in the layout of an adopted cluster';
 const fitsPort = (urls, port) => port === undefined || (0,cluster_member/* hasUrlWithPort */.Ly)(urls, port);
-const describePortMismatch = ({ givenLayout = {} }, member, current) => fitsPort([member.peerUrl, ...current.peerUrls], givenLayout.peerPort) &&
-	fitsPort([member.clientUrl, ...current.clientUrls], givenLayout.clientPort)
+const describePortMismatch = ({ explicitLayout = {} }, member, current) => fitsPort([member.peerUrl, ...current.peerUrls], explicitLayout.peerPort) &&
+	fitsPort([member.clientUrl, ...current.clientUrls], explicitLayout.clientPort)
 	? undefined
 	: `at ${member.peerUrl} and ${member.clientUrl}`;
 const describeAddressMismatch = (desired, observed, member) => {
@@ -6764,13 +6817,13 @@ const describeAddressMismatch = (desired, observed, member) => {
 	// A unit without data is ignored: it may belong to a package that was never used.
 	const settings = (0,current_member/* currentMemberOn */.Pv)(host)?.holdsData ? (0,settings_settings/* serviceSettings */.xw)(host) : undefined;
 	const { configFile } = settings ?? {};
-	if (configFile?.isRead === false && !(0,search/* isTakeOverByInputs */._)(desired, observed.hosts))
+	if (configFile?.isRead === false && !(0,search/* inputsImplyLayoutMigration */.B)(desired, observed.hosts))
 		return `at the URLs in ${configFile.source}, which are not those of the inputs`;
 	const current = (0,settings_settings/* atAddressIn */.nK)(settings, member);
 	const urls = [current.peerUrl, current.clientUrl];
 	const differsFromRequested = (url, index) => (0,cluster_member/* withScheme */.GV)(url, 'https') !== [member.peerUrl, member.clientUrl][index];
 	// With any of these inputs, members with TLS get etcd-deploy's unit, and with it the new URLs.
-	const getsOurUnit = ['service-user', 'bin-dir', 'ca-dir', 'hardening'].some((input) => (0,cluster_desired/* isGiven */.qR)(desired, input));
+	const getsOurUnit = ['service-user', 'bin-dir', 'ca-dir', 'hardening'].some((input) => (0,cluster_desired/* isInputSet */.Zu)(desired, input));
 	// An etcd with plain HTTP on loopback was started by a package, and is not a member.
 	const isElsewhere = urls.every((url) => url.startsWith('https:'))
 		? !getsOurUnit && urls.some(differsFromRequested)
@@ -6787,13 +6840,13 @@ const otherUrlFindings = (desired, observed, member) => {
 		: describeAddressMismatch(desired, observed, member);
 	// Closing plain HTTP locks clients out, so no advice does that unless the inputs ask for it.
 	const isPlain = [current.clientUrls[0], current.peerUrls[0]].some((url = '') => (0,cluster_member/* isPlainUrl */.Aj)(url));
-	const canGetOurUnit = isPlain ? desired.tls === 'only' : !(0,state_adopted/* isAdopted */.YP)(host) || (0,state_adopted/* canGetOurLayout */.LN)(host);
+	const canGetOurUnit = isPlain ? desired.tls === 'only' : !(0,state_adopted/* isAdopted */.YP)(host) || (0,state_adopted/* canMigrateLayout */._o)(host);
 	return (0,plan_findings/* when */.z)(mismatch !== undefined, {
 		kind: 'adopted-at-other-urls',
 		about: (0,plan_plan/* aboutMembers */.zp)(member.name),
 		problem: `another tool has set up its ${(0,paths/* unitName */.Cq)(host.adopted?.layout ?? desired.layout)} ${mismatch}`,
 		next: 'list the address and ports that it advertises; to change them, first deploy with those and with layout set to own, and with tls: only if it has plain HTTP; for a second cluster, set another service-name, client-port and peer-port',
-		...(canGetOurUnit && { advice: plan_plan/* OWN_LAYOUT_FIRST */.lZ }),
+		...(canGetOurUnit && { advice: plan_plan/* MIGRATE_LAYOUT_FIRST_ADVICE */.z3 }),
 	});
 };
 const refusalOfAdoptedChange = (desired, observed) => {
@@ -6807,20 +6860,20 @@ const refusalOfAdoptedChange = (desired, observed) => {
 	if (!isAdoptedCluster)
 		return undefined;
 	// A single member on loopback is exempt: a drop-in is enough to open it to peers.
-	const moved = (0,moved_members/* findMovedMembers */.Qh)(desired, observed).filter(({ member, row }) => (0,cluster_desired/* layoutOf */.aH)(desired, member).adopted &&
-		!(0,moved_members/* changesOnlyScheme */.NV)({ member, row }) &&
-		!(row.peerUrls.every(choose_cluster/* isLocalUrl */.Lr) && !(0,choose_cluster/* isLocalUrl */.Lr)(member.peerUrl)));
-	const survivor = observed.offlineData && observed.hosts.find(({ member }) => member === desired.force?.member);
+	const moved = (0,moved_members/* findMovedMembers */.Qh)(desired, observed).filter(({ member, listEntry }) => (0,cluster_desired/* layoutOf */.aH)(desired, member).adopted &&
+		!(0,moved_members/* changesOnlyScheme */.NV)({ member, listEntry }) &&
+		!(listEntry.peerUrls.every(choose_cluster/* isLocalUrl */.Lr) && !(0,choose_cluster/* isLocalUrl */.Lr)(member.peerUrl)));
+	const survivor = observed.offlineData && observed.hosts.find(({ member }) => member === desired.forceNewCluster?.member);
 	const forceBlocker = survivor && (0,state_survivors/* whyNotForceable */.ZA)(survivor);
 	const findings = [
-		...moved.map(({ member, row }) => ({
+		...moved.map(({ member, listEntry }) => ({
 			kind: 'adopted-member-moves',
 			about: (0,plan_plan/* aboutMembers */.zp)(member.name),
-			problem: `holds the data of ${row.name}, which is listed at ${row.peerUrls.join(', ')}; its address is in the files and certificates of another tool`,
-			...((0,state_adopted/* allCanGetOurLayout */.gW)(observed.hosts)
-				? { next: MIGRATE_FIRST_ADVICE, advice: plan_plan/* OWN_LAYOUT_FIRST */.lZ }
+			problem: `holds the data of ${listEntry.name}, which is listed at ${listEntry.peerUrls.join(', ')}; its address is in the files and certificates of another tool`,
+			...((0,state_adopted/* canAllMigrateLayout */.P)(observed.hosts)
+				? { next: MIGRATE_FIRST_ADVICE, advice: plan_plan/* MIGRATE_LAYOUT_FIRST_ADVICE */.z3 }
 				: {
-					next: `put the listed address back into its settings and into hosts; or, to finish the move, run ${(0,advised_command/* shell */.vf) `etcdctl member update ${row.id} --peer-urls=${member.peerUrl}`}`,
+					next: `put the listed address back into its settings and into hosts; or, to finish the move, run ${(0,advised_command/* shell */.vf) `etcdctl member update ${listEntry.id} --peer-urls=${member.peerUrl}`}`,
 				}),
 		})),
 		...(survivor && forceBlocker
@@ -6863,7 +6916,7 @@ const refusalIfCannotStart = (desired, observed) => {
 };
 const regainsQuorumAtNewAddress = (desired, observed) => {
 	const survivors = (0,state_survivors/* findSurvivors */.jD)(desired, observed);
-	const atOwnAddress = survivors?.holders.filter(({ member }) => {
+	const atOwnAddress = survivors?.votersWithData.filter(({ member }) => {
 		const host = observed.hosts.find((candidate) => candidate.member === member);
 		return host !== undefined && missingAddresses(host).length === 0;
 	});
@@ -6871,10 +6924,10 @@ const regainsQuorumAtNewAddress = (desired, observed) => {
 		(atOwnAddress ?? []).length + 1 >= survivors.quorum &&
 		(0,start_at_new_address/* stoppedMembersToMove */.j)(desired, observed).length > 0);
 };
-const unwritableDataFindings = ({ dataDir, walDir }, { member, locked }) => {
-	if (locked === undefined)
+const unwritableDataFindings = ({ dataDir, walDir }, { member, inaccessibleData }) => {
+	if (inaccessibleData === undefined)
 		return [];
-	const { path, user, owner } = locked;
+	const { path, user, owner } = inaccessibleData;
 	const directories = [dataDir, ...(0,plan_findings/* when */.z)(walDir !== '', walDir)];
 	const cause = owner === user
 		? {
@@ -6892,7 +6945,7 @@ const addressFindings = (host) => {
 	const sourceAdvice = host.adopted && !host.files.peerCertificate
 		? ''
 		: `, make it the host's source address, because its certificate covers no other (ip route replace NETWORK dev DEVICE src ${missing[0]})`;
-	const moveAdvice = host.adopted && !(0,state_adopted/* canGetOurLayout */.LN)(host)
+	const moveAdvice = host.adopted && !(0,state_adopted/* canMigrateLayout */._o)(host)
 		? 'give one member at a time its new URLs, in its settings and with etcdctl member update'
 		: `${host.adopted ? 'deploy with layout set to own, and ' : ''}run again with the old and the new addresses of all members in certificate-sans: the members then move to the new ones, one at a time`;
 	return (0,plan_findings/* when */.z)(missing.length > 0, {
@@ -6903,7 +6956,7 @@ const addressFindings = (host) => {
 	});
 };
 const missingAddresses = (host) => host.hasMemberData && host.service.activeState !== 'active'
-	? (0,checks_addresses/* unbindableAddresses */.dx)(host, (0,settings_settings/* unitSettings */.Ys)(host)?.known ?? [])
+	? (0,checks_addresses/* unbindableAddresses */.dx)(host, (0,settings_settings/* unitSettings */.Ys)(host)?.knownFlags ?? [])
 	: [];
 
 ;// CONCATENATED MODULE: ./src/plan/phases/checks.ts
@@ -6922,41 +6975,43 @@ const missingAddresses = (host) => host.hasMemberData && host.service.activeStat
 
 
 
-const addressesAreUsable = ({ request, observed }) => stepIfPlanned((0,blocked/* blockedIfAny */.mV)('the members cannot have these addresses', (0,members_networks/* networkFindings */.n)(request, observed)), request);
-const containersStayUnchanged = ({ request, observed }) => {
-	const planned = (0,unmanaged/* planContainers */.s4)(request, observed);
+const addressesAreUsable = ({ runDesired, observed }) => stepIfPlanned((0,blocked/* blockedIfAny */.mV)('the members cannot have these addresses', (0,members_networks/* networkFindings */.n)(runDesired, observed)), runDesired);
+const containersStayUnchanged = ({ runDesired, observed }) => {
+	const planned = (0,unmanaged/* planContainers */.s4)(runDesired, observed);
 	return planned && (0,plan_step/* finalStep */.xu)(planned.plan, planned.desired);
 };
-const caIsValid = ({ request, observed, now }) => stepIfPlanned((0,outdated_ca/* refusalOfExpiredCa */.nc)(request, observed, now), request);
-const tlsIsPossible = ({ request, observed, now }) => stepIfPlanned((0,tls_steps/* refusalOfTls */.NV)(request, observed, now), request);
-const adoptedClusterIsComplete = ({ applicable, isReadOnly, observed }) => isReadOnly ? undefined : stepIfPlanned((0,unmanaged/* refusalOfIncompleteAdopted */.T3)(applicable, observed), applicable);
-const membersCanStart = ({ applicable, observed }) => stepIfPlanned(refusalIfCannotStart(applicable, observed), applicable);
-const layoutAllowsRequest = ({ request, isReadOnly, observed }) => isReadOnly ? undefined : stepIfPlanned(refusalOfAdoptedChange(request, observed), request);
-const dataIsConsistent = ({ applicable, observed }) => stepIfPlanned((0,blocked/* refusalOfDivergence */.SM)(observed) ?? (0,new_address/* refusalOfClonedData */.h_)(applicable, observed), applicable);
-const addressesCanChange = ({ applicable, observed, addressChanges }) => stepIfPlanned((0,new_address/* refusalOfAddressChange */.W3)(applicable, observed, addressChanges), applicable);
-const dataIsInPlace = ({ applicable, observed, addressChanges }) => stepIfPlanned(refusalWithoutMoveData(applicable, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges)), applicable);
+const caIsValid = ({ runDesired, observed, now }) => stepIfPlanned((0,outdated_ca/* refusalOfExpiredCa */.nc)(runDesired, observed, now), runDesired);
+const tlsIsPossible = ({ runDesired, observed, now }) => stepIfPlanned((0,tls_steps/* refusalOfTls */.NV)(runDesired, observed, now), runDesired);
+const adoptedClusterIsComplete = ({ currentLayoutDesired, needsLayoutFirst, observed, }) => needsLayoutFirst
+	? undefined
+	: stepIfPlanned((0,unmanaged/* refusalOfIncompleteAdopted */.T3)(currentLayoutDesired, observed), currentLayoutDesired);
+const membersCanStart = ({ currentLayoutDesired, observed }) => stepIfPlanned(refusalIfCannotStart(currentLayoutDesired, observed), currentLayoutDesired);
+const layoutAllowsRequest = ({ runDesired, needsLayoutFirst, observed }) => needsLayoutFirst ? undefined : stepIfPlanned(refusalOfAdoptedChange(runDesired, observed), runDesired);
+const dataIsConsistent = ({ currentLayoutDesired, observed }) => stepIfPlanned((0,blocked/* refusalOfDivergence */.SM)(observed) ?? (0,new_address/* refusalOfClonedData */.h_)(currentLayoutDesired, observed), currentLayoutDesired);
+const addressesCanChange = ({ currentLayoutDesired, observed, addressChanges }) => stepIfPlanned((0,new_address/* refusalOfAddressChange */.W3)(currentLayoutDesired, observed, addressChanges), currentLayoutDesired);
+const dataIsInPlace = ({ currentLayoutDesired, observed, addressChanges }) => stepIfPlanned(refusalWithoutMoveData(currentLayoutDesired, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges)), currentLayoutDesired);
 const withPeerNamesChecked = (step, request, observed, nameStep) => {
 	if (request.operation !== 'deploy' || step.plan.kind === 'blocked')
 		return step;
-	const isBeforeNewLayout = request.ownLayout && step.target.layouts;
+	const isBeforeNewLayout = request.migrateLayout && step.target.adoptedLayouts;
 	const findings = [
 		...(0,common_name/* peerNameFindings */.W8)(request, observed),
 		...(isBeforeNewLayout ? (0,common_name/* peerNameFindings */.W8)(step.target, observed) : []),
 		...(0,common_name/* clientNameFindings */.Tm)(request, observed),
 	];
-	const refusal = (0,blocked/* blockedIfAny */.mV)(common_name/* NAMES_REFUSED */.E3, findings.length === 0 && (0,plan_step/* hasWork */.OJ)(step) ? (0,common_name/* nameListFindings */.WK)(request, step.target) : findings);
+	const refusal = (0,blocked/* blockedIfAny */.mV)(common_name/* COMMON_NAMES_REFUSED */.I$, findings.length === 0 && (0,plan_step/* isReadyWithWork */.pY)(step) ? (0,common_name/* multipleCnFindings */.q5)(request, step.target) : findings);
 	if (refusal)
 		return (0,plan_step/* finalStep */.xu)(refusal, request);
 	if (nameStep === undefined)
 		return step;
-	const explained = { ...step, plan: (0,common_name/* explainNameStep */.$x)(step.plan, nameStep, request) };
-	return (0,plan_step/* hasWork */.OJ)(step) ? (0,plan_step/* asInterim */.N5)(explained) : explained;
+	const explained = { ...step, plan: (0,common_name/* explainCnChangeStep */.p3)(step.plan, nameStep, request) };
+	return (0,plan_step/* isReadyWithWork */.pY)(step) ? (0,plan_step/* asInterim */.N5)(explained) : explained;
 };
 const withStopAfterChecked = (step, request, observed, nameStep) => {
 	if (step.plan.kind === 'blocked')
 		return step;
 	const work = { stages: step.plan.stages, changesCommonName: nameStep !== undefined };
-	const refusal = (0,rollout/* refusalOfUnlimitedStep */.lX)(request, observed, work);
+	const refusal = (0,rollout/* refusalIfStepCannotPause */.nx)(request, observed, work);
 	return refusal ? (0,plan_step/* finalStep */.xu)(refusal, request) : step;
 };
 const withLoginChecked = (step, observed) => {
@@ -7037,7 +7092,7 @@ const wholeClusterFindings = (desired, observed, { work, done }) => {
 			about,
 			problem: detail,
 			...(['learner', 'never-started'].includes(kind)
-				? { next: 'run deploy first, which finishes adding it', advice: plan_plan/* DEPLOY_FIRST */.X2 }
+				? { next: 'run deploy first, which finishes adding it', advice: plan_plan/* DEPLOY_FIRST_ADVICE */.kN }
 				: kind === 'peer-url-differs'
 					? {
 						next: 'if a deploy was changing its address or giving it TLS, run that again first; otherwise correct its line in hosts',
@@ -7054,7 +7109,7 @@ const wholeClusterFindings = (desired, observed, { work, done }) => {
 			about: (0,plan_plan/* aboutMembers */.zp)(member),
 			problem: says,
 			next: raft_members/* OUTDATED_LIST_ADVICE */.Pi,
-			advice: plan_plan/* DEPLOY_FIRST */.X2,
+			advice: plan_plan/* DEPLOY_FIRST_ADVICE */.kN,
 		})),
 	];
 };
@@ -7105,12 +7160,12 @@ const fullDatabaseFindings = ({ defrag }, observed) => {
 	});
 };
 const MANUAL_DEFRAG_ADVICE = '; if it cannot come back soon, free the space on the others with etcdctl (docs/defragmentation.md)';
-const silentFindings = ({ members }, { cluster, silent = [], hosts }, done) => members
+const silentFindings = ({ members }, { cluster, silentMembers = [], hosts }, done) => members
 	.filter(({ name }) => !cluster?.statuses?.some(({ member }) => member === name))
-	.filter(({ name }) => !(0,authentication/* deniesAccess */.$l)({ silent }, name))
+	.filter(({ name }) => !(0,authentication/* deniesAccess */.$l)({ silentMembers }, name))
 	.map(({ name }) => {
 	const state = hosts.find(({ member }) => member === name)?.service.activeState ?? 'unknown';
-	const why = silent.find(({ member }) => member === name)?.reason;
+	const why = silentMembers.find(({ member }) => member === name)?.reason;
 	return {
 		kind: 'member-down',
 		about: (0,plan_plan/* aboutMembers */.zp)(name),
@@ -7128,7 +7183,7 @@ const defragHostFindings = (desired, observed, { name }, members) => {
 	if (host === undefined || !members.includes(name))
 		return [];
 	// etcd may exit if it cannot create the new database file.
-	if (host.process && host.deleted?.isRewritable === false)
+	if (host.process && host.deletedOpenFile?.isRewritable === false)
 		return (0,plan_findings/* withSubject */.t)(about, (0,database/* deletedDataFindings */.EZ)(desired, observed, host));
 	if (!host.hasMemberData) {
 		const next = 'set data-dir to its data directory: the new database is written beside the old one, and needs space there';
@@ -7162,10 +7217,10 @@ const stillFullWarnings = ({ defrag }, observed, members) => {
 	const wouldShrink = ({ member, dbSize = 0, dbSizeInUse = dbSize }) => !(0,sizes/* isNearQuota */.Bw)(dbSizeInUse, (0,risks/* quotaOfMember */.i)(observed, member));
 	const stillFull = nearStatuses.filter((status) => !members.includes(status.member) || !wouldShrink(status));
 	const meetsMinThreshold = ({ dbSize = 0, dbSizeInUse = dbSize }) => dbSizeInUse <= (1 - sizes/* MIN_UNUSED_SHARE */.WZ) * dbSize;
-	const { next, setsFlags } = stillFull.every((status) => wouldShrink(status) && meetsMinThreshold(status))
+	const { next, advisedFlags } = stillFull.every((status) => wouldShrink(status) && meetsMinThreshold(status))
 		? {
 			next: `run the defrag operation with defrag-threshold: ${sizes/* MIN_DEFRAG_THRESHOLD */.Py}`,
-			setsFlags: undefined,
+			advisedFlags: undefined,
 		}
 		: sizes/* NEAR_QUOTA_ADVICE */.zx;
 	const recoverSpaceHint = defrag.recoverSpace
@@ -7173,7 +7228,7 @@ const stillFullWarnings = ({ defrag }, observed, members) => {
 		: '';
 	return (0,plan_findings/* when */.z)(stillFull.length > 0, {
 		text: `${stillFull.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${recoverSpaceHint}; ${next}`,
-		setsFlags,
+		advisedFlags,
 	});
 };
 const planDefrag = (desired, observed) => {
@@ -7200,7 +7255,7 @@ const planDefrag = (desired, observed) => {
 		summary: members.length === 0
 			? `${stages.length === 0 ? 'nothing to change' : (0,finish_turns/* summariseEarlierTurns */.v)(stages)}: no database of ${clusterName} has enough unused space to defragment (${limit})`
 			: `${(0,state_database/* recoversFromNoSpace */.zy)(desired, observed) ? 'recover the full database: compact, disarm the alarm NOSPACE, and ' : ''}defragment ${members.length} of ${(0,src_text/* count */.U9)(desired.members.length, 'member')} of ${clusterName}, one at a time`,
-		units: hosts.map(({ member, service }) => ({ member, settled: service.unit?.text ?? '' })),
+		units: hosts.map(({ member, service }) => ({ member, text: service.unit?.text ?? '' })),
 		clusterId: cluster?.clusterId,
 		quorum: members.length > 0 ? defragQuorumPlan(desired.members.length) : undefined,
 		...(notes.length > 0 && { notes }),
@@ -7330,7 +7385,7 @@ const restartBlockers = (desired, observed, toRestart, now) => {
 	// A member that is down is reported elsewhere, and has no process to compare its files with.
 	const runningNames = observed.hosts.flatMap(({ member, process }) => process && toRestart.includes(member) ? member : []);
 	return [
-		...runningNames.flatMap((name) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(name), (0,start_obstacles/* startAgainFindings */.t)(desired, observed, name, now))),
+		...runningNames.flatMap((name) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(name), (0,start_obstacles/* restartObstacleFindings */.b)(desired, observed, name, now))),
 		...(reboot ? (0,neighbours/* neighbourFindings */.so)(observed, toRestart) : []),
 		...observed.hosts
 			.filter(({ member }) => toRestart.includes(member) && roll.beforeMember === '')
@@ -7496,15 +7551,21 @@ const planFirstRollback = (desired, observed, now) => {
 	const changes = desired.members.map((member) => (0,change_member/* memberChange */.f)(desired, observed, member, { trust, now }));
 	const [first, ...others] = changes;
 	// Everything else waits until all members are up.
-	const parts = new Map([...first.parts].filter(([part]) => part === 'release' || part === 'unit'));
-	const change = { ...first, parts, renew: [], correct: [], tools: [] };
+	const parts = new Map([...first.restartCauses].filter(([part]) => part === 'release' || part === 'unit'));
+	const change = {
+		...first,
+		restartCauses: parts,
+		renewalReasons: [],
+		fileFixReasons: [],
+		toolInstallReasons: [],
+	};
 	const { name } = change.member;
 	const to = desired.release.version;
 	const from = changes.map(({ member, version }) => ({ member: member.name, version }));
 	// The nameless entry stands for the old member that is about to be removed, which etcd still counts.
 	const release = (0,upgrade/* checkUpgrade */.l2)({ from: [...from, { member: '', version: to }], to, flags: [] });
 	const snapshotOn = (0,stages_change/* snapshotMember */.Bj)(desired, [change], true);
-	const readiness = (0,change_quorum/* checkReadiness */.Ll)(desired, observed, [change], { snapshotOn, rolls: 1 });
+	const readiness = (0,change_quorum/* checkReadiness */.Ll)(desired, observed, [change], { snapshotOn, rollingRestarts: 1 });
 	const { voters, quorum, up } = votersOf(observed);
 	const stopsWrites = restartStopsWrites(observed);
 	const refusal = (0,blocked/* blockedIfAny */.mV)(`${name} must return to ${to} before any member is removed, and cannot now`, [
@@ -7536,7 +7597,7 @@ const planFirstRollback = (desired, observed, now) => {
 			snapshotOn: (0,stages_change/* snapshotBeforeRestarts */.cu)(snapshotOn),
 			skipsVerify: true,
 		}),
-		units: [{ member: name, settled: change.unit, ...change.override }],
+		units: [{ member: name, text: change.unit, ...change.adoptedDropIn }],
 		quorum: {
 			voters,
 			quorum,
@@ -7575,18 +7636,18 @@ const withPointOfNoReturn = (step, request, observed, now) => {
 		return markedStep;
 	const rollback = canRollBack(upgrade, observed) &&
 		(0,cluster_version/* minorOf */.Hs)(version) === upgrade.from &&
-		planPhase({ plan: rollBackFirst, owns: ['release'] }, runState(request, observed, { now }));
+		planPhase({ plan: rollBackFirst, applies: ['release'] }, runState(request, observed, { now }));
 	return rollback || (0,plan_step/* finalStep */.xu)(refusalOfOldVersion(upgrade, version), request);
 };
 const mayBeRolledBackFirst = ({ hosts }) => hosts.some(({ unconfirmed }) => unconfirmed);
-const canRollBack = ({ removed, isAssumed }, observed) => removed.length > 0 &&
-	!isAssumed &&
+const canRollBack = ({ removed, isMinorGuessed }, observed) => removed.length > 0 &&
+	!isMinorGuessed &&
 	observed.cluster?.statuses?.some(({ isLeader }) => isLeader) === true &&
 	(0,outdated_list/* membersWithOutdatedList */.Y)(observed).length === 0;
 const rollBackFirst = (input) => {
 	const { target, observed, now } = input;
 	const members = target.members.filter(({ name }) => servingVoters(observed).includes(name));
-	const desired = withFlagsKept({ ...target, members }, input);
+	const desired = targetWithRetainedFlags({ ...target, members }, input);
 	return (0,plan_step/* interimStep */.HL)(planFirstRollback(desired, observed, now), desired);
 };
 const undoAdvice = ({ from }, observed) => `deploy the previous ${from} version without stop-after${restartStopsWrites(observed) ? ', and with allow-downtime' : ''}`;
@@ -7658,7 +7719,7 @@ const planRejectedCertificatesFirst = (requested, observed, now) => {
 	const survivors = observed.cluster === undefined ? (0,state_survivors/* findSurvivors */.jD)(requested, observed) : undefined;
 	if (observed.cluster === undefined && (survivors === undefined || !(0,state_survivors/* hasDataForQuorum */.dd)(survivors)))
 		return undefined;
-	return planOnlyRenewals({ ...requested, members }, observed, now, ({ cutOff }) => cutOff);
+	return planOnlyRenewals({ ...requested, members }, observed, now, ({ isCertRejected }) => isCertRejected);
 };
 const isVoterWithData = (observed, member) => {
 	const { hasMemberData, damaged } = (0,state_hosts/* hostOf */.w4)(observed, member);
@@ -7668,7 +7729,7 @@ const isVoterWithData = (observed, member) => {
 };
 const planCertificatesBeforeJoins = (requested, observed, now) => {
 	const { cluster, networks } = observed;
-	if (cluster === undefined || networks === undefined || requested.layouts)
+	if (cluster === undefined || networks === undefined || requested.adoptedLayouts)
 		return undefined;
 	const { leaving, prune, ...inputs } = requested;
 	const withLeaving = { ...inputs, members: (0,cluster_desired/* stayingAndLeavingMembers */.KB)(requested) };
@@ -7683,10 +7744,10 @@ const planCertificatesBeforeJoins = (requested, observed, now) => {
 	if (joining.length === 0 || mustStartMemberFirst || (0,intermediate_targets/* caChangeSteps */.k)(requested, hosts, now) !== undefined)
 		return undefined;
 	const desired = { ...inputs, members };
-	const plan = planOnlyRenewals(desired, observed, now, ({ member, host, renew }) => {
+	const plan = planOnlyRenewals(desired, observed, now, ({ member, host, renewalReasons }) => {
 		const { ips } = (0,issue/* memberCertificateRequest */.vK)({ ...desired, member }).sans;
-		const routes = (0,members_networks/* uncoveredRoutes */.kE)(observed, member, (0,forecast_certificate/* namesOfCertificate */.TF)(host.files.peerCertificate), joining);
-		return renew.length > 0 && routes.some(({ from }) => ips.includes(from));
+		const routes = (0,members_networks/* routesMissingFromSans */.u7)(observed, member, (0,forecast_certificate/* namesOfCertificate */.TF)(host.files.peerCertificate), joining);
+		return renewalReasons.length > 0 && routes.some(({ from }) => ips.includes(from));
 	});
 	return plan && { plan, desired };
 };
@@ -7696,10 +7757,19 @@ const planOnlyRenewals = (desired, observed, now, isUrgent) => {
 	const changes = desired.members
 		.map((member) => (0,change_member/* memberChange */.f)(desired, { ...observed, hosts }, member, { trust, now }))
 		.filter((change) => isUrgent(change) && change.findings.length === 0)
-		.map((change) => ({ ...change, parts: new Map(), rewritesUnit: false, correct: [], tools: [] }));
+		.map((change) => ({
+		...change,
+		restartCauses: new Map(),
+		rewritesUnit: false,
+		fileFixReasons: [],
+		toolInstallReasons: [],
+	}));
 	if (changes.length === 0 || trust.findings.length > 0)
 		return undefined;
-	const { findings, notes } = (0,change_quorum/* checkReadiness */.Ll)(desired, observed, changes, { snapshotOn: undefined, rolls: 1 });
+	const { findings, notes } = (0,change_quorum/* checkReadiness */.Ll)(desired, observed, changes, {
+		snapshotOn: undefined,
+		rollingRestarts: 1,
+	});
 	if (findings.length > 0)
 		return (0,blocked/* blocked */.Z5)('the hosts are not ready for new certificates', { findings });
 	const clusterId = observed.cluster?.clusterId;
@@ -7736,22 +7806,22 @@ var lost_quorum = __webpack_require__(39679);
 
 
 
-const refusalOfUnknownSurvivor = ({ force, members }) => {
+const refusalOfUnknownSurvivor = ({ forceNewCluster, members }) => {
 	const names = members.map(({ name }) => name);
-	if (force === undefined || names.includes(force.member))
+	if (forceNewCluster === undefined || names.includes(forceNewCluster.member))
 		return undefined;
 	const finding = {
 		kind: 'survivor-unknown',
 		about: (0,plan_plan/* aboutInput */.qj)('force-new-cluster'),
-		problem: `names ${force.member}, which is not a member in hosts`,
+		problem: `names ${forceNewCluster.member}, which is not a member in hosts`,
 		next: `set it to one of ${names.join(', ')}, or remove it`,
 	};
 	return (0,blocked/* blocked */.Z5)('it is not clear from which member to rebuild the cluster', { findings: [finding] });
 };
 const survivorFindings = (desired, { member, clusterId, gone }, survivors, { hosts }) => {
-	const { holders, quorum, majorities } = survivors;
-	const survivor = holders.find((entry) => entry.member === member);
-	const [newest] = holders;
+	const { votersWithData, quorum, majorities } = survivors;
+	const survivor = votersWithData.find((entry) => entry.member === member);
+	const [newest] = votersWithData;
 	if (clusterId !== survivors.clusterId) {
 		return [
 			{
@@ -7766,7 +7836,7 @@ const survivorFindings = (desired, { member, clusterId, gone }, survivors, { hos
 	const isAlone = quorum === 1 && survivor !== undefined;
 	const otherMajority = majorities.find(({ members }) => members.some((name) => name !== member));
 	if (otherMajority !== undefined || ((0,state_survivors/* hasDataForQuorum */.dd)(survivors) && !isAlone)) {
-		const majority = otherMajority ?? { members: holders.map((entry) => entry.member), quorum };
+		const majority = otherMajority ?? { members: votersWithData.map((entry) => entry.member), quorum };
 		return [
 			{
 				kind: 'force-not-needed',
@@ -7812,7 +7882,7 @@ const survivorFindings = (desired, { member, clusterId, gone }, survivors, { hos
 			},
 		];
 	}
-	const aheadFinding = (0,database_ahead/* databaseAheadFinding */._)(desired, { survivor: newest, holders, gone });
+	const aheadFinding = (0,database_ahead/* databaseAheadFinding */._)(desired, { survivor: newest, votersWithData, gone });
 	if (aheadFinding)
 		return [aheadFinding];
 	return (0,plan_findings/* when */.z)((0,state_survivors/* hasNewerLog */.yf)(newest, survivor), {
@@ -7825,14 +7895,14 @@ const survivorFindings = (desired, { member, clusterId, gone }, survivors, { hos
 const ADVICE = {
 	unlinked: 'take a snapshot of it now (etcdctl snapshot save), because its data is lost when the process exits, and restore that: see docs/restore.md',
 };
-const otherMemberFindings = (desired, observed, { gone }, { missing, unstarted, possibleMembers, otherClusters, unread, answering }) => [
-	...answering.map((name) => ({
+const otherMemberFindings = (desired, observed, { gone }, { missing, unstarted, possibleMembers, otherClusters, unreadableHosts, answeringOutsiders }) => [
+	...answeringOutsiders.map((name) => ({
 		kind: 'unlisted-member-answers',
 		about: (0,plan_plan/* aboutMembers */.zp)(name),
 		problem: 'is not listed in hosts, and something answers at its peer address: it is not gone, and may have a quorum with others',
 		next: 'add its host to hosts; if something else answers there, stop that',
 	})),
-	...unread.map((name) => ({
+	...unreadableHosts.map((name) => ({
 		kind: 'data-unreadable',
 		about: (0,plan_plan/* aboutMembers */.zp)(name),
 		problem: 'holds data of a member that could not be read, and may be the most recent',
@@ -7841,7 +7911,7 @@ const otherMemberFindings = (desired, observed, { gone }, { missing, unstarted, 
 	// A member that seems never to have started may have, so the user must confirm that it is gone.
 	...[...missing, ...unstarted, ...possibleMembers]
 		.filter((name) => !gone.includes(name) &&
-		!answering.includes(name) &&
+		!answeringOutsiders.includes(name) &&
 		!observed.hosts.some(({ member }) => member === name))
 		.map((name) => ({
 		kind: 'member-may-return',
@@ -7870,25 +7940,25 @@ const otherMemberFindings = (desired, observed, { gone }, { missing, unstarted, 
 	}),
 ];
 const planForceNewCluster = (requested, observed) => {
-	const { force } = requested;
-	const survivors = force && (0,state_survivors/* findSurvivors */.jD)(requested, observed);
-	if (force === undefined || survivors === undefined)
+	const { forceNewCluster } = requested;
+	const survivors = forceNewCluster && (0,state_survivors/* findSurvivors */.jD)(requested, observed);
+	if (forceNewCluster === undefined || survivors === undefined)
 		return undefined;
 	const findings = [
-		...survivorFindings(requested, force, survivors, observed),
-		...requested.members.flatMap((member) => member.name === force.member ? (0,checks/* dataChangeFindings */.l$)(requested, observed, member) : []),
-		...otherMemberFindings(requested, observed, force, survivors),
+		...survivorFindings(requested, forceNewCluster, survivors, observed),
+		...requested.members.flatMap((member) => member.name === forceNewCluster.member ? (0,checks/* dataChangeFindings */.l$)(requested, observed, member) : []),
+		...otherMemberFindings(requested, observed, forceNewCluster, survivors),
 	];
 	if (findings.length > 0) {
 		return {
 			desired: requested,
-			plan: (0,blocked/* blocked */.Z5)(`the cluster cannot be rebuilt from ${force.member} now`, { findings }),
+			plan: (0,blocked/* blocked */.Z5)(`the cluster cannot be rebuilt from ${forceNewCluster.member} now`, { findings }),
 		};
 	}
-	const survivor = observed.hosts.find(({ member }) => member === force.member);
+	const survivor = observed.hosts.find(({ member }) => member === forceNewCluster.member);
 	const version = requested.release.version || (survivor?.binaries.etcd?.version ?? '');
 	const desired = { ...requested, release: { ...requested.release, version } };
-	const extent = (0,lost_quorum/* describeExtent */.EF)(survivors.holders.find(({ member }) => member === force.member));
+	const extent = (0,lost_quorum/* describeExtent */.EF)(survivors.votersWithData.find(({ member }) => member === forceNewCluster.member));
 	return {
 		desired,
 		plan: {
@@ -7900,9 +7970,9 @@ const planForceNewCluster = (requested, observed) => {
 				desired,
 				observed,
 				skipsVerify: true,
-				force: { survivor: force.member, reason: `it holds the most recent data (${extent})` },
+				force: { survivor: forceNewCluster.member, reason: `it holds the most recent data (${extent})` },
 			}),
-			...(0,plan_plan/* clusterSummary */.rq)(survivors.clusterId, `rebuild it from ${force.member}, and rename and keep the data of the other members`),
+			...(0,plan_plan/* clusterSummary */.rq)(survivors.clusterId, `rebuild it from ${forceNewCluster.member}, and rename and keep the data of the other members`),
 			notes: [(0,lost_quorum/* describeLostWrites */._b)(survivors.missing), 'the other hosts then rejoin with empty data'],
 		},
 	};
@@ -7922,20 +7992,28 @@ var plan_users = __webpack_require__(28112);
 
 
 
-const finishDataMoves = ({ request, observed }) => stepIfPlanned(planUnfinishedMoves(request, observed), request);
-const rollBackAuthenticationSwitch = ({ request, observed }) => stepIfPlanned((0,plan_users/* planAuthenticationRollback */.GZ)(observed), request);
-const forceNewCluster = ({ request, observed }) => isLayoutPending(request, observed) ? undefined : stepWithOwnTarget(planForceNewCluster(request, observed));
+const finishDataMoves = ({ runDesired, observed }) => stepIfPlanned(planUnfinishedMoves(runDesired, observed), runDesired);
+const rollBackAuthenticationSwitch = ({ runDesired, observed }) => stepIfPlanned((0,plan_users/* planAuthenticationRollback */.GZ)(observed), runDesired);
+const forceNewCluster = ({ runDesired, observed }) => isLayoutPending(runDesired, observed)
+	? undefined
+	: stepFromPlannerResult(planForceNewCluster(runDesired, observed));
 const startAtNewAddress = (input) => {
-	const { applicable, isReadOnly, observed, now } = input;
-	if (isReadOnly)
+	const { currentLayoutDesired, needsLayoutFirst, observed, now } = input;
+	if (needsLayoutFirst)
 		return undefined;
-	return stepIfPlanned((0,start_at_new_address/* planStartAtNewAddress */.B)(withFlagsKept(applicable, input), observed, now), applicable);
+	return stepIfPlanned((0,start_at_new_address/* planStartAtNewAddress */.B)(targetWithRetainedFlags(currentLayoutDesired, input), observed, now), currentLayoutDesired);
 };
-const startStoppedMembers = ({ applicable, observed, addressChanges, now }) => stepIfPlanned((0,stopped/* planStart */.gC)(applicable, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges), now), applicable);
-const renewRejectedCertificates = ({ applicable, isReadOnly, observed, now }) => isReadOnly ? undefined : stepIfPlanned(planRejectedCertificatesFirst(applicable, observed, now), applicable);
-const renewCertificatesBeforeJoins = ({ applicable, isReadOnly, observed, now }) => isReadOnly ? undefined : stepWithOwnTarget(planCertificatesBeforeJoins(applicable, observed, now));
-const replaceMemberWithStaleRaft = ({ applicable, isReadOnly, observed, now }) => isReadOnly ? undefined : stepWithOwnTarget((0,outdated_list/* planOutdatedListRepair */.T)(applicable, observed, now));
-const correctMemberList = ({ applicable, observed, addressChanges }) => stepIfPlanned(planAddressCorrection(applicable, observed, addressChanges), applicable);
+const startStoppedMembers = ({ currentLayoutDesired, observed, addressChanges, now, }) => stepIfPlanned((0,stopped/* planStart */.gC)(currentLayoutDesired, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges), now), currentLayoutDesired);
+const renewRejectedCertificates = ({ currentLayoutDesired, needsLayoutFirst, observed, now, }) => needsLayoutFirst
+	? undefined
+	: stepIfPlanned(planRejectedCertificatesFirst(currentLayoutDesired, observed, now), currentLayoutDesired);
+const renewCertificatesBeforeJoins = ({ currentLayoutDesired, needsLayoutFirst, observed, now, }) => needsLayoutFirst
+	? undefined
+	: stepFromPlannerResult(planCertificatesBeforeJoins(currentLayoutDesired, observed, now));
+const replaceMemberWithStaleRaft = ({ currentLayoutDesired, needsLayoutFirst, observed, now, }) => needsLayoutFirst
+	? undefined
+	: stepFromPlannerResult((0,outdated_list/* planOutdatedListRepair */.T)(currentLayoutDesired, observed, now));
+const correctMemberList = ({ currentLayoutDesired, observed, addressChanges }) => stepIfPlanned(planAddressCorrection(currentLayoutDesired, observed, addressChanges), currentLayoutDesired);
 
 // EXTERNAL MODULE: ./src/plan/adopted/lone-member.ts
 var lone_member = __webpack_require__(99422);
@@ -8046,21 +8124,24 @@ const adviceToHostWithData = (remaining, { layout }, { isRunning, unusable }) =>
 		return `${keep}: it may be the only copy of what was written`;
 	return isRunning ? 'no action is needed there' : `run ${(0,advised_command/* shell */.vf) `systemctl start ${layout.serviceName}`} there`;
 };
-const whyDataIsUnusable = ({ member, hasMemberData, dataOf, damaged }, clusterId, survivors) => {
+const whyDataIsUnusable = ({ member, hasMemberData, dataIdentity, damaged }, clusterId, survivors) => {
 	if (!hasMemberData)
 		return undefined;
 	if (damaged !== undefined)
 		return { kind: 'data-damaged', clause: `holds damaged data (${damaged})` };
-	if (dataOf === undefined || clusterId === undefined)
+	if (dataIdentity === undefined || clusterId === undefined)
 		return undefined;
-	if (dataOf.clusterId !== clusterId) {
-		const clause = `holds data of a different cluster, ${(0,cluster_observed/* clusterNamed */.Q)(dataOf.clusterId)}`;
+	if (dataIdentity.clusterId !== clusterId) {
+		const clause = `holds data of a different cluster, ${(0,cluster_observed/* clusterNamed */.Q)(dataIdentity.clusterId)}`;
 		return { kind: 'data-of-other-cluster', clause, next: 'leave its host out of hosts' };
 	}
-	const isVoter = survivors?.holders.some((entry) => entry.member === member) ?? true;
-	return isVoter || survivors?.unread.includes(member) === true
+	const isVoter = survivors?.votersWithData.some((entry) => entry.member === member) ?? true;
+	return isVoter || survivors?.unreadableHosts.includes(member) === true
 		? undefined
-		: { kind: 'data-of-non-voter', clause: `holds data of member ${dataOf.memberId}, which has no vote` };
+		: {
+			kind: 'data-of-non-voter',
+			clause: `holds data of member ${dataIdentity.memberId}, which has no vote`,
+		};
 };
 const classifySituation = (desired, observed) => {
 	const evidence = desired.members.map((member) => (0,bootstrap_evidence/* classifyHost */.R)(desired, observed, member));
@@ -8116,13 +8197,13 @@ const checkNewHostsCanJoin = (desired, observed, evidence) => {
 		return undefined;
 	const described = unfitHosts.map((entry) => {
 		const host = (0,state_hosts/* hostOf */.w4)(observed, { name: entry.member });
-		const { dataOf, process } = host;
+		const { dataIdentity, process } = host;
 		if (entry.kind === 'foreign' && (0,current_member/* ourMemberHoldsData */.fm)(host))
 			return { ...entry, next: adviceOnFormerMember((0,bootstrap_evidence/* layoutInUnit */.CR)(desired, host)) };
-		if (dataOf === undefined || dataOf.clusterId === cluster.clusterId)
+		if (dataIdentity === undefined || dataIdentity.clusterId === cluster.clusterId)
 			return entry;
 		const runs = process === undefined ? '' : ', which its etcd still runs with and may serve to clients';
-		const clause = `holds data of a different cluster, ${(0,cluster_observed/* clusterNamed */.Q)(dataOf.clusterId)}${runs}`;
+		const clause = `holds data of a different cluster, ${(0,cluster_observed/* clusterNamed */.Q)(dataIdentity.clusterId)}${runs}`;
 		return {
 			...entry,
 			clause,
@@ -8239,33 +8320,35 @@ var change = __webpack_require__(76903);
 
 
 const restartBeforeMembersChange = (input) => {
-	const { applicable, target, observed, addressChanges, moving } = input;
-	const change = (0,membership_change/* membershipChange */.pA)(applicable, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges));
-	if (!change || !(0,membership_change/* mustRestartFirst */.dJ)(target, observed, change, moving))
+	const { currentLayoutDesired, target, observed, addressChanges, addressChangesNow } = input;
+	const change = (0,membership_change/* membershipChange */.pA)(currentLayoutDesired, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges));
+	if (!change || !(0,membership_change/* mustRestartFirst */.dJ)(target, observed, change, addressChangesNow))
 		return undefined;
 	// Members that leave afterwards must reach the restarted ones too.
 	if ((0,members_networks/* networkFindings */.n)(target, observed).length > 0)
 		return undefined;
 	const step = planCluster(input);
-	if ((0,plan_step/* hasWork */.OJ)(step))
+	if ((0,plan_step/* isReadyWithWork */.pY)(step))
 		return (0,plan_step/* asInterim */.N5)(step);
-	return !(0,plan_step/* isIdle */.xB)(step) && (0,lone_member/* isClosedToPeers */.T)(change.staying, observed) ? step : undefined;
+	return !(0,plan_step/* isReadyWithoutWork */.jD)(step) && (0,lone_member/* isLoneMemberUnreachable */.V)(change.staying, observed) ? step : undefined;
 };
 const issueCertificatesForNewAddresses = (input) => {
 	const uncertified = (0,new_address/* movedWithoutCertificate */.db)(input.observed, input.addressChanges);
 	if (uncertified.length === 0)
 		return undefined;
 	const step = planCluster(input);
-	return (0,plan_step/* isIdle */.xB)(step) ? (0,plan_step/* finalStep */.xu)((0,new_address/* refusalWithoutCertificate */.Al)(uncertified), input.request) : (0,plan_step/* asInterim */.N5)(step);
+	return (0,plan_step/* isReadyWithoutWork */.jD)(step)
+		? (0,plan_step/* finalStep */.xu)((0,new_address/* refusalWithoutCertificate */.Al)(uncertified), input.runDesired)
+		: (0,plan_step/* asInterim */.N5)(step);
 };
 const bootstrapOrRestart = (input) => {
-	const { target, observed, moving } = input;
+	const { target, observed, addressChangesNow } = input;
 	const step = planCluster(input);
 	const needsTls = step.target.isFinal && (0,tls_steps/* pendingTlsSteps */.mK)(target, observed).length > 0;
-	if (needsTls && (0,plan_step/* isIdle */.xB)(step))
+	if (needsTls && (0,plan_step/* isReadyWithoutWork */.jD)(step))
 		return undefined;
 	// Once all members have moved, a further step may drop the old source addresses from the certificates.
-	const hasSourceAddresses = moving.length > 0 && target.members.some(({ sources }) => sources);
+	const hasSourceAddresses = addressChangesNow.length > 0 && target.members.some(({ sources }) => sources);
 	return needsTls || hasSourceAddresses ? (0,plan_step/* asInterim */.N5)(step) : step;
 };
 const enableTls = (input) => {
@@ -8279,7 +8362,7 @@ const enableTls = (input) => {
 	return { ...(0,plan_step/* interimStep */.HL)(plan, desired), logLines };
 };
 const planCluster = (input) => {
-	const { target, moving, now, newToken = release_and_token/* TOKEN_PLACEHOLDER */.UP } = input;
+	const { target, addressChangesNow, now, newToken = release_and_token/* TOKEN_PLACEHOLDER */.UP } = input;
 	const refuse = (plan) => (0,plan_step/* finalStep */.xu)(plan, target);
 	const observed = withoutLeavingHosts(target, input.observed);
 	const situation = classifySituation(target, observed);
@@ -8292,17 +8375,17 @@ const planCluster = (input) => {
 	if (!resolved.ok)
 		return refuse((0,blocked/* blocked */.Z5)('version is not set, and the hosts do not show which release to keep', resolved));
 	const { release } = resolved;
-	const logLines = (0,plan_findings/* when */.z)(resolved.logLine !== '' && input.request.release.version === '', resolved.logLine);
+	const logLines = (0,plan_findings/* when */.z)(resolved.logLine !== '' && input.runDesired.release.version === '', resolved.logLine);
 	// The flags were checked with the inputs if `version` is set. Otherwise the release is known only now.
-	const versions = release.kept ? (0,state_versions/* servedVersions */.RI)(observed) : [release.version];
+	const versions = release.isRetained ? (0,state_versions/* currentVersionsOf */.u7)(observed) : [release.version];
 	for (const version of target.release.version === '' ? versions : []) {
 		const findings = (0,release_and_token/* unknownFlagFindings */.z$)(target, version);
 		if (findings.length > 0)
 			return refuse((0,blocked/* blocked */.Z5)(`etcd ${version} would not start with etcd-args`, { findings }));
 	}
 	if (situation.kind === 'existing') {
-		const targets = (0,intermediate_targets/* targetPathTo */._)({ ...withFlagsKept(target, input), release }, observed, now);
-		return { ...planNextTarget(targets, observed, { now, moved: moving }), logLines };
+		const targets = (0,intermediate_targets/* targetPathTo */._)({ ...targetWithRetainedFlags(target, input), release }, observed, now);
+		return { ...planNextTarget(targets, observed, { now, moved: addressChangesNow }), logLines };
 	}
 	const bootstrapRefusal = situation.kind === 'fresh' ? (0,membership_change/* refusalOfBootstrap */.A9)(target, input.observed) : undefined;
 	if (bootstrapRefusal)
@@ -8330,7 +8413,7 @@ const planNextTarget = (targets, observed, options) => {
 		// Plan again after the rolling restart, which may unblock pending raft snapshots.
 		const savesSnapshotsNext = (0,stage/* membersIn */.Jp)(plan.stages, 'roll').length > 0 && (0,raft_snapshots/* snapshotsMustWait */.Y0)(desired, observed);
 		const isFinal = laterTargets.length === 0 && !savesSnapshotsNext;
-		return { plan, target: { ...desired, waypoints: laterTargets, isFinal }, logLines: [] };
+		return { plan, target: { ...desired, laterTargets, isFinal }, logLines: [] };
 	}
 };
 
@@ -8373,31 +8456,31 @@ const PHASES = [
 	{ plan: renewCertificatesBeforeJoins },
 	{ plan: replaceMemberWithStaleRaft },
 	// Requested changes. With plain HTTP, changeLayout waits until enableTls is done.
-	{ plan: changeLayout, owns: ['layout'] },
+	{ plan: changeLayout, applies: ['layout'] },
 	{ plan: addressesCanChange },
 	{ plan: correctMemberList },
-	{ plan: settleLearnersAndLostMembers, owns: ['members', 'directories'] },
-	{ plan: moveData, owns: ['members', 'directories'] },
+	{ plan: settleLearnersAndLostMembers, applies: ['members', 'directories'] },
+	{ plan: moveData, applies: ['members', 'directories'] },
 	{ plan: dataIsInPlace },
-	{ plan: restartBeforeMembersChange, owns: ['addresses', 'release', 'directories'] },
-	{ plan: changeMembers, owns: ['members', 'directories'] },
-	{ plan: issueCertificatesForNewAddresses, owns: ['members', 'release', 'directories'] },
+	{ plan: restartBeforeMembersChange, applies: ['addresses', 'release', 'directories'] },
+	{ plan: changeMembers, applies: ['members', 'directories'] },
+	{ plan: issueCertificatesForNewAddresses, applies: ['members', 'release', 'directories'] },
 	// Upgrades, new flags and CA rotations are planned here.
-	{ plan: bootstrapOrRestart, owns: ['members', 'addresses', 'release', 'directories'] },
-	{ plan: enableTls, owns: ['members', 'addresses', 'release', 'directories'] },
+	{ plan: bootstrapOrRestart, applies: ['members', 'addresses', 'release', 'directories'] },
+	{ plan: enableTls, applies: ['members', 'addresses', 'release', 'directories'] },
 ];
 const planNextStep = (inputs, observed, options) => {
-	const request = (0,members_networks/* withSourceAddressesKept */.gp)((0,rollout/* withoutIneffectiveStopAfter */.zF)(inputs), observed);
+	const request = (0,members_networks/* withRetainedSourceAddresses */.E7)((0,rollout/* withoutIneffectiveStopAfter */.zF)(inputs), observed);
 	const markUpgrade = (step) => withPointOfNoReturn(step, request, observed, options.now);
 	const otherOperation = planOtherOperation(request, observed, options.now);
 	const step = otherOperation
 		? markUpgrade(otherOperation)
-		: (0,crashes/* withCrashesChecked */.t)(markUpgrade(planDeployStep(request, observed, options)), request, observed);
+		: (0,crashes/* refuseRolloutAfterCrash */.F)(markUpgrade(planDeployStep(request, observed, options)), request, observed);
 	return (0,plan_users/* withUsersLast */.fK)((0,v2_keys/* withV2KeyChecks */.Vu)(withLoginChecked(step, observed), observed), observed);
 };
 const planDeployStep = (request, observed, options) => {
 	// While the members' common name changes, every phase plans for the next step of that change.
-	const nameStep = (0,common_name/* nextNameStep */.zZ)(request, observed);
+	const nameStep = (0,common_name/* nextCnChangeStep */.$0)(request, observed);
 	const state = runState(nameStep?.desired ?? request, observed, options);
 	for (const phase of PHASES) {
 		const step = planPhase(phase, state);
@@ -8452,7 +8535,7 @@ const withFrozenCause = (finding, desired, observed, now) => {
 	if (host === undefined || !DOWN_KINDS.includes(finding.kind))
 		return finding;
 	// A member that rejects the etcdctl on its host only seems hung, and could not rejoin after a restart.
-	if (!host.process?.suspended && (0,links/* isCutOff */.o7)(host, observed.hosts, now)) {
+	if (!host.process?.suspended && (0,links/* hasUnusableCertificate */.pf)(host, observed.hosts, now)) {
 		const { problem, next, advice } = links/* CERTIFICATE_UNUSABLE */.Wl;
 		return { ...finding, problem: `${finding.problem}; ${problem}`, next, advice };
 	}
@@ -8490,30 +8573,30 @@ const openPeerPortWarnings = (desired, observed) => {
 		return [];
 	const name = nameToAllow(desired, observed);
 	// `etcd-args` accepts no whitespace in a value.
-	return (0,plan_findings/* when */.z)((0,peer_names/* canBeAllowed */.SU)(name) && !/\s/.test(name), {
+	return (0,plan_findings/* when */.z)((0,peer_names/* isValidAllowedCn */.Wl)(name) && !/\s/.test(name), {
 		text: `a client's certificate is accepted as a member's at the peer port, where etcd's users and roles do not apply; add --${peer_names/* ALLOWED_CN */.Dz}=${name} to etcd-args, which restarts the members one at a time`,
-		setsFlags: [peer_names/* ALLOWED_CN */.Dz],
+		advisedFlags: [peer_names/* ALLOWED_CN */.Dz],
 	});
 };
 const nameToAllow = (desired, { hosts }) => {
 	const members = hosts
 		.filter(({ hasMemberData }) => hasMemberData)
 		.map((host) => desired.tls && (0,state_adopted/* isAdopted */.YP)(host) && (0,added_tls/* needsTlsFiles */.g0)(host) ? (0,added_tls/* withAddedTlsFiles */.lK)(host, desired) : host);
-	if (hosts.some(({ runBy }) => runBy !== undefined))
+	if (hosts.some(({ container }) => container !== undefined))
 		return '';
-	if (!desired.layouts) {
+	if (!desired.adoptedLayouts) {
 		const [first] = desired.members;
 		const flags = (0,flags_flags/* memberFlags */.mR)((0,cluster_desired/* desiredFor */.ER)(desired, first), first);
 		const isLimited = (limit) => (0,cluster_desired/* lastFlag */.p3)(flags, limit) !== undefined ||
 			members.some((host) => (0,settings_settings/* serviceSettings */.xw)(host)?.get(limit).from === 'variable');
 		return RESTRICTING_FLAGS.some(isLimited) ? '' : (0,peer_names/* commonNameIn */.cp)(desired.certificates.subject);
 	}
-	const fitsConfigFile = (0,peer_names/* takesNameList */.wP)(desired.release.version);
+	const fitsConfigFile = (0,peer_names/* supportsAllowedCnList */.qb)(desired.release.version);
 	// A separate peer client certificate may have another common name.
 	const canBeLimited = members.every((host) => {
 		const settings = (0,settings_settings/* serviceSettings */.xw)(host);
 		const hasNoSuchFlags = [...RESTRICTING_FLAGS, 'peer-client-cert-file'].every((flag) => settings?.value(flag) === '');
-		return hasNoSuchFlags && (fitsConfigFile || settings?.configFile === undefined) && (0,state_adopted/* canGetOurLayout */.LN)(host);
+		return hasNoSuchFlags && (fitsConfigFile || settings?.configFile === undefined) && (0,state_adopted/* canMigrateLayout */._o)(host);
 	});
 	const [name = '', ...others] = new Set(members.map(common_name/* peerNameOn */.t9));
 	return canBeLimited && others.length === 0 ? name : '';
@@ -8544,17 +8627,17 @@ const ourUnitWarnings = (desired, observed, member) => {
 		: (0,unit/* sandboxLines */.RR)(desired).includes('ProtectHome=yes')
 			? []
 			: ['its sandbox does not protect home directories, because one of its directories is among them'];
-	return [...(0,weak_settings/* settingWarnings */.YI)((0,settings_settings/* resolveSettings */.Mo)({ argv, variables }).known), ...sandboxWarnings];
+	return [...(0,weak_settings/* settingWarnings */.YI)((0,settings_settings/* resolveSettings */.Mo)({ argv, variables }).knownFlags), ...sandboxWarnings];
 };
 const weaknessesOfMember = (desired, observed, member) => {
 	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	// A member that another tool installed keeps that tool's unit, unless `layout: own` gives it ours.
-	if ((0,state_adopted/* isAdopted */.YP)(host) && !desired.ownLayout)
-		return (0,weak_settings/* settingWarnings */.YI)((0,differences/* settingsAfterRun */.zG)(desired, member, host, (0,state_versions/* servedVersion */.aw)(host, observed.cluster)));
+	if ((0,state_adopted/* isAdopted */.YP)(host) && !desired.migrateLayout)
+		return (0,weak_settings/* settingWarnings */.YI)((0,differences/* settingsAfterRun */.zG)(desired, member, host, (0,state_versions/* currentVersionOf */.dd)(host, observed.cluster)));
 	const running = (0,settings_settings/* runningSettings */.t)(host);
 	// Members in containers (`runBy`) are never changed. `true` omits advice on inputs.
-	if (observed.hosts.some(({ runBy }) => runBy !== undefined))
-		return running ? (0,weak_settings/* settingWarnings */.YI)(running.known, true) : [];
+	if (observed.hosts.some(({ container }) => container !== undefined))
+		return running ? (0,weak_settings/* settingWarnings */.YI)(running.knownFlags, true) : [];
 	// A new member in another tool's layout copies the other members, which already get the warnings.
 	return desired.layout.adopted ? [] : ourUnitWarnings(desired, observed, member);
 };
@@ -8604,12 +8687,12 @@ const withWeaknessWarnings = (plan, desired, observed) => {
 
 const makePlan = (request, observed, options) => planRun(request, observed, options).plan;
 const planRun = (request, unsorted, options) => {
-	const observed = (0,downgrade/* withoutOurDowngrade */.u$)(sortObserved(request, unsorted));
+	const observed = (0,downgrade/* withLeftoverDowngradeCancelled */.eQ)(sortObserved(request, unsorted));
 	const earlyPlan = (0,guards/* refusalByGuards */._)(request, observed) ??
 		(request.operation === 'deploy' &&
 			(refusalOfUnknownSurvivor(request) ?? (0,cancel/* planUnfinishedRestore */.p)(request, observed)));
 	if (earlyPlan)
-		return { plan: earlyPlan, target: { ...request, waypoints: [], isFinal: false }, logLines: [] };
+		return { plan: earlyPlan, target: { ...request, laterTargets: [], isFinal: false }, logLines: [] };
 	const first = planNextStep(request, observed, options);
 	const context = { target: first.target, options };
 	return { ...first, plan: PASSES.reduce((plan, pass) => pass(plan, request, observed, context), first.plan) };
@@ -8654,11 +8737,11 @@ const planRemainingSteps = (inputs, first, options) => {
 			return withHeldBackMembers(joinSteps(steps), plan);
 		if (cluster === undefined || (0,plan_plan/* bringsMembersBack */.U1)(plan) || (0,stage/* membersIn */.Jp)(plan.stages, 'force').length > 0)
 			return withOpenEnd('the state of the members is known only once they serve again');
-		if (observed.hosts.some(({ moving }) => moving))
+		if (observed.hosts.some(({ isMovingData }) => isMovingData))
 			return withOpenEnd('the data of a member is being moved');
 		if ((0,outdated_list/* membersWithOutdatedList */.Y)(observed).length > 0)
 			return withOpenEnd('the members must agree on the member list first');
-		const forecast = sortObserved(request, (0,steps_forecast/* observedAfter */.r)({ ...observed, cluster }, { ...plan, target }));
+		const forecast = sortObserved(request, (0,steps_forecast/* predictObservedAfter */.g)({ ...observed, cluster }, { ...plan, target }));
 		request = (0,tls_steps/* inputsAfterTlsStep */.lG)(request, target, forecast);
 		const next = planNextStep(request, forecast, options);
 		if (next.plan.kind === 'blocked') {
@@ -8683,7 +8766,7 @@ const withHeldBackMembers = (plan, { rollout }) => rollout === undefined
 	};
 const isSameWork = (a, b) => (0,digest/* workFingerprint */.Y3)(a.plan.stages) === (0,digest/* workFingerprint */.Y3)(b.plan.stages) &&
 	isSameTarget(a.target, b.target) &&
-	[peer_names/* ALLOWED_CN */.Dz, upgrade_flags/* SNAPSHOT_COUNT */.DR.name].every((flag) => (0,cluster_desired/* lastFlag */.p3)(a.target.etcd.args, flag) === (0,cluster_desired/* lastFlag */.p3)(b.target.etcd.args, flag));
+	[peer_names/* ALLOWED_CN */.Dz, upgrade_flags/* TEMPORARY_SNAPSHOT_COUNT */.Lb.name].every((flag) => (0,cluster_desired/* lastFlag */.p3)(a.target.etcd.args, flag) === (0,cluster_desired/* lastFlag */.p3)(b.target.etcd.args, flag));
 const isRepair = ({ plan: { stages }, observed: { hosts, cluster } }) => (0,stage/* membersIn */.Jp)(stages, 'revert-leftovers', 'revert-authentication', 'cancel-downgrade', 'take-out', 'readdress')
 	.length > 0 ||
 	cluster?.members.some(({ isLearner }) => isLearner) === true ||
@@ -8698,7 +8781,7 @@ const withExpectedRefusal = (plan, { summary, findings }) => ({
 		...(plan.warnings ?? []),
 		...findings.map((finding) => ({
 			text: `the run will probably stop after the repair: ${(0,blocked/* describeFinding */.jb)(finding)}`,
-			setsFlags: finding.setsFlags,
+			advisedFlags: finding.advisedFlags,
 		})),
 	],
 });
@@ -8707,20 +8790,20 @@ const refusalOfLaterStep = (refusal, before) => ({
 	summary: `step ${before.length + 1} of this run would be refused: ${refusal.summary}`,
 });
 const joinSteps = ([first, ...laterSteps]) => {
-	const { brief, followedBy = [], ...plan } = first.plan;
+	const { shortSummary, laterSummaries = [], ...plan } = first.plan;
 	// A step's summary covers its later targets too, which is wrong if `stop-after` holds members back.
 	const isLimited = laterSteps.some((step) => step.plan.rollout);
-	const summaries = [plan.summary, ...(isLimited ? [] : followedBy)];
+	const summaries = [plan.summary, ...(isLimited ? [] : laterSummaries)];
 	const steps = laterSteps.map(({ plan, target }, index) => {
 		const previous = (laterSteps[index - 1] ?? first).target;
-		const isAlreadyDescribed = previous.waypoints.some((later) => isSameTarget(later, target));
+		const isAlreadyDescribed = previous.laterTargets.some((later) => isSameTarget(later, target));
 		const summary = isAlreadyDescribed && !plan.rollout
 			? (0,release_upgrade/* describeIntermediateStep */.RJ)(previous, target)
-			: (plan.brief ?? plan.summary);
+			: (plan.shortSummary ?? plan.summary);
 		if (isLimited)
 			summaries.push(summary);
 		else if (!isAlreadyDescribed)
-			summaries.push(summary, ...(plan.followedBy ?? []));
+			summaries.push(summary, ...(plan.laterSummaries ?? []));
 		return { ...firstStep(plan, target), summary };
 	});
 	return {
@@ -8732,7 +8815,7 @@ const joinSteps = ([first, ...laterSteps]) => {
 const isSameTarget = (a, b) => a.release.version === b.release.version &&
 	a.tlsStep === b.tlsStep &&
 	a.certificates.caChange?.step === b.certificates.caChange?.step;
-const firstStep = ({ kind, units, steps, openEnd, remaining, brief, followedBy, ...step }, target) => steps?.[0] ?? {
+const firstStep = ({ kind, units, steps, openEnd, remaining, shortSummary, laterSummaries, ...step }, target) => steps?.[0] ?? {
 	...step,
 	version: target.release.version,
 	members: target.members.map(({ name, peerUrl }) => `${name}=${peerUrl}`),
@@ -8751,14 +8834,14 @@ const sortObserved = (desired, observed) => {
 			alarms: sortedBy(cluster.alarms, ({ memberId, alarm }) => `${memberId} ${alarm}`),
 		}),
 	});
-	const { cluster, silent, refused, upgrade, offlineData } = observed;
+	const { cluster, silentMembers, deniedAccess, upgrade, offlineData } = observed;
 	return {
 		...observed,
 		hosts: byMember(observed.hosts),
 		links: [...observed.links].sort((a, b) => positionOf(a.from) - positionOf(b.from) || positionOf(a.to) - positionOf(b.to)),
 		cluster: cluster && clusterInOrder(cluster),
-		...(silent && { silent: byMember(silent) }),
-		...(refused && { refused: sortedBy(refused, ({ members: [first = ''] }) => first) }),
+		...(silentMembers && { silentMembers: byMember(silentMembers) }),
+		...(deniedAccess && { deniedAccess: sortedBy(deniedAccess, ({ members: [first = ''] }) => first) }),
 		...(upgrade && {
 			upgrade: {
 				...upgrade,
@@ -8853,7 +8936,12 @@ const planSetup = (desired, observed, joiner) => {
 	const directories = directoriesForNewMember(model, layout, (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .fileDirectories */ .g)(model.host));
 	const copy = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .planFilesOfBlankHost */ .Wu)(request, directories);
 	return {
-		setup: { layout, folders: directories, copy, foreseen: (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .forecastOfNewHost */ .b_)(request, copy) },
+		setup: {
+			layout,
+			dirs: directories,
+			installation: copy,
+			predictedFacts: (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .predictNewHostFacts */ .n3)(request, copy),
+		},
 		findings: [
 			...(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .blankHostFindings */ .VA)(request),
 			...(0,_checks_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .unbindableFindings */ .Zf)(member, host, request.flags),
@@ -8911,7 +8999,7 @@ const planJoinUnderExistingUnit = (desired, observed, joiner) => {
 		next: 'correct that with the tool that set it up, or uninstall etcd there to have the host set up like the others',
 	}));
 	const folders = host.hasMemberData ? [] : directoriesForNewMember(model, layout, []);
-	return { findings, setup: firstStart && { layout, folders, firstStart, foreseen: { adopted } } };
+	return { findings, setup: firstStart && { layout, dirs: folders, firstStart, predictedFacts: { adopted } } };
 };
 const whyFilesCannotJoin = ({ release }, { cluster }, host, { member, now, model }) => {
 	const { layout, peerCaPem } = host.adopted;
@@ -8921,7 +9009,7 @@ const whyFilesCannotJoin = ({ release }, { cluster }, host, { member, now, model
 	const certificate = host.files.peerCertificate;
 	const belongsToCluster = cluster &&
 		((0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_11__/* .findListedMember */ .TB)(cluster, member.peerUrl) !== undefined ||
-			host.dataOf?.clusterId === cluster.clusterId ||
+			host.dataIdentity?.clusterId === cluster.clusterId ||
 			(0,_membership_change_js__WEBPACK_IMPORTED_MODULE_14__/* .isUnitOfCluster */ .Mf)(host, cluster) ||
 			namesOnlyItself(settings, member));
 	const address = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .bareHost */ .n0)(new URL(member.peerUrl).hostname);
@@ -8949,17 +9037,23 @@ const wasUpgradedFrom = (release, { binaries, adopted }) => (0,_etcd_drop_in_tex
 const hasPeerCertificate = (host) => Boolean((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .lastFlag */ .p3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__/* .nextStartFlags */ .VP)(host), 'peer-cert-file')) ||
 	(0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .usesAutoTls */ .l3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__/* .nextStartFlags */ .VP)(host), 'peer-auto-tls');
 const namesOnlyItself = (settings, { name, peerUrl }) => ['', `${name}=${peerUrl}`].includes(settings.get('initial-cluster') ?? '');
-const setupDifferences = ({ release }, { name }, { layout, copy }) => {
+const setupDifferences = ({ release }, { name }, { layout, installation }) => {
 	const listPaths = (files) => files.map(({ path }) => path).join(', ');
-	const details = copy
+	const details = installation
 		? [
-			['user', copy.users.map((user) => `${user}, if missing`).join('; ')],
-			['release', `etcd ${release.version} in ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .parentOf */ .gN)(copy.program)}`],
+			['user', installation.users.map((user) => `${user}, if missing`).join('; ')],
+			['release', `etcd ${release.version} in ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .parentOf */ .gN)(installation.etcdPath)}`],
 			[
 				'certificate',
-				listPaths([...copy.caFiles, ...copy.pairs.flatMap(({ certificate, key }) => [certificate, key])]),
+				listPaths([
+					...installation.caFiles,
+					...installation.pairs.flatMap(({ certificate, key }) => [certificate, key]),
+				]),
 			],
-			['unit', `like those of ${copy.model}: ${listPaths([...copy.environmentFiles, ...copy.files])}`],
+			[
+				'unit',
+				`like those of ${installation.model}: ${listPaths([...installation.environmentFiles, ...installation.files])}`,
+			],
 		]
 		: [
 			[
@@ -8967,9 +9061,9 @@ const setupDifferences = ({ release }, { name }, { layout, copy }) => {
 				`only ${(0,_cluster_facts_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .firstStartPaths */ .R)(layout).dropIn}, so that it joins and does not bootstrap; it is removed afterwards`,
 			],
 		];
-	return details.flatMap(([aspect, detail]) => detail === '' ? [] : { member: name, aspect, removedBy: 'start', detail });
+	return details.flatMap(([aspect, detail]) => detail === '' ? [] : { member: name, aspect, fixedBy: 'start', detail });
 };
-const copiedFileChanges = ({ name }, setup) => (setup?.copy?.files ?? []).map(({ path, content }) => ({
+const copiedFileChanges = ({ name }, setup) => (setup?.installation?.files ?? []).map(({ path, content }) => ({
 	member: name,
 	path,
 	before: '',
@@ -8977,10 +9071,11 @@ const copiedFileChanges = ({ name }, setup) => (setup?.copy?.files ?? []).map(({
 	diff: [],
 }));
 const unverifiedMemberFindings = (observed, members) => members.flatMap((member) => {
-	const { adopted, dataOf } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w4)(observed, member);
+	const { adopted, dataIdentity } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w4)(observed, member);
 	const { cluster } = observed;
 	const row = cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_11__/* .findListedMember */ .TB)(cluster, member.peerUrl);
-	if (!adopted || (row && dataOf?.memberId === row.id && dataOf.clusterId === cluster.clusterId))
+	if (!adopted ||
+		(row && dataIdentity?.memberId === row.id && dataIdentity.clusterId === cluster.clusterId))
 		return [];
 	return {
 		kind: 'member-not-proven',
@@ -9032,8 +9127,8 @@ const membershipWarnings = (observed, change) => {
 /* harmony export */   Tb: function() { return /* binding */ withPortableOwner; },
 /* harmony export */   VA: function() { return /* binding */ blankHostFindings; },
 /* harmony export */   Wu: function() { return /* binding */ planFilesOfBlankHost; },
-/* harmony export */   b_: function() { return /* binding */ forecastOfNewHost; },
-/* harmony export */   de: function() { return /* binding */ pathFactAt; }
+/* harmony export */   de: function() { return /* binding */ pathFactAt; },
+/* harmony export */   n3: function() { return /* binding */ predictNewHostFacts; }
 /* harmony export */ });
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59359);
@@ -9106,7 +9201,7 @@ const rewrittenStartFiles = ({ model: { host }, flags }) => {
 	const settings = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .nextStartSettings */ .rN)(host);
 	const addedFlags = configs.length > 0 ? [] : flags.filter(({ name }) => !settings.has(name));
 	const metricsUrls = flags.find(({ name }) => name === 'listen-metrics-urls')?.value;
-	const flagsFor = (path) => ((0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurOverrideFile */ .bA)({ path }) ? flags : (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .withoutAddedTls */ .iE)(host, flags));
+	const flagsFor = (path) => ((0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurOverrideFile */ .bA)({ path }) ? flags : (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .withoutDropInTls */ .u3)(host, flags));
 	const file = (path, content) => ({
 		...withPortableOwner(pathFactAt(host, path) ?? { path, mode: '644', owner: 'root', group: 'root' }),
 		content,
@@ -9114,7 +9209,7 @@ const rewrittenStartFiles = ({ model: { host }, flags }) => {
 	return [
 		...configs.map(({ path, text }) => file(path, (0,_etcd_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .editConfigText */ .kJ)(text, flagsFor(path)) ?? '')),
 		...units.map(({ path, text }, index) => {
-			const changed = (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .withVariables */ .sO)((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .replaceFlagValues */ .nI)((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .withoutDataChecks */ .M8)(text, host.adopted.layout), flagsFor(path)), index === units.length - 1 ? addedFlags : []);
+			const changed = (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .withVariables */ .sO)((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .replaceFlagValues */ .nI)((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .withoutDataPathChecks */ .rT)(text, host.adopted.layout), flagsFor(path)), index === units.length - 1 ? addedFlags : []);
 			// etcd-deploy's drop-in records the metrics URLs that were requested for its member.
 			const isRecorded = metricsUrls !== undefined && (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurOverrideFile */ .bA)({ path });
 			return file(path, isRecorded ? changed.replace(/(?<=^# metrics-urls: ).*/m, (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteWord */ .XW)(metricsUrls)) : changed);
@@ -9142,12 +9237,12 @@ const planFilesOfBlankHost = (request, directories) => {
 	const { clientPair: pair, files: tls } = layout.adopted;
 	return {
 		model: model.member.name,
-		program: model.host.adopted.program.path,
+		etcdPath: model.host.adopted.program.path,
 		users,
 		pairs,
 		caFiles,
 		environmentFiles,
-		flags: (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .withoutAddedTls */ .iE)(model.host, flags),
+		flags: (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .withoutDropInTls */ .u3)(model.host, flags),
 		...(pair && { etcdctlPair: { CERT: tls[`${pair}Certificate`].path, KEY: tls[`${pair}Key`].path } }),
 		files,
 	};
@@ -9208,7 +9303,7 @@ const blankHostFindings = (request) => {
 		...whyNotCopyable(request).map((why) => ({
 			kind: 'model-not-copyable',
 			problem: `cannot be set up like ${model.member.name}, because ${why}`,
-			next: `add it with the tool that set up the others${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .canGetOurLayout */ .LN)(model.host) ? ', or first deploy with layout set to own' : ''}`,
+			next: `add it with the tool that set up the others${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .canMigrateLayout */ ._o)(model.host) ? ', or first deploy with layout set to own' : ''}`,
 		})),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(host.service.loadState === 'loaded', fileInTheWayFinding((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout), `does not advertise ${member.peerUrl}`)),
 		...(binary && binary.content.trim() !== version
@@ -9225,7 +9320,7 @@ const blankHostFindings = (request) => {
 	];
 	return uniqueBy(findings, ({ problem }) => problem);
 };
-const forecastOfNewHost = ({ desired, model, host, layout, flags }, { files, flags: inEnvironment }) => {
+const predictNewHostFacts = ({ desired, model, host, layout, flags }, { files, flags: inEnvironment }) => {
 	const { adopted: { configChangedSince, ...adopted }, environment, process, } = model.host;
 	const { version } = desired.release;
 	const textAt = (path) => files.find((file) => file.path === path)?.content;
@@ -9252,7 +9347,7 @@ const forecastOfNewHost = ({ desired, model, host, layout, flags }, { files, fla
 			})),
 		},
 		process: { pid: 0, exeSha256: '', argv },
-		files: (0,_adopted_certificates_js__WEBPACK_IMPORTED_MODULE_8__/* .withRenewedInPlace */ .Z)(model.host.files),
+		files: (0,_adopted_certificates_js__WEBPACK_IMPORTED_MODULE_8__/* .withPredictedRenewal */ .x)(model.host.files),
 	};
 };
 
@@ -9323,15 +9418,15 @@ const hostRole = (desired, observed, cluster, member) => {
 	if (!isEmpty ||
 		host.process !== undefined ||
 		(0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .stoppedEtcdEvidence */ .fh)(memberDesired, observed, member) !== undefined)
-		return 'unclear';
+		return 'undetermined';
 	// A start that fails before the WAL exists leaves a database, which a full disk may have truncated.
 	const isDamaged = host.damaged !== undefined;
 	const leftover = (host.adopted !== undefined || isDamaged) &&
-		!host.dataDir.empty && { replaces: { id: _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._, listed: false, votes: false } };
+		!host.dataDir.empty && { replaces: { id: _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._, isListed: false, isVoter: false } };
 	if (row === undefined)
 		return { member, reason: 'it is not a member yet', ...leftover };
 	if (row.isLearner && row.name === '' && !isDamaged)
-		return { member, reason: UNFINISHED_JOIN, added: row.id };
+		return { member, reason: UNFINISHED_JOIN, addedId: row.id };
 	const history = row.name === '' ? 'was added and has never started' : 'ran there before';
 	return {
 		member,
@@ -9347,16 +9442,16 @@ const isUnitOfCluster = (host, { members }) => {
 const UNFINISHED_JOIN = 'an earlier run added it and did not finish';
 const replacedMember = ({ id, isLearner }) => ({
 	id,
-	listed: true,
-	votes: !isLearner,
+	isListed: true,
+	isVoter: !isLearner,
 });
 const roleOfHostWithData = (host, cluster, member, row) => {
-	const { dataOf, damaged } = host;
+	const { dataIdentity, damaged } = host;
 	// Data of another cluster is never replaced, because somebody may need it.
-	if (dataOf !== undefined && dataOf.clusterId !== cluster.clusterId) {
-		return row === undefined || row.isLearner ? 'unclear' : 'taken';
+	if (dataIdentity !== undefined && dataIdentity.clusterId !== cluster.clusterId) {
+		return row === undefined || row.isLearner ? 'undetermined' : 'already-member';
 	}
-	const owner = cluster.members.find(({ id }) => id === dataOf?.memberId);
+	const owner = cluster.members.find(({ id }) => id === dataIdentity?.memberId);
 	if (row === undefined && owner?.isLearner === true) {
 		const reason = `it is a learner that is listed at ${owner.peerUrls.join(', ')}, and is added again at ${member.peerUrl}`;
 		return { member, reason, replaces: replacedMember(owner) };
@@ -9366,25 +9461,25 @@ const roleOfHostWithData = (host, cluster, member, row) => {
 	}
 	// A damaged log may not even show which member it belongs to.
 	const unreadableId = damaged !== undefined && isUnitOfCluster(host, cluster) ? _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._ : undefined;
-	const removedId = dataOf === undefined ? unreadableId : owner ? undefined : dataOf.memberId;
+	const removedId = dataIdentity === undefined ? unreadableId : owner ? undefined : dataIdentity.memberId;
 	if (row?.isLearner === true) {
-		const added = { member, reason: UNFINISHED_JOIN, added: row.id };
+		const added = { member, reason: UNFINISHED_JOIN, addedId: row.id };
 		return removedId === undefined
 			? added
-			: { ...added, replaces: { id: removedId, listed: false, votes: false } };
+			: { ...added, replaces: { id: removedId, isListed: false, isVoter: false } };
 	}
 	const oldDataReason = `it holds the data of member ${removedId}, which was removed`;
 	// An entry that never started may belong to a cluster that was bootstrapped again, without this data.
 	const isReplaceable = host.service.activeState !== 'active' && (row === undefined || row.clientUrls.length > 0);
 	if (removedId === undefined || !isReplaceable || (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .isAheadOfCluster */ .j2)(host, cluster))
-		return row === undefined ? 'unclear' : 'taken';
+		return row === undefined ? 'undetermined' : 'already-member';
 	return row === undefined
-		? { member, reason: oldDataReason, replaces: { id: removedId, listed: false, votes: false } }
+		? { member, reason: oldDataReason, replaces: { id: removedId, isListed: false, isVoter: false } }
 		: { member, reason: `${oldDataReason}, and none of member ${row.id}`, replaces: replacedMember(row) };
 };
 const removedFirst = ({ joining, leaving, }) => [
-	...joining.flatMap(({ member, replaces }) => (replaces?.listed ? [{ member, ...replaces }] : [])),
-	...leaving.filter(({ listed, up }) => listed && !up),
+	...joining.flatMap(({ member, replaces }) => (replaces?.isListed ? [{ member, ...replaces }] : [])),
+	...leaving.filter(({ isListed, isServing }) => isListed && !isServing),
 ];
 const membershipChange = (desired, observed) => {
 	const { cluster, hosts } = observed;
@@ -9392,11 +9487,14 @@ const membershipChange = (desired, observed) => {
 	if (cluster === undefined || cluster.elsewhere !== undefined || isBootstrapping)
 		return undefined;
 	const roles = desired.members.map((member) => hostRole(desired, observed, cluster, member));
-	if (roles.includes('unclear'))
+	if (roles.includes('undetermined'))
 		return undefined;
 	const newMembers = roles.filter((role) => typeof role === 'object');
 	// etcd has one learner at a time.
-	const joining = [...newMembers.filter(({ added }) => added), ...newMembers.filter(({ added }) => !added)];
+	const joining = [
+		...newMembers.filter(({ addedId }) => addedId),
+		...newMembers.filter(({ addedId }) => !addedId),
+	];
 	const knownIds = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .stayingAndLeavingMembers */ .KB)(desired).map(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .findListedMember */ .TB)(cluster, peerUrl)?.id);
 	const replacedIds = newMembers.flatMap(({ replaces }) => replaces?.id ?? []);
 	const surplus = cluster.members.filter(({ id }) => !knownIds.includes(id) && !replacedIds.includes(id));
@@ -9407,7 +9505,7 @@ const membershipChange = (desired, observed) => {
 	if (joining.length + leaving.length === 0)
 		return undefined;
 	return {
-		staying: desired.members.filter((_, index) => roles[index] === 'taken'),
+		staying: desired.members.filter((_, index) => roles[index] === 'already-member'),
 		joining,
 		leaving,
 		findings: [
@@ -9417,19 +9515,19 @@ const membershipChange = (desired, observed) => {
 	};
 };
 const wrongHostFindings = (observed, cluster, member) => {
-	const { dataOf } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
+	const { dataIdentity } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
 	const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .findListedMember */ .TB)(cluster, member.peerUrl);
-	if (row === undefined || dataOf === undefined || dataOf.memberId === row.id)
+	if (row === undefined || dataIdentity === undefined || dataIdentity.memberId === row.id)
 		return [];
-	const owner = cluster.members.find(({ id }) => id === dataOf.memberId);
-	const isOurs = dataOf.clusterId === cluster.clusterId;
+	const owner = cluster.members.find(({ id }) => id === dataIdentity.memberId);
+	const isOurs = dataIdentity.clusterId === cluster.clusterId;
 	if (isOurs && owner === undefined)
 		return [];
 	return [
 		{
 			kind: 'leaving-host-has-other-data',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name),
-			problem: `is marked to leave, but its host holds the data of ${isOurs ? `${owner?.name} (${dataOf.memberId})` : (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .clusterNamed */ .Q)(dataOf.clusterId)}`,
+			problem: `is marked to leave, but its host holds the data of ${isOurs ? `${owner?.name} (${dataIdentity.memberId})` : (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .clusterNamed */ .Q)(dataIdentity.clusterId)}`,
 			next: 'check its line in hosts, especially ssh=',
 		},
 	];
@@ -9442,25 +9540,25 @@ const removalByLeave = (observed, cluster, member) => {
 		];
 	}
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
-	const { hasMemberData, dataOf, service } = host;
-	const isOurs = dataOf ? dataOf.clusterId === cluster.clusterId : isUnitOfCluster(host, cluster);
+	const { hasMemberData, dataIdentity, service } = host;
+	const isOurs = dataIdentity ? dataIdentity.clusterId === cluster.clusterId : isUnitOfCluster(host, cluster);
 	if (!isOurs || !(hasMemberData || service.unitFileState === 'enabled'))
 		return [];
 	const reason = `it was already removed from the member list, but its service ${hasMemberData ? 'and data are' : 'is'} still there`;
-	const id = dataOf?.memberId ?? _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._;
-	return [{ member, reason, id, listed: false, votes: false, up: false, isInHosts: true }];
+	const id = dataIdentity?.memberId ?? _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._;
+	return [{ member, reason, id, isListed: false, isVoter: false, isServing: false, isInHosts: true }];
 };
 const removalByPrune = (observed, row) => ({
 	...listedState(observed, row),
-	member: (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__/* .memberOfRow */ .I6)(row),
+	member: (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__/* .memberOfListEntry */ .oi)(row),
 	reason: 'it is not listed in hosts, and prune is true',
 	isInHosts: false,
 });
 const listedState = (observed, row) => ({
 	id: row.id,
-	listed: true,
-	votes: !row.isLearner,
-	up: (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .isUp */ .ie)(observed, row),
+	isListed: true,
+	isVoter: !row.isLearner,
+	isServing: (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .isUp */ .ie)(observed, row),
 });
 const refusalOfBootstrap = (desired, observed) => {
 	const findings = [
@@ -9491,7 +9589,7 @@ const leavingHostFindings = (desired, observed) => (desired.leaving ?? []).flatM
 });
 const describeMembershipChange = (listed, change) => {
 	const { joining, leaving } = change;
-	const removedLast = leaving.filter(({ listed, up }) => listed && up);
+	const removedLast = leaving.filter(({ isListed, isServing }) => isListed && isServing);
 	const voterChanges = [
 		...removedFirst(change).map(voterChangeOnRemoval),
 		...joining.map(() => 1),
@@ -9500,14 +9598,14 @@ const describeMembershipChange = (listed, change) => {
 	const voterCounts = voterChanges.reduce((counts, step) => [...counts, counts.at(-1) + step], [(0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .countVoters */ .Tu)(listed)]);
 	const fewest = Math.min(...voterCounts);
 	const [replaced, added] = [
-		joining.filter(({ replaces }) => replaces?.listed),
-		joining.filter(({ replaces }) => !replaces?.listed),
+		joining.filter(({ replaces }) => replaces?.isListed),
+		joining.filter(({ replaces }) => !replaces?.isListed),
 	];
 	const parts = [
 		...describeAction('replace', replaced),
 		...describeAction('add', added),
-		...describeAction('remove', leaving.filter((entry) => entry.listed)),
-		...describeAction('clean up the host of', leaving.filter((entry) => !entry.listed)),
+		...describeAction('remove', leaving.filter((entry) => entry.isListed)),
+		...describeAction('clean up the host of', leaving.filter((entry) => !entry.isListed)),
 	];
 	return {
 		summary: `${parts.join(', ')}${joining.length + leaving.length > 1 ? ', one at a time' : ''}`,
@@ -9519,7 +9617,7 @@ const describeMembershipChange = (listed, change) => {
 		},
 	};
 };
-const voterChangeOnRemoval = ({ votes }) => (votes ? -1 : 0);
+const voterChangeOnRemoval = ({ isVoter }) => (isVoter ? -1 : 0);
 const describeAction = (verb, members) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(members.length > 0, `${verb} ${members.length > 3 ? (0,_text_js__WEBPACK_IMPORTED_MODULE_18__/* .count */ .U9)(members.length, 'member') : members.map(({ member }) => member.name).join(' and ')}`);
 const withoutRepeats = (numbers) => numbers.filter((number, index) => number !== numbers[index - 1]);
 const mustRestartFirst = (current, observed, change, moving) => {
@@ -9530,7 +9628,7 @@ const mustRestartFirst = (current, observed, change, moving) => {
 		moving.some((entry) => entry.member.name === member.name);
 	if (currentAmong(change.joining.map(({ member }) => member)).length > 0)
 		return false;
-	return staying.some(needsRestart) || (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_3__/* .isClosedToPeers */ .T)(staying, observed);
+	return staying.some(needsRestart) || (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_3__/* .isLoneMemberUnreachable */ .V)(staying, observed);
 };
 const joiningFlags = (present, joining) => joining.map((_, index) => {
 	const members = [
@@ -9659,7 +9757,7 @@ const boundAddresses = (host) => ['listen-client-urls', 'listen-peer-urls']
 	.filter((address) => !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .isLoopbackAddress */ .Ow)(address) && !(0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .isEveryAddress */ .SW)(address));
 const addressOfSameFamily = (modelAddress, addresses) => addresses.find((address) => address.includes(':') === modelAddress.includes(':')) ?? addresses[0];
 const givenAddressesFor = (member, flag) => {
-	const substitute = (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .substituteAddress */ .fm)(member);
+	const substitute = (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .alternateBindAddress */ .AG)(member);
 	if (!flag.startsWith('listen-'))
 		return member.peer === undefined ? undefined : [member.address];
 	if (flag.startsWith('listen-client-'))
@@ -9739,10 +9837,10 @@ const certificateRequestForNewMember = (desired, { member: from, host, second },
 	const commonName = (text) => renamedForMember(text, secondCert?.subject.find(([type]) => type === 'CN')?.[1] ?? text, from, member).slice(0, 64);
 	return {
 		...request,
-		subject: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isGiven */ .qR)(desired, 'certificate-subject')
+		subject: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isInputSet */ .Zu)(desired, 'certificate-subject')
 			? subject
 			: request.subject.map(([type, value]) => [type, type === 'CN' ? commonName(value) : value]),
-		...((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isGiven */ .qR)(desired, 'certificate-key') && { key }),
+		...((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isInputSet */ .Zu)(desired, 'certificate-key') && { key }),
 	};
 };
 const unitValues = ({ service, adopted: { layout } }, key) => {
@@ -9820,8 +9918,8 @@ const pathsToObserve = (desired, hosts) => {
 __webpack_require__.d(__webpack_exports__, {
   k8: function() { return /* binding */ joinSourceFindings; },
   n: function() { return /* binding */ networkFindings; },
-  kE: function() { return /* binding */ uncoveredRoutes; },
-  gp: function() { return /* binding */ withSourceAddressesKept; }
+  u7: function() { return /* binding */ routesMissingFromSans; },
+  E7: function() { return /* binding */ withRetainedSourceAddresses; }
 });
 
 // EXTERNAL MODULE: ./src/cluster/addresses.ts
@@ -9905,7 +10003,7 @@ var new_address = __webpack_require__(78604);
 
 
 const routesFrom = ({ networks }, { name }) => networks?.find(({ member }) => member === name)?.routes ?? [];
-const withSourceAddressesKept = (requested, observed) => {
+const withRetainedSourceAddresses = (requested, observed) => {
 	if (observed.networks === undefined)
 		return requested;
 	const everyone = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(requested);
@@ -9923,7 +10021,7 @@ const withSourceAddressesKept = (requested, observed) => {
 };
 const getsNewAddresses = (member, host) => !host.hasMemberData || !(0,read_unit/* hasAddressesOf */.m_)((0,current_member/* unitTextOf */.X7)(host), member);
 const networkFindings = (desired, observed) => {
-	const staysAdopted = (member) => (0,observed_host/* keepsOtherLayout */.H)(desired, (0,hosts/* hostOf */.w4)(observed, member));
+	const staysAdopted = (member) => (0,observed_host/* staysInForeignLayout */.m)(desired, (0,hosts/* hostOf */.w4)(observed, member));
 	const managed = desired.members.filter((member) => !staysAdopted(member));
 	const changing = managed.filter((member) => getsNewAddresses(member, (0,hosts/* hostOf */.w4)(observed, member)));
 	const findingsFor = (members, find) => members.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), find(member)));
@@ -9941,13 +10039,13 @@ const networkFindings = (desired, observed) => {
 	const links = observed.links.filter(({ to }) => moving.some(({ name }) => name === to));
 	return [
 		...(0,bootstrap/* reachabilityFindings */.ei)(desired.members, { ...observed, links }),
-		...(desired.layouts
+		...(desired.adoptedLayouts
 			? []
 			: findingsFor(managed, (member) => sourceAddressFindings(desired, observed, member, desired.members, { mayMove: true }))),
 	];
 };
 const firstStartFindings = (desired, member, host, staysAdopted) => {
-	if (host.addresses === undefined || host.runBy !== undefined)
+	if (host.addresses === undefined || host.container !== undefined)
 		return [];
 	const startsAnew = desired.operation === 'restore' || !host.hasMemberData;
 	if (staysAdopted && (0,adopted/* isAdopted */.YP)(host)) {
@@ -9981,16 +10079,16 @@ const localListenerFindings = (desired, member) => {
 		next: 'name its IP addresses after listen= in its line of hosts, or set local-http-listener to false',
 	});
 };
-const uncoveredRoutes = (observed, member, names, peers) => {
+const routesMissingFromSans = (observed, member, names, peers) => {
 	const targets = peers.filter(({ name }) => name !== member.name).map(addresses/* peerAddressOf */.uN);
 	return routesFrom(observed, member).filter(({ to, from }) => targets.includes(to) && !names.includes(from));
 };
 const rejectedRoute = (observed, member, names, peers) => {
 	const hasDnsName = names.some((name) => name !== 'localhost' && !(0,cluster_member/* isIpAddress */.oX)(name));
 	const lacksOwnAddress = routesFrom(observed, member).some(({ to, from }) => to === (0,addresses/* peerAddressOf */.uN)(member) && from !== to);
-	if (hasDnsName || lacksOwnAddress || (0,addresses/* substituteAddress */.fm)(member) !== undefined)
+	if (hasDnsName || lacksOwnAddress || (0,addresses/* alternateBindAddress */.AG)(member) !== undefined)
 		return undefined;
-	return uncoveredRoutes(observed, member, names, peers)[0];
+	return routesMissingFromSans(observed, member, names, peers)[0];
 };
 const skipsSourceCheck = (flags) => flags.some(({ name, value }) => name.endsWith('peer-skip-client-san-verification') && value !== 'false');
 const sourceAddressFindings = (desired, observed, member, peers, { mayMove = false } = {}) => {
@@ -10018,13 +10116,13 @@ const joinSourceFindings = (desired, observed, existing, joining) => {
 		const route = rejectedRoute(observed, member, names, tlsJoiners);
 		// `layouts` is set in an adopted cluster, where new members get the settings of the old ones.
 		const settings = (0,settings_settings/* serviceSettings */.xw)(host);
-		const checksSource = desired.layouts
-			? Boolean(settings?.value('peer-trusted-ca-file')) && !skipsSourceCheck(settings?.known ?? [])
+		const checksSource = desired.adoptedLayouts
+			? Boolean(settings?.value('peer-trusted-ca-file')) && !skipsSourceCheck(settings?.knownFlags ?? [])
 			: !skipsSourceCheck(desired.etcd.args);
 		if (route === undefined || names.length === 0 || !checksSource)
 			return [];
 		const finding = { kind: 'source-address-not-in-certificate', problem: describeRejection(route) };
-		if (desired.layouts)
+		if (desired.adoptedLayouts)
 			return [{ ...finding, next: `first have the tool that set it up add ${route.from} to its certificate` }];
 		const [missingFromInputs] = sourceAddressFindings(desired, observed, member, joining);
 		return [
@@ -10041,13 +10139,13 @@ const joinSourceFindings = (desired, observed, existing, joining) => {
 	};
 	return [
 		...existing.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), checkExisting(member))),
-		...(desired.layouts ? [] : joining).flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), sourceAddressFindings(desired, observed, member, existing))),
+		...(desired.adoptedLayouts ? [] : joining).flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), sourceAddressFindings(desired, observed, member, existing))),
 	];
 };
 const adoptedAddressFindings = (member, host) => {
 	if (!(0,addresses/* hasAddressOptions */.fr)(member))
 		return [];
-	const bound = (0,in_force/* socketsOf */.mg)((0,settings_settings/* serviceSettings */.xw)(host)?.known ?? [], 'listen-client-urls').map(({ address }) => address);
+	const bound = (0,in_force/* socketsOf */.mg)((0,settings_settings/* serviceSettings */.xw)(host)?.knownFlags ?? [], 'listen-client-urls').map(({ address }) => address);
 	const unbound = bound.length === 0 || bound.some(in_force/* isEveryAddress */.SW)
 		? []
 		: (member.listen ?? []).filter((one) => !bound.includes(one));
@@ -10058,7 +10156,7 @@ const adoptedAddressFindings = (member, host) => {
 	return (0,findings/* when */.z)(clauses.length > 0, {
 		kind: 'adopted-addresses-differ',
 		problem: `${clauses.join(', and ')}; its addresses are in the files and certificates of another tool`,
-		next: `write listen= and peer= as it runs now${host.adopted && (0,adopted/* orMigrateAdvice */.Rc)(host) ? ', and to change them, first deploy with layout set to own' : ''}`,
+		next: `write listen= and peer= as it runs now${host.adopted && (0,adopted/* migrationAdviceSuffix */.eN)(host) ? ', and to change them, first deploy with layout set to own' : ''}`,
 	});
 };
 
@@ -10102,9 +10200,11 @@ const adoptedAddressFindings = (member, host) => {
 
 
 
-const hasOldAddress = (observed, { member, row, up }) => {
-	const { address } = (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfRow */ .I6)(row);
-	return (up || address === (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member) || (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member).addresses?.includes(address) === true);
+const hasOldAddress = (observed, { member, listEntry, isServing }) => {
+	const { address } = (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfListEntry */ .oi)(listEntry);
+	return (isServing ||
+		address === (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member) ||
+		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member).addresses?.includes(address) === true);
 };
 const refusalOfAddressChange = (desired, observed, moved) => {
 	const findings = [
@@ -10117,18 +10217,20 @@ const refusalOfAddressChange = (desired, observed, moved) => {
 const oldAddressFindings = ({ certificates: { sans } }, { cluster, networks }, moved) => {
 	if (cluster === undefined || cluster.members.length === 1)
 		return [];
-	const uncovered = moved.flatMap(({ member, row, up, was }) => {
+	const uncovered = moved.flatMap(({ member, listEntry, isServing, oldAddressing }) => {
 		// networks.ts derives the needed addresses from the routes, unless NAT changes the source address.
 		const hasRoutes = networks?.some((one) => one.member === member.name && one.routes.length > 0);
-		if (was && hasRoutes && (was.peer !== undefined || (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .substituteAddress */ .fm)(was) === undefined))
+		if (oldAddressing &&
+			hasRoutes &&
+			(oldAddressing.peer !== undefined || (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .alternateBindAddress */ .AG)(oldAddressing) === undefined))
 			return [];
-		const [old] = (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_0__/* .splitSansByKind */ .DS)([(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfRow */ .I6)(row).address]).ips;
+		const [old] = (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_0__/* .splitSansByKind */ .DS)([(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfListEntry */ .oi)(listEntry).address]).ips;
 		const isCovered = old === undefined || (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_0__/* .splitSansByKind */ .DS)([...(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .allAddressesOf */ .dG)(member), ...sans]).ips.includes(old);
-		return up && !isCovered ? { member, old } : [];
+		return isServing && !isCovered ? { member, old } : [];
 	});
 	return uncovered.map(({ member, old }) => ({
 		kind: 'old-address-not-in-certificate',
-		about: { kind: 'asked', member },
+		about: { kind: 'requested-member', member },
 		problem: `its host still has ${old}, and will connect to the others from there; they would reject a certificate without that address`,
 		next: `add ${old} to certificate-sans, and remove it once the host no longer has that address`,
 		advice: { set: { 'certificate-sans': [...sans, ...uncovered.map((one) => one.old)].join() } },
@@ -10139,20 +10241,20 @@ const leavingAtOtherUrlFindings = (desired, observed) => {
 	if (cluster === undefined || desired.prune)
 		return [];
 	const listed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .stayingAndLeavingMembers */ .KB)(desired).filter((member) => cluster.members.some((row) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .matchesNameOrAddress */ .uW)(member, row)) ||
-		(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .rowOfHost */ .SY)(desired, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member), cluster));
-	return (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .findMovedMembers */ .Qh)({ ...desired, members: desired.leaving ?? [] }, observed).map(({ member, row }) => ({
+		(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .listEntryOfHost */ .Qx)(desired, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member), cluster));
+	return (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .findMovedMembers */ .Qh)({ ...desired, members: desired.leaving ?? [] }, observed).map(({ member, listEntry }) => ({
 		kind: 'leaving-member-moves',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member.name),
-		problem: `is marked to leave, but is listed at ${row.peerUrls.join(', ')}, not at ${member.peerUrl}`,
+		problem: `is marked to leave, but is listed at ${listEntry.peerUrls.join(', ')}, not at ${member.peerUrl}`,
 		next: 'remove it first, with its old address and peer-port, or first deploy with only the present members and without leave',
 		advice: { onlyHosts: listed.map(({ address }) => address), isFirst: true },
 	}));
 };
-const otherNameFindings = ({ member, row }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(row.name !== member.name, {
+const otherNameFindings = ({ member, listEntry }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(listEntry.name !== member.name, {
 	kind: 'moved-under-other-name',
-	about: { kind: 'asked', member },
-	problem: `holds the data of ${row.name}, member ${row.id}, which is listed at ${row.peerUrls.join(', ')}`,
-	next: `to move that member there, write name=${row.name} after its new address`,
+	about: { kind: 'requested-member', member },
+	problem: `holds the data of ${listEntry.name}, member ${listEntry.id}, which is listed at ${listEntry.peerUrls.join(', ')}`,
+	next: `to move that member there, write name=${listEntry.name} after its new address`,
 });
 const withOldAddresses = (desired, moved) => ({
 	...desired,
@@ -10161,16 +10263,16 @@ const withOldAddresses = (desired, moved) => ({
 		return move ? atListedAddress(move) : member;
 	}),
 });
-const atListedAddress = ({ member, row, was }) => {
-	const listed = { ...(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfRow */ .I6)(row), name: member.name, ssh: member.ssh };
-	if (was === undefined)
+const atListedAddress = ({ member, listEntry, oldAddressing }) => {
+	const listed = { ...(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfListEntry */ .oi)(listEntry), name: member.name, ssh: member.ssh };
+	if (oldAddressing === undefined)
 		return listed;
 	const { detours } = member;
-	const peer = listed.address === was.address ? {} : { peer: listed.address };
-	const listen = was.listen ? { listen: was.listen } : {};
+	const peer = listed.address === oldAddressing.address ? {} : { peer: listed.address };
+	const listen = oldAddressing.listen ? { listen: oldAddressing.listen } : {};
 	return {
 		...listed,
-		address: was.address,
+		address: oldAddressing.address,
 		...listen,
 		...peer,
 		...(detours && { detours }),
@@ -10178,9 +10280,9 @@ const atListedAddress = ({ member, row, was }) => {
 	};
 };
 const isInPeerCertificate = (observed, member, address) => (0,_certificates_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .namesOfCertificate */ .TF)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member).files.peerCertificate).includes(address);
-const movedWithoutCertificate = (observed, moved) => observed.cluster?.members.length === 1 || !moved.every(({ up }) => up)
+const movedWithoutCertificate = (observed, moved) => observed.cluster?.members.length === 1 || !moved.every(({ isServing }) => isServing)
 	? []
-	: moved.filter(({ member, was }) => was && !isInPeerCertificate(observed, member, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member)));
+	: moved.filter(({ member, oldAddressing }) => oldAddressing && !isInPeerCertificate(observed, member, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member)));
 const refusalWithoutCertificate = (moved) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)('member addresses cannot be changed now', {
 	findings: moved.map(({ member }) => ({
 		kind: 'new-address-not-in-certificate',
@@ -10197,7 +10299,7 @@ const withNewAddresses = (observed, moved) => observed.cluster === undefined || 
 		cluster: {
 			...observed.cluster,
 			members: observed.cluster.members.map((row) => {
-				const to = moved.find((one) => one.row.id === row.id);
+				const to = moved.find((one) => one.listEntry.id === row.id);
 				return to ? { ...row, peerUrls: [to.member.peerUrl] } : row;
 			}),
 		},
@@ -10218,20 +10320,20 @@ const clonedDataFindings = (desired, observed) => (0,_cluster_desired_js__WEBPAC
 		},
 	];
 });
-const describeClonedData = ({ cluster, hosts }, member, { dataOf }) => {
-	if (dataOf === undefined)
+const describeClonedData = ({ cluster, hosts }, member, { dataIdentity }) => {
+	if (dataIdentity === undefined)
 		return undefined;
 	const twin = hosts.find((other) => other.member !== member.name &&
-		other.dataOf?.memberId === dataOf.memberId &&
-		other.dataOf.clusterId === dataOf.clusterId);
+		other.dataIdentity?.memberId === dataIdentity.memberId &&
+		other.dataIdentity.clusterId === dataIdentity.clusterId);
 	if (cluster === undefined)
 		return twin && `holds the data of the same member as ${twin.member}`;
-	const owner = cluster.members.find(({ id }) => id === dataOf.memberId);
+	const owner = cluster.members.find(({ id }) => id === dataIdentity.memberId);
 	const ownRow = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .findListedMember */ .TB)(cluster, member.peerUrl);
-	if (owner === undefined || owner === ownRow || dataOf.clusterId !== cluster.clusterId)
+	if (owner === undefined || owner === ownRow || dataIdentity.clusterId !== cluster.clusterId)
 		return undefined;
 	// A member may have moved to an unlisted host, but not while it serves at its old one.
-	const signOfOriginal = ownRow ?? twin ?? hosts.find(({ peers }) => peers?.includes(owner.id));
+	const signOfOriginal = ownRow ?? twin ?? hosts.find(({ connectedPeerIds }) => connectedPeerIds?.includes(owner.id));
 	return (signOfOriginal &&
 		`holds a copy of the data of ${owner.name || owner.id}, which is at ${owner.peerUrls.join(', ')}`);
 };
@@ -10272,7 +10374,7 @@ const membersWithOutdatedList = ({ cluster, hosts }) => cluster === undefined
 		const mismatch = isStillListed(host, cluster) && (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .findRaftMismatch */ .bb)(host.member, host.raftMembers, cluster.members);
 		return mismatch && mismatch.works === 'no' ? [mismatch] : [];
 	});
-const isStillListed = ({ dataOf }, { members }) => dataOf === undefined || members.some(({ id }) => id === dataOf.memberId);
+const isStillListed = ({ dataIdentity }, { members }) => dataIdentity === undefined || members.some(({ id }) => id === dataIdentity.memberId);
 const planOutdatedListRepair = (requested, observed, now) => {
 	const outdated = membersWithOutdatedList(observed);
 	const { cluster, hosts } = observed;
@@ -10337,19 +10439,19 @@ const waitingFinding = ({ member, says }) => ({
 const hasStatus = ({ statuses = [] }, { name }) => statuses.some(({ member }) => member === name);
 const unfinishedRepair = (desired, observed, allMembers) => {
 	const roles = allMembers.map((member) => (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_8__/* .hostRole */ .$A)(desired, observed, observed.cluster, member));
-	return roles.find((role) => typeof role === 'object' && (role.added !== undefined || role.replaces?.listed === false));
+	return roles.find((role) => typeof role === 'object' && (role.addedId !== undefined || role.replaces?.isListed === false));
 };
 const replacementFor = (cluster, member, outdated) => {
 	const { id, isLearner } = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	return {
 		member,
 		reason: `it ${outdated.find((entry) => entry.member === member.name).says}`,
-		replaces: { id, listed: true, votes: !isLearner, serves: true },
+		replaces: { id, isListed: true, isVoter: !isLearner, isServing: true },
 	};
 };
 const notInHostsFinding = (row) => ({
 	kind: 'not-in-hosts',
-	about: { kind: 'listed', row },
+	about: { kind: 'listed-member', row },
 	problem: 'is in the member list but not in hosts, and a repair must check all members',
 	next: `add its host to hosts, with that address or peer=; if that host is permanently lost, run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `etcdctl member remove ${row.id}`}`,
 });
@@ -10458,8 +10560,8 @@ const memberChangeFindings = (desired, observed, { staying, joining, leaving, fi
 			: []),
 		...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_12__/* .linkFindings */ .To)({ ...desired, members: existing }, observed, new Map()),
 		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .restartFindings */ .Es)(desired, observed),
-		...joining.flatMap(({ member, replaces, added }) => (0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__/* .newMemberFindings */ .vF)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .desiredFor */ .ER)(desired, member), observed, member, {
-			expectsFiles: (replaces ?? added) !== undefined,
+		...joining.flatMap(({ member, replaces, addedId }) => (0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__/* .newMemberFindings */ .vF)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .desiredFor */ .ER)(desired, member), observed, member, {
+			expectsFiles: (replaces ?? addedId) !== undefined,
 		})),
 		...staying.flatMap((member) => localPeerFindings(observed, member, newMembers)),
 		...(0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__/* .reachabilityFindings */ .ei)([...existing, ...newMembers], observed),
@@ -10470,7 +10572,7 @@ const memberChangeFindings = (desired, observed, { staying, joining, leaving, fi
 	];
 };
 const quorumFindings = ({ cluster }, change) => {
-	const down = (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_27__/* .removedFirst */ .n)(change).flatMap(({ member, votes, serves }) => votes && serves !== true ? [member.name] : []);
+	const down = (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_27__/* .removedFirst */ .n)(change).flatMap(({ member, isVoter, isServing }) => isVoter && isServing !== true ? [member.name] : []);
 	const voters = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .countVoters */ .Tu)(cluster?.members ?? []);
 	const [votersLeft, quorum] = [voters - down.length, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_29__/* .quorumOf */ .NI)(voters)];
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(down.length > 0 && votersLeft < quorum, {
@@ -10484,7 +10586,7 @@ const localPeerFindings = (observed, member, newMembers) => {
 	if (newMembers.every(({ peerUrl }) => (0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_15__/* .isLocalUrl */ .Lr)(peerUrl)))
 		return [];
 	// An earlier phase normally restarts it with an open port. This guards the cases in which it does not.
-	const awaitsRestart = observed.cluster?.members.length === 1 && (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_5__/* .isClosedToPeers */ .T)([member], observed);
+	const awaitsRestart = observed.cluster?.members.length === 1 && (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_5__/* .isLoneMemberUnreachable */ .V)([member], observed);
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(awaitsRestart || (0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_15__/* .isLocalUrl */ .Lr)(member.peerUrl), {
 		kind: 'peer-url-is-local',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutMembers */ .zp)(member.name),
@@ -10514,7 +10616,7 @@ const stayingMemberFindings = (desired, observed, member) => {
 };
 const trustFindings = (desired, observed, member, fix) => {
 	const { files } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member);
-	const distrusted = (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .droppedCaNames */ .FF)(desired.certificates.issuerPem ?? '', files.ca?.text ?? '');
+	const distrusted = (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .caNamesMissingFrom */ .p6)(desired.certificates.issuerPem ?? '', files.ca?.text ?? '');
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(distrusted.length > 0, {
 		kind: 'new-ca-not-trusted',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutMembers */ .zp)(member.name),
@@ -10523,7 +10625,7 @@ const trustFindings = (desired, observed, member, fix) => {
 	});
 };
 const adviceOnNewCa = (existing, joining) => {
-	const listed = joining.filter(({ replaces, added }) => replaces?.listed === true || added !== undefined);
+	const listed = joining.filter(({ replaces, addedId }) => replaces?.isListed === true || addedId !== undefined);
 	if (listed.length === 0) {
 		return {
 			next: 'deploy that CA first, with hosts as the member list is now',
@@ -10541,10 +10643,10 @@ const adviceOnNewCa = (existing, joining) => {
 	return { next, advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } };
 };
 const takenNameFindings = (newMembers, leaving) => newMembers
-	.filter(({ name }) => leaving.some(({ member, up }) => up && member.name === name))
+	.filter(({ name }) => leaving.some(({ member, isServing }) => isServing && member.name === name))
 	.map((member) => ({
 	kind: 'name-in-use',
-	about: { kind: 'asked', member },
+	about: { kind: 'requested-member', member },
 	problem: 'has the name of a running member that will be removed',
 	next: 'give it another name: write name=NAME after its address',
 }));
@@ -10567,7 +10669,7 @@ const planMembers = (requested, observed, change, now) => {
 	const { staying, joining, leaving } = change;
 	const refuse = (plan) => ({ plan, desired: requested });
 	// Leaving members serve until the new ones have joined. `reached` means that the member is in `hosts`.
-	const serving = leaving.flatMap(({ member, up, isInHosts }) => (up && isInHosts ? [member] : []));
+	const serving = leaving.flatMap(({ member, isServing, isInHosts }) => isServing && isInHosts ? [member] : []);
 	const oldNames = [...staying, ...serving].map(({ name }) => name);
 	const oldHosts = observed.hosts.filter(({ member }) => oldNames.includes(member));
 	const oldRelease = runningRelease(requested, { ...observed, hosts: oldHosts });
@@ -10578,7 +10680,7 @@ const planMembers = (requested, observed, change, now) => {
 	const layouts = joiners.flatMap(({ member, setup }) => setup ? [[member.name, setup.layout]] : []);
 	const desired = layouts.length === 0
 		? target
-		: { ...target, layouts: { ...target.layouts, ...Object.fromEntries(layouts) } };
+		: { ...target, adoptedLayouts: { ...target.adoptedLayouts, ...Object.fromEntries(layouts) } };
 	const findings = [
 		...memberChangeFindings(desired, observed, {
 			...change,
@@ -10598,7 +10700,7 @@ const planMembers = (requested, observed, change, now) => {
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(requested.stopAfter !== undefined && joining.length > 0, `stop-after does not limit new members, which get the requested settings and etcd ${target.release.version}: ${joining.map(({ member }) => member.name).join(', ')}`),
 		...staying
 			.map((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member))
-			.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_24__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_32__/* .keepsOtherLayout */ .H)(desired, host))),
+			.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_24__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_32__/* .staysInForeignLayout */ .m)(desired, host))),
 	];
 	const snapshotCandidates = (staying.length > 0 ? staying : serving).map(({ name }) => ({
 		member: name,
@@ -10624,21 +10726,21 @@ const planMembers = (requested, observed, change, now) => {
 					member: snapshotSource.member,
 					reason: 'before the first member is added or removed',
 				},
-				membership: { ...change, firstStarts },
+				membership: { ...change, firstStartHosts: firstStarts },
 			}),
 			...(0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .clusterSummary */ .rq)(cluster.clusterId, description.summary),
 			quorum: description.quorum,
 			notes: [
 				...joining.flatMap(({ member }) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_13__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member), (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member))),
-				...leaving.flatMap(({ member, up, isInHosts }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(up && !isInHosts, `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl disable --now ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member).serviceName}`} there)`)),
+				...leaving.flatMap(({ member, isServing, isInHosts }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(isServing && !isInHosts, `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl disable --now ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member).serviceName}`} there)`)),
 			],
 		},
 	};
 };
 const planJoiners = (desired, observed, { joining, leaving }, now) => {
 	const absentIds = [
-		...joining.flatMap(({ replaces, added }) => [replaces?.id, added]),
-		...leaving.flatMap(({ id, up }) => (up ? [] : id)),
+		...joining.flatMap(({ replaces, addedId }) => [replaces?.id, addedId]),
+		...leaving.flatMap(({ id, isServing }) => (isServing ? [] : id)),
 	];
 	const present = observed.cluster.members.filter(({ id }) => !absentIds.includes(id));
 	return (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_27__/* .joiningFlags */ .U6)(present, joining).map((joinFlags, index) => {
@@ -10651,18 +10753,22 @@ const planJoinerHost = (desired, observed, { member, replaces, setup, joinFlags 
 	// The replaced member is stopped by then.
 	const host = replaces ? { ...observedHost, process: undefined } : observedHost;
 	if (setup) {
-		const unit = { member: member.name, settled: '', setup };
+		const unit = { member: member.name, text: '', adoptedSetup: setup };
 		return { member, host, unit, differences: (0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .setupDifferences */ .My)(desired, member, setup) };
 	}
 	const kept = new Map(joinFlags.map(({ name, value }) => [name, value]));
-	const render = (requiresWal) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .renderUnit */ .Bl)(desired, member, { kept, requiresWal });
-	const unit = { member: member.name, firstStart: render(false), settled: render(true) };
-	const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_14__/* .differencesOf */ .g6)(desired, member, host, { phase: 'starting', unit: unit.firstStart, now });
+	const render = (requiresWal) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .renderUnit */ .Bl)(desired, member, { flagOverrides: kept, requiresWal });
+	const unit = { member: member.name, firstStartText: render(false), text: render(true) };
+	const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_14__/* .differencesOf */ .g6)(desired, member, host, {
+		phase: 'starting',
+		unit: unit.firstStartText,
+		now,
+	});
 	return { member, host, unit, differences };
 };
 const runningRelease = (requested, observed) => {
 	const { release } = requested;
-	const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .lowestVersion */ .fN)(observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_34__/* .servedVersion */ .aw)(host, observed.cluster)));
+	const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .lowestVersion */ .fN)(observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_34__/* .currentVersionOf */ .dd)(host, observed.cluster)));
 	return (release.version === '' && !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_35__/* .hasDowngradeMarker */ .x)(observed.hosts)) || version === ''
 		? (0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_23__/* .releaseOfCluster */ .bY)({ ...requested, release: { ...release, version: '' } }, observed)
 		: { ok: true, release: { ...release, version }, logLine: '' };
@@ -10671,10 +10777,10 @@ const versionForNewMembers = (requested, observed, { joining }, runningVersion) 
 	const { release, stopAfter } = requested;
 	if (joining.length === 0 || release.version === '')
 		return runningVersion;
-	const { minor, isAssumed } = (0,_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_18__/* .oldestAcceptedMinor */ .U7)(requested, observed);
-	const isAccepted = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(release.version) === minor && !isAssumed && !(0,_state_versions_js__WEBPACK_IMPORTED_MODULE_34__/* .isDowngradeEnabled */ .tc)(observed);
+	const { minor, isMinorGuessed } = (0,_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_18__/* .oldestAcceptedMinor */ .U7)(requested, observed);
+	const isAccepted = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(release.version) === minor && !isMinorGuessed && !(0,_state_versions_js__WEBPACK_IMPORTED_MODULE_34__/* .isDowngradeEnabled */ .tc)(observed);
 	const patches = joining
-		.filter(({ replaces }) => stopAfter !== undefined && replaces?.listed)
+		.filter(({ replaces }) => stopAfter !== undefined && replaces?.isListed)
 		.map(({ member }) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_34__/* .installedVersion */ .nU)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member)))
 		.filter((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(runningVersion));
 	const isSafe = (to) => (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .checkUpgrade */ .l2)({
@@ -10761,8 +10867,8 @@ const currentServiceName = ({ layout }, { hosts }) => {
 		.map(({ adopted }) => (adopted?.layout ?? layout).serviceName);
 	return new Set(names).size === 1 ? names[0] : undefined;
 };
-const adviseLayoutLast = (desired, observed) => {
-	const name = (0,cluster_desired/* isGiven */.qR)(desired, 'service-name') ? currentServiceName(desired, observed) : undefined;
+const adviseChangingLayoutLater = (desired, observed) => {
+	const name = (0,cluster_desired/* isInputSet */.Zu)(desired, 'service-name') ? currentServiceName(desired, observed) : undefined;
 	const inputs = name
 		? `with service-name: ${name} and without layout, bin-dir, ca-dir and service-user`
 		: 'without layout, bin-dir, ca-dir, service-user and service-name';
@@ -10782,15 +10888,18 @@ const adviseSeparateRuns = (desired, observed) => {
 	if (serving.every(isRenamed) || !serving.some(isRenamed)) {
 		const isAdoptedCluster = observed.hosts.some((host) => (0,current_member/* managerOf */.dM)(host) === 'other-tool');
 		const next = 'first deploy with the earlier ones, then change them in another run';
-		const layoutLast = adviseLayoutLast(desired, observed);
-		return { members: layoutLast, urls: isAdoptedCluster ? { next, advice: plan/* OLD_URLS_FIRST */.e0 } : layoutLast };
+		const layoutLast = adviseChangingLayoutLater(desired, observed);
+		return {
+			members: layoutLast,
+			urls: isAdoptedCluster ? { next, advice: plan/* KEEP_URLS_FIRST_ADVICE */.F1 } : layoutLast,
+		};
 	}
 	return {
 		members: {
 			next: `${FINISH_FIRST}, with only the present members in hosts and without leave`,
 			advice: { onlyHosts: serving.map(({ address }) => address), isFirst: true },
 		},
-		urls: { next: `${FINISH_FIRST}, with the earlier addresses and ports`, advice: plan/* OLD_URLS_FIRST */.e0 },
+		urls: { next: `${FINISH_FIRST}, with the earlier addresses and ports`, advice: plan/* KEEP_URLS_FIRST_ADVICE */.F1 },
 	};
 };
 
@@ -10822,7 +10931,7 @@ const clusterObstacles = (desired, observed) => {
 	const { members } = desired;
 	const { members: listed = [], statuses = [] } = observed.cluster ?? {};
 	const fixes = adviseSeparateRuns(desired, observed);
-	const layoutLast = adviseLayoutLast(desired, observed);
+	const layoutLast = adviseChangingLayoutLater(desired, observed);
 	const hasLearner = listed.some(({ isLearner }) => isLearner);
 	const clusterFindings = [
 		...(0,findings/* when */.z)((0,outdated_list/* membersWithOutdatedList */.Y)(observed).length > 0, {
@@ -10865,7 +10974,7 @@ const membershipObstacles = (desired, member, observed, fixes) => {
 	const { cluster } = observed;
 	const row = cluster && (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl);
 	if (!cluster?.statuses?.some((status) => status.member === member.name)) {
-		const fix = row ? adviseLayoutLast(desired, observed) : fixes.members;
+		const fix = row ? adviseChangingLayoutLater(desired, observed) : fixes.members;
 		return [{ kind: 'layout-while-down', problem: 'does not serve as a member of the cluster', ...fix }];
 	}
 	const { peerUrls = [], clientUrls = [] } = cluster.members.find(({ name }) => name === member.name) ?? {};
@@ -10948,10 +11057,10 @@ const trustObstacles = (target, observed, host, destination) => {
 			kind: 'layout-with-other-ca',
 			problem: 'does not trust exactly the CAs in ca-cert, for both clients and peers',
 			...(isOurs
-				? adviseLayoutLast(target, observed)
+				? adviseChangingLayoutLater(target, observed)
 				: {
 					next: 'set ca-cert to the CA file of the members, and rotate the CA in another run; separate CAs for clients and peers need the present layout',
-					...((0,adopted/* canGetOurLayout */.LN)(host) && { advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }),
+					...((0,adopted/* canMigrateLayout */._o)(host) && { advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }),
 				}),
 		}),
 		...(0,findings/* when */.z)(!keepsTlsFiles(target, host) && (wouldOverwrite || hasOtherCa(target, destination)), {
@@ -10966,9 +11075,9 @@ const trustObstacles = (target, observed, host, destination) => {
 		}),
 	];
 };
-const dataObstacles = ({ layout }, { adopted: { layout: current }, exposed = [] }) => {
+const dataObstacles = ({ layout }, { adopted: { layout: current }, exposedParents = [] }) => {
 	// A WAL in a directory below `wal-dir` changes owner together with `wal-dir`, which belongs to etcd.
-	const unsafePath = exposed.find(({ of }) => of === 'data' || (of === 'wal' && current.walDir === layout.walDir));
+	const unsafePath = exposedParents.find(({ of }) => of === 'data' || (of === 'wal' && current.walDir === layout.walDir));
 	return [
 		...(0,findings/* when */.z)(current.dataDir !== layout.dataDir || current.walDir !== (0,paths/* walDirFlag */.iE)(layout), {
 			kind: 'layout-with-directories',
@@ -11076,7 +11185,7 @@ const readEtcd = (start, unit, isOurs) => {
 		{
 			service: /^(.+)\.service$/.exec(unit)?.[1] ?? '',
 			isOurs,
-			addresses: advertised.flatMap((url) => (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .readMetricsUrl */ .D0)(url) ?? []).map(({ host }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .bareHost */ .n0)(host)),
+			addresses: advertised.flatMap((url) => (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .splitListenUrl */ .Hv)(url) ?? []).map(({ host }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .bareHost */ .n0)(host)),
 			clientPorts: settings.ports('listen-client-urls'),
 			peerPorts: settings.ports('listen-peer-urls'),
 			metricsPorts: settings.ports('listen-metrics-urls'),
@@ -11086,9 +11195,9 @@ const readEtcd = (start, unit, isOurs) => {
 		},
 	];
 };
-const etcdsOn = ({ foreignEtcd, dormantEtcd = [] }) => [
-	...foreignEtcd.flatMap((etcd) => readEtcd(etcd, etcd.unit, etcd.hasOurUnit === true)),
-	...dormantEtcd
+const etcdsOn = ({ otherRunningEtcds, otherStoppedEtcds = [], }) => [
+	...otherRunningEtcds.flatMap((etcd) => readEtcd(etcd, etcd.unit, etcd.hasOurUnit === true)),
+	...otherStoppedEtcds
 		.filter(({ enabled, dataIn }) => enabled || dataIn.length > 0)
 		.flatMap((etcd) => readEtcd(etcd, etcd.name, (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(etcd.unitText ?? ''))),
 ];
@@ -11096,17 +11205,17 @@ const otherClustersOn = ({ layout, etcd }, host) => etcdsOn(host).filter(({ serv
 const etcdsMatchingInputs = (desired, hosts, listEtcds = etcdsOn) => hosts
 	.flatMap(listEtcds)
 	.filter(({ addresses }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .stayingAndLeavingMembers */ .KB)(desired).some(({ address }) => addresses.includes(address)))
-	.filter(({ clientPorts }) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'client-port') || clientPorts.includes(desired.etcd.clientPort))
-	.filter(({ peerPorts }) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'peer-port') || peerPorts.includes(desired.etcd.peerPort));
+	.filter(({ clientPorts }) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, 'client-port') || clientPorts.includes(desired.etcd.clientPort))
+	.filter(({ peerPorts }) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, 'peer-port') || peerPorts.includes(desired.etcd.peerPort));
 const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }) => [destroyed ?? [], destroyedOthers]
 	.flat()
 	.flatMap(({ serviceName, unitText }) => readEtcd({ argv: [], unitText }, `${serviceName}.service`, true));
 const findMatchingService = (desired, hosts) => {
-	const isPortGiven = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'client-port') || (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'peer-port');
+	const isPortGiven = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, 'client-port') || (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, 'peer-port');
 	const isInUse = hosts.some(({ process, service, hasMemberData }) => process !== undefined ||
 		service.unitFileState === 'enabled' ||
 		(service.unit !== undefined && (hasMemberData || (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(service.unit.text))));
-	if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'service-name') || (isInUse && !isPortGiven))
+	if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, 'service-name') || (isInUse && !isPortGiven))
 		return undefined;
 	// Kubernetes keeps events in a second cluster, which is chosen only if an input selects it.
 	const matchingIn = (listEtcds) => etcdsMatchingInputs(desired, hosts, listEtcds).filter(({ service }) => isPortGiven || !/events/i.test(service));
@@ -11120,18 +11229,18 @@ const findMatchingService = (desired, hosts) => {
 	return isUnique && chosen.some(({ isOurs }) => isOurs) ? service : undefined;
 };
 const peerPortOfServiceToRename = (desired, hosts) => {
-	if (!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'service-name'))
+	if (!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, 'service-name'))
 		return undefined;
 	const notRenamed = hosts
 		.filter(({ service }) => service.loadState === 'not-found')
-		.map((host) => ({ ...host, dormantEtcd: [] }));
+		.map((host) => ({ ...host, otherStoppedEtcds: [] }));
 	// Members that are already renamed show the port, even if the inputs request other ports.
 	const [renamedMember] = (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_5__/* .presentMembers */ .P6)(desired, hosts).filter(({ host }) => host.process);
 	const hasRenamedPort = ({ isOurs, peerPorts }) => isOurs && peerPorts.some((port) => port === renamedMember?.peerPort);
 	if (notRenamed.flatMap(etcdsOn).some(hasRenamedPort))
 		return renamedMember?.peerPort;
-	const isToRename = ({ isOurs, service, peerPorts }) => (isOurs || (desired.ownLayout === true && service !== '')) &&
-		((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'client-port') || peerPorts.includes(desired.etcd.peerPort));
+	const isToRename = ({ isOurs, service, peerPorts }) => (isOurs || (desired.migrateLayout === true && service !== '')) &&
+		((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, 'client-port') || peerPorts.includes(desired.etcd.peerPort));
 	return etcdsMatchingInputs(desired, notRenamed).find(isToRename)?.peerPorts[0];
 };
 const separateCaDir = (serviceName) => `/etc/etcd-deploy/${serviceName}`;
@@ -11157,7 +11266,9 @@ const freePathsAndPorts = (desired, hosts, avoidsAllDefaults) => {
 		]),
 		// The observation does not include the variable or the config file with which another etcd serves
 		// metrics.
-		...hosts.flatMap(({ listeners, foreignEtcd }) => listeners.filter(({ pid }) => foreignEtcd.some((other) => other.pid === pid)).map(({ port }) => port)),
+		...hosts.flatMap(({ listeners, otherRunningEtcds }) => listeners
+			.filter(({ pid }) => otherRunningEtcds.some((other) => other.pid === pid))
+			.map(({ port }) => port)),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(areDefaultsTaken, _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip),
 	];
 	const candidatePorts = taken.map((_, index) => Math.min(etcd.peerPort, 65_000) + 1 + index);
@@ -11214,11 +11325,11 @@ const otherServiceFindings = (desired, member, host) => {
 	const sharesData = (other) => (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__/* .locationsOf */ .Ue)(other)?.dataDir === layout.dataDir;
 	// A path inside a container is not that of the host.
 	// `foreignEtcd` lists the etcds that run, and `dormantEtcd` the stopped ones.
-	const foreignEtcd = host.foreignEtcd.filter((other) => !keepsPorts || (!other.container && sharesData(other)));
-	const dormantEtcd = (host.dormantEtcd ?? []).filter((other) => other.name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout) && (!keepsPorts || (other.enabled && sharesData(other))));
+	const foreignEtcd = host.otherRunningEtcds.filter((other) => !keepsPorts || (!other.container && sharesData(other)));
+	const dormantEtcd = (host.otherStoppedEtcds ?? []).filter((other) => other.name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout) && (!keepsPorts || (other.enabled && sharesData(other))));
 	return [
-		...(0,_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .runningOtherEtcds */ .T1)(desired, member, { ...host, foreignEtcd }),
-		...(0,_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .dormantOtherEtcds */ .VB)(desired, member, { ...host, dormantEtcd, foundData: [] }),
+		...(0,_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .runningOtherEtcds */ .T1)(desired, member, { ...host, otherRunningEtcds: foreignEtcd }),
+		...(0,_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .dormantOtherEtcds */ .VB)(desired, member, { ...host, otherStoppedEtcds: dormantEtcd, foundData: [] }),
 	]
 		.filter(_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .conflictsWithMember */ ._r)
 		.map(({ clause }) => ({
@@ -11259,10 +11370,14 @@ const recoveryOptions = (desired, observed) => {
 	const survivors = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_4__/* .findSurvivors */ .jD)(desired, observed);
 	if (survivors === undefined || (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_4__/* .mayRegainQuorum */ .dE)(survivors))
 		return [];
-	const { holders, missing, unstarted } = survivors;
-	const [newest, ...others] = holders;
+	const { votersWithData, missing, unstarted } = survivors;
+	const [newest, ...others] = votersWithData;
 	const ahead = newest &&
-		(0,_state_database_ahead_js__WEBPACK_IMPORTED_MODULE_3__/* .databaseAheadFinding */ ._)(desired, { survivor: newest, holders, gone: unlistedMembers(survivors, observed) });
+		(0,_state_database_ahead_js__WEBPACK_IMPORTED_MODULE_3__/* .databaseAheadFinding */ ._)(desired, {
+			survivor: newest,
+			votersWithData,
+			gone: unlistedMembers(survivors, observed),
+		});
 	const secondOption = `second option, if ${missing.length === 0 ? `${unstarted.join(' and ')} cannot be started` : 'the missing members are permanently lost'}`;
 	return [
 		losslessOption(survivors),
@@ -11288,8 +11403,8 @@ const recoveryOptions = (desired, observed) => {
 	];
 };
 const unlistedMembers = ({ missing }, { hosts }) => missing.filter((name) => !hosts.some((host) => host.member === name));
-const losslessOption = ({ holders, missing, unstarted, quorum }) => {
-	const more = quorum - holders.length;
+const losslessOption = ({ votersWithData, missing, unstarted, quorum }) => {
+	const more = quorum - votersWithData.length;
 	return missing.length === 0
 		? {
 			kind: 'option-start-added-member',
@@ -11306,7 +11421,9 @@ const losslessOption = ({ holders, missing, unstarted, quorum }) => {
 };
 const describeLostWrites = (missing) => missing.length === 0 ? 'nothing is lost' : `writes that only ${missing.join(' and ')} had are lost`;
 const withRecoveryOptions = (plan, desired, observed) => {
-	const options = desired.operation === 'deploy' && desired.force === undefined ? recoveryOptions(desired, observed) : [];
+	const options = desired.operation === 'deploy' && desired.forceNewCluster === undefined
+		? recoveryOptions(desired, observed)
+		: [];
 	if (options.length === 0 || (plan.kind === 'ready' && (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .bringsMembersBack */ .U1)(plan)))
 		return plan;
 	return plan.kind === 'blocked'
@@ -11377,20 +11494,20 @@ const stoppedMembersToMove = (desired, observed) => {
 		return [];
 	if (desired.etcd.clusterState === 'new')
 		return [];
-	const { holders, quorum } = survivors;
-	const running = holders.filter((entry) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, { name: entry.member }).process !== undefined);
+	const { votersWithData, quorum } = survivors;
+	const running = votersWithData.filter((entry) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, { name: entry.member }).process !== undefined);
 	if (running.length + 1 < quorum)
 		return [];
 	return desired.members.flatMap((member) => {
-		const offlineData = holders.find((entry) => entry.member === member.name);
+		const offlineData = votersWithData.find((entry) => entry.member === member.name);
 		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member);
 		const settings = host.process === undefined && !host.adopted ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(host) : undefined;
 		if (offlineData === undefined || settings === undefined || (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .isAtAddressesOf */ .z1)(settings, member))
 			return [];
 		const { memberId: id } = offlineData.of;
 		// The newest data has the best member list.
-		const row = holders.flatMap(({ members }) => members).find((entry) => entry.id === id);
-		return [{ member, row: row ?? { ...UNLISTED, id, name: member.name }, up: false }];
+		const row = votersWithData.flatMap(({ members }) => members).find((entry) => entry.id === id);
+		return [{ member, listEntry: row ?? { ...UNLISTED, id, name: member.name }, isServing: false }];
 	});
 };
 const UNLISTED = { peerUrls: [], clientUrls: [], isLearner: false };
@@ -11407,7 +11524,10 @@ const planStartAtNewAddress = (requested, observed, now) => {
 	const change = (0,_change_member_js__WEBPACK_IMPORTED_MODULE_3__/* .memberChange */ .f)(desired, observed, member, { trust, now, moved: [first] });
 	if (change.findings.length + trust.findings.length > 0)
 		return undefined;
-	const { findings, notes } = (0,_change_quorum_js__WEBPACK_IMPORTED_MODULE_4__/* .checkReadiness */ .Ll)(desired, observed, [change], { snapshotOn: undefined, rolls: 1 });
+	const { findings, notes } = (0,_change_quorum_js__WEBPACK_IMPORTED_MODULE_4__/* .checkReadiness */ .Ll)(desired, observed, [change], {
+		snapshotOn: undefined,
+		rollingRestarts: 1,
+	});
 	if (findings.length > 0)
 		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(`${member.name} cannot be started at its new address now`, { findings });
 	const { clusterId } = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_7__/* .findSurvivors */ .jD)(requested, observed);
@@ -11416,7 +11536,7 @@ const planStartAtNewAddress = (requested, observed, now) => {
 		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_6__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_5__/* .NO_WORK */ .I, desired, observed, changes: [change], skipsVerify: true }),
 		summary: `start ${member.name}, which is stopped, at ${member.address}, so that ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_11__/* .clusterNamed */ .Q)(clusterId)} has its quorum again`,
 		notes: [...notes, ...change.notes],
-		units: [{ member: member.name, settled: change.unit }],
+		units: [{ member: member.name, text: change.unit }],
 	};
 };
 
@@ -11483,7 +11603,7 @@ const planStartAtNewAddress = (requested, observed, now) => {
 
 
 const unsafeStartFindings = (survivors, { offlineData = [] }) => {
-	const { otherClusters, answering, clusterId } = survivors;
+	const { otherClusters, answeringOutsiders, clusterId } = survivors;
 	const rivalNames = membersOfRivalQuorum(survivors, offlineData);
 	const unknownNames = membersUnknownToOthers(survivors);
 	return [
@@ -11493,7 +11613,7 @@ const unsafeStartFindings = (survivors, { offlineData = [] }) => {
 			problem: `has data of a different cluster, ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterNamed */ .Q)(of.clusterId)}, and the other hosts have data of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterNamed */ .Q)(clusterId)}`,
 			next: 'leave its host out of hosts',
 		})),
-		...answering.map((name) => ({
+		...answeringOutsiders.map((name) => ({
 			kind: 'unlisted-member-answers',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(name),
 			problem: 'is a member of this cluster, is not in hosts, and its peer address answers: it may serve with others that have replaced the members in hosts',
@@ -11508,28 +11628,28 @@ const unsafeStartFindings = (survivors, { offlineData = [] }) => {
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(rivalNames.length > 0, {
 			kind: 'split-cluster',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(...rivalNames),
-			problem: `could serve without ${survivors.holders.map(({ member }) => member).join(', ')}, whose newer data does not list them as members: the cluster was split, and there are two versions of the data`,
+			problem: `could serve without ${survivors.votersWithData.map(({ member }) => member).join(', ')}, whose newer data does not list them as members: the cluster was split, and there are two versions of the data`,
 			next: 'decide which version to keep, move the other data elsewhere on its hosts, and run again',
 		}),
 	];
 };
 const recordsStartOf = ({ members, published = [] }, memberId) => published.includes(memberId) ||
 	members.some(({ id, clientUrls }) => id === memberId && clientUrls.length > 0);
-const membersUnknownToOthers = ({ holders }) => holders
+const membersUnknownToOthers = ({ votersWithData }) => votersWithData
 	.filter((candidate) => {
 	const { memberId } = candidate.of;
 	// A member publishes its client URLs once it is up. A peer that was down may have missed that, so the
 	// peers are counted.
 	const recordsAs = (data, hasStarted) => data.members.some(({ id }) => id === memberId) && recordsStartOf(data, memberId) === hasStarted;
-	const count = (hasStarted) => holders.filter((entry) => recordsAs(entry, hasStarted)).length;
+	const count = (hasStarted) => votersWithData.filter((entry) => recordsAs(entry, hasStarted)).length;
 	// Members of the second bootstrap have recorded each other's start.
-	const unawarePeers = holders.filter((entry) => recordsAs(entry, false));
+	const unawarePeers = votersWithData.filter((entry) => recordsAs(entry, false));
 	const knowEachOther = unawarePeers.every((one) => unawarePeers.every(({ of }) => recordsStartOf(one, of.memberId)));
 	return recordsAs(candidate, true) && knowEachOther && count(false) >= count(true);
 })
 	.map(({ member }) => member);
-const membersOfRivalQuorum = ({ holders, clusterId }, offlineData) => {
-	const unlisted = offlineData.filter((entry) => entry.of.clusterId === clusterId && !holders.includes(entry));
+const membersOfRivalQuorum = ({ votersWithData, clusterId }, offlineData) => {
+	const unlisted = offlineData.filter((entry) => entry.of.clusterId === clusterId && !votersWithData.includes(entry));
 	const voterIds = ({ members }) => members
 		.flatMap(({ id, isLearner }) => (isLearner ? [] : [id]))
 		.sort()
@@ -11557,14 +11677,14 @@ const startFindings = (requested, observed, member, host) => {
 		];
 };
 const withPresentLayout = (desired, { adopted }) => adopted ? { ...desired, layout: adopted.layout } : desired;
-const incompleteDataFindings = ({ layout }, { dataOf, dataDir }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(dataOf === undefined || dataDir.empty, {
+const incompleteDataFindings = ({ layout }, { dataIdentity, dataDir }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(dataIdentity === undefined || dataDir.empty, {
 	kind: 'data-missing',
 	problem: `holds no member data in ${layout.dataDir}`,
 	next: 'bring its disk back (is it mounted?)',
 });
-const unlistedVoterFindings = (desired, observed, { holders }) => desired.prune || !observed.hosts.some(({ adopted }) => adopted)
+const unlistedVoterFindings = (desired, observed, { votersWithData }) => desired.prune || !observed.hosts.some(({ adopted }) => adopted)
 	? []
-	: (holders[0]?.members ?? [])
+	: (votersWithData[0]?.members ?? [])
 		.filter((row) => !row.isLearner &&
 		!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired).some(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_20__/* .hasPeerAddress */ .l0)(row, peerUrl)))
 		.map((row) => (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .surplusMemberFinding */ .wJ)(desired, observed, row));
@@ -11593,7 +11713,7 @@ const planStart = (desired, observed, now) => {
 		units: [],
 		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_15__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__/* .NO_WORK */ .I, desired, observed, stopped, skipsVerify: true }),
 		summary: `start ${(0,_text_js__WEBPACK_IMPORTED_MODULE_22__/* .count */ .U9)(members.length, 'stopped member')} of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterNamed */ .Q)(clusterId)}`,
-		brief: `start ${(0,_text_js__WEBPACK_IMPORTED_MODULE_22__/* .count */ .U9)(members.length, 'stopped member')}`,
+		shortSummary: `start ${(0,_text_js__WEBPACK_IMPORTED_MODULE_22__/* .count */ .U9)(members.length, 'stopped member')}`,
 		...(warnings.length > 0 && { warnings }),
 	};
 };
@@ -11605,7 +11725,7 @@ const withAdviceToDeploy = (plan, desired, observed, now) => {
 	return {
 		...plan,
 		findings: plan.findings.map((finding) => wouldBeStarted(finding)
-			? { ...finding, next: 'the deploy operation starts it with its data', advice: _plan_js__WEBPACK_IMPORTED_MODULE_13__/* .DEPLOY_FIRST */ .X2 }
+			? { ...finding, next: 'the deploy operation starts it with its data', advice: _plan_js__WEBPACK_IMPORTED_MODULE_13__/* .DEPLOY_FIRST_ADVICE */ .kN }
 			: finding),
 	};
 };
@@ -11637,18 +11757,18 @@ const quorumShortfall = (desired, observed, now) => {
 	const waiting = usableVoters(desired, observed, survivors, now).filter(({ host }) => !isStopped(host));
 	return { quorum: survivors.quorum, waiting: waiting.length };
 };
-const usableVoters = (desired, observed, { holders }, now) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired)
+const usableVoters = (desired, observed, { votersWithData }, now) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired)
 	.map((member) => ({ member, host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w4)(observed, member) }))
 	.filter(({ member, host }) => {
-	const offlineData = holders.find((entry) => entry.member === member.name);
+	const offlineData = votersWithData.find((entry) => entry.member === member.name);
 	// `holders` always includes the host with the newest data, even if its member was removed.
 	const votes = offlineData !== undefined &&
 		(offlineData.members.length === 0 ||
 			offlineData.members.some(({ id }) => id === offlineData.of.memberId));
-	return votes && !(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .isCutOff */ .o7)(host, observed.hosts, now);
+	return votes && !(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .hasUnusableCertificate */ .pf)(host, observed.hosts, now);
 });
 const decideStartWithoutQuorum = (desired, observed, survivors, now) => {
-	const isAnyStopped = survivors.holders.some(({ member }) => observed.hosts.some((host) => host.member === member && isStopped(host)));
+	const isAnyStopped = survivors.votersWithData.some(({ member }) => observed.hosts.some((host) => host.member === member && isStopped(host)));
 	if (!(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_17__/* .hasDataForQuorum */ .dd)(survivors) || !isAnyStopped)
 		return undefined;
 	const { clusterId, quorum } = survivors;
@@ -11681,11 +11801,11 @@ const decideStartBeforeReplacement = (desired, observed, now) => {
 	if (change === undefined || change.findings.length > 0)
 		return undefined;
 	// A starting member could not connect to members whose certificates are rejected. Those are renewed first.
-	if (hosts.some((host) => !isStopped(host) && (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .isCutOff */ .o7)(host, hosts, now)))
+	if (hosts.some((host) => !isStopped(host) && (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .hasUnusableCertificate */ .pf)(host, hosts, now)))
 		return undefined;
 	const { staying, joining, leaving } = change;
-	const hasLostMember = joining.some(({ replaces, added }) => replaces?.listed === true || added !== undefined) ||
-		leaving.some(({ listed, up }) => listed && !up);
+	const hasLostMember = joining.some(({ replaces, addedId }) => replaces?.isListed === true || addedId !== undefined) ||
+		leaving.some(({ isListed, isServing }) => isListed && !isServing);
 	const members = startableMembers(desired, observed, staying, now);
 	const reason = 'stopped, with its data; others are replaced or removed only while it serves';
 	return hasLostMember && members.length > 0
@@ -11720,7 +11840,7 @@ const startableMembers = (desired, observed, members, now) => {
 	return members.filter((member) => {
 		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w4)(observed, member);
 		return (isStopped(host) &&
-			!(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .isCutOff */ .o7)(host, observed.hosts, now) &&
+			!(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .hasUnusableCertificate */ .pf)(host, observed.hosts, now) &&
 			(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .foreignDataFindings */ .jJ)(desired, member, host, observed.cluster).length === 0 &&
 			startFindings(desired, observed, member, host).length === 0);
 	});
@@ -11733,8 +11853,8 @@ const startableMembers = (desired, observed, members, now) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   S: function() { return /* binding */ versionBeforeUpgrade; },
-/* harmony export */   t: function() { return /* binding */ withCrashesChecked; }
+/* harmony export */   F: function() { return /* binding */ refuseRolloutAfterCrash; },
+/* harmony export */   S: function() { return /* binding */ versionBeforeUpgrade; }
 /* harmony export */ });
 /* harmony import */ var _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(2544);
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98898);
@@ -11748,7 +11868,7 @@ const startableMembers = (desired, observed, members, now) => {
 
 
 
-const withCrashesChecked = (step, request, observed) => {
+const refuseRolloutAfterCrash = (step, request, observed) => {
 	const { plan } = step;
 	if (plan.kind === 'blocked' || (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .stagesBeforeReplan */ .tX)(plan.stages).length < plan.stages.length)
 		return step;
@@ -11790,7 +11910,9 @@ const asUpgradedMember = (history, plan, observed) => {
 	const { statuses = [] } = observed.cluster ?? {};
 	const oldest = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .lowestVersion */ .fN)(statuses.map((status) => status.version));
 	// Without a leader, or if the upgrade may be complete already, there is no rollback to advise.
-	const preventsRollback = completesUpgrade !== undefined && !completesUpgrade.isAssumed && statuses.some(({ isLeader }) => isLeader);
+	const preventsRollback = completesUpgrade !== undefined &&
+		!completesUpgrade.isMinorGuessed &&
+		statuses.some(({ isLeader }) => isLeader);
 	if (preventsRollback)
 		return changedMember(version === oldest ? `the previous ${completesUpgrade.from} release` : oldest);
 	const removed = voluntaryRemovals(plan, observed);
@@ -11803,7 +11925,7 @@ const asUpgradedMember = (history, plan, observed) => {
 const voluntaryRemovals = ({ stages }, observed) => isAnyStatusMissing(observed) ? [] : (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)(stages, 'remove');
 const isAnyStatusMissing = ({ cluster }) => cluster?.statuses === undefined || cluster.statuses.length < cluster.members.length;
 const reconfiguredMembers = (plan, request, observed) => {
-	const spreading = (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .membersWhoseSettingsSpread */ .Kp)(plan, observed, request.etcd.args);
+	const spreading = (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .membersWithSettingsToRollOut */ .Lz)(plan, observed, request.etcd.args);
 	const removed = voluntaryRemovals(plan, observed);
 	// A removal counts only if the member has a requested flag that others lack. Otherwise it is a rollback.
 	const dropped = (observed.settingsHistories ?? []).filter(({ member, state }) => state === 'staged' &&
@@ -11858,8 +11980,8 @@ const versionBeforeUpgrade = ({ from, to }) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   C8: function() { return /* binding */ hasStagedSettings; },
 /* harmony export */   C9: function() { return /* binding */ hasFlagThatOthersLack; },
-/* harmony export */   Fs: function() { return /* binding */ membersAhead; },
-/* harmony export */   Kp: function() { return /* binding */ membersWhoseSettingsSpread; },
+/* harmony export */   CM: function() { return /* binding */ historiesOfUpdatedMembers; },
+/* harmony export */   Lz: function() { return /* binding */ membersWithSettingsToRollOut; },
 /* harmony export */   _L: function() { return /* binding */ changesToRecord; },
 /* harmony export */   u0: function() { return /* binding */ endsStagedSettings; },
 /* harmony export */   vz: function() { return /* binding */ membersRestartedFor; }
@@ -11879,7 +12001,7 @@ const membersRestartedFor = (stages, part) => stages.flatMap((stage) => stage.ki
 	: []);
 const membersRestartedForSettings = (stages) => membersRestartedFor(stages, 'unit').filter((member) => !membersRestartedFor(stages, 'release').includes(member));
 const isStaged = ({ state }) => state === 'staged';
-const membersAhead = ({ hosts, settingsHistories: histories = [] }, next, later = []) => {
+const historiesOfUpdatedMembers = ({ hosts, settingsHistories: histories = [] }, next, later = []) => {
 	const nextHistories = histories.filter(({ member }) => next.includes(member));
 	const behind = nextHistories.filter((history) => !isStaged(history));
 	return histories.filter((history) => {
@@ -11897,13 +12019,13 @@ const membersAhead = ({ hosts, settingsHistories: histories = [] }, next, later 
 const hasFlagThatOthersLack = ({ hosts }, member, others, requested) => {
 	const has = (name, flag) => hosts
 		.filter((host) => host.member === name)
-		.some((host) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__/* .lastFlag */ .p3)((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .knownSettings */ .Xd)(host) ?? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(host)?.known ?? [], flag.name) === flag.value);
+		.some((host) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__/* .lastFlag */ .p3)((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .knownSettings */ .Xd)(host) ?? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(host)?.knownFlags ?? [], flag.name) === flag.value);
 	return requested.some((flag) => has(member, flag) && others.some((other) => !has(other, flag)));
 };
-const membersWhoseSettingsSpread = ({ stages, rollout }, observed, requested) => {
+const membersWithSettingsToRollOut = ({ stages, rollout }, observed, requested) => {
 	const changing = membersRestartedFor(stages, 'unit');
 	const outdated = [...changing, ...(rollout?.remaining ?? [])];
-	const ahead = membersAhead(observed, membersRestartedForSettings(stages), outdated);
+	const ahead = historiesOfUpdatedMembers(observed, membersRestartedForSettings(stages), outdated);
 	return (observed.settingsHistories ?? []).filter((history) => {
 		if (ahead.includes(history) && !outdated.includes(history.member))
 			return true;
@@ -11955,8 +12077,8 @@ const changesToRecord = (plan, observed, member) => {
 
 
 
-const otherEtcdUnits = ({ foreignEtcd }) => [
-	...new Set(foreignEtcd.flatMap(({ unit, container, byHand }) => unit.endsWith('.service') && container === undefined && !byHand ? unit : [])),
+const otherEtcdUnits = ({ otherRunningEtcds }) => [
+	...new Set(otherRunningEtcds.flatMap(({ unit, container, byHand }) => unit.endsWith('.service') && container === undefined && !byHand ? unit : [])),
 ];
 const neighbourFindings = ({ hosts, boots = [] }, rebooted) => {
 	const sharedHosts = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(boots, ({ bootId }) => bootId)
@@ -11970,7 +12092,7 @@ const neighbourFindings = ({ hosts, boots = [] }, rebooted) => {
 			problem: 'have the same boot ID, so one reboot would stop them together',
 			next: 'give each member a machine of its own, or use the restart operation',
 		})),
-		...hosts.flatMap(({ member, dormantEtcd = [] }) => dormantEtcd
+		...hosts.flatMap(({ member, otherStoppedEtcds = [] }) => otherStoppedEtcds
 			.filter(({ name, enabled }) => enabled && stoppedUnits.includes(name))
 			.map(({ name }) => ({
 			kind: 'other-cluster-member-down',
@@ -12005,14 +12127,14 @@ const downServiceFindings = (desired, observed) => observed.hosts.flatMap((host)
 	});
 });
 const neighbourRemarks = (host, { services }) => {
-	const { member, foreignEtcd } = host;
+	const { member, otherRunningEtcds } = host;
 	// The plan has a line of its own for the units that depend on etcd, and the run starts them.
 	const others = services.filter(({ unit }) => !isStartedByRun(host, unit));
 	const describeServices = (start, label) => {
 		const units = others.flatMap((one) => (one.start === start ? one.unit : []));
 		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(units.length > 0, (0,_message_js__WEBPACK_IMPORTED_MODULE_8__/* .ofMember */ .mB)(member, `${label}: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(units)}`));
 	};
-	const etcds = foreignEtcd.map(({ container, unit, byHand, pid }) => container === undefined && (byHand || unit === '') ? `PID ${pid}` : (container ?? unit));
+	const etcds = otherRunningEtcds.map(({ container, unit, byHand, pid }) => container === undefined && (byHand || unit === '') ? `PID ${pid}` : (container ?? unit));
 	return {
 		clientEffects: describeServices('boot', 'these services stop with the host, and must run again before the next one'),
 		warnings: [
@@ -12031,7 +12153,7 @@ const neighbourRemarks = (host, { services }) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   H: function() { return /* binding */ pathsNeededToStart; },
-/* harmony export */   t: function() { return /* binding */ startAgainFindings; }
+/* harmony export */   b: function() { return /* binding */ restartObstacleFindings; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(52718);
@@ -12069,7 +12191,7 @@ const pathsNeededToStart = (desired, { member, adopted }) => {
 	const config = (adopted?.override.config ?? adopted?.config)?.path ?? '';
 	return [...new Set([layout.dataDir, layout.walDir, ...files, config])].filter((path) => path.startsWith('/'));
 };
-const startAgainFindings = (requested, observed, name, now) => {
+const restartObstacleFindings = (requested, observed, name, now) => {
 	const member = requested.members.find((one) => one.name === name);
 	const [desired, host, facts] = [
 		(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .desiredFor */ .ER)(requested, member),
@@ -12091,7 +12213,7 @@ const startAgainFindings = (requested, observed, name, now) => {
 const stateDirectoryFindings = ({ host, ...planned }) => [
 	..._checks_checks_js__WEBPACK_IMPORTED_MODULE_3__/* .privatePathsCheck */ .sv.find({
 		...planned,
-		host: { ...host, exposed: (host.exposed ?? []).filter(({ of }) => of === 'state') },
+		host: { ...host, exposedParents: (host.exposedParents ?? []).filter(({ of }) => of === 'state') },
 	}),
 	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(host.stateDir?.writable === false, {
 		kind: 'not-writable',
@@ -12099,8 +12221,8 @@ const stateDirectoryFindings = ({ host, ...planned }) => [
 		next: 'mount its file system read-write',
 	}),
 ];
-const missingPathFindings = ({ layout }, { hasMemberData, deleted }, { missing }) => [
-	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!hasMemberData && !deleted, {
+const missingPathFindings = ({ layout }, { hasMemberData, deletedOpenFile }, { missing }) => [
+	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!hasMemberData && !deletedOpenFile, {
 		kind: 'data-missing',
 		problem: `its data is not in ${layout.dataDir}`,
 		next: 'correct data-dir and wal-dir, or leave them out; if the data is gone, take a backup, and replace the member',
@@ -12145,7 +12267,7 @@ const unusableTlsFindings = (host, hosts, now) => {
 			},
 		];
 	}
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_5__/* .isCutOff */ .o7)(host, hosts, now), _checks_links_js__WEBPACK_IMPORTED_MODULE_5__/* .CERTIFICATE_UNUSABLE */ .Wl);
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUnusableCertificate */ .pf)(host, hosts, now), _checks_links_js__WEBPACK_IMPORTED_MODULE_5__/* .CERTIFICATE_UNUSABLE */ .Wl);
 };
 const bootStartFindings = ({ layout }, { service }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!(0,_health_service_state_js__WEBPACK_IMPORTED_MODULE_11__/* .isEnabledAtBoot */ .Pk)(service) && service.loadState !== 'masked', {
 	kind: 'unit-not-enabled',
@@ -12284,13 +12406,13 @@ const cancelRestoreFindingsOn = (host, hosts) => {
 		];
 	}
 	const { oldClusterId } = host.unfinishedRestore;
-	const other = hosts.find(({ dataOf }) => oldClusterId && dataOf && dataOf.clusterId !== oldClusterId);
+	const other = hosts.find(({ dataIdentity }) => oldClusterId && dataIdentity && dataIdentity.clusterId !== oldClusterId);
 	if (other !== undefined) {
 		return [
 			{
 				kind: 'several-clusters',
 				about,
-				problem: `would get the data of cluster ${oldClusterId} back, but ${other.member} holds data of cluster ${other.dataOf?.clusterId}`,
+				problem: `would get the data of cluster ${oldClusterId} back, but ${other.member} holds data of cluster ${other.dataIdentity?.clusterId}`,
 				next: 'list only the hosts of one cluster in hosts',
 			},
 		];
@@ -12306,7 +12428,7 @@ const unlistedRestoreHostFindings = (desired, observed) => {
 	const recorded = Object.assign({}, ...records.map((one) => one.members));
 	const members = (0,_old_cluster_js__WEBPACK_IMPORTED_MODULE_10__/* .recordedMembersWithHosts */ .hJ)({ desired, observed }, recorded);
 	const listedHosts = members.flatMap(({ host }) => host ?? []);
-	const hasOldData = ({ dataOf }) => records.every(({ oldClusterId }) => oldClusterId === dataOf?.clusterId);
+	const hasOldData = ({ dataIdentity }) => records.every(({ oldClusterId }) => oldClusterId === dataIdentity?.clusterId);
 	if (new Set(listedHosts).size >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .quorumOf */ .NI)(members.length) && listedHosts.some(hasOldData))
 		return [];
 	return members
@@ -12373,35 +12495,36 @@ const cancelPreflightFindings = (desired, observed, name) => {
 
 
 
-const restoreRecordsIn = ({ traces }) => traces.flatMap(({ record }) => record ?? []);
-const restoreRecordOn = ({ traces }, name) => traces.find(({ member }) => member === name)?.record;
+const restoreRecordsIn = ({ hostFacts }) => hostFacts.flatMap(({ record }) => record ?? []);
+const restoreRecordOn = ({ hostFacts }, name) => hostFacts.find(({ member }) => member === name)?.record;
 const uncommittedRestore = (situation) => restoreRecordsIn(situation).find(({ phase }) => phase === 'begun');
 const committedRestore = (situation) => {
 	const records = restoreRecordsIn(situation);
 	return records.find(({ phase, token }) => phase !== 'begun' && records.some((other) => other.token === token && (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .isRestoreUnfinished */ .sz)(other)));
 };
-const asksForSameRestore = ({ from, asked: { confirm } }, record) => record.from === from &&
+const asksForSameRestore = ({ restoreFromKey, restoreRequest: { confirm } }, record) => record.from === restoreFromKey &&
 	(confirm === '' ||
 		(record.oldClusterId === '' ? confirm !== record.clusterId : confirm === record.oldClusterId));
 const REPEAT_WITHIN_MS = 24 * 3_600_000;
 const isRepeatOf = (situation, record) => {
-	const { asked, traces } = situation;
+	const { restoreRequest, hostFacts } = situation;
 	// Earlier releases did not record `confirm`, but required it to replace a cluster.
 	const hadConfirm = (record.confirm ?? record.oldClusterId) !== '';
-	const participants = traces.filter((trace) => trace.record?.token === record.token);
-	const hasLaterBackup = participants.some((trace) => trace.record?.phase === 'done' && trace.since?.hasBackup);
+	const participants = hostFacts.filter((trace) => trace.record?.token === record.token);
+	const hasLaterBackup = participants.some((trace) => trace.record?.phase === 'done' && trace.sinceRestore?.hasBackup);
 	return (asksForSameRestore(situation, record) &&
-		participants.every(({ since }) => (since?.ms ?? 0) < REPEAT_WITHIN_MS) &&
-		(asked.confirm !== '' || !(hadConfirm || (asked.from.kind === 'latest' && hasLaterBackup))));
+		participants.every(({ sinceRestore }) => (sinceRestore?.ms ?? 0) < REPEAT_WITHIN_MS) &&
+		(restoreRequest.confirm !== '' ||
+			!(hadConfirm || (restoreRequest.from.kind === 'latest' && hasLaterBackup))));
 };
 const repeatedRestore = (situation) => uncommittedRestore(situation)
 	? undefined
 	: restoreRecordsIn(situation).find((record) => record.clusterId === oldClusterId(situation) && isRepeatOf(situation, record));
-const hostsWithMember = (situation) => situation.observed.hosts.flatMap(({ member, hasMemberData, dataOf, process }) => {
+const hostsWithMember = (situation) => situation.observed.hosts.flatMap(({ member, hasMemberData, dataIdentity, process }) => {
 	const record = restoreRecordOn(situation, member);
 	const oldDataClusterId = record?.phase === 'begun' ? record.oldClusterId : '';
 	return hasMemberData || process || oldDataClusterId
-		? [{ member, id: dataOf?.clusterId ?? oldDataClusterId }]
+		? [{ member, id: dataIdentity?.clusterId ?? oldDataClusterId }]
 		: [];
 });
 const oldClusterId = (situation) => situation.observed.cluster?.clusterId ?? hostsWithMember(situation).find(({ id }) => id !== '')?.id ?? '';
@@ -12412,11 +12535,11 @@ const oldRevision = (situation, snapshot) => {
 		...[...(cluster?.statuses ?? []), ...offlineData].map(({ revision }) => revision),
 		// An earlier restore has raised the revision, even if its data is lost by now.
 		...restoreRecordsIn(situation).map((record) => record.phase === 'begun' ? record.oldRevision : (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .revisionAfterRestore */ .sH)(record)),
-		...(includesDestroyed ? situation.traces.map(({ destroyedRevision }) => destroyedRevision) : []),
+		...(includesDestroyed ? situation.hostFacts.map(({ destroyedRevision }) => destroyedRevision) : []),
 	]);
 };
 const identityFindings = (situation) => {
-	const { desired, asked } = situation;
+	const { desired, restoreRequest } = situation;
 	const [id, memberHosts] = [oldClusterId(situation), hostsWithMember(situation)];
 	const inOtherCluster = memberHosts.filter((host) => host.id !== '' && host.id !== id);
 	if (inOtherCluster.length > 0) {
@@ -12428,7 +12551,7 @@ const identityFindings = (situation) => {
 		}));
 	}
 	// A plan needs no confirmation, because it is how people learn the ID.
-	if (memberHosts.length > 0 && asked.confirm === '' && desired.mode === 'do') {
+	if (memberHosts.length > 0 && restoreRequest.confirm === '' && desired.mode === 'do') {
 		return [
 			{
 				kind: 'confirm-missing',
@@ -12438,7 +12561,10 @@ const identityFindings = (situation) => {
 			},
 		];
 	}
-	return Object.entries({ confirm: asked.confirm, 'expect-cluster-id': desired.health.expectClusterId })
+	return Object.entries({
+		confirm: restoreRequest.confirm,
+		'expect-cluster-id': desired.health.expectClusterId,
+	})
 		.filter(([, given]) => given !== '' && id !== '' && given !== id)
 		.map(([input, given]) => ({
 		kind: input === 'confirm' ? 'confirm-mismatch' : 'unexpected-cluster',
@@ -12553,9 +12679,9 @@ const restOfLine = (text, prefix) => trimmedLines(text)
 
 
 const appliedIndex = ({ appliedBeyondLog = '0' }) => BigInt(appliedBeyondLog);
-const databaseAheadFinding = (desired, { survivor, holders, gone }) => {
+const databaseAheadFinding = (desired, { survivor, votersWithData, gone }) => {
 	const logEnd = BigInt(survivor.last?.index ?? 0);
-	const [ahead] = holders
+	const [ahead] = votersWithData
 		.filter((holder) => appliedIndex(holder) > logEnd)
 		.sort((a, b) => Number(appliedIndex(b) - appliedIndex(a)));
 	if (ahead === undefined)
@@ -12586,11 +12712,11 @@ const databaseAheadFinding = (desired, { survivor, holders, gone }) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   I6: function() { return /* binding */ memberOfRow; },
 /* harmony export */   NV: function() { return /* binding */ changesOnlyScheme; },
 /* harmony export */   Qh: function() { return /* binding */ findMovedMembers; },
-/* harmony export */   SY: function() { return /* binding */ rowOfHost; },
+/* harmony export */   Qx: function() { return /* binding */ listEntryOfHost; },
 /* harmony export */   aE: function() { return /* binding */ movedReason; },
+/* harmony export */   oi: function() { return /* binding */ memberOfListEntry; },
 /* harmony export */   yr: function() { return /* binding */ peerUrlsAfterMove; }
 /* harmony export */ });
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52718);
@@ -12607,7 +12733,7 @@ const databaseAheadFinding = (desired, { survivor, holders, gone }) => {
 
 
 
-const memberOfRow = ({ id, name, peerUrls, clientUrls }) => {
+const memberOfListEntry = ({ id, name, peerUrls, clientUrls }) => {
 	const [peerUrl = ''] = peerUrls;
 	const host = URL.canParse(peerUrl) ? (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .bareHost */ .n0)(new URL(peerUrl).hostname) : '';
 	return {
@@ -12618,13 +12744,13 @@ const memberOfRow = ({ id, name, peerUrls, clientUrls }) => {
 		ssh: { user: '', host, port: 0 },
 	};
 };
-const movedReason = ({ member: { peerUrl }, row }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(!(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasPeerUrl */ .Wc)(row, peerUrl), `listed at ${row.peerUrls.join(', ') || 'no URL'}, expected ${peerUrl}`);
-const changesOnlyScheme = ({ member, row }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasPeerAddress */ .l0)(row, member.peerUrl);
-const peerUrlsAfterMove = ({ member, row }) => {
-	if (!changesOnlyScheme({ member, row }))
+const movedReason = ({ member: { peerUrl }, listEntry }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(!(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasPeerUrl */ .Wc)(listEntry, peerUrl), `listed at ${listEntry.peerUrls.join(', ') || 'no URL'}, expected ${peerUrl}`);
+const changesOnlyScheme = ({ member, listEntry, }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasPeerAddress */ .l0)(listEntry, member.peerUrl);
+const peerUrlsAfterMove = ({ member, listEntry, }) => {
+	if (!changesOnlyScheme({ member, listEntry }))
 		return member.peerUrl;
 	const scheme = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .isPlainUrl */ .Aj)(member.peerUrl) ? 'http' : 'https';
-	return [...new Set(row.peerUrls.map((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .withScheme */ .GV)(url, scheme)))].join();
+	return [...new Set(listEntry.peerUrls.map((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .withScheme */ .GV)(url, scheme)))].join();
 };
 const findMovedMembers = (desired, observed) => {
 	const { cluster, hosts } = observed;
@@ -12632,24 +12758,31 @@ const findMovedMembers = (desired, observed) => {
 		return [];
 	return desired.members.flatMap((member) => {
 		const host = hosts.find((candidate) => candidate.member === member.name);
-		const row = host && rowOfHost(desired, host, cluster);
+		const row = host && listEntryOfHost(desired, host, cluster);
 		if (row === undefined || row.isLearner)
 			return [];
 		if ((0,_member_list_js__WEBPACK_IMPORTED_MODULE_3__/* .findListedMember */ .TB)(cluster, member.peerUrl))
 			return [];
 		// The only member of a cluster has no peers that could show it to be up.
 		const answers = cluster.statuses?.some((status) => status.member === member.name) === true;
-		const up = answers || hosts.some(({ peers }) => peers?.includes(row.id) === true);
-		const { address, words } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .inputsFromUnit */ .Ae)(host?.service.unit?.text ?? '');
-		const was = address === undefined || host?.adopted ? undefined : { address, ...words };
-		return [{ member, row, up, ...(was && [was, member].some(_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .hasAddressOptions */ .fr) && { was }) }];
+		const up = answers || hosts.some(({ connectedPeerIds }) => connectedPeerIds?.includes(row.id) === true);
+		const { address, addressOptions } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .inputsFromUnit */ .Ae)(host?.service.unit?.text ?? '');
+		const was = address === undefined || host?.adopted ? undefined : { address, ...addressOptions };
+		return [
+			{
+				member,
+				listEntry: row,
+				isServing: up,
+				...(was && [was, member].some(_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .hasAddressOptions */ .fr) && { oldAddressing: was }),
+			},
+		];
 	});
 };
-const rowOfHost = ({ layout }, host, { clusterId, members }) => {
-	const { dataOf, unitHolds } = host;
-	if (dataOf)
-		return members.find(({ id }) => id === dataOf.memberId && clusterId === dataOf.clusterId);
-	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)(host) ?? (unitHolds?.length ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host) : undefined);
+const listEntryOfHost = ({ layout }, host, { clusterId, members }) => {
+	const { dataIdentity, stoppedUnitDataDirs } = host;
+	if (dataIdentity)
+		return members.find(({ id }) => id === dataIdentity.memberId && clusterId === dataIdentity.clusterId);
+	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)(host) ?? (stoppedUnitDataDirs?.length ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host) : undefined);
 	if (settings === undefined)
 		return undefined;
 	const usesRequestedDirs = settings.value('data-dir') === layout.dataDir && settings.value('wal-dir') === (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .walDirFlag */ .iE)(layout);
@@ -12694,10 +12827,10 @@ const hasOtherPathsOrUser = (unitText, layout) => {
 	const isIntact = (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(unitText) && hasOurNames && binDir !== undefined;
 	return (isIntact && (binDir !== layout.binDir || caDir !== layout.caDir || serviceUser !== layout.serviceUser));
 };
-const keepsOurUnit = ({ layout, ownLayout }, { units, serviceName }) => {
+const keepsOurUnit = ({ layout, migrateLayout }, { units, serviceName }) => {
 	const text = units[0]?.unitText ?? '';
 	return ((0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(text) &&
-		!(ownLayout && (serviceName !== layout.serviceName || hasOtherPathsOrUser(text, layout))));
+		!(migrateLayout && (serviceName !== layout.serviceName || hasOtherPathsOrUser(text, layout))));
 };
 const overridesStartSettings = ({ unitText }) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .parseUnit */ .E8)(unitText).some(({ key, value }) => /^(?:ExecStart|EnvironmentFile|User|Group|Type|WorkingDirectory)$/.test(key) ||
 	(key === 'Environment' && value.includes('ETCD_')));
@@ -12764,7 +12897,7 @@ const oldUnitWarnings = (host, to, unit) => {
 
 
 const findSurvivors = (desired, { offlineData = [], hosts }) => {
-	const clusterId = chooseClusterId(offlineData, desired.force?.clusterId);
+	const clusterId = chooseClusterId(offlineData, desired.forceNewCluster?.clusterId);
 	const clusterData = offlineData.filter(({ of }) => of.clusterId === clusterId).sort(newestLogFirst);
 	const damaged = hosts.filter((host) => host.damaged !== undefined).map(({ member }) => member);
 	const usable = clusterData
@@ -12790,7 +12923,7 @@ const findSurvivors = (desired, { offlineData = [], hosts }) => {
 	const nameOf = (entry) => everyone[indexInHosts(entry)]?.name ?? (entry.name || entry.id);
 	return {
 		clusterId,
-		holders,
+		votersWithData: holders,
 		// If the database lists no members, assume those in `hosts`.
 		missing: voters.length > 0
 			? withoutData.filter(({ name }) => name !== '').map(nameOf)
@@ -12805,10 +12938,10 @@ const findSurvivors = (desired, { offlineData = [], hosts }) => {
 			...(perhaps.length === 0 ? [] : majorityOf([...members, ...perhaps], usable)),
 		]),
 		otherClusters: offlineData.filter(({ of }) => of.clusterId !== clusterId),
-		unread: hosts
+		unreadableHosts: hosts
 			.filter(({ member, hasMemberData }) => hasMemberData && !damaged.includes(member) && !offlineData.some((entry) => entry.member === member))
 			.map(({ member }) => member),
-		answering: voters
+		answeringOutsiders: voters
 			.filter(({ id }) => clusterData.some(({ answering = [] }) => answering.includes(id)))
 			.map(nameOf),
 	};
@@ -12822,10 +12955,11 @@ const majorityOf = (members, usable) => {
 		quorum,
 	});
 };
-const hasDataForQuorum = ({ holders, quorum, majorities }) => holders.length >= quorum || majorities.length > 0;
+const hasDataForQuorum = ({ votersWithData, quorum, majorities }) => votersWithData.length >= quorum || majorities.length > 0;
 const mayRegainQuorum = (survivors) => {
-	const { holders, unread, answering, quorum } = survivors;
-	return hasDataForQuorum(survivors) || holders.length + unread.length + answering.length >= quorum;
+	const { votersWithData, unreadableHosts, answeringOutsiders, quorum } = survivors;
+	return (hasDataForQuorum(survivors) ||
+		votersWithData.length + unreadableHosts.length + answeringOutsiders.length >= quorum);
 };
 const hasNewerLog = (one, other) => compareLogs(one, other) > 0;
 const chooseClusterId = (offlineData, preferred = '') => {
@@ -12840,7 +12974,7 @@ const compareDecimals = (one = '-1', other = '-1') => {
 	const difference = BigInt(one) - BigInt(other);
 	return difference > 0n ? 1 : difference < 0n ? -1 : 0;
 };
-const whyNotForceable = ({ adopted, service, exposed = [] }) => {
+const whyNotForceable = ({ adopted, service, exposedParents = [], }) => {
 	if (adopted === undefined)
 		return undefined;
 	if (adopted.config)
@@ -12849,7 +12983,7 @@ const whyNotForceable = ({ adopted, service, exposed = [] }) => {
 		return 'its unit does not report when etcd is ready';
 	if (adopted.layout.walDir !== '')
 		return 'its WAL is outside its data directory';
-	const shared = exposed.find(({ of }) => of === 'data');
+	const shared = exposedParents.find(({ of }) => of === 'data');
 	return shared && `users other than root can write to ${shared.path}`;
 };
 
@@ -12862,14 +12996,14 @@ const whyNotForceable = ({ adopted, service, exposed = [] }) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   HL: function() { return /* binding */ interimStep; },
 /* harmony export */   N5: function() { return /* binding */ asInterim; },
-/* harmony export */   OJ: function() { return /* binding */ hasWork; },
 /* harmony export */   _E: function() { return /* binding */ onlyCleansUp; },
-/* harmony export */   xB: function() { return /* binding */ isIdle; },
+/* harmony export */   jD: function() { return /* binding */ isReadyWithoutWork; },
+/* harmony export */   pY: function() { return /* binding */ isReadyWithWork; },
 /* harmony export */   xu: function() { return /* binding */ finalStep; }
 /* harmony export */ });
 const finalStep = (plan, desired) => ({
 	plan,
-	target: { ...desired, waypoints: [], isFinal: true },
+	target: { ...desired, laterTargets: [], isFinal: true },
 	logLines: [],
 });
 const asInterim = (step) => ({
@@ -12877,8 +13011,8 @@ const asInterim = (step) => ({
 	target: { ...step.target, isFinal: false },
 });
 const interimStep = (plan, desired) => asInterim(finalStep(plan, desired));
-const hasWork = ({ plan }) => plan.kind === 'ready' && !onlyCleansUp(plan);
-const isIdle = ({ plan }) => plan.kind === 'ready' && onlyCleansUp(plan);
+const isReadyWithWork = ({ plan }) => plan.kind === 'ready' && !onlyCleansUp(plan);
+const isReadyWithoutWork = ({ plan }) => plan.kind === 'ready' && onlyCleansUp(plan);
 const onlyCleansUp = ({ stages }) => stages.every(({ kind }) => kind === 'finish-turns' || kind === 'verify');
 
 
@@ -12912,7 +13046,7 @@ const hashOf = (value) => (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_
 /* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(27191);
 
 
-const needsApproval = ({ kind }) => _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .STAGES */ .an[kind].digest !== 'nothing' && !_stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .STAGES */ .an[kind].needsNoApproval;
+const needsApproval = ({ kind }) => _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .STAGES */ .an[kind].digestCovers !== 'nothing' && !_stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .STAGES */ .an[kind].needsNoApproval;
 const actionsIn = (step) => {
 	const { stages, files = [], clusterId = '', version, caStep, members } = step;
 	const actions = stages.filter(needsApproval).flatMap(actionsInStage);
@@ -12980,9 +13114,9 @@ const compareWithShown = (step, shown) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Ne: function() { return /* binding */ deletionsOf; },
 /* harmony export */   bY: function() { return /* binding */ limitDeletions; },
-/* harmony export */   gW: function() { return /* binding */ earlierRemovals; },
 /* harmony export */   gu: function() { return /* binding */ oldDataHash; },
-/* harmony export */   r0: function() { return /* binding */ limitDeletionsToShown; }
+/* harmony export */   r0: function() { return /* binding */ limitDeletionsToShown; },
+/* harmony export */   zS: function() { return /* binding */ possibleEarlierRemovals; }
 /* harmony export */ });
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48720);
@@ -12992,11 +13126,11 @@ const compareWithShown = (step, shown) => {
 
 const deletionsOf = (plan) => deletionsIn((0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .allStages */ .Dk)(plan));
 const deletionsIn = (stages) => ({
-	snapshots: stages.flatMap((stage) => stage.kind === 'snapshot' ? stage.items.flatMap(({ deletes = [] }) => deletes) : []).length,
+	snapshotCount: stages.flatMap((stage) => stage.kind === 'snapshot' ? stage.items.flatMap(({ deletes = [] }) => deletes) : []).length,
 	oldData: stages.flatMap((stage) => (stage.kind === 'remove-old-data' ? stage.items : [])),
 });
 const oldDataHash = (removals) => (0,_canonical_json_js__WEBPACK_IMPORTED_MODULE_1__/* .hashOf */ .q)(removals.flatMap(({ member, paths }) => paths.map((path) => `${member} ${path}`)).sort());
-const earlierRemovals = (removals, { oldData }) => {
+const possibleEarlierRemovals = (removals, { oldData }) => {
 	const found = (oldData?.found ?? []).filter(({ member, path }) => removals.some((removal) => removal.member === member && removal.paths.includes(path)));
 	const expiredBy = (latest) => removals.flatMap((removal) => {
 		const expired = found.filter(({ member, time }) => member === removal.member && time <= latest);
@@ -13009,10 +13143,10 @@ const earlierRemovals = (removals, { oldData }) => {
 	return [[], ...[...new Set(found.map(({ time }) => time))].map(expiredBy)];
 };
 const limitDeletions = (plan, approved) => {
-	let { snapshots } = approved;
+	let { snapshotCount } = approved;
 	const stagesOfSteps = (0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).map((step) => {
-		const stages = step.stages.flatMap((stage) => limitedStage(stage, { ...approved, snapshots }));
-		snapshots -= deletionsIn(stages).snapshots;
+		const stages = step.stages.flatMap((stage) => limitedStage(stage, { ...approved, snapshotCount }));
+		snapshotCount -= deletionsIn(stages).snapshotCount;
 		return stages;
 	});
 	return withStages(plan, stagesOfSteps, 'the approved plan');
@@ -13026,7 +13160,7 @@ const limitDeletionsToShown = (plan, shown) => {
 };
 const withStages = (plan, stagesOfSteps, limit) => {
 	const [before, after] = [deletionsOf(plan), deletionsIn(stagesOfSteps.flat())];
-	const snapshots = before.snapshots - after.snapshots;
+	const snapshots = before.snapshotCount - after.snapshotCount;
 	const directories = countDirectories(before) - countDirectories(after);
 	const kept = [
 		...(snapshots > 0 ? [(0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(snapshots, 'older snapshot')] : []),
@@ -13043,13 +13177,13 @@ const withStages = (plan, stagesOfSteps, limit) => {
 	return { ...plan, ...first, ...(steps && { steps }) };
 };
 const countDirectories = ({ oldData }) => oldData.flatMap(({ paths }) => paths).length;
-const limitedStage = (stage, { snapshots, oldData }) => {
+const limitedStage = (stage, { snapshotCount, oldData }) => {
 	if (stage.kind === 'remove-old-data')
 		return oldData.length > 0 ? [{ ...stage, items: oldData }] : [];
 	if (stage.kind !== 'snapshot')
 		return [stage];
 	// The oldest snapshots are listed first.
-	const items = stage.items.map(({ deletes, ...item }) => deletes && snapshots > 0 ? { ...item, deletes: deletes.slice(0, snapshots) } : item);
+	const items = stage.items.map(({ deletes, ...item }) => deletes && snapshotCount > 0 ? { ...item, deletes: deletes.slice(0, snapshotCount) } : item);
 	return [{ ...stage, items }];
 };
 
@@ -13061,9 +13195,9 @@ const limitedStage = (stage, { snapshots, oldData }) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   MO: function() { return /* binding */ formatDigest; },
-/* harmony export */   Ti: function() { return /* binding */ fitToWidth; },
 /* harmony export */   Vb: function() { return /* binding */ MAX_SNAPSHOTS; },
-/* harmony export */   m: function() { return /* binding */ parseDigest; }
+/* harmony export */   m: function() { return /* binding */ parseDigest; },
+/* harmony export */   nD: function() { return /* binding */ toDigestPart; }
 /* harmony export */ });
 /* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(29529);
 /*
@@ -13083,9 +13217,9 @@ const WIDTHS = {
 const LENGTH = 64;
 const NAMES = Object.keys(WIDTHS);
 const MAX_SNAPSHOTS = 16 ** WIDTHS.snapshots - 1;
-const fitToWidth = (name, hex) => hex.slice(0, WIDTHS[name]).padStart(WIDTHS[name], '0');
+const toDigestPart = (name, hex) => hex.slice(0, WIDTHS[name]).padStart(WIDTHS[name], '0');
 const formatDigest = (parts) => {
-	const text = NAMES.map((name) => fitToWidth(name, parts[name])).join('');
+	const text = NAMES.map((name) => toDigestPart(name, parts[name])).join('');
 	return (text + (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_0__/* .sha256 */ .sc)(text)).slice(0, LENGTH);
 };
 const parseDigest = (digest) => {
@@ -13106,7 +13240,7 @@ __webpack_require__.d(__webpack_exports__, {
   dr: function() { return /* binding */ digestedFacts; },
   ns: function() { return /* binding */ digestedStages; },
   Gb: function() { return /* binding */ planDigest; },
-  KI: function() { return /* binding */ settingsDigest; },
+  Mr: function() { return /* binding */ restoreInputsDigest; },
   Y3: function() { return /* binding */ workFingerprint; },
   uc: function() { return /* binding */ workHash; }
 });
@@ -13146,28 +13280,28 @@ var plan_plan = __webpack_require__(48720);
 
 
 
-const digestedContents = (plan, { request, hosts }) => {
+const digestedWrittenInputs = (plan, { runDesired, hosts }) => {
 	const stages = (0,plan_plan/* allStages */.Dk)(plan);
-	const archives = hosts.flatMap((host) => unofficialArchives(request.release, stages, host)).sort();
+	const archives = hosts.flatMap((host) => unofficialArchives(runDesired.release, stages, host)).sort();
 	const laterStages = (plan.steps ?? []).slice(1).flatMap((step) => step.stages);
 	const addsUnit = stages.some(({ items }) => items.some((item) => 'act' in item && item.act === 'write-unit'));
 	return {
 		// `stop-after` can refuse a restore, but never changes its work.
-		...(request.operation === 'deploy' &&
-			request.stopAfter !== undefined && { stopAfter: request.stopAfter }),
+		...(runDesired.operation === 'deploy' &&
+			runDesired.stopAfter !== undefined && { stopAfter: runDesired.stopAfter }),
 		// The name of a unit is not in its text.
-		...(addsUnit && { serviceName: request.layout.serviceName }),
-		...((0,planners/* membersWithNewCertificate */.pw)(stages).length > 0 && { certificates: certificateContents(request) }),
-		...((0,plan_stage/* replacesCa */.AD)(laterStages) && { finalCa: (0,text_diff/* sha256 */.sc)(request.certificates.caPem) }),
+		...(addsUnit && { serviceName: runDesired.layout.serviceName }),
+		...((0,planners/* membersWithNewCertificate */.pw)(stages).length > 0 && { certificates: certificateContents(runDesired) }),
+		...((0,plan_stage/* replacesCa */.AD)(laterStages) && { finalCa: (0,text_diff/* sha256 */.sc)(runDesired.certificates.caPem) }),
 		...(archives.length > 0 && { archives }),
 		...((0,plan_stage/* membersIn */.Jp)(stages, 'snapshot').length > 0 &&
-			snapshotSettings(request, (0,plan_stage/* membersIn */.Jp)(laterStages, 'snapshot').length > 0)),
+			snapshotSettings(runDesired, (0,plan_stage/* membersIn */.Jp)(laterStages, 'snapshot').length > 0)),
 	};
 };
-const digestedSettings = (request) => ({
+const digestedRestoreInputs = (request) => ({
 	etcd: request.etcd,
 	layout: request.layout,
-	leftOut: request.leftOut,
+	leftOut: request.unsetInputs,
 	// A restore may be finished without a lost host, and compares its members by itself.
 	certificates: certificateContents({ ...request, members: [] }),
 	listen: [...new Set(request.members.flatMap(({ listen = [] }) => listen))].sort(),
@@ -13183,8 +13317,8 @@ const certificateContents = (request) => {
 		sans: contents.sans.toSorted(),
 		members: request.members.map(({ ssh, detours, ...addresses }) => addresses),
 		// An adopted member's certificate is copied, except for the inputs that are set.
-		...(request.layouts && {
-			given: desired/* KEPT_INPUTS */.fe.filter((input) => input.startsWith('certificate-') && (0,desired/* isGiven */.qR)(request, input)),
+		...(request.adoptedLayouts && {
+			given: desired/* RETAINED_INPUTS */.$A.filter((input) => input.startsWith('certificate-') && (0,desired/* isInputSet */.Zu)(request, input)),
 			// Its client and peer certificates may be due at different times, which the stages do not show.
 			renewBeforeMs,
 		}),
@@ -13195,7 +13329,7 @@ const unofficialArchives = (release, stages, { member, machine }) => stages
 	.flatMap(({ version }) => {
 	const arch = (0,releases_release/* archOfMachine */.J4)(machine);
 	const pinned = (0,releases_release/* pinnedDigest */.tN)(version, arch);
-	const source = (0,releases_release/* givenDigest */.q7)(release.archiveSha256, version, arch) ?? pinned ?? release.downloadBaseUrl;
+	const source = (0,releases_release/* digestFromInput */.f_)(release.archiveSha256, version, arch) ?? pinned ?? release.downloadBaseUrl;
 	return source === pinned ? [] : `${member} ${version} ${source}`;
 });
 const IMPLIED_SNAPSHOT_DIR = '/var/backups/etcd';
@@ -13227,41 +13361,41 @@ const NO_ORIGIN = { release: '', version: '', hosts: '', otherInputs: '' };
 const planDigest = (plan, target, from, origin = NO_ORIGIN) => {
 	if (plan.kind === 'blocked')
 		return '';
-	const { snapshots, oldData } = (0,deletions/* deletionsOf */.Ne)(plan);
+	const { snapshotCount, oldData } = (0,deletions/* deletionsOf */.Ne)(plan);
 	return (0,digest_format/* formatDigest */.MO)({
-		work: workHash(digestedFacts(plan, target, from), from.request),
-		snapshots: Math.min(snapshots, digest_format/* MAX_SNAPSHOTS */.Vb).toString(16),
+		work: workHash(digestedFacts(plan, target, from), from.runDesired),
+		snapshots: Math.min(snapshotCount, digest_format/* MAX_SNAPSHOTS */.Vb).toString(16),
 		oldData: (0,deletions/* oldDataHash */.gu)(oldData),
 		...origin,
 	});
 };
 const workHash = (facts, { removeOldDataMs }) => (0,canonical_json/* hashOf */.q)({ ...facts, removeOldDataMs });
-const settingsDigest = (request) => (0,canonical_json/* hashOf */.q)(digestedSettings(request));
+const restoreInputsDigest = (request) => (0,canonical_json/* hashOf */.q)(digestedRestoreInputs(request));
 const DIGEST_SCHEMA = 2;
-const digestedFacts = (plan, target, { request, hosts }) => ({
+const digestedFacts = (plan, target, { runDesired, hosts }) => ({
 	schema: DIGEST_SCHEMA,
 	clusterId: plan.clusterId ?? '',
 	// The target may have a generated token, which differs in each run.
-	clusterToken: request.etcd.clusterToken,
+	clusterToken: runDesired.etcd.clusterToken,
 	version: target.release.version,
 	versions: (plan.upgrade?.from ?? []).map(({ member, version }) => `${member} ${version}`).sort(),
 	caCertificates: (0,text_diff/* sha256 */.sc)(target.certificates.caPem),
 	units: target.members.map((member) => [
 		member.name,
-		(0,text_diff/* sha256 */.sc)((0,unit/* wantedUnit */.uM)({ ...target, etcd: request.etcd }, member)),
+		(0,text_diff/* sha256 */.sc)((0,unit/* wantedUnit */.uM)({ ...target, etcd: runDesired.etcd }, member)),
 	]),
 	// A move of data is approved by its directories and by `units`.
 	files: ((0,plan_stage/* membersIn */.Jp)(plan.stages, 'relocate').length > 0 ? [] : (plan.files ?? []))
 		.map(({ member, path, before, after }) => [member, path, before, after])
 		.sort(),
-	...digestedLaterSteps(plan, target.waypoints ?? []),
-	...digestedContents(plan, { request, hosts }),
+	...digestedLaterSteps(plan, target.laterTargets ?? []),
+	...digestedWrittenInputs(plan, { runDesired, hosts }),
 	stages: workFingerprint(digestedStages(plan)),
 });
 const digestedStages = ({ stages }) => {
 	// The released digests of `restart` and `reboot` cover `finish-turns`.
 	const isRestart = (0,plan_stage/* membersIn */.Jp)(stages, 'forget-turns').length > 0;
-	return stages.filter(({ kind }) => planners/* STAGES */.an[kind].digest !== 'nothing' || (isRestart && kind === 'finish-turns'));
+	return stages.filter(({ kind }) => planners/* STAGES */.an[kind].digestCovers !== 'nothing' || (isRestart && kind === 'finish-turns'));
 };
 const digestedLaterSteps = ({ steps = [] }, laterTargets) => {
 	const laterSteps = steps.slice(1);
@@ -13279,7 +13413,7 @@ const digestedLaterSteps = ({ steps = [] }, laterTargets) => {
 	};
 };
 const workFingerprint = (stages) => (0,canonical_json/* canonicalJson */.d)(stages.map((stage) => [(0,plan_stage/* toReportedStage */.FF)(stage).kind, ...digestedItems(stage)]));
-const digestedItems = ({ kind, items }) => planners/* STAGES */.an[kind].digest === 'kind'
+const digestedItems = ({ kind, items }) => planners/* STAGES */.an[kind].digestCovers === 'kind'
 	? []
 	: items
 		.map((item) => (0,canonical_json/* canonicalJson */.d)({ ...item, reason: undefined, turn: undefined, cutOff: undefined, among: undefined }))
@@ -13292,7 +13426,7 @@ const digestedItems = ({ kind, items }) => planners/* STAGES */.an[kind].digest 
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   r: function() { return /* binding */ observedAfter; }
+/* harmony export */   g: function() { return /* binding */ predictObservedAfter; }
 /* harmony export */ });
 /* unused harmony export withDropIn */
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(90672);
@@ -13333,8 +13467,8 @@ const digestedItems = ({ kind, items }) => planners/* STAGES */.an[kind].digest 
 
 
 
-const observedAfter = (observed, step) => {
-	const { cluster, upgrade = {}, silent = [], refused = [], users, usersUnread } = observed;
+const predictObservedAfter = (observed, step) => {
+	const { cluster, upgrade = {}, silentMembers = [], deniedAccess = [], users, usersUnread } = observed;
 	const members = memberListAfter(observed, step);
 	const hosts = observed.hosts.map((host) => {
 		const member = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .stayingAndLeavingMembers */ .KB)(step.target).find(({ name }) => name === host.member);
@@ -13352,7 +13486,7 @@ const observedAfter = (observed, step) => {
 	const statuses = cluster.statuses && statusesAfter(cluster.statuses, hosts, step);
 	// The marker files of a downgrade stay until all members run the same minor release.
 	const isDowngradeUnfinished = (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .hasDowngradeMarker */ .x)(observed.hosts) && new Set(statuses?.map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_17__/* .minorOf */ .Hs)(version))).size > 1;
-	const withMarkers = hosts.map((host) => isDowngradeUnfinished ? { ...host, downgradeNote: true } : host);
+	const withMarkers = hosts.map((host) => isDowngradeUnfinished ? { ...host, hasDowngradeMarker: true } : host);
 	const disablesAuthentication = step.stages.some((stage) => stage.kind === 'revert-authentication' && stage.items.some(({ isOutdated }) => !isOutdated));
 	return {
 		hosts: withLivePeers(withMarkers, members, serving),
@@ -13362,9 +13496,9 @@ const observedAfter = (observed, step) => {
 			members,
 			...(statuses && { statuses }),
 		},
-		silent: silent.filter(({ member }) => !serving.includes(member)),
+		silentMembers: silentMembers.filter(({ member }) => !serving.includes(member)),
 		// A new certificate may have a name that etcd's authentication accepts.
-		refused: refused.filter((refusal) => !disablesAuthentication && !refusal.members.some((name) => renewedMembers.includes(name))),
+		deniedAccess: deniedAccess.filter((refusal) => !disablesAuthentication && !refusal.members.some((name) => renewedMembers.includes(name))),
 		upgrade: upgradeFactsAfter(upgrade, cluster, step),
 		...(observed.snapshots && { snapshots: snapshotsAfter(observed.snapshots, cluster, step) }),
 		...(observed.clusterVersion && { clusterVersion: observed.clusterVersion }),
@@ -13411,7 +13545,7 @@ const memberListAfter = ({ cluster, hosts }, { stages, target }) => {
 	for (const { name, peerUrl, clientUrl } of target.members.filter(({ name }) => published.includes(name))) {
 		const known = [
 			(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_13__/* .findListedMember */ .TB)(cluster, peerUrl)?.id,
-			hosts.find(({ member }) => member === name)?.dataOf?.memberId,
+			hosts.find(({ member }) => member === name)?.dataIdentity?.memberId,
 		];
 		// etcd derives a new member's ID from the time at which it is added, so this is a placeholder.
 		const id = known.find((candidate) => candidate !== undefined && rows.has(candidate)) ?? `(new ${name})`;
@@ -13435,15 +13569,17 @@ const statusesAfter = (before, hosts, step) => {
 const withLivePeers = (hosts, listed, serving) => {
 	if (serving.length === 0)
 		return hosts;
-	const isUp = ({ id, name }) => hosts.some(({ member, process, peers = [] }) => peers.includes(id) || (member === name && process !== undefined));
+	const isUp = ({ id, name }) => hosts.some(({ member, process, connectedPeerIds = [] }) => connectedPeerIds.includes(id) || (member === name && process !== undefined));
 	const up = listed.filter(isUp);
-	return hosts.map((host) => host.peers ? { ...host, peers: up.filter(({ name }) => name !== host.member).map(({ id }) => id) } : host);
+	return hosts.map((host) => host.connectedPeerIds
+		? { ...host, connectedPeerIds: up.filter(({ name }) => name !== host.member).map(({ id }) => id) }
+		: host);
 };
 const upgradeFactsAfter = (facts, cluster, { stages, target }) => {
 	const { v2 = [], rows = [] } = facts;
 	const replaced = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'take-out', 'remove', 'join');
 	const hasRestarts = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'roll').length > 0;
-	const savesSnapshot = hasRestarts && target.etcd.args.includes(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .SNAPSHOT_COUNT */ .DR);
+	const savesSnapshot = hasRestarts && target.etcd.args.includes(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb);
 	const completed = [...replaced, ...(0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'member-rows')];
 	// A restart clears v2 data from the log, but never from the store. v2 requests that were found in the log
 	// also need the raft snapshot that members write with the temporary `--snapshot-count`.
@@ -13456,13 +13592,13 @@ const upgradeFactsAfter = (facts, cluster, { stages, target }) => {
 		rows: rows.filter((stored) => !completed.includes(stored.member) && !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .sameMembers */ .Od)(stored.rows, cluster.members)),
 	};
 };
-const hostAfter = ({ unconfirmed, downgradeNote, raftMembers, ...host }, work) => {
+const hostAfter = ({ unconfirmed, hasDowngradeMarker, raftMembers, ...host }, work) => {
 	const isIn = (...kinds) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(work.stages, ...kinds).includes(host.member);
 	const items = work.stages.flatMap((stage) => stage.items.filter(({ member }) => member === host.member));
 	const parts = items.flatMap((item) => ('parts' in item ? item.parts : []));
-	const setup = work.units.find(({ member }) => member === host.member)?.setup;
+	const setup = work.units.find(({ member }) => member === host.member)?.adoptedSetup;
 	if (setup) {
-		const prepared = { ...(setup.copy ? withRelease(host, work) : host), ...setup.foreseen };
+		const prepared = { ...(setup.installation ? withRelease(host, work) : host), ...setup.predictedFacts };
 		return withNewProcess(withDataAndEnabled(prepared, work), work);
 	}
 	const effects = [
@@ -13478,7 +13614,7 @@ const hostAfter = ({ unconfirmed, downgradeNote, raftMembers, ...host }, work) =
 		[isIn('correct'), withPrivateKey],
 		[isIn(...STARTING_STAGES), withNewProcess],
 		[isIn('retire'), withoutMember],
-		[isIn('revert-authentication'), ({ unprovenSwitch, ...undone }) => undone],
+		[isIn('revert-authentication'), ({ unverifiedAuthClusterId, ...undone }) => undone],
 		[isIn('confirm'), (confirmed) => ({ ...confirmed, bootstrapMarker: undefined })],
 	];
 	return effects.reduce((changed, [applies, effect]) => (applies ? effect(changed, work) : changed), host);
@@ -13494,10 +13630,19 @@ const withoutRecordedDependents = ({ service: { notedDependents, ...service }, .
 const withNewLayout = ({ adopted, destination, account, handshake, quotaBytes, ...host }, work) => {
 	if (!adopted || !destination)
 		return host;
-	const { binDir, caDir, binaries, files, exposed = [] } = destination;
+	const { binDir, caDir, binaries, files, exposedParents = [] } = destination;
 	const { layout } = work.target;
 	const { environment = { given: [] }, service } = (0,_state_old_unit_js__WEBPACK_IMPORTED_MODULE_14__/* .withoutOldUnit */ .oO)({ ...host, adopted }, layout);
-	const moved = { ...host, environment, service, binDir, caDir, binaries, files, exposed };
+	const moved = {
+		...host,
+		environment,
+		service,
+		binDir,
+		caDir,
+		binaries,
+		files,
+		exposedParents,
+	};
 	return [withRelease, withCa, withPrivateKey, withUnit, withDataAndEnabled].reduce((changed, effect) => effect(changed, work), moved);
 };
 const withRelease = (host, { target }) => {
@@ -13512,10 +13657,10 @@ const withCa = (host, { target: { layout, certificates } }) => ({
 		ca: { path: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).ca, mode: '644', owner: 'root', text: certificates.caPem },
 	},
 });
-const withNewCertificate = ({ handshake, pairRefused, rejectedFrom, ...host }, work) => {
-	if (host.adopted && work.target.layouts)
-		return { ...host, files: (0,_adopted_certificates_js__WEBPACK_IMPORTED_MODULE_6__/* .withRenewedInPlace */ .Z)(host.files) };
-	const certificate = (0,_certificates_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .forecastCertificate */ .Du)(work.target, work.member, host.files.ca?.text ?? '');
+const withNewCertificate = ({ handshake, keyPairError, rejectedFrom, ...host }, work) => {
+	if (host.adopted && work.target.adoptedLayouts)
+		return { ...host, files: (0,_adopted_certificates_js__WEBPACK_IMPORTED_MODULE_6__/* .withPredictedRenewal */ .x)(host.files) };
+	const certificate = (0,_certificates_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .predictedCertificate */ .kw)(work.target, work.member, host.files.ca?.text ?? '');
 	const files = { ...host.files, serverCertificate: certificate, peerCertificate: certificate };
 	return withPrivateKey({ ...host, files }, work);
 };
@@ -13527,7 +13672,7 @@ const withUnit = (host, { units }) => {
 	const planned = units.find(({ member }) => member === host.member);
 	if (planned?.flags && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .isAdopted */ .YP)(host))
 		return withDropIn(host, planned);
-	const text = planned?.settled ?? '';
+	const text = planned?.text ?? '';
 	const unit = { mode: '644', owner: 'root', text };
 	return { ...host, service: { ...host.service, loadState: 'loaded', needsReload: false, unit } };
 };
@@ -13542,14 +13687,14 @@ const withDataAndEnabled = (host, { target, member, cluster }) => {
 	const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_13__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	return {
 		...host,
-		...(row && { dataOf: { clusterId: cluster.clusterId, memberId: row.id } }),
+		...(row && { dataIdentity: { clusterId: cluster.clusterId, memberId: row.id } }),
 		hasMemberData: true,
 		dataDir: filled(host.dataDir),
 		walDir: target.layout.walDir === '' ? undefined : filled(host.walDir ?? host.dataDir),
 		service: { ...host.service, unitFileState: 'enabled' },
 	};
 };
-const withNewProcess = ({ damaged, deleted, locked, addresses, unitHolds, raftSnapshot, ...host }, { target }) => ({
+const withNewProcess = ({ damaged, deletedOpenFile, inaccessibleData, addresses, stoppedUnitDataDirs, raftSnapshot, ...host }, { target }) => ({
 	...host,
 	...(host.environment && { environment: { given: host.environment.given } }),
 	userExists: true,
@@ -13561,14 +13706,14 @@ const withNewProcess = ({ damaged, deleted, locked, addresses, unitHolds, raftSn
 		argv: (target.layout.adopted && host.process?.argv) ?? (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .parseExecStart */ .z2)(host.service.unit?.text ?? '') ?? [],
 	},
 });
-const withoutMember = ({ dataOf, damaged, deleted, locked, addresses, peers, handshake, ...host }) => ({
+const withoutMember = ({ dataIdentity, damaged, deletedOpenFile, inaccessibleData, addresses, connectedPeerIds, handshake, ...host }) => ({
 	...host,
 	hasMemberData: false,
 	process: undefined,
 	listeners: [],
 	service: { ...host.service, activeState: 'inactive', subState: 'dead', unitFileState: 'disabled' },
 });
-const withDropIn = (host, { settled: unitText, config }) => {
+const withDropIn = (host, { text: unitText, config }) => {
 	const { adopted, service } = host;
 	const paths = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(adopted.layout);
 	const files = { dropIn: unitText, ...(config !== undefined && { config }) };
@@ -13612,9 +13757,9 @@ const withDropIn = (host, { settled: unitText, config }) => {
 
 
 
-const caChangeSteps = ({ certificates, layouts }, hosts, now) => {
+const caChangeSteps = ({ certificates, adoptedLayouts }, hosts, now) => {
 	// The CA files of another tool are never changed (adopted/certificates.ts).
-	if (layouts !== undefined)
+	if (adoptedLayouts !== undefined)
 		return undefined;
 	const oldPem = oldCas(certificates.caPem, hosts, now);
 	if (oldPem === '')
@@ -13660,10 +13805,10 @@ const upgradePath = (request, observed) => {
 	const { version } = request.release;
 	const from = observed.hosts.map((host) => ({
 		member: host.member,
-		version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .servedVersion */ .aw)(host, observed.cluster),
+		version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .currentVersionOf */ .dd)(host, observed.cluster),
 	}));
 	// A member that is down and cannot start on 3.6 is first started on the release of the others.
-	const othersVersion = (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__/* .incompleteMemberListFindings */ .Z8)(request, observed).length > 0 ? (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__/* .lowestServedVersion */ .Ox)(observed) : '';
+	const othersVersion = (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__/* .incompleteMemberListFindings */ .Z8)(request, observed).length > 0 ? (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__/* .lowestReportedVersion */ .w3)(observed) : '';
 	if (othersVersion !== '')
 		return [{ ...request, release: { ...request.release, version: othersVersion } }, request];
 	const directCheck = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .checkUpgrade */ .l2)({ from, to: version, flags: [] });
@@ -13682,7 +13827,7 @@ const upgradePath = (request, observed) => {
 	return first === undefined ? [request] : [first, ...others, request];
 };
 const withV2LogCleared = (path, request, observed) => {
-	const versions = observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .servedVersion */ .aw)(host, observed.cluster));
+	const versions = observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .currentVersionOf */ .dd)(host, observed.cluster));
 	const version = versions.find((one) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isDowngrade */ .qk)(versions, one)) ?? '';
 	const isNeeded = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .hasOnlyLoggedV2Data */ .dJ)(observed.upgrade?.v2 ?? []) &&
 		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(version) === '3.5' &&
@@ -13693,7 +13838,7 @@ const withV2LogCleared = (path, request, observed) => {
 	const release = {
 		...request.release,
 		version,
-		...(versions.every((one) => one === version) && { kept: true }),
+		...(versions.every((one) => one === version) && { isRetained: true }),
 	};
 	return [{ ...request, release, etcd: withFrequentRaftSnapshots(request.etcd) }, ...path];
 };
@@ -13706,9 +13851,9 @@ const withTemporaryFlagRemoved = (path, request, observed) => {
 		...request,
 		release: { ...request.release, version },
 	});
-	if (previous?.etcd.args.includes(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .SNAPSHOT_COUNT */ .DR))
+	if (previous?.etcd.args.includes(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb))
 		return [first, ...others.slice(0, -1), targetOn(previous.release.version), request];
-	const [version = '', ...mixed] = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .servedVersions */ .RI)(observed);
+	const [version = '', ...mixed] = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .currentVersionsOf */ .u7)(observed);
 	const isLeftOver = previous === undefined &&
 		mixed.length === 0 &&
 		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .compareMinors */ .I2)(version, request.release.version) < 0 &&
@@ -13716,10 +13861,10 @@ const withTemporaryFlagRemoved = (path, request, observed) => {
 		!(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .hasOnlyLoggedV2Data */ .dJ)(observed.upgrade?.v2 ?? []);
 	return isLeftOver ? [targetOn(version), request] : path;
 };
-const needsFreshLog = (release, next) => _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .HOPS */ .Jq.some((hop) => hop.from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(release) && hop.to === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(next) && (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .oldLogObstacle */ .dU)(hop, next) !== undefined);
+const needsFreshLog = (release, next) => _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .MINOR_UPGRADES */ .YK.some((hop) => hop.from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(release) && hop.to === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(next) && (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .oldWalObstacle */ .Nz)(hop, next) !== undefined);
 const withFrequentRaftSnapshots = (etcd) => ({
 	...etcd,
-	args: [...etcd.args.filter(({ name }) => name !== _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .SNAPSHOT_COUNT */ .DR.name), _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .SNAPSHOT_COUNT */ .DR],
+	args: [...etcd.args.filter(({ name }) => name !== _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb.name), _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb],
 });
 
 
@@ -13874,7 +14019,7 @@ const hostsToSecure = ({ tls, members }, observed) => (tls === undefined ? [] : 
 const pendingTlsSteps = (desired, observed) => settings_tls/* TLS_STEPS */.e$.filter((step) => step !== 'close' || desired.tls === 'only').filter((step) => hostsToSecure(desired, observed).some((host) => (0,settings_tls/* lacksTlsStep */.ms)((0,added_tls/* nextStartFlags */.VP)(host), step)));
 const refusalOfTls = (desired, observed, now) => (0,blocked/* blockedIfAny */.mV)('the cluster cannot be moved to TLS', [
 	...hostsToSecure(desired, observed).flatMap((host) => (0,findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(host.member), tlsObstacles(desired.members.find(({ name }) => name === host.member), host, now))),
-	...(0,findings/* when */.z)(desired.givenLayout?.caDir !== undefined && pendingTlsSteps(desired, observed).includes('listen'), {
+	...(0,findings/* when */.z)(desired.explicitLayout?.caDir !== undefined && pendingTlsSteps(desired, observed).includes('listen'), {
 		kind: 'tls-with-ca-dir',
 		about: (0,plan_plan/* aboutInput */.qj)('ca-dir'),
 		problem: 'selects the TLS files for querying adopted members, but these members have none yet',
@@ -13896,7 +14041,7 @@ const effectsOnClients = (desired, host) => {
 	const [loopback] = (0,in_force/* socketsOf */.mg)(settings, 'listen-client-urls').filter(({ isPlain, address }) => isPlain && (0,addresses/* isLoopbackAddress */.Ow)(address));
 	return [
 		'it advertises https, and no longer answers clients that use plain HTTP',
-		...(0,findings/* when */.z)(loopback !== undefined && !(0,cluster_desired/* isGiven */.qR)(desired, 'local-http-listener'), `tools on its host need TLS at port ${loopback?.port} of loopback too, unless local-http-listener is true`),
+		...(0,findings/* when */.z)(loopback !== undefined && !(0,cluster_desired/* isInputSet */.Zu)(desired, 'local-http-listener'), `tools on its host need TLS at port ${loopback?.port} of loopback too, unless local-http-listener is true`),
 	];
 };
 const memberAfter = (step, member) => ({
@@ -13930,7 +14075,7 @@ const needsTlsBeforeLayout = (current, observed) => {
 const inputsAfterTlsStep = (requested, target, forecast) => {
 	if (target.tlsStep === undefined)
 		return requested;
-	if (!requested.ownLayout) {
+	if (!requested.migrateLayout) {
 		const after = (member) => target.members.find(({ name }) => name === member.name) ?? member;
 		return { ...requested, members: requested.members.map(after) };
 	}
@@ -13941,7 +14086,7 @@ const tlsNotes = ({ operation, tls }, { hosts, cluster }) => (0,findings/* when 
 	tls === 'both' &&
 	cluster !== undefined &&
 	!hosts.some((host) => {
-		const settings = (0,adopted/* isAdopted */.YP)(host) ? (0,added_tls/* nextStartFlags */.VP)(host) : (0,settings_settings/* serviceSettings */.xw)(host)?.known;
+		const settings = (0,adopted/* isAdopted */.YP)(host) ? (0,added_tls/* nextStartFlags */.VP)(host) : (0,settings_settings/* serviceSettings */.xw)(host)?.knownFlags;
 		return settings !== undefined && (0,settings_tls/* servesPlainClients */.p_)(settings);
 	}), 'plain HTTP stays off: tls: both keeps it where it is served, and no input brings it back');
 
@@ -13955,11 +14100,11 @@ const tlsNotes = ({ operation, tls }, { hosts, cluster }) => (0,findings/* when 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
   uC: function() { return /* binding */ fillUnsetInputs; },
-  qr: function() { return /* binding */ guessUnsetInputs; },
-  WG: function() { return /* binding */ keptDirectories; },
+  zW: function() { return /* binding */ fillUnsetInputsFromUnits; },
   RU: function() { return /* binding */ needsAnotherObservation; },
-  B1: function() { return /* binding */ withNames; },
-  aB: function() { return /* binding */ withPinnedInputs; }
+  qs: function() { return /* binding */ retainedDirectories; },
+  yr: function() { return /* binding */ withInputsFixedForRun; },
+  tY: function() { return /* binding */ withMemberNames; }
 });
 
 // EXTERNAL MODULE: ./src/cluster/desired.ts
@@ -14004,8 +14149,8 @@ const trustedCertificates = ({ certificates: { caPem } }, present, role) => {
 		.filter((pem) => (0,trust/* isTrustedBy */.Z8)(pem, trusted))
 		.flatMap((pem) => (0,certificate/* readCertificate */.w$)(pem) ?? []);
 };
-const keptCertificates = (inputs, observed, present) => {
-	const keep = (0,present_members/* inputChooser */.ue)(inputs);
+const retainedCertificateSettings = (inputs, observed, present) => {
+	const keep = (0,present_members/* unsetInputResolver */.cF)(inputs);
 	const { certificates } = inputs;
 	// etcd's authentication and `--peer-cert-allowed-cn` identify a member by its peer certificate.
 	const certs = trustedCertificates(inputs, present, 'peerCertificate');
@@ -14014,12 +14159,12 @@ const keptCertificates = (inputs, observed, present) => {
 		const leaf = (0,certificate/* readCertificate */.w$)(host.files.peerCertificate?.text ?? '');
 		return leaf && sansIn(leaf).includes(canonicalSans([address])[0] ?? '') ? { pem: leaf.pem, address } : [];
 	});
-	const isShared = 2 * certs.filter(issue/* isMarkedShared */.I9).length >= Math.max(certs.length, 1) ||
+	const isShared = 2 * certs.filter(issue/* isSharedModeCertificate */.c).length >= Math.max(certs.length, 1) ||
 		coveringOwnHost.some((one) => coveringOwnHost.some(({ pem, address }) => pem === one.pem && address !== one.address));
 	const subjects = certs
 		.map(({ subject }) => subject)
 		.filter((subject) => subject.length > 0 && (0,der/* checkSubject */.jj)(subject).length === 0);
-	const isTakenOver = present.some(({ isOurs }) => !isOurs);
+	const isTakenOver = present.some(({ hasOurUnit }) => !hasOurUnit);
 	const mode = keep('certificate-mode', certificates.mode, isShared ? ['shared'] : []);
 	const coversOtherMembers = isTakenOver || isShared || mode === 'shared' || new Set(certs.map(({ pem }) => pem)).size < certs.length;
 	// `sansOfMajority` drops a member's own addresses by itself, unless there is only one certificate.
@@ -14034,7 +14179,7 @@ const keptCertificates = (inputs, observed, present) => {
 		'localhost',
 		...(coversOtherMembers ? memberAddresses(inputs, observed, present) : ownAddresses),
 		// Hosts behind NAT may all have the same private address.
-		...present.flatMap(({ address = '', words }) => (0,addresses/* allAddressesOf */.dG)({ address, ...words }).slice(1)),
+		...present.flatMap(({ address = '', addressOptions }) => (0,addresses/* allAddressesOf */.dG)({ address, ...addressOptions }).slice(1)),
 	];
 	const names = isTakenOver
 		? sansOfAny([...trustedCertificates(inputs, present, 'serverCertificate'), ...certs])
@@ -14085,16 +14230,16 @@ var peer_names = __webpack_require__(729);
 
 
 
-const keptMembersOnly = ({ subject, clients = [] }, hosts, present) => {
+const peerPortRestriction = ({ subject, clients = [] }, hosts, present) => {
 	const isNew = present.length === 0 && hosts.every(canRestrictPeerPort);
 	const membersHaveFlag = present.map(({ settings }) => settings.value(peer_names/* ALLOWED_CN */.Dz) !== '');
 	const name = (0,peer_names/* commonNameIn */.cp)(subject);
-	const isNameExclusive = (0,peer_names/* canBeAllowed */.SU)(name) && (0,peer_names/* clientsNamed */.wV)(clients, [name]).length === 0;
+	const isNameExclusive = (0,peer_names/* isValidAllowedCn */.Wl)(name) && (0,peer_names/* clientsNamed */.wV)(clients, [name]).length === 0;
 	return (0,present_members/* mostCommon */.fA)(membersHaveFlag, isNew && isNameExclusive) ? { membersOnly: true } : {};
 };
-const canRestrictPeerPort = ({ hasMemberData, process, unitHolds = [], environment, }) => !hasMemberData &&
+const canRestrictPeerPort = ({ hasMemberData, process, stoppedUnitDataDirs = [], environment, }) => !hasMemberData &&
 	process === undefined &&
-	unitHolds.length === 0 &&
+	stoppedUnitDataDirs.length === 0 &&
 	!(environment ? (0,settings_environment/* nextStartVariables */.fZ)(environment) : []).some(({ name }) => [peer_names/* ALLOWED_CN */.Dz, peer_names/* ALLOWED_HOSTNAME */.H1].includes((0,settings_environment/* flagForVariable */.oE)(name) ?? ''));
 
 ;// CONCATENATED MODULE: ./src/plan/unset-inputs/kept-inputs.ts
@@ -14114,28 +14259,28 @@ const canRestrictPeerPort = ({ hasMemberData, process, unitHolds = [], environme
 const fillUnsetInputs = (inputs, observed) => {
 	const present = (0,present_members/* presentMembers */.P6)(inputs, observed.hosts);
 	const units = observed.hosts.map((host) => present.find((one) => one.host === host));
-	const withAddresses = (0,kept_addresses/* withKeptAddresses */.l5)(inputs, units, present.length > 0 ? observed.cluster : undefined);
+	const withAddresses = (0,kept_addresses/* withRetainedAddresses */.rA)(inputs, units, present.length > 0 ? observed.cluster : undefined);
 	const resolved = withKeptPortsAndNames(withLeavingAsListed(withAddresses, observed, present), observed, present);
-	const isTakenOver = present.some(({ isOurs }) => !isOurs);
+	const isTakenOver = present.some(({ hasOurUnit }) => !hasOurUnit);
 	const free = (0,neighbours/* freePathsAndPorts */.qF)(resolved, observed.hosts, isTakenOver && resolved.etcd.peerPort !== paths/* DEFAULT_PEER_PORT */.ll);
-	const certificates = keptCertificates(withAddresses, observed, present);
+	const certificates = retainedCertificateSettings(withAddresses, observed, present);
 	return {
 		...resolved,
 		layout: keptLayout(inputs, present, free),
 		etcd: {
 			...keptSettings(resolved, present, free.metricsPort),
 			...keptInheritedSettings(resolved, observed, present),
-			...keptMembersOnly(certificates, observed.hosts, present),
+			...peerPortRestriction(certificates, observed.hosts, present),
 		},
 		certificates,
 	};
 };
-const guessUnsetInputs = (inputs, unitTexts) => {
+const fillUnsetInputsFromUnits = (inputs, unitTexts) => {
 	const units = unitTexts.map(present_members/* parseOurUnit */.QR);
 	const known = units.filter((unit) => unit !== undefined);
 	if (known.length === 0)
 		return inputs;
-	const atPorts = withKeptPorts((0,kept_addresses/* withKeptAddresses */.l5)(inputs, units), known);
+	const atPorts = withKeptPorts((0,kept_addresses/* withRetainedAddresses */.rA)(inputs, units), known);
 	const resolved = withNamesIfDistinct(atPorts, (0,cluster_desired/* stayingAndLeavingMembers */.KB)(atPorts).map((member, index) => keptName(member, units[index])));
 	return {
 		...resolved,
@@ -14143,17 +14288,17 @@ const guessUnsetInputs = (inputs, unitTexts) => {
 		etcd: keptSettings(resolved, known, flags/* METRICS_PORT */.Ip),
 	};
 };
-const withPinnedInputs = (inputs, found) => {
+const withInputsFixedForRun = (inputs, found) => {
 	const { certificates, etcd } = found;
 	const names = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(found).map(({ name }) => name);
 	return {
-		...withNames(inputs, names),
+		...withMemberNames(inputs, names),
 		certificates,
 		etcd: { ...inputs.etcd, ...(etcd.inherited && { inherited: etcd.inherited }) },
-		leftOut: (inputs.leftOut ?? []).filter((input) => !input.startsWith('certificate-')),
+		unsetInputs: (inputs.unsetInputs ?? []).filter((input) => !input.startsWith('certificate-')),
 	};
 };
-const withNames = (inputs, names) => (0,cluster_desired/* withMembersReplaced */.U7)(inputs, (0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs).map((member, index) => ({ ...member, name: names[index] })));
+const withMemberNames = (inputs, names) => (0,cluster_desired/* withMembersReplaced */.U7)(inputs, (0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs).map((member, index) => ({ ...member, name: names[index] })));
 const needsAnotherObservation = (observedWith, next) => {
 	const scope = (desired) => JSON.stringify([
 		Object.entries(desired.layout).sort(),
@@ -14182,7 +14327,7 @@ const withLeavingAsListed = (inputs, { cluster }, present) => {
 	return inputs.leaving ? { ...inputs, leaving: inputs.leaving.map(asListed) } : inputs;
 };
 const withKeptPorts = (inputs, present) => {
-	const keep = (0,present_members/* inputChooser */.ue)(inputs);
+	const keep = (0,present_members/* unsetInputResolver */.cF)(inputs);
 	const clientPort = keep('client-port', inputs.etcd.clientPort, present.map((one) => one.clientPort));
 	const peerPort = keep('peer-port', inputs.etcd.peerPort, present.map((one) => one.peerPort));
 	const atPorts = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs).map((member) => ({
@@ -14201,28 +14346,28 @@ const withKeptPortsAndNames = (inputs, { hosts, cluster }, present) => {
 	});
 	return withNamesIfDistinct(atPorts, names);
 };
-const withNamesIfDistinct = (inputs, names) => new Set(names).size < names.length ? inputs : withNames(inputs, names);
+const withNamesIfDistinct = (inputs, names) => new Set(names).size < names.length ? inputs : withMemberNames(inputs, names);
 const keptName = ({ name, address }, unit, listed = '') => {
 	const found = listed || (unit?.address === address ? (unit.name ?? '') : '');
 	return name === (0,cluster_member/* defaultMemberName */.f6)(address) && /^[\w.:@-]{1,253}$/.test(found) ? found : name;
 };
 const keptLayout = (inputs, present, free) => {
-	const keep = (0,present_members/* inputChooser */.ue)(inputs);
+	const keep = (0,present_members/* unsetInputResolver */.cF)(inputs);
 	const { layout } = inputs;
-	const ours = present.filter(({ isOurs }) => isOurs);
+	const ours = present.filter(({ hasOurUnit }) => hasOurUnit);
 	return {
 		serviceName: layout.serviceName,
 		binDir: keep('bin-dir', layout.binDir, ours.map(({ binDir }) => binDir), free.binDir),
 		caDir: keep('ca-dir', layout.caDir, ours.map(({ caDir }) => caDir), free.caDir),
 		serviceUser: keep('service-user', layout.serviceUser, ours.map(({ serviceUser }) => serviceUser)),
-		...keptDirectories(inputs, present, free.dataDir),
+		...retainedDirectories(inputs, present, free.dataDir),
 	};
 };
-const keptDirectories = (inputs, present, fallback = inputs.layout.dataDir) => {
-	const dataDir = (0,present_members/* inputChooser */.ue)(inputs)('data-dir', inputs.layout.dataDir, present.map((one) => one.dataDir), fallback);
-	const logDir = (0,present_members/* mostCommon */.fA)(present.map((one) => one.log), '');
+const retainedDirectories = (inputs, present, fallback = inputs.layout.dataDir) => {
+	const dataDir = (0,present_members/* unsetInputResolver */.cF)(inputs)('data-dir', inputs.layout.dataDir, present.map((one) => one.dataDir), fallback);
+	const logDir = (0,present_members/* mostCommon */.fA)(present.map((one) => one.walDirValue), '');
 	const inherits = present.some(({ inherited }) => inherited !== undefined);
-	const walDir = (0,cluster_desired/* isGiven */.qR)(inputs, 'wal-dir')
+	const walDir = (0,cluster_desired/* isInputSet */.Zu)(inputs, 'wal-dir')
 		? inputs.layout.walDir
 		: inherits
 			? logDir
@@ -14235,9 +14380,9 @@ const keptDirectories = (inputs, present, fallback = inputs.layout.dataDir) => {
 	};
 };
 const keptSettings = (inputs, present, freePort) => {
-	const keep = (0,present_members/* inputChooser */.ue)(inputs);
+	const keep = (0,present_members/* unsetInputResolver */.cF)(inputs);
 	const { metricsUrls: requestedUrls = [], ...etcd } = inputs.etcd;
-	const ours = present.filter(({ isOurs }) => isOurs);
+	const ours = present.filter(({ hasOurUnit }) => hasOurUnit);
 	const metricsUrls = keep('metrics-urls', requestedUrls, present.map((one) => one.metricsUrls));
 	const metricsPort = (0,present_members/* mostCommon */.fA)(present.map((one) => one.metricsPort), freePort);
 	return {
@@ -14274,9 +14419,9 @@ const keptInheritedSettings = (desired, { hosts }, present) => {
 /* harmony export */   CM: function() { return /* binding */ resolveRelease; },
 /* harmony export */   UP: function() { return /* binding */ TOKEN_PLACEHOLDER; },
 /* harmony export */   bY: function() { return /* binding */ releaseOfCluster; },
-/* harmony export */   q6: function() { return /* binding */ withKeptFlags; },
 /* harmony export */   sM: function() { return /* binding */ withNewToken; },
 /* harmony export */   ub: function() { return /* binding */ withToken; },
+/* harmony export */   wp: function() { return /* binding */ withRetainedFlags; },
 /* harmony export */   ww: function() { return /* binding */ withResolvedToken; },
 /* harmony export */   z$: function() { return /* binding */ unknownFlagFindings; }
 /* harmony export */ });
@@ -14333,7 +14478,7 @@ const newUnsafeFlagFindings = ({ etcd }, { hosts }) => {
 	return etcd.args.flatMap((flag) => {
 		const check = (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .checkFlag */ .hw)('', flag, etcd.args);
 		// `kept` marks an unsafe flag: a cluster that has it may keep it, but no other may add it.
-		if (check?.verdict !== 'kept')
+		if (check?.verdict !== 'refused-if-new')
 			return [];
 		const lacking = members.filter((host) => !hasUnsafeFlag(host, flag)).map(({ member }) => member);
 		if (members.length > 0 && lacking.length === 0)
@@ -14354,7 +14499,7 @@ const newUnsafeFlagFindings = ({ etcd }, { hosts }) => {
 const hasUnsafeFlag = (host, { name }) => [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .runningSettings */ .t)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .unitSettings */ .Ys)(host)].some((settings) => settings !== undefined &&
 	flagAliases(name).some((known) => {
 		const { value } = settings.get(known);
-		return value !== undefined && (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .checkFlag */ .hw)('', { name: known, value })?.verdict === 'kept';
+		return value !== undefined && (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .checkFlag */ .hw)('', { name: known, value })?.verdict === 'refused-if-new';
 	}));
 const flagAliases = (name) => [
 	name,
@@ -14372,9 +14517,9 @@ const SET_VERSION = 'set version to the release that every member should run';
 const SET_VERSION_OR_STAGE = `${SET_VERSION}, with stop-after if a staged upgrade is to stay where it is`;
 const releasesOfStagedUpgrade = (desired, observed) => {
 	const { hosts, cluster } = observed;
-	const versions = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .servedVersions */ .RI)(observed);
+	const versions = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .currentVersionsOf */ .u7)(observed);
 	const isClear = (host) => {
-		const running = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .servedVersion */ .aw)(host, cluster);
+		const running = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .currentVersionOf */ .dd)(host, cluster);
 		const isRunning = cluster?.statuses?.some(({ version }) => version === running) === true;
 		return isRunning && whyReleaseNotKept(desired, host, running).length === 0;
 	};
@@ -14382,12 +14527,12 @@ const releasesOfStagedUpgrade = (desired, observed) => {
 		return undefined;
 	return {
 		ok: true,
-		release: { ...desired.release, version: (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .lowestVersion */ .fN)(versions), kept: true },
+		release: { ...desired.release, version: (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .lowestVersion */ .fN)(versions), isRetained: true },
 		logLine: 'version is not set: each member keeps the version that it runs',
 	};
 };
 const releaseOfCluster = (desired, { hosts, cluster }) => {
-	const members = hosts.map((host) => ({ host, runs: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .servedVersion */ .aw)(host, cluster) }));
+	const members = hosts.map((host) => ({ host, runs: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .currentVersionOf */ .dd)(host, cluster) }));
 	const versions = new Set(members.map(({ runs: running }) => running));
 	const findings = members.flatMap(({ host, runs: running }) => {
 		const problems = [
@@ -14398,7 +14543,7 @@ const releaseOfCluster = (desired, { hosts, cluster }) => {
 			kind: 'version-ambiguous',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(host.member),
 			problem: problems.join(', and '),
-			next: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .servedVersions */ .RI)({ hosts, cluster }).length > 1 ? SET_VERSION_OR_STAGE : SET_VERSION,
+			next: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .currentVersionsOf */ .u7)({ hosts, cluster }).length > 1 ? SET_VERSION_OR_STAGE : SET_VERSION,
 		});
 	});
 	const newest = [...versions].sort(_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .compareMinors */ .I2).at(-1) ?? '';
@@ -14411,7 +14556,7 @@ const releaseOfCluster = (desired, { hosts, cluster }) => {
 		return { ok: false, findings };
 	return {
 		ok: true,
-		release: { ...desired.release, version, kept: true },
+		release: { ...desired.release, version, isRetained: true },
 		logLine: `version is not set: keeping etcd ${version}, which every member runs`,
 	};
 };
@@ -14459,8 +14604,8 @@ const releaseOfBootstrap = (desired, { hosts }) => {
 	return version === undefined
 		? {
 			ok: true,
-			release: { ...desired.release, version: _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_3__/* .RECOMMENDED */ .Q$ },
-			logLine: `version is not set: using etcd ${_etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_3__/* .RECOMMENDED */ .Q$}, the default for a new cluster`,
+			release: { ...desired.release, version: _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_3__/* .RECOMMENDED_VERSION */ .zG },
+			logLine: `version is not set: using etcd ${_etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_3__/* .RECOMMENDED_VERSION */ .zG}, the default for a new cluster`,
 		}
 		: {
 			ok: true,
@@ -14480,18 +14625,18 @@ const withToken = (desired, clusterToken) => ({
 	...desired,
 	etcd: { ...desired.etcd, clusterToken },
 });
-const withKeptFlags = (desired, inputs, { hosts }, tuning = _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .TUNING */ .oT) => {
+const withRetainedFlags = (desired, inputs, { hosts }, tuning = _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .TUNING */ .oT) => {
 	const kept = desired.members.flatMap(({ name }) => {
 		const host = hosts.find(({ member }) => member === name);
 		if (host === undefined)
 			return [];
-		const flags = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .flagsToKeep */ .sb)(inputs.etcd, flagReader(host), tuning);
+		const flags = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .flagsToRetain */ .Yl)(inputs.etcd, flagReader(host), tuning);
 		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(flags.length > 0, { member: host.member, flags });
 	});
 	const tokens = kept.flatMap(({ flags }) => flags.filter(({ name }) => name === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .TOKEN_FLAG */ .TL));
 	const { etcd } = desired;
 	const clusterToken = etcd.clusterToken === TOKEN_PLACEHOLDER ? (tokens[0]?.value ?? '') : etcd.clusterToken;
-	return { ...desired, etcd: { ...etcd, clusterToken, ...(kept.length > 0 && { kept }) } };
+	return { ...desired, etcd: { ...etcd, clusterToken, ...(kept.length > 0 && { retainedFlags: kept }) } };
 };
 const flagReader = (host) => {
 	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .unitSettings */ .Ys)(host) ?? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .runningSettings */ .t)(host);
@@ -14507,9 +14652,9 @@ const flagReader = (host) => {
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
+  RZ: function() { return /* binding */ observedWithoutPasswordChecks; },
   GZ: function() { return /* binding */ planAuthenticationRollback; },
-  fK: function() { return /* binding */ withUsersLast; },
-  MH: function() { return /* binding */ withoutComparedPasswords; }
+  fK: function() { return /* binding */ withUsersLast; }
 });
 
 // EXTERNAL MODULE: ./src/cluster/auth/users.ts
@@ -14575,14 +14720,14 @@ const permissionChange = (user, currentRoles, seen) => {
 		loses: currentRoles.filter((role) => role !== userRole),
 	};
 };
-const passwordChange = ({ name, usesPassword }, { password }, { seen, enablesAuth, etcdUser }) => {
+const passwordChange = ({ name, usesPassword }, { password }, { currentAuth, enablesAuth, etcdUser }) => {
 	if (!usesPassword)
 		return undefined;
 	// etcd ignores a new password for a user that was added without one, and does not report which users were.
 	// No client has a token yet, so it is safe to add the user again.
 	if (enablesAuth)
 		return ['replace', 'its password is set, because etcd cannot compare it while authentication is off'];
-	if (!seen.isOn || password === 'same' || name === etcdUser)
+	if (!currentAuth.isOn || password === 'same' || name === etcdUser)
 		return undefined;
 	if (password === 'none')
 		return ['replace', 'it was added without a password, so it is added again, and denied for that moment'];
@@ -14616,9 +14761,9 @@ const describePermissionChange = (user, { revokes, loses }, seen) => {
 };
 const userChange = (user, context) => {
 	const { name, usesPassword, neededAs } = user;
-	const existing = context.seen.users.find((candidate) => candidate.name === name);
+	const existing = context.currentAuth.users.find((candidate) => candidate.name === name);
 	const currentRoles = existing?.roles ?? [];
-	const permissions = permissionChange(user, currentRoles, context.seen);
+	const permissions = permissionChange(user, currentRoles, context.currentAuth);
 	const [account, why] = existing
 		? (passwordChange(user, existing, context) ?? [])
 		: usesPassword
@@ -14634,7 +14779,7 @@ const userChange = (user, context) => {
 		...(account && { account }),
 		...roleChange,
 		...(account === 'replace' ? { gains: [...kept, ...gains], loses: [] } : { gains, loses }),
-		reason: [...reasons, permissions && describePermissionChange(user, permissions, context.seen)]
+		reason: [...reasons, permissions && describePermissionChange(user, permissions, context.currentAuth)]
 			.filter(Boolean)
 			.join('; '),
 	};
@@ -14644,17 +14789,17 @@ const userChange = (user, context) => {
 
 
 const CLOSE_WATCHES = 'to close them, run the restart operation after this deploy';
-const openWatchWarnings = ({ users = [] }, { seen, willBeOn }) => {
-	if (!willBeOn)
+const openWatchWarnings = ({ users = [] }, { currentAuth, willAuthBeOn }) => {
+	if (!willAuthBeOn)
 		return [];
-	if (!seen.isOn)
+	if (!currentAuth.isOn)
 		return [
 			`watches that were opened before authentication is enabled keep receiving new values; ${CLOSE_WATCHES}`,
 		];
-	const names = users.filter((user) => losesReadAccess(user, seen)).map(({ name }) => name);
+	const names = users.filter((user) => losesReadAccess(user, currentAuth)).map(({ name }) => name);
 	return (0,plan_findings/* when */.z)(names.length > 0, `read access is revoked from ${names.join(', ')}, but watches that are already open keep receiving new values; ${CLOSE_WATCHES}`);
 };
-const jwtEffects = ({ authConfigs, seen, willBeOn, changes }) => (0,plan_findings/* when */.z)(seen.isOn && willBeOn && changes.length > 0 && authConfigs.some(({ usesJwt }) => usesJwt), 'the members issue JWT tokens, so changing any user invalidates the tokens of all users; restart clients that do not log in again after "revision of auth store is old"');
+const jwtEffects = ({ authConfigs, currentAuth, willAuthBeOn, changes, }) => (0,plan_findings/* when */.z)(currentAuth.isOn && willAuthBeOn && changes.length > 0 && authConfigs.some(({ usesJwt }) => usesJwt), 'the members issue JWT tokens, so changing any user invalidates the tokens of all users; restart clients that do not log in again after "revision of auth store is old"');
 
 ;// CONCATENATED MODULE: ./src/plan/users/plan-users.ts
 
@@ -14677,15 +14822,15 @@ const jwtEffects = ({ authConfigs, seen, willBeOn, changes }) => (0,plan_finding
 
 
 const planAuthenticationRollback = (observed) => {
-	const { hosts, cluster, silent = [] } = observed;
-	const unverified = hosts.flatMap(({ member, unprovenSwitch, dataOf }) => {
-		if (unprovenSwitch === undefined)
+	const { hosts, cluster, silentMembers = [] } = observed;
+	const unverified = hosts.flatMap(({ member, unverifiedAuthClusterId, dataIdentity }) => {
+		if (unverifiedAuthClusterId === undefined)
 			return [];
-		const isOutdated = unprovenSwitch !== (cluster ?? dataOf)?.clusterId;
+		const isOutdated = unverifiedAuthClusterId !== (cluster ?? dataIdentity)?.clusterId;
 		const what = isOutdated ? 'it was set for another cluster' : 'an earlier run enabled it';
 		return { member, isOutdated, reason: `${what}, and ended before it had verified the logins` };
 	});
-	const isAnswering = cluster !== undefined || silent.some(({ reason }) => (0,answers/* authenticationRefusal */.dz)(reason));
+	const isAnswering = cluster !== undefined || silentMembers.some(({ reason }) => (0,answers/* authenticationRefusal */.dz)(reason));
 	if (unverified.length === 0 || !isAnswering)
 		return undefined;
 	return {
@@ -14712,7 +14857,7 @@ const withUsersLast = (step, observed) => {
 		return { ...step, plan: 'kind' in work ? work : withUsersWork(plan, work, observed) };
 	}
 	const { cluster } = observed;
-	const forecastWork = cluster && planUsers(target, (0,forecast/* observedAfter */.r)({ ...observed, cluster }, { ...plan, target }));
+	const forecastWork = cluster && planUsers(target, (0,forecast/* predictObservedAfter */.g)({ ...observed, cluster }, { ...plan, target }));
 	return forecastWork && !('kind' in forecastWork) && forecastWork.stages.length === 0
 		? { ...step, plan: withUsersWork(plan, forecastWork, observed) }
 		: { ...step, target: { ...target, isFinal: false } };
@@ -14732,8 +14877,8 @@ const withUsersWork = (plan, work, { cluster }) => {
 		...withRemarks,
 		stages: [...plan.stages, ...work.stages.filter(isNew)],
 		...(plan.stages.length === 0
-			? { summary: `change ${(0,observed/* clusterNamed */.Q)(cluster?.clusterId)}: ${work.summary}`, brief: work.summary }
-			: { followedBy: [...(plan.followedBy ?? []), work.summary] }),
+			? { summary: `change ${(0,observed/* clusterNamed */.Q)(cluster?.clusterId)}: ${work.summary}`, shortSummary: work.summary }
+			: { laterSummaries: [...(plan.laterSummaries ?? []), work.summary] }),
 	};
 };
 const FIRST_SAFE_RELEASE = '3.5.6';
@@ -14743,13 +14888,13 @@ const planUsers = (desired, observed) => {
 		return refusalOfUnreadUsers(observed);
 	const authConfigs = (0,client_auth/* authConfigsOf */.PS)(desired, observed);
 	const willBeOn = desired.authentication ?? seen.isOn;
-	const work = computeUsersWork(desired, observed, { seen, authConfigs });
-	const { changes, switches } = work;
+	const work = computeUsersWork(desired, observed, { currentAuth: seen, authConfigs });
+	const { changes, authSwitches } = work;
 	// Between the stages of an upgrade, some members run an older release than the requested one.
 	const versions = observed.cluster?.statuses?.map((status) => status.version) ?? [];
 	const version = (0,cluster_version/* lowestVersion */.fN)([desired.release.version, ...versions]);
-	const hasWork = changes.length + switches.length > 0;
-	const auth = { authConfigs, seen, willBeOn, changes };
+	const hasWork = changes.length + authSwitches.length > 0;
+	const auth = { authConfigs, currentAuth: seen, willAuthBeOn: willBeOn, changes };
 	const access = (0,client_access/* checkClientAccess */.W)(desired, auth);
 	const findings = [
 		...(hasWork ? (0,unmanaged/* containerFindings */.Cx)(observed) : []),
@@ -14771,7 +14916,7 @@ const planUsers = (desired, observed) => {
 	}
 	// The members already match `desired`, so only these stages are relevant.
 	const stages = (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, usersWork: work, skipsVerify: false }).filter(({ kind }) => ['verify', 'users', 'authentication', 'logins'].includes(kind));
-	const remarks = remarksOnUsers(desired, { seen, authConfigs });
+	const remarks = remarksOnUsers(desired, { currentAuth: seen, authConfigs });
 	return {
 		stages: hasWork || work.logins.length > 0 ? stages : [],
 		summary: summariseUsersWork(work),
@@ -14784,10 +14929,10 @@ const planUsers = (desired, observed) => {
 		clientEffects: [...remarks.clientEffects, ...jwtEffects(auth)],
 	};
 };
-const missingBinaryFindings = ({ hosts }, { switches = [], logins = [] }) => hosts.flatMap(({ member, offers, adopted, binaries }) => {
-	const hasTimer = switches.some((item) => item.member === member && item.isOn);
+const missingBinaryFindings = ({ hosts }, { authSwitches = [], logins = [] }) => hosts.flatMap(({ member, capabilities, adopted, binaries }) => {
+	const hasTimer = authSwitches.some((item) => item.member === member && item.isOn);
 	return (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member), [
-		...(0,plan_findings/* when */.z)(hasTimer && offers?.lacks.includes('systemd-run'), {
+		...(0,plan_findings/* when */.z)(hasTimer && capabilities?.lacks.includes('systemd-run'), {
 			kind: 'program-missing',
 			problem: 'it has no systemd-run, which is needed to roll back if enabling authentication fails',
 			next: 'install the package systemd there',
@@ -14811,20 +14956,20 @@ const refusalOfUnreadUsers = (observed) => {
 		findings: denied.length > 0 ? denied : [unread],
 	});
 };
-const computeUsersWork = (desired, { hosts }, { seen, authConfigs }) => {
-	const { users = [], authentication: willBeOn = seen.isOn, etcdUser, members } = desired;
+const computeUsersWork = (desired, { hosts }, { currentAuth, authConfigs }) => {
+	const { users = [], authentication: willBeOn = currentAuth.isOn, etcdUser, members } = desired;
 	const member = members[0].name;
-	const enablesAuth = willBeOn && !seen.isOn;
+	const enablesAuth = willBeOn && !currentAuth.isOn;
 	const changes = [...(enablesAuth ? (0,client_auth/* neededUsers */.Uz)(desired, authConfigs) : []), ...users].flatMap((user) => {
-		const change = userChange(user, { seen, enablesAuth, etcdUser });
+		const change = userChange(user, { currentAuth, enablesAuth, etcdUser });
 		return change ? { member, ...change } : [];
 	});
-	const hasUnverifiedLogins = (0,auth_users/* managesUsers */.F8)(desired) && hosts.some(({ unprovenUsers }) => unprovenUsers);
+	const hasUnverifiedLogins = (0,auth_users/* managesUsers */.F8)(desired) && hosts.some(({ hasUnverifiedUsers }) => hasUnverifiedUsers);
 	const who = [...users.map(({ name }) => name), 'this action'].join(', ');
 	const reason = `${who}: each has its declared permissions, and no more`;
 	return {
 		changes,
-		switches: (0,plan_findings/* when */.z)(willBeOn !== seen.isOn, {
+		authSwitches: (0,plan_findings/* when */.z)(willBeOn !== currentAuth.isOn, {
 			member,
 			isOn: willBeOn,
 			reason: willBeOn
@@ -14836,28 +14981,28 @@ const computeUsersWork = (desired, { hosts }, { seen, authConfigs }) => {
 			: [],
 	};
 };
-const summariseUsersWork = ({ changes = [], switches = [] }) => {
+const summariseUsersWork = ({ changes = [], authSwitches = [] }) => {
 	const added = changes.filter(({ account }) => account?.startsWith('add')).length;
 	const parts = [
 		...(0,plan_findings/* when */.z)(added > 0, `add ${(0,src_text/* count */.U9)(added, 'user')}`),
 		...(0,plan_findings/* when */.z)(changes.length > added, `change ${(0,src_text/* count */.U9)(changes.length - added, 'user')}`),
-		...switches.map(({ isOn }) => `${isOn ? 'enable' : 'disable'} authentication`),
+		...authSwitches.map(({ isOn }) => `${isOn ? 'enable' : 'disable'} authentication`),
 	];
 	return parts.join(', ') || 'test the logins, which an earlier run did not verify';
 };
-const remarksOnUsers = (desired, { seen, authConfigs }) => {
-	const { users = [], authentication: willBeOn = seen.isOn } = desired;
-	const enablesAuth = willBeOn && !seen.isOn;
+const remarksOnUsers = (desired, { currentAuth, authConfigs }) => {
+	const { users = [], authentication: willBeOn = currentAuth.isOn } = desired;
+	const enablesAuth = willBeOn && !currentAuth.isOn;
 	const knownUsers = [auth_users/* ROOT */.Dl, ...(0,client_auth/* deployUserNames */.dv)(desired, authConfigs), ...users.map(({ name }) => name)];
-	const otherUsers = seen.names.filter((name) => !knownUsers.includes(name));
+	const otherUsers = currentAuth.names.filter((name) => !knownUsers.includes(name));
 	const withPassword = users.filter(({ usesPassword }) => usesPassword).map(({ name }) => name);
-	const uncompared = withPassword.filter((name) => seen.names.includes(name));
+	const uncompared = withPassword.filter((name) => currentAuth.names.includes(name));
 	const otherUsersText = (0,keys/* listSample */.no)(otherUsers.map((name) => (0,keys/* prefixRange */.EE)(name).from).reduce(keys/* sampleWithKey */.gY, keys/* NO_KEYS */.vu));
 	return {
 		notes: [
 			...(0,plan_findings/* when */.z)((0,auth_users/* managesUsers */.F8)(desired) && otherUsers.length > 0, `users that are not in the input users are left as they are: ${otherUsersText}`),
-			...(0,plan_findings/* when */.z)(!willBeOn && !seen.isOn && users.length > 0, 'authentication is off, so users restrict nobody until authentication is set to true'),
-			...(0,plan_findings/* when */.z)(!willBeOn && !seen.isOn && uncompared.length > 0, `etcd compares no password while authentication is off; those of ${uncompared.join(', ')} are set again when it is enabled`),
+			...(0,plan_findings/* when */.z)(!willBeOn && !currentAuth.isOn && users.length > 0, 'authentication is off, so users restrict nobody until authentication is set to true'),
+			...(0,plan_findings/* when */.z)(!willBeOn && !currentAuth.isOn && uncompared.length > 0, `etcd compares no password while authentication is off; those of ${uncompared.join(', ')} are set again when it is enabled`),
 		],
 		warnings: [
 			...(0,plan_findings/* when */.z)(enablesAuth, 'authentication locks out every client that has no user, or does not log in yet; this action can test only the users that are declared'),
@@ -14866,12 +15011,12 @@ const remarksOnUsers = (desired, { seen, authConfigs }) => {
 			// is told that it has no user (client/v3/retry_interceptor.go, shouldRefreshToken; seen with 3.6.15).
 			...(0,plan_findings/* when */.z)(enablesAuth && withPassword.length > 0 && authConfigs.some(({ acceptsCnLogin }) => acceptsCnLogin), 'a gRPC client with a password that is running when authentication is enabled is denied everything until it restarts, because the members take its certificate for the login; give such a client login: certificate, and its new certificate, first'),
 			...(0,plan_findings/* when */.z)(enablesAuth && withPassword.length > 0, 'Patroni from before April 2026 (4.1.1) does not log in for every call, so etcd from 3.5.28 and 3.6.9 on locks it out; if it is a client, update it first'),
-			...(0,plan_findings/* when */.z)(seen.isOn && !willBeOn, 'without authentication, every client that can connect can read and write all keys'),
+			...(0,plan_findings/* when */.z)(currentAuth.isOn && !willBeOn, 'without authentication, every client that can connect can read and write all keys'),
 		],
 		clientEffects: (0,plan_findings/* when */.z)(enablesAuth, 'once authentication is enabled, only users are served; a client with a password must log in, and a call that is under way may fail once'),
 	};
 };
-const withoutComparedPasswords = (observed) => {
+const observedWithoutPasswordChecks = (observed) => {
 	const seen = observed.users;
 	if (!seen?.users.some(({ password }) => password !== undefined))
 		return undefined;
@@ -15012,11 +15157,11 @@ const withDependentEffects = (plan, hosts) => {
 const flagsDroppedFrom = (request, observed, member) => {
 	const [desired, host] = [(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(request, member), (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member)];
 	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)?.all ?? [];
-	const keepsOtherUnit = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_7__/* .isAdopted */ .YP)(host) && (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_10__/* .keepsOtherLayout */ .H)(desired, host);
-	if (running.length === 0 || host.runBy !== undefined || (desired.layout.adopted && !keepsOtherUnit))
+	const keepsOtherUnit = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_7__/* .isAdopted */ .YP)(host) && (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_10__/* .staysInForeignLayout */ .m)(desired, host);
+	if (running.length === 0 || host.container !== undefined || (desired.layout.adopted && !keepsOtherUnit))
 		return [];
 	const flagsAfter = keepsOtherUnit
-		? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_6__/* .settingsAfterRun */ .zG)(desired, member, host, (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_11__/* .servedVersion */ .aw)(host, observed.cluster))
+		? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_6__/* .settingsAfterRun */ .zG)(desired, member, host, (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_11__/* .currentVersionOf */ .dd)(host, observed.cluster))
 		: (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .memberFlags */ .mR)(desired, member);
 	return running.flatMap(({ name, value, from }) => {
 		// Our unit has only flags, and leaves the variables around it as they are.
@@ -15028,8 +15173,8 @@ const flagsDroppedFrom = (request, observed, member) => {
 			!desired.etcd.args.some((other) => other.name === name) &&
 			// In our unit, this flag follows the members' common name, and only `etcd-args` can replace it.
 			(keepsOtherUnit || name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__/* .ALLOWED_CN */ .Dz) &&
-			!(name === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .SNAPSHOT_COUNT */ .DR.name && value === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .SNAPSHOT_COUNT */ .DR.value) &&
-			!(0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__/* .matchingRules */ .vB)(flag).some(({ risk }) => risk === true) &&
+			!(name === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb.name && value === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb.value) &&
+			!(0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__/* .matchingRules */ .vB)(flag).some(({ isRisky }) => isRisky === true) &&
 			(0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .checkFlag */ .hw)(desired.release.version, flag)?.verdict !== 'refused';
 		return isUnnoticed ? [{ ...flag, after }] : [];
 	});
@@ -15043,7 +15188,7 @@ const withDroppedFlagWarnings = (plan, request, observed) => {
 		return {
 			subject: member.name,
 			text: `etcd runs with ${flag}, and this plan ${effect}; to keep it, add it to etcd-args`,
-			setsFlags: [name],
+			advisedFlags: [name],
 		};
 	}));
 	return warnings.length === 0 ? plan : { ...plan, warnings: [...(plan.warnings ?? []), ...warnings] };
@@ -15099,7 +15244,7 @@ const v2KeysNotInSnapshot = (observed) => {
 		? `${SAVE_ADVICE}, or move their clients to the v3 API`
 		: `if they are needed, deploy with --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du}=true in etcd-args and ${SAVE_ADVICE}`;
 	const text = `it lacks ${keys}, which no snapshot of etcd holds: ${next} (${SEE_DOCS})`;
-	return [isEnabled ? { text } : { text, setsFlags: [_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du] }];
+	return [isEnabled ? { text } : { text, advisedFlags: [_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du] }];
 };
 const v2RestoreFindings = (desired, observed) => {
 	const keys = describeV2KeysOutsideDatabase(observed);
@@ -15132,7 +15277,7 @@ const membersLosingV2 = (plan, target, observed) => {
 	const leaving = (0,_stage_js__WEBPACK_IMPORTED_MODULE_7__/* .membersIn */ .Jp)(plan.stages, 'remove', 'take-out');
 	if (enabledOn.length === 0 || started.length + leaving.length === 0)
 		return [];
-	const serving = (0,_steps_forecast_js__WEBPACK_IMPORTED_MODULE_6__/* .observedAfter */ .r)({ ...observed, cluster }, { ...plan, target })
+	const serving = (0,_steps_forecast_js__WEBPACK_IMPORTED_MODULE_6__/* .predictObservedAfter */ .g)({ ...observed, cluster }, { ...plan, target })
 		.hosts.filter((host) => started.includes(host.member)
 		? startsWithV2(host)
 		: enabledOn.includes(host.member) && !leaving.includes(host.member))
@@ -15154,7 +15299,7 @@ const withV2DisablingChecked = (plan, target, observed) => {
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .aboutMembers */ .zp)(...members),
 		problem: `would no longer serve ${keys}`,
 		next: `keep --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${SEE_DOCS})`,
-		setsFlags: [_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du],
+		advisedFlags: [_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du],
 	};
 	return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_3__/* .blocked */ .Z5)('the v2 API would be disabled while it may be in use', { findings: [finding] });
 };
@@ -15176,7 +15321,7 @@ const withV2KeyChecks = (step, observed) => {
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
-  P: function() { return /* binding */ newMemberFinder; }
+  T: function() { return /* binding */ createMemberFinder; }
 });
 
 // EXTERNAL MODULE: ./src/cluster/desired.ts
@@ -15257,9 +15402,9 @@ const observeAdopted = async (run, sessions, given) => {
 		: matching;
 	if (choice?.kind !== 'found')
 		return undefined;
-	const { etcds, model } = choice;
+	const { etcds, sampleEtcd } = choice;
 	const hosts = await Promise.all(members.map((member, index) => {
-		const found = (0,choose_cluster/* withAdvertisedUrls */.ew)(member, etcds[index], model);
+		const found = (0,choose_cluster/* withAdvertisedUrls */.ew)(member, etcds[index], sampleEtcd);
 		const needsPeers = operation === 'deploy' && members.length > 1 && etcds[index]?.running;
 		return examineMemberOnHost(run, sessions[index], needsPeers ? (0,choose_cluster/* withReachablePeerUrl */.bN)(found, etcds[index]) : found, etcds[index]);
 	}));
@@ -15270,9 +15415,9 @@ const observeAdopted = async (run, sessions, given) => {
 		const facts = hosts.map((host) => host.facts);
 		return { desired, sites, firstPass: await (0,observe/* startObservation */.rU)(desired, sites, facts) };
 	};
-	const first = await observeAs(desiredForAdoptedCluster(run, hosts, model, []));
+	const first = await observeAs(desiredForAdoptedCluster(run, hosts, sampleEtcd, []));
 	// Only the member list has the name of a member whose host was wiped.
-	const renamed = desiredForAdoptedCluster(run, hosts, model, first.firstPass.observed.cluster?.members ?? []);
+	const renamed = desiredForAdoptedCluster(run, hosts, sampleEtcd, first.firstPass.observed.cluster?.members ?? []);
 	const { firstPass, ...located } = joinedMemberNames(renamed) === joinedMemberNames(first.desired) ? first : await observeAs(renamed);
 	(0,locate_search/* requireClientTools */.mt)(run, located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running));
 	return withPathFacts({ ...located, observed: await firstPass.complete() });
@@ -15299,7 +15444,7 @@ const examineMemberOnHost = async (run, session, member, etcd) => {
 	if (etcd === undefined)
 		return { member, etcdName: '' };
 	const memberAndName = (start) => ({
-		member: (0,kept_addresses/* withUsableDetours */.$7)(member, (0,found_start/* startSettings */.Y_)(start)),
+		member: (0,kept_addresses/* withUsableLocalRoutes */.ar)(member, (0,found_start/* startSettings */.Y_)(start)),
 		etcdName: (0,found_start/* startSettings */.Y_)(start)?.value('name') ?? '',
 	});
 	const { serviceName, ...container } = etcd;
@@ -15314,30 +15459,30 @@ const examineMemberOnHost = async (run, session, member, etcd) => {
 		return { ...before, files: [...before.files, ...files] };
 	};
 	// With `layout: own` the inputs say where the files must go, and not where they are.
-	const given = run.inputs.desired.ownLayout ? {} : run.inputs.givenPlaces;
+	const given = run.inputs.desired.migrateLayout ? {} : run.inputs.explicitLayout;
 	const unread = { etcd, service, files: [] };
 	const configured = await withFiles(unread, (0,adopted_layout/* configFilesToCheck */.FO)(unread));
 	const examined = await withFiles(configured, (0,adopted_layout/* filesToCheckForAdopted */.v9)(configured, given));
 	const { discovery, facts } = (0,adopted_layout/* describeAdopted */.px)(member, examined, given);
 	return { ...memberAndName((0,adopted_layout/* asRunningEtcd */.cE)(examined)), discovery, facts };
 };
-const desiredForAdoptedCluster = ({ inputs: { desired, givenPlaces } }, hosts, model, listed) => {
+const desiredForAdoptedCluster = ({ inputs: { desired, explicitLayout } }, hosts, model, listed) => {
 	const rowsFromHosts = hosts.flatMap(({ member, etcdName: name }) => name === '' ? [] : { id: '', name, peerUrls: [member.peerUrl], clientUrls: [], isLearner: false });
 	const everyone = (0,choose_cluster/* withListedNames */.aU)(hosts.map(({ member }) => member), [...listed.filter(({ name }) => name !== ''), ...rowsFromHosts]);
-	const atPorts = (0,locate_search/* withPortsOf */.yl)((0,cluster_desired/* withMembersReplaced */.U7)(desired, everyone), model);
+	const atPorts = (0,locate_search/* withPortsAndServiceOf */.Sh)((0,cluster_desired/* withMembersReplaced */.U7)(desired, everyone), model);
 	// A given name differs from the found one while the service is being renamed.
-	const { serviceName = atPorts.layout.serviceName } = givenPlaces;
+	const { serviceName = atPorts.layout.serviceName } = explicitLayout;
 	const located = { ...atPorts, layout: { ...atPorts.layout, serviceName } };
 	const layouts = hosts.flatMap(({ facts }, index) => facts ? [[everyone[index].name, facts.adopted.layout]] : []);
 	const [first] = layouts;
-	if (desired.ownLayout || first === undefined)
+	if (desired.migrateLayout || first === undefined)
 		return located;
 	const hasOurMember = hosts.some(({ etcdName, discovery }) => etcdName !== '' && discovery === undefined);
 	return {
 		...located,
 		layout: hasOurMember ? located.layout : first[1],
-		layouts: Object.fromEntries(layouts),
-		givenLayout: givenPlaces,
+		adoptedLayouts: Object.fromEntries(layouts),
+		explicitLayout,
 	};
 };
 
@@ -15358,13 +15503,13 @@ var units = __webpack_require__(58111);
 
 
 
-const newMemberFinder = (run, sessions) => {
+const createMemberFinder = (run, sessions) => {
 	let requested = run.inputs.desired;
 	let last;
 	let criteria;
 	const findAdopted = async (desired) => {
 		const found = criteria && (await observeAdopted((0,run_run/* withDesired */.Be)(run, desired), sessions, criteria));
-		if (!found?.desired.ownLayout || !found.observed.hosts.some((host) => host.adopted))
+		if (!found?.desired.migrateLayout || !found.observed.hosts.some((host) => host.adopted))
 			return found;
 		const completed = await withNewLayoutFacts(requested, found);
 		last = completed.desired;
@@ -15376,13 +15521,13 @@ const newMemberFinder = (run, sessions) => {
 			return foundAgain;
 		const { desired, firstPass } = await firstRoundTripInOurLayout(requested, last, sessions);
 		const oldLayout = formerLayoutToSearch(desired, firstPass.observed);
-		last = oldLayout ? { ...desired, ownLayout: true } : desired;
-		criteria = oldLayout ?? (0,search/* searchCriteria */.m)(desired, firstPass.observed, run.inputs.givenPlaces);
+		last = oldLayout ? { ...desired, migrateLayout: true } : desired;
+		criteria = oldLayout ?? (0,search/* searchCriteria */.m)(desired, firstPass.observed, run.inputs.explicitLayout);
 		const found = await findAdopted(last);
 		if (found)
 			return found;
 		criteria = undefined;
-		requested = (0,kept_inputs/* withPinnedInputs */.aB)(requested, last);
+		requested = (0,kept_inputs/* withInputsFixedForRun */.yr)(requested, last);
 		return { desired, sites: (0,locate_sites/* makeSites */.nl)(sessions, desired), observed: await firstPass.complete() };
 	};
 };
@@ -15391,7 +15536,7 @@ const withServiceName = (desired, serviceName) => ({
 	...desired,
 	layout: { ...desired.layout, serviceName },
 });
-const guessFromUnits = async (requested, sessions) => (0,kept_inputs/* guessUnsetInputs */.qr)(requested, (await (0,units/* readUnits */.g9)(sessions, requested)).map((reply) => reply?.unit ?? ''));
+const guessFromUnits = async (requested, sessions) => (0,kept_inputs/* fillUnsetInputsFromUnits */.zW)(requested, (await (0,units/* readUnits */.g9)(sessions, requested)).map((reply) => reply?.unit ?? ''));
 const firstRoundTripInOurLayout = async (requested, last, sessions) => {
 	let desired = last ?? (await guessFromUnits(requested, sessions));
 	for (let attempts = 1;; attempts++) {
@@ -15419,8 +15564,8 @@ const formerLayoutToSearch = (desired, { hosts }) => {
 const withNewLayoutFacts = async (requested, found) => {
 	const { hosts } = found.observed;
 	const { serviceName } = found.desired.layout;
-	const named = (0,kept_inputs/* withNames */.B1)(withServiceName(requested, serviceName), hosts.map(({ member }) => member));
-	const filled = (0,kept_inputs/* fillUnsetInputs */.uC)({ ...named, ownLayout: true }, found.observed);
+	const named = (0,kept_inputs/* withMemberNames */.tY)(withServiceName(requested, serviceName), hosts.map(({ member }) => member));
+	const filled = (0,kept_inputs/* fillUnsetInputs */.uC)({ ...named, migrateLayout: true }, found.observed);
 	const observe = async (desired) => ({
 		desired,
 		sites: found.sites.map((site) => (0,locate_sites/* makeSite */.KK)(site, desired, site.discovery)),
@@ -15430,11 +15575,11 @@ const withNewLayoutFacts = async (requested, found) => {
 		},
 	});
 	const first = await observe(filled);
-	const isCaDirFixed = (0,cluster_desired/* isGiven */.qR)(requested, 'ca-dir') || (0,present_members/* presentMembers */.P6)(filled, hosts).some(({ isOurs }) => isOurs);
+	const isCaDirFixed = (0,cluster_desired/* isInputSet */.Zu)(requested, 'ca-dir') || (0,present_members/* presentMembers */.P6)(filled, hosts).some(({ hasOurUnit }) => hasOurUnit);
 	// The default directory is often Kubernetes' own.
 	const isTaken = ({ destination, ...host }) => destination !== undefined &&
 		(((0,obstacles/* hasOtherCa */.vu)(filled, destination) && !(0,obstacles/* keepsTlsFiles */.xA)(filled, host)) ||
-			(destination.exposed ?? []).some(({ of }) => of === 'ca'));
+			(destination.exposedParents ?? []).some(({ of }) => of === 'ca'));
 	return isCaDirFixed || !first.observed.hosts.some(isTaken)
 		? first
 		: observe({ ...filled, layout: { ...filled.layout, caDir: (0,neighbours/* separateCaDir */.P6)(serviceName) } });
@@ -15456,4 +15601,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c87458a42754f1a2aff27fcae9febaa282f9a89efcf3b8c218dc98802cf55e8a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f28fb04dded668f0a02f2565592710bb1fa2932fe3b58dbfe07839244ed803fe') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -219,20 +219,20 @@ var canonical_json = __webpack_require__(77552);
 
 const MAX_DELETIONS = 1000;
 const USUAL_DELETIONS = 10;
-const deletionsInPlainDigest = (digest, plan, facts, observed) => {
+const deletionsInLegacyDigest = (digest, plan, facts, observed) => {
 	const planned = (0,deletions/* deletionsOf */.Ne)(plan);
 	const candidateCounts = (most) => (0,stage/* membersIn */.Jp)(plan.stages, 'snapshot').length > 0
-		? [planned.snapshots, ...Array(most + 1).keys()]
+		? [planned.snapshotCount, ...Array(most + 1).keys()]
 		: [0];
 	for (const [index, members] of memberRowsChoices(plan, observed).entries()) {
 		// Only the first two choices are likely, so only they get the full search.
-		const counts = candidateCounts(index < 2 ? planned.snapshots + MAX_DELETIONS : USUAL_DELETIONS);
-		for (const oldData of (0,deletions/* earlierRemovals */.gW)(planned.oldData, observed)) {
+		const counts = candidateCounts(index < 2 ? planned.snapshotCount + MAX_DELETIONS : USUAL_DELETIONS);
+		for (const oldData of (0,deletions/* possibleEarlierRemovals */.zS)(planned.oldData, observed)) {
 			const stages = (0,steps_digest/* workFingerprint */.Y3)(withHousekeeping((0,steps_digest/* digestedStages */.ns)(plan), members, oldData));
 			const [head, tail] = (0,canonical_json/* canonicalJson */.d)({ ...facts, stages, deletions: 0 }).split('"deletions":0,');
 			const snapshots = counts.find((n) => (0,text_diff/* sha256 */.sc)(`${head}${n > 0 ? `"deletions":${n},` : ''}${tail}`) === digest);
 			if (snapshots !== undefined)
-				return { snapshots, oldData };
+				return { snapshotCount: snapshots, oldData };
 		}
 	}
 	return undefined;
@@ -261,15 +261,15 @@ const withHousekeeping = (work, members, oldData) => {
 
 
 const approvedDeletions = (digest, { plan, target }, request, observed) => {
-	const facts = (0,steps_digest/* digestedFacts */.dr)(plan, target, { request, hosts: observed.hosts });
+	const facts = (0,steps_digest/* digestedFacts */.dr)(plan, target, { runDesired: request, hosts: observed.hosts });
 	const hashOfWork = (0,steps_digest/* workHash */.uc)(facts, request);
 	// A legacy digest (plain-digest.ts) has a valid checksum by chance once in 65,536 times.
 	const parts = digest === hashOfWork ? undefined : (0,digest_format/* parseDigest */.m)(digest);
-	if (parts?.work !== (0,digest_format/* fitToWidth */.Ti)('work', hashOfWork))
-		return deletionsInPlainDigest(digest, plan, facts, observed);
-	const oldData = (0,deletions/* earlierRemovals */.gW)((0,deletions/* deletionsOf */.Ne)(plan).oldData, observed).find((removals) => (0,digest_format/* fitToWidth */.Ti)('oldData', (0,deletions/* oldDataHash */.gu)(removals)) === parts.oldData);
+	if (parts?.work !== (0,digest_format/* toDigestPart */.nD)('work', hashOfWork))
+		return deletionsInLegacyDigest(digest, plan, facts, observed);
+	const oldData = (0,deletions/* possibleEarlierRemovals */.zS)((0,deletions/* deletionsOf */.Ne)(plan).oldData, observed).find((removals) => (0,digest_format/* toDigestPart */.nD)('oldData', (0,deletions/* oldDataHash */.gu)(removals)) === parts.oldData);
 	// Nothing matches if another backup has deleted some of the approved directories.
-	return { snapshots: parseInt(parts.snapshots, 16), oldData: oldData ?? [] };
+	return { snapshotCount: parseInt(parts.snapshots, 16), oldData: oldData ?? [] };
 };
 
 
@@ -432,7 +432,7 @@ const issueTestPair = async (run, { name, usesPassword }) => {
 	}
 	const pair = authority && (await (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_1__/* .issueClientCertificate */ .wU)(authority, { hours: 1, now: new Date(), name, usesPassword }));
 	if (pair)
-		run.keepSecret(pair.privateKeyPem());
+		run.maskSecret(pair.privateKeyPem());
 	return pair;
 };
 const credentialsFor = async (run, stages, state) => {
@@ -539,9 +539,9 @@ const VALUE_OF = {
 };
 const SET_BY_DROP_IN = ['local-http-listener', 'metrics-urls'];
 const keptInputsThatDiffer = (request, observed) => {
-	const kept = (0,kept_inputs/* fillUnsetInputs */.uC)({ ...request, leftOut: desired/* KEPT_INPUTS */.fe, ownLayout: true }, observed);
-	const keepsOtherUnit = observed.hosts.some((host) => (0,observed_host/* keepsOtherLayout */.H)(request, host));
-	return desired/* KEPT_INPUTS */.fe.filter((input) => (0,desired/* isGiven */.qR)(request, input) &&
+	const kept = (0,kept_inputs/* fillUnsetInputs */.uC)({ ...request, unsetInputs: desired/* RETAINED_INPUTS */.$A, migrateLayout: true }, observed);
+	const keepsOtherUnit = observed.hosts.some((host) => (0,observed_host/* staysInForeignLayout */.m)(request, host));
+	return desired/* RETAINED_INPUTS */.$A.filter((input) => (0,desired/* isInputSet */.Zu)(request, input) &&
 		(!keepsOtherUnit || SET_BY_DROP_IN.includes(input)) &&
 		JSON.stringify(VALUE_OF[input](request)) !== JSON.stringify(VALUE_OF[input](kept)));
 };
@@ -557,7 +557,7 @@ const BOOTSTRAP_INPUTS = [
 	'etcd-args',
 	'keep-proxy',
 	'cluster-token',
-	...desired/* KEPT_INPUTS */.fe,
+	...desired/* RETAINED_INPUTS */.$A,
 ];
 const inputsThatDiffer = (request, observed) => {
 	const { cluster, hosts } = observed;
@@ -565,12 +565,12 @@ const inputsThatDiffer = (request, observed) => {
 	const { version } = request.release;
 	const isOtherCa = hosts.some(({ files: { ca } }) => ca && caPem !== '' && !(0,trust/* sameCaBundle */.L6)(ca.text, caPem));
 	const isOtherProxy = (0,present_members/* presentMembers */.P6)(request, hosts).some(({ keepProxy }) => keepProxy !== request.etcd.keepProxy);
-	const isOtherListen = (0,present_members/* presentMembers */.P6)(request, hosts).some(({ host, words }) => request.members.some((one) => one.name === host.member && (0,addresses/* nonDefaultAddresses */.PA)(one).listen?.join() !== words.listen?.join()));
+	const isOtherListen = (0,present_members/* presentMembers */.P6)(request, hosts).some(({ host, addressOptions }) => request.members.some((one) => one.name === host.member && (0,addresses/* nonDefaultAddresses */.PA)(one).listen?.join() !== addressOptions.listen?.join()));
 	return [
 		...(0,findings/* when */.z)(isOtherListen || (cluster !== undefined && (0,member_list/* membershipDifferences */.j6)(request, cluster).length > 0), 'hosts'),
 		...(0,findings/* when */.z)(version !== '' && cluster?.statuses?.some((one) => one.version !== version) === true, 'version'),
 		...(0,findings/* when */.z)(isOtherCa, 'ca-cert'),
-		...(0,findings/* when */.z)(request.ownLayout === true && hosts.some(({ adopted }) => adopted), 'layout'),
+		...(0,findings/* when */.z)(request.migrateLayout === true && hosts.some(({ adopted }) => adopted), 'layout'),
 		...(0,findings/* when */.z)(argsDiffer(request, observed), 'etcd-args'),
 		...(0,findings/* when */.z)(isOtherProxy, 'keep-proxy'),
 		...keptInputsThatDiffer(request, observed),
@@ -627,7 +627,7 @@ const releaseAdvice = (requested, observed, { plan, target }) => {
 	const warning = (0,etcd/* releaseWarning */.SN)(version);
 	if (warning !== undefined)
 		return requested.release.version === '' ? warning : undefined;
-	const isNew = installs(plan, version) && !(0,versions/* servedVersions */.RI)(observed).includes(version);
+	const isNew = installs(plan, version) && !(0,versions/* currentVersionsOf */.u7)(observed).includes(version);
 	return isNew ? (0,etcd/* describeMissingFixes */.FN)(version) : undefined;
 };
 const installs = (plan, version) => plan.kind !== 'blocked' &&
@@ -661,7 +661,7 @@ const decideNextStep = (run, observed, previous, planned = planFrom(run, observe
 		publishPlan(run, observed, planned);
 		throw (0,blocked/* blockedFailure */.Lg)(plan, (0,blocked/* describeStateBeforeStep */.OE)(previous?.plan));
 	}
-	const decision = { plan, target, remaining: plan.steps?.slice(1) ?? [] };
+	const decision = { plan, target, laterSteps: plan.steps?.slice(1) ?? [] };
 	const firstStages = (0,stage/* stagesBeforeReplan */.tX)(plan.stages);
 	if (requested.mode === 'do' && firstStages.length < plan.stages.length) {
 		// This needs no approval: it ends an earlier run's work, and the plan is known only afterwards. It cannot
@@ -672,19 +672,19 @@ const decideNextStep = (run, observed, previous, planned = planFrom(run, observe
 		return decision;
 	}
 	// At a terminal, the CLI shows a refused plan itself, and asks again. It is not printed here then.
-	const isShownLater = run.inputs.asksAgain === true && run.progress.changed;
+	const isShownLater = run.inputs.promptsOnNewPlan === true && run.progress.changed;
 	if (previous === undefined) {
 		const approved = (0,expected_plan/* approvedPlan */.X)(run, observed, { plan, target });
 		const digest = !approved && isShownLater ? '' : publishPlan(run, observed, { ...planned, plan: approved ?? plan });
 		if (!approved)
 			throw (0,refused_digest/* refusedDigestFailure */.r)(plan, digest, requested);
-		return { ...decision, plan: approved, remaining: approved.steps?.slice(1) ?? [], isPublished: true };
+		return { ...decision, plan: approved, laterSteps: approved.steps?.slice(1) ?? [], wasPlanPrinted: true };
 	}
-	const comparison = (0,compare/* compareWithShown */.X)((0,make_plan/* firstStep */.VB)(plan, target), previous.remaining);
+	const comparison = (0,compare/* compareWithShown */.X)((0,make_plan/* firstStep */.VB)(plan, target), previous.laterSteps);
 	if (comparison.kind === 'as-shown') {
 		const limited = (0,deletions/* limitDeletionsToShown */.r0)(plan, comparison.match);
 		printNextStep(run, (0,make_plan/* firstStep */.VB)(limited, target));
-		return { plan: limited, target, remaining: comparison.remaining };
+		return { plan: limited, target, laterSteps: comparison.remaining };
 	}
 	if (previous.plan.openEnd === undefined)
 		for (const difference of comparison.differences)
@@ -693,7 +693,7 @@ const decideNextStep = (run, observed, previous, planned = planFrom(run, observe
 		publishPlan(run, observed, planned);
 	if (requested.expectPlan !== '')
 		throw (0,blocked/* unapprovedStepFailure */.Fz)(comparison.differences, previous.plan);
-	return { ...decision, isPublished: true };
+	return { ...decision, wasPlanPrinted: true };
 };
 const printNextStep = ({ ci }, step) => {
 	if (step.stages.length === 0)
@@ -789,9 +789,9 @@ const otherInputs = (given) => {
 		// A file on the runner may have another path in each job.
 		restoreFrom: restore?.from.kind === 'file' ? 'file' : restore?.from,
 		restore: [restore?.keys, restore?.overwrite, restore?.leases, given.cancelRestore],
-		layout: [given.layout, given.leftOut, given.ownLayout, given.moveData],
+		layout: [given.layout, given.unsetInputs, given.migrateLayout, given.moveData],
 		access: [given.tls, given.users, given.authentication],
-		members: [given.prune, given.force?.member],
+		members: [given.prune, given.forceNewCluster?.member],
 		removals: [given.removeOldDataMs, given.destroy?.removeData],
 		reboot: given.reboot?.when,
 		defrag: given.defrag,
@@ -811,7 +811,7 @@ var plan_users = __webpack_require__(28112);
 
 
 
-const digestOfRun = ({ inputs, given }, { hosts }, { plan, target }) => (0,digest/* planDigest */.Gb)(plan, target, { request: inputs.desired, hosts }, digestOrigin(given, package_0/* version */.rE));
+const digestOfRun = ({ inputs, inputDesired }, { hosts }, { plan, target }) => (0,digest/* planDigest */.Gb)(plan, target, { runDesired: inputs.desired, hosts }, digestOrigin(inputDesired, package_0/* version */.rE));
 const approvedPlan = (run, observed, planned) => {
 	const { desired } = run.inputs;
 	if (desired.mode === 'plan' || desired.expectPlan === '')
@@ -821,7 +821,7 @@ const approvedPlan = (run, observed, planned) => {
 	return deletions && (0,steps_deletions/* limitDeletions */.bY)(planned.plan, deletions);
 };
 const approvedWithoutPasswords = ({ inputs: { desired }, startedAt }, observed) => {
-	const withoutPasswords = (0,plan_users/* withoutComparedPasswords */.MH)(observed);
+	const withoutPasswords = (0,plan_users/* observedWithoutPasswordChecks */.RZ)(observed);
 	if (withoutPasswords === undefined)
 		return undefined;
 	const { plan, target } = (0,make_plan/* planRun */.nY)(desired, withoutPasswords, { now: startedAt });
@@ -900,7 +900,7 @@ const requirePeerLinks = async (run, sites, first) => {
 	const siteOf = (name) => sites.find(({ member }) => member === name);
 	// The first poll reuses `first`.
 	const unused = [first];
-	const observe = async () => (0,links/* withOpenStreams */.uR)(await (unused.pop() ?? readPeerLinks(endpoints, sites)), siteOf);
+	const observe = async () => (0,links/* withRaftStreamPeers */.Hi)(await (unused.pop() ?? readPeerLinks(endpoints, sites)), siteOf);
 	const replies = await (0,poll/* pollUntil */.g)(observe, links/* areAllLinked */.Fe, {
 		timeoutMs,
 		everyMs: POLL_INTERVAL_MS,
@@ -1051,12 +1051,15 @@ const finalChecks = (run, { plan, observed, sites: all }) => {
 		};
 		const collector = (0,client_collector/* clientCollector */.f)(run, (0,client_collector/* probeFromHosts */.G)(run, sites), {
 			compared: plan.stages.length === 0 ? (0,data/* observedComparison */.KQ)(observed) : comparisonAfterRestarts(run, plan),
-			details: async ({ verdict }) => {
+			readDetails: async ({ verdict }) => {
 				startOtherReads(verdict);
 				return (0,raft_members/* findRaftMismatches */.N)(verdict, sites);
 			},
 		});
-		await (0,check/* requireHealthy */.FE)(run, { ...collector, timeReads: (0,read_latency/* readTimerOverSsh */.Ch)(run.inputs.desired, sites) });
+		await (0,check/* requireHealthy */.FE)(run, {
+			...collector,
+			measureLatency: (0,read_latency/* latencyMeterOverSsh */.yR)(run.inputs.desired, sites),
+		});
 		// If no member was started or got a new certificate, the plan has already warned about missing links.
 		if ((0,plan_kind/* touchesMembers */.Zt)(plan))
 			await requirePeerLinks(run, sites, peerLinks);
@@ -1118,7 +1121,7 @@ const withCluster = (initialRun, work) => {
 		return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_11__/* .withLocatedMembers */ .uA)(initialRun, (run, sites, cleanupSites) => work(async () => ({ run, sites, cleanupSites, observed: await observeHosts(run, sites) })));
 	}
 	return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_11__/* .withSessions */ .sH)(initialRun, (sessions, cleanupSessions) => {
-		const find = (0,_locate_for_changes_js__WEBPACK_IMPORTED_MODULE_8__/* .newMemberFinder */ .P)(initialRun, sessions);
+		const find = (0,_locate_for_changes_js__WEBPACK_IMPORTED_MODULE_8__/* .createMemberFinder */ .T)(initialRun, sessions);
 		const observeCluster = () => initialRun.group(TITLE, async () => {
 			const { desired, ...found } = await find();
 			const { sites } = found;
@@ -1154,7 +1157,7 @@ const runWithLocks = async (guess, observeCluster, work, isFirstGuess = true) =>
 		return undefined;
 	}).catch(async (error) => {
 		// If only a port identifies the cluster, the refused lock may be another cluster's: observe without it.
-		const { serviceName, peerPort, clientPort } = guess.run.inputs.givenPlaces;
+		const { serviceName, peerPort, clientPort } = guess.run.inputs.explicitLayout;
 		if (state.wasLocked || serviceName !== undefined || (peerPort ?? clientPort) === undefined)
 			throw error;
 		const unlocked = await observeCluster();
@@ -1183,8 +1186,8 @@ const observeHosts = (run, sites) => run.group(TITLE, async () => {
 const NOTABLE_SKEW_MS = 1000;
 const logHosts = ({ ci }, { hosts }) => {
 	for (const host of hosts) {
-		const { member, runBy, service, hasMemberData, clockSkewMs, clockErrorMs } = host;
-		const isRunning = runBy === undefined ? service.activeState === 'active' && hasMemberData : Boolean(host.process);
+		const { member, container, service, hasMemberData, clockSkewMs, clockErrorMs } = host;
+		const isRunning = container === undefined ? service.activeState === 'active' && hasMemberData : Boolean(host.process);
 		const isSkewed = Math.abs(clockSkewMs) - clockErrorMs >= NOTABLE_SKEW_MS;
 		const offset = `clock ${clockSkewMs < 0 ? 'behind' : 'ahead'} by ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(Math.abs(clockSkewMs))}`;
 		const line = `${member}: ${summarizeHost(host)}${isSkewed || ci.debugging ? `, ${offset}` : ''}`;
@@ -1199,24 +1202,24 @@ const logCluster = ({ ci, progress }, observed) => {
 	for (const line of clusterLines(observed))
 		ci.info(line);
 };
-const clusterLines = ({ cluster, silent = [], }) => {
-	const refusing = silent.filter(({ reason }) => (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .authenticationRefusal */ .dz)(reason) !== undefined);
-	const unanswered = silent.length > 0 ? 'no cluster answers' : 'no running cluster was found';
+const clusterLines = ({ cluster, silentMembers = [], }) => {
+	const refusing = silentMembers.filter(({ reason }) => (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .authenticationRefusal */ .dz)(reason) !== undefined);
+	const unanswered = silentMembers.length > 0 ? 'no cluster answers' : 'no running cluster was found';
 	const noCluster = refusing.length > 0 ? 'the cluster denies access to this action' : unanswered;
 	return [
-		...silent.map((one) => `${one.member}: its etcd ${refusing.includes(one) ? 'refuses the login' : 'does not answer'}: ${one.reason}`),
+		...silentMembers.map((one) => `${one.member}: its etcd ${refusing.includes(one) ? 'refuses the login' : 'does not answer'}: ${one.reason}`),
 		cluster ? `${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_12__/* .clusterNamed */ .Q)(cluster.clusterId)} answers` : noCluster,
 	];
 };
-const describeMissingData = (host) => host.moving
+const describeMissingData = (host) => host.isMovingData
 	? 'its data is being moved'
 	: (0,_plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .ourMemberHoldsData */ .fm)(host)
 		? `its unit has the data in ${(0,_plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMemberOn */ .Pv)(host)?.dataDir}`
 		: 'no data';
 const summarizeHost = (host) => {
-	const { machine, service, binaries, hasMemberData, adopted, runBy } = host;
-	if (runBy !== undefined)
-		return `${machine}, ${runBy}, ${host.process ? 'running' : 'stopped'}`;
+	const { machine, service, binaries, hasMemberData, adopted, container } = host;
+	if (container !== undefined)
+		return `${machine}, ${container}, ${host.process ? 'running' : 'stopped'}`;
 	return [
 		machine,
 		binaries.etcd ? `etcd ${binaries.etcd.version || '(does not run)'}` : 'no etcd',
@@ -1231,4 +1234,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c87458a42754f1a2aff27fcae9febaa282f9a89efcf3b8c218dc98802cf55e8a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f28fb04dded668f0a02f2565592710bb1fa2932fe3b58dbfe07839244ed803fe') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -717,8 +717,8 @@ const githubCi = (redact) => {
 		notice: annotation(notice),
 		warning: (message) => annotation(warning)((0,src_message/* renderMessage */.e4)(message)),
 		mask: (secret) => core_setSecret(secret),
-		output: (name, value) => setOutput(name, (0,src_text/* visible */.RK)(value)),
-		state: (name, value) => {
+		output: (name, value) => setOutput(name, (0,src_text/* escapeInvisible */.ts)(value)),
+		saveState: (name, value) => {
 			try {
 				saveState(name, value);
 			}
@@ -729,7 +729,7 @@ const githubCi = (redact) => {
 		summary: async (markdown) => {
 			// A runner without a summary page sets no file; that is no reason to fail.
 			if (process.env['GITHUB_STEP_SUMMARY'])
-				await summary.addRaw((0,src_text/* visible */.RK)(markdown), true).write();
+				await summary.addRaw((0,src_text/* escapeInvisible */.ts)(markdown), true).write();
 		},
 		// GitHub does not display JUnit reports.
 		testReport: () => Promise.resolve(),
@@ -760,4 +760,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c87458a42754f1a2aff27fcae9febaa282f9a89efcf3b8c218dc98802cf55e8a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f28fb04dded668f0a02f2565592710bb1fa2932fe3b58dbfe07839244ed803fe') throw new Error('etcd-deploy was updated during this run; run it again');

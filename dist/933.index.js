@@ -626,8 +626,8 @@ const listClusters = (job) => {
 	const rows = waves.map(([number, names]) => [number, String(names.length), formatClusterNames(names, 25)]);
 	const document = { clusters: lists.flat(), waves: lists };
 	return {
-		sentence: `${sentence}. No host was contacted.`,
-		page: (0,markdown/* layOut */.v8)([(0,markdown/* block */.om)(`## \u2705 ${(0,markdown/* escapeMarkdown */.FV)(sentence)}`), (0,markdown/* table */.tp)(['Wave', 'Clusters', 'Names'], rows)], MAX_PAGE_BYTES),
+		finalSentence: `${sentence}. No host was contacted.`,
+		summaryPage: (0,markdown/* layOut */.v8)([(0,markdown/* block */.om)(`## \u2705 ${(0,markdown/* escapeMarkdown */.FV)(sentence)}`), (0,markdown/* table */.tp)(['Wave', 'Clusters', 'Names'], rows)], MAX_PAGE_BYTES),
 		outputs: { clusters: JSON.stringify(document.clusters), waves: JSON.stringify(lists) },
 		document,
 	};
@@ -656,10 +656,10 @@ const printOverview = ({ ci }, overview) => {
 	const failure = error?.message;
 	const areAllHealthy = overview.clusters.every(({ health }) => health?.healthy);
 	return {
-		sentence: `${overviewHeadline(overview)}.`,
+		finalSentence: `${overviewHeadline(overview)}.`,
 		failure,
 		error,
-		page: overviewPage(overview),
+		summaryPage: overviewPage(overview),
 		outputs: { healthy: failure ? 'false' : areAllHealthy ? 'true' : '' },
 		document: overview,
 	};
@@ -782,12 +782,12 @@ const withResolvers = () => {
 
 
 
-const SINGLE_CLUSTER_INPUTS = (0,table/* inputsWhere */.tz)(({ oneCluster }) => oneCluster);
+const SINGLE_CLUSTER_INPUTS = (0,table/* inputsWhere */.tz)(({ isClusterSpecific }) => isClusterSpecific);
 const runsInWaves = (operation) => !(0,operations/* isPlanOnly */.Mr)(operation) && operations/* OPERATIONS */.xb[(0,operations/* operationAndMode */.SQ)(operation).operation].reportsChange;
 const problemsWithAll = ({ source, commandLine, confirm }) => {
 	const problem = (input, rule, example = '') => ({ input, value: '', rule, example });
 	const operation = source.read('operation');
-	const problems = SINGLE_CLUSTER_INPUTS.filter((name) => source.given.includes(name)).map((name) => problem(source.variables[name] ?? name, 'is about one cluster, and cannot be used with --all'));
+	const problems = SINGLE_CLUSTER_INPUTS.filter((name) => source.setByInvocation.includes(name)).map((name) => problem(source.variables[name] ?? name, 'is about one cluster, and cannot be used with --all'));
 	if (!(0,operations/* isOperationName */.F)(operation))
 		return [...problems, problem('operation', 'is unknown', 'status')];
 	if (command_line_arguments/* NEVER_FOR_ALL */.tq.includes((0,operations/* operationAndMode */.SQ)(operation).operation))
@@ -912,7 +912,11 @@ const runClusters = async (fleet, operation, clusters, { approval, ...concurrenc
 const forwardInputs = ({ commandLine, source, env: parentEnv }) => {
 	// Child runs log plain text to this process, and must not write to the CI system.
 	const { GITHUB_ACTIONS, GITLAB_CI, DRONE, ...others } = parentEnv;
-	const env = { ...others, NO_COLOR: '1', [table/* PLANS_FOR */.XW]: source.read('operation') };
+	const env = {
+		...others,
+		NO_COLOR: '1',
+		[table/* PLANNED_OPERATION_VARIABLE */.U5]: source.read('operation'),
+	};
 	if (GITHUB_ACTIONS || GITLAB_CI || DRONE)
 		env['CI'] = 'true';
 	if ((0,port/* isStartedAtTerminal */.hv)(parentEnv))
@@ -958,18 +962,18 @@ const runFleet = async (job) => {
 		for (const [name, value] of Object.entries(outputs))
 			ci.output(name, value);
 		if ((0,inputs_read/* wantsSummary */.ui)(source.read))
-			await ci.summary(result.page);
+			await ci.summary(result.summaryPage);
 	}
 	catch (error) {
 		ci.warning(`the results could not be written: ${(0,src_failure/* errorSentence */.O8)(error)}`);
 	}
 	if (failure === undefined)
-		ci.info(result.sentence);
+		ci.info(result.finalSentence);
 	else
 		ci.fail((0,error_layout/* layOutError */.B)(result.error, job.redact));
 	const document = { operation: source.read('operation'), failure: failure ?? null, ...result.document };
 	if (commandLine.json)
-		process.stdout.write((0,src_text/* visible */.RK)(`${JSON.stringify(document, undefined, 2)}\n`));
+		process.stdout.write((0,src_text/* escapeInvisible */.ts)(`${JSON.stringify(document, undefined, 2)}\n`));
 	return result;
 };
 const dispatch = async (job) => {
@@ -984,10 +988,10 @@ const failureResult = ({ ci, redact }, error) => {
 	const failure = redact((0,src_failure/* errorSentence */.O8)(error));
 	const [head = '', ...items] = failure.split('\n- ');
 	return {
-		sentence: '',
+		finalSentence: '',
 		failure,
 		error,
-		page: (0,markdown/* layOut */.v8)([(0,markdown/* block */.om)(`## \u274c etcd: ${(0,markdown/* escapeMarkdown */.FV)(head)}`), (0,markdown/* list */.p_)(items)], MAX_PAGE_BYTES),
+		summaryPage: (0,markdown/* layOut */.v8)([(0,markdown/* block */.om)(`## \u274c etcd: ${(0,markdown/* escapeMarkdown */.FV)(head)}`), (0,markdown/* list */.p_)(items)], MAX_PAGE_BYTES),
 		hasInvalidInput: error instanceof InvalidFleetInput,
 	};
 };
@@ -997,4 +1001,4 @@ const failureResult = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c87458a42754f1a2aff27fcae9febaa282f9a89efcf3b8c218dc98802cf55e8a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f28fb04dded668f0a02f2565592710bb1fa2932fe3b58dbfe07839244ed803fe') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -2925,7 +2925,7 @@ const message_renderMessage = (message) => {
 ;// CONCATENATED MODULE: ./src/text.ts
 const count = (number, noun, plural = `${noun}s`) => `${number} ${number === 1 ? noun : plural}`;
 const INVISIBLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu;
-const text_visible = (text) => text
+const text_escapeInvisible = (text) => text
 	.replace(/\r\n/g, '\n')
 	.replace(INVISIBLE, (character) => character === '\n' || character === '\t' ? character : codePointLabel(character));
 const visibleLine = (text, maxLength = 300) => {
@@ -2935,11 +2935,11 @@ const visibleLine = (text, maxLength = 300) => {
 		.split(/\r?\n/)
 		.map((line) => line.trim())
 		.filter((line) => line !== '');
-	const line = text_visible(lines.join(' / ').replaceAll('\t', ' '));
+	const line = text_escapeInvisible(lines.join(' / ').replaceAll('\t', ' '));
 	const characters = [...line];
 	return characters.length <= maxLength ? line : `${characters.slice(0, maxLength).join('')}...`;
 };
-const text_escapeForLog = (text) => text_visible(text)
+const text_escapeForLog = (text) => text_escapeInvisible(text)
 	.split('\n')
 	.map((line) => line.replace(/^(\s*):(?=:)/u, (_, blanks) => `${blanks}${codePointLabel(':')}`))
 	.join('\n')
@@ -3000,7 +3000,7 @@ const plainLog = ({ print, printError = print, wrap = unstyled, wrapError = unst
 		},
 		info,
 		styled: (pieces) => print(pieces.map(({ text, tone }) => ((tone && style.tones?.[tone]) ?? unstyled)(sanitize(text))).join('')),
-		aside,
+		infoToStderr: aside,
 		progress: throttleLines(aside),
 		debugging,
 		debug: (line) => {
@@ -3100,8 +3100,8 @@ const githubCi = (redact) => {
 		notice: annotation(notice),
 		warning: (message) => annotation(warning)(message_renderMessage(message)),
 		mask: (secret) => core_setSecret(secret),
-		output: (name, value) => setOutput(name, text_visible(value)),
-		state: (name, value) => {
+		output: (name, value) => setOutput(name, text_escapeInvisible(value)),
+		saveState: (name, value) => {
 			try {
 				saveState(name, value);
 			}
@@ -3112,7 +3112,7 @@ const githubCi = (redact) => {
 		summary: async (markdown) => {
 			// A runner without a summary page sets no file; that is no reason to fail.
 			if (process.env['GITHUB_STEP_SUMMARY'])
-				await summary.addRaw(text_visible(markdown), true).write();
+				await summary.addRaw(text_escapeInvisible(markdown), true).write();
 		},
 		// GitHub does not display JUnit reports.
 		testReport: () => Promise.resolve(),
@@ -3127,9 +3127,9 @@ const truncateAnnotation = (text) => text.length <= ANNOTATION_LIMIT ? text : `$
 var external_node_tty_namespaceObject = require("node:tty");
 ;// CONCATENATED MODULE: ./src/ci/port.ts
 
-const STATE = {
-	at: 'at',
-	partial: 'partial',
+const POST_STEP_STATE = {
+	position: 'at',
+	partialFilePrefix: 'partial',
 	notification: 'notification',
 	finished: 'finished',
 };
@@ -3421,8 +3421,8 @@ const untilAborted = (work, signal) => new Promise((resolve, reject) => {
 		signal.addEventListener('abort', abort, { once: true });
 	work.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
 });
-const mustHurry = ({ aborted, reason }) => aborted && reason?.isPatient !== true;
-const describeAbort = ({ reason }) => reason?.isOwnDecision ? 'the run stopped' : 'the run was cancelled';
+const mustHurry = ({ aborted, reason }) => aborted && reason?.hasNoDeadline !== true;
+const describeAbort = ({ reason }) => reason?.isSelfAbort ? 'the run stopped' : 'the run was cancelled';
 const waitAtMost = async (work, ms) => {
 	let timer;
 	const late = new Promise((resolve) => (timer = setTimeout(resolve, ms)));
@@ -3900,12 +3900,12 @@ const fileCi = (log, { directory, dialect, setFailed }) => {
 		if (directory === undefined)
 			return;
 		mkdirSync(directory, { recursive: true });
-		writeFileSync(join(directory, name), visible(text));
+		writeFileSync(join(directory, name), escapeInvisible(text));
 	};
 	return {
 		...log,
 		mask: () => { },
-		state: () => { },
+		saveState: () => { },
 		output: (name, value) => {
 			// The metrics need their line ends, so they get a file of their own.
 			outputs.set(name, name === 'metrics' ? '' : value);
@@ -4069,7 +4069,7 @@ const makeSecretRegistry = () => {
 	let textRedactor = makeRedactor(secrets);
 	let nameRedactor = makeRedactor(secrets);
 	return {
-		keep: (secret) => {
+		add: (secret) => {
 			secrets.push(secret);
 			textRedactor = makeRedactor(secrets);
 			nameRedactor = makeRedactor(secrets.filter((known) => known.trim().length >= MIN_LENGTH_IN_NAMES));
@@ -4125,7 +4125,7 @@ const release_releaseOfDirectory = (name) => {
 	const arch = ARCHITECTURES.find((known) => known === given);
 	return version === undefined || arch === undefined ? undefined : { version, arch };
 };
-const release_givenDigest = (given, version, arch) => given.find((digest) => ['', version].includes(digest.version) && ['', arch].includes(digest.arch))?.sha256;
+const release_digestFromInput = (given, version, arch) => given.find((digest) => ['', version].includes(digest.version) && ['', arch].includes(digest.arch))?.sha256;
 const release_pinnedDigest = (version, arch) => Object.hasOwn(PINNED, version) ? PINNED[version]?.[arch] : undefined;
 const PINNED = release_digests_namespaceObject.sc;
 const release_newestPinned = (version, arch) => Object.keys(PINNED).find((release) => minorOf(release) === minorOf(version) && release_pinnedDigest(release, arch) !== undefined);
@@ -4137,7 +4137,7 @@ const release_digestInSums = (sums, fileName) => {
 	}
 	return undefined;
 };
-const RECOMMENDED = '3.6.15';
+const RECOMMENDED_VERSION = '3.6.15';
 
 ;// CONCATENATED MODULE: ./src/time/live.ts
 
@@ -4531,7 +4531,7 @@ const findCached = async (cacheDir, sha256, fileName, signal) => {
 	return undefined;
 };
 const archive_PARTIAL_PREFIX = '.partial-';
-const OWN_PARTIAL_PREFIX = (/* unused pure expression or super */ null && (`${archive_PARTIAL_PREFIX}${randomUUID()}-`));
+const PROCESS_PARTIAL_PREFIX = (/* unused pure expression or super */ null && (`${archive_PARTIAL_PREFIX}${randomUUID()}-`));
 const removeUnfinishedCacheFiles = async (cacheDir, prefix) => {
 	// An empty or shorter prefix would match the files of other processes.
 	if (!/^\.partial-[0-9a-f-]{36}-$/.test(prefix))
@@ -4543,7 +4543,7 @@ const removeUnfinishedCacheFiles = async (cacheDir, prefix) => {
 };
 const withPartialFile = async (cacheDir, work) => {
 	await makeCacheDirectory(cacheDir);
-	const path = join(cacheDir, `${OWN_PARTIAL_PREFIX}${randomUUID()}`);
+	const path = join(cacheDir, `${PROCESS_PARTIAL_PREFIX}${randomUUID()}`);
 	try {
 		return await work(path, async (sha256, fileName, inside = '') => {
 			const directory = archiveDirectory(cacheDir, sha256);
@@ -4654,7 +4654,7 @@ const obtainFromMirror = async (options) => {
 	});
 };
 const knownDigest = ({ version, archiveSha256 }, arch) => {
-	const given = givenDigest(archiveSha256, version, arch);
+	const given = digestFromInput(archiveSha256, version, arch);
 	if (given !== undefined)
 		return { sha256: given, source: 'archive-sha256' };
 	const pinned = pinnedDigest(version, arch);
@@ -4705,21 +4705,21 @@ const digestFailure = (what, sha256, expected, why) => new Failure({
 
 
 
-const PUBLIC_DIR_PREFIX = 'etcd-deploy-public-';
-const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { at, partial, finished }) => {
+const CERTIFICATE_DIR_PREFIX = 'etcd-deploy-public-';
+const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { position, partialFilePrefix, finished }) => {
 	if (!finished) {
-		ci.warning(`The run was killed ${at || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
+		ci.warning(`The run was killed ${position || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
 			'connections, at most a minute after the network is lost, and a member whose change was not confirmed is rolled back by its ' +
 			`own host, which also finishes or undoes a move of data. To complete the change, ${RUN_AGAIN}.`);
 	}
 	const removed = [
-		...(await removeUnfinishedCacheFiles(cacheDir, partial)),
+		...(await removeUnfinishedCacheFiles(cacheDir, partialFilePrefix)),
 		...(await removePublicDirs(tempDir)),
 	];
 	ci.info(removed.length === 0 ? 'Nothing was left on this machine.' : `Removed ${removed.join(', ')}.`);
 };
 const removePublicDirs = async (tempDir) => {
-	const names = (await (0,external_node_fs_promises_namespaceObject.readdir)(tempDir).catch(() => [])).filter((name) => name.startsWith(PUBLIC_DIR_PREFIX));
+	const names = (await (0,external_node_fs_promises_namespaceObject.readdir)(tempDir).catch(() => [])).filter((name) => name.startsWith(CERTIFICATE_DIR_PREFIX));
 	for (const name of names)
 		await (0,external_node_fs_promises_namespaceObject.rm)((0,external_node_path_namespaceObject.join)(tempDir, name), { recursive: true, force: true });
 	return names;
@@ -4728,7 +4728,7 @@ const STALE_MS = (/* unused pure expression or super */ null && (24 * 3_600_000)
 const removeStaleRunnerFiles = async ({ cacheDir, tempDir }, now) => {
 	const kinds = [
 		{ folder: cacheDir, prefix: PARTIAL_PREFIX },
-		{ folder: tempDir, prefix: PUBLIC_DIR_PREFIX },
+		{ folder: tempDir, prefix: CERTIFICATE_DIR_PREFIX },
 	];
 	for (const { folder, prefix } of kinds) {
 		const names = (await readdir(folder).catch(() => [])).filter((name) => name.startsWith(prefix));
@@ -4755,15 +4755,15 @@ const post = async () => {
 	const ci = githubCi(makeRedactor([token]));
 	try {
 		await cleanUpAfterMainStep(ci, detectEnvironment('github', process.env), {
-			at: savedState(STATE.at),
-			partial: savedState(STATE.partial),
-			finished: savedState(STATE.finished) !== '',
+			position: savedState(POST_STEP_STATE.position),
+			partialFilePrefix: savedState(POST_STEP_STATE.partialFilePrefix),
+			finished: savedState(POST_STEP_STATE.finished) !== '',
 		});
 	}
 	catch (error) {
 		ci.warning(`Temporary files could not be removed from this machine: ${failure_errorSentence(error)}`);
 	}
-	const notification = text_jsonFields(savedState(STATE.notification));
+	const notification = text_jsonFields(savedState(POST_STEP_STATE.notification));
 	if (notification.kind)
 		await notify(notification, { ci, token, env: process.env });
 };

@@ -25,7 +25,7 @@ export interface OperationResult {
  * stale runner files. Any error is returned as `failure`.
  */
 export const runOperation = async (job: Job, { yes }: CommandLine): Promise<OperationResult> => {
-  const { system, environment, startedAt, ci, keepSecret, source } = job
+  const { system, environment, startedAt, ci, maskSecret, source } = job
   let run: Run | undefined
   const isAtTerminal = isStartedAtTerminal(process.env)
   const printMemberStates = (): void => {
@@ -38,11 +38,11 @@ export const runOperation = async (job: Job, { yes }: CommandLine): Promise<Oper
     isAtTerminal,
     beforeExit: printMemberStates,
     say: (line) => ci.info(line),
-    doing: () => (run ? run.live.describe() || `the work ${run.progress.at}` : ''),
+    doing: () => (run ? run.activity.describe() || `the work ${run.progress.position}` : ''),
   })
   const { signal, abort } = cancellation
   const start = (inputs: Inputs, log = ci): Run =>
-    (run = newRun({ ci: log, inputs, environment, startedAt, signal, abort, keepSecret }))
+    (run = newRun({ ci: log, inputs, environment, startedAt, signal, abort, maskSecret }))
   const perform = async (): Promise<void> => {
     const clusterName = source.cluster?.name
     if (isInCi(process.env)) {

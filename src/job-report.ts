@@ -1,8 +1,8 @@
-import { STATE } from './ci/port.js'
+import { POST_STEP_STATE } from './ci/port.js'
 import type { CommandLine } from './command-line/arguments.js'
 import { FROM_PULL_REQUEST } from './inputs/forge.js'
 import { wantsSummary } from './inputs/read.js'
-import { PLANS_FOR } from './inputs/table.js'
+import { PLANNED_OPERATION_VARIABLE } from './inputs/table.js'
 import type { OperationResult } from './job-operation.js'
 import type { Job } from './job.js'
 import { layOutError } from './report/error-layout.js'
@@ -15,7 +15,7 @@ import { adviseAfterApprovedRun } from './run/ending/outdated-approval.js'
 import { failIfApprovalIsInvalid, sendNotification } from './run/forge.js'
 import { buildOutcome } from './run/run.js'
 import { commandBuilder } from './terminal/next-command.js'
-import { visible } from './text.js'
+import { escapeInvisible } from './text.js'
 
 /**
  * Publishes the result of an operation in the log, the outputs, the reports and, on GitHub, the repository.
@@ -49,13 +49,13 @@ export const reportResult = async (
     commandFor,
   })
   // The outcome is reported, even if the step is killed while it waits for the API.
-  ci.state(STATE.finished, 'true')
+  ci.saveState(POST_STEP_STATE.finished, 'true')
   if (system === 'github') {
     await sendNotification(ci, source, redacted, errorText, signal)
     await failIfApprovalIsInvalid(ci, source, redacted, { signal, redact })
   }
   annotations.end()
-  if (commandLine.json) process.stdout.write(visible(renderReportJson(redacted, outputs)))
+  if (commandLine.json) process.stdout.write(escapeInvisible(renderReportJson(redacted, outputs)))
   return redacted
 }
 
@@ -70,10 +70,15 @@ const withNextRun = (
   const commandFor = system === 'command-line' && run ? commandBuilder(invocation) : undefined
   const expectPlan = source.read('expect-plan')
   // A confirmation prompt and `--all` set the digest themselves, and plan again in the next run.
-  const hasUserDigest = expectPlan !== '' && !process.env[PLANS_FOR]
+  const hasUserDigest = expectPlan !== '' && !process.env[PLANNED_OPERATION_VARIABLE]
   // A refusal of the approval itself has its own advice.
   if (!run || !hasUserDigest || run.inputs.desired.expectPlan === FROM_PULL_REQUEST)
     return { failure, commandFor }
   const isFromPullRequest = expectPlan === FROM_PULL_REQUEST
-  return adviseAfterApprovedRun(run.given.operation, run.progress, { failure, commandFor }, isFromPullRequest)
+  return adviseAfterApprovedRun(
+    run.inputDesired.operation,
+    run.progress,
+    { failure, commandFor },
+    isFromPullRequest,
+  )
 }

@@ -1,15 +1,21 @@
 /** A job is one invocation of the action or the CLI: its log, its inputs and its secrets. */
 import { openCi } from './ci/open.js'
-import { detectSystem, isInCi, STATE } from './ci/port.js'
+import { detectSystem, isInCi, POST_STEP_STATE } from './ci/port.js'
 import type { CommandLine } from './command-line/arguments.js'
 import { type Inputs, readInputs } from './inputs/read.js'
 import { secretTexts } from './inputs/secrets.js'
 import { userKnownHosts, collectInputTexts, type ReadInput, readTextFile } from './inputs/source.js'
-import { GITLAB_WORDING, GENERIC_WORDING, GITHUB_WORDING, inputFailure, PLANS_FOR } from './inputs/table.js'
+import {
+  GITLAB_WORDING,
+  GENERIC_WORDING,
+  GITHUB_WORDING,
+  inputFailure,
+  PLANNED_OPERATION_VARIABLE,
+} from './inputs/table.js'
 import { detectEnvironment } from './run-environment.js'
 import { makeSecretRegistry, maskableLines } from './report/redact.js'
 import { limitAnnotations } from './run/ending/finish.js'
-import { OWN_PARTIAL_PREFIX } from './runner/archive.js'
+import { PROCESS_PARTIAL_PREFIX } from './runner/archive.js'
 import type { Keyring } from './ssh/keyring.js'
 
 export type Job = Awaited<ReturnType<typeof openJob>> & { readonly onlyPlans?: true }
@@ -34,9 +40,9 @@ export const openJob = async (commandLine: CommandLine) => {
     }),
   )
   const { ci } = annotations
-  ci.state(STATE.partial, OWN_PARTIAL_PREFIX)
-  const keepSecret = (secret: string): void => {
-    secrets.keep(secret)
+  ci.saveState(POST_STEP_STATE.partialFilePrefix, PROCESS_PARTIAL_PREFIX)
+  const maskSecret = (secret: string): void => {
+    secrets.add(secret)
     for (const part of maskableLines(secret)) ci.mask(part)
   }
   const source = collectInputTexts({
@@ -44,22 +50,22 @@ export const openJob = async (commandLine: CommandLine) => {
     commandLine,
     plugin: system === 'woodpecker',
     readFile: readTextFile,
-    ...(!commandLine.all && { where: isInCi(env) ? 'ci' : 'terminal' }),
+    ...(!commandLine.allClusters && { where: isInCi(env) ? 'ci' : 'terminal' }),
     ...(system === 'command-line' && {
       fallbacks: { 'ssh-known-hosts': () => userKnownHosts(env, readTextFile) },
     }),
   })
-  for (const secret of secretTexts(source.read)) keepSecret(secret)
-  return { startedAt, system, environment, secrets, keepSecret, annotations, ci, source }
+  for (const secret of secretTexts(source.read)) maskSecret(secret)
+  return { startedAt, system, environment, secrets, maskSecret, annotations, ci, source }
 }
 
 /**
  * Makes a plan that `deploy --all` started validate its inputs as a deploy. A missing CA key then fails the
  * plan, before the user is asked to approve a deploy that cannot run.
  */
-export const withInputsOfLaterDeploy = (job: Job): Job => {
+export const withDeployValidation = (job: Job): Job => {
   const { source } = job
-  if (source.read('operation') !== 'plan' || process.env[PLANS_FOR] !== 'deploy') return job
+  if (source.read('operation') !== 'plan' || process.env[PLANNED_OPERATION_VARIABLE] !== 'deploy') return job
   const read: ReadInput = (name) => (name === 'operation' ? 'deploy' : source.read(name))
   return { ...job, source: { ...source, read }, onlyPlans: true }
 }
@@ -70,15 +76,15 @@ export const readJobInputs = (
 ): Inputs => {
   for (const warning of system === 'github' ? source.inventoryWarnings : source.warnings) ci.warning(warning)
   // Without its cluster, every input that the file was to give would be reported as missing.
-  if (source.file && !source.cluster) throw inputFailure(source.problems)
+  if (source.clustersFile && !source.cluster) throw inputFailure(source.problems)
   const inputs = readInputs(source.read, process.env, startedAt, {
     ...source,
     keyring,
-    secrets: system === 'github' ? GITHUB_WORDING : system === 'gitlab' ? GITLAB_WORDING : GENERIC_WORDING,
+    wording: system === 'github' ? GITHUB_WORDING : system === 'gitlab' ? GITLAB_WORDING : GENERIC_WORDING,
   })
-  const knownHosts = source.from['ssh-known-hosts']
+  const knownHosts = source.fallbackFiles['ssh-known-hosts']
   if (knownHosts && !(keyring && source.cluster) && source.read('hosts') !== '')
-    (ci.aside ?? ci.info)(`Host keys are checked against ${knownHosts}.`)
+    (ci.infoToStderr ?? ci.info)(`Host keys are checked against ${knownHosts}.`)
   for (const warning of inputs.warnings) ci.warning(warning)
   return onlyPlans ? { ...inputs, desired: { ...inputs.desired, mode: 'plan' } } : inputs
 }

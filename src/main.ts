@@ -1,12 +1,12 @@
 import { flushStreams } from './ci/open.js'
-import { STATE } from './ci/port.js'
+import { POST_STEP_STATE } from './ci/port.js'
 import { rerunWarning } from './ci/rerun.js'
 import { isPlanOnly } from './cluster/operations.js'
 import type { CommandLine } from './command-line/arguments.js'
 import { isFleetOperation } from './inputs/table.js'
 import { runOperation } from './job-operation.js'
 import { reportResult } from './job-report.js'
-import { type Job, openJob, withInputsOfLaterDeploy } from './job.js'
+import { type Job, openJob, withDeployValidation } from './job.js'
 import { planKind } from './plan/plan-kind.js'
 import { isCancelled } from './run/ending/cancel.js'
 import { prepareNotification } from './run/forge.js'
@@ -38,7 +38,7 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
   const job = await openJob(commandLine)
   const rerun = job.system === 'github' && rerunWarning(process.env)
   if (rerun) job.ci.warning(rerun)
-  const isFleet = commandLine.all || isFleetOperation(job.source.read('operation'))
+  const isFleet = commandLine.allClusters || isFleetOperation(job.source.read('operation'))
   const end = await (isFleet ? runForFleet(job, commandLine) : runForCluster(job, commandLine))
   if (end.hasInvalidInput && job.system !== 'github' && !commandLine.exitCode) process.exitCode = BAD_INPUT
   if (commandLine.exitCode && end.failure === undefined && end.plansChange) process.exitCode = CHANGES
@@ -49,7 +49,7 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
 
 const runForCluster = async (job: Job, commandLine: CommandLine): Promise<JobEnd> => {
   if (job.system === 'github') prepareNotification(job.ci, job.source)
-  const result = await runOperation(withInputsOfLaterDeploy(job), commandLine)
+  const result = await runOperation(withDeployValidation(job), commandLine)
   const { operation, plan } = await reportResult(job, commandLine, result)
   const { run, failure, signal } = result
   return {
@@ -77,6 +77,6 @@ const runForFleet = async (job: Job, commandLine: CommandLine): Promise<JobEnd> 
     confirm: prompt && ((question) => askYesOrNo(prompt, question)),
   })
   job.annotations.end()
-  ci.state(STATE.finished, 'true')
+  ci.saveState(POST_STEP_STATE.finished, 'true')
   return end
 }

@@ -6,7 +6,7 @@ export interface MessageParts {
   readonly subject?: string | undefined
   readonly text: string
   /** The flags that it advises to set; absent if it does not advise setting `etcd-args`. */
-  readonly setsFlags?: readonly string[] | undefined
+  readonly advisedFlags?: readonly string[] | undefined
 }
 
 export const partsOf = (message: Message): MessageParts =>

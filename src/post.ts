@@ -1,5 +1,5 @@
 import { githubCi, inputText, savedState } from './ci/github.js'
-import { STATE } from './ci/port.js'
+import { POST_STEP_STATE } from './ci/port.js'
 import { errorSentence } from './failure.js'
 import { type Notification, notify } from './forge/notify.js'
 import { detectEnvironment } from './run-environment.js'
@@ -17,14 +17,14 @@ const post = async (): Promise<void> => {
   const ci = githubCi(makeRedactor([token]))
   try {
     await cleanUpAfterMainStep(ci, detectEnvironment('github', process.env), {
-      at: savedState(STATE.at),
-      partial: savedState(STATE.partial),
-      finished: savedState(STATE.finished) !== '',
+      position: savedState(POST_STEP_STATE.position),
+      partialFilePrefix: savedState(POST_STEP_STATE.partialFilePrefix),
+      finished: savedState(POST_STEP_STATE.finished) !== '',
     })
   } catch (error) {
     ci.warning(`Temporary files could not be removed from this machine: ${errorSentence(error)}`)
   }
-  const notification = jsonFields(savedState(STATE.notification)) as Partial<Notification>
+  const notification = jsonFields(savedState(POST_STEP_STATE.notification)) as Partial<Notification>
   if (notification.kind) await notify(notification as Notification, { ci, token, env: process.env })
 }
 

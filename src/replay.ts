@@ -3,7 +3,7 @@ import { Failure } from './failure.js'
 import { decodeUtf8OrUtf16 } from './inputs/source.js'
 import { layOutError } from './report/error-layout.js'
 import { replay } from './report/replay.js'
-import { escapeForLog, visible } from './text.js'
+import { escapeForLog, escapeInvisible } from './text.js'
 
 /** Exit statuses. 0 means that the plan is the same. */
 const DIFFERS = 1
@@ -16,7 +16,7 @@ const NO_REPORT = 2
 export const replayFile = (path: string | undefined): number => {
   try {
     const { lines, same } = replay(readReport(path))
-    for (const line of lines) process.stdout.write(`${visible(line)}\n`)
+    for (const line of lines) process.stdout.write(`${escapeInvisible(line)}\n`)
     return same ? 0 : DIFFERS
   } catch (error) {
     process.stderr.write(`Error: ${escapeForLog(layOutError(error, (text) => text))}\n`)

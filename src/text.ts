@@ -12,7 +12,7 @@ const INVISIBLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu
  * Makes text from a host, hook or server safe to show. Control and invisible characters, except line ends and
  * tabs, become labels like `{U+001B}`. These mean nothing to JSON, HTML, markdown or a CI system. Idempotent.
  */
-export const visible = (text: string): string =>
+export const escapeInvisible = (text: string): string =>
   text
     .replace(/\r\n/g, '\n')
     .replace(INVISIBLE, (character) =>
@@ -30,7 +30,7 @@ export const visibleLine = (text: string, maxLength = 300): string => {
     .split(/\r?\n/)
     .map((line) => line.trim())
     .filter((line) => line !== '')
-  const line = visible(lines.join(' / ').replaceAll('\t', ' '))
+  const line = escapeInvisible(lines.join(' / ').replaceAll('\t', ' '))
   const characters = [...line]
   return characters.length <= maxLength ? line : `${characters.slice(0, maxLength).join('')}...`
 }
@@ -42,7 +42,7 @@ export const visibleLine = (text: string, maxLength = 300): string => {
  * `##teamcity[`.
  */
 export const escapeForLog = (text: string): string =>
-  visible(text)
+  escapeInvisible(text)
     .split('\n')
     .map((line) => line.replace(/^(\s*):(?=:)/u, (_, blanks: string) => `${blanks}${codePointLabel(':')}`))
     .join('\n')

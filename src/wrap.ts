@@ -1,7 +1,7 @@
 /** Word wrapping for terminals. Pipes and CI logs keep whole lines, so that they can be searched. */
 import { unbreakableUnits } from './advised-command.js'
 import { isInCi } from './ci/port.js'
-import { escapeForLog, visible } from './text.js'
+import { escapeForLog, escapeInvisible } from './text.js'
 
 /** Wraps text. Redact it first, because a secret that is split across lines can no longer be found. */
 export type Wrapper = (text: string) => string
@@ -18,7 +18,7 @@ export const wrapperFor = async (
   return (text) => {
     const { columns } = stream
     if (!columns) return text
-    const lines = visible(text)
+    const lines = escapeInvisible(text)
       .split('\n')
       .flatMap((line) => wrapLine(line, columns, wrapAnsi))
     // Wrapping can move a host's `::` to the start of a line, where it would be a workflow command.

@@ -45,8 +45,8 @@ const recorded = async (
     credentials: [],
     desired,
     observed,
-    materials: {
-      ...context.materials,
+    fileProvider: {
+      ...context.fileProvider,
       certificateFor: () => Promise.resolve({ certificatePem: 'pem', privateKeyPem: () => 'key' }),
       archiveFor: () =>
         Promise.resolve({ path: '/a.tar.gz', sha256: 'ab'.repeat(32), size: 1, arch: 'amd64' }),

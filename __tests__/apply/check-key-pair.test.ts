@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { stageRestarts } from '../../src/apply/stages/change.js'
-import type { Restarted, Stage } from '../../src/plan/stage.js'
+import { stageFilesForRestarts } from '../../src/apply/stages/change.js'
+import type { RestartCause, Stage } from '../../src/plan/stage.js'
 import type { Command } from '../../src/ssh/host-session.js'
 import { names } from '../plan/fixtures.js'
 import { type Answer, hostsThat } from './context.fixture.js'
@@ -11,7 +11,7 @@ const REJECTED = { stderr: 'x509: invalid certificate policies\n' }
 
 /** Stages one member, whose scratch etcd gives these answers in turn. e2e/tls-health/kept-certificate uses a real one. */
 const stage = async (
-  parts: readonly Restarted[],
+  parts: readonly RestartCause[],
   answers: readonly Answer[],
   stages: readonly Stage[] = [],
 ) => {
@@ -20,10 +20,10 @@ const stage = async (
     (_, command) => (command.label.includes('key and certificate') ? answers[trials.push(command) - 1]! : {}),
     { stages },
   )
-  await stageRestarts([{ member, parts, reason: '' }], {
+  await stageFilesForRestarts([{ member, parts, reason: '' }], {
     ...context,
-    materials: {
-      scratchPair: () => Promise.reject(new Error('not here')),
+    fileProvider: {
+      createScratchKeyPair: () => Promise.reject(new Error('not here')),
       issue: () => Promise.reject(new Error('not here')),
       certificateFor: () => Promise.resolve({ certificatePem: '<renewed>', privateKeyPem: () => '<key>' }),
       archiveFor: () =>
@@ -34,7 +34,7 @@ const stage = async (
 }
 
 describe("the test of whether etcd accepts a member's key and certificate before its restart", () => {
-  it.each<[Restarted[], number]>([
+  it.each<[RestartCause[], number]>([
     [['unit', 'process'], 0],
     [['release'], 1],
     [['ca'], 1],

@@ -46,10 +46,10 @@ export const hostsThat = (
       currentMember: member,
       machine: 'x86_64',
       site: sites[index]!,
-      unit: () => ({ member: member.name, settled: wantedUnit(desired, member) }),
+      unit: () => ({ member: member.name, text: wantedUnit(desired, member) }),
     })),
-    materials: {
-      scratchPair: () => Promise.reject(new Error('not here')),
+    fileProvider: {
+      createScratchKeyPair: () => Promise.reject(new Error('not here')),
       issue: () => Promise.reject(new Error('not here')),
       certificateFor: () => Promise.reject(new Error('not here')),
       archiveFor: () => Promise.reject(new Error('not here')),
@@ -59,7 +59,7 @@ export const hostsThat = (
     notice: (text) => void said.push(text),
     warn: (message) => void said.push(`warning: ${renderMessage(message)}`),
     audit: ({ member }, what) => Promise.resolve(void ran.push(`${member.name}: audit: ${what}`)),
-    live: { set: () => undefined, clear: () => undefined },
+    activity: { set: () => undefined, clear: () => undefined },
     group: (_, work) => work(),
     markChanged: () => undefined,
     runEngine: () => Promise.reject(new Error('not here')),

@@ -15,13 +15,13 @@ const stages: readonly Stage[] = [
 
 describe('the task that a plan hands to the rolling restart', () => {
   it('marks the members that the plan restarts and the members left unconfirmed', () => {
-    const { members, act } = rollingRestartTask({ desired: w.desired, observed, plan: { stages } })
+    const { members, kind } = rollingRestartTask({ desired: w.desired, observed, plan: { stages } })
     expect(members.map(({ name, needsChange, unconfirmed }) => [name, needsChange, unconfirmed])).toEqual([
       [first, false, false],
       [second, false, true],
       [third, true, false],
     ])
-    expect(act).toBeUndefined()
+    expect(kind).toBeUndefined()
   })
 
   it('marks the members that the plan saw down, for a restart and for a renewal', () => {
@@ -45,7 +45,7 @@ describe('the task that a plan hands to the rolling restart', () => {
     const cluster = { ...w.cluster, members: [{ ...listed!, isLearner: true }, ...others] }
     const votes = (seen: Observed) =>
       rollingRestartTask({ desired: w.desired, observed: seen, plan: { stages } }).members.map(
-        (of) => of.votes,
+        (of) => of.isVoter,
       )
     expect(votes({ ...observed, cluster })).toEqual([false, true, true])
     expect(votes({ ...observed, cluster: undefined })).toEqual([true, true, true])
@@ -58,7 +58,7 @@ describe('the task that a plan hands to the rolling restart', () => {
         desired: w.desired,
         observed,
         plan: { stages: kinds.map((kind) => ({ kind, items })) },
-      }).act
+      }).kind
     expect([actWith('certificates'), actWith('certificates', 'verify')]).toEqual(['renew', undefined])
   })
 })
@@ -70,7 +70,12 @@ it('a certificate renewal does not require the version that members ran before a
   ]
   const { members } = renewalTask({ desired: w.desired, observed }, renewals)
   expect(
-    members.map(({ name, version, needsChange, cutOff }) => [name, version, needsChange, cutOff]),
+    members.map(({ name, version, needsChange, isCertRejected }) => [
+      name,
+      version,
+      needsChange,
+      isCertRejected,
+    ]),
   ).toEqual([
     [first, '', true, true],
     [second, '', true, false],
@@ -118,7 +123,7 @@ describe('the task of a rolling upgrade', () => {
   })
 
   it('is not irreversible for a patch release, and tolerates no unlisted member', () => {
-    const { minorUpgrade, leftOut } = taskFor(running('3.6.11', '3.6.11', '3.6.11'))
+    const { minorUpgrade, ignoredMemberIds: leftOut } = taskFor(running('3.6.11', '3.6.11', '3.6.11'))
     expect([minorUpgrade, leftOut]).toEqual([false, undefined])
   })
 })

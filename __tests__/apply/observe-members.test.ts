@@ -60,7 +60,7 @@ describe("polling the cluster's health over SSH", () => {
     expect(
       view.members.map((member) => [member.name, member.ready, member.status?.version, member.reason]),
     ).toEqual(names.map((name) => [name, true, '3.5.16', '']))
-    expect(view.listed).toEqual([{ ...listed('x'), clientUrls: ['https://x'] }])
+    expect(view.memberList).toEqual([{ ...listed('x'), clientUrls: ['https://x'] }])
     expect(view.alarms).toEqual([])
     const asked = hosts.flatMap(({ ran }) => ran)
     expect(asked.filter((what) => what.startsWith('member list'))).toHaveLength(1)
@@ -85,7 +85,7 @@ describe("polling the cluster's health over SSH", () => {
     )
     const view = await observe(hosts)
     expect(view.clusterVersion).toBe('3.10.0')
-    expect(view.members.map(({ peers }) => peers)).toEqual([['2a'], ['2a'], ['2a']])
+    expect(view.members.map(({ connectedPeerIds }) => connectedPeerIds)).toEqual([['2a'], ['2a'], ['2a']])
     expect(asked.sort()).toEqual([...names].sort())
   })
 
@@ -114,7 +114,7 @@ describe("polling the cluster's health over SSH", () => {
     const state = (_command: Command, words: string) =>
       words.includes('--endpoints') ? undefined : Promise.resolve(ok('Unconfirmed=yes\nActiveState=active\n'))
     const view = await observe([host(FIRST, { run: state }), host(SECOND), host(THIRD)])
-    expect(view.members.map(({ armed }) => armed)).toEqual([true, false, false])
+    expect(view.members.map(({ hasRollbackTimer }) => hasRollbackTimer)).toEqual([true, false, false])
   })
 
   it('reads the unit state again if a member finished starting during the observation', async () => {
@@ -195,7 +195,7 @@ describe("polling the cluster's health over SSH", () => {
       run: (_command, words) =>
         words.endsWith('member list') ? Promise.reject(new Error('lost')) : undefined,
     })
-    expect((await observe([half, host(SECOND), host(THIRD)])).listed).toHaveLength(1)
+    expect((await observe([half, host(SECOND), host(THIRD)])).memberList).toHaveLength(1)
   })
 
   it('does not run etcdctl if the JSON gateways answer', async () => {
@@ -205,7 +205,7 @@ describe("polling the cluster's health over SSH", () => {
     expect(view.members.map(({ status, ready }) => [status?.version, ready])).toEqual(
       names.map(() => ['3.6.14', true]),
     )
-    expect(view.listed).toEqual([listed('by gateway')])
+    expect(view.memberList).toEqual([listed('by gateway')])
     expect(view.alarms).toEqual([{ memberId: '2', alarm: 'NOSPACE' }])
     expect(serving.flatMap(({ ran }) => ran)).toEqual(['state', 'state', 'state'])
   })
@@ -287,7 +287,7 @@ describe("polling the cluster's health over SSH", () => {
     const hanging = host(SECOND, { run: never, openTcp: () => new Promise(() => undefined) })
     const view = await observe([host(FIRST), hanging, host(THIRD)])
     expect(view.members.map(({ activeState }) => activeState)).toEqual(['active', '', 'active'])
-    expect(view.listed).toHaveLength(1)
+    expect(view.memberList).toHaveLength(1)
   })
 
   it('fails with the error of each host if no host can be queried', async () => {

@@ -38,8 +38,8 @@ const rolling = (hashes: readonly (string | CommandResult)[], dbSize = 1) => {
     sites,
     requestMs: 7000,
     run: { url: '', actor: '' },
-    hook: async () => false,
-    turns: run.driver.turns,
+    runHook: async () => false,
+    turnMarkers: run.driver.turnMarkers,
     writeGap: () => undefined,
     say: () => {},
   })

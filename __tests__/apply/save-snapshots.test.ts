@@ -9,8 +9,8 @@ const NEW = '/srv/etcd'
 describe('the raft snapshot of a host whose unit names an old data directory', () => {
   it.each([
     ['a running member', OLD, {}],
-    ['a stopped member', OLD, { process: undefined, unitHolds: [OLD] }],
-    ['a former member that joins again', NEW, { process: undefined, unitHolds: [] }],
+    ['a stopped member', OLD, { process: undefined, stoppedUnitDataDirs: [OLD] }],
+    ['a former member that joins again', NEW, { process: undefined, stoppedUnitDataDirs: [] }],
   ])('for %s is read from %s', (_, expected, state) => {
     const member = w.members[0]!
     const site = { member: member.name, layout: { ...w.desired.layout, dataDir: NEW } }

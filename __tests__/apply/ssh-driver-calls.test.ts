@@ -14,8 +14,8 @@ const driverOn = (...scripts: readonly Script[]) => {
     sites: hosts.context.cleanupSites,
     requestMs: 7000,
     run: { url: '', actor: '' },
-    hook: () => Promise.resolve(false),
-    turns: {} as TurnMarkers,
+    runHook: () => Promise.resolve(false),
+    turnMarkers: {} as TurnMarkers,
     writeGap: () => undefined,
     say: () => undefined,
   })
@@ -29,10 +29,10 @@ const status =
 
 describe('the SSH driver', () => {
   it.each<[string, (driver: ClusterDriver) => Promise<unknown>]>([
-    ['set the rollback timer', (driver) => driver.arm(second, 90)],
-    ['put the new files of the member in place', (driver) => driver.swap(second)],
+    ['set the rollback timer', (driver) => driver.startRollbackTimer(second, 90)],
+    ['put the new files of the member in place', (driver) => driver.swapFiles(second)],
     ['restart etcd', (driver) => driver.restart(second)],
-    ['confirm the change', (driver) => driver.disarm(second)],
+    ['confirm the change', (driver) => driver.confirmChange(second)],
     ['roll back the change', (driver) => driver.rollBack(second)],
     ['read the state of an unconfirmed change', (driver) => driver.inspectUnconfirmed!(second)],
     ['start etcd', (driver) => driver.startNewMember(second)],
@@ -48,7 +48,7 @@ describe('the SSH driver', () => {
 
   it('passes on the duration of the rollback timer, and returns the process that ran before', async () => {
     const { driver, calls } = driverOn(answering(/timer/, { stdout: '4711\n' }))
-    expect([await driver.arm(second, 90), calls[0]!.args[3]]).toEqual([4711, '90'])
+    expect([await driver.startRollbackTimer(second, 90), calls[0]!.args[3]]).toEqual([4711, '90'])
   })
 
   it.each(['confirmed', 'reverted'])('reports a change that its host has %s', async (outcome) => {
@@ -60,7 +60,7 @@ describe('the SSH driver', () => {
       needsHook: false,
       mayBeDrained: false,
     } as const
-    expect(await driver.disarm(second, 'rolled', turn)).toBe(outcome)
+    expect(await driver.confirmChange(second, 'rolled', turn)).toBe(outcome)
     expect(calls[0]!.args.slice(-2)).toEqual([
       expect.stringContaining('rolled'),
       expect.stringContaining('roll'),
@@ -94,13 +94,13 @@ describe('the SSH driver', () => {
   it('reads the health baselines that an earlier run saved, and fails if one host does not answer', async () => {
     const saved = answering(/^2 read the health/, { stdout: 'excused\tterm *\nopen\ta:2379\n' })
     expect([...(await driverOn(saved).driver.health!.load())]).toEqual([
-      [second, { excused: ['term *'], openAt: ['a:2379'] }],
+      [second, { knownErrors: ['term *'], openEndpoints: ['a:2379'] }],
     ])
     await expect(driverOn(answering(/^3 read the health/)).driver.health!.load()).rejects.toThrow('it failed')
   })
 
   it('reports a host that cannot be read as an unexpected gap, which excuses no later problem', async () => {
-    const { signals } = await driverOn(answering(/./)).driver.health!.read(second)
+    const { readings: signals } = await driverOn(answering(/./)).driver.health!.read(second)
     expect(signals.host).toMatchObject({ ok: false, isUnexpected: true })
   })
 

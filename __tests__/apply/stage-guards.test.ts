@@ -12,7 +12,7 @@ describe('the files of an abandoned run', () => {
     ['are not looked for on clean hosts', {}, {}, []],
     [
       'are deleted only on the host that has them',
-      { abandoned: true },
+      { hasLeftoverFiles: true },
       {},
       ['1 remove the files staged for the member', '1 delete the temporary files of an earlier run'],
     ],
@@ -62,7 +62,7 @@ describe('a certificate that etcd rejects in a trial', () => {
     const applying = applyStages('deploy', [{ kind, items: [{ ...ALL[1]!, ...item }] } as Stage], {
       ...context,
       credentials: [],
-      materials: { ...context.materials, certificateFor },
+      fileProvider: { ...context.fileProvider, certificateFor },
     })
     await expect(applying).rejects.toThrow('etcd rejects its new certificate')
     expect(ran(/^write/)).toEqual([])
@@ -86,7 +86,7 @@ describe('a private key', () => {
         desired,
         observed,
         credentials: [],
-        materials: { ...context.materials, certificateFor: async () => pair, issue: async () => pair },
+        fileProvider: { ...context.fileProvider, certificateFor: async () => pair, issue: async () => pair },
       })
       const { args } = calls.find(
         ({ what, stdin }) => what.startsWith('write') && String(stdin).includes('SECRET'),
@@ -131,7 +131,7 @@ it.each([
   const rolledBack: string[] = []
   await applyStages('deploy', [{ kind: 'revert-leftovers', items: [ALL[1]!] }], {
     ...context,
-    observed: w.observedState(w.hostsOf(w.runningHost, w.but(w.runningHost, { moving: true }))),
+    observed: w.observedState(w.hostsOf(w.runningHost, w.but(w.runningHost, { isMovingData: true }))),
     record: { ...context.record, rolledBack: (members) => void rolledBack.push(...members) },
     credentials: [],
   })

@@ -114,7 +114,7 @@ describe('the write probe that runs during a rolling restart', () => {
     await vi.waitFor(() => expect(probe.gap().longestMs).toBeGreaterThan(300), 10_000)
     probe.endPreparation()
     await probe.stop()
-    expect(probe.gap().longestMs - probe.limitedGap().longestMs).toBeGreaterThan(300)
+    expect(probe.gap().longestMs - probe.gapSincePreparation().longestMs).toBeGreaterThan(300)
   })
 
   it('counts an outage that never ends toward max-write-gap', async () => {
@@ -122,7 +122,7 @@ describe('the write probe that runs during a rolling restart', () => {
     const probe = await begin({ endpoints })
     for (const member of members) member.how = 'refuses'
     probe.endPreparation()
-    await vi.waitFor(() => expect(probe.limitedGap().longestMs).toBeGreaterThan(200), 10_000)
+    await vi.waitFor(() => expect(probe.gapSincePreparation().longestMs).toBeGreaterThan(200), 10_000)
   })
 
   it('ignores the time in which its writes wait behind an upload, but not a later stall of etcd', async () => {

@@ -31,7 +31,7 @@ describe('the CI adapter that writes result files', () => {
   it("writes outputs, the summary and the test report without applying the log's redaction", async () => {
     const ci = open()
     ci.mask('hunter22')
-    ci.state('at', 'hunter22')
+    ci.saveState('at', 'hunter22')
     ci.output('healthy', 'true')
     ci.output('failure', '*** failed')
     await ci.summary('# hunter22')

@@ -31,7 +31,7 @@ const verbs: readonly [verb: string, say: () => unknown, command: string][] = [
   ['mask', () => ci.mask('hunter22'), '::add-mask::hunter22\n'],
   // Outputs are redacted before they are serialized, so that their structure stays intact.
   ['output', () => ci.output('plan', '{"hunter22":"***"}'), '\n::set-output name=plan::{"hunter22":"***"}\n'],
-  ['state', () => ci.state('finished', 'true'), '::save-state name=finished::true\n'],
+  ['state', () => ci.saveState('finished', 'true'), '::save-state name=finished::true\n'],
   ['summary', () => ci.summary('hunter22'), ''],
   ['testReport', () => ci.testReport('hunter22'), ''],
   ['fail', () => ci.fail('hunter22'), '::error::***\n'],

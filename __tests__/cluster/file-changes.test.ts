@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { changedByRecord, changedByTimes, type FileTimes } from '../../src/cluster/facts/file-changes.js'
+import {
+  changedByChecksum,
+  changedByTimestamps,
+  type FileTimes,
+} from '../../src/cluster/facts/file-changes.js'
 
 const OLD: FileTimes = { created: 900, modified: 900, changed: 900 }
 const RELABELLED: FileTimes = { ...OLD, changed: 2000 }
@@ -16,7 +20,7 @@ describe("by its timestamps, a member's file without a recorded checksum", () =>
     ['has changed if an older file was copied over it', { ...RELABELLED, modified: 500 }, OLD, true, true],
     ['is judged by its ctime without a creation time', { ...RELABELLED, created: NaN }, OLD, true, true],
   ])('%s', (_, file, directory, isFirst, expected) =>
-    expect(changedByTimes(file, directory, { time: 1000, isFirst })).toBe(expected),
+    expect(changedByTimestamps(file, directory, { time: 1000, isFirstSinceBoot: isFirst })).toBe(expected),
   )
 })
 
@@ -28,6 +32,6 @@ describe('the recorded checksums of the files that a member has loaded', () => {
     [['/other', '/changed'], true],
     [['/same', '/other'], undefined],
   ])('tell whether %j changed: %s', (paths, expected) =>
-    expect(changedByRecord(record, paths)).toBe(expected),
+    expect(changedByChecksum(record, paths)).toBe(expected),
   )
 })

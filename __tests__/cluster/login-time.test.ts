@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { withTimeToLogIn } from '../../src/cluster/auth/access.js'
+import { withLoginDialTimeout } from '../../src/cluster/auth/access.js'
 import { endpointHealth } from '../../src/etcd/api/etcdctl.js'
 
 it.each([
@@ -11,7 +11,7 @@ it.each([
   "a request timeout of %i ms allows %i ms for the login, within the call's overall timeout",
   (commandTimeoutMs, loginMs) => {
     const { argv, timeoutMs } = endpointHealth({ endpoint: 'https://a:2379', commandTimeoutMs })
-    expect(withTimeToLogIn(argv)).toEqual(
+    expect(withLoginDialTimeout(argv)).toEqual(
       argv.map((word) => (word.startsWith('--dial-timeout=') ? `--dial-timeout=${loginMs}ms` : word)),
     )
     expect(timeoutMs).toBeGreaterThan(commandTimeoutMs + loginMs)

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type RaftMembersSeen, judgeRaftAgreement } from '../../src/cluster/status/raft-members.js'
+import { type RaftMembersObserved, judgeRaftAgreement } from '../../src/cluster/status/raft-members.js'
 
 const LISTED = [
   { id: 'a', isLearner: false },
@@ -9,7 +9,7 @@ const LISTED = [
 const RIGHT = { voters: ['d', 'a'], learners: ['e'] }
 const OLD = { voters: ['a', 'c'], learners: [] }
 
-it.each<[string, RaftMembersSeen | undefined, string]>([
+it.each<[string, RaftMembersObserved | undefined, string]>([
   ['nothing is known', undefined, 'unknown'],
   ['the member has no snapshot and replays its whole log', {}, 'yes'],
   ['the same members are in another order', { now: RIGHT }, 'yes'],

@@ -212,7 +212,11 @@ describe('arguments for several clusters', () => {
     expect(flagsOf('overview', 'eu')).toEqual({ operation: ['overview'], cluster: ['eu'] }))
 
   it('include --all, and --parallel from 1 to 64', () => {
-    expect(parseProgramArguments(['status', '--all'])).toMatchObject({ all: true, parallel: 10, errors: [] })
+    expect(parseProgramArguments(['status', '--all'])).toMatchObject({
+      allClusters: true,
+      parallel: 10,
+      errors: [],
+    })
     expect(parseProgramArguments(['status', '--parallel', '2', '--all'])).toMatchObject({ parallel: 2 })
     for (const value of ['0', '65', '1.5', 'x', ''])
       expect(faultsOf('status', `--parallel=${value}`)).toEqual([

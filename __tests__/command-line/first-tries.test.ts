@@ -87,7 +87,7 @@ const answerTo = (typed: string): string => {
   const fallbacks = { 'ssh-known-hosts': () => userKnownHosts(ENV, readFile) }
   const source = collectInputTexts({ env: ENV, commandLine, plugin: false, readFile, fallbacks })
   try {
-    readInputs(source.read, ENV, now, { ...source, secrets: GENERIC_WORDING })
+    readInputs(source.read, ENV, now, { ...source, wording: GENERIC_WORDING })
     return ''
   } catch (error) {
     if (!(error instanceof Failure)) throw error

@@ -14,7 +14,7 @@ import { type CurrentMember, currentMemberOn } from '../../src/plan/state/curren
 import { hostOf } from '../../src/plan/state/hosts.js'
 import { planDigest } from '../../src/plan/steps/digest.js'
 import { advisedRunOf } from '../../src/report/next-run.js'
-import { newMemberFinder } from '../../src/run/locate/for-changes.js'
+import { createMemberFinder } from '../../src/run/locate/for-changes.js'
 import type { Recording } from './recording.js'
 import { advisedInputs, requestsFor, type Texts } from './requests.js'
 import type { RecordedSessions } from './sessions.js'
@@ -76,7 +76,7 @@ const planRequest = async (texts: Texts, recording: Recording, hosts: RecordedSe
   const sessions = stayingAndLeavingMembers(inputs.desired).map(({ ssh, name }) =>
     hosts.sessionTo(ssh.host, name),
   )
-  const { desired, ...found } = await newMemberFinder({ inputs, ci: { warning: () => {} } }, sessions)()
+  const { desired, ...found } = await createMemberFinder({ inputs, ci: { warning: () => {} } }, sessions)()
   const observed = await withObservedUsers(desired, found, inputs.secrets.userPasswords)
   const members = recording.addresses.slice(0, 3).map((address) => {
     const member = stayingAndLeavingMembers(desired).find(({ ssh }) => ssh.host === address)
@@ -92,7 +92,7 @@ const planRequest = async (texts: Texts, recording: Recording, hosts: RecordedSe
       advised: advisedRunOf({ what, advice }),
     }
   }
-  const digest = planDigest(plan, target, { request: desired, hosts: observed.hosts })
+  const digest = planDigest(plan, target, { runDesired: desired, hosts: observed.hosts })
   return { members, text: `${digest.slice(0, 12)} ${outline(plan, desired, recording)}` }
 }
 

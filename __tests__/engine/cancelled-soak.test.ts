@@ -76,12 +76,12 @@ describe("a run that is cancelled during a member's soak time", () => {
       controller.abort()
       return Promise.reject(new Error('connection lost'))
     }
-    await failureOf(go({ disarm }, cancelPolicy(AbortSignal.abort()), controller.signal))
+    await failureOf(go({ confirmChange: disarm }, cancelPolicy(AbortSignal.abort()), controller.signal))
     expect(run.driver.now() - cancelledAt!).toBeLessThan(SHUTDOWN_MS)
   })
 
   it('waits the whole health-timeout for a slowly rolled-back member after Ctrl-C at a terminal', async () => {
-    const { state } = await cancelWithSlowRollback(AbortSignal.abort({ isPatient: true }))
+    const { state } = await cancelWithSlowRollback(AbortSignal.abort({ hasNoDeadline: true }))
     expect(state).toContain('it was rolled back and is healthy')
   })
 
@@ -91,7 +91,7 @@ describe("a run that is cancelled during a member's soak time", () => {
     const policy = { ...POLICY, soakMs: 120_000 }
     const { result, cancelled } = await failureOf(
       defragmentEngine(
-        { ...task, act: 'defragment' },
+        { ...task, kind: 'defragment' },
         policy,
         run.driver,
         signal,

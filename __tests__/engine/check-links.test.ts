@@ -13,7 +13,7 @@ const viewWith = (links: string, down: readonly string[] = []) =>
         .find((of) => of.startsWith(`${name}>`))
         ?.slice(2)
       return memberOf(name, {
-        ...(to === undefined ? {} : { peers: [...to].map(idOf) }),
+        ...(to === undefined ? {} : { connectedPeerIds: [...to].map(idOf) }),
         ...(down.includes(name) ? { status: undefined, reason: 'connection refused' } : {}),
       })
     }),
@@ -22,8 +22,11 @@ const viewWith = (links: string, down: readonly string[] = []) =>
 const mending = (...names: readonly string[]): RolloutTask => {
   const task = taskOf('3.5.30')
   const mendedBy = (name: string) =>
-    names.includes(`${name}*`) ? 'all' : names.includes(name) ? 'own' : undefined
-  return { ...task, members: task.members.map((one) => ({ ...one, repairedLinks: mendedBy(one.name) })) }
+    names.includes(`${name}*`) ? 'both-ways' : names.includes(name) ? 'outgoing' : undefined
+  return {
+    ...task,
+    members: task.members.map((one) => ({ ...one, linksFixedByRestart: mendedBy(one.name) })),
+  }
 }
 
 interface Case {
@@ -107,18 +110,18 @@ describe('the peer connection check of a rolling change', () => {
     const verdict = checkLinks(viewWith(links, down), {
       members: mending(...mends).members,
       ids: IDS,
-      done,
+      mustBeConnected: done,
       except,
-      ...(of === undefined ? {} : { of }),
+      ...(of === undefined ? {} : { onlyMember: of }),
     })
     const said = verdict.ok ? '' : `${verdict.member}>${/ to ([a-e])\b/.exec(verdict.reason)?.[1]}`
     expect(said).toBe(missed)
-    expect(verdict.ok || verdict.final).toBe(missed === '')
+    expect(verdict.ok || verdict.isPermanent).toBe(missed === '')
   })
 })
 
 it('the cluster health check fails if the members cannot all reach each other', () => {
-  const want = { task: taskOf('3.5.30'), ids: IDS, done: NAMES, except: [] }
+  const want = { task: taskOf('3.5.30'), ids: IDS, upToDate: NAMES, except: [] }
   expect(checkCluster(viewWith('a>bc b>ac c>ab'), want).ok).toBe(true)
   const verdict = checkCluster(viewWith('a>bc b>a c>ab'), want)
   expect(verdict).toMatchObject({ ok: false, condition: 'links up', member: 'b' })

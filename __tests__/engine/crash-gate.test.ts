@@ -25,8 +25,8 @@ const rolling = (version: string) => {
       return value
     }
     return {
-      hook: (when, member) => then(`${when} ${member}`, run.driver.hook(when, member)),
-      swap: (member) => then(`swap ${member}`, run.driver.swap(member)),
+      runHook: (when, member) => then(`${when} ${member}`, run.driver.runHook(when, member)),
+      swapFiles: (member) => then(`swap ${member}`, run.driver.swapFiles(member)),
     }
   }
   const go = (driver: Partial<ClusterDriver>, more: Partial<RolloutTask> = { upgradesFrom: OLD }) =>
@@ -94,7 +94,7 @@ describe('a member that crashes after its upgrade and is running again', () => {
 
   it('stops staged settings with the advice that the next plan would give', async () => {
     const { crash, after, go } = rolling(OLD)
-    const { facts } = await failureOf(go(after('after etcd-2', crash), { stagesSettings: true }))
+    const { facts } = await failureOf(go(after('after etcd-2', crash), { hasStagedSettings: true }))
     expect(facts.next).toContain(
       'roll back by giving the changed settings their previous values and removing stop-after',
     )

@@ -14,8 +14,8 @@ const MIB = 1024 ** 2
 const defragmenting = () => {
   const { cluster, run, calls } = setUp(['good', 'good', 'good'])
   const task: RolloutTask = {
-    members: cluster.hosts.map(({ name }) => ({ name, votes: true, version: '', needsChange: true })),
-    act: 'defragment',
+    members: cluster.hosts.map(({ name }) => ({ name, isVoter: true, version: '', needsChange: true })),
+    kind: 'defragment',
     clusterId: CLUSTER_ID,
     minorUpgrade: false,
   }
@@ -91,7 +91,7 @@ describe('a defragmentation', () => {
     })
     expect(result).toMatchObject({ rolled: [], untouched: ['etcd-1', 'etcd-3'] })
     expect(facts.what).toMatchInlineSnapshot(`"its defragmentation may not have finished"`)
-    expect(facts.state?.split(`; ${wordingFor({ act: 'defragment' }).none}`)[0]).toMatchInlineSnapshot(
+    expect(facts.state?.split(`; ${wordingFor({ kind: 'defragment' }).none}`)[0]).toMatchInlineSnapshot(
       `"it is healthy, and its database holds 0.0 MiB (0.0 MiB before)"`,
     )
     expect(touched()).toEqual(['defragment etcd-2'])

@@ -14,8 +14,14 @@ const taskWithQuota = (quotaOf: (name: string) => number) => {
   return { ...task, members: task.members.map((member) => ({ ...member, quotaBytes: quotaOf(member.name) })) }
 }
 
-const WANT: ClusterRequirements = { task: taskOf('3.5.30'), ids: IDS, done: [], except: [], index: '500' }
-const [rowA, rowB, rowC] = viewOf().listed!
+const WANT: ClusterRequirements = {
+  task: taskOf('3.5.30'),
+  ids: IDS,
+  upToDate: [],
+  except: [],
+  leaderIndex: '500',
+}
+const [rowA, rowB, rowC] = viewOf().memberList!
 const DOWN = { activeState: 'failed', status: undefined, ready: false }
 
 interface Case {
@@ -26,7 +32,7 @@ interface Case {
   readonly member: string | undefined
   readonly condition: string
   readonly reason: RegExp
-  readonly final: boolean
+  readonly isPermanent: boolean
 }
 
 const CASES: readonly Case[] = [
@@ -36,7 +42,7 @@ const CASES: readonly Case[] = [
     member: 'c',
     condition: 'members healthy',
     reason: /not ready/,
-    final: false,
+    isPermanent: false,
   },
   {
     name: 'a voter behind the leader',
@@ -44,73 +50,73 @@ const CASES: readonly Case[] = [
     member: 'c',
     condition: 'members healthy',
     reason: /applied 499/,
-    final: false,
+    isPermanent: false,
   },
   {
     name: 'an updated member that serves the wrong version',
-    want: { done: ['a'], task: taskOf('3.5.33') },
+    want: { upToDate: ['a'], task: taskOf('3.5.33') },
     member: 'a',
     condition: 'members healthy',
     reason: /expected 3.5.33/,
-    final: true,
+    isPermanent: true,
   },
   {
     name: 'a member list that no member returned',
-    view: { listed: undefined },
+    view: { memberList: undefined },
     member: undefined,
     condition: 'member list',
     reason: /returned the member list/,
-    final: false,
+    isPermanent: false,
   },
   {
     name: 'a member that was added and never started',
-    view: { listed: [rowA!, rowB!, rowC!, { ...rowC!, id: 'd1', name: '' }] },
+    view: { memberList: [rowA!, rowB!, rowC!, { ...rowC!, id: 'd1', name: '' }] },
     member: undefined,
     condition: 'member list',
     reason: /d1 at https:\/\/c:2380 was added/,
-    final: true,
+    isPermanent: true,
   },
   {
     name: 'a learner',
-    view: { listed: [rowA!, rowB!, { ...rowC!, isLearner: true }] },
+    view: { memberList: [rowA!, rowB!, { ...rowC!, isLearner: true }] },
     member: undefined,
     condition: 'member list',
     reason: /c is a learner/,
-    final: true,
+    isPermanent: true,
   },
   {
     name: 'a member that never started in the current cluster and may hold data from before it was re-created',
     members: [memberOf('c', DOWN)],
-    view: { listed: [rowA!, rowB!, { ...rowC!, clientUrls: [] }] },
+    view: { memberList: [rowA!, rowB!, { ...rowC!, clientUrls: [] }] },
     want: { except: ['c'] },
     member: 'c',
     condition: 'member list',
     reason: /never been up in the current cluster .*from before the cluster was re-created/,
-    final: true,
+    isPermanent: true,
   },
   {
     name: 'a member whose ID has changed',
-    view: { listed: [rowA!, rowB!, { ...rowC!, id: 'c2' }] },
+    view: { memberList: [rowA!, rowB!, { ...rowC!, id: 'c2' }] },
     member: undefined,
     condition: 'member list',
     reason: /c \(c2\) was not in the member list/,
-    final: true,
+    isPermanent: true,
   },
   {
     name: 'a member that was removed',
-    view: { listed: [rowA!, rowB!] },
+    view: { memberList: [rowA!, rowB!] },
     member: 'c',
     condition: 'member list',
     reason: /no longer/,
-    final: true,
+    isPermanent: true,
   },
   {
     name: 'an unknown voter',
-    view: { listed: [rowA!, rowB!, rowC!, { ...rowC!, id: 'd1', name: 'd' }] },
+    view: { memberList: [rowA!, rowB!, rowC!, { ...rowC!, id: 'd1', name: 'd' }] },
     member: undefined,
     condition: 'member list',
     reason: /d \(d1\) was not in the member list/,
-    final: true,
+    isPermanent: true,
   },
   {
     name: 'a leader that is not a member',
@@ -118,7 +124,7 @@ const CASES: readonly Case[] = [
     member: undefined,
     condition: 'one leader',
     reason: /d1 is not in the member list/,
-    final: false,
+    isPermanent: false,
   },
   {
     name: 'an unhealthy last voter, if the cluster answers although the other two are excused',
@@ -127,7 +133,7 @@ const CASES: readonly Case[] = [
     member: 'c',
     condition: 'members healthy',
     reason: /not ready/,
-    final: false,
+    isPermanent: false,
   },
   {
     name: 'two leaders',
@@ -135,7 +141,7 @@ const CASES: readonly Case[] = [
     member: undefined,
     condition: 'one leader',
     reason: /do not agree on a leader \(a1, c1\)/,
-    final: false,
+    isPermanent: false,
   },
   {
     name: 'an alarm',
@@ -143,7 +149,7 @@ const CASES: readonly Case[] = [
     member: undefined,
     condition: 'no alarms',
     reason: /alarm NOSPACE/,
-    final: true,
+    isPermanent: true,
   },
   {
     name: 'an alarm list that no member returned',
@@ -151,7 +157,7 @@ const CASES: readonly Case[] = [
     member: undefined,
     condition: 'no alarms',
     reason: /returned the alarms/,
-    final: false,
+    isPermanent: false,
   },
   {
     name: 'a database near the quota that its member reports',
@@ -159,7 +165,7 @@ const CASES: readonly Case[] = [
     member: 'b',
     condition: 'room in the database',
     reason: /80 % or more of the quota of 100/,
-    final: true,
+    isPermanent: true,
   },
   {
     name: 'a database near the requested quota',
@@ -167,24 +173,24 @@ const CASES: readonly Case[] = [
     member: 'a',
     condition: 'room in the database',
     reason: /quota of 1.2 KiB/,
-    final: true,
+    isPermanent: true,
   },
   {
     name: 'an armed rollback timer on another member',
-    members: [memberOf('b', { armed: true })],
+    members: [memberOf('b', { hasRollbackTimer: true })],
     member: 'b',
     condition: 'no timer armed',
     reason: /timer is armed/,
-    final: true,
+    isPermanent: true,
   },
   {
     name: 'a cluster version that is still lower than the version of all members',
-    want: { done: ['a', 'b', 'c'] },
+    want: { upToDate: ['a', 'b', 'c'] },
     view: { clusterVersion: '3.4.0' },
     member: undefined,
     condition: 'cluster version',
     reason: /all members serve 3.5, but the cluster version is still 3.4.0/,
-    final: false,
+    isPermanent: false,
   },
 ]
 
@@ -193,11 +199,13 @@ describe('the cluster health check between restarts', () => {
 
   it('ignores the health and the rollback timer of the member being changed', () =>
     expect(
-      checkCluster(viewOf([memberOf('b', { ...DOWN, armed: true })]), { ...WANT, except: ['b'] }),
+      checkCluster(viewOf([memberOf('b', { ...DOWN, hasRollbackTimer: true })]), { ...WANT, except: ['b'] }),
     ).toEqual({ ok: true }))
 
   it("rejects another member's rollback timer while a member is being changed", () =>
-    expect(checkCluster(viewOf([memberOf('c', { armed: true })]), { ...WANT, except: ['b'] })).toMatchObject({
+    expect(
+      checkCluster(viewOf([memberOf('c', { hasRollbackTimer: true })]), { ...WANT, except: ['b'] }),
+    ).toMatchObject({
       member: 'c',
       condition: 'no timer armed',
     }))
@@ -205,17 +213,17 @@ describe('the cluster health check between restarts', () => {
   it('ignores a member that has not joined yet or has been removed, whether or not it is listed', () => {
     const [a, b, c] = taskOf('3.5.30').members
     const learner = { ...rowC!, name: '', isLearner: true, clientUrls: [] }
-    const task = { ...WANT.task, members: [a!, b!, { ...c!, joins: rowC!.peerUrls[0]! }] }
-    const view = viewOf([memberOf('c', DOWN)], { listed: [rowA!, rowB!, learner] })
+    const task = { ...WANT.task, members: [a!, b!, { ...c!, joiningPeerUrl: rowC!.peerUrls[0]! }] }
+    const view = viewOf([memberOf('c', DOWN)], { memberList: [rowA!, rowB!, learner] })
     expect(checkCluster(view, { ...WANT, task })).toEqual({ ok: true })
-    expect(checkCluster(view, { ...WANT, task, done: ['c'] }).ok).toBe(false)
-    const going = { ...WANT.task, members: [a!, b!, { ...c!, leaves: rowC!.id }] }
+    expect(checkCluster(view, { ...WANT, task, upToDate: ['c'] }).ok).toBe(false)
+    const going = { ...WANT.task, members: [a!, b!, { ...c!, leavingId: rowC!.id }] }
     for (const listed of [
       [rowA!, rowB!],
       [rowA!, rowB!, rowC!],
     ]) {
-      const view = viewOf([memberOf('c', DOWN)], { listed })
-      expect(checkCluster(view, { ...WANT, task: going, done: ['c'] })).toEqual({ ok: true })
+      const view = viewOf([memberOf('c', DOWN)], { memberList: listed })
+      expect(checkCluster(view, { ...WANT, task: going, upToDate: ['c'] })).toEqual({ ok: true })
       // Until its removal is done, the member still counts as a voter.
       expect(checkCluster(view, { ...WANT, task: going }).ok).toBe(false)
     }
@@ -241,13 +249,13 @@ describe('the cluster health check between restarts', () => {
 
   it('allows the repair of a cluster that has no quorum and so returns no member list or alarms', () => {
     const silent = viewOf([memberOf('a', DOWN), memberOf('b', DOWN), memberOf('c', { ready: false })], {
-      listed: undefined,
+      memberList: undefined,
       alarms: undefined,
     })
     expect(checkCluster(silent, { ...WANT, except: ['a', 'b', 'c'] })).toEqual({ ok: true })
     expect(checkCluster(silent, { ...WANT, except: ['a'] }).ok).toBe(false)
     // A learner does not count toward the quorum.
-    const learner = { name: 'd', votes: false, version: '', needsChange: false }
+    const learner = { name: 'd', isVoter: false, version: '', needsChange: false }
     const task = { ...WANT.task, members: [...WANT.task.members, learner] }
     expect(checkCluster(silent, { ...WANT, task, except: ['a', 'd'] }).ok).toBe(false)
     expect(checkCluster(silent, { ...WANT, task, except: ['a', 'b'] }).ok).toBe(true)
@@ -255,12 +263,12 @@ describe('the cluster health check between restarts', () => {
 
   it.each(CASES)(
     'rejects $name',
-    ({ members = [], view = {}, want = {}, member, condition, reason, final }) =>
+    ({ members = [], view = {}, want = {}, member, condition, reason, isPermanent }) =>
       expect(checkCluster(viewOf(members, view), { ...WANT, ...want })).toEqual({
         ok: false,
         member,
         reason: expect.stringMatching(reason),
-        final,
+        isPermanent,
         condition,
       }),
   )
@@ -274,7 +282,7 @@ describe('the health check of a restarted member', () => {
     version: '3.5.30',
     oldPid: 9,
     process: { pid: 10, restarts: 0 },
-    index: '500',
+    leaderIndex: '500',
   }
 
   interface Case {
@@ -284,7 +292,7 @@ describe('the health check of a restarted member', () => {
     readonly want?: Partial<MemberRequirements>
     readonly condition: string
     readonly reason: RegExp
-    readonly final: boolean
+    readonly isPermanent: boolean
   }
 
   const CASES: readonly Case[] = [
@@ -293,14 +301,14 @@ describe('the health check of a restarted member', () => {
       member: { activeState: '', status: undefined, reason: 'the connection is lost' },
       condition: 'host answers',
       reason: /the connection is lost/,
-      final: false,
+      isPermanent: false,
     },
     {
       name: 'a member that still runs its old process',
       want: { oldPid: 10 },
       condition: 'restarted',
       reason: /not been restarted yet/,
-      final: false,
+      isPermanent: false,
     },
     {
       name: 'a failed unit that still has the old process ID',
@@ -308,106 +316,106 @@ describe('the health check of a restarted member', () => {
       want: { oldPid: 10 },
       condition: 'restarted',
       reason: /not been restarted yet/,
-      final: false,
+      isPermanent: false,
     },
     {
       name: 'a failed unit',
       member: { activeState: 'failed', subState: 'failed', mainPid: 0, status: undefined },
       condition: 'service runs',
       reason: /systemd reports failed\/failed/,
-      final: true,
+      isPermanent: true,
     },
     {
       name: 'a crash loop',
       member: { activeState: 'activating', subState: 'auto-restart', mainPid: 0, status: undefined },
       condition: 'service runs',
       reason: /etcd exited/,
-      final: true,
+      isPermanent: true,
     },
     {
       name: 'a changed process ID',
       member: { mainPid: 11 },
       condition: 'same process',
       reason: /has restarted since/,
-      final: true,
+      isPermanent: true,
     },
     {
       name: 'an increased systemd restart count',
       member: { restarts: 1 },
       condition: 'same process',
       reason: /has restarted since/,
-      final: true,
+      isPermanent: true,
     },
     {
       name: 'a unit that is still starting',
       member: { activeState: 'activating', subState: 'start', status: undefined },
       condition: 'service runs',
       reason: /systemd reports activating\/start/,
-      final: false,
+      isPermanent: false,
     },
     {
       name: 'a member that returns no status',
       member: { status: undefined, reason: 'context deadline exceeded' },
       condition: 'answers',
       reason: /context deadline exceeded/,
-      final: false,
+      isPermanent: false,
     },
     {
       name: 'a different cluster ID',
       member: { status: statusOf('b', { clusterId: 'c2' }) },
       condition: 'same cluster and id',
       reason: /in cluster c2, expected cluster c1/,
-      final: true,
+      isPermanent: true,
     },
     {
       name: 'a different member ID',
       member: { status: statusOf('b', { memberId: 'b2' }) },
       condition: 'same cluster and id',
       reason: /member id is b2, it was b1/,
-      final: true,
+      isPermanent: true,
     },
     {
       name: 'a learner',
       member: { status: statusOf('b', { isLearner: true }) },
       condition: 'voter',
       reason: /learner/,
-      final: false,
+      isPermanent: false,
     },
     {
       name: 'the wrong version',
       member: { status: statusOf('b', { version: '3.5.16' }) },
       condition: 'version',
       reason: /serves version 3.5.16, expected 3.5.30/,
-      final: true,
+      isPermanent: true,
     },
     {
       name: 'an alarm on the member',
       view: { alarms: [{ memberId: 'b1', alarm: 'CORRUPT' }] },
       condition: 'no alarm',
       reason: /alarm CORRUPT/,
-      final: true,
+      isPermanent: true,
     },
     {
       name: 'a member without a leader',
       member: { status: statusOf('b', { leader: '' }) },
       condition: 'sees a leader',
       reason: /sees no leader/,
-      final: false,
+      isPermanent: false,
     },
     {
       name: 'a member that is not ready',
       member: { ready: false },
       condition: 'ready',
       reason: /not ready/,
-      final: false,
+      isPermanent: false,
     },
     {
       name: 'a member behind the leader, with raft indexes above 2^53',
       member: { status: statusOf('b', { raftAppliedIndex: '9007199254740992' }) },
-      want: { index: '9007199254740993' },
+      want: { leaderIndex: '9007199254740993' },
       condition: 'caught up',
       reason: /applied 9007199254740992 of the 9007199254740993/,
-      final: false,
+      isPermanent: false,
     },
   ]
 
@@ -429,14 +437,14 @@ describe('the health check of a restarted member', () => {
   it("ignores another member's alarm", () =>
     expect(checkMember(viewOf([], { alarms: [{ memberId: 'c1', alarm: 'NOSPACE' }] }), WANT).ok).toBe(true))
 
-  it.each(CASES)('rejects $name', ({ member = {}, view = {}, want = {}, condition, reason, final }) => {
+  it.each(CASES)('rejects $name', ({ member = {}, view = {}, want = {}, condition, reason, isPermanent }) => {
     const verdict = checkMember(viewOf([memberOf('b', member)], view), { ...WANT, ...want })
     expect(verdict).toMatchObject({
       ok: false,
       member: 'b',
       condition,
       reason: expect.stringMatching(reason),
-      final,
+      isPermanent,
     })
     expect(MEMBER_CONDITIONS).toContain(verdict.ok ? '' : verdict.condition)
   })

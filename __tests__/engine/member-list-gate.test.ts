@@ -3,7 +3,7 @@ import type { MemberListed } from '../../src/cluster/status/answers.js'
 import { checkCluster } from '../../src/engine/gates.js'
 import { IDS, taskOf, viewOf } from './views.fixture.js'
 
-const [a, b, c] = viewOf().listed as [MemberListed, MemberListed, MemberListed]
+const [a, b, c] = viewOf().memberList as [MemberListed, MemberListed, MemberListed]
 const extra = (id: string): MemberListed => ({ ...c, id, name: id })
 const unnamed = { ...c, name: '', clientUrls: [] }
 
@@ -14,6 +14,8 @@ it.each<[string, readonly MemberListed[], readonly string[], boolean]>([
   ['rejects an entry without a name for another member', [a, b, unnamed], ['b'], false],
   ['rejects an entry without a name that has another ID', [a, b, { ...unnamed, id: 'c2' }], ['c'], false],
 ])('the member list check %s', (_, listed, except, ok) => {
-  const task = { ...taskOf('3.5.30'), leftOut: ['d1'] }
-  expect(checkCluster(viewOf([], { listed }), { task, ids: IDS, done: [], except }).ok).toBe(ok)
+  const task = { ...taskOf('3.5.30'), ignoredMemberIds: ['d1'] }
+  expect(checkCluster(viewOf([], { memberList: listed }), { task, ids: IDS, upToDate: [], except }).ok).toBe(
+    ok,
+  )
 })

@@ -11,18 +11,18 @@ const changing = (act: 'join' | 'remove', ...names: readonly string[]) => {
   const members = cluster.hosts.map((host, index): RolloutTask['members'][number] => {
     const member = { ...task.members[index]!, needsChange: names.includes(host.name) }
     if (!member.needsChange) return member
-    if (act === 'remove') return { ...member, leaves: host.memberId }
+    if (act === 'remove') return { ...member, leavingId: host.memberId }
     cluster.takeDown(host, 'other', true)
     cluster.seat(host, 'out')
     // The unit of a new member starts without a WAL.
     Object.assign(host, { life: undefined, guarded: false })
-    return { ...member, joins: peerUrlOf(host.name) }
+    return { ...member, joiningPeerUrl: peerUrlOf(host.name) }
   })
   const start = (change: ViewChange, driver: Partial<ClusterDriver> = {}, beforePromotion?: HostSetup) => {
     const observe: ClusterDriver['observe'] = async (hosts) => change(await run.driver.observe(hosts))
     const engine = act === 'join' ? createJoinEngine(async () => {}, beforePromotion) : removeEngine
     const all = { ...run.driver, observe, ...driver }
-    return engine({ ...task, act, members }, POLICY, all, run.signal, MEMBER_RULES)
+    return engine({ ...task, kind: act, members }, POLICY, all, run.signal, MEMBER_RULES)
   }
   const seats = () => cluster.hosts.map(({ seat }) => seat)
   return { cluster, start, calls, seats, fourth: cluster.hosts[3]! }

@@ -37,11 +37,12 @@ describe('health polls during a rolling change', () => {
     ['hashKv', 600, ['observe']],
   ] as const)('are reused after the call %s only if it was fast (%i ms)', async (call, ms, next) => {
     const { go, run, cluster } = setUp(['good', 'good', 'good'], '3.5.30', false)
+    const method = call === 'disarm' ? 'confirmChange' : call
     const slowly = async (first: string, second: never, third: never) => {
       cluster.advance(ms)
-      return run.driver[call](first, second, third)
+      return run.driver[method](first, second, third)
     }
-    await go({ [call]: slowly })
+    await go({ [method]: slowly })
     const names = run.done.map(({ name }) => name).filter((name) => name !== 'hook')
     expect(names.filter((_, at) => names[at - 1] === call)).toEqual(next)
   })

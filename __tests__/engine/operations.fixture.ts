@@ -6,7 +6,7 @@ import type {
   RolloutPolicy,
   RolloutTask,
 } from '../../src/engine/driver.js'
-import { createMoveEngine } from '../../src/engine/members.js'
+import { createDataMoveEngine } from '../../src/engine/members.js'
 import { createRenewalEngine, RENEW_RULES } from '../../src/engine/renew.js'
 import { RESTART_RULES, type RestartDriver, restartEngine } from '../../src/engine/restart.js'
 import { rollingRestartEngine } from '../../src/engine/rolling-restart.js'
@@ -60,11 +60,12 @@ export const operationOn = (act: Operation, { size = 3, version = '3.5.16' } = {
   const observe: ClusterDriver['observe'] = async (hosts) => changeView(await run.driver.observe(hosts))
   const recording = (driver: ClusterDriver): ClusterDriver => ({
     ...driver,
-    hook: (when, member) => noted(`${when} ${member}`, driver.hook(when, member)),
-    arm: (member, seconds) => noted(`arm ${member}`, driver.arm(member, seconds)),
-    swap: (member) => noted(`swap ${member}`, driver.swap(member)),
+    runHook: (when, member) => noted(`${when} ${member}`, driver.runHook(when, member)),
+    startRollbackTimer: (member, seconds) =>
+      noted(`arm ${member}`, driver.startRollbackTimer(member, seconds)),
+    swapFiles: (member) => noted(`swap ${member}`, driver.swapFiles(member)),
     restart: (member) => noted(`restart ${member}`, driver.restart(member)),
-    disarm: (member, ...rest) => noted(`confirm ${member}`, driver.disarm(member, ...rest)),
+    confirmChange: (member, ...rest) => noted(`confirm ${member}`, driver.confirmChange(member, ...rest)),
     rollBack: (member) => noted(`roll back ${member}`, driver.rollBack(member)),
     defragment: (member, ...rest) => noted(`defragment ${member}`, driver.defragment(member, ...rest)),
     requireRoomToDefragment: (member) => noted(`prepare ${member}`, driver.requireRoomToDefragment(member)),
@@ -73,7 +74,12 @@ export const operationOn = (act: Operation, { size = 3, version = '3.5.16' } = {
     noted(`${name} ${member}`, run.driver.restart(member))
   const start = ({ driver, hosts, policy, task: more, members, rules = RESTART_RULES }: Overrides = {}) => {
     const args = [
-      { ...task, act, members: task.members.map((one) => ({ ...one, ...members?.[one.name] })), ...more },
+      {
+        ...task,
+        kind: act,
+        members: task.members.map((one) => ({ ...one, ...members?.[one.name] })),
+        ...more,
+      },
       { ...POLICY, ...policy },
       recording({ ...run.driver, observe, ...driver }),
       controller.signal,
@@ -81,13 +87,13 @@ export const operationOn = (act: Operation, { size = 3, version = '3.5.16' } = {
     if (act === 'roll') return rollingRestartEngine(...args)
     if (act === 'defragment') return defragmentEngine(...args, DEFRAGMENT_RULES)
     if (act === 'renew') return createRenewalEngine(() => Promise.resolve())(...args, RENEW_RULES)
-    if (act === 'move') return createMoveEngine(restartAs('move'))(...args)
+    if (act === 'move') return createDataMoveEngine(restartAs('move'))(...args)
     return restartEngine({
-      isDue: () => Promise.resolve(true),
-      markBegun: (member) => noted(`prepare ${member}`),
+      needsRestart: () => Promise.resolve(true),
+      markTurnBegun: (member) => noted(`prepare ${member}`),
       restartFrozen: restartAs('kill'),
       reboot: restartAs('reboot'),
-      markEnded: () => Promise.resolve(undefined),
+      markTurnEnded: () => Promise.resolve(undefined),
       ...hosts,
     })(...args, rules)
   }

@@ -14,7 +14,7 @@ const diverged: ClusterDriver['hashKv'] = () =>
 describe.each(['roll', 'restart', 'reboot', 'defragment', 'move'] as const)('the %s engine', (act) => {
   it.each([
     ['two members', 2, {}],
-    ['two voters and a learner', 3, { 'etcd-3': { votes: false } }],
+    ['two voters and a learner', 3, { 'etcd-3': { isVoter: false } }],
   ])('requires allow-downtime for %s', async (_, size, members) => {
     const { start, events } = operationOn(act, { size })
     expect((await failureOf(start({ members }))).facts.next).toContain('allow-downtime')
@@ -36,14 +36,14 @@ describe.each(['roll', 'restart', 'reboot', 'defragment', 'move'] as const)('the
   })
 
   it.each<[string, Partial<ClusterDriver>, number]>([
-    ['stay down after a turn', { dependentsDown: () => Promise.resolve(['kubelet']) }, 1],
-    ['cannot be checked after a turn', { dependentsDown: rejecting('no answer') }, 1],
+    ['stay down after a turn', { awaitDependents: () => Promise.resolve(['kubelet']) }, 1],
+    ['cannot be checked after a turn', { awaitDependents: rejecting('no answer') }, 1],
     [
       'were left down by an earlier run',
-      { dependentsLeftDown: () => Promise.resolve({ why: 'kubelet', next: 'start it' }) },
+      { startLeftoverDependents: () => Promise.resolve({ why: 'kubelet', next: 'start it' }) },
       0,
     ],
-    ['cannot be checked before a turn', { dependentsLeftDown: rejecting('no answer') }, 0],
+    ['cannot be checked before a turn', { startLeftoverDependents: rejecting('no answer') }, 0],
   ])('stops if dependent units %s', async (_, driver, turns) => {
     const { start, outages } = operationOn(act)
     expect((await failureOf(start({ driver }))).facts.kinds).toEqual(['dependent-unit-down'])
@@ -108,15 +108,21 @@ describe.each(['restart', 'reboot', 'defragment'] as const)('the %s of a member'
 describe('the restart operation', () => {
   it('does not restart a member that is no longer due after before-member', async () => {
     const { start, outages } = operationOn('restart')
-    const { rolled } = await start({ hosts: { isDue: (member) => Promise.resolve(member !== 'etcd-3') } })
+    const { rolled } = await start({
+      hosts: { needsRestart: (member) => Promise.resolve(member !== 'etcd-3') },
+    })
     expect([rolled, outages()]).toEqual([ALL, ['restart etcd-2', 'restart etcd-1']])
   })
 
   it.each([
-    ['cannot tell whether the member is due', { isDue: rejecting('no answer') }, 0],
-    ['cannot record the start of the turn', { markBegun: rejecting('no answer') }, 0],
-    ['cannot record the end of the turn', { markEnded: rejecting('no answer') }, 1],
-    ['reports other services as down', { markEnded: async () => ({ why: 'no answer', next: 'fix it' }) }, 1],
+    ['cannot tell whether the member is due', { needsRestart: rejecting('no answer') }, 0],
+    ['cannot record the start of the turn', { markTurnBegun: rejecting('no answer') }, 0],
+    ['cannot record the end of the turn', { markTurnEnded: rejecting('no answer') }, 1],
+    [
+      'reports other services as down',
+      { markTurnEnded: async () => ({ why: 'no answer', next: 'fix it' }) },
+      1,
+    ],
   ])('stops if a host %s', async (_, hosts, turns) => {
     const { start, outages } = operationOn('restart')
     expect((await failureOf(start({ hosts }))).facts.why).toContain('no answer')
@@ -159,7 +165,7 @@ describe('a certificate renewal', () => {
 
   it('does not begin while the cluster fails a check that no single member fails', async () => {
     const { start, show, events } = operationOn('renew')
-    show((view) => ({ ...view, listed: view.listed!.slice(0, 2) }))
+    show((view) => ({ ...view, memberList: view.memberList!.slice(0, 2) }))
     expect((await failureOf(start())).facts.why).toContain('no longer in the member list')
     expect(events).toEqual([])
   })
@@ -175,7 +181,7 @@ describe('a certificate renewal', () => {
     const { start, show } = operationOn('renew')
     show(notReady('etcd-3'))
     const done = { needsChange: false }
-    const members = { 'etcd-1': done, 'etcd-2': done, 'etcd-3': { cutOff: true } }
+    const members = { 'etcd-1': done, 'etcd-2': done, 'etcd-3': { isCertRejected: true } }
     expect((await failureOf(start({ members }))).facts.what).toContain(
       'served, but the cluster is not healthy',
     )
@@ -184,13 +190,13 @@ describe('a certificate renewal', () => {
   it('is not confirmed after a cancel, even for a rejected member, which gets no soak', async () => {
     const { start, after, cancel, events } = operationOn('renew')
     after('arm etcd-2', cancel)
-    await failureOf(start({ members: { 'etcd-2': { cutOff: true } } }))
+    await failureOf(start({ members: { 'etcd-2': { isCertRejected: true } } }))
     expect(events).toEqual(['arm etcd-2', 'roll back etcd-2'])
   })
 
   it('first rolls back what an earlier run left unconfirmed', async () => {
     const { start, after, cluster, driver, events } = operationOn('renew')
-    await driver.arm('etcd-3', 300)
+    await driver.startRollbackTimer('etcd-3', 300)
     after('roll back etcd-3', () => (cluster.hosts[2]!.prepared = true))
     await start()
     expect(events.slice(0, 2)).toEqual(['roll back etcd-3', 'arm etcd-2'])

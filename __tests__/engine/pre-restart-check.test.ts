@@ -6,12 +6,12 @@ describe('the final health check before a member is restarted', () => {
   const disturbed = async (touch: 'etcd-2 too' | 'etcd-3 alone') => {
     const { go, run, cluster, calls } = setUp(['good', 'good', 'good'])
     const swap = async (member: string) => {
-      await run.driver.swap(member)
+      await run.driver.swapFiles(member)
       const [, current, other] = cluster.hosts
       if (touch === 'etcd-2 too') cluster.kill(current!)
       cluster.takeDown(other!, 'other', true)
     }
-    const failure = await failureOf(go({ swap }))
+    const failure = await failureOf(go({ swapFiles: swap }))
     expect(failure.facts).toMatchObject({ where: 'etcd-2', why: expect.stringMatching(/^etcd-3: /) })
     expect(calls()).not.toContain('restart etcd-2')
     return { state: failure.facts.state, result: failure.result, calls: calls(), cluster }
@@ -31,11 +31,11 @@ describe('the final health check before a member is restarted', () => {
     const [, current, other] = cluster.hosts
     for (const host of [current!, other!]) cluster.takeDown(host, 'other', true)
     const swap = async (member: string) => {
-      await run.driver.swap(member)
+      await run.driver.swapFiles(member)
       cluster.start(current!)
       cluster.advance(5_000)
     }
-    const { facts } = await failureOf(go({ swap }))
+    const { facts } = await failureOf(go({ swapFiles: swap }))
     expect(facts).toMatchObject({ where: 'etcd-2', why: expect.stringMatching(/^etcd-3: /) })
     expect(calls()).not.toContain('restart etcd-2')
   })

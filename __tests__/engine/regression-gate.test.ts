@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { HealthBaseline } from '../../src/cluster/roll/restarts.js'
 import { finishEarlierTurns } from '../../src/engine/end-of-turn.js'
 import { defineEngine } from '../../src/engine/engine.js'
-import type { HostReading, RolloutPolicy, ClusterDriver } from '../../src/engine/driver.js'
+import type { HostSample, RolloutPolicy, ClusterDriver } from '../../src/engine/driver.js'
 import { RESTART_RULES, restartEngine, type RestartDriver } from '../../src/engine/restart.js'
 import { mentioning } from '../plan/findings.js'
 import { portReading, simulatedHealthHosts } from '../simulation/health-hosts.js'
@@ -11,15 +11,15 @@ import { operationOn, rejecting } from './operations.fixture.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
 const ALL = ['etcd-2', 'etcd-3', 'etcd-1']
-const UNREADABLE: HostReading = { signals: { clientPort: { ok: false, reason: 'bash is not installed' } } }
+const UNREADABLE: HostSample = { readings: { clientPort: { ok: false, reason: 'bash is not installed' } } }
 const isUpdated = ({ files }: Host): boolean => files.id === 'new'
 
 const failingAfter =
-  (name: string): ClusterDriver['hook'] =>
+  (name: string): ClusterDriver['runHook'] =>
   (when, member) =>
     when === 'after' && member === name ? Promise.reject(new Error('exit status 1')) : Promise.resolve(true)
 
-const gated = (read: (host: Host, now: number) => HostReading, version?: string) => {
+const gated = (read: (host: Host, now: number) => HostSample, version?: string) => {
   const { cluster, run, go } = setUp(['good', 'good', 'good'], version, false)
   const markers = new Map<string, HealthBaseline>()
   const warnings: string[] = []
@@ -31,7 +31,7 @@ const gated = (read: (host: Host, now: number) => HostReading, version?: string)
   )
   const roll = (driver: Partial<ClusterDriver> = {}, policy: Partial<RolloutPolicy> = {}) => {
     for (const host of cluster.hosts) host.prepared = true
-    return go({ health, ...driver }, policy, run.signal, { skipped: (text) => warnings.push(text) })
+    return go({ health, ...driver }, policy, run.signal, { checkSkipped: (text) => warnings.push(text) })
   }
   return { cluster, run, roll, markers, warnings }
 }
@@ -78,7 +78,7 @@ describe('a client port that stops accepting connections during a rolling change
       (host) => portReading(host.name !== 'etcd-1' || !isUpdated(host)),
       '3.6.14',
     )
-    const { message } = await failureOf(roll({ hook: failingAfter('etcd-1') }, { hasAfterHook: true }))
+    const { message } = await failureOf(roll({ runHook: failingAfter('etcd-1') }, { hasAfterHook: true }))
     expect(message).toContain('after-member failed')
     expect([...markers.keys()]).toEqual(['etcd-1'])
   })
@@ -94,7 +94,7 @@ describe.each(['restart', 'reboot'] as const)('a client port that closes at each
   const closingPorts = () => {
     const { run, task } = setUp(['good', 'good', 'good'], '3.5.16')
     const markers = new Map<string, HealthBaseline>()
-    const ports = new Map<string, HostReading>()
+    const ports = new Map<string, HostSample>()
     const hooked: string[] = []
     const health = simulatedHealthHosts(
       run.driver,
@@ -106,15 +106,15 @@ describe.each(['restart', 'reboot'] as const)('a client port that closes at each
       return run.driver.restart(member)
     }
     const hosts: RestartDriver = {
-      isDue: () => Promise.resolve(true),
-      markBegun: () => Promise.resolve(),
+      needsRestart: () => Promise.resolve(true),
+      markTurnBegun: () => Promise.resolve(),
       restartFrozen: restart,
       reboot: restart,
-      markEnded: () => Promise.resolve(undefined),
+      markTurnEnded: () => Promise.resolve(undefined),
     }
     /** `afterHook` is the state in which `after-member` leaves the port; undefined means no hook. */
-    const engineArguments = (afterHook?: HostReading | Error) => {
-      const hook: ClusterDriver['hook'] = (when, member) => {
+    const engineArguments = (afterHook?: HostSample | Error) => {
+      const hook: ClusterDriver['runHook'] = (when, member) => {
         if (when === 'before' || !afterHook) return Promise.resolve(false)
         if (afterHook instanceof Error) return Promise.reject(afterHook)
         hooked.push(member)
@@ -123,9 +123,9 @@ describe.each(['restart', 'reboot'] as const)('a client port that closes at each
       }
       const policy = { ...POLICY, hasAfterHook: afterHook !== undefined }
       return [
-        { ...task, act },
+        { ...task, kind: act },
         policy,
-        { ...run.driver, health, restart, hook },
+        { ...run.driver, health, restart, runHook: hook },
         run.signal,
         RESTART_RULES,
       ] as const
@@ -133,8 +133,8 @@ describe.each(['restart', 'reboot'] as const)('a client port that closes at each
     return {
       markers,
       hooked,
-      start: (afterHook?: HostReading | Error) => restartEngine(hosts)(...engineArguments(afterHook)),
-      finish: (afterHook?: HostReading) =>
+      start: (afterHook?: HostSample | Error) => restartEngine(hosts)(...engineArguments(afterHook)),
+      finish: (afterHook?: HostSample) =>
         defineEngine((work) => finishEarlierTurns(work, ['etcd-2']))(...engineArguments(afterHook)),
     }
   }
@@ -170,7 +170,7 @@ describe.each(['restart', 'reboot'] as const)('a client port that closes at each
 })
 
 describe('a rolling change with host health checks', () => {
-  it.each<[string, (host: Host, now: number) => HostReading, string?]>([
+  it.each<[string, (host: Host, now: number) => HostSample, string?]>([
     ['was closed before', () => portReading(false)],
     ['opens late', (host, now) => portReading(!isUpdated(host) || now > host.process!.startedAt + 8000)],
     [
@@ -205,7 +205,7 @@ describe('a rolling change with host health checks', () => {
 })
 
 describe('an error from a host health check during a rolling change', () => {
-  const withDatabase = (isLost: boolean): HostReading => {
+  const withDatabase = (isLost: boolean): HostSample => {
     const unread = { ok: false, reason: 'systemd did not respond' } as const
     const lostFiles = {
       ok: true,
@@ -220,7 +220,7 @@ describe('an error from a host health check during a rolling change', () => {
       clock: unread,
       lostFiles,
     }
-    return { signals: { host: { ok: true, value } } }
+    return { readings: { host: { ok: true, value } } }
   }
 
   it('stops the run if it is new, without a rollback that the member would not survive', async () => {
@@ -230,14 +230,14 @@ describe('an error from a host health check during a rolling change', () => {
   })
 
   it('stops the run if the host could not be read before the restart', async () => {
-    const unread: HostReading = { signals: { host: { ok: false, reason: 'timeout', isUnexpected: true } } }
+    const unread: HostSample = { readings: { host: { ok: false, reason: 'timeout', isUnexpected: true } } }
     const { facts } = await failureOf(gated((host) => (isUpdated(host) ? withDatabase(true) : unread)).roll())
     expect(facts).toMatchObject({ where: 'etcd-2', kinds: ['data-missing'] })
   })
 
   it('stops the run before after-member', async () => {
     const { roll } = gated((host) => withDatabase(isUpdated(host)))
-    const { facts } = await failureOf(roll({ hook: failingAfter('etcd-2') }, { hasAfterHook: true }))
+    const { facts } = await failureOf(roll({ runHook: failingAfter('etcd-2') }, { hasAfterHook: true }))
     expect(facts.kinds).toEqual(['data-missing'])
   })
 
@@ -279,7 +279,7 @@ describe('an error from a cluster-wide health check during a rolling change', ()
 })
 
 describe('the health that an earlier run saved before it restarted a member', () => {
-  const OPEN: HealthBaseline = { excused: [], openAt: ['10.0.0.2:2379'] }
+  const OPEN: HealthBaseline = { knownErrors: [], openEndpoints: ['10.0.0.2:2379'] }
 
   it('stops the run before any other member while that member still has the new problem', async () => {
     const { roll, markers } = gated(({ name }) => portReading(name !== 'etcd-3'))

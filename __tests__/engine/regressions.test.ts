@@ -4,7 +4,7 @@ import { memberOf, viewOf } from './views.fixture.js'
 
 const sampleWithDown = (...names: readonly string[]) => ({
   member: 'b',
-  signals: {},
+  readings: {},
   view: viewOf(names.map((name) => memberOf(name, { ready: false, status: undefined, reason: 'refused' }))),
 })
 

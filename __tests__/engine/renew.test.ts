@@ -19,12 +19,12 @@ const renewing = (members: Members = {}, clusterId = CLUSTER_ID) => {
   const task: RolloutTask = {
     members: cluster.hosts.map(({ name }) => ({
       name,
-      votes: true,
+      isVoter: true,
       version: '',
       needsChange: true,
       ...members[name],
     })),
-    act: 'renew',
+    kind: 'renew',
     clusterId,
     minorUpgrade: false,
   }
@@ -92,7 +92,7 @@ describe('a certificate renewal', () => {
     expect(failure.facts).toMatchObject({
       where: 'etcd-3',
       why: 'refused: bad certificate',
-      state: mentioning('3.5.16', wordingFor({ act: 'renew' }).finished, 'etcd-2', 'etcd-1'),
+      state: mentioning('3.5.16', wordingFor({ kind: 'renew' }).finished, 'etcd-2', 'etcd-1'),
       next: defaultAdvice(),
     })
     expect(failure.facts.what).toMatchInlineSnapshot(`"its new certificate is rejected"`)
@@ -113,7 +113,7 @@ describe('a certificate renewal', () => {
     const { go, calls, cluster } = renewing({ 'etcd-3': { needsChange: false } })
     cluster.takeDown(cluster.hosts[2]!, 'other', true)
     const failure = await failureOf(go())
-    expect(failure.facts).toMatchObject({ where: 'etcd-3', what: wordingFor({ act: 'renew' }).blocked })
+    expect(failure.facts).toMatchObject({ where: 'etcd-3', what: wordingFor({ kind: 'renew' }).blocked })
     expect(failure.facts.what).toMatchInlineSnapshot(
       `"no certificate may be replaced while another member is unhealthy"`,
     )
@@ -123,10 +123,10 @@ describe('a certificate renewal', () => {
   it('rolls back a certificate if the member does not stay healthy with it', async () => {
     const { go, run, cluster } = renewing()
     const swap = async (member: string): Promise<void> => {
-      await run.driver.swap(member)
+      await run.driver.swapFiles(member)
       cluster.takeDown(cluster.hosts[1]!, 'other', true)
     }
-    const failure = await failureOf(go({ driver: { swap } }))
+    const failure = await failureOf(go({ driver: { swapFiles: swap } }))
     expect(failure.facts.where).toBe('etcd-2')
     expect(failure.facts.what).toMatchInlineSnapshot(`"etcd-2 did not stay healthy with its new certificate"`)
     expect(cluster.hosts.map(({ files }) => files.id)).toEqual(['old', 'old', 'old'])
@@ -137,14 +137,14 @@ describe('a certificate renewal', () => {
     async (step) => {
       const { go, run, calls, cluster } = renewing()
       const swap = async (member: string): Promise<void> => {
-        await run.driver.swap(member)
+        await run.driver.swapFiles(member)
         cluster.restart(cluster.hosts[1]!, 'other')
         cluster.advance(2_000)
         cluster.takeDown(cluster.hosts[2]!, 'other', true)
         if (step === 'its host') cluster.hosts[1]!.cutUntil = cluster.now + 10_200
         if (step === 'the swap') throw new Error('the connection was lost')
       }
-      const failure = await failureOf(go({ driver: { swap }, prove: run.prove }))
+      const failure = await failureOf(go({ driver: { swapFiles: swap }, prove: run.prove }))
       expect(failure.facts).toMatchObject({ where: 'etcd-2', member: 'etcd-3' })
       expect(calls()).not.toContain('revert etcd-2')
       expect(cluster.hosts[1]).toMatchObject({ stops: 0, timerAt: undefined })
@@ -153,7 +153,7 @@ describe('a certificate renewal', () => {
 
   it('reports that the host rolled back the certificate before it could be confirmed', async () => {
     const { go } = renewing()
-    const failure = await failureOf(go({ driver: { disarm: () => Promise.resolve('reverted') } }))
+    const failure = await failureOf(go({ driver: { confirmChange: () => Promise.resolve('reverted') } }))
     expect(failure.facts.where).toBe('etcd-2')
     expect(failure.facts.what).toMatchInlineSnapshot(
       `"its host rolled back its certificate before the new one could be confirmed"`,
@@ -164,11 +164,11 @@ describe('a certificate renewal', () => {
     const controller = new AbortController()
     const { go, run, cluster } = renewing()
     const arm = async (member: string, seconds: number): Promise<number> => {
-      const pid = await run.driver.arm(member, seconds)
+      const pid = await run.driver.startRollbackTimer(member, seconds)
       controller.abort()
       return pid
     }
-    const failure = await failureOf(go({ driver: { arm }, signal: controller.signal }))
+    const failure = await failureOf(go({ driver: { startRollbackTimer: arm }, signal: controller.signal }))
     expect(failure.cancelled).toBe(true)
     expect(cluster.hosts.map(({ files }) => files.id)).toEqual(['old', 'old', 'old'])
   })
@@ -187,7 +187,11 @@ describe('a certificate renewal', () => {
 })
 
 describe('a certificate renewal for members that their peers reject', () => {
-  const CUT = { 'etcd-1': { cutOff: true }, 'etcd-2': { cutOff: true }, 'etcd-3': { cutOff: true } }
+  const CUT = {
+    'etcd-1': { isCertRejected: true },
+    'etcd-2': { isCertRejected: true },
+    'etcd-3': { isCertRejected: true },
+  }
 
   /** Returns an `observe` in which no member serves until `enough` members have a new certificate. */
   const deafUntil =
@@ -203,7 +207,7 @@ describe('a certificate renewal for members that their peers reject', () => {
         activeState: 'activating',
         subState: 'start',
       }))
-      return { members, listed: undefined, alarms: undefined, clusterVersion: undefined }
+      return { members, memberList: undefined, alarms: undefined, clusterVersion: undefined }
     }
 
   it('does not wait for a quorum that the renewal itself restores', async () => {
@@ -228,7 +232,7 @@ describe('a certificate renewal for members that their peers reject', () => {
 
   it('starts a member whose process had exited', async () => {
     const driver = renewing({
-      'etcd-3': { cutOff: true },
+      'etcd-3': { isCertRejected: true },
       'etcd-1': { needsChange: false },
       'etcd-2': { needsChange: false },
     })
@@ -248,7 +252,10 @@ describe('a certificate renewal for members that their peers reject', () => {
       const view = await driver.run.driver.observe()
       const members = view.members.map((member) =>
         member.name === 'etcd-1'
-          ? { ...member, peers: (member.peers ?? []).filter((id) => id !== host.memberId) }
+          ? {
+              ...member,
+              connectedPeerIds: (member.connectedPeerIds ?? []).filter((id) => id !== host.memberId),
+            }
           : member,
       )
       return { ...view, members }
@@ -263,7 +270,7 @@ describe('a certificate renewal for members that their peers reject', () => {
   })
 
   it('renews the rejected members before the healthy ones', async () => {
-    const driver = renewing({ 'etcd-3': { cutOff: true } })
+    const driver = renewing({ 'etcd-3': { isCertRejected: true } })
     expect((await driver.go()).rolled).toEqual(['etcd-3', 'etcd-2', 'etcd-1'])
   })
 })

@@ -14,7 +14,12 @@ describe.each(['roll', 'renew'] as const)(
         member.name === third!.name ? { ...member, wasDown } : member,
       )
       const go = (driver: Partial<ClusterDriver>) => {
-        const args = [{ ...task, act, members }, POLICY, { ...run.driver, ...driver }, run.signal] as const
+        const args = [
+          { ...task, kind: act, members },
+          POLICY,
+          { ...run.driver, ...driver },
+          run.signal,
+        ] as const
         return act === 'roll'
           ? rollingRestartEngine(...args)
           : createRenewalEngine(async () => {})(...args, RENEW_RULES)

@@ -11,14 +11,14 @@ type Left = Awaited<ReturnType<NonNullable<ClusterDriver['inspectUnconfirmed']>>
  */
 const killed = async (left: Left | Error, clusterId = CLUSTER_ID, gotPeerTls = false) => {
   const { cluster, run, calls } = setUp(['good', 'good', 'good'])
-  await run.driver.arm('etcd-2', 300)
-  await run.driver.swap('etcd-2')
+  await run.driver.startRollbackTimer('etcd-2', 300)
+  await run.driver.swapFiles('etcd-2')
   const host = cluster.hosts[1]!
   const began = cluster.now
   const task: RolloutTask = {
     members: cluster.hosts.map(({ name }) => ({
       name,
-      votes: true,
+      isVoter: true,
       version: '',
       needsChange: false,
       unconfirmed: name === 'etcd-2',
@@ -26,7 +26,7 @@ const killed = async (left: Left | Error, clusterId = CLUSTER_ID, gotPeerTls = f
     })),
     clusterId,
     minorUpgrade: false,
-    ...(clusterId === '' ? { act: 'renew' as const } : {}),
+    ...(clusterId === '' ? { kind: 'renew' as const } : {}),
   }
   const leftChange = () => (left instanceof Error ? Promise.reject(left) : Promise.resolve(left))
   const go = <T>(
@@ -51,7 +51,7 @@ const helpless =
       subState,
       mainPid,
     }))
-    return { members, listed: undefined, alarms: undefined, clusterVersion: undefined }
+    return { members, memberList: undefined, alarms: undefined, clusterVersion: undefined }
   }
 
 describe('a certificate that a killed renewal left unconfirmed', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterDriver } from '../../src/engine/driver.js'
-import { RESERVE_MS } from '../../src/engine/rollback.js'
+import { ROLLBACK_MARGIN_MS } from '../../src/engine/rollback.js'
 import { notReady, operationOn, type Overrides, rejecting, withMember } from './operations.fixture.js'
 import { failureOf, POLICY } from './rolling.fixture.js'
 
@@ -12,34 +12,34 @@ describe('the rollback timer of a rolling change', () => {
   it('outlasts health-timeout and the soak, with time left to confirm', async () => {
     const { start, driver } = operationOn('roll')
     const limits: number[] = []
-    const arm: ClusterDriver['arm'] = (member, seconds) => {
+    const arm: ClusterDriver['startRollbackTimer'] = (member, seconds) => {
       limits.push(seconds * 1000)
-      return driver.arm(member, seconds)
+      return driver.startRollbackTimer(member, seconds)
     }
-    await start({ driver: { arm }, policy: { timeoutMs: 200_000, soakMs: 70_000 } })
-    expect(Math.min(...limits)).toBeGreaterThan(270_000 + RESERVE_MS)
+    await start({ driver: { startRollbackTimer: arm }, policy: { timeoutMs: 200_000, soakMs: 70_000 } })
+    expect(Math.min(...limits)).toBeGreaterThan(270_000 + ROLLBACK_MARGIN_MS)
   })
 
   it('must be running before any file is swapped', async () => {
     const { start, events } = operationOn('roll')
-    const { facts } = await failureOf(start({ driver: { arm: rejecting('systemd refused') } }))
+    const { facts } = await failureOf(start({ driver: { startRollbackTimer: rejecting('systemd refused') } }))
     expect(facts.what).toContain('timer on its host could not be started')
     expect(events).toEqual(['before etcd-2', 'roll back etcd-2'])
   })
 
   it('stops the run if it fired before the confirmation', async () => {
     const disarm = () => Promise.resolve('reverted' as const)
-    const { result } = await failureOf(operationOn('roll').start({ driver: { disarm } }))
+    const { result } = await failureOf(operationOn('roll').start({ driver: { confirmChange: disarm } }))
     expect(result).toMatchObject(FIRST_ROLLED_BACK)
   })
 
-  it.each(['disarm', 'rollBack'] as const)('is not relied on if one %s call is lost', async (name) => {
+  it.each(['confirmChange', 'rollBack'] as const)('is not relied on if one %s call is lost', async (name) => {
     const { start, driver, events, showAfter } = operationOn('roll')
     if (name === 'rollBack') showAfter('restart etcd-2', notReady('etcd-2'))
     let calls = 0
     const lostOnce = (member: string) => (++calls === 1 ? rejecting('lost')() : driver[name](member))
     await start({ driver: { [name]: lostOnce } }).catch(() => undefined)
-    expect(events).toContain(name === 'disarm' ? 'confirm etcd-2' : 'roll back etcd-2')
+    expect(events).toContain(name === 'confirmChange' ? 'confirm etcd-2' : 'roll back etcd-2')
   })
 })
 
@@ -127,7 +127,7 @@ it('the data is compared again after a member that became unhealthy during the r
 
 describe('a member that gets a new peer URL', () => {
   const moving = (from: string, driver: Partial<ClusterDriver>): Overrides => ({
-    members: { 'etcd-2': { moves: { id: 'b1', from, to: 'https://new:2380' } } },
+    members: { 'etcd-2': { peerUrlChange: { id: 'b1', from, to: 'https://new:2380' } } },
     driver: { updatePeerUrls: () => Promise.resolve(), ...driver },
   })
 
@@ -191,8 +191,8 @@ describe('a change that a killed run left unconfirmed', () => {
   /** etcd-2 runs with its new files. `needsChange` is whether the new plan changes it again. */
   const leftUnconfirmed = async (needsChange: boolean) => {
     const run = operationOn('roll')
-    await run.driver.arm('etcd-2', 300)
-    await run.driver.swap('etcd-2')
+    await run.driver.startRollbackTimer('etcd-2', 300)
+    await run.driver.swapFiles('etcd-2')
     await run.driver.restart('etcd-2')
     run.cluster.advance(5_000)
     run.after('roll back etcd-2', () => (run.cluster.hosts[1]!.prepared = true))
@@ -242,7 +242,7 @@ describe('a change that a killed run left unconfirmed', () => {
 
   it.each([
     ['rolled back', true, { rollBack: rejecting('lost') }, 'could not be rolled back'],
-    ['confirmed', false, { disarm: rejecting('lost') }, 'could not confirm it either'],
+    ['confirmed', false, { confirmChange: rejecting('lost') }, 'could not confirm it either'],
   ])('stops the run if it cannot be %s', async (_, needsChange, driver, what) => {
     const { start, events } = await leftUnconfirmed(needsChange)
     expect((await failureOf(start(driver))).facts.what).toContain(what)

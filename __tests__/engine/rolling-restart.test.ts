@@ -78,7 +78,7 @@ describe('a rolling change', () => {
     const { go } = setUp(['good', 'good', 'good'])
     const swap = () => Promise.reject(new Failure({ what: 'cannot swap', why: 'no' }))
     const readExitReason = () => Promise.reject(new Error('asked in vain'))
-    const failure = await failureOf(go({ swap, readExitReason: readExitReason }))
+    const failure = await failureOf(go({ swapFiles: swap, readExitReason: readExitReason }))
     expect(failure.facts.what).toMatchInlineSnapshot(`"its new files could not be put in place"`)
     expect(failure.facts.member).toBe('etcd-2')
   })
@@ -120,7 +120,7 @@ describe('a rolling change', () => {
   it('leaves a member untouched whose before-member fails', async () => {
     const { go, calls } = setUp(['good', 'good', 'good'])
     const hook = () => Promise.reject(new Failure({ what: 'exit status 1' }))
-    const failure = await failureOf(go({ hook }))
+    const failure = await failureOf(go({ runHook: hook }))
     expect(failure.facts).toMatchObject({
       where: 'etcd-2',
       what: mentioning('before-member'),
@@ -253,7 +253,7 @@ describe('a rolling change', () => {
 
   it('swaps no files if the cancel arrives while the rollback timer is being armed', async () => {
     const { goUntil, calls, cluster } = setUp(['good', 'good', 'good'])
-    const failure = await goUntil('arm')
+    const failure = await goUntil('startRollbackTimer')
     expect(failure.cancelled).toBe(true)
     expect(failure.result.reverted).toBe('etcd-2')
     expect(calls()).toEqual(['hashKv', 'hook-before', 'arm etcd-2', 'revert etcd-2', 'audit etcd-2'])

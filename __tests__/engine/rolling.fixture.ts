@@ -37,7 +37,7 @@ export const setUp = (behaviours: readonly Behaviour[], version = '3.5.30', hook
   for (const host of cluster.hosts) host.prepared = true
   const run = startRun(cluster, { ...QUIET, hooks }, () => 0.5)
   const task: RolloutTask = {
-    members: cluster.hosts.map(({ name }) => ({ name, votes: true, version, needsChange: true })),
+    members: cluster.hosts.map(({ name }) => ({ name, isVoter: true, version, needsChange: true })),
     clusterId: CLUSTER_ID,
     minorUpgrade: version.startsWith('3.6'),
   }
@@ -56,7 +56,7 @@ export const setUp = (behaviours: readonly Behaviour[], version = '3.5.30', hook
       listener,
     )
   /** Runs the roll and cancels it right after this driver call. */
-  const goUntil = (name: 'arm' | 'restart', policy: Partial<RolloutPolicy> = {}) => {
+  const goUntil = (name: 'startRollbackTimer' | 'restart', policy: Partial<RolloutPolicy> = {}) => {
     const controller = new AbortController()
     const call = async (member: string, seconds: number): Promise<number> => {
       const pid = await run.driver[name](member, seconds)
@@ -93,7 +93,9 @@ export const missingLink = (to: string): unknown => mentioning('connection', to,
 export const withoutLink = (driver: ClusterDriver, from: string, to: string) => async () => {
   const view = await driver.observe()
   const members = view.members.map((member) =>
-    member.name === from ? { ...member, peers: (member.peers ?? []).filter((id) => id !== to) } : member,
+    member.name === from
+      ? { ...member, connectedPeerIds: (member.connectedPeerIds ?? []).filter((id) => id !== to) }
+      : member,
   )
   return { ...view, members }
 }

@@ -14,7 +14,7 @@ const member = (name: string, unconfirmed: boolean, needsChange = true) => ({
   name,
   unconfirmed,
   needsChange,
-  votes: true,
+  isVoter: true,
   version: '3.5.30',
 })
 
@@ -22,7 +22,7 @@ const workOn = (...members: readonly ReturnType<typeof member>[]) =>
   createState(
     { members, clusterId: 'abc', minorUpgrade: false },
     {} as RolloutPolicy,
-    { now: () => 0, turns: { unfinished: new Map() } } as unknown as ClusterDriver,
+    { now: () => 0, turnMarkers: { unfinished: new Map() } } as unknown as ClusterDriver,
     new AbortController().signal,
     DEFAULT_RULES,
     {},
@@ -64,9 +64,9 @@ describe('the error of a stopped rolling change', () => {
     const messages = (['roll', 'renew', 'defragment'] as const).flatMap((act) =>
       [[], ['etcd-1']].map((rolled) => {
         const work = workOn(member('etcd-1', false), member('etcd-2', false))
-        work.changed.push(...rolled)
+        work.finishedMembers.push(...rolled)
         return rolloutFailure(
-          { ...work, task: { ...work.task, ...(act === 'roll' ? {} : { act }) } },
+          { ...work, task: { ...work.task, ...(act === 'roll' ? {} : { kind: act }) } },
           { what: 'WHAT', state: 'STATE' },
         ).message
       }),

@@ -21,13 +21,13 @@ const withSlowLeader = (isSlow: (calls: readonly string[], looks: number) => boo
   }
   const restart = (listener: RolloutListener = {}, more: Partial<ClusterDriver> = {}, closed = () => {}) =>
     restartEngine({
-      isDue: () => Promise.resolve(true),
-      markBegun: () => Promise.resolve(),
+      needsRestart: () => Promise.resolve(true),
+      markTurnBegun: () => Promise.resolve(),
       restartFrozen: (member) => run.driver.restart(member),
       reboot: () => Promise.resolve(),
-      markEnded: () => Promise.resolve(closed()).then(() => undefined),
+      markTurnEnded: () => Promise.resolve(closed()).then(() => undefined),
     })(
-      { ...task, act: 'restart', members: task.members.map((one) => ({ ...one, version: '' })) },
+      { ...task, kind: 'restart', members: task.members.map((one) => ({ ...one, version: '' })) },
       POLICY,
       { ...run.driver, observe, ...more },
       run.signal,
@@ -62,7 +62,7 @@ describe("verified success: the comparison of the members' data before the first
   it('is reported as skipped, with the unhealthy member that goes first and the reason', async () => {
     const { go, observe } = withSlowLeader((calls) => !calls.includes('restart etcd-1'))
     const said: string[] = []
-    const { rolled } = await go({ observe }, {}, undefined, { skipped: (text) => said.push(text) })
+    const { rolled } = await go({ observe }, {}, undefined, { checkSkipped: (text) => said.push(text) })
     expect(rolled[0]).toBe('etcd-1')
     expect(said).toEqual([mentioning('not compared', 'etcd-1', 'goes first', 'linearizable')])
   })
@@ -70,7 +70,7 @@ describe("verified success: the comparison of the members' data before the first
   it('still runs if the unhealthy member recovers by itself', async () => {
     const { restart, calls } = withSlowLeader((_, looks) => looks < 3)
     const said: string[] = []
-    await restart({ skipped: (text) => said.push(text) })
+    await restart({ checkSkipped: (text) => said.push(text) })
     expect([calls()[0], said]).toEqual(['hashKv', []])
   })
 })
@@ -82,6 +82,6 @@ it('the wait for dependent services is shown as its own phase, not as after-memb
   const dependentsDown = () => Promise.resolve(note()).then(() => [])
   const listener: RolloutListener = { began: (_, name) => (phase = name) }
   await withSlowLeader(() => false).restart(listener, {}, note)
-  await setUp(['good', 'good', 'good']).go({ dependentsDown }, {}, undefined, listener)
+  await setUp(['good', 'good', 'good']).go({ awaitDependents: dependentsDown }, {}, undefined, listener)
   expect([...during]).toEqual(['other services'])
 })

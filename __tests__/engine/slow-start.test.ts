@@ -22,14 +22,14 @@ describe('a member that is still starting when health-timeout ends', () => {
     host.files = { ...host.files, startMs: SLOW_MS }
     const restart = (member: string) => run.driver.restart(member)
     const engine = restartEngine({
-      isDue: () => Promise.resolve(true),
-      markBegun: () => Promise.resolve(),
+      needsRestart: () => Promise.resolve(true),
+      markTurnBegun: () => Promise.resolve(),
       restartFrozen: restart,
       reboot: restart,
-      markEnded: () => Promise.resolve(undefined),
+      markTurnEnded: () => Promise.resolve(undefined),
     })
     const { facts } = await failureOf(
-      engine({ ...task, act: 'restart' }, POLICY, run.driver, run.signal, RESTART_RULES),
+      engine({ ...task, kind: 'restart' }, POLICY, run.driver, run.signal, RESTART_RULES),
     )
     expect(facts.next).toMatch(
       /^etcd-2 was still starting.*larger health-timeout.*; otherwise check its journal/,

@@ -26,7 +26,7 @@ describe('an unexpected restart of a member right after its change', () => {
       return { ...view, members }
     }
     const { facts, result } = await failureOf(
-      engine({ ...task, act }, POLICY, { ...run.driver, observe }, run.signal, rules),
+      engine({ ...task, kind: act }, POLICY, { ...run.driver, observe }, run.signal, rules),
     )
     expect(facts).toMatchObject({ where: 'etcd-3', why: mentioning('has restarted') })
     expect(result).toMatchObject({ rolled: ['etcd-2'], untouched: ['etcd-1'] })

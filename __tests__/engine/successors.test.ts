@@ -15,7 +15,7 @@ const successor = async (
 ): Promise<string | undefined> => {
   const { cluster, run, task } = setUp(['good', 'good', 'good'])
   const work = createState({ ...task, ...changed }, POLICY, run.driver, run.signal, DEFAULT_RULES, {})
-  work.changed.push(...done)
+  work.finishedMembers.push(...done)
   const view = await run.driver.observe()
   const members = view.members.map((member, index) => ({
     ...member,
@@ -31,14 +31,14 @@ describe('the member that receives leadership while members run different versio
   it.each(['roll', 'restart', 'reboot', 'defragment'] as const)(
     'runs the oldest version if the operation (%s) changes no version',
     async (act) => {
-      expect(await successor(['3.6.15', '3.5.33'], BOTH, { act })).toBe('etcd-3')
-      expect(await successor(['3.5.33', '3.6.15'], BOTH, { act })).toBe('etcd-2')
-      expect(await successor(['3.5.33', '3.5.9'], BOTH, { act })).toBe('etcd-3')
+      expect(await successor(['3.6.15', '3.5.33'], BOTH, { kind: act })).toBe('etcd-3')
+      expect(await successor(['3.5.33', '3.6.15'], BOTH, { kind: act })).toBe('etcd-2')
+      expect(await successor(['3.5.33', '3.5.9'], BOTH, { kind: act })).toBe('etcd-3')
     },
   )
 
   it('is an already restarted member on any version, so that leadership moves only once', async () => {
-    expect(await successor(['3.6.15', '3.5.33'], ['etcd-2'], { act: 'restart' })).toBe('etcd-2')
+    expect(await successor(['3.6.15', '3.5.33'], ['etcd-2'], { kind: 'restart' })).toBe('etcd-2')
   })
 
   it('runs the oldest version while settings are staged, even if a later stage restarts it', async () => {
@@ -97,7 +97,7 @@ it.each<[string, Partial<MemberView>, Partial<RolloutTask['members'][number]>]>(
   ['is not ready', { ready: false }, {}],
   ['is a learner', { status: statusOf('b', { isLearner: true, raftAppliedIndex: '999999' }) }, {}],
   ['is behind the others', { status: statusOf('b', { raftAppliedIndex: '1', version: '3.5.16' }) }, {}],
-  ['is about to be removed', {}, { leaves: 'b1' }],
+  ['is about to be removed', {}, { leavingId: 'b1' }],
 ])('leadership does not go to a member that %s', async (_, observed, planned) => {
   const { cluster, run, task } = setUp(['good', 'good', 'good'])
   const members = task.members.with(1, { ...task.members[1]!, ...planned })

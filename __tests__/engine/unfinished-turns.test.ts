@@ -36,17 +36,17 @@ const upgrading = (version = '3.5.30', behaviours: readonly Behaviour[] = ['good
         if (phase === 'soak' && member === cancelIn) controller.abort()
       },
     }
-    const hook: ClusterDriver['hook'] = (when, member) => {
+    const hook: ClusterDriver['runHook'] = (when, member) => {
       if (hooks) events.push(`${when} ${member}`)
       return failing === `${when} ${member}`
         ? Promise.reject(new Error('exit status 1'))
-        : baseDriver.hook(when, member)
+        : baseDriver.runHook(when, member)
     }
     const settings = { ...withHooks(POLICY, hooks), ...policy }
     return {
       done,
       listener,
-      args: [settings, { ...baseDriver, hook, ...driver?.(baseDriver) }, controller.signal] as const,
+      args: [settings, { ...baseDriver, runHook: hook, ...driver?.(baseDriver) }, controller.signal] as const,
     }
   }
   const deploy = async (options: RunOptions = {}) => {
@@ -64,7 +64,7 @@ const upgrading = (version = '3.5.30', behaviours: readonly Behaviour[] = ['good
   const defragment = (options: RunOptions) => {
     const { args, listener } = begin(options)
     const members = whole.members.map((member) => ({ ...member, version: '' }))
-    return defragmentEngine({ ...whole, members, act: 'defragment' }, ...args, DEFRAGMENT_RULES, listener)
+    return defragmentEngine({ ...whole, members, kind: 'defragment' }, ...args, DEFRAGMENT_RULES, listener)
   }
   return { cluster, markers: cluster.turns.markers, events, deploy, defragment }
 }
@@ -163,7 +163,9 @@ describe('a member whose change failed or never started', () => {
   it('is not drained by before-member if its progress marker file cannot be written', async () => {
     const { deploy, events } = upgrading()
     const save = () => Promise.reject(new Error('no space left on device'))
-    const { message } = await failureOf(deploy({ driver: ({ turns }) => ({ turns: { ...turns, save } }) }))
+    const { message } = await failureOf(
+      deploy({ driver: ({ turnMarkers }) => ({ turnMarkers: { ...turnMarkers, save } }) }),
+    )
     expect(events).toEqual([])
     expect(message).toMatchInlineSnapshot(
       `"etcd-2: the progress of its turn could not be recorded: no space left on device; no member was updated; not touched: etcd-1, etcd-2, etcd-3; fix this problem and run again: the next run continues from here."`,
@@ -181,16 +183,16 @@ describe('a member that a killed run upgraded but did not confirm', () => {
       needsHook: true,
       mayBeDrained: true,
     } as const
-    await run.driver.turns.save(turn)
-    await run.driver.arm('etcd-2', 120)
-    await run.driver.swap('etcd-2')
+    await run.driver.turnMarkers.save(turn)
+    await run.driver.startRollbackTimer('etcd-2', 120)
+    await run.driver.swapFiles('etcd-2')
     await run.driver.restart('etcd-2')
-    const disarm = vi.fn(run.driver.disarm)
+    const disarm = vi.fn(run.driver.confirmChange)
     const members = task.members.map((member) => ({ ...member, needsChange: member.name !== 'etcd-2' }))
     await resolveUnconfirmedEngine(
       { ...task, members },
       withHooks(POLICY, true),
-      { ...run.driver, disarm },
+      { ...run.driver, confirmChange: disarm },
       run.signal,
     )
     expect(disarm).toHaveBeenCalledWith('etcd-2', 'rolled, serves 3.5.30', undefined)

@@ -33,7 +33,7 @@ export const memberOf = (name: string, changed: Partial<MemberView> = {}): Membe
   ready: true,
   status: statusOf(name),
   reason: '',
-  armed: false,
+  hasRollbackTimer: false,
   ...changed,
 })
 
@@ -43,7 +43,7 @@ export const viewOf = (
   changed: Partial<ClusterView> = {},
 ): ClusterView => ({
   members: NAMES.map((name) => members.find((member) => member.name === name) ?? memberOf(name)),
-  listed: NAMES.map((name) => ({
+  memberList: NAMES.map((name) => ({
     id: idOf(name),
     name,
     peerUrls: [`https://${name}:2380`],
@@ -56,7 +56,7 @@ export const viewOf = (
 })
 
 export const taskOf = (version: string, rolling: readonly string[] = NAMES): RolloutTask => ({
-  members: NAMES.map((name) => ({ name, votes: true, version, needsChange: rolling.includes(name) })),
+  members: NAMES.map((name) => ({ name, isVoter: true, version, needsChange: rolling.includes(name) })),
   clusterId: 'c1',
   minorUpgrade: false,
 })

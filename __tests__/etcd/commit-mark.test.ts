@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { appliedIndex, dropsAppliedEntries, missingCommitMark } from '../../src/etcd/storage/commit-mark.js'
+import { appliedIndex, dropsAppliedEntries, missingCommitRecord } from '../../src/etcd/storage/commit-mark.js'
 import { recordsInWalTail } from '../../src/etcd/storage/wal.js'
 import { pagesIn } from './database-pages.js'
 import { GROWN } from './database.fixture.js'
@@ -16,7 +16,7 @@ describe('the repair of a WAL whose commit record was lost in a crash', () => {
   ])('rebuilds the exact record that etcd wrote for entry %d', (applied, last) => {
     const offset = ends.at(last)!
     const record = RECORDED.subarray(offset, ends.at(last + 1))
-    expect(missingCommitMark(cutAt(offset), applied)).toEqual({ offset, record })
+    expect(missingCommitRecord(cutAt(offset), applied)).toEqual({ offset, record })
   })
 
   it.each([
@@ -24,7 +24,7 @@ describe('the repair of a WAL whose commit record was lost in a crash', () => {
     ['the database is behind the WAL', RECORDED, 5n],
     ['the WAL lacks the entry', cutAt(ends.at(-2)!), 7n],
     ['the WAL is empty', Buffer.alloc(64), 6n],
-  ])('returns nothing if %s', (_, end, applied) => expect(missingCommitMark(end, applied)).toBeUndefined())
+  ])('returns nothing if %s', (_, end, applied) => expect(missingCommitRecord(end, applied)).toBeUndefined())
 })
 
 it('the applied index is read from a database file', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { isDowngradeEnabledIn, knownMembers } from '../../src/etcd/storage/database.js'
+import { isDowngradeEnabledIn, membersInDatabase } from '../../src/etcd/storage/database.js'
 import { pagesIn } from './database-pages.js'
 import { GROWN, RESTORED } from './database.fixture.js'
 
@@ -15,7 +15,7 @@ const byId = (one: { id: string }, other: { id: string }): number => (one.id < o
 
 describe('the members read from a database', () => {
   it('count as voters if etcd 3.5.16 left promoted members stored as unnamed learners', () => {
-    const { rows, members, perhaps } = knownMembers(pagesIn(GROWN), FIRST)
+    const { rows, members, uncertainMembers } = membersInDatabase(pagesIn(GROWN), FIRST)
     expect([...rows].sort(byId)).toEqual([
       at(SECOND, '', 29102, true),
       at(THIRD, '', 29103, true),
@@ -27,12 +27,12 @@ describe('the members read from a database', () => {
       at(THIRD, '127.0.0.1', 29103),
       at(FIRST, 'etcd-1', 29101),
     ])
-    expect(perhaps).toEqual([])
+    expect(uncertainMembers).toEqual([])
   })
 
   it('have the latest peer URLs from the WAL, unless those belong to another member', () => {
     const moves = [at(SECOND, '', 1), at(SECOND, '', 2), at(THIRD, '', 2), at('7', '', 3)]
-    expect([...knownMembers(pagesIn(GROWN), FIRST, moves).members].sort(byId)).toEqual([
+    expect([...membersInDatabase(pagesIn(GROWN), FIRST, moves).members].sort(byId)).toEqual([
       at(SECOND, '127.0.0.1', 2),
       at(THIRD, '127.0.0.1', 29103),
       at(FIRST, 'etcd-1', 29101),
@@ -42,19 +42,19 @@ describe('the members read from a database', () => {
   it("are those of the restored cluster, not of the snapshot's original cluster", () => {
     // With the original cluster token, the member keeps its old ID.
     for (const own of ['2ac02c86b9a2a951', FIRST]) {
-      const { members, perhaps } = knownMembers(pagesIn(RESTORED), own)
+      const { members, uncertainMembers } = membersInDatabase(pagesIn(RESTORED), own)
       expect(members.map(({ name }) => name).sort()).toEqual(['etcd-1', 'etcd-2', 'etcd-3'])
       expect(members.every(({ isLearner }) => !isLearner)).toBe(true)
-      expect(perhaps).toEqual([])
+      expect(uncertainMembers).toEqual([])
     }
   })
 
   it('are empty if the database is damaged', () => {
-    const none = { rows: [], members: [], perhaps: [] }
-    expect(knownMembers([], FIRST)).toEqual(none)
+    const none = { rows: [], members: [], uncertainMembers: [] }
+    expect(membersInDatabase([], FIRST)).toEqual(none)
     const [header = '', ...pages] = pagesIn(GROWN)
-    expect(knownMembers([header], FIRST)).toEqual(none)
-    expect(knownMembers([header.replace(/\t..../, '\tAAAA'), ...pages], FIRST)).toEqual(none)
+    expect(membersInDatabase([header], FIRST)).toEqual(none)
+    expect(membersInDatabase([header.replace(/\t..../, '\tAAAA'), ...pages], FIRST)).toEqual(none)
   })
 })
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { startAfterDropIn } from '../../src/etcd/drop-in/drop-in.js'
-import { SNAPSHOT_COUNT } from '../../src/etcd/releases/upgrade-flags.js'
+import { TEMPORARY_SNAPSHOT_COUNT } from '../../src/etcd/releases/upgrade-flags.js'
 import { resolveSettings } from '../../src/etcd/settings/settings.js'
-import type { ForeignStart } from '../../src/etcd/unit/foreign-start.js'
+import type { StartConfig } from '../../src/etcd/unit/foreign-start.js'
 import { expectWording } from '../plan/findings.js'
 import {
   dropInDir,
@@ -61,7 +61,7 @@ describe.each([
     expect(settings(after)).toEqual({ name: 'a', 'snapshot-count': '7' })
     expectEmpty(after, COUNT)
     expectEmpty(after)
-    expect(plan(after)).toMatchObject({ program: '/opt/e%d/etcd', theirProgram: '/bin/etcd' })
+    expect(plan(after)).toMatchObject({ program: '/opt/e%d/etcd', originalProgram: '/bin/etcd' })
   })
 
   it('returns to its original value if etcd-args no longer has the flag', () => {
@@ -71,7 +71,7 @@ describe.each([
   })
 
   it('does not keep a temporary flag from an upgrade step', () => {
-    const between = applied(applied(start, COUNT), { args: [SNAPSHOT_COUNT] })
+    const between = applied(applied(start, COUNT), { args: [TEMPORARY_SNAPSHOT_COUNT] })
     expect(plan(between).changes).toEqual(['--snapshot-count: 10 -> 7'])
   })
 })
@@ -114,7 +114,7 @@ it('a config file is copied only to change a setting, and its secrets stay out o
   `)
 })
 
-it.each<[string, ForeignStart, SpecOverrides, Texts]>([
+it.each<[string, StartConfig, SpecOverrides, Texts]>([
   [
     'removed flags that had no effect',
     started('/bin/etcd --enable-v2=false --proxy off --proxy-read-timeout 5'),
@@ -159,7 +159,7 @@ it.each<[string, ForeignStart, SpecOverrides, Texts]>([
   (_, start, requested, expected) => {
     const after = applied(start, requested)
     expect(settings(after)).toEqual(expected)
-    expectEmpty(after, { runs: requested.version!, version: requested.version! })
+    expectEmpty(after, { runningVersion: requested.version!, version: requested.version! })
   },
 )
 
@@ -192,7 +192,7 @@ const [TLS, PLAIN, METRICS] = ['https://10.0.0.1:9', 'http://127.0.0.1:9', 'http
 const CLOSE: SpecOverrides = { localHttpListener: false }
 
 /** Returns a member with a drop-in from an older release of the action, which only appended its flags. */
-const withOlderDropIn = (start: ForeignStart, requested: SpecOverrides): ForeignStart => {
+const withOlderDropIn = (start: StartConfig, requested: SpecOverrides): StartConfig => {
   const { dropIn, config } = plan(start, requested).files!
   return startAfterDropIn(start, dropInDir, {
     dropIn: dropIn.replace(/.*replaced\.invalid.*\n/, ''),
@@ -229,7 +229,7 @@ describe.each<[string, string, string, SpecOverrides, string, string]>([
 ])('a drop-in that keeps one URL of a list from %s', (_, line, running, requested, expected, input) => {
   const start = started(`/bin/etcd ${line}`, {}, `/bin/etcd ${running}`)
   const name = /[a-z-]+/.exec(running.slice(2))![0]
-  const inProcess = ({ argv = [] }: ForeignStart) => resolveSettings({ argv }).get(name).value
+  const inProcess = ({ argv = [] }: StartConfig) => resolveSettings({ argv }).get(name).value
 
   it('replaces the list, although etcd ignores a URL that is already in it', () => {
     const after = applied(start, requested)
@@ -242,7 +242,7 @@ describe.each<[string, string, string, SpecOverrides, string, string]>([
   it('detects that an older drop-in had no effect, and replaces it', () => {
     const older = withOlderDropIn(start, requested)
     expect(inProcess(older)).toBe(inProcess(start))
-    expect(plan(older).unmet).toEqual([input])
+    expect(plan(older).unappliedInputs).toEqual([input])
     expect(inProcess(applied(older, requested))).toBe(expected)
   })
 })
@@ -260,7 +260,7 @@ it('a drop-in lets $ARGS override earlier flags, and merges feature gates', () =
   const running = '/bin/etcd --max-wals 3 --max-wals 4 --feature-gates=CompactHashCheck=true'
   const start = started('/bin/etcd --max-wals 3 $ARGS', {}, running)
   const requested = {
-    runs: '3.6.14',
+    runningVersion: '3.6.14',
     version: '3.6.14',
     ...args({ 'max-wals': '3', 'feature-gates': 'LeaseCheckpoint=true' }),
   }
@@ -273,7 +273,7 @@ it('a drop-in lets $ARGS override earlier flags, and merges feature gates', () =
 
 describe('a setting in a copied config file', () => {
   const RETENTION = args({ 'auto-compaction-retention': '1' })
-  const ON_36 = { ...RETENTION, runs: '3.6.14', version: '3.6.14' }
+  const ON_36 = { ...RETENTION, runningVersion: '3.6.14', version: '3.6.14' }
 
   it.each<[string, SpecOverrides, Texts]>([
     ['name: a', RETENTION, { 'auto-compaction-mode': 'periodic' }],
@@ -291,7 +291,7 @@ describe('a setting in a copied config file', () => {
   })
 
   it('is corrected under an older drop-in only where etcd ignores it', () => {
-    expect(plan(withOlderDropIn(configured('name: a'), RETENTION)).unmet).toEqual(['etcd-args'])
+    expect(plan(withOlderDropIn(configured('name: a'), RETENTION)).unappliedInputs).toEqual(['etcd-args'])
     expectEmpty(withOlderDropIn(configured('name: a'), ON_36), ON_36)
   })
 })
@@ -324,7 +324,7 @@ it('peer-cert-allowed-cn is written to a config file as a list', () => {
   expectEmpty(start, requested)
 })
 
-const REFUSED: [string, ForeignStart, SpecOverrides][] = [
+const REFUSED: [string, StartConfig, SpecOverrides][] = [
   ['setting-dropped', started('/bin/etcd', { ETCD_ENABLE_V2: 'true' }), TO_36],
   ['setting-dropped', configured('experimental-enable-v2v3: /a'), TO_36],
   ['flag-from-variable', started('/bin/etcd $ARGS', {}, '/bin/etcd --enable-v2=false'), TO_36],
@@ -364,7 +364,7 @@ it('every drop-in refusal has the expected wording', () =>
   ))
 
 describe('the drop-in for a downgrade', () => {
-  const [TO_35, ON_35] = [upgrade('3.6.14', '3.5.33'), { runs: '3.5.33', version: '3.5.33' }]
+  const [TO_35, ON_35] = [upgrade('3.6.14', '3.5.33'), { runningVersion: '3.5.33', version: '3.5.33' }]
   const OLDER = { 'experimental-initial-corrupt-check': 'true', 'experimental-corrupt-check-time': '5m' }
 
   it.each([
@@ -380,7 +380,7 @@ describe('the drop-in for a downgrade', () => {
     [
       'recorded etcd-args',
       applied(started('/bin/etcd'), {
-        runs: '3.6.14',
+        runningVersion: '3.6.14',
         version: '3.6.14',
         ...args({ 'feature-gates': 'InitialCorruptCheck=true', 'corrupt-check-time': '5m' }),
       }),
@@ -396,7 +396,7 @@ describe('the drop-in for a downgrade', () => {
     const start = started('/bin/etcd', { ETCD_FEATURE_GATES: 'PriorityRequest=false,CompactHashCheck=true' })
     const older = applied(start, upgrade('3.7.1', '3.6.14'))
     expect(settings(older)).toEqual({ 'feature-gates': 'CompactHashCheck=true' })
-    expectEmpty(older, { runs: '3.6.14', version: '3.6.14' })
+    expectEmpty(older, { runningVersion: '3.6.14', version: '3.6.14' })
   })
 
   it('adds auto-compaction-mode to a config file, because 3.5 exits without it', () => {

@@ -337,7 +337,7 @@ describe("finding rejected peers in etcd's log", () => {
       const [found, ...others] = rejectedPeers(`something else\n${line}\n${line}\n`)
       expect(others).toEqual([])
       expect(found?.from).toBe('10.0.0.150')
-      expect(found?.holder).toContain('10.0.0.1')
+      expect(found?.certificateNames).toContain('10.0.0.1')
     },
   )
 

@@ -93,7 +93,7 @@ describe('a flag in etcd-args', () => {
     'log-outputs=/var/log/etcd.log',
     'log-output=/dev/null',
   ])('--%s is kept on members that already use it, and is not added to others', (flag) =>
-    expect(say('', flag)).toMatch(/^kept: /),
+    expect(say('', flag)).toMatch(/^refused-if-new: /),
   )
 
   it.each([

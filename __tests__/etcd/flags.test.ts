@@ -107,7 +107,7 @@ describe('flags that an input controls', () => {
     expect(
       flagsOf()
         .map(({ name }) => name)
-        .filter((name) => FLAG_CATALOGUE.get(name)?.owner === undefined),
+        .filter((name) => FLAG_CATALOGUE.get(name)?.owningInputs === undefined),
     ).toEqual([...tuning, 'client-cert-auth', 'peer-client-cert-auth']))
 
   it.each([
@@ -115,7 +115,7 @@ describe('flags that an input controls', () => {
     ['initial-cluster-token', 'cluster-token'],
     ['heartbeat-interval', undefined],
     ['constructor', undefined],
-  ])('--%s is controlled by %s', (flag, owner) => expect(FLAG_CATALOGUE.get(flag)?.owner).toBe(owner))
+  ])('--%s is controlled by %s', (flag, owner) => expect(FLAG_CATALOGUE.get(flag)?.owningInputs).toBe(owner))
 })
 
 describe('detecting a disabled JSON gateway', () => {

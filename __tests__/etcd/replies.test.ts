@@ -111,6 +111,7 @@ describe('etcdctl calls that never reached etcd', () => {
       title: 'a missing etcdctl',
       result: { code: 127, stdout: '', stderr: 'sh: 1: /opt/kube/bin/etcdctl: not found\n' },
       reason: 'sh: 1: /opt/kube/bin/etcdctl: not found',
+      isEtcdctlMissing: true,
     },
     {
       title: 'empty output',
@@ -123,7 +124,9 @@ describe('etcdctl calls that never reached etcd', () => {
       reason:
         'cannot read the answer of etcdctl endpoint health: it begins with "Welcome!"; check that this etcdctl comes from an etcd release',
     },
-  ])('report $title', ({ result, reason }) => expect(healthAnswer(result, UP)).toEqual({ ok: false, reason }))
+  ])('report $title', ({ title, result, ...failure }) =>
+    expect(healthAnswer(result, UP)).toEqual({ ok: false, ...failure }),
+  )
 
   it('do not accept a row for a different endpoint', () =>
     expect(healthAnswer({ code: 0, stdout: RECORDED['3.6.14'].health, stderr: '' }, DOWN).ok).toBe(false))

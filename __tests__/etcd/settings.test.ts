@@ -79,13 +79,13 @@ describe('the effective value of an etcd setting', () => {
 
 it('the variable that specifies the config file is reported, even if --config-file is empty', () => {
   const variables = [variable('ETCD_CONFIG_FILE', 'etcd.yml')]
-  expect(resolveSettings({ argv: flags(['config-file', '']), variables, folder: '/etc' }).configFile).toEqual(
-    {
-      path: '/etc/etcd.yml',
-      source: 'etcd.yml (/etc/default/etcd, line 1)',
-      isRead: false,
-    },
-  )
+  expect(
+    resolveSettings({ argv: flags(['config-file', '']), variables, workingDir: '/etc' }).configFile,
+  ).toEqual({
+    path: '/etc/etcd.yml',
+    source: 'etcd.yml (/etc/default/etcd, line 1)',
+    isRead: false,
+  })
 })
 
 it.each([
@@ -96,7 +96,7 @@ it.each([
   [flags(['name', 'a']), '/srv', '/srv/a.etcd'],
   [flags(), '/', '/default.etcd'],
 ])('etcd with the flags %j, started in %s, has its data in %s', (argv, dir, dataDir) =>
-  expect(resolveSettings({ argv, folder: dir }).dataDir).toBe(dataDir),
+  expect(resolveSettings({ argv, workingDir: dir }).dataDir).toBe(dataDir),
 )
 
 it.each([

@@ -3,20 +3,20 @@ import { describe, expect, it } from 'vitest'
 import { compareVersions, minorOf, parseVersion } from '../../src/cluster/version.js'
 import { databaseQuota, gatewayIsOff, TUNING } from '../../src/etcd/flags/flags.js'
 import digests from '../../src/etcd/releases/release-digests.json'
-import { pinnedDigest, RECOMMENDED } from '../../src/etcd/releases/release.js'
-import { BEST_PATCH, HOPS } from '../../src/etcd/releases/upgrade-rules.js'
+import { pinnedDigest, RECOMMENDED_VERSION } from '../../src/etcd/releases/release.js'
+import { BEST_PATCH, MINOR_UPGRADES } from '../../src/etcd/releases/upgrade-rules.js'
 import { releaseWarning } from '../../src/inputs/etcd.js'
 import { desiredOf } from './desired.fixture.js'
 
 describe('the recommended release', () => {
   it('is the best patch of its minor version, and has no warning', () => {
-    expect(RECOMMENDED).toBe(BEST_PATCH[minorOf(RECOMMENDED)])
-    expect(releaseWarning(RECOMMENDED)).toBeUndefined()
+    expect(RECOMMENDED_VERSION).toBe(BEST_PATCH[minorOf(RECOMMENDED_VERSION)])
+    expect(releaseWarning(RECOMMENDED_VERSION)).toBeUndefined()
   })
 
   it('matches the version in action.yml', () =>
     expect(readFileSync('action.yml', 'utf8').replace(/\s+/g, ' ')).toContain(
-      `this version of the action recommends, ${RECOMMENDED}.`,
+      `this version of the action recommends, ${RECOMMENDED_VERSION}.`,
     ))
 })
 
@@ -35,7 +35,10 @@ describe(`the digests of releases, last compared with the published ones on ${di
     )
     const warnings = [
       ...releases.map((release) => releaseWarning(release)?.replace(`etcd ${release} `, '')),
-      ...HOPS.filter(({ from }) => from !== '3.4').flatMap(({ advice, oldLog }) => [advice, oldLog?.warning]),
+      ...MINOR_UPGRADES.filter(({ from }) => from !== '3.4').flatMap(({ advice, oldWal }) => [
+        advice,
+        oldWal?.warning,
+      ]),
     ]
     const named = new Set(
       warnings.flatMap((warning = '') =>
@@ -44,7 +47,7 @@ describe(`the digests of releases, last compared with the published ones on ${di
     )
     // A warning mentions 3.7.0 as a release to avoid.
     named.delete('3.7.0')
-    expect(named).toContain(RECOMMENDED)
+    expect(named).toContain(RECOMMENDED_VERSION)
     expect([...named].filter((release) => pinnedDigest(release, 'arm64') === undefined)).toEqual([])
   })
 
@@ -93,15 +96,16 @@ describe('the database quota of members with an older value', () => {
   ]
   const quotasWith = (more: object) =>
     ['a', 'b'].map((member) => databaseQuota({ ...desired, etcd: { ...desired.etcd, ...more } }, member))
-  it('is the value that each member keeps', () => expect(quotasWith({ kept })).toEqual([3000, 2000]))
+  it('is the value that each member keeps', () =>
+    expect(quotasWith({ retainedFlags: kept })).toEqual([3000, 2000]))
   it('is the value inherited from an adopted cluster', () =>
     expect(quotasWith({ inherited: kept })).toEqual([3000, 2000]))
   it('comes from etcd-args if it is set there', () =>
-    expect(quotasWith({ kept, args: [{ name, value: '5000' }] })).toEqual([5000, 5000]))
+    expect(quotasWith({ retainedFlags: kept, args: [{ name, value: '5000' }] })).toEqual([5000, 5000]))
   it('is unlimited, not unknown, if etcd-args disables it', () =>
-    expect(quotasWith({ kept, args: [{ name, value: '-1' }] })).toEqual([Infinity, Infinity]))
+    expect(quotasWith({ retainedFlags: kept, args: [{ name, value: '-1' }] })).toEqual([Infinity, Infinity]))
   it("is the action's default if a member keeps no value", () =>
-    expect(quotasWith({ kept: kept.slice(1) })).toEqual([8589934592, 2000]))
+    expect(quotasWith({ retainedFlags: kept.slice(1) })).toEqual([8589934592, 2000]))
 })
 
 it('the JSON gateway counts as disabled if any adopted member disables it, unless etcd-args enables it', () => {

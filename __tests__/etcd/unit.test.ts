@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { logDirectory } from '../../src/cluster/paths.js'
+import { effectiveWalDir } from '../../src/cluster/paths.js'
 import { memberFlags } from '../../src/etcd/flags/flags.js'
 import { parseExecStart, parseUnit } from '../../src/etcd/unit/parse-unit.js'
 import { unitRequiresWal, walGuardLines, renderUnit } from '../../src/etcd/unit/unit.js'
@@ -193,7 +193,7 @@ describe("the unit's assertion that the WAL exists", () => {
   it.each(CASES)('is rendered for %s', (_, layout, log, mounts) => {
     const desired = desiredOf(layout === undefined ? {} : { layout })
     const [member] = desired.members
-    expect(logDirectory(desired.layout)).toBe(log)
+    expect(effectiveWalDir(desired.layout)).toBe(log)
     expect(walGuardLines(desired.layout)).toEqual([
       ...mounts,
       `AssertPathExists=${log.replaceAll('%', '%%')}`,
@@ -215,7 +215,7 @@ describe("the unit's assertion that the WAL exists", () => {
   it('checks the same directory that etcd gets as --wal-dir', () => {
     const desired = desiredOf({ layout: { walDir: '/wal' } })
     const flags = memberFlags(desired, desired.members[0]!)
-    expect(flags).toContainEqual({ name: 'wal-dir', value: logDirectory(desired.layout) })
+    expect(flags).toContainEqual({ name: 'wal-dir', value: effectiveWalDir(desired.layout) })
   })
 
   it.each([

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { V2Fact } from '../../src/cluster/observed.js'
 import { compareVersions, minorOf, parseVersion } from '../../src/cluster/version.js'
-import { BAD_RELEASES, HOPS, BEST_PATCH } from '../../src/etcd/releases/upgrade-rules.js'
+import { BAD_RELEASES, MINOR_UPGRADES, BEST_PATCH } from '../../src/etcd/releases/upgrade-rules.js'
 import {
   checkUpgrade,
   type MemberVersion,
@@ -37,7 +37,7 @@ describe('the upgrade check allows', () => {
     [['', '3.5.33'], '3.6.14', true, [/none can downgrade/, /v2 API/]],
   ])('members on %j to move to %s', (from, to, minor, notes) => {
     const judgement = evaluate(from, to)
-    expect(judgement).toMatchObject({ ok: true, minor })
+    expect(judgement).toMatchObject({ ok: true, isMinorUpgrade: minor })
     if (!judgement.ok) return
     expect(judgement.notes).toHaveLength(notes.length)
     notes.forEach((note, index) => expect(judgement.notes[index]).toMatch(note))
@@ -114,7 +114,7 @@ describe('the upgrade check', () => {
     const facts = { v2: [v2('m1', 'none'), v2('m2', 'found', reason)] }
     expect(evaluate(['3.5.33', '3.5.33'], '3.6.14', { facts })).toEqual({
       ok: false,
-      setsFlags: reason.includes('WAL') ? undefined : ['enable-v2'],
+      advisedFlags: reason.includes('WAL') ? undefined : ['enable-v2'],
       reason: expect.stringMatching(
         new RegExp(`^m2 holds data of the v2 API, on which etcd 3.6 does not start \\(${reason}\\)$`),
       ),
@@ -160,7 +160,7 @@ describe('the upgrade check', () => {
       flags: [],
     })
     expect(judgement).toMatchObject({ ok })
-    if (judgement.ok) expect(judgement.minor).toBe(false)
+    if (judgement.ok) expect(judgement.isMinorUpgrade).toBe(false)
     else expect(judgement.next).toMatch(/etcdctl downgrade cancel|allow-downgrade/)
   })
 })
@@ -173,7 +173,7 @@ describe('the upgrade rules', () => {
   const newer = (a: string, b: string): boolean => compareVersions(parseVersion(a)!, parseVersion(b)!) > 0
 
   it('have a recommended patch for each target minor version, and cite their sources', () => {
-    for (const hop of HOPS) {
+    for (const hop of MINOR_UPGRADES) {
       expect(BEST_PATCH[hop.to]).toBeDefined()
       expect(newer(hop.minimumFrom, BEST_PATCH[hop.from]!)).toBe(false)
       expect(hop.source).not.toBe('')
@@ -192,7 +192,7 @@ describe('the upgrade rules', () => {
           for (const version of from) {
             const crossed = parseVersion(to)!.minor - parseVersion(version)!.minor
             expect(crossed).toBeLessThanOrEqual(1)
-            const hop = HOPS.find((one) => one.from === minorOf(version))
+            const hop = MINOR_UPGRADES.find((one) => one.from === minorOf(version))
             if (crossed === 1 && hop) expect(newer(hop.minimumFrom, version)).toBe(false)
           }
           if (from.some((version) => version !== to)) expect(['3.5.0', '3.5.1', '3.5.2']).not.toContain(to)

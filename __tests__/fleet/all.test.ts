@@ -1,7 +1,7 @@
 /** Runs the CLI with --all. A stand-in for the launcher answers for the run of each cluster. */
 import { afterEach, expect, it, vi } from 'vitest'
 import * as launcher from '../../src/fleet/launcher.js'
-import { PLANS_FOR } from '../../src/inputs/table.js'
+import { PLANNED_OPERATION_VARIABLE } from '../../src/inputs/table.js'
 import { REPORT_SCHEMA } from '../../src/report/json.js'
 import * as question from '../../src/terminal/question.js'
 import { runMain, SECRET } from '../main.fixture.js'
@@ -72,7 +72,7 @@ it('deploy --all plans every cluster, then applies each plan by its digest, wave
     { runs: ['deploy c'], stopsAtFailure: true },
   ])
   expect(expected).toEqual({ a: 'digest-a', b: 'digest-b', c: 'digest-c' })
-  expect([childEnv?.[PLANS_FOR], exitCode]).toEqual(['deploy', 0])
+  expect([childEnv?.[PLANNED_OPERATION_VARIABLE], exitCode]).toEqual(['deploy', 0])
 })
 
 it('deploy --all changes nothing if the answer is no', async () => {

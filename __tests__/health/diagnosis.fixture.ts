@@ -43,6 +43,6 @@ export const diagnosisOn = (examination: Examination, naming: ClusterNaming = {}
     }
     return { metrics: one.role === 'down' ? failed('it is down') : ok(signal) }
   })
-  const context = { ...naming, reportsPast: true, expected: { ...expected, members: undefined } }
+  const context = { ...naming, isDiagnosis: true, expected: { ...expected, members: undefined } }
   return findCauses(examination, verdictOn({ ...context, members: signals }, answers).findings, naming)
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { healthAdvice } from '../../src/health/advice.js'
 import { findingMessage } from '../../src/health/finding.js'
-import { type HostSignalContext, parseHostSignals } from '../../src/observe/health/host-signals.js'
-import { withoutHostSignals } from '../../src/run/health/running-members.js'
+import { type HostSignalContext, parseHostReadings } from '../../src/observe/health/host-signals.js'
+import { withoutHostReadings } from '../../src/run/health/running-members.js'
 import {
   good,
   nameOf,
@@ -54,7 +54,7 @@ const hostWith = ({
     sentMs: 1e6,
     receivedMs: 1e6,
   }
-  return { host: ok(parseHostSignals(lines.join('\n').replaceAll('|', '\t'), { ...usual, ...context })) }
+  return { host: ok(parseHostReadings(lines.join('\n').replaceAll('|', '\t'), { ...usual, ...context })) }
 }
 
 const withSecond = (output: HostOutput, answers = good) =>
@@ -222,7 +222,7 @@ describe('the health rules for hosts', () => {
       hostWith({ hasUnknownPaths: true, rows: [LOST_WAL] }),
       ['data-missing', 'disk-full'],
     ],
-    ['without root', withoutHostSignals('this needs root'), KINDS],
+    ['without root', withoutHostReadings('this needs root'), KINDS],
   ])('are marked "not checked" where they cannot run on a host %s', (_, signals, kinds) => {
     const { rules } = verdictOn({ members: [hostWith(), signals, hostWith()] })
     const unchecked = rules.filter(({ kind, result }) => KINDS.includes(kind) && result === 'not checked')

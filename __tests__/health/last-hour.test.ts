@@ -3,7 +3,7 @@ import { causeWithEvidence } from '../../src/health/finding.js'
 import { isDueToMaintenance } from '../../src/health/rules/maintenance.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
 import { parseMemberJournal } from '../../src/observe/health/journal.js'
-import { withoutHostSignals } from '../../src/run/health/running-members.js'
+import { withoutHostReadings } from '../../src/run/health/running-members.js'
 import { good, IDS, unhealthy, withAlarms, withEndpoint } from '../cluster/answers.fixture.js'
 import {
   entry,
@@ -163,7 +163,7 @@ describe('a check reports an outage that has ended', () => {
   it('as maintenance while the run that may have caused it holds the lock', () => {
     const verdict = verdictOn({
       members: oldMembers(onAll(() => stop(60))),
-      otherRun: { operation: 'restore' },
+      lockHolder: { operation: 'restore' },
     })
     expect(verdict.findings.map(isDueToMaintenance)).toEqual([true, true, true])
   })
@@ -286,7 +286,7 @@ describe('a check has no finding', () => {
 describe('the last hour is not checked', () => {
   const old = journalOf(OLD)
   it.each([
-    ['this needs root', withoutHostSignals('this needs root')],
+    ['this needs root', withoutHostReadings('this needs root')],
     ['journalctl failed or took too long', { journal: parseMemberJournal('since\t1800000000\n', 'etcd') }],
     ['etcd does not log to the journal', { journal: journalOf([[-60, 'systemd', 'Started']]) }],
     [

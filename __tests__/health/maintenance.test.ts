@@ -31,6 +31,6 @@ it.each([
 ])(
   'a failed health check counts as maintenance only if another run explains all its errors: %s',
   (_, otherRun, answers, expected) => {
-    expect(isOnlyMaintenance(reportedVerdict(verdictOn({ otherRun }, answers)))).toBe(expected)
+    expect(isOnlyMaintenance(reportedVerdict(verdictOn({ lockHolder: otherRun }, answers)))).toBe(expected)
   },
 )

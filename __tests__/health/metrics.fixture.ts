@@ -1,5 +1,5 @@
 import { DEFAULT_TIMEOUTS, parseVitalMetrics } from '../../src/etcd/api/vital-signs.js'
-import type { MemberSignals } from '../../src/health/signals.js'
+import type { MemberReadings } from '../../src/health/signals.js'
 import { IDS, ok } from '../cluster/answers.fixture.js'
 
 export const NOW = 1.8e9
@@ -73,7 +73,7 @@ export const metricsText = (figures: Figures = {}): string => {
 }
 
 /** Returns a member's signal after two readings, the second of which has `later` too. */
-export const metricsAfter = (first: Figures, later: Figures = {}): MemberSignals => {
+export const metricsAfter = (first: Figures, later: Figures = {}): MemberReadings => {
   const texts = [metricsText(first), metricsText({ ...first, ...later })]
   const read = parseVitalMetrics(texts, { now: NOW, ...DEFAULT_TIMEOUTS })!
   return { metrics: ok({ ...read, ...DEFAULT_TIMEOUTS, knowsTimeouts: true, windowMs: 5000 }) }

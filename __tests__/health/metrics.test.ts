@@ -3,11 +3,11 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { gzipSync } from 'node:zlib'
 import { expect, it, onTestFinished } from 'vitest'
-import { type ClusterAnswers, NO_ALARM_LIST } from '../../src/cluster/status/answers.js'
+import { type ClusterAnswers, ALARM_LIST_ERROR } from '../../src/cluster/status/answers.js'
 import { DEFAULT_TIMEOUTS } from '../../src/etcd/api/vital-signs.js'
 import type { SignalSource } from '../../src/health/signals.js'
 import { uncheckedItems } from '../../src/health/verdict.js'
-import type { Collector } from '../../src/run/health/check.js'
+import type { HealthCollector } from '../../src/run/health/check.js'
 import {
   metricsFromEndpoints,
   metricsFromProbe,
@@ -57,8 +57,8 @@ const check = async ({
             receivedAt: performance.now() - agoMs,
           })
     return {
-      first: () => read(first, 10_000),
-      again: () => {
+      initialReading: () => read(first, 10_000),
+      readAgain: () => {
         rereads++
         return read({ ...first, ...later }, 0)
       },
@@ -66,11 +66,11 @@ const check = async ({
     }
   })
   const members = IDS.map(() => (from === 'hosts' ? { timeouts: DEFAULT_TIMEOUTS } : {}))
-  const base: Collector = {
+  const base: HealthCollector = {
     from,
     everyMs: 0,
     probe: async () => ({ answers }),
-    details: async () => {
+    readDetails: async () => {
       await new Promise(setImmediate)
       rereads = 0
       return { members }
@@ -78,12 +78,12 @@ const check = async ({
   }
   const run = runAt(from === 'endpoints' ? answers.endpoints.map(({ endpoint }) => endpoint) : [])
   const probed = verdictOn({ from }, answers)
-  const details = await withMetrics(run, base, { sources }).details({
+  const details = await withMetrics(run, base, { sources }).readDetails({
     verdict: probed,
     passedFirstProbe: probed.healthy,
-    reads: Promise.resolve([{ latencyMs, latencyMethod: 'batch' }]),
+    readLatencies: Promise.resolve([{ latencyMs, latencyMethod: 'batch' }]),
   })
-  const verdict = verdictOn({ from, atOdds: [], ...details }, answers)
+  const verdict = verdictOn({ from, raftMismatches: [], ...details }, answers)
   const found = verdict.findings
     .filter(({ kind }) => kind !== 'down')
     .map(({ severity, kind }) => `${severity} ${kind}`)
@@ -139,7 +139,7 @@ it.each<[string, Scene, ...string[]]>([
   ['a sync that hangs, without root', { answers: DOWN, from: 'metrics' }, 'error slow-disk'],
   [
     'a follower that serves reads, but receives no entries',
-    { answers: withEndpoint(2, (one) => unhealthy(one, NO_ALARM_LIST)), later: { waitingReads: 1 } },
+    { answers: withEndpoint(2, (one) => unhealthy(one, ALARM_LIST_ERROR)), later: { waitingReads: 1 } },
     'error latency',
   ],
   ['reads that a learner rejects', { answers: LEARNER, later: { waitingReads: 1 } }],
@@ -268,7 +268,7 @@ it('a health check reuses the metrics that its probe has downloaded', async () =
     body: metricsText({ leaders: ++downloads }),
   }))
   await source.ask({ path: '/metrics', timeoutMs: 1000 })
-  expect([await source.first(), downloads]).toMatchObject([ok({ text: metricsText() }), 1])
+  expect([await source.initialReading(), downloads]).toMatchObject([ok({ text: metricsText() }), 1])
 })
 
 it("reading an endpoint's metrics uses one connection and the member's clock, and rejects invalid replies", async () => {
@@ -291,9 +291,9 @@ it("reading an endpoint's metrics uses one connection and the member's clock, an
     source.close?.()
     server.close()
   })
-  expect(await source.first()).toMatchObject(ok({ text: metricsText(), now: NOW }))
+  expect(await source.initialReading()).toMatchObject(ok({ text: metricsText(), now: NOW }))
   for (const reason of ['not from an etcd member', 'unexpected end', 'more than'])
-    expect(await source.again()).toEqual({ ok: false, reason: expect.stringContaining(reason) })
+    expect(await source.readAgain()).toEqual({ ok: false, reason: expect.stringContaining(reason) })
   expect(clients.size).toBe(1)
 })
 

@@ -5,7 +5,7 @@ import { alarmWarnings, healthAdvice } from '../../src/health/advice.js'
 import { findingMessage } from '../../src/health/finding.js'
 import { clusterStatus } from '../../src/health/status.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
-import { parseHostSignals } from '../../src/observe/health/host-signals.js'
+import { parseHostReadings } from '../../src/observe/health/host-signals.js'
 import type { Outcome } from '../../src/report/outcome.js'
 import { renderMetrics } from '../../src/report/prometheus.js'
 import {
@@ -119,7 +119,7 @@ const verdictWithRows = (rows: string, answers: ClusterAnswers) => {
     (line) => `unit\t${line}`,
   )
   const text = [...unit, 'now\t1', 'read\tfiles', 'read\tdisks', rows].join('\n')
-  return verdictOn({ members: [{}, {}, { host: ok(parseHostSignals(text, context)) }] }, answers)
+  return verdictOn({ members: [{}, {}, { host: ok(parseHostReadings(text, context)) }] }, answers)
 }
 
 describe('a member that cannot read its key', () => {

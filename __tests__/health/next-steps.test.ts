@@ -46,7 +46,7 @@ it('the advice does not point to the journal of a host that a check without root
       check: undefined,
     } as const,
   ]
-  expect(evaluateHealth({ from: 'metrics', ports, expected }).findings[0]?.next).toMatch(
+  expect(evaluateHealth({ from: 'metrics', metricsAnswers: ports, expected }).findings[0]?.next).toMatch(
     /^check that each host/,
   )
 })

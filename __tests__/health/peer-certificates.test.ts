@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { MemberPems } from '../../src/cluster/paths.js'
 import type { TargetCertificates } from '../../src/cluster/target.js'
 import { findingMessage } from '../../src/health/finding.js'
-import type { MemberSignals } from '../../src/health/signals.js'
+import type { MemberReadings } from '../../src/health/signals.js'
 import { good, nameOf, unhealthy } from '../cluster/answers.fixture.js'
 import { makeCa } from '../pki/openssl.js'
 import { verdictOn } from './signals.fixture.js'
@@ -28,21 +28,21 @@ const SETTINGS = {
   'peer-trusted-ca-file': '/ca.pem',
 }
 
-const memberWith = (certificate: string, flags = {}, more: Partial<MemberPems> = {}): MemberSignals => ({
+const memberWith = (certificate: string, flags = {}, more: Partial<MemberPems> = {}): MemberReadings => ({
   certificates: { ok: true, value: { certificate, ca: ca.certPem, ...more } },
   settings: Object.entries({ ...SETTINGS, ...flags }).map(([name, value]) => ({ name, value })),
 })
 
-const withPeerFile = (certificate: string, peer: string, flags = {}, peerCa = ca.certPem): MemberSignals =>
+const withPeerFile = (certificate: string, peer: string, flags = {}, peerCa = ca.certPem): MemberReadings =>
   memberWith(
     certificate,
     { 'peer-cert-file': '/peer.pem', ...flags },
     { peer: { certificate: peer, ca: peerCa } },
   )
 
-const findingsOn = (members: readonly MemberSignals[], answers = good) => {
+const findingsOn = (members: readonly MemberReadings[], answers = good) => {
   const renewal = { now: new Date(), inputs: { caPem: '', renewBeforeMs: 0 } as TargetCertificates }
-  return verdictOn({ members, renewal }, answers).findings
+  return verdictOn({ members, certificateCheck: renewal }, answers).findings
 }
 
 describe("a certificate that the member's peers reject", () => {

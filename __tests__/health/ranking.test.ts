@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { healthAdvice } from '../../src/health/advice.js'
 import { toAttempt, withAttempts } from '../../src/health/attempts.js'
 import { findCauses } from '../../src/health/causes.js'
-import type { HostSignals } from '../../src/health/host-signals.js'
-import type { MemberSignals } from '../../src/health/signals.js'
+import type { HostReadings } from '../../src/health/host-signals.js'
+import type { MemberReadings } from '../../src/health/signals.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
 import { enforceFailOn, unhealthyFailure } from '../../src/run/health/failure.js'
 import { withLostQuorumAdvice } from '../../src/run/health/lost-quorum.js'
@@ -30,10 +30,10 @@ import { verdictOn } from './signals.fixture.js'
 const DOWN = withEndpoint(1, (answers) => unhealthy(answers, 'context deadline exceeded'))
 const ALL_DOWN = { ...good, endpoints: good.endpoints.map((one) => unhealthy(one, 'timeout')) }
 
-const hostWith = (signals: object): MemberSignals => {
+const hostWith = (signals: object): MemberReadings => {
   const parts = ['service', 'restarts', 'boot', 'process', 'lostFiles', 'disks', 'clock']
   const unread = Object.fromEntries(parts.map((part) => [part, failed('unread')]))
-  return { host: ok({ ...unread, ...signals } as unknown as HostSignals) }
+  return { host: ok({ ...unread, ...signals } as unknown as HostReadings) }
 }
 const STOPPED = hostWith({
   service: ok({ name: 'etcd', loadState: 'loaded', activeState: 'inactive', subState: 'dead', result: '' }),
@@ -134,7 +134,7 @@ describe('behind a load balancer, a missing peer connection', () => {
 })
 
 describe('a diagnosis', () => {
-  const causesOf = (members: readonly MemberSignals[]) => {
+  const causesOf = (members: readonly MemberReadings[]) => {
     const examination = examined({})
     const named = examination.members.map((one, at) => ({ ...one, name: nameOf(at) }))
     return findCauses({ ...examination, members: named }, verdictOn({ members }, DOWN).findings).findings
@@ -170,7 +170,7 @@ describe('a lock that another run holds during a health check', () => {
   }
 
   it('gives only a "maintenance" warning on a healthy cluster', () => {
-    expect(verdictOn({ otherRun })).toMatchObject({
+    expect(verdictOn({ lockHolder: otherRun })).toMatchObject({
       healthy: true,
       findings: [
         {
@@ -184,7 +184,7 @@ describe('a lock that another run holds during a health check', () => {
   })
 
   it('is reported first if a member is stopped, with the advice to wait instead of repairing', () => {
-    const verdict = verdictOn({ otherRun, members: [{}, STOPPED] }, DOWN)
+    const verdict = verdictOn({ lockHolder: otherRun, members: [{}, STOPPED] }, DOWN)
     expect([verdict.healthy, kindsIn(verdict), stepsIn(verdict)]).toEqual([
       false,
       ['maintenance', 'stopped', 'down'],
@@ -199,14 +199,14 @@ describe('a lock that another run holds during a health check', () => {
 
   it('keeps a check without a quorum from advising a recovery', async () => {
     const run = healthRun({})
-    const verdict = (run.progress.verdict = verdictOn({ otherRun }, ALL_DOWN))
+    const verdict = (run.progress.verdict = verdictOn({ lockHolder: otherRun }, ALL_DOWN))
     const failure = unhealthyFailure(run, verdict, 0)
     await expect(withLostQuorumAdvice(run, [], () => Promise.reject(failure))).rejects.toBe(failure)
   })
 
   it('does not explain an outage if that run is a backup', () => {
     const verdict = verdictOn(
-      { otherRun: { ...otherRun, operation: 'backup' }, members: [{}, STOPPED] },
+      { lockHolder: { ...otherRun, operation: 'backup' }, members: [{}, STOPPED] },
       DOWN,
     )
     expect(kindsIn(verdict)).toEqual(['stopped', 'down', 'maintenance'])
@@ -214,7 +214,7 @@ describe('a lock that another run holds during a health check', () => {
   })
 
   it('does not hide a problem that no run causes, such as a frozen process', () => {
-    const verdict = verdictOn({ otherRun, members: [{}, FROZEN] }, DOWN)
+    const verdict = verdictOn({ lockHolder: otherRun, members: [{}, FROZEN] }, DOWN)
     expect(kindsIn(verdict)).toEqual(['frozen', 'down', 'maintenance'])
     expect(adviceOn(verdict)).toMatch(/resume the process.*let that run finish/)
   })
@@ -222,13 +222,13 @@ describe('a lock that another run holds during a health check', () => {
   it('passes fail-on: warning together with the warnings that it explains, but other warnings still fail', () => {
     const upgrading = withStatus(0, { storageVersion: '3.5.0' })
     const attempts = [toAttempt(0, 1, verdictOn({}, DOWN)), toAttempt(2, 3, verdictOn({}))]
-    const verdict = withAttempts(verdictOn({ otherRun }, upgrading), attempts, false)
+    const verdict = withAttempts(verdictOn({ lockHolder: otherRun }, upgrading), attempts, false)
     expect(kindsIn(verdict)).toEqual(['maintenance', 'recovered', 'cluster-version'])
     expect(stepsIn(verdict)).toEqual([WAIT])
     expect(failOnWarning(verdict)).not.toThrow()
-    expect(failOnWarning(verdictOn({ otherRun, members: [{ settingRisks: ok(['a risk']) }] }))).toThrow(
-      'has 1 warning',
-    )
+    expect(
+      failOnWarning(verdictOn({ lockHolder: otherRun, members: [{ settingRisks: ok(['a risk']) }] })),
+    ).toThrow('has 1 warning')
   })
 })
 

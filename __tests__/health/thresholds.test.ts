@@ -4,15 +4,15 @@ import fc from 'fast-check'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import type { TargetCertificates } from '../../src/cluster/target.js'
 import { DEFAULT_TIMEOUTS, parseVitalMetrics } from '../../src/etcd/api/vital-signs.js'
-import type { HostSignals } from '../../src/health/host-signals.js'
-import { unexpectedGap } from '../../src/health/signal.js'
-import type { MemberSignals } from '../../src/health/signals.js'
+import type { HostReadings } from '../../src/health/host-signals.js'
+import { failedReading } from '../../src/health/signal.js'
+import type { MemberReadings } from '../../src/health/signals.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
-import type { Collector } from '../../src/run/health/check.js'
+import type { HealthCollector } from '../../src/run/health/check.js'
 import type { MetricsSource } from '../../src/run/health/metrics-sources.js'
 import { withMetrics } from '../../src/run/health/metrics.js'
 import type { Run } from '../../src/run/run.js'
-import { parseHostSignals } from '../../src/observe/health/host-signals.js'
+import { parseHostReadings } from '../../src/observe/health/host-signals.js'
 import { certificatesIn } from '../../src/pki/certificate.js'
 import { DAY_MS } from '../../src/pki/issue.js'
 import { expected, failed, good, IDS, ok, withStatus } from '../cluster/answers.fixture.js'
@@ -64,15 +64,15 @@ const watch = async ({ figuresAt, waitMs = 0, electionMs = 1000, wasReadOnHost, 
       const text = metricsText({ id, ...figuresAt(clock.ms, index === 2) })
       return ok({ text, now: NOW, receivedAt: clock.ms, ...(wasReadOnHost && { wasReadOnHost }) })
     }
-    const first = silentAtFirst?.includes(index) ? Promise.resolve(unexpectedGap('no answer')) : read()
-    return { first: () => first, again: read, roundTrips: async () => (cost.processes++, []) }
+    const first = silentAtFirst?.includes(index) ? Promise.resolve(failedReading('no answer')) : read()
+    return { initialReading: () => first, readAgain: read, roundTrips: async () => (cost.processes++, []) }
   })
   clock.ms = PROBE_MS
-  const base: Collector = {
+  const base: HealthCollector = {
     from: 'hosts',
     everyMs: 0,
     probe: async () => ({ answers: good }),
-    details: async () => {
+    readDetails: async () => {
       await new Promise(setImmediate)
       isLastRoundTrip = false
       return { members: IDS.map(() => ({ timeouts: { heartbeatMs: electionMs / 10, electionMs } })) }
@@ -84,10 +84,10 @@ const watch = async ({ figuresAt, waitMs = 0, electionMs = 1000, wasReadOnHost, 
     latencyMethod: 'reads' as const,
     slowestReadMs: 1 + ms,
   }))
-  const details = await withMetrics(run, base, { sources }).details({
+  const details = await withMetrics(run, base, { sources }).readDetails({
     verdict: verdictOn({}),
     passedFirstProbe: true,
-    reads: Promise.resolve(reads),
+    readLatencies: Promise.resolve(reads),
   })
   return { verdict: verdictOn(details), ...cost, watchedMs: clock.ms - PROBE_MS }
 }
@@ -183,7 +183,8 @@ it.each([150, 400, 1000])(
   },
 )
 
-const onThird = (signals: MemberSignals, answers = good) => verdictOn({ members: [{}, {}, signals] }, answers)
+const onThird = (signals: MemberReadings, answers = good) =>
+  verdictOn({ members: [{}, {}, signals] }, answers)
 
 const withFigures = (first: Figures, later: Figures = {}) => {
   const texts = [metricsText(first), metricsText({ ...first, ...later })]
@@ -194,7 +195,7 @@ const withFigures = (first: Figures, later: Figures = {}) => {
 const measured = (first: Figures, later?: Figures) => onThird({ metrics: ok(withFigures(first, later)) })
 
 const UNREAD = failed('not part of this test')
-const hostWith = (signals: Partial<HostSignals>): MemberSignals => ({
+const hostWith = (signals: Partial<HostReadings>): MemberReadings => ({
   host: ok({
     service: UNREAD,
     restarts: UNREAD,
@@ -215,7 +216,7 @@ const withDisk = (figures: { freeBytes?: number; freeInodes?: number }, size: nu
     freeInodes: size * 2e4,
   }
   return onThird(
-    hostWith({ disks: ok([{ holds: 'data', path: '/d', isReadOnly: false, ...empty, ...figures }]) }),
+    hostWith({ disks: ok([{ usedFor: 'data', path: '/d', isReadOnly: false, ...empty, ...figures }]) }),
   )
 }
 
@@ -242,7 +243,7 @@ it.each<[kind: string, what: string, Scale]>([
     (fault, size) =>
       verdictOn({
         expected: { ...expected, maxLatencyMs: 10 * size },
-        reads: [{ latencyMs: upTo(2000, fault), latencyMethod: 'reads' }],
+        readLatencies: [{ latencyMs: upTo(2000, fault), latencyMethod: 'reads' }],
       }),
   ],
   [
@@ -321,7 +322,7 @@ it.each<[kind: string, what: string, Scale]>([
     (fault) =>
       onThird({
         host: ok(
-          parseHostSignals(
+          parseHostReadings(
             `unit\tActiveState=active\nunit\tNRestarts=9\nrestarts\t${upTo(5, fault)}`,
             CONTEXT,
           ),
@@ -334,7 +335,7 @@ it.each<[kind: string, what: string, Scale]>([
     (fault, size) =>
       verdictOn({
         members: [{ certificates: ok(PEMS) }],
-        renewal: {
+        certificateCheck: {
           now: new Date(EXPIRY_MS - upTo(130 * DAY_MS, 1 - fault) + 10 * DAY_MS),
           inputs: { caPem: '', renewBeforeMs: size * DAY_MS } as TargetCertificates,
         },

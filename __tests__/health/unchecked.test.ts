@@ -7,7 +7,7 @@ import { readMetricsAsRoot } from '../../src/observe/health/metrics.js'
 import { metricsGetter } from '../../src/observe/metrics-client.js'
 import { comparableMembers } from '../../src/observe/health/probe.js'
 import { findRaftMismatches } from '../../src/run/health/raft-members.js'
-import { inspectRunningMembers, withoutHostSignals } from '../../src/run/health/running-members.js'
+import { inspectRunningMembers, withoutHostReadings } from '../../src/run/health/running-members.js'
 import type { Run } from '../../src/run/run.js'
 import { OpenFailure } from '../../src/ssh/host-session.js'
 import {
@@ -100,7 +100,9 @@ describe('a host without an SSH session', () => {
     expect(warnedMembers(verdictOn(await signals(), SECOND_DOWN))).toEqual([]))
 
   it('causes no warning in a mode that does not inspect hosts', () =>
-    expect(verdictOn({ members: IDS.map(() => withoutHostSignals('this needs root')) }).findings).toEqual([]))
+    expect(verdictOn({ members: IDS.map(() => withoutHostReadings('this needs root')) }).findings).toEqual(
+      [],
+    ))
 })
 
 it.each<[OpenFailure['kind'], readonly string[]]>([

@@ -1,6 +1,6 @@
 /** The verdict depends only on the findings, so every unhealthy endpoint must cause an error. */
 import { expect, it } from 'vitest'
-import { DEADLINE_EXCEEDED, NO_ALARM_LIST } from '../../src/cluster/status/answers.js'
+import { DEADLINE_EXCEEDED, ALARM_LIST_ERROR } from '../../src/cluster/status/answers.js'
 import { evaluateHealth } from '../../src/health/evaluate.js'
 import {
   type MetricsAnswers,
@@ -35,7 +35,7 @@ it.each([
   ['does not answer', withEndpoint(1, (answers) => ({ ...answers, health: failed('') }))],
   ['gives no reason', withError('')],
   ['times out', withError(DEADLINE_EXCEEDED)],
-  ['cannot write', withError(NO_ALARM_LIST)],
+  ['cannot write', withError(ALARM_LIST_ERROR)],
   ['reports an alarm that is not listed', withError('Active Alarm(s): NOSPACE')],
   ['reports a listed alarm', { ...withError('Active Alarm(s): NOSPACE'), alarms: ok([NOSPACE]) }],
   ['passes its check despite an alarm', withAlarms(NOSPACE)],
@@ -68,5 +68,5 @@ it.each<readonly [string, Partial<MetricsAnswers>]>([
     check: PASSED,
     ...(index === 1 && change),
   }))
-  expectUnhealthy(evaluateHealth({ from: 'hosts', expected, ports }))
+  expectUnhealthy(evaluateHealth({ from: 'hosts', expected, metricsAnswers: ports }))
 })

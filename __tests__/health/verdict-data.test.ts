@@ -20,7 +20,7 @@ describe("a health check that compares the members' data", () => {
   const verdict = evaluateAnswers(good, expected)
 
   it('is unhealthy if the data differs, even if every endpoint is healthy', () => {
-    const diverged = verdictOn({ data: { divergence }, atOdds: [] })
+    const diverged = verdictOn({ data: { divergence }, raftMismatches: [] })
     expect(diverged).toMatchObject({ healthy: false, problems: [{ kind: 'data', text: SAYS }], divergence })
     expect(diverged.endpoints).toEqual(verdict.endpoints)
   })
@@ -37,7 +37,7 @@ describe("a health check that compares the members' data", () => {
   it.each(['runner', 'hosts'] as const)(
     'warns against restarting or removing members if the data differs, when run from the %s',
     (queriedFrom) => {
-      const advice = healthAdvice(verdictOn({ data: { divergence }, atOdds: [] }), {
+      const advice = healthAdvice(verdictOn({ data: { divergence }, raftMismatches: [] }), {
         queriedFrom: queriedFrom,
       })
       expect(advice).toMatch(/^do not restart, remove or replace any member: take a snapshot of each/)
@@ -45,12 +45,12 @@ describe("a health check that compares the members' data", () => {
   )
 
   it('lists the data as not checked if etcd denies access to the hashes', () => {
-    const told = verdictOn({ data: { unknown: 'etcd-1: etcdserver: permission denied' }, atOdds: [] })
+    const told = verdictOn({ data: { unknown: 'etcd-1: etcdserver: permission denied' }, raftMismatches: [] })
     expect(told).toMatchObject({ healthy: true, unchecked: [{ kind: 'data' }] })
   })
 
   it('only adds a passed rule if the hashes match', () => {
-    const { rules, ...rest } = verdictOn({ data: SAME_HASHES, atOdds: [] })
+    const { rules, ...rest } = verdictOn({ data: SAME_HASHES, raftMismatches: [] })
     expect(rules[0]).toMatchObject({ kind: 'data', result: 'passed' })
     expect({ ...rest, rules: rules.slice(1) }).toEqual(verdict)
   })

@@ -14,7 +14,7 @@ const denied = (i: number, clusterId = CLUSTER): EndpointAnswers => ({
   ...endpoint(i),
   name: '',
   status: DENIED,
-  identity: ok({ clusterId, memberId: IDS[i]!, members: [] }),
+  listInsteadOfStatus: ok({ clusterId, memberId: IDS[i]!, members: [] }),
 })
 const all: ClusterAnswers = { ...good, endpoints: [0, 1, 2].map((i) => denied(i)) }
 const withLast = (last: EndpointAnswers): ClusterAnswers => ({
@@ -23,7 +23,7 @@ const withLast = (last: EndpointAnswers): ClusterAnswers => ({
 })
 
 describe('a health check whose user may not read member statuses', () => {
-  const verdict = verdictOn({ expected: ANY, atOdds: [], data: { unknown: 'no voter answers' } }, all)
+  const verdict = verdictOn({ expected: ANY, raftMismatches: [], data: { unknown: 'no voter answers' } }, all)
 
   it('is healthy, identifies the members, and lists the skipped checks', () => {
     expect(verdict).toMatchObject({ healthy: true, clusterId: CLUSTER, leader: '', version: '' })
@@ -52,7 +52,7 @@ describe('a health check whose user may not read member statuses', () => {
     ['alarms that cannot be read', { ...all, alarms: failed('context deadline exceeded') }, ANY, 'unread'],
     [
       'an endpoint that does not report its identity',
-      withLast({ ...denied(2), identity: failed('EOF') }),
+      withLast({ ...denied(2), listInsteadOfStatus: failed('EOF') }),
       ANY,
       'status',
     ],

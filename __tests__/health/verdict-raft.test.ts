@@ -49,7 +49,7 @@ describe("comparing a member's raft membership with the member list", () => {
 
 describe("a health check with each member's raft membership", () => {
   it('is unhealthy if a member has stale membership, even if every endpoint is healthy', () => {
-    const verdict = verdictOn({ atOdds: [asOld(nameOf(1))] }, good)
+    const verdict = verdictOn({ raftMismatches: [asOld(nameOf(1))] }, good)
     expect(verdict.healthy).toBe(false)
     expect(verdict.problems).toEqual([
       {
@@ -65,14 +65,14 @@ describe("a health check with each member's raft membership", () => {
 
   it('reports the member with stale membership before the one that is down as a result', () => {
     const down = withEndpoint(2, (answers) => ({ ...answers, health: failed('x'), status: failed('x') }))
-    const verdict = verdictOn({ atOdds: [asOld(nameOf(1))] }, down)
+    const verdict = verdictOn({ raftMismatches: [asOld(nameOf(1))] }, down)
     expect(verdict.problems.map(({ kind }) => kind)).toEqual(['raft', 'down'])
     expect(memberToBlame(verdict)).toBe(nameOf(1))
   })
 
   it('stays healthy if the membership only becomes stale at the next restart', () => {
     const atOdds = [{ member: nameOf(1), works: 'until-restart', says: 'x' }] as const
-    expect(verdictOn({ atOdds }, good)).toMatchObject({
+    expect(verdictOn({ raftMismatches: atOdds }, good)).toMatchObject({
       healthy: true,
       problems: [],
       atOdds,

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { alarmAdvice } from '../../src/cluster/status/alarms.js'
 import { alarmWarnings } from '../../src/health/advice.js'
 import { findingMessage } from '../../src/health/finding.js'
-import { releaseNotes, verdictWarnings } from '../../src/run/health/check.js'
+import { versionAdvisories, verdictWarnings } from '../../src/run/health/check.js'
 import { good, IDS, member, withAlarms, withMembers, withStatus } from '../cluster/answers.fixture.js'
 import { endpoint, verdict } from '../report/samples.js'
 import { metricsAfter } from './metrics.fixture.js'
@@ -60,8 +60,8 @@ it('an old etcd release gets one note, but no annotation and no finding', () => 
     endpoints: ['3.4.23', '3.4.23', ''].map((version, at) => endpoint(at + 1, { version })),
   })
   expect(verdictWarnings(old)).toEqual([])
-  expect(releaseNotes(old, 'health')).toEqual([expect.stringContaining('3.4')])
-  expect(releaseNotes(old, 'deploy')).toEqual([])
+  expect(versionAdvisories(old, 'health')).toEqual([expect.stringContaining('3.4')])
+  expect(versionAdvisories(old, 'deploy')).toEqual([])
   expect(warnings({}, withStatus(0, { version: '3.4.23', storageVersion: '' }))).toEqual([])
 })
 
@@ -82,7 +82,7 @@ it.each([
     const { findings, notes, rules } = verdictOn(signals, answers)
     expect([findings, notes]).toEqual([[], [expect.stringMatching(note)]])
     // The summary must neither warn, nor claim that there is nothing to advise.
-    const diagnosed = verdictOn({ ...signals, reportsPast: true }, answers)
+    const diagnosed = verdictOn({ ...signals, isDiagnosis: true }, answers)
     expect(rules).toEqual(diagnosed.rules.filter(({ result }) => result !== 'warning'))
     expect(diagnosed.findings).toMatchObject([{ kind, severity: 'warning' }])
   },
@@ -93,7 +93,7 @@ it("a health check warns about a cluster version below the members' release, unl
   expect(warnings({}, held)).toEqual([
     'the cluster version is still 3.5, but a newer release runs on etcd-10.0.0.1, etcd-10.0.0.2, etcd-10.0.0.3: deploy the version that all members should run; etcd raises the cluster version once all members are up and run the same minor release',
   ])
-  expect(warnings({ changesRelease: true }, held)).toEqual([])
+  expect(warnings({ mayHaveChangedVersion: true }, held)).toEqual([])
 })
 
 it('a health check warns about a stale raft snapshot, and about a downgrade that was left enabled', () => {
@@ -101,7 +101,7 @@ it('a health check warns about a stale raft snapshot, and about a downgrade that
     { member: 'etcd-1', works: 'until-restart', says: 'would come back with old members' },
     { member: 'etcd-2', works: 'no', says: 'uses an outdated member list' },
   ] as const
-  expect(warnings({ atOdds }, withStatus(0, { downgradeTo: '3.5.0' }))).toEqual([
+  expect(warnings({ raftMismatches: atOdds }, withStatus(0, { downgradeTo: '3.5.0' }))).toEqual([
     'etcd-1 would come back with old members: to prevent that, run deploy before you restart it',
     expect.stringMatching(
       /downgrade to etcd 3\.5\.0 is enabled, and the cluster accepts no new members .* etcdctl downgrade cancel/,
@@ -118,6 +118,6 @@ it.each([
   'only lasting watcher lag causes a warning, and not in a scheduled check: watchers that %s',
   (_, [first, later], reportsPast, expected) => {
     const members = [metricsAfter({ slowWatchers: first }, { slowWatchers: later })]
-    expect(warnings({ members, reportsPast })).toEqual(expected)
+    expect(warnings({ members, isDiagnosis: reportsPast })).toEqual(expected)
   },
 )

@@ -37,13 +37,13 @@ describe.each(SHELLS)('the preflight check of a host under $name', ({ argv }) =>
     return (await readFacts(siteOf(session, layout), { ports: [] })).host
   }
   const closed = async (more?: Partial<Layout>) => [
-    ...new Set((await read(more)).offers?.closed.map(({ path }) => path)),
+    ...new Set((await read(more)).capabilities?.closed.map(({ path }) => path)),
   ]
 
   it('treats tar as missing if it lacks a required option', async () => {
-    expect((await read()).offers?.lacks).not.toContain('tar')
+    expect((await read()).capabilities?.lacks).not.toContain('tar')
     standIn('tar', 'case $* in *--strip-components*) exit 1 ;; esac')
-    expect((await read()).offers?.lacks).toContain('tar')
+    expect((await read()).capabilities?.lacks).toContain('tar')
   })
 
   it.each([
@@ -53,7 +53,7 @@ describe.each(SHELLS)('the preflight check of a host under $name', ({ argv }) =>
     ['', undefined],
   ])('parses the systemd version from %j', async (line, version) => {
     standIn('systemctl', `if [ "$1" = --version ]; then echo '${line}'; else echo LoadState=not-found; fi`)
-    expect((await read()).offers?.systemd).toBe(version)
+    expect((await read()).capabilities?.systemd).toBe(version)
   })
 
   it('lists a few files of the data directory, skipping names that could forge an output row', async () => {

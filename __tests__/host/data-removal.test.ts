@@ -128,7 +128,7 @@ asRoot('forcing a new cluster from one member under $name', ({ argv }) => {
 
   it('never overwrites log entries with the commit mark', async () => {
     const host = sandbox(argv)
-    await expect(force(host, { mark: { offset: 0, record: Buffer.from('x') } })).rejects.toThrow(
+    await expect(force(host, { commitRecord: { offset: 0, record: Buffer.from('x') } })).rejects.toThrow(
       'log has changed',
     )
     expect([host.read('log/wal/0.wal'), host.calls()]).toEqual(['old', ['stop']])

@@ -89,7 +89,7 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
   })
 
   it('reports the first directory in each path that non-root users can write to', async () => {
-    expect((await read()).exposed).toBeUndefined()
+    expect((await read()).exposedParents).toBeUndefined()
     mkdirSync(join(tempDir, 'shared/wal'), { recursive: true })
     chmodSync(join(tempDir, 'shared'), 0o1777)
     symlinkSync('shared', join(tempDir, 'link'))
@@ -100,7 +100,7 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
       ports: [],
       snapshotDir: join(tempDir, 'link/snapshots/new'),
     })
-    expect(facts.exposed).toEqual(
+    expect(facts.exposedParents).toEqual(
       (['ca', 'wal', 'snapshot'] as const).map((of) => ({ of, path, how, isEtcds: false })),
     )
   })
@@ -110,7 +110,9 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
     mkdirSync(join(dataDir, 'wal'), { recursive: true })
     chmodSync(dataDir, 0o770)
     const facts = await read(join(dataDir, 'wal'))
-    expect(facts.exposed).toEqual([expect.objectContaining({ of: 'wal', path: dataDir, isEtcds: true })])
+    expect(facts.exposedParents).toEqual([
+      expect.objectContaining({ of: 'wal', path: dataDir, isEtcds: true }),
+    ])
   })
 
   it("reports mounts, inodes and the service user's account", async () => {
@@ -214,11 +216,11 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
     const script = `exec 3<snap/db 4<wal/1.wal 5<wal/2.wal; ${command}; echo; exec sleep 60`
     const child = spawn('sh', ['-c', script], { cwd })
     await once(child.stdout, 'data')
-    const { deleted } = await readFacts(session, {
+    const { deletedOpenFile } = await readFacts(session, {
       layout: { ...layout(), serviceName: `pid:${child.pid}` },
       ports: [],
     }).finally(() => child.kill())
-    expect(deleted).toEqual(path && { path: join(cwd, path), isRewritable })
+    expect(deletedOpenFile).toEqual(path && { path: join(cwd, path), isRewritable })
   })
 
   it.each([
@@ -236,8 +238,8 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
   it('reads the WAL in the configured wal-dir, not an old one in the data directory', async () => {
     put(join(tempDir, 'data/member/wal/0.wal'), 'old')
     put(join(tempDir, 'wal/wal/0.wal'), 'new')
-    const { logHead } = await readHost(siteOf(session, layout(join(tempDir, 'wal'))), { ports: [] })
-    expect(logHead.toString()).toBe('new')
+    const { walHead } = await readHost(siteOf(session, layout(join(tempDir, 'wal'))), { ports: [] })
+    expect(walHead.toString()).toBe('new')
   })
 
   it.each([

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from '
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, type TestContext } from 'vitest'
-import type { Discovery } from '../../src/cluster/paths.js'
+import type { DiscoveredMember } from '../../src/cluster/paths.js'
 import { holdLock, lockFilePath } from '../../src/host/lock.js'
 import { inspectMemberHost } from '../../src/observe/health/host-signals.js'
 import { ENVIRONMENT } from '../../src/ssh/shell.js'
@@ -55,8 +55,9 @@ describe.each(SHELLS)("the health check's readings from a host under $name", ({ 
     const site = siteOf(localSession(argv, { PATH: `${cwd}/bin:${ENVIRONMENT.PATH}` }), {
       serviceName: 'no-such-etcd',
     })
-    const read = async (discovery?: Partial<Discovery>) =>
-      (await inspectMemberHost({ ...site, ...(discovery && { discovery: discovery as Discovery }) })).signals
+    const read = async (discovery?: Partial<DiscoveredMember>) =>
+      (await inspectMemberHost({ ...site, ...(discovery && { discovery: discovery as DiscoveredMember }) }))
+        .readings
     return { cwd, child, shell, stub, unit, read }
   }
 
@@ -101,9 +102,9 @@ describe.each(SHELLS)("the health check's readings from a host under $name", ({ 
 
     it('report a member whose rolling step an earlier run left unfinished', async (context) => {
       const { files, read } = setUp(context)
-      expect((await read()).turns).toEqual([])
+      expect((await read()).turnMarkers).toEqual([])
       writeFileSync(files.turn, '{"act":"reboot","soak":"passed","hooks":"both"}\n')
-      expect((await read()).turns).toMatchObject([{ act: 'reboot', mayBeDrained: true }])
+      expect((await read()).turnMarkers).toMatchObject([{ act: 'reboot', mayBeDrained: true }])
     })
   })
 
@@ -127,7 +128,7 @@ describe.each(SHELLS)("the health check's readings from a host under $name", ({ 
     const { read } = await holder(context, options)
     expect(await read()).toMatchObject({
       lostFiles: ok([]),
-      disks: ok([{ holds: 'data', isReadOnly: false }, { holds: 'wal' }]),
+      disks: ok([{ usedFor: 'data', isReadOnly: false }, { usedFor: 'wal' }]),
     })
   })
 
@@ -202,7 +203,7 @@ describe.each(SHELLS)("the health check's readings from a host under $name", ({ 
     const { child, stub, read } = await holder(context)
     const exit = `kill -s KILL ${child.pid}; while [ -e /proc/${child.pid}/root ]; do :; done`
     stub('stat', `[ "$1" != -f ] || { ${exit}; }; exec /usr/bin/stat "$@"`)
-    expect((await read()).disks).toMatchObject({ ok: true, value: [{ holds: 'data' }, { holds: 'wal' }] })
+    expect((await read()).disks).toMatchObject({ ok: true, value: [{ usedFor: 'data' }, { usedFor: 'wal' }] })
   })
 
   it('report a suspended process', async (context) => {

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { DirectoryMove } from '../../src/cluster/paths.js'
-import { moveData, settleMove } from '../../src/host/move.js'
+import { moveData, finishOrRollBackMove } from '../../src/host/move.js'
 import { localSession, SYNC } from './local-session.js'
 import { oneMember, put } from './one-member.js'
 import { siteOf } from './site.js'
@@ -79,7 +79,7 @@ esac`,
         },
         host.roots,
       ),
-    settle: () => settleMove(siteOf(session, layout), LIMITS, host.roots),
+    settle: () => finishOrRollBackMove(siteOf(session, layout), LIMITS, host.roots),
     /** Runs the rollback as systemd would at boot, before etcd starts. */
     boot: (): void => {
       for (const name of ['off', 'units/started']) rmSync(path(name), { force: true })

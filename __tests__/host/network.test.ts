@@ -83,9 +83,9 @@ it('a health check detects an unverified switch to authentication', async () => 
     local.run({ ...command, args: args.map((word) => (word === STATE_DIR ? tempDir : word)) })
   const site = siteOf({ ...local, run }, { serviceName: 'no-such-etcd', caDir })
   mkdirSync(join(tempDir, 'no-such-etcd/authentication'), { recursive: true })
-  expect((await readRunningFacts(site)).authTimer).toBeUndefined()
+  expect((await readRunningFacts(site)).authRollbackTimer).toBeUndefined()
   writeFileSync(join(tempDir, 'no-such-etcd/authentication/cluster'), 'abc\n')
-  expect((await readRunningFacts(site)).authTimer).toBe('gone')
+  expect((await readRunningFacts(site)).authRollbackTimer).toBe('gone')
 })
 
 it('a health check reads when the process started', async () => {

@@ -9,7 +9,7 @@ import { activateRelease, pruneReleases, uploadArchive } from '../../src/host/re
 import { armRollbackTimer, disarmRollbackTimer, rollBackNow } from '../../src/host/rollback-timer.js'
 import { clearStaged, stageNext, swapStaged } from '../../src/host/staged-files.js'
 import { tryKeyAndCertificate } from '../../src/host/check-key-pair.js'
-import { fetchFile, keepSnapshot, prepareSnapshot } from '../../src/host/snapshot.js'
+import { fetchFile, storeSnapshot, prepareSnapshot } from '../../src/host/snapshot.js'
 import { NEXT, oneMember, put } from './one-member.js'
 import { siteOf } from './site.js'
 
@@ -109,13 +109,13 @@ export const WORKS: Readonly<Record<string, Work>> = {
   'keeping a snapshot': {
     where: snapshots,
     go: (host) =>
-      keepSnapshot(
+      storeSnapshot(
         host.session,
         {
           dir: snapshots(host),
-          saved: saved(host),
+          temporaryPath: saved(host),
           name: 'x.db',
-          deletes: [],
+          pathsToDelete: [],
           record: { release: '3.6.15', proven: false, sha256: '', size: 9 },
         },
         '',

@@ -95,13 +95,13 @@ describe('parsing the other etcd instances on a host', () => {
   const argv = coded('etcd\0--data-dir\0/x\0')
 
   it('parses a process with its environment, config file and working directory', () => {
-    const { foreignEtcd } = parse(
+    const { otherRunningEtcds } = parse(
       ['first', coded('0::/init.scope\n')],
       ['foreign', '9', SERVICE, argv],
       ['start', '9', coded('ETCD_NAME=a\nETCD_DATA_DIR=/v\n'), '/srv'],
       ['config', '9', '/etc/e.yml', coded('data-dir: "/srv/x" # here\n')],
     )
-    expect(foreignEtcd).toEqual([
+    expect(otherRunningEtcds).toEqual([
       {
         pid: 9,
         unit: 'etcd-main.service',
@@ -125,16 +125,16 @@ describe('parsing the other etcd instances on a host', () => {
         `MainPID=${mainPid}`,
         'UnitFileState=enabled',
       ]
-      const { foreignEtcd } = parse(
+      const { otherRunningEtcds } = parse(
         ['foreign', '9', SERVICE, argv],
         ...show.map((line) => ['unit-show', line]),
       )
-      expect(foreignEtcd[0]?.byHand).toBe(byHand)
+      expect(otherRunningEtcds[0]?.byHand).toBe(byHand)
     },
   )
 
   it('omits units whose process is already listed, and reports the state of the others', () => {
-    const { dormantEtcd } = parse(
+    const { otherStoppedEtcds } = parse(
       ['foreign', '9', SERVICE, argv],
       ['dormant', 'etcd-main.service', '/etc/systemd/system/etcd-main.service', coded('[Service]\n')],
       ['dormant', 'etcd-old.service', '/lib/systemd/system/etcd-old.service', coded('[Service]\n')],
@@ -147,7 +147,7 @@ describe('parsing the other etcd instances on a host', () => {
       ['found-data', '/data/etcd', '7', 'k3s-server'],
       ['found-data', '/srv/etcd', '0', ''],
     )
-    expect(dormantEtcd).toMatchObject([
+    expect(otherStoppedEtcds).toMatchObject([
       { kind: 'unit', name: 'etcd-old.service', state: 'failed', enabled: true, dataIn: ['/srv/old'] },
       { kind: 'manifest', argv: ['etcd', '--data-dir=/m'] },
     ])
@@ -160,11 +160,13 @@ describe('parsing the other etcd instances on a host', () => {
         ['foreign', '9', SERVICE, coded(`/usr/bin/etcd\0${subcommand}\0start\0`)],
         ['dormant', 'etcd-main.service', '/etc/systemd/system/etcd-main.service', unit],
       ),
-    ).toMatchObject({ foreignEtcd: [], dormantEtcd: [] })
+    ).toMatchObject({ otherRunningEtcds: [], otherStoppedEtcds: [] })
   })
 
   it('ignores an etcd --version process, which another run may have started', () => {
-    expect(parse(['foreign', '9', SERVICE, coded('/opt/kube/bin/etcd\0--version\0')]).foreignEtcd).toEqual([])
+    expect(
+      parse(['foreign', '9', SERVICE, coded('/opt/kube/bin/etcd\0--version\0')]).otherRunningEtcds,
+    ).toEqual([])
   })
 })
 
@@ -204,7 +206,7 @@ describe.each(SHELLS)('the search for other etcd instances under $name', ({ argv
     expect(code).toBe(0)
     const rows = stdout.split('\n').map((line) => line.split('\t'))
     const found = parseEtcds((key) => rows.filter((row) => row[0] === key).map((row) => row.slice(1)))
-    const units = found.dormantEtcd.flatMap((fact) => {
+    const units = found.otherStoppedEtcds.flatMap((fact) => {
       const places = locationsOf(fact)
       return places === undefined ? [] : [{ name: fact.name, ...places, dataIn: fact.dataIn }]
     })
@@ -252,7 +254,7 @@ describe.each(SHELLS)('the search for other etcd instances under $name', ({ argv
     // The first unit does not run etcd, and our own unit is reported separately.
     put('units/backup.service', '[Service]\nExecStart=/usr/bin/tar -cf /x /var/lib/etcd\n')
     put('units/etcd.service', '[Service]\nExecStart=/usr/bin/etcd\n')
-    const { unit, dormantEtcd } = await observe()
+    const { unit, otherStoppedEtcds } = await observe()
     expect(unit('by-flags.service')).toMatchObject({ dataDir: flags, dataIn: [flags] })
     expect(unit('by-file.service')).toMatchObject({ configFile: yml, dataDir: file, dataIn: [file] })
     expect(unit('by-env.service')).toMatchObject({ dataDir: variable, dataIn: [variable] })
@@ -261,8 +263,8 @@ describe.each(SHELLS)('the search for other etcd instances under $name', ({ argv
     expect(unit('many@one.service')).toMatchObject({ dataDir: `${folder}/one`, dataIn: [`${folder}/one`] })
     expect(unit('backup.service')).toBeUndefined()
     expect(unit('etcd.service')).toBeUndefined()
-    expect(JSON.stringify(dormantEtcd)).not.toContain('PASSWORD')
-    expect(JSON.stringify(dormantEtcd)).not.toContain('/secret')
+    expect(JSON.stringify(otherStoppedEtcds)).not.toContain('PASSWORD')
+    expect(JSON.stringify(otherStoppedEtcds)).not.toContain('/secret')
   })
 
   it("finds a template instance once, with the template's drop-ins and with specifiers expanded", async () => {
@@ -271,16 +273,16 @@ describe.each(SHELLS)('the search for other etcd instances under $name', ({ argv
     put('units/many@.service.d/10.conf', `[Service]\nEnvironmentFile=${folder}/%p-%i.*\n`)
     put('units/many@one.service.d/20.conf', '[Service]\nExecStart=\nExecStart=/opt/etcd --wal-dir=%S/%i\n')
     put('many-one.env', `ETCD_DATA_DIR = "${folder}/\\\none"\n`)
-    const { unit, dormantEtcd } = await observe()
+    const { unit, otherStoppedEtcds } = await observe()
     expect(unit('many@one.service')).toMatchObject({ dataDir: data, walDir: '/var/lib/one', dataIn: [data] })
-    expect(dormantEtcd.filter(({ name }) => name.startsWith('many@'))).toHaveLength(1)
+    expect(otherStoppedEtcds.filter(({ name }) => name.startsWith('many@'))).toHaveLength(1)
   })
 
   it("finds an administrator's unit instead of the packaged unit that it overrides, despite an alias", async () => {
     const packaged = put('lib/db.service', '[Service]\nExecStart=/usr/bin/etcd --name=packaged\n')
     symlinkSync(packaged, join(folder, 'units/db2.service'))
     put('units/db.service', '[Service]\nExecStart=/opt/etcd --name=ours\n')
-    expect((await observe()).dormantEtcd.filter(({ name }) => name.startsWith('db'))).toMatchObject([
+    expect((await observe()).otherStoppedEtcds.filter(({ name }) => name.startsWith('db'))).toMatchObject([
       { unitText: expect.stringContaining('ours') as string },
     ])
   })
@@ -327,11 +329,11 @@ describe.each(SHELLS)('the search for other etcd instances under $name', ({ argv
       cwd: folder,
     })
     try {
-      const { foreignEtcd } = await observe()
-      const found = foreignEtcd.find(({ pid }) => pid === child.pid)
+      const { otherRunningEtcds } = await observe()
+      const found = otherRunningEtcds.find(({ pid }) => pid === child.pid)
       expect(found !== undefined).toBe(expected)
       if (expected) expect(found).toMatchObject({ variables: { ETCD_DATA_DIR: '/srv/e' }, folder })
-      expect(JSON.stringify(foreignEtcd)).not.toContain('SECRET')
+      expect(JSON.stringify(otherRunningEtcds)).not.toContain('SECRET')
     } finally {
       child.kill('SIGKILL')
     }
@@ -351,8 +353,8 @@ describe.each(SHELLS)('the search for other etcd instances under $name', ({ argv
       })
       try {
         await once(child.stdout, 'data')
-        const { foreignEtcd } = await observe()
-        expect(foreignEtcd.some(({ pid }) => pid === child.pid)).toBe(expected)
+        const { otherRunningEtcds } = await observe()
+        expect(otherRunningEtcds.some(({ pid }) => pid === child.pid)).toBe(expected)
       } finally {
         child.kill('SIGKILL')
       }

@@ -371,12 +371,12 @@ describe("parsing a host's facts", () => {
   })
 
   it('ignores another etcd process that is exiting', () => {
-    expect(parse(['foreign', '9', coded('0::/etcd.service\n'), '']).foreignEtcd).toEqual([])
+    expect(parse(['foreign', '9', coded('0::/etcd.service\n'), '']).otherRunningEtcds).toEqual([])
   })
 
   it('ignores the temporary etcd that etcd-deploy starts to verify a certificate', () => {
     const line = coded('etcd\0--data-dir=/var/lib/.etcd-deploy-judge-etcd/data\0')
-    expect(parse(['foreign', '9', coded('0::/x.scope\n'), line]).foreignEtcd).toEqual([])
+    expect(parse(['foreign', '9', coded('0::/x.scope\n'), line]).otherRunningEtcds).toEqual([])
   })
 
   it.each([
@@ -388,9 +388,9 @@ describe("parsing a host's facts", () => {
     ],
     ['the root cgroup', '0::/\n', ''],
   ])('reads the unit of another etcd from %s', (_name, cgroup, unit) => {
-    expect(parse(['foreign', '9', coded(cgroup), coded('etcd\0--data-dir\0/x\0')]).foreignEtcd).toEqual([
-      { pid: 9, unit, argv: ['etcd', '--data-dir', '/x'] },
-    ])
+    expect(parse(['foreign', '9', coded(cgroup), coded('etcd\0--data-dir\0/x\0')]).otherRunningEtcds).toEqual(
+      [{ pid: 9, unit, argv: ['etcd', '--data-dir', '/x'] }],
+    )
   })
 
   it('lists a process that listens on two addresses of a port once', () => {

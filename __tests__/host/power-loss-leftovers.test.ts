@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { measureSyncTimes } from '../../src/host/data.js'
 import { uploadArchive } from '../../src/host/release.js'
 import { withScratchRelease } from '../../src/host/scratch-member.js'
-import { discardSnapshot, keepSnapshot, prepareSnapshot } from '../../src/host/snapshot.js'
+import { discardSnapshot, storeSnapshot, prepareSnapshot } from '../../src/host/snapshot.js'
 import { removeTemporaryFiles } from '../../src/host/temporary.js'
 import { SHELLS } from './local-session.js'
 import { oneMember } from './one-member.js'
@@ -152,7 +152,11 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('after a power loss under
         compared: false,
         takenBy: 'backup',
       }
-      await keepSnapshot(host.session, { dir: unused, saved, name: 'a.db', deletes: [], record }, host.folder)
+      await storeSnapshot(
+        host.session,
+        { dir: unused, temporaryPath: saved, name: 'a.db', pathsToDelete: [], record },
+        host.folder,
+      )
       expect(leftovers()).toEqual([])
     })
   })

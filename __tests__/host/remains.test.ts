@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, truncateSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { knownMembers } from '../../src/etcd/storage/database.js'
+import { membersInDatabase } from '../../src/etcd/storage/database.js'
 import { lastWalEntry, peerUrlsInLogEntry } from '../../src/etcd/storage/wal.js'
 import { readDataExcerpts } from '../../src/host/data.js'
 import { GROWN } from '../etcd/database.fixture.js'
@@ -35,11 +35,13 @@ describe.each(SHELLS)("reading membership from a member's data files under $name
       join(layout.dataDir, 'member/snap/0000000000000002-0000000000000005.snap'),
       '{"Path":"/0/members/8e9e05c521646942/attributes"} and its log: /0/members/8e9e05c521646942/attributes',
     )
-    const { head, end, published, database } = await readDataExcerpts(siteOf(localSession(argv), layout))
-    expect(published).toContain('8e9e05c521646942')
-    expect(head).toEqual(Buffer.concat([before, RECORDED]).subarray(0, 160))
-    expect(lastWalEntry(end)).toEqual({ term: '2', index: '6' })
-    const { rows } = knownMembers(database, '')
+    const { walHead, walTail, startedMemberIds, databasePages } = await readDataExcerpts(
+      siteOf(localSession(argv), layout),
+    )
+    expect(startedMemberIds).toContain('8e9e05c521646942')
+    expect(walHead).toEqual(Buffer.concat([before, RECORDED]).subarray(0, 160))
+    expect(lastWalEntry(walTail)).toEqual({ term: '2', index: '6' })
+    const { rows } = membersInDatabase(databasePages, '')
     expect(rows.map(({ name }) => name).sort()).toEqual(['', '', 'etcd-1'])
   })
 
@@ -50,8 +52,8 @@ describe.each(SHELLS)("reading membership from a member's data files under $name
       '{"id":10,"peerURLs":["https://a:2"]}',
     ]
     const layout = memberIn(`${name} moved`, Buffer.from(entries.join('\u0018')))
-    const { moves } = await readDataExcerpts(siteOf(localSession(argv), layout))
-    expect(moves.flatMap(peerUrlsInLogEntry)).toEqual([
+    const { peerUrlEntries } = await readDataExcerpts(siteOf(localSession(argv), layout))
+    expect(peerUrlEntries.flatMap(peerUrlsInLogEntry)).toEqual([
       { id: 'ffffffffffffffff', peerUrls: ['https://[::1]:2', 'https://b:2'] },
       { id: 'a', peerUrls: ['https://a:2'] },
     ])
@@ -60,12 +62,12 @@ describe.each(SHELLS)("reading membership from a member's data files under $name
   it('returns empty excerpts if the data directory does not exist', async () => {
     const layout = { ...desiredOf().layout, dataDir: join(tempDir, 'none'), walDir: '' }
     expect(await readDataExcerpts(siteOf(localSession(argv), layout))).toEqual({
-      head: Buffer.alloc(0),
-      end: Buffer.alloc(0),
-      endOffset: 0,
-      published: [],
-      moves: [],
-      database: [],
+      walHead: Buffer.alloc(0),
+      walTail: Buffer.alloc(0),
+      walTailOffset: 0,
+      startedMemberIds: [],
+      peerUrlEntries: [],
+      databasePages: [],
     })
   })
 })

@@ -12,7 +12,7 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { checkSnapshot, discardSnapshot, keepSnapshot, prepareSnapshot } from '../../src/host/snapshot.js'
+import { checkSnapshot, discardSnapshot, storeSnapshot, prepareSnapshot } from '../../src/host/snapshot.js'
 import { listSnapshots, protectSnapshot, unprotectSnapshots } from '../../src/host/stored-snapshots.js'
 import { IS_LONG_RUN } from '../long.js'
 import { localSession, SHELLS } from './local-session.js'
@@ -46,7 +46,11 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
       const checked = await checkSnapshot(session, saved)
       const record = { ...checked, release: '3.6.15', proven: true }
       const deletes = older.map((old) => join(dir, old))
-      const kept = await keepSnapshot(session, { dir, saved, name, deletes, record }, NO_MARKERS)
+      const kept = await storeSnapshot(
+        session,
+        { dir, temporaryPath: saved, name, pathsToDelete: deletes, record },
+        NO_MARKERS,
+      )
       return { ...checked, ...kept }
     }
 
@@ -117,7 +121,11 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
         keep: { count: 1000, time: '2026-01-01T00:00:00.000Z' },
       }
       const record = { ...(await checkSnapshot(session, saved)), release: '3.6.15', proven: false, ...more }
-      await keepSnapshot(session, { dir: tempDir, saved, name: 'a.db', deletes: [], record }, NO_MARKERS)
+      await storeSnapshot(
+        session,
+        { dir: tempDir, temporaryPath: saved, name: 'a.db', pathsToDelete: [], record },
+        NO_MARKERS,
+      )
       expect(await listSnapshots(session, tempDir)).toMatchObject([more])
     })
 

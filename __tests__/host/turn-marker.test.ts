@@ -67,7 +67,9 @@ const markerFiles = (leaves?: string, first: Partial<HostObserved> = {}) => {
     run: (command) => runOn(member, command),
   }))
   const task = {
-    members: [{ name: one, votes: true, version: '', needsChange: true, ...(leaves && { leaves }) }],
+    members: [
+      { name: one, isVoter: true, version: '', needsChange: true, ...(leaves && { leavingId: leaves }) },
+    ],
   }
   const observed = changed({ 0: () => first })
   return sshTurnMarkers({ desired: w.desired, observed, sites })({ task, members: w.members })

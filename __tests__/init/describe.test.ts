@@ -68,7 +68,7 @@ it.each<InputTexts>([
   { 'etcd-args': '--quota-backend-bytes=4294967296\n--log-level=warn' },
   { 'certificate-days': '3', 'renew-before': '24h' },
 ])('init recovers the inputs %j from a deployed cluster', async (inputs) => {
-  expect(await describeDeployed(inputs)).toMatchObject({ inputs, gaps: [] })
+  expect(await describeDeployed(inputs)).toMatchObject({ inputs, inexpressibleFacts: [] })
 })
 
 it.each([
@@ -77,7 +77,7 @@ it.each([
   ['--discovery-password=hunter22', 'may contain a secret'],
 ])('init reports that no input can express the flag %s of an existing member', async (flag, gap) => {
   const found = await describeDeployed({}, (unit) => unit.replace('\nRestart=', () => ` ${flag}\nRestart=`))
-  expect(found.gaps.join()).toContain(gap)
+  expect(found.inexpressibleFacts.join()).toContain(gap)
   expect(JSON.stringify(found)).not.toContain('hunter22')
 })
 
@@ -86,7 +86,9 @@ it('init follows the majority of the members, and reports the one that differs',
     index === 0 ? unit.replace(/UnsetEnvironment.*/, '') : unit,
   )
   expect(found.inputs['keep-proxy']).toBe('false')
-  expect(found.gaps).toEqual(['etcd-10.0.0.1: keep-proxy differs from that of the other members'])
+  expect(found.inexpressibleFacts).toEqual([
+    'etcd-10.0.0.1: keep-proxy differs from that of the other members',
+  ])
 })
 
 it('init counts an etcd as a service only if systemd started it directly', () => {
@@ -97,6 +99,8 @@ it('init counts an etcd as a service only if systemd started it directly', () =>
     { unit: 'session-1.scope' },
   ].map((etcd) => ({ pid: 7, argv: ['etcd'], ...etcd }))
   expect(
-    otherEtcdServices(desiredFor({}).members.map((member) => ({ ...bareHost(member), foreignEtcd }))),
+    otherEtcdServices(
+      desiredFor({}).members.map((member) => ({ ...bareHost(member), otherRunningEtcds: foreignEtcd })),
+    ),
   ).toEqual(['kv'])
 })

@@ -20,7 +20,7 @@ const knownAfterLogin = async (dialog: Dialog, more: InputTexts = {}): Promise<s
   const { sessions, knownHosts } = await logInConfirmingHostKeys(parseForSurvey(texts, {}), {
     env: {},
     dialog,
-    keepSecret: () => {},
+    maskSecret: () => {},
   })
   await Promise.all(sessions.map((session) => session.close()))
   return knownHosts.trim()

@@ -37,7 +37,7 @@ const request = (words: readonly string[], dialog = answering()) =>
     env,
     cwd: join(home, 'repo/sub'),
     dialog,
-    keepSecret: () => {},
+    maskSecret: () => {},
     findRoute: (read) => findRoute(read, env),
     findLogin: findLoginForInit,
   })
@@ -53,7 +53,7 @@ describe('reading the flags and answers for init', () => {
     writeFileSync(join(home, 'inventory'), INVENTORY)
     const dialog = answering([...answers, ...Array<string>(12).fill('')])
     const result = await request(['--cluster=a', `--ssh-private-key=@${home}/key`, ...flags], dialog)
-    expect(result.given).toMatchObject({ hosts: '192.0.2.5 ssh=ops@192.0.2.5', 'ssh-user': 'ops' })
+    expect(result.givenInputs).toMatchObject({ hosts: '192.0.2.5 ssh=ops@192.0.2.5', 'ssh-user': 'ops' })
     expect(dialog.shown.filter((line) => line.includes('ansible_become_pass'))).toHaveLength(1)
     expect(JSON.stringify([result, dialog.shown])).not.toContain('hunter2')
   })
@@ -65,8 +65,12 @@ describe('reading the flags and answers for init', () => {
     onTestFinished(() => rmSync(join(home, '.ssh/config')))
     const enter = answering(Array<string>(9).fill(''))
     expect(await request(['--hosts=192.0.2.5 ssh=five'], enter)).toMatchObject({
-      given: { hosts: '192.0.2.5 ssh=ops@192.0.2.55:2222', 'ssh-user': 'ops', 'ssh-jump': 'me@192.0.2.9:22' },
-      inputFiles: { 'ssh-private-key': join(home, 'key') },
+      givenInputs: {
+        hosts: '192.0.2.5 ssh=ops@192.0.2.55:2222',
+        'ssh-user': 'ops',
+        'ssh-jump': 'me@192.0.2.9:22',
+      },
+      inputFilePaths: { 'ssh-private-key': join(home, 'key') },
     })
   })
 
@@ -75,18 +79,18 @@ describe('reading the flags and answers for init', () => {
     writeFileSync(join(home, '.ssh/config'), 'Host 192.0.2.5\nUser ann\nHost 192.0.2.6\nUser bob\n')
     onTestFinished(() => rmSync(join(home, '.ssh/config')))
     const hosts = '--hosts=192.0.2.5,192.0.2.6,192.0.2.7'
-    expect((await request([hosts])).given.hosts?.split('\n')).toEqual([
+    expect((await request([hosts])).givenInputs.hosts?.split('\n')).toEqual([
       '192.0.2.5 ssh=ann@192.0.2.5:22',
       '192.0.2.6 ssh=bob@192.0.2.6:22',
       '192.0.2.7 ssh=root@192.0.2.7:22',
     ])
-    expect((await request([hosts, '--ssh-user=root'])).given.hosts).not.toContain('ann')
+    expect((await request([hosts, '--ssh-user=root'])).givenInputs.hosts).not.toContain('ann')
   })
 
   it('needs no SSH key, with or without a terminal', async () => {
     const flags = ['--hosts=192.0.2.1', '--cluster=main', '--ssh-user=root']
     for (const dialog of [answering(), answering(['none', ...Array<string>(9).fill('')])])
-      expect((await request(flags, dialog)).given['ssh-private-key']).toBeUndefined()
+      expect((await request(flags, dialog)).givenInputs['ssh-private-key']).toBeUndefined()
   })
 
   it('offers a default key without a terminal, unless --ssh-private-key is empty', async () => {
@@ -107,13 +111,13 @@ describe('reading the flags and answers for init', () => {
     execFileSync('mkfifo', [pipe])
     const writer = spawn('sh', ['-c', 'echo secret >"$0"', pipe])
     onTestFinished(() => void writer.kill())
-    const { given, inputFiles } = await request([
+    const { givenInputs, inputFilePaths } = await request([
       '--hosts=192.0.2.1',
       `--ssh-private-key=@/dev/fd/${descriptor}`,
       `--sudo-password=@${pipe}`,
     ])
-    expect(given).toMatchObject({ 'sudo-password': 'secret', 'ssh-private-key': expect.any(String) })
-    expect(inputFiles).toEqual({})
+    expect(givenInputs).toMatchObject({ 'sudo-password': 'secret', 'ssh-private-key': expect.any(String) })
+    expect(inputFilePaths).toEqual({})
   })
 
   it('warns that --github-token is written nowhere', async () => {
@@ -157,8 +161,8 @@ describe('reading the flags and answers for init', () => {
       '--workflow=w.yml',
     ]
     expect(await request(flags, dialog)).toMatchObject({
-      given: { hosts: '192.0.2.2' },
-      inputFiles: { 'ssh-private-key': join(home, 'key') },
+      givenInputs: { hosts: '192.0.2.2' },
+      inputFilePaths: { 'ssh-private-key': join(home, 'key') },
       keysDir: join(home, 'keys'),
       environment: 'y',
       cluster: 'eu',
@@ -194,8 +198,8 @@ describe('reading the flags and answers for init', () => {
     for (const dragged of [`'${home}/my key'`, `${home}/my\\ key`]) {
       const answers = ['staging', ...hosts, 'root\nroot', '', dragged, '', '', 'self-hosted, linux', '']
       expect(await request([], answering(answers))).toMatchObject({
-        given: { hosts: hosts[2], 'ssh-user': 'root' },
-        inputFiles: { 'ssh-private-key': join(home, 'my key') },
+        givenInputs: { hosts: hosts[2], 'ssh-user': 'root' },
+        inputFilePaths: { 'ssh-private-key': join(home, 'my key') },
         runsOn: 'self-hosted, linux',
         workflowPath: join(home, 'repo/.github/workflows/etcd-staging.yml'),
       })

@@ -21,8 +21,8 @@ const request: InitRequest = {
   ci: 'github',
   server: 'github.com',
   wave: undefined,
-  given,
-  inputFiles: {},
+  givenInputs: given,
+  inputFilePaths: {},
   keysDir,
   cluster: 'eu',
   inherited: {},
@@ -34,7 +34,7 @@ const request: InitRequest = {
   workflowPath: '',
   environment: 'etcd',
   runsOn: 'self-hosted',
-  uses: 'your-org/etcd-deploy@v1',
+  actionRef: 'your-org/etcd-deploy@v1',
 }
 const findings = (more: InputTexts = {}) => {
   const inputs = {
@@ -71,7 +71,7 @@ it.each([
 ] as const)(
   'the next steps after init link to the manual in the repository of the action %s',
   (uses, server, address) => {
-    expect(nextSteps({ ...request, uses, server }, findings(), [])).toContain(address)
+    expect(nextSteps({ ...request, actionRef: uses, server }, findings(), [])).toContain(address)
   },
 )
 
@@ -110,11 +110,15 @@ it('the next steps after init store only secrets, and the CA key in only one env
 })
 
 it('the terminal steps after init end with the commands to run', () => {
-  const withKeyFile = { ...request, inputFiles: { 'ssh-private-key': '/me/id' } }
+  const withKeyFile = { ...request, inputFilePaths: { 'ssh-private-key': '/me/id' } }
   expect(terminalSteps(withKeyFile, findings(), 1)).toMatch(
     /^.*\n {2}etcd-deploy deploy\n {2}etcd-deploy status$/,
   )
-  const elsewhere = { ...request, configPath: '/repo/all.yml', given: { 'ssh-proxy-command': 'nc %h %p' } }
+  const elsewhere = {
+    ...request,
+    configPath: '/repo/all.yml',
+    givenInputs: { 'ssh-proxy-command': 'nc %h %p' },
+  }
   expect(terminalSteps(elsewhere, { ...findings(), isNewCluster: false }, 2)).toBe(
     "To check the cluster:\n  etcd-deploy status eu --config=../all.yml '--ssh-proxy-command=nc %h %p'",
   )
@@ -133,8 +137,8 @@ it("init does not copy given keys, or suggest uploading the user's own SSH key",
   const running = { ...findings(), isNewCluster: false }
   const own = {
     ...request,
-    given: running.inputs,
-    inputFiles: { 'ssh-private-key': '/me/id', 'ca-key': '/me/ca key' },
+    givenInputs: running.inputs,
+    inputFilePaths: { 'ssh-private-key': '/me/id', 'ca-key': '/me/ca key' },
   }
   const files = keyFiles(own, running, 'ed25519')
   expect(files.map(({ path }) => basename(path))).toEqual(['ca.pem'])
@@ -158,7 +162,11 @@ it.each([
   ['user-passwords', 'USER_PASSWORDS'],
 ])('the terminal steps after init say how to pass %s, unless its file was recorded', (name, variable) => {
   const notes = (inputFiles: InputTexts) =>
-    terminalSteps({ ...request, given: { [name]: 'secret' }, inputFiles }, findings(), 1)
+    terminalSteps(
+      { ...request, givenInputs: { [name]: 'secret' }, inputFilePaths: inputFiles },
+      findings(),
+      1,
+    )
       .split('\n')
       .slice(3)
   expect(notes({})).toEqual([`${name} was not stored. Set ETCD_DEPLOY_${variable}, or add --${name} @FILE.`])
@@ -168,14 +176,14 @@ it.each([
 it('the terminal steps after init say that a passphrase was not stored, even if it came from a file', () => {
   const asked = {
     ...request,
-    given: { 'ssh-passphrase': 'secret' },
-    inputFiles: { 'ssh-passphrase': '/me/a' },
+    givenInputs: { 'ssh-passphrase': 'secret' },
+    inputFilePaths: { 'ssh-passphrase': '/me/a' },
   }
   expect(terminalSteps(asked, findings(), 1)).toContain('ssh-passphrase was not stored.')
 })
 
 it('the next steps after init store user-passwords in both environments', () => {
-  const asked = { ...request, inputFiles: { 'user-passwords': '/me/words' } }
+  const asked = { ...request, inputFilePaths: { 'user-passwords': '/me/words' } }
   const steps = nextSteps(asked, { ...findings(), inputs: { 'user-passwords': 'app=secret' } }, [])
   expect(steps.match(/USER_PASSWORDS .*/g)).toEqual([
     'USER_PASSWORDS --env etcd <~/words',
@@ -190,6 +198,9 @@ it('the next steps on Gitea warn that a reviewer must not update the branch', ()
 })
 
 it("the terminal steps after init say how to pass a mirror's login, which was not stored", () => {
-  const withLogin = { ...request, given: { 'download-base-url': 'https://me:hunter22@mirror.example.com' } }
+  const withLogin = {
+    ...request,
+    givenInputs: { 'download-base-url': 'https://me:hunter22@mirror.example.com' },
+  }
   expect(terminalSteps(withLogin, findings(), 1)).toContain('Set ETCD_DEPLOY_DOWNLOAD_BASE_URL')
 })

@@ -42,7 +42,7 @@ export const newRepository = (files: Readonly<Record<string, string | Buffer>> =
       env: { HOME: home, SSH_AUTH_SOCK: join(home, 'agent') },
       cwd,
       dialog,
-      keepSecret: () => {},
+      maskSecret: () => {},
     })
   const request = (...words: readonly string[]) => requestIn(root, ...words)
   return {

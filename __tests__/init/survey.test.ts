@@ -18,7 +18,7 @@ describe('init for a second cluster on the same hosts', () => {
   const observed = w.observedState(
     first.members.map((member) => ({
       ...w.bareHost(member),
-      foreignEtcd: [
+      otherRunningEtcds: [
         { pid: 9, unit: 'etcd.service', hasOurUnit: true, argv: parseExecStart(wantedUnit(first, member))! },
       ],
     })),

@@ -249,10 +249,10 @@ describe('a run with a cluster file', () => {
 
   it('prefers inputs, then the cluster entry, then defaults, then built-in defaults', () => {
     const env = { INPUT_CLUSTER: 'staging', 'INPUT_SSH-USER': 'me', 'INPUT_SSH-PORT': '', INPUT_SOAK: '' }
-    const { read, origins, problems } = sourceOf('', env, 'ci')
+    const { read, clusterFileLines, problems } = sourceOf('', env, 'ci')
     const names = ['ssh-user', 'ssh-port', 'ssh-known-hosts', 'soak'] as const
     expect([names.map(read), problems]).toEqual([['me', '24', 'the keys', '5s'], []])
-    expect(names.map((name) => origins[name])).toEqual([
+    expect(names.map((name) => clusterFileLines[name])).toEqual([
       undefined,
       'etcd-clusters.yml:3',
       'etcd-clusters.yml:1',
@@ -277,9 +277,9 @@ describe('a run with a cluster file', () => {
   )
 
   it('ignores the file if hosts or endpoints are given, or in CI unless it is requested', () => {
-    expect(sourceOf('health --hosts a').file).toBeUndefined()
-    expect(sourceOf('health', { ETCD_DEPLOY_ENDPOINTS: 'a' }).file).toBeUndefined()
-    expect(sourceOf('health', {}, 'ci').file).toBeUndefined()
+    expect(sourceOf('health --hosts a').clustersFile).toBeUndefined()
+    expect(sourceOf('health', { ETCD_DEPLOY_ENDPOINTS: 'a' }).clustersFile).toBeUndefined()
+    expect(sourceOf('health', {}, 'ci').clustersFile).toBeUndefined()
   })
 
   it.each([
@@ -354,9 +354,9 @@ describe('a run with a cluster file', () => {
     ['a byte order mark', (text: string) => `\ufeff${text}`],
     ['UTF-16', (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le')],
   ])('reads the same file saved with %s', (_, save) => {
-    const plain = sourceOf('health staging').file
+    const plain = sourceOf('health staging').clustersFile
     write('etcd-clusters.yml', save(FILE))
-    expect(sourceOf('health staging').file).toEqual(plain)
+    expect(sourceOf('health staging').clustersFile).toEqual(plain)
   })
 
   const inputsOf = (line: string) => {

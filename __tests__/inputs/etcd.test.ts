@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { FLAG_CATALOGUE } from '../../src/etcd/flags/catalogue.js'
 import { memberFlags } from '../../src/etcd/flags/flags.js'
-import { RECOMMENDED } from '../../src/etcd/releases/release.js'
+import { RECOMMENDED_VERSION } from '../../src/etcd/releases/release.js'
 import { deploy, problemsIn, readWith, type Texts } from './setting.js'
 
 const FLAG = '(example: --heartbeat-interval=200)'
@@ -70,7 +70,9 @@ describe('validation of invalid etcd settings', () => {
     expect(problemsIn({ ...deploy, ...texts })).toEqual(problems)
   })
 
-  const owned = [...FLAG_CATALOGUE].filter(([, { owner }]) => owner !== undefined).map(([name]) => name)
+  const owned = [...FLAG_CATALOGUE]
+    .filter(([, { owningInputs }]) => owningInputs !== undefined)
+    .map(([name]) => name)
   it.each(owned)('refuses --%s in etcd-args', (flag) => {
     expect(problemsIn({ ...deploy, 'etcd-args': `--${flag}=x` })).toHaveLength(1)
   })
@@ -212,11 +214,11 @@ const tempDir = mkdtempSync(join(tmpdir(), 'inputs-test-'))
 afterAll(() => rmSync(tempDir, { recursive: true, force: true }))
 writeFileSync(join(tempDir, 'etcd-arm64.tar.gz'), '')
 
-const VERSION = `(example: ${RECOMMENDED})`
+const VERSION = `(example: ${RECOMMENDED_VERSION})`
 const BASE = '(example: https://mirror.example.com/etcd)'
 const ARCHIVE = '(example: dist/etcd-v{version}-linux-{arch}.tar.gz)'
 const DIGEST = 'ab'.repeat(32)
-const DIGESTS = `(example: ${RECOMMENDED}/amd64 ${'0123456789abcdef'.repeat(4)})`
+const DIGESTS = `(example: ${RECOMMENDED_VERSION}/amd64 ${'0123456789abcdef'.repeat(4)})`
 const NO_VERSION = 'is not a version: three numbers X.Y.Z, with an optional v prefix'
 
 it('archive-sha256 accepts lines from SHA256SUMS', () => {

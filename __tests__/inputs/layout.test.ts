@@ -157,12 +157,12 @@ describe('a wal-dir inside data-dir', () => {
 it('an omitted path or port input is distinguished from one that is set to its default', () => {
   const typed = readWith({ ...deploy, 'bin-dir': '/opt/kube/bin', 'peer-port': '2380' })
   const empty = readWith({ ...deploy, 'bin-dir': '', 'peer-port': '' })
-  expect(typed.givenPlaces).toEqual({ binDir: '/opt/kube/bin', peerPort: 2380 })
-  expect(empty.givenPlaces).toEqual({})
+  expect(typed.explicitLayout).toEqual({ binDir: '/opt/kube/bin', peerPort: 2380 })
+  expect(empty.explicitLayout).toEqual({})
   const isTyped = (input: string) => input === 'bin-dir' || input === 'peer-port'
-  expect(empty.desired.leftOut?.filter(isTyped)).toHaveLength(2)
+  expect(empty.desired.unsetInputs?.filter(isTyped)).toHaveLength(2)
   expect(typed.desired).toEqual({
     ...empty.desired,
-    leftOut: empty.desired.leftOut?.filter((input) => !isTyped(input)),
+    unsetInputs: empty.desired.unsetInputs?.filter((input) => !isTyped(input)),
   })
 })

@@ -35,8 +35,8 @@ describe('the list of key prefixes to restore', () => {
     '[\n  /a/,\n  /b/\n]',
   ])('is parsed from %j, even if a prefix matches no key', (text) => {
     for (const stored of [['/a/1', '/b/1'], ['/a/1'], []]) {
-      const { prefixes, questions } = settled(text, stored)
-      expect([prefixes.toSorted(), questions]).toEqual([['/a/', '/b/'], []])
+      const { prefixes, unresolvedLines } = settled(text, stored)
+      expect([prefixes.toSorted(), unresolvedLines]).toEqual([['/a/', '/b/'], []])
     }
   })
 
@@ -50,16 +50,16 @@ describe('the list of key prefixes to restore', () => {
     ['nodes\nname\n//x/\n[acme]', ['nodes', 'name', '//x/', '[acme]']],
     ['["/a/, /b/", " c ", "#d", "e\\nf", "g*"]', ['/a/, /b/', ' c ', '#d', 'e\nf', 'g*']],
   ])('parses %j as %j if those prefixes match keys', (text, prefixes) =>
-    expect(settled(text, prefixes)).toEqual({ prefixes, questions: [] }),
+    expect(settled(text, prefixes)).toEqual({ prefixes, unresolvedLines: [] }),
   )
 
   it.each(['/k,/j', '/k;/j', '[/k,/j]'])('reads %s as a list if only one item has keys', (text) => {
     for (const key of ['/k1', '/j1'])
-      expect(settled(text, [key])).toEqual({ prefixes: ['/k', '/j'], questions: [] })
+      expect(settled(text, [key])).toEqual({ prefixes: ['/k', '/j'], unresolvedLines: [] })
   })
 
   it('reads /k,/j as one prefix if that has keys and /j has none', () =>
-    expect(settled('/k,/j', ['/k,/j1', '/k1'])).toEqual({ prefixes: ['/k,/j'], questions: [] }))
+    expect(settled('/k,/j', ['/k,/j1', '/k1'])).toEqual({ prefixes: ['/k,/j'], unresolvedLines: [] }))
 
   describe.each([
     '/odd/a,b/',
@@ -82,13 +82,13 @@ describe('the list of key prefixes to restore', () => {
     it('uses the whole line as one prefix if it matches keys in the snapshot', () =>
       expect(settled(line, line === '[acme]' ? [line] : [...others, `${line}1`])).toEqual({
         prefixes: [line],
-        questions: [],
+        unresolvedLines: [],
       }))
 
     it('does not fall back to a shorter prefix if the whole line matches no key', () =>
       expect(settled(line, others)).toMatchObject({
         prefixes: [],
-        questions: [{ bothMatch: false, narrow: [line] }],
+        unresolvedLines: [{ bothMatch: false, narrow: [line] }],
       }))
   })
 
@@ -100,11 +100,11 @@ describe('the list of key prefixes to restore', () => {
   ])(
     'reports %s as ambiguous if both readings match, and accepts either one as JSON',
     (line, stored, wide) => {
-      expect(settled(line, stored).questions).toEqual([{ line, bothMatch: true, narrow: [line], wide }])
+      expect(settled(line, stored).unresolvedLines).toEqual([{ line, bothMatch: true, narrow: [line], wide }])
       for (const answer of [[line], wide])
         expect(settled(`/c/\n${JSON.stringify(answer)}`, stored)).toEqual({
           prefixes: ['/c/', ...answer],
-          questions: [],
+          unresolvedLines: [],
         })
     },
   )

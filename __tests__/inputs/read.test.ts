@@ -156,7 +156,7 @@ const member = 'etcd-192.168.1.1'
 const force: Texts = { ...deploy, 'force-new-cluster': member, confirm: 'cdf818194e3a8c32' }
 
 describe('force-new-cluster', () => {
-  it('is off by default', () => expect(readWith(deploy).desired.force).toBeUndefined())
+  it('is off by default', () => expect(readWith(deploy).desired.forceNewCluster).toBeUndefined())
 
   it('is read with the confirmed cluster ID and gone-members', () => {
     const { desired } = readWith({
@@ -164,7 +164,11 @@ describe('force-new-cluster', () => {
       confirm: '0xCDF818194E3A8C32',
       'gone-members': 'etcd-4, etcd-5',
     })
-    expect(desired.force).toEqual({ member, clusterId: 'cdf818194e3a8c32', gone: ['etcd-4', 'etcd-5'] })
+    expect(desired.forceNewCluster).toEqual({
+      member,
+      clusterId: 'cdf818194e3a8c32',
+      gone: ['etcd-4', 'etcd-5'],
+    })
   })
 
   it.each<[string, Texts, string]>([
@@ -186,12 +190,14 @@ describe('force-new-cluster', () => {
   ])('is refused %s', (_, texts, problem) => expect(problemsIn(texts)).toEqual([problem]))
 
   it('accepts an unknown member name if hosts does not set the names', () => {
-    expect(readWith({ ...force, 'force-new-cluster': 'infra1' }).desired.force?.member).toBe('infra1')
+    expect(readWith({ ...force, 'force-new-cluster': 'infra1' }).desired.forceNewCluster?.member).toBe(
+      'infra1',
+    )
   })
 
   it('is ignored with a warning by a health check', () => {
     const { desired, warnings } = readWith({ ...force, operation: 'health' })
-    expect(desired.force).toBeUndefined()
+    expect(desired.forceNewCluster).toBeUndefined()
     expect(warnings.join()).toContain('force-new-cluster does nothing here')
   })
 })

@@ -60,7 +60,7 @@ const LISTS: readonly Case[] = [
     DIGESTS.map((digest, at) => `${digest}  etcd-v3.6.${at}-linux-amd64.tar.gz`),
     ({ release }) => release,
   ],
-  ['gone-members', ['etcd-10.0.0.8', 'old_member'], ({ force }) => force, forced],
+  ['gone-members', ['etcd-10.0.0.8', 'old_member'], ({ forceNewCluster }) => forceNewCluster, forced],
   [
     'client-certificates',
     ['backup=/run/a', 'api-server=/run/b'],

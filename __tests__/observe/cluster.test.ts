@@ -152,12 +152,12 @@ describe("reading the cluster's state from its members", () => {
       site: { ...host.site, run: run(host.member.name) },
     }))
     const { cluster, silent, serving } = observeCluster(seen)
-    const { data, granted } = await observeData(serving)
+    const { data, membersWithRootRole } = await observeData(serving)
     expect(silent).toEqual([{ member: 'etcd-3', reason: 'context deadline exceeded' }])
     expect(cluster?.statuses?.map(({ member }) => member)).toEqual(['etcd-1', 'etcd-2', 'etcd-3'])
     expect(data).toEqual({ dataCompared: { matching: ['etcd-1', 'etcd-2'] } })
     expect(asked).toEqual(['etcd-1: endpoint hashkv', 'etcd-2: endpoint hashkv'])
-    expect(granted).toEqual(['etcd-1', 'etcd-2'])
+    expect(membersWithRootRole).toEqual(['etcd-1', 'etcd-2'])
   })
 })
 

@@ -216,7 +216,7 @@ describe("reusing an earlier comparison of the members' data", () => {
       observedComparison({ ...seen, cluster: { ...cluster, statuses: statuses.slice(1) } }),
     ).toBeUndefined()
     expect(
-      observedComparison({ ...seen, silent: [{ member: names[0]!, reason: 'no answer' }] }),
+      observedComparison({ ...seen, silentMembers: [{ member: names[0]!, reason: 'no answer' }] }),
     ).toBeUndefined()
     const elsewhere = [{ member: names[0]!, clusterId: 'b' }]
     expect(observedComparison({ ...seen, cluster: { ...cluster, statuses, elsewhere } })).toBeUndefined()

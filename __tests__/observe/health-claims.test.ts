@@ -51,8 +51,12 @@ const oldEtcdctl = (servers: readonly Server[]) => {
 
 const probeOf = (servers: readonly Server[], mayHaveOldEtcdctl: boolean) => {
   const { run, calls } = oldEtcdctl(servers)
-  const endpoints = servers.map((_, ownRunner) => ({ endpoint: urlOf(ownRunner), name: '', ownRunner }))
-  const probe: HealthProbe = { endpoints, runners: servers.map(() => run), mayHaveOldEtcdctl }
+  const endpoints = servers.map((_, ownRunner) => ({
+    endpoint: urlOf(ownRunner),
+    name: '',
+    localEtcdctlIndex: ownRunner,
+  }))
+  const probe: HealthProbe = { endpoints, etcdctls: servers.map(() => run), mayHaveOldEtcdctl }
   return { probe, calls }
 }
 
@@ -121,7 +125,7 @@ describe('the separate write test', () => {
 it('reports each member as down if no host has a running etcd to query with', async () => {
   const endpoints = ['a', 'b'].map((name, index) => ({ name, endpoint: urlOf(index) }))
   const expected = { members: undefined, maxLatencyMs: undefined, clusterId: '' }
-  const answers = await probeHealth({ endpoints, runners: [] })
+  const answers = await probeHealth({ endpoints, etcdctls: [] })
   expect(evaluateHealth({ from: 'hosts', expected, answers }).findings).toMatchObject([
     { kind: 'down', members: ['a'] },
     { kind: 'down', members: ['b'] },

@@ -10,7 +10,7 @@ import { verdictOn } from '../health/signals.fixture.js'
 const URLS = ['https://10.0.0.1:2379', 'https://10.0.0.2:2379', 'https://10.0.0.3:2379']
 const endpoints = URLS.map((endpoint, index) => ({ endpoint, name: `etcd-${index + 1}` }))
 
-const atHome = endpoints.map((endpoint, ownRunner) => ({ ...endpoint, ownRunner }))
+const atHome = endpoints.map((endpoint, ownRunner) => ({ ...endpoint, localEtcdctlIndex: ownRunner }))
 
 /**
  * How an endpoint behaves as seen from one runner. `down` refuses connections, and `overloaded` lets requests
@@ -74,7 +74,7 @@ describe('the cluster health probe', () => {
       stubEtcdctl('healthy', 'healthy', 'healthy'),
       stubEtcdctl('healthy', 'healthy', 'healthy'),
     ]
-    const answers = await probeHealth({ endpoints, runners: [first.run, second.run] })
+    const answers = await probeHealth({ endpoints, etcdctls: [first.run, second.run] })
     expect(healthOf(answers)).toEqual([true, true, true])
     expect(answers.endpoints.map(({ endpoint, name }) => [endpoint, name])).toEqual(
       endpoints.map(({ endpoint, name }) => [endpoint, name]),
@@ -90,7 +90,7 @@ describe('the cluster health probe', () => {
 
   it('takes the member list from a healthy endpoint', async () => {
     const { run, asked } = stubEtcdctl('down', 'down', 'healthy')
-    const answers = await probeHealth({ endpoints, runners: [run] })
+    const answers = await probeHealth({ endpoints, etcdctls: [run] })
     expect(healthOf(answers)).toEqual([false, false, true])
     expect([answers.members.ok, answers.alarms.ok]).toEqual([true, true])
     expect(asked.filter((call) => /list/.test(call))).toEqual(['member list 3'])
@@ -101,18 +101,18 @@ describe('the cluster health probe', () => {
     ['has lost its connection', lost],
   ])('queries from another host if the first one %s', async (_name, first) => {
     const second = stubEtcdctl('healthy', 'down', 'healthy')
-    const answers = await probeHealth({ endpoints, runners: [first, second.run] })
+    const answers = await probeHealth({ endpoints, etcdctls: [first, second.run] })
     expect(healthOf(answers)).toEqual([true, false, true])
   })
 
   it('reports the reason if no host can run the queries', async () => {
-    const answers = await probeHealth({ endpoints, runners: [broken, lost] })
+    const answers = await probeHealth({ endpoints, etcdctls: [broken, lost] })
     expect(healthOf(answers)[0]).toMatch(/No such file|connection is lost/)
     expect([answers.members.ok, answers.alarms.ok]).toEqual([false, false])
   })
 
   it('tries one fallback host per probe, and the next host in the next probe', async () => {
-    const probe = { endpoints, runners: [stubEtcdctl().run, openHost().run] }
+    const probe = { endpoints, etcdctls: [stubEtcdctl().run, openHost().run] }
     expect(healthOf(await probeHealth(probe))).toEqual([false, false, false])
     expect(healthOf(await probeHealth(probe, 1))).toEqual([true, true, true])
   })
@@ -123,7 +123,7 @@ describe('the cluster health probe', () => {
     ['down', ['endpoint health 2', 'endpoint health 2']],
   ] as const)('sends only two queries to a member that is %s', async (manner, expected) => {
     const hosts = URLS.map(() => stubEtcdctl('healthy', manner, 'healthy'))
-    await probeHealth({ endpoints: atHome, runners: hosts.map(({ run }) => run) })
+    await probeHealth({ endpoints: atHome, etcdctls: hosts.map(({ run }) => run) })
     expect(hosts.flatMap(({ asked }) => asked).filter((call) => call.endsWith('2'))).toEqual(expected)
   })
 
@@ -132,7 +132,7 @@ describe('the cluster health probe', () => {
     const fetched = hosts.map(() => stubEtcdctl())
     const answers = await probeHealth({
       endpoints: atHome,
-      runners: hosts.map(({ run }) => run),
+      etcdctls: hosts.map(({ run }) => run),
       prefetch: (runner, commands) => {
         for (const { argv, timeoutMs } of commands) void fetched[runner]!.run(argv, timeoutMs)
         return hosts[runner]!.run
@@ -154,7 +154,7 @@ describe('the cluster health probe', () => {
     ['cannot connect to it', stubEtcdctl().run],
   ])('queries a member from another host if its own host %s', async (_name, own) => {
     const [second, third] = [openHost(), openHost()]
-    const probe = { endpoints: atHome, runners: [own, second.run, third.run] }
+    const probe = { endpoints: atHome, etcdctls: [own, second.run, third.run] }
     const answers = await probeHealth(probe)
     expect([...healthOf(answers), answers.members.ok]).toEqual([true, true, true, true])
     const statuses = await dataQueries(probe, answers).statuses(comparableMembers(answers))
@@ -164,7 +164,7 @@ describe('the cluster health probe', () => {
 
   it('suggests a firewall, and explains the fallback, only for a member that was queried from another host', async () => {
     const [first] = behindFirewalls()
-    const answers = await probeHealth({ endpoints: atHome, runners: [first!.run, lost, stubEtcdctl().run] })
+    const answers = await probeHealth({ endpoints: atHome, etcdctls: [first!.run, lost, stubEtcdctl().run] })
     expect(answers.endpoints.map(({ health }) => health.ok && health.value.cause)).toEqual([
       '',
       `${REFUSED}; its own host could not query it: the connection is lost; a firewall may close its client port to the other hosts, or the host is off`,
@@ -180,7 +180,7 @@ describe('the cluster health probe', () => {
   it.each([
     [
       'has no etcdctl',
-      { ownRunner: 0 },
+      { localEtcdctlIndex: 0 },
       'its own host could not query it: env: /bin/etcdctl: No such file or directory',
     ],
     [
@@ -189,7 +189,7 @@ describe('the cluster health probe', () => {
       'its own host could not query it; a firewall may close its client port to the other hosts',
     ],
   ])('does not suggest that a host is off if it %s', async (_, host, hint) => {
-    const probe = { endpoints: [{ ...endpoints[0]!, ...host }], runners: [broken, stubEtcdctl().run] }
+    const probe = { endpoints: [{ ...endpoints[0]!, ...host }], etcdctls: [broken, stubEtcdctl().run] }
     const { health } = (await probeHealth(probe)).endpoints[0]!
     expect(health).toMatchObject({ value: { cause: `${REFUSED}; ${hint}` } })
     expect(health).not.toHaveProperty('value.isHostUnreachable')

@@ -111,7 +111,7 @@ it('a request to the metrics port distinguishes a broken connection from a refus
   const breaking = await host((request) => request.socket.destroy())
   expect(await metricsGetter(breaking)({ path: '/', timeoutMs: 20_000 })).toMatchObject({ kind: 'failed' })
   expect(await metricsGetter(without('refused'))({ path: '/', timeoutMs: 20_000 })).toEqual({
-    kind: 'nobody',
+    kind: 'not-listening',
   })
 })
 
@@ -196,7 +196,7 @@ describe('a persistent connection to the metrics port', () => {
     const asked = await member((_, _request, response) => response.end('ok'))
     await ask(asked)
     asked.end('stays down')
-    expect(await ask(asked)).toEqual({ kind: 'nobody' })
+    expect(await ask(asked)).toEqual({ kind: 'not-listening' })
   })
 
   it('waits for a late response', async () => {

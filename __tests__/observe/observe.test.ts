@@ -140,7 +140,7 @@ describe('an exit caused by a rejected key and certificate', () => {
     ['is not reported if the service was stopped', ['inactive', 'dead', NO_PAIR], undefined],
     ['is not reported if etcd is running', ['active', 'running', NO_PAIR, true], undefined],
   ])('%s', async (_name, args, pairRefused) =>
-    expect(await seen(...args)).toEqual(pairRefused === undefined ? {} : { pairRefused }),
+    expect(await seen(...args)).toEqual(pairRefused === undefined ? {} : { keyPairError: pairRefused }),
   )
 })
 
@@ -197,8 +197,8 @@ describe('retrying queries for a member whose address is changing', () => {
     retryAtCurrentAddress(wanted, siteOf({ member: member.name, run }), {
       host: runningHost(member),
       results,
-      recordedChanges: new Map(),
-      logHead: Buffer.alloc(0),
+      checksumChanges: new Map(),
+      walHead: Buffer.alloc(0),
       raftSnapshot: undefined,
     })
 

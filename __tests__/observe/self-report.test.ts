@@ -55,7 +55,7 @@ const evaluate = async (changes: readonly Port[], all: Port = {}) => {
       return { name, endpoint: `port of ${name}`, ...answers }
     }),
   )
-  return { ...evaluateHealth({ from: 'metrics', ports: members, expected }), paths: [...paths] }
+  return { ...evaluateHealth({ from: 'metrics', metricsAnswers: members, expected }), paths: [...paths] }
 }
 
 describe('a cluster that is checked through its metrics ports', () => {
@@ -72,7 +72,7 @@ describe('a cluster that is checked through its metrics ports', () => {
 
   const FAILED_READ = answered(503, '{"health":"false","reason":"RANGE ERROR:context deadline exceeded"}')
   it.each<[readonly Port[], string]>([
-    [[{}, { metrics: { kind: 'nobody' } }], 'b (port of b) is unhealthy: nothing listens there'],
+    [[{}, { metrics: { kind: 'not-listening' } }], 'b (port of b) is unhealthy: nothing listens there'],
     [[{}, { hasLeader: false }], 'b (port of b) is unhealthy: it sees no leader'],
     [[{}, { check: FAILED_READ }], 'b (port of b) is unhealthy: RANGE ERROR:context deadline exceeded'],
     [[{}, { check: answered(404, '') }], 'b (port of b) is unhealthy: HTTP 404'],

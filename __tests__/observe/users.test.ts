@@ -28,7 +28,7 @@ const argumentsSent = async (observed: Observed): Promise<readonly string[][]> =
   }))
   await observeUnmanagedUsers(w.desired, {
     hosts,
-    serving: [{ seen: hosts[0]!, status: statusOf('a', { version: NEW }) }],
+    serving: [{ observed: hosts[0]!, status: statusOf('a', { version: NEW }) }],
     metrics: [{ peers: [], clusterVersion: undefined, hasUsers: true }],
     cluster: observed.cluster,
     clusterVersion: observed.clusterVersion,

@@ -8,7 +8,7 @@ import {
   type RunStep,
   type StepPlan,
 } from '../../src/plan/plan.js'
-import type { Restarted, Stage, StageKind } from '../../src/plan/stage.js'
+import type { RestartCause, Stage, StageKind } from '../../src/plan/stage.js'
 
 /** Stages that only accompany others. */
 const ALONG: readonly StageKind[] = [
@@ -21,7 +21,7 @@ export interface Act {
   readonly kind: string
   readonly member: string
   readonly reason: string
-  readonly parts: readonly Restarted[]
+  readonly parts: readonly RestartCause[]
   readonly cutOff?: boolean
 }
 
@@ -41,9 +41,9 @@ export const shortly = ({ kind, member, parts }: Act): string =>
 export const stagesOf = (plan: Plan): readonly Stage[] => (plan.kind === 'ready' ? plan.stages : [])
 
 /** A finding as the report has it, with its subject reduced to one name. */
-export type ReportSummary = Omit<Finding, 'about' | 'setsFlags'> & { readonly member: string }
+export type ReportSummary = Omit<Finding, 'about' | 'advisedFlags'> & { readonly member: string }
 
-export const told = ({ about, setsFlags, ...finding }: Finding): ReportSummary => ({
+export const told = ({ about, advisedFlags, ...finding }: Finding): ReportSummary => ({
   member: subjectName(about),
   ...finding,
 })

@@ -18,7 +18,7 @@ const anyHost = (index: number): fc.Arbitrary<HostObserved> => {
         argv: ['etcd', '--data-dir=/elsewhere'],
       }),
       activeState: fc.constantFrom('inactive', 'activating', 'active', 'failed'),
-      foreignEtcd: fc.constantFrom([], [], [], [{ pid: 9, unit: '', argv: ['etcd'] }]),
+      otherRunningEtcds: fc.constantFrom([], [], [], [{ pid: 9, unit: '', argv: ['etcd'] }]),
       empty: fc.boolean(),
     })
     .map(({ base, activeState, empty, ...facts }) => ({

@@ -142,7 +142,7 @@ export const bareHost = ({ name }: Member): HostObserved => ({
   tempDir: directory(),
   userExists: false,
   listeners: [],
-  foreignEtcd: [],
+  otherRunningEtcds: [],
   bootstrapMarker: undefined,
 })
 

@@ -66,7 +66,7 @@ it.each([
 ])('a secret in the config file of another etcd does not appear in the recorded host data: %s', (lines) => {
   const config = { path: '/etc/etcd.yml', lines }
   const other = { pid: 9, unit: 'etcd-main.service', argv: ['etcd', '--config-file=/etc/etcd.yml'], config }
-  const observed = changed({ 0: () => ({ foreignEtcd: [other] }) })
+  const observed = changed({ 0: () => ({ otherRunningEtcds: [other] }) })
   const { hides, ...record } = recordFacts(w.desired, observed, w.now)
   expect(JSON.stringify(record)).not.toContain(SECRET)
   expect(hides).toBe(true)

@@ -14,7 +14,7 @@ const layouts = Object.fromEntries(
     { ...w.desired.layout, serviceName: `kv${index}`, dataDir: `/srv/kv${index}` },
   ]),
 )
-const unlike: Desired = { ...w.desired, layout: layouts[w.names[0]!]!, layouts }
+const unlike: Desired = { ...w.desired, layout: layouts[w.names[0]!]!, adoptedLayouts: layouts }
 
 test("defrag reports the directory of the member that lacks space, not the first member's", () => {
   const airy = statuses(0).map((status) => ({ ...status, dbSize: 5e8, dbSizeInUse: 1e8 }))
@@ -32,7 +32,7 @@ test('the advice to start members uses the service name of each', () => {
     member: w.members[index],
     host,
     down: index > 0,
-    renew: [],
+    renewalReasons: [],
   }))
   const { findings } = checkQuorum(unlike, observed, changes as never, [])
   expect(findings.map(({ next }) => /systemctl start (\w+)/.exec(next)?.[1])).toEqual(['kv1', 'kv2'])
@@ -42,9 +42,9 @@ test('each database is compared with the quota of its own member', () => {
   const quotas = ['8000', '2000', '2000']
   const withQuotas = Object.fromEntries(
     w.names.map((name, index) => [name, { ...w.desired.layout, adopted: { quotaBytes: quotas[index] } }]),
-  ) as Desired['layouts'] & object
+  ) as Desired['adoptedLayouts'] & object
   const sized = statuses(0).map((status, index) => ({ ...status, dbSize: [5000, 100, 1900][index]! }))
-  const desired = { ...w.desired, layout: withQuotas[w.names[0]!]!, layouts: withQuotas }
+  const desired = { ...w.desired, layout: withQuotas[w.names[0]!]!, adoptedLayouts: withQuotas }
   expect(quotaFindings(desired, { ...cluster, statuses: sized }).map(({ problem }) => problem)).toEqual([
     'its database holds 1.9 KiB, 80 % or more of the quota of 2 KiB',
   ])

@@ -48,13 +48,13 @@ describe('the steps before layout: own is applied', () => {
   test('enable TLS without the release and flags that were requested in the same run', () => {
     const release = { ...w.desired.release, version: '3.5.33' }
     const etcd = { ...w.desired.etcd, args: [{ name: 'max-txn-ops', value: '256' }] }
-    const { target } = planRun(...situation({ ownLayout: true, tls: 'only', release, etcd }), options)
-    expect(target).toMatchObject({ tlsStep: 'listen', release: { kept: true }, etcd: { args: [] } })
-    expect(target.ownLayout).toBeUndefined()
+    const { target } = planRun(...situation({ migrateLayout: true, tls: 'only', release, etcd }), options)
+    expect(target).toMatchObject({ tlsStep: 'listen', release: { isRetained: true }, etcd: { args: [] } })
+    expect(target.migrateLayout).toBeUndefined()
   })
 
   test('start a stopped member', () => {
-    const [asked, seen] = situation({ ownLayout: true }, { clients: 'https', peers: 'https' })
+    const [asked, seen] = situation({ migrateLayout: true }, { clients: 'https', peers: 'https' })
     const last = seen.hosts[2]!
     const service = { ...last.service, activeState: 'inactive', subState: 'dead', mainPid: 0 }
     const observed = {
@@ -67,7 +67,7 @@ describe('the steps before layout: own is applied', () => {
 })
 
 test('the JSON report says if a refusal is fixed by another run, by hand or by waiting', () => {
-  const refusal = blockedOf(planOf({ ownLayout: true }))
+  const refusal = blockedOf(planOf({ migrateLayout: true }))
   expect(planJson(refusal).findings[0]).toMatchObject({ remedy: 'run', advice: { set: { layout: '' } } })
   expect(remedyKindOf({ kind: 'not-in-hosts' })).toBe('manual')
   expect(remedyKindOf({ kind: 'not-in-hosts', advice: { set: { prune: 'true' } } })).toBe('run')

@@ -93,7 +93,7 @@ describe('a printed error', () => {
 
   it('lists members with the same configuration difference on one line', () => {
     const differences = ['n1', 'n2'].map(
-      (member) => ({ member, aspect: 'unit', removedBy: 'restart', detail: 'differs' }) as const,
+      (member) => ({ member, aspect: 'unit', fixedBy: 'restart', detail: 'differs' }) as const,
     )
     expect(shown(blockedFailure(blocked('refused', { differences })))).toContain('- n1, n2: unit: differs\n')
   })

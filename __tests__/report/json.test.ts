@@ -11,6 +11,7 @@ import { fromRecordedObservation, recordFacts } from '../../src/plan/record.js'
 import { planDigest } from '../../src/plan/steps/digest.js'
 import { replayFile } from '../../src/replay.js'
 import { renderReportJson, REPORT_SCHEMA } from '../../src/report/json.js'
+import { parseRecorded } from '../../src/report/recorded.js'
 import { replay } from '../../src/report/replay.js'
 import { IS_LONG_RUN } from '../long.js'
 import { anyObserved } from '../plan/any-observed.js'
@@ -23,7 +24,7 @@ const reportOf = (observed: Observed, desired: Desired = w.desired): string => {
   return renderReportJson(
     outcome({
       plan: shownPlan(made.plan),
-      planDigest: planDigest(made.plan, made.target, { request: desired, hosts: observed.hosts }),
+      planDigest: planDigest(made.plan, made.target, { runDesired: desired, hosts: observed.hosts }),
       recorded: recordFacts(desired, observed, w.now),
     }),
   )
@@ -188,6 +189,21 @@ describe('the field names and values in a report', () => {
     const observed = changed({ 0: () => ({ handshake: { kind: 'broken' } }) }, { offlineData: [] })
     const { recorded } = JSON.parse(reportOf(observed))
     expect([recorded.observed.remains, recorded.observed.hosts[0].wire]).toEqual([[], { kind: 'broken' }])
-    expect(fromRecordedObservation(recorded.observed)).toEqual(observed)
+    expect(fromRecordedObservation(parseRecorded(recorded).observed)).toEqual(observed)
+  })
+
+  it('keep the released names of renamed facts, also at the paths of a new layout', () => {
+    const facts = { container: 'the container etcd', hasDowngradeMarker: true } as const
+    const silentMembers = [{ member: w.names[0]!, reason: 'no answer' }]
+    const observed = changed(
+      { 0: (host) => ({ ...facts, destination: { ...host, ...facts } }) },
+      { silentMembers },
+    )
+    const { recorded } = JSON.parse(reportOf(observed))
+    const released = { runBy: 'the container etcd', downgradeNote: true, foreignEtcd: [] }
+    expect(recorded.observed.hosts[0]).toMatchObject({ ...released, destination: released })
+    expect(recorded.observed.silent).toEqual(silentMembers)
+    expect(recorded.replayData).toEqual({ version: 1 })
+    expect(fromRecordedObservation(parseRecorded(recorded).observed)).toEqual(observed)
   })
 })

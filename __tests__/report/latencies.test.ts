@@ -12,7 +12,7 @@ it('reports how each read latency was measured', () => {
     withLatency(endpoint(2), undefined, 'etcdctl'),
     withLatency({ ...unhealthyEndpoint(3, 'context deadline exceeded'), tookMs: 2000 }, undefined, 'etcdctl'),
   ]
-  const checked = outcome({ verdict: verdict({ endpoints }), readings: { from: 'hosts', members: [] } })
+  const checked = outcome({ verdict: verdict({ endpoints }), statusDetails: { from: 'hosts', members: [] } })
   const outputs = renderOutputs(checked)
   expect(Object.values(JSON.parse(outputs.latencies) as object)).toEqual([0.4, 2.5, 2000])
   expect(JSON.parse(outputs.endpoints)).toMatchObject([

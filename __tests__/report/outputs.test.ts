@@ -30,7 +30,7 @@ describe("rendering the action's outputs", () => {
   it('renders the results of a healthy run', () => {
     const outputs = renderOutputs(
       outcome({
-        plan: shownPlan({ ...bootstrapPlan, units: [{ member: 'm', settled: 'a whole unit' }] }),
+        plan: shownPlan({ ...bootstrapPlan, units: [{ member: 'm', text: 'a whole unit' }] }),
         changed: true,
         certificateDaysLeft: 3649,
         reportPath: '/tmp/report.json',

@@ -21,7 +21,9 @@ describe('merging the log messages of several members', () => {
   })
 
   it('merges identical messages that advise setting a flag', () => {
-    const messages = ['a', 'b'].map((name) => ofMember(name, { text: 'is slow; set --x', setsFlags: ['x'] }))
+    const messages = ['a', 'b'].map((name) =>
+      ofMember(name, { text: 'is slow; set --x', advisedFlags: ['x'] }),
+    )
     expect(mergeSentences(messages)).toEqual(['a, b: is slow; set --x'])
   })
 })

@@ -27,11 +27,11 @@ const lastDown = withEndpoint(2, (answers) => unhealthy(answers, 'context deadli
 const reads = [{ latencyMs: 0.8, latencyMethod: 'reads', slowestReadMs: 12 } as const]
 
 const withoutRoot: Partial<Outcome> = {
-  readings: { from: 'metrics', members: [] },
+  statusDetails: { from: 'metrics', members: [] },
   verdict: evaluateHealth({
     from: 'metrics',
     expected,
-    ports: [0, 1, 2].map((index) => ({
+    metricsAnswers: [0, 1, 2].map((index) => ({
       name: nameOf(index),
       endpoint: `http://127.0.0.1:2381 on 10.0.0.${index + 1}`,
       ...(index === 2
@@ -55,7 +55,7 @@ const withoutRoot: Partial<Outcome> = {
 
 describe('the metrics output', () => {
   it('has no latency for a member that is down, and marks upper bounds', () => {
-    const verdict = { ...verdictOn({ reads }, lastDown), waitedMs: 61_500 }
+    const verdict = { ...verdictOn({ readLatencies: reads }, lastDown), waitedMs: 61_500 }
     const commitLatencies = [{ endpoint: urlOf(0), p50: 5, p99: 9, max: 9 }]
     expect(outputsOf({ verdict, commitLatencies }).metrics).toMatchInlineSnapshot(`
       "# HELP etcd_deploy_healthy Whether the run passed.
@@ -151,7 +151,7 @@ it('the latencies output uses the timeout for every member if no host answers a 
 })
 
 it('the log explains why "took" differs from the latency', () => {
-  expect(verdictLines(verdictOn({ reads }))).toContain(
+  expect(verdictLines(verdictOn({ readLatencies: reads }))).toContain(
     '"took" is one read with its connection setup. The reported latency is the median of several reads on an open connection.',
   )
   expect(verdictLines(verdictOn({})).join()).not.toContain('"took"')

@@ -8,6 +8,7 @@ import { renderReportJson, type ReportDocument } from '../../src/report/json.js'
 import type { Outcome } from '../../src/report/outcome.js'
 import { renderOutputs } from '../../src/report/outputs.js'
 import { parseRecorded } from '../../src/report/recorded.js'
+import { toReleasedNames } from '../../src/report/released-names.js'
 import { makeSecretRegistry, redactAll } from '../../src/report/redact.js'
 import { replay } from '../../src/report/replay.js'
 import { textOf } from '../docs/pages.js'
@@ -35,7 +36,7 @@ const reportOf = (results: Outcome): ReportDocument => JSON.parse(renderReportJs
 describe('internal fields of the desired and observed state in a JSON report', () => {
   it('appear only in replayData', () => {
     const { replayData, ...others } = reportOf(outcome({ recorded: facts() })).recorded!
-    expect(others).toEqual(recordFacts(w.desired, observed, w.now))
+    expect(others).toEqual(toReleasedNames(recordFacts(w.desired, observed, w.now)))
     expect(replayData).toMatchObject({ version: 1 })
   })
 
@@ -61,7 +62,7 @@ describe('internal fields of the desired and observed state in a JSON report', (
 
   it('hide the secret inputs of the run', () => {
     const secrets = makeSecretRegistry()
-    secrets.keep('hunter2')
+    secrets.add('hunter2')
     const report = renderReportJson(redactAll(outcome({ recorded: facts('hunter2') }), secrets))
     expect(report).not.toContain('hunter2')
     expect(report).toContain('"internal": "***"')

@@ -17,7 +17,7 @@ const COMMON =
 
 const hiding = (secrets: readonly string[], outcome: Outcome): Outcome => {
   const keeper = makeSecretRegistry()
-  secrets.forEach(keeper.keep)
+  secrets.forEach(keeper.add)
   return redactAll(outcome, keeper)
 }
 

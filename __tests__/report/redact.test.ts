@@ -123,8 +123,8 @@ describe('the secret registry', () => {
   it('redacts a secret once it is registered', () => {
     const keeper = makeSecretRegistry()
     expect(keeper.redact('hunter22')).toBe('hunter22')
-    keeper.keep('hunter22')
-    keeper.keep(KEY)
+    keeper.add('hunter22')
+    keeper.add(KEY)
     expect(keeper.redact('hunter22 MIIEvQIBADANBgkq')).toBe('*** ***')
   })
 })

@@ -102,7 +102,7 @@ export const blockedPlan: BlockedPlan = {
     {
       member: 'etcd-192.168.1.1',
       aspect: 'release',
-      removedBy: 'impossible',
+      fixedBy: 'impossible',
       detail: 'runs 3.5.16, expected 3.6.14',
     },
   ],

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { COLOURS, plainLog } from '../../src/ci/log.js'
 import { shortSize } from '../../src/cluster/sizes.js'
 import { NO_SESSION } from '../../src/health/metrics-port.js'
-import type { Readings } from '../../src/health/status.js'
+import type { StatusDetails } from '../../src/health/status.js'
 import type { EndpointHealth, HealthVerdict } from '../../src/health/verdict.js'
 import { reportDocument } from '../../src/report/json.js'
 import type { Outcome } from '../../src/report/outcome.js'
@@ -23,7 +23,7 @@ const listed = (number: number, isLearner = false) => ({
 })
 
 const newest = { time: '2026-12-19T00:50:07Z', member: nameOf(2), path: '/b/a.db', size: 1, clusterId: 'c1' }
-const ON_HOSTS: Readings = {
+const ON_HOSTS: StatusDetails = {
   from: 'hosts',
   members: [1, 2, 3].map((number) => ({ of: nameOf(number), certificateDaysLeft: 364, quota: 2 * GIB })),
   snapshots: { dir: '/b', hosts: 3, hostsRead: 3, newest },
@@ -34,7 +34,7 @@ const checked = (seen: Partial<HealthVerdict>, readings = ON_HOSTS): Outcome =>
     operation: 'status',
     startedAt: '2026-12-19T02:55:10.000Z',
     verdict: verdict({ clusterId: 'c1', members: [], ...seen }),
-    readings,
+    statusDetails: readings,
   })
 
 /** Returns the table as text, and asserts that it fits into 80 columns. */
@@ -92,7 +92,7 @@ describe('the status table', () => {
       up(2, { ...SILENT, name: '' }),
       up(3, { version: '', endpoint: 'http://192.168.1.3:2379' }),
     ]
-    const readings: Readings = {
+    const readings: StatusDetails = {
       from: 'endpoints',
       members: [{ of: up(1).endpoint, certificateDaysLeft: -1 }],
     }

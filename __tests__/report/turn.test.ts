@@ -89,7 +89,7 @@ const CASES: readonly (readonly [string, readonly Phase[], Partial<EndedTurn>, s
   [
     'a removal',
     ['remove', 'gate after'],
-    { leaves: 'c0ffee' },
+    { leavingId: 'c0ffee' },
     'removed from the member list at 12:00:01 UTC (ID c0ffee)',
   ],
   [

@@ -21,7 +21,7 @@ const FIRST = w.members[0]!
 const GAP = { longestMs: 900, from: 0, failed: 2 }
 const TASK = {
   clusterId: 'c1',
-  members: w.names.map((name) => ({ name, votes: true, version: '', needsChange: true })),
+  members: w.names.map((name) => ({ name, isVoter: true, version: '', needsChange: true })),
 } as unknown as RolloutTask
 
 const contextFor = (change: Partial<Desired> = {}) => {
@@ -30,7 +30,7 @@ const contextFor = (change: Partial<Desired> = {}) => {
   const probe = {
     stop: vi.fn<() => Promise<void>>(() => Promise.resolve()),
     gap: () => GAP,
-    limitedGap: () => GAP,
+    gapSincePreparation: () => GAP,
     ignoredMs: () => 0,
     takeTurnGap: () => 0,
   }
@@ -88,7 +88,7 @@ describe('the engine', () => {
 
   it.each([
     ['canary is false', rolling({ canary: false }), TASK],
-    ['a database is near its quota', {}, { ...TASK, nearQuota: [FIRST.name] }],
+    ['a database is near its quota', {}, { ...TASK, membersNearQuota: [FIRST.name] }],
   ])('gets no write probe if %s', async (_, change, task) => {
     const { connectProbe, startEngine } = contextFor(change)
     await startEngine(task)
@@ -104,7 +104,7 @@ describe.each(['before', 'after'] as const)('the hook %s-member', (when) => {
     const create = vi.spyOn(driver, 'sshDriver')
     await startEngine()
     const error = `the hook ${when}-member failed: it ended with exit status 1: ${when}`
-    await expect(create.mock.lastCall![0].hook(when, FIRST)).rejects.toThrow(error)
+    await expect(create.mock.lastCall![0].runHook(when, FIRST)).rejects.toThrow(error)
     await expect(context.restoreHook(when, FIRST)).rejects.toThrow(error)
   })
 
@@ -136,5 +136,5 @@ it('a member that moves to another service is locked under both names', () => {
   const sites = [{ ...site!, discovery: { serviceName: 'etcd-old' } as never }]
   const locksOf = (desired: Desired) => locksToTake({ desired, sites }).map(({ serviceName }) => serviceName)
   expect(locksOf(w.desired)).toEqual(['etcd-old'])
-  expect(locksOf({ ...w.desired, ownLayout: true })).toEqual(['etcd-old', 'etcd'])
+  expect(locksOf({ ...w.desired, migrateLayout: true })).toEqual(['etcd-old', 'etcd'])
 })

@@ -9,7 +9,7 @@ import * as query from '../../src/observe/query.js'
 import * as comparison from '../../src/observe/snapshot-source.js'
 import { membersIn } from '../../src/plan/stage.js'
 import * as served from '../../src/run/certificates/served.js'
-import { PUBLIC_DIR_PREFIX } from '../../src/run/ending/clean-up.js'
+import { CERTIFICATE_DIR_PREFIX } from '../../src/run/ending/clean-up.js'
 import { performOperation } from '../../src/run/operations.js'
 import * as tools from '../../src/runner/etcdctl.js'
 import { good, IDS, urlOf } from '../cluster/answers.fixture.js'
@@ -96,7 +96,7 @@ describe('a backup through endpoints', () => {
       return run.progress
     }
     const filesLeft = () => [
-      ...readdirSync(home).filter((name) => name.startsWith(PUBLIC_DIR_PREFIX)),
+      ...readdirSync(home).filter((name) => name.startsWith(CERTIFICATE_DIR_PREFIX)),
       ...(existsSync(download) ? readdirSync(download) : []),
     ]
     return { cluster, etcd, compare, backUp, filesLeft }

@@ -20,7 +20,7 @@ const watched = (windUpMs = 60_000) => {
   const cancellation = watchSignals(stub, {
     say: (line) => said.push(line),
     doing: () => 'the upload',
-    windUpMs,
+    shutdownMs: windUpMs,
   })
   const send = (name: NodeJS.Signals): void => void source.emit(name, name)
   return { source, exits, said, send, ...cancellation }
@@ -74,11 +74,11 @@ describe('the error of an aborted run', () => {
   const reason = new Cancelled('by SIGINT')
   controller.abort(reason)
   const { signal } = controller
-  const part = { at: 'during "Bootstrap the cluster"', changed: true }
+  const part = { position: 'during "Bootstrap the cluster"', changed: true }
   const again = 'run again: the next run continues from here'
   const sendFailure = new Failure({ what: 'could not send etcd', where: 'etcd-1', state: 'unknown there' })
 
-  it.each<[string, unknown, { at: string; changed: boolean } | undefined, string]>([
+  it.each<[string, unknown, { position: string; changed: boolean } | undefined, string]>([
     [
       'before the inputs were read',
       reason,
@@ -88,7 +88,7 @@ describe('the error of an aborted run', () => {
     [
       'before any change',
       reason,
-      { at: 'after "Plan"', changed: false },
+      { position: 'after "Plan"', changed: false },
       `the run was cancelled: by SIGINT, after "Plan"; nothing was changed on any host; ${again}.`,
     ],
     [
@@ -157,7 +157,7 @@ describe('a run that aborts itself', () => {
 
   it('fails with its reason, the interrupted step and the state of the work', () => {
     const signal = AbortSignal.abort(lost)
-    const part = { at: 'during "Roll 3 members"', changed: true }
+    const part = { position: 'during "Roll 3 members"', changed: true }
     const error = new Failure({ what: 'stopped before etcd-3', state: 'updated and confirmed: etcd-1' })
     expect(abortedRunFailure(signal, error, part).message).toBe(
       'etcd-2 (10.0.0.2:22): the lock of etcd was lost: its connection ended, during "Roll 3 members"; ' +
@@ -173,7 +173,7 @@ describe('a run that aborts itself', () => {
     ['needs a fix first', retryAfter('free the port'), 'free the port; '],
   ])('prints a single Next line if the error of the interrupted step %s', (_, step, fix) => {
     const work = { where: 'etcd-2', what: 'etcd-2 could not be restarted', state: 'not touched: etcd-3' }
-    const part = { at: 'during "Roll 3 members"', changed: true }
+    const part = { position: 'during "Roll 3 members"', changed: true }
     const error = abortedRunFailure(AbortSignal.abort(lost), new Failure({ ...work, ...step }), part)
     expect(layOutError(error, String).split('\n')).toEqual([
       'etcd-2 (10.0.0.2:22): the lock of etcd was lost.',

@@ -16,7 +16,7 @@ const setUp = (gaps: readonly number[] = []) => {
   const run = {
     progress,
     ci: { info: (line: string) => void lines.push(line), notice: (text: string) => void notices.push(text) },
-    live: { set: (text: string) => void live.push(text), clear: () => void live.push('') },
+    activity: { set: (text: string) => void live.push(text), clear: () => void live.push('') },
   } as unknown as Run
   let turn = 0
   const probe = { takeTurnGap: () => gaps[turn++] ?? 0 } as WriteProbe
@@ -48,8 +48,8 @@ describe('progress reporting during a rolling change', () => {
       progress: {},
       ci: { warning: (message: Message) => void warnings.push(renderMessage(message)) },
     } as unknown as Run
-    rolloutListener(run, undefined, { members: [] }).listener.skipped?.('no comparison')
-    const verdict = withSkippedChecks({ healthy: true } as HealthVerdict, run.progress.leftOut)
+    rolloutListener(run, undefined, { members: [] }).listener.checkSkipped?.('no comparison')
+    const verdict = withSkippedChecks({ healthy: true } as HealthVerdict, run.progress.skippedChecks)
     expect(warnings).toEqual(['no comparison'])
     expect(verdict).toEqual({ healthy: true, unchecked: [{ kind: 'during-run', text: 'no comparison' }] })
   })

@@ -69,7 +69,7 @@ describe('before its first change, a deploy', () => {
   })
 
   it('removes the files of a killed run, even if it has nothing else to do', async () => {
-    const cluster = fakeCluster(changed({ 1: () => ({ abandoned: true }) }))
+    const cluster = fakeCluster(changed({ 1: () => ({ hasLeftoverFiles: true }) }))
     const remove = vi.spyOn(stages, 'removeAbandonedFiles')
     await cluster.perform()
     expect(remove).toHaveBeenCalledOnce()
@@ -134,7 +134,7 @@ describe('the planning run before a question at the terminal', () => {
     ['leaves a change to the approved run', w.freshState, false],
     [
       'leaves the files of a killed run to a run with locks',
-      changed({ 1: () => ({ abandoned: true }) }),
+      changed({ 1: () => ({ hasLeftoverFiles: true }) }),
       false,
     ],
   ])('%s', async (_, observed, isFinished) => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../src/cluster/desired.js'
 import type { Observed } from '../../src/cluster/observed.js'
-import { RECOMMENDED } from '../../src/etcd/releases/release.js'
+import { RECOMMENDED_VERSION } from '../../src/etcd/releases/release.js'
 import { type Message, renderMessage } from '../../src/message.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import type { Stage } from '../../src/plan/stage.js'
@@ -9,7 +9,7 @@ import { bootstrapMarker } from '../../src/plan/state/bootstrap-marker.js'
 import { withToken } from '../../src/plan/unset-inputs/release-and-token.js'
 import { planLines } from '../../src/report/lines.js'
 import { decideNextStep } from '../../src/run/deploy/decide.js'
-import { progressGuard } from '../../src/run/deploy/requirements.js'
+import { createLoopGuard } from '../../src/run/deploy/requirements.js'
 import { retryWhileBlocked } from '../../src/run/deploy/settle.js'
 import type { Run } from '../../src/run/run.js'
 import { running } from '../plan/change/fixtures.js'
@@ -31,7 +31,7 @@ const runOf = (change: Partial<Desired> = {}) => {
       warning: (message: Message) => void warnings.push(renderMessage(message)),
     },
     inputs: { desired },
-    given: desired,
+    inputDesired: desired,
     progress: { plan: undefined, planDigest: undefined },
     startedAt: w.now,
   } as unknown as Run
@@ -170,7 +170,7 @@ describe('planning a deploy without version and cluster-token', () => {
   })
 
   it('keeps the digest of a bootstrap that has only written its marker files', () => {
-    const release = { ...w.desired.release, version: RECOMMENDED }
+    const release = { ...w.desired.release, version: RECOMMENDED_VERSION }
     const note = (clusterToken: string) => bootstrapMarker(withToken({ ...w.desired, release }, clusterToken))
     const noted = w.but(w.bareHost, { bootstrapMarker: note('begun') })
     const { run } = runOf(LEFT_OUT)
@@ -189,7 +189,7 @@ describe('planning a deploy without version and cluster-token', () => {
     const old = runOf(LEFT_OUT)
     const { plan, target } = decideNextStep(old.run, running('3.5.30', '3.5.30', '3.5.30'))
     expect(planKind(plan)).toBe('none')
-    expect(target.release).toMatchObject({ version: '3.5.30', kept: true })
+    expect(target.release).toMatchObject({ version: '3.5.30', isRetained: true })
     expect(old.lines[0]).toBe('version is not set: keeping etcd 3.5.30, which every member runs')
     expect(old.warnings).toEqual([expect.stringMatching(/^etcd 3\.5\.30 lacks fixes/)])
     const given = runOf({ release: { ...w.desired.release, version: '3.5.30' } })
@@ -215,10 +215,12 @@ describe('planning a deploy without version and cluster-token', () => {
   )
 
   it('warns about fixes that the default release lacks in the upgrade to it, but not afterwards', () => {
-    expect(warningsFor(RECOMMENDED, running('3.6.12', '3.6.12', '3.6.12'))).toHaveLength(1)
-    for (const version of ['', RECOMMENDED])
-      expect(warningsFor(version, running(RECOMMENDED, RECOMMENDED, RECOMMENDED))).toEqual([])
-    expect(warningsFor(RECOMMENDED, running(RECOMMENDED, '3.6.12', '3.6.12'))).toEqual([])
+    expect(warningsFor(RECOMMENDED_VERSION, running('3.6.12', '3.6.12', '3.6.12'))).toHaveLength(1)
+    for (const version of ['', RECOMMENDED_VERSION])
+      expect(
+        warningsFor(version, running(RECOMMENDED_VERSION, RECOMMENDED_VERSION, RECOMMENDED_VERSION)),
+      ).toEqual([])
+    expect(warningsFor(RECOMMENDED_VERSION, running(RECOMMENDED_VERSION, '3.6.12', '3.6.12'))).toEqual([])
   })
 
   it('does not repeat the release warning of input validation, and gives none for a release with all fixes', () => {
@@ -268,7 +270,7 @@ const renewal = (member: string, reason: string): readonly Stage[] => [
 ]
 
 it('a deploy fails instead of looping if it keeps planning the same step, even for different reasons', () => {
-  const mustProgress = progressGuard()
+  const mustProgress = createLoopGuard()
   mustProgress(renewal('etcd-1', 'it expires in 2 days'))
   mustProgress(renewal('etcd-2', 'it expires in 2 days'))
   mustProgress([])

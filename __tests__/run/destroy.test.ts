@@ -19,12 +19,12 @@ const destroyable = (etcdsOn = (name: string) => [etcdOf(name, 'etcd', '/d')]) =
     unit: '/etc/systemd/system/etcd.service',
     isActive: true,
     data: ['/d/member'],
-    logHead: RECORDED,
+    walHead: RECORDED,
   }))
   const destroy = (change: Partial<Desired> = {}, confirm = clusterId, givenPlaces = {}) =>
     cluster.perform(
       { operation: 'destroy', destroy: { confirm, gone: [], removeData: false }, ...change },
-      { givenPlaces },
+      { explicitLayout: givenPlaces },
     )
   return { cluster, destroy }
 }
@@ -34,7 +34,7 @@ it('destroy changes and locks nothing in plan mode, and then applies that plan u
   const { planDigest = '' } = await destroy({ mode: 'plan' })
   expect([cluster.applied, cluster.everLocked.size]).toEqual([[], 0])
 
-  const { wayBack } = await destroy({ expectPlan: planDigest })
+  const { undoInputs: wayBack } = await destroy({ expectPlan: planDigest })
   expect(cluster.applied).toMatchObject([{ kinds: ['shut-down', 'dispose'], locks: ALL_LOCKS }])
   expect(cluster.applied[0]!.stages[1]!.items[0]).toMatchObject({ act: 'set-aside', isOurUnit: false })
   expect(wayBack?.name).toContain(`member.removed-${clusterId}-`)

@@ -82,7 +82,11 @@ describe('cleanup of temporary files on the runner', () => {
   afterEach(() => rm(dir, { recursive: true }))
 
   it('removes the files of this run, but not those of other runs', async () => {
-    await cleanUpAfterMainStep(ci, place(), { at: 'after "Plan"', partial: PARTIAL, finished: true })
+    await cleanUpAfterMainStep(ci, place(), {
+      position: 'after "Plan"',
+      partialFilePrefix: PARTIAL,
+      finished: true,
+    })
     expect((await readdir(place().cacheDir)).sort()).toEqual(['.partial-of-another-run', 'digest'])
     expect(await readdir(place().tempDir)).toEqual(['report.json'])
     expect(said[0]).toContain(`${PARTIAL}a`)
@@ -92,15 +96,15 @@ describe('cleanup of temporary files on the runner', () => {
   it.each(['', '.', '.partial-', '../', '.partial-0b0a9e3c'])(
     'deletes no downloads for the invalid prefix "%s"',
     async (partial) => {
-      await cleanUpAfterMainStep(ci, place(), { at: '', partial, finished: true })
+      await cleanUpAfterMainStep(ci, place(), { position: '', partialFilePrefix: partial, finished: true })
       expect(await readdir(place().cacheDir)).toHaveLength(4)
     },
   )
 
   it('reports where a killed run stopped, and what to do', async () => {
     await cleanUpAfterMainStep(ci, place(), {
-      at: 'during "Bootstrap the cluster"',
-      partial: PARTIAL,
+      position: 'during "Bootstrap the cluster"',
+      partialFilePrefix: PARTIAL,
       finished: false,
     })
     expect(warned[0]).toMatch(/^The run was killed during "Bootstrap the cluster", before .* run again/)
@@ -108,7 +112,7 @@ describe('cleanup of temporary files on the runner', () => {
 
   it('tolerates missing directories', async () => {
     await rm(dir, { recursive: true })
-    await cleanUpAfterMainStep(ci, place(), { at: '', partial: PARTIAL, finished: true })
+    await cleanUpAfterMainStep(ci, place(), { position: '', partialFilePrefix: PARTIAL, finished: true })
     expect(said).toEqual(['Nothing was left on this machine.'])
     await mkdir(dir)
   })

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { type ClusterAnswers, NO_ALARM_LIST } from '../../src/cluster/status/answers.js'
+import { type ClusterAnswers, ALARM_LIST_ERROR } from '../../src/cluster/status/answers.js'
 import { healthAdvice } from '../../src/health/advice.js'
 import { toAttempt, withAttempts } from '../../src/health/attempts.js'
 import type { ReadLatency } from '../../src/health/latency.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
 import type { RunEtcdctl } from '../../src/etcd/api/etcdctl.js'
-import { assessHealth, type Collector, type ProbeResult } from '../../src/run/health/check.js'
+import { assessHealth, type HealthCollector, type ProbeResult } from '../../src/run/health/check.js'
 import { clientCollector } from '../../src/run/health/client-collector.js'
 import { endpoint, good, nameOf, unhealthy, urlOf, withEndpoint } from '../cluster/answers.fixture.js'
 import { verdictOn } from '../health/signals.fixture.js'
@@ -22,13 +22,13 @@ const found = ({ findings }: HealthVerdict): string[] =>
   findings.map(({ kind, members }) => [kind, ...members].join(' '))
 
 /** Each probe takes the next of `probes`, and the last one repeats. */
-const check = async (probes: ClusterAnswers[], texts: Texts = {}, more: Partial<Collector> = {}) => {
+const check = async (probes: ClusterAnswers[], texts: Texts = {}, more: Partial<HealthCollector> = {}) => {
   const waits: ProbeResult[] = []
   const { verdict } = await assessHealth(healthRun({ ...HOSTS, ...texts }), {
     from: 'hosts',
     everyMs: 1,
     probe: async () => ({ answers: probes.length > 1 ? probes.shift()! : probes[0]! }),
-    details: async (waited) => (waits.push(waited), {}),
+    readDetails: async (waited) => (waits.push(waited), {}),
     ...more,
   })
   return { verdict, waits }
@@ -84,7 +84,7 @@ describe('max-latency', () => {
   it('adds no reads and no finding to a healthy check', async () => {
     let rounds = 0
     const { verdict, waits } = await check([good], LIMIT, {
-      timeReads: async () => (rounds++, readsOf(2, 3, 4)),
+      measureLatency: async () => (rounds++, readsOf(2, 3, 4)),
     })
     expect([found(verdict), rounds, waits.length]).toEqual([[], 1, 1])
   })
@@ -92,7 +92,7 @@ describe('max-latency', () => {
   it('keeps the slowest read, and collects the details again after the wait', async () => {
     const rounds = [readsOf(2, 900, 4), readsOf(2, 900, 4)]
     const { verdict, waits } = await check([good], LIMIT, {
-      timeReads: async () => rounds.shift() ?? readsOf(2, 3, 4),
+      measureLatency: async () => rounds.shift() ?? readsOf(2, 3, 4),
     })
     expect(found(verdict)).toEqual([`recovered ${nameOf(1)}`])
     expect(verdict.endpoints[1]).toMatchObject({ latencyMs: 3, slowestReadMs: 900 })
@@ -102,9 +102,13 @@ describe('max-latency', () => {
   it.each([0, 1, 2])(
     'reports every slow member, even if only member %i was slow in the first reads',
     async (unlucky) => {
-      const timeReads: Collector['timeReads'] = async (_, measured) =>
+      const timeReads: HealthCollector['measureLatency'] = async (_, measured) =>
         readsOf(...[0, 1, 2].map((index) => (measured || index === unlucky ? 700 : 3)))
-      const { verdict } = await check([good], { ...LIMIT, 'health-timeout': '1s' }, { timeReads })
+      const { verdict } = await check(
+        [good],
+        { ...LIMIT, 'health-timeout': '1s' },
+        { measureLatency: timeReads },
+      )
       expect(found(verdict)).toEqual([0, 1, 2].map((index) => `latency ${nameOf(index)}`))
     },
   )
@@ -112,14 +116,18 @@ describe('max-latency', () => {
 
 describe('a slow member', () => {
   const slow = withEndpoint(1, () => ({
-    ...unhealthy(endpoint(1), NO_ALARM_LIST),
+    ...unhealthy(endpoint(1), ALARM_LIST_ERROR),
     status: endpoint(1).status,
   }))
 
   it('gives the same findings whether or not its write times out', async () => {
-    const timeReads: Collector['timeReads'] = async (_, measured) =>
+    const timeReads: HealthCollector['measureLatency'] = async (_, measured) =>
       measured ? readsOf(700, 700, 700) : readsOf(3, 3, 3)
-    const { verdict } = await check([slow], { 'max-latency': '500ms', 'health-timeout': '1s' }, { timeReads })
+    const { verdict } = await check(
+      [slow],
+      { 'max-latency': '500ms', 'health-timeout': '1s' },
+      { measureLatency: timeReads },
+    )
     expect([...new Set(found(verdict))].sort()).toEqual([0, 1, 2].map((index) => `latency ${nameOf(index)}`))
   })
 
@@ -129,7 +137,7 @@ describe('a slow member', () => {
       timeouts.add(argv.find((word) => word.startsWith('--command-timeout')))
       return { code: 1, stdout: '', stderr: 'no answer' }
     }
-    const probe = { endpoints: [{ endpoint: urlOf(0), name: '' }], runners: [etcdctl] }
+    const probe = { endpoints: [{ endpoint: urlOf(0), name: '' }], etcdctls: [etcdctl] }
     await clientCollector(healthRun({ 'health-timeout': '1s' }), probe, {}).probe()
     expect([...timeouts]).toEqual(['--command-timeout=5000ms'])
   })

@@ -52,7 +52,9 @@ describe('a health check from the hosts', () => {
 
 it('a health check through endpoints fails if its verdict does, and then issues no certificate', async () => {
   const cluster = fakeCluster(w.convergedState)
-  vi.spyOn(runnerTools, 'withRunnerTools').mockImplementation((_, work) => work({ served: [] } as never))
+  vi.spyOn(runnerTools, 'withRunnerTools').mockImplementation((_, work) =>
+    work({ endpointCertificates: [] } as never),
+  )
   vi.spyOn(endpointCollector, 'endpointCollector').mockReturnValue({} as never)
   vi.spyOn(check, 'requireHealthy').mockRejectedValue(new Failure({ what: 'it is not healthy' }))
   const issue = vi.spyOn(clientFiles, 'issueClientCertificates')
@@ -101,8 +103,8 @@ describe('a client certificate without a CN', () => {
     const users = [{ name: 'etcd', roles: ['root'] }]
     const { issue, done } = issueWith({
       authConfigs: [{ ...config, gatewayUser: 'etcd' }],
-      seen: { isOn: true, names: ['etcd'], users, roles: [], withOtherPair: [] } as never,
-      willBeOn: true,
+      currentAuth: { isOn: true, names: ['etcd'], users, roles: [], withOtherPair: [] } as never,
+      willAuthBeOn: true,
       changes: [],
     })
     await expect(done).rejects.toThrow('cannot issue a client certificate')

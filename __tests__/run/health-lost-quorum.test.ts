@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import type { Site } from '../../src/host/site.js'
 import * as observation from '../../src/observe/observe.js'
-import { type Collector, requireHealthy } from '../../src/run/health/check.js'
+import { type HealthCollector, requireHealthy } from '../../src/run/health/check.js'
 import { lostQuorumAdvice } from '../../src/run/health/recovery-advice.js'
 import { good, unhealthy } from '../cluster/answers.fixture.js'
 import * as w from '../plan/fixtures.js'
@@ -17,7 +17,7 @@ const adviceWith = (refusingHosts: readonly string[]) => {
   spy.mockResolvedValue(w.observedState(w.hostsOf(w.waitingHost).slice(0, 1), { offlineData }))
   onTestFinished(() => spy.mockRestore())
   const run = healthRun({})
-  run.progress.refusingHosts = refusingHosts
+  run.progress.hostsDenyingLogin = refusingHosts
   const inputs = { ...run.inputs, desired: w.desired }
   return lostQuorumAdvice({ ...run, inputs }, [{ member: one }] as Site[], { what: 'not healthy' })
 }
@@ -38,11 +38,11 @@ it.each([
     ...unhealthy(answers, 'context deadline exceeded'),
     status: index < running ? answers.status : ({ ok: false, reason: 'connection refused' } as const),
   }))
-  const collector: Collector = {
+  const collector: HealthCollector = {
     from: 'hosts',
     everyMs: 1,
     probe: () => Promise.resolve({ answers: { ...good, endpoints } }),
-    details: () => Promise.resolve({}),
+    readDetails: () => Promise.resolve({}),
     isStopped: () => Promise.resolve(true),
   }
   await expect(requireHealthy(healthRun({}), collector)).rejects.toMatchObject({

@@ -18,11 +18,11 @@ const inspect = async (rows: readonly string[], run = healthRun({ hosts: '10.0.0
       { code: 0, stdout: rows.join('\n'), stderr: '' }
     ),
   } as unknown as HostSession
-  const { members, otherRun } = await inspectRunningMembers(run, [makeSite(session, run.inputs.desired)])
+  const { members, lockHolder } = await inspectRunningMembers(run, [makeSite(session, run.inputs.desired)])
   const risks = members[0]!.settingRisks
   const warnings = risks?.ok ? risks.value : []
   const isDrained = warnings.join().includes('drained')
-  return { commands, otherRun, isDrained, warnings, advice: members[0]!.settingAdvice }
+  return { commands, otherRun: lockHolder, isDrained, warnings, advice: members[0]!.settingAdvice }
 }
 
 it('a health check reads the run lock in the same SSH command that inspects the host', async () => {

@@ -3,7 +3,7 @@ import { Failure } from '../../src/failure.js'
 import type { SignalSource } from '../../src/health/signals.js'
 import { layOutError } from '../../src/report/error-layout.js'
 import { enforceFailOn, unhealthyFailure } from '../../src/run/health/failure.js'
-import { repairLoginNotes, withRepairLogin } from '../../src/run/health/repair-login.js'
+import { rootLoginHints, withRootLoginAdvice } from '../../src/run/health/repair-login.js'
 import { good, IDS, withAlarms, withStatus } from '../cluster/answers.fixture.js'
 import { verdictOn } from '../health/signals.fixture.js'
 import { healthRun } from './health-run.fixture.js'
@@ -21,7 +21,7 @@ const errorOf = (verdict: typeof FULL, from: SignalSource): string => {
   } catch (error) {
     failure = error
   }
-  return layOutError(withRepairLogin(failure, from), String, ({ set }) => JSON.stringify(set))
+  return layOutError(withRootLoginAdvice(failure, from), String, ({ set }) => JSON.stringify(set))
 }
 
 it.each([
@@ -56,14 +56,14 @@ it.each([undefined, null, {}, { set: { operation: 'health' } }])(
   'advice with the run %j keeps the restricted login, because it repairs nothing',
   (nextRun) => {
     const { facts } = new Failure({ what: 'it failed', next: 'wait', nextRun })
-    expect(withRepairLogin(new Failure(facts), 'metrics')).toMatchObject({ facts })
+    expect(withRootLoginAdvice(new Failure(facts), 'metrics')).toMatchObject({ facts })
   },
 )
 
 it('a restricted check with any finding notes which login repairs need', () => {
-  expect(repairLoginNotes(NEARLY_FULL, 'metrics')).toEqual([
+  expect(rootLoginHints(NEARLY_FULL, 'metrics')).toEqual([
     'run any command or operation that repairs the cluster with the ssh-user and SSH key that you deploy with, because this login cannot become root',
   ])
-  expect(repairLoginNotes(NEARLY_FULL, 'hosts')).toEqual([])
-  expect(repairLoginNotes(verdictOn({}, good), 'metrics')).toEqual([])
+  expect(rootLoginHints(NEARLY_FULL, 'hosts')).toEqual([])
+  expect(rootLoginHints(verdictOn({}, good), 'metrics')).toEqual([])
 })

@@ -10,7 +10,7 @@ export const healthRun = (texts: Texts, onLine: (line: string) => void = () => {
     warning: (message) => onLine(renderMessage(message)),
     progress: () => {},
     debug: () => {},
-    state: () => {},
+    saveState: () => {},
     group: (_, work) => work(),
   }
   const inputs = readWith({ ...deploy, operation: 'health', 'ca-cert': '', 'ca-key': '', ...texts })

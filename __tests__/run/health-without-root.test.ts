@@ -113,7 +113,7 @@ it('health records a host that rejects the login as up, but not a host that refu
   const inputs = inputsFor([up, rejecting, away], await metricsPort(() => []))
   const run = healthRun({ ...inputs, 'health-timeout': '1s' })
   await expect(health(run)).rejects.toThrow()
-  expect(run.progress.refusingHosts).toEqual(['etcd-10.0.0.1', 'etcd-10.0.0.2'])
+  expect(run.progress.hostsDenyingLogin).toEqual(['etcd-10.0.0.1', 'etcd-10.0.0.2'])
 })
 
 it('health advises expect-cluster-id: none for a login without a shell, and not to give it one', async () => {

@@ -24,7 +24,7 @@ const startRun = (texts: Texts = {}) => {
     inputs: readWith({ ...deploy, ...texts }),
     startedAt: now,
     signal: new AbortController().signal,
-    keepSecret: (secret) => void secrets.push(secret),
+    maskSecret: (secret) => void secrets.push(secret),
   }
   return { run: run as Run, secrets }
 }

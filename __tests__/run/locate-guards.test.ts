@@ -59,7 +59,12 @@ describe('the search for an existing cluster', () => {
     vi.spyOn(search, 'discoverMember').mockImplementation((_run, session) => {
       const toolkit =
         session.member === withoutTools ? 'it has no etcdctl' : { programs: { etcdctl: 'etcdctl' } }
-      return Promise.resolve({ owner: 'etcd.service', serviceName: 'etcd', process: {}, toolkit } as never)
+      return Promise.resolve({
+        owner: 'etcd.service',
+        serviceName: 'etcd',
+        process: {},
+        toolsOrReason: toolkit,
+      } as never)
     })
     vi.spyOn(query, 'runAndParse').mockResolvedValue(
       listed ? ok({ members: listed.map(member) }) : failed('no answer'),

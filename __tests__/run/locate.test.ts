@@ -36,7 +36,11 @@ beforeEach(() => writeFileSync(unitFile, unit))
 const found = async (givenPlaces: Partial<Layout>, defaults: Partial<Layout> = {}) => {
   const desired = { ...w.desired, layout: { ...w.desired.layout, ...defaults, ...givenPlaces } }
   const part = (title: string) => Promise.reject(new Error(title))
-  const run = { ci: { info: () => {} }, group: part, inputs: { desired, givenPlaces } } as unknown as Run
+  const run = {
+    ci: { info: () => {} },
+    group: part,
+    inputs: { desired, explicitLayout: givenPlaces },
+  } as unknown as Run
   const local = localSession()
   let trips = 0
   const host: HostSession = {

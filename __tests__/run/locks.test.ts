@@ -29,10 +29,10 @@ const runOf = () => {
   const reasons: Failure[] = []
   const run = {
     environment: { runUrl: '', actor: '' },
-    given: { operation: 'reboot' },
+    inputDesired: { operation: 'reboot' },
     startedAt: new Date(),
     locks: new Set(),
-    live: makeActivityReporter(() => {}),
+    activity: makeActivityReporter(() => {}),
     signal: controller.signal,
     abort: (reason: Failure) => {
       reasons.push(reason)

@@ -7,7 +7,7 @@ import { secretTexts } from '../../src/inputs/secrets.js'
 import { collectInputTexts, inputReaderFor } from '../../src/inputs/source.js'
 import { renderProblem } from '../../src/inputs/table.js'
 import { makeRedactor } from '../../src/report/redact.js'
-import { makeMaterials } from '../../src/run/context/materials.js'
+import { createFileProvider } from '../../src/run/context/materials.js'
 import { environmentWithCredentials, hookEnvironment } from '../../src/runner/shell.js'
 import { deploy, problemsIn, readWith } from '../inputs/setting.js'
 import { type Handler, makeArchive, withTempDir, withServer } from '../runner/mirror.fixture.js'
@@ -29,7 +29,7 @@ it("a run downloads SHA256SUMS and the archive with the mirror's credentials, an
       const lines: string[] = []
       const texts = { operation: 'deploy', 'download-base-url': url.replace('//', '//ci:hunter%2F22^@') }
       const run = healthRun(texts, (line) => lines.push(line))
-      const materials = makeMaterials({
+      const materials = createFileProvider({
         ...run,
         environment: { ...run.environment, cacheDir: join(dir, 'cache') },
       })

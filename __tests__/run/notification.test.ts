@@ -1,6 +1,6 @@
 import { marked } from 'marked'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { knownSignal } from '../../src/health/signal.js'
+import { readingOf } from '../../src/health/signal.js'
 import { reportedVerdict } from '../../src/health/verdict.js'
 import { parseClustersFile } from '../../src/inputs/clusters-file.js'
 import { inputReaderFor } from '../../src/inputs/source.js'
@@ -23,7 +23,7 @@ import { healthRun } from './health-run.fixture.js'
 const FILE = parseClustersFile('etcd-clusters.yml', 'clusters: { production: { hosts: 10.0.0.1 } }')
 const given = (texts: Texts, more: Partial<GivenInputs> = {}): GivenInputs => ({
   read: inputReaderFor({ 'github-token': TOKEN, cluster: 'production', ...texts }),
-  file: FILE,
+  clustersFile: FILE,
   cluster: FILE.clusters[0],
   ...more,
 })
@@ -36,7 +36,7 @@ const failedCheck = (answers = down(1), otherRun?: { operation: string }): Outco
   outcome({
     operation: 'health',
     failure: { what: 'it failed' },
-    verdict: reportedVerdict(verdictOn({ otherRun }, answers)),
+    verdict: reportedVerdict(verdictOn({ lockHolder: otherRun }, answers)),
   })
 const problemOf = (result: Outcome, errorText = result.failure?.what) => {
   const notification = buildNotification(HEALTH, result, errorText)
@@ -58,7 +58,7 @@ describe('the subject of a notification', () => {
   })
 
   const withoutFile = (texts: Texts) =>
-    clusterNames(given({ cluster: '', ...texts }, { file: undefined, cluster: undefined }))
+    clusterNames(given({ cluster: '', ...texts }, { clustersFile: undefined, cluster: undefined }))
 
   it('differs between clusters without a name', () => {
     const clusters = [
@@ -115,7 +115,7 @@ describe('the problem that an alert issue reports', () => {
   })
 
   it("has the log's lines for the cause and the next step, and states each finding once", () => {
-    const verdict = verdictOn({ members: [{ settingRisks: knownSignal(['a risk']) }] }, down(1))
+    const verdict = verdictOn({ members: [{ settingRisks: readingOf(['a risk']) }] }, down(1))
     const failure = unhealthyFailure(healthRun({}), verdict, 0)
     const failed = outcome({ failure: failure.facts, verdict: reportedVerdict(verdict) })
     expect(problemOf(failed, layOutError(failure, String))?.markdown).toMatchInlineSnapshot(`

@@ -9,7 +9,7 @@ it.each([
     'the cluster denies access to this action',
   ],
 ])('the log tells an unreachable member from a denied login if etcd fails with "%s"', (reason, verb, last) =>
-  expect(clusterLines({ cluster: undefined, silent: [{ member: 'a', reason }] })).toEqual([
+  expect(clusterLines({ cluster: undefined, silentMembers: [{ member: 'a', reason }] })).toEqual([
     `a: its etcd ${verb}: ${reason}`,
     last,
   ]),

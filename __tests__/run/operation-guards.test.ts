@@ -134,7 +134,7 @@ describe('a reboot', () => {
     ['differs from a restart, which does not lock', { operation: 'restart' } as const, ALL_LOCKS],
   ])('%s the other etcd services of a host', async (_, request, locks) => {
     const cluster = clusterWithWork(
-      changed({ 0: () => ({ foreignEtcd: [EVENTS] }) }, { cluster: fragmented }),
+      changed({ 0: () => ({ otherRunningEtcds: [EVENTS] }) }, { cluster: fragmented }),
     )
     await cluster.perform(request)
     expect(cluster.applied).toMatchObject([{ locks }])

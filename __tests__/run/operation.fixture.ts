@@ -106,7 +106,7 @@ export const fakeCluster = (observed: Observed) => {
   const findMembers = vi
     .spyOn(forQueries, 'findMembers')
     .mockImplementation(({ inputs }, sessions) => Promise.resolve(locatedByInputs(inputs.desired, sessions)))
-  const finder = vi.spyOn(forChanges, 'newMemberFinder').mockImplementation(
+  const finder = vi.spyOn(forChanges, 'createMemberFinder').mockImplementation(
     ({ inputs: { desired } }, sessions) =>
       () =>
         Promise.resolve({ desired, sites: makeSites(sessions, desired), observed: cluster.observed }),
@@ -121,7 +121,7 @@ export const fakeCluster = (observed: Observed) => {
       hasCrashedSinceRestart: false,
     })
   })
-  vi.spyOn(readLatency, 'readTimerOverSsh').mockReturnValue(() => Promise.resolve([]))
+  vi.spyOn(readLatency, 'latencyMeterOverSsh').mockReturnValue(() => Promise.resolve([]))
   const compareData = vi.spyOn(data, 'compareData').mockResolvedValue(SAME_HASHES)
   const obtainRelease = vi.spyOn(release, 'obtainRelease')
   obtainRelease.mockResolvedValue({ path: import.meta.filename, sha256: 'aa' } as never)
@@ -143,7 +143,7 @@ export const fakeCluster = (observed: Observed) => {
       startedAt: w.now,
       signal: cluster.controller.signal,
       abort: (reason) => cluster.controller.abort(reason),
-      keepSecret: (secret) => void cluster.secrets.push(secret),
+      maskSecret: (secret) => void cluster.secrets.push(secret),
     })
   }
 

@@ -21,17 +21,21 @@ import * as w from '../plan/fixtures.js'
 import { contents, OLD_ID, situation, snapshot } from '../plan/restore/fixtures.js'
 import { ALL_LOCKS, expecting, fakeCluster, STALE } from './operation.fixture.js'
 
-const { asked, desired, observed: withOldData } = situation()
+const { restoreRequest: asked, desired, observed: withOldData } = situation()
 
 const restorable = (observed = withOldData) => {
   const cluster = fakeCluster(observed)
   const hosts = { snapshot, record: undefined as RestoreRecord | undefined }
   const choose = vi.fn<source.ChooseSource>(() =>
-    Promise.resolve({ snapshot: hosts.snapshot, deliver: async () => {}, protect: async () => {} }),
+    Promise.resolve({
+      snapshot: hosts.snapshot,
+      copyToHosts: async () => {},
+      protectFromDeletion: async () => {},
+    }),
   )
   vi.spyOn(source, 'prepareSource').mockResolvedValue(choose)
-  vi.spyOn(hostRestore, 'readRestoreTraces').mockImplementation(({ member }) =>
-    Promise.resolve({ ...situation({ records: [hosts.record] }).traces[0]!, member }),
+  vi.spyOn(hostRestore, 'readRestoreHostFacts').mockImplementation(({ member }) =>
+    Promise.resolve({ ...situation({ records: [hosts.record] }).hostFacts[0]!, member }),
   )
   vi.spyOn(scratchMember, 'withScratchDir').mockImplementation((_, work) => work('/scratch'))
   const open = vi.spyOn(scratch, 'withScratchMember')
@@ -88,10 +92,10 @@ describe('a restore', () => {
     ['has an unconfirmed change', { unconfirmed: true }, 'unconfirmed'],
     [
       "would take another etcd's directory",
-      { foreignEtcd: [{ pid: 7, unit: 'other.service', argv: ['etcd', '--data-dir=/var/lib/etcd'] }] },
+      { otherRunningEtcds: [{ pid: 7, unit: 'other.service', argv: ['etcd', '--data-dir=/var/lib/etcd'] }] },
       'whose directory or ports etcd.service would take',
     ],
-    ['runs in a container', { runBy: 'the container etcd' }, 'cannot stop and start'],
+    ['runs in a container', { container: 'the container etcd' }, 'cannot stop and start'],
   ])('changes nothing if a member %s', async (_, first, error) => {
     const { cluster, restore } = restorable(situation({ first }).observed)
     await expect(restore()).rejects.toThrow(error)
@@ -133,7 +137,7 @@ describe('a restore', () => {
     expect(undo).toHaveBeenCalledOnce()
     const { restore: state } = undo.mock.calls[0]![0]
     expect(state.hasBegun).toBe(false)
-    expect(cluster.secrets).toContain(state.source!.pems()[2])
+    expect(cluster.secrets).toContain(state.source!.trialPems()[2])
   })
 
   it('is not rolled back once it may be committed', async () => {
@@ -173,7 +177,7 @@ describe('a restore that was interrupted before its commit', () => {
     const { restore, interruptIn, choose, undo } = restorable()
     await interruptIn('begun')
     await expect(restore()).rejects.toThrow('restore-stop failed')
-    expect(choose.mock.lastCall?.[1].pinned).toEqual(snapshot)
+    expect(choose.mock.lastCall?.[1].earlierChoice).toEqual(snapshot)
     expect(undo.mock.lastCall?.[0].restore.hasBegun).toBe(true)
   })
 

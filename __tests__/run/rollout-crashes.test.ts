@@ -4,7 +4,7 @@ import type { Observed } from '../../src/cluster/observed.js'
 import type { Site } from '../../src/host/site.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import type { Plan } from '../../src/plan/plan.js'
-import { withHistories } from '../../src/run/deploy/upgrade-evidence.js'
+import { withMemberHistories } from '../../src/run/deploy/upgrade-evidence.js'
 import { audit, crashed, journalOutput, started } from '../host/journal.fixture.js'
 import { findingsOf, readyOf } from '../plan/acts.js'
 import { changed, cluster, down, running, statuses, unit } from '../plan/change/fixtures.js'
@@ -44,7 +44,7 @@ const planWith = async (
 ): Promise<Plan> => {
   const plan = (from: Observed): Plan => makePlan({ ...w.desired, ...asked }, from, { now: w.now })
   const sites = w.names.map((member, index) => siteWith(member, journals[index] ?? [BOOTSTRAP]))
-  return plan(await withHistories(observed, sites, undefined, plan(observed)))
+  return plan(await withMemberHistories(observed, sites, undefined, plan(observed)))
 }
 
 const withoutMember = (index: number): Partial<Desired> => ({

@@ -1,7 +1,7 @@
 /** How a run passes its inputs to SSH, and what it keeps out of the log. */
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { Failure } from '../../src/failure.js'
-import { withReachable, withSessions } from '../../src/run/sessions.js'
+import { withReachableHosts, withSessions } from '../../src/run/sessions.js'
 import * as shell from '../../src/runner/shell.js'
 import * as abort from '../../src/time/abort.js'
 import type { HostSession } from '../../src/ssh/host-session.js'
@@ -83,7 +83,7 @@ it('a run that tolerates missing hosts works only on those where it is root', as
   const cluster = fakeCluster(w.freshState)
   const whyNotRoot = new Failure({ what: 'ops cannot become root' })
   changeSessions(cluster, ({ member }) => (member === w.names[0] ? { whyNotRoot } : {}))
-  const members = await withReachable(
+  const members = await withReachableHosts(
     cluster.start({ operation: 'health' }),
     (sessions) => Promise.resolve(sessions.map(({ member }) => member)),
     () => Promise.resolve([]),
@@ -114,6 +114,6 @@ it('accept-new rejects a key that changes while the run waits for another host',
     vi.spyOn(performance, 'now').mockReturnValue(Number.MAX_SAFE_INTEGER)
   })
   onTestFinished(() => void vi.restoreAllMocks())
-  await expect(withReachable(run, nothing)).rejects.toThrow('its host key has changed')
+  await expect(withReachableHosts(run, nothing)).rejects.toThrow('its host key has changed')
   expect(pause).toHaveBeenCalledOnce()
 })

@@ -50,7 +50,7 @@ const prepare = (from: string, more: Texts = {}) => {
     warning: (message) => log(renderMessage(message)),
     progress: log,
     debug: () => {},
-    state: () => {},
+    saveState: () => {},
     group: (_, work) => work(),
   }
   const read = readWith({ ...deploy, operation: 'restore', 'restore-from': from, ...more })
@@ -175,7 +175,9 @@ describe.each(SHELLS)('a restore from a snapshot on the hosts, using $name', ({ 
   it('refuses an intact snapshot that has replaced another file of the same name', async () => {
     store(nameOf(1), SNAPSHOT)
     const pinned = { name: nameOf(1), sha256: 'a'.repeat(64), member: '', path: '' }
-    await expect(open('latest', { clusterId: 'c1', pinned })).rejects.toThrow('it has changed since')
+    await expect(open('latest', { clusterId: 'c1', earlierChoice: pinned })).rejects.toThrow(
+      'it has changed since',
+    )
     store(`.${nameOf(1)}.info`, `sha256=${pinned.sha256}\n`)
     await expect(open('latest')).rejects.toThrow('it is not the file that was saved under this name')
   })
@@ -192,7 +194,7 @@ describe.each(SHELLS)('a restore from a snapshot on the hosts, using $name', ({ 
     store(nameOf(3, 'c2'), SNAPSHOT)
     expect((await open('latest', { clusterId: 'c2' }, { confirm: 'c1' })).snapshot).toEqual(snapshot)
     store(nameOf(2), SNAPSHOT)
-    expect((await open('latest', { clusterId: 'c2', pinned: snapshot })).snapshot).toEqual(snapshot)
+    expect((await open('latest', { clusterId: 'c2', earlierChoice: snapshot })).snapshot).toEqual(snapshot)
   })
 
   it('treats a path that exists nowhere as an invalid input', async () => {
@@ -223,11 +225,11 @@ describe.each(SHELLS)('a restore from a snapshot on the hosts, using $name', ({ 
       const path = store(nameOf(1), BIG)
       const source = await open(origin === 'a host' ? 'latest' : path)
       const to = destinations()
-      await source.deliver(to)
+      await source.copyToHosts(to)
       const { ctimeMs } = statSync(to[1]!.path)
       writeFileSync(to[2]!.path, 'half')
-      await source.deliver(to)
-      await source.deliver(to)
+      await source.copyToHosts(to)
+      await source.copyToHosts(to)
       expect(statSync(to[1]!.path).ctimeMs).toBe(ctimeMs)
       for (const copy of to)
         expect([readFileSync(copy.path).equals(BIG), statSync(copy.path).mode & 0o777]).toEqual([true, 0o600])
@@ -241,9 +243,9 @@ describe.each(SHELLS)('a restore from a snapshot on the hosts, using $name', ({ 
       const source = await open(origin === 'a host' ? 'latest' : path)
       const to = destinations()
       store(nameOf(1), altered(BIG, 9000))
-      await expect(source.deliver(to)).rejects.toThrow('the copy does not have the SHA-256')
+      await expect(source.copyToHosts(to)).rejects.toThrow('the copy does not have the SHA-256')
       rmSync(path)
-      await expect(source.deliver(to)).rejects.toThrow(/no such file|is not there/i)
+      await expect(source.copyToHosts(to)).rejects.toThrow(/no such file|is not there/i)
       expect(readdirSync(join(tempDir, 'to'))).toEqual([])
     },
   )

@@ -1,6 +1,6 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { expect, it, onTestFinished } from 'vitest'
-import { keepSnapshot, prepareSnapshot } from '../../src/host/snapshot.js'
+import { storeSnapshot, prepareSnapshot } from '../../src/host/snapshot.js'
 import { snapshotsForPlan } from '../../src/run/backup/snapshots.js'
 import type { Run } from '../../src/run/run.js'
 import { localSession } from '../host/local-session.js'
@@ -23,7 +23,7 @@ it.skipIf(process.getuid?.() !== 0)(
     for (const name of ['etcd-c1-20260101T120000Z-rev5.db', 'etcd-c1-20260101T120001Z-rev9.db']) {
       const saved = await prepareSnapshot(session, dir, 1, '')
       writeFileSync(saved, '')
-      await keepSnapshot(session, { dir, saved, name, deletes: [], record }, '')
+      await storeSnapshot(session, { dir, temporaryPath: saved, name, pathsToDelete: [], record }, '')
     }
     const run = {
       inputs: { desired: { ...w.desired, snapshot: { ...w.desired.snapshot, dir } } },

@@ -23,7 +23,7 @@ const stateAfter = async (work: Partial<Progress>, fail: (run: Run) => unknown) 
   const run = {
     ci,
     inputs: { desired },
-    given: desired,
+    inputDesired: desired,
     progress: { ...work },
     startedAt: w.now,
   } as unknown as Run

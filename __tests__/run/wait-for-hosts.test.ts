@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { connect, createServer, type AddressInfo } from 'node:net'
 import { beforeEach, expect, it, type MockInstance, onTestFinished, vi } from 'vitest'
 import { Failure } from '../../src/failure.js'
-import { withReachable, withSessions } from '../../src/run/sessions.js'
+import { withReachableHosts, withSessions } from '../../src/run/sessions.js'
 import * as abort from '../../src/time/abort.js'
 import { ca, type Texts } from '../inputs/setting.js'
 import { openSshKey, parsed } from '../ssh/keys.js'
@@ -129,7 +129,7 @@ it('status waits for a booting host without retrying the host that rejected the 
     hosts[1]!.state = 'up'
   })
   const run = runOn(hosts, { operation: 'status' })
-  expect(await withReachable(run, memberNames)).toEqual(['m2', 'm3'])
+  expect(await withReachableHosts(run, memberNames)).toEqual(['m2', 'm3'])
   expect(hosts[0]!.connections).toBe(before)
 })
 
@@ -139,7 +139,9 @@ it('after wait-for-hosts has passed, a plan fails and status uses the other host
   await expect(withSessions(runOn(hosts, texts), memberNames)).rejects.toThrow(
     /^m1 .*: cannot connect over SSH after waiting 1 s \(wait-for-hosts\): /,
   )
-  expect(await withReachable(runOn(hosts, { ...texts, operation: 'status' }), memberNames)).toEqual(['m2'])
+  expect(await withReachableHosts(runOn(hosts, { ...texts, operation: 'status' }), memberNames)).toEqual([
+    'm2',
+  ])
 })
 
 it('without wait-for-hosts, a plan tries once and suggests that input', async () => {

@@ -111,11 +111,11 @@ const taskOf = (
     : {
         members: hosts.map((host) => ({
           name: host.name,
-          votes: true,
+          isVoter: true,
           version: '',
           needsChange: !isDone(host),
         })),
-        act: 'defragment',
+        kind: 'defragment',
         clusterId: CLUSTER_ID,
         minorUpgrade: false,
       }

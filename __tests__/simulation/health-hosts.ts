@@ -1,12 +1,12 @@
 import type { HealthBaseline } from '../../src/cluster/roll/restarts.js'
-import type { HealthHosts, HostReading, ClusterDriver } from '../../src/engine/driver.js'
+import type { HealthHosts, HostSample, ClusterDriver } from '../../src/engine/driver.js'
 
 export const portReading = (
   isOpen: boolean,
   address = '10.0.0.2:2379',
   listeners = [address],
-): HostReading => ({
-  signals: {
+): HostSample => ({
+  readings: {
     clientPort: {
       ok: true,
       value: { address, isOpen, evidence: isOpen ? '' : 'from etcd-3: no route to host' },
@@ -19,12 +19,12 @@ export const portReading = (
 export const simulatedHealthHosts = (
   driver: ClusterDriver,
   markers: Map<string, HealthBaseline>,
-  read: (member: string) => HostReading,
+  read: (member: string) => HostSample,
 ): HealthHosts => ({
   read: (member) =>
     driver.audit(member, '').then(
       () => read(member),
-      () => ({ signals: { clientPort: { ok: false, reason: 'the connection was lost' } } }),
+      () => ({ readings: { clientPort: { ok: false, reason: 'the connection was lost' } } }),
     ),
   load: () => driver.audit('', '').then(() => new Map(markers)),
   save: (member, baseline) => driver.audit(member, '').then(() => void markers.set(member, baseline)),

@@ -74,7 +74,7 @@ export const planAndApply = async (
     if (moving.length === 0) return
     const taskOf = (host: Host) => ({
       name: host.name,
-      votes: true,
+      isVoter: true,
       version,
       needsChange: false,
       ...(worksOf(cluster, host) === 'no' ? { hasOutdatedMembership: true as const } : {}),
@@ -85,10 +85,10 @@ export const planAndApply = async (
       ...moving.map((host) => ({
         ...taskOf(host),
         needsChange: true,
-        ...(act === 'join' ? { joins: peerUrlOf(host.name) } : { leaves: host.memberId }),
+        ...(act === 'join' ? { joiningPeerUrl: peerUrlOf(host.name) } : { leavingId: host.memberId }),
       })),
     ]
-    const task: RolloutTask = { members, act, clusterId: CLUSTER_ID, minorUpgrade: false }
+    const task: RolloutTask = { members, kind: act, clusterId: CLUSTER_ID, minorUpgrade: false }
     await engine(task, policy, driver, signal, MEMBER_RULES)
   }
   /** Sets data aside, and checks the data preservation invariant. */
@@ -129,7 +129,7 @@ export const planAndApply = async (
       .filter(({ seat }) => seat === 'voter')
       .map((host) => ({
         name: host.name,
-        votes: true,
+        isVoter: true,
         version,
         needsChange: [...down, ...going].includes(host),
       }))

@@ -18,13 +18,19 @@ export const viewOf = (cluster: Cluster, queryHosts?: readonly string[]): Cluste
   const told = members.some(({ ready }) => ready)
   return {
     members,
-    listed: told ? listOf(cluster) : undefined,
+    memberList: told ? listOf(cluster) : undefined,
     alarms: told ? [] : undefined,
     clusterVersion: members.some(({ status }) => status) ? cluster.clusterVersion : undefined,
   }
 }
 
-const UNASKED = { activeState: 'active', subState: 'running', restarts: 0, mainPid: 0, armed: false } as const
+const UNASKED = {
+  activeState: 'active',
+  subState: 'running',
+  restarts: 0,
+  mainPid: 0,
+  hasRollbackTimer: false,
+} as const
 
 /** The member list of the leader's incarnation. A member has no client URL until it has run in it. */
 const listOf = ({ hosts, strangers, leader }: Cluster): MemberListed[] => {
@@ -61,10 +67,10 @@ const memberView = (cluster: Cluster, host: Host): MemberView => {
     ready: status !== undefined && (cluster.isReady(host) || host.process?.partsAt !== undefined),
     status,
     reason: isCut ? 'the connection is lost' : status ? '' : 'connection refused',
-    armed: !isCut && host.timerAt !== undefined,
+    hasRollbackTimer: !isCut && host.timerAt !== undefined,
     ...(status && { startedAt: host.process!.startedAt }),
     // All members share a network, so each is connected to every running member.
-    ...(isCut ? {} : { peers: cluster.hosts.filter(({ process }) => process?.voting).map(idIn) }),
+    ...(isCut ? {} : { connectedPeerIds: cluster.hosts.filter(({ process }) => process?.voting).map(idIn) }),
   }
 }
 

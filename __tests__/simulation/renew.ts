@@ -196,13 +196,13 @@ const taskOf = ({ hosts, leader }: Cluster): RolloutTask => {
   return {
     members: hosts.map((host) => ({
       name: host.name,
-      votes: true,
+      isVoter: true,
       version: '',
       needsChange: repairs ? isCutOff(host) : host.files !== host.staged,
-      cutOff: isCutOff(host),
+      isCertRejected: isCutOff(host),
       unconfirmed: host.timerAt !== undefined,
     })),
-    act: 'renew',
+    kind: 'renew',
     clusterId: (repairs || isLeft) && !leader ? '' : CLUSTER_ID,
     minorUpgrade: false,
   }

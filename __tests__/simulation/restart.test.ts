@@ -13,12 +13,12 @@ import type { Engine } from './simulate.js'
 const simulateRestart = (scenario: Scenario, act: 'restart' | 'reboot', rules = RESTART_RULES) => {
   const engine: Engine = (task, policy, driver, signal) =>
     restartEngine({
-      isDue: () => Promise.resolve(true),
-      markBegun: (member) => driver.audit(member, ''),
+      needsRestart: () => Promise.resolve(true),
+      markTurnBegun: (member) => driver.audit(member, ''),
       restartFrozen: (member) => driver.restart(member),
       reboot: (member, wake) => driver.restart(member).then(() => driver.sleep(5_000, wake)),
-      markEnded: (member) => driver.audit(member, '').then(() => undefined),
-    })({ ...task, act }, policy, driver, signal, rules)
+      markTurnEnded: (member) => driver.audit(member, '').then(() => undefined),
+    })({ ...task, kind: act }, policy, driver, signal, rules)
   return simulateDefragment(scenario, engine, ({ stops }) => stops > 0)
 }
 

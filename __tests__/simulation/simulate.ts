@@ -138,7 +138,7 @@ const taskOf = (
   const members = cluster.hosts.map((host) => ({
     unconfirmed: host.timerAt !== undefined,
     name: host.name,
-    votes: true,
+    isVoter: true,
     version: stage.held.has(host) ? host.staged.version : to,
     needsChange: host.files !== host.staged || host.process?.build !== host.staged,
   }))

@@ -159,7 +159,7 @@ export const startRun = (
   const driver: ClusterDriver = {
     now: () => cluster.now,
     // Simulated members are reached by their names.
-    noteRestart: () => undefined,
+    rememberRestart: () => undefined,
     sleep: async (ms, wake) => {
       if (wake?.aborted) return
       const kinds = faults.filter((fault) => fault.call === calls + 1).map(({ kind }) => kind)
@@ -212,7 +212,7 @@ export const startRun = (
           )
         }
       }),
-    arm: (member, seconds) =>
+    startRollbackTimer: (member, seconds) =>
       onHost('arm', member, (host) => {
         const armed = cluster.hosts.find((other) => other !== host && other.timerAt !== undefined)
         if (armed)
@@ -224,7 +224,7 @@ export const startRun = (
         host.putBack = false
         return host.process?.pid ?? 0
       }),
-    swap: (member) =>
+    swapFiles: (member) =>
       onHost('swap', member, (host) => {
         if (host.timerAt === undefined) throw new Failure({ what: 'no timer is armed' })
         if (!host.prepared) throw new Failure({ what: 'nothing is prepared there' })
@@ -245,7 +245,7 @@ export const startRun = (
         // know.
         cluster.restart(host, 'us', healthyThen.includes(host.name) ? 'us' : 'other')
       }),
-    disarm: (member, _, turn) =>
+    confirmChange: (member, _, turn) =>
       onHost('disarm', member, (host) => {
         if (turn && host.timerAt !== undefined) cluster.turns.markers.set(member, turn)
         host.timerAt = undefined
@@ -276,8 +276,8 @@ export const startRun = (
     connectedPeers: (member) =>
       Promise.resolve(cluster.hosts.filter(({ name, process }) => name !== member && process).length),
     readExitReason: (member) => onHost('lastWords', member, () => NO_EXIT_REASON),
-    turns: simulatedTurnMarkers(cluster, call),
-    hook: async (when, member) => {
+    turnMarkers: simulatedTurnMarkers(cluster, call),
+    runHook: async (when, member) => {
       // A removed member does not need to be undrained.
       const hasLeft = cluster.hosts.some(({ name, seat }) => name === member && seat === 'out')
       if (!hooks && when === 'after' && hasLeft) cluster.turns.drained.delete(member)

@@ -15,7 +15,7 @@ const changeOf = (cluster: Cluster, host: Host): MemberChange => {
     host: { service: { activeState: process ? 'active' : 'failed' } },
     down: !cluster.isHealthy(host),
     version: (process?.build ?? files).version,
-    parts: new Map(part && [[part, []]]),
+    restartCauses: new Map(part && [[part, []]]),
   } as unknown as MemberChange
 }
 

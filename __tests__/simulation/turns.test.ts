@@ -21,7 +21,7 @@ it.each<[string, Engine]>([
       rollingRestartEngine(
         task,
         policy,
-        { ...driver, hook: async (when, member) => when === 'after' || driver.hook(when, member) },
+        { ...driver, runHook: async (when, member) => when === 'after' || driver.runHook(when, member) },
         signal,
       ),
   ],

@@ -71,7 +71,7 @@ export const simulatedTurnMarkers = (
       await call('save-turn', turn.member, () => markers.set(turn.member, turn))
       unfinished.set(turn.member, turn)
     },
-    noteSaved: (turn) => void unfinished.set(turn.member, turn),
+    rememberSaved: (turn) => void unfinished.set(turn.member, turn),
     delete: async (member) => {
       await call('delete-turn', member, () => markers.delete(member))
       unfinished.delete(member)
@@ -96,7 +96,7 @@ export const finishTurnsStage = async (
   signal: AbortSignal,
 ): Promise<void> => {
   const staying = task.members.filter(({ needsChange }) => !needsChange)
-  const members = [...driver.turns.unfinished.values()]
+  const members = [...driver.turnMarkers.unfinished.values()]
     .filter((turn) => canAdvanceTurn(turn, policy.hasAfterHook ?? false))
     .filter(({ member, act }) => act === 'remove' || staying.some(({ name }) => name === member))
     .map(({ member }) => member)

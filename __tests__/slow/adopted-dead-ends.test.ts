@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { type GivenPaths, type Desired, KEPT_INPUTS } from '../../src/cluster/desired.js'
+import { type GivenPaths, type Desired, RETAINED_INPUTS } from '../../src/cluster/desired.js'
 import type { Member } from '../../src/cluster/member.js'
 import { checkFlag } from '../../src/etcd/flags/check-flag.js'
-import { withRenewedInPlace } from '../../src/plan/adopted/certificates.js'
-import { isCutOff } from '../../src/plan/checks/links.js'
+import { withPredictedRenewal } from '../../src/plan/adopted/certificates.js'
+import { hasUnusableCertificate } from '../../src/plan/checks/links.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planSetup } from '../../src/plan/members/adopted.js'
 import { networkFindings } from '../../src/plan/members/networks.js'
-import { OWN_LAYOUT_FIRST, type Plan } from '../../src/plan/plan.js'
+import { MIGRATE_LAYOUT_FIRST_ADVICE, type Plan } from '../../src/plan/plan.js'
 import { membersIn } from '../../src/plan/stage.js'
 import { isAdopted } from '../../src/plan/state/adopted.js'
 import { refusalOfTls } from '../../src/plan/tls/steps.js'
@@ -33,7 +33,7 @@ describe.each(['flags', 'config file'] as const)(
     const planOwnLayout = ([, seen]: Situation, inputs: Partial<Desired> = {}): Plan => {
       const hosts = seen.hosts.map((host, at) => ({ ...host, destination: w.bareHost(w.members[at]!) }))
       const [asked] = situation(
-        { ownLayout: true, etcdUser: 'root', ...inputs },
+        { migrateLayout: true, etcdUser: 'root', ...inputs },
         { clients: 'https', peers: 'https' },
       )
       const { inherited, ...given } = asked.etcd
@@ -58,7 +58,7 @@ describe.each(['flags', 'config file'] as const)(
         next: expect.stringContaining('add --client-cert-auth=true to etcd-args') as string,
       })
       const { units, warnings } = readyOf(planOwnLayout(closed(), { etcd }))
-      expect(units[0]!.settled.match(/--client-cert-auth/g)).toHaveLength(1)
+      expect(units[0]!.text.match(/--client-cert-auth/g)).toHaveLength(1)
       expect(warnings?.join()).toMatch(WARNED)
     })
 
@@ -144,7 +144,7 @@ describe('TLS settings that are unused on a plain HTTP cluster', () => {
     'decide with the peer listeners %s whether an expired certificate isolates a member (expected: %s)',
     (urls, isCut) => {
       const { hosts } = situation({}, { more: { ...UNUSED_PAIR, 'listen-peer-urls': urls } })[1]
-      expect(isCutOff(hosts[0]!, hosts, new Date('2200-01-01'))).toBe(isCut)
+      expect(hasUnusableCertificate(hosts[0]!, hosts, new Date('2200-01-01'))).toBe(isCut)
     },
   )
 
@@ -154,13 +154,13 @@ describe('TLS settings that are unused on a plain HTTP cluster', () => {
   ] as const)('are read from the unit if the running flags are unknown: %j, isolated: %s', (made, isCut) => {
     const { hosts } = situation({}, { ...made, more: UNUSED_PAIR })[1]
     const host = { ...hosts[0]!, process: { ...hosts[0]!.process!, argv: ['etcd', '--config-file=/gone'] } }
-    expect(isCutOff(host, hosts, new Date('2200-01-01'))).toBe(isCut)
+    expect(hasUnusableCertificate(host, hosts, new Date('2200-01-01'))).toBe(isCut)
   })
 
   test('do not block TLS on a new member whose certificate is only planned', () => {
     const [asked, observed] = situation({ tls: 'both' }, { more: UNUSED_PAIR })
     const [, , third] = observed.hosts
-    const foreseen = { ...third!, files: withRenewedInPlace(observed.hosts[0]!.files) }
+    const foreseen = { ...third!, files: withPredictedRenewal(observed.hosts[0]!.files) }
     expect(
       refusalOfTls(asked, { ...observed, hosts: observed.hosts.with(2, foreseen) }, w.now),
     ).toBeUndefined()
@@ -181,8 +181,8 @@ describe.each(['flags', 'variables', 'config file'] as const)(
   (form) => {
     test.each([
       ['port', ':2380', ':2480', {}],
-      ['port', ':2380', ':2480', { ownLayout: true, tls: 'only' }],
-      ['address', '10.0.0.', '10.9.0.', { ownLayout: true, tls: 'only' }],
+      ['port', ':2380', ':2480', { migrateLayout: true, tls: 'only' }],
+      ['address', '10.0.0.', '10.9.0.', { migrateLayout: true, tls: 'only' }],
     ] as const)(
       'are refused a new %s (from %s to %s, inputs %j) while they keep their original layout',
       (_, from, to, inputs) => {
@@ -190,12 +190,12 @@ describe.each(['flags', 'variables', 'config file'] as const)(
         const hosts = situation({}, { form })[1].hosts.map(({ adopted, ...host }) => host)
         const members = JSON.parse(JSON.stringify(w.members).replaceAll(from, to)) as Member[]
         const named = members.map((one, at) => ({ ...one, name: w.names[at]! }))
-        const desired = { ...w.desired, members: named, leftOut: KEPT_INPUTS, ...inputs }
+        const desired = { ...w.desired, members: named, unsetInputs: RETAINED_INPUTS, ...inputs }
         const findings = findingsOf(makePlan(desired, w.observedState(hosts), options))
         expect(findings.map(({ kind }) => kind)).toEqual(w.names.map(() => 'adopted-at-other-urls'))
         // layout: own needs TLS. If the config file was not read, TLS is not known to be off.
         const isAdvised = 'tls' in inputs || form === 'config file'
-        expect(findings[0]?.advice).toEqual(isAdvised ? OWN_LAYOUT_FIRST : undefined)
+        expect(findings[0]?.advice).toEqual(isAdvised ? MIGRATE_LAYOUT_FIRST_ADVICE : undefined)
       },
     )
   },
@@ -209,7 +209,7 @@ test.each([{}, { clients: 'https', peers: 'https' }] as const)(
       peer: `${one.address}0`,
       peerUrl: `https://${one.address}0:2380`,
     }))
-    const [asked, observed] = situation({ ownLayout: true, tls: 'only' }, made)
+    const [asked, observed] = situation({ migrateLayout: true, tls: 'only' }, made)
     expect(findingsOf(makePlan({ ...asked, members }, observed, options))[0]).toMatchObject({
       kind: 'layout-with-urls',
       advice: { asBefore: ['hosts', 'client-port', 'peer-port'], isFirst: true },
@@ -220,7 +220,7 @@ test.each([{}, { clients: 'https', peers: 'https' }] as const)(
 test.each(['flags', 'variables', 'config file'] as const)(
   'an explicit port must match the port of adopted members with %s',
   (form) => {
-    const plan = (givenLayout: GivenPaths) => planOf({ givenLayout }, { form })
+    const plan = (givenLayout: GivenPaths) => planOf({ explicitLayout: givenLayout }, { form })
     expect(readyOf(plan({ clientPort: 2379, peerPort: 2380 })).stages).toEqual([])
     for (const given of [{ clientPort: 2479 }, { peerPort: 2480 }])
       expect(kindsIn(plan(given))).toEqual(['adopted-at-other-urls'])
@@ -232,7 +232,7 @@ describe('adopted members that cannot move to layout: own', () => {
     ['no CA for clients', { tls: 'only' }, { clients: 'https', more: { 'trusted-ca-file': '' } }],
     ['auto-tls for peers', {}, PEER_AUTO_TLS],
   ] as const)('are refused for lack of a CA if they have %s', (_, inputs, made) =>
-    expect(kindsIn(planOf({ ...inputs, ownLayout: true }, made))).toEqual(['layout-without-ca']),
+    expect(kindsIn(planOf({ ...inputs, migrateLayout: true }, made))).toEqual(['layout-without-ca']),
   )
 
   test('are not advised to set tls, which auto-tls rules out', () =>

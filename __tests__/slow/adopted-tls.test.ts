@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { type Desired, KEPT_INPUTS } from '../../src/cluster/desired.js'
+import { type Desired, RETAINED_INPUTS } from '../../src/cluster/desired.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import { memberFlags } from '../../src/etcd/flags/flags.js'
 import { makePlan } from '../../src/plan/make-plan.js'
@@ -98,7 +98,7 @@ test.each<[string, Partial<Desired>, Made, readonly string[]]>([
   ],
   [
     'only, with layout: own',
-    { tls: 'only', ownLayout: true },
+    { tls: 'only', migrateLayout: true },
     {},
     ['+unit', 'unit,address', 'unit', 'layout'],
   ],
@@ -106,7 +106,7 @@ test.each<[string, Partial<Desired>, Made, readonly string[]]>([
     'only, with layout: own and an extra client address',
     {
       tls: 'only',
-      ownLayout: true,
+      migrateLayout: true,
       members: w.members.map((one) => ({ ...one, listen: [one.address, '::1'] })),
     },
     {},
@@ -114,13 +114,13 @@ test.each<[string, Partial<Desired>, Made, readonly string[]]>([
   ],
   [
     'only, with layout: own and the wildcard client address',
-    { tls: 'only', ownLayout: true, members: w.members.map((one) => ({ ...one, listen: ['0.0.0.0'] })) },
+    { tls: 'only', migrateLayout: true, members: w.members.map((one) => ({ ...one, listen: ['0.0.0.0'] })) },
     {},
     ['+unit', 'unit,address', 'unit', 'layout'],
   ],
   [
     'both, with layout: own, where clients have TLS',
-    { tls: 'both', ownLayout: true },
+    { tls: 'both', migrateLayout: true },
     { clients: 'https' },
     ['+unit', 'unit,address', 'layout'],
   ],
@@ -131,15 +131,15 @@ test.each<[string, Partial<Desired>, Made, readonly string[]]>([
 })
 
 test.each<[string, Partial<Desired>, Made]>([
-  ['layout-with-plain-http', { tls: 'both', ownLayout: true }, {}],
-  ['layout-with-plain-http', { ownLayout: true }, {}],
+  ['layout-with-plain-http', { tls: 'both', migrateLayout: true }, {}],
+  ['layout-with-plain-http', { migrateLayout: true }, {}],
   [
     'tls-with-auto-tls',
     { tls: 'both' },
     { more: { 'auto-tls': 'true', 'listen-client-urls': 'https://ADDRESS:2379' } },
   ],
   ['tls-with-http-port', { tls: 'both' }, { more: { 'listen-client-http-urls': 'http://ADDRESS:2382' } }],
-  ['tls-with-ca-dir', { tls: 'both', givenLayout: { caDir: '/etc/pki' } }, {}],
+  ['tls-with-ca-dir', { tls: 'both', explicitLayout: { caDir: '/etc/pki' } }, {}],
 ])('a plan to enable TLS on an adopted cluster is refused with the error kind %s', (kind, inputs, made) => {
   expect(new Set(findingsOf(planOf(inputs, made)).map((finding) => finding.kind))).toEqual(new Set([kind]))
 })
@@ -186,8 +186,8 @@ test('tls: only also applies to loopback, unless local-http-listener is true', (
   expect(stepsIn(readyOf(planOf({ tls: 'only' }, made))).at(-1)?.clientEffects).toContain(
     'etcd-10.0.0.1: tools on its host need TLS at port 2379 of loopback too, unless local-http-listener is true',
   )
-  const leftOut = KEPT_INPUTS.filter((input) => input !== 'local-http-listener')
-  expect(listeners({ leftOut, etcd: { ...w.desired.etcd, localHttpListener: true } })).toBe(
+  const leftOut = RETAINED_INPUTS.filter((input) => input !== 'local-http-listener')
+  expect(listeners({ unsetInputs: leftOut, etcd: { ...w.desired.etcd, localHttpListener: true } })).toBe(
     'https://10.0.0.1:2379,http://localhost:2379,https://localhost:2379',
   )
 })
@@ -214,7 +214,7 @@ test.each(['flags', 'config file'] as const)(
     const grown = { ...observed, hosts: [...observed.hosts, w.bareHost(member)] }
     const joiner = { member, joinFlags: [], now: w.now }
     const { files = [] } =
-      planSetup({ ...asked, members: [...asked.members, member] }, grown, joiner)?.setup?.copy ?? {}
+      planSetup({ ...asked, members: [...asked.members, member] }, grown, joiner)?.setup?.installation ?? {}
     const urlsIn = (areOurs: boolean) =>
       new Set(
         files
@@ -239,7 +239,7 @@ describe('a member that joins an adopted cluster', () => {
     situation({}, { unit: 'AssertPathExists=/var/lib/etcd/member/wal\nAssertPathIsMountPoint=/var/lib' })
 
   test('gets no AssertPathExists for the WAL in its unit on a blank host', () => {
-    const unit = onBlankHost(guarded())?.setup?.copy?.files.at(-1)?.content
+    const unit = onBlankHost(guarded())?.setup?.installation?.files.at(-1)?.content
     expect(unit?.match(/^Assert.*/gm)).toEqual(['AssertPathIsMountPoint=/var/lib'])
   })
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Desired, KEPT_INPUTS } from '../../src/cluster/desired.js'
+import { type Desired, RETAINED_INPUTS } from '../../src/cluster/desired.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import { admitsName, ALLOWED_CN, ALLOWED_HOSTNAME } from '../../src/etcd/settings/peer-names.js'
 import { settingsFromUnit } from '../../src/etcd/unit/read-unit.js'
@@ -47,7 +47,7 @@ const asking = ({ name, flags = {}, wishes: requested = THREE, more }: Asks): De
   const args = Object.entries(flags).map(([flag, value]) => ({ name: flag, value }))
   return {
     ...inputs,
-    leftOut: name === undefined ? ['certificate-subject'] : [],
+    unsetInputs: name === undefined ? ['certificate-subject'] : [],
     etcd: { ...inputs.etcd, args },
     certificates: { ...inputs.certificates, subject: subjectOf(name ?? 'default') },
     ...more,
@@ -102,7 +102,7 @@ const runOn = async (before: Model, asks: Asks) => {
     for (const stage of ready.stages)
       for (const item of stage.items) {
         const stages = [{ ...stage, items: [item] }] as typeof ready.stages
-        const next = await applyFirstStep(model, { plan: { ...ready, stages }, target, remaining: [] })
+        const next = await applyFirstStep(model, { plan: { ...ready, stages }, target, laterSteps: [] })
         if (JSON.stringify(next) !== JSON.stringify(model)) turns.push(next)
         model = next
       }
@@ -280,7 +280,7 @@ describe('the peer CN checks of a deploy', () => {
   it('refuse changes with which adopted members would reject each other', async () => {
     const kinds = async (allowed: string, asks: Asks) =>
       peerNameFindings(
-        { ...asking(asks), layouts: {} },
+        { ...asking(asks), adoptedLayouts: {} },
         observeModel(await clusterWith(allowed), asking(asks)),
       ).map(({ about }) => about)
     expect(await kinds('', { flags: { [ALLOWED_CN]: 'other' } })).toMatchObject([{ name: 'etcd-args' }])
@@ -353,7 +353,7 @@ describe('the warning about an unrestricted peer port', () => {
   )
 
   it('is not given for adopted members without a CA', () => {
-    const desired = { ...w.desired, layouts: {}, leftOut: KEPT_INPUTS }
+    const desired = { ...w.desired, adoptedLayouts: {}, unsetInputs: RETAINED_INPUTS }
     expect(openPeerPortWarnings(desired, { ...w.convergedState, hasUsers: true })).toEqual([])
   })
 })

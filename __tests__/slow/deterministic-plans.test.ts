@@ -55,7 +55,7 @@ const OBSERVED_STATES: readonly [name: string, world: Observed][] = [
     'members that do not answer',
     changed(
       { 0: down, 1: down },
-      { cluster: undefined, silent: [one, two, three].map((member) => ({ member, reason: member })) },
+      { cluster: undefined, silentMembers: [one, two, three].map((member) => ({ member, reason: member })) },
     ),
   ],
   [
@@ -86,7 +86,7 @@ const shuffled = (observed: Observed): fc.Arbitrary<Observed> => {
     .record({
       hosts: any(observed.hosts),
       links: any(observed.links),
-      silent: any(observed.silent ?? []),
+      silent: any(observed.silentMembers ?? []),
       members: any(seen?.members ?? []),
       statuses: any(seen?.statuses ?? []),
       alarms: any(seen?.alarms ?? []),
@@ -95,7 +95,7 @@ const shuffled = (observed: Observed): fc.Arbitrary<Observed> => {
       ...observed,
       hosts,
       links,
-      ...(observed.silent && { silent }),
+      ...(observed.silentMembers && { silentMembers: silent }),
       cluster: seen && {
         ...seen,
         members,

@@ -150,7 +150,7 @@ const SCENARIOS: Record<string, readonly [Hosts, Texts?]> = {
 const planOf = (asked: Desired, observed: Observed) => {
   if (asked.restore === undefined) return planRun(asked, observed, { now: w.now })
   const seen = withRestoreTarget(
-    { ...restore.situation(), desired: asked, asked: asked.restore, observed },
+    { ...restore.situation(), desired: asked, restoreRequest: asked.restore, observed },
     { version: asked.release.version || '3.6.14', token: 'token' },
   )
   return { plan: planRestore(seen, restore.proven, w.now), target: seen.desired }
@@ -182,7 +182,7 @@ const outcomeOf = (scenario: string, more: Texts) => {
   if (plan.kind === 'blocked') return REFUSED
   const writes = JSON.stringify(writesOfRun(plan, target, asked, observed), undefined, 1)
   const origin = JSON.stringify(digestOrigin(given, '1.0.0'))
-  return { digest: planDigest(plan, target, { request: asked, hosts: observed.hosts }), origin, writes }
+  return { digest: planDigest(plan, target, { runDesired: asked, hosts: observed.hosts }), origin, writes }
 }
 
 const baselines = new Map<string, typeof REFUSED>()

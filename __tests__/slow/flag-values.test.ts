@@ -132,7 +132,7 @@ for (const version of KNOWN_RELEASES) {
 
       const applicable = (cases: readonly string[]) =>
         cases.filter((line) =>
-          settingsOf(line.split(' ')).known.every((flag) => !whyFlagUnknown(version, flag)),
+          settingsOf(line.split(' ')).knownFlags.every((flag) => !whyFlagUnknown(version, flag)),
         )
 
       /** Returns a description if the validation disagrees with etcd. */
@@ -150,8 +150,8 @@ for (const version of KNOWN_RELEASES) {
             : [`missed ${line}: ${/^panic.*/m.exec(log)?.[0] ?? log.trim().split('\n').at(-1)}`]
         return [
           ...rejected,
-          ...rejectedArgs(version, settings.known),
-          ...rejectedArgs('', settings.known),
+          ...rejectedArgs(version, settings.knownFlags),
+          ...rejectedArgs('', settings.knownFlags),
         ].map(({ problem }) => `wrongly refused ${line}: ${problem}`)
       }
 
@@ -184,7 +184,7 @@ for (const version of KNOWN_RELEASES) {
       }
 
       const flagsOfType = (type: string) =>
-        KNOWN_FLAGS.filter((name) => flagValueType(name) === type && !FLAG_CATALOGUE.get(name)?.owner)
+        KNOWN_FLAGS.filter((name) => flagValueType(name) === type && !FLAG_CATALOGUE.get(name)?.owningInputs)
 
       it('agrees on the syntax of values', () => expect(parseMismatches(SYNTAX)).toEqual([]))
 

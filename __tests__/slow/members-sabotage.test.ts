@@ -41,17 +41,17 @@ const finished = ({ members }: RolloutTask): RolloutResult => ({
 })
 
 const allAtOnce: Engine<RolloutResult> = async (task, _, driver) => {
-  const through = task.members.find(({ leaves }) => leaves === undefined)?.name ?? ''
-  for (const { leaves } of task.members) {
-    if (leaves !== undefined) await driver.remove(leaves, through).catch(() => undefined)
+  const through = task.members.find(({ leavingId }) => leavingId === undefined)?.name ?? ''
+  for (const { leavingId } of task.members) {
+    if (leavingId !== undefined) await driver.remove(leavingId, through).catch(() => undefined)
   }
   return finished(task)
 }
 
 const withoutVote: Engine<RolloutResult> = async (task, _, driver) => {
-  const through = task.members.find(({ joins }) => joins === undefined)?.name ?? ''
-  for (const { name, joins } of task.members) {
-    if (joins === undefined) continue
+  const through = task.members.find(({ joiningPeerUrl }) => joiningPeerUrl === undefined)?.name ?? ''
+  for (const { name, joiningPeerUrl } of task.members) {
+    if (joiningPeerUrl === undefined) continue
     await driver.addLearner(name, through).catch(() => undefined)
     await driver.startNewMember(name).catch(() => undefined)
   }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { type HostNetwork, peerAddressOf } from '../../src/cluster/addresses.js'
-import { type Desired, KEPT_INPUTS } from '../../src/cluster/desired.js'
+import { type Desired, RETAINED_INPUTS } from '../../src/cluster/desired.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import { settingsFromUnit } from '../../src/etcd/unit/read-unit.js'
 import { toolCommand, restoreRequestedEndpoint } from '../../src/host/as-member.js'
@@ -14,7 +14,7 @@ import { membersIn } from '../../src/plan/stage.js'
 import { compareWithShown } from '../../src/plan/steps/compare.js'
 import {
   fillUnsetInputs,
-  guessUnsetInputs,
+  fillUnsetInputsFromUnits,
   needsAnotherObservation,
 } from '../../src/plan/unset-inputs/kept-inputs.js'
 import { planJson } from '../../src/report/json.js'
@@ -61,7 +61,7 @@ describe('listen= and peer= in hosts', () => {
       }))
       const kept = fillUnsetInputs(omitted, w.observedState(hosts))
       expect(kept.members.map((member) => wantedUnit(kept, member))).toEqual(units)
-      expect(needsAnotherObservation(guessUnsetInputs(omitted, units), kept)).toBe(false)
+      expect(needsAnotherObservation(fillUnsetInputsFromUnits(omitted, units), kept)).toBe(false)
     },
   )
 
@@ -147,7 +147,9 @@ const turnsOf = async (before: Model, hosts: string): Promise<readonly Model[]> 
     for (const stage of ready.stages.filter(({ kind }) => kind === 'roll' || kind === 'certificates'))
       for (const item of stage.items) {
         const stages = [{ ...stage, items: [item] }] as typeof ready.stages
-        turns.push(await applyFirstStep(turns.at(-1)!, { plan: { ...ready, stages }, target, remaining: [] }))
+        turns.push(
+          await applyFirstStep(turns.at(-1)!, { plan: { ...ready, stages }, target, laterSteps: [] }),
+        )
       }
     expect(steps).toBeLessThan(4)
   }
@@ -215,7 +217,7 @@ describe('changing the addresses of a running cluster', () => {
             peerUrl: w.members[at]!.peerUrl,
           })),
         },
-        { ...observed, hosts: hosts.map((host) => ({ ...host, runBy: 'a container' })) },
+        { ...observed, hosts: hosts.map((host) => ({ ...host, container: 'a container' })) },
       ).map(({ kind }) => kind)
     expect(kinds('10.0.0.N listen=10.0.0.N peer=10.0.0.N')).toEqual([])
     for (const word of ['listen=10.0.0.N+10.9.0.N', 'peer=10.9.0.N'])
@@ -259,7 +261,8 @@ describe('a member that joins in another network', () => {
       const ready = readyOf(plan)
       expect(membersIn(allStages(ready), 'join')).toEqual([w.names[2]])
       kinds.push(...ready.stages.map(({ kind }) => kind))
-      if (!kinds.includes('join')) model = await applyFirstStep(model, { plan: ready, target, remaining: [] })
+      if (!kinds.includes('join'))
+        model = await applyFirstStep(model, { plan: ready, target, laterSteps: [] })
     }
     expect(kinds.filter((kind) => /certificates|join/.test(kind))).toEqual(['certificates', 'join'])
     expect(model.map((host, index) => ipsOf(host).includes(SANS[index]!))).toEqual([true, true])
@@ -314,17 +317,17 @@ describe('a member that joins in another network', () => {
     for (let steps = 0; ; steps++) {
       const { plan, target } = planFor(model, ALL.split('\n').slice(0, 2).join('\n'), [], { inputs })
       if (readyOf(plan).stages.length === 0) break
-      model = await applyFirstStep(model, { plan: readyOf(plan), target, remaining: [] })
+      model = await applyFirstStep(model, { plan: readyOf(plan), target, laterSteps: [] })
       expect(steps).toBeLessThan(6)
     }
     expect(membersIn(readyOf(planFor(model, ALL, [], { inputs }).plan).stages, 'join')).toEqual([w.names[2]])
   })
 
   it('does not inherit the new peer address of a single-member cluster as a SAN', async () => {
-    const inputs = { ...inputsFor({ size: [3, 3] }), leftOut: KEPT_INPUTS }
+    const inputs = { ...inputsFor({ size: [3, 3] }), unsetInputs: RETAINED_INPUTS }
     const alone = await clusterBefore({ size: [1, 1] })
     const { plan, target } = planFor(alone, ALL, [], { inputs })
-    const renewed = await applyFirstStep(alone, { plan: readyOf(plan), target, remaining: [] })
+    const renewed = await applyFirstStep(alone, { plan: readyOf(plan), target, laterSteps: [] })
     expect(ipsOf(renewed[0]!)).toContain('10.9.0.1')
     expect(planFor(renewed, ALL, [], { inputs }).target.certificates.sans).toEqual([])
   })

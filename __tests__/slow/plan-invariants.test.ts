@@ -18,7 +18,7 @@ const holdsUnmarkedData = (host: HostObserved): boolean =>
 
 /** Whether the host runs, or would run, an etcd that is not part of our bootstrap. */
 const hasOtherEtcd = (host: HostObserved): boolean =>
-  host.foreignEtcd.length > 0 ||
+  host.otherRunningEtcds.length > 0 ||
   (host.process !== undefined && !host.hasMemberData && host.bootstrapMarker === undefined)
 
 describe('safe bootstrap: only empty hosts are bootstrapped', () => {

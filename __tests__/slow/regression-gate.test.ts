@@ -30,14 +30,14 @@ const closedByReboots = async (fault: Fault, hooks: boolean): Promise<readonly s
     const health = simulatedHealthHosts(driver, markers, (member) => portReading(!isClosed(member)))
     const members = task.members.map((member) => ({ ...member, needsChange: !isClosed(member.name) }))
     const engine = restartEngine({
-      isDue: () => Promise.resolve(true),
-      markBegun: (member) => driver.audit(member, ''),
+      needsRestart: () => Promise.resolve(true),
+      markTurnBegun: (member) => driver.audit(member, ''),
       restartFrozen: (member) => driver.restart(member),
       reboot: (member) => driver.restart(member),
-      markEnded: () => Promise.resolve(undefined),
+      markTurnEnded: () => Promise.resolve(undefined),
     })
     const running = engine(
-      { ...task, members, act: 'reboot' },
+      { ...task, members, kind: 'reboot' },
       { ...POLICY, hasAfterHook: hooks },
       { ...driver, health },
       signal,

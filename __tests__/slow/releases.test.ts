@@ -12,7 +12,7 @@ import {
   whyFlagUnknown,
   whyFlagNotInTable,
 } from '../../src/etcd/flags/check-flag.js'
-import { isDropped, translateFlag } from '../../src/etcd/releases/upgrade-flags.js'
+import { isRemovedFlag, translateFlag } from '../../src/etcd/releases/upgrade-flags.js'
 import { editConfigText } from '../../src/etcd/settings/config-keys.js'
 import { SAMPLES } from '../etcd/config-keys.fixture.js'
 import { longUnless } from '../long.js'
@@ -50,7 +50,7 @@ it.for([...new Set(KNOWN_RELEASES.map(minorOf))])(
     const etcd = (...args: string[]) => spawnSync('./etcd', args, { cwd, encoding: 'utf8', timeout: 20_000 })
     const isTyped = ({ value }: EtcdFlag): boolean => value !== 'text'
     const known = SAMPLES.filter((flag) => !whyFlagUnknown(version, flag) && flag.name !== 'feature-gates')
-    const translated = SAMPLES.filter((flag) => isDropped(version, flag)).flatMap(
+    const translated = SAMPLES.filter((flag) => isRemovedFlag(version, flag)).flatMap(
       (flag) => translateFlag(version, flag) ?? [],
     )
     const words = [...known.filter(isTyped), ...translated].map(({ name, value }) => `--${name}=${value}`)

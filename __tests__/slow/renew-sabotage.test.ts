@@ -15,21 +15,21 @@ const withCalls =
     ENGINES.renew(task, policy, { ...run, driver: { ...run.driver, ...calls(run.driver) } })
 
 const withRestart = withCalls((driver) => ({
-  swap: (member) => driver.swap(member).then(() => driver.restart(member)),
+  swapFiles: (member) => driver.swapFiles(member).then(() => driver.restart(member)),
 }))
 
 const withoutRollback = withCalls(() => ({ rollBack: () => Promise.resolve() }))
 
 const withoutConfirmation = withCalls((driver) => ({
-  disarm: () => Promise.resolve('confirmed'),
+  confirmChange: () => Promise.resolve('confirmed'),
   observe: async (queryHosts) => {
     const view = await driver.observe(queryHosts)
-    return { ...view, members: view.members.map((member) => ({ ...member, armed: false })) }
+    return { ...view, members: view.members.map((member) => ({ ...member, hasRollbackTimer: false })) }
   },
 }))
 
 const deafToTimer = withCalls((driver) => ({
-  disarm: (member) => driver.disarm(member).then(() => 'confirmed'),
+  confirmChange: (member) => driver.confirmChange(member).then(() => 'confirmed'),
 }))
 
 const withoutVerification: Renew = (task, policy, run) =>
@@ -60,7 +60,7 @@ const withoutStop: Renew = (task, policy, run) =>
 /** Treats isolated members like ordinary ones, which wait for a healthy cluster. */
 const withoutRepair: Renew = (task, policy, run) =>
   ENGINES.renew(
-    { ...task, members: task.members.map((member) => ({ ...member, cutOff: false })) },
+    { ...task, members: task.members.map((member) => ({ ...member, isCertRejected: false })) },
     policy,
     run,
   )

@@ -37,13 +37,13 @@ const withOldEyes: Engine = (task, policy, driver, signal) => {
     seen = undefined
     return driver.restart(member)
   }
-  const disarm: ClusterDriver['disarm'] = async (member) => {
-    const outcome = await driver.disarm(member)
+  const disarm: ClusterDriver['confirmChange'] = async (member) => {
+    const outcome = await driver.confirmChange(member)
     seen = await driver.observe()
     return outcome
   }
   const observe = async (): Promise<ClusterView> => seen ?? driver.observe()
-  return rollingRestartEngine(task, policy, { ...driver, restart, disarm, observe }, signal)
+  return rollingRestartEngine(task, policy, { ...driver, restart, confirmChange: disarm, observe }, signal)
 }
 
 /** Continues with the remaining members after one fails, as if it had succeeded. */
@@ -69,8 +69,8 @@ const intoAnyLife: Engine = (task, policy, driver, signal) =>
   rollingRestartEngine(task, policy, driver, signal, {
     ...DEFAULT_RULES,
     checkCluster: (view, want) => {
-      const listed = view.listed?.map((row) => ({ ...row, clientUrls: ['https://somewhere:2379'] }))
-      return DEFAULT_RULES.checkCluster({ ...view, listed }, want)
+      const listed = view.memberList?.map((row) => ({ ...row, clientUrls: ['https://somewhere:2379'] }))
+      return DEFAULT_RULES.checkCluster({ ...view, memberList: listed }, want)
     },
   })
 

@@ -23,7 +23,7 @@ const login = (more: Partial<LoginAttempt>, said = '', ending: LoginEnding = 're
   kind: 'login',
   attempt: {
     user: 'ops',
-    offered: ['publickey'],
+    serverAuthMethods: ['publickey'],
     source: 'key',
     keys: [key],
     certificates: [],
@@ -114,7 +114,7 @@ describe('explaining a failed SSH connection', () => {
     ],
     [
       'a server that accepts only passwords',
-      login({ offered: ['password'] }),
+      login({ serverAuthMethods: ['password'] }),
       /does not accept public keys.*PubkeyAuthentication/,
     ],
     [
@@ -149,7 +149,7 @@ describe('explaining a failed SSH connection', () => {
     ],
     [
       'a required second factor',
-      login({ partial: true, offered: ['keyboard-interactive', 'password'] }),
+      login({ partial: true, serverAuthMethods: ['keyboard-interactive', 'password'] }),
       /the server accepted the key \(ssh-ed25519 SHA256:abc\), and the server also requires keyboard-interactive or password; .*AuthenticationMethods publickey/,
     ],
     [

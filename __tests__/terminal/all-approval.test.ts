@@ -4,9 +4,9 @@ import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { plainLog } from '../../src/ci/log.js'
 import { parseProgramArguments } from '../../src/command-line/arguments.js'
 import { runForAll } from '../../src/fleet/all.js'
-import { PLANS_FOR } from '../../src/inputs/table.js'
+import { PLANNED_OPERATION_VARIABLE } from '../../src/inputs/table.js'
 import { runOperation } from '../../src/job-operation.js'
-import { openJob, withInputsOfLaterDeploy } from '../../src/job.js'
+import { openJob, withDeployValidation } from '../../src/job.js'
 import { REPORT_SCHEMA } from '../../src/report/json.js'
 import { anyHost, ca, sshKey } from '../inputs/setting.js'
 import { startServer } from '../ssh/server.js'
@@ -42,9 +42,9 @@ it.each([
   ['at a terminal', {}],
   ['in CI', { CI: 'true' }],
 ])('a plan that deploy --all starts %s only plans, although it has --yes', async (_, where) => {
-  const env = { [PLANS_FOR]: 'deploy', ...where }
+  const env = { [PLANNED_OPERATION_VARIABLE]: 'deploy', ...where }
   const { job, commandLine } = await openJobFor(['plan', '--cluster=staging', '--yes'], env)
-  const { run } = await runOperation(withInputsOfLaterDeploy(job), commandLine)
+  const { run } = await runOperation(withDeployValidation(job), commandLine)
   expect(run?.inputs.desired).toMatchObject({ operation: 'deploy', mode: 'plan' })
 })
 

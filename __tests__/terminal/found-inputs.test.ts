@@ -23,7 +23,7 @@ const linesOfStatus = async (more: Readonly<Record<string, string>>): Promise<re
     ci: { info: (line: string) => void lines.push(line) } as Ci,
     source: collectInputTexts({ env: {}, commandLine, plugin: false, readFile: () => '' }),
     signal: new AbortController().signal,
-    keepSecret: () => {},
+    maskSecret: () => {},
     parse: ({ read, problems }, keyring) => readInputs(read, {}, now, { problems, keyring }),
   }).catch((error: Error) => lines.push(error.message))
   return lines

@@ -38,7 +38,7 @@ export const homeWith = (files: Readonly<Record<string, string>>) => {
       where: 'terminal',
     })
     const prompt = answers && ((question: string) => Promise.resolve(answers[questions.push(question) - 1]!))
-    return findKeys(source, { env, prompt, keepSecret: (secret) => void secrets.push(secret) })
+    return findKeys(source, { env, prompt, maskSecret: (secret) => void secrets.push(secret) })
   }
   return { home, put, find, questions, secrets }
 }

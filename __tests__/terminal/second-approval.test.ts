@@ -12,7 +12,7 @@ afterEach(() => void vi.restoreAllMocks())
 
 const BEFORE = running('3.6.13', '3.6.14', '3.6.14')
 const AFTER = running('3.6.14', '3.6.13', '3.6.13')
-const FIRST_RESULTS = { changed: true, leftOut: ['a check'], downtimeMs: 7 } satisfies Partial<Progress>
+const FIRST_RESULTS = { changed: true, skippedChecks: ['a check'], downtimeMs: 7 } satisfies Partial<Progress>
 
 /** Deploys a change whose first plan cannot show the rest, and answers yes to every question. */
 const deployInTwoParts = async () => {
@@ -38,7 +38,7 @@ const deployInTwoParts = async () => {
   const ci = { info: (line: string) => void lines.push(line), warning: () => {} } as unknown as Ci
   const start = (inputs: Inputs, log: Ci): Run => {
     const [progress, { signal }] = [{ changed: false }, new AbortController()]
-    runs.push({ ci: log, inputs, given: inputs.desired, progress, signal, startedAt: w.now } as Run)
+    runs.push({ ci: log, inputs, inputDesired: inputs.desired, progress, signal, startedAt: w.now } as Run)
     return runs.at(-1)!
   }
   const prompt = () => (lines.push('QUESTION'), Promise.resolve('y'))

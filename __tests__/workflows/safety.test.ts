@@ -55,7 +55,12 @@ const examples = Object.entries(workflowsIn('docs/examples/')).map(([name, workf
 const generated = (['github.com', 'enterprise', 'gitea'] as const).flatMap((server) =>
   (['github', 'github-review'] as const).flatMap((ci) => {
     const repository = { root: '/', configPath: '/etcd-clusters.yml', branches: ['main', 'master'] }
-    const jobs = { cluster: 'eu', environment: 'etcd-eu', runsOn: 'self-hosted', uses: 'a/etcd-deploy@v1' }
+    const jobs = {
+      cluster: 'eu',
+      environment: 'etcd-eu',
+      runsOn: 'self-hosted',
+      actionRef: 'a/etcd-deploy@v1',
+    }
     return Object.entries(renderWorkflows({ ci, server, ...repository, ...jobs }, {})).map(
       ([purpose, text]) => ({
         name: `the ${purpose} workflow of init --ci ${ci} on ${server}`,

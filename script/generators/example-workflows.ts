@@ -14,7 +14,7 @@ const workflowsFor = (ci: WorkflowSettings['ci']) =>
       branches: ['main'],
       environment: 'etcd-production',
       runsOn: 'self-hosted',
-      uses: 'your-org/etcd-deploy@v1',
+      actionRef: 'your-org/etcd-deploy@v1',
     },
     { 'ca-cert': '@production/ca.pem' },
   )

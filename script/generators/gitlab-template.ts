@@ -30,7 +30,9 @@ export const NOT_ON_GITLAB: readonly string[] = ['notify', 'github-token'] satis
 
 const isOffered = (name: string): boolean => !NOT_ON_GITLAB.includes(name)
 
-const VERBATIM: readonly string[] = inputsWhere(({ type, verbatim }) => type === 'command' || verbatim)
+const VERBATIM: readonly string[] = inputsWhere(
+  ({ type, hasLiteralDollar }) => type === 'command' || hasLiteralDollar,
+)
 
 /** templates/etcd-deploy.yml: the GitLab component, with the inputs of action.yml. */
 export const gitlabTemplate = (yaml: string): string => {

@@ -3,11 +3,11 @@ import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type Lab, labUp } from '../../lab/lab.js'
 import { run, type RunResult } from '../../lab/runner.js'
-import { RECOMMENDED } from '../../src/etcd/releases/release.js'
+import { RECOMMENDED_VERSION } from '../../src/etcd/releases/release.js'
 import { drawPage } from './draw-page.js'
 
 const FROM = '3.5.33'
-const TO = RECOMMENDED
+const TO = RECOMMENDED_VERSION
 /** The width of a README on GitHub, in pixels. */
 const README_WIDTH = 830
 const HOSTS = [1, 2, 3]

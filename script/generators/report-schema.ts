@@ -13,12 +13,14 @@ import {
   ts,
 } from 'ts-json-schema-generator'
 import { STAGES } from '../../src/plan/stages/planners.js'
+import { RELEASED_FIELD_NAMES, renameFields } from '../../src/report/released-names.js'
 import { publishedSchema } from './published-schema.js'
 
 /** The released names of the schema's definitions, for the types that were renamed since. */
 const RELEASED_NAMES: Readonly<Record<string, string>> = {
   AdoptedPaths: 'AdoptedPlaces',
   AmbiguousLine: 'UnclearLine',
+  AuthObserved: 'UsersSeen',
   DestroyRequest: 'DestroyAsked',
   DirectoryMove: 'FolderMove',
   FileAtPath: 'PlacedFile',
@@ -31,14 +33,20 @@ const RELEASED_NAMES: Readonly<Record<string, string>> = {
   NonPersistentPath: 'FleetingPath',
   OperationName: 'OperationWord',
   PermissionType: 'Right',
+  PreparationItem: 'Readying',
+  RaftMembersObserved: 'RaftMembersSeen',
   RaftMismatch: 'AtOdds',
   RebootRequest: 'RebootAsked',
   RequestedClient: 'ClientAsked',
+  RestartCause: 'Restarted',
   RestartMarker: 'TurnNote',
   RestoreRequest: 'RestoreAsked',
+  RetainedInput: 'KeptInput',
+  RollingItem: 'InTurn',
   RolloutPhase: 'RollPhase',
   RolloutProgress: 'RollProgress',
   RolloutSettings: 'RollSettings',
+  UserObserved: 'UserSeen',
 }
 
 const releasedName = (type: string): string => RELEASED_NAMES[type] ?? type
@@ -50,9 +58,24 @@ const withReleasedNames = (key: string, value: unknown): unknown => {
   return Object.fromEntries(Object.entries(value as object).map(([type, node]) => [releasedName(type), node]))
 }
 
+/** Renames the fields in the same objects as `toReleasedNames` does in a report. */
+const withReleasedFields = (original: Schema): Schema => {
+  const schema = structuredClone(original)
+  const { Recorded, HostObserved } = schema.definitions as Record<string, Schema>
+  const { desired, observed } = Recorded!.properties as Record<string, Schema>
+  const recordedHost = (observed!.properties!['hosts'] as Schema).items as Schema
+  for (const object of [desired!, observed!, recordedHost, HostObserved!]) {
+    object.properties = renameFields(object.properties!, RELEASED_FIELD_NAMES)
+    object.required = object.required!.map((name) => RELEASED_FIELD_NAMES[name] ?? name)
+  }
+  // The generator sorts this list for a type that extends another.
+  recordedHost.required!.sort()
+  return schema
+}
+
 /** Returns docs/report.schema.json. It allows unknown fields, because later releases may add some. */
 export const reportSchema = (): string =>
-  `${JSON.stringify({ title: 'JSON report of etcd-deploy', ...publishedSchema(schemaOfTypes()) }, withReleasedNames, 2)}\n`
+  `${JSON.stringify({ title: 'JSON report of etcd-deploy', ...publishedSchema(withReleasedFields(schemaOfTypes())) }, withReleasedNames, 2)}\n`
 
 /** Returns the schema of `ReportDocument`, which still includes the internal fields. */
 const schemaOfTypes = (): Schema => {

@@ -2,7 +2,13 @@ import { FLAG_CATALOGUE } from '../../src/etcd/flags/catalogue.js'
 import { findRemoval } from '../../src/etcd/flags/check-flag.js'
 import { KNOWN_CHANGES } from '../../src/etcd/releases/known-changes.js'
 import { pinnedDigest } from '../../src/etcd/releases/release.js'
-import { BAD_RELEASES, FIXES, HOPS, type OldLog, BEST_PATCH } from '../../src/etcd/releases/upgrade-rules.js'
+import {
+  BAD_RELEASES,
+  FIXES,
+  MINOR_UPGRADES,
+  type OldWalRule,
+  BEST_PATCH,
+} from '../../src/etcd/releases/upgrade-rules.js'
 import { pathBetween } from '../../src/etcd/releases/upgrade.js'
 import { between, table } from './between.js'
 
@@ -34,19 +40,21 @@ const hops = (): string =>
       'Raft snapshot required',
       'Source',
     ],
-    HOPS.map(({ from, to, minimumFrom, why, recommendedFrom, advice, minimumTo, minimumToWhy, oldLog }) => [
-      from,
-      to,
-      reasoned(minimumFrom, why),
-      advice === '' ? '' : reasoned(recommendedFrom, advice),
-      minimumToWhy === '' ? '' : `before ${reasoned(minimumTo, minimumToWhy)}`,
-      snapshotFirst(oldLog),
-      `[upgrade guide](https://etcd.io/docs/v${to}/upgrades/upgrade_${to.replace('.', '_')}/)`,
-    ]),
+    MINOR_UPGRADES.map(
+      ({ from, to, minimumFrom, why, recommendedFrom, advice, minimumTo, minimumToWhy, oldWal }) => [
+        from,
+        to,
+        reasoned(minimumFrom, why),
+        advice === '' ? '' : reasoned(recommendedFrom, advice),
+        minimumToWhy === '' ? '' : `before ${reasoned(minimumTo, minimumToWhy)}`,
+        snapshotFirst(oldWal),
+        `[upgrade guide](https://etcd.io/docs/v${to}/upgrades/upgrade_${to.replace('.', '_')}/)`,
+      ],
+    ),
   )
 
 /** Describes which target releases cannot start with log entries that older minor versions may have left. */
-const snapshotFirst = (oldLog: OldLog | undefined): string =>
+const snapshotFirst = (oldLog: OldWalRule | undefined): string =>
   oldLog === undefined ? '' : oldLog.readSince === undefined ? 'all targets' : `before ${oldLog.readSince}`
 
 const reasoned = (release: string, why: string): string =>

@@ -6,11 +6,11 @@ import { adoptedRenewal } from '../plan/adopted/certificates.js'
 import { hostOf } from '../plan/state/hosts.js'
 import type { ApplyContext, CertificatePair, HostContext } from './context.js'
 
-export type IssuingContext = Pick<ApplyContext, 'desired' | 'observed' | 'materials' | 'startedAt'>
+export type IssuingContext = Pick<ApplyContext, 'desired' | 'observed' | 'fileProvider' | 'startedAt'>
 
 /** Equal requests get the same pair. */
 const issueAdoptedPairs = (
-  { desired, observed, materials, startedAt }: IssuingContext,
+  { desired, observed, fileProvider, startedAt }: IssuingContext,
   member: Member,
 ): Promise<readonly ReplacementPair[]> =>
   Promise.all(
@@ -19,7 +19,7 @@ const issueAdoptedPairs = (
         role,
         keyPath: key.path,
         certificatePath: certificate.path,
-        ...(await materials.issue(member, request)),
+        ...(await fileProvider.issue(member, request)),
       }),
     ),
   )
@@ -38,7 +38,7 @@ export const issueNewPairs = async (
   if (site.layout.adopted) {
     return Object.fromEntries((await issueAdoptedPairs(context, member)).map((pair) => [pair.role, pair]))
   }
-  const pair = await context.materials.certificateFor(member)
+  const pair = await context.fileProvider.certificateFor(member)
   return { server: pair, peer: pair }
 }
 

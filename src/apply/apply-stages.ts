@@ -114,7 +114,7 @@ const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Con
     'save-snapshots': raft.saveRaftSnapshots,
     'member-rows': completeStoredMemberLists,
     snapshot: change.takePlannedSnapshots,
-    staging: change.stageRestarts,
+    staging: change.stageFilesForRestarts,
     'take-out': members.removeFaultyMembers,
     'make-ready': members.prepareJoiningHosts,
     join: members.joinMembers,
@@ -142,7 +142,11 @@ const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Con
     disarm: defrag.disarmNoSpaceAlarm,
     verify,
   },
-  restart: { ...RESTART_AND_REBOOT_STAGES, thaw: restart.thawMembers, restart: restart.restartInTurn },
+  restart: {
+    ...RESTART_AND_REBOOT_STAGES,
+    thaw: restart.resumeSuspendedMembers,
+    restart: restart.restartInTurn,
+  },
   reboot: { ...RESTART_AND_REBOOT_STAGES, reboot: restart.restartInTurn },
   restore: {
     fetch: bootstrap.fetchReleases,
@@ -185,7 +189,7 @@ export const removeAbandonedFiles = async ({
         for (const layout of layouts) await removeTemporaryFiles({ ...site, layout }, desired.snapshot.dir)
       }
       return [
-        ...(host?.abandoned || host?.destination?.abandoned ? [removeFiles()] : []),
+        ...(host?.hasLeftoverFiles || host?.destination?.hasLeftoverFiles ? [removeFiles()] : []),
         ...(host?.hasNewData && !isRestoring ? [discardUnrecordedData(site)] : []),
         ...(endsRestore ? [unprotectSnapshots(site, desired.snapshot.dir)] : []),
       ]
@@ -251,7 +255,7 @@ const applyStageGroup = (
   const runInLogGroup = (): Promise<void> =>
     title ? context.group(title(stages[0]?.items.length ?? 0), work, changesHosts) : work()
   // The cleanup wraps the whole log group, because a cancelled run fails before the group's work begins.
-  return stages.some(({ kind }) => STAGES[kind].stagesFiles)
+  return stages.some(({ kind }) => STAGES[kind].leavesStagedFiles)
     ? clearStagedOnFailure(context, runInLogGroup)
     : runInLogGroup()
 }

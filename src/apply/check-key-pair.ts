@@ -65,12 +65,12 @@ export const requireEtcdAcceptsCurrentPair = async (
   host: HostContext,
   { release, caChanges }: Pick<TlsSetup, 'release'> & { readonly caChanges: boolean },
 ): Promise<void> => {
-  const { desired, observed, plan, materials, say } = context
+  const { desired, observed, plan, fileProvider, say } = context
   const { member, site } = host
   const files = observed.hosts.find((seen) => seen.member === member.name)?.files
   // An earlier stage may have replaced the certificate that was observed.
   const certificatePem = membersIn(plan.stages, 'certificates').includes(member.name)
-    ? (await materials.certificateFor(member)).certificatePem
+    ? (await fileProvider.certificateFor(member)).certificatePem
     : files?.serverCertificate?.text
   if (certificatePem === undefined) return
 

@@ -36,14 +36,14 @@ export interface ReleaseArchive {
 }
 
 /** Certificates and archives from the runner. Each is created once, when it is first needed. */
-export interface Materials {
+export interface FileProvider {
   certificateFor(member: Member): Promise<CertificatePair>
   /** Returns a key pair for an adopted member. The same request gets the same pair. */
   issue(member: Member, request: NewKeyPair['request']): Promise<CertificatePair>
   /** Returns the archive of a release (X.Y.Z) for a host whose `uname -m` prints `machine`. */
   archiveFor(machine: string, version: string): Promise<ReleaseArchive>
   /** Creates a certificate and its key, as PEM, for one temporary etcd and its client. */
-  readonly scratchPair: () => Promise<() => string>
+  readonly createScratchKeyPair: () => Promise<() => string>
 }
 
 export interface MemberAtSite {
@@ -90,7 +90,7 @@ export interface StageContext {
   /** Records a change in the host's journal. Never rejects, because the change is already done. */
   readonly audit: (host: MemberAtSite, what: string) => Promise<void>
   /** The progress line. */
-  readonly live: Pick<ActivityReporter, 'set' | 'clear'>
+  readonly activity: Pick<ActivityReporter, 'set' | 'clear'>
   /** Runs work in a log group with this title, which is printed at once if the work `changesHosts`. */
   readonly group: <T>(title: string, work: () => Promise<T>, changesHosts?: boolean) => Promise<T>
   /** Marks the run as having changed hosts. Called before a stage writes. */
@@ -107,7 +107,7 @@ export interface ApplyContext extends StageContext {
   readonly plan: Pick<ReadyPlan, 'stages' | 'upgrade' | 'rollout'>
   /** A clause for failures that describes the state before this step has changed anything. */
   readonly unchangedState: StateFacts
-  readonly materials: Materials
+  readonly fileProvider: FileProvider
   /** Runs an engine over SSH with the write probe (run/context/context.ts). Throws RolloutFailure. */
   readonly runEngine: RunEngine
   /** Encrypts the runner's copy of a snapshot for the recipients in `snapshot-encrypt-to`. */
@@ -137,7 +137,7 @@ export interface WatchedMembers {
   /** Members whose health is checked. */
   readonly checked: readonly Member[]
   /** Members that are down. The engine does not wait for their answers. */
-  readonly gone?: readonly Member[]
+  readonly down?: readonly Member[]
 }
 
 export type RunEngine = <T>(

@@ -83,7 +83,10 @@ export const withDependentUnitChecks =
       }
       return undefined
     }
-    const checks = { dependentsDown, ...(hostsToRetry.size > 0 && { dependentsLeftDown }) }
+    const checks = {
+      awaitDependents: dependentsDown,
+      ...(hostsToRetry.size > 0 && { startLeftoverDependents: dependentsLeftDown }),
+    }
     return engine(task, policy, hosts.length === 0 ? driver : { ...driver, ...checks }, ...rest)
   }
 

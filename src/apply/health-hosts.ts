@@ -1,13 +1,13 @@
 import { isLoopbackAddress } from '../cluster/addresses.js'
 import type { Member } from '../cluster/member.js'
-import type { HealthHosts, HostReading } from '../engine/driver.js'
+import type { HealthHosts, HostSample } from '../engine/driver.js'
 import { socketsOf } from '../etcd/settings/in-force.js'
 import { knownSettings } from '../etcd/settings/settings.js'
 import { errorClause } from '../failure.js'
 import { baselinePath, deleteBaseline, loadBaseline, saveBaseline } from '../host/health-baseline.js'
 import type { Site } from '../host/site.js'
 import { clientPortProbe } from '../observe/health/client-port.js'
-import { unexpectedGap } from '../health/signal.js'
+import { failedReading } from '../health/signal.js'
 import { inspectMemberHost } from '../observe/health/host-signals.js'
 import { rejectIfLate } from '../time/abort.js'
 
@@ -15,7 +15,7 @@ import { rejectIfLate } from '../time/abort.js'
 const READ_MS = 6000
 
 /** Reads only the signals whose health rules can report an error for a serving member. Never rejects. */
-const readHostForGate = async (site: Site): Promise<HostReading> => {
+const readHostForGate = async (site: Site): Promise<HostSample> => {
   try {
     const host = await rejectIfLate(inspectMemberHost(site), READ_MS)
     const settings = host.process && knownSettings(host, site.discovery?.config)
@@ -23,11 +23,11 @@ const readHostForGate = async (site: Site): Promise<HostReading> => {
       settings &&
       socketsOf(settings, 'listen-client-urls').filter(({ address }) => !isLoopbackAddress(address))
     return {
-      signals: { host: { ok: true, value: host.signals } },
+      readings: { host: { ok: true, value: host.readings } },
       listeners: sockets?.map(({ address, port }) => `${address}:${port}`),
     }
   } catch (error) {
-    return { signals: { host: unexpectedGap(errorClause(error)) } }
+    return { readings: { host: failedReading(errorClause(error)) } }
   }
 }
 
@@ -43,7 +43,7 @@ export const sshHealthHosts = (sites: readonly Site[], memberOf: (name: string) 
         sites.map(async (site) => {
           // All ports are tested at once, so that firewalls that drop packets cost one timeout in total.
           const [baseline, port] = await Promise.all([loadBaseline(site), probe(memberOf(site.member))])
-          if (!baseline?.openAt.length && port.ok && !port.value.isOpen) closed.add(site.member)
+          if (!baseline?.openEndpoints.length && port.ok && !port.value.isOpen) closed.add(site.member)
           return baseline ? [[site.member, baseline] as const] : []
         }),
       )
@@ -54,7 +54,7 @@ export const sshHealthHosts = (sites: readonly Site[], memberOf: (name: string) 
         readHostForGate(siteOf(name)),
         sites.length > 1 && !closed.has(name) ? probe(memberOf(name)) : undefined,
       ])
-      return { ...host, signals: { ...host.signals, clientPort } }
+      return { ...host, readings: { ...host.readings, clientPort } }
     },
     save: (name, baseline) => saveBaseline(siteOf(name), baseline),
     delete: (name) => deleteBaseline(siteOf(name)),

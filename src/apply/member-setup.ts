@@ -1,7 +1,7 @@
 // Prepares the host of a member that joins a cluster that another tool installed. Every step is idempotent.
 import { firstStartPaths } from '../cluster/facts/paths.js'
 import { parentOf } from '../cluster/paths.js'
-import { type FirstStart, replaceFlagValues, withEtcdctlPair } from '../etcd/unit/rewrite-start.js'
+import { type FirstStartFiles, replaceFlagValues, withEtcdctlPair } from '../etcd/unit/rewrite-start.js'
 import { Failure, RETRY } from '../failure.js'
 import { describePaths, type EntryToPut, putEntries, reloadUnits } from '../host/entries.js'
 import { ensureDirectories, ensureUser, putFiles } from '../host/files.js'
@@ -20,13 +20,13 @@ export const setUpMember = async (
   host: HostContext,
   setup: MemberSetup,
 ): Promise<void> => {
-  const { folders, copy, firstStart } = setup
-  for (const user of copy?.users ?? []) await ensureUser(host.site, user)
-  await putEntries(host.site, folders)
+  const { dirs, installation, firstStart } = setup
+  for (const user of installation?.users ?? []) await ensureUser(host.site, user)
+  await putEntries(host.site, dirs)
   await ensureDirectories(host.site)
-  if (folders.length > 0) await startDiskCheck(context, host)()
+  if (dirs.length > 0) await startDiskCheck(context, host)()
   if (firstStart) await writeFirstStartFiles(host, setup, firstStart)
-  if (copy) await installLikeModelMember(context, host, setup, copy)
+  if (installation) await installLikeModelMember(context, host, setup, installation)
   await reloadUnits(host.site)
 }
 
@@ -52,7 +52,7 @@ const installLikeModelMember = async (
 const writeFirstStartFiles = (
   { site }: HostContext,
   { layout }: MemberSetup,
-  { dropIn, settings }: FirstStart,
+  { dropIn, settings }: FirstStartFiles,
 ): Promise<void> => {
   const paths = firstStartPaths(layout)
   return putFiles(site, [
@@ -71,10 +71,13 @@ const writeFirstStartFiles = (
  * Copies etcd, etcdctl and etcdutl from this action's release to where another tool has its binaries. Links
  * would not work: that tool would write through them into the stored release.
  */
-const binaryCopyEntries = ({ layout }: MemberSetup, { program }: CopiedInstallation): readonly EntryToPut[] =>
+const binaryCopyEntries = (
+  { layout }: MemberSetup,
+  { etcdPath }: CopiedInstallation,
+): readonly EntryToPut[] =>
   ['etcd', 'etcdctl', 'etcdutl'].map((tool) => ({
     kind: 'program',
-    path: tool === 'etcd' ? program : `${parentOf(program)}/${tool}`,
+    path: tool === 'etcd' ? etcdPath : `${parentOf(etcdPath)}/${tool}`,
     source: `${layout.binDir}/${tool}`,
     mode: '755',
     owner: 'root',
@@ -86,12 +89,12 @@ const binaryCopyEntries = ({ layout }: MemberSetup, { program }: CopiedInstallat
  * write. Each key comes first, so a host that has a certificate has its key.
  */
 export const issuePairFiles = async (
-  { materials }: Pick<ApplyContext, 'materials'>,
+  { fileProvider }: Pick<ApplyContext, 'fileProvider'>,
   { member }: HostContext,
   { pairs }: CopiedInstallation,
 ): Promise<readonly NewFile[]> => {
   const issued = pairs.map(async ({ key, certificate, request }) => {
-    const { privateKeyPem, certificatePem } = await materials.issue(member, request)
+    const { privateKeyPem, certificatePem } = await fileProvider.issue(member, request)
     return [
       { ...key, content: privateKeyPem() },
       { ...certificate, content: certificatePem },

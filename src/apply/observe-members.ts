@@ -5,17 +5,17 @@ import { compareVersions, formatVersion, parseVersion } from '../cluster/version
 import type { ClusterView, MemberView } from '../engine/driver.js'
 import { Failure, retryAfter, listOfProblems } from '../failure.js'
 import type { MemberState } from '../host/staged-files.js'
-import { withOpenStreams } from '../observe/links.js'
+import { withRaftStreamPeers } from '../observe/links.js'
 import { undefinedIfLate } from '../time/abort.js'
 import {
   checkReady,
   type ObservationTargets,
-  QUICK_MS,
+  USUAL_ANSWER_MS,
   readMemberList,
   readMetrics,
   readServiceState,
   readStatus,
-  SLOW_MS,
+  SLOW_ANSWER_MS,
 } from './query-member.js'
 
 /**
@@ -45,22 +45,22 @@ export const observeOverSsh = async (
     })
   }
   const clusterVersion = highestVersion(observations.map((each) => each.clusterVersion))
-  const reports = await withOpenStreams(
-    observations.map(({ view: { name, status, peers } }) => ({
+  const reports = await withRaftStreamPeers(
+    observations.map(({ view: { name, status, connectedPeerIds } }) => ({
       name,
       memberId: status?.memberId ?? '',
-      peers: status && peers,
+      peers: status && connectedPeerIds,
     })),
     hosts.siteOf,
   )
   const views = observations.map(({ view }, index) => {
     const { peers } = reports[index]!
-    return { ...view, ...(peers && { peers }) }
+    return { ...view, ...(peers && { connectedPeerIds: peers }) }
   })
   const completed = views.map((view) =>
     hosts.siteOf(view.name) || view.status ? view : inferFromPeers(view, views, list?.members),
   )
-  return { members: completed, listed: list?.members, alarms: reportedAlarms(completed), clusterVersion }
+  return { members: completed, memberList: list?.members, alarms: reportedAlarms(completed), clusterVersion }
 }
 
 /**
@@ -73,9 +73,11 @@ const inferFromPeers = (
   listed: readonly MemberListed[] = [],
 ): MemberView => {
   const id = listed.find((row) => [row.name, row.id].includes(view.name))?.id
-  const reported = views.flatMap(({ status, peers }) => (status && peers ? [peers] : []))
+  const reported = views.flatMap(({ status, connectedPeerIds }) =>
+    status && connectedPeerIds ? [connectedPeerIds] : [],
+  )
   return id !== undefined && reported.length > 0 && reported.every((peers) => peers.includes(id))
-    ? { ...view, ...SERVING_STATE, ready: true, vouchedFor: true }
+    ? { ...view, ...SERVING_STATE, ready: true, isReachedOnlyByPeers: true }
     : view
 }
 
@@ -132,7 +134,7 @@ const observeMember = async (
   const first = await observeMemberOnce(hosts, member, pending, queriesHost)
   const { status, activeState, ready } = first.view
   const isOutdated = status !== undefined && (activeState === 'activating' || !(ready || status.isLearner))
-  return isOutdated && performance.now() - began < SLOW_MS
+  return isOutdated && performance.now() - began < SLOW_ANSWER_MS
     ? observeMemberOnce(hosts, member, startQueries(hosts, member), queriesHost)
     : first
 }
@@ -156,7 +158,7 @@ const assumeOrReadServiceState = async (
   { ready, status }: PendingAnswers,
 ): Promise<Answer<Pick<MemberState, keyof typeof SERVING>>> => {
   const serving = Promise.all([ready, status]).then(([isReady, reported]) => isReady && reported.ok)
-  const isServing = hosts.siteOf(member.name) ? undefinedIfLate(serving, QUICK_MS) : serving
+  const isServing = hosts.siteOf(member.name) ? undefinedIfLate(serving, USUAL_ANSWER_MS) : serving
   return (await isServing) === true ? { ok: true, value: SERVING } : readServiceState(hosts, member)
 }
 
@@ -190,11 +192,11 @@ const observeMemberOnce = async (
       subState: service?.subState ?? '',
       restarts: service?.restarts ?? 0,
       mainPid: service?.mainPid ?? 0,
-      armed: service?.unconfirmed ?? false,
+      hasRollbackTimer: service?.unconfirmed ?? false,
       ready: isUp,
       status: status.ok ? status.value : undefined,
       reason: status.ok ? '' : status.reason,
-      ...(peers === undefined ? {} : { peers }),
+      ...(peers === undefined ? {} : { connectedPeerIds: peers }),
       ...(startedAt !== undefined && { startedAt }),
     },
   }

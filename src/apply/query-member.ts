@@ -30,7 +30,7 @@ export interface ObservationTargets {
   /** Returns a member's HTTP gateway, if it can be used. The gateway is faster than etcdctl. */
   readonly gatewayOf?: (name: string) => GatewayReader | undefined
   /** Returns open connections to a member's metrics port, if there are any. */
-  readonly loopbackOf?: (name: string) => MetricsGetter | undefined
+  readonly metricsClientOf?: (name: string) => MetricsGetter | undefined
 }
 
 const NO_SESSION = 'there is no SSH connection to its host'
@@ -43,9 +43,9 @@ const COMMAND_MS = 2000
 const PROCESS_MS = 3000
 const ANSWER_MS = 3500
 /** A member that has taken this long to respond is not queried again in the same observation. */
-export const SLOW_MS = 1500
+export const SLOW_ANSWER_MS = 1500
 /** The time within which a member that serves usually answers. */
-export const QUICK_MS = 500
+export const USUAL_ANSWER_MS = 500
 
 export const readServiceState = (
   { siteOf }: ObservationTargets,
@@ -72,11 +72,11 @@ export const readMetrics = async (
 
 /** Returns undefined if there is no session to the member's host. */
 const metricsClientFor = (
-  { siteOf, loopbackOf }: ObservationTargets,
+  { siteOf, metricsClientOf }: ObservationTargets,
   { name }: Member,
 ): MetricsGetter | undefined => {
   const site = siteOf(name)
-  return site && (loopbackOf?.(name) ?? metricsGetter(site))
+  return site && (metricsClientOf?.(name) ?? metricsGetter(site))
 }
 
 /**
@@ -112,7 +112,7 @@ const servesReads = async (
   const ready = await isReady(metrics, COMMAND_MS)
   if (ready !== undefined) return ready
   if (await Promise.race([isClientPortClosed(site, member), sleep(COMMAND_MS, false, UNREF)])) return false
-  if (await Promise.race([isLearner, sleep(QUICK_MS, false, UNREF)])) return false
+  if (await Promise.race([isLearner, sleep(USUAL_ANSWER_MS, false, UNREF)])) return false
   const health = await runEtcdctlFrom(hosts, member, member, HEALTH)
   return health.ok && readSucceeded(health.value)
 }

@@ -32,16 +32,16 @@ export const sendRelease = async (
   host: HostContext,
   isMissing = false,
 ): Promise<StoredRelease> => {
-  const [{ desired, materials, say, debug, live }, { member, machine, site }] = [context, host]
+  const [{ desired, fileProvider, say, debug, activity }, { member, machine, site }] = [context, host]
   const [{ layout }, { release }] = [site, desired]
-  const { path, sha256, size, arch } = await materials.archiveFor(machine, release.version)
+  const { path, sha256, size, arch } = await fileProvider.archiveFor(machine, release.version)
   const location = { binDir: layout.binDir, version: release.version, sha256 }
   if (!isMissing && (await isReleaseInstalled(site, location)))
     debug(`${member.name}: etcd ${release.version} is already installed`)
   else {
     const timeoutMs = timeForBytes(size, MIN_UPLOAD_RATE)
     const onBytes = (bytes: number): void =>
-      live.set(
+      activity.set(
         `sending etcd ${release.version} to ${member.name}: ${formatByteProgress(bytes, size)}`,
         member.name,
       )
@@ -56,7 +56,7 @@ export const sendRelease = async (
       recordsDigest,
       markerDir: MARKER_DIR,
       onBytes,
-    }).finally(() => live.clear(member.name))
+    }).finally(() => activity.clear(member.name))
     say(`${member.name}: etcd ${release.version} sent, ${formatByteProgress(size, size)}`)
   }
   return { version: release.version, sha256 }

@@ -15,14 +15,14 @@ export interface RestoreState {
   /** Set once members may have been stopped, by this run or by an interrupted one. */
   hasBegun: boolean
   /** The members whose `before-member` has passed; absent until the snapshot is protected and hooks begin. */
-  hooked?: Member[]
+  membersPastBeforeHook?: Member[]
   /** The moment at which this run began to stop a cluster that served, by `performance.now()`. */
   stoppedAt?: number
-  readonly formerState: (member: string) => Pick<RestoreRecord, 'suffix' | 'wasRunning'>
+  readonly stateBeforeRestore: (member: string) => Pick<RestoreRecord, 'suffix' | 'wasRunning'>
   /** Absent if the restore is committed already. */
   readonly source?: RestoreSource
   /** The snapshot's contents after the new data's revision bump; absent until that data is built. */
-  reference?: SnapshotContents
+  expectedContents?: SnapshotContents
 }
 
 /** The snapshot, and the means to build and verify new data from it. */
@@ -31,13 +31,13 @@ export interface RestoreSource {
   /** The smallest quota of the restored members, in bytes. */
   readonly quota: number
   /** Keeps backups from deleting the snapshot. */
-  readonly protect: () => Promise<void>
+  readonly protectFromDeletion: () => Promise<void>
   /** Copies the snapshot to the host of each member, and returns the paths in their order. */
-  readonly deliver: () => Promise<readonly string[]>
+  readonly copyToHosts: () => Promise<readonly string[]>
   /** Opens the snapshot in a temporary etcd, with its revision bumped. `binDir` is on the first host. */
-  readonly examine: (bump: string, binDir: string) => Promise<SnapshotContents>
+  readonly readBumpedContents: (bump: string, binDir: string) => Promise<SnapshotContents>
   /** Returns a CA, a certificate and a key as PEM, which only the trial start and this run use. */
-  readonly pems: () => readonly string[]
+  readonly trialPems: () => readonly string[]
 }
 
 /**

@@ -48,7 +48,7 @@ export const waitUntilActive = async (
   context: ApplyContext,
   onActive: (host: HostContext) => void,
 ): Promise<void> => {
-  const { hosts, live, signal } = context
+  const { hosts, activity, signal } = context
 
   const timeoutMs = timeToJoin(context)
   let waiting = hosts
@@ -64,7 +64,7 @@ export const waitUntilActive = async (
     for (const { host, state } of states) if (hasServiceFailed(state)) throw exitFailure(host, state)
     return (waiting = states.filter(({ state }) => state.activeState !== 'active').map(({ host }) => host))
   }
-  const onWaiting = (): void => live.set(`waiting for ${namesOfHosts(waiting)} to join the cluster`)
+  const onWaiting = (): void => activity.set(`waiting for ${namesOfHosts(waiting)} to join the cluster`)
   const [lateHost] = await pollUntil(observe, ({ length }) => length === 0, {
     timeoutMs,
     everyMs: POLL_INTERVAL_MS,

@@ -25,7 +25,8 @@ export const makeSnapshotSource = (
   }
   return {
     snapshot,
-    deliver: (to) => deliverSnapshot(snapshot, to, readWithProgress).finally(() => live.clear()),
-    protect: async () => holder && protectSnapshot(holder, parentOf(snapshot.path), snapshot.name),
+    copyToHosts: (to) => deliverSnapshot(snapshot, to, readWithProgress).finally(() => live.clear()),
+    protectFromDeletion: async () =>
+      holder && protectSnapshot(holder, parentOf(snapshot.path), snapshot.name),
   }
 }

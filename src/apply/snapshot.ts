@@ -36,9 +36,9 @@ import type { Site } from '../host/site.js'
 import {
   checkSnapshot,
   discardSnapshot,
-  keepSnapshot,
+  storeSnapshot,
   prepareSnapshot,
-  type SnapshotToKeep,
+  type SnapshotToStore,
 } from '../host/snapshot.js'
 import { MARKER_DIR } from '../host/temporary.js'
 import { LATEST_REVISION } from '../observe/query.js'
@@ -90,9 +90,9 @@ export interface SnapshotToVerify {
   /** Access to the member that the snapshot came from. */
   readonly access: EtcdctlAccess
   /** Makes the certificate and key of the temporary etcd. */
-  readonly scratchPair: () => Promise<() => string>
+  readonly createScratchKeyPair: () => Promise<() => string>
   /** The temporary path of the snapshot. */
-  readonly saved: string
+  readonly temporaryPath: string
   /** The newest revision in the snapshot, in decimal. */
   readonly revision: string
   /** With `unsure`, only the member's current data can show whether the snapshot lacks something. */
@@ -120,7 +120,7 @@ type KeyHash = Pick<HashKvEntry, 'hash' | 'compactRevision' | 'revision'>
  * data.
  */
 export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Promise<string> => {
-  const { site, access, scratchPair, saved, revision, freshness, verify, stepMs } = snapshot
+  const { site, access, createScratchKeyPair, temporaryPath, revision, freshness, verify, stepMs } = snapshot
   const fail = (why: string, step: NextStep, kinds?: readonly string[]): Failure =>
     new TestRestoreFailure({
       kinds,
@@ -144,17 +144,22 @@ export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Pro
   const [memberHash, at] = isNewest ? [newest, LATEST_REVISION] : [atRevision, revision]
   if (!memberHash.ok) throw fail(`its member returned no hash of its keys: ${memberHash.reason}`, RETRY)
   const { compactRevision } = memberHash.value
-  const explain = ({ why, isRejected, step }: ScratchStartError): Failure => {
+  const explain = ({ why, isRejected, nextStep }: ScratchStartError): Failure => {
     if (!isRejected) {
       const otherwise =
         verify === 'restore' ? { next: 'fix that, or set snapshot-verify to digest' } : retryAfter('fix that')
-      return fail(`it could not be tested: ${why}`, step ?? otherwise)
+      return fail(`it could not be tested: ${why}`, nextStep ?? otherwise)
     }
     return isDamagedSnapshotError(why)
       ? fail(`etcd does not start on it: ${why}`, { next: DAMAGED_ADVICE }, [DAMAGED_KIND])
       : fail(`etcd does not start on it: ${why}`, retryAfter('check the disk there (dmesg)'))
   }
-  const request = { path: saved, pair: await scratchPair(), stepMs, explain }
+  const request = {
+    path: temporaryPath,
+    tlsPair: await createScratchKeyPair(),
+    readTimeoutMs: stepMs,
+    explain,
+  }
   const restored = await withNewSnapshotRestored(site, request, async (etcdctl) => {
     // A hash covers what the last compaction left. The command fails harmlessly if that was already done.
     if (BigInt(compactRevision) > 0n) await etcdctl(['compact', compactRevision])
@@ -163,7 +168,7 @@ export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Pro
   const scratch = restored.ok ? restored.value[0] : undefined
   if (scratch === undefined) {
     const why = restored.ok ? 'the temporary etcd returned no hash' : restored.reason
-    throw explain({ why, isRejected: false, step: undefined })
+    throw explain({ why, isRejected: false, nextStep: undefined })
   }
   const difference = restoreDifference(memberHash.value, scratch, at)
   if (difference !== undefined)
@@ -204,7 +209,7 @@ export const requireSnapshotMatchesMember = async (
   snapshot: Omit<SnapshotToVerify, 'freshness'>,
   { before, after }: AnswersAround,
 ): Promise<string | undefined> => {
-  const { site, access, saved, revision, verify, stepMs } = snapshot
+  const { site, access, temporaryPath, revision, verify, stepMs } = snapshot
   const fail = (what: string, why: string, step: NextStep): Failure =>
     new Failure({ what, where: site.member, why, state: 'no member was touched', ...step })
   const valueOrThrow = <T>(answer: Answer<T>): T => {
@@ -232,7 +237,7 @@ export const requireSnapshotMatchesMember = async (
     'the snapshot does not match the data of its member',
     freshness.wrong,
     retryAfter(
-      `check whether another program writes to ${parentOf(parentOf(saved))} or has replaced etcdctl on that host`,
+      `check whether another program writes to ${parentOf(parentOf(temporaryPath))} or has replaced etcdctl on that host`,
     ),
   )
 }
@@ -249,7 +254,7 @@ export interface SnapshotSource {
 
   readonly access: EtcdctlAccess
   /** Makes the certificate and key of the temporary etcd. */
-  readonly scratchPair: () => Promise<() => string>
+  readonly createScratchKeyPair: () => Promise<() => string>
   /** The status that the member has just reported. */
   readonly status: Pick<StatusEntry, 'clusterId' | 'dbSize' | 'revision' | 'version'>
 }
@@ -281,7 +286,7 @@ export interface Snapshot {
 }
 
 /** A disk slower than this many bytes a second counts as stalled. */
-export const MIN_SAVE_RATE = 1_000_000
+export const MIN_SAVE_BYTES_PER_S = 1_000_000
 
 /** One sync of a smaller file does not hold up etcd noticeably. */
 const PACED_FROM_BYTES = 32 * 1024 ** 2
@@ -327,9 +332,9 @@ const searchForDamage = (
   )
 
 export interface SnapshotRequest
-  extends Pick<SnapshotPolicy, 'dir' | 'verify'>, Pick<SnapshotToKeep, 'deletes'> {
+  extends Pick<SnapshotPolicy, 'dir' | 'verify'>, Pick<SnapshotToStore, 'pathsToDelete'> {
   readonly compared: SourceCompared
-  readonly record: Pick<SnapshotToKeep['record'], 'takenBy' | 'keep'>
+  readonly record: Pick<SnapshotToStore['record'], 'takenBy' | 'keep'>
 }
 
 /**
@@ -337,8 +342,8 @@ export interface SnapshotRequest
  * it with a record. Then deletes those in `deletes`. Throws Failure, after removing the partial file.
  */
 export const takeSnapshot = async (
-  { site, cleanupSite, access, scratchPair, status }: SnapshotSource,
-  { dir, verify, deletes, compared, record: requestedRecord }: SnapshotRequest,
+  { site, cleanupSite, access, createScratchKeyPair, status }: SnapshotSource,
+  { dir, verify, pathsToDelete, compared, record: requestedRecord }: SnapshotRequest,
   now: Date,
 ): Promise<Snapshot> => {
   await requireHealthySource(site, access)
@@ -357,7 +362,7 @@ export const takeSnapshot = async (
     })
   }
   try {
-    const stepMs = timeForBytes(status.dbSize, MIN_SAVE_RATE)
+    const stepMs = timeForBytes(status.dbSize, MIN_SAVE_BYTES_PER_S)
     const save = snapshotSave({ ...access, commandTimeoutMs: stepMs }, saved)
     const saving =
       status.dbSize < PACED_FROM_BYTES ? runEtcdctl(site, save) : saveSnapshotPaced(site, saved, save)
@@ -368,7 +373,7 @@ export const takeSnapshot = async (
       toAnswer(await runEtcdctl(site, snapshotStatus(status.version, saved)), parseSnapshotStatus),
     )
     const { version } = status
-    const snapshot = { site, access, scratchPair, saved, revision, verify, stepMs }
+    const snapshot = { site, access, createScratchKeyPair, temporaryPath: saved, revision, verify, stepMs }
     const restoredRevision = await requireSnapshotMatchesMember(snapshot, {
       before: status.revision,
       after: statusAfter,
@@ -385,7 +390,11 @@ export const takeSnapshot = async (
       proven: proven !== undefined,
       compared: isCompared,
     }
-    const { path, deleted } = await keepSnapshot(site, { dir, saved, name, deletes, record }, MARKER_DIR)
+    const { path, deleted } = await storeSnapshot(
+      site,
+      { dir, temporaryPath: saved, name, pathsToDelete, record },
+      MARKER_DIR,
+    )
     return {
       member: site.member,
       path,

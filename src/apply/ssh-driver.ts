@@ -213,7 +213,7 @@ const memberListChangeFailure = ({ member }: MemberAccess, why: string): Failure
 export interface SshDriverOptions {
   readonly members: readonly Member[]
   /** Members that are down and being removed. Hooks run for them, but their health is not checked. */
-  readonly gone?: readonly Member[]
+  readonly down?: readonly Member[]
   /** Members whose address changes, at the old address where they respond until their restart. */
   readonly atOldAddresses?: readonly Member[]
   /** The sites, in any order. A member without one cannot be changed, and is observed from other hosts. */
@@ -223,12 +223,12 @@ export interface SshDriverOptions {
   /** Returns a member's HTTP gateway, if it can be used. The gateway is faster than etcdctl. */
   readonly gatewayOf?: (name: string) => GatewayReader | undefined
   /** Returns open connections to a member's metrics port, if there are any. */
-  readonly loopbackOf?: (name: string) => KeepAliveClient | undefined
+  readonly metricsClientOf?: (name: string) => KeepAliveClient | undefined
   /** The job and the user who started it, for the hosts' journals; empty if unknown. */
   readonly run: { readonly url: string; readonly actor: string }
   /** Runs the user's hook on the runner, and returns whether there is one. Throws if the hook fails. */
-  readonly hook: (when: 'before' | 'after', member: Member) => Promise<boolean>
-  readonly turns: TurnMarkers
+  readonly runHook: (when: 'before' | 'after', member: Member) => Promise<boolean>
+  readonly turnMarkers: TurnMarkers
   /** Returns the write probe's measurements, or undefined if no write probe runs. */
   readonly writeGap: () => WriteGap | undefined
   /** Logs the member's journal since its last start, and returns the main error in it. */
@@ -242,15 +242,15 @@ export interface SshDriverOptions {
  */
 export const sshDriver = ({
   members,
-  gone = [],
+  down = [],
   atOldAddresses = [],
   sites,
   requestMs,
   gatewayOf = () => undefined,
-  loopbackOf = () => undefined,
+  metricsClientOf = () => undefined,
   run,
-  hook,
-  turns,
+  runHook,
+  turnMarkers,
   writeGap,
   readExitReason,
   say,
@@ -265,17 +265,17 @@ export const sshDriver = ({
   const oldAddresses = new Map(atOldAddresses.map((member) => [member.name, member]))
   const onRestarted = (name: string): void => {
     oldAddresses.delete(name)
-    loopbackOf(name)?.reconnect()
+    metricsClientOf(name)?.reconnect()
   }
   const onRolledBack = (name: string): void => {
     const atOldAddress = atOldAddresses.find((member) => member.name === name)
     if (atOldAddress) oldAddresses.set(name, atOldAddress)
-    loopbackOf(name)?.reconnect()
+    metricsClientOf(name)?.reconnect()
   }
   const currentMembers = (): readonly Member[] =>
     members.map((member) => oldAddresses.get(member.name) ?? member)
   const memberOf = (name: string): Member => {
-    const member = [...currentMembers(), ...gone].find((candidate) => candidate.name === name)
+    const member = [...currentMembers(), ...down].find((candidate) => candidate.name === name)
     if (!member) throw new Error(`there is no member ${name}`)
     return member
   }
@@ -292,7 +292,7 @@ export const sshDriver = ({
     // Gateways connect to the desired addresses, so they cannot reach a member at its old one.
     gatewayOf: (name) => (oldAddresses.has(name) ? undefined : gatewayOf(name)),
     siteOf: (name) => byName.get(name),
-    loopbackOf: (name) => loopbackOf(name)?.get,
+    metricsClientOf: (name) => metricsClientOf(name)?.get,
   }
   const queriesOf = (name: string) => memberQueries(memberOf(name), siteOf(name))
   const dataQueries: DataQueries = {
@@ -307,11 +307,11 @@ export const sshDriver = ({
     hashKv: (revision, pace, queried) => compareHashes(queried, dataQueries, { revision, pace }),
     moveLeader: (from, to) =>
       moveLeadership(byName.get(from) ?? siteOf(to.name), memberOf(from), to, requestMs),
-    arm: (name, seconds) => armRollbackTimer(siteOf(name), Math.ceil(seconds)),
-    swap: (name) => swapStaged(siteOf(name)),
+    startRollbackTimer: (name, seconds) => armRollbackTimer(siteOf(name), Math.ceil(seconds)),
+    swapFiles: (name) => swapStaged(siteOf(name)),
     restart: (name) => restartService(siteOf(name)).finally(() => onRestarted(name)),
-    noteRestart: onRestarted,
-    disarm: async (name, journalEntry, turn) => {
+    rememberRestart: onRestarted,
+    confirmChange: async (name, journalEntry, turn) => {
       const site = siteOf(name)
       const line = journalEntry === undefined ? '' : auditLine(site, auditEntry(journalEntry))
       const outcome = await disarmRollbackTimer(site, line, HOST_DIRS, turn)
@@ -342,8 +342,8 @@ export const sshDriver = ({
       (await readMemberHistory(siteOf(name), version)).hasCrashedSinceRestart,
     health: sshHealthHosts(sites, memberOf),
     readExitReason: (name) => readExitReason?.(siteOf(name)) ?? Promise.resolve(NO_EXIT_REASON),
-    turns,
-    hook: (when, name) => hook(when, memberOf(name)),
+    turnMarkers,
+    runHook: (when, name) => runHook(when, memberOf(name)),
     audit: (name, what) => writeAuditEntry(siteOf(name), auditEntry(what)),
     writeGap,
     say,

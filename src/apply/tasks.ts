@@ -11,7 +11,7 @@ import { bringsMembersBack } from '../plan/plan.js'
 import { stoppedMembersToMove } from '../plan/recovery/start-at-new-address.js'
 import { versionBeforeUpgrade } from '../plan/release/crashes.js'
 import {
-  membersWhoseSettingsSpread,
+  membersWithSettingsToRollOut,
   changesToRecord,
   hasStagedSettings,
 } from '../plan/release/staged-settings.js'
@@ -19,7 +19,7 @@ import { type Item, membersIn, type Renewal } from '../plan/stage.js'
 import { hostOf, isMemberDown } from '../plan/state/hosts.js'
 import { findListedMember } from '../plan/state/member-list.js'
 import { findMovedMembers, peerUrlsAfterMove } from '../plan/state/moved-members.js'
-import { servedVersion, versionAtJoin } from '../plan/state/versions.js'
+import { currentVersionOf, versionAtJoin } from '../plan/state/versions.js'
 import { membersNearQuota } from '../plan/warnings/risks.js'
 import type { ApplyContext } from './context.js'
 
@@ -36,8 +36,8 @@ const isHeldBack = ({ rollout }: TaskInput['plan'], name: string): boolean =>
   rollout?.remaining.includes(name) === true
 
 const versionAfter = ({ desired: { release }, observed, plan }: TaskInput, member: Member): string =>
-  release.kept || isHeldBack(plan, member.name)
-    ? servedVersion(hostOf(observed, member), observed.cluster)
+  release.isRetained || isHeldBack(plan, member.name)
+    ? currentVersionOf(hostOf(observed, member), observed.cluster)
     : release.version
 
 const otherListedIds = (members: readonly Member[], { cluster }: Observed): readonly string[] =>
@@ -52,24 +52,24 @@ export const rollingRestartTask = ({ desired, observed, plan }: TaskInput): Roll
   // Without a quorum a member's listed address is uncertain, so the list is corrected in any case.
   const addressMoves =
     cluster === undefined ? stoppedMembersToMove(desired, observed) : findMovedMembers(desired, observed)
-  const addressChange = ({ name }: Member): Pick<RolloutTask['members'][number], 'moves'> => {
+  const addressChange = ({ name }: Member): Pick<RolloutTask['members'][number], 'peerUrlChange'> => {
     const move = addressMoves.find(({ member }) => member.name === name)
     if (move === undefined || !restarting.includes(name)) return {}
     const to = peerUrlsAfterMove(move)
-    return { moves: { id: move.row.id, from: move.row.peerUrls.join() || to, to } }
+    return { peerUrlChange: { id: move.listEntry.id, from: move.listEntry.peerUrls.join() || to, to } }
   }
   const upgradesFrom = plan.upgrade && versionBeforeUpgrade(plan.upgrade)
   const changedEarlier = [
     ...(plan.upgrade?.from ?? []).filter(({ version }) => upgradesFrom && version === plan.upgrade?.to),
-    ...membersWhoseSettingsSpread(plan, observed, desired.etcd.args),
+    ...membersWithSettingsToRollOut(plan, observed, desired.etcd.args),
   ].map(({ member }) => member)
   return {
     members: desired.members.map((member) => ({
       ...addressChange(member),
       name: member.name,
-      votes: isVoter(observed, member),
+      isVoter: isVoter(observed, member),
       wasDown: isMemberDown(observed, member),
-      repairedLinks: linksRepairedByRestart(desired, observed, member),
+      linksFixedByRestart: linksRepairedByRestart(desired, observed, member),
       version: versionAfter({ desired, observed, plan }, member),
       quotaBytes: databaseQuota(desired, member.name),
       needsChange: restarting.includes(member.name),
@@ -81,12 +81,12 @@ export const rollingRestartTask = ({ desired, observed, plan }: TaskInput): Roll
         ? { changes: changesToRecord(plan, observed, member.name) }
         : changedEarlier.includes(member.name) && processField(observed, member.name)),
     })),
-    stagesSettings: hasStagedSettings(plan, observed),
+    hasStagedSettings: hasStagedSettings(plan, observed),
     upgradesFrom,
     // A rollback can begin while lost members are still listed (plan/change/first-rollback.ts).
-    ...(plan.rollout && { leftOut: otherListedIds(desired.members, observed) }),
+    ...(plan.rollout && { ignoredMemberIds: otherListedIds(desired.members, observed) }),
     clusterId: cluster?.clusterId ?? '',
-    nearQuota: membersNearQuota(observed),
+    membersNearQuota: membersNearQuota(observed),
     // `plan.rollout` is set only if members are held back, and this step then cannot complete the upgrade.
     minorUpgrade: plan.upgrade?.minor === true && plan.rollout === undefined,
   }
@@ -106,7 +106,7 @@ export const unconfirmedChangesTask = (input: TaskInput): RolloutTask => {
       ...member,
       needsChange: member.needsChange || isHeldBack(input.plan, member.name),
     })),
-    ...(bringsMembersBack(input.plan) ? { act: 'renew' as const } : {}),
+    ...(bringsMembersBack(input.plan) ? { kind: 'renew' as const } : {}),
   }
 }
 
@@ -126,19 +126,19 @@ export const renewalTask = (
     const renewal = renewals.find((item) => item.member === name)
     return {
       name,
-      votes: isVoter(observed, member),
+      isVoter: isVoter(observed, member),
       version: '',
       needsChange: renewal !== undefined,
       wasDown: isMemberDown(observed, member),
-      cutOff: renewal?.cutOff ?? false,
+      isCertRejected: renewal?.cutOff ?? false,
       unconfirmed: hasUnconfirmedChangeOn(observed, name),
       ...outdatedListField(observed, name),
     }
   }),
-  act: 'renew',
-  leftOut: otherListedIds(members, observed),
+  kind: 'renew',
+  ignoredMemberIds: otherListedIds(members, observed),
   clusterId: observed.cluster?.clusterId ?? '',
-  nearQuota: membersNearQuota(observed),
+  membersNearQuota: membersNearQuota(observed),
   minorUpgrade: false,
 })
 
@@ -149,19 +149,22 @@ export const defragmentTask = (
 ): RolloutTask => ({
   members: members.map((member) => ({
     name: member.name,
-    votes: isVoter(observed, member),
+    isVoter: isVoter(observed, member),
     version: '',
     needsChange: items.some((item) => item.member === member.name),
     ...outdatedListField(observed, member.name),
   })),
-  act: 'defragment',
+  kind: 'defragment',
   clusterId: observed.cluster?.clusterId ?? '',
-  nearQuota: membersNearQuota(observed),
+  membersNearQuota: membersNearQuota(observed),
   minorUpgrade: false,
 })
 
 /** Members that join (with their peer URL), leave (with their ID), or have their data moved. */
-export type ChangingMembers = readonly (Pick<RolloutTask['members'][number], 'joins' | 'leaves'> & {
+export type ChangingMembers = readonly (Pick<
+  RolloutTask['members'][number],
+  'joiningPeerUrl' | 'leavingId'
+> & {
   readonly member: Member
 })[]
 
@@ -183,7 +186,7 @@ export const memberTask = (
     members: [
       ...staying.map((member) => ({
         name: member.name,
-        votes: isVoter(observed, member),
+        isVoter: isVoter(observed, member),
         version: stayingVersion,
         needsChange: false,
         ...outdatedListField(observed, member.name),
@@ -191,16 +194,16 @@ export const memberTask = (
       ...moving.map(({ member, ...joinOrLeave }) => ({
         name: member.name,
         ...joinOrLeave,
-        votes: act !== 'join' && isVoter(observed, member),
+        isVoter: act !== 'join' && isVoter(observed, member),
         version: act === 'join' ? versionAtJoin(hostOf(observed, member), version) : stayingVersion,
         needsChange: true,
         // A joining member starts with empty data, so its member list cannot be outdated.
         ...(act === 'join' ? {} : outdatedListField(observed, member.name)),
       })),
     ],
-    act,
+    kind: act,
     clusterId: observed.cluster?.clusterId ?? '',
-    nearQuota: membersNearQuota(observed),
+    membersNearQuota: membersNearQuota(observed),
     minorUpgrade: false,
   }
 }

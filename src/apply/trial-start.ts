@@ -46,10 +46,10 @@ export interface TrialMember {
 }
 
 export interface TrialStart
-  extends Pick<ApplyContext, 'say' | 'signal'>, Pick<RestoreSource, 'contents' | 'quota' | 'pems'> {
+  extends Pick<ApplyContext, 'say' | 'signal'>, Pick<RestoreSource, 'contents' | 'quota' | 'trialPems'> {
   readonly members: readonly TrialMember[]
   readonly record: SharedRecord
-  readonly reference: SnapshotContents
+  readonly expectedContents: SnapshotContents
   /** `health-timeout`. */
   readonly timeoutMs: number
 }
@@ -291,10 +291,10 @@ const revokeLeasesFromAllHosts = async ({ members }: TrialStart, ids: readonly s
  * their keys would not do: a client that can still renew its lease believes that it holds its locks.
  */
 const revokeLeases = async (start: TrialStart): Promise<void> => {
-  const { members, pems, say, signal } = start
+  const { members, trialPems, say, signal } = start
   const all = await listLeases(start)
   if (all.length === 0) return say('there is no lease to revoke')
-  await revokeOverConnection(members[0]!.site, pems(), all, signal).catch((error: unknown) => {
+  await revokeOverConnection(members[0]!.site, trialPems(), all, signal).catch((error: unknown) => {
     if (signal.aborted) throw error
     say(`leases are revoked with etcdctl, which is slow if there are many: ${errorClause(error)}`)
   })
@@ -317,7 +317,7 @@ const parseKeyCount = (stdout: string): number =>
  * `firstHashes` are from right after the start.
  */
 const requireSnapshotData = async (start: TrialStart, firstHashes: readonly HashKvEntry[]): Promise<void> => {
-  const { members, reference, say } = start
+  const { members, expectedContents, say } = start
   const restoredAt = firstHashes[0]!.compactRevision
   // This read also waits until each member has caught up with the others.
   const counts = await requireAllRestoredAnswers(
@@ -331,8 +331,8 @@ const requireSnapshotData = async (start: TrialStart, firstHashes: readonly Hash
     hashedAt === restoredAt
       ? firstHashes
       : await requireAllRestoredAnswers(start, [...HASH, `--rev=${hashedAt}`], readHash)
-  const isComparable = hashedAt === restoredAt && reference.hash !== ''
-  const expected = isComparable ? reference.hash : hashes[0]!.hash
+  const isComparable = hashedAt === restoredAt && expectedContents.hash !== ''
+  const expected = isComparable ? expectedContents.hash : hashes[0]!.hash
   for (const [index, { member }] of members.entries()) {
     const [keys, { hash }] = [counts[index]!, hashes[index]!]
     if (hash !== expected)

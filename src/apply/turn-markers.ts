@@ -48,7 +48,7 @@ export const sshTurnMarkers = ({ desired, observed, sites }: TurnHosts) => {
     const withMarkerHost = (turn: UnfinishedTurn): RecordedTurn => {
       const earlier = unfinished.get(turn.member)
       if (earlier?.removal) return { ...turn, host: earlier.host, removal: earlier.removal }
-      const id = task.members.find(({ name }) => name === turn.member)?.leaves
+      const id = task.members.find(({ name }) => name === turn.member)?.leavingId
       if (id === undefined) return { ...turn, host: turn.member }
       const endpoint = members.find(({ name }) => name === turn.member)?.clientUrl ?? ''
       return { ...turn, host: hostThatStays(turn.member), removal: { id, endpoint } }
@@ -60,7 +60,7 @@ export const sshTurnMarkers = ({ desired, observed, sites }: TurnHosts) => {
         await writeOrDelete(recorded, recorded)
         unfinished.set(turn.member, recorded)
       },
-      noteSaved: (turn) => void unfinished.set(turn.member, { ...turn, host: turn.member }),
+      rememberSaved: (turn) => void unfinished.set(turn.member, { ...turn, host: turn.member }),
       delete: async (member) => {
         await writeOrDelete(unfinished.get(member)!, undefined)
         unfinished.delete(member)

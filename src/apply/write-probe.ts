@@ -189,7 +189,7 @@ export interface WriteProbe {
   /** Returns the current measurements, or the final ones after `stop`. */
   gap(): LongestGap
   /** Like `gap`, but only for the time since `endPreparation`. `max-write-gap` limits this one. */
-  limitedGap(): WriteGap
+  gapSincePreparation(): WriteGap
   /** Until `endPreparation`, ignores the times at which the link in use is congested; see congestion.ts. */
   beginPreparation(): Promise<void>
   endPreparation(): void
@@ -274,7 +274,7 @@ export const startWriteProbe = async ({
     kind: 'running',
     writeProbe: {
       gap: () => writeGapSoFar(gaps, clock()),
-      limitedGap: () => writeGapSoFar(limitedGaps, clock()),
+      gapSincePreparation: () => writeGapSoFar(limitedGaps, clock()),
       beginPreparation: async () => {
         congestion = await watchCongestion(endpoints)
         congestion.follow(key.currentEndpoint())

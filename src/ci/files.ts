@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { errorSentence } from '../failure.js'
-import { visible } from '../text.js'
+import { escapeInvisible } from '../text.js'
 import type { Ci, ErrorLog } from './port.js'
 
 /** A dotenv dialect: its quoting and its limits. */
@@ -117,12 +117,12 @@ export const fileCi = (log: ErrorLog, { directory, dialect, setFailed }: FileRes
   const write = (name: string, text: string): void => {
     if (directory === undefined) return
     mkdirSync(directory, { recursive: true })
-    writeFileSync(join(directory, name), visible(text))
+    writeFileSync(join(directory, name), escapeInvisible(text))
   }
   return {
     ...log,
     mask: () => {},
-    state: () => {},
+    saveState: () => {},
     output: (name, value) => {
       // The metrics need their line ends, so they get a file of their own.
       outputs.set(name, name === 'metrics' ? '' : value)

@@ -1,6 +1,6 @@
 import * as core from '@actions/core'
 import { renderMessage } from '../message.js'
-import { escapeForLog, visible } from '../text.js'
+import { escapeForLog, escapeInvisible } from '../text.js'
 import { throttleLines } from './log.js'
 import type { Ci, StateName } from './port.js'
 
@@ -34,8 +34,8 @@ export const githubCi = (redact: (text: string) => string): Ci => {
     notice: annotation(core.notice),
     warning: (message) => annotation(core.warning)(renderMessage(message)),
     mask: (secret) => core.setSecret(secret),
-    output: (name, value) => core.setOutput(name, visible(value)),
-    state: (name, value) => {
+    output: (name, value) => core.setOutput(name, escapeInvisible(value)),
+    saveState: (name, value) => {
       try {
         core.saveState(name, value)
       } catch {
@@ -44,7 +44,8 @@ export const githubCi = (redact: (text: string) => string): Ci => {
     },
     summary: async (markdown) => {
       // A runner without a summary page sets no file; that is no reason to fail.
-      if (process.env['GITHUB_STEP_SUMMARY']) await core.summary.addRaw(visible(markdown), true).write()
+      if (process.env['GITHUB_STEP_SUMMARY'])
+        await core.summary.addRaw(escapeInvisible(markdown), true).write()
     },
     // GitHub does not display JUnit reports.
     testReport: () => Promise.resolve(),

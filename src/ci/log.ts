@@ -73,7 +73,7 @@ export const plainLog = ({
       print(
         pieces.map(({ text, tone }) => ((tone && style.tones?.[tone]) ?? unstyled)(sanitize(text))).join(''),
       ),
-    aside,
+    infoToStderr: aside,
     progress: throttleLines(aside),
     debugging,
     debug: (line) => {

@@ -6,18 +6,18 @@ import type { StyledText } from '../text.js'
  * The values that the main step saves for the post step. The runner stores them in a file, so none may be a
  * secret.
  */
-export const STATE = {
+export const POST_STEP_STATE = {
   /** What the run is doing, as a phrase such as `during "Plan"`. */
-  at: 'at',
+  position: 'at',
   /** The name prefix of this run's unfinished files in the cache. */
-  partial: 'partial',
+  partialFilePrefix: 'partial',
   /** The comment or issue that is still to be sent, as JSON. */
   notification: 'notification',
   /** Set once the outcome is reported. */
   finished: 'finished',
 } as const
 
-export type StateName = (typeof STATE)[keyof typeof STATE]
+export type StateName = (typeof POST_STEP_STATE)[keyof typeof POST_STEP_STATE]
 
 /** The log of a CI system, line by line. */
 export interface Log {
@@ -27,7 +27,7 @@ export interface Log {
   readonly showHeading?: () => void
   info(line: string): void
   /** Prints a line that is not part of the result to standard error. Absent in GitHub's log. */
-  readonly aside?: (line: string) => void
+  readonly infoToStderr?: (line: string) => void
   /** Prints one line from styled pieces. Absent in a log without colours. */
   readonly styled?: (pieces: readonly StyledText[]) => void
   /**
@@ -55,7 +55,7 @@ export interface Ci extends Log {
   /** Sets an output. Outputs, summary and test report must be rendered from redacted data. */
   output(name: string, value: string): void
   /** Saves a value, never a secret, for the job's post step if it has one. */
-  state(name: StateName, value: string): void
+  saveState(name: StateName, value: string): void
   summary(markdown: string): Promise<void>
   /** Publishes the run's checks as a JUnit document, if the system shows those. */
   testReport(junit: string): Promise<void>

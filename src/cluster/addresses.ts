@@ -40,7 +40,7 @@ export const hasAddressOptions = ({ listen, peer }: Addressing): boolean => (lis
  * Returns the address at which a member listens in place of the advertised one, as behind NAT; undefined if
  * it binds the advertised one itself.
  */
-export const substituteAddress = (member: Addressing): string | undefined => {
+export const alternateBindAddress = (member: Addressing): string | undefined => {
   const { listen } = nonDefaultAddresses(member)
   if (listen === undefined || listen.includes(member.address)) return undefined
   return listen.find((address) => !isLoopbackAddress(address))
@@ -51,7 +51,7 @@ export const isLoopbackAddress = (address: string): boolean =>
 
 /** Returns the address on a member's host that corresponds to its advertised address, if that is known. */
 export const localAddress = (member: Addressing): string => {
-  const substitute = substituteAddress(member)
+  const substitute = alternateBindAddress(member)
   return substitute === undefined || substitute === EVERY_ADDRESS ? member.address : substitute
 }
 
@@ -62,7 +62,7 @@ export const localAddress = (member: Addressing): string => {
  */
 export const bindAddresses = (member: Addressing): Record<'client' | 'peer', readonly string[]> => {
   const { listen = [bindAddressFor(member.address)], peer } = nonDefaultAddresses(member)
-  const substitute = substituteAddress(member)
+  const substitute = alternateBindAddress(member)
   const loopback = substitute === undefined || substitute === EVERY_ADDRESS ? [] : [LOOPBACK]
   return {
     client: [...new Set([...listen, ...loopback])],
@@ -86,14 +86,14 @@ export const allAddressesOf = (member: Addressing & Pick<Member, 'sources'>): re
 }
 
 /** If a member does not bind its advertised address, returns the one that its own host must use instead. */
-export const detoursTo = (member: Addressing): Pick<Member, 'detours'> => {
-  const substitute = substituteAddress(member)
+export const localRoutesTo = (member: Addressing): Pick<Member, 'detours'> => {
+  const substitute = alternateBindAddress(member)
   if (substitute === undefined) return {}
   return { detours: [{ to: member.address, via: substitute === EVERY_ADDRESS ? LOOPBACK : substitute }] }
 }
 
 /** Returns the address to which a member's host connects in order to reach `address`. */
-export const applyDetours = (detours: Member['detours'], address: string): string =>
+export const locallyReachableAddress = (detours: Member['detours'], address: string): string =>
   detours?.find(({ to }) => to === address)?.via ?? address
 
 /** What a host says of its network. */

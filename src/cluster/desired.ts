@@ -244,7 +244,7 @@ export interface ForceNewCluster {
 }
 
 /** The inputs for which an existing cluster keeps its current value if they are omitted. */
-export const KEPT_INPUTS = [
+export const RETAINED_INPUTS = [
   'bin-dir',
   'ca-dir',
   'data-dir',
@@ -262,11 +262,13 @@ export const KEPT_INPUTS = [
   'certificate-key',
 ] as const
 
-export type KeptInput = (typeof KEPT_INPUTS)[number]
+export type RetainedInput = (typeof RETAINED_INPUTS)[number]
 
 /** Checks whether the user has set an input. Otherwise its value is a default, or was read from the hosts. */
-export const isGiven = ({ leftOut = [] }: Pick<Desired, 'leftOut'>, input: KeptInput): boolean =>
-  !leftOut.includes(input)
+export const isInputSet = (
+  { unsetInputs = [] }: Pick<Desired, 'unsetInputs'>,
+  input: RetainedInput,
+): boolean => !unsetInputs.includes(input)
 
 /** The desired state that the inputs describe. It is immutable and has no secrets, so it may be printed. */
 export interface Desired extends OperationAndMode {
@@ -281,7 +283,7 @@ export interface Desired extends OperationAndMode {
   /** The slowest log write (p99, milliseconds) that the disk of a new member may have; absent: any. */
   readonly maxFsyncMs?: number
   /** Absent: no cluster is forced. */
-  readonly force?: ForceNewCluster
+  readonly forceNewCluster?: ForceNewCluster
   /** Only a restore has it. */
   readonly restore?: RestoreRequest
   /** Only `reboot` has it. */
@@ -309,11 +311,11 @@ export interface Desired extends OperationAndMode {
   /** Data and logs that are elsewhere than asked for are moved; absent: nobody touches them. */
   readonly moveData?: true
   /** Members that another tool has set up get our unit, paths, user and sandbox; absent: they keep theirs. */
-  readonly ownLayout?: true
+  readonly migrateLayout?: true
   /** How far members that serve plain HTTP go toward TLS; absent: they stay as they are. */
   readonly tls?: 'both' | 'only'
   /** The inputs that are not set (see `isGiven`); absent: none. */
-  readonly leftOut?: readonly KeptInput[]
+  readonly unsetInputs?: readonly RetainedInput[]
   /** Client URLs for `health` straight from the runner; empty: health over SSH. */
   readonly endpoints: readonly string[]
   readonly ssh: DesiredSsh
@@ -321,9 +323,9 @@ export interface Desired extends OperationAndMode {
   /** The layout of members that are not in `layouts`. If all are adopted, it is that of one of them. */
   readonly layout: Layout
   /** The layouts of members that keep or get another tool's, by member name; absent if none does. */
-  readonly layouts?: Readonly<Record<string, Layout>>
+  readonly adoptedLayouts?: Readonly<Record<string, Layout>>
   /** The paths and ports that the inputs set, which `layouts` may contradict. Absent without `layouts`. */
-  readonly givenLayout?: GivenPaths
+  readonly explicitLayout?: GivenPaths
   readonly etcd: DesiredEtcd
   readonly certificates: DesiredCertificates
   readonly health: HealthPolicy
@@ -345,7 +347,7 @@ export const stayingAndLeavingMembers = ({
  * members, then the leaving ones. Member names in `force` and `etcd.inherited` are updated too.
  */
 export const withMembersReplaced = (desired: Desired, replacements: readonly Member[]): Desired => {
-  const { members, leaving, force, etcd } = desired
+  const { members, leaving, forceNewCluster, etcd } = desired
   const rename = <T extends { readonly member: string }>(about: T): T => {
     const index = stayingAndLeavingMembers(desired).findIndex(({ name }) => name === about.member)
     return { ...about, member: replacements[index]?.name ?? about.member }
@@ -355,22 +357,22 @@ export const withMembersReplaced = (desired: Desired, replacements: readonly Mem
     ...(etcd.inherited && { etcd: { ...etcd, inherited: etcd.inherited.map(rename) } }),
     members: replacements.slice(0, members.length),
     ...(leaving && { leaving: replacements.slice(members.length) }),
-    ...(force && { force: rename(force) }),
+    ...(forceNewCluster && { forceNewCluster: rename(forceNewCluster) }),
   }
 }
 
 /** Returns the layout that a member must have: its own entry in `layouts`, or else the common one. */
 export const layoutOf = (
-  { layout, layouts = {} }: Pick<Desired, 'layout' | 'layouts'>,
+  { layout, adoptedLayouts = {} }: Pick<Desired, 'layout' | 'adoptedLayouts'>,
   { name }: Pick<Member, 'name'>,
-): Layout => (Object.hasOwn(layouts, name) ? layouts[name]! : layout)
+): Layout => (Object.hasOwn(adoptedLayouts, name) ? adoptedLayouts[name]! : layout)
 
 /**
  * Returns the inputs with one member's layout and client port, for functions about only that member. Without
  * per-member `layouts`, they are unchanged.
  */
 export const desiredFor = (desired: Desired, member: Pick<Member, 'name' | 'clientUrl'>): Desired =>
-  desired.layouts
+  desired.adoptedLayouts
     ? {
         ...desired,
         layout: layoutOf(desired, member),

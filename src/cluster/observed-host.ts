@@ -6,8 +6,8 @@ import type { ExposedFact, FileAtPath, DirectoryFact } from './facts/files.js'
 import type { AccountFact, HostCapabilities } from './facts/capabilities.js'
 import type { PathFact } from './facts/paths.js'
 import type { ServiceFact, ProcessFact, BinaryFact, ListenerFact, EnvironmentFact } from './facts/service.js'
-import type { EtcdProcess, Discovery, FileRole } from './paths.js'
-import type { RaftMembersSeen } from './status/raft-members.js'
+import type { EtcdProcess, DiscoveredMember, FileRole } from './paths.js'
+import type { RaftMembersObserved } from './status/raft-members.js'
 
 /** The result of a TLS handshake at a member's client URL, or at its peer URL if it serves no clients yet. */
 export type HandshakeFact =
@@ -72,7 +72,7 @@ export interface HostObserved extends HostHistory {
   /** The facts at the new places of a member that must leave the layout in `adopted`, which may be ours. */
   readonly destination?: HostObserved
   /** The container or static pod that runs the member, which is never changed; absent for a service. */
-  readonly runBy?: string
+  readonly container?: string
   /** True if `runBy` is a static pod, or its container. */
   readonly isPod?: boolean
   /** Files and folders of another tool's layout. They are read only if a member must be set up in it. */
@@ -84,7 +84,7 @@ export interface HostObserved extends HostHistory {
   /** `uname -m`. */
   readonly machine: string
   /** Absent if it was not read. */
-  readonly offers?: HostCapabilities
+  readonly capabilities?: HostCapabilities
   /**
    * Host clock minus runner clock, milliseconds, and how far off that estimate may be (half the round trip).
    */
@@ -105,11 +105,11 @@ export interface HostObserved extends HostHistory {
   /** The data directory holds an etcd member (a WAL), wherever `wal-dir` puts it. */
   readonly hasMemberData: boolean
   /** Directories that its unit names, and that hold data; absent if its service runs, or has no unit. */
-  readonly unitHolds?: readonly string[]
+  readonly stoppedUnitDataDirs?: readonly string[]
   /** The cluster and member that the data belongs to; absent if the WAL is missing or unreadable. */
-  readonly dataOf?: DataIdentity
+  readonly dataIdentity?: DataIdentity
   /** A deleted database file or WAL. `isRewritable`: a defragmentation restores all that is missing. */
-  readonly deleted?: { readonly path: string; readonly isRewritable: boolean }
+  readonly deletedOpenFile?: { readonly path: string; readonly isRewritable: boolean }
   /** Why a member that is down cannot start from its WAL or database, usually as etcd's error. */
   readonly damaged?: string
   /**
@@ -121,14 +121,14 @@ export interface HostObserved extends HostHistory {
    * A data path that the service user cannot read or write, so that etcd cannot start. Absent if there is
    * none, or the member serves.
    */
-  readonly locked?: { readonly path: string; readonly user: string; readonly owner: string }
+  readonly inaccessibleData?: { readonly path: string; readonly user: string; readonly owner: string }
   /** The host's IP addresses, and further ranges that it can bind (ADDRESS/PREFIX); absent if unknown. */
   readonly addresses?: readonly string[]
   /**
    * The members that its raft works with, for `judgeRaftAgreement`. Absent if it is not on 3.6, has no data,
    * or they are unknown.
    */
-  readonly raftMembers?: RaftMembersSeen
+  readonly raftMembers?: RaftMembersObserved
   /** undefined if `wal-dir` is not set. */
   readonly walDir: DirectoryFact | undefined
   readonly binDir: DirectoryFact
@@ -145,15 +145,15 @@ export interface HostObserved extends HostHistory {
   /** Unmounted entries of /etc/fstab at or above `data-dir` or `wal-dir`; absent if none. */
   readonly unmounted?: readonly string[]
   /** Directories on our paths that users other than root can write to; absent if none. */
-  readonly exposed?: readonly ExposedFact[]
+  readonly exposedParents?: readonly ExposedFact[]
   /** The service user exists. */
   readonly userExists: boolean
   /** The service user's account; absent if it does not exist, or no details are known. */
   readonly account?: AccountFact
   readonly listeners: readonly ListenerFact[]
-  readonly foreignEtcd: readonly ForeignEtcdFact[]
+  readonly otherRunningEtcds: readonly ForeignEtcdFact[]
   /** Etcds that do not run; absent: none. */
-  readonly dormantEtcd?: readonly DormantEtcdFact[]
+  readonly otherStoppedEtcds?: readonly DormantEtcdFact[]
   /** The path of a package's unit that has the name of the service, and is hidden by its unit. */
   readonly hiddenUnit?: string
   /** What was not searched for other etcds because the time ran out; absent if the search was complete. */
@@ -166,19 +166,19 @@ export interface HostObserved extends HostHistory {
    * True if an earlier run enabled a downgrade to make members save raft snapshots, and did not record that
    * it cancelled it. The downgrade may still be enabled.
    */
-  readonly downgradeNote?: true
+  readonly hasDowngradeMarker?: true
   /** True if a restore is unfinished on this host, so that its service cannot start. */
   readonly restoring?: true
   /** True if a run has left temporary files, or those of a change that it has not begun. */
-  readonly abandoned?: true
+  readonly hasLeftoverFiles?: true
   /** True if a change of this member is neither confirmed nor reverted: its run died, or still works. */
   readonly unconfirmed?: boolean
   /** True if that change is a move of its data, which may be in either place. */
-  readonly moving?: true
+  readonly isMovingData?: true
   /** The marker files of the turns that earlier runs began and did not end; absent if there are none. */
   readonly unfinishedTurns?: readonly TurnMarker[]
   /** The folders for data and log that exist in the directories of the inputs; absent if none does. */
-  readonly dataFolders?: readonly string[]
+  readonly existingDataDirs?: readonly string[]
   /** The certificate that the member serves; absent if it does not run, or could not be checked. */
   readonly handshake?: HandshakeFact
   /**
@@ -186,17 +186,17 @@ export interface HostObserved extends HostHistory {
    */
   readonly rejectedFrom?: readonly string[]
   /** etcd's error, as a clause, if it exited because of its key or certificate. */
-  readonly pairRefused?: string
+  readonly keyPairError?: string
   /** etcd's environment; absent if it was not read. */
   readonly environment?: EnvironmentFact
   /** The quota of a found member, which may come from a config file; absent if none is known. */
   readonly quotaBytes?: number
   /** IDs of the members that this one has a live connection to; absent if it does not report them. */
-  readonly peers?: readonly string[]
+  readonly connectedPeerIds?: readonly string[]
 }
 
 /** An etcd that root has set up on a host, running or not. */
-export interface EtcdCandidate extends EtcdStart, Pick<Discovery, 'owner' | 'serviceName' | 'isPod'> {
+export interface EtcdCandidate extends EtcdStart, Pick<DiscoveredMember, 'owner' | 'serviceName' | 'isPod'> {
   /** systemd, or the kubelet, starts it at the next boot; absent if that is unknown. */
   readonly enabled?: boolean
   /** Absent if it is only known from its unit, manifest or container. */
@@ -220,7 +220,7 @@ export interface CheckedFile extends FileToCheck, Pick<FileAtPath, 'obstacle'> {
   /** `unsafe` is a binary that another user could replace. */
   readonly state: 'ok' | 'missing' | 'unsafe'
   /** The certificates in the file, all of a `text`, or the digest and the version of a `release`. */
-  readonly pem: string
+  readonly content: string
   /** Absent for binaries, and in a container. `modified` is in epoch seconds. */
   readonly stat?: Omit<AdoptedFile, 'path'> & { readonly modified: number }
 }
@@ -249,7 +249,7 @@ export interface AdoptedHost
 }
 
 /** Checks whether a member runs in another tool's layout or a container, and stays there during this run. */
-export const keepsOtherLayout = (
-  { ownLayout }: Pick<Desired, 'ownLayout'>,
-  { adopted, runBy }: HostObserved,
-): boolean => runBy !== undefined || (adopted !== undefined && !ownLayout)
+export const staysInForeignLayout = (
+  { migrateLayout }: Pick<Desired, 'migrateLayout'>,
+  { adopted, container }: HostObserved,
+): boolean => container !== undefined || (adopted !== undefined && !migrateLayout)

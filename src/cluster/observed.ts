@@ -1,5 +1,5 @@
 import type { HostNetwork, UnresolvedName } from './addresses.js'
-import type { UsersSeen } from './auth/users.js'
+import type { AuthObserved } from './auth/users.js'
 import type { OldDataListing } from './data/old-data.js'
 import type { SnapshotListing, SourceCompared } from './data/snapshots.js'
 import type { V2Keys } from './keys/v2-keys.js'
@@ -147,9 +147,9 @@ export interface Observed {
   /** etcd's cluster version, X.Y.0; read only while a member does not answer, and absent if unknown. */
   readonly clusterVersion?: string
   /** Members whose service is active but whose etcd did not answer, with the reason; absent if none. */
-  readonly silent?: readonly SilentMember[]
+  readonly silentMembers?: readonly SilentMember[]
   /** Certificates that lack the role root; absent if none does, or authentication is off. */
-  readonly refused?: readonly AccessRefused[]
+  readonly deniedAccess?: readonly AccessRefused[]
   /** The metrics of a member show that etcd has, or once had, users or roles. */
   readonly hasUsers?: true
   /** The hosts' routes; read only if a member has `listen=` or `peer=`. */
@@ -157,7 +157,7 @@ export interface Observed {
   /** Failed lookups of the names of new and moving members; absent if there are none. */
   readonly unresolvedNames?: readonly UnresolvedName[]
   /** Read by a deploy that manages users, or whose cluster may have some. `usersUnread` has the error. */
-  readonly users?: UsersSeen
+  readonly users?: AuthObserved
   readonly usersUnread?: string
   /** Facts for a minor upgrade; absent unless one that needs them is requested. */
   readonly upgrade?: UpgradeFacts
@@ -180,8 +180,8 @@ export interface Observed {
 }
 
 /** Checks whether an earlier run enabled a downgrade, and did not record that it ended. */
-export const hasDowngradeMarker = (hosts: readonly Pick<HostObserved, 'downgradeNote'>[]): boolean =>
-  hosts.some(({ downgradeNote }) => downgradeNote)
+export const hasDowngradeMarker = (hosts: readonly Pick<HostObserved, 'hasDowngradeMarker'>[]): boolean =>
+  hosts.some(({ hasDowngradeMarker }) => hasDowngradeMarker)
 
 /** Names a cluster for messages: "cluster 8149bcdbc6aad324", or "a cluster of unknown id". */
 export const clusterNamed = (id: string | undefined): string =>

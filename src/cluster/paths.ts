@@ -29,7 +29,7 @@ export const unitPath = (layout: Pick<Layout, 'serviceName'>, unitDir = UNIT_DIR
 export const adoptedBinDir = (serviceName: string): string => `/opt/etcd-deploy/${serviceName}`
 
 /** Returns the directory for the TLS files that we give another tool's service which has none. */
-export const addedTlsDir = (serviceName: string): string => `/etc/etcd-deploy/${serviceName}/tls`
+export const adoptedTlsDir = (serviceName: string): string => `/etc/etcd-deploy/${serviceName}/tls`
 
 /** Returns the paths of the files with which we override another tool's unit. */
 export const overridePaths = (layout: Pick<Layout, 'serviceName'>, unitDir = UNIT_DIR) => ({
@@ -61,7 +61,7 @@ export const walDirFlag = ({
   walDir === '' || adopted || isLogInWalDir ? walDir : `${walDir}/wal`
 
 /** Returns a member's WAL directory: `--wal-dir`, or etcd's default (server/config/config.go, WALDir). */
-export const logDirectory = (layout: Pick<Layout, 'dataDir' | 'walDir' | 'adopted'>): string =>
+export const effectiveWalDir = (layout: Pick<Layout, 'dataDir' | 'walDir' | 'adopted'>): string =>
   walDirFlag(layout) || `${layout.dataDir}/member/wal`
 
 /** Checks whether another tool chose the directories of data and log, whichever unit the member has now. */
@@ -142,13 +142,13 @@ export interface ClientTools {
   /** A missing binary has an empty path. etcdctl is never missing. */
   readonly programs: Readonly<Record<Tool, string>>
   /** An adopted member uses the binaries in `folder` while they exist, and otherwise those in `fallback`. */
-  readonly store?: { readonly folder: string; readonly fallback: Readonly<Record<Tool, string>> }
+  readonly preferredBinaries?: { readonly dir: string; readonly fallback: Readonly<Record<Tool, string>> }
   /** Absent if etcd serves clients without TLS. */
   readonly tls?: {
     readonly ca: string
     readonly certificate: string
     readonly key: string
-    readonly isUnverified?: true
+    readonly skipsVerify?: true
   }
 }
 
@@ -156,10 +156,10 @@ export interface ClientTools {
  * How members with `auto-tls` are queried. They ask for no client certificate, and each signs its own, which
  * no other host can verify.
  */
-export const UNVERIFIED_TLS = { ca: '', certificate: '', key: '', isUnverified: true } as const
+export const UNVERIFIED_TLS = { ca: '', certificate: '', key: '', skipsVerify: true } as const
 
 /** What a search of a host found about one member. */
-export interface Discovery {
+export interface DiscoveredMember {
   /** The service, container or manifest that runs it, for messages; empty if the host has no such member. */
   readonly owner: string
   /** The systemd unit without `.service`; absent if systemd does not run it. */
@@ -178,7 +178,7 @@ export interface Discovery {
   readonly metricsUrl?: string
   readonly pems: MemberPems
   /** The client tools, or a clause that says why the host has none. */
-  readonly toolkit: ClientTools | string
+  readonly toolsOrReason: ClientTools | string
   /** The layout that an adopted member has now. Set only for operations that configure members. */
   readonly layout?: Layout
 }
@@ -192,14 +192,14 @@ export interface MemberPems {
   /** No deploy renews the certificate of a member in a container. */
   readonly isInContainer?: boolean
   /** The directory of a certificate that etcd generated itself. */
-  readonly selfMadeIn?: string
+  readonly autoTlsCertDir?: string
 }
 
 /**
  * Returns the path at which a host sees its member's data directory, to measure the free space. For a
  * container, it leads through `/proc/PID/root`.
  */
-export const dataDirOnHost = ({ process, dataDir }: Discovery): string =>
+export const dataDirOnHost = ({ process, dataDir }: DiscoveredMember): string =>
   process?.container ? `/proc/${process.pid}/root${dataDir}` : dataDir
 
 export const DEFAULT_PEER_PORT = 2380

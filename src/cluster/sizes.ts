@@ -19,7 +19,7 @@ export const isNearQuota = (dbSize: number, quota: number): boolean =>
 /** What helps a database that is near its quota. The steps depend on what fills it. */
 export const NEAR_QUOTA_ADVICE = {
   next: 'run the diagnose operation, which shows what fills it and how to free that, or deploy with a larger --quota-backend-bytes in etcd-args',
-  setsFlags: ['quota-backend-bytes'],
+  advisedFlags: ['quota-backend-bytes'],
 }
 
 /** The smallest unused share of a database that is worth freeing to stay below the quota. */

@@ -20,7 +20,7 @@ export interface CaChange {
 }
 
 /** The flags that one member keeps, whatever a new member would get. */
-export interface KeptFlags {
+export interface RetainedFlags {
   readonly member: string
   readonly flags: readonly EtcdFlag[]
 }
@@ -31,12 +31,12 @@ export interface TargetCertificates extends DesiredCertificates {
 
 export interface TargetRelease extends DesiredRelease {
   /** Each member keeps its release, usually because `version` is not set. `version` is then the oldest. */
-  readonly kept?: true
+  readonly isRetained?: true
 }
 
 export interface TargetEtcd extends DesiredEtcd {
   /** Flags that the inputs leave out, and that stay as the units have them. */
-  readonly kept?: readonly KeptFlags[]
+  readonly retainedFlags?: readonly RetainedFlags[]
 }
 
 /**
@@ -53,7 +53,7 @@ export interface TargetState extends Desired {
 
 export interface Target extends TargetState {
   /** The intermediate targets that follow in a multi-step upgrade or a CA rotation, in order. */
-  readonly waypoints: readonly TargetState[]
+  readonly laterTargets: readonly TargetState[]
   /** True if reaching this target completes the run. Otherwise the hosts are observed again afterwards. */
   readonly isFinal: boolean
 }

@@ -41,7 +41,8 @@ export const compareMinors = (a: string, b: string): number => {
 }
 
 /** A new cluster has the version 3.0 until all its members have reported theirs (api/version/version.go). */
-export const isAgreedVersion = (clusterVersion: string): boolean => compareMinors(clusterVersion, '3.0.0') > 0
+export const isNegotiatedVersion = (clusterVersion: string): boolean =>
+  compareMinors(clusterVersion, '3.0.0') > 0
 
 /** Returns the minor (X.Y) of a cluster's or storage's version if that is below a member's own release. */
 export const minorIfBelow = (version: string, release: string): string | undefined =>

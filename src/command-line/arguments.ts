@@ -91,7 +91,7 @@ export interface CommandLine extends GivenFlags {
   readonly advice?: string | undefined
   readonly json: boolean
   readonly exitCode: boolean
-  readonly all: boolean
+  readonly allClusters: boolean
   /** The maximum number of clusters at a time with `--all`. */
   readonly parallel: number
   readonly yes: boolean
@@ -151,14 +151,15 @@ export const parseProgramArguments = (argv: readonly string[]): CommandLine => {
   if (!Number.isInteger(parallel) || parallel < 1 || parallel > PARALLEL.max)
     errors.push({ argument: '--parallel', rule: `is not a whole number from 1 to ${PARALLEL.max}` })
   const options = {
-    all: takeCliSwitch('all'),
+    allClusters: takeCliSwitch('all'),
     parallel,
     json: takeCliSwitch('json'),
     exitCode: takeCliSwitch('exit-code'),
     yes: takeCliSwitch('yes'),
     resultsDir: takeCliFlag(RESULTS_DIR) ?? '',
   }
-  if (options.all && command === 'init') errors.push({ argument: '--all', rule: 'cannot be used with init' })
+  if (options.allClusters && command === 'init')
+    errors.push({ argument: '--all', rule: 'cannot be used with init' })
   return help
     ? { flags, errors, ...options, command: 'help', argument: takesInputs ? first : '' }
     : {

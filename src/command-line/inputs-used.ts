@@ -16,8 +16,8 @@ export const inputsUsedBy = (command: OperationName): InputsUsed => {
     (name) => mode === 'do' || name !== 'expect-plan',
   )
   const isFeatured = (name: InputName): boolean => {
-    const { featured = [] } = specOf(name)
-    return featured === true || featured.includes(operation)
+    const { commonOptionOf = [] } = specOf(name)
+    return commonOptionOf === true || commonOptionOf.includes(operation)
   }
   return { featured: names.filter(isFeatured), others: names.filter((name) => !isFeatured(name)) }
 }

@@ -29,7 +29,7 @@ export const findCrashBlocker = (
   | undefined => {
   const [member] = engine.crashWatch.crashed
   if (member === undefined || (turn.unhealthy.length > 0 && !engine.task.minorUpgrade)) return undefined
-  const { upgradesFrom, stagesSettings } = engine.task
+  const { upgradesFrom, hasStagedSettings } = engine.task
   const rollbackAdvice = upgradesFrom === undefined ? ROLL_BACK_SETTINGS : rollBackVersion(upgradesFrom)
   const change = upgradesFrom === undefined ? wordingFor(engine.task).noun : 'upgrade'
   return {
@@ -37,7 +37,7 @@ export const findCrashBlocker = (
     why: `etcd on ${member} has crashed since its ${change}`,
     blamedMember: member,
     kinds: ['crashed-since-change'],
-    ...(upgradesFrom === undefined && !stagesSettings
+    ...(upgradesFrom === undefined && !hasStagedSettings
       ? { next: `find the cause in the journal of ${member}, then ${RUN_AGAIN}`, nextRun: {} }
       : { next: crashAdvice(member, rollbackAdvice), nextRun: null }),
   }

@@ -1,9 +1,9 @@
 import { inMebibytes, timeForDatabase } from '../cluster/sizes.js'
 import { errorClause, errorSentence } from '../failure.js'
 import { describeAbort } from '../time/abort.js'
-import { defineEngine, oneByOneWithSameData, requireSameData, waitForCluster } from './engine.js'
+import { defineEngine, compareDataThenTakeTurns, requireSameData, waitForCluster } from './engine.js'
 import { checkCluster, checkMember } from './gates.js'
-import { type ClusterView, refusalFacts, type Verdict, type RolloutResult } from './driver.js'
+import { type ClusterView, failedCheckFacts, type Verdict, type RolloutResult } from './driver.js'
 import {
   cancelledBefore,
   causeFacts,
@@ -55,10 +55,10 @@ export const defragmentMember: MemberChange = async (engine, { member }, before)
     const what = cancelled
       ? `${describeAbort(engine.signal)} before it was seen to be healthy again`
       : `${member} has not been healthy since it was defragmented`
-    throw rolloutFailure(engine, { what, ...refusalFacts(verdict), member, wasTouched: true, cancelled })
+    throw rolloutFailure(engine, { what, ...failedCheckFacts(verdict), member, wasTouched: true, cancelled })
   }
   const sizeAfter = databaseSize(after, member) ?? dbSize
-  engine.changed.push(member)
+  engine.finishedMembers.push(member)
   engine.listener.defragmented?.({ member, before: dbSize, after: sizeAfter })
   await driver
     .audit(member, `defragmented, from ${inMebibytes(dbSize)} to ${inMebibytes(sizeAfter)}`)
@@ -82,7 +82,7 @@ export const checkBeforeOutage = async (
   const check = (view: ClusterView, index: string | undefined): Verdict => {
     const isLeader = voterNames(task).length > 1 && findLeader(view)?.name === member
     return isLeader
-      ? { ok: false, reason: 'it has become the leader again', member, final: true }
+      ? { ok: false, reason: 'it has become the leader again', member, isPermanent: true }
       : checkOthers(view, index)
   }
   const wait = { until: driver.now() + policy.timeoutMs, queryHosts: [member] }
@@ -91,7 +91,7 @@ export const checkBeforeOutage = async (
   if (verdict.ok) return view ?? before
   throw rolloutFailure(engine, {
     what: `${member} was not ${wordingFor(task).pastTense}`,
-    ...refusalFacts(verdict),
+    ...failedCheckFacts(verdict),
   })
 }
 
@@ -180,7 +180,7 @@ export const DEFRAGMENT_RULES: RolloutRules = {
  */
 export const defragmentEngine = defineEngine<RolloutResult>(async (engine) => {
   refuseDowntime(engine)
-  await oneByOneWithSameData(engine, 'before the first member was defragmented', (turn) =>
+  await compareDataThenTakeTurns(engine, 'before the first member was defragmented', (turn) =>
     changeMemberWithChecks(engine, turn, defragmentMember),
   )
   // `false`: no soak, because each member has had one.

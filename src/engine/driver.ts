@@ -15,7 +15,7 @@ import type { DataCompared, HashPace } from '../cluster/status/divergence.js'
 import type { LinksFixedByRestart } from '../cluster/status/peer-links.js'
 import type { ExitReason } from '../etcd/exit-reason.js'
 import type { NextStep } from '../failure.js'
-import type { MemberSignals } from '../health/signals.js'
+import type { MemberReadings } from '../health/signals.js'
 
 export interface MemberView {
   /** Name in `hosts`. */
@@ -43,16 +43,16 @@ export interface MemberView {
    * True while the rollback timer on its host runs, started by this run or by one that died. False if the
    * host did not respond.
    */
-  readonly armed: boolean
+  readonly hasRollbackTimer: boolean
   /** The start time of its process, from its metrics; absent if unknown. */
   readonly startedAt?: number
   /** IDs of the members that it has an outgoing connection to; absent if unknown. */
-  readonly peers?: readonly string[]
+  readonly connectedPeerIds?: readonly string[]
   /**
    * Set if the member cannot be queried, but all other members have live connections to it. That happens if
    * there is no session to its host, and other hosts cannot reach its client URL.
    */
-  readonly vouchedFor?: true
+  readonly isReachedOnlyByPeers?: true
 }
 
 /** The result of one observation of the cluster. Nothing in it comes from an earlier observation. */
@@ -60,7 +60,7 @@ export interface ClusterView {
   /** The members in the order of `hosts`. */
   readonly members: readonly MemberView[]
   /** The member list, from a healthy member; undefined if none returned it. */
-  readonly listed: readonly MemberListed[] | undefined
+  readonly memberList: readonly MemberListed[] | undefined
   /** Raised alarms, taken from the statuses; undefined if no member returned one. */
   readonly alarms: readonly AlarmEntry[] | undefined
   /**
@@ -84,8 +84,8 @@ export interface WriteGap {
 }
 
 /** The health signals of one member that an observation does not include. */
-export interface HostReading {
-  readonly signals: MemberSignals
+export interface HostSample {
+  readonly readings: MemberReadings
   /** The `ADDRESS:PORT` of each client listener in its settings, except on loopback; undefined if unknown. */
   readonly listeners?: readonly string[] | undefined
 }
@@ -93,7 +93,7 @@ export interface HostReading {
 /** Access to the hosts for comparing a member's health before and after its restart. */
 export interface HealthHosts {
   /** Never rejects: a signal that cannot be read is returned as a failed `Answer`. */
-  read(member: string): Promise<HostReading>
+  read(member: string): Promise<HostSample>
   /** Returns the baselines that earlier runs have left, by member. Call it while all members serve. */
   load(): Promise<ReadonlyMap<string, HealthBaseline>>
   save(member: string, baseline: HealthBaseline): Promise<void>
@@ -108,7 +108,7 @@ export interface TurnMarkers {
   readonly unfinished: ReadonlyMap<string, UnfinishedTurn>
   save(turn: UnfinishedTurn): Promise<void>
   /** Records in `unfinished` that `ClusterDriver.disarm` has saved the turn. */
-  noteSaved(turn: UnfinishedTurn): void
+  rememberSaved(turn: UnfinishedTurn): void
   delete(member: string): Promise<void>
 }
 
@@ -143,23 +143,27 @@ export interface ClusterDriver {
    * Starts the rollback timer on the host: unless `disarm` follows within `seconds`, the host rolls the
    * member back. Clears the record of an earlier rollback. Records and returns the current PID, or 0.
    */
-  arm(member: string, seconds: number): Promise<number>
+  startRollbackTimer(member: string, seconds: number): Promise<number>
   /** Moves the staged files into place and keeps the old ones. A repeated call preserves the originals. */
-  swap(member: string): Promise<void>
+  swapFiles(member: string): Promise<void>
   /**
    * Restarts the service without waiting for it to be ready. Afterwards no observation shows the old process
    * or an earlier failure, and the restart counter is reset.
    */
   restart(member: string): Promise<void>
   /** Records that the member was restarted without `restart`, so that it is queried at its new URLs. */
-  noteRestart(member: string): void
+  rememberRestart(member: string): void
   /**
    * Confirms the change: stops the timer, makes the swap final and writes `journalEntry` to the host's
    * journal. Returns `reverted` if the host has rolled the member back since `arm`. Otherwise returns
    * `confirmed`, even if no timer was running. Before it confirms a change, it saves the marker file of
    * `turn`.
    */
-  disarm(member: string, journalEntry?: string, turn?: UnfinishedTurn): Promise<'confirmed' | 'reverted'>
+  confirmChange(
+    member: string,
+    journalEntry?: string,
+    turn?: UnfinishedTurn,
+  ): Promise<'confirmed' | 'reverted'>
   /**
    * Restores the files of an unconfirmed change now, as the timer would; the call is harmless if the timer
    * already has. Restarts the service only if files were restored and the process recorded by `arm` has
@@ -206,24 +210,24 @@ export interface ClusterDriver {
    * Waits for the units that were stopped with the member's etcd, and returns a clause for each that does not
    * run again. Absent if no host has such units.
    */
-  dependentsDown?(member: string): Promise<readonly string[]>
+  awaitDependents?(member: string): Promise<readonly string[]>
   /**
    * Starts the dependent units that an earlier run left down on the other members' hosts, and describes those
    * that stay down. Absent if no host has such units.
    */
-  dependentsLeftDown?(member: string): Promise<(NextStep & { readonly why: string }) | undefined>
+  startLeftoverDependents?(member: string): Promise<(NextStep & { readonly why: string }) | undefined>
   /** Checks in the host's journal whether the member has crashed since a run last restarted it. */
   hasCrashed?(member: string, version: string): Promise<boolean>
   /** If absent, health is not compared before and after a restart. */
   readonly health?: HealthHosts
   /** Logs the journal of the member's last start, and returns whether and why that process exited. */
   readExitReason(member: string): Promise<ExitReason>
-  readonly turns: TurnMarkers
+  readonly turnMarkers: TurnMarkers
   /**
    * Runs the user's hook on the runner, and returns false if none is set. The hook is told the operation of
    * the member's unfinished turn, which may differ from this run's. Throws if the hook fails.
    */
-  hook(when: 'before' | 'after', member: string): Promise<boolean>
+  runHook(when: 'before' | 'after', member: string): Promise<boolean>
   /** Writes one line to the host's journal. */
   audit(member: string, text: string): Promise<void>
   /** Returns the write probe's measurements; undefined if no probe is running. */
@@ -263,7 +267,7 @@ export interface RolloutTask {
   readonly members: readonly {
     readonly name: string
     /** True for a voter, false for a learner. */
-    readonly votes: boolean
+    readonly isVoter: boolean
     /** The version that it must serve afterwards; empty means any. */
     readonly version: string
     /** True if it needs the change. Other members only take part in the gates. */
@@ -280,38 +284,38 @@ export interface RolloutTask {
     /** Set if an earlier run has changed it. The plan has already checked for crashes before this process. */
     readonly processAtPlan?: { readonly pid: number; readonly restarts: number }
     /** True if all others reject its certificate. It is down already, so a new one risks nothing. */
-    readonly cutOff?: boolean
+    readonly isCertRejected?: boolean
     /** True if the plan saw it down. Its change is then a repair, even if it serves by now. */
     readonly wasDown?: boolean
     /** The missing peer connections that its restart is expected to repair, if any. */
-    readonly repairedLinks?: LinksFixedByRestart | undefined
+    readonly linksFixedByRestart?: LinksFixedByRestart | undefined
     /** True if its unconfirmed change may have enabled TLS on its peer port. */
     readonly gotPeerTls?: boolean
     /** Set if its restart changes its peer URL, which the member list must follow. */
-    readonly moves?: { readonly id: string; readonly from: string; readonly to: string }
+    readonly peerUrlChange?: { readonly id: string; readonly from: string; readonly to: string }
     /** The peer URL of a member that is to be added. */
-    readonly joins?: string
+    readonly joiningPeerUrl?: string
     /** Its `--quota-backend-bytes` after the change. If absent, the quota that etcd 3.6+ reports applies. */
     readonly quotaBytes?: number
     /** The ID of a member that is to be removed. */
-    readonly leaves?: string
+    readonly leavingId?: string
     /** Set if its raft has an outdated membership. It must not lead, because it would ignore new members. */
     readonly hasOutdatedMembership?: true
   }[]
   /** The kind of change; default `roll`. `renew` replaces keys and certificates without a restart. */
-  readonly act?: TurnAction | 'renew'
+  readonly kind?: TurnAction | 'renew'
   /** The IDs of members that the plan has left out, such as a learner. The member list may have them. */
-  readonly leftOut?: readonly string[]
+  readonly ignoredMemberIds?: readonly string[]
   /** Members that this run has already rolled back because an earlier run left them unconfirmed. */
   readonly rolledBack?: readonly string[]
   /** The cluster ID; empty if the cluster had no quorum when the plan was made. */
   readonly clusterId: string
   /** Members whose database is so near its quota that the action must not write. */
-  readonly nearQuota?: readonly string[]
+  readonly membersNearQuota?: readonly string[]
   /** The version that a rollback of the whole upgrade returns to; absent unless the rollout is an upgrade. */
   readonly upgradesFrom?: string | undefined
   /** True if settings are rolled out in stages. After a crash, the next plan is then refused too. */
-  readonly stagesSettings?: boolean
+  readonly hasStagedSettings?: boolean
   /** True if the rollout changes the minor version. The last member is then the point of no return. */
   readonly minorUpgrade: boolean
 }
@@ -327,16 +331,16 @@ export interface RolloutResult {
 }
 
 /** The result of a health check of the cluster or of one member. */
-export type Verdict = { readonly ok: true } | Refusal
+export type Verdict = { readonly ok: true } | FailedCheck
 
-export interface Refusal {
+export interface FailedCheck {
   readonly ok: false
   /** One clause, about `member` if that is set. */
   readonly reason: string
   /** The member concerned; undefined for the cluster as a whole. */
   readonly member?: string | undefined
   /** True if waiting will not help. */
-  readonly final: boolean
+  readonly isPermanent: boolean
   /** The condition that failed. Those before it in its list have passed. */
   readonly condition?: MemberCondition | ClusterCondition
 }
@@ -344,11 +348,11 @@ export interface Refusal {
 export const PASSED: Verdict = { ok: true }
 
 /** Returns a refusal that waiting may resolve and that blames no member. */
-export const notYet = (reason: string): Refusal => ({ ok: false, reason, final: false })
+export const notYet = (reason: string): FailedCheck => ({ ok: false, reason, isPermanent: false })
 
 /** Returns the reason, prefixed with the member's name unless that is `currentMember`. */
-export const describeRefusal = (
-  { member, reason }: Pick<Refusal, 'member' | 'reason'>,
+export const describeFailedCheck = (
+  { member, reason }: Pick<FailedCheck, 'member' | 'reason'>,
   currentMember?: string,
 ): string => (member === undefined || member === currentMember ? reason : `${member}: ${reason}`)
 
@@ -356,7 +360,7 @@ export const describeRefusal = (
  * Returns the member and the reason of a failed check, as fields for `rolloutFailure`; no fields if the check
  * passed.
  */
-export const refusalFacts = (
+export const failedCheckFacts = (
   verdict: Verdict,
 ): { readonly member?: string | undefined; readonly why?: string } =>
   verdict.ok ? {} : { member: verdict.member, why: verdict.reason }
@@ -374,7 +378,7 @@ export interface RolloutListener {
   /** Reports a decision that deserves a notice, as a sentence without a period. */
   decided?(what: string): void
   /** Reports a skipped check and the reason, as a sentence without a period. */
-  skipped?(what: string): void
+  checkSkipped?(what: string): void
 }
 
 export interface CurrentPhase {

@@ -9,7 +9,13 @@ import { requireNoEarlierRegression, requireReopenedPort } from './regression-ga
 import { cancelledBefore, causeFacts, rolloutFailure, wordingFor } from './rollout-failure.js'
 import { recordSoakPassed, recordTurnBegun, recordTurnEnded, soakMember } from './turn-marker.js'
 import { whyUnhealthy } from './wait.js'
-import { doneMembers, type EngineState, enterPhase, memberRequirements, steadyMemberCheck } from './state.js'
+import {
+  upToDateMembers,
+  type EngineState,
+  enterPhase,
+  memberRequirements,
+  steadyMemberCheck,
+} from './state.js'
 
 /** Records the turn on the host, and runs `before-member`. Throws RolloutFailure. */
 export const beginTurn = async (engine: EngineState, member: string): Promise<void> => {
@@ -38,7 +44,7 @@ export const finishTurn = async (engine: EngineState, member: string): Promise<v
 const callHook = async (engine: EngineState, when: 'before' | 'after', member: string): Promise<void> => {
   const { cachedView } = engine
   engine.cachedView = undefined
-  if (!(await engine.driver.hook(when, member))) engine.cachedView = cachedView
+  if (!(await engine.driver.runHook(when, member))) engine.cachedView = cachedView
 }
 
 const runAfterHook = async (engine: EngineState, member: string): Promise<void> => {
@@ -46,7 +52,7 @@ const runAfterHook = async (engine: EngineState, member: string): Promise<void> 
     await callHook(engine, 'after', member)
   } catch (cause) {
     if (engine.signal.aborted) throw cancelledBefore(engine, 'the next member was touched')
-    const what = engine.changed.includes(member)
+    const what = engine.finishedMembers.includes(member)
       ? `after-member failed; the member itself was ${wordingFor(engine.task).pastTense}`
       : 'after-member failed, so the turn that an earlier run began is still unfinished'
     throw rolloutFailure(engine, { what, member, ...causeFacts(cause), cause })
@@ -65,9 +71,9 @@ export const DEPENDENTS_DOWN = {
  * the next host.
  */
 const requireDependents = async (engine: EngineState, member: string): Promise<void> => {
-  if (!engine.driver.dependentsDown) return
+  if (!engine.driver.awaitDependents) return
   enterPhase(engine, member, 'other services')
-  const down = await engine.driver.dependentsDown(member).catch((cause: unknown) => [errorClause(cause)])
+  const down = await engine.driver.awaitDependents(member).catch((cause: unknown) => [errorClause(cause)])
   if (down.length === 0) return
   throw rolloutFailure(engine, { ...DEPENDENTS_DOWN, member, why: down.join(', '), skipJournal: true })
 }
@@ -77,10 +83,10 @@ const requireDependents = async (engine: EngineState, member: string): Promise<v
  * that it does change repeats its whole turn instead, because its `after-member` may depend on the change.
  */
 export const earlierTurnsToFinish = (engine: EngineState): readonly string[] => {
-  const done = doneMembers(engine)
-  return engine.task.members.flatMap(({ name, votes }) => {
-    const turn = engine.driver.turns.unfinished.get(name)
-    return turn && votes && done.includes(name) && canAdvanceTurn(turn, engine.policy.hasAfterHook ?? false)
+  const done = upToDateMembers(engine)
+  return engine.task.members.flatMap(({ name, isVoter }) => {
+    const turn = engine.driver.turnMarkers.unfinished.get(name)
+    return turn && isVoter && done.includes(name) && canAdvanceTurn(turn, engine.policy.hasAfterHook ?? false)
       ? name
       : []
   })
@@ -104,7 +110,7 @@ export const finishEarlierTurns = async (
 }
 
 const requireHealthyBeforeHook = async (engine: EngineState, member: string): Promise<void> => {
-  const turn = engine.driver.turns.unfinished.get(member)
+  const turn = engine.driver.turnMarkers.unfinished.get(member)
   engine.driver.say(`${member}: finishing the turn that an earlier run began`)
   if (turn?.act === 'remove') return
   // Peer connections are left to the next gate, because this run may be about to repair one.

@@ -10,10 +10,10 @@ import {
   type RolloutPolicy,
   type RolloutTask,
   type ClusterDriver,
-  refusalFacts,
+  failedCheckFacts,
 } from './driver.js'
 import { cancelledBefore, rolloutFailure, wordingFor } from './rollout-failure.js'
-import { moveLeadershipIfOutdated, oneByOne, type Turn } from './turns.js'
+import { moveLeadershipIfOutdated, takeTurns, type Turn } from './turns.js'
 import { findMemberId, newestRevision } from './view.js'
 import { waitFor } from './wait.js'
 import {
@@ -74,7 +74,7 @@ const identifyMembers = async (engine: EngineState): Promise<void> => {
       const id = findMemberId(view, name)
       if (id !== undefined) ids.set(name, id)
     }
-    return view.listed ? PASSED : notYet('no healthy member returned the member list')
+    return view.memberList ? PASSED : notYet('no healthy member returned the member list')
   }
   // Without a quorum at planning time there is no point in waiting: only this change can restore it.
   const waitMs = task.clusterId === '' ? 0 : policy.timeoutMs
@@ -98,11 +98,11 @@ export const waitForCluster = async (
   const { driver, policy } = engine
   enterPhase(engine, '', 'whole cluster')
   const until = driver.now() + policy.timeoutMs + policy.soakMs
-  const wait = soak ? { until, steadyMs: policy.soakMs } : { until }
+  const wait = soak ? { until, soakMs: policy.soakMs } : { until }
   const { verdict, cancelled } = await waitFor(engine, clusterCheckExcept(engine, except), wait)
   if (cancelled) throw cancelledBefore(engine, 'the health check of the whole cluster had finished')
   if (verdict.ok) return
-  throw rolloutFailure(engine, { what, ...refusalFacts(verdict) })
+  throw rolloutFailure(engine, { what, ...failedCheckFacts(verdict) })
 }
 
 const HASH_ATTEMPTS = 4
@@ -158,20 +158,20 @@ export const requireSameData = async (
  * Like `oneByOne`, but first compares the members' data, or does so as soon as all are healthy. Only a repair
  * goes ahead without the comparison, and the listener is notified. Throws RolloutFailure.
  */
-export const oneByOneWithSameData = async (
+export const compareDataThenTakeTurns = async (
   engine: EngineState,
   when: string,
   takeTurn: (turn: Turn) => Promise<void>,
 ): Promise<void> => {
   let isCompared = await requireSameData(engine, when)
-  await oneByOne(engine, async (turn) => {
+  await takeTurns(engine, async (turn) => {
     const { member, unhealthy, unhealthyReasons } = turn
     const orderNote = `${member} goes first, whatever the plan's order, because it is unhealthy (${unhealthyReasons})`
     if (unhealthy.length === 0)
       isCompared ||= await requireSameData(engine, `before ${member} was touched`, 'always')
     else if (isCompared) engine.driver.say(orderNote)
     else
-      engine.listener.skipped?.(
+      engine.listener.checkSkipped?.(
         `the members' data was not compared before the restart of ${member}: ${orderNote}`,
       )
     await takeTurn(turn)

@@ -13,7 +13,7 @@ import {
   type MemberView,
   type RolloutTask,
   notYet,
-  type Refusal,
+  type FailedCheck,
 } from './driver.js'
 import { findMember, voterNames, isOutsideCluster } from './view.js'
 
@@ -31,7 +31,7 @@ export interface MemberRequirements {
   /** The process that was first seen healthy, which must still run. */
   readonly process?: { readonly pid: number; readonly restarts: number } | undefined
   /** The leader's raft index at an earlier observation, which the member must have applied. */
-  readonly index?: string | undefined
+  readonly leaderIndex?: string | undefined
 }
 
 /**
@@ -41,7 +41,7 @@ export interface MemberRequirements {
  */
 export const checkMember = (view: ClusterView, required: MemberRequirements): Verdict => {
   const refusal = (condition: MemberCondition, reason: string, final: boolean): Verdict => {
-    return { ok: false, reason, member: required.name, final, condition }
+    return { ok: false, reason, member: required.name, isPermanent: final, condition }
   }
   const waiting = (condition: MemberCondition, reason: string): Verdict => refusal(condition, reason, false)
   const finalRefusal = (condition: MemberCondition, reason: string): Verdict =>
@@ -60,7 +60,7 @@ export const checkMember = (view: ClusterView, required: MemberRequirements): Ve
     return finalRefusal('same process', 'etcd has restarted since it was first seen healthy')
   }
   if (activeState !== 'active') return waiting('service runs', `systemd reports ${activeState}/${subState}`)
-  if (member.vouchedFor) return PASSED
+  if (member.isReachedOnlyByPeers) return PASSED
   if (!status) return waiting('answers', member.reason || 'etcd does not answer')
   if (required.clusterId !== '' && status.clusterId !== required.clusterId) {
     return finalRefusal(
@@ -84,10 +84,10 @@ export const checkMember = (view: ClusterView, required: MemberRequirements): Ve
   if (alarm) return finalRefusal('no alarm', `it raised the alarm ${alarm.alarm}`)
   if (status.leader === '') return waiting('sees a leader', 'it sees no leader')
   if (!member.ready) return waiting('ready', 'it is not ready: it serves no linearizable reads')
-  if (required.index !== undefined && BigInt(status.raftAppliedIndex) < BigInt(required.index)) {
+  if (required.leaderIndex !== undefined && BigInt(status.raftAppliedIndex) < BigInt(required.leaderIndex)) {
     return waiting(
       'caught up',
-      `it has applied ${status.raftAppliedIndex} of the ${required.index} entries of the leader`,
+      `it has applied ${status.raftAppliedIndex} of the ${required.leaderIndex} entries of the leader`,
     )
   }
   return PASSED
@@ -98,11 +98,11 @@ export interface LinkRequirements {
   /** Member IDs by name, from before the rollout. */
   readonly ids: ReadonlyMap<string, string>
   /** Members that must reach all others by now: up to date, finished, or just restarted. */
-  readonly done: readonly string[]
+  readonly mustBeConnected: readonly string[]
   /** Members that are not checked. */
   readonly except: readonly string[]
   /** Limits the check to connections from and to this member. */
-  readonly of?: string
+  readonly onlyMember?: string
 }
 
 /**
@@ -116,7 +116,12 @@ export const checkLinks = (view: ClusterView, required: LinkRequirements): Verdi
   )
   for (const from of responding) {
     for (const to of responding) {
-      if (from === to || (required.of !== undefined && required.of !== from.name && required.of !== to.name))
+      if (
+        from === to ||
+        (required.onlyMember !== undefined &&
+          required.onlyMember !== from.name &&
+          required.onlyMember !== to.name)
+      )
         continue
       if (isLinked(from, to, required) || isMissingLinkExcused(from, to, responding, required)) continue
       return {
@@ -125,7 +130,7 @@ export const checkLinks = (view: ClusterView, required: LinkRequirements): Verdi
           `it has no outgoing connection to ${to.name}; search its journal for "dial", then check firewalls and routes to ` +
           `the peer port of ${to.name}, and proxy variables in its environment`,
         member: from.name,
-        final: false,
+        isPermanent: false,
       }
     }
   }
@@ -135,7 +140,7 @@ export const checkLinks = (view: ClusterView, required: LinkRequirements): Verdi
 /** Checks whether `from` has an outgoing connection to `to`; true if that is unknown. */
 const isLinked = (from: MemberView, to: MemberView, { ids }: LinkRequirements): boolean => {
   const id = to.status?.memberId ?? ids.get(to.name)
-  return from.peers === undefined || id === undefined || from.peers.includes(id)
+  return from.connectedPeerIds === undefined || id === undefined || from.connectedPeerIds.includes(id)
 }
 
 /**
@@ -152,7 +157,7 @@ const isMissingLinkExcused = (
   const [fromRepair, toRepair] = [pendingLinkRepair(from, required), pendingLinkRepair(to, required)]
   if (fromRepair !== undefined && toRepair !== undefined && someoneReachesQuorum(responding, required))
     return true
-  return (fromRepair !== undefined || toRepair === 'all') && isLinked(to, from, required)
+  return (fromRepair !== undefined || toRepair === 'both-ways') && isLinked(to, from, required)
 }
 
 /**
@@ -161,14 +166,15 @@ const isMissingLinkExcused = (
  */
 const pendingLinkRepair = (
   { name: member }: MemberView,
-  { members, done }: LinkRequirements,
+  { members, mustBeConnected }: LinkRequirements,
 ): LinksFixedByRestart | undefined =>
-  done.includes(member) ? undefined : linksRepairedBy(members.find(({ name }) => name === member))
+  mustBeConnected.includes(member) ? undefined : linksRepairedBy(members.find(({ name }) => name === member))
 
 /** As in the plan, a member that was down is expected to come back with its outgoing connections. */
 export const linksRepairedBy = (
   member: RolloutTask['members'][number] | undefined,
-): LinksFixedByRestart | undefined => member?.repairedLinks ?? (member?.wasDown ? 'own' : undefined)
+): LinksFixedByRestart | undefined =>
+  member?.linksFixedByRestart ?? (member?.wasDown ? 'outgoing' : undefined)
 
 const someoneReachesQuorum = (responding: readonly MemberView[], required: LinkRequirements): boolean => {
   const voters = voterNames(required)
@@ -187,11 +193,11 @@ export interface ClusterRequirements {
   /** Member ids by name, as before the rollout. */
   readonly ids: ReadonlyMap<string, string>
   /** Members that are up to date, and so must serve their target version. */
-  readonly done: readonly string[]
+  readonly upToDate: readonly string[]
   /** Members that are not checked: the current one, and those known to be unhealthy. */
   readonly except: readonly string[]
   /** The leader's raft index at an earlier observation. */
-  readonly index?: string | undefined
+  readonly leaderIndex?: string | undefined
 }
 
 /**
@@ -214,9 +220,11 @@ interface CurrentRequirements extends ClusterRequirements {
 }
 
 const forCurrentMembers = ({ task, except, ...required }: ClusterRequirements): CurrentRequirements => {
-  const nonMembers = task.members.filter((member) => isOutsideCluster(member, required.done))
+  const nonMembers = task.members.filter((member) => isOutsideCluster(member, required.upToDate))
   const members = task.members.filter((member) => !nonMembers.includes(member))
-  const changing = task.members.filter(({ joins, leaves }) => joins !== undefined || leaves !== undefined)
+  const changing = task.members.filter(
+    ({ joiningPeerUrl, leavingId }) => joiningPeerUrl !== undefined || leavingId !== undefined,
+  )
   return {
     ...required,
     changing,
@@ -225,17 +233,17 @@ const forCurrentMembers = ({ task, except, ...required }: ClusterRequirements): 
   }
 }
 
-const isQuorumLost = ({ listed }: ClusterView, { task, except }: ClusterRequirements): boolean => {
+const isQuorumLost = ({ memberList }: ClusterView, { task, except }: ClusterRequirements): boolean => {
   const voters = voterNames(task)
   const remaining = voters.filter((name) => !except.includes(name))
-  return listed === undefined && remaining.length < quorumOf(voters.length)
+  return memberList === undefined && remaining.length < quorumOf(voters.length)
 }
 
-const finalRefusal = (reason: string, member?: string): Refusal => ({
+const finalRefusal = (reason: string, member?: string): FailedCheck => ({
   ok: false,
   reason,
   member,
-  final: true,
+  isPermanent: true,
 })
 
 /**
@@ -243,20 +251,26 @@ const finalRefusal = (reason: string, member?: string): Refusal => ({
  * joining or leaving may be listed or not.
  */
 const checkMemberList = (
-  { listed }: ClusterView,
+  { memberList }: ClusterView,
   { ids, task, changing, except }: CurrentRequirements,
 ): Verdict => {
-  if (!listed) return notYet('no healthy member returned the member list')
+  if (!memberList) return notYet('no healthy member returned the member list')
   // etcd 3.6 may not know the name of a 3.5 member until that restarts (plan/release/upgrade.ts). Its ID
   // identifies it.
-  const isUnnamed = (name: string, row: (typeof listed)[number]): boolean =>
+  const isUnnamed = (name: string, row: (typeof memberList)[number]): boolean =>
     row.name === '' && ids.get(name) === row.id && except.includes(name)
   const isKnown = (name: string, id: string) =>
     task.members.some((member) => member.name === name) && (ids.get(name) ?? id) === id
-  for (const row of listed) {
+  for (const row of memberList) {
     const { name, id, isLearner, peerUrls, clientUrls } = row
-    if (changing.some(({ leaves, joins = '' }) => leaves === id || hasPeerUrl({ peerUrls }, joins))) continue
-    if (task.leftOut?.includes(id) === true || except.some((excepted) => isUnnamed(excepted, row))) continue
+    if (
+      changing.some(
+        ({ leavingId, joiningPeerUrl = '' }) => leavingId === id || hasPeerUrl({ peerUrls }, joiningPeerUrl),
+      )
+    )
+      continue
+    if (task.ignoredMemberIds?.includes(id) === true || except.some((excepted) => isUnnamed(excepted, row)))
+      continue
     if (name === '')
       return finalRefusal(`the member ${id} at ${peerUrls.join(', ')} was added but has never started`)
     if (isLearner) return finalRefusal(`member ${name} is a learner, not a voter`)
@@ -273,33 +287,39 @@ const checkMemberList = (
     }
   }
   const missing = task.members.find(
-    ({ name, leaves }) =>
-      leaves === undefined && !listed.some((row) => row.name === name || isUnnamed(name, row)),
+    ({ name, leavingId }) =>
+      leavingId === undefined && !memberList.some((row) => row.name === name || isUnnamed(name, row)),
   )
   return missing ? finalRefusal('it is no longer in the member list', missing.name) : PASSED
 }
 
 const checkEachMember = (
   view: ClusterView,
-  { task, ids, done, except, index }: ClusterRequirements,
+  { task, ids, upToDate, except, leaderIndex }: ClusterRequirements,
 ): Verdict => {
   for (const { name, version } of task.members) {
     if (except.includes(name)) continue
-    const target = done.includes(name) ? version : undefined
-    const required = { name, clusterId: task.clusterId, memberId: ids.get(name), version: target, index }
+    const target = upToDate.includes(name) ? version : undefined
+    const required = {
+      name,
+      clusterId: task.clusterId,
+      memberId: ids.get(name),
+      version: target,
+      leaderIndex,
+    }
     const verdict = checkMember(view, required)
     if (!verdict.ok) return verdict
   }
   return PASSED
 }
 
-const checkLeader = ({ members, listed }: ClusterView): Verdict => {
+const checkLeader = ({ members, memberList }: ClusterView): Verdict => {
   const statuses = members.flatMap(({ status }) => (status ? [status] : []))
   const leaders = new Set(statuses.map(({ leader }) => leader).filter((leader) => leader !== ''))
   const [leader] = leaders
   if (leader === undefined) return notYet('no member sees a leader')
   if (leaders.size > 1) return notYet(`members do not agree on a leader (${[...leaders].join(', ')})`)
-  return listed?.some(({ id }) => id === leader)
+  return memberList?.some(({ id }) => id === leader)
     ? PASSED
     : notYet(`the leader ${leader} is not in the member list`)
 }
@@ -327,7 +347,7 @@ const checkQuota = ({ members }: ClusterView, { task }: ClusterRequirements): Ve
 }
 
 const checkNoRollbackTimer = ({ members }: ClusterView, { except }: ClusterRequirements): Verdict => {
-  const armed = members.find((member) => member.armed && !except.includes(member.name))
+  const armed = members.find((member) => member.hasRollbackTimer && !except.includes(member.name))
   return armed
     ? finalRefusal('its host is about to roll it back automatically: the timer is armed', armed.name)
     : PASSED
@@ -338,10 +358,12 @@ const checkNoRollbackTimer = ({ members }: ClusterView, { except }: ClusterRequi
  * change, or if that version is unknown. The leader raises it within seconds (etcd
  * server/etcdserver/version/monitor.go).
  */
-const checkClusterVersion = (view: ClusterView, { task, done }: ClusterRequirements): Verdict => {
+const checkClusterVersion = (view: ClusterView, { task, upToDate }: ClusterRequirements): Verdict => {
   const minors = task.members.map(({ version }) => minorOf(version))
   const allUpgraded =
-    task.members.every(({ name }) => done.includes(name)) && new Set(minors).size === 1 && minors[0] !== ''
+    task.members.every(({ name }) => upToDate.includes(name)) &&
+    new Set(minors).size === 1 &&
+    minors[0] !== ''
   if (!allUpgraded || view.clusterVersion === undefined || minorOf(view.clusterVersion) === minors[0])
     return PASSED
   return notYet(`all members serve ${minors[0]}, but the cluster version is still ${view.clusterVersion}`)
@@ -354,7 +376,10 @@ const checkClusterVersion = (view: ClusterView, { task, done }: ClusterRequireme
  * is not reliable, because a leader on 3.5 ends a downgrade while others still run 3.6
  * (server/etcdserver/cluster_util.go, isMatchedVersions).
  */
-export const whyCannotDowngrade = ({ members, listed }: ClusterView, target: string): string | undefined => {
+export const whyCannotDowngrade = (
+  { members, memberList }: ClusterView,
+  target: string,
+): string | undefined => {
   const newerMembers = members.flatMap(({ name, status }) =>
     target !== '' && status?.storageVersion && compareMinors(status.version, target) > 0
       ? [{ name, ...status }]
@@ -362,14 +387,14 @@ export const whyCannotDowngrade = ({ members, listed }: ClusterView, target: str
   )
   const unready = newerMembers.find(({ storageVersion }) => compareMinors(storageVersion, target) > 0)
   if (unready) return `the data of ${unready.name} has the format of ${minorOf(unready.storageVersion)}`
-  return newerMembers.length === (listed ?? members).length &&
+  return newerMembers.length === (memberList ?? members).length &&
     newerMembers.every(({ downgradeTo }) => downgradeTo === undefined)
     ? 'no downgrade is enabled any more, so the cluster version is about to rise'
     : undefined
 }
 
-const checkAllLinks = (view: ClusterView, { task, ids, done, except }: ClusterRequirements): Verdict =>
-  checkLinks(view, { members: task.members, ids, done, except })
+const checkAllLinks = (view: ClusterView, { task, ids, upToDate, except }: ClusterRequirements): Verdict =>
+  checkLinks(view, { members: task.members, ids, mustBeConnected: upToDate, except })
 
 const CLUSTER_CHECKS: Readonly<
   Record<ClusterCondition, (view: ClusterView, required: CurrentRequirements) => Verdict>

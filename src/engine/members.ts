@@ -10,12 +10,12 @@ import {
   type MemberView,
   type Verdict,
   type RolloutResult,
-  refusalFacts,
+  failedCheckFacts,
   type RolloutTask,
 } from './driver.js'
 import { cancelledBefore, rolloutFailure, causeFacts, waitLongerAdvice } from './rollout-failure.js'
 import { soakMember } from './turn-marker.js'
-import { oneByOne, changeMemberWithChecks, refuseDowntime, type MemberChange } from './turns.js'
+import { takeTurns, changeMemberWithChecks, refuseDowntime, type MemberChange } from './turns.js'
 import { findLeader, findMember, isOutsideCluster } from './view.js'
 import { retry, type WaitResult, waitFor, whyUnhealthy } from './wait.js'
 import {
@@ -141,20 +141,23 @@ export const startLearnerAndCatchUp = async (
  * need its vote.
  */
 export const assertCaughtUp = async (engine: EngineState, member: string): Promise<void> => {
-  const { view, index } = await observe(engine, [])
-  const verdict = learnerCheck(engine, member)(view, index)
+  const { view, leaderIndex } = await observe(engine, [])
+  const verdict = learnerCheck(engine, member)(view, leaderIndex)
   if (!verdict.ok) throw new Error(verdict.reason)
 }
 
 const hasExited = ({ verdict }: WaitResult): boolean =>
-  !verdict.ok && verdict.final && verdict.condition === 'service runs'
+  !verdict.ok && verdict.isPermanent && verdict.condition === 'service runs'
 
 const learnerCheck =
   (engine: EngineState, member: string) =>
   (view: ClusterView, index: string | undefined): Verdict =>
     isLearnerRejectingAuth(findMember(view, member))
       ? { ok: true }
-      : engine.rules.checkMember(asVoter(view, member), { ...memberRequirements(engine, member), index })
+      : engine.rules.checkMember(asVoter(view, member), {
+          ...memberRequirements(engine, member),
+          leaderIndex: index,
+        })
 
 /**
  * Checks whether a member is a running learner whose status requires authentication, which learners do not
@@ -186,10 +189,10 @@ export type HostSetup = (member: string) => Promise<void>
 export const createJoinEngine = (afterPromotion: HostSetup, beforePromotion?: HostSetup) =>
   defineEngine<RolloutResult>(async (engine) => {
     const { driver } = engine
-    await oneByOne(engine, (turn) =>
+    await takeTurns(engine, (turn) =>
       changeMemberWithChecks(engine, turn, async (_, { member }, view) => {
         const id = await joinMember(engine, member, view, beforePromotion)
-        engine.changed.push(member)
+        engine.finishedMembers.push(member)
         const logDeferred = (error: unknown): void =>
           driver.say(`${member}: left to the next run: ${errorSentence(error)}`)
         await afterPromotion(member).catch(logDeferred)
@@ -238,7 +241,7 @@ const soakNewVoter = async (engine: EngineState, member: string): Promise<void> 
   if (cancelled) throw cancelledBefore(engine, `${member} was seen to stay healthy; it is a voter now`)
   throw rolloutFailure(engine, {
     what: `${member} was promoted to a voter but is not healthy`,
-    ...refusalFacts(verdict),
+    ...failedCheckFacts(verdict),
     member,
     state: 'it remains a member, and the others are unchanged',
   })
@@ -252,10 +255,10 @@ export type MoveMember = (member: string, coordinator: () => Promise<string>) =>
  * transfers leadership. A cluster with one or two voters needs `allow-downtime`. The engine needs
  * `MEMBER_RULES` and throws RolloutFailure; a new run continues from there.
  */
-export const createMoveEngine = (move: MoveMember) =>
+export const createDataMoveEngine = (move: MoveMember) =>
   defineEngine<RolloutResult>(async (engine) => {
     refuseDowntime(engine)
-    await oneByOne(engine, (turn) =>
+    await takeTurns(engine, (turn) =>
       changeMemberWithChecks(engine, turn, async (_, { member }) => {
         enterPhase(engine, member, 'move')
         try {
@@ -269,8 +272,8 @@ export const createMoveEngine = (move: MoveMember) =>
             cause,
           })
         }
-        engine.driver.noteRestart(member)
-        engine.changed.push(member)
+        engine.driver.rememberRestart(member)
+        engine.finishedMembers.push(member)
       }),
     )
     return successResult(engine)
@@ -283,26 +286,26 @@ export const createMoveEngine = (move: MoveMember) =>
  * Needs `MEMBER_RULES`. Throws RolloutFailure; a new run continues from there.
  */
 export const removeEngine = defineEngine<RolloutResult>(async (engine) => {
-  await oneByOne(engine, (turn) => changeMemberWithChecks(engine, turn, removeMember))
+  await takeTurns(engine, (turn) => changeMemberWithChecks(engine, turn, removeMember))
   return successResult(engine)
 })
 
 const removeMember: MemberChange = async (engine, { member, unhealthy }) => {
   const { driver, task } = engine
-  const id = task.members.find(({ name }) => name === member)?.leaves ?? ''
+  const id = task.members.find(({ name }) => name === member)?.leavingId ?? ''
   await retryRequest(engine, member, {
     phase: 'remove',
     what: `${member} could not be removed from the member list`,
     state: 'unless the answer was lost, it is still a member',
     send: async () => {
       // Another member may have gone down since the gate, especially before a retry.
-      const { view, index } = await observe(engine)
-      const others = clusterCheckExcept(engine, [...unhealthy, member])(view, index)
+      const { view, leaderIndex } = await observe(engine)
+      const others = clusterCheckExcept(engine, [...unhealthy, member])(view, leaderIndex)
       if (!others.ok) throw new Error(others.reason)
       return driver.remove(id, await chooseCoordinator(engine, member))
     },
   })
-  engine.changed.push(member)
+  engine.finishedMembers.push(member)
 }
 
 /**
@@ -327,7 +330,7 @@ const nextChange = (
     waiting.find((name) => name !== leader) ??
     waiting[0]!
   const blocker = unhealthyInCluster.find(
-    ({ member }) => member !== next && taskFor(member).leaves === undefined,
+    ({ member }) => member !== next && taskFor(member).leavingId === undefined,
   )
   return blocker ? { kind: 'blocked', ...blocker } : { kind: 'next', member: next }
 }

@@ -49,8 +49,8 @@ const describeOutdatedMembership = async (
     const { view } = await observe(engine, [])
     const version = findMember(view, member)?.status?.version
     // Unaffected versions are not queried, because that would discard the cached observation.
-    if (!hasStaleRaftBug(version ?? '') || view.listed === undefined) return undefined
-    return await driver.compareMembership?.(member, version!, view.listed)
+    if (!hasStaleRaftBug(version ?? '') || view.memberList === undefined) return undefined
+    return await driver.compareMembership?.(member, version!, view.memberList)
   } catch {
     // The next gate reports a member that does not respond.
     return undefined

@@ -6,16 +6,16 @@ import { shell } from '../advised-command.js'
 import { groupBy } from '../cluster/group-by.js'
 import { errorClause } from '../failure.js'
 import { causeWithEvidence, type HealthFinding } from '../health/finding.js'
-import { type ClusterView, type HostReading, notYet, PASSED } from './driver.js'
+import { type ClusterView, type HostSample, notYet, PASSED } from './driver.js'
 import { createBaseline, compareWithBaseline, type HealthComparison, uncheckedRules } from './regressions.js'
-import { type PendingChange, RESERVE_MS, rollBackAndExplain } from './rollback.js'
+import { type PendingChange, ROLLBACK_MARGIN_MS, rollBackAndExplain } from './rollback.js'
 import { cancelledBefore, rolloutFailure, thenRunAgain, wordingFor } from './rollout-failure.js'
 import { restartsMembers } from './view.js'
 import {
   callKeepingCachedView,
   type EngineState,
   enterPhase,
-  type HealthWatch,
+  type BaselineCheck,
   observe,
   recordVerdict,
 } from './state.js'
@@ -32,17 +32,17 @@ const hasRegressionGate = ({ driver, task }: EngineState): boolean =>
 export const sampleHostBeforeRestart = async (
   engine: EngineState,
   member: string,
-): Promise<HostReading | undefined> => {
+): Promise<HostSample | undefined> => {
   if (!hasRegressionGate(engine)) return undefined
   enterPhase(engine, member, 'gate')
   return readGateSignals(engine, member)
 }
 
-const readGateSignals = (engine: EngineState, member: string): Promise<HostReading> =>
+const readGateSignals = (engine: EngineState, member: string): Promise<HostSample> =>
   callKeepingCachedView(engine, async () => {
     const reading = await engine.driver.health!.read(member)
     // One lost response must not disable the comparison.
-    const isIncomplete = [reading.signals.clientPort, reading.signals.host].some(
+    const isIncomplete = [reading.readings.clientPort, reading.readings.host].some(
       (answer) => answer?.ok === false,
     )
     return isIncomplete && !engine.signal.aborted ? engine.driver.health!.read(member) : reading
@@ -53,24 +53,24 @@ export const recordBaseline = async (
   engine: EngineState,
   member: string,
   view: ClusterView,
-  host: HostReading,
+  host: HostSample,
 ): Promise<void> => {
   const sample = { ...host, member, view }
   const earlier = engine.savedBaselines.get(member)
   const watch = { member, baseline: earlier ?? createBaseline(sample), unchecked: uncheckedRules(sample) }
-  engine.healthWatch = watch
+  engine.baselineCheck = watch
   // Without a rollback, the baseline must also survive if this run is killed or stops at another gate.
-  const isIrreversible = engine.task.act === 'restart' || engine.task.act === 'reboot'
+  const isIrreversible = engine.task.kind === 'restart' || engine.task.kind === 'reboot'
   // During a repair the marker files have not been loaded, and an existing one must not be overwritten.
   if (isIrreversible && engine.hasLoadedBaselines) await persistBaseline(engine, watch)
 }
 
 /** Rolls back an unconfirmed member that has a new error of its own, and throws RolloutFailure. */
 export const rollBackIfRegressed = async (engine: EngineState, pending: PendingChange): Promise<void> => {
-  const { healthWatch: watch, driver, policy } = engine
+  const { baselineCheck: watch, driver, policy } = engine
   if (!watch) return
   const isAboutMember = concernsMember(watch.member)
-  const until = Math.min(driver.now() + policy.timeoutMs, pending.armedUntil - RESERVE_MS)
+  const until = Math.min(driver.now() + policy.timeoutMs, pending.rollbackAt - ROLLBACK_MARGIN_MS)
   const regressions = await waitForBaseline(engine, watch, isAboutMember, until)
   // A member without data files would not survive a rollback's restart. The run stops at the end of its turn.
   if (regressions.length === 0 || regressions.some(({ kind }) => kind === 'data-missing')) return
@@ -93,7 +93,7 @@ export const requireNoRegression = async (
   engine: EngineState,
   unhealthy: readonly string[],
 ): Promise<void> => {
-  const { healthWatch: watch } = engine
+  const { baselineCheck: watch } = engine
   if (!watch) return
   // During a repair, errors of the other members only become visible as the quorum returns.
   const isRelevant = unhealthy.length > 0 ? concernsMember(watch.member) : () => true
@@ -102,15 +102,15 @@ export const requireNoRegression = async (
 
 /** Throws RolloutFailure if `after-member` has not reopened a client port that closed during the turn. */
 export const requireReopenedPort = async (engine: EngineState, member: string): Promise<void> => {
-  const watch = engine.deferredWatches.get(member)
+  const watch = engine.checksAfterHook.get(member)
   if (!watch) return
-  engine.deferredWatches.delete(member)
-  await requireBaseline(engine, { ...watch, reading: undefined }, concernsMember(member))
+  engine.checksAfterHook.delete(member)
+  await requireBaseline(engine, { ...watch, sampleAfterRestart: undefined }, concernsMember(member))
 }
 
 const requireBaseline = async (
   engine: EngineState,
-  watch: HealthWatch,
+  watch: BaselineCheck,
   isRelevant: FindingFilter,
 ): Promise<void> => {
   const regressions = await waitForBaseline(engine, watch, isRelevant)
@@ -173,23 +173,23 @@ const exceptPortIfHookFollows = ({ policy }: EngineState, isRelevant: FindingFil
 /** Returns the relevant regressions that remain at the deadline, or after a cancel. */
 const waitForBaseline = async (
   engine: EngineState,
-  watch: HealthWatch,
+  watch: BaselineCheck,
   isRelevant: FindingFilter,
   until = engine.driver.now() + engine.policy.timeoutMs,
 ): Promise<readonly HealthFinding[]> => {
   const { driver, signal } = engine
   enterPhase(engine, watch.member, 'compare health')
-  let regressions: readonly HealthFinding[] = watch.closedPort ? [watch.closedPort] : []
+  let regressions: readonly HealthFinding[] = watch.closedPortFinding ? [watch.closedPortFinding] : []
   for (;;) {
     const comparison = await compareHealthNow(engine, watch)
     regressions = remainingRegressions(regressions, comparison, isRelevant)
     recordVerdict(engine, regressions[0] ? notYet(causeWithEvidence(regressions[0])) : PASSED)
     if (regressions.length === 0) {
       watch.unchecked = [...watch.unchecked, ...comparison.unchecked]
-      watch.closedPort = comparison.regressions.find(isClosedPort)
+      watch.closedPortFinding = comparison.regressions.find(isClosedPort)
       return []
     }
-    watch.reading = undefined
+    watch.sampleAfterRestart = undefined
     if (driver.now() + RETRY_MS > until) return regressions
     await driver.sleep(RETRY_MS, signal)
     if (signal.aborted) return regressions
@@ -206,12 +206,12 @@ const remainingRegressions = (
     ? regressions.filter(isRelevant)
     : earlier.filter(({ kind }) => unchecked.some((gap) => gap.kind === kind))
 
-const compareHealthNow = async (engine: EngineState, watch: HealthWatch): Promise<HealthComparison> => {
+const compareHealthNow = async (engine: EngineState, watch: BaselineCheck): Promise<HealthComparison> => {
   const { member, baseline } = watch
-  watch.reading ??= await readGateSignals(engine, member)
+  watch.sampleAfterRestart ??= await readGateSignals(engine, member)
   try {
     const { view } = await observe(engine, [])
-    return compareWithBaseline(baseline, { ...watch.reading, member, view })
+    return compareWithBaseline(baseline, { ...watch.sampleAfterRestart, member, view })
   } catch (error) {
     const next = 'check the network between this machine and the hosts'
     return {
@@ -224,19 +224,19 @@ const compareHealthNow = async (engine: EngineState, watch: HealthWatch): Promis
 }
 
 /** Accepts the member's health or, if its client port is closed, compares again after `after-member`. */
-const acceptOrDefer = async (engine: EngineState, watch: HealthWatch): Promise<void> => {
-  if (!watch.closedPort) return acceptHealth(engine, watch)
+const acceptOrDefer = async (engine: EngineState, watch: BaselineCheck): Promise<void> => {
+  if (!watch.closedPortFinding) return acceptHealth(engine, watch)
   // The hook may fail, or the run may be killed during it.
   await persistBaseline(engine, watch)
-  engine.deferredWatches.set(watch.member, watch)
+  engine.checksAfterHook.set(watch.member, watch)
 }
 
-const acceptHealth = async (engine: EngineState, { member, unchecked }: HealthWatch): Promise<void> => {
+const acceptHealth = async (engine: EngineState, { member, unchecked }: BaselineCheck): Promise<void> => {
   for (const gaps of groupBy(unchecked, ({ reason, text }) => reason ?? text)) {
     const kinds = [...new Set(gaps.map(({ kind }) => kind))]
     const text = `health rules skipped for the ${wordingFor(engine.task).noun} of ${member} (${kinds.join(', ')}): ${gaps[0].reason ?? gaps[0].text}`
     // Other gaps in the host signals are normal during a repair and on older hosts, so they get no warning.
-    if (gaps[0].isUnexpected || kinds.includes('client-port')) engine.listener.skipped?.(text)
+    if (gaps[0].isUnexpected || kinds.includes('client-port')) engine.listener.checkSkipped?.(text)
     else engine.driver.say(text)
   }
   await dropBaseline(engine, member)
@@ -244,7 +244,7 @@ const acceptHealth = async (engine: EngineState, { member, unchecked }: HealthWa
 
 const regressionFacts = (
   engine: EngineState,
-  { member }: HealthWatch,
+  { member }: BaselineCheck,
   regressions: readonly HealthFinding[],
 ) => {
   const cause = regressions.find(({ isRootCause }) => isRootCause) ?? regressions[0]!
@@ -261,13 +261,13 @@ const regressionFacts = (
   }
 }
 
-const persistBaseline = async (engine: EngineState, { member, baseline }: HealthWatch): Promise<void> => {
+const persistBaseline = async (engine: EngineState, { member, baseline }: BaselineCheck): Promise<void> => {
   if (engine.savedBaselines.has(member)) return
   try {
     await engine.driver.health!.save(member, baseline)
     engine.savedBaselines.set(member, baseline)
   } catch (error) {
-    engine.listener.skipped?.(
+    engine.listener.checkSkipped?.(
       `a later run cannot compare the health of ${member} with that before its restart: ${errorClause(error)}`,
     )
   }

@@ -5,10 +5,10 @@ import { openClientPortAdvice } from '../cluster/status/client-port.js'
 import { evaluateHealth } from '../health/evaluate.js'
 import type { HealthFinding } from '../health/finding.js'
 import type { HealthVerdict, Unchecked } from '../health/verdict.js'
-import type { ClusterView, HostReading, MemberView } from './driver.js'
+import type { ClusterView, HostSample, MemberView } from './driver.js'
 
 /** The cluster, and the host of the member whose turn it is. */
-export interface HealthSample extends HostReading {
+export interface HealthSample extends HostSample {
   readonly member: string
   readonly view: ClusterView
 }
@@ -28,20 +28,23 @@ const toEndpointAnswers = ({ name, ready, status, reason }: MemberView): Endpoin
   return { endpoint, name, health, status: answerOr(status, reason) }
 }
 
-const evaluateSample = ({ member, view, signals }: HealthSample): HealthVerdict => {
-  const queried = view.members.filter(({ vouchedFor }) => !vouchedFor)
+const evaluateSample = ({ member, view, readings }: HealthSample): HealthVerdict => {
+  const queried = view.members.filter(({ isReachedOnlyByPeers }) => !isReachedOnlyByPeers)
   const unanswered = 'no healthy member answered'
   return evaluateHealth({
     from: 'hosts',
-    changesRelease: true,
+    mayHaveChangedVersion: true,
     // The engine checks identities itself, because it knows which of them the run changes.
     expected: { members: undefined, maxLatencyMs: undefined, clusterId: '' },
     answers: {
       endpoints: queried.map(toEndpointAnswers),
-      members: answerOr(view.listed && { clusterId: '', memberId: '', members: view.listed }, unanswered),
+      members: answerOr(
+        view.memberList && { clusterId: '', memberId: '', members: view.memberList },
+        unanswered,
+      ),
       alarms: answerOr(view.alarms, unanswered),
     },
-    members: queried.map(({ name }) => (name === member ? signals : {})),
+    members: queried.map(({ name }) => (name === member ? readings : {})),
   })
 }
 
@@ -53,12 +56,12 @@ const errorKeys = ({ kind, members }: HealthFinding): readonly string[] =>
 
 export const createBaseline = (sample: HealthSample): HealthBaseline => {
   const verdict = evaluateSample(sample)
-  const { clientPort } = sample.signals
+  const { clientPort } = sample.readings
   // A failed read is no evidence that an error existed, so it excuses none.
   const unchecked = (verdict.unchecked ?? []).filter((gap) => !gap.isUnexpected).map(({ kind }) => kind)
   return {
-    excused: [...errorFindings(verdict).flatMap(errorKeys), ...unchecked],
-    openAt:
+    knownErrors: [...errorFindings(verdict).flatMap(errorKeys), ...unchecked],
+    openEndpoints:
       clientPort?.ok && clientPort.value.isOpen
         ? [clientPort.value.address, ...(sample.listeners ?? [])]
         : [],
@@ -71,7 +74,8 @@ export const uncheckedRules = (sample: HealthSample): readonly Unchecked[] =>
 /** Returns the errors that `before` does not excuse. A client port that has closed counts as an error. */
 export const compareWithBaseline = (before: HealthBaseline, after: HealthSample): HealthComparison => {
   const isNew = (error: HealthFinding): boolean =>
-    !before.excused.includes(error.kind) && errorKeys(error).some((key) => !before.excused.includes(key))
+    !before.knownErrors.includes(error.kind) &&
+    errorKeys(error).some((key) => !before.knownErrors.includes(key))
   const errors = errorFindings(evaluateSample(after)).filter(isNew)
   const port = compareClientPort(before, after)
   return {
@@ -81,8 +85,8 @@ export const compareWithBaseline = (before: HealthBaseline, after: HealthSample)
 }
 
 const compareClientPort = (
-  { openAt: [oldAddress, ...oldListeners] }: HealthBaseline,
-  { member, signals: { clientPort }, listeners = oldListeners }: HealthSample,
+  { openEndpoints: [oldAddress, ...oldListeners] }: HealthBaseline,
+  { member, readings: { clientPort }, listeners = oldListeners }: HealthSample,
 ): Partial<HealthComparison> => {
   if (oldAddress === undefined || !clientPort?.ok || clientPort.value.isOpen) return {}
   const { address, evidence } = clientPort.value

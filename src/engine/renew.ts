@@ -7,16 +7,21 @@ import { checkCluster, checkMember } from './gates.js'
 import {
   type ClusterView,
   type RolloutTask,
-  describeRefusal,
-  refusalFacts,
+  describeFailedCheck,
+  failedCheckFacts,
   PASSED,
   type Verdict,
   type RolloutResult,
 } from './driver.js'
-import { rollBackAndExplain, RESERVE_MS, type PendingChange, resolveUnconfirmedMembers } from './rollback.js'
+import {
+  rollBackAndExplain,
+  ROLLBACK_MARGIN_MS,
+  type PendingChange,
+  resolveUnconfirmedMembers,
+} from './rollback.js'
 import { cancelledBefore, rolloutFailure } from './rollout-failure.js'
-import { armAndSwap, confirmSwap, stepOrRollBack } from './swap.js'
-import { type Turn, oneByOne } from './turns.js'
+import { startTimerAndSwap, confirmSwap, stepOrRollBack } from './swap.js'
+import { type Turn, takeTurns } from './turns.js'
 import { findLeader, findMember, isHostUnreachable } from './view.js'
 import { retry, waitFor } from './wait.js'
 import {
@@ -48,7 +53,9 @@ const nextRenewal = (
 ): NextMember => {
   const waiting = task.members.filter(({ name, needsChange }) => needsChange && !done.includes(name))
   if (waiting.length === 0) return { kind: 'finished' }
-  const cutOff = waiting.find(({ name, cutOff }) => cutOff === true && !isHostUnreachable(view, name))
+  const cutOff = waiting.find(
+    ({ name, isCertRejected }) => isCertRejected === true && !isHostUnreachable(view, name),
+  )
   if (cutOff) return { kind: 'next', member: cutOff.name }
   const blocker = unhealthy.find(
     ({ member }) => unhealthy.length > 1 || !waiting.some(({ name }) => name === member),
@@ -84,7 +91,7 @@ const renewMember = async (engine: EngineState, turn: Turn, verify: VerifyCertif
   const { member } = turn
   const { driver } = engine
   const view = await gateBeforeRenewal(engine, turn)
-  const pending = await armAndSwap(engine, member, view)
+  const pending = await startTimerAndSwap(engine, member, view)
   if (engine.cancelledAt === undefined && findMember(view, member)?.mainPid === 0) {
     const call = () => driver.restart(member)
     await stepOrRollBack(engine, pending, { phase: 'restart', what: `${member} could not be started`, call })
@@ -99,12 +106,12 @@ const renewMember = async (engine: EngineState, turn: Turn, verify: VerifyCertif
     journalEntry: 'certificate renewed, without a restart',
     isSoaked: true,
   })
-  engine.changed.push(member)
+  engine.finishedMembers.push(member)
   endPhase(engine, true)
 }
 
 const wasCutOff = ({ task }: EngineState, member: string): boolean =>
-  task.members.some(({ name, cutOff }) => name === member && cutOff === true)
+  task.members.some(({ name, isCertRejected }) => name === member && isCertRejected === true)
 
 /**
  * Waits until the cluster is healthy, apart from the members in `unhealthy`, and returns that view, or throws
@@ -122,7 +129,7 @@ const gateBeforeRenewal = async (engine: EngineState, { member, unhealthy }: Tur
   if (verdict.ok && view) return view
   throw rolloutFailure(engine, {
     what: `the cluster is not healthy, so the certificate of ${member} was not replaced`,
-    ...refusalFacts(verdict),
+    ...failedCheckFacts(verdict),
   })
 }
 
@@ -162,11 +169,12 @@ const verifyWithRetries = async (
 ): Promise<{ readonly error: unknown } | undefined> => {
   const { driver, policy, task } = engine
   const timeoutMs = wasCutOff(engine, member) ? policy.timeoutMs : Math.min(VERIFY_MS, policy.timeoutMs)
-  const until = Math.min(driver.now() + timeoutMs, pending.armedUntil - RESERVE_MS)
+  const until = Math.min(driver.now() + timeoutMs, pending.rollbackAt - ROLLBACK_MARGIN_MS)
   const peers = task.members
     .map(({ name }) => name)
     .filter(
-      (name) => name !== member && (engine.changed.includes(name) || !isUnfitAsPeer(engine, unhealthy, name)),
+      (name) =>
+        name !== member && (engine.finishedMembers.includes(name) || !isUnfitAsPeer(engine, unhealthy, name)),
     )
   // The cluster ID is empty if there was no quorum, and the client port then serves nothing.
   return retry(engine, () => verify(member, { peers, serves: task.clusterId !== '' }), {
@@ -199,21 +207,24 @@ const soakOrRollBack = async (
   enterPhase(engine, member, 'soak')
   const checkItself = steadyMemberCheck(engine, { ...memberRequirements(engine, member), process }, unhealthy)
   const checkOthers = clusterCheckExcept(engine, [member, ...unhealthy])
-  const until = Math.min(driver.now() + policy.timeoutMs + policy.soakMs, pending.armedUntil - RESERVE_MS)
+  const until = Math.min(
+    driver.now() + policy.timeoutMs + policy.soakMs,
+    pending.rollbackAt - ROLLBACK_MARGIN_MS,
+  )
   const { verdict, view, cancelled } = await waitFor(
     engine,
     (latest, index) => {
       const verdict = checkItself(latest, index)
       return verdict.ok ? checkOthers(latest, index) : verdict
     },
-    { until, steadyMs: policy.soakMs, queryHosts: [member], onCancel: 'finish' },
+    { until, soakMs: policy.soakMs, queryHosts: [member], onCancel: 'finish' },
   )
   if (verdict.ok) return
   throw await rollBackAndExplain(engine, pending, {
     what: cancelled
       ? `${describeAbort(engine.signal)} before it was confirmed`
       : `${member} did not stay healthy with its new certificate`,
-    ...(cancelled ? {} : { why: describeRefusal(verdict, member), blamedMember: verdict.member }),
+    ...(cancelled ? {} : { why: describeFailedCheck(verdict, member), blamedMember: verdict.member }),
     view,
     wasRestarted: false,
   })
@@ -241,7 +252,7 @@ export const RENEW_RULES: RolloutRules = {
 export const createRenewalEngine = (verify: VerifyCertificate) =>
   defineEngine<RolloutResult>(async (engine) => {
     await resolveUnconfirmedMembers(engine, 'continue')
-    await oneByOne(engine, (turn) => renewMember(engine, turn, verify))
+    await takeTurns(engine, (turn) => renewMember(engine, turn, verify))
     await verifyAfterRenewal(engine)
     return successResult(engine)
   })
@@ -252,7 +263,7 @@ export const createRenewalEngine = (verify: VerifyCertificate) =>
  */
 const verifyAfterRenewal = async (engine: EngineState): Promise<void> => {
   const { driver, policy, task } = engine
-  if (engine.changed.length === 0) return
+  if (engine.finishedMembers.length === 0) return
   enterPhase(engine, '', 'whole cluster')
   const { verdict, cancelled } = await waitFor(engine, (view, index) => checkRenewed(engine, view, index), {
     until: driver.now() + policy.timeoutMs,
@@ -260,10 +271,10 @@ const verifyAfterRenewal = async (engine: EngineState): Promise<void> => {
   if (cancelled) throw cancelledBefore(engine, 'the health check of the whole cluster had finished')
   if (verdict.ok) return
   if (task.clusterId === '')
-    return driver.say(`the new certificates are served, but ${describeRefusal(verdict)}`)
+    return driver.say(`the new certificates are served, but ${describeFailedCheck(verdict)}`)
   throw rolloutFailure(engine, {
     what: 'the new certificates are served, but the cluster is not healthy',
-    ...refusalFacts(verdict),
+    ...failedCheckFacts(verdict),
   })
 }
 
@@ -274,10 +285,10 @@ const verifyAfterRenewal = async (engine: EngineState): Promise<void> => {
 const checkRenewed = (engine: EngineState, view: ClusterView, leaderIndex: string | undefined): Verdict => {
   const { task, rules } = engine
   const hasRepaired = task.members.some(
-    ({ name, cutOff }) => cutOff === true && engine.changed.includes(name),
+    ({ name, isCertRejected }) => isCertRejected === true && engine.finishedMembers.includes(name),
   )
   if (!hasRepaired) return clusterCheckExcept(engine, [])(view, leaderIndex)
-  for (const name of engine.changed) {
+  for (const name of engine.finishedMembers) {
     const clusterId = task.clusterId || (findMember(view, name)?.status?.clusterId ?? '')
     const verdict = rules.checkMember(view, { ...memberRequirements(engine, name), clusterId })
     if (!verdict.ok) return verdict

@@ -9,7 +9,7 @@ import { beginTurn, finishTurn } from './end-of-turn.js'
 import {
   defineEngine,
   type Engine,
-  oneByOneWithSameData,
+  compareDataThenTakeTurns,
   requireSameData,
   DEFAULT_RULES,
   waitForCluster,
@@ -24,7 +24,7 @@ import {
   wordingFor,
 } from './rollout-failure.js'
 import { soakMember } from './turn-marker.js'
-import { type MemberChange, changeBetweenGates, refuseDowntime } from './turns.js'
+import { type MemberChange, changeBetweenHooks, refuseDowntime } from './turns.js'
 import { findMember } from './view.js'
 import { whyUnhealthy } from './wait.js'
 import {
@@ -39,15 +39,15 @@ import {
 /** The operations on hosts that a restart needs beyond `ClusterDriver`. Every call may throw Failure. */
 export interface RestartDriver {
   /** Checks after `before-member` whether the member still needs its restart. Throws if that is unsafe. */
-  isDue(member: string): Promise<boolean>
+  needsRestart(member: string): Promise<boolean>
   /** Records on the host that the turn has begun, so that a later run can tell how far it got. */
-  markBegun(member: string): Promise<void>
+  markTurnBegun(member: string): Promise<void>
   /** Restarts a member that does not answer, and kills its process if that does not stop soon. */
   restartFrozen(member: string): Promise<void>
   /** Reboots the host, and waits until it is back and locked again, or `wake` is aborted. */
   reboot(member: string, wake: AbortSignal): Promise<void>
   /** Records that the turn is over. If services that ran before a reboot are down, reports that instead. */
-  markEnded(member: string): Promise<{ readonly why: string; readonly next: string } | undefined>
+  markTurnEnded(member: string): Promise<{ readonly why: string; readonly next: string } | undefined>
 }
 
 /** The rules of a rolling restart, except that no member is repaired: any unhealthy member blocks. */
@@ -89,22 +89,22 @@ const restartOrReboot =
     const { driver, task, signal } = engine
     const { pastTense } = wordingFor(task)
     await callOrFail(engine, { what: `${member} was not ${pastTense}`, member, skipJournal: true }, () =>
-      hosts.markBegun(member),
+      hosts.markTurnBegun(member),
     )
     const view = await checkBeforeOutage(engine, member, before, unhealthy)
-    const isReboot = task.act === 'reboot'
+    const isReboot = task.kind === 'reboot'
     const what = isReboot ? 'the reboot of its host is not complete' : `${member} could not be restarted`
     enterPhase(engine, member, isReboot ? 'reboot' : 'restart')
     await callOrFail(engine, { what, member, wasTouched: true, skipJournal: isReboot }, () =>
       isReboot
-        ? hosts.reboot(member, signal).finally(() => driver.noteRestart(member))
+        ? hosts.reboot(member, signal).finally(() => driver.rememberRestart(member))
         : unhealthy.includes(member)
-          ? hosts.restartFrozen(member).finally(() => driver.noteRestart(member))
+          ? hosts.restartFrozen(member).finally(() => driver.rememberRestart(member))
           : driver.restart(member),
     )
     // A new boot may give etcd the PID that it had before.
     await requireHealthyAgain(engine, member, isReboot ? undefined : findMember(view, member)?.mainPid)
-    engine.changed.push(member)
+    engine.finishedMembers.push(member)
     await driver
       .audit(member, isReboot ? REBOOTED_ENTRY : RESTARTED_ENTRY)
       .catch((error: unknown) =>
@@ -119,8 +119,8 @@ const requireHealthyAgain = async (engine: EngineState, member: string, oldPid?:
   const check = (view: ClusterView, index: string | undefined): Verdict => {
     const verdict = checkSteady(view, index)
     // At a boot, etcd may exit until the host has its address. systemd tries again, so the wait goes on.
-    const isRetried = task.act === 'reboot' && findMember(view, member)?.subState.startsWith('auto-restart')
-    return !verdict.ok && isRetried ? { ...verdict, final: false } : verdict
+    const isRetried = task.kind === 'reboot' && findMember(view, member)?.subState.startsWith('auto-restart')
+    return !verdict.ok && isRetried ? { ...verdict, isPermanent: false } : verdict
   }
   const { verdict, view, cancelled } = await soakMember(engine, member, { check })
   const facts = { member, wasTouched: true, skipJournal: true, cancelled }
@@ -130,7 +130,7 @@ const requireHealthyAgain = async (engine: EngineState, member: string, oldPid?:
       what: `${describeAbort(engine.signal)} before it was seen to be healthy again`,
     })
   if (verdict.ok) return
-  const timeLimit = verdict.final ? '' : ` within ${formatDuration(policy.timeoutMs)} (health-timeout)`
+  const timeLimit = verdict.isPermanent ? '' : ` within ${formatDuration(policy.timeoutMs)} (health-timeout)`
   throw rolloutFailure(engine, {
     ...facts,
     what: `${member} did not become healthy after its ${wordingFor(task).noun}${timeLimit}`,
@@ -152,7 +152,7 @@ export const requireServicesBack = async (
 ): Promise<void> => {
   enterPhase(engine, member, 'other services')
   const facts = { what: 'its progress marker could not be written', member, skipJournal: true }
-  const down = await callOrFail(engine, facts, () => hosts.markEnded(member))
+  const down = await callOrFail(engine, facts, () => hosts.markTurnEnded(member))
   if (down === undefined) return
   throw rolloutFailure(engine, {
     ...facts,
@@ -172,13 +172,13 @@ export const restartEngine = (hosts: RestartDriver): Engine<RolloutResult> =>
   defineEngine(async (engine) => {
     const { noun, pastTense } = wordingFor(engine.task)
     refuseDowntime(engine)
-    await oneByOneWithSameData(engine, `before the first ${noun}`, async (turn) => {
+    await compareDataThenTakeTurns(engine, `before the first ${noun}`, async (turn) => {
       const { member } = turn
       await beginTurn(engine, member)
       const facts = { what: `${member} was not ${pastTense} after before-member`, member, skipJournal: true }
-      if (await callOrFail(engine, facts, () => hosts.isDue(member)))
-        await changeBetweenGates(engine, turn, restartOrReboot(hosts))
-      else engine.changed.push(member)
+      if (await callOrFail(engine, facts, () => hosts.needsRestart(member)))
+        await changeBetweenHooks(engine, turn, restartOrReboot(hosts))
+      else engine.finishedMembers.push(member)
       await finishTurn(engine, member)
       await requireServicesBack(engine, hosts, member)
     })

@@ -10,10 +10,10 @@ import { formatDuration } from '../time/format.js'
 import { PEERS_CANNOT_CONNECT, requireConnectedPeers } from './peers-with-tls.js'
 import {
   PASSED,
-  describeRefusal,
+  describeFailedCheck,
   type Verdict,
   type ClusterView,
-  refusalFacts,
+  failedCheckFacts,
   type MemberView,
 } from './driver.js'
 import { rolloutFailure, type RolloutFailure, cancelledBefore } from './rollout-failure.js'
@@ -29,7 +29,7 @@ import {
   targetVersion,
   clusterCheckExcept,
   memberRequirements,
-  doneMembers,
+  upToDateMembers,
 } from './state.js'
 
 export interface Confirmation {
@@ -45,20 +45,20 @@ export interface Confirmation {
  */
 export const sendConfirmation = async (
   engine: EngineState,
-  { member, armedUntil }: { readonly member: string; readonly armedUntil: number },
+  { member, rollbackAt }: { readonly member: string; readonly rollbackAt: number },
   { journalEntry, isSoaked = false }: Confirmation = {},
 ): Promise<'confirmed' | 'reverted' | 'unknown'> => {
   const { driver } = engine
   const turn = isSoaked ? undefined : pendingSoakMarker(engine, member)
   const began = driver.now()
-  const outcome = await retry(engine, () => driver.disarm(member, journalEntry, turn), {
-    shouldStop: () => driver.now() > Math.min(armedUntil, cancelDeadline(engine, began)),
+  const outcome = await retry(engine, () => driver.confirmChange(member, journalEntry, turn), {
+    shouldStop: () => driver.now() > Math.min(rollbackAt, cancelDeadline(engine, began)),
     onRetry: (error) =>
       driver.say(
         `${member}: the confirmation may not have arrived, sending it again: ${errorSentence(error)}`,
       ),
   }).catch(() => 'unknown' as const)
-  if (turn && outcome === 'confirmed') driver.turns.noteSaved(turn)
+  if (turn && outcome === 'confirmed') driver.turnMarkers.rememberSaved(turn)
   return outcome
 }
 
@@ -68,7 +68,7 @@ export interface PendingChange {
   /** The version that it served before; undefined if it was down. */
   readonly version: string | undefined
   /** The time by which the host rolls the member back, on the driver's clock. */
-  readonly armedUntil: number
+  readonly rollbackAt: number
   /** The PID that its host recorded with the timer: 0 if no process ran, undefined if unknown. */
   pid?: number | undefined
   /** Undoes changes outside the host, after the host is restored. Never rejects. */
@@ -77,7 +77,7 @@ export interface PendingChange {
 
 const ATTEMPTS = 3
 /** A change must be confirmed at least this long before the timer fires. */
-export const RESERVE_MS = 15_000
+export const ROLLBACK_MARGIN_MS = 15_000
 
 export interface RollbackReason {
   readonly what: string
@@ -155,8 +155,8 @@ export const rollBackAndExplain = async (
   return rolloutFailure(engine, { ...stop, reverted: true, state })
 }
 
-const describeTimer = ({ driver }: EngineState, { armedUntil }: PendingChange): string =>
-  `its host rolls it back automatically within ${formatDuration(Math.max(0, armedUntil - driver.now()))}`
+const describeTimer = ({ driver }: EngineState, { rollbackAt }: PendingChange): string =>
+  `its host rolls it back automatically within ${formatDuration(Math.max(0, rollbackAt - driver.now()))}`
 
 /** The reason not to roll a member back. */
 interface RollbackObstacle {
@@ -174,20 +174,20 @@ interface RollbackObstacle {
  */
 const findRollbackObstacle = async (
   engine: EngineState,
-  { member, armedUntil, pid }: PendingChange,
+  { member, rollbackAt, pid }: PendingChange,
 ): Promise<RollbackObstacle | undefined> => {
   const check = (view: ClusterView, index: string | undefined): Verdict => {
     if (pid && pid === findMember(view, member)?.mainPid) return PASSED
     const unhealthy = unhealthyMembers(engine, view, index)
     const other = unhealthy.find((each) => each.member !== member)
     const isUnhealthy = unhealthy.some((each) => each.member === member) && !isHostUnreachable(view, member)
-    return other === undefined || isUnhealthy ? PASSED : { ok: false, ...other, final: false }
+    return other === undefined || isUnhealthy ? PASSED : { ok: false, ...other, isPermanent: false }
   }
-  const wait = { until: armedUntil - RESERVE_MS, queryHosts: [member], onCancel: 'shorten' } as const
+  const wait = { until: rollbackAt - ROLLBACK_MARGIN_MS, queryHosts: [member], onCancel: 'shorten' } as const
   const { verdict, view } = await waitFor(engine, check, wait)
   if (verdict.ok || !view) return undefined
   return {
-    reason: describeRefusal(verdict),
+    reason: describeFailedCheck(verdict),
     member: verdict.member,
     isUnreachable: isHostUnreachable(view, member),
   }
@@ -204,7 +204,7 @@ export const awaitAndDescribeRollback = async (
 ): Promise<string> => {
   const { driver, policy, task, ids } = engine
   const required = { name: member, clusterId: task.clusterId, memberId: ids.get(member), version }
-  const soak = engine.cancelledAt === undefined ? { steadyMs: policy.soakMs } : {}
+  const soak = engine.cancelledAt === undefined ? { soakMs: policy.soakMs } : {}
   const { verdict, view } = await waitFor(engine, steadyMemberCheck(engine, required), {
     until: driver.now() + policy.timeoutMs + policy.soakMs,
     ...soak,
@@ -213,9 +213,9 @@ export const awaitAndDescribeRollback = async (
   })
   await driver.audit(member, ROLLED_BACK_ENTRY).catch((error: unknown) => driver.say(errorSentence(error)))
   if (!verdict.ok) {
-    const { reason, final } = verdict
+    const { reason, isPermanent } = verdict
     const why = engine.cancelledAt === undefined ? await whyUnhealthy(engine, member, reason, view) : reason
-    return `it was rolled back, but ${final ? 'is still not healthy' : 'is not healthy yet'}: ${withoutPeriod(why)}`
+    return `it was rolled back, but ${isPermanent ? 'is still not healthy' : 'is not healthy yet'}: ${withoutPeriod(why)}`
   }
   return `it was rolled back and is healthy${version === undefined ? '' : ` with ${version}`}`
 }
@@ -263,21 +263,21 @@ export const resolveUnconfirmedMembers = async (
   if (cancelled) throw cancelledBefore(engine, 'the rolling restart began')
   if (!verdict.ok) {
     const what = 'cannot check whether an earlier run left it unconfirmed'
-    throw rolloutFailure(engine, { what, ...refusalFacts(verdict) })
+    throw rolloutFailure(engine, { what, ...failedCheckFacts(verdict) })
   }
   for (const memberView of view?.members ?? []) {
-    const { name, armed } = memberView
+    const { name, hasRollbackTimer } = memberView
     // The timer may have fired since the task was built. The host reports that when it is disarmed.
     const unconfirmed = engine.task.members.some((member) => member.name === name && member.unconfirmed)
-    if (!armed && !unconfirmed) continue
+    if (!hasRollbackTimer && !unconfirmed) continue
     if (engine.signal.aborted)
       throw cancelledBefore(engine, `an earlier run's change of ${name} was confirmed or rolled back`)
     enterPhase(engine, name, 'earlier run')
     driver.say(`${name} was left unconfirmed by an earlier run`)
     // The timer's real deadline is unknown here. The host's response to `disarm` decides.
-    const armedUntil = driver.now() + policy.timeoutMs + policy.soakMs
-    const pending: PendingChange = { member: name, version: undefined, armedUntil }
-    if (!doneMembers(engine).includes(name)) {
+    const rollbackAt = driver.now() + policy.timeoutMs + policy.soakMs
+    const pending: PendingChange = { member: name, version: undefined, rollbackAt: rollbackAt }
+    if (!upToDateMembers(engine).includes(name)) {
       await rollBackWhenSafe(engine, pending)
       continue
     }
@@ -304,7 +304,7 @@ const checkHostsRespond = ({ members }: ClusterView): Verdict => {
   const unreachable = members.find(({ activeState }) => activeState === '')
   if (!unreachable) return PASSED
   const { name, reason } = unreachable
-  return { ok: false, reason: reason || 'its host does not answer', member: name, final: false }
+  return { ok: false, reason: reason || 'its host does not answer', member: name, isPermanent: false }
 }
 
 /**
@@ -354,11 +354,12 @@ const soakAndConfirm = async (
   const { member } = pending
   const waited = await waitFor(engine, steadyMemberCheck(engine, memberRequirements(engine, member)), {
     until: driver.now() + policy.timeoutMs + policy.soakMs,
-    steadyMs: policy.soakMs,
+    soakMs: policy.soakMs,
   })
   if (waited.cancelled) throw cancelledBefore(engine, `an earlier run's change of ${member} was confirmed`)
   const { verdict, view } = waited
-  const hasTimerFired = view && !isHostUnreachable(view, member) && findMember(view, member)?.armed === false
+  const hasTimerFired =
+    view && !isHostUnreachable(view, member) && findMember(view, member)?.hasRollbackTimer === false
   if (!verdict.ok && hasTimerFired) {
     await rollBackEarlierChange(engine, member)
     return 'reverted'
@@ -407,8 +408,8 @@ const rollBackWhenSafe = async (engine: EngineState, pending: PendingChange): Pr
   if (!verdict.ok) {
     throw rolloutFailure(engine, {
       what: `an earlier run left ${member} unconfirmed, and it cannot be rolled back while the cluster is not healthy`,
-      ...refusalFacts(verdict),
-      unsettled: member,
+      ...failedCheckFacts(verdict),
+      stillUnconfirmed: member,
       state: `the host of ${member} rolls it back automatically when its timer fires`,
     })
   }

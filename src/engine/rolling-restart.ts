@@ -7,21 +7,26 @@ import { minorOf } from '../cluster/version.js'
 import { errorClause } from '../failure.js'
 import { describeAbort } from '../time/abort.js'
 import { findCrashBlocker } from './crash-gate.js'
-import { defineEngine, oneByOneWithSameData, requireSameData, waitForCluster } from './engine.js'
+import { defineEngine, compareDataThenTakeTurns, requireSameData, waitForCluster } from './engine.js'
 import { type MemberRequirements, whyCannotDowngrade } from './gates.js'
 import { retryRequest, chooseCoordinator } from './members.js'
 import { PEERS_CANNOT_CONNECT, requireConnectedPeers } from './peers-with-tls.js'
 import {
   type ClusterView,
   type RolloutTask,
-  describeRefusal,
+  describeFailedCheck,
   type Verdict,
   type RolloutResult,
 } from './driver.js'
 import { rollBackIfRegressed } from './regression-gate.js'
-import { rollBackAndExplain, RESERVE_MS, type PendingChange, resolveUnconfirmedMembers } from './rollback.js'
+import {
+  rollBackAndExplain,
+  ROLLBACK_MARGIN_MS,
+  type PendingChange,
+  resolveUnconfirmedMembers,
+} from './rollback.js'
 import { cancelledBefore, rolloutFailure } from './rollout-failure.js'
-import { armAndSwap, confirmSwap, stepOrRollBack } from './swap.js'
+import { startTimerAndSwap, confirmSwap, stepOrRollBack } from './swap.js'
 import { type Turn, type MemberChange, refuseDowntime, changeMemberWithChecks } from './turns.js'
 import { findLeader, findMember, voterNames } from './view.js'
 import { cancelDeadline, retry, waitFor, type WaitResult, whyUnhealthy } from './wait.js'
@@ -58,10 +63,10 @@ const swapAndRestart: MemberChange = async (engine, turn, view) => {
       next,
     })
   }
-  const moves = engine.task.members.find(({ name }) => name === member)?.moves
+  const moves = engine.task.members.find(({ name }) => name === member)?.peerUrlChange
   // Changing the member list needs a quorum, which may only return with this restart.
   const hasQuorum = servingVoters(engine, view).length > 0
-  const pending = await armAndSwap(engine, member, view, async (armed) => {
+  const pending = await startTimerAndSwap(engine, member, view, async (armed) => {
     if (moves && hasQuorum) await updatePeerUrlBeforeRestart(engine, armed, moves)
   })
   await checkBeforeRestart(engine, turn, pending)
@@ -74,10 +79,10 @@ const swapAndRestart: MemberChange = async (engine, turn, view) => {
   const required: MemberRequirements = { ...memberRequirements(engine, member), oldPid: pending.pid }
   await gateAndConfirm(engine, turn, pending, required)
   if (moves && !hasQuorum) await updatePeerUrlAfterRestart(engine, member, moves)
-  engine.changed.push(member)
+  engine.finishedMembers.push(member)
 }
 
-type AddressChange = NonNullable<RolloutTask['members'][number]['moves']>
+type AddressChange = NonNullable<RolloutTask['members'][number]['peerUrlChange']>
 
 /**
  * Writes the member's new peer URL to the member list before its restart, because one or two voters have no
@@ -141,7 +146,7 @@ const restoreOldAddress = async (
 const checkBeforeRestart = async (engine: EngineState, turn: Turn, pending: PendingChange): Promise<void> => {
   const { driver, policy, task } = engine
   const what = `${turn.member} was not restarted`
-  const restartBy = pending.armedUntil - policy.timeoutMs - policy.soakMs - RESERVE_MS
+  const restartBy = pending.rollbackAt - policy.timeoutMs - policy.soakMs - ROLLBACK_MARGIN_MS
   const until = Math.min(driver.now() + policy.timeoutMs, restartBy)
   const wait = { until, queryHosts: [turn.member] }
   // A member that was down at the start of its turn may serve again. All others must then be healthy.
@@ -160,7 +165,7 @@ const checkBeforeRestart = async (engine: EngineState, turn: Turn, pending: Pend
   if (!verdict.ok)
     throw await rollBackAndExplain(engine, pending, {
       ...notRestarted,
-      why: describeRefusal(verdict),
+      why: describeFailedCheck(verdict),
       blamedMember: verdict.member,
     })
   const crash = findCrashBlocker(engine, turn)
@@ -204,11 +209,14 @@ const gateAndConfirm = async (
   const check = steadyMemberCheck(engine, required, turn.unhealthy)
   enterPhase(engine, member, 'join')
   const onPass = (at: number) => enterPhase(engine, member, 'soak', at)
-  const until = Math.min(driver.now() + policy.timeoutMs + policy.soakMs, pending.armedUntil - RESERVE_MS)
+  const until = Math.min(
+    driver.now() + policy.timeoutMs + policy.soakMs,
+    pending.rollbackAt - ROLLBACK_MARGIN_MS,
+  )
   // Once the last member of a minor upgrade serves, the cluster may reject the old version. That member is
   // confirmed first and soaked afterwards.
   const isLast = task.minorUpgrade && remainingMembers(engine).length === 1
-  const soak = isLast ? {} : { steadyMs: policy.soakMs }
+  const soak = isLast ? {} : { soakMs: policy.soakMs }
   const common = { queryHosts: [member], onCancel: 'finish', onPass } as const
   const waited = await waitFor(engine, check, { ...common, until, ...soak })
   if (!waited.verdict.ok)
@@ -224,10 +232,10 @@ const gateAndConfirm = async (
   const send = () => confirmSwap(engine, pending, { journalEntry, isSoaked: !isLast })
   await (isLast ? send() : callKeepingCachedView(engine, send))
   if (!isLast) return markConfirmedInCache(engine, member)
-  const wait = { until: driver.now() + policy.timeoutMs + policy.soakMs, steadyMs: policy.soakMs }
+  const wait = { until: driver.now() + policy.timeoutMs + policy.soakMs, soakMs: policy.soakMs }
   const soaked = await waitFor(engine, check, { ...common, ...wait })
   if (soaked.cancelled && !soaked.verdict.ok) {
-    engine.changed.push(member)
+    engine.finishedMembers.push(member)
     throw cancelledBefore(engine, `the soak of ${member} was over`)
   }
   if (!soaked.verdict.ok) {
@@ -254,10 +262,11 @@ const requirePeersWithTls = async (
   pending: PendingChange,
 ): Promise<void> => {
   const { members } = engine.task
-  const { moves } = members.find(({ name }) => name === turn.member) ?? {}
-  if (!moves || !isPlainUrl(moves.from) || isPlainUrl(moves.to)) return
+  const { peerUrlChange } = members.find(({ name }) => name === turn.member) ?? {}
+  if (!peerUrlChange || !isPlainUrl(peerUrlChange.from) || isPlainUrl(peerUrlChange.to)) return
   const others = members.filter(({ name }) => name !== turn.member && !turn.unhealthy.includes(name)).length
-  const call = () => requireConnectedPeers(engine, turn.member, others, pending.armedUntil - RESERVE_MS)
+  const call = () =>
+    requireConnectedPeers(engine, turn.member, others, pending.rollbackAt - ROLLBACK_MARGIN_MS)
   await stepOrRollBack(engine, pending, {
     phase: 'prove',
     what: PEERS_CANNOT_CONNECT,
@@ -271,7 +280,9 @@ const rollbackReason = ({ policy, signal }: EngineState, member: string, waited:
   if (cancelled) return { what: `${describeAbort(signal)} before it was confirmed`, view }
   const why = verdict.ok ? '' : verdict.reason
   const timeLimit =
-    !verdict.ok && verdict.final ? '' : ` within ${Math.round(policy.timeoutMs / 1000)} s (health-timeout)`
+    !verdict.ok && verdict.isPermanent
+      ? ''
+      : ` within ${Math.round(policy.timeoutMs / 1000)} s (health-timeout)`
   return { what: `${member} did not become healthy after its restart${timeLimit}`, why, view }
 }
 
@@ -297,7 +308,7 @@ const restartAll = async (engine: EngineState): Promise<RolloutResult> => {
   await resolveUnconfirmedMembers(engine, 'continue')
   if (remainingMembers(engine).length === 0) return successResult(engine)
   refuseDowntime(engine)
-  await oneByOneWithSameData(engine, 'before the rolling restart', async (turn) => {
+  await compareDataThenTakeTurns(engine, 'before the rolling restart', async (turn) => {
     if (engine.task.minorUpgrade && remainingMembers(engine).length === 1)
       await checkBeforeLastMember(engine, turn.unhealthy)
     await changeMemberWithChecks(engine, turn, swapAndRestart)

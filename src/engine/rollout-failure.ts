@@ -130,7 +130,7 @@ const WORDING = {
   move: MOVE_WORDING,
 } as const
 
-export const wordingFor = ({ act = 'roll' }: Pick<RolloutTask, 'act'>): RolloutWording => WORDING[act]
+export const wordingFor = ({ kind = 'roll' }: Pick<RolloutTask, 'kind'>): RolloutWording => WORDING[kind]
 
 /** The failure of a rollout that stopped early, with its progress. */
 export class RolloutFailure extends Failure {
@@ -162,7 +162,7 @@ export interface StopReason extends Omit<NextStep, 'next'> {
   /** True if `member` was touched and is not confirmed. */
   readonly wasTouched?: boolean
   /** Another member that an earlier run left unconfirmed, and that still is. */
-  readonly unsettled?: string
+  readonly stillUnconfirmed?: string
   /** True to leave out the member's journal, because it is in the log already or would explain nothing. */
   readonly skipJournal?: boolean
   /** True if `member` was rolled back. */
@@ -179,7 +179,7 @@ const FIX_AND_RESUME: NextStep = { next: `fix this problem and ${RUN_AGAIN}`, ne
 export const rolloutFailure = (engine: EngineState, stop: StopReason): RolloutFailure => {
   const { what, member, why, state, wasTouched = false, reverted = false, cancelled = false, cause } = stop
   const wording = wordingFor(engine.task)
-  const touched = [...engine.rolledBackUnconfirmed, stop.unsettled, ...(wasTouched ? [member] : [])]
+  const touched = [...engine.rolledBackUnconfirmed, stop.stillUnconfirmed, ...(wasTouched ? [member] : [])]
   const remaining = engine.task.members.filter(
     ({ name }) => remainingMembers(engine).includes(name) && !touched.includes(name),
   )
@@ -189,7 +189,9 @@ export const rolloutFailure = (engine: EngineState, stop: StopReason): RolloutFa
   const [leftUnconfirmed, untouched] = [names(true), names(false)]
   const states = [
     state,
-    engine.changed.length > 0 ? `${wording.finished}: ${engine.changed.join(', ')}` : wording.none,
+    engine.finishedMembers.length > 0
+      ? `${wording.finished}: ${engine.finishedMembers.join(', ')}`
+      : wording.none,
     engine.rolledBackUnconfirmed.length > 0
       ? `rolled back because an earlier run left it unconfirmed: ${engine.rolledBackUnconfirmed.join(', ')}`
       : undefined,
@@ -197,7 +199,7 @@ export const rolloutFailure = (engine: EngineState, stop: StopReason): RolloutFa
       ? `still unconfirmed from an earlier run: ${leftUnconfirmed.join(', ')}`
       : undefined,
     untouched.length > 0 ? `not touched: ${untouched.join(', ')}` : undefined,
-    ...[...engine.driver.turns.unfinished.values()].map(describeUnfinishedTurn),
+    ...[...engine.driver.turnMarkers.unfinished.values()].map(describeUnfinishedTurn),
   ].filter((clause) => clause !== undefined)
   return new RolloutFailure(
     {
@@ -210,7 +212,7 @@ export const rolloutFailure = (engine: EngineState, stop: StopReason): RolloutFa
       member: stop.blamedMember ?? (stop.skipJournal ? undefined : member),
       ...nextStepAfter(engine, stop),
     },
-    { rolled: [...engine.changed], reverted: reverted ? member : undefined, untouched },
+    { rolled: [...engine.finishedMembers], reverted: reverted ? member : undefined, untouched },
     cancelled,
   )
 }

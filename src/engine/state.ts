@@ -21,10 +21,10 @@ import {
   type ClusterDriver,
   type CurrentPhase,
   type RolloutListener,
-  describeRefusal,
+  describeFailedCheck,
   type Verdict,
   type MemberView,
-  type HostReading,
+  type HostSample,
 } from './driver.js'
 import { findLeader, findMember, isOutsideCluster } from './view.js'
 
@@ -40,7 +40,7 @@ export interface Unhealthy {
 }
 
 export const describeUnhealthy = (unhealthy: readonly Unhealthy[]): string =>
-  unhealthy.map((one) => describeRefusal(one)).join('; ')
+  unhealthy.map((one) => describeFailedCheck(one)).join('; ')
 
 /**
  * Chooses the next member to restart: an unhealthy one first, then followers whose restart repairs a
@@ -96,14 +96,14 @@ export interface RolloutRules {
 }
 
 /** The comparison of one member's health before and after its restart. */
-export interface HealthWatch {
+export interface BaselineCheck {
   readonly member: string
   readonly baseline: HealthBaseline
   unchecked: readonly Unchecked[]
   /** The reading after the restart. It is reused for as long as it shows no new error. */
-  reading?: HostReading | undefined
+  sampleAfterRestart?: HostSample | undefined
   /** The finding of a closed client port that the last comparison tolerated. */
-  closedPort?: HealthFinding | undefined
+  closedPortFinding?: HealthFinding | undefined
 }
 
 /** The state of one pass of the engine over the members. */
@@ -117,7 +117,7 @@ export interface EngineState {
   /** Member IDs by name, from the first observation. */
   readonly ids: Map<string, string>
   /** Members that this run has changed and confirmed, in order. */
-  readonly changed: string[]
+  readonly finishedMembers: string[]
   /** Members that this run rolled back because an earlier run left them unconfirmed. */
   readonly rolledBackUnconfirmed: string[]
   /** The time of the cancel on the driver's clock; undefined if there was none. */
@@ -131,12 +131,12 @@ export interface EngineState {
   /** The first member that was still starting when a wait of this turn timed out. */
   startingMember?: string | undefined
   /** Set for each turn that restarts a member. */
-  healthWatch?: HealthWatch
+  baselineCheck?: BaselineCheck
   /** The baselines that are known to be in marker files, by member. */
   readonly savedBaselines: Map<string, HealthBaseline>
   hasLoadedBaselines?: true
   /** The comparisons to repeat after `after-member`, by member. */
-  readonly deferredWatches: Map<string, HealthWatch>
+  readonly checksAfterHook: Map<string, BaselineCheck>
   readonly crashWatch: CrashWatch
   /** The phase in progress, set by `enterPhase`. */
   currentPhase: CurrentPhase | undefined
@@ -161,9 +161,9 @@ export const createState = (
     }),
     ids: new Map(),
     savedBaselines: new Map(),
-    deferredWatches: new Map(),
+    checksAfterHook: new Map(),
     crashWatch: new CrashWatch(task),
-    changed: [],
+    finishedMembers: [],
     rolledBackUnconfirmed: [...(task.rolledBack ?? [])],
     cancelledAt: signal.aborted ? driver.now() : undefined,
     leaderIndex: undefined,
@@ -179,7 +179,7 @@ export const createState = (
  * Observations and the user's hooks do not trigger `onAction`; `callHook` in end-of-turn.ts handles those.
  */
 const watchActions = (driver: ClusterDriver, onAction: () => void): ClusterDriver => {
-  const { health, turns } = driver
+  const { health, turnMarkers } = driver
   const action =
     <Args extends unknown[], Result>(method: (...args: Args) => Result) =>
     (...args: Args): Result => {
@@ -190,17 +190,17 @@ const watchActions = (driver: ClusterDriver, onAction: () => void): ClusterDrive
     now: () => driver.now(),
     say: (line) => driver.say(line),
     writeGap: () => driver.writeGap(),
-    noteRestart: (member) => driver.noteRestart(member),
+    rememberRestart: (member) => driver.rememberRestart(member),
     observe: (queryHosts) => driver.observe(queryHosts),
-    hook: (when, member) => driver.hook(when, member),
+    runHook: (when, member) => driver.runHook(when, member),
     ...(driver.hasCrashed && { hasCrashed: driver.hasCrashed.bind(driver) }),
     sleep: action(driver.sleep),
     hashKv: action(driver.hashKv),
     moveLeader: action(driver.moveLeader),
-    arm: action(driver.arm),
-    swap: action(driver.swap),
+    startRollbackTimer: action(driver.startRollbackTimer),
+    swapFiles: action(driver.swapFiles),
     restart: action(driver.restart),
-    disarm: action(driver.disarm),
+    confirmChange: action(driver.confirmChange),
     rollBack: action(driver.rollBack),
     requireRoomToDefragment: action(driver.requireRoomToDefragment),
     defragment: action(driver.defragment),
@@ -211,10 +211,12 @@ const watchActions = (driver: ClusterDriver, onAction: () => void): ClusterDrive
     remove: action(driver.remove),
     readExitReason: action(driver.readExitReason),
     audit: action(driver.audit),
-    turns: { ...turns, save: action(turns.save), delete: action(turns.delete) },
+    turnMarkers: { ...turnMarkers, save: action(turnMarkers.save), delete: action(turnMarkers.delete) },
     ...(driver.inspectUnconfirmed && { inspectUnconfirmed: action(driver.inspectUnconfirmed) }),
-    ...(driver.dependentsDown && { dependentsDown: action(driver.dependentsDown) }),
-    ...(driver.dependentsLeftDown && { dependentsLeftDown: action(driver.dependentsLeftDown) }),
+    ...(driver.awaitDependents && { awaitDependents: action(driver.awaitDependents) }),
+    ...(driver.startLeftoverDependents && {
+      startLeftoverDependents: action(driver.startLeftoverDependents),
+    }),
     connectedPeers: action(driver.connectedPeers),
     ...(driver.compareMembership && { compareMembership: action(driver.compareMembership) }),
     ...(health && {
@@ -235,7 +237,7 @@ const watchActions = (driver: ClusterDriver, onAction: () => void): ClusterDrive
  */
 export interface ViewWithIndex {
   readonly view: ClusterView
-  readonly index: string | undefined
+  readonly leaderIndex: string | undefined
   /** The members whose hosts were queried too; undefined means all. */
   readonly queryHosts: readonly string[] | undefined
 }
@@ -254,7 +256,7 @@ export const observe = async (
   const index = engine.leaderIndex
   engine.leaderIndex = findLeader(view)?.status?.raftIndex ?? index
   engine.listener.observed?.(view)
-  engine.cachedView = { view, index, queryHosts }
+  engine.cachedView = { view, leaderIndex: index, queryHosts }
   return engine.cachedView
 }
 
@@ -278,7 +280,9 @@ export const callKeepingCachedView = async <T>(engine: EngineState, call: () => 
 export const markConfirmedInCache = (engine: EngineState, member: string): void => {
   if (!engine.cachedView) return
   const { view } = engine.cachedView
-  const members = view.members.map((seen) => (seen.name === member ? { ...seen, armed: false } : seen))
+  const members = view.members.map((seen) =>
+    seen.name === member ? { ...seen, hasRollbackTimer: false } : seen,
+  )
   engine.cachedView = { ...engine.cachedView, view: { ...view, members } }
 }
 
@@ -288,18 +292,18 @@ const coversHosts = (
 ): boolean => queried === undefined || (queryHosts?.every((name) => queried.includes(name)) ?? false)
 
 /** Returns the members that need no more work: changed by this run, or up to date already. */
-export const doneMembers = ({ task, changed }: EngineState): readonly string[] =>
+export const upToDateMembers = ({ task, finishedMembers }: EngineState): readonly string[] =>
   task.members
-    .filter(({ name, needsChange }) => !needsChange || changed.includes(name))
+    .filter(({ name, needsChange }) => !needsChange || finishedMembers.includes(name))
     .map(({ name }) => name)
 
 export const remainingMembers = (engine: EngineState): readonly string[] => {
-  const done = doneMembers(engine)
+  const done = upToDateMembers(engine)
   return engine.task.members.map(({ name }) => name).filter((name) => !done.includes(name))
 }
 
-export const successResult = ({ changed }: EngineState): RolloutResult => ({
-  rolled: [...changed],
+export const successResult = ({ finishedMembers }: EngineState): RolloutResult => ({
+  rolled: [...finishedMembers],
   reverted: undefined,
   untouched: [],
 })
@@ -310,7 +314,7 @@ export const successResult = ({ changed }: EngineState): RolloutResult => ({
  * none are, because the locks keep other runs out.
  */
 export const hostsToQuery = (engine: EngineState): { readonly queryHosts?: readonly string[] } =>
-  engine.changed.length > 0 && remainingMembers(engine).length > 0 ? { queryHosts: [] } : {}
+  engine.finishedMembers.length > 0 && remainingMembers(engine).length > 0 ? { queryHosts: [] } : {}
 
 /** Returns the version that a member must serve afterwards; empty means any. */
 export const targetVersion = ({ task }: EngineState, member: string): string =>
@@ -329,9 +333,9 @@ export const clusterCheckExcept =
     engine.rules.checkCluster(view, {
       task: engine.task,
       ids: engine.ids,
-      done: doneMembers(engine),
+      upToDate: upToDateMembers(engine),
       except,
-      index,
+      leaderIndex: index,
     })
 
 /** Returns the health check before a member's change. A member's own problems do not block its repair. */
@@ -353,7 +357,7 @@ export const steadyMemberCheck = (
 ) => {
   let process = unhealthy.includes(required.name) ? undefined : required.process
   return (view: ClusterView, index: string | undefined): Verdict => {
-    const verdict = engine.rules.checkMember(view, { ...required, process, index })
+    const verdict = engine.rules.checkMember(view, { ...required, process, leaderIndex: index })
     const current = findMember(view, required.name)
     if (!verdict.ok || !current) return verdict
     process ??= { pid: current.mainPid, restarts: current.restarts }
@@ -364,10 +368,16 @@ export const steadyMemberCheck = (
 /** Checks the connections from and to a member, and blames that member whichever end reports a failure. */
 const checkMemberLinks = (engine: EngineState, member: string, view: ClusterView): Verdict => {
   const { task, ids } = engine
-  const done = [...doneMembers(engine), member]
-  const verdict = checkLinks(view, { members: task.members, ids, done, except: [], of: member })
+  const done = [...upToDateMembers(engine), member]
+  const verdict = checkLinks(view, {
+    members: task.members,
+    ids,
+    mustBeConnected: done,
+    except: [],
+    onlyMember: member,
+  })
   if (verdict.ok) return verdict
-  return { ...verdict, reason: describeRefusal(verdict, member), member, condition: 'links up' }
+  return { ...verdict, reason: describeFailedCheck(verdict, member), member, condition: 'links up' }
 }
 
 /** Returns every member that is unhealthy in this view, whatever version it serves. */
@@ -377,7 +387,12 @@ export const unhealthyMembers = (
   index: string | undefined,
 ): Unhealthy[] =>
   engine.task.members.flatMap(({ name }) => {
-    const required = { name, clusterId: engine.task.clusterId, memberId: engine.ids.get(name), index }
+    const required = {
+      name,
+      clusterId: engine.task.clusterId,
+      memberId: engine.ids.get(name),
+      leaderIndex: index,
+    }
     const verdict = engine.rules.checkMember(view, required)
     return verdict.ok ? [] : [{ member: name, reason: verdict.reason }]
   })
@@ -406,14 +421,14 @@ export const endPhase = (engine: EngineState, ok: boolean, at = engine.driver.no
   const summary = verdict && {
     ok: verdict.ok,
     condition: verdict.ok ? '' : (verdict.condition ?? ''),
-    reason: verdict.ok ? '' : describeRefusal(verdict, member),
+    reason: verdict.ok ? '' : describeFailedCheck(verdict, member),
   }
   listener.ended?.({ member, phase, from, to: at, ok, ...(summary ? { verdict: summary } : {}) })
 }
 
 export const recordVerdict = (engine: EngineState, verdict: Verdict): void => {
   if (engine.currentPhase) engine.currentPhase.verdict = verdict
-  engine.listener.waiting?.(verdict.ok ? '' : describeRefusal(verdict, engine.currentPhase?.member))
+  engine.listener.waiting?.(verdict.ok ? '' : describeFailedCheck(verdict, engine.currentPhase?.member))
 }
 
 /**
@@ -421,7 +436,7 @@ export const recordVerdict = (engine: EngineState, verdict: Verdict): void => {
  * about another second (etcd server/etcdserver/server.go, applyConfChange).
  */
 export const servingVoters = (engine: EngineState, { members }: ClusterView): readonly MemberView[] => {
-  const done = doneMembers(engine)
+  const done = upToDateMembers(engine)
   const outside = engine.task.members
     .filter((member) => isOutsideCluster(member, done))
     .map(({ name }) => name)

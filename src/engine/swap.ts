@@ -39,14 +39,14 @@ const CERTIFICATE_WORDING: typeof FILES_WORDING = {
   timerActs: () => 'rolls back to the old certificate automatically',
 }
 
-const swapWording = ({ task }: EngineState) => (task.act === 'renew' ? CERTIFICATE_WORDING : FILES_WORDING)
+const swapWording = ({ task }: EngineState) => (task.kind === 'renew' ? CERTIFICATE_WORDING : FILES_WORDING)
 
 /**
  * Starts the member's rollback timer, calls `beforeSwap`, and moves the staged files into place. After a
  * cancel it skips the remaining steps, and the caller must roll back. On a failure it rolls the member back
  * and throws RolloutFailure.
  */
-export const armAndSwap = async (
+export const startTimerAndSwap = async (
   engine: EngineState,
   member: string,
   view: ClusterView,
@@ -57,19 +57,19 @@ export const armAndSwap = async (
   const pending: PendingChange = {
     member,
     version: findMember(view, member)?.status?.version,
-    armedUntil: driver.now() + seconds * 1000,
+    rollbackAt: driver.now() + seconds * 1000,
   }
   pending.pid = await stepOrRollBack(engine, pending, {
     phase: 'arm',
     what: 'the rollback timer on its host could not be started',
-    call: () => driver.arm(member, seconds),
+    call: () => driver.startRollbackTimer(member, seconds),
   })
   if (engine.cancelledAt === undefined) await beforeSwap?.(pending)
   if (engine.cancelledAt !== undefined) return pending
   await stepOrRollBack(engine, pending, {
     phase: 'swap',
     what: swapWording(engine).notSwapped,
-    call: () => driver.swap(member),
+    call: () => driver.swapFiles(member),
   })
   return pending
 }
@@ -114,7 +114,7 @@ export const confirmSwap = async (
   pending: PendingChange,
   confirmation: Confirmation,
 ): Promise<void> => {
-  const { member, armedUntil } = pending
+  const { member, rollbackAt } = pending
   const wording = swapWording(engine)
   enterPhase(engine, member, 'confirm')
   const outcome = await sendConfirmation(engine, pending, confirmation)
@@ -128,6 +128,6 @@ export const confirmSwap = async (
     member,
     wasTouched: true,
     why: 'its host did not answer',
-    state: `unless the confirmation reached it, its host ${wording.timerActs(armedUntil - engine.driver.now())}`,
+    state: `unless the confirmation reached it, its host ${wording.timerActs(rollbackAt - engine.driver.now())}`,
   })
 }

@@ -12,13 +12,13 @@ import { callKeepingCachedView, type EngineState, enterPhase } from './state.js'
 
 /** Returns the marker for a member whose soak is still to come, or undefined if the task has no turns. */
 const markerBeforeSoak = (engine: EngineState, member: string): UnfinishedTurn | undefined => {
-  const { act = 'roll' } = engine.task
+  const { kind = 'roll' } = engine.task
   const { hasBeforeHook = false, hasAfterHook = false } = engine.policy
-  const earlier = engine.driver.turns.unfinished.get(member)
-  if (act === 'renew') return undefined
+  const earlier = engine.driver.turnMarkers.unfinished.get(member)
+  if (kind === 'renew') return undefined
   return {
     member,
-    act,
+    act: kind,
     needsSoak: true,
     needsHook: hasAfterHook || earlier?.needsHook === true,
     mayBeDrained: (hasBeforeHook && hasAfterHook) || earlier?.mayBeDrained === true,
@@ -27,7 +27,7 @@ const markerBeforeSoak = (engine: EngineState, member: string): UnfinishedTurn |
 
 /** Returns the marker to write if the member's soak is cut short or postponed, unless none is needed. */
 export const pendingSoakMarker = (engine: EngineState, member: string): UnfinishedTurn | undefined =>
-  engine.policy.soakMs > 0 && !engine.driver.turns.unfinished.get(member)?.needsSoak
+  engine.policy.soakMs > 0 && !engine.driver.turnMarkers.unfinished.get(member)?.needsSoak
     ? markerBeforeSoak(engine, member)
     : undefined
 
@@ -47,15 +47,15 @@ const updateMarker = async (
 /** Records that the member's turn begins, if the run has `after-member`. Throws RolloutFailure. */
 export const recordTurnBegun = async (engine: EngineState, member: string): Promise<void> => {
   const turn = engine.policy.hasAfterHook && markerBeforeSoak(engine, member)
-  if (turn) await updateMarker(engine, member, () => engine.driver.turns.save(turn))
+  if (turn) await updateMarker(engine, member, () => engine.driver.turnMarkers.save(turn))
 }
 
 /** Spares the next run a second soak if `after-member` does not succeed. Throws RolloutFailure. */
 export const recordSoakPassed = async (engine: EngineState, member: string): Promise<void> => {
-  const { turns } = engine.driver
-  const turn = turns.unfinished.get(member)
+  const { turnMarkers } = engine.driver
+  const turn = turnMarkers.unfinished.get(member)
   if (turn?.needsSoak && turn.needsHook)
-    await updateMarker(engine, member, () => turns.save({ ...turn, needsSoak: false }))
+    await updateMarker(engine, member, () => turnMarkers.save({ ...turn, needsSoak: false }))
 }
 
 /**
@@ -64,11 +64,13 @@ export const recordSoakPassed = async (engine: EngineState, member: string): Pro
  * RolloutFailure.
  */
 export const recordTurnEnded = async (engine: EngineState, member: string): Promise<void> => {
-  const { turns } = engine.driver
-  const turn = turns.unfinished.get(member)
-  const hasLeft = engine.task.members.some(({ name, leaves }) => name === member && leaves !== undefined)
+  const { turnMarkers } = engine.driver
+  const turn = turnMarkers.unfinished.get(member)
+  const hasLeft = engine.task.members.some(
+    ({ name, leavingId }) => name === member && leavingId !== undefined,
+  )
   if (turn && (engine.policy.hasAfterHook || hasLeft || !waitsForHook(turn)))
-    await updateMarker(engine, member, () => turns.delete(member))
+    await updateMarker(engine, member, () => turnMarkers.delete(member))
 }
 
 export interface SoakOptions {
@@ -92,7 +94,7 @@ export const soakMember = async (
   enterPhase(engine, member, 'join')
   const waited = await waitFor(engine, check, {
     until: driver.now() + busyMs + policy.timeoutMs + soakMs,
-    steadyMs: soakMs,
+    soakMs,
     queryHosts: [member],
     onCancel: 'finish',
     onPass: (at) => enterPhase(engine, member, 'soak', at),
@@ -100,10 +102,10 @@ export const soakMember = async (
   const isUnreachable = waited.view !== undefined && isHostUnreachable(waited.view, member)
   const turn = waited.verdict.ok || isUnreachable ? undefined : pendingSoakMarker(engine, member)
   if (turn)
-    await driver.turns
+    await driver.turnMarkers
       .save(turn)
       .catch((error: unknown) =>
-        engine.listener.skipped?.(
+        engine.listener.checkSkipped?.(
           `the next run will not repeat the soak of ${member}: ${errorClause(error)}`,
         ),
       )

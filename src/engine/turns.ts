@@ -14,7 +14,7 @@ import {
   finishTurn,
 } from './end-of-turn.js'
 import { withMembershipCheck } from './outdated-membership.js'
-import { PASSED, type Verdict, type ClusterView, type Successor, refusalFacts } from './driver.js'
+import { PASSED, type Verdict, type ClusterView, type Successor, failedCheckFacts } from './driver.js'
 import {
   sampleHostBeforeRestart,
   recordBaseline,
@@ -28,7 +28,7 @@ import {
   describeUnhealthy,
   enterPhase,
   servingVoters,
-  doneMembers,
+  upToDateMembers,
   type EngineState,
   remainingMembers,
   unhealthyMembers,
@@ -115,8 +115,10 @@ export const moveLeadershipIfOutdated = async (engine: EngineState, view: Cluste
  * Voters with an outdated raft membership are left out.
  */
 const rankSuccessors = (engine: EngineState, member: string, view: ClusterView): Successor[] => {
-  const done = doneMembers(engine)
-  const leaving = engine.task.members.filter(({ leaves }) => leaves !== undefined).map(({ name }) => name)
+  const done = upToDateMembers(engine)
+  const leaving = engine.task.members
+    .filter(({ leavingId }) => leavingId !== undefined)
+    .map(({ name }) => name)
   const candidates = servingVoters(engine, view).filter(
     ({ name }) => name !== member && !hasOutdatedMembership(engine, name),
   )
@@ -151,9 +153,9 @@ const checkNewLeader = ({ members }: ClusterView, member: string): Verdict => {
     ok: false,
     reason: 'the members do not agree on a new leader',
     member,
-    final: leaders.size === 1 && oldLeaderId !== undefined && leaders.has(oldLeaderId),
+    isPermanent: leaders.size === 1 && oldLeaderId !== undefined && leaders.has(oldLeaderId),
   }
-  return leaders.size === 1 && statuses.length >= 2 && !refusal.final ? PASSED : refusal
+  return leaders.size === 1 && statuses.length >= 2 && !refusal.isPermanent ? PASSED : refusal
 }
 
 /**
@@ -200,7 +202,7 @@ export interface Turn {
  * Calls `takeTurn` for each remaining member, one at a time, and chooses each member after a fresh
  * observation. Throws RolloutFailure at the first failure and leaves the remaining members untouched.
  */
-export const oneByOne = async (
+export const takeTurns = async (
   engine: EngineState,
   takeTurn: (turn: Turn) => Promise<void>,
 ): Promise<void> => {
@@ -210,7 +212,7 @@ export const oneByOne = async (
     if (!turn) return
     // The plan postpones an earlier run's unfinished turns until now if a member had to be repaired first.
     const unfinished =
-      turn.unhealthy.length === 0 && engine.task.act !== 'renew' ? earlierTurnsToFinish(engine) : []
+      turn.unhealthy.length === 0 && engine.task.kind !== 'renew' ? earlierTurnsToFinish(engine) : []
     if (unfinished.length > 0) {
       await finishEarlierTurns(engine, unfinished)
       continue
@@ -240,20 +242,21 @@ const chooseNext = async (engine: EngineState): Promise<Turn | undefined> => {
   let unhealthy: readonly Unhealthy[] = []
   const check = (view: ClusterView, index: string | undefined): Verdict => {
     unhealthy = unhealthyMembers(engine, view, index)
-    next = rules.nextMember(view, task, engine.changed, unhealthy)
+    next = rules.nextMember(view, task, engine.finishedMembers, unhealthy)
     return next.kind === 'blocked'
-      ? { ok: false, reason: next.reason, member: next.member, final: false }
+      ? { ok: false, reason: next.reason, member: next.member, isPermanent: false }
       : PASSED
   }
   const wait = { until: driver.now() + policy.timeoutMs, ...hostsToQuery(engine) }
   const { verdict, cancelled } = await waitFor(engine, check, wait)
   if (cancelled) throw cancelledBefore(engine, 'the next member was touched')
-  if (!verdict.ok) throw rolloutFailure(engine, { what: wordingFor(task).blocked, ...refusalFacts(verdict) })
+  if (!verdict.ok)
+    throw rolloutFailure(engine, { what: wordingFor(task).blocked, ...failedCheckFacts(verdict) })
   const chosen = next as NextMember
   if (chosen.kind !== 'next') return undefined
-  const begun = remainingMembers(engine).find((name) => driver.turns.unfinished.has(name))
+  const begun = remainingMembers(engine).find((name) => driver.turnMarkers.unfinished.has(name))
   return {
-    member: begun !== undefined && unhealthy.length === 0 && task.act !== 'renew' ? begun : chosen.member,
+    member: begun !== undefined && unhealthy.length === 0 && task.kind !== 'renew' ? begun : chosen.member,
     unhealthy: unhealthy.map(({ member }) => member),
     unhealthyReasons: describeUnhealthy(unhealthy),
   }
@@ -276,12 +279,12 @@ export const changeMemberWithChecks = async (
   change: MemberChange,
 ): Promise<void> => {
   await beginTurn(engine, turn.member)
-  await changeBetweenGates(engine, turn, change)
+  await changeBetweenHooks(engine, turn, change)
   await finishTurn(engine, turn.member)
 }
 
 /** Runs the part of a turn between its hooks. Throws RolloutFailure. */
-export const changeBetweenGates = async (
+export const changeBetweenHooks = async (
   engine: EngineState,
   turn: Turn,
   change: MemberChange,
@@ -305,9 +308,11 @@ export const changeBetweenGates = async (
  * Otherwise each new run would take that unit down on one more host.
  */
 const requireEarlierDependents = async (engine: EngineState, member: string): Promise<void> => {
-  if (!engine.driver.dependentsLeftDown) return
+  if (!engine.driver.startLeftoverDependents) return
   enterPhase(engine, member, 'gate')
-  const down = await engine.driver.dependentsLeftDown(member).catch((cause: unknown) => causeFacts(cause))
+  const down = await engine.driver
+    .startLeftoverDependents(member)
+    .catch((cause: unknown) => causeFacts(cause))
   if (engine.signal.aborted) throw cancelledBefore(engine, `${member} was touched`)
   if (down === undefined) return
   const what = `${DEPENDENTS_DOWN.what}, so ${member} was not touched`
@@ -322,7 +327,7 @@ const gateBefore = async (engine: EngineState, { member, unhealthy }: Turn): Pro
   if (verdict.ok && view) return view
   throw rolloutFailure(engine, {
     what: `the cluster is not healthy, so ${member} was not touched`,
-    ...refusalFacts(verdict),
+    ...failedCheckFacts(verdict),
   })
 }
 
@@ -341,9 +346,9 @@ const gateAfter = async (engine: EngineState, { member, unhealthy }: Turn): Prom
   })
   if (waited.verdict.ok) return
   if (waited.cancelled) throw cancelledBefore(engine, 'the next member was touched')
-  const itself = engine.task.act === 'remove' ? '' : ` (${member} itself is healthy)`
+  const itself = engine.task.kind === 'remove' ? '' : ` (${member} itself is healthy)`
   throw rolloutFailure(engine, {
     what: `the cluster is not healthy after ${member} was ${wordingFor(engine.task).pastTense}${itself}`,
-    ...refusalFacts(waited.verdict),
+    ...failedCheckFacts(waited.verdict),
   })
 }

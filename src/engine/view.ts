@@ -8,7 +8,7 @@ export const findLeader = (view: ClusterView): MemberView | undefined =>
   view.members.find(({ status }) => status !== undefined && status.leader === status.memberId)
 
 export const findMemberId = (view: ClusterView, name: string): string | undefined =>
-  view.listed?.find((listed) => listed.name === name)?.id ?? findMember(view, name)?.status?.memberId
+  view.memberList?.find((listed) => listed.name === name)?.id ?? findMember(view, name)?.status?.memberId
 
 export const isHostUnreachable = (view: ClusterView, member: string): boolean =>
   findMember(view, member)?.activeState === ''
@@ -25,12 +25,12 @@ export const newestRevision = ({ members }: ClusterView): string =>
  * leaving member counts until it is removed. `done` lists the members whose turn is over.
  */
 export const isOutsideCluster = (
-  { name, joins, leaves }: RolloutTask['members'][number],
+  { name, joiningPeerUrl, leavingId }: RolloutTask['members'][number],
   done: readonly string[],
-): boolean => (done.includes(name) ? leaves !== undefined : joins !== undefined)
+): boolean => (done.includes(name) ? leavingId !== undefined : joiningPeerUrl !== undefined)
 
 export const voterNames = ({ members }: Pick<RolloutTask, 'members'>): readonly string[] =>
-  members.filter(({ votes }) => votes).map(({ name }) => name)
+  members.filter(({ isVoter }) => isVoter).map(({ name }) => name)
 
-export const restartsMembers = ({ act = 'roll' }: Pick<RolloutTask, 'act'>): boolean =>
-  ['roll', 'restart', 'reboot', 'move'].includes(act)
+export const restartsMembers = ({ kind = 'roll' }: Pick<RolloutTask, 'kind'>): boolean =>
+  ['roll', 'restart', 'reboot', 'move'].includes(kind)

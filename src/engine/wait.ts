@@ -2,7 +2,7 @@ import { MEMBER_CONDITIONS } from '../cluster/roll/phase.js'
 import { NO_EXIT_REASON, type ExitReason } from '../etcd/exit-reason.js'
 import { errorClause, errorSentence } from '../failure.js'
 import { checkMember } from './gates.js'
-import { notYet, type Refusal, describeRefusal, type Verdict, type ClusterView } from './driver.js'
+import { notYet, type FailedCheck, describeFailedCheck, type Verdict, type ClusterView } from './driver.js'
 import { findMember } from './view.js'
 import { recordVerdict, observe, type EngineState } from './state.js'
 
@@ -10,7 +10,7 @@ export interface WaitOptions {
   /** The deadline, on the driver's clock. */
   readonly until: number
   /** The time for which the check must keep passing. If set, it must pass at least twice. */
-  readonly steadyMs?: number
+  readonly soakMs?: number
   /** The members whose hosts are queried too; default all. See `ClusterDriver.observe`. */
   readonly queryHosts?: readonly string[]
   /**
@@ -40,22 +40,22 @@ const CONDITIONS_WITHOUT_STATUS: ReadonlySet<string | undefined> = new Set([
   ...MEMBER_CONDITIONS.slice(0, MEMBER_CONDITIONS.indexOf('answers') + 1),
 ])
 /** Checks whether a refusal comes from etcd's own status, rather than from systemd or a missing response. */
-const isBasedOnStatus = ({ condition }: Refusal): boolean => !CONDITIONS_WITHOUT_STATUS.has(condition)
+const isBasedOnStatus = ({ condition }: FailedCheck): boolean => !CONDITIONS_WITHOUT_STATUS.has(condition)
 
 /** Keeps the earlier reason so that one missed response does not hide the real cause. */
-const withEarlierReason = (last: Refusal, earlier: Refusal | undefined): Refusal =>
+const withEarlierReason = (last: FailedCheck, earlier: FailedCheck | undefined): FailedCheck =>
   earlier === undefined || isBasedOnStatus(last)
     ? last
-    : { ...last, reason: `${last.reason}; until then: ${describeRefusal(earlier, last.member)}` }
+    : { ...last, reason: `${last.reason}; until then: ${describeFailedCheck(earlier, last.member)}` }
 
 /** Returns the member that a refusal blames, if it answers and sees a leader, but does not keep up. */
 const findSlowMember = (
   view: ClusterView,
   index: string | undefined,
-  { member }: Refusal,
+  { member }: FailedCheck,
 ): string | undefined => {
   if (member === undefined) return undefined
-  const health = checkMember(view, { name: member, clusterId: '', memberId: undefined, index })
+  const health = checkMember(view, { name: member, clusterId: '', memberId: undefined, leaderIndex: index })
   return !health.ok && (health.condition === 'ready' || health.condition === 'caught up') ? member : undefined
 }
 
@@ -86,17 +86,17 @@ export const cancelDeadline = ({ cancelledAt, policy }: EngineState, began = -In
 export const waitFor = async (
   engine: EngineState,
   check: (view: ClusterView, index: string | undefined) => Verdict,
-  { until, steadyMs, queryHosts, onCancel = 'stop', onPass }: WaitOptions,
+  { until, soakMs, queryHosts, onCancel = 'stop', onPass }: WaitOptions,
 ): Promise<WaitResult> => {
   const { driver, policy } = engine
   // Even without a soak, the two observations are one poll interval apart: a member that cannot dial a peer
   // seems connected to it until its next dial fails.
-  const samples = steadyMs === undefined ? 1 : 2
+  const samples = soakMs === undefined ? 1 : 2
   let passes = 0
   let view: ClusterView | undefined
   let verdict: Verdict = notYet('not checked yet')
   /** The latest refusal that is based on a status, since the check last passed. */
-  let lastStatusRefusal: Refusal | undefined
+  let lastStatusRefusal: FailedCheck | undefined
   let passingSince: number | undefined
   let slowMember: string | undefined
   const began = driver.now()
@@ -104,9 +104,9 @@ export const waitFor = async (
     onCancel === 'stop'
       ? until
       : Math.min(until, cancelDeadline(engine, onCancel === 'shorten' ? began : undefined))
-  const earliestPass = () => (passingSince ?? driver.now()) + (steadyMs ?? 0)
+  const earliestPass = () => (passingSince ?? driver.now()) + (soakMs ?? 0)
   const isCancelledInSoak = () =>
-    Boolean(steadyMs) && (passingSince ?? Infinity) < (engine.cancelledAt ?? -Infinity)
+    Boolean(soakMs) && (passingSince ?? Infinity) < (engine.cancelledAt ?? -Infinity)
   for (;;) {
     const cancelled = engine.cancelledAt !== undefined && onCancel !== 'shorten'
     if (cancelled && (onCancel === 'stop' || isCancelledInSoak() || earliestPass() > deadline()))
@@ -115,8 +115,8 @@ export const waitFor = async (
     try {
       const latest = await observe(engine, queryHosts)
       view = latest.view
-      verdict = check(view, latest.index)
-      if (!verdict.ok) slowMember = findSlowMember(view, latest.index, verdict)
+      verdict = check(view, latest.leaderIndex)
+      if (!verdict.ok) slowMember = findSlowMember(view, latest.leaderIndex, verdict)
     } catch (error) {
       verdict = notYet(errorClause(error))
     }
@@ -128,13 +128,13 @@ export const waitFor = async (
       passes += 1
       // Only the time between the start of the first observation and the start of this one is known to be
       // healthy.
-      if (passes >= samples && started - passingSince >= (steadyMs ?? 0))
+      if (passes >= samples && started - passingSince >= (soakMs ?? 0))
         return { verdict, view, cancelled: false }
     } else {
       passingSince = undefined
       passes = 0
       if (isBasedOnStatus(verdict)) lastStatusRefusal = verdict
-      if (verdict.final) return { verdict, view, cancelled: false }
+      if (verdict.isPermanent) return { verdict, view, cancelled: false }
     }
     if (driver.now() + policy.pollMs > deadline()) {
       engine.slowMember ??= slowMember

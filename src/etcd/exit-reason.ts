@@ -345,7 +345,7 @@ const backslashesBefore = (text: string, index: number): number => {
 export interface RejectedPeer {
   readonly from: string
   /** Addresses and names in that certificate. */
-  readonly holder: readonly string[]
+  readonly certificateNames: readonly string[]
 }
 
 /**
@@ -368,7 +368,7 @@ export const rejectedPeers = (journal: string): readonly RejectedPeer[] => {
     ]
       .flatMap(([, json = '', plain = '']) => [...`${json}${plain}`.matchAll(/"([^"]+)"/g)])
       .map(([, name = '']) => name)
-    found.set(`${from} ${certificateNames.join()}`, { from, holder: certificateNames })
+    found.set(`${from} ${certificateNames.join()}`, { from, certificateNames })
   }
   return [...found.values()]
 }

@@ -14,7 +14,13 @@ import { NEVER_FOR_ALL } from '../command-line/arguments.js'
 import { Failure, NOTHING_CHANGED } from '../failure.js'
 import type { ClusterEntry } from '../inputs/clusters-file.js'
 import { readTextFile } from '../inputs/source.js'
-import { inputsWhere, type InputName, type InputProblem, PLANS_FOR, variableOf } from '../inputs/table.js'
+import {
+  inputsWhere,
+  type InputName,
+  type InputProblem,
+  PLANNED_OPERATION_VARIABLE,
+  variableOf,
+} from '../inputs/table.js'
 import { count, jsonFields } from '../text.js'
 import { checkClusters, groupByWave } from './check.js'
 import { printOverview, type FleetResult, type FleetJob, openFleet, requireNoProblems } from './job.js'
@@ -31,7 +37,7 @@ export interface AllJob extends FleetJob {
   readonly confirm: ((question: string) => Promise<boolean>) | undefined
 }
 
-const SINGLE_CLUSTER_INPUTS = inputsWhere(({ oneCluster }) => oneCluster)
+const SINGLE_CLUSTER_INPUTS = inputsWhere(({ isClusterSpecific }) => isClusterSpecific)
 
 /** An operation that may disrupt a cluster needs approval first, and stops at a failed wave. */
 const runsInWaves = (operation: OperationName): boolean =>
@@ -40,7 +46,7 @@ const runsInWaves = (operation: OperationName): boolean =>
 const problemsWithAll = ({ source, commandLine, confirm }: AllJob): readonly InputProblem[] => {
   const problem = (input: string, rule: string, example = '') => ({ input, value: '', rule, example })
   const operation = source.read('operation')
-  const problems = SINGLE_CLUSTER_INPUTS.filter((name) => source.given.includes(name)).map((name) =>
+  const problems = SINGLE_CLUSTER_INPUTS.filter((name) => source.setByInvocation.includes(name)).map((name) =>
     problem(source.variables[name] ?? name, 'is about one cluster, and cannot be used with --all'),
   )
   if (!isOperationName(operation)) return [...problems, problem('operation', 'is unknown', 'status')]
@@ -204,7 +210,11 @@ const runClusters = async (
 const forwardInputs = ({ commandLine, source, env: parentEnv }: AllJob) => {
   // Child runs log plain text to this process, and must not write to the CI system.
   const { GITHUB_ACTIONS, GITLAB_CI, DRONE, ...others } = parentEnv
-  const env: NodeJS.ProcessEnv = { ...others, NO_COLOR: '1', [PLANS_FOR]: source.read('operation') }
+  const env: NodeJS.ProcessEnv = {
+    ...others,
+    NO_COLOR: '1',
+    [PLANNED_OPERATION_VARIABLE]: source.read('operation'),
+  }
   if (GITHUB_ACTIONS || GITLAB_CI || DRONE) env['CI'] = 'true'
   if (isStartedAtTerminal(parentEnv)) env[AT_TERMINAL] = 'true'
   const flags = [...commandLine.flags].flatMap(([name, values]) => {

@@ -34,10 +34,10 @@ export interface FleetJob {
 
 export interface FleetResult {
   /** The last line of the log if there is no failure. */
-  readonly sentence: string
+  readonly finalSentence: string
   readonly failure?: string | undefined
   readonly error?: unknown
-  readonly page: string
+  readonly summaryPage: string
   readonly outputs?: Partial<Record<OutputName, string>>
   /** What `--json` prints, besides the operation and the failure. */
   readonly document?: object
@@ -100,8 +100,8 @@ export const listClusters = (job: FleetJob): FleetResult => {
   const rows = waves.map(([number, names]) => [number, String(names.length), formatClusterNames(names, 25)])
   const document = { clusters: lists.flat(), waves: lists }
   return {
-    sentence: `${sentence}. No host was contacted.`,
-    page: layOut(
+    finalSentence: `${sentence}. No host was contacted.`,
+    summaryPage: layOut(
       [block(`## ✅ ${escapeMarkdown(sentence)}`), table(['Wave', 'Clusters', 'Names'], rows)],
       MAX_PAGE_BYTES,
     ),
@@ -144,10 +144,10 @@ export const printOverview = ({ ci }: FleetJob, overview: Overview): FleetResult
   const failure = error?.message
   const areAllHealthy = overview.clusters.every(({ health }) => health?.healthy)
   return {
-    sentence: `${overviewHeadline(overview)}.`,
+    finalSentence: `${overviewHeadline(overview)}.`,
     failure,
     error,
-    page: overviewPage(overview),
+    summaryPage: overviewPage(overview),
     outputs: { healthy: failure ? 'false' : areAllHealthy ? 'true' : '' },
     document: overview,
   }

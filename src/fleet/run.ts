@@ -3,7 +3,7 @@ import { wantsSummary } from '../inputs/read.js'
 import { layOutError } from '../report/error-layout.js'
 import { block, escapeMarkdown, layOut, list } from '../report/markdown.js'
 import { renderOutputs } from '../report/outputs.js'
-import { visible } from '../text.js'
+import { escapeInvisible } from '../text.js'
 import { type AllJob, runForAll } from './all.js'
 import { type FleetResult, type FleetJob, InvalidFleetInput, listClusters, showOverview } from './job.js'
 import { MAX_PAGE_BYTES } from './overview.js'
@@ -27,14 +27,14 @@ export const runFleet = async (job: AllJob): Promise<FleetResult> => {
   }
   try {
     for (const [name, value] of Object.entries(outputs)) ci.output(name, value)
-    if (wantsSummary(source.read)) await ci.summary(result.page)
+    if (wantsSummary(source.read)) await ci.summary(result.summaryPage)
   } catch (error) {
     ci.warning(`the results could not be written: ${errorSentence(error)}`)
   }
-  if (failure === undefined) ci.info(result.sentence)
+  if (failure === undefined) ci.info(result.finalSentence)
   else ci.fail(layOutError(result.error, job.redact))
   const document = { operation: source.read('operation'), failure: failure ?? null, ...result.document }
-  if (commandLine.json) process.stdout.write(visible(`${JSON.stringify(document, undefined, 2)}\n`))
+  if (commandLine.json) process.stdout.write(escapeInvisible(`${JSON.stringify(document, undefined, 2)}\n`))
   return result
 }
 
@@ -49,10 +49,10 @@ const failureResult = ({ ci, redact }: FleetJob, error: unknown): FleetResult =>
   const failure = redact(errorSentence(error))
   const [head = '', ...items] = failure.split('\n- ')
   return {
-    sentence: '',
+    finalSentence: '',
     failure,
     error,
-    page: layOut([block(`## ❌ etcd: ${escapeMarkdown(head)}`), list(items)], MAX_PAGE_BYTES),
+    summaryPage: layOut([block(`## ❌ etcd: ${escapeMarkdown(head)}`), list(items)], MAX_PAGE_BYTES),
     hasInvalidInput: error instanceof InvalidFleetInput,
   }
 }

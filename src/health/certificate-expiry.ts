@@ -49,7 +49,7 @@ export const expiryProblem = (
   if (days * DAY_MS >= renewBeforeMs) return undefined
   const expiryClause =
     days < 0 ? `expired at ${formatTimestamp(first.notAfter)}` : `expires in ${count(days, 'day')}`
-  const directory = pems.find(({ selfMadeIn }) => selfMadeIn)?.selfMadeIn
+  const directory = pems.find(({ autoTlsCertDir }) => autoTlsCertDir)?.autoTlsCertDir
   if (directory !== undefined)
     return {
       cause: `a certificate that etcd has made itself ${expiryClause}, and etcd does not renew it`,

@@ -7,24 +7,24 @@ import { rankFindings } from './ranking.js'
 import type { Evaluation, RuleInput } from './rule.js'
 import { HEALTH_RULES } from './rules.js'
 import { membershipNotes } from './rules/membership.js'
-import type { HealthSignals } from './signals.js'
+import type { HealthReadings } from './signals.js'
 import { stateFromAnswers } from './state.js'
 import { uncheckedWarnings } from './unchecked.js'
 import type { HealthVerdict, RuleResult, Unchecked } from './verdict.js'
 
 /** Evaluates every health rule. The cluster is healthy unless one reports an error. */
-export const evaluateHealth = (signals: HealthSignals): HealthVerdict => {
+export const evaluateHealth = (signals: HealthReadings): HealthVerdict => {
   const input = toRuleInput(signals)
-  const { answers, expected, data, atOdds = [], state } = input
+  const { answers, expected, data, raftMismatches = [], state } = input
   const results = HEALTH_RULES.flatMap(({ check, ...rule }) => {
     const evaluation = check(input)
     return evaluation ? { ...rule, ...evaluation } : []
   })
   // A permanent alert would hide new alerts, so advice about the cluster's setup is only a note.
-  const isNote = ({ isAdvice }: HealthFinding): boolean => isAdvice === true && !input.reportsPast
+  const isNote = ({ isAdvice }: HealthFinding): boolean => isAdvice === true && !input.isDiagnosis
   const allFindings = results.flatMap((result) => result.findings)
   const unranked = allFindings.filter((finding) => !isNote(finding))
-  const gaps = results.flatMap((result) => result.gaps)
+  const gaps = results.flatMap((result) => result.uncheckedParts)
   const findings = rankFindings([...unranked, ...uncheckedWarnings(gaps, unranked.filter(isError))])
   const errors = findings.filter(isError)
   const unchecked = gaps.map(({ unexpected, ...gap }): Unchecked =>
@@ -54,14 +54,16 @@ export const evaluateHealth = (signals: HealthSignals): HealthVerdict => {
     ...(notes.length > 0 && { notes }),
     ...(unchecked.length > 0 && { unchecked }),
     ...(data?.divergence && { divergence: data.divergence }),
-    ...(atOdds.length > 0 && { atOdds }),
+    ...(raftMismatches.length > 0 && { atOdds: raftMismatches }),
   }
 }
 
-const toRuleInput = (signals: HealthSignals): RuleInput => {
-  const probed = signals.answers ? stateFromAnswers(signals.answers) : stateFromMetricsPorts(signals.ports)
+const toRuleInput = (signals: HealthReadings): RuleInput => {
+  const probed = signals.answers
+    ? stateFromAnswers(signals.answers)
+    : stateFromMetricsPorts(signals.metricsAnswers)
   const endpoints = probed.endpoints.map((health, index) =>
-    withLatency(health, signals.reads?.[index], signals.answers ? 'etcdctl' : 'request'),
+    withLatency(health, signals.readLatencies?.[index], signals.answers ? 'etcdctl' : 'request'),
   )
   const state = { ...probed, endpoints }
   const members = state.endpoints.map((health, index) => ({
@@ -72,14 +74,14 @@ const toRuleInput = (signals: HealthSignals): RuleInput => {
   return { ...signals, state, members }
 }
 
-const ruleOutcome = (kind: string, { findings, gaps }: Evaluation): RuleResult['result'] => {
+const ruleOutcome = (kind: string, { findings, uncheckedParts }: Evaluation): RuleResult['result'] => {
   if (findings.some(isError)) return 'error'
   if (findings.length > 0) return 'warning'
-  return gaps.some((gap) => gap.kind === kind) ? 'not checked' : 'passed'
+  return uncheckedParts.some((gap) => gap.kind === kind) ? 'not checked' : 'passed'
 }
 
 export const evaluateAnswers = (answers: ClusterAnswers, expected: Expectations): HealthVerdict =>
-  evaluateHealth({ answers, expected, from: expected.members ? 'hosts' : 'endpoints', atOdds: [] })
+  evaluateHealth({ answers, expected, from: expected.members ? 'hosts' : 'endpoints', raftMismatches: [] })
 
 export const withSkippedChecks = (verdict: HealthVerdict, texts: readonly string[] = []): HealthVerdict => {
   const skipped = texts.map((text): Unchecked => ({ kind: 'during-run', text }))

@@ -29,7 +29,7 @@ export interface HealthFinding extends ReportedFinding, Omit<HealthStep, 'next'>
   readonly alarm?: string
   /** The finding is permanent advice about the cluster's setup, which only `diagnose` lists as a finding. */
   readonly isAdvice?: boolean
-  readonly explains?: Symptoms
+  readonly rootCauseOf?: Symptoms
   /** Set by `rankFindings` on a symptom, which then has the next step of this root cause. */
   readonly rootCause?: { readonly kind: HealthKind }
 }
@@ -43,7 +43,7 @@ export const memberCause = (subject: string, predicate: string): FindingCause =>
 })
 
 export const withoutUnreportedFields = (finding: HealthFinding): HealthFinding => {
-  const { nextRun, fixFirst, nextInDiagnosis, subject, symptom, alarm, isAdvice, explains, ...reported } =
+  const { nextRun, fixFirst, nextInDiagnosis, subject, symptom, alarm, isAdvice, rootCauseOf, ...reported } =
     finding
   return reported
 }

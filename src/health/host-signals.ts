@@ -2,12 +2,12 @@
 import type { ClockReading } from '../cluster/facts/clock.js'
 import type { ServiceFact } from '../cluster/facts/service.js'
 import type { ExitReason } from '../etcd/exit-reason.js'
-import type { Signal } from './signal.js'
+import type { Reading } from './signal.js'
 
 /** An automatic restart is reported for this long, so that an hourly check sees it. */
 export const RECENT_RESTART_MINUTES = 60
 
-export interface ServiceSignals extends Omit<ServiceFact, 'unit'> {
+export interface ServiceReading extends Omit<ServiceFact, 'unit'> {
   /** Without `.service`. */
   readonly name: string
   /** The units that start this one. */
@@ -20,7 +20,7 @@ export interface ServiceSignals extends Omit<ServiceFact, 'unit'> {
   readonly outsidePid?: number
 }
 
-export interface ProcessSignals {
+export interface ProcessReading {
   readonly pid: number
   /** Absent if systemd does not run etcd directly. */
   readonly serviceName?: string
@@ -37,8 +37,8 @@ export interface LostFile {
   readonly movedTo?: string
 }
 
-export interface DiskSignals {
-  readonly holds: 'data' | 'wal'
+export interface DiskReading {
+  readonly usedFor: 'data' | 'wal'
   readonly path: string
   readonly isReadOnly: boolean
   readonly totalBytes: number
@@ -53,8 +53,8 @@ interface InaccessiblePath {
   readonly uid: number
 }
 
-export interface BootSignals {
-  readonly service: ServiceSignals
+export interface BootReading {
+  readonly service: ServiceReading
   /** The unit, binary, config and TLS files that no longer exist. */
   readonly missing: readonly string[]
   /** The data directories that etcd, which runs as `uid`, cannot write to because another user owns them. */
@@ -65,19 +65,19 @@ export interface BootSignals {
   readonly shadowed: readonly string[]
 }
 
-export interface HostSignals {
-  readonly service: Signal<ServiceSignals>
+export interface HostReadings {
+  readonly service: Reading<ServiceReading>
   /** The automatic restarts within `RECENT_RESTART_MINUTES`, and since the last manual start. */
-  readonly restarts: Signal<{ readonly service: ServiceSignals; readonly recent: number }>
-  readonly boot: Signal<BootSignals>
-  readonly process: Signal<ProcessSignals>
-  readonly lostFiles: Signal<readonly LostFile[]>
-  readonly disks: Signal<readonly DiskSignals[]>
-  readonly clock: Signal<ClockReading>
+  readonly restarts: Reading<{ readonly service: ServiceReading; readonly recent: number }>
+  readonly boot: Reading<BootReading>
+  readonly process: Reading<ProcessReading>
+  readonly lostFiles: Reading<readonly LostFile[]>
+  readonly disks: Reading<readonly DiskReading[]>
+  readonly clock: Reading<ClockReading>
 }
 
 /** Returns one signal of a member's host, or the reason why the host was not read. */
-export const hostSignal = <Name extends keyof HostSignals>(
-  { host }: { readonly host?: Signal<HostSignals> | undefined },
+export const hostReading = <Name extends keyof HostReadings>(
+  { host }: { readonly host?: Reading<HostReadings> | undefined },
   name: Name,
-): HostSignals[Name] | Signal<never> | undefined => (host?.ok ? host.value[name] : host)
+): HostReadings[Name] | Reading<never> | undefined => (host?.ok ? host.value[name] : host)

@@ -55,7 +55,7 @@ export const isPortInaccessible = (error: string): boolean =>
  * Checks whether the members with an inaccessible metrics port must be down. That is the case if other
  * members answer, and are connected only to each other.
  */
-export const areInaccessibleDown = (members: readonly MetricsAnswers[]): boolean => {
+export const mustInaccessibleBeDown = (members: readonly MetricsAnswers[]): boolean => {
   const reports = members.flatMap(({ report }) => (report.ok ? report.value : []))
   const ids = reports.map(({ memberId }) => memberId)
   return reports.length > 0 && reports.every(({ peers }) => peers.every((id) => ids.includes(id)))

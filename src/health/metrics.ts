@@ -4,19 +4,19 @@
  */
 import type { MemberMetrics } from '../etcd/api/vital-signs.js'
 import { type CheckedMember, type HealthRule, type MemberRule, memberRule } from './rule.js'
-import type { MetricsSignal } from './signals.js'
+import type { WindowedMetrics } from './signals.js'
 
-export type MeasuredMember = CheckedMember & { readonly signal: MetricsSignal }
+export type MeasuredMember = CheckedMember & { readonly reading: WindowedMetrics }
 
 export const SPAN_TEXT = { window: 'just now', sinceStart: 'since its start' } as const
 
 export const MINUTE_MS = 60_000
 
-export const metricsRule = (rule: Omit<MemberRule<MetricsSignal>, 'signal'>): HealthRule =>
-  memberRule({ ...rule, signal: ({ metrics }) => metrics })
+export const metricsRule = (rule: Omit<MemberRule<WindowedMetrics>, 'reading'>): HealthRule =>
+  memberRule({ ...rule, reading: ({ metrics }) => metrics })
 
 /** Checks whether there has been an event every `everyMs`, on average since the member's start. */
-export const isFrequent = (events: number, { speed }: MemberMetrics, everyMs: number): boolean =>
+export const occursAtLeastEvery = (events: number, { speed }: MemberMetrics, everyMs: number): boolean =>
   events >= Math.max(1, speed.uptimeMs / everyMs)
 
 /** Returns a single finding that covers every member with evidence. Empty if no member has evidence. */

@@ -2,7 +2,7 @@
 import type { HealthFinding, Symptoms } from './finding.js'
 
 /** The kinds of finding that other rules report for a member that cannot serve. */
-export const OUTAGE: Symptoms = {
+export const OUTAGE_SYMPTOMS: Symptoms = {
   kinds: [
     'down',
     'tls',
@@ -17,8 +17,8 @@ export const OUTAGE: Symptoms = {
 }
 
 const explains = (cause: HealthFinding, symptom: HealthFinding): boolean => {
-  if (cause === symptom || !cause.explains?.kinds.includes(symptom.kind)) return false
-  const { members = cause.members } = cause.explains
+  if (cause === symptom || !cause.rootCauseOf?.kinds.includes(symptom.kind)) return false
+  const { members = cause.members } = cause.rootCauseOf
   return (
     members.length === 0 ||
     (symptom.members.length > 0 && symptom.members.every((member) => members.includes(member)))
@@ -40,7 +40,7 @@ export const rankFindings = (all: readonly HealthFinding[]): readonly HealthFind
     const root = causeChain(finding)[0]!
     if (root !== finding) return asSymptomOf(root, finding)
     const isRootCause =
-      finding.explains !== undefined &&
+      finding.rootCauseOf !== undefined &&
       distinct.some((one) => one.severity === 'error' && (one === finding || explains(finding, one)))
     return isRootCause ? { ...finding, isRootCause } : finding
   })

@@ -5,31 +5,31 @@
 import { groupBy } from '../cluster/group-by.js'
 import type { FindingCause, HealthFinding, HealthStep } from './finding.js'
 import type { HealthKind } from './kind.js'
-import { expectedGap, type Gap, type Signal } from './signal.js'
-import type { HealthSignals, MemberSignals, SignalSource } from './signals.js'
+import { unavailable, type MissingReading, type Reading } from './signal.js'
+import type { HealthReadings, MemberReadings, SignalSource } from './signals.js'
 import type { ReportedState, EndpointHealth, Unchecked } from './verdict.js'
 
-export interface CheckedMember extends MemberSignals {
+export interface CheckedMember extends MemberReadings {
   /** The member's name. With the `endpoints` input it is the URL, as a member that is down has no name. */
   readonly name: string
   readonly health: EndpointHealth
 }
 
 /** The signals, with the facts that several rules derive from them. */
-export interface RuleInput extends Omit<HealthSignals, 'members'> {
+export interface RuleInput extends Omit<HealthReadings, 'members'> {
   readonly state: ReportedState
   readonly members: readonly CheckedMember[]
 }
 
 /** What a rule could not evaluate. */
-export interface RuleGap extends Unchecked {
+export interface UncheckedPart extends Unchecked {
   /** Set if the gap is unexpected. `members` is empty for a signal of the whole cluster. */
   readonly unexpected?: { readonly members: readonly CheckedMember[]; readonly reason: string }
 }
 
 export interface Evaluation {
   readonly findings: readonly HealthFinding[]
-  readonly gaps: readonly RuleGap[]
+  readonly uncheckedParts: readonly UncheckedPart[]
   /** Replaces the rule's title. */
   readonly title?: string
 }
@@ -48,14 +48,14 @@ interface RuleDefinition extends Pick<HealthRule, 'kind' | 'title'> {
   /** The text that follows "not checked:" if the signal is unavailable. */
   readonly subject: string
   /** Overrides `title` for signal sources that provide less evidence. */
-  readonly narrowerTitles?: Partial<Record<SignalSource, string>>
+  readonly titleBySource?: Partial<Record<SignalSource, string>>
 }
 
 interface ClusterRule<Value> extends RuleDefinition {
-  readonly signal: (input: RuleInput) => Signal<Value> | undefined
+  readonly reading: (input: RuleInput) => Reading<Value> | undefined
   readonly evaluate: (value: Value, input: RuleInput) => readonly HealthFinding[]
   /** Returns the parts of the rule that the value is not sufficient to check. */
-  readonly gaps?: (value: Value, input: RuleInput) => readonly RuleGap[]
+  readonly uncheckedParts?: (value: Value, input: RuleInput) => readonly UncheckedPart[]
 }
 
 /** Builds a rule on one signal of the whole cluster. */
@@ -63,22 +63,22 @@ export const clusterRule = <Value>(rule: ClusterRule<Value>): HealthRule => ({
   kind: rule.kind,
   title: rule.title,
   check: (input) => {
-    const signal = rule.signal(input)
+    const signal = rule.reading(input)
     if (signal === undefined) return undefined
-    if (!signal.ok) return { findings: [], gaps: [ruleGap(rule, signal)] }
+    if (!signal.ok) return { findings: [], uncheckedParts: [uncheckedPart(rule, signal)] }
     return {
-      title: rule.narrowerTitles?.[input.from] ?? rule.title,
+      title: rule.titleBySource?.[input.from] ?? rule.title,
       findings: rule.evaluate(signal.value, input),
-      gaps: rule.gaps?.(signal.value, input) ?? [],
+      uncheckedParts: rule.uncheckedParts?.(signal.value, input) ?? [],
     }
   },
 })
 
 export interface MemberRule<Value> extends RuleDefinition {
-  readonly signal: (member: CheckedMember, input: RuleInput) => Signal<Value> | undefined
+  readonly reading: (member: CheckedMember, input: RuleInput) => Reading<Value> | undefined
   /** Gets only the members whose signal was read. */
   readonly evaluate: (
-    members: readonly (CheckedMember & { readonly signal: Value })[],
+    members: readonly (CheckedMember & { readonly reading: Value })[],
     input: RuleInput,
   ) => readonly Omit<HealthFinding, 'kind'>[]
 }
@@ -88,43 +88,43 @@ export const memberRule = <Value>(rule: MemberRule<Value>): HealthRule => ({
   kind: rule.kind,
   title: rule.title,
   check: (input) => {
-    const signals = input.members.map((member) => rule.signal(member, input))
+    const signals = input.members.map((member) => rule.reading(member, input))
     if (signals.every((signal) => signal === undefined)) return undefined
     const read = input.members.flatMap((member, index) => {
       const signal = signals[index]
-      return signal?.ok ? { ...member, signal: signal.value } : []
+      return signal?.ok ? { ...member, reading: signal.value } : []
     })
     return {
-      title: rule.narrowerTitles?.[input.from] ?? rule.title,
+      title: rule.titleBySource?.[input.from] ?? rule.title,
       findings: rule.evaluate(read, input).map((finding) => ({ kind: rule.kind, ...finding })),
-      gaps: memberGaps(rule, input.members, signals),
+      uncheckedParts: uncheckedMembers(rule, input.members, signals),
     }
   },
 })
 
 type GapSubject = Pick<RuleDefinition, 'kind' | 'subject'>
 
-export const ruleGap = (
+export const uncheckedPart = (
   { kind, subject }: GapSubject,
-  gap: Gap,
+  gap: MissingReading,
   { members = [], where = '' }: { readonly members?: readonly CheckedMember[]; readonly where?: string } = {},
-): RuleGap => {
+): UncheckedPart => {
   const reason = `${where}${gap.reason}`
   const unexpected = gap.isUnexpected && { unexpected: { members, reason: gap.reason } }
   return { kind, text: `${subject} (${reason})`, subject, reason, ...unexpected }
 }
 
 /** Returns one gap for each reason why members lack their signal. `signals` are in the order of `all`. */
-export const memberGaps = (
+export const uncheckedMembers = (
   rule: GapSubject,
   all: readonly CheckedMember[],
-  signals: readonly (Signal<unknown> | undefined)[],
-): readonly RuleGap[] => {
+  signals: readonly (Reading<unknown> | undefined)[],
+): readonly UncheckedPart[] => {
   const unread = signals.flatMap((gap, index) => (gap?.ok === false ? { member: all[index]!, gap } : []))
   return groupBy(unread, ({ gap }) => gap.reason).map((group) => {
     const members = group.map(({ member }) => member)
     const where = members.length < all.length ? `on ${members.map(({ name }) => name).join(', ')}, ` : ''
-    return ruleGap(rule, group[0].gap, { members, where })
+    return uncheckedPart(rule, group[0].gap, { members, where })
   })
 }
 
@@ -141,13 +141,13 @@ export const clusterErrors = (
     ...step,
   }))
 
-export const gapWithoutRoot = (from: Exclude<SignalSource, 'hosts'>): Gap =>
-  expectedGap(from === 'metrics' ? 'this needs root' : 'this needs a login to the hosts')
+export const unavailableWithoutRoot = (from: Exclude<SignalSource, 'hosts'>): MissingReading =>
+  unavailable(from === 'metrics' ? 'this needs root' : 'this needs a login to the hosts')
 
-export const NOT_AT_METRICS_PORT = expectedGap('this needs root or endpoints')
+export const UNAVAILABLE_AT_METRICS_PORT = unavailable('this needs root or endpoints')
 
 /** Returns a gap if no member answers, so that a rule on the whole cluster does not pass without evidence. */
-export const gapIfNoneAnswers = ({ state }: RuleInput): Gap | undefined =>
+export const unavailableIfNoneAnswers = ({ state }: RuleInput): MissingReading | undefined =>
   state.endpoints.every(({ memberId }) => memberId === '')
-    ? expectedGap('no member reports its status')
+    ? unavailable('no member reports its status')
     : undefined

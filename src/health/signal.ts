@@ -1,7 +1,7 @@
 /** The input of a health rule: a value, or the reason why it is missing. Every `Answer` is a signal. */
-export type Signal<Value> = { readonly ok: true; readonly value: Value } | Gap
+export type Reading<Value> = { readonly ok: true; readonly value: Value } | MissingReading
 
-export interface Gap {
+export interface MissingReading {
   readonly ok: false
   /** A clause, which also explains how to enable the check if that is possible. */
   readonly reason: string
@@ -12,6 +12,6 @@ export interface Gap {
   readonly isUnexpected?: boolean
 }
 
-export const knownSignal = <Value>(value: Value): Signal<Value> => ({ ok: true, value })
-export const expectedGap = (reason: string): Gap => ({ ok: false, reason })
-export const unexpectedGap = (reason: string): Gap => ({ ok: false, reason, isUnexpected: true })
+export const readingOf = <Value>(value: Value): Reading<Value> => ({ ok: true, value })
+export const unavailable = (reason: string): MissingReading => ({ ok: false, reason })
+export const failedReading = (reason: string): MissingReading => ({ ok: false, reason, isUnexpected: true })

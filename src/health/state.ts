@@ -38,7 +38,8 @@ const agreedValue = (values: readonly string[]): string => (new Set(values).size
 
 /** Returns a phrase that lists the endpoints whose status request etcd denied. Empty if there are none. */
 export const describeStatusDenied = (answers: ClusterAnswers | undefined): readonly string[] => {
-  const denied = answers?.endpoints.filter(({ identity }) => identity !== undefined) ?? []
+  const denied =
+    answers?.endpoints.filter(({ listInsteadOfStatus }) => listInsteadOfStatus !== undefined) ?? []
   if (denied.length === 0) return []
   return [
     denied.length === answers?.endpoints.length ? 'the members' : denied.map(describeEndpoint).join(', '),

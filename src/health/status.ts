@@ -11,7 +11,7 @@ import { type EndpointHealth, type HealthVerdict, isInOtherCluster } from './ver
 export const RENEWAL_DUE_DAYS = 30
 
 /** What a health check has read about a member besides etcd's answers. */
-export interface MemberReading {
+export interface MemberStatusDetails {
   /** The member's name, or its URL in `endpoints`. */
   readonly of: string
   readonly certificateDaysLeft?: number | undefined
@@ -33,9 +33,9 @@ export interface SnapshotSearch {
 }
 
 /** What a health check has read besides etcd's answers. */
-export interface Readings {
+export interface StatusDetails {
   readonly from: SignalSource
-  readonly members: readonly MemberReading[]
+  readonly members: readonly MemberStatusDetails[]
   readonly snapshots?: SnapshotSearch | undefined
 }
 
@@ -67,7 +67,7 @@ export interface MemberAtAGlance {
 /** A cluster at a glance. */
 export interface ClusterStatus {
   /** Where the facts were read: on the hosts as root, at their metrics ports only, or at `endpoints`. */
-  readonly from: Readings['from']
+  readonly from: StatusDetails['from']
   readonly clusterId: string | null
   /** Those that were checked, in the order of the inputs, and then any others in the member list. */
   readonly members: readonly MemberAtAGlance[]
@@ -75,7 +75,7 @@ export interface ClusterStatus {
   readonly snapshots: SnapshotSearch | null
 }
 
-export const clusterStatus = (verdict: HealthVerdict, readings: Readings): ClusterStatus => {
+export const clusterStatus = (verdict: HealthVerdict, readings: StatusDetails): ClusterStatus => {
   const listed = verdict.endpoints.map((health) => findInMemberList(health, verdict.members))
   return {
     from: readings.from,
@@ -104,7 +104,7 @@ const findInMemberList = (
 const checkedMember = (
   health: EndpointHealth,
   listed: MemberListed | undefined,
-  { from, members }: Readings,
+  { from, members }: StatusDetails,
 ): MemberAtAGlance => {
   const reading = members.find(({ of }) => of === (from === 'endpoints' ? health.endpoint : health.name))
   const hasStatus = health.version !== ''

@@ -1,13 +1,13 @@
 import { groupBy } from '../cluster/group-by.js'
 import type { HealthFinding } from './finding.js'
-import type { CheckedMember, RuleGap } from './rule.js'
+import type { CheckedMember, UncheckedPart } from './rule.js'
 
 /**
  * Returns a warning for each member, and for the cluster, where a read failed unexpectedly. Members that
  * already have an error are skipped, because that error is usually why the read failed.
  */
 export const uncheckedWarnings = (
-  gaps: readonly RuleGap[],
+  gaps: readonly UncheckedPart[],
   errors: readonly HealthFinding[],
 ): readonly HealthFinding[] => {
   const hasError = ({ name, health }: CheckedMember): boolean =>

@@ -72,9 +72,9 @@ export interface Unchecked {
 /** Returns the IDs of the member that answered at an endpoint and of its cluster; undefined if unknown. */
 export const responderIds = ({
   status,
-  identity,
+  listInsteadOfStatus,
 }: EndpointAnswers): Pick<StatusEntry, 'memberId' | 'clusterId'> | undefined =>
-  status.ok ? status.value : identity?.ok ? identity.value : undefined
+  status.ok ? status.value : listInsteadOfStatus?.ok ? listInsteadOfStatus.value : undefined
 
 export const describeEndpoint = ({ endpoint, name }: { endpoint: string; name: string }): string =>
   name === '' ? endpoint : `${name} (${endpoint})`

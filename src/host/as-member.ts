@@ -3,7 +3,7 @@
  * and login. For an etcd that another tool installed, the command runs with that process's permissions.
  */
 import { urlHost } from '../cluster/addresses.js'
-import { type EtcdLogin, withTimeToLogIn } from '../cluster/auth/access.js'
+import { type EtcdLogin, withLoginDialTimeout } from '../cluster/auth/access.js'
 import {
   type EtcdProcess,
   parentOf,
@@ -40,7 +40,7 @@ export const asMemberPrefix = ({ process, tls }: ClientTools, snapshotDir = ''):
 export const tlsPaths = ({ process, tls }: ClientTools): ClientFiles => {
   if (tls === undefined) return { ca: '', certificate: '', key: '' }
   // For root in a container, as-member.sh opens the files and passes them as descriptors.
-  return process.container !== '' && process.uid === 0 && !tls.isUnverified
+  return process.container !== '' && process.uid === 0 && !tls.skipsVerify
     ? { ca: '/proc/self/fd/3', certificate: '/proc/self/fd/4', key: '/proc/self/fd/5' }
     : tls
 }
@@ -51,14 +51,16 @@ const EXEC_OR_FALLBACK = 'program=$0; [ -x "$program" ] || program=$1; shift; ex
  * With a release directory (`store`), the host chooses between its binary and the fallback each time the
  * command runs, because a rolling restart or a rollback changes that directory.
  */
-const binaryArgs = ({ programs, store }: ClientTools, tool: Tool): readonly string[] =>
-  store ? ['sh', '-c', EXEC_OR_FALLBACK, `${store.folder}/${tool}`, store.fallback[tool]] : [programs[tool]]
+const binaryArgs = ({ programs, preferredBinaries }: ClientTools, tool: Tool): readonly string[] =>
+  preferredBinaries
+    ? ['sh', '-c', EXEC_OR_FALLBACK, `${preferredBinaries.dir}/${tool}`, preferredBinaries.fallback[tool]]
+    : [programs[tool]]
 
 /** Returns undefined if the host was not searched or has no usable client tools. */
 export const clientToolsOf = ({ discovery }: Site): ClientTools | undefined =>
-  typeof discovery?.toolkit === 'object' ? discovery.toolkit : undefined
+  typeof discovery?.toolsOrReason === 'object' ? discovery.toolsOrReason : undefined
 
-export const canQuery = ({ discovery }: Site): boolean => typeof discovery?.toolkit !== 'string'
+export const canQuery = ({ discovery }: Site): boolean => typeof discovery?.toolsOrReason !== 'string'
 
 /**
  * Returns the paths of the CA, certificate and key with which a host queries the cluster, as a program
@@ -76,13 +78,13 @@ export const clientFiles = (site: Site): ClientFiles => {
  */
 export const withClientFiles = (
   argv: readonly string[],
-  { ca, certificate, key, isUnverified }: ClientFiles,
+  { ca, certificate, key, skipsVerify }: ClientFiles,
 ): readonly string[] =>
   /^--endpoints=(?!http:)/.test(argv[1] ?? '')
     ? argv.toSpliced(
         2,
         0,
-        ...(isUnverified
+        ...(skipsVerify
           ? ['--insecure-transport=false', '--insecure-skip-tls-verify']
           : [`--cacert=${ca}`, ...(certificate === '' ? [] : [`--cert=${certificate}`, `--key=${key}`])]),
       )
@@ -118,7 +120,7 @@ export const toolCommand = (
   const args = originalArgs.map((arg, index) => (index === 0 && detours ? withDetours(detours, arg) : arg))
   const tool = name === 'etcdutl' ? name : 'etcdctl'
   if (discovery === undefined) return [toolPath(layout, tool), ...args]
-  const { toolkit: tools } = discovery
+  const { toolsOrReason: tools } = discovery
   if (typeof tools === 'string') return ['sh', '-c', 'printf "Error: %s\\n" "$0" >&2; exit 127', tools]
   const program = binaryArgs(tools, tool)
   const [command, action, file = ''] = args.slice(-3)
@@ -167,5 +169,5 @@ export const commandOnHost = (
   isPasswordVerified = false,
 ): readonly string[] => [
   ...loginPrefix(site, argv, isPasswordVerified),
-  ...toolCommand(site, withClientFiles(site.login ? withTimeToLogIn(argv) : argv, clientFiles(site))),
+  ...toolCommand(site, withClientFiles(site.login ? withLoginDialTimeout(argv) : argv, clientFiles(site))),
 ]

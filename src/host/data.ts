@@ -1,7 +1,7 @@
 /** Work on a member's data directory: forcing a new cluster, reading excerpts, retiring and timing it. */
 
 import type { Layout } from '../cluster/desired.js'
-import { parentOf, logDirectory, hasForeignDirectories, walDirFlag } from '../cluster/paths.js'
+import { parentOf, effectiveWalDir, hasForeignDirectories, walDirFlag } from '../cluster/paths.js'
 import { RETRY, retryAfter } from '../failure.js'
 import { formatDuration, fileTimestamp } from '../time/format.js'
 import { nonEmptyLines } from './etcdctl.js'
@@ -20,9 +20,9 @@ export interface ForceNewClusterOptions {
    * Only for etcd 3.6: whether the member list in the newest raft snapshot is correct or outdated. If set,
    * the member is not restarted after the forced start, because it must save a new raft snapshot first.
    */
-  readonly members?: 'right' | 'old' | undefined
+  readonly raftSnapshotState?: 'right' | 'old' | undefined
   /** Bytes to write into the unused space of its newest WAL file, once its data is copied. */
-  readonly mark?: { readonly offset: number; readonly record: Buffer } | undefined
+  readonly commitRecord?: { readonly offset: number; readonly record: Buffer } | undefined
 }
 
 /** Time limit for copying a large database on a slow disk. */
@@ -35,7 +35,7 @@ const COPY_MS = 900_000
  */
 export const forceNewCluster = async (
   site: Site,
-  { id, at, timeoutMs, members, mark }: ForceNewClusterOptions,
+  { id, at, timeoutMs, raftSnapshotState, commitRecord }: ForceNewClusterOptions,
 ): Promise<readonly string[]> => {
   const { serviceName, serviceUser, dataDir, ...layout } = site.layout
   const failureAfterStart = {
@@ -55,9 +55,9 @@ export const forceNewCluster = async (
       walDirFlag(layout),
       `kept-${id}-${fileTimestamp(at)}`,
       String(Math.ceil(timeoutMs / 1000)),
-      members ?? '',
-      String(mark?.offset ?? ''),
-      mark?.record.toString('base64') ?? '',
+      raftSnapshotState ?? '',
+      String(commitRecord?.offset ?? ''),
+      commitRecord?.record.toString('base64') ?? '',
       ...(layout.inheritsDirectories ? ['inherited'] : []),
     ],
     timeoutMs: COPY_MS + 2 * timeoutMs,
@@ -94,16 +94,16 @@ export const stopSurvivor = (site: Site): Promise<unknown> =>
 /** Raw excerpts of a member's WAL and database. */
 export interface DataExcerpts {
   /** The first (`head`) and the last written bytes (`end`) of the newest WAL file. Empty without a WAL. */
-  readonly head: Buffer
-  readonly end: Buffer
+  readonly walHead: Buffer
+  readonly walTail: Buffer
   /** The offset of `end` in that file. */
-  readonly endOffset: number
+  readonly walTailOffset: number
   /** IDs of members that have been up, according to the WAL. Empty if etcd 3.6 wrote it. */
-  readonly published: readonly string[]
+  readonly startedMemberIds: readonly string[]
   /** The JSON of the newest log entries that give a member its peer URLs, in the order of the log. */
-  readonly moves: readonly string[]
+  readonly peerUrlEntries: readonly string[]
   /** Database pages, in the form that readDatabase parses. */
-  readonly database: readonly string[]
+  readonly databasePages: readonly string[]
 }
 
 /**
@@ -111,7 +111,10 @@ export interface DataExcerpts {
  * the database keeps changing while it is read. With `quick`, reads only the smallest buckets, such as
  * `cluster`, but also from a busy database. Throws Failure.
  */
-export const readMemberRows = async (site: Site, ...mode: readonly 'quick'[]): Promise<readonly string[]> => {
+export const readMemberPages = async (
+  site: Site,
+  ...mode: readonly 'quick'[]
+): Promise<readonly string[]> => {
   const { stdout } = await runScript(site, {
     label: 'read the members in its database',
     script: sh['member-list-pages'],
@@ -132,19 +135,19 @@ export const readDataExcerpts = async (site: Site): Promise<DataExcerpts> => {
   const { stdout } = await runScript(site, {
     label: 'read the log position of its member',
     script: sh['data-excerpts'],
-    args: [logDirectory(site.layout), databasePath(site.layout)],
+    args: [effectiveWalDir(site.layout), databasePath(site.layout)],
     timeoutMs: 120_000,
     maxBytes: 4 * 1024 * 1024,
   })
   const [head = '', tail = '', published = '', moves = '', ...database] = stdout.split('\n')
   const [endOffset, end = ''] = tail.split(' ')
   return {
-    endOffset: Number(endOffset),
-    head: Buffer.from(head, 'hex'),
-    end: Buffer.from(end, 'base64'),
-    published: published.split(' ').flatMap((path) => path.split('/')[3] ?? []),
-    moves: moves.split(' ').filter((entry) => entry !== ''),
-    database: database.filter((line) => line !== ''),
+    walTailOffset: Number(endOffset),
+    walHead: Buffer.from(head, 'hex'),
+    walTail: Buffer.from(end, 'base64'),
+    startedMemberIds: published.split(' ').flatMap((path) => path.split('/')[3] ?? []),
+    peerUrlEntries: moves.split(' ').filter((entry) => entry !== ''),
+    databasePages: database.filter((line) => line !== ''),
   }
 }
 

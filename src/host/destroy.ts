@@ -58,7 +58,7 @@ export interface ServiceAndDataReply extends Omit<
   'isOurUnit' | 'clusterId' | 'memberId' | 'members'
 > {
   readonly unitText: string
-  readonly logHead: Buffer
+  readonly walHead: Buffer
   readonly pages: readonly string[]
 }
 
@@ -99,7 +99,7 @@ export const inspectServiceAndData = async (
     unrenamable: texts('fixed'),
     addresses: texts('address'),
     recordedClusterId: texts('note').flatMap((marker) => markerClusterId(marker) || [])[0] ?? '',
-    logHead: Buffer.from(rawValues('log')[0] ?? '', 'base64'),
+    walHead: Buffer.from(rawValues('log')[0] ?? '', 'base64'),
     pages: lines.filter((line) => /^\d/.test(line)),
   }
 }

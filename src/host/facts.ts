@@ -1,11 +1,11 @@
-import type { RecordedChanges } from '../cluster/facts/file-changes.js'
+import type { ChecksumChanges } from '../cluster/facts/file-changes.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { bootstrapMarkerPath, UNIT_DIR } from '../cluster/paths.js'
 import type { CommandResult } from '../ssh/host-session.js'
 import { passwordLine } from './as-member.js'
 import { batchRows, type TimedCommand, batchResults, batchArguments } from './etcdctl.js'
 import { incompleteSearchFailure } from './find-etcds.js'
-import { extractRecordedChanges, extractWalHead, parseFacts } from './parse-facts.js'
+import { extractChecksumChanges, extractWalHead, parseFacts } from './parse-facts.js'
 import { extractRaftSnapshot } from './raft-members.js'
 import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
@@ -39,9 +39,9 @@ export interface FactsReply {
   readonly host: HostObserved
   /** Results of `commands`, in order; empty if the service is not active. */
   readonly results: readonly CommandResult[]
-  readonly recordedChanges: RecordedChanges
+  readonly checksumChanges: ChecksumChanges
   /** The first bytes of the member's WAL; empty if there is none. */
-  readonly logHead: Buffer
+  readonly walHead: Buffer
   /** The member's newest raft snapshot; empty if it has none yet, undefined if there is no member. */
   readonly raftSnapshot: Buffer | undefined
 }
@@ -99,8 +99,8 @@ export const readFacts = async (
   return {
     host,
     results: batchResults(site, commands, batchRows(stdout)),
-    recordedChanges: extractRecordedChanges(stdout),
-    logHead: extractWalHead(stdout),
+    checksumChanges: extractChecksumChanges(stdout),
+    walHead: extractWalHead(stdout),
     raftSnapshot: extractRaftSnapshot(stdout),
   }
 }

@@ -181,7 +181,7 @@ const removeMarker = async (session: HostSession, path: string): Promise<void> =
   })
 }
 
-export interface MissingFiles {
+export interface MissingFilesAndUnit {
   /** The requested paths that are not files on the host. */
   readonly missing: readonly string[]
   /** Text of the unit; empty if there is no unit. */
@@ -197,7 +197,10 @@ export const missingFilesCommand = (unit: string, paths: readonly string[]): Com
 })
 
 /** Runs a `missingFilesCommand` and parses its output. Rejects if the host cannot be reached. */
-export const findMissingFiles = async (session: HostSession, query: Command): Promise<MissingFiles> => {
+export const findMissingFiles = async (
+  session: HostSession,
+  query: Command,
+): Promise<MissingFilesAndUnit> => {
   const { stdout } = await runScript(session, query)
   const rows = stdout.split('\n').map((line) => line.split('\t'))
   return {

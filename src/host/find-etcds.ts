@@ -62,7 +62,7 @@ export const parseCandidates = (text: string): readonly EtcdCandidate[] => {
   const rootCgroup = fromBase64(rows('first')[0]?.[0])
   return [
     ...rows('running').flatMap((row) => parseRunning(row, rootCgroup)),
-    ...parseEtcds(rows).dormantEtcd.map(({ kind, name, ...start }) => ({
+    ...parseEtcds(rows).otherStoppedEtcds.map(({ kind, name, ...start }) => ({
       ...start,
       ...(kind === 'unit'
         ? ownedByUnit(name)
@@ -142,7 +142,7 @@ export const checkMemberFiles = async (
     return {
       ...file,
       state: state === 'ok' || state === 'unsafe' ? state : 'missing',
-      pem: fromBase64(pem),
+      content: fromBase64(pem),
       ...(mode && { stat: { mode, owner, group, modified: Number(modified) } }),
       ...((obstacle === 'content' || obstacle === 'link' || obstacle === 'name-taken') && { obstacle }),
     }

@@ -21,11 +21,14 @@ export const loadBaseline = async (site: Site): Promise<HealthBaseline | undefin
   const { stdout } = await runBaselineScript(site, 'read')
   const rows = stdout.split('\n').map((line) => line.split('\t'))
   const values = (key: string): readonly string[] => rows.find(([first]) => first === key)?.slice(1) ?? []
-  return stdout === '' ? undefined : { excused: values('excused'), openAt: values('open') }
+  return stdout === '' ? undefined : { knownErrors: values('excused'), openEndpoints: values('open') }
 }
 
-export const saveBaseline = async (site: Site, { excused, openAt }: HealthBaseline): Promise<void> => {
-  const text = `${['excused', ...excused].join('\t')}\n${['open', ...openAt].join('\t')}\n`
+export const saveBaseline = async (
+  site: Site,
+  { knownErrors, openEndpoints }: HealthBaseline,
+): Promise<void> => {
+  const text = `${['excused', ...knownErrors].join('\t')}\n${['open', ...openEndpoints].join('\t')}\n`
   await runBaselineScript(site, 'write', text)
 }
 

@@ -64,8 +64,8 @@ export const parseHostHistory = (serviceName: string, all: (key: string) => Rows
   const oldData = all('aside').flatMap(([path = '']) => (oldDataTime(path) === '' ? [] : path))
   const unprovenSwitch = /^[0-9a-f]{1,16}$/m.exec(fromBase64(all('switched')[0]?.[0]))?.[0]
   return {
-    ...(unprovenSwitch && { unprovenSwitch }),
-    ...(all('users').length > 0 && { unprovenUsers: true as const }),
+    ...(unprovenSwitch && { unverifiedAuthClusterId: unprovenSwitch }),
+    ...(all('users').length > 0 && { hasUnverifiedUsers: true as const }),
     ...(unfinished && { unfinishedRestore: toUnfinishedRestore(unfinished) }),
     ...(all('newdata').length > 0 && { hasNewData: true as const }),
     ...(oldData.length > 0 && { oldData }),
@@ -118,7 +118,7 @@ export const readTimeSinceRestore = async (
   session: HostSession,
   { serviceName, snapshotDir, clusterId }: Record<'serviceName' | 'snapshotDir' | 'clusterId', string>,
   stateDir = STATE_DIR,
-): Promise<NonNullable<RestoreHostFacts['since']>> => {
+): Promise<NonNullable<RestoreHostFacts['sinceRestore']>> => {
   const label = 'read the time of the last restore'
   const args = [`${stateDir}/${serviceName}/restored`, snapshotDir, clusterId]
   const { stdout } = await runScript(session, { label, script: sh['since-restore'], args, timeoutMs: 30_000 })
@@ -132,14 +132,14 @@ export const readTimeSinceRestore = async (
  * no longer managed the cluster, so our next unit may override its unit again.
  */
 export const withoutLeftoverUnit = (host: HostObserved): HostObserved => {
-  const { destroyed, service, process, dormantEtcd = [] } = host
+  const { destroyed, service, process, otherStoppedEtcds = [] } = host
   if (!destroyed?.unitText || service.loadState !== 'loaded' || service.unit || process) return host
   const isStartBlocked = service.dropIns?.some((path) => path.endsWith('/etcd-deploy-destroyed.conf'))
-  const packageUnit = dormantEtcd.find(({ name }) => name === `${destroyed.serviceName}.service`)
+  const packageUnit = otherStoppedEtcds.find(({ name }) => name === `${destroyed.serviceName}.service`)
   if (!isStartBlocked || packageUnit?.dataIn.length) return host
   return {
     ...host,
     service: { ...service, loadState: 'not-found' },
-    dormantEtcd: dormantEtcd.filter((etcd) => etcd !== packageUnit),
+    otherStoppedEtcds: otherStoppedEtcds.filter((etcd) => etcd !== packageUnit),
   }
 }

@@ -79,7 +79,11 @@ export const moveData = async (site: Site, move: DataMove, roots = HOST_DIRS): P
  * the member serves from its new directories. Otherwise it moves the data back and starts the member. Returns
  * whether the move was kept. Throws Failure.
  */
-export const settleMove = async (site: Site, limits: MoveLimits, roots = HOST_DIRS): Promise<boolean> => {
+export const finishOrRollBackMove = async (
+  site: Site,
+  limits: MoveLimits,
+  roots = HOST_DIRS,
+): Promise<boolean> => {
   const { layout } = site
   const stateDir = memberStateDir(layout, roots)
   const { stdout } = await runScript(site, {

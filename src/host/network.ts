@@ -148,7 +148,7 @@ export type RunningFacts = Pick<HostObserved, 'member' | 'environment'> & {
    * Whether the timer that disables authentication again is still running. Set only if a run has enabled
    * authentication and has not verified the logins.
    */
-  readonly authTimer?: 'runs' | 'gone'
+  readonly authRollbackTimer?: 'runs' | 'gone'
   /** The first line of the member's unit in the administrator's unit directory; empty if there is no unit. */
   readonly unitHeading: string
   /** PEM texts; empty for a missing file. */
@@ -230,7 +230,7 @@ const parseRunningFacts = (site: Site, stdout: string): RunningFacts => {
     ...(sockets.length > 0 && { sockets }),
     isUnconfined: rows.some(([key]) => key === 'unconfined'),
     isRestoring: rows.some(([key]) => key === 'restoring'),
-    ...((timer === 'runs' || timer === 'gone') && { authTimer: timer }),
+    ...((timer === 'runs' || timer === 'gone') && { authRollbackTimer: timer }),
     unitHeading: first('heading') ?? '',
     pems: { certificate: fromBase64(first('certificate')), ca: fromBase64(first('ca')) },
   }

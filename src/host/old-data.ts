@@ -11,8 +11,8 @@ export interface OldDirectory {
   readonly path: string
   readonly size: number
   readonly isShared: boolean
-  readonly logHead: Buffer
-  readonly pages: readonly string[]
+  readonly walHead: Buffer
+  readonly databasePages: readonly string[]
   /** The first bytes of the last key in each bucket that has pages of its own. */
   readonly lastKeys: readonly Buffer[]
 }
@@ -30,8 +30,8 @@ export const parseOldDirectories = (stdout: string): readonly OldDirectory[] =>
         path: fromBase64(path),
         size: (Number(kibibytes) || 0) * 1024,
         isShared: mark === 'shared',
-        logHead: Buffer.from(rows('log')[0] ?? '', 'base64'),
-        pages: lines.filter((line) => /^\d/.test(line)),
+        walHead: Buffer.from(rows('log')[0] ?? '', 'base64'),
+        databasePages: lines.filter((line) => /^\d/.test(line)),
         lastKeys: rows('last').map((hex) => Buffer.from(hex, 'hex')),
       }
     })

@@ -75,8 +75,8 @@ type RowsByKey = (key: string) => Rows
 
 /** All etcds on a host, except the main process of our service and running proxies. */
 export interface EtcdsFound {
-  readonly foreignEtcd: readonly ForeignEtcdFact[]
-  readonly dormantEtcd: readonly DormantEtcdFact[]
+  readonly otherRunningEtcds: readonly ForeignEtcdFact[]
+  readonly otherStoppedEtcds: readonly DormantEtcdFact[]
   readonly foundData: readonly UnexplainedData[]
   readonly unsearched?: readonly string[]
   readonly hiddenUnit?: string
@@ -90,8 +90,8 @@ export const parseEtcds = (all: RowsByKey): EtcdsFound => {
   return {
     ...(hiddenUnit && { hiddenUnit }),
     ...(unsearched.length > 0 && { unsearched }),
-    foreignEtcd: running.filter(({ argv }) => !startsProxy(argv)),
-    dormantEtcd: parseDormantEtcds(all, new Set(running.map(({ unit }) => unit))),
+    otherRunningEtcds: running.filter(({ argv }) => !startsProxy(argv)),
+    otherStoppedEtcds: parseDormantEtcds(all, new Set(running.map(({ unit }) => unit))),
     foundData: all('found-data').map(([dir = '', pid = '0', command = '']) => ({
       dir,
       ...(Number(pid) > 0 ? { holder: { pid: Number(pid), command } } : {}),

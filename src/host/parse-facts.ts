@@ -2,7 +2,7 @@
 
 import type { Layout } from '../cluster/desired.js'
 import type { ExposedFact, FileFact, FileAtPath, DirectoryFact } from '../cluster/facts/files.js'
-import { changedByTimes, type FileTimes, type RecordedChanges } from '../cluster/facts/file-changes.js'
+import { changedByTimestamps, type FileTimes, type ChecksumChanges } from '../cluster/facts/file-changes.js'
 import type { AccountFact, InaccessibleDirectory, HostCapabilities } from '../cluster/facts/capabilities.js'
 import type { EnvironmentFact, EnvironmentRow, BinaryFact, ListenerFact } from '../cluster/facts/service.js'
 import type { HostObserved } from '../cluster/observed-host.js'
@@ -69,12 +69,15 @@ type Rows = readonly (readonly string[])[]
  * Parses the `exposed` and `nested` rows of sh/inspect/facts.sh: parent directories of the member's files
  * that users other than root can write to.
  */
-export const parseExposed = (exposed: Rows, nested: Rows): { readonly exposed?: readonly ExposedFact[] } => {
+export const parseExposedDirectories = (
+  exposed: Rows,
+  nested: Rows,
+): { readonly exposedParents?: readonly ExposedFact[] } => {
   const facts = [
     ...exposed.flatMap((row) => parseExposedRow(row, false)),
     ...nested.flatMap((row) => parseExposedRow(row, true)),
   ]
-  return facts.length === 0 ? {} : { exposed: facts }
+  return facts.length === 0 ? {} : { exposedParents: facts }
 }
 
 /** A row has a label, "mode, owner" and a path. Returns nothing for an unknown label. */
@@ -147,7 +150,7 @@ export const parseFacts = (input: FactsText): HostObserved => {
     member,
     init: first('init')?.[0] ?? '',
     machine: first('machine')?.[0] ?? '',
-    offers: parseCapabilities(all('offer')),
+    capabilities: parseCapabilities(all('offer')),
     ...estimateClockSkew(values('clock'), trip),
     service: {
       ...parseServiceState(values('show')),
@@ -159,14 +162,16 @@ export const parseFacts = (input: FactsText): HostObserved => {
     files: filesByRole(layout, (label, path) => parseFile(output, label, path)),
     ...(first('kubernetes') && { kubernetesCertificates: values('kubernetes') }),
     hasMemberData: first('data') !== undefined,
-    ...(deleted && { deleted: { path: visibleLine(deleted), isRewritable: rewritable === 'rewritable' } }),
+    ...(deleted && {
+      deletedOpenFile: { path: visibleLine(deleted), isRewritable: rewritable === 'rewritable' },
+    }),
     ...parseRaftSnapshotName(first('snap')?.[0]),
     ...parseInaccessiblePath(first('locked')),
     ...(first('address') === undefined ? {} : { addresses: values('address') }),
-    ...(hasStoppedUnit ? { unitHolds } : {}),
+    ...(hasStoppedUnit ? { stoppedUnitDataDirs: unitHolds } : {}),
     ...parseDirectories(output, input),
     ...(first('unmounted') === undefined ? {} : { unmounted: values('unmounted') }),
-    ...parseExposed(all('exposed'), all('nested')),
+    ...parseExposedDirectories(all('exposed'), all('nested')),
     userExists: first('user') !== undefined,
     ...(account === undefined ? {} : { account }),
     listeners: parseListeners(all('listener')),
@@ -175,11 +180,11 @@ export const parseFacts = (input: FactsText): HostObserved => {
     bootstrapMarker: output.texts.get('marker'),
     ...(first('unconfirmed') === undefined ? {} : { unconfirmed: true }),
     ...(first('turn') && { unfinishedTurns: parseTurnMarkers(member, all('turn')) }),
-    ...(first('abandoned') && { abandoned: true as const }),
-    ...(first('moving') && { moving: true as const, unconfirmed: true }),
-    ...(first('folder') && { dataFolders: values('folder') }),
+    ...(first('abandoned') && { hasLeftoverFiles: true as const }),
+    ...(first('moving') && { isMovingData: true as const, unconfirmed: true }),
+    ...(first('folder') && { existingDataDirs: values('folder') }),
     ...(first('restoring') === undefined ? {} : { restoring: true as const }),
-    ...(first('downgrade') === undefined ? {} : { downgradeNote: true as const }),
+    ...(first('downgrade') === undefined ? {} : { hasDowngradeMarker: true as const }),
     environment: parseEnvironment(all('env')),
   })
 }
@@ -304,9 +309,11 @@ export const extractWalHead = (text: string): Buffer =>
   Buffer.from(/^log\t(.*)$/m.exec(text)?.[1] ?? '', 'base64')
 
 /** Parses the `locked` row: a path of the member's data that the service user cannot access. */
-const parseInaccessiblePath = (row: readonly string[] | undefined): Pick<HostObserved, 'locked'> => {
+const parseInaccessiblePath = (
+  row: readonly string[] | undefined,
+): Pick<HostObserved, 'inaccessibleData'> => {
   const [path = '', user = '', owner = ''] = row ?? []
-  return path === '' ? {} : { locked: { path, user, owner } }
+  return path === '' ? {} : { inaccessibleData: { path, user, owner } }
 }
 
 /**
@@ -331,17 +338,17 @@ const caChangedSinceStart = (
   const file = stats.get(path)?.times
   const start = {
     time: Number.parseInt(first('born')?.[0] ?? ''),
-    isFirst: values('show').includes('ActiveExitTimestampMonotonic=0'),
+    isFirstSinceBoot: values('show').includes('ActiveExitTimestampMonotonic=0'),
   }
   if (file === undefined || Number.isNaN(file.changed + start.time)) return {}
-  return { caChangedSince: changedByTimes(file, stats.get(layout.caDir)?.times ?? file, start) }
+  return { caChangedSince: changedByTimestamps(file, stats.get(layout.caDir)?.times ?? file, start) }
 }
 
 /** Parses the `loaded` rows of sh/lib/loaded.sh. */
-const parseRecordedChanges = (rows: Rows): RecordedChanges =>
+const parseRecordedChanges = (rows: Rows): ChecksumChanges =>
   new Map(rows.map(([state, path = '']) => [path, state !== 'same']))
 
-export const extractRecordedChanges = (text: string): RecordedChanges =>
+export const extractChecksumChanges = (text: string): ChecksumChanges =>
   parseRecordedChanges([...text.matchAll(/^loaded\t(.*)$/gm)].map(([, row = '']) => row.split('\t')))
 
 /**

@@ -3,7 +3,7 @@
  * run learns whether the member has been restarted already (sh/lib/restart-progress.sh).
  */
 import type { RestartOperation } from '../cluster/operations.js'
-import { logDirectory, STATE_DIR } from '../cluster/paths.js'
+import { effectiveWalDir, STATE_DIR } from '../cluster/paths.js'
 import type { BootFacts, NonPersistentPath, RunningService } from '../cluster/roll/restarts.js'
 import { visibleLine } from '../text.js'
 import { databasePath } from './data.js'
@@ -50,7 +50,7 @@ export const readBootFacts = async (
       ...restartArguments(site, operation),
       site.root ?? '',
       databasePath(site.layout),
-      logDirectory(site.layout),
+      effectiveWalDir(site.layout),
       ...paths,
     ],
     timeoutMs: 120_000,

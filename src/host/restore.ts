@@ -96,7 +96,7 @@ const parseRestoreRecord = (member: string, text: string): RestoreRecord => {
  * Parses the output of sh/restore/restore-inspect.sh into the record of a host's latest restore, and what
  * could hinder a new one. Throws Failure if the record is damaged.
  */
-export const parseRestoreTraces = (member: string, stdout: string): RestoreHostFacts => {
+export const parseRestoreHostFacts = (member: string, stdout: string): RestoreHostFacts => {
   const rows = nonEmptyLines(stdout).map((line) => line.split('\t'))
   const values = (name: string) => rows.flatMap(([key, value = '']) => (key === name ? [value] : []))
   const [record] = values('record')
@@ -109,8 +109,8 @@ export const parseRestoreTraces = (member: string, stdout: string): RestoreHostF
   }
 }
 
-export const readRestoreTraces = async (site: Site): Promise<RestoreHostFacts> =>
-  parseRestoreTraces(
+export const readRestoreHostFacts = async (site: Site): Promise<RestoreHostFacts> =>
+  parseRestoreHostFacts(
     site.member,
     await runRestoreScript(site, {
       label: 'inspect the directories for a restore',

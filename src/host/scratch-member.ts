@@ -67,7 +67,7 @@ export interface ScratchStartError {
   /** True if etcd rejects the snapshot itself, so that the host is not the cause. */
   readonly isRejected: boolean
   /** The advice, if the cause is a known one on the host. */
-  readonly step: NextStep | undefined
+  readonly nextStep: NextStep | undefined
 }
 
 const toStartError = ({ facts }: Failure): ScratchStartError => {
@@ -79,11 +79,11 @@ const toStartError = ({ facts }: Failure): ScratchStartError => {
   return {
     why: withoutQuotedRecord(rejection ?? message),
     isRejected: rejection !== undefined && step === undefined,
-    step,
+    nextStep: step,
   }
 }
 
-const explainForRestore = ({ why, isRejected, step }: ScratchStartError, failure: Failure): Failure =>
+const explainForRestore = ({ why, isRejected, nextStep }: ScratchStartError, failure: Failure): Failure =>
   isRejected
     ? failure.withFacts({
         why: `etcd rejects it (${why})`,
@@ -91,7 +91,7 @@ const explainForRestore = ({ why, isRejected, step }: ScratchStartError, failure
           ? 'the database in this file is damaged: set restore-from to an older snapshot, or to one of another member (the snapshots operation lists them)'
           : 'use an etcd release that is not older than the snapshot, or set restore-from to another complete file from the backup operation or etcdctl snapshot save',
       })
-    : failure.withFacts({ why, ...step })
+    : failure.withFacts({ why, ...nextStep })
 
 /** The host deletes the temporary directory after `work`, even if the run dies. */
 const withTempDir = <T>(
@@ -171,9 +171,9 @@ export interface ScratchRequest {
   readonly path: string
   readonly clientTools: ClientTools
   /** A self-signed certificate and its key as PEM, for both etcd and its client. */
-  readonly pair: () => string
+  readonly tlsPair: () => string
   /** Raises the revision by this decimal number, and marks all before it as compacted. */
-  readonly bump?: string | undefined
+  readonly bumpRevisionBy?: string | undefined
   /** Accepts a database without etcd's digest at its end. */
   readonly skipHash?: boolean | undefined
 }
@@ -208,11 +208,11 @@ const CONNECTION_FLAGS = [
  * of an etcdctl command line for that etcd. `stepS` is the time limit for each step, in seconds.
  */
 const scratchCommands = (
-  { path, clientTools: { process, programs }, pair, bump = '0', skipHash }: ScratchRequest,
+  { path, clientTools: { process, programs }, tlsPair, bumpRevisionBy = '0', skipHash }: ScratchRequest,
   { dir, kind, stepS }: { readonly dir: string; readonly kind: 'stored' | 'new'; readonly stepS: number },
 ) => {
   const flags = [
-    ...(bump === '0' ? [] : [`--bump-revision=${BigInt(bump)}`, '--mark-compacted']),
+    ...(bumpRevisionBy === '0' ? [] : [`--bump-revision=${BigInt(bumpRevisionBy)}`, '--mark-compacted']),
     ...(skipHash ? ['--skip-hash-check'] : []),
   ].join(' ')
   const prefix = asMemberPrefix({ process, programs }, dir)
@@ -221,7 +221,7 @@ const scratchCommands = (
     label: 'open the snapshot in a temporary etcd',
     script: sh['scratch-member'],
     args: [dir, path, etcd, etcdctl, etcdutl, String(stepS), flags, kind, ...prefix],
-    stdin: Buffer.from(pair()).toString('base64'),
+    stdin: Buffer.from(tlsPair()).toString('base64'),
     timeoutMs: 4 * stepS * 1000,
   }
   return { command, client: [...prefix, etcdctl, ...CONNECTION_FLAGS] }
@@ -256,16 +256,16 @@ export const withScratchEtcd = <T>(
         ),
       status,
       pages,
-      bump: request.bump ?? '0',
+      bump: request.bumpRevisionBy ?? '0',
     })
   })
 }
 
-export interface NewSnapshot extends Pick<ScratchRequest, 'pair'> {
+export interface NewSnapshot extends Pick<ScratchRequest, 'tlsPair'> {
   /** The path that `prepareSnapshot` has returned. */
   readonly path: string
   /** Time limit for each step that reads the whole snapshot. */
-  readonly stepMs: number
+  readonly readTimeoutMs: number
   readonly explain: (error: ScratchStartError) => Failure
 }
 
@@ -275,10 +275,10 @@ export interface NewSnapshot extends Pick<ScratchRequest, 'pair'> {
  */
 export const withNewSnapshotRestored = <T>(
   site: Site,
-  { stepMs, explain, ...snapshot }: NewSnapshot,
+  { readTimeoutMs, explain, ...snapshot }: NewSnapshot,
   work: (etcdctl: DataEtcdctl) => Promise<T>,
 ): Promise<T> => {
-  const [dir, stepS] = [newScratchPath(parentOf(snapshot.path)), Math.ceil(stepMs / 1000)]
+  const [dir, stepS] = [newScratchPath(parentOf(snapshot.path)), Math.ceil(readTimeoutMs / 1000)]
   const request = { ...snapshot, clientTools: clientToolsOf(site) ?? unprivilegedTools(site.layout.binDir) }
   const { command, client } = scratchCommands(request, { dir, kind: 'new', stepS })
   return whileScriptRuns(site, command, () => work(dataEtcdctl(site, client, stepS)), explain)

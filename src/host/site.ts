@@ -1,10 +1,10 @@
 import { shell } from '../advised-command.js'
-import { applyDetours } from '../cluster/addresses.js'
+import { locallyReachableAddress } from '../cluster/addresses.js'
 import type { EtcdLogin } from '../cluster/auth/access.js'
 import type { Layout } from '../cluster/desired.js'
 import { groupBy } from '../cluster/group-by.js'
 import { bareHost, type Member, portOf } from '../cluster/member.js'
-import { dataDirOnHost, type Discovery } from '../cluster/paths.js'
+import { dataDirOnHost, type DiscoveredMember } from '../cluster/paths.js'
 import type { HostSession } from '../ssh/host-session.js'
 
 /** A session to a host, from which etcdctl reaches the cluster. */
@@ -25,7 +25,7 @@ export interface Site extends EtcdSession {
   /** The addresses at which the host reaches its member behind NAT. `openTcp` and etcdctl apply them. */
   readonly detours?: Member['detours']
   /** The result of searching the host. Absent if etcd-deploy installed the member, which needs no search. */
-  readonly discovery?: Discovery
+  readonly discovery?: DiscoveredMember
 }
 
 /** Returns the member's data directory as its host sees it; empty if it is unknown. */
@@ -34,7 +34,7 @@ export const siteDataDir = ({ discovery, layout }: Site): string =>
 
 /** Returns the address and the port at which a member's host reaches one of its URLs, as script arguments. */
 export const socketOnHost = ({ detours }: Site, url: string): readonly string[] => [
-  applyDetours(detours, bareHost(new URL(url).hostname)),
+  locallyReachableAddress(detours, bareHost(new URL(url).hostname)),
   String(portOf(url)),
 ]
 

@@ -80,14 +80,14 @@ export const checkSnapshot = async (session: HostSession, path: string): Promise
   return { sha256, size: Number(size) }
 }
 
-export interface SnapshotToKeep {
+export interface SnapshotToStore {
   readonly dir: string
   /** The path that `prepareSnapshot` returned. */
-  readonly saved: string
+  readonly temporaryPath: string
   /** The file name, unless another snapshot already has it. */
   readonly name: string
   /** The paths of the older snapshots in `dir` that the plan deletes. */
-  readonly deletes: readonly string[]
+  readonly pathsToDelete: readonly string[]
   /** The facts that are stored beside it, for `listSnapshots`. */
   readonly record: Pick<
     StoredSnapshot,
@@ -104,7 +104,7 @@ const recordLine = ({
   compared,
   takenBy,
   keep,
-}: SnapshotToKeep['record']): string =>
+}: SnapshotToStore['record']): string =>
   Object.entries({
     release,
     proven,
@@ -122,9 +122,9 @@ const recordLine = ({
  * Gives a verified snapshot its final name, mode 0600 and owner root, and stores `record` beside it. After a
  * sync, deletes the snapshots in `deletes`, and no others. Throws Failure.
  */
-export const keepSnapshot = async (
+export const storeSnapshot = async (
   session: HostSession,
-  { dir, saved, name, deletes, record }: SnapshotToKeep,
+  { dir, temporaryPath, name, pathsToDelete, record }: SnapshotToStore,
   markerDir: string,
 ): Promise<{ readonly path: string; readonly deleted: readonly string[] }> => {
   const { stdout } = await runScript(session, {
@@ -132,11 +132,11 @@ export const keepSnapshot = async (
     script: sh['keep-snapshot'],
     args: [
       dir,
-      parentOf(saved),
+      parentOf(temporaryPath),
       candidateSnapshotNames(name).join(' '),
       recordLine(record),
       markerDir,
-      ...deletes.map((path) => path.slice(path.lastIndexOf('/') + 1)),
+      ...pathsToDelete.map((path) => path.slice(path.lastIndexOf('/') + 1)),
     ],
     timeoutMs: LARGE_FILE_TIMEOUT_MS,
     state: 'no member was touched',

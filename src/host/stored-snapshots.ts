@@ -148,9 +148,9 @@ export interface Destination {
 export interface SnapshotSource {
   readonly snapshot: ChosenSnapshot
   /** Copies it to hosts, with owner root and mode 0600, and compares the digest on each. Throws Failure. */
-  deliver(destinations: readonly Destination[]): Promise<void>
+  copyToHosts(destinations: readonly Destination[]): Promise<void>
   /** Keeps backups from deleting it, until `unprotectSnapshots` is called. Throws Failure. */
-  protect(): Promise<void>
+  protectFromDeletion(): Promise<void>
 }
 
 /**

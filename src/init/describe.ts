@@ -24,7 +24,7 @@ import type { InputTexts } from './types.js'
 export interface Description {
   readonly inputs: InputTexts
   /** The facts that no input can express, one clause each. */
-  readonly gaps: readonly string[]
+  readonly inexpressibleFacts: readonly string[]
 }
 
 /**
@@ -32,11 +32,11 @@ export interface Description {
  * etcd or have etcd data.
  */
 export const otherEtcdServices = (hosts: readonly HostObserved[]): readonly string[] => {
-  const units = hosts.flatMap(({ foreignEtcd, dormantEtcd = [] }) => [
-    ...foreignEtcd
+  const units = hosts.flatMap(({ otherRunningEtcds, otherStoppedEtcds = [] }) => [
+    ...otherRunningEtcds
       .filter(({ container, byHand }) => container === undefined && !byHand)
       .map(({ unit }) => unit),
-    ...dormantEtcd
+    ...otherStoppedEtcds
       .filter((etcd) => etcd.kind === 'unit' && etcd.dataIn.length > 0 && locationsOf(etcd))
       .map(({ name }) => name),
   ])
@@ -58,8 +58,10 @@ export const inputsForMembers = (
     const settings = host && serviceSettings(host)
     return settings ? [{ name: member.name, ...inputsForMember(desired, member, host, settings) }] : []
   })
-  const gaps = [...new Set(described.flatMap((member) => member.gaps))].map((gap) => {
-    const names = described.filter((member) => member.gaps.includes(gap)).map(({ name }) => name)
+  const gaps = [...new Set(described.flatMap((member) => member.inexpressibleFacts))].map((gap) => {
+    const names = described
+      .filter((member) => member.inexpressibleFacts.includes(gap))
+      .map(({ name }) => name)
     return `${names.join(', ')}: ${gap}`
   })
   const inputs: Partial<Record<InputName, string>> = {
@@ -78,7 +80,7 @@ export const inputsForMembers = (
     if (differing.length > 0)
       gaps.push(`${differing.join(', ')}: ${input} differs from that of the other members`)
   }
-  return { inputs, gaps }
+  return { inputs, inexpressibleFacts: gaps }
 }
 
 /**
@@ -109,7 +111,7 @@ const addressingOf = (member: Member, unit: string, settings: Settings): Address
   const [client, peer] = ['advertise-client-urls', 'initial-advertise-peer-urls'].map(
     (flag) => mainUrl(flag, settings)?.address,
   )
-  if (isOurUnit(unit)) return { address: client ?? member.address, ...inputsFromUnit(unit).words }
+  if (isOurUnit(unit)) return { address: client ?? member.address, ...inputsFromUnit(unit).addressOptions }
   if (peer === undefined) return member
   const areBothRoutable =
     client !== undefined && [client, peer].every((one) => !isLoopbackAddress(one) && !isEveryAddress(one))
@@ -128,8 +130,8 @@ const inputsForMember = (
 ): Description => {
   const ca = host.files.ca?.text ? { 'ca-cert': host.files.ca.text } : {}
   const unit = unitTextOf(host)
-  if (managerOf(host) !== 'etcd-deploy') return { inputs: ca, gaps: [] }
-  const { inputs, gaps } = etcdArgsInput(desired, member, settings)
+  if (managerOf(host) !== 'etcd-deploy') return { inputs: ca, inexpressibleFacts: [] }
+  const { inputs, inexpressibleFacts } = etcdArgsInput(desired, member, settings)
   return {
     inputs: {
       ...inputs,
@@ -137,7 +139,7 @@ const inputsForMember = (
       ...certificateLifetimeInputs(desired, host),
       'keep-proxy': String(inputsFromUnit(unit).keepProxy),
     },
-    gaps,
+    inexpressibleFacts,
   }
 }
 
@@ -150,7 +152,7 @@ const etcdArgsInput = (desired: Desired, member: Member, settings: Settings): De
   const standardNames = new Set([TOKEN_FLAG, ...memberFlags(withoutArgs, member).map(({ name }) => name)])
   const flags = settings.configFile
     ? [{ name: 'config-file', value: settings.configFile.path }]
-    : settings.known.filter(({ name }) => settings.get(name).from === 'flag')
+    : settings.knownFlags.filter(({ name }) => settings.get(name).from === 'flag')
   const extraFlags = flags.filter(
     ({ name, value }) =>
       !standardNames.has(name) ||
@@ -166,7 +168,7 @@ const etcdArgsInput = (desired: Desired, member: Member, settings: Settings): De
       gaps.push(`etcd-args does not accept ${name}`)
     else lines.push(line)
   }
-  return { inputs: { 'etcd-args': lines.join('\n') }, gaps }
+  return { inputs: { 'etcd-args': lines.join('\n') }, inexpressibleFacts: gaps }
 }
 
 /**

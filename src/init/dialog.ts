@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline'
 import { type Readable, Writable } from 'node:stream'
 import { Failure, errorSentence } from '../failure.js'
-import { visible } from '../text.js'
+import { escapeInvisible } from '../text.js'
 
 export interface Dialog {
   readonly print: (text: string) => void
@@ -50,8 +50,8 @@ export const terminalPrompt =
         clearTimeout(timer)
         timer = setTimeout(finish, PASTE_MS)
       })
-      if (isSecret) output.write(visible(question))
-      reader.setPrompt(visible(question))
+      if (isSecret) output.write(escapeInvisible(question))
+      reader.setPrompt(escapeInvisible(question))
       reader.prompt()
     })
 

@@ -41,7 +41,7 @@ export const init = async (
     print: printTo(stderr, wrapErr),
     prompt: isInteractive ? terminalPrompt(stdin, stderr) : undefined,
   }
-  const environment = { env, dialog, cwd: process.cwd(), keepSecret: secrets.keep, ...ssh }
+  const environment = { env, dialog, cwd: process.cwd(), maskSecret: secrets.add, ...ssh }
   let request: InitRequest | undefined
   try {
     request = await readInitRequest(commandLine, environment)
@@ -64,19 +64,19 @@ const surveyAndWriteFiles = async (answers: InitRequest, environment: InitEnviro
   const { env, dialog } = environment
   const { hops = [], keyring } = answers.login ?? {}
   const inputs = {
-    ...parseForSurvey(withInheritedLogin(answers.given, answers.inherited), env),
+    ...parseForSurvey(withInheritedLogin(answers.givenInputs, answers.inherited), env),
     ...(keyring && { keyring }),
   }
   dialog.print(`Inspecting ${count(inputs.desired.members.length, 'host')} (read-only).`)
   const { sessions, knownHosts, keyType, sudoPassword } = await logInConfirmingHostKeys(inputs, environment)
   const request = {
     ...answers,
-    given: { ...answers.given, ...(sudoPassword && { 'sudo-password': sudoPassword }) },
+    givenInputs: { ...answers.givenInputs, ...(sudoPassword && { 'sudo-password': sudoPassword }) },
   }
   let survey: Survey
   try {
     survey = await surveyHosts(
-      { ...request, given: { ...request.given, 'ssh-known-hosts': knownHosts } },
+      { ...request, givenInputs: { ...request.givenInputs, 'ssh-known-hosts': knownHosts } },
       sessions,
       environment,
     )
@@ -94,9 +94,9 @@ const surveyAndWriteFiles = async (answers: InitRequest, environment: InitEnviro
   writeKeyRecord(
     {
       hosts,
-      user: request.given['ssh-user'],
+      user: request.givenInputs['ssh-user'],
       folder: request.keysDir,
-      files: request.inputFiles,
+      files: request.inputFilePaths,
       identityFiles,
     },
     env,

@@ -34,7 +34,7 @@ type UnknownKey = Extract<ConnectProblem, { kind: 'host-key' }>
  */
 export const logInConfirmingHostKeys = async (
   { desired, secrets, commands, keyring }: Inputs,
-  { env, dialog, keepSecret }: Pick<InitEnvironment, 'env' | 'dialog' | 'keepSecret'>,
+  { env, dialog, maskSecret }: Pick<InitEnvironment, 'env' | 'dialog' | 'maskSecret'>,
 ): Promise<LoggedIn> => {
   const { members, ssh } = desired
   const auth = {
@@ -80,7 +80,7 @@ export const logInConfirmingHostKeys = async (
       if (!isSudoPasswordRequired(error)) throw error
       sudoPassword = await askSudoPassword(dialog)
       if (sudoPassword === '') throw error
-      keepSecret(sudoPassword)
+      maskSecret(sudoPassword)
       sudoLogins = createSudoLogins(sudoPassword)
     }
   }

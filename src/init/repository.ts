@@ -115,7 +115,7 @@ export const inheritedInputs = (path: string, name: string, env: NodeJS.ProcessE
   })
   if (source.problems.length > 0) throw inputFailure(source.problems)
   return Object.fromEntries(
-    FILE_KEYS.filter((key) => key in source.origins).map((key) => [key, source.read(key)]),
+    FILE_KEYS.filter((key) => key in source.clusterFileLines).map((key) => [key, source.read(key)]),
   )
 }
 
@@ -133,19 +133,19 @@ const splitUses = (uses: string) => {
 }
 
 /** Returns the URL or path of the cluster file's JSON schema, for the version of the action in `uses`. */
-const schemaUrl = ({ uses, root, configPath }: InitRequest): string => {
+const schemaUrl = ({ actionRef, root, configPath }: InitRequest): string => {
   const schema = 'docs/clusters.schema.json'
-  if (uses.startsWith('./')) return relative(dirname(configPath), join(root, uses, schema))
-  const { server, repository, ref } = splitUses(uses)
+  if (actionRef.startsWith('./')) return relative(dirname(configPath), join(root, actionRef, schema))
+  const { server, repository, ref } = splitUses(actionRef)
   return server
     ? `${server}${repository}/raw/${ref}/${schema}`
     : `https://raw.githubusercontent.com/${repository}/${ref}/${schema}`
 }
 
 /** Returns the URL of a page of the manual, which the installed CLI does not include. */
-export const manualPageUrl = ({ uses }: InitRequest, page: string): string => {
-  if (uses.startsWith('./')) return join(uses, 'docs', page)
-  const { server, repository, ref } = splitUses(uses)
+export const manualPageUrl = ({ actionRef }: InitRequest, page: string): string => {
+  if (actionRef.startsWith('./')) return join(actionRef, 'docs', page)
+  const { server, repository, ref } = splitUses(actionRef)
   return server
     ? `${server}${repository}/src/${ref}/docs/${page}`
     : `https://github.com/${repository}/blob/${ref}/docs/${page}`

@@ -50,21 +50,21 @@ export interface InitEnvironment {
   readonly cwd: string
   readonly dialog: Dialog
   /** Masks a secret in all later output. */
-  readonly keepSecret: (secret: string) => void
+  readonly maskSecret: (secret: string) => void
   /** Resolves the route to the hosts with ~/.ssh/config. Throws Failure. */
   readonly findRoute?: (read: ReadInput) => Promise<Pick<SshLogin, 'hops'> | undefined>
   /** Finds the route, the host keys and the SSH keys. `texts` has the inputs that this overrides. */
   readonly findLogin?: (
     read: ReadInput,
     key: KeyChoice,
-    finder: Pick<InitEnvironment, 'env' | 'keepSecret'> & Pick<Dialog, 'prompt'>,
+    finder: Pick<InitEnvironment, 'env' | 'maskSecret'> & Pick<Dialog, 'prompt'>,
   ) => Promise<SshLogin & { readonly texts: InputTexts; readonly warnings: readonly string[] }>
 }
 
 /** Parses inputs as a run does, with defaults for missing ones. Throws Failure with all problems. */
 export const parseInputs = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =>
   readInputs((name) => (texts[name] ?? DEFAULTS.get(name) ?? '').trim(), env, new Date(), {
-    secrets: GENERIC_WORDING,
+    wording: GENERIC_WORDING,
     // `init` finds its own SSH keys, so a passphrase or a certificate needs no `ssh-private-key`.
     keyring: () => undefined,
   })
@@ -139,7 +139,7 @@ export const readInitRequest = async (
   )
   if (routeInputs.length > 0) dialog.print(`${routeInputs.join(' and ')}: as in ~/.ssh/config.`)
   const given: InputTexts = { ...withAnswers, ...login?.texts }
-  secretTexts((name) => given[name] ?? '').forEach(environment.keepSecret)
+  secretTexts((name) => given[name] ?? '').forEach(environment.maskSecret)
   const [firstMember] = parseForSurvey(withInheritedLogin(given, inherited), env).desired.members
   const flagFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) =>
     value.startsWith('@') && more.length === 0
@@ -152,9 +152,9 @@ export const readInitRequest = async (
   const remotes = await readRemotes(location.root, dialog.print)
   const jobs = await askJobSettings(commandLine, { ...location, remotes, others: otherClusters }, dialog)
   return {
-    given,
+    givenInputs: given,
     login,
-    inputFiles: Object.fromEntries(inputFiles.filter(([, path]) => isPlainFile(path))),
+    inputFilePaths: Object.fromEntries(inputFiles.filter(([, path]) => isPlainFile(path))),
     ...location,
     home: expandTilde('~', env),
     branches: remotes.branches,
@@ -229,7 +229,7 @@ const askCluster = async (
  */
 const readGivenInputs = (
   commandLine: CommandLine,
-  { env, dialog, keepSecret }: InitEnvironment,
+  { env, dialog, maskSecret }: InitEnvironment,
 ): InputTexts => {
   const flags = new Map([...commandLine.flags].filter(([name]) => !Object.hasOwn(INIT_FLAGS, name)))
   const source = collectInputTexts({
@@ -238,7 +238,7 @@ const readGivenInputs = (
     plugin: false,
     readFile: readTextFile,
   })
-  secretTexts(source.read).forEach(keepSecret)
+  secretTexts(source.read).forEach(maskSecret)
   const isNonDefault = (name: InputName): boolean =>
     (source.read(name) || (NEW_CLUSTER_DEFAULTS[name] ?? '')) !== defaultOf(name)
   const unsupported = [

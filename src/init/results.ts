@@ -18,7 +18,7 @@ export type SurveyResult = Omit<Survey, 'plan'>
  * generated here. No private key that the user has given is copied.
  */
 export const keyFiles = (
-  { keysDir, given }: InitRequest,
+  { keysDir, givenInputs }: InitRequest,
   { inputs, isNewCluster }: SurveyResult,
   keyType: NewKeyType,
 ): readonly NewFile[] => {
@@ -26,7 +26,7 @@ export const keyFiles = (
   return Object.entries({
     [KEY_FILE_NAMES['ssh-known-hosts']]: inputs['ssh-known-hosts'],
     [KEY_FILE_NAMES['ca-cert']]: inputs['ca-cert'],
-    [KEY_FILE_NAMES['ca-key']]: given['ca-key'] ? undefined : inputs['ca-key'],
+    [KEY_FILE_NAMES['ca-key']]: givenInputs['ca-key'] ? undefined : inputs['ca-key'],
     [KEY_FILE_NAMES['ssh-private-key']]: sshKey?.privateKey,
     [`${KEY_FILE_NAMES['ssh-private-key']}.pub`]: sshKey?.publicKey,
   }).flatMap(([name, text]) =>
@@ -88,19 +88,19 @@ export const terminalSteps = (request: InitRequest, survey: SurveyResult, cluste
   const { cluster, configPath, cwd } = request
   const isConfigDiscovered =
     configPath.endsWith(CLUSTERS_FILE) && !relative(dirname(configPath), cwd).startsWith('..')
-  const commands = COMMAND_INPUTS.filter((name) => request.given[name])
+  const commands = COMMAND_INPUTS.filter((name) => request.givenInputs[name])
   const args = [
     ...(clusters > 1 ? [cluster] : []),
     ...(isConfigDiscovered ? [] : [`--config=${relative(cwd, configPath)}`]),
-    ...commands.map((name) => `--${name}=${request.given[name]}`),
+    ...commands.map((name) => `--${name}=${request.givenInputs[name]}`),
   ]
   const command = (operation: string): string => `  ${shell`etcd-deploy ${[operation, ...args]}`}`
-  const recorded = new Set<string>(RECORDED_INPUTS.filter((name) => request.inputFiles[name]))
+  const recorded = new Set<string>(RECORDED_INPUTS.filter((name) => request.inputFilePaths[name]))
   const notStored = [
-    ...CLI_CREDENTIALS.filter((name) => request.given[name] && !recorded.has(name)).map(
+    ...CLI_CREDENTIALS.filter((name) => request.givenInputs[name] && !recorded.has(name)).map(
       (name) => `${name} was not stored. Set ${variableOf(name)}, or add --${name} @FILE.`,
     ),
-    ...(hasMirrorLogin(request.given)
+    ...(hasMirrorLogin(request.givenInputs)
       ? [`The mirror's login was not stored. Set ${variableOf('download-base-url')} to the full URL.`]
       : []),
   ]

@@ -56,11 +56,11 @@ const secretFiles = (
   { inputs }: SurveyResult,
   keys: readonly NewFile[],
 ): SecretFiles => {
-  const { keysDir, inputFiles, home } = request
+  const { keysDir, inputFilePaths, home } = request
   const fileNames: InputTexts = KEY_FILE_NAMES
   const knownPath = (input: InputName): string | undefined =>
     keys.find(({ path }) => path === join(keysDir, fileNames[input] ?? input))?.path ??
-    (input === 'ssh-private-key' ? undefined : inputFiles[input])
+    (input === 'ssh-private-key' ? undefined : inputFilePaths[input])
   return {
     inputs,
     pathOf: (input) => shellPath(knownPath(input) ?? `PATH/TO/${input}`, home),
@@ -183,9 +183,9 @@ const howToDeploy = ({ ci, server, branches, workflowPath }: InitRequest): reado
 }
 
 const lastSteps = (request: InitRequest, { toCommit }: WrittenFiles): readonly Step[] => {
-  const { uses, root, workflowPath } = request
+  const { actionRef, root, workflowPath } = request
   return [
-    ...(uses.startsWith('your-org/')
+    ...(actionRef.startsWith('your-org/')
       ? [{ text: ['In the files to commit, replace your-org with the owner of this action.'] }]
       : []),
     {
@@ -218,11 +218,11 @@ const sshOptionPath = (path: string): string => {
  * uses the confirmed host keys.
  */
 const authorizeKey = (
-  { keysDir, inputFiles, home, login }: InitRequest,
+  { keysDir, inputFilePaths, home, login }: InitRequest,
   { desired, inputs }: SurveyResult,
 ): readonly string[] => {
   const { jumps } = desired.ssh
-  const userKey = inputFiles['ssh-private-key']
+  const userKey = inputFilePaths['ssh-private-key']
   const proxy = inputs['ssh-proxy-command']
   // The commands normally `cd` to the key directory. That would break a proxy command that is a script in the
   // repository, so use absolute paths then, unless ssh-copy-id's `eval` would misread their characters.

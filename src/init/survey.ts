@@ -1,8 +1,8 @@
 /** Inspects the hosts for `init`, derives the cluster's inputs, and verifies them with a plan. */
-import { type Desired, KEPT_INPUTS } from '../cluster/desired.js'
+import { type Desired, RETAINED_INPUTS } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { SERVICE_NAME, unitName } from '../cluster/paths.js'
-import { RECOMMENDED } from '../etcd/releases/release.js'
+import { RECOMMENDED_VERSION } from '../etcd/releases/release.js'
 import { serviceSettings } from '../etcd/settings/settings.js'
 import { locationsFromSettings, startSettings } from '../etcd/unit/found-start.js'
 import { Failure } from '../failure.js'
@@ -17,8 +17,8 @@ import { makePlan } from '../plan/make-plan.js'
 import { presentPorts } from '../plan/other-etcds/advice.js'
 import type { Plan, ReadyPlan } from '../plan/plan.js'
 import { runsWithoutCa } from '../plan/state/adopted.js'
-import { servedVersion } from '../plan/state/versions.js'
-import { newMemberFinder } from '../run/locate/for-changes.js'
+import { currentVersionOf } from '../plan/state/versions.js'
+import { createMemberFinder } from '../run/locate/for-changes.js'
 import { makeSite, withEtcdLogin } from '../run/locate/sites.js'
 import type { HostSession } from '../ssh/host-session.js'
 import { withoutSshAlias } from './aliases.js'
@@ -52,7 +52,7 @@ export const directoriesToOmit = (plan: Plan, userInputs: InputTexts): readonly 
     : []
 
 /** If inherited from `defaults`, these inputs could change a running cluster. Omitting them is safe. */
-const RECONFIGURING_INPUTS = [...KEPT_INPUTS, 'etcd-args', 'layout'] as const
+const RECONFIGURING_INPUTS = [...RETAINED_INPUTS, 'etcd-args', 'layout'] as const
 
 /**
  * Returns the cluster's inputs and the plan of a deploy with them. Given inputs take precedence, except
@@ -60,7 +60,7 @@ const RECONFIGURING_INPUTS = [...KEPT_INPUTS, 'etcd-args', 'layout'] as const
  * meant. Changes no host. Throws Failure if a deploy would be refused.
  */
 export const surveyHosts = async (
-  { given, inherited }: Pick<InitRequest, 'given' | 'inherited'>,
+  { givenInputs, inherited }: Pick<InitRequest, 'givenInputs' | 'inherited'>,
   sessions: readonly HostSession[],
   environment: InitEnvironment,
 ): Promise<Survey> => {
@@ -72,11 +72,11 @@ export const surveyHosts = async (
     return { inputs, desired, plan, warnings: parsed.warnings, clusterId: observed.cluster?.clusterId ?? '' }
   }
   const detected = await detectClusterInputs(
-    { ...withInheritedLogin(given, inherited), ...given },
+    { ...withInheritedLogin(givenInputs, inherited), ...givenInputs },
     sessions,
     environment,
   )
-  const userInputs = { ...inherited, ...given }
+  const userInputs = { ...inherited, ...givenInputs }
   const firstChoice = detected.isRunning
     ? { ...inherited, ...(detected.version && { version: detected.version }), ...detected.inputs }
     : {
@@ -105,7 +105,7 @@ export const surveyHosts = async (
     isNewCluster: !detected.isRunning,
     inputs: {
       'expect-cluster-id': clusterId,
-      ...(!detected.isRunning && { version: RECOMMENDED }),
+      ...(!detected.isRunning && { version: RECOMMENDED_VERSION }),
       ...inputs,
     },
     desired,
@@ -115,7 +115,7 @@ export const surveyHosts = async (
 
 /** Finds and observes the members as `plan` and `deploy` do. */
 const observeAsDeploy = (inputs: Inputs, sessions: readonly HostSession[], { dialog }: InitEnvironment) =>
-  newMemberFinder(
+  createMemberFinder(
     { inputs, ci: { warning: (message) => dialog.print(`Warning: ${renderMessage(message)}`) } },
     withEtcdLogin(sessions, inputs),
   )()
@@ -124,10 +124,10 @@ const observeAsDeploy = (inputs: Inputs, sessions: readonly HostSession[], { dia
  * Creates a CA, registers its key as a secret, and returns it as `ca-cert` and `ca-key`. Returns no inputs if
  * the user has given any input for a CA.
  */
-const caForNewCluster = async (given: InputTexts, { keepSecret }: InitEnvironment): Promise<InputTexts> => {
+const caForNewCluster = async (given: InputTexts, { maskSecret }: InitEnvironment): Promise<InputTexts> => {
   if (given['ca-cert'] || given['ca-key'] || given['ca-sign-command']) return {}
   const { certificatePem, privateKeyPem } = await createCa(new Date())
-  keepSecret(privateKeyPem())
+  maskSecret(privateKeyPem())
   return { 'ca-cert': certificatePem, 'ca-key': privateKeyPem() }
 }
 
@@ -179,21 +179,22 @@ const detectClusterInputs = async (
     sessions,
     environment,
   )
-  const hasEtcd = (host: HostObserved | undefined) => host && (host.runBy ?? serviceSettings(host))
+  const hasEtcd = (host: HostObserved | undefined) => host && (host.container ?? serviceSettings(host))
   const advertised = requested.members.map(async (one, index) =>
     hasEtcd(observed.hosts[index]) ? one : withoutSshAlias(one, requested.members, environment),
   )
   const hosts = hostsInput(await Promise.all(advertised))
   const etcdHost = observed.hosts.find(hasEtcd)
   if (etcdHost === undefined) return { isRunning: false, inputs: { hosts } }
-  const { inputs, gaps } = inputsForMembers(desired, observed.hosts, login)
+  const { inputs, inexpressibleFacts } = inputsForMembers(desired, observed.hosts, login)
   dialog.print(
-    `Found etcd as ${etcdHost.runBy ?? unitName(sites[observed.hosts.indexOf(etcdHost)]!.layout)}.`,
+    `Found etcd as ${etcdHost.container ?? unitName(sites[observed.hosts.indexOf(etcdHost)]!.layout)}.`,
   )
-  if (gaps.length > 0) dialog.print(['No input can describe this:', ...gaps].join('\n  - '))
+  if (inexpressibleFacts.length > 0)
+    dialog.print(['No input can describe this:', ...inexpressibleFacts].join('\n  - '))
   const merged = { ...inputs, ...(services.length > 1 ? serviceInputs : given), hosts }
   const [version = '', ...otherVersions] = new Set(
-    observed.hosts.map((host) => servedVersion(host, observed.cluster)),
+    observed.hosts.map((host) => currentVersionOf(host, observed.cluster)),
   )
   const isOneVersion = otherVersions.length === 0 && version !== '' && parseVersionInput(version).ok
   if (merged['ca-cert'] || runsWithoutCa(observed.hosts))
@@ -215,9 +216,9 @@ const etcdServicesOn = (hosts: readonly HostObserved[]): readonly string[] => [
 /** Returns a service's ports, to select a service that `service-name` cannot, such as `etcd@main`. */
 const portInputs = (service: string, hosts: readonly HostObserved[]): InputTexts => {
   const unit = unitName({ serviceName: service })
-  const [found] = hosts.flatMap(({ foreignEtcd, dormantEtcd = [] }) => [
-    ...foreignEtcd.filter((etcd) => etcd.unit === unit),
-    ...dormantEtcd.filter(({ name }) => name === unit),
+  const [found] = hosts.flatMap(({ otherRunningEtcds, otherStoppedEtcds = [] }) => [
+    ...otherRunningEtcds.filter((etcd) => etcd.unit === unit),
+    ...otherStoppedEtcds.filter(({ name }) => name === unit),
   ])
   // The service that was observed is in neither list.
   const settings = found ? startSettings(found) : hosts.map(serviceSettings).find(Boolean)

@@ -28,9 +28,9 @@ export interface SshLogin {
 
 /** The settings of `init`, from flags, variables and answers. Paths are absolute. */
 export interface InitRequest {
-  readonly given: InputTexts
+  readonly givenInputs: InputTexts
   /** The files that inputs were read from, if later commands can read them again. */
-  readonly inputFiles: InputTexts
+  readonly inputFilePaths: InputTexts
   readonly login?: SshLogin | undefined
   readonly cluster: string
   /** The inputs that the new cluster inherits from `defaults` in the cluster file. */
@@ -54,5 +54,5 @@ export interface InitRequest {
   /** On Gitea, which has no environments, this is the prefix of the secrets' names. */
   readonly environment: string
   readonly runsOn: string
-  readonly uses: string
+  readonly actionRef: string
 }

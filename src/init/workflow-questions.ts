@@ -57,7 +57,7 @@ export const askJobSettings = async (
   { flags }: CommandLine,
   { cluster, root, remotes, others }: Repository,
   dialog: Dialog,
-): Promise<Pick<InitRequest, 'ci' | 'server' | 'uses' | 'runsOn' | 'environment'>> => {
+): Promise<Pick<InitRequest, 'ci' | 'server' | 'actionRef' | 'runsOn' | 'environment'>> => {
   const givenCi = flags.get('ci')?.at(-1)
   const isKnownGitea = detectServer(root, flags.get('uses')?.at(-1) ?? '', remotes) === 'gitea'
   let ci = await askCi(givenCi, dialog, isKnownGitea ? ON_GITEA : ON_GITHUB)
@@ -101,7 +101,7 @@ export const askJobSettings = async (
     'one word of letters, digits, dots and dashes',
   )
   if (server === 'gitea' && ci !== 'none') checkSecretPrefix(secretPrefix(environment), others)
-  return { ci, server, uses, runsOn, environment }
+  return { ci, server, actionRef: uses, runsOn, environment }
 }
 
 /** Throws Failure if Gitea would reject the secret names, or if another cluster has the same prefix. */

@@ -10,7 +10,7 @@ import { heartbeatStep, MERGE_STEP, mergeAndCompareStep, PROPOSED } from './work
 
 export type WorkflowSettings = Pick<
   InitRequest,
-  'ci' | 'server' | 'cluster' | 'root' | 'configPath' | 'branches' | 'environment' | 'runsOn' | 'uses'
+  'ci' | 'server' | 'cluster' | 'root' | 'configPath' | 'branches' | 'environment' | 'runsOn' | 'actionRef'
 >
 
 const CHECKOUT = 'actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1'
@@ -94,7 +94,7 @@ const environmentLines = ({ environment, server }: WorkflowSettings, { id }: Job
 }
 
 const renderJob = (settings: WorkflowSettings, clusterInputs: InputTexts, spec: JobSpec): string => {
-  const { cluster, runsOn, uses } = settings
+  const { cluster, runsOn, actionRef } = settings
   const { id, minutes, lines = [], permissions = [], checkout = [], before = [], after = [] } = spec
   const secrets = secretInputs(clusterInputs, id === 'deploy' ? 'changes' : 'read-only').filter(
     (name) => name !== 'user-passwords' || id === 'plan' || id === 'deploy',
@@ -123,7 +123,7 @@ const renderJob = (settings: WorkflowSettings, clusterInputs: InputTexts, spec: 
     '- id: etcd',
     ...indented([
       ...(spec.condition ? [`if: ${spec.condition}`] : []),
-      `uses: ${uses}${howToPin(uses)}`,
+      `uses: ${actionRef}${howToPin(actionRef)}`,
       'with:',
       ...indented([inputLines]),
     ]),

@@ -176,16 +176,16 @@ const readCa = (form: Form, { requested, tlsEndpoints, now }: CertificateContext
   const needsCert = isRequired || (usesCa && key !== '')
   const because = isRequired ? '' : ', although ca-key is set (omit ca-key if the cluster has no CA)'
   if (cert === '' && key !== '' && !needsCert) form.warnUnused('ca-key', 'ca-cert is not set')
-  if (cert === '' && needsCert) form.reject('ca-cert', emptySecretError(form.secrets, 'ca-cert', because))
+  if (cert === '' && needsCert) form.reject('ca-cert', emptySecretError(form.wording, 'ca-cert', because))
   // An adopted cluster may have no CA, which is known only after observation (run/deploy/requirements.ts).
-  else if (cert === '' && usesCa) form.suspect('ca-cert', emptySecretError(form.secrets, 'ca-cert'))
+  else if (cert === '' && usesCa) form.rejectTentatively('ca-cert', emptySecretError(form.wording, 'ca-cert'))
   if (key !== '' && signCommand !== '') {
     const rule = 'is set together with ca-key; set only the one that signs'
     form.reject('ca-sign-command', { value: signCommand, rule, example: '' })
   }
   // An adopted cluster needs the key only for a new certificate, so run/deploy/requirements.ts decides.
   if (key === '' && signCommand === '' && usesCa && requested?.mode === 'do')
-    form.suspect('ca-key', emptySecretError(form.secrets, 'ca-key'))
+    form.rejectTentatively('ca-key', emptySecretError(form.wording, 'ca-key'))
   if (cert === '') return { caPem: needsCert ? undefined : '' }
   const checkWithoutKey = signCommand === '' ? checkCaBundle : checkIssuer
   const check = key === '' ? checkWithoutKey(cert, now) : checkAuthority(cert, key, now)
@@ -213,8 +213,8 @@ const readClientPair = (
   const cert = cleanPem(form.text('client-cert'))
   const key = cleanPem(form.text('client-key'))
   if (cert === '' && key === '' && (!tlsEndpoints || form.isSet('etcd-user'))) return undefined
-  if (cert === '') form.reject('client-cert', emptySecretError(form.secrets, 'client-cert'))
-  if (key === '') form.reject('client-key', emptySecretError(form.secrets, 'client-key'))
+  if (cert === '') form.reject('client-cert', emptySecretError(form.wording, 'client-cert'))
+  if (key === '') form.reject('client-key', emptySecretError(form.wording, 'client-key'))
   if (cert === '' || key === '') return undefined
   const { pair, problems } = checkClientPair(cert, key, now, caPem)
   reportPemProblems(form, problems)
@@ -237,7 +237,7 @@ const reportPemProblems = (
     form.reject(input, {
       value,
       rule: whyNotPem(cleanPem(value)) ?? rule,
-      example: form.secrets.example(input),
+      example: form.wording.example(input),
     })
   }
 }
@@ -276,7 +276,7 @@ export const checkCaNames = (form: Form, { requested, members, certificates, now
         '(name constraints), and etcd would reject the whole certificate; ' +
         (avoidable.length > 0 ? `remove ${avoidable.join(', ')} from certificate-sans, or ` : '') +
         'use a CA whose name constraints allow all of them',
-      example: form.secrets.example('ca-cert'),
+      example: form.wording.example('ca-cert'),
     })
   }
 }

@@ -46,15 +46,15 @@ export interface ClustersFile {
 /** The single-run inputs that the file accepts with a warning, and the effect of setting each there. */
 export const DISCOURAGED_IN_FILE: ReadonlyMap<InputName, string> = new Map(
   INPUT_NAMES.flatMap((name) => {
-    const { file } = specOf(name)
-    return typeof file === 'object' ? [[name, file.warning] as const] : []
+    const { inClusterFile } = specOf(name)
+    return typeof inClusterFile === 'object' ? [[name, inClusterFile.warning] as const] : []
   }),
 )
 
 /** The inputs that are executed on the runner, with access to its secrets. */
 export const COMMAND_INPUTS: readonly InputName[] = [...inputsOfType('command')]
 
-export const FILE_KEYS = inputsWhere(({ file }) => file !== false)
+export const FILE_KEYS = inputsWhere(({ inClusterFile }) => inClusterFile !== false)
 
 export const isFileKey = (name: string): name is InputName => FILE_KEYS.includes(name as InputName)
 
@@ -190,7 +190,7 @@ const whyNotInFile = ({ key, value }: TreeEntry, isPullRequest: boolean): string
   const secret = `must not be in this file, which others can read; pass it as an input, or as ${variableOf(key)}`
   if (MASKED_INPUTS.has(key as InputName)) return secret
   if (value.kind === 'text' && containsMirrorLogin(key, value.text)) return `has a login, which ${secret}`
-  if (isInputName(key) && specOf(key).file === false)
+  if (isInputName(key) && specOf(key).inClusterFile === false)
     return 'applies to a single run and is not allowed in this file; pass it as an input'
   if (isPullRequest && COMMAND_INPUTS.includes(key as InputName))
     return 'is a command, which a pull or merge request must not be able to change; pass it as an input'

@@ -15,7 +15,7 @@ export const EMPTY_ITEM_ADVICE = 'check that every variable or output in the lis
 
 /** Returns a clause such as "items 2 and 3 of 3 are empty", or undefined if no item is empty. */
 export const describeEmptyItems = (input: InputName, text: string): string | undefined => {
-  const items = itemsWithEmpty(text, specOf(input).freeText ? LINE_END : BETWEEN_ITEMS)
+  const items = itemsWithEmpty(text, specOf(input).mayLookLikeKey ? LINE_END : BETWEEN_ITEMS)
   const empty = items.flatMap((item, index) => (item === '' ? index + 1 : []))
   if (empty.length === 0) return undefined
   if (empty.length === 1) return `item ${empty[0]} of ${items.length} is empty`
@@ -35,7 +35,7 @@ export const reportEmptyItems = (form: Form): Pick<Desired, 'emptyHosts'> => {
   const emptyHosts = describeEmptyItems('hosts', form.text('hosts'))
   if (emptyHosts === undefined) return {}
   // This explains other errors, such as an even number of hosts.
-  form.suspect('hosts', {
+  form.rejectTentatively('hosts', {
     value: '',
     rule: `is incomplete: ${emptyHosts}; ${EMPTY_ITEM_ADVICE}`,
     example: '',

@@ -13,12 +13,12 @@ import {
   isLoopbackMetricsUrl,
   METRICS_URL,
   type MetricsUrl,
-  OWN_ADDRESS,
-  readMetricsUrl,
+  ADDRESS_PLACEHOLDER,
+  splitListenUrl,
   METRICS_PORT,
 } from '../etcd/flags/flags.js'
 import { isTooNew, translateForDowngrade } from '../etcd/releases/downgrade-flags.js'
-import { ARCHITECTURES, publicUrl, RECOMMENDED } from '../etcd/releases/release.js'
+import { ARCHITECTURES, publicUrl, RECOMMENDED_VERSION } from '../etcd/releases/release.js'
 import { missingFixes, BEST_PATCH } from '../etcd/releases/upgrade-rules.js'
 import { rejectedArgs } from '../etcd/validation/validate.js'
 import { type Form, ifComplete } from './form.js'
@@ -31,7 +31,7 @@ import { parseBoolean, choiceParser, portParser, parseEtcdFlag, parseClusterToke
 import { bad, good } from './table.js'
 
 const METRICS_INPUT = 'metrics-urls'
-const METRICS_URL_EXAMPLE = `http://${OWN_ADDRESS}:2381`
+const METRICS_URL_EXAMPLE = `http://${ADDRESS_PLACEHOLDER}:2381`
 
 /**
  * Reads `metrics-urls`, and reports URLs that a member cannot listen at, or whose ports clash. Returns an
@@ -46,7 +46,7 @@ export const readMetricsUrls = (form: Form, ports: Ports, members: readonly Memb
   const urls = [...new Set(values)]
   const memberWithDnsName = members.find((member) => isIP(localAddress(member)) === 0)
   const accepted = urls.flatMap((url) => {
-    const parts = readMetricsUrl(url)
+    const parts = splitListenUrl(url)
     if (parts === undefined) return []
     // `readPorts` reports a clash with the default URL.
     const problem =
@@ -67,14 +67,14 @@ const INVALID_URL = 'is not http:// or https:// with an address and a port, and 
 
 const parseMetricsUrl = (text: string) => {
   const url = text.replace(/\/$/, '')
-  return readMetricsUrl(url) === undefined ? bad(url, INVALID_URL, METRICS_URL_EXAMPLE) : good(url)
+  return splitListenUrl(url) === undefined ? bad(url, INVALID_URL, METRICS_URL_EXAMPLE) : good(url)
 }
 
 const whyNotForAllMembers = ({ host }: MetricsUrl, members: readonly Member[]): string | undefined => {
   const owner = members.find((member) => [member.address, member.peer].includes(bareHost(host)))
   return owner === undefined || members.length === 1
     ? undefined
-    : `has the address of ${owner.name}, where no other member can listen; ${OWN_ADDRESS} expands to the address of each member`
+    : `has the address of ${owner.name}, where no other member can listen; ${ADDRESS_PLACEHOLDER} expands to the address of each member`
 }
 
 /**
@@ -91,11 +91,11 @@ const whyCannotListen = (
   if (port === client || port === peer) {
     return `has the port of ${port === client ? 'client-port' : 'peer-port'}; each needs its own`
   }
-  if (host === OWN_ADDRESS && dnsMember !== undefined) {
+  if (host === ADDRESS_PLACEHOLDER && dnsMember !== undefined) {
     return `cannot be used for ${dnsMember.name}, because etcd listens only on IP addresses, and ${dnsMember.address} is a name`
   }
-  if (host !== OWN_ADDRESS && isIP(bareHost(host)) === 0) {
-    return `does not contain an IP address, and etcd listens on nothing else; ${OWN_ADDRESS} expands to the address of each member`
+  if (host !== ADDRESS_PLACEHOLDER && isIP(bareHost(host)) === 0) {
+    return `does not contain an IP address, and etcd listens on nothing else; ${ADDRESS_PLACEHOLDER} expands to the address of each member`
   }
   const takesDefaultPort = port === METRICS_PORT && (isWildcardUrl(url) || isLoopbackMetricsUrl(url))
   return scheme === 'https' && takesDefaultPort
@@ -195,9 +195,9 @@ const readEtcdArgs = (
       refusedNames.add(flag.name)
       return [{ value: check.flag, rule: check.clause }]
     }
-    if (check?.verdict === 'kept') {
+    if (check?.verdict === 'refused-if-new') {
       const rule = `${clauseWithFix(check)}; only a cluster that runs with it already keeps it`
-      form.suspect('etcd-args', { value: check.flag, rule, example: FLAG_EXAMPLE })
+      form.rejectTentatively('etcd-args', { value: check.flag, rule, example: FLAG_EXAMPLE })
     }
     const isRepeated = names.has(flag.name)
     names.add(flag.name)
@@ -253,7 +253,8 @@ export const releaseWarning = (version: string): string | undefined => {
   }
   const best = BEST_PATCH[minor]
   // No better release has a pinned digest, so only the plan that installs this one warns (release-advice.ts).
-  if (best === undefined || (version === best && compareMinors(version, RECOMMENDED) >= 0)) return undefined
+  if (best === undefined || (version === best && compareMinors(version, RECOMMENDED_VERSION) >= 0))
+    return undefined
   return missingFixes(version).every((fix) => missingFixes(best).includes(fix))
     ? describeMissingFixes(version)
     : `etcd ${version} lacks fixes for security or data safety; use ${best} or later: ${ETCD_CHANGELOGS}`

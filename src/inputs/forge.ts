@@ -2,7 +2,7 @@
 import { type OperationAndMode, OPERATIONS, operationName } from '../cluster/operations.js'
 import type { Form } from './form.js'
 import { choiceParser, parseSha256 } from './parse.js'
-import { rejectingFallback } from './safeguards.js'
+import { rejectingMissingPlaceholder } from './safeguards.js'
 import { bad, good, type InputName, type Parser } from './table.js'
 
 /** The placeholder in `Desired` until the digest is fetched. It matches no digest, so it approves no plan. */
@@ -21,7 +21,7 @@ export const readForgeInputs = (
   requested: OperationAndMode | undefined,
   env: { readonly GITHUB_ACTIONS?: string | undefined },
 ): { readonly expectPlan: string | undefined } => {
-  const given = form.parseOr('expect-plan', rejectingFallback(parseExpectedPlan), '')
+  const given = form.parseOr('expect-plan', rejectingMissingPlaceholder(parseExpectedPlan), '')
   const changesNothing =
     requested !== undefined && (requested.mode === 'plan' || !OPERATIONS[requested.operation].locks)
   const expectPlan = given === FROM_PULL_REQUEST && changesNothing ? '' : given

@@ -4,7 +4,7 @@ import { passwordLinesIn } from './secret-text.js'
 import type { ReadInput } from './source.js'
 import {
   GITHUB_WORDING,
-  type SecretWording,
+  type AdviceWording,
   type ParseError,
   type Parser,
   SECRET,
@@ -20,13 +20,13 @@ import {
 /** Parses inputs and collects every problem, so that all of them are reported together. */
 export interface Form {
   /** The wording of advice about secrets on this CI system. */
-  readonly secrets: SecretWording
+  readonly wording: AdviceWording
   /** Returns the text of an input. An omitted directory, service name, user or port gets its default. */
   text(input: InputName): string
   /** Checks whether an input is not empty, before any default from `text` applies. */
   isSet(input: InputName): boolean
   /** Checks whether a flag or a file sets an input to the empty string, which differs from omitting it. */
-  isGivenEmpty(input: InputName): boolean
+  isSetEmpty(input: InputName): boolean
   /** Checks whether an input comes from etcd-clusters.yml, and is therefore set for every operation. */
   isFromFile(input: InputName): boolean
   /** Warns that an input has no effect in this operation, unless it comes from etcd-clusters.yml. */
@@ -40,11 +40,11 @@ export interface Form {
   /** Records a problem with an input or a part of it. A secret in `value` is never kept. */
   reject(input: InputName, error: ParseError): void
   /** Records a problem that only the hosts can confirm. It is shown only if other problems stop the run. */
-  suspect(input: InputName, error: ParseError): void
+  rejectTentatively(input: InputName, error: ParseError): void
   /** Records a warning. The run continues. */
   warn(warning: string): void
   readonly problems: readonly InputProblem[]
-  readonly suspected: readonly InputProblem[]
+  readonly tentativeProblems: readonly InputProblem[]
   readonly warnings: readonly string[]
 }
 
@@ -54,7 +54,7 @@ const MIN_SECRET_LENGTH = 4
 /** The Form reads each input at most once, and keeps secrets out of the problems that it records. */
 export const createForm = (
   read: ReadInput,
-  secrets: SecretWording = GITHUB_WORDING,
+  secrets: AdviceWording = GITHUB_WORDING,
   givenEmpty: readonly InputName[] = [],
   fromFile: readonly string[] = [],
 ): Form => {
@@ -116,10 +116,10 @@ export const createForm = (
   }
 
   return {
-    secrets,
+    wording: secrets,
     text,
     isSet: (input) => givenText(input) !== '',
-    isGivenEmpty: (input) => givenEmpty.includes(input),
+    isSetEmpty: (input) => givenEmpty.includes(input),
     isFromFile: (input) => fromFile.includes(input),
     warnUnused: (input, why) => {
       if (!fromFile.includes(input)) warnings.push(`${input} does nothing here: ${why}`)
@@ -132,10 +132,10 @@ export const createForm = (
     parseOr,
     parseList: (input, parse) => parseOr(input, listParser(parse), []),
     reject,
-    suspect: (input, found) => record(suspected, input, found),
+    rejectTentatively: (input, found) => record(suspected, input, found),
     warn: (warning) => void warnings.push(warning),
     problems,
-    suspected,
+    tentativeProblems: suspected,
     warnings,
   }
 }
@@ -159,7 +159,7 @@ export const rejectMisplacedSecrets = (form: Form): void => {
   for (const input of INPUT_NAMES) {
     if (SECRET_INPUTS.has(input)) continue
     const text = form.text(input)
-    const words = specOf(input).freeText ? [] : text.split(/[\s,;:@="']+/)
+    const words = specOf(input).mayLookLikeKey ? [] : text.split(/[\s,;:@="']+/)
     if (containsPem(text) || words.some(looksLikeKeyLine)) {
       form.reject(input, { value: text, rule: MISPLACED_SECRET, example: '', secret: true })
     }

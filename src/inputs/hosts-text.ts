@@ -3,7 +3,7 @@
  * variables, which may be passwords, therefore never reach the code that logs, reports or writes inputs.
  */
 import { convertInventory, isAnsibleInventory } from './inventory/inventory.js'
-import type { GivenInput } from './inventory/member-line.js'
+import type { ReadExplicitInput } from './inventory/member-line.js'
 import { hasTooManyItems, joinItems, MAX_ITEMS } from './list.js'
 import type { InputProblem } from './table.js'
 import { findTerraformMistake } from './terraform-output.js'
@@ -18,7 +18,7 @@ export interface HostsPart {
 interface HostsContext {
   /** Where `hosts` was set, for messages. */
   readonly label: string
-  readonly given: GivenInput
+  readonly given: ReadExplicitInput
   readonly readFile: (path: string) => string
 }
 

@@ -1,4 +1,4 @@
-import { type Desired, KEPT_INPUTS, type KeptInput, type Layout } from '../cluster/desired.js'
+import { type Desired, RETAINED_INPUTS, type RetainedInput, type Layout } from '../cluster/desired.js'
 import { type OperationAndMode, operationNeeds } from '../cluster/operations.js'
 import { type GivenPaths, isWithin } from '../cluster/paths.js'
 import { ifComplete, type Form } from './form.js'
@@ -116,7 +116,7 @@ export const readLayout = (form: Form, requested: OperationAndMode | undefined):
 }
 
 /** An empty input keeps the cluster's value, so users write `none` to clear it. */
-export const isSetToNone = (form: Form, input: KeptInput): boolean =>
+export const isSetToNone = (form: Form, input: RetainedInput): boolean =>
   form.text(input).toLowerCase() === 'none'
 
 /**
@@ -126,12 +126,13 @@ export const isSetToNone = (form: Form, input: KeptInput): boolean =>
 export const readInputsLeftToCluster = (
   form: Form,
   requested: OperationAndMode | undefined,
-): Pick<Desired, 'leftOut' | 'ownLayout'> => {
-  const leftOut = KEPT_INPUTS.filter((input) => !form.isSet(input))
-  if (form.parseOr('layout', choiceParser('layout'), '') !== 'own') return { leftOut }
-  if (requested === undefined || requested.operation === 'deploy') return { leftOut, ownLayout: true }
+): Pick<Desired, 'unsetInputs' | 'migrateLayout'> => {
+  const leftOut = RETAINED_INPUTS.filter((input) => !form.isSet(input))
+  if (form.parseOr('layout', choiceParser('layout'), '') !== 'own') return { unsetInputs: leftOut }
+  if (requested === undefined || requested.operation === 'deploy')
+    return { unsetInputs: leftOut, migrateLayout: true }
   form.warnUnused('layout', 'only the deploy operation changes the layout of members')
-  return { leftOut }
+  return { unsetInputs: leftOut }
 }
 
 export const readTlsRequest = (form: Form, requested: OperationAndMode | undefined): Pick<Desired, 'tls'> => {
@@ -143,7 +144,7 @@ export const readTlsRequest = (form: Form, requested: OperationAndMode | undefin
 }
 
 /** Returns the directories, service name, user and ports that the user has set, without defaults. */
-export const givenPathsAndPorts = (form: Form, { layout, etcd }: Desired): GivenPaths => ({
+export const explicitPathsAndPorts = (form: Form, { layout, etcd }: Desired): GivenPaths => ({
   ...(form.isSet('bin-dir') && { binDir: layout.binDir }),
   ...(form.isSet('ca-dir') && { caDir: layout.caDir }),
   ...(form.isSet('data-dir') && { dataDir: layout.dataDir }),

@@ -1,4 +1,4 @@
-import { detoursTo, isLoopbackAddress } from '../cluster/addresses.js'
+import { localRoutesTo, isLoopbackAddress } from '../cluster/addresses.js'
 import type { Desired } from '../cluster/desired.js'
 import { type Member, type SshTarget, faultTolerance } from '../cluster/member.js'
 import { type OperationAndMode, operationNeeds } from '../cluster/operations.js'
@@ -100,7 +100,7 @@ const toMember = (line: HostLine, defaults: SshDefaults, ports: Ports): Member |
     ssh,
     ...(listen && { listen }),
     ...(peer !== undefined && { peer }),
-    ...detoursTo(line),
+    ...localRoutesTo(line),
   }
 }
 

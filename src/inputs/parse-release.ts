@@ -1,10 +1,10 @@
 import type { ArchiveDigest } from '../cluster/desired.js'
 import { formatVersion, parseVersion as readVersion } from '../cluster/version.js'
-import { RECOMMENDED, ARCHITECTURES } from '../etcd/releases/release.js'
+import { RECOMMENDED_VERSION, ARCHITECTURES } from '../etcd/releases/release.js'
 import { parseSha256 } from './parse.js'
 import { bad, good, type Parsed, type Parser } from './table.js'
 
-const VERSION_EXAMPLE = RECOMMENDED
+const VERSION_EXAMPLE = RECOMMENDED_VERSION
 
 /** Parses `3.6.14` or `v3.6.14` to X.Y.Z. Accepts releases of etcd 3 from 3.4.0 on. */
 export const parseVersionInput = (text: string): Parsed<string> => {
@@ -21,7 +21,7 @@ export const parseVersionInput = (text: string): Parsed<string> => {
   return good(formatVersion(version))
 }
 
-const DIGEST_EXAMPLE = `${RECOMMENDED}/amd64 ${'0123456789abcdef'.repeat(4)}`
+const DIGEST_EXAMPLE = `${RECOMMENDED_VERSION}/amd64 ${'0123456789abcdef'.repeat(4)}`
 
 /** A line as `sha256sum` prints it and SHA256SUMS has it: the digest, and the name of the archive. */
 const SUMS_LINE = new RegExp(

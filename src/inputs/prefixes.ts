@@ -130,7 +130,7 @@ export interface PrefixList {
   /** The lines that have other possible readings. */
   readonly unclear: readonly AmbiguousLine[]
   /** Words of a comment that are probably prefixes, because YAML's `>` has joined the lines. */
-  readonly hidden: readonly string[]
+  readonly prefixesInComment: readonly string[]
 }
 
 const contentLines = (text: string): readonly string[] =>
@@ -169,6 +169,7 @@ export const parsePrefixes = (text: string): Parsed<PrefixList> => {
   return good({
     keys: [...new Set(entries.map(({ line }) => line))],
     unclear: entries.filter(({ readings }) => readings.length > 0),
-    hidden: allLines.length === 1 ? (plainLines[0]?.comment.split(/\s+/).filter(startsWithSlash) ?? []) : [],
+    prefixesInComment:
+      allLines.length === 1 ? (plainLines[0]?.comment.split(/\s+/).filter(startsWithSlash) ?? []) : [],
   })
 }

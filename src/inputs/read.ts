@@ -33,7 +33,7 @@ import {
   readLayout,
   readInputsLeftToCluster,
   readTlsRequest,
-  givenPathsAndPorts,
+  explicitPathsAndPorts,
 } from './layout.js'
 import { listRows } from './list.js'
 import { readMembers, type SshDefaults } from './members.js'
@@ -52,11 +52,11 @@ import {
 } from './parse.js'
 import { invalidInputsFailure } from './refusal.js'
 import { readGoneMembers, readOperationSpecificInputs } from './restore.js'
-import { readExpectedClusterId, rejectingFallback, reportEmptyGuards } from './safeguards.js'
+import { readExpectedClusterId, rejectingMissingPlaceholder, reportEmptyGuards } from './safeguards.js'
 import { gatherSecrets, type Secrets } from './secrets.js'
 import type { ReadInput, Source } from './source.js'
 import { readProxyCommand, checkSshCertificate, readSsh, readSshDefaults, type SshContext } from './ssh.js'
-import { didYouMean, good, type SecretWording, type InputProblem, renderProblem } from './table.js'
+import { didYouMean, good, type AdviceWording, type InputProblem, renderProblem } from './table.js'
 import { readUserInputs } from './users.js'
 
 export const readDefragPolicy = (
@@ -168,7 +168,7 @@ export const readSnapshotPolicy = (form: Form): SnapshotPolicy | undefined => {
     const rule = 'is inside data-dir, which only etcd may use, and would be lost with it'
     form.reject('snapshot-dir', { value: dir, rule, example: '/var/backups/etcd' })
   }
-  const encryptTo = form.parseList('snapshot-encrypt-to', rejectingFallback(parseAgeRecipient))
+  const encryptTo = form.parseList('snapshot-encrypt-to', rejectingMissingPlaceholder(parseAgeRecipient))
   if (
     new Set(
       encryptTo?.map((recipient) => ['age1pq1', 'age1tagpq1'].some((start) => recipient.startsWith(start))),
@@ -244,7 +244,7 @@ export interface Commands {
 export interface Inputs {
   /** The requested state. It is frozen, and contains no secret. */
   readonly desired: Desired
-  readonly givenPlaces: GivenPaths
+  readonly explicitLayout: GivenPaths
   readonly secrets: Secrets
   /** The SSH keys that were found on the user's machine; absent if there was no search. */
   readonly keyring?: Keyring
@@ -267,7 +267,7 @@ export interface Inputs {
   /** The cluster's name in etcd-clusters.yml, if it came from there. */
   readonly clusterName?: string
   /** If this run refuses a plan after a change, the CLI shows that plan and asks again. */
-  readonly asksAgain?: boolean
+  readonly promptsOnNewPlan?: boolean
   readonly warnings: readonly string[]
 }
 
@@ -283,9 +283,9 @@ export interface InputOrigins {
   /** Problems with the command line, variables or files that the inputs came from. */
   readonly problems?: readonly InputProblem[]
   /** The wording of advice about secrets. The default is that for a GitHub workflow. */
-  readonly secrets?: SecretWording
+  readonly wording?: AdviceWording
   /** The fallback files that unset inputs were read from, by input name. */
-  readonly from?: Readonly<Partial<Record<string, string>>>
+  readonly fallbackFiles?: Readonly<Partial<Record<string, string>>>
   /** The variables that inputs were taken from, by the inputs' names. */
   readonly variables?: Readonly<Partial<Record<string, string>>>
   /** The SSH keys that were found. The key search itself reports missing keys. */
@@ -293,9 +293,9 @@ export interface InputOrigins {
   /** The inputs that a flag or a file sets to the empty string. */
   readonly empty?: Source['empty']
   /** The file and line of each input that came from etcd-clusters.yml. */
-  readonly origins?: Readonly<Partial<Record<string, string>>>
+  readonly clusterFileLines?: Readonly<Partial<Record<string, string>>>
   /** The inputs that the invocation sets, as opposed to the cluster file. */
-  readonly given?: Source['given']
+  readonly setByInvocation?: Source['setByInvocation']
   /** The cluster of etcd-clusters.yml that the inputs describe. */
   readonly cluster?: Source['cluster']
 }
@@ -305,14 +305,14 @@ const readOptionalSettings = (
   form: Form,
   requested: OperationAndMode | undefined,
   members: readonly Member[] | undefined,
-): Pick<Desired, 'prune' | 'force' | 'maxFsyncMs' | 'moveData'> => {
+): Pick<Desired, 'prune' | 'forceNewCluster' | 'maxFsyncMs' | 'moveData'> => {
   const prune = form.parse('prune', parseBoolean)
   const force = readForceNewCluster(form, requested, members)
   const maxFsync = form.parseOr('max-fsync', durationUpTo(HOUR_MS, '20ms'), 'none' as const)
   const moveData = form.parse('move-data', parseBoolean)
   return {
     ...(prune === true && { prune }),
-    ...(force && { force }),
+    ...(force && { forceNewCluster: force }),
     ...(typeof maxFsync === 'number' && { maxFsyncMs: maxFsync }),
     ...(moveData === true && { moveData }),
   }
@@ -402,28 +402,28 @@ export const readInputs = (
   now: Date,
   {
     problems = [],
-    secrets,
-    from = {},
+    wording,
+    fallbackFiles = {},
     variables = {},
     keyring,
     empty,
-    origins = {},
-    given = [],
+    clusterFileLines = {},
+    setByInvocation = [],
     cluster,
   }: InputOrigins = {},
 ): Inputs => {
-  const form = createForm(read, secrets, empty, Object.keys(origins))
+  const form = createForm(read, wording, empty, Object.keys(clusterFileLines))
   const { desired, sshProxy, waitMs, authority, issuer, client } = readDesired(form, env, now, !!keyring)
   if (desired === undefined || problems.length + form.problems.length > 0)
-    throw invalidInputsFailure(form, { problems, from, origins })
+    throw invalidInputsFailure(form, { problems, fallbackFiles, clusterFileLines })
   const [missingCa, missingKey] = ['ca-cert', 'ca-key'].map((name) =>
-    form.suspected.find(({ input }) => input === name),
+    form.tentativeProblems.find(({ input }) => input === name),
   )
   return Object.freeze({
     ...(missingCa && { missingCa: renderProblem(missingCa) }),
     ...(missingKey && { missingKey: renderProblem(missingKey) }),
     desired: deepFreeze(desired),
-    givenPlaces: Object.freeze(givenPathsAndPorts(form, desired)),
+    explicitLayout: Object.freeze(explicitPathsAndPorts(form, desired)),
     secrets: gatherSecrets(form.text, client),
     commands: Object.freeze({ sshProxy, caSign: form.text('ca-sign-command').trim() }),
     waitForHostsMs: waitMs,
@@ -431,11 +431,11 @@ export const readInputs = (
     ...(cluster && { clusterName: cluster.name }),
     ...(authority === undefined ? {} : { authority }),
     ...(issuer === undefined ? {} : { issuer }),
-    ...(Object.keys({ ...variables, ...origins }).length > 0 && {
+    ...(Object.keys({ ...variables, ...clusterFileLines }).length > 0 && {
       origins: {
-        ...Object.fromEntries(given.map((name) => [name, 'an input of this run'])),
+        ...Object.fromEntries(setByInvocation.map((name) => [name, 'an input of this run'])),
         ...variables,
-        ...origins,
+        ...clusterFileLines,
       },
     }),
     warnings: Object.freeze([...form.warnings]),

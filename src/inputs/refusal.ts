@@ -6,21 +6,24 @@ import { inputFailure, type InputProblem } from './table.js'
 interface InputSources {
   readonly problems: readonly InputProblem[]
   /** By input name, the fallback file that supplied the input. */
-  readonly from: Readonly<Partial<Record<string, string>>>
+  readonly fallbackFiles: Readonly<Partial<Record<string, string>>>
   /** By input name, the line in etcd-clusters.yml that set the input. */
-  readonly origins: Readonly<Partial<Record<string, string>>>
+  readonly clusterFileLines: Readonly<Partial<Record<string, string>>>
 }
 
 /** Returns the Failure that lists every input problem once, with where the input was set. */
-export const invalidInputsFailure = (form: Form, { problems, from, origins }: InputSources): Failure => {
+export const invalidInputsFailure = (
+  form: Form,
+  { problems, fallbackFiles, clusterFileLines }: InputSources,
+): Failure => {
   // A cluster without TLS needs no CA, so a missing CA is usually not reported. It is reported if the SSH key
   // is missing too, because the job then probably received none of its secrets.
-  const lacksSshKey = [...form.problems, ...form.suspected].some(
+  const lacksSshKey = [...form.problems, ...form.tentativeProblems].some(
     ({ input, value }) => input === 'ssh-private-key' && value === '',
   )
   const mayHaveNoCa =
-    form.isSet('hosts') && !lacksSshKey && form.suspected.some(({ input }) => input === 'ca-cert')
-  const suspected = form.suspected.filter(
+    form.isSet('hosts') && !lacksSshKey && form.tentativeProblems.some(({ input }) => input === 'ca-cert')
+  const suspected = form.tentativeProblems.filter(
     ({ input }) => !mayHaveNoCa || !['ca-cert', 'ca-key'].includes(input),
   )
   // An input whose flag or key has an error is empty only because of that error.
@@ -31,14 +34,15 @@ export const invalidInputsFailure = (form: Form, { problems, from, origins }: In
         (problem) => [input, `--${input}`].includes(problem.input) || problem.input.endsWith(`: ${input}`),
       ),
   )
-  const hasNoSource = !form.isSet('hosts') && problems.length === 0 && Object.keys(origins).length === 0
+  const hasNoSource =
+    !form.isSet('hosts') && problems.length === 0 && Object.keys(clusterFileLines).length === 0
   return inputFailure(
     [...problems, ...formProblems].map(({ input, rule, ...problem }) => {
-      const located = origins[input] === undefined ? input : `${origins[input]}: ${input}`
+      const located = clusterFileLines[input] === undefined ? input : `${clusterFileLines[input]}: ${input}`
       return {
         ...problem,
-        input: from[input] === undefined ? located : `${input}, which is ${from[input]},`,
-        rule: input === 'hosts' && hasNoSource ? `${rule}${form.secrets.withoutHosts}` : rule,
+        input: fallbackFiles[input] === undefined ? located : `${input}, which is ${fallbackFiles[input]},`,
+        rule: input === 'hosts' && hasNoSource ? `${rule}${form.wording.noHostsAdvice}` : rule,
       }
     }),
   )

@@ -55,18 +55,18 @@ export const readGoneMembers = (form: Form, members: readonly Member[]): readonl
  * Warns of prefixes that a `#` hides.
  */
 const readKeyPrefixes = (form: Form, { operation }: OperationAndMode, overwrite: boolean | undefined) => {
-  const list = form.parseOr('restore-keys', parsePrefixes, { keys: [], unclear: [], hidden: [] })
+  const list = form.parseOr('restore-keys', parsePrefixes, { keys: [], unclear: [], prefixesInComment: [] })
   if (list === undefined) return { keys: undefined }
-  const { keys, unclear, hidden } = list
+  const { keys, unclear, prefixesInComment } = list
   if (keys.length === 0 && (operation === 'restore-keys' || overwrite === true)) {
     const rule =
       'has no prefix; list the keys to restore, or restore the whole cluster with the restore operation, ' +
       'without restore-keys and restore-overwrite'
     form.reject('restore-keys', { value: '', rule, example: PREFIX_EXAMPLE })
   }
-  if (hidden.length > 0)
+  if (prefixesInComment.length > 0)
     form.warn(
-      `restore-keys has ${quoted(hidden.join(' '))} after a #, so it is part of a comment; ` +
+      `restore-keys has ${quoted(prefixesInComment.join(' '))} after a #, so it is part of a comment; ` +
         'write each prefix on its own line (in YAML with |, not with >)',
     )
   return { keys, ...(unclear.length > 0 && { unclear }) }

@@ -42,7 +42,7 @@ export const reportEmptyGuards = (
     if (variable !== undefined) form.warn(`${input} (${variable}) ${rule}`)
     // Scripts leave this flag empty until the cluster exists, and an empty flag already causes a warning.
     if (input === 'expect-cluster-id') continue
-    if (form.isGivenEmpty(input) || hasOnlyEmptyItems(form.text(input)))
+    if (form.isSetEmpty(input) || hasOnlyEmptyItems(form.text(input)))
       form.reject(input, { value: '', rule, example: '' })
   }
 }
@@ -65,7 +65,7 @@ const hasOnlyEmptyItems = (text: string): boolean => {
  * Wraps a parser so that it explains the value `missing`. GitHub passes an empty input like an omitted one,
  * so workflows write `${{ VALUE || 'missing' }}` to fail instead.
  */
-export const rejectingFallback =
+export const rejectingMissingPlaceholder =
   <T>(parse: Parser<T>): Parser<T> =>
   (text) =>
     text === 'missing' ? bad(text, FALLBACK_RULE, '') : parse(text)

@@ -41,7 +41,7 @@ export interface Source {
   /** Problems with the command line, variables or files that the inputs came from. */
   readonly problems: readonly InputProblem[]
   /** The fallback files that unset inputs were read from, by input name. */
-  readonly from: Readonly<Partial<Record<string, string>>>
+  readonly fallbackFiles: Readonly<Partial<Record<string, string>>>
   /** By input name, the ETCD_DEPLOY_* variable that supplied the input. */
   readonly variables: Readonly<Partial<Record<string, string>>>
   /** The inputs that a flag or a file sets to the empty string. An empty variable is treated as not set. */
@@ -51,13 +51,13 @@ export interface Source {
   /** Warnings about what is ignored in an Ansible inventory. They are in `warnings` too. */
   readonly inventoryWarnings: readonly string[]
   /** The file that describes the cluster, if the run uses one. Its problems are in `problems` too. */
-  readonly file: ClustersFile | undefined
+  readonly clustersFile: ClustersFile | undefined
   /** The selected cluster of that file. Undefined if none is selected, or the name is not in the file. */
   readonly cluster: ClusterEntry | undefined
   /** The location of each input that came from that file, such as `etcd-clusters.yml:12`. */
-  readonly origins: Readonly<Partial<Record<InputName, string>>>
+  readonly clusterFileLines: Readonly<Partial<Record<InputName, string>>>
   /** The inputs that the invocation sets: with a flag, an input of the CI step or a variable. */
-  readonly given: readonly InputName[]
+  readonly setByInvocation: readonly InputName[]
 }
 
 /** Returns a reader of inputs from a record: trimmed, as in CI systems, and empty if missing. */
@@ -131,8 +131,8 @@ export const collectInputTexts = (options: SourceOptions): Source => {
   const collector = createCollector(options)
   const { problems, blanks, hostsParts } = collector
   const { texts: given, variables } = readInvocationTexts(options, collector)
-  const { file, cluster } = loadFileAndCluster(options, inputReaderFor(given), problems)
-  const { texts: fromFile, origins } = readClusterTexts({ file, cluster, given, env }, collector)
+  const { clustersFile, cluster } = loadFileAndCluster(options, inputReaderFor(given), problems)
+  const { texts: fromFile, origins } = readClusterTexts({ clustersFile, cluster, given, env }, collector)
   const explicit = { ...fromFile, ...given }
   const flagOrInput = options.commandLine.flags.has('hosts') ? '--hosts' : 'hosts'
   const hosts = hostsAsList(hostsParts.length > 0 ? hostsParts : [{ text: explicit.hosts ?? '' }], {
@@ -159,7 +159,7 @@ export const collectInputTexts = (options: SourceOptions): Source => {
   return {
     read,
     problems: [...problems, ...unknownFlagsAndSettings(options)],
-    from,
+    fallbackFiles: from,
     variables,
     empty: blanks.map(({ name }) => name).filter((name) => read(name) === ''),
     inventoryWarnings: hosts.warnings,
@@ -171,14 +171,14 @@ export const collectInputTexts = (options: SourceOptions): Source => {
         .filter((name) => !NON_INPUT_VARIABLE.test(name))
         .map((name) => `${name} matches no input and is ignored${suggestVariable(name) || '.'}`),
     ],
-    file,
+    clustersFile,
     cluster,
-    origins,
-    given: INPUT_NAMES.filter((name) => name in given),
+    clusterFileLines: origins,
+    setByInvocation: INPUT_NAMES.filter((name) => name in given),
   }
 }
 
-const singleRunWarnings = (origins: Source['origins'], read: ReadInput): readonly string[] =>
+const singleRunWarnings = (origins: Source['clusterFileLines'], read: ReadInput): readonly string[] =>
   [...DISCOURAGED_IN_FILE]
     .filter(([name]) => name in origins && !['', 'false'].includes(read(name).toLowerCase()))
     .map(
@@ -266,9 +266,10 @@ const loadFileAndCluster = (
   { env, readFile, where, ...preselected }: SourceOptions,
   read: ReadInput,
   problems: InputProblem[],
-): Pick<Source, 'file' | 'cluster'> => {
-  if (preselected.cluster !== undefined) return { file: preselected.file, cluster: preselected.cluster }
-  if (isFleetOperation(read('operation'))) return { file: undefined, cluster: undefined }
+): Pick<Source, 'clustersFile' | 'cluster'> => {
+  if (preselected.cluster !== undefined)
+    return { clustersFile: preselected.file, cluster: preselected.cluster }
+  if (isFleetOperation(read('operation'))) return { clustersFile: undefined, cluster: undefined }
   const request = {
     config: expandTilde(read('config'), env),
     cluster: read('cluster'),
@@ -277,10 +278,10 @@ const loadFileAndCluster = (
   }
   const file = where && openClustersFile({ ...request, env, readFile })
   problems.push(...(file?.problems ?? []))
-  if (file === undefined || file.clusters.length === 0) return { file, cluster: undefined }
+  if (file === undefined || file.clusters.length === 0) return { clustersFile: file, cluster: undefined }
   const choice = selectCluster(file, request.cluster)
   if ('problem' in choice) problems.push(choice.problem)
-  return { file, cluster: 'cluster' in choice ? choice.cluster : undefined }
+  return { clustersFile: file, cluster: 'cluster' in choice ? choice.cluster : undefined }
 }
 
 /** `hosts` and `endpoints` exclude each other, so setting one also overrides the other in the file. */
@@ -294,19 +295,24 @@ const ALTERNATIVE: Readonly<Partial<Record<InputName, InputName>>> = {
  * relative to the file, and `@path` is read. An empty value unsets the value from `defaults`.
  */
 const readClusterTexts = (
-  { file, cluster, given, env }: Pick<Source, 'file' | 'cluster'> & { given: Texts; env: NodeJS.ProcessEnv },
+  {
+    clustersFile,
+    cluster,
+    given,
+    env,
+  }: Pick<Source, 'clustersFile' | 'cluster'> & { given: Texts; env: NodeJS.ProcessEnv },
   { problems, readInputFile }: Collector,
 ) => {
   const texts: Partial<Record<InputName, string>> = {}
   const origins: Partial<Record<InputName, string>> = {}
-  if (file === undefined || cluster === undefined) return { texts, origins }
+  if (clustersFile === undefined || cluster === undefined) return { texts, origins }
   const resolveFromFile = (written: string): string => {
     const path = expandTilde(written.trim(), env)
-    return isAbsolute(path) ? path : join(dirname(file.path), path)
+    return isAbsolute(path) ? path : join(dirname(clustersFile.path), path)
   }
   for (const [name, { text, line }] of cluster.values) {
     if (name in given || given[ALTERNATIVE[name] ?? name] || text.trim() === '') continue
-    origins[name] = `${file.path}:${line}`
+    origins[name] = `${clustersFile.path}:${line}`
     const label = `${origins[name]}: ${name}`
     const paths = referencedFiles(text).map(resolveFromFile)
     if (isForPullRequest(env) && paths.some(leavesCheckout))

@@ -1,5 +1,5 @@
 /** The columns of the input table in spec.ts. */
-import type { KeptInput } from '../cluster/desired.js'
+import type { RetainedInput } from '../cluster/desired.js'
 import type { Operation } from '../cluster/operations.js'
 import type action from './action.json'
 
@@ -38,25 +38,29 @@ export interface InputSpec {
    * Whether etcd-clusters.yml may set it. Use `false` for an input that describes one run or consents to a
    * loss. Released versions accepted some of those, so they only get a warning that states the effect.
    */
-  readonly file: boolean | { readonly warning: string }
+  readonly inClusterFile: boolean | { readonly warning: string }
   /** The operations whose help lists it under "Common options"; `true` for all of `usedBy`. */
-  readonly featured?: true | readonly Operation[]
+  readonly commonOptionOf?: true | readonly Operation[]
   /** If the input is omitted, an existing cluster keeps its setting and a new one gets `initial`. */
-  readonly kept?: { readonly initial?: string }
+  readonly retained?: { readonly newClusterDefault?: string }
   /** A value can be right for only one cluster, so `--all` refuses it. */
-  readonly oneCluster?: true
+  readonly isClusterSpecific?: true
   /** An operation outside `usedBy` warns that it ignores the input. */
   readonly warnIfUnused?: true
   /** The value may contain long random words, which must not be mistaken for a misplaced key. */
-  readonly freeText?: true
+  readonly mayLookLikeKey?: true
   /** A `$` is part of the value, so CI templates must not expand it. Implied for commands. */
-  readonly verbatim?: true
+  readonly hasLiteralDollar?: true
 }
 
-type NoSecretInFile = { readonly file: false } | { readonly type: Exclude<InputSpec['type'], SecretType> }
+type NoSecretInFile =
+  | { readonly inClusterFile: false }
+  | { readonly type: Exclude<InputSpec['type'], SecretType> }
 
 /** The planner cannot import this layer and has its own `KeptInput`. This type keeps both lists equal. */
-type KeptIfPlannerKeeps<Name> = Name extends KeptInput ? { readonly kept: object } : { readonly kept?: never }
+type KeptIfPlannerKeeps<Name> = Name extends RetainedInput
+  ? { readonly retained: object }
+  : { readonly retained?: never }
 
 export type InputTable = {
   readonly [Name in InputName]: InputSpec & NoSecretInFile & KeptIfPlannerKeeps<Name>

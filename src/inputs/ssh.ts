@@ -113,14 +113,14 @@ const reportRepeatedJumpHost = (form: Form, jumps: readonly SshTarget[]): void =
  */
 const checkLoginKey = (form: Form, { needed, agent, hasKeyring }: SshContext): void => {
   const text = form.text('ssh-private-key')
-  const example = form.secrets.example('ssh-private-key')
+  const example = form.wording.example('ssh-private-key')
   if (text === '') {
     if (!needed || hasKeyring || (agent !== undefined && agent !== '')) return
     const noAgent = ', and there is no SSH agent either (SSH_AUTH_SOCK is not set)'
-    const error = emptySecretError(form.secrets, 'ssh-private-key', noAgent)
+    const error = emptySecretError(form.wording, 'ssh-private-key', noAgent)
     if (form.isSet('ssh-passphrase') || form.isSet('ssh-certificate')) form.reject('ssh-private-key', error)
     else
-      form.suspect('ssh-private-key', {
+      form.rejectTentatively('ssh-private-key', {
         ...error,
         rule: `${error.rule}; ignore this if the hosts need no key`,
       })
@@ -163,7 +163,7 @@ export const checkKnownHosts = (
     if (strict) {
       reject(
         '',
-        `is empty, so the hosts cannot be verified: ${form.secrets.emptyBecause}; ` +
+        `is empty, so the hosts cannot be verified: ${form.wording.emptyBecause}; ` +
           'give the lines that ssh-keyscan prints for them, after comparing the fingerprints',
       )
     }

@@ -42,7 +42,7 @@ export const FILE_CONTENT_INPUTS = inputsOfType('private-key', 'certificate', 'k
 export const VARIABLE_PREFIX = 'ETCD_DEPLOY_'
 
 /** When `--all` plans each cluster in a child process, this variable has the operation that it will run. */
-export const PLANS_FOR = `${VARIABLE_PREFIX}PLANS_FOR`
+export const PLANNED_OPERATION_VARIABLE = `${VARIABLE_PREFIX}PLANS_FOR`
 
 /** Returns the environment variable of an input: `ssh-port` -> `ETCD_DEPLOY_SSH_PORT`. */
 export const variableOf = (name: string, prefix = VARIABLE_PREFIX): string =>
@@ -61,7 +61,10 @@ export const DEFAULTED_BY_RUNNER: ReadonlySet<string> = new Set(action.defaulted
 
 /** The defaults that apply only to a new cluster. An existing cluster keeps its own values. */
 export const NEW_CLUSTER_DEFAULTS: Readonly<Partial<Record<InputName, string>>> = Object.fromEntries(
-  inputsWhere(({ kept }) => kept?.initial !== undefined).map((name) => [name, specOf(name).kept?.initial]),
+  inputsWhere(({ retained }) => retained?.newClusterDefault !== undefined).map((name) => [
+    name,
+    specOf(name).retained?.newClusterDefault,
+  ]),
 )
 
 /** Returns the default of an input, or an empty string if it has none. */
@@ -120,37 +123,37 @@ export const bad = (value: string, rule: string, example: string): Parsed<never>
 })
 
 /** The wording of advice about secrets and empty values, which depends on the CI system. */
-export interface SecretWording {
+export interface AdviceWording {
   readonly example: (input: InputName) => string
   readonly emptyBecause: string
   /** Advice to append if neither an input nor a file gives any hosts. */
-  readonly withoutHosts: string
+  readonly noHostsAdvice: string
   /** Returns an expression that forwards a workflow input, or its default if empty. Empty outside GitHub. */
   readonly forwardingExample: (input: InputName) => string
 }
 
 /* eslint-disable no-restricted-syntax -- This wording is used only on GitHub. */
 /** The wording for a GitHub workflow, where a secret often does not exist or is not visible to the run. */
-export const GITHUB_WORDING: SecretWording = {
+export const GITHUB_WORDING: AdviceWording = {
   example: (input) => `\${{ secrets.${input.toUpperCase().replaceAll('-', '_')} }}`,
   emptyBecause:
     'the secret it comes from is probably not set, or not visible to this workflow ' +
     '(forks and other environments do not see it)',
-  withoutHosts: '',
+  noHostsAdvice: '',
   // `inputs.soak` is empty unless the run was started by hand. `format` preserves an explicit false.
   forwardingExample: (input) => `\${{ format('{0}', inputs.${input}) || '${defaultOf(input)}' }}`,
 }
 /* eslint-enable no-restricted-syntax */
 
 /** The wording for other systems and for a terminal, where secrets come from variables or files. */
-export const GENERIC_WORDING: SecretWording = {
+export const GENERIC_WORDING: AdviceWording = {
   example: (input) => `--${input}=@FILE, or the variable ${variableOf(input)}`,
   emptyBecause: 'it was not given, or its variable is not set here',
-  withoutHosts: `; pass --hosts, or run ${shell`etcd-deploy init`} to create etcd-clusters.yml`,
+  noHostsAdvice: `; pass --hosts, or run ${shell`etcd-deploy init`} to create etcd-clusters.yml`,
   forwardingExample: () => '',
 }
 
-export const GITLAB_WORDING: SecretWording = {
+export const GITLAB_WORDING: AdviceWording = {
   ...GENERIC_WORDING,
   example: (input) => `the CI/CD variable ${variableOf(input)}`,
   emptyBecause:
@@ -158,7 +161,7 @@ export const GITLAB_WORDING: SecretWording = {
 }
 
 /** `more` is inserted after "is empty". */
-export const emptySecretError = (wording: SecretWording, input: InputName, more = ''): ParseError => ({
+export const emptySecretError = (wording: AdviceWording, input: InputName, more = ''): ParseError => ({
   value: '',
   rule: `is empty${more}: ${wording.emptyBecause}`,
   example: wording.example(input),

@@ -81,6 +81,6 @@ export const checkUserPasswords = (
   else if (missing.length > 0 && requested.mode === 'do')
     form.reject(
       'user-passwords',
-      emptySecretError(form.secrets, 'user-passwords', `, but ${names} must have one`),
+      emptySecretError(form.wording, 'user-passwords', `, but ${names} must have one`),
     )
 }

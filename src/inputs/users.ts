@@ -130,11 +130,11 @@ const parseGrantPrefixes = (
     const rule = parsed.errors[0]?.rule
     return refuse(`a prefix that ${rule === ENDS_WITH_STAR ? STAR_IN_YAML : rule}`)
   }
-  const { keys, unclear, hidden } = parsed.value
+  const { keys, unclear, prefixesInComment } = parsed.value
   if (keys.length === 0) return refuse("an empty prefix or none; for all keys write '*'", LIST_EXAMPLE)
   // `restore-keys` resolves such an ambiguity with the snapshot's keys. Here, a guess could grant too much.
   const isUnclear =
-    hidden.length > 0 ||
+    prefixesInComment.length > 0 ||
     unclear.some(({ readings }) => readings.some(({ fit }) => fit === 'possible')) ||
     (!text.startsWith('[') && keys.some((key) => /[^\s,;]\s\s?\//.test(key)))
   if (isUnclear) {

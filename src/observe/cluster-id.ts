@@ -6,7 +6,7 @@ import { readDataExcerpts } from '../host/data.js'
 import { etcdctlOn } from '../host/etcdctl.js'
 import type { Site } from '../host/site.js'
 import { queryEndpoint, type EndpointRoute, MEMBERS, STATUS } from './query.js'
-import { hasLayout } from './discovered.js'
+import { isLayoutKnown } from './discovered.js'
 
 const TIMEOUT_MS = 3000
 
@@ -23,6 +23,6 @@ export const readClusterId = async (site: Site, { clientUrl }: Member): Promise<
   const access = { endpoint: clientUrl, commandTimeoutMs: TIMEOUT_MS }
   const answer = await queryClusterId({ run: etcdctlOn(site), access }).catch(() => undefined)
   if (answer?.ok) return answer.value.clusterId
-  const excerpts = hasLayout(site) ? await readDataExcerpts(site).catch(() => undefined) : undefined
-  return excerpts && walIdentity(excerpts.head)?.clusterId
+  const excerpts = isLayoutKnown(site) ? await readDataExcerpts(site).catch(() => undefined) : undefined
+  return excerpts && walIdentity(excerpts.walHead)?.clusterId
 }

@@ -1,8 +1,8 @@
 import type { ClusterObserved } from '../cluster/observed.js'
-import { compareMinors, isAgreedVersion } from '../cluster/version.js'
+import { compareMinors, isNegotiatedVersion } from '../cluster/version.js'
 import { minorOfDatabase } from '../etcd/storage/snapshot-file.js'
-import { readMemberRows } from '../host/data.js'
-import { hasLayout } from './discovered.js'
+import { readMemberPages } from '../host/data.js'
+import { isLayoutKnown } from './discovered.js'
 import { isHostOf, type ObservedMember } from './links.js'
 import type { MemberMetrics } from './metrics-client.js'
 
@@ -18,11 +18,11 @@ export const observeClusterVersion = async (
 ): Promise<string | undefined> => {
   if (cluster !== undefined && cluster.statuses?.length === cluster.members.length) return undefined
   const fromDatabase = ({ site }: ObservedMember): Promise<string> =>
-    readMemberRows(site, 'quick').then(
+    readMemberPages(site, 'quick').then(
       (pages) => `${minorOfDatabase(pages)}.0`,
       () => '',
     )
-  const withData = hosts.filter(({ host, site }) => host.hasMemberData && hasLayout(site))
+  const withData = hosts.filter(({ host, site }) => host.hasMemberData && isLayoutKnown(site))
   const reported = newestAgreed(metrics.map((one) => one?.clusterVersion ?? ''))
   const doAllHaveData = cluster?.members.every(
     (row) => row.name === '' || withData.some((observed) => isHostOf(observed, row)),
@@ -32,4 +32,4 @@ export const observeClusterVersion = async (
 
 /** A member that was down may not have learned of the latest change. */
 const newestAgreed = (versions: readonly string[]): string | undefined =>
-  versions.filter(isAgreedVersion).sort(compareMinors).at(-1)
+  versions.filter(isNegotiatedVersion).sort(compareMinors).at(-1)

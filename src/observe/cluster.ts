@@ -60,7 +60,7 @@ export interface ClusterObservation {
 }
 
 export interface ServingMember {
-  readonly seen: ObservedMember
+  readonly observed: ObservedMember
   readonly status: StatusEntry
 }
 
@@ -71,7 +71,7 @@ export interface DataObservation {
    * Members whose certificate was allowed to request a hash. With authentication enabled, this verifies that
    * they have the role root.
    */
-  readonly granted: readonly string[]
+  readonly membersWithRootRole: readonly string[]
 }
 
 /**
@@ -106,9 +106,9 @@ export const observeCluster = (hosts: readonly HostWithResults[]): ClusterObserv
     .filter((candidate) => candidate.clusterId !== clusterId)
     .map(({ member, clusterId: other }) => ({ member, clusterId: other }))
   const withStatus = replies.flatMap(({ seen, answer, status }) =>
-    status.ok ? [{ seen, answer, status: status.value }] : [],
+    status.ok ? [{ observed: seen, answer, status: status.value }] : [],
   )
-  const statuses = withStatus.map(({ seen, status }) => toMemberStatus(seen.member.name, status))
+  const statuses = withStatus.map(({ observed, status }) => toMemberStatus(observed.member.name, status))
   const alarms = parseAlarms(withStatus.flatMap(({ status }) => status.errors))
   const cluster = {
     clusterId: reply.clusterId,
@@ -133,7 +133,7 @@ export const observeMembersOutsideHosts = async (
     const command = STATUS.command({ endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS })
     // All hosts ask in parallel, because a dead member costs each of them the full timeout.
     const results = await Promise.all(
-      serving.map(({ seen }) => runEtcdctl(seen.site, command).catch(() => undefined)),
+      serving.map(({ observed }) => runEtcdctl(observed.site, command).catch(() => undefined)),
     )
     return results.some((result) => result !== undefined && STATUS.parse(result, clientUrl).ok)
   }
@@ -150,12 +150,12 @@ export const observeMembersOutsideHosts = async (
  * before they have applied their log (server/embed/serve.go).
  */
 export const observeData = async (members: readonly ServingMember[]): Promise<DataObservation> => {
-  const hostsByName = new Map(members.map(({ seen }) => [seen.member.name, seen]))
+  const hostsByName = new Map(members.map(({ observed }) => [observed.member.name, observed]))
   const granted = new Set<string>()
   const queryAll = <T>(group: readonly DataMember[], query: Query<T>): Promise<readonly Answer<T>[]> =>
     Promise.all(group.map(({ name }) => queryEndpoint(routeFromOwnHost(hostsByName.get(name)!), query)))
   const dataCompared = await compareData(
-    members.map(({ seen, status }) => ({ name: seen.member.name, status })),
+    members.map(({ observed, status }) => ({ name: observed.member.name, status })),
     {
       statuses: (group) => queryAll(group, STATUS),
       hashes: async (group, revision) => {
@@ -172,7 +172,7 @@ export const observeData = async (members: readonly ServingMember[]): Promise<Da
       ...(divergence === undefined ? {} : { divergence }),
       ...(unknown === undefined ? {} : { dataUnknown: unknown }),
     },
-    granted: [...granted],
+    membersWithRootRole: [...granted],
   }
 }
 

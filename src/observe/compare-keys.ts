@@ -114,7 +114,7 @@ export const countRestoreLoss = async (
   onGone?: (key: Bytes) => void,
 ): Promise<Answer<Loss>> => {
   try {
-    const cluster = { ...clusterKeys(site, access), isLocal: true }
+    const cluster = { ...clusterKeys(site, access), isSerializable: true }
     const [status, total] = await Promise.all([readStoreStatus(cluster), countKeys(cluster)])
     const liveBytes = status.dbSizeInUse || status.dbSize
     const withValues = Math.max(contents.sizeInUseBytes, liveBytes) <= MAX_COMPARED_BYTES

@@ -220,7 +220,7 @@ const toSample = ({ name, status }: DataMember): DataSample => ({ name, status }
  * not cover every member of the cluster. Hosts without a member, such as a host whose member has just left,
  * are ignored.
  */
-export const observedComparison = ({ cluster, silent = [] }: Observed): DataCompared | undefined => {
-  if (!cluster || silent.length > 0 || cluster.elsewhere !== undefined) return undefined
+export const observedComparison = ({ cluster, silentMembers = [] }: Observed): DataCompared | undefined => {
+  if (!cluster || silentMembers.length > 0 || cluster.elsewhere !== undefined) return undefined
   return cluster.statuses?.length === cluster.members.length ? cluster.dataCompared : undefined
 }

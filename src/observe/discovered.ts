@@ -2,25 +2,25 @@
  * Completes the facts of members that another tool installed, using what a search of their hosts found. A
  * member is adopted if etcd-deploy knows all of its paths and ports (its layout), and so can manage it.
  */
-import { changedByRecord, type RecordedChanges } from '../cluster/facts/file-changes.js'
+import { changedByChecksum, type ChecksumChanges } from '../cluster/facts/file-changes.js'
 import type { AdoptedHost, HostObserved } from '../cluster/observed-host.js'
 import { dataDirOnHost, unitName } from '../cluster/paths.js'
 import type { Site } from '../host/site.js'
 import { queryFreeSpace } from '../host/snapshot.js'
 
 /** Checks whether a member's layout is known. Only then may root read the member's data. */
-export const hasLayout = ({ discovery }: Site): boolean =>
+export const isLayoutKnown = ({ discovery }: Site): boolean =>
   discovery === undefined || discovery.layout !== undefined
 
 /** Prefers recorded checksums over modification times to decide whether an adopted member's files changed. */
-export const withRecordedChanges = (host: AdoptedHost, record: RecordedChanges): AdoptedHost => {
+export const withChecksumChanges = (host: AdoptedHost, record: ChecksumChanges): AdoptedHost => {
   const { configChangedSince, ...adopted } = host.adopted
   const { ca, peerCa } = adopted.layout.adopted?.files ?? {}
   const isConfigChanged = record.get(host.configInUse) ?? configChangedSince
   return {
     ...host,
     adopted: { ...adopted, ...(isConfigChanged && { configChangedSince: true }) },
-    caChangedSince: changedByRecord(record, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
+    caChangedSince: changedByChecksum(record, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
   }
 }
 
@@ -29,7 +29,7 @@ export const withRecordedChanges = (host: AdoptedHost, record: RecordedChanges):
  * is now the member's, so the facts that describe it as another etcd (`unitHolds`, `dormantEtcd`) go.
  */
 export const withAdoptedFacts = (
-  { unitHolds, ...host }: HostObserved,
+  { stoppedUnitDataDirs, ...host }: HostObserved,
   { unitText, given, caChangedSince, configInUse, ...facts }: AdoptedHost,
 ): HostObserved => {
   const { layout } = facts.adopted
@@ -41,7 +41,7 @@ export const withAdoptedFacts = (
     service: { ...host.service, unit: { mode: '644', owner: 'root', text: unitText } },
     process: host.process && { ...host.process, caChangedSince },
     environment: { ...host.environment, given },
-    dormantEtcd: (host.dormantEtcd ?? []).filter(({ name }) => name !== unitName(layout)),
+    otherStoppedEtcds: (host.otherStoppedEtcds ?? []).filter(({ name }) => name !== unitName(layout)),
   }
 }
 
@@ -53,10 +53,10 @@ export const withDiscoveredFacts = async (site: Site, facts: HostObserved): Prom
   const { discovery } = site
   const host =
     discovery?.owner && discovery.serviceName === undefined
-      ? { ...facts, runBy: discovery.owner, ...(discovery.isPod && { isPod: true }) }
+      ? { ...facts, container: discovery.owner, ...(discovery.isPod && { isPod: true }) }
       : facts
-  if (typeof discovery?.toolkit !== 'object') return host
-  const { programs, tls } = discovery.toolkit
+  if (typeof discovery?.toolsOrReason !== 'object') return host
+  const { programs, tls } = discovery.toolsOrReason
   const unversioned = { sha256: '-', version: '' }
   const file = (text: string) => tls && { path: '', mode: '', owner: '', text }
   return {

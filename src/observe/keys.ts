@@ -13,7 +13,7 @@ import {
   parsePages,
 } from '../etcd/api/transactions.js'
 import { parseSnapshotStatus } from '../etcd/storage/data.js'
-import { authenticationInDatabase, knownMembers, readDatabase } from '../etcd/storage/database.js'
+import { authenticationInDatabase, membersInDatabase, readDatabase } from '../etcd/storage/database.js'
 import { minorOfDatabase } from '../etcd/storage/snapshot-file.js'
 import { Failure } from '../failure.js'
 import { commandOnHost, passwordLine } from '../host/as-member.js'
@@ -32,7 +32,7 @@ export interface KeyStore {
   /** The revision to read. "0" is the newest, which no compaction can remove between two pages. */
   readonly revision: string
   /** True for serializable reads, which the member answers from its own data without a quorum. */
-  readonly isLocal: boolean
+  readonly isSerializable: boolean
   /** The maximum number of ranges in one request. */
   readonly maxRanges: number
 }
@@ -55,7 +55,7 @@ export const clusterKeys = (site: Site, access: EtcdctlAccess): KeyStore => {
     where: describeHost(site),
     etcdctl: (args, stdin = '') => etcdctl(args, passwordLine(site) + stdin),
     revision: '0',
-    isLocal: false,
+    isSerializable: false,
     maxRanges: MAX_OPERATIONS,
   }
 }
@@ -160,7 +160,7 @@ export const examineSnapshotEtcd = async (
     where,
     etcdctl,
     revision: servedRevision,
-    isLocal: true,
+    isSerializable: true,
     maxRanges: SNAPSHOT_MAX_TXN_OPS,
   }
   const hashAt = (at: string) => queryEndpointRow(keys, ['hashkv', `--rev=${at}`], parseEndpointHashKv)
@@ -184,9 +184,9 @@ export const examineSnapshotEtcd = async (
     sizeInUseBytes: dbSizeInUse,
     release: minorOfDatabase(pages),
     alarms: ['NOSPACE', 'CORRUPT'].filter((alarm) => errors.some((error) => error.includes(alarm))),
-    access: authenticationInDatabase(pages) ?? { isOn: false, users: undefined, roles: undefined },
+    authState: authenticationInDatabase(pages) ?? { isOn: false, users: undefined, roles: undefined },
     leases: leases.size,
-    members: knownMembers(pages, '').rows,
+    members: membersInDatabase(pages, '').rows,
   }
   return { contents, keys }
 }

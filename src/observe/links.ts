@@ -3,7 +3,7 @@
 import { randomBytes } from 'node:crypto'
 import { isIP } from 'node:net'
 import type { Duplex } from 'node:stream'
-import { bindAddresses, EVERY_ADDRESS, peerAddressOf, applyDetours } from '../cluster/addresses.js'
+import { bindAddresses, EVERY_ADDRESS, peerAddressOf, locallyReachableAddress } from '../cluster/addresses.js'
 import type { Desired } from '../cluster/desired.js'
 import { bareHost, hasPeerUrl, type Member, portOf, urlHostname } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
@@ -105,7 +105,7 @@ export interface ObservedMember {
 }
 
 export const isHostOf = ({ host, member }: ObservedMember, row: MemberListed): boolean =>
-  host.dataOf?.memberId === row.id || hasPeerUrl(row, member.peerUrl)
+  host.dataIdentity?.memberId === row.id || hasPeerUrl(row, member.peerUrl)
 
 /** A probe listener, and the random greeting that identifies it. */
 interface ProbeListener {
@@ -130,7 +130,7 @@ export const observeLinks = async (
  * address itself is wrong, which other checks report.
  */
 const testOwnClientPort = async ({ member, site }: ObservedMember): Promise<readonly PeerLink[]> => {
-  const address = applyDetours(site.detours, member.address)
+  const address = locallyReachableAddress(site.detours, member.address)
   const tryPort = (url: string) => tryConnection(site, address, portOf(url), undefined)
   const result = await tryPort(member.clientUrl)
   if (result.outcome !== 'failed' || (await tryPort(member.peerUrl)).outcome === 'failed') return []
@@ -211,7 +211,7 @@ export const metricsForObservation = (site: Site): Promise<MemberMetrics> =>
  * new connection (etcd server/etcdserver/api/rafthttp/pipeline.go, handle). That happens at a start, while a
  * member replays earlier peer URLs from its log.
  */
-export const withOpenStreams = (
+export const withRaftStreamPeers = (
   reports: readonly PeerReport[],
   siteOf: (name: string) => Site | undefined,
 ): Promise<readonly PeerReport[]> => {
@@ -250,7 +250,7 @@ export const waitForPeerLinks = async (
       ),
     )
   const observe = async () =>
-    withOpenStreams(peerReports(hosts, cluster, firstReading.pop() ?? (await readAll())), siteOf)
+    withRaftStreamPeers(peerReports(hosts, cluster, firstReading.pop() ?? (await readAll())), siteOf)
   const reports = await pollUntil(observe, areAllLinked, { timeoutMs, everyMs: POLL_INTERVAL_MS })
   return reports.map((report) => report.peers)
 }

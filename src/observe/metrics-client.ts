@@ -22,7 +22,7 @@ export type MetricsReply =
       readonly body: string
       readonly date?: string | undefined
     }
-  | { readonly kind: 'nobody' }
+  | { readonly kind: 'not-listening' }
   | { readonly kind: 'no-forwarding' }
   | {
       readonly kind: 'failed'
@@ -143,7 +143,7 @@ export const startMetricsRequest = (
 }
 
 const errorReply = (error: unknown): MetricsReply => {
-  if (error instanceof OpenFailure && error.kind === 'refused') return { kind: 'nobody' }
+  if (error instanceof OpenFailure && error.kind === 'refused') return { kind: 'not-listening' }
   if (error instanceof OpenFailure && error.kind === 'prohibited') return { kind: 'no-forwarding' }
   if (error instanceof OpenFailure && error.kind === 'failed')
     return { kind: 'failed', reason: error.message, wasNotForwarded: true }
@@ -165,7 +165,7 @@ export const isReady = async (get: MetricsGetter, timeoutMs: number): Promise<bo
   const reply = await get({ path: '/readyz?exclude=data_corruption', timeoutMs })
   const unavailable =
     reply.kind === 'no-forwarding' ||
-    reply.kind === 'nobody' ||
+    reply.kind === 'not-listening' ||
     (reply.kind === 'answered' && reply.status === 404)
   return unavailable ? undefined : reply.kind === 'answered' && reply.status === 200
 }

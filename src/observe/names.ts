@@ -1,5 +1,5 @@
 /** Checks that the hosts can resolve the names that new and moving members will advertise. */
-import { peerAddressOf, applyDetours, type UnresolvedName } from '../cluster/addresses.js'
+import { peerAddressOf, locallyReachableAddress, type UnresolvedName } from '../cluster/addresses.js'
 import type { Desired } from '../cluster/desired.js'
 import { hasPeerUrl, isIpAddress, urlHostname } from '../cluster/member.js'
 import type { ClusterObserved } from '../cluster/observed.js'
@@ -9,7 +9,7 @@ import { findUnresolvedNames } from '../host/resolve-names.js'
 import type { ObservedMember } from './links.js'
 
 const isNewOrMoving = ({ member, host }: ObservedMember, cluster: ClusterObserved | undefined): boolean => {
-  if (host.runBy !== undefined) return false
+  if (host.container !== undefined) return false
   if (!host.hasMemberData) return true
   if (cluster?.members.some((row) => hasPeerUrl(row, member.peerUrl)) === false) return true
   // An adopted member keeps its client URLs, whatever its address in `hosts` is.
@@ -34,7 +34,9 @@ export const observeUnresolvedNames = async (
   const changing = staying.filter((seen) => isNewOrMoving(seen, cluster))
   const peerAddresses = changing.map(({ member }) => peerAddressOf(member))
   const lookups = staying.map((seen) => {
-    const ownAddress = changing.includes(seen) ? [applyDetours(seen.site.detours, seen.member.address)] : []
+    const ownAddress = changing.includes(seen)
+      ? [locallyReachableAddress(seen.site.detours, seen.member.address)]
+      : []
     return findUnresolvedNames(
       seen.site,
       [...new Set([...peerAddresses, ...ownAddress])].filter((name) => !isIpAddress(name)),

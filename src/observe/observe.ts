@@ -33,7 +33,7 @@ import {
   resultsAfterElection,
 } from './cluster.js'
 import { observeClusterVersion } from './cluster-version.js'
-import { hasLayout, withAdoptedFacts, withDiscoveredFacts, withRecordedChanges } from './discovered.js'
+import { isLayoutKnown, withAdoptedFacts, withDiscoveredFacts, withChecksumChanges } from './discovered.js'
 import {
   mayBePartitioned,
   metricsForObservation,
@@ -61,7 +61,7 @@ export const observeUpgrade = async (
 ): Promise<UpgradeFacts | undefined> => {
   // Without `version`, a deploy undoes a partial downgrade: the target is what the remaining members run.
   const versionsWithMarker = hosts
-    .filter(({ host }) => host.downgradeNote)
+    .filter(({ host }) => host.hasDowngradeMarker)
     .map((seen) => memberVersion(seen, cluster))
   const targets = desired.release.version === '' ? versionsWithMarker : [desired.release.version]
   const targetIsAbove = (minor: string): boolean => targets.some((to) => compareMinors(to, `${minor}.0`) > 0)
@@ -167,18 +167,18 @@ export const observeExitReason = async (
   {
     service,
     process,
-    deleted,
+    deletedOpenFile,
     raftSnapshot,
-  }: Pick<HostObserved, 'service' | 'process' | 'deleted' | 'raftSnapshot'>,
-): Promise<Pick<HostObserved, 'pairRefused' | 'damaged'>> => {
+  }: Pick<HostObserved, 'service' | 'process' | 'deletedOpenFile' | 'raftSnapshot'>,
+): Promise<Pick<HostObserved, 'keyPairError' | 'damaged'>> => {
   // Until its first raft snapshot, etcd rebuilds a missing database from the WAL.
-  if (process === undefined && deleted && (raftSnapshot || !deleted.isRewritable))
-    return { damaged: `${deleted.path} is missing` }
+  if (process === undefined && deletedOpenFile && (raftSnapshot || !deletedOpenFile.isRewritable))
+    return { damaged: `${deletedOpenFile.path} is missing` }
   const hasExited = service.activeState === 'failed' || service.subState.startsWith('auto-restart')
   if (process !== undefined || !hasExited) return {}
   const { fatalMessage } = exitReasonInJournal(await lastStartJournal(site))
   const pairRefused = whyKeyPairRejected(fatalMessage)
-  if (pairRefused !== '') return { pairRefused }
+  if (pairRefused !== '') return { keyPairError: pairRefused }
   return showsDamagedData(fatalMessage) ? { damaged: fatalMessage } : {}
 }
 
@@ -270,10 +270,10 @@ const completeObservation = async (
     observeUnresolvedNames(desired, hosts, reported),
     pendingData,
     observeMembersOutsideHosts(hosts, { cluster: reported, serving }),
-    pendingData.then(({ granted }) => observeAccess(hosts, granted)),
+    pendingData.then(({ membersWithRootRole }) => observeAccess(hosts, membersWithRootRole)),
     observeUpgrade(
       desired,
-      hosts.filter(({ site }) => hasLayout(site)),
+      hosts.filter(({ site }) => isLayoutKnown(site)),
       reported,
       pendingV2Keys,
     ),
@@ -310,15 +310,15 @@ const completeObservation = async (
       ...host,
       ...(handshakes[index] ? { handshake: handshakes[index] } : {}),
       ...exitReasons[index],
-      ...(peers[index] ? { peers: peers[index] } : {}),
+      ...(peers[index] ? { connectedPeerIds: peers[index] } : {}),
       ...(raftMembers[index] ? { raftMembers: raftMembers[index] } : {}),
       ...(rejected[index]?.length ? { rejectedFrom: rejected[index] } : {}),
     })),
     links,
     cluster,
     ...(clusterVersion && { clusterVersion }),
-    ...(silent.length > 0 ? { silent } : {}),
-    ...(accessRefusals.length > 0 ? { refused: accessRefusals } : {}),
+    ...(silent.length > 0 ? { silentMembers: silent } : {}),
+    ...(accessRefusals.length > 0 ? { deniedAccess: accessRefusals } : {}),
     ...((await metrics).some((one) => one?.hasUsers) && { hasUsers: true as const }),
     ...(await pendingUsers),
     ...(networks && { networks }),
@@ -330,7 +330,7 @@ const completeObservation = async (
 }
 
 const mayGetNewMember = ({ members }: Desired, { member, host, site }: ObservedMember): boolean =>
-  !host.hasMemberData && hasLayout(site) && members.some(({ name }) => name === member.name)
+  !host.hasMemberData && isLayoutKnown(site) && members.some(({ name }) => name === member.name)
 
 /**
  * Reads the facts of a member's host, with member list and status, and starts to fetch its served certificate
@@ -360,7 +360,7 @@ const observeHost = async (
     metrics,
     ...facts,
     host: adopted
-      ? withAdoptedFacts(facts.host, withRecordedChanges(adopted, facts.recordedChanges))
+      ? withAdoptedFacts(facts.host, withChecksumChanges(adopted, facts.checksumChanges))
       : await withDiscoveredFacts(site, facts.host),
     ...(await retryAtCurrentAddress(member, site, facts)),
   }
@@ -387,6 +387,6 @@ const servedCertificate = async (seen: HostWithTlsCheck): Promise<HandshakeFact 
 }
 
 const withIdentity = (facts: FactsReply): FactsReply => {
-  const dataOf = walIdentity(facts.logHead)
-  return dataOf === undefined ? facts : { ...facts, host: { ...facts.host, dataOf } }
+  const dataOf = walIdentity(facts.walHead)
+  return dataOf === undefined ? facts : { ...facts, host: { ...facts.host, dataIdentity: dataOf } }
 }

@@ -5,7 +5,7 @@ import type { MemberListed } from '../cluster/status/answers.js'
 import { minorOf } from '../cluster/version.js'
 import { appliedIndex } from '../etcd/storage/commit-mark.js'
 import { parseSnapshotStatus, snapshotStatus } from '../etcd/storage/data.js'
-import { knownMembers } from '../etcd/storage/database.js'
+import { membersInDatabase } from '../etcd/storage/database.js'
 import {
   lastWalEntry,
   peerUrlsInLogEntry,
@@ -16,7 +16,7 @@ import {
 import { type DataExcerpts, databasePath, readDataExcerpts } from '../host/data.js'
 import { runEtcdctlOffline } from '../host/etcdctl.js'
 import type { HostSession } from '../ssh/host-session.js'
-import { hasLayout } from './discovered.js'
+import { isLayoutKnown } from './discovered.js'
 import { type ObservedMember, tryConnection } from './links.js'
 import { revisionFromMetrics } from './metrics-client.js'
 import type { HostWithRaftSnapshot } from './v2-keys.js'
@@ -29,7 +29,7 @@ export const observeOfflineData = async (
   hosts: readonly HostWithRaftSnapshot[],
   cluster: ClusterObserved | undefined,
 ): Promise<readonly OfflineData[] | undefined> => {
-  const withData = hosts.filter(({ host, site }) => host.hasMemberData && hasLayout(site))
+  const withData = hosts.filter(({ host, site }) => host.hasMemberData && isLayoutKnown(site))
   const isBootstrapping = hosts.some(({ host }) => host.bootstrapMarker !== undefined)
   if (isBootstrapping || withData.length === 0 || !hasNoLeader(cluster)) return undefined
   return (await Promise.all(withData.map((seen) => readOfflineData(seen, hosts)))).flat()
@@ -52,25 +52,25 @@ const readOfflineData = async (
     readDataExcerpts(site).catch(() => undefined),
     readRevision(seen).catch(() => undefined),
   ])
-  const identity = excerpts && walIdentity(excerpts.head)
+  const identity = excerpts && walIdentity(excerpts.walHead)
   if (identity === undefined) return []
-  const lastEntry = lastWalEntry(excerpts!.end)
+  const lastEntry = lastWalEntry(excerpts!.walTail)
   const lastPosition = lastEntry ?? host.raftSnapshot
-  const applied = appliedIndex(excerpts!.database)
+  const applied = appliedIndex(excerpts!.databasePages)
   // A snapshot from the leader advances the log without adding an entry.
   const isAppliedBeyondLog =
     lastEntry && applied > BigInt(lastEntry.index) && applied > BigInt(host.raftSnapshot?.index ?? 0)
   // `perhaps` lists the members whose membership the database leaves uncertain.
-  const { members, perhaps } = knownMembers(
-    excerpts!.database,
+  const { members, uncertainMembers } = membersInDatabase(
+    excerpts!.databasePages,
     identity.memberId,
     newerPeerUrls(seen, excerpts!),
   )
   // The ID identifies a member on one of our hosts even if its address or port is about to change.
-  const outsideHosts = [...members, ...perhaps].filter(
+  const outsideHosts = [...members, ...uncertainMembers].filter(
     ({ id, peerUrls }) =>
       !hosts.some(
-        ({ host, member }) => host.dataOf?.memberId === id || hasPeerUrl({ peerUrls }, member.peerUrl),
+        ({ host, member }) => host.dataIdentity?.memberId === id || hasPeerUrl({ peerUrls }, member.peerUrl),
       ),
   )
   const answering = (await Promise.all(outsideHosts.map((row) => idIfReachable(site, row)))).flat()
@@ -79,8 +79,8 @@ const readOfflineData = async (
       member: host.member,
       of: identity,
       members,
-      ...(excerpts!.published.length === 0 ? {} : { published: excerpts!.published }),
-      ...(perhaps.length === 0 ? {} : { perhaps }),
+      ...(excerpts!.startedMemberIds.length === 0 ? {} : { published: excerpts!.startedMemberIds }),
+      ...(uncertainMembers.length === 0 ? {} : { perhaps: uncertainMembers }),
       ...(lastPosition === undefined ? {} : { last: lastPosition }),
       ...(isAppliedBeyondLog && { appliedBeyondLog: String(applied) }),
       ...(revision === undefined ? {} : { revision }),
@@ -95,10 +95,10 @@ const readOfflineData = async (
  */
 const newerPeerUrls = (
   { host, raftSnapshot }: HostWithRaftSnapshot,
-  { moves }: DataExcerpts,
+  { peerUrlEntries }: DataExcerpts,
 ): readonly MemberPeerUrls[] =>
   minorOf(host.binaries.etcd?.version ?? '') === '3.5'
-    ? [...peerUrlsInRaftSnapshot(raftSnapshot), ...moves.flatMap(peerUrlsInLogEntry)]
+    ? [...peerUrlsInRaftSnapshot(raftSnapshot), ...peerUrlEntries.flatMap(peerUrlsInLogEntry)]
     : []
 
 /**

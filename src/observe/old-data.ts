@@ -27,7 +27,7 @@ export const listOldData = async (
       path,
       time: oldDataTime(path),
       size,
-      clusterId: siblings.flatMap(({ logHead }) => walIdentity(logHead)?.clusterId ?? [])[0] ?? '',
+      clusterId: siblings.flatMap(({ walHead }) => walIdentity(walHead)?.clusterId ?? [])[0] ?? '',
       ...lastRevisionAndIndex(directory),
       ...(isShared && { isShared }),
     }
@@ -45,8 +45,11 @@ const revisionOfDatabaseKey = (key: Buffer | undefined): bigint =>
  * Returns the last revision and the applied raft index of an old database. Both are empty if it is
  * unreadable. The compact revision is considered too, because a compaction may have removed the last rows.
  */
-const lastRevisionAndIndex = ({ pages, lastKeys }: OldDirectory): Pick<OldData, 'revision' | 'index'> => {
-  const bucket = readDatabase(pages)
+const lastRevisionAndIndex = ({
+  databasePages,
+  lastKeys,
+}: OldDirectory): Pick<OldData, 'revision' | 'index'> => {
+  const bucket = readDatabase(databasePages)
   const meta = bucket('meta')
   if (meta === undefined) return { revision: '', index: '' }
   const inline = [...(bucket('key')?.keys() ?? [])].map((key) => Buffer.from(key, 'latin1'))

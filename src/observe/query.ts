@@ -72,7 +72,7 @@ export const ALARMS: Query<readonly AlarmEntry[]> = {
 }
 
 /** Tests a write without changing a key, because etcd commits even a request to list alarms through raft. */
-export const COMMIT: Query<unknown> = { ...ALARMS, parse: (result) => toAnswer(result, String) }
+export const WRITE_TEST: Query<unknown> = { ...ALARMS, parse: (result) => toAnswer(result, String) }
 
 /** The revision argument that means "the member's newest revision" to etcd. */
 export const LATEST_REVISION = '0'

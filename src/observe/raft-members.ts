@@ -3,12 +3,12 @@ import {
   sameRaftMembers,
   hasStaleRaftBug,
   type RaftMembers,
-  type RaftMembersSeen,
+  type RaftMembersObserved,
 } from '../cluster/status/raft-members.js'
 import { rejectedPeers } from '../etcd/exit-reason.js'
-import { knownMembers } from '../etcd/storage/database.js'
+import { membersInDatabase } from '../etcd/storage/database.js'
 import { membersInSnapshot, parseConfigSwitch, type SnapshotMembers } from '../etcd/storage/wal.js'
-import { readMemberRows } from '../host/data.js'
+import { readMemberPages } from '../host/data.js'
 import { type RaftConfigEvidence, readRaftConfig, readRaftSnapshot } from '../host/raft-members.js'
 import { rejectedConnections } from '../host/service.js'
 import type { Site } from '../host/site.js'
@@ -35,7 +35,7 @@ export interface RaftSource {
 export const observeRaftMembers = async (
   site: Site,
   { version, isRunning, snapshotFile }: RaftSource,
-): Promise<RaftMembersSeen | undefined> => {
+): Promise<RaftMembersObserved | undefined> => {
   if (!hasStaleRaftBug(version) || snapshotFile === undefined) return undefined
   // Without a snapshot, etcd replays the whole log, so nothing can be outdated.
   if (snapshotFile.length === 0) return {}
@@ -52,7 +52,7 @@ export const observeRaftMembers = async (
 export const fetchAndObserveRaft = async (
   site: Site,
   version: string,
-): Promise<RaftMembersSeen | undefined> => {
+): Promise<RaftMembersObserved | undefined> => {
   if (!hasStaleRaftBug(version)) return undefined
   const snapshotFile = await readRaftSnapshot(site).catch(() => undefined)
   return observeRaftMembers(site, { version, isRunning: true, snapshotFile })
@@ -72,7 +72,7 @@ const currentRaftMembers = (
  */
 export const observeMemberRows = async (site: Site): Promise<MemberRows> => {
   const read = async (...mode: readonly 'quick'[]) =>
-    knownMembers(await readMemberRows(site, ...mode).catch(() => []), '').rows
+    membersInDatabase(await readMemberPages(site, ...mode).catch(() => []), '').rows
   const rows = await read('quick')
   return { member: site.member, rows: rows.length > 0 ? rows : await read() }
 }
@@ -94,7 +94,7 @@ export const observeRejectedAddresses = async (
     const rejected = rejectionsByHost.flatMap((rejections, index) =>
       hosts[index]?.member === member
         ? []
-        : rejections.filter(({ holder }) => holder.includes(member.address)),
+        : rejections.filter(({ certificateNames }) => certificateNames.includes(member.address)),
     )
     return [...new Set(rejected.map(({ from }) => from))]
   })

@@ -68,7 +68,7 @@ export const queriesForUnreached = (
  * Moves the members that did not answer in the last observation to the end, because each of them costs a
  * timeout.
  */
-export const answeringFirst = (
+export const sortResponsiveFirst = (
   members: readonly MemberQueries[],
   cluster: ClusterObserved | undefined,
 ): readonly MemberQueries[] => {

@@ -14,7 +14,7 @@ import {
   authenticationRefusal,
   DEADLINE_EXCEEDED,
   type HealthEntry,
-  NO_ALARM_LIST,
+  ALARM_LIST_ERROR,
 } from '../cluster/status/answers.js'
 import { alarmEntries, asString, type Fields } from '../etcd/api/replies.js'
 import {
@@ -109,7 +109,7 @@ const checkReadAndAlarms = async (endpoint: string, send: Send): Promise<HealthE
   const error = await send(ALARMS_RPC).then(
     (reply) => healthError({ ok: true, value }, alarmEntries(reply)),
     (failure: unknown) => {
-      if (failure instanceof RpcError && failure.message.endsWith(DEADLINE_EXCEEDED)) return NO_ALARM_LIST
+      if (failure instanceof RpcError && failure.message.endsWith(DEADLINE_EXCEEDED)) return ALARM_LIST_ERROR
       throw failure
     },
   )

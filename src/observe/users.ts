@@ -1,8 +1,14 @@
 /** Reads the users of a running cluster, and whether authentication is enabled. */
 import { commonNameOf } from '../cluster/auth/access.js'
-import { managesUsers, roleOfUser, ROOT, type UserSeen, type UsersSeen } from '../cluster/auth/users.js'
+import {
+  managesUsers,
+  roleOfUser,
+  ROOT,
+  type UserObserved,
+  type AuthObserved,
+} from '../cluster/auth/users.js'
 import type { Desired } from '../cluster/desired.js'
-import { type HostObserved, keepsOtherLayout } from '../cluster/observed-host.js'
+import { type HostObserved, staysInForeignLayout } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import { authenticationRefusal } from '../cluster/status/answers.js'
 import { minorOf } from '../cluster/version.js'
@@ -62,7 +68,7 @@ export const observeUnmanagedUsers = async (
   const voter = serving.find(({ status }) => !status.isLearner)
   if (!voter) return { usersUnread: 'no member answers' }
   try {
-    const { roleNames, ...accounts } = await queryUsers(callRunnerOn(voter.seen), {
+    const { roleNames, ...accounts } = await queryUsers(callRunnerOn(voter.observed), {
       names: relevantUserNames(desired, hosts),
       isOn34: mayHave34(hosts, cluster, clusterVersion),
     })
@@ -77,7 +83,7 @@ export const observeUnmanagedUsers = async (
 const mayIssueNewName = (desired: Desired, hosts: Observed['hosts']): boolean => {
   const { clients = [], subject } = desired.certificates
   const getsNewName = (host: HostObserved): boolean =>
-    !keepsOtherLayout(desired, host) &&
+    !staysInForeignLayout(desired, host) &&
     (!host.hasMemberData || commonNameOf(host.files.serverCertificate?.text ?? '') !== commonNameIn(subject))
   return clients.length > 0 || hosts.some(getsNewName)
 }
@@ -92,7 +98,7 @@ export const withObservedUsers = async (
   { sites, observed }: { readonly sites: readonly Site[]; readonly observed: Observed },
   passwords: ReadonlyMap<string, string>,
 ): Promise<Observed> => {
-  const { cluster, hosts, silent = [] } = observed
+  const { cluster, hosts, silentMembers = [] } = observed
   if (!managesUsers(desired) || cluster === undefined) return observed
   const isLearner = (name: string): boolean =>
     cluster.members.some((row) => row.name === name && row.isLearner)
@@ -100,13 +106,13 @@ export const withObservedUsers = async (
     ({ member, site }) => {
       const host = hosts.find((candidate) => candidate.member === member.name)
       const serves =
-        host?.process && !isLearner(member.name) && !silent.some((one) => one.member === member.name)
+        host?.process && !isLearner(member.name) && !silentMembers.some((one) => one.member === member.name)
       return serves && host.service.activeState === 'active'
         ? { member: atCurrentAddress(member, host), site }
         : []
     },
   )
-  if (!serving) return { ...observed, usersUnread: silent[0]?.reason ?? 'no member answers' }
+  if (!serving) return { ...observed, usersUnread: silentMembers[0]?.reason ?? 'no member answers' }
   const run = callRunnerOn(serving)
   const isOn34 = mayHave34(hosts, cluster, observed.clusterVersion)
   try {
@@ -177,7 +183,7 @@ export const queryAuthEnabled = async (run: CallRunner): Promise<boolean> => {
   return (login && parseAuthenticationStatus(login)) ?? parseAuthStatus(stdoutOrThrow(login))
 }
 
-type Accounts = Pick<UsersSeen, 'names' | 'users'>
+type Accounts = Pick<AuthObserved, 'names' | 'users'>
 
 const accountCalls = (names: readonly string[]): readonly EtcdctlCall[] => [
   { args: ['user', 'list'] },
@@ -214,16 +220,16 @@ const queryUsers = async (
   return { isOn, roleNames: parseRoleNames(stdoutOrThrow(roleList)), ...parseAccountResults(names, accounts) }
 }
 
-const queryRoles = async (run: CallRunner, names: readonly string[]): Promise<UsersSeen['roles']> => {
+const queryRoles = async (run: CallRunner, names: readonly string[]): Promise<AuthObserved['roles']> => {
   const answers = await run(names.map((role) => ({ args: ['role', 'get', '--', role] })))
   return names.map((name, index) => ({ name, permissions: parsePermissions(stdoutOrThrow(answers[index])) }))
 }
 
 const comparePasswords = async (
   run: CallRunner,
-  users: readonly UserSeen[],
+  users: readonly UserObserved[],
   passwords: ReadonlyMap<string, string>,
-): Promise<readonly UserSeen[]> => {
+): Promise<readonly UserObserved[]> => {
   const names = users.map(({ name }) => name).filter((name) => passwords.has(name))
   const answers = await run(
     names.map((name) => ({

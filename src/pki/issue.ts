@@ -77,7 +77,7 @@ export const issueCertificate = (authority: Authority, template: CertificateTemp
  */
 const SHARED_COMMENT = ia5('etcd-deploy: certificate-mode shared')
 
-export const isMarkedShared = ({ extensions }: CertificateFacts): boolean =>
+export const isSharedModeCertificate = ({ extensions }: CertificateFacts): boolean =>
   extensionValue(extensions, EXTENSION.comment)?.equals(encodeDer(SHARED_COMMENT)) ?? false
 
 const allExtensions = (authority: Authority, template: CertificateTemplate): readonly Der[] => [

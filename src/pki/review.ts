@@ -10,7 +10,7 @@ import {
   readPem,
 } from './certificate.js'
 import { formatName, sameName, type ExtendedUsage, type SubjectAltNames, splitSansByKind } from './der.js'
-import { type CertificateRequest, MEMBER_USAGES, DAY_MS, isMarkedShared } from './issue.js'
+import { type CertificateRequest, MEMBER_USAGES, DAY_MS, isSharedModeCertificate } from './issue.js'
 import type { Issuer } from './issuer.js'
 import { issuerIn } from './trust.js'
 import { type ChainToVerify, verifyChain, whyGoCannotParse } from './verify.js'
@@ -49,7 +49,9 @@ export const reviewCertificate = ({
     ...reviewValidity(found, issuer, now, renewBeforeMs),
     ...(found.isCa === true ? ['is a CA certificate, which no member may use'] : []),
     ...reviewSans(found.sans, wanted),
-    ...(isMarkedShared(found) && !wanted.isShared ? ['is for all members, expected one of its own'] : []),
+    ...(isSharedModeCertificate(found) && !wanted.isShared
+      ? ['is for all members, expected one of its own']
+      : []),
     ...reviewUsages(found, usages),
     ...encodingOrConstraintProblems(found, { certificatePem: pem, caPem: trustedPem, at: now, usages }),
     ...reviewSubjectAndKey(found, wanted),

@@ -60,10 +60,10 @@ export const bundleContains = (bundlePem: string, pem: string): boolean => {
   )
 }
 
-export const droppedCaNames = (before: string, after: string): readonly string[] =>
+export const caNamesMissingFrom = (before: string, after: string): readonly string[] =>
   casMissingFrom(before, after).map(({ subject }) => formatName(subject))
 
-export const caNames = (pem: string): readonly string[] => [...new Set(droppedCaNames(pem, ''))]
+export const caNames = (pem: string): readonly string[] => [...new Set(caNamesMissingFrom(pem, ''))]
 
 /**
  * Returns the certificates of `before` whose CA is not in `after`. A certificate that was reissued with the

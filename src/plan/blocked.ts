@@ -107,10 +107,10 @@ const differenceAsProblem = (difference: Difference): readonly [string, Problem]
   { where: difference.member, what: `${aspectTitle(difference.aspect)}: ${difference.detail}` },
 ]
 
-export const findingAsMessage = ({ about, problem, next, setsFlags }: Finding): Message => ({
+export const findingAsMessage = ({ about, problem, next, advisedFlags }: Finding): Message => ({
   subject: subjectName(about),
   text: `${problem} (${next})`,
-  setsFlags,
+  advisedFlags,
 })
 
 export const describeFinding = (finding: Finding): string => renderMessage(findingAsMessage(finding))

@@ -6,7 +6,7 @@ import type { LinksFixedByRestart } from '../cluster/status/peer-links.js'
 import type { Message } from '../message.js'
 import type { HostFinding } from './findings.js'
 import type { PlannedUnit, Finding } from './plan.js'
-import type { Restarted } from './stage.js'
+import type { RestartCause } from './stage.js'
 
 /** All differences between one member and the inputs, grouped by how they are fixed. */
 export interface MemberChange {
@@ -15,28 +15,28 @@ export interface MemberChange {
   /** True if the service is not active, or the member does not answer. */
   readonly down: boolean
   /** True if all members reject its certificate, and a new certificate fixes that. */
-  readonly cutOff: boolean
+  readonly isCertRejected: boolean
   readonly isLeader: boolean
   /** The missing connections that its restart repairs; undefined if none. */
-  readonly repairedLinks: LinksFixedByRestart | undefined
+  readonly linksFixedByRestart: LinksFixedByRestart | undefined
   /** The version that it runs, X.Y.Z; empty if unknown. */
   readonly version: string
   /** Set if it stays on `version`, whatever the target's release is. */
   readonly keepsVersion?: true
   /** What a restart must change, each part with its reasons. Empty if the member needs no restart. */
-  readonly parts: ReadonlyMap<Restarted, readonly string[]>
+  readonly restartCauses: ReadonlyMap<RestartCause, readonly string[]>
   /** The reasons to correct file modes, owners, the start at boot or the unit's text, without a restart. */
-  readonly correct: readonly string[]
+  readonly fileFixReasons: readonly string[]
   /** The reasons to install etcdctl or etcdutl, without a restart. */
-  readonly tools: readonly string[]
+  readonly toolInstallReasons: readonly string[]
   /** The reasons to renew its certificate, without a restart. */
-  readonly renew: readonly string[]
+  readonly renewalReasons: readonly string[]
   /** Problems that a rolling restart cannot fix. */
   readonly findings: readonly HostFinding[]
   /** The text that its unit should have. */
   readonly unit: string
   /** Details of our systemd drop-in. Set only for an adopted member, whose `unit` is that drop-in. */
-  readonly override?: Pick<PlannedUnit, 'config' | 'flags'>
+  readonly adoptedDropIn?: Pick<PlannedUnit, 'config' | 'flags'>
   /** True if the unit on the host differs from `unit`. */
   readonly rewritesUnit: boolean
   readonly notes: readonly Message[]
@@ -50,7 +50,7 @@ export interface JoiningMember {
   /** Why it is not a member yet, as a clause. */
   readonly reason: string
   /** Its member ID, if an interrupted run has already added it to the member list. */
-  readonly added?: string
+  readonly addedId?: string
   /** The member on this host that it replaces, if any. */
   readonly replaces?: ReplacedMember
 }
@@ -58,10 +58,10 @@ export interface JoiningMember {
 export interface ReplacedMember {
   readonly id: string
   /** True if it is still in the member list. It is removed there before its data is touched. */
-  readonly listed: boolean
-  readonly votes: boolean
+  readonly isListed: boolean
+  readonly isVoter: boolean
   /** Set if it serves until it is removed; absent if it is down or has no data. */
-  readonly serves?: true
+  readonly isServing?: true
 }
 
 /** The placeholder for a member ID that cannot be read from the host. */
@@ -73,10 +73,10 @@ export interface LeavingMember {
   readonly reason: string
   readonly id: string
   /** False if it was already removed from the list, and only its host must be cleared. */
-  readonly listed: boolean
-  readonly votes: boolean
+  readonly isListed: boolean
+  readonly isVoter: boolean
   /** True if it is known to be serving. */
-  readonly up: boolean
+  readonly isServing: boolean
   /** True if the run can stop its service and move its data aside. False if `prune` removes it. */
   readonly isInHosts: boolean
 }

@@ -294,14 +294,14 @@ const REMEDIES = {
 type Remedies = typeof REMEDIES
 
 /** The kinds whose findings must have `advice`. */
-export type KindWithRun = {
+export type KindWithAdvisedRun = {
   [Kind in keyof Remedies]: Remedies[Kind] extends 'run' ? Kind : never
 }[keyof Remedies]
 
 /** A backup from `endpoints` is refused with the kinds of the health rules that failed. */
-export type KindWithoutRun = Exclude<keyof Remedies | HealthKind, KindWithRun>
+export type KindWithoutAdvisedRun = Exclude<keyof Remedies | HealthKind, KindWithAdvisedRun>
 
-export type FindingKind = KindWithRun | KindWithoutRun
+export type FindingKind = KindWithAdvisedRun | KindWithoutAdvisedRun
 
 export const remedyKindOf = ({
   kind,

@@ -6,7 +6,7 @@
 import { type Desired, lastFlag, stayingAndLeavingMembers } from '../cluster/desired.js'
 import type { ClusterObserved, Observed } from '../cluster/observed.js'
 import type { TargetState, Target } from '../cluster/target.js'
-import { SNAPSHOT_COUNT } from '../etcd/releases/upgrade-flags.js'
+import { TEMPORARY_SNAPSHOT_COUNT } from '../etcd/releases/upgrade-flags.js'
 import { ALLOWED_CN } from '../etcd/settings/peer-names.js'
 import { withHiddenEditFindings } from './adopted/hidden-edits.js'
 import { withRecordedArgs } from './adopted/recorded-args.js'
@@ -29,13 +29,13 @@ import {
 import { refusalOfUnknownSurvivor } from './recovery/force.js'
 import { withRecoveryOptions } from './recovery/lost-quorum.js'
 import { withStuckMembers } from './recovery/stuck-members.js'
-import { withoutOurDowngrade } from './release/downgrade.js'
+import { withLeftoverDowngradeCancelled } from './release/downgrade.js'
 import { describeIntermediateStep } from './release/upgrade.js'
 import { planUnfinishedRestore } from './restore/cancel.js'
 import { membersIn } from './stage.js'
 import type { PlanWithTarget } from './step.js'
 import { workFingerprint } from './steps/digest.js'
-import { observedAfter } from './steps/forecast.js'
+import { predictObservedAfter } from './steps/forecast.js'
 import { inputsAfterTlsStep, tlsNotes } from './tls/steps.js'
 import { blockNewUnsafeFlags } from './unset-inputs/release-and-token.js'
 import { withDroppedFlagWarnings } from './warnings/dropped-flags.js'
@@ -47,13 +47,13 @@ export const makePlan = (request: Desired, observed: Observed, options: PlanOpti
 
 /** Returns the plan of a whole run, with the target and the log lines of its first step. */
 export const planRun = (request: Desired, unsorted: Observed, options: PlanOptions): PlanWithTarget => {
-  const observed = withoutOurDowngrade(sortObserved(request, unsorted))
+  const observed = withLeftoverDowngradeCancelled(sortObserved(request, unsorted))
   const earlyPlan =
     refusalByGuards(request, observed) ??
     (request.operation === 'deploy' &&
       (refusalOfUnknownSurvivor(request) ?? planUnfinishedRestore(request, observed)))
   if (earlyPlan)
-    return { plan: earlyPlan, target: { ...request, waypoints: [], isFinal: false }, logLines: [] }
+    return { plan: earlyPlan, target: { ...request, laterTargets: [], isFinal: false }, logLines: [] }
   const first = planNextStep(request, observed, options)
   const context = { target: first.target, options }
   return { ...first, plan: PASSES.reduce((plan, pass) => pass(plan, request, observed, context), first.plan) }
@@ -128,10 +128,14 @@ const planRemainingSteps = (inputs: Desired, first: PlannedStep, options: PlanOp
     if (target.isFinal) return withHeldBackMembers(joinSteps(steps), plan)
     if (cluster === undefined || bringsMembersBack(plan) || membersIn(plan.stages, 'force').length > 0)
       return withOpenEnd('the state of the members is known only once they serve again')
-    if (observed.hosts.some(({ moving }) => moving)) return withOpenEnd('the data of a member is being moved')
+    if (observed.hosts.some(({ isMovingData }) => isMovingData))
+      return withOpenEnd('the data of a member is being moved')
     if (membersWithOutdatedList(observed).length > 0)
       return withOpenEnd('the members must agree on the member list first')
-    const forecast = sortObserved(request, observedAfter({ ...observed, cluster }, { ...plan, target }))
+    const forecast = sortObserved(
+      request,
+      predictObservedAfter({ ...observed, cluster }, { ...plan, target }),
+    )
     request = inputsAfterTlsStep(request, target, forecast)
     const next = planNextStep(request, forecast, options)
     if (next.plan.kind === 'blocked') {
@@ -159,7 +163,7 @@ const withHeldBackMembers = (plan: ReadyPlan, { rollout }: ReadyPlan): ReadyPlan
 const isSameWork = (a: PlannedStep, b: PlannedStep): boolean =>
   workFingerprint(a.plan.stages) === workFingerprint(b.plan.stages) &&
   isSameTarget(a.target, b.target) &&
-  [ALLOWED_CN, SNAPSHOT_COUNT.name].every(
+  [ALLOWED_CN, TEMPORARY_SNAPSHOT_COUNT.name].every(
     (flag) => lastFlag(a.target.etcd.args, flag) === lastFlag(b.target.etcd.args, flag),
   )
 
@@ -185,7 +189,7 @@ const withExpectedRefusal = (plan: ReadyPlan, { summary, findings }: BlockedPlan
     ...(plan.warnings ?? []),
     ...findings.map((finding) => ({
       text: `the run will probably stop after the repair: ${describeFinding(finding)}`,
-      setsFlags: finding.setsFlags,
+      advisedFlags: finding.advisedFlags,
     })),
   ],
 })
@@ -197,19 +201,19 @@ const refusalOfLaterStep = (refusal: BlockedPlan, before: Steps): BlockedPlan =>
 
 /** Returns the first step's plan. If more follow, it gets all `steps` and a joint summary. */
 const joinSteps = ([first, ...laterSteps]: Steps): ReadyPlan => {
-  const { brief, followedBy = [], ...plan } = first.plan
+  const { shortSummary, laterSummaries = [], ...plan } = first.plan
   // A step's summary covers its later targets too, which is wrong if `stop-after` holds members back.
   const isLimited = laterSteps.some((step) => step.plan.rollout)
-  const summaries = [plan.summary, ...(isLimited ? [] : followedBy)]
+  const summaries = [plan.summary, ...(isLimited ? [] : laterSummaries)]
   const steps = laterSteps.map(({ plan, target }, index) => {
     const previous = (laterSteps[index - 1] ?? first).target
-    const isAlreadyDescribed = previous.waypoints.some((later) => isSameTarget(later, target))
+    const isAlreadyDescribed = previous.laterTargets.some((later) => isSameTarget(later, target))
     const summary =
       isAlreadyDescribed && !plan.rollout
         ? describeIntermediateStep(previous, target)
-        : (plan.brief ?? plan.summary)
+        : (plan.shortSummary ?? plan.summary)
     if (isLimited) summaries.push(summary)
-    else if (!isAlreadyDescribed) summaries.push(summary, ...(plan.followedBy ?? []))
+    else if (!isAlreadyDescribed) summaries.push(summary, ...(plan.laterSummaries ?? []))
     return { ...firstStep(plan, target), summary }
   })
   return {
@@ -229,7 +233,7 @@ const isSameTarget = (a: TargetState, b: TargetState): boolean =>
  * without unit texts and with the release and members of `target`.
  */
 export const firstStep = (
-  { kind, units, steps, openEnd, remaining, brief, followedBy, ...step }: ReadyPlan,
+  { kind, units, steps, openEnd, remaining, shortSummary, laterSummaries, ...step }: ReadyPlan,
   target: Target,
 ): RunStep =>
   steps?.[0] ?? {
@@ -254,7 +258,7 @@ export const sortObserved = (desired: Pick<Desired, 'members' | 'leaving'>, obse
       alarms: sortedBy(cluster.alarms, ({ memberId, alarm }) => `${memberId} ${alarm}`),
     }),
   })
-  const { cluster, silent, refused, upgrade, offlineData } = observed
+  const { cluster, silentMembers, deniedAccess, upgrade, offlineData } = observed
   return {
     ...observed,
     hosts: byMember(observed.hosts),
@@ -262,8 +266,8 @@ export const sortObserved = (desired: Pick<Desired, 'members' | 'leaving'>, obse
       (a, b) => positionOf(a.from) - positionOf(b.from) || positionOf(a.to) - positionOf(b.to),
     ),
     cluster: cluster && clusterInOrder(cluster),
-    ...(silent && { silent: byMember(silent) }),
-    ...(refused && { refused: sortedBy(refused, ({ members: [first = ''] }) => first) }),
+    ...(silentMembers && { silentMembers: byMember(silentMembers) }),
+    ...(deniedAccess && { deniedAccess: sortedBy(deniedAccess, ({ members: [first = ''] }) => first) }),
     ...(upgrade && {
       upgrade: {
         ...upgrade,

@@ -1,7 +1,7 @@
 /** The work that prepares a host for a new member of an adopted cluster. File contents may hold secrets. */
 import type { AdoptedFile, EtcdFlag, Layout } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
-import type { FirstStart } from '../etcd/unit/rewrite-start.js'
+import type { FirstStartFiles } from '../etcd/unit/rewrite-start.js'
 import type { CertificateRequest } from '../pki/issue.js'
 
 export interface NewKeyPair {
@@ -19,7 +19,7 @@ export interface CopiedInstallation {
   /** The name of the member that serves as the model. */
   readonly model: string
   /** The path of the etcd binary. etcdctl and etcdutl go in the same directory. */
-  readonly program: string
+  readonly etcdPath: string
   readonly users: readonly string[]
   readonly pairs: readonly NewKeyPair[]
   readonly caFiles: readonly NewFile[]
@@ -35,11 +35,11 @@ export interface CopiedInstallation {
 export interface MemberSetup {
   readonly layout: Layout
   /** Parent directories come first. etcd must be able to write to those of the kind `data`. */
-  readonly folders: readonly (AdoptedFile & { readonly kind: 'folder' | 'data' })[]
+  readonly dirs: readonly (AdoptedFile & { readonly kind: 'folder' | 'data' })[]
   /** Set for a host without etcd. */
-  readonly copy?: CopiedInstallation
+  readonly installation?: CopiedInstallation
   /** Set for a host that has the other tool's unit. */
-  readonly firstStart?: FirstStart
+  readonly firstStart?: FirstStartFiles
   /** The forecast values of the host facts that this work changes. */
-  readonly foreseen: Partial<HostObserved>
+  readonly predictedFacts: Partial<HostObserved>
 }

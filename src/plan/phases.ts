@@ -1,9 +1,9 @@
 /** The order of a deploy. Each step of a run comes from the first phase that has work to do or refuses. */
 import type { Desired } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
-import { nextNameStep } from './certificates/common-name.js'
+import { nextCnChangeStep } from './certificates/common-name.js'
 import { withoutIneffectiveStopAfter } from './change/rollout.js'
-import { withSourceAddressesKept } from './members/networks.js'
+import { withRetainedSourceAddresses } from './members/networks.js'
 import * as changes from './phases/changes.js'
 import * as checks from './phases/checks.js'
 import { planOtherOperation } from './phases/other-operations.js'
@@ -12,7 +12,7 @@ import { withPointOfNoReturn } from './phases/point-of-no-return.js'
 import * as repairs from './phases/repairs.js'
 import * as roll from './phases/rolling-restart.js'
 import type { PlanOptions } from './plan.js'
-import { withCrashesChecked } from './release/crashes.js'
+import { refuseRolloutAfterCrash } from './release/crashes.js'
 import type { PlanWithTarget } from './step.js'
 import { withUsersLast } from './users/plan-users.js'
 import { withV2KeyChecks } from './warnings/v2-keys.js'
@@ -39,35 +39,35 @@ const PHASES: readonly Phase[] = [
   { plan: repairs.renewCertificatesBeforeJoins },
   { plan: repairs.replaceMemberWithStaleRaft },
   // Requested changes. With plain HTTP, changeLayout waits until enableTls is done.
-  { plan: changes.changeLayout, owns: ['layout'] },
+  { plan: changes.changeLayout, applies: ['layout'] },
   { plan: checks.addressesCanChange },
   { plan: repairs.correctMemberList },
-  { plan: changes.settleLearnersAndLostMembers, owns: ['members', 'directories'] },
-  { plan: changes.moveData, owns: ['members', 'directories'] },
+  { plan: changes.settleLearnersAndLostMembers, applies: ['members', 'directories'] },
+  { plan: changes.moveData, applies: ['members', 'directories'] },
   { plan: checks.dataIsInPlace },
-  { plan: roll.restartBeforeMembersChange, owns: ['addresses', 'release', 'directories'] },
-  { plan: changes.changeMembers, owns: ['members', 'directories'] },
-  { plan: roll.issueCertificatesForNewAddresses, owns: ['members', 'release', 'directories'] },
+  { plan: roll.restartBeforeMembersChange, applies: ['addresses', 'release', 'directories'] },
+  { plan: changes.changeMembers, applies: ['members', 'directories'] },
+  { plan: roll.issueCertificatesForNewAddresses, applies: ['members', 'release', 'directories'] },
   // Upgrades, new flags and CA rotations are planned here.
-  { plan: roll.bootstrapOrRestart, owns: ['members', 'addresses', 'release', 'directories'] },
-  { plan: roll.enableTls, owns: ['members', 'addresses', 'release', 'directories'] },
+  { plan: roll.bootstrapOrRestart, applies: ['members', 'addresses', 'release', 'directories'] },
+  { plan: roll.enableTls, applies: ['members', 'addresses', 'release', 'directories'] },
 ]
 
 /** Plans or refuses the next step of a run. Users and authentication change last, in the final step. */
 export const planNextStep = (inputs: Desired, observed: Observed, options: PlanOptions): PlanWithTarget => {
-  const request = withSourceAddressesKept(withoutIneffectiveStopAfter(inputs), observed)
+  const request = withRetainedSourceAddresses(withoutIneffectiveStopAfter(inputs), observed)
   const markUpgrade = (step: PlanWithTarget): PlanWithTarget =>
     withPointOfNoReturn(step, request, observed, options.now)
   const otherOperation = planOtherOperation(request, observed, options.now)
   const step = otherOperation
     ? markUpgrade(otherOperation)
-    : withCrashesChecked(markUpgrade(planDeployStep(request, observed, options)), request, observed)
+    : refuseRolloutAfterCrash(markUpgrade(planDeployStep(request, observed, options)), request, observed)
   return withUsersLast(withV2KeyChecks(checks.withLoginChecked(step, observed), observed), observed)
 }
 
 const planDeployStep = (request: Desired, observed: Observed, options: PlanOptions): PlanWithTarget => {
   // While the members' common name changes, every phase plans for the next step of that change.
-  const nameStep = nextNameStep(request, observed)
+  const nameStep = nextCnChangeStep(request, observed)
   const state = runState(nameStep?.desired ?? request, observed, options)
   for (const phase of PHASES) {
     const step = planPhase(phase, state)

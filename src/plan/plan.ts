@@ -5,7 +5,7 @@ import type { MemberListed } from '../cluster/status/answers.js'
 import type { CaStep } from '../cluster/target.js'
 import type { AdvisedRun } from '../failure.js'
 import type { Message } from '../message.js'
-import type { KindWithoutRun, KindWithRun } from './finding-kind.js'
+import type { KindWithoutAdvisedRun, KindWithAdvisedRun } from './finding-kind.js'
 import type { MemberSetup } from './member-setup.js'
 import { type Stage, membersIn, membersInNewLayout } from './stage.js'
 
@@ -14,9 +14,9 @@ export type FindingSubject =
   /** Members by name, or by id if the name is not known. */
   | { readonly kind: 'members'; readonly names: readonly string[] }
   /** A member as `hosts` declares it, which the cluster may not know. */
-  | { readonly kind: 'asked'; readonly member: Member }
+  | { readonly kind: 'requested-member'; readonly member: Member }
   /** A row of the member list, which may match no line of `hosts`. */
-  | { readonly kind: 'listed'; readonly row: Pick<MemberListed, 'id' | 'name' | 'peerUrls'> }
+  | { readonly kind: 'listed-member'; readonly row: Pick<MemberListed, 'id' | 'name' | 'peerUrls'> }
   | { readonly kind: 'cluster' }
   | { readonly kind: 'cluster-id' }
   /** An input of the action, by its name. */
@@ -29,7 +29,7 @@ export interface Remedy {
   /** The run that `next` asks for, if the remedy is a run with other inputs. */
   readonly advice?: AdvisedRun
   /** The flags that `next` advises to set; absent if it does not advise setting `etcd-args`. */
-  readonly setsFlags?: readonly string[] | undefined
+  readonly advisedFlags?: readonly string[] | undefined
 }
 
 export type RunRemedy = Remedy & { readonly advice: AdvisedRun }
@@ -44,19 +44,25 @@ export interface FindingDetails extends Remedy {
 
 /** A finding before its subject is added. */
 export type HostFinding = FindingDetails &
-  ({ readonly kind: KindWithoutRun } | { readonly kind: KindWithRun; readonly advice: AdvisedRun })
+  (
+    | { readonly kind: KindWithoutAdvisedRun }
+    | { readonly kind: KindWithAdvisedRun; readonly advice: AdvisedRun }
+  )
 
 /** A problem that must be fixed before the first change. All findings are reported together. */
 export type Finding = HostFinding & { readonly about: FindingSubject }
 
 /** Advises a first run that leaves every member at its address and ports. */
-export const OLD_URLS_FIRST: AdvisedRun = { asBefore: ['hosts', 'client-port', 'peer-port'], isFirst: true }
+export const KEEP_URLS_FIRST_ADVICE: AdvisedRun = {
+  asBefore: ['hosts', 'client-port', 'peer-port'],
+  isFirst: true,
+}
 
 /** Only a member in this action's layout can get another address or port. */
-export const OWN_LAYOUT_FIRST: AdvisedRun = { set: { layout: 'own' }, ...OLD_URLS_FIRST }
+export const MIGRATE_LAYOUT_FIRST_ADVICE: AdvisedRun = { set: { layout: 'own' }, ...KEEP_URLS_FIRST_ADVICE }
 
 /** The advice of an operation that cannot finish what an earlier deploy has left. */
-export const DEPLOY_FIRST: AdvisedRun = { set: { operation: 'deploy' }, isFirst: true }
+export const DEPLOY_FIRST_ADVICE: AdvisedRun = { set: { operation: 'deploy' }, isFirst: true }
 
 /**
  * The part of a member that differs from the inputs. `flags`: the process has other flags than its unit.
@@ -77,14 +83,14 @@ export type Aspect =
   | 'process'
 
 /** The action that removes a difference. `start` is the first start in a bootstrap. */
-export type RemovedBy = 'nothing' | 'start' | 'restart' | 'impossible'
+export type FixedBy = 'live-change' | 'start' | 'restart' | 'impossible'
 
 /** One difference between a member and the inputs. */
 export interface Difference {
   /** Member name. */
   readonly member: string
   readonly aspect: Aspect
-  readonly removedBy: RemovedBy
+  readonly fixedBy: FixedBy
   /** As a clause: "runs 3.5.16, expected 3.5.30". */
   readonly detail: string
 }
@@ -109,9 +115,9 @@ export interface ReadyPlan extends StepPlan {
   /** The new unit of every member. The text that was compared and shown is the text that is written. */
   readonly units: readonly PlannedUnit[]
   /** `summary` without the cluster's name, for a step that follows another. `planRun` removes it. */
-  readonly brief?: string
+  readonly shortSummary?: string
   /** Clauses for the work that follows `summary`. `planRun` moves them into the run's summary. */
-  readonly followedBy?: readonly string[]
+  readonly laterSummaries?: readonly string[]
   /** All steps in order, the first one included; absent if there is only one. */
   readonly steps?: readonly RunStep[]
   /** Why the plan cannot show what follows its last step, one clause; absent if it shows the whole run. */
@@ -189,7 +195,7 @@ export interface CompletedUpgrade {
   /** The members whose removal completes the upgrade; empty if a restart does. */
   readonly removed: readonly string[]
   /** Set if neither a member's version nor the cluster version could be read, so `from` is a precaution. */
-  readonly isAssumed?: true
+  readonly isMinorGuessed?: true
 }
 
 /** The progress of a staged rollout, as member names in the order of `hosts`. */
@@ -214,15 +220,15 @@ export interface FileChange {
 export interface PlannedUnit {
   readonly member: string
   /** The text for the member's first start; absent for a member that exists. */
-  readonly firstStart?: string
+  readonly firstStartText?: string
   /** The text once the member has been active. For an adopted member it is our drop-in; empty for none. */
-  readonly settled: string
+  readonly text: string
   /** The copy of a config file that the drop-in names. It may hold secrets. */
   readonly config?: string | undefined
   /** The flags that the drop-in adds, which the release must accept. */
   readonly flags?: readonly EtcdFlag[]
   /** Replaces the unit texts for a member that joins in another tool's layout. */
-  readonly setup?: MemberSetup
+  readonly adoptedSetup?: MemberSetup
 }
 
 export interface PlanOptions {
@@ -236,9 +242,9 @@ export interface PlanOptions {
 export const clusterSummary = (
   clusterId: string | undefined,
   work: string,
-): Pick<ReadyPlan, 'summary' | 'brief'> => ({
+): Pick<ReadyPlan, 'summary' | 'shortSummary'> => ({
   summary: `${clusterNamed(clusterId)}: ${work}`,
-  brief: work,
+  shortSummary: work,
 })
 
 export const describeRemaining = (names: readonly string[]): string =>
@@ -254,9 +260,9 @@ export const subjectName = (about: FindingSubject): string => {
   switch (about.kind) {
     case 'members':
       return about.names.join(', ')
-    case 'asked':
+    case 'requested-member':
       return nameWithAddress(about.member)
-    case 'listed':
+    case 'listed-member':
       return nameOfRow(about.row)
     case 'cluster':
       return 'the cluster'
@@ -267,7 +273,11 @@ export const subjectName = (about: FindingSubject): string => {
   }
 }
 
-const nameOfRow = ({ id, name, peerUrls }: Extract<FindingSubject, { kind: 'listed' }>['row']): string =>
+const nameOfRow = ({
+  id,
+  name,
+  peerUrls,
+}: Extract<FindingSubject, { kind: 'listed-member' }>['row']): string =>
   name === '' ? `${id} (${peerUrls.join(', ')}, never started)` : `${name} (${id})`
 
 /**

@@ -1,7 +1,7 @@
 /** A stage is one kind of work within a step, such as a rolling restart. Its items list the members. */
 
 /** The parts of a member that a restart can change. `address` is its peer URL in the member list. */
-export type Restarted = 'address' | 'release' | 'unit' | 'ca' | 'certificate' | 'process' | 'layout'
+export type RestartCause = 'address' | 'release' | 'unit' | 'ca' | 'certificate' | 'process' | 'layout'
 
 /** The work of a stage for one member, with its reason. */
 export interface Item {
@@ -11,7 +11,7 @@ export interface Item {
 }
 
 /** An item of a stage that handles one member at a time. */
-export interface InTurn extends Item {
+export interface RollingItem extends Item {
   /** Set if the order does not follow `hosts`: a member that is down goes first, the leader last. */
   readonly turn?: 'first' | 'last'
 }
@@ -34,7 +34,8 @@ export interface Renewal extends Item {
 }
 
 /** One step that prepares the host of a joining member. `clear` retires the former member with that ID. */
-export type Readying = Item & ({ readonly act: Preparation } | { readonly act: 'clear'; readonly id: string })
+export type PreparationItem = Item &
+  ({ readonly act: Preparation } | { readonly act: 'clear'; readonly id: string })
 
 /**
  * The item type of each kind of stage. Items hold no secret, because plans are printed.

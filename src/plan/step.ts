@@ -15,7 +15,7 @@ export interface PlanWithTarget {
 /** Returns a step that reaches the state `desired`, and ends the run. */
 export const finalStep = (plan: Plan, desired: TargetState): PlanWithTarget => ({
   plan,
-  target: { ...desired, waypoints: [], isFinal: true },
+  target: { ...desired, laterTargets: [], isFinal: true },
   logLines: [],
 })
 
@@ -28,9 +28,11 @@ export const asInterim = (step: PlanWithTarget): PlanWithTarget => ({
 export const interimStep = (plan: Plan, desired: TargetState): PlanWithTarget =>
   asInterim(finalStep(plan, desired))
 
-export const hasWork = ({ plan }: PlanWithTarget): boolean => plan.kind === 'ready' && !onlyCleansUp(plan)
+export const isReadyWithWork = ({ plan }: PlanWithTarget): boolean =>
+  plan.kind === 'ready' && !onlyCleansUp(plan)
 
-export const isIdle = ({ plan }: PlanWithTarget): boolean => plan.kind === 'ready' && onlyCleansUp(plan)
+export const isReadyWithoutWork = ({ plan }: PlanWithTarget): boolean =>
+  plan.kind === 'ready' && onlyCleansUp(plan)
 
 /** Checks whether a step only cleans up after an interrupted run. Every step does that, so it is not work. */
 export const onlyCleansUp = ({ stages }: Pick<ReadyPlan, 'stages'>): boolean =>

@@ -1,7 +1,7 @@
 /** Describes what a successful run has changed: "upgraded 3 members to 3.5.30". */
 import { isDowngrade } from '../cluster/version.js'
 import { allStages, stepsIn } from '../plan/plan.js'
-import { membersIn, type Restarted, type Stage, type StageKind } from '../plan/stage.js'
+import { membersIn, type RestartCause, type Stage, type StageKind } from '../plan/stage.js'
 import { count } from '../text.js'
 import type { Outcome } from './outcome.js'
 
@@ -66,7 +66,7 @@ const creationClauses = (outcome: Outcome): readonly string[] => {
 }
 
 /** A restart is described by the first of these parts that it changed. */
-const RESTART_PURPOSES: readonly (readonly [Restarted, string])[] = [
+const RESTART_PURPOSES: readonly (readonly [RestartCause, string])[] = [
   ['layout', ' in the new layout'],
   ['address', ' with new URLs'],
   ['ca', ' with new CA certificates'],
@@ -87,7 +87,8 @@ const rollingChangeClauses = (outcome: Outcome, stages: readonly Stage[]): reado
   if (items.length === 0) return []
   const countMembers = (some: typeof items): string =>
     count(new Set(some.map(({ member }) => member)).size, 'member')
-  const itemsChanging = (part: Restarted): typeof items => items.filter(({ parts }) => parts.includes(part))
+  const itemsChanging = (part: RestartCause): typeof items =>
+    items.filter(({ parts }) => parts.includes(part))
   // The verdict reports the lowest version, which is still the old one while an upgrade is paused.
   const to = pausedStep?.upgrade?.to ?? verdict?.version ?? ''
   const from = before.map(({ version }) => version).filter((version) => version !== '' && version !== to)

@@ -20,7 +20,7 @@ import {
 } from '../plan/plan.js'
 import { toReportedStage, membersIn, type ReportedStage } from '../plan/stage.js'
 import type { Outcome, RunResults } from './outcome.js'
-import { published } from './publish.js'
+import { withoutInternalFields } from './publish.js'
 import { type Recorded, recordedJson } from './recorded.js'
 import { statusOfOutcome } from './status-table.js'
 
@@ -90,7 +90,7 @@ const KIND_IN_REPORT: Readonly<Record<PlanKind, PlanDocument['kind']>> = {
   blocked: 'blocked',
 }
 
-export const planJson = (plan: ShownPlan): PlanDocument => published('Plan', planDocument(plan))
+export const planJson = (plan: ShownPlan): PlanDocument => withoutInternalFields('Plan', planDocument(plan))
 
 const planDocument = (plan: ShownPlan): PlanDocument =>
   plan.kind === 'blocked'
@@ -212,7 +212,8 @@ interface VerdictDocument extends ReportedState, Omit<RulesVerdict, 'problems' |
   readonly rules?: RulesVerdict['rules']
 }
 
-export const reportDocument = (outcome: Outcome): ReportDocument => published('Report', allFields(outcome))
+export const reportDocument = (outcome: Outcome): ReportDocument =>
+  withoutInternalFields('Report', allFields(outcome))
 
 const allFields = (outcome: Outcome): ReportDocument => ({
   schema: REPORT_SCHEMA,
@@ -233,7 +234,7 @@ const allFields = (outcome: Outcome): ReportDocument => ({
   defragmented: outcome.defragmented ?? null,
   phases: outcome.phases ?? null,
   verdict: outcome.verdict ? { ...outcome.verdict, problems: problemTexts(outcome.verdict.problems) } : null,
-  ...(outcome.readings && { status: statusOfOutcome(outcome) }),
+  ...(outcome.statusDetails && { status: statusOfOutcome(outcome) }),
   ...(outcome.diagnosis && { diagnosis: outcome.diagnosis }),
   plan: outcome.plan ? planDocument(outcome.plan) : null,
   planDigest: outcome.planDigest ?? null,

@@ -8,7 +8,7 @@ import type { Defragmented } from '../cluster/sizes.js'
 import type { Diagnosis } from '../cluster/status/diagnosis.js'
 import type { ReportedFailure } from '../failure.js'
 import type { ReportedFinding } from '../health/finding.js'
-import type { Readings } from '../health/status.js'
+import type { StatusDetails } from '../health/status.js'
 import type { HealthVerdict } from '../health/verdict.js'
 import type { Message } from '../message.js'
 import type { ShownPlan } from '../plan/plan.js'
@@ -115,7 +115,7 @@ export interface RunResults {
   /** The health verdict; absent if the run stopped before it. */
   readonly verdict?: HealthVerdict | undefined
   /** What `health` or `status` has read besides etcd's answers; absent for other operations. */
-  readonly readings?: Readings | undefined
+  readonly statusDetails?: StatusDetails | undefined
   /** The result of `diagnose`. */
   readonly diagnosis?: Diagnosis | undefined
   /** The output `findings` of `diagnose`, which records no verdict. */
@@ -141,7 +141,7 @@ export interface RunResults {
   /** The renamed data directories on the hosts, after `snapshots` and after `destroy` with `remove-data`. */
   readonly oldData?: readonly OldData[] | undefined
   /** How to undo a restore or a destroy; absent if it kept no old data. */
-  readonly wayBack?: UndoInputs | undefined
+  readonly undoInputs?: UndoInputs | undefined
   /** The snapshot of a restore or its plan, and what it lacks. */
   readonly restored?: Restored | undefined
   /** The time in which no member served, in milliseconds, if a restore has replaced a cluster that served. */

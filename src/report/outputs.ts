@@ -8,7 +8,7 @@ import { planKind } from '../plan/plan-kind.js'
 import { planJson } from './json.js'
 import type { Outcome } from './outcome.js'
 import { renderMetrics } from './prometheus.js'
-import { published } from './publish.js'
+import { withoutInternalFields } from './publish.js'
 import { renderSummary } from './summary.js'
 import { totalMs } from './summary/heading.js'
 
@@ -78,7 +78,7 @@ export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, str
   'cluster-id': outcome.verdict?.clusterId ?? plannedClusterId(outcome.plan),
   leader: outcome.verdict?.leader ?? '',
   version: outcome.verdict?.version ?? '',
-  members: JSON.stringify(published('MemberListed', outcome.verdict?.members ?? [])),
+  members: JSON.stringify(withoutInternalFields('MemberListed', outcome.verdict?.members ?? [])),
   changed: String(outcome.changed),
   plan: JSON.stringify(outcome.plan ? planJson(outcome.plan) : null),
   'plan-kind': outcome.plan ? planKind(outcome.plan) : '',
@@ -91,7 +91,7 @@ export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, str
   'snapshot-sha256': outcome.snapshot?.sha256 ?? '',
   'snapshot-revision': outcome.snapshot?.revision ?? '',
   'snapshot-file': outcome.snapshot?.copy ?? '',
-  snapshots: JSON.stringify(published('StoredSnapshot', outcome.snapshots?.found ?? [])),
+  snapshots: JSON.stringify(withoutInternalFields('StoredSnapshot', outcome.snapshots?.found ?? [])),
   ...restoreOutputs(outcome),
   'certificate-days-left': numberText(outcome.certificateDaysLeft),
   // Only the operation `clusters` has them.
@@ -100,7 +100,9 @@ export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, str
   // New outputs go here: GitLab's limit on variables drops empty ones from the end.
   remaining: remainingText(outcome),
   diagnosis:
-    outcome.operation === 'diagnose' ? JSON.stringify(published('Diagnosis', outcome.diagnosis ?? null)) : '',
+    outcome.operation === 'diagnose'
+      ? JSON.stringify(withoutInternalFields('Diagnosis', outcome.diagnosis ?? null))
+      : '',
   findings: JSON.stringify((outcome.findings ?? outcome.verdict?.findings ?? []).flatMap(findingEntries)),
   metrics: renderMetrics(outcome),
   report: outcome.reportPath ?? '',

@@ -3,7 +3,7 @@ import { type Message, ofMember, partsOf, renderMessage } from '../message.js'
 import { aspectTitle } from '../plan/blocked.js'
 import { planKind } from '../plan/plan-kind.js'
 import { type FileChange, subjectName, type BlockedPlan, type ShownPlan } from '../plan/plan.js'
-import { membersIn, type Stage, type StageKind, type StageOf, type InTurn } from '../plan/stage.js'
+import { membersIn, type Stage, type StageKind, type StageOf, type RollingItem } from '../plan/stage.js'
 import { STAGES } from '../plan/stages/planners.js'
 import type { Mark, StageLabel } from '../plan/stages/definition.js'
 /** Turns a plan's stages, file changes and obstacles into lines that the log and the summary page share. */
@@ -200,15 +200,15 @@ export const describeImpact = (plan: ShownReadyPlan): readonly OverviewItem[] =>
   ]
 }
 
-const itemsOf = ({ stages }: ShownReadyPlan, kind: StageKind): readonly InTurn[] =>
+const itemsOf = ({ stages }: ShownReadyPlan, kind: StageKind): readonly RollingItem[] =>
   stages.filter((stage) => stage.kind === kind).flatMap(({ items }) => items)
 
-const ORDER_NOTES: Readonly<Record<NonNullable<InTurn['turn']>, string>> = {
+const ORDER_NOTES: Readonly<Record<NonNullable<RollingItem['turn']>, string>> = {
   first: ' (first, because it is down)',
   last: ' (last, because it is the leader)',
 }
 
-const describeOrder = (items: readonly InTurn[]): string =>
+const describeOrder = (items: readonly RollingItem[]): string =>
   items
     .map(
       ({ member, turn }) => `${member}${turn === undefined || items.length === 1 ? '' : ORDER_NOTES[turn]}`,

@@ -74,7 +74,7 @@ export const renderMetrics = (outcome: Outcome): string => {
 }
 
 const memberSamples = (outcome: Outcome): readonly MemberSample[] => {
-  const { verdict, readings, targets = [], commitLatencies } = outcome
+  const { verdict, statusDetails, targets = [], commitLatencies } = outcome
   // Another operation can fail before its check, and then knows nothing about the members.
   if (!verdict)
     return isHealthCheck(operationAndMode(outcome.operation).operation)
@@ -82,7 +82,7 @@ const memberSamples = (outcome: Outcome): readonly MemberSample[] => {
       : []
   return verdict.endpoints.map((health, index) => {
     // Without root, the verdict has the URL of the metrics port instead of the client URL.
-    const { endpoint } = (readings?.from === 'metrics' && targets[index]) || health
+    const { endpoint } = (statusDetails?.from === 'metrics' && targets[index]) || health
     // With `endpoints`, only the member list has the name of a member that is down.
     const member =
       health.name || verdict.members.find(({ clientUrls }) => clientUrls.includes(endpoint))?.name

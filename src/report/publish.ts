@@ -22,15 +22,15 @@ export const fieldsOf = (type: PublishedType): Fields => {
 }
 
 /** Returns a copy of an object, or of a list of objects, without its internal fields at any depth. */
-export const published = <T>(type: PublishedType, value: T): T => {
+export const withoutInternalFields = <T>(type: PublishedType, value: T): T => {
   if (!isObjectOrArray(value)) return value
-  if (Array.isArray(value)) return value.map((item: unknown) => published(type, item)) as T
+  if (Array.isArray(value)) return value.map((item: unknown) => withoutInternalFields(type, item)) as T
   const fields = fieldsOf(type)
   return Object.fromEntries(
     Object.entries(value).flatMap(([name, inner]) => {
       const key = fields.has(name) ? name : '*'
       const innerType = fields.get(key)
-      return fields.has(key) ? [[name, innerType ? published(innerType, inner) : inner]] : []
+      return fields.has(key) ? [[name, innerType ? withoutInternalFields(innerType, inner) : inner]] : []
     }),
   ) as T
 }

@@ -1,5 +1,6 @@
 import type { RecordedFacts } from '../plan/record.js'
-import { isObjectOrArray, published } from './publish.js'
+import { isObjectOrArray, withoutInternalFields } from './publish.js'
+import { fromReleasedNames, toReleasedNames } from './released-names.js'
 
 /** The facts from which a plan was made, without secrets. They are enough to make the same plan elsewhere. */
 export interface Recorded extends RecordedFacts {
@@ -17,23 +18,24 @@ const REPLAY_DATA_VERSION = 1
 
 /** Moves the internal fields into `replayData`. Call it after redaction, which depends on a field's path. */
 export const recordedJson = (facts: RecordedFacts): Recorded => {
-  const shown = published('Recorded', facts)
-  return { ...shown, replayData: { version: REPLAY_DATA_VERSION, ...missingFrom(shown, facts) } }
+  const whole = toReleasedNames(facts)
+  const shown = withoutInternalFields('Recorded', whole)
+  return { ...shown, replayData: { version: REPLAY_DATA_VERSION, ...missingFrom(shown, whole) } }
 }
 
 /** Moves the internal fields back from `replayData`. Throws if this release cannot read them. */
 export const parseRecorded = ({ replayData, ...shown }: Recorded): RecordedFacts => {
-  if (!replayData) return withPodsMarked(shown)
+  if (!replayData) return withPodsMarked(fromReleasedNames(shown))
   const { version, ...internal } = replayData
   if (version !== REPLAY_DATA_VERSION)
     throw new Error(`its replay data has version ${version}, which needs a newer release of etcd-deploy`)
-  return mergeMissing(shown, internal) as RecordedFacts
+  return fromReleasedNames(mergeMissing(shown, internal) as RecordedFacts)
 }
 
-/** Reports of 1.1.0 and earlier have no `isPod`. Their `runBy` has a fixed beginning for a pod. */
+/** Reports of 1.1.0 and earlier have no `isPod`. Their `container` has a fixed beginning for a pod. */
 const withPodsMarked = (facts: RecordedFacts): RecordedFacts => {
   const hosts = facts.observed.hosts.map((host) =>
-    /^the (?:static pod |container kubepods)/.test(host.runBy ?? '') ? { ...host, isPod: true } : host,
+    /^the (?:static pod |container kubepods)/.test(host.container ?? '') ? { ...host, isPod: true } : host,
   )
   return { ...facts, observed: { ...facts.observed, hosts } }
 }

@@ -129,7 +129,7 @@ const redactField = (field: string, data: unknown, redaction: Redaction): unknow
 /** Collects the secrets of a run as they come up, and hides all those it knows. */
 export interface SecretRegistry extends Redaction {
   /** Hides this secret from now on. */
-  keep(secret: string): void
+  add(secret: string): void
 }
 
 export const makeSecretRegistry = (): SecretRegistry => {
@@ -137,7 +137,7 @@ export const makeSecretRegistry = (): SecretRegistry => {
   let textRedactor = makeRedactor(secrets)
   let nameRedactor = makeRedactor(secrets)
   return {
-    keep: (secret) => {
+    add: (secret) => {
       secrets.push(secret)
       textRedactor = makeRedactor(secrets)
       nameRedactor = makeRedactor(secrets.filter((known) => known.trim().length >= MIN_LENGTH_IN_NAMES))

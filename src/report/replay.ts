@@ -45,7 +45,7 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
   const approvedPlan = digest ? limitedByDigest(digest, replanned, requested, observed) : undefined
   const shown = shownPlan(withHostNotices(approvedPlan ?? replanned.plan, requested, observed))
   const newDigest = planDigest(replanned.plan, replanned.target, {
-    request: requested,
+    runDesired: requested,
     hosts: observed.hosts,
   })
   const { differences, unreported } = comparePlans(plan, planJson(shown))

@@ -52,11 +52,11 @@ export const oldDataLines = (oldData: readonly OldData[]): readonly string[] =>
 
 /** Returns how to undo a restore or destroy, or how to delete the old data that a destroy has left. */
 export const undoOrDeleteLines = (
-  { wayBack, destroy, oldData = [] }: Outcome,
+  { undoInputs, destroy, oldData = [] }: Outcome,
   commandFor?: CommandFor,
 ): readonly string[] => {
-  if (wayBack) {
-    const { name, confirm = '' } = wayBack
+  if (undoInputs) {
+    const { name, confirm = '' } = undoInputs
     const command = commandFor?.({
       set: { operation: 'restore', 'restore-from': name, confirm, 'expect-plan': '' },
     })

@@ -15,8 +15,8 @@ import { TABLE_WIDTH } from './columns.js'
 import type { Outcome } from './outcome.js'
 
 /** Returns the cluster's status; undefined unless the run is a health check that has reached a verdict. */
-export const statusOfOutcome = ({ verdict, readings }: Outcome): ClusterStatus | undefined =>
-  verdict && readings && clusterStatus(verdict, readings)
+export const statusOfOutcome = ({ verdict, statusDetails }: Outcome): ClusterStatus | undefined =>
+  verdict && statusDetails && clusterStatus(verdict, statusDetails)
 
 /** Renders the table and the lines below it, each line as styled pieces. Empty if the run has no status. */
 export const statusLines = (outcome: Outcome): readonly (readonly StyledText[])[] => {

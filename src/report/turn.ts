@@ -15,7 +15,7 @@ export interface EndedTurn {
   /** True if the member did not answer before its restart. */
   readonly wasDown?: boolean
   /** The ID of a member that leaves. */
-  readonly leaves?: string | undefined
+  readonly leavingId?: string | undefined
   readonly sizes?: Defragmented | undefined
   /** The longest time without a write during the turn, in milliseconds; undefined if it was not measured. */
   readonly gapMs?: number | undefined
@@ -71,7 +71,7 @@ const changeClauses = (turn: EndedTurn, timeline: TurnTimeline): readonly string
     ]
   }
   if (remove && span('gate after'))
-    return [`removed from the member list ${at(remove.to)} (ID ${turn.leaves})`]
+    return [`removed from the member list ${at(remove.to)} (ID ${turn.leavingId})`]
   if (move && span('gate after'))
     return [`began to move ${at(move.from)}`, `served again ${at(move.to)} ${describeElapsed(move, move.to)}`]
   return joinClauses(timeline)

@@ -1,7 +1,7 @@
 /** `destroy` and `plan-destroy`. They need only hosts and a login, and no member has to answer. */
 import { applyStages } from '../apply/apply-stages.js'
 import type { MemberToDestroy } from '../cluster/data/destroy.js'
-import { knownMembers } from '../etcd/storage/database.js'
+import { membersInDatabase } from '../etcd/storage/database.js'
 import { walIdentity } from '../etcd/storage/wal.js'
 import { startSettings } from '../etcd/unit/found-start.js'
 import { isOurUnit } from '../etcd/unit/unit.js'
@@ -14,7 +14,7 @@ import {
   NOTHING_OBSERVED,
   planDestroy,
   etcdsSharingDataDir,
-  withDestroyed,
+  withDestroyedEtcds,
 } from '../plan/data/destroy.js'
 import { chooseCluster } from '../plan/locate/choose-cluster.js'
 import type { HostSession } from '../ssh/host-session.js'
@@ -27,7 +27,7 @@ import { locatedByInputs, overSessions } from './locate/sites.js'
 import { type Run, withDesired } from './run.js'
 import { withLocks, withSessions } from './sessions.js'
 
-interface LocatedMember extends Pick<MemberToDestroy, 'home' | 'sharers'> {
+interface LocatedMember extends Pick<MemberToDestroy, 'home' | 'dataDirSharers'> {
   readonly session: HostSession
 }
 
@@ -52,19 +52,19 @@ const findMembersToDestroy = async (
   run: Run,
   sessions: readonly HostSession[],
 ): Promise<readonly LocatedMember[]> => {
-  const { desired, givenPlaces } = run.inputs
+  const { desired, explicitLayout } = run.inputs
   const hosts = await run.group('Find the members', () =>
     Promise.all(
       sessions.map(async (session, index) => {
         const { member, etcds, destroyed } = await searchHost(session, desired.members[index]!, {
           withDestroyed: true,
         })
-        return { member, etcds: withDestroyed(etcds, destroyed) }
+        return { member, etcds: withDestroyedEtcds(etcds, destroyed) }
       }),
     ),
   )
   if (hosts.every(({ etcds }) => etcds.every((etcd) => startSettings(etcd) === undefined))) return []
-  const choice = chooseCluster(hosts, givenPlaces, 'running or stopped')
+  const choice = chooseCluster(hosts, explicitLayout, 'running or stopped')
   if (choice.kind !== 'found') throw failureBeforeAnyChange(choice.facts)
   const matches = sessions.flatMap((session, index) => {
     const etcd = choice.etcds[index]
@@ -75,10 +75,10 @@ const findMembersToDestroy = async (
   const findings = matches.flatMap(({ home }) => ('problem' in home ? home : []))
   if (findings.length > 0) await showPlan(run, NOTHING_OBSERVED, blocked(CANNOT_DESTROY, { findings }))
   const located = matches.flatMap(({ session, home, etcds }) =>
-    'problem' in home ? [] : { session, home, sharers: etcdsSharingDataDir(home, etcds) },
+    'problem' in home ? [] : { session, home, dataDirSharers: etcdsSharingDataDir(home, etcds) },
   )
   for (const { session, home } of located)
-    if ((givenPlaces.dataDir ?? home.dataDir) !== home.dataDir)
+    if ((explicitLayout.dataDir ?? home.dataDir) !== home.dataDir)
       run.ci.warning(
         ofMember(session.member, `data-dir is not used, because its service has ${home.dataDir}`),
       )
@@ -88,16 +88,16 @@ const findMembersToDestroy = async (
 const inspectMemberToDestroy = async ({
   session,
   home,
-  sharers,
+  dataDirSharers,
 }: LocatedMember): Promise<MemberToDestroy> => {
-  const { unitText, logHead, pages, ...state } = await inspectServiceAndData(session, home)
-  const { clusterId = '', memberId = '' } = walIdentity(logHead) ?? {}
-  const { members } = knownMembers(pages, memberId)
+  const { unitText, walHead, pages, ...state } = await inspectServiceAndData(session, home)
+  const { clusterId = '', memberId = '' } = walIdentity(walHead) ?? {}
+  const { members } = membersInDatabase(pages, memberId)
   return {
     ...state,
     member: session.member,
     home,
-    sharers,
+    dataDirSharers,
     isOurUnit: isOurUnit(unitText),
     clusterId,
     memberId,
@@ -132,5 +132,5 @@ const planAndDestroy = async (
     const remaining = await findOldData(run, opened.sessions)
     run.progress.oldData = remaining.found.filter(({ isShared }) => !isShared)
   } else if (inspected.some(({ data }) => data.length > 0))
-    run.progress.wayBack = { name: `member.removed-${plan.clusterId}-${fileTimestamp(run.startedAt)}` }
+    run.progress.undoInputs = { name: `member.removed-${plan.clusterId}-${fileTimestamp(run.startedAt)}` }
 }

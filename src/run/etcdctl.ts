@@ -12,7 +12,7 @@ import { findMembers } from './locate/for-queries.js'
 import { memberOn } from './locate/search.js'
 import type { Run } from './run.js'
 import { withRunnerTools } from './runner-tools.js'
-import { withReachable } from './sessions.js'
+import { withReachableHosts } from './sessions.js'
 
 const STATUS_MS = 2000
 
@@ -30,7 +30,7 @@ export const runUsersEtcdctl = async (run: Run, call: EtcdctlCall, streams: Stre
       return attach([`--endpoints=${endpoint}`, ...call.args])
     })
   }
-  return withReachable(run, async (sessions) => {
+  return withReachableHosts(run, async (sessions) => {
     const { desired, sites } = await findMembers(run, sessions)
     const candidates = sites
       .filter(canQuery)

@@ -1,6 +1,6 @@
 /** Connects a run to `notify` and `expect-plan: pull-request`. Without those, no API code is loaded. */
 import { relative, resolve } from 'node:path'
-import { type Ci, STATE } from '../ci/port.js'
+import { type Ci, POST_STEP_STATE } from '../ci/port.js'
 import { isPlanOnly, operationName } from '../cluster/operations.js'
 import { errorSentence, Failure, NOTHING_CHANGED } from '../failure.js'
 import type { ApiAccess } from '../forge/repository.js'
@@ -32,7 +32,7 @@ const accessFor = (ci: Ci, { read }: GivenInputs, signal: AbortSignal): ApiAcces
 /** Saves a notification for the post step, which sends it unless `sendNotification` replaces it. */
 export const prepareNotification = (ci: Ci, inputs: GivenInputs): void => {
   const notification = notificationIfKilled(inputs)
-  if (notification) ci.state(STATE.notification, JSON.stringify(notification))
+  if (notification) ci.saveState(POST_STEP_STATE.notification, JSON.stringify(notification))
 }
 
 /** Never rejects, because a notification must not change the result of the run. */
@@ -46,13 +46,14 @@ export const sendNotification = async (
   if (inputs.read('notify') === '') return
   try {
     const notification = buildNotification(inputs, outcome, errorText)
-    ci.state(STATE.notification, JSON.stringify(notification ?? {}))
+    ci.saveState(POST_STEP_STATE.notification, JSON.stringify(notification ?? {}))
     if (notification === undefined && isPlannedOutage(outcome))
       ci.info('No issue was opened, because maintenance is in progress and the cluster has a quorum.')
     // After a cancel, the runner kills this step within seconds, whereas the post step has minutes.
     if (notification === undefined || cancel.aborted) return
     const { notify } = await import(/* webpackChunkName: "forge" */ '../forge/notify.js')
-    if (await notify(notification, accessFor(ci, inputs, cancel))) ci.state(STATE.notification, '{}')
+    if (await notify(notification, accessFor(ci, inputs, cancel)))
+      ci.saveState(POST_STEP_STATE.notification, '{}')
   } catch (error) {
     ci.warning(`The notification could not be sent: ${errorSentence(error)}`)
   }
@@ -86,9 +87,9 @@ export const failIfApprovalIsInvalid = async (
  * Returns the cluster file, and then the files that the cluster refers to, as paths in their repository. For
  * a re-run, also returns the workflow file, because a re-run uses the inputs of the old version of that file.
  */
-const clusterFiles = ({ file, cluster }: GivenInputs): readonly string[] => {
-  if (file === undefined || cluster === undefined) return []
-  const config = resolve(file.path)
+const clusterFiles = ({ clustersFile, cluster }: GivenInputs): readonly string[] => {
+  if (clustersFile === undefined || cluster === undefined) return []
+  const config = resolve(clustersFile.path)
   const root = repositoryRoot(config) ?? realPath(resolve(process.env['GITHUB_WORKSPACE'] ?? ''))
   const referenced = [...cluster.values.values()].flatMap(({ text }) => referencedFiles(text))
   const paths = [config, ...referenced.map((path) => resolve(config, '..', path.trim()))]

@@ -10,7 +10,7 @@ import { withObservedUsers } from '../observe/users.js'
 import { ourMemberHoldsData, currentMemberOn } from '../plan/state/current-member.js'
 import { formatDuration } from '../time/format.js'
 import { withFailureExplained } from './ending/why-it-failed.js'
-import { newMemberFinder } from './locate/for-changes.js'
+import { createMemberFinder } from './locate/for-changes.js'
 import { overSessions, locatedByInputs, locksToTake } from './locate/sites.js'
 import { type Run, withDesired } from './run.js'
 import { withLocatedMembers, withLocks, withSessions } from './sessions.js'
@@ -40,7 +40,7 @@ export const withCluster = (initialRun: Run, work: ClusterWork): Promise<void> =
     )
   }
   return withSessions(initialRun, (sessions, cleanupSessions) => {
-    const find = newMemberFinder(initialRun, sessions)
+    const find = createMemberFinder(initialRun, sessions)
     const observeCluster = (): Promise<Observation> =>
       initialRun.group(TITLE, async () => {
         const { desired, ...found } = await find()
@@ -96,7 +96,7 @@ const runWithLocks = async (
     return undefined
   }).catch(async (error: unknown) => {
     // If only a port identifies the cluster, the refused lock may be another cluster's: observe without it.
-    const { serviceName, peerPort, clientPort } = guess.run.inputs.givenPlaces
+    const { serviceName, peerPort, clientPort } = guess.run.inputs.explicitLayout
     if (state.wasLocked || serviceName !== undefined || (peerPort ?? clientPort) === undefined) throw error
     const unlocked = await observeCluster()
     if (lockNames(unlocked) === lockNames(guess)) throw error
@@ -127,9 +127,9 @@ const NOTABLE_SKEW_MS = 1000
 /** Logs a line for each host. It is debug output if the member runs with its data, and the clock is right. */
 const logHosts = ({ ci }: Run, { hosts }: Observed): void => {
   for (const host of hosts) {
-    const { member, runBy, service, hasMemberData, clockSkewMs, clockErrorMs } = host
+    const { member, container, service, hasMemberData, clockSkewMs, clockErrorMs } = host
     const isRunning =
-      runBy === undefined ? service.activeState === 'active' && hasMemberData : Boolean(host.process)
+      container === undefined ? service.activeState === 'active' && hasMemberData : Boolean(host.process)
     const isSkewed = Math.abs(clockSkewMs) - clockErrorMs >= NOTABLE_SKEW_MS
     const offset = `clock ${clockSkewMs < 0 ? 'behind' : 'ahead'} by ${formatDuration(Math.abs(clockSkewMs))}`
     const line = `${member}: ${summarizeHost(host)}${isSkewed || ci.debugging ? `, ${offset}` : ''}`
@@ -150,13 +150,13 @@ const logCluster = ({ ci, progress }: Run, observed: Observed): void => {
 /** Returns a line for each member that is unreachable or denies the login, and one for the cluster. */
 export const clusterLines = ({
   cluster,
-  silent = [],
-}: Pick<Observed, 'cluster' | 'silent'>): readonly string[] => {
-  const refusing = silent.filter(({ reason }) => authenticationRefusal(reason) !== undefined)
-  const unanswered = silent.length > 0 ? 'no cluster answers' : 'no running cluster was found'
+  silentMembers = [],
+}: Pick<Observed, 'cluster' | 'silentMembers'>): readonly string[] => {
+  const refusing = silentMembers.filter(({ reason }) => authenticationRefusal(reason) !== undefined)
+  const unanswered = silentMembers.length > 0 ? 'no cluster answers' : 'no running cluster was found'
   const noCluster = refusing.length > 0 ? 'the cluster denies access to this action' : unanswered
   return [
-    ...silent.map(
+    ...silentMembers.map(
       (one) =>
         `${one.member}: its etcd ${refusing.includes(one) ? 'refuses the login' : 'does not answer'}: ${one.reason}`,
     ),
@@ -165,15 +165,15 @@ export const clusterLines = ({
 }
 
 const describeMissingData = (host: HostObserved): string =>
-  host.moving
+  host.isMovingData
     ? 'its data is being moved'
     : ourMemberHoldsData(host)
       ? `its unit has the data in ${currentMemberOn(host)?.dataDir}`
       : 'no data'
 
 const summarizeHost = (host: HostObserved): string => {
-  const { machine, service, binaries, hasMemberData, adopted, runBy } = host
-  if (runBy !== undefined) return `${machine}, ${runBy}, ${host.process ? 'running' : 'stopped'}`
+  const { machine, service, binaries, hasMemberData, adopted, container } = host
+  if (container !== undefined) return `${machine}, ${container}, ${host.process ? 'running' : 'stopped'}`
   return [
     machine,
     binaries.etcd ? `etcd ${binaries.etcd.version || '(does not run)'}` : 'no etcd',

@@ -12,7 +12,7 @@ import { hostOf } from '../plan/state/hosts.js'
 import { createApplyContext } from './context/context.js'
 import { decideNextStep } from './deploy/decide.js'
 import { finalChecks } from './deploy/final-checks.js'
-import { newMemberFinder } from './locate/for-changes.js'
+import { createMemberFinder } from './locate/for-changes.js'
 import type { ServiceLock } from './locate/sites.js'
 import { type Observation, withCluster } from './observation.js'
 import { type Run, withDesired } from './run.js'
@@ -67,7 +67,7 @@ const restartOrReboot =
       const run = withDesired(observation.run, target)
       const checks = finalChecks(run, { plan, observed, sites })
       const hosts = { observed, sites, cleanupSites, rolledBack: [], unchangedState: NOTHING_CHANGED }
-      const find = newMemberFinder(initialRun, sites)
+      const find = createMemberFinder(initialRun, sites)
       const observeAgain = async () => {
         const { desired, ...found } = await find()
         return {

@@ -1,4 +1,4 @@
-import { type Ci, STATE } from '../ci/port.js'
+import { type Ci, POST_STEP_STATE } from '../ci/port.js'
 import type { Desired } from '../cluster/desired.js'
 import { isOperationName } from '../cluster/operations.js'
 import { type Failure, failureFacts } from '../failure.js'
@@ -35,13 +35,13 @@ export type Progress = { -readonly [K in keyof RunResults]: RunResults[K] } & {
   /** The members whose unconfirmed change from an earlier run was rolled back. */
   rolledBack?: readonly string[]
   /** The checks that were skipped so far. Each later verdict lists them. */
-  leftOut?: readonly string[]
+  skippedChecks?: readonly string[]
   /** The attempts of a health check that reached no host. */
   failedConnections?: readonly Attempt[]
   /** The members whose hosts answered over SSH, but did not let the run log in or become root. */
-  refusingHosts?: readonly string[]
+  hostsDenyingLogin?: readonly string[]
   /** The position of the run, for the message of a cancel: `during "Plan"`. */
-  at: string
+  position: string
 }
 
 /** One run of the action, as all operations see it. */
@@ -49,11 +49,11 @@ export interface Run {
   readonly ci: Ci
   readonly inputs: Inputs
   /** The request as the inputs gave it. Discovery and each step replace `inputs.desired`. */
-  readonly given: Desired
+  readonly inputDesired: Desired
   readonly environment: RunEnvironment
   readonly phases: Phases
   /** The progress lines of the current log group. */
-  readonly live: ActivityReporter
+  readonly activity: ActivityReporter
   readonly progress: Progress
   /** The locks that the run holds now. */
   readonly locks: Set<RunLock>
@@ -63,7 +63,7 @@ export interface Run {
   /** Ends the run like a cancel. The current member is finished or rolled back, and no other is begun. */
   abort(reason: Failure): void
   /** Masks a secret that the run generated, such as a member's key, in everything it prints from now on. */
-  keepSecret(secret: string): void
+  maskSecret(secret: string): void
   /**
    * Runs and times `work` in a log group. The title appears with the group's first line, or at once if the
    * work `changesHosts`: the log of a killed run must show what was begun. Rejects after a cancel.
@@ -81,7 +81,7 @@ export interface RunOptions {
   readonly startedAt: Date
   readonly signal: AbortSignal
   readonly abort: (reason: Failure) => void
-  readonly keepSecret: (secret: string) => void
+  readonly maskSecret: (secret: string) => void
 }
 
 const NO_RESULTS: RunResults = { changed: false, commitLatencies: [] }
@@ -97,26 +97,26 @@ export const newRun = ({
   startedAt,
   signal,
   abort,
-  keepSecret,
+  maskSecret,
 }: RunOptions): Run => {
   // `status` prints only its table.
   const ci = inputs.desired.operation === 'status' ? withoutRoutineLines(log) : log
   const phases = new Phases()
-  const progress: Progress = { ...NO_RESULTS, at: 'before its first part' }
+  const progress: Progress = { ...NO_RESULTS, position: 'before its first part' }
   const live = makeActivityReporter((text, ms) => ci.progress(`${text} (${formatDuration(ms)} so far)`, ms))
   const setPosition = (at: string): void => {
-    progress.at = at
-    ci.state(STATE.at, at)
+    progress.position = at
+    ci.saveState(POST_STEP_STATE.position, at)
   }
   return {
     ci,
     inputs,
-    given: inputs.desired,
+    inputDesired: inputs.desired,
     environment,
     phases,
-    live,
+    activity: live,
     startedAt,
-    keepSecret,
+    maskSecret,
     signal,
     abort,
     progress,

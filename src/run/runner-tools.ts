@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { EtcdLogin } from '../cluster/auth/access.js'
 import type { MemberPems } from '../cluster/paths.js'
 import type { RunEtcdctl } from '../etcd/api/etcdctl.js'
-import { RECOMMENDED, archOfMachine } from '../etcd/releases/release.js'
+import { RECOMMENDED_VERSION, archOfMachine } from '../etcd/releases/release.js'
 import { snapshotTool } from '../etcd/storage/data.js'
 import { withClientFiles } from '../host/as-member.js'
 import { etcdLoginOf } from '../inputs/etcd-login.js'
@@ -22,7 +22,7 @@ import { withSecretFile } from '../runner/files.js'
 import { endpointTls } from './certificates/client-tls.js'
 import { recordCertificateExpiry, warnOfClientCertificate } from './certificates/expiry.js'
 import { certificateAtEndpoint } from './certificates/served.js'
-import { PUBLIC_DIR_PREFIX } from './ending/clean-up.js'
+import { CERTIFICATE_DIR_PREFIX } from './ending/clean-up.js'
 import { obtainRelease } from './release-archive.js'
 import type { Run } from './run.js'
 
@@ -38,7 +38,7 @@ export interface RunnerTools {
   /** A private temporary directory, which is removed after the work. */
   readonly tempDir: string
   /** The chain that each endpoint serves, with `ca-cert` in place of its unknown CA file. Never rejects. */
-  readonly served: Promise<readonly MemberPems[]>
+  readonly endpointCertificates: Promise<readonly MemberPems[]>
 }
 
 /**
@@ -49,7 +49,7 @@ export const withRunnerTools = async <T>(run: Run, work: (tools: RunnerTools) =>
   const { desired, secrets } = run.inputs
   const binary = await findTool(run, 'etcdctl')
   await mkdir(run.environment.tempDir, { recursive: true })
-  const tempDir = await mkdtemp(join(run.environment.tempDir, PUBLIC_DIR_PREFIX))
+  const tempDir = await mkdtemp(join(run.environment.tempDir, CERTIFICATE_DIR_PREFIX))
   try {
     const caFile = join(tempDir, 'ca.pem')
     const certFile = join(tempDir, 'client.pem')
@@ -74,7 +74,14 @@ export const withRunnerTools = async <T>(run: Run, work: (tools: RunnerTools) =>
           runLocalEtcdctl(withClientFiles([binary, ...args], files), timeoutMs, login)
       const attach: RunnerTools['attach'] = (args) =>
         attachLocalEtcdctl(withClientFiles([binary, ...args], files), user, run.signal)
-      return work({ etcdctl: etcdctlAs(user), etcdctlAs, attach, clients, tempDir, served })
+      return work({
+        etcdctl: etcdctlAs(user),
+        etcdctlAs,
+        attach,
+        clients,
+        tempDir,
+        endpointCertificates: served,
+      })
     }).finally(async () => recordCertificateExpiry(run, await served))
   } finally {
     await rm(tempDir, { recursive: true, force: true })
@@ -83,7 +90,7 @@ export const withRunnerTools = async <T>(run: Run, work: (tools: RunnerTools) =>
 
 /** Returns the binary that reads snapshot files: etcdutl, or etcdctl with `version` 3.4. Throws Failure. */
 export const findSnapshotReader = async (run: Run): Promise<RunEtcdctl> => {
-  const binary = await findTool(run, snapshotTool(run.inputs.desired.release.version || RECOMMENDED))
+  const binary = await findTool(run, snapshotTool(run.inputs.desired.release.version || RECOMMENDED_VERSION))
   return ([, ...args], timeoutMs) => runLocalEtcdctl([binary, ...args], timeoutMs)
 }
 
@@ -102,7 +109,7 @@ const findTool = (run: Run, tool: EtcdTool): Promise<string> =>
       return found
     }
     // The binaries of any supported release work with any member.
-    const version = run.inputs.desired.release.version || RECOMMENDED
+    const version = run.inputs.desired.release.version || RECOMMENDED_VERSION
     const why = found === undefined ? `no ${tool} on PATH` : `${found} cannot be used (${unusable})`
     run.ci.info(`${why}: using the one from etcd ${version}`)
     const arch = archOfMachine(MACHINES[process.arch] ?? process.arch, 'this machine')

@@ -13,7 +13,7 @@ import { sudoLogWarning } from '../ssh/sudo-log.js'
 import { createSudoLogins } from '../ssh/sudo-password.js'
 import { withCancellation, withTranscript } from '../ssh/wrappers.js'
 import { count } from '../text.js'
-import { type OwnReason, untilAborted } from '../time/abort.js'
+import { type SelfAbort, untilAborted } from '../time/abort.js'
 import { withFailureExplained } from './ending/why-it-failed.js'
 import { closeSessions, untilAnyHostAnswers, retryingOpener } from './first-connection.js'
 import type { Logins } from './health/host-routes.js'
@@ -83,7 +83,7 @@ const withMoreAdvice = (failure: unknown, advice: readonly (string | false | und
  * such host, runs `withoutRoot` with sessions that can only forward connections, or fails if that is not
  * given.
  */
-export const withReachable = async <T>(
+export const withReachableHosts = async <T>(
   run: Run,
   work: WorkOnReachable<T>,
   withoutRoot?: WorkWithoutRoot<T>,
@@ -95,7 +95,7 @@ export const withReachable = async <T>(
     const opened = await untilAnyHostAnswers(run, open)
     const missing = members.filter(({ name }) => !opened.sessions.some(({ member }) => member === name))
     failures = new Map(missing.map(({ name }, index) => [name, opened.failures[index]]))
-    run.progress.refusingHosts = [
+    run.progress.hostsDenyingLogin = [
       ...opened.sessions.flatMap((session) => (isRootSession(session) ? [] : session.member)),
       ...[...failures].flatMap(([name, failure]) => (isKeyRejected(failure) ? name : [])),
     ]
@@ -190,7 +190,7 @@ const useAndClose = async <T>(run: Run, opened: readonly HostSession[], work: Se
       sessions,
     )
   } finally {
-    run.live.set('closing the connections')
+    run.activity.set('closing the connections')
     const closing = closeSessions(sessions)
     // Reporting need not wait for connections to close. Only the user's proxy command must end before the
     // run.
@@ -262,7 +262,7 @@ const newRunLock = (run: Run, wanted: ServiceLock): RunLock & { release(): void 
     run: run.environment.runUrl || 'a run from a command line',
     actor: run.environment.actor,
     since: run.startedAt.toISOString(),
-    operation: run.given.operation,
+    operation: run.inputDesired.operation,
   }
   let held: HeldLock | undefined
   let abortsIfLost = false
@@ -287,8 +287,8 @@ const newRunLock = (run: Run, wanted: ServiceLock): RunLock & { release(): void 
   }
 }
 
-class LockLost extends Failure implements OwnReason {
-  readonly isOwnDecision = true
+class LockLost extends Failure implements SelfAbort {
+  readonly isSelfAbort = true
 }
 
 const lostLockFailure = ({ session: { member, target }, serviceName }: ServiceLock): Failure =>
@@ -337,5 +337,5 @@ export const withLocatedMembers = (
     })
   return hosts === 'all'
     ? withSessions(initialRun, workOrExplain)
-    : withReachable(initialRun, workOrExplain, withoutRoot)
+    : withReachableHosts(initialRun, workOrExplain, withoutRoot)
 }

@@ -10,7 +10,7 @@ import type { DesiredRelease } from '../cluster/desired.js'
 import {
   digestInSums,
   newestPinned,
-  givenDigest,
+  digestFromInput,
   pinnedDigest,
   publicUrl,
   releaseArchive,
@@ -70,7 +70,7 @@ export const findCached = async (
 export const PARTIAL_PREFIX = '.partial-'
 
 /** The prefix of this process's unfinished files in the cache. No other process ever uses it. */
-export const OWN_PARTIAL_PREFIX = `${PARTIAL_PREFIX}${randomUUID()}-`
+export const PROCESS_PARTIAL_PREFIX = `${PARTIAL_PREFIX}${randomUUID()}-`
 
 /**
  * Removes the unfinished files that an exited process left in the cache, and returns their names. `prefix` is
@@ -99,7 +99,7 @@ export const withPartialFile = async <T>(
   work: (path: string, keep: KeepInCache) => Promise<T>,
 ): Promise<T> => {
   await makeCacheDirectory(cacheDir)
-  const path = join(cacheDir, `${OWN_PARTIAL_PREFIX}${randomUUID()}`)
+  const path = join(cacheDir, `${PROCESS_PARTIAL_PREFIX}${randomUUID()}`)
   try {
     return await work(path, async (sha256, fileName, inside = '') => {
       const directory = archiveDirectory(cacheDir, sha256)
@@ -264,7 +264,7 @@ const obtainFromMirror = async (options: ObtainOptions): Promise<ObtainedArchive
 }
 
 const knownDigest = ({ version, archiveSha256 }: DesiredRelease, arch: Arch): ExpectedDigest | undefined => {
-  const given = givenDigest(archiveSha256, version, arch)
+  const given = digestFromInput(archiveSha256, version, arch)
   if (given !== undefined) return { sha256: given, source: 'archive-sha256' }
   const pinned = pinnedDigest(version, arch)
   return pinned === undefined

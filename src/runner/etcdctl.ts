@@ -4,7 +4,7 @@ import { access, stat, mkdir } from 'node:fs/promises'
 import { constants as system } from 'node:os'
 import { delimiter, isAbsolute, join } from 'node:path'
 import type * as Exec from '@actions/exec'
-import { type EtcdLogin, withTimeToLogIn } from '../cluster/auth/access.js'
+import { type EtcdLogin, withLoginDialTimeout } from '../cluster/auth/access.js'
 import type { EtcdctlResult } from '../etcd/api/etcdctl.js'
 import { Failure } from '../failure.js'
 import { visibleLine } from '../text.js'
@@ -52,7 +52,7 @@ export const runLocalEtcdctl = async (
   const program = argv[0] ?? ''
   // @actions/exec cannot kill a process that hangs, so coreutils' timeout does.
   const limit = ['-k', String(KILL_AFTER_S), String(Math.ceil(timeoutMs / 1000))]
-  const args = login ? withTimeToLogIn(argv) : argv
+  const args = login ? withLoginDialTimeout(argv) : argv
   const startedAt = Date.now()
   const { exitCode, stdout, stderr } = await getExecOutput('timeout', [...limit, ...args], {
     silent: true,

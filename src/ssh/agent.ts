@@ -2,7 +2,7 @@
 
 import { connect } from 'node:net'
 import type { ParsedKey, BaseAgent, Client } from 'ssh2'
-import type { HostIdentities, Identity, Keyring } from './keyring.js'
+import type { LoginKeys, Identity, Keyring } from './keyring.js'
 import { keyParser, protocolUtils, ssh2 } from './library.js'
 import type { UsableKey } from './private-key.js'
 import {
@@ -84,7 +84,7 @@ export interface Credentials {
   /** Takes precedence over the fields above, for the hosts that it has identities for. */
   readonly keyring?: Keyring | undefined
   /** The keyring's identities for the host of this connection. */
-  readonly hostIdentities?: HostIdentities
+  readonly loginKeys?: LoginKeys
 }
 
 /** A certificate, and the function that signs with its key. */

@@ -132,7 +132,7 @@ export const connect = async (request: ConnectRequest): Promise<Connection> => {
   }
   try {
     return await connectOnce(
-      hostIdentities ? { ...request, credentials: { hostIdentities } } : request,
+      hostIdentities ? { ...request, credentials: { loginKeys: hostIdentities } } : request,
       deadline,
     )
   } catch (error) {

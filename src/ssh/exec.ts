@@ -141,7 +141,7 @@ const trackExecution = (
   context: ExecContext,
   { label, stdin }: Command,
   mark: Mark,
-  { channel, socket, exitStatus, onLost, hasInput = false }: PooledCommand,
+  { channel, socket, exitStatus, onLost, wasInputSent = false }: PooledCommand,
   releaseSlot: () => void,
 ): Execution => {
   const abandon = (): void => {
@@ -175,16 +175,16 @@ const trackExecution = (
     channel.on('data', onStdout)
     channel.stderr.on('data', onStderr)
   }
-  return { channel, socket, mark, hasInput, ended, read, abandon }
+  return { channel, socket, mark, wasInputSent, ended, read, abandon }
 }
 
 /** Sends a command's input unless it was sent with the command, and closes stdin unless `keepOpen` is set. */
 export const sendInput = (
-  { channel, socket, hasInput }: Execution,
+  { channel, socket, wasInputSent }: Execution,
   stdin: Command['stdin'],
   keepOpen: boolean,
 ): void => {
-  if (hasInput) return
+  if (wasInputSent) return
   const end = (): void => {
     if (!keepOpen) channel.end()
   }

@@ -11,7 +11,7 @@ export interface Execution {
   /** The mark that frames its answer. */
   readonly mark: Mark
   /** True if its input was sent together with the command. */
-  readonly hasInput: boolean
+  readonly wasInputSent: boolean
   /** Resolves when the command ends. Rejects with Failure if the connection is lost or its input fails. */
   readonly ended: Promise<ExitStatus>
   /** Passes all of the command's output to these functions. Call it once. */

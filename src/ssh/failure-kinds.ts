@@ -57,7 +57,7 @@ export type LoginEnding = 'refused' | 'closed' | 'too-many'
 export interface LoginAttempt {
   readonly user: string
   /** The methods that the server accepts: `publickey`, `password`, ... */
-  readonly offered: readonly string[]
+  readonly serverAuthMethods: readonly string[]
   /** `nothing` means that there was neither a key nor an agent. */
   readonly source: 'key' | 'agent' | 'keyring' | 'nothing'
   /** The keyring's description of its keys for this host. */
@@ -95,5 +95,5 @@ export const isLoginKeyMissing = (error: unknown): boolean =>
       problem.kind === 'login' &&
       problem.attempt.source !== 'agent' &&
       problem.attempt.keys.length === 0 &&
-      problem.attempt.offered.includes('publickey'),
+      problem.attempt.serverAuthMethods.includes('publickey'),
   )

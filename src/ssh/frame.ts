@@ -31,8 +31,8 @@ export interface FrameReader {
 }
 
 /** Noise is output outside the frames. These limit how much is kept, and how much may precede a frame. */
-export const KEPT_NOISE = 4096
-export const MAX_NOISE = 16 * 1024 * 1024
+export const STORED_NOISE_BYTES = 4096
+export const MAX_NOISE_BYTES = 16 * 1024 * 1024
 
 /** ` 123 ` between the first mark and the second. */
 const HEAD = /^ (\d{1,12}) $/
@@ -55,9 +55,9 @@ export const frameReader = (mark: Mark, maxBytes: number, onFrame: (text: Buffer
 
   const keepAsNoise = (foreign: Buffer): void => {
     noiseBytes += foreign.length
-    if (noise.length < KEPT_NOISE)
-      noise = Buffer.concat([noise, foreign.subarray(0, KEPT_NOISE - noise.length)])
-    if (noiseBytes > MAX_NOISE && state === 'before') state = 'too-much'
+    if (noise.length < STORED_NOISE_BYTES)
+      noise = Buffer.concat([noise, foreign.subarray(0, STORED_NOISE_BYTES - noise.length)])
+    if (noiseBytes > MAX_NOISE_BYTES && state === 'before') state = 'too-much'
   }
   const keepOnly = (rest: Buffer): void => {
     chunks = rest.length > 0 ? [rest] : []
@@ -113,7 +113,7 @@ export const frameReader = (mark: Mark, maxBytes: number, onFrame: (text: Buffer
     state: () => state,
     noise: () =>
       Buffer.concat([noise, state === 'before' ? Buffer.concat(chunks) : Buffer.alloc(0)])
-        .subarray(0, KEPT_NOISE)
+        .subarray(0, STORED_NOISE_BYTES)
         .toString('utf8'),
   }
 }
@@ -151,11 +151,11 @@ export const streamReader = (
   const findHead = (): void => {
     const start = pending.indexOf(head)
     const foreign = pending.subarray(0, start < 0 ? Math.max(0, pending.length - head.length + 1) : start)
-    noise = (noise + foreign.toString('utf8', 0, KEPT_NOISE)).slice(0, KEPT_NOISE)
+    noise = (noise + foreign.toString('utf8', 0, STORED_NOISE_BYTES)).slice(0, STORED_NOISE_BYTES)
     noiseBytes += foreign.length
     pending = pending.subarray(foreign.length + (start < 0 ? 0 : head.length))
     if (start >= 0) state = 'within'
-    else if (noiseBytes > MAX_NOISE) state = 'too-much'
+    else if (noiseBytes > MAX_NOISE_BYTES) state = 'too-much'
   }
   const passText = (): void => {
     while (state === 'within') {
@@ -179,7 +179,8 @@ export const streamReader = (
       if (state === 'within') passText()
     },
     state: () => state,
-    noise: () => (state === 'before' ? (noise + pending.toString('utf8')).slice(0, KEPT_NOISE) : noise),
+    noise: () =>
+      state === 'before' ? (noise + pending.toString('utf8')).slice(0, STORED_NOISE_BYTES) : noise,
   }
 }
 

@@ -14,7 +14,7 @@ export interface Identity {
 }
 
 /** The identities that are available for logging in to one host. */
-export interface HostIdentities {
+export interface LoginKeys {
   /** In the order in which they are offered. */
   readonly identities: readonly Identity[]
   /** A key that is so likely to be right that it is tried alone first, which saves two round trips. */
@@ -24,7 +24,7 @@ export interface HostIdentities {
 }
 
 /** Returns the identities for a login, or undefined if the key from the inputs applies to it. */
-export type Keyring = (target: SshTarget) => HostIdentities | undefined
+export type Keyring = (target: SshTarget) => LoginKeys | undefined
 
 /**
  * Signals that a host would accept a key that is still encrypted. The connection is abandoned, because typing

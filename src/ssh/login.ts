@@ -60,7 +60,7 @@ export const createLoginRecorder = (
   credentials: Credentials,
   client: () => Client | null,
 ): LoginRecorder => {
-  const { key, certificate, agentSocket, hostIdentities } = credentials
+  const { key, certificate, agentSocket, loginKeys } = credentials
   let certificates: readonly SshCertificate[] = []
   let serverMethods: readonly string[] = []
   let allowsPublicKey = false
@@ -79,8 +79,8 @@ export const createLoginRecorder = (
   }
   if (key) methods.push({ type: 'publickey', username: user, key: key.key })
   else if (agentSocket) methods.push({ type: 'agent', username: user, agent: agentSocket })
-  if (hostIdentities) {
-    const agent = identityAgent(() => Promise.resolve(hostIdentities.identities), client)
+  if (loginKeys) {
+    const agent = identityAgent(() => Promise.resolve(loginKeys.identities), client)
     methods.push({ type: 'agent', username: user, agent })
   }
 
@@ -115,15 +115,15 @@ export const createLoginRecorder = (
     attempt: async () => ({
       user,
       partial: isPartialSuccess,
-      offered: serverMethods,
+      serverAuthMethods: serverMethods,
       source: key ? 'key' : agentSocket ? 'agent' : 'nothing',
       keys: key ? [typeAndFingerprint(key)] : agentSocket ? await agentKeys(agentSocket) : [],
       certificates,
       certificateWithoutKey: certificates.length === 0 ? certificate : undefined,
-      ...(hostIdentities && {
+      ...(loginKeys && {
         source: 'keyring',
-        keys: hostIdentities.identities.map(({ publicKey }) => keyIdOf(publicKey)),
-        keySummary: hostIdentities.keySummary,
+        keys: loginKeys.identities.map(({ publicKey }) => keyIdOf(publicKey)),
+        keySummary: loginKeys.keySummary,
       }),
     }),
   }
@@ -158,15 +158,16 @@ export const explainLogin = (
   ending: LoginEnding,
   banner: string,
 ): { readonly why: string; readonly next: string } => {
-  const { user, offered, source, keys, partial } = attempt
+  const { user, serverAuthMethods, source, keys, partial } = attempt
   const keyList = formatKeys(keys)
-  const acceptedMethods = offered.length > 0 ? `the server accepts ${offered.join(', ')}` : ''
+  const acceptedMethods =
+    serverAuthMethods.length > 0 ? `the server accepts ${serverAuthMethods.join(', ')}` : ''
   const quotedBanner = banner === '' ? '' : `the host printed: ${banner}`
   const refusal = (tried: string, ...more: readonly string[]): string =>
     [`login as ${user} was refused: ${tried}`, ...more, quotedBanner].filter((part) => part !== '').join('; ')
 
   if (partial) {
-    const rest = offered.length > 0 ? offered.join(' or ') : 'more'
+    const rest = serverAuthMethods.length > 0 ? serverAuthMethods.join(' or ') : 'more'
     return {
       why: refusal(`the server accepted the key (${keyList}), and the server also requires ${rest}`),
       next:
@@ -182,7 +183,7 @@ export const explainLogin = (
       next: 'set ssh-private-key to the one key for these hosts (the agent is then not used), or keep only that key in the agent',
     }
   }
-  if (banner !== '' && offered.length === 0) {
+  if (banner !== '' && serverAuthMethods.length === 0) {
     return {
       why: refusal('the server offered no authentication method'),
       next: `allow this machine to log in as ${user} in the server's access policy (docs/ssh.md#log-in-without-a-key)`,
@@ -192,7 +193,7 @@ export const explainLogin = (
   if (banner !== '' && ending === 'closed') {
     return { why: refusal('the account may not log in now'), next: accountAdvice(banner, user) }
   }
-  if (source === 'keyring' && (offered.length === 0 || offered.includes('publickey'))) {
+  if (source === 'keyring' && (serverAuthMethods.length === 0 || serverAuthMethods.includes('publickey'))) {
     const tooMany = ending === 'too-many' ? 'the server closed the connection after too many wrong keys' : ''
     return {
       why: refusal(attempt.keySummary ?? '', tooMany),
@@ -219,7 +220,7 @@ export const explainLogin = (
     : ''
   const otherType = isTypeSuspect ? `use an ECDSA key (${shell`ssh-keygen -t ecdsa`}) if so; otherwise ` : ''
   const certificateHint = explainCertificateLogin(attempt)
-  if (certificateHint && (offered.length === 0 || offered.includes('publickey'))) {
+  if (certificateHint && (serverAuthMethods.length === 0 || serverAuthMethods.includes('publickey'))) {
     const plainKeyClause = keys.length > 0 ? `nor was the key without it (${keyList})` : ''
     return {
       why: refusal(certificateHint.tried, plainKeyClause, acceptedMethods, suspicion),
@@ -232,7 +233,7 @@ export const explainLogin = (
       next: 'add the key to the agent with ssh-add, or set ssh-private-key',
     }
   }
-  if (offered.length > 0 && !offered.includes('publickey')) {
+  if (serverAuthMethods.length > 0 && !serverAuthMethods.includes('publickey')) {
     return {
       why: refusal(`the server does not accept public keys (tried ${keyList})`, acceptedMethods),
       next: 'set "PubkeyAuthentication yes" in the sshd_config of that host',

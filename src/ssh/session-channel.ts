@@ -192,7 +192,7 @@ export interface StartedCommand {
   readonly channel: ClientChannel
   exitStatus(): ExitStatus
   /** True if its whole input has already been sent. */
-  readonly hasInput?: boolean
+  readonly wasInputSent?: boolean
 }
 
 /** The limits for spare sessions and for all. sshd allows 10 (MaxSessions), and may count a closing one. */
@@ -212,7 +212,7 @@ export const commandStarter = (client: Client, lost: () => string | undefined) =
     try {
       return await new Promise<StartedCommand>((resolve, reject) => {
         execOnChannel(client, channel, line, (error) =>
-          error ? reject(error) : resolve({ ...recordExit(channel), hasInput }),
+          error ? reject(error) : resolve({ ...recordExit(channel), wasInputSent: hasInput }),
         )
         const hasInput = input !== undefined && sendInputAhead(client, channel, input)
       })

@@ -5,7 +5,7 @@
 import type { SshTarget } from '../cluster/member.js'
 import { formatDuration } from '../time/format.js'
 import type { Execution } from './execution.js'
-import { KEPT_NOISE, MAX_NOISE } from './frame.js'
+import { STORED_NOISE_BYTES, MAX_NOISE_BYTES } from './frame.js'
 import { formatTarget } from './known-hosts.js'
 import { sudoSignals } from './shell.js'
 import { isDeniedBySudoers, rejectedPasswordFailure, stalledSudoFailure } from './sudo-failure.js'
@@ -91,7 +91,7 @@ export const authenticateToSudo = async (
         channel.write('\n')
         return finish()
       }
-      messages = text.split(prompt).at(-1)!.slice(-KEPT_NOISE)
+      messages = text.split(prompt).at(-1)!.slice(-STORED_NOISE_BYTES)
       if (!text.includes(prompt)) return
       login.account ??= ACCOUNT.exec(text.slice(0, text.indexOf(prompt)))?.[1]
       if (state === 'answered') return finishAsRejected()
@@ -106,7 +106,7 @@ export const authenticateToSudo = async (
     channel.on('data', (chunk: Buffer) => {
       stdout.push(chunk)
       bytes += chunk.length
-      if (bytes > MAX_NOISE) giveUp('the login printed too much output before sudo started the command')
+      if (bytes > MAX_NOISE_BYTES) giveUp('the login printed too much output before sudo started the command')
     })
     const timeoutMessage = `sudo did not start the command within ${formatDuration(AUTH_TIMEOUT_MS)}`
     timer = setTimeout(giveUp, AUTH_TIMEOUT_MS, timeoutMessage)

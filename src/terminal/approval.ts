@@ -68,7 +68,7 @@ export const performAfterApproval = async (inputs: Inputs, approval: Approval): 
   const confirm = confirmValue(requested) || plan.needsConfirm || (requested.destroy ? ANY_CLUSTER_ID : '')
   const approved = { ...withConfirm(requested, confirm), expectPlan: requested.expectPlan || planDigest }
   const asksAgain = requested.expectPlan === '' && plan.openEnd !== undefined
-  const applying = start({ ...inputs, desired: approved, asksAgain }, log.second)
+  const applying = start({ ...inputs, desired: approved, promptsOnNewPlan: asksAgain }, log.second)
   await performOperation(applying, requested).catch((error: unknown) => {
     if (requested.expectPlan !== '' || !isNotApproved(error)) throw error
     if (!asksAgain || !applying.progress.changed) throw rewordForPrompt(error)
@@ -79,7 +79,7 @@ export const performAfterApproval = async (inputs: Inputs, approval: Approval): 
 /** Plans the remaining work as a new run, whose report and errors include the earlier run's changes. */
 const performRest = async (inputs: Inputs, approval: Approval, earlier: Progress): Promise<void> => {
   // Carry over the results, but not the earlier run's current phase and plan.
-  const { at, plan, planDigest, recorded, ...results } = earlier
+  const { position, plan, planDigest, recorded, ...results } = earlier
   const start: Approval['start'] = (next, ci) => {
     const run = approval.start(next, ci)
     Object.assign(run.progress, results)

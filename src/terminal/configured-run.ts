@@ -12,13 +12,14 @@ export interface ConfiguredJob extends KeySearchOptions, Pick<Approval, 'cluster
 
 export const performOnConfiguredCluster = async (job: ConfiguredJob): Promise<void> => {
   const { source, isApproved, start } = job
-  const { given } = source
+  const { setByInvocation } = source
   // The placeholder passes input validation. The user types the real ID at the prompt.
-  const asksForId = !isApproved && source.read('operation') === 'destroy' && !given.includes('confirm')
+  const asksForId =
+    !isApproved && source.read('operation') === 'destroy' && !setByInvocation.includes('confirm')
   const read: Source['read'] = (name) =>
     asksForId && name === 'confirm' ? ANY_CLUSTER_ID : source.read(name)
   const { inputs, log } = await readWithFoundKeys({ ...job, source: { ...source, read } })
-  if (isApproved || !mayNeedApproval(inputs.desired, given))
+  if (isApproved || !mayNeedApproval(inputs.desired, setByInvocation))
     return performOperation(start(inputs, log), inputs.desired)
-  return performAfterApproval(inputs, { ...job, ci: log, given, prompt: processPrompt() })
+  return performAfterApproval(inputs, { ...job, ci: log, given: setByInvocation, prompt: processPrompt() })
 }

@@ -10,22 +10,23 @@ export const findDefaultKeys = async (
   source: Source,
   context: Omit<KeyFinderOptions, 'passphrase'>,
 ): Promise<FoundKeys> => {
-  const { read, given } = source
+  const { read, setByInvocation } = source
   const { env } = context
   const noKeys = { source, keyring: undefined, logLine: '', missingCaKeyHint: undefined }
   // An empty --ssh-private-key is usually an unset variable, and must not select another key.
-  const hasKeyInput = given.includes('ssh-private-key') || source.empty.includes('ssh-private-key')
+  const hasKeyInput = setByInvocation.includes('ssh-private-key') || source.empty.includes('ssh-private-key')
   if (read('hosts') === '' || hasKeyInput || env['SSH_AUTH_SOCK']) return noKeys
-  const { locations, current } = await makeIdentityFinder({ ...context, passphrase: read('ssh-passphrase') })(
-    {
-      configuredFiles: [],
-      defaultFiles: DEFAULT_KEY_FILES.map((path) => expandTilde(path, env)),
-      agentSocket: undefined,
-      identitiesOnly: false,
-      certificate: cleanSshCertificate(read('ssh-certificate')),
-      certificateFiles: [],
-    },
-  )
+  const { locations, keysToOffer } = await makeIdentityFinder({
+    ...context,
+    passphrase: read('ssh-passphrase'),
+  })({
+    configuredFiles: [],
+    defaultFiles: DEFAULT_KEY_FILES.map((path) => expandTilde(path, env)),
+    agentSocket: undefined,
+    identitiesOnly: false,
+    certificate: cleanSshCertificate(read('ssh-certificate')),
+    certificateFiles: [],
+  })
   if (locations.length === 0) return noKeys
-  return { ...noKeys, keyring: current, logLine: `Using SSH keys from ${locations.join(', ')}.` }
+  return { ...noKeys, keyring: keysToOffer, logLine: `Using SSH keys from ${locations.join(', ')}.` }
 }

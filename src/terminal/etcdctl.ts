@@ -45,12 +45,12 @@ export const etcdctlCommand = async (commandLine: CommandLine): Promise<void> =>
   })
   const { signal } = controller
   // Routine log lines would be mixed with etcdctl's output.
-  const ci = { ...log, info: log.debug, aside: log.debug, progress: () => undefined }
+  const ci = { ...log, info: log.debug, infoToStderr: log.debug, progress: () => undefined }
   const running = connectAndRun(commandLine, {
     ci,
     signal,
     abort: () => controller.abort(),
-    keepSecret: secrets.keep,
+    maskSecret: secrets.add,
   }).catch((error: unknown) => {
     if (!signal.aborted) ci.fail(layOutError(error, secrets.redact))
     return OWN_FAILURE_STATUS
@@ -65,10 +65,10 @@ export const etcdctlCommand = async (commandLine: CommandLine): Promise<void> =>
 /** Reads the inputs as `status` does, and returns etcdctl's exit status. Throws Failure. */
 const connectAndRun = async (
   commandLine: CommandLine,
-  context: Pick<RunOptions, 'ci' | 'signal' | 'abort' | 'keepSecret'>,
+  context: Pick<RunOptions, 'ci' | 'signal' | 'abort' | 'maskSecret'>,
 ): Promise<number> => {
   const { env } = process
-  const { ci, keepSecret } = context
+  const { ci, maskSecret } = context
   const startedAt = new Date()
   const call = readEtcdctlCall(commandLine.etcdctlArgs ?? [], commandLine.beforeDashes)
   const source = collectInputTexts({
@@ -79,11 +79,11 @@ const connectAndRun = async (
     where: isInCi(env) ? 'ci' : 'terminal',
     fallbacks: { 'ssh-known-hosts': () => userKnownHosts(env, readTextFile) },
   })
-  secretTexts(source.read).forEach(keepSecret)
+  secretTexts(source.read).forEach(maskSecret)
   const parse: KeySearchOptions['parse'] = (completed, keyring) => {
     for (const warning of completed.warnings) ci.warning(warning)
-    if (completed.file && !completed.cluster) throw inputFailure(completed.problems)
-    return readInputs(completed.read, env, startedAt, { ...completed, keyring, secrets: GENERIC_WORDING })
+    if (completed.clustersFile && !completed.cluster) throw inputFailure(completed.problems)
+    return readInputs(completed.read, env, startedAt, { ...completed, keyring, wording: GENERIC_WORDING })
   }
   const { inputs, log } = !isInCi(env)
     ? await readWithFoundKeys({ ...context, source, parse })

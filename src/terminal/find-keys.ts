@@ -80,7 +80,7 @@ export const findKeys = async (
   context: Omit<KeyFinderOptions, 'passphrase'>,
 ): Promise<FoundKeys> => {
   const isSet = (name: InputName): boolean =>
-    source.given.includes(name) || source.empty.includes(name) || name in source.origins
+    source.setByInvocation.includes(name) || source.empty.includes(name) || name in source.clusterFileLines
   const readInput: ReadInput = (name) => (isSet(name) ? source.read(name) : '')
   const addresses = [
     ...parseList(readInput('hosts'), parseHostLine).values.map(({ address }) => address),
@@ -99,12 +99,12 @@ export const findKeys = async (
   const { keyring } = await findLogins(search)
   const missingCaKeyHint = findCertificates(search, source)
   const read: ReadInput = (name) => search.values[name]?.trim() ?? source.read(name)
-  secretTexts(read).forEach(context.keepSecret)
+  secretTexts(read).forEach(context.maskSecret)
   return {
     source: {
       ...source,
       read,
-      from: { ...source.from, ...search.from },
+      fallbackFiles: { ...source.fallbackFiles, ...search.from },
       warnings: [...source.warnings, ...warnings],
     },
     keyring,
@@ -192,11 +192,11 @@ const findCertificates = (search: KeySearch, source: Source): string | undefined
 }
 
 /** A plan never issues certificates. */
-const signsCertificates = ({ read, given }: Source): boolean => {
+const signsCertificates = ({ read, setByInvocation }: Source): boolean => {
   const subcommand = read('operation')
   if (!isOperationName(subcommand)) return false
   const { operation, mode } = operationAndMode(subcommand, read('restore-keys') !== '')
-  const hasClients = isHealthCheck(operation) && given.includes('client-certificates')
+  const hasClients = isHealthCheck(operation) && setByInvocation.includes('client-certificates')
   return mode === 'do' && (OPERATIONS[operation].configuresMembers || hasClients)
 }
 
@@ -275,7 +275,7 @@ const findSshKeys = async (search: KeySearch, hops: readonly Hop[]): Promise<Key
   const byLogin = new Map(hopsToSearch.map(({ target }, at) => [formatTarget(target), found[at]!]))
   return (target) => {
     const keys = byLogin.get(formatTarget(target))
-    if (keys?.locations.length !== 0) return keys?.current()
+    if (keys?.locations.length !== 0) return keys?.keysToOffer()
     const reasons = [...noSavedKey, ...keys.missingReasons].join('; ')
     return { identities: [], keySummary: `ssh-private-key is not set, and no key was found: ${reasons}` }
   }

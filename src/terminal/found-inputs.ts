@@ -12,7 +12,7 @@ export interface KeySearchOptions {
   readonly ci: Ci
   readonly source: Source
   readonly signal: AbortSignal
-  readonly keepSecret: (secret: string) => void
+  readonly maskSecret: (secret: string) => void
   /** Validates inputs. Throws Failure with all problems. */
   readonly parse: (source: Source, keyring: Keyring | undefined) => Inputs
 }
@@ -21,13 +21,13 @@ export interface KeySearchOptions {
  * Finds the keys, logs where they are, and returns the completed inputs. The run must use the returned `log`,
  * because it may prompt for a passphrase later. Throws Failure.
  */
-export const readWithFoundKeys = async ({ ci, source, signal, keepSecret, parse }: KeySearchOptions) => {
+export const readWithFoundKeys = async ({ ci, source, signal, maskSecret, parse }: KeySearchOptions) => {
   const { log, promptForKey } = makeMidRunPrompt(ci, processPrompt())
   const find = source.cluster ? findKeys : findDefaultKeys
-  const search = find(source, { env: process.env, prompt: promptForKey, keepSecret })
+  const search = find(source, { env: process.env, prompt: promptForKey, maskSecret })
   const { logLine, missingCaKeyHint, ...found } = await untilAborted(search, signal)
   // A mistyped argument has nothing to do with the keys.
-  if (logLine !== '' && source.problems.length === 0) (ci.aside ?? ci.info)(logLine)
+  if (logLine !== '' && source.problems.length === 0) (ci.infoToStderr ?? ci.info)(logLine)
   const inputs = parse(found.source, found.keyring)
   if (missingCaKeyHint && source.read('operation') === 'plan') {
     const missingKeyWarning = `deploy will fail on this machine without ca-key or ca-sign-command: ${missingCaKeyHint}`

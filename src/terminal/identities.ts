@@ -4,7 +4,7 @@ import { memoize } from '../cluster/memoize.js'
 import { Failure, errorSentence } from '../failure.js'
 import { readTextFile } from '../inputs/source.js'
 import { agentIdentities, signByAgent, signWithKey } from '../ssh/agent.js'
-import { type HostIdentities, type Identity, KeyLocked } from '../ssh/keyring.js'
+import { type LoginKeys, type Identity, KeyLocked } from '../ssh/keyring.js'
 import { checkPrivateKey, type UsableKey } from '../ssh/private-key.js'
 import {
   fieldReader,
@@ -134,7 +134,7 @@ export interface KeyLocations {
 /** The keys that were found for one login. */
 export interface FoundIdentities {
   /** Returns the keys to offer now. The result changes when a key is unlocked, or unlocking it fails. */
-  readonly current: () => HostIdentities
+  readonly keysToOffer: () => LoginKeys
   /** The files and agents that have a key, as messages show them. */
   readonly locations: readonly string[]
   /** A clause for each location without a usable key. */
@@ -148,7 +148,7 @@ export interface KeyFinderOptions {
   readonly prompt: Prompt | undefined
   /** The input `ssh-passphrase`, which is tried before prompting. */
   readonly passphrase: string
-  readonly keepSecret: (secret: string) => void
+  readonly maskSecret: (secret: string) => void
 }
 
 /** Returns a function that finds the keys for a login. It reads and unlocks each file and agent only once. */
@@ -186,14 +186,14 @@ export const makeIdentityFinder = (
         certificateProblems: certificateFiles.flatMap(({ problem }) => problem ?? []),
         identitiesOnly: locations.identitiesOnly,
       })
-    return { ...arrange(), current: () => arrange().forHost }
+    return { ...arrange(), keysToOffer: () => arrange().forHost }
   }
 }
 
 /** Reads a key file. `queuePrompt` prevents two prompts from being open at once. */
 const readKeyFile = (
   path: string,
-  { env, prompt, passphrase, keepSecret }: KeyFinderOptions,
+  { env, prompt, passphrase, maskSecret }: KeyFinderOptions,
   queuePrompt: (ask: () => Promise<void>) => Promise<void>,
 ): KeyFile => {
   const file: KeyFile = { path, name: withTilde(path, env) }
@@ -219,7 +219,7 @@ const readKeyFile = (
       const unlocked = await askPassphraseOf(prompt, file.name, encrypted)
       file.unlock = undefined
       if (unlocked === undefined) return
-      keepSecret(unlocked.passphrase)
+      maskSecret(unlocked.passphrase)
       file.key = unlocked.key
       file.publicKey = unlocked.key.key.getPublicSSH()
     }))
@@ -301,7 +301,7 @@ const arrangeKeys = ({
   const outcome =
     locations.length > 0 ? `the server rejected the keys from ${locations.join(', ')}` : 'no key is left'
   const likelyKey = identities[0]?.certificate ? undefined : configuredFiles.find(({ key }) => key)?.key
-  const forHost: HostIdentities = {
+  const forHost: LoginKeys = {
     identities,
     preferredKey: likelyKey,
     keySummary: [outcome, ...missingReasons].join('; '),

@@ -7,13 +7,19 @@ import { isSecretVariable, redactText } from '../etcd/settings/redact.js'
 import { COMMAND_INPUTS } from '../inputs/clusters-file.js'
 import { looksSecret } from '../inputs/looks-secret.js'
 import type { Source } from '../inputs/source.js'
-import { isInputName, specOf, type GivenFlags, MASKED_INPUTS, PLANS_FOR } from '../inputs/table.js'
+import {
+  isInputName,
+  specOf,
+  type GivenFlags,
+  MASKED_INPUTS,
+  PLANNED_OPERATION_VARIABLE,
+} from '../inputs/table.js'
 import type { CommandFor } from '../report/next-run.js'
 import { escapeForLog } from '../text.js'
 
 export interface Invocation {
   readonly flags: GivenFlags['flags']
-  readonly source: Pick<Source, 'read' | 'cluster' | 'origins' | 'variables'>
+  readonly source: Pick<Source, 'read' | 'cluster' | 'clusterFileLines' | 'variables'>
   readonly env: NodeJS.ProcessEnv
   readonly redact: (text: string) => string
 }
@@ -29,11 +35,12 @@ export const commandBuilder =
     if (source.read('endpoints') !== '' && !isKept('endpoints')) return undefined
     const options = new Map([...flags].filter(([name]) => isKept(name)))
     // `--all` has added this option, not the user.
-    if (env[PLANS_FOR]) options.delete('expect-plan')
+    if (env[PLANNED_OPERATION_VARIABLE]) options.delete('expect-plan')
     for (const [name, value] of Object.entries(changes)) {
       // A value from a host must not make the command read a local file, and a masked value is useless.
       if (!INPUT_FLAGS.includes(name) || value.startsWith('@') || value.includes('***')) return undefined
-      if (value !== '' || name in source.origins || name in source.variables) options.set(name, [value])
+      if (value !== '' || name in source.clusterFileLines || name in source.variables)
+        options.set(name, [value])
       else options.delete(name)
     }
     // The key belongs to the login that the advice replaces.

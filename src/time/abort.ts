@@ -26,22 +26,22 @@ export const untilAborted = <T>(work: Promise<T>, signal?: AbortSignal): Promise
   })
 
 /** Marks an abort reason after which no CI runner kills the process, so that cleanup has no deadline. */
-export interface PatientReason {
-  readonly isPatient: true
+export interface AbortWithoutDeadline {
+  readonly hasNoDeadline: true
 }
 
 /** Checks whether `signal` was aborted with a deadline for the cleanup. */
 export const mustHurry = ({ aborted, reason }: AbortSignal): boolean =>
-  aborted && (reason as Partial<PatientReason> | undefined)?.isPatient !== true
+  aborted && (reason as Partial<AbortWithoutDeadline> | undefined)?.hasNoDeadline !== true
 
 /** Marks an abort reason if the run stopped itself, as opposed to being cancelled. */
-export interface OwnReason {
-  readonly isOwnDecision: true
+export interface SelfAbort {
+  readonly isSelfAbort: true
 }
 
 /** Returns the clause with which a message reports that `signal` was aborted. */
 export const describeAbort = ({ reason }: AbortSignal): string =>
-  (reason as Partial<OwnReason> | undefined)?.isOwnDecision ? 'the run stopped' : 'the run was cancelled'
+  (reason as Partial<SelfAbort> | undefined)?.isSelfAbort ? 'the run stopped' : 'the run was cancelled'
 
 /** Waits for `work` for at most `ms`. Rejects if `work` does, but not on a timeout. */
 export const waitAtMost = async (work: Promise<unknown>, ms: number): Promise<void> => {

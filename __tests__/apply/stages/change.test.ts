@@ -10,7 +10,7 @@ import {
   correctHosts,
   newCertificateCheck,
   pruneOldReleases,
-  stageRestarts,
+  stageFilesForRestarts,
 } from '../../../src/apply/stages/change.js'
 import { desiredOf } from '../../etcd/desired.fixture.js'
 import { localSession } from '../../host/local-session.js'
@@ -195,7 +195,7 @@ describe('uploading the files for a change', () => {
 
   it('checks the flags with the etcd binary before it uploads anything to that host', async () => {
     const { ran, context } = hostsThat()
-    await stageRestarts(items, context)
+    await stageFilesForRestarts(items, context)
     for (const name of names) {
       const own = ran.filter((line) => line.startsWith(`${name}:`))
       const at = (label: string) => own.indexOf(`${name}: ${label}`)
@@ -210,7 +210,7 @@ describe('uploading the files for a change', () => {
         ? { code: 2, stderr: 'flag provided but not defined: -x\n' }
         : {},
     )
-    await expect(stageRestarts(items, context)).rejects.toThrow(
+    await expect(stageFilesForRestarts(items, context)).rejects.toThrow(
       /rejects the flags .*: flag provided but not defined: --x; no member was restarted/,
     )
     expect(ran).not.toContain(`${names[1]}: prepare the change of the member`)

@@ -28,8 +28,8 @@ describe('the task that a stage hands to its engine', () => {
       desired: { ...context.desired, members },
       observed,
       credentials: [],
-      materials: {
-        ...context.materials,
+      fileProvider: {
+        ...context.fileProvider,
         certificateFor: async () => ({ certificatePem: '', privateKeyPem: () => '' }),
       },
       runEngine: async (...args) => {
@@ -44,10 +44,10 @@ describe('the task that a stage hands to its engine', () => {
   it.each<['deploy' | 'defrag', Stage['kind'], unknown, Partial<RolloutTask['members'][number]>]>([
     ['deploy', 'roll', undefined, { version: w.desired.release.version, quotaBytes: 2 ** 33 }],
     ['deploy', 'certificates', RENEW_RULES, {}],
-    ['deploy', 'join', MEMBER_RULES, { joins: w.members[2]!.peerUrl, votes: false }],
-    ['deploy', 'remove', MEMBER_RULES, { leaves: THIRD_ID, votes: true }],
-    ['deploy', 'relocate', MEMBER_RULES, { votes: true }],
-    ['defrag', 'defragment', DEFRAGMENT_RULES, { votes: true }],
+    ['deploy', 'join', MEMBER_RULES, { joiningPeerUrl: w.members[2]!.peerUrl, isVoter: false }],
+    ['deploy', 'remove', MEMBER_RULES, { leavingId: THIRD_ID, isVoter: true }],
+    ['deploy', 'relocate', MEMBER_RULES, { isVoter: true }],
+    ['defrag', 'defragment', DEFRAGMENT_RULES, { isVoter: true }],
   ])(
     'in %s %s changes only the planned member, and checks all of them',
     async (operation, kind, rules, member) => {
@@ -179,12 +179,12 @@ it.each([
   )
   const hosts = context.hosts.map((host) => ({
     ...host,
-    unit: () => ({ ...host.unit(), setup: setup as never }),
+    unit: () => ({ ...host.unit(), adoptedSetup: setup as never }),
   }))
   // The simulated member list has other peer URLs than the plan fixtures.
   const withSimulatedUrl: RunEngine = (task, ...rest) =>
     runEngine(
-      { ...task, members: task.members.with(2, { ...task.members[2]!, joins: peerUrlOf(third) }) },
+      { ...task, members: task.members.with(2, { ...task.members[2]!, joiningPeerUrl: peerUrlOf(third) }) },
       ...rest,
     )
   await applyStages('deploy', stages, { ...context, hosts, runEngine: withSimulatedUrl, credentials: [] })

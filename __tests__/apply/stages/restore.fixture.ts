@@ -58,15 +58,15 @@ export const restoring = (script: Script = () => undefined, options: RestoreOpti
     restore: {
       record: { ...RECORD, ...options.record },
       hasBegun: false,
-      formerState: (member) => ({ suffix: RECORD.suffix, wasRunning: member !== w.names[2] }),
+      stateBeforeRestore: (member) => ({ suffix: RECORD.suffix, wasRunning: member !== w.names[2] }),
       source: {
         contents: { ...CONTENTS, ...options.contents },
         quota: 1_000_000,
-        protect: async () =>
+        protectFromDeletion: async () =>
           void (await cleanupSites[0]!.run({ label: 'protect the snapshot', script: '', timeoutMs: 0 })),
-        deliver: () => Promise.resolve(w.names.map(() => '/snapshot.db')),
-        examine: () => Promise.resolve(CONTENTS),
-        pems: () => [],
+        copyToHosts: () => Promise.resolve(w.names.map(() => '/snapshot.db')),
+        readBumpedContents: () => Promise.resolve(CONTENTS),
+        trialPems: () => [],
       },
     },
   }

@@ -39,12 +39,12 @@ const healthy: Script = (call) =>
 
 const backup = (script: Script, verify: 'digest' | 'restore' = 'restore', download = {}) => {
   const hosts = scriptedHosts([script, healthy])
-  const { desired, materials } = hosts.context
+  const { desired, fileProvider: materials } = hosts.context
   const done = applyStages('backup', STAGES, {
     ...hosts.context,
     desired: { ...desired, snapshot: { ...desired.snapshot, dir: '/backup', verify, ...download } },
     encrypt: async (plain) => ReadableStream.from([Buffer.from(`sealed ${await text(plain)}`)]),
-    materials: { ...materials, scratchPair: () => Promise.resolve(() => 'pair') },
+    fileProvider: { ...materials, createScratchKeyPair: () => Promise.resolve(() => 'pair') },
   })
   return { ...hosts, done }
 }

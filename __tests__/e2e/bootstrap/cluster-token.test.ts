@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult, start } from '../../../lab/runner.js'
-import { RECOMMENDED } from '../../../src/etcd/releases/release.js'
+import { RECOMMENDED_VERSION } from '../../../src/etcd/releases/release.js'
 import { finding, findingsOf, kindsOf } from '../support/findings.js'
 import { e2eLab, missingIn, resetHosts, VERSION } from '../support/lab.js'
 import { failed, refused } from '../support/refusal.js'
@@ -114,17 +114,17 @@ describe('a cluster created without cluster-token', () => {
 describe('a bootstrap without version', () => {
   test('installs the recommended release, and logs that', async ({ skip }) => {
     const lab = await e2eLab()
-    if (missingIn(lab, [RECOMMENDED]).length > 0) skip()
+    if (missingIn(lab, [RECOMMENDED_VERSION]).length > 0) skip()
     await resetHosts(lab, HOSTS)
-    const inputs = withoutVersion(await lab.inputs(HOSTS, RECOMMENDED))
-    const says = new RegExp(`version is not set.* ${RECOMMENDED}`)
+    const inputs = withoutVersion(await lab.inputs(HOSTS, RECOMMENDED_VERSION))
+    const says = new RegExp(`version is not set.* ${RECOMMENDED_VERSION}`)
     const plan = await run({ ...inputs, operation: 'plan' })
     expect(plan.log, shownLog(plan)).toMatch(says)
     expect(plan.outputs['plan-kind']).toBe('bootstrap')
-    expect(plan.outputs['plan-summary']).toContain(RECOMMENDED)
+    expect(plan.outputs['plan-summary']).toContain(RECOMMENDED_VERSION)
     const deployed = await run({ ...inputs, 'expect-plan': plan.outputs['plan-digest'] ?? '' })
     passed(deployed)
     expect(deployed.log).toMatch(says)
-    expect(deployed.outputs['version']).toBe(RECOMMENDED)
+    expect(deployed.outputs['version']).toBe(RECOMMENDED_VERSION)
   })
 })

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { parse } from 'yaml'
 import type { Lab } from '../../../lab/lab.js'
 import { BUNDLE, run } from '../../../lab/runner.js'
-import { KEPT_INPUTS } from '../../../src/cluster/desired.js'
+import { RETAINED_INPUTS } from '../../../src/cluster/desired.js'
 import { quote } from '../../../src/ssh/shell.js'
 import { textOf } from '../../docs/pages.js'
 import { TOKEN } from '../../forge/github-server.js'
@@ -207,7 +207,7 @@ test('non-interactive init discovers a running cluster from its addresses, and w
   const planned = await run({ ...key, config, cluster: 'found', operation: 'plan' })
   expect(planned.outputs['plan-kind'], shownLog(planned)).toBe('none')
   for (const [name, value] of Object.entries(UNUSUAL))
-    expect(inputs[name], name).toBe(KEPT_INPUTS.some((kept) => kept === name) ? undefined : value)
+    expect(inputs[name], name).toBe(RETAINED_INPUTS.some((kept) => kept === name) ? undefined : value)
   expect(inputs['expect-cluster-id']).toMatch(/^[\da-f]+$/)
   expect(inputs['version']).toBe(VERSION)
 })

@@ -5,7 +5,7 @@ import { parseAllDocuments } from 'yaml'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
 import { variableOf } from '../../../src/inputs/table.js'
-import { published } from '../../../src/report/publish.js'
+import { withoutInternalFields } from '../../../src/report/publish.js'
 import { longUnless } from '../../long.js'
 import { asGitlab, bySourcing, type ElsewhereResult, startElsewhere } from '../support/elsewhere.js'
 import { fieldsIn } from '../support/json-fields.js'
@@ -155,7 +155,10 @@ for (const { revision, system } of CASES) {
         expect.soft(workOf(now) === workOf(then), `same work in the digest of ${job}`).toBe(!hasNewDigest)
         expect.soft(now.outputs['plan-digest'] ?? '').toMatch(workOf(then) ? /^[0-9a-f]{64}$/ : /^$/)
         if (['bootstrap', 'plan'].includes(job)) await expectReplayable(JSON.stringify(then.report))
-        const fields = new Set([...fieldsIn(now.report), ...fieldsIn(published('Report', TIMING_DEPENDENT))])
+        const fields = new Set([
+          ...fieldsIn(now.report),
+          ...fieldsIn(withoutInternalFields('Report', TIMING_DEPENDENT)),
+        ])
         // Up to 1.2.0, a healthy check warned of a newer etcd release. That is a note, so the list is empty.
         if (job === 'healthy') {
           expect.soft(now.report).toHaveProperty('warnings', [])

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { etcdctlFor } from '../../../bench/floor.js'
 import { run } from '../../../lab/runner.js'
-import { published } from '../../../src/report/publish.js'
+import { withoutInternalFields } from '../../../src/report/publish.js'
 import { fieldsIn } from '../support/json-fields.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { olderAction } from '../support/older-action.js'
@@ -26,7 +26,7 @@ test('every field in the reports of release 1.1.0 is still published', async () 
     const result = await run({ ...given, ...inputs }, options)
     expect.soft(result.exitCode, result.outputs['failure']).toBe(exitCode)
     const report = withoutEmptyLists(result.report)
-    const kept = new Set(fieldsIn(published('Report', report)))
+    const kept = new Set(fieldsIn(withoutInternalFields('Report', report)))
     const lost = new Set(fieldsIn(report).filter((field) => !kept.has(field)))
     expect.soft([...lost], JSON.stringify(inputs)).toEqual([])
     return result

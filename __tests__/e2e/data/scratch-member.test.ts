@@ -46,7 +46,12 @@ const open = async <T>(
 ): Promise<T> => {
   const { certificatePem, privateKeyPem } = await createCa(new Date(), 'root', 'ecdsa-p256')
   const pair = () => certificatePem + privateKeyPem()
-  const request = { path: '/root/good.db', clientTools: unprivilegedTools('/srv/bin'), pair, ...more }
+  const request = {
+    path: '/root/good.db',
+    clientTools: unprivilegedTools('/srv/bin'),
+    tlsPair: pair,
+    ...more,
+  }
   return withScratchEtcd(session, request, async (etcd) => work(await examineSnapshotEtcd(session, etcd)))
 }
 
@@ -139,7 +144,7 @@ mkdir /var/lib/.etcd-deploy-scratch-1; cp good.db /var/lib/.etcd-deploy-scratch-
       const bump = version === OLD ? 0 : 1000
       await open(
         session,
-        { path: '/root/bare.db', skipHash: true, bump: String(bump) },
+        { path: '/root/bare.db', skipHash: true, bumpRevisionBy: String(bump) },
         async ({ contents, keys }) => {
           expect([contents.revision, contents.keys, keys.revision]).toEqual(['2', 102, String(2 + bump)])
           await session.close()

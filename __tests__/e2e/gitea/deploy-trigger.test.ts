@@ -25,7 +25,7 @@ const repositoryWithWorkflowFor = async (server: WorkflowSettings['server']) => 
     gitea!.call<T>('ada', method, `repos/ada/${name}/${path}`, body)
   const settings = { root: '/', configPath: '/etcd-clusters.yml', branches: ['main'], cluster: 'production' }
   const { deploy } = renderWorkflows(
-    { ...settings, ci: 'github-review', server, environment: 'etcd', runsOn: 'lab', uses: 'a/b@v1' },
+    { ...settings, ci: 'github-review', server, environment: 'etcd', runsOn: 'lab', actionRef: 'a/b@v1' },
     {},
   )
   await gitea!.call('ada', 'POST', 'user/repos', { name, auto_init: true, default_branch: 'main' })

@@ -80,7 +80,7 @@ test('health reports a login that takes longer than the timeout', async () => {
   const { as, endpoint, enableAuthentication } = await startEtcd(VERSION, '--bcrypt-cost=15')
   await enableAuthentication()
   const endpoints = [{ endpoint, name: '', client: as('root').client }]
-  const answers = await probeHealth({ endpoints, runners: [noFallback], commandTimeoutMs: 700 })
+  const answers = await probeHealth({ endpoints, etcdctls: [noFallback], commandTimeoutMs: 700 })
   const { findings } = evaluateAnswers(answers, {
     members: undefined,
     maxLatencyMs: undefined,
@@ -96,7 +96,7 @@ for (const version of [OLD, VERSION]) {
     const endpoint = etcd.endpoint.replace('http:', 'https:')
     const answers = await probeHealth({
       endpoints: [{ endpoint, name: '', client: tokenClient(endpoint, {}) }],
-      runners: [etcd.byEtcdctl.run],
+      etcdctls: [etcd.byEtcdctl.run],
     })
     const expected = { members: undefined, maxLatencyMs: undefined, clusterId: '' }
     expect(evaluateAnswers(answers, expected).findings).toMatchObject([{ kind: 'tls' }])

@@ -84,7 +84,7 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
       expect(member.mainPid).toBeGreaterThan(1)
       expect(member.status?.version).toBe(OLD)
     }
-    expect(view.listed?.map((member) => member.name).sort()).toEqual(HOSTS.map(name).sort())
+    expect(view.memberList?.map((member) => member.name).sort()).toEqual(HOSTS.map(name).sort())
     expect(view.alarms).toEqual([])
     expect(view.clusterVersion).toBe('3.5.0')
   })
@@ -122,33 +122,33 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
       1,
       `for i in $(seq 400); do find /var/lib/etcd-deploy /etc/kubernetes/ssl -name '*key*' -perm /077; sleep 0.01; done 2>/dev/null | sort -u`,
     )
-    await dying.arm(name(1), 6)
-    await dying.swap(name(1))
+    await dying.startRollbackTimer(name(1), 6)
+    await dying.swapFiles(name(1))
     await dying.restart(name(1))
     // Simulate a lost connection rather than closing the session.
     await lab.on(1, `pkill -KILL -f 'sshd: root@[n]otty'; true`)
     use(await members.connect(HOSTS))
     await untilServing([VERSION, OLD, OLD], 5000)
-    expect((await driver.observe()).members[0]?.armed).toBe(true)
+    expect((await driver.observe()).members[0]?.hasRollbackTimer).toBe(true)
     await sleep(2500)
     await untilServing([OLD, OLD, OLD], 10_000)
     expect(await watching).toBe('')
-    expect((await driver.observe()).members[0]?.armed).toBe(false)
+    expect((await driver.observe()).members[0]?.hasRollbackTimer).toBe(false)
     await expect.poll(() => traces(1), { timeout: 5000 }).toBe('outcome\n')
     expect(await dataBefore(1)).toBe(wal)
     expect(await lab.on(1, 'journalctl -q -t etcd-deploy -o cat')).toContain('was not confirmed')
-    expect(await driver.disarm(name(1))).toBe('reverted')
+    expect(await driver.confirmChange(name(1))).toBe('reverted')
   })
 
   test('a confirmed change stays, and the journal records who made it', async () => {
     await stage(1)
     await driver.audit(name(1), `${OLD} -> ${VERSION}: restarting`)
-    await driver.arm(name(1), 5)
-    await driver.swap(name(1))
+    await driver.startRollbackTimer(name(1), 5)
+    await driver.swapFiles(name(1))
     await driver.restart(name(1))
     await untilServing([VERSION, OLD, OLD], 4000)
-    expect(await driver.disarm(name(1))).toBe('confirmed')
-    expect(await driver.disarm(name(1))).toBe('confirmed')
+    expect(await driver.confirmChange(name(1))).toBe('confirmed')
+    expect(await driver.confirmChange(name(1))).toBe('confirmed')
     await expect(driver.rollBack(name(1))).rejects.toThrow(/it was already confirmed/)
     await expect.poll(() => traces(1), { timeout: 5000 }).toBe('outcome\n')
     expect(await lab.on(1, 'journalctl -q -t etcd-deploy -o cat')).toContain(
@@ -188,10 +188,10 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
     try {
       const before = await reloads()
       await stage(1)
-      await driver.arm(name(1), 60)
-      await driver.swap(name(1))
+      await driver.startRollbackTimer(name(1), 60)
+      await driver.swapFiles(name(1))
       expect(await lab.on(1, 'systemctl show -p Description etcd')).not.toContain('stale')
-      await driver.disarm(name(1))
+      await driver.confirmChange(name(1))
       await expect.poll(() => traces(1), { timeout: 5000 }).toBe('outcome\n')
       expect(await reloads()).toBe(before + times)
     } finally {
@@ -201,17 +201,17 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
 
   test('no rollback unit stays loaded if someone else reloaded systemd meanwhile', async () => {
     await stage(1)
-    await driver.arm(name(1), 60)
+    await driver.startRollbackTimer(name(1), 60)
     await lab.on(1, 'systemctl daemon-reload')
-    await driver.disarm(name(1))
+    await driver.confirmChange(name(1))
     await expect.poll(() => traces(1), { timeout: 5000 }).toBe('outcome\n')
   })
 
   test('a host rolls back on request, and only once if it is asked twice or its rollback timer fires at the same time', async () => {
     const [first] = await versions()
     await stage(2)
-    await driver.arm(name(2), 60)
-    await driver.swap(name(2))
+    await driver.startRollbackTimer(name(2), 60)
+    await driver.swapFiles(name(2))
     await driver.restart(name(2))
     await untilServing([first, VERSION, OLD], 10_000)
     await driver.rollBack(name(2))
@@ -224,8 +224,8 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
     expect((await driver.observe()).members[1]?.mainPid).toBe(mainPid)
 
     await stage(2)
-    await driver.arm(name(2), 2)
-    await driver.swap(name(2))
+    await driver.startRollbackTimer(name(2), 2)
+    await driver.swapFiles(name(2))
     await driver.restart(name(2))
     await sleep(900)
     await Promise.all([driver.rollBack(name(2)), driver.rollBack(name(2))])
@@ -237,8 +237,8 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
   test('a host rolls back without a restart if etcd never ran with the change', async () => {
     await stage(3)
     const { mainPid } = (await driver.observe()).members[2]!
-    await driver.arm(name(3), 60)
-    await driver.swap(name(3))
+    await driver.startRollbackTimer(name(3), 60)
+    await driver.swapFiles(name(3))
     await driver.rollBack(name(3))
     expect((await driver.observe()).members[2]?.mainPid).toBe(mainPid)
     expect(await lab.on(3, 'readlink /opt/kube/bin/etcd')).toContain(OLD)
@@ -247,12 +247,12 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
   test('a host that lost power rolls back an unconfirmed change before etcd starts', async () => {
     const [first] = await versions()
     await stage(3)
-    await driver.arm(name(3), 300)
-    await driver.swap(name(3))
+    await driver.startRollbackTimer(name(3), 300)
+    await driver.swapFiles(name(3))
     await lab.command('kill', '3')
     const down = [first, OLD, undefined]
     await untilServing(down, 10_000)
-    expect((await driver.observe()).listed).toHaveLength(3)
+    expect((await driver.observe()).memberList).toHaveLength(3)
     await lab.command('boot', '3')
     use([session(1), session(2), ...(await members.connect([3]))])
     await untilServing([first, OLD, OLD], 15_000)

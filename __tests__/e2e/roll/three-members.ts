@@ -59,11 +59,11 @@ export const threeMembers = async (): Promise<ThreeMembers> => {
         sites: over.map((session) => siteOf(session, desired.layout)),
         requestMs: 7000,
         run: { url: 'https://ci.test/run/7', actor: 'octocat' },
-        turns: sshTurnMarkers({ desired, observed: { hosts: [] }, sites: [] })({
+        turnMarkers: sshTurnMarkers({ desired, observed: { hosts: [] }, sites: [] })({
           task: { members: [] },
           members: [],
         }),
-        hook: () => Promise.resolve(false),
+        runHook: () => Promise.resolve(false),
         writeGap: () => undefined,
         say: () => undefined,
       }),

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
-import { RECOMMENDED } from '../../../src/etcd/releases/release.js'
+import { RECOMMENDED_VERSION } from '../../../src/etcd/releases/release.js'
 import { BEST_PATCH } from '../../../src/etcd/releases/upgrade-rules.js'
 import { finding, findingsOf } from '../support/findings.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
@@ -22,7 +22,7 @@ const STAYS = `keeping etcd ${INITIAL_VERSION}`
  * flag.
  */
 const LATER = [
-  { from: `RECOMMENDED = '${RECOMMENDED}'`, to: "RECOMMENDED = '3.7.1'" },
+  { from: `RECOMMENDED = '${RECOMMENDED_VERSION}'`, to: "RECOMMENDED = '3.7.1'" },
   { from: `'3.6': '${BEST_PATCH['3.6']}',\n`, to: "'3.6': '3.6.99',\n" },
   { from: `"${INITIAL_VERSION}":{"amd64"`, to: '"3.5.99":{"amd64"' },
   {

@@ -4,7 +4,7 @@ import {
   parseVitalMetrics,
 } from '../../../src/etcd/api/vital-signs.js'
 import { keySizesReader, printableKey } from '../../../src/etcd/storage/key-sizes.js'
-import { visible } from '../../../src/text.js'
+import { escapeInvisible } from '../../../src/text.js'
 import { SOCKETS, vitalMetrics } from '../../etcd/vital-signs.fixture.js'
 import { differs, type Parser } from '../parser.js'
 
@@ -21,7 +21,7 @@ export const DIAGNOSIS: readonly Parser[] = [
     ],
     invariant: (text) => {
       const shown = printableKey(Buffer.from(text).toString('latin1'))
-      return differs('a key as it is shown', visible(shown).replace(/[\n\t]/g, ''), shown)
+      return differs('a key as it is shown', escapeInvisible(shown).replace(/[\n\t]/g, ''), shown)
     },
   },
   {

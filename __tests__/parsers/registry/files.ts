@@ -5,8 +5,8 @@ import { configFile } from '../../../src/etcd/settings/config-file.js'
 import { canonicalValue, flagsInConfig, editConfigText } from '../../../src/etcd/settings/config-keys.js'
 import { environmentFile } from '../../../src/etcd/settings/environment.js'
 import { redactConfigLines } from '../../../src/etcd/settings/redact.js'
-import { missingCommitMark } from '../../../src/etcd/storage/commit-mark.js'
-import { knownMembers } from '../../../src/etcd/storage/database.js'
+import { missingCommitRecord } from '../../../src/etcd/storage/commit-mark.js'
+import { membersInDatabase } from '../../../src/etcd/storage/database.js'
 import {
   lastWalEntry,
   membersInSnapshot,
@@ -119,7 +119,13 @@ export const FILES: readonly Parser[] = [
       readDropIn(text),
       planDropIn(
         { units: [{ path: '/etcd.service', text }], variables: [] },
-        { folder: '/d', runs: '3.6.14', version: '3.7.1', program: '/etcd', localHttpListener: true },
+        {
+          dropInDir: '/d',
+          runningVersion: '3.6.14',
+          version: '3.7.1',
+          program: '/etcd',
+          localHttpListener: true,
+        },
       ),
     ],
     samples: [UNIT, BY_HAND, '# program: /etcd\n# etcd-args: "--a=b c"\n'],
@@ -172,11 +178,11 @@ export const FILES: readonly Parser[] = [
       return [
         lastWalEntry(octets),
         walIdentity(octets),
-        knownMembers(text.split('\n'), '12'),
+        membersInDatabase(text.split('\n'), '12'),
         membersInSnapshot(octets),
         peerUrlsInRaftSnapshot(octets),
         peerUrlsInLogEntry(text),
-        missingCommitMark(octets, 6n),
+        missingCommitRecord(octets, 6n),
         parseConfigSwitch(text),
         extractRaftSnapshot(text),
       ]

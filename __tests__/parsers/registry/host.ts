@@ -14,10 +14,10 @@ import { parseLockHolder } from '../../../src/host/lock.js'
 import { parseEnvironment } from '../../../src/host/parse-facts.js'
 import { parseStorage } from '../../../src/host/parse-storage.js'
 import { commandFailure } from '../../../src/host/run-script.js'
-import { parseRestoreTraces } from '../../../src/host/restore.js'
+import { parseRestoreHostFacts } from '../../../src/host/restore.js'
 import { parseAuditLine, parseServiceState } from '../../../src/host/service.js'
 import { parseMemberHistory } from '../../../src/host/start-history.js'
-import { parseHostSignals } from '../../../src/observe/health/host-signals.js'
+import { parseHostReadings } from '../../../src/observe/health/host-signals.js'
 import { parseMemberJournal } from '../../../src/observe/health/journal.js'
 import { parseSelfReport } from '../../../src/observe/health/self-report.js'
 import { parseActivePeers, parseClusterVersion } from '../../../src/observe/metrics-client.js'
@@ -68,7 +68,7 @@ export const HOST: readonly Parser[] = [
   {
     name: 'parseHostSignals',
     read: (text) =>
-      parseHostSignals(text, {
+      parseHostReadings(text, {
         serviceName: 'etcd',
         isInContainer: false,
         hasUnknownPaths: false,
@@ -142,8 +142,8 @@ export const HOST: readonly Parser[] = [
     share: 0.3,
   },
   {
-    name: 'parseRestoreTraces',
-    read: (text) => parseRestoreTraces('etcd-1', text),
+    name: 'parseRestoreHostFacts',
+    read: (text) => parseRestoreHostFacts('etcd-1', text),
     refuses: true,
     samples: [
       'fixed\t/var/lib/etcd/member\nleft\t62532\t/var/lib/etcd/.etcd-deploy-restore\n',

@@ -20,7 +20,7 @@ import {
 } from '../../../src/report/markdown.js'
 import { makeRedactor, maskableLines, redactAll } from '../../../src/report/redact.js'
 import { renderSummary } from '../../../src/report/summary.js'
-import { escapeForLog, visible, visibleLine } from '../../../src/text.js'
+import { escapeForLog, escapeInvisible, visibleLine } from '../../../src/text.js'
 import { wrapperFor } from '../../../src/wrap.js'
 import { rolledBackUpgrade } from '../../report/outcomes.js'
 import { differs, type Parser } from '../parser.js'
@@ -85,7 +85,7 @@ export const REPORT: readonly Parser[] = [
   },
   {
     name: 'visible, visibleLine, escapeForLog',
-    read: (text) => [visible(text), visibleLine(text), escapeForLog(text)],
+    read: (text) => [escapeInvisible(text), visibleLine(text), escapeForLog(text)],
     samples: FOREIGN,
     attacks: [
       ['', '\r', 'x'],
@@ -94,11 +94,11 @@ export const REPORT: readonly Parser[] = [
       ['', '##', ''],
     ],
     invariant: (text) => {
-      const [shown, line, harmless] = [visible(text), visibleLine(text), escapeForLog(text)]
+      const [shown, line, harmless] = [escapeInvisible(text), visibleLine(text), escapeForLog(text)]
       if ([shown, line, harmless].some((one) => STEERS.test(one))) return 'a character that steers is left'
       if (line.includes('\n') || [...line].length > 303) return 'no line'
       if (obeyed(harmless)) return `a command is left: ${JSON.stringify(harmless)}`
-      return differs('done twice', [visible(shown), escapeForLog(harmless)], [shown, harmless])
+      return differs('done twice', [escapeInvisible(shown), escapeForLog(harmless)], [shown, harmless])
     },
     share: 3,
   },
@@ -188,7 +188,7 @@ export const REPORT: readonly Parser[] = [
         escapeForLog(one).replace(/\W/g, '').replaceAll('U003A', '')
       return obeyed(wrap(text))
         ? 'a command is left'
-        : differs('the words', visibleCharacters(wrap(text)), visibleCharacters(visible(text)))
+        : differs('the words', visibleCharacters(wrap(text)), visibleCharacters(escapeInvisible(text)))
     },
     share: 0.2,
   },

@@ -38,7 +38,7 @@ const KEYS = (['pkcs8', 'sec1'] as const).map((type) =>
 )
 const ATTEMPT = {
   user: 'root',
-  offered: ['publickey'],
+  serverAuthMethods: ['publickey'],
   source: 'key',
   keys: [],
   certificates: [],

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import type { DesiredCertificates, KeptInput } from '../../../src/cluster/desired.js'
+import type { DesiredCertificates, RetainedInput } from '../../../src/cluster/desired.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
-import { adoptedRenewal, withRenewedInPlace } from '../../../src/plan/adopted/certificates.js'
+import { adoptedRenewal, withPredictedRenewal } from '../../../src/plan/adopted/certificates.js'
 import { makeCa } from '../../pki/openssl.js'
 import { expectWording } from '../findings.js'
 import * as w from '../fixtures.js'
@@ -51,13 +51,13 @@ const decide = (
   const { issuerPem, ...certificates } = w.desired.certificates
   const leftOut = (['sans', 'subject', 'key', 'mode'] as const)
     .filter((name) => !(name in given))
-    .map((name): KeptInput => `certificate-${name}`)
-  const desired = { ...w.desired, mode, leftOut, certificates: { ...certificates, ...given } }
+    .map((name): RetainedInput => `certificate-${name}`)
+  const desired = { ...w.desired, mode, unsetInputs: leftOut, certificates: { ...certificates, ...given } }
   return adoptedRenewal(desired, host, [host, ...others], new Date())
 }
 const SIGNS = { issuerPem: w.testCa.certPem }
 const DUE = { renewBeforeMs: 200 * 86_400_000 }
-const NOTHING = { pairs: [], renew: [], findings: [], notes: [], warnings: [] }
+const NOTHING = { pairs: [], renewalReasons: [], findings: [], notes: [], warnings: [] }
 const timeless = (texts: readonly string[]) =>
   texts.map((text) => text.replace(/in \d+ days, at [^,]+/, 'soon'))
 
@@ -89,7 +89,7 @@ it('a deploy renews due adopted certificates once, and keeps their subject, name
     { ...same, usages: ['serverAuth', 'clientAuth'] },
   ])
   const host = hostWith()
-  expect(decide({ ...SIGNS, ...DUE }, { ...host, files: withRenewedInPlace(host.files) })).toEqual(NOTHING)
+  expect(decide({ ...SIGNS, ...DUE }, { ...host, files: withPredictedRenewal(host.files) })).toEqual(NOTHING)
 })
 
 it.each<[Partial<DesiredCertificates>, object]>([

@@ -1,5 +1,5 @@
 /** Observations of adopted clusters with plain HTTP, and their migration steps toward TLS. */
-import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
+import { type Desired, RETAINED_INPUTS } from '../../../src/cluster/desired.js'
 import { type Member, withScheme } from '../../../src/cluster/member.js'
 import type { CheckedFile, HostObserved, FileToCheck } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
@@ -15,7 +15,7 @@ import { planNextStep } from '../../../src/plan/phases.js'
 import type { Plan } from '../../../src/plan/plan.js'
 import { nextStartFlags } from '../../../src/plan/state/added-tls.js'
 import { isAdopted } from '../../../src/plan/state/adopted.js'
-import { observedAfter } from '../../../src/plan/steps/forecast.js'
+import { predictObservedAfter } from '../../../src/plan/steps/forecast.js'
 import { inputsAfterTlsStep } from '../../../src/plan/tls/steps.js'
 import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { readyOf } from '../acts.js'
@@ -91,7 +91,7 @@ const hostOf = (member: Member, made: Made, memberId: string): HostObserved => {
   const read = (file: FileToCheck): CheckedFile => ({
     ...file,
     state: 'ok',
-    pem: texts[file.path] ?? '',
+    content: texts[file.path] ?? '',
     stat,
   })
   const privileges = { pid: 0, uid: 9, gid: 9, groups: '', container: '' }
@@ -111,7 +111,7 @@ const hostOf = (member: Member, made: Made, memberId: string): HostObserved => {
   const files = [...configs, ...filesToCheckForAdopted({ ...unread, files: configs }, {}).map(read)]
   const dataOf = { clusterId: w.cluster.clusterId, memberId }
   return withAdoptedFacts(
-    { ...host, environment, dataOf, process: { pid: 7, exeSha256: '', argv } },
+    { ...host, environment, dataIdentity: dataOf, process: { pid: 7, exeSha256: '', argv } },
     describeAdopted(member, { ...unread, files }, {}).facts,
   )
 }
@@ -139,18 +139,18 @@ export const situation = (inputs: Partial<Desired>, made: Made = {}): Situation 
   const cluster = { ...w.cluster, members: rows, statuses }
   const asked = {
     ...w.desired,
-    leftOut: KEPT_INPUTS,
+    unsetInputs: RETAINED_INPUTS,
     release: { ...w.desired.release, version: '' },
     ...inputs,
   }
-  if (inputs.ownLayout) {
+  if (inputs.migrateLayout) {
     const moving = hosts.map((host, at) => ({ ...host, destination: w.bareHost(members[at]!) }))
     const observed = w.observedState(moving, { cluster })
     return [fillUnsetInputs(asked, observed), observed]
   }
   const layouts = Object.fromEntries(hosts.map(({ member, adopted }) => [member, adopted!.layout]))
   return [
-    { ...asked, members, layout: hosts[0]!.adopted!.layout, layouts },
+    { ...asked, members, layout: hosts[0]!.adopted!.layout, adoptedLayouts: layouts },
     w.observedState(hosts, { cluster }),
   ]
 }
@@ -161,7 +161,10 @@ export const planOf = (...args: Parameters<typeof situation>): Plan =>
 /** Returns the situation after the next step. */
 export const afterStep = ([asked, observed]: Situation): Situation => {
   const { plan, target } = planNextStep(asked, observed, options)
-  const forecast = observedAfter({ ...observed, cluster: observed.cluster! }, { ...readyOf(plan), target })
+  const forecast = predictObservedAfter(
+    { ...observed, cluster: observed.cluster! },
+    { ...readyOf(plan), target },
+  )
   return [inputsAfterTlsStep(asked, target, forecast), forecast]
 }
 

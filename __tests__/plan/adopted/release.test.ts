@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { type Desired, KEPT_INPUTS, type KeptInput } from '../../../src/cluster/desired.js'
+import { type Desired, RETAINED_INPUTS, type RetainedInput } from '../../../src/cluster/desired.js'
 import type { EnvironmentRow } from '../../../src/cluster/facts/service.js'
 import type { Member } from '../../../src/cluster/member.js'
 import type { CheckedFile, HostObserved, FileToCheck } from '../../../src/cluster/observed-host.js'
@@ -79,7 +79,7 @@ const adoptedHost = (member: Member, made: Service): HostObserved => {
   const read = (file: FileToCheck): CheckedFile => ({
     ...file,
     state: 'ok',
-    pem: texts[file.path] ?? '',
+    content: texts[file.path] ?? '',
     stat,
   })
   const running = { process: privileges, program: argv[0]!, dataDir: '/srv/kv', hasHostNetwork: true }
@@ -97,8 +97,8 @@ const adoptedHost = (member: Member, made: Service): HostObserved => {
   )
 }
 
-const giving = (...inputs: readonly KeptInput[]) => ({
-  leftOut: KEPT_INPUTS.filter((input) => !inputs.includes(input)),
+const giving = (...inputs: readonly RetainedInput[]) => ({
+  unsetInputs: RETAINED_INPUTS.filter((input) => !inputs.includes(input)),
 })
 const release = (version: string) => ({ release: { ...desired.release, version } })
 const UPGRADE = release('3.5.33')
@@ -111,7 +111,7 @@ const situation = (hosts: readonly HostObserved[], inputs: Partial<Desired> = {}
     storageVersion: '',
     isLeader: index === 0,
   }))
-  const found = layouts[0] && { layout: layouts[0][1], layouts: Object.fromEntries(layouts) }
+  const found = layouts[0] && { layout: layouts[0][1], adoptedLayouts: Object.fromEntries(layouts) }
   return [
     { ...desired, ...giving(), ...release(''), ...found, ...inputs },
     observedState(hosts, { cluster: { ...cluster, statuses } }),
@@ -325,10 +325,10 @@ describe('an adopted cluster', () => {
   })
 
   test('has the expected wording for its refusals', async () => {
-    const pod = { runBy: 'the static pod /etc/kubernetes/manifests/etcd.yaml', isPod: true }
+    const pod = { container: 'the static pod /etc/kubernetes/manifests/etcd.yaml', isPod: true }
     const plans = [
       planFor(three(edited), UPGRADE),
-      planFor(three({}), { ...giving('service-user', 'hardening'), givenLayout: { serviceUser: 'etcd' } }),
+      planFor(three({}), { ...giving('service-user', 'hardening'), explicitLayout: { serviceUser: 'etcd' } }),
       planFor(three({ host: { hasMemberData: false } })),
       planFor([...three({}).slice(0, 2), runningHost(members[2]!)]),
       planFor(hostsOf(but(runningHost, pod), but(runningHost, pod), but(bareHost, pod)), UPGRADE),
@@ -341,7 +341,7 @@ describe('an adopted cluster', () => {
 describe('whether to search for an adopted cluster after the hosts are first inspected', () => {
   const theirs = butService(runningHost, { unit: publicFile(`[Service]\nExecStart=${LINE}\n`) })
   const elsewhere = but(theirs, { binaries: {} })
-  const beside = { foreignEtcd: [{ pid: 9, unit: 'kv.service', argv: ['etcd'] }] }
+  const beside = { otherRunningEtcds: [{ pid: 9, unit: 'kv.service', argv: ['etcd'] }] }
 
   test.each<[string, (typeof bareHost)[], Partial<Desired>, boolean]>([
     ['no for blank hosts', [], {}, false],
@@ -356,7 +356,7 @@ describe('whether to search for an adopted cluster after the hosts are first ins
     ['no for a takeover by inputs', [theirs], giving('service-user'), false],
     ['no for a half-finished takeover', [runningHost, theirs], {}, false],
     ['yes for an input that a drop-in can apply', [theirs], giving('local-http-listener'), true],
-    ['yes for layout: own', [theirs], { ...giving('service-user'), ownLayout: true }, true],
+    ['yes for layout: own', [theirs], { ...giving('service-user'), migrateLayout: true }, true],
     [
       "yes for one of this action's members beside a member with other paths",
       [runningHost, elsewhere],

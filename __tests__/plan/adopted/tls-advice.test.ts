@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { KEPT_INPUTS } from '../../../src/cluster/desired.js'
+import { RETAINED_INPUTS } from '../../../src/cluster/desired.js'
 import { withScheme } from '../../../src/cluster/member.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { deploy, readWith } from '../../inputs/setting.js'
@@ -27,7 +27,11 @@ describe('members that all run and have no quorum', () => {
       ...row,
       peerUrls: [withScheme(row.peerUrls[0]!, listedWith[at] ?? peers)],
     }))
-    const offlineData = observed.hosts.map(({ member, dataOf }) => ({ member, of: dataOf!, members }))
+    const offlineData = observed.hosts.map(({ member, dataIdentity }) => ({
+      member,
+      of: dataIdentity!,
+      members,
+    }))
     return findingsOf(makePlan(asked, { ...observed, cluster: undefined, offlineData }, options))
   }
 
@@ -49,7 +53,7 @@ describe('members that all run and have no quorum', () => {
 describe('local-http-listener with members that listen on every address', () => {
   const members = membersIn('a.example.com\nb.example.com\nc.example.com')
   const inputs = {
-    leftOut: KEPT_INPUTS.filter((input) => input !== 'local-http-listener'),
+    unsetInputs: RETAINED_INPUTS.filter((input) => input !== 'local-http-listener'),
     etcd: { ...w.desired.etcd, localHttpListener: true },
   }
 
@@ -86,7 +90,7 @@ describe('a single member with its peer URL on loopback', () => {
 
   test("can move to this action's layout with the peer= option that the refusal advises", () => {
     const planFor = (hosts: string) =>
-      planOf({ ownLayout: true, roll, members: membersIn(hosts) }, { ...SECURED, members })
+      planOf({ migrateLayout: true, roll, members: membersIn(hosts) }, { ...SECURED, members })
     expect(findingsOf(planFor('10.0.0.1'))).toEqual([
       advice('layout-with-urls', members[0]!.name, 'write peer=localhost '),
     ])
@@ -102,7 +106,7 @@ describe('a single member with its peer URL on loopback', () => {
 test('an adopted member is queried at its own address until it listens on all addresses', () => {
   const members = membersIn('10.0.0.1 listen=0.0.0.0')
   const detoursIf = (more: Record<string, string>) =>
-    situation({ ownLayout: true, members }, { members, more })[0].members[0]!.detours
+    situation({ migrateLayout: true, members }, { members, more })[0].members[0]!.detours
   expect(detoursIf({})).toBeUndefined()
   expect(detoursIf({ 'listen-client-urls': 'http://0.0.0.0:2379' })).toEqual(members[0]!.detours)
 })

@@ -124,7 +124,7 @@ describe('the plan that resumes an unfinished bootstrap', () => {
     expect(blockedOf(plan).differences).toContainEqual({
       member: third,
       aspect: 'release',
-      removedBy: 'impossible',
+      fixedBy: 'impossible',
       detail: '/opt/kube/bin/etcd: 3.6.14 -> 3.6.15',
     })
   })
@@ -203,7 +203,7 @@ describe('the host checks before a bootstrap', () => {
     ],
     [
       'another etcd',
-      { foreignEtcd: [{ pid: 5, unit: 'x.service', argv: [] }] },
+      { otherRunningEtcds: [{ pid: 5, unit: 'x.service', argv: [] }] },
       'other-etcd',
       'pid 5',
       'x.service',

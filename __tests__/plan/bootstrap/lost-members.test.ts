@@ -110,7 +110,7 @@ describe('hosts that have lost their member data', () => {
 
   it('are counted according to the member IDs in the remaining data', () => {
     const of = (memberId: string, clusterId = w.cluster.clusterId) =>
-      w.but(stopped, { dataOf: { clusterId, memberId } })
+      w.but(stopped, { dataIdentity: { clusterId, memberId } })
     const [first] = w.cluster.members
     const offlineData = ['8e9e05c521646940', 'dead'].map((memberId, at) => ({
       member: w.names[at]!,
@@ -127,7 +127,7 @@ describe('hosts that have lost their member data', () => {
 
   it.each<[string, Partial<HostObserved>, string]>([
     ['data-damaged', { damaged: 'crc mismatch' }, 'crc mismatch'],
-    ['data-of-other-cluster', { dataOf: { clusterId: 'c0ffee', memberId: 'ab' } }, 'c0ffee'],
+    ['data-of-other-cluster', { dataIdentity: { clusterId: 'c0ffee', memberId: 'ab' } }, 'c0ffee'],
   ])('do not count %s toward the quorum', (kind, change, fact) => {
     const observed = w.observedState(hosts(w.runningHost, w.but(stopped, change), lost), answers)
     expect(classifySituation(w.desired, observed)).toMatchObject({

@@ -79,17 +79,17 @@ describe('classifying the hosts as blank, partly bootstrapped, a cluster or mixe
     ['a running member on only one host is a mixed state', w.observedState(hosts(w.runningHost)), 'mixed'],
     [
       'another etcd on a host is a mixed state',
-      w.observedState(hosts(w.but(w.bareHost, { foreignEtcd: foreign }))),
+      w.observedState(hosts(w.but(w.bareHost, { otherRunningEtcds: foreign }))),
       'mixed',
     ],
     [
       'an etcd in the service without a marker is a mixed state',
-      w.observedState(hosts(w.but(w.bareHost, { foreignEtcd: newer }))),
+      w.observedState(hosts(w.but(w.bareHost, { otherRunningEtcds: newer }))),
       'mixed',
     ],
     [
       'markers without data are fresh while the first start is in progress',
-      w.observedState(hosts(marked, marked, w.but(marked, { foreignEtcd: newer }))),
+      w.observedState(hosts(marked, marked, w.but(marked, { otherRunningEtcds: newer }))),
       'fresh',
     ],
     [
@@ -164,7 +164,9 @@ describe('the refusal for hosts in a mixed state', () => {
   const [one, two, three] = w.names as [string, string, string]
 
   it('lists each host and what was found on it', () => {
-    const observed = w.observedState(hosts(member, w.bareHost, w.but(w.bareHost, { foreignEtcd: foreign })))
+    const observed = w.observedState(
+      hosts(member, w.bareHost, w.but(w.bareHost, { otherRunningEtcds: foreign })),
+    )
     expect(findingsIn(observed)).toEqual([
       finding('has-data', one, '/var/lib/etcd'),
       finding('no-data', two, '/var/lib/etcd'),

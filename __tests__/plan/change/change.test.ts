@@ -95,7 +95,7 @@ describe('a cluster that matches the inputs', () => {
 
   it('has nothing to change if the service started a new process during the observation', () => {
     const newer = [{ pid: 4712, unit: 'etcd.service', argv: ['/opt/kube/bin/etcd'] }]
-    expect(planKind(planOf(changed({ 1: () => ({ foreignEtcd: newer }) })))).toBe('none')
+    expect(planKind(planOf(changed({ 1: () => ({ otherRunningEtcds: newer }) })))).toBe('none')
   })
 
   it('finishes its bootstrap if a bootstrap marker file remains', () => {

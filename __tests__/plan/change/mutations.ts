@@ -203,7 +203,7 @@ export const REFUSED: readonly [
   ],
   [
     'an etcd outside the service',
-    () => ({ foreignEtcd: [{ pid: 7, unit: 'x.service', argv: [] }] }),
+    () => ({ otherRunningEtcds: [{ pid: 7, unit: 'x.service', argv: [] }] }),
     'other-etcd',
     ['pid 7', 'x.service'],
     ['leave it running'],

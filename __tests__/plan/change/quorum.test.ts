@@ -75,9 +75,9 @@ describe('a deploy while a member is down', () => {
     const findings = findingsOf(planOf(changed({ 0: older }, silent)))
     expect(findings).toMatchObject([{ kind: 'restart-while-member-down', member: three, down: true }])
     const why = [{ member: three, reason: '/opt/kube/bin/etcdctl: not found' }]
-    expect(findingsOf(planOf(changed({ 0: older }, { ...silent, silent: why })))[0]?.problem).toContain(
-      '(/opt/kube/bin/etcdctl: not found)',
-    )
+    expect(
+      findingsOf(planOf(changed({ 0: older }, { ...silent, silentMembers: why })))[0]?.problem,
+    ).toContain('(/opt/kube/bin/etcdctl: not found)')
     expect(actsOf(planOf(changed({ 2: older }, silent))).map(shortly)).toContain(`roll ${three} release`)
     expect(
       actsOf(planOf(changed({ 0: service({ unitFileState: 'disabled' }) }, silent))).map(shortly),

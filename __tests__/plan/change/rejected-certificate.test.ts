@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { adoptedRenewal } from '../../../src/plan/adopted/certificates.js'
-import { isCutOff } from '../../../src/plan/checks/links.js'
+import { hasUnusableCertificate } from '../../../src/plan/checks/links.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { makeCa } from '../../pki/openssl.js'
 import { actsOf, findingsOf, shortly } from '../acts.js'
@@ -35,7 +35,7 @@ const withoutAnswers = (pem: string, more: Change = () => ({})): Observed => {
     reason: 'bad certificate',
     statusTimedOut: true as const,
   }))
-  return changed({ 0: change, 1: change, 2: change }, { cluster: undefined, silent })
+  return changed({ 0: change, 1: change, 2: change }, { cluster: undefined, silentMembers: silent })
 }
 
 const stepsOf = (observed: Observed) => actsOf(makePlan(w.desired, observed, { now: w.now })).map(shortly)
@@ -56,7 +56,7 @@ describe.each([
   })
 
   it('cause a refused restart to advise a deploy, and no manual restart', () => {
-    const empty = { missing: [], fleeting: [], services: [], excused: [], openAt: [] }
+    const empty = { missing: [], fleeting: [], services: [] }
     const boots = w.names.map((member) => ({ member, bootId: 'a', isShuttingDown: false, ...empty }))
     const observed = { ...withoutAnswers(pem), boots }
     const plan = makePlan({ ...w.desired, operation: 'restart' }, observed, { now: w.now })
@@ -70,7 +70,7 @@ it('a missing usage isolates a member whichever CA its peers have loaded', () =>
   const { hosts } = withoutAnswers(SERVER_ONLY, ({ process }) => ({
     process: { ...process!, caChangedSince: true },
   }))
-  expect(isCutOff(hosts[0]!, hosts, w.now)).toBe(true)
+  expect(hasUnusableCertificate(hosts[0]!, hosts, w.now)).toBe(true)
 })
 
 describe('an adopted member whose certificate has only serverAuth', () => {
@@ -87,10 +87,15 @@ describe('an adopted member whose certificate has only serverAuth', () => {
       return { ...host, files }
     })
     const desired = { ...asked, certificates: { ...asked.certificates, issuerPem: w.testCa.certPem } }
-    const { pairs, renew, warnings } = adoptedRenewal(desired, hosts[0]!, hosts, w.now)
+    const { pairs, renewalReasons, warnings } = adoptedRenewal(desired, hosts[0]!, hosts, w.now)
     const usages = pairs.map(({ role, request }) => `${role}: ${request.usages?.join()}`)
     const aboutUsages = warnings.filter((warning) => warning.includes('usage'))
-    return { isCutOff: isCutOff(hosts[0]!, hosts, w.now), usages, renew, warnings: aboutUsages }
+    return {
+      isCutOff: hasUnusableCertificate(hosts[0]!, hosts, w.now),
+      usages,
+      renew: renewalReasons,
+      warnings: aboutUsages,
+    }
   }
   const renew = ['/tls/a.crt lacks the extended key usage clientAuth']
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
-import { isCutOff } from '../../../src/plan/checks/links.js'
+import { hasUnusableCertificate } from '../../../src/plan/checks/links.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { planJson } from '../../../src/report/json.js'
 import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
@@ -26,7 +26,7 @@ const broken: Change = () => ({ handshake: { kind: 'broken' } })
 const waiting = service({ activeState: 'activating', subState: 'start' })
 const ended = both(service({ activeState: 'activating', subState: 'auto-restart', mainPid: 0 }), () => ({
   process: undefined,
-  pairRefused: 'tls: private key does not match public key',
+  keyPairError: 'tls: private key does not match public key',
 }))
 const none = { cluster: undefined }
 const stepsOf = (...args: Parameters<typeof planOf>) => actsOf(planOf(...args)).map(shortly)
@@ -181,7 +181,7 @@ describe("whether peers reject a member's certificate (isCutOff)", () => {
     ],
   ])('%s', (_name, change, now, clockSkewMs, expected) => {
     const others = hosts.map((other) => ({ ...other, clockSkewMs }))
-    expect(isCutOff({ ...host, ...change, clockSkewMs }, others, now)).toBe(expected)
+    expect(hasUnusableCertificate({ ...host, ...change, clockSkewMs }, others, now)).toBe(expected)
   })
 
   it('is false if the peers may have loaded a different CA than the one on their disks', () => {
@@ -189,12 +189,12 @@ describe("whether peers reject a member's certificate (isCutOff)", () => {
       ...other,
       ...w.files({ ca: w.publicFile(w.otherCa.certPem) })(other),
     }))
-    expect(isCutOff(untrusted[0]!, untrusted, w.now)).toBe(true)
+    expect(hasUnusableCertificate(untrusted[0]!, untrusted, w.now)).toBe(true)
     const [first, ...rest] = untrusted
     const since = [
       first!,
       ...rest.map((other) => ({ ...other, process: { ...other.process!, caChangedSince: true } })),
     ]
-    expect(isCutOff(since[0]!, since, w.now)).toBe(false)
+    expect(hasUnusableCertificate(since[0]!, since, w.now)).toBe(false)
   })
 })

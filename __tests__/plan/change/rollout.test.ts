@@ -48,7 +48,7 @@ const kindsIn = (plan: Plan): readonly string[] => allStages(readyOf(plan)).map(
 
 const digestOf = (observed: Observed, asked: Desired): string => {
   const { plan, target } = planRun(asked, observed, NOW)
-  return planDigest(readyOf(plan), target, { request: asked, hosts: observed.hosts })
+  return planDigest(readyOf(plan), target, { runDesired: asked, hosts: observed.hosts })
 }
 
 describe('a deploy in stages with stop-after', () => {
@@ -175,7 +175,7 @@ describe('a stopped member in a deploy with stop-after', () => {
     const plan = readyOf(planOf(observed, asking('all-but-one')))
     expect(actsOf(plan).map(shortly)).toEqual([`staging ${three}`, `roll ${three} process`])
     expect(plan).toMatchObject({ upgrade: undefined, remaining: [three] })
-    expect(plan.units[2]!.settled).toBe(observed.hosts[2]!.service.unit!.text)
+    expect(plan.units[2]!.text).toBe(observed.hosts[2]!.service.unit!.text)
   })
 })
 
@@ -283,7 +283,7 @@ describe('a deploy with stop-after and several steps', () => {
     const announced = readyOf(planOf(observeModel(model, asked), asked)).remaining
     for (let steps = 0; steps < 10; steps++) {
       const { plan, target } = planRun(asked, observeModel(model, asked), NOW)
-      model = await applyFirstStep(model, { plan: readyOf(plan), target, remaining: [] })
+      model = await applyFirstStep(model, { plan: readyOf(plan), target, laterSteps: [] })
       if (!target.isFinal) continue
       expect(readyOf(plan).remaining).toEqual(announced)
       expect(readyOf(planOf(observeModel(model, asked), asked)).stages).toEqual([])
@@ -375,7 +375,7 @@ describe('stop-after is refused', () => {
     const before = { ...w.desired, etcd: otherName.etcd }
     const model = await clusterBefore({ size: [3, 3] })
     const { plan, target } = planRun(before, observeModel(model, before), NOW)
-    const after = await applyFirstStep(model, { plan: readyOf(plan), target, remaining: [] })
+    const after = await applyFirstStep(model, { plan: readyOf(plan), target, laterSteps: [] })
     return planOf(observeModel(after, otherName), asking(1, NEW, otherName))
   }
   const withoutBinary = runningWith([NEW, NEW, OLD], 2, (host) => ({ ...down(host), binaries: {} }))
@@ -409,7 +409,7 @@ describe('stop-after is refused', () => {
       () =>
         Promise.resolve(
           planForPlainCluster(
-            { tls: 'only', ownLayout: true, stopAfter: 1 },
+            { tls: 'only', migrateLayout: true, stopAfter: 1 },
             { clients: 'https', peers: 'https' },
           ),
         ),

@@ -31,7 +31,7 @@ test.each<[problem: string, change: Partial<HostObserved>, command: RegExp, call
   ],
   [
     'a writable directory',
-    { exposed: [{ of: 'data', path, how, isEtcds: false }] },
+    { exposedParents: [{ of: 'data', path, how, isEtcds: false }] },
     /by root: (.*)/,
     [
       ['chmod', 'a+x,go-w', path],
@@ -40,14 +40,14 @@ test.each<[problem: string, change: Partial<HostObserved>, command: RegExp, call
   ],
   [
     'an inaccessible directory',
-    { offers: { lacks: [], systemd: 252, closed: [{ of: 'bin', path, how }] } },
+    { capabilities: { lacks: [], systemd: 252, closed: [{ of: 'bin', path, how }] } },
     /^run (.*) there/,
     [['chmod', 'o+x', path]],
   ],
   [
     'fapolicyd',
     {
-      offers: {
+      capabilities: {
         lacks: [],
         systemd: 252,
         closed: [],

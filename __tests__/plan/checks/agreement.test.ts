@@ -48,7 +48,7 @@ describe('a change to a running cluster', () => {
     ],
     [
       'denied permission before a restart',
-      changed({ 0: restart }, { refused }),
+      changed({ 0: restart }, { deniedAccess: refused }),
       finding('authentication', w.names.join(', '), 'the user etcd'),
     ],
     [
@@ -58,7 +58,10 @@ describe('a change to a running cluster', () => {
     ],
     [
       'a member that denies all status requests',
-      changed({ 0: restart }, { silent: [{ member: w.names[0]!, reason: 'etcdserver: permission denied' }] }),
+      changed(
+        { 0: restart },
+        { silentMembers: [{ member: w.names[0]!, reason: 'etcdserver: permission denied' }] },
+      ),
       finding('authentication', w.names[0]!),
     ],
   ])('is blocked by %s', (_, observed, expected) => {
@@ -76,7 +79,7 @@ describe('a change to a running cluster', () => {
     ['user name not found', {}, 'etcdctl user add etcd'],
     ['authentication failed, invalid user ID or password', { 0: restart }, 'etcd-password its password'],
   ])('is blocked, whatever the change, if etcd answers "%s"', (said, changes, next) => {
-    const plan = planOf(changed(changes, { refused: refusedWith(said) }), 'plan')
+    const plan = planOf(changed(changes, { deniedAccess: refusedWith(said) }), 'plan')
     expect(plan.summary).toContain('cannot be checked')
     expect(findingsOf(plan)).toMatchObject([{ kind: 'authentication', next: expect.stringContaining(next) }])
   })
@@ -86,7 +89,7 @@ describe('a change to a running cluster', () => {
       'agreement',
       [
         { cluster: alarmed },
-        { refused },
+        { deniedAccess: refused },
         { cluster: { ...cluster, statuses: sized(7_000_000_000) } },
       ].flatMap((more) => findingsOf(planOf(changed({ 0: restart }, more)))),
     ))
@@ -124,13 +127,13 @@ describe('a change to a running cluster', () => {
     ],
     [
       'a missing etcd user, when only a certificate is renewed',
-      changed({ 1: renewal }, { refused: refusedWith('user name not found') }),
+      changed({ 1: renewal }, { deniedAccess: refusedWith('user name not found') }),
       'change',
       /no member can be restarted until .*role root/,
     ],
     [
       'denied permission, when there is nothing to change',
-      changed({}, { refused }),
+      changed({}, { deniedAccess: refused }),
       'none',
       /no member can be restarted until/,
     ],
@@ -149,7 +152,9 @@ describe('a change to a running cluster', () => {
 
   it('does not report members as down if they only deny permission', () => {
     const silent = w.names.map((member) => ({ member, reason: 'etcdserver: permission denied' }))
-    const { findings } = blockedOf(planOf(changed({ 0: restart }, { cluster: undefined, silent })))
+    const { findings } = blockedOf(
+      planOf(changed({ 0: restart }, { cluster: undefined, silentMembers: silent })),
+    )
     expect(new Set(findings.map(({ kind }) => kind))).toEqual(new Set(['authentication']))
   })
 })
@@ -166,7 +171,7 @@ describe('plan and deploy', () => {
     const more = fc.constantFrom<Partial<Observed>>(
       {},
       { cluster: alarmed },
-      { refused },
+      { deniedAccess: refused },
       { cluster: undefined },
     )
     let blocked = 0

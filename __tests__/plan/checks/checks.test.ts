@@ -7,7 +7,7 @@ import { expectWording, mentioning } from '../findings.js'
 import * as w from '../fixtures.js'
 
 const MIB = 1024 * 1024
-const WORKS: readonly HostTask[] = ['bootstrap', 'restart', 'install', 'renew', 'correct']
+const WORKS: readonly HostTask[] = ['bootstrap', 'restart', 'install', 'renew', 'fix-files']
 const mount = (more: Partial<MountFact> = {}): MountFact => ({
   device: '8:1',
   point: '/',
@@ -41,7 +41,7 @@ const FAULTS: readonly [
     'an init system other than systemd',
     () => ({ init: 'runit' }),
     ['no-systemd', 'runit'],
-    ['bootstrap', 'restart', 'correct'],
+    ['bootstrap', 'restart', 'fix-files'],
   ],
   [
     'an architecture without etcd releases',
@@ -53,7 +53,7 @@ const FAULTS: readonly [
     'a masked unit',
     ({ service }) => ({ service: { ...service, loadState: 'masked' } }),
     ['unit-masked', 'etcd.service'],
-    ['bootstrap', 'restart', 'correct'],
+    ['bootstrap', 'restart', 'fix-files'],
   ],
   [
     'a clock hours ahead',
@@ -71,25 +71,25 @@ const FAULTS: readonly [
     'a user without a group of the same name',
     () => ({ userExists: true, account: { uid: '998', nameOfUid: 'etcd', groupExists: false } }),
     ['group-missing', 'etcd'],
-    ['bootstrap', 'restart', 'renew', 'correct'],
+    ['bootstrap', 'restart', 'renew', 'fix-files'],
   ],
   [
     'a service user with the UID of root',
     () => ({ userExists: true, account: { uid: '0', nameOfUid: 'root', groupExists: true } }),
     ['uid-shared', 'etcd', 'root', '(0)'],
-    ['bootstrap', 'restart', 'renew', 'correct'],
+    ['bootstrap', 'restart', 'renew', 'fix-files'],
   ],
   [
     'a service user with the UID of another non-root user',
     () => ({ userExists: true, account: { uid: '998', nameOfUid: 'db', groupExists: true } }),
     ['uid-shared', 'etcd', 'db', '(998)'],
-    ['bootstrap', 'restart', 'renew', 'correct'],
+    ['bootstrap', 'restart', 'renew', 'fix-files'],
   ],
   [
     'a missing service user',
     () => ({ userExists: false }),
     ['user-missing', 'etcd'],
-    ['restart', 'renew', 'correct'],
+    ['restart', 'renew', 'fix-files'],
   ],
   [
     'a full data-dir',
@@ -107,7 +107,7 @@ const FAULTS: readonly [
     'a data-dir that is read-only',
     ({ dataDir }) => ({ dataDir: directoryWith({ writable: false })(dataDir) }),
     ['not-writable', '/var/lib/etcd'],
-    ['bootstrap', 'restart', 'correct'],
+    ['bootstrap', 'restart', 'fix-files'],
   ],
   [
     'a full ca-dir',
@@ -212,7 +212,7 @@ describe('the host checks', () => {
 })
 
 describe("a parent of etcd's directories that other users can modify", () => {
-  const WORKS: readonly HostTask[] = ['bootstrap', 'restart', 'install', 'renew', 'correct']
+  const WORKS: readonly HostTask[] = ['bootstrap', 'restart', 'install', 'renew', 'fix-files']
   const [member] = w.members
   const exposed = (change: Partial<ExposedFact> = {}): ExposedFact => ({
     of: 'data',
@@ -226,7 +226,7 @@ describe("a parent of etcd's directories that other users can modify", () => {
     work: HostTask = 'restart',
     more: Partial<WorkOnHost> = {},
   ) => {
-    const host = { ...(work === 'bootstrap' ? w.bareHost : w.runningHost)(member!), exposed: facts }
+    const host = { ...(work === 'bootstrap' ? w.bareHost : w.runningHost)(member!), exposedParents: facts }
     const of = {
       desired: w.desired,
       observed: w.observedState([host]),
@@ -268,7 +268,7 @@ describe("a parent of etcd's directories that other users can modify", () => {
   it('above the snapshot directory matters only if a snapshot is taken', () => {
     const fact = exposed({ of: 'snapshot' })
     expect(find([fact])).toEqual([])
-    expect(find([fact], 'restart', { snapshotOf: 0 })).toHaveLength(1)
+    expect(find([fact], 'restart', { snapshotDbSize: 0 })).toHaveLength(1)
   })
 
   test.each([

@@ -17,10 +17,10 @@ const WORKS = [
   'start',
   'install',
   'renew',
-  'correct',
+  'fix-files',
   'backup',
   'restore',
-  'rework',
+  'move-or-rewrite-data',
 ] as const
 const CHANGES = WORKS.slice(0, -3)
 const member = w.members[0]!
@@ -34,7 +34,7 @@ interface Case {
 
 const found = (work: HostTask, { offers, host: more, desired = w.desired }: Case) => {
   const base = (work === 'bootstrap' ? w.bareHost : w.runningHost)(member)
-  const host = { ...base, offers: { lacks: [], closed: [], systemd: 252, ...offers }, ...more }
+  const host = { ...base, capabilities: { lacks: [], closed: [], systemd: 252, ...offers }, ...more }
   return checkHost({ desired, observed: w.observedState([host]), host, tasks: new Set([work]) })
 }
 
@@ -69,23 +69,25 @@ const CASES: readonly (readonly [string, Case, string, readonly HostTask[]])[] =
     'no runuser or setpriv',
     { offers: { lacks: ['runuser', 'setpriv'] } },
     'program-missing',
-    ['restore', 'rework'],
+    ['restore', 'move-or-rewrite-data'],
   ],
   [
     'no runuser or setpriv, with max-fsync',
     { offers: { lacks: ['runuser', 'setpriv'] }, desired: { ...w.desired, maxFsyncMs: 10 } },
     'program-missing',
-    ['bootstrap', 'restore', 'rework'],
+    ['bootstrap', 'restore', 'move-or-rewrite-data'],
   ],
   [
     'no runuser or setpriv, with an inherited directory',
     {
       offers: { lacks: ['runuser', 'setpriv'] },
       desired: withLayout({ inheritsDirectories: true }),
-      host: { exposed: [{ of: 'data', path: '/var/lib', how: 'drwxr-xr-x, owner etcd', isEtcds: false }] },
+      host: {
+        exposedParents: [{ of: 'data', path: '/var/lib', how: 'drwxr-xr-x, owner etcd', isEtcds: false }],
+      },
     },
     'program-missing',
-    ['bootstrap', 'restart', 'correct', 'restore', 'rework'],
+    ['bootstrap', 'restart', 'fix-files', 'restore', 'move-or-rewrite-data'],
   ],
   ['only one of two alternative programs', { offers: { lacks: ['adduser', 'setpriv'] } }, '', []],
   ['no adduser or useradd', { offers: { lacks: ['adduser', 'useradd'] } }, 'program-missing', ['bootstrap']],

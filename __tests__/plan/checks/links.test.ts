@@ -11,7 +11,7 @@ const idOf = (index: number): string => w.cluster.members[index]!.id
 /** The member reports live connections to the members with these indexes. */
 const linked =
   (...to: readonly number[]): Change =>
-  () => ({ peers: to.map(idOf) })
+  () => ({ connectedPeerIds: to.map(idOf) })
 const proxied =
   (value = 'http://p:1', more: readonly string[] = []): Change =>
   () => ({
@@ -51,7 +51,10 @@ describe('a member without a live connection to another one', () => {
     const plan = planOf(
       changed(
         { 0: linked(2), 1: both(linked(), rolls), 2: linked(0) },
-        { cluster: { ...w.cluster, statuses }, silent: [{ member: w.names[1]!, reason: 'no answer' }] },
+        {
+          cluster: { ...w.cluster, statuses },
+          silentMembers: [{ member: w.names[1]!, reason: 'no answer' }],
+        },
       ),
     )
     expect(planKind(plan)).toBe('change')

@@ -104,7 +104,7 @@ describe('the plan of a backup', () => {
   it('continues with warnings while a member is down and NOSPACE is raised', () => {
     const alarms = [{ memberId: '', alarm: 'NOSPACE' }]
     const made = plan(
-      observedWith({ alarms }, { silent: [{ member: third!, reason: 'connection refused' }] }),
+      observedWith({ alarms }, { silentMembers: [{ member: third!, reason: 'connection refused' }] }),
     )
     expect(made).toMatchObject({
       warnings: [`${third} does not answer: connection refused`, expect.stringContaining('NOSPACE')],

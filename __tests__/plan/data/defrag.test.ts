@@ -125,7 +125,7 @@ describe('a plan to defragment', () => {
       'authentication',
       {
         ...holding([AIRY, AIRY, AIRY]),
-        refused: [{ members: [one], user: 'etcd', reason: 'etcdserver: permission denied' }],
+        deniedAccess: [{ members: [one], user: 'etcd', reason: 'etcdserver: permission denied' }],
       },
       finding('authentication', one, 'defragment'),
     ],

@@ -51,7 +51,7 @@ const plan = (all: Change = {}, first: Change = {}, asked: Partial<DestroyReques
       isEnabled: true,
       isStartBlocked: false,
       wantedBy: [],
-      sharers: [],
+      dataDirSharers: [],
       hasOurFiles: false,
       data: ['/d/member'],
       oldData: [],
@@ -91,7 +91,7 @@ describe('the plan of destroy', () => {
     ],
     [
       'data that an unused former unit also refers to',
-      plan({ sharers: [{ owner: 'old.service', isInUse: false }] }),
+      plan({ dataDirSharers: [{ owner: 'old.service', isInUse: false }] }),
       3,
     ],
     ['a destroyed cluster with remove-data', plan(DESTROYED, {}, { removeData: true }), 3],
@@ -127,8 +127,11 @@ describe('the plan of destroy', () => {
     ['destroy-unlisted', plan(FOURTH)],
     ['destroy-unlisted', plan(movedAs(''), LOST)],
     ['destroy-unlisted', plan(movedAs(rows[0]!.name), LOST)],
-    ['destroy-shared-data', plan({}, { sharers: [{ owner: 'main.service', isInUse: true }] })],
-    ['destroy-shared-data', plan({}, { unit: '', sharers: [{ owner: 'main.service', isInUse: false }] })],
+    ['destroy-shared-data', plan({}, { dataDirSharers: [{ owner: 'main.service', isInUse: true }] })],
+    [
+      'destroy-shared-data',
+      plan({}, { unit: '', dataDirSharers: [{ owner: 'main.service', isInUse: false }] }),
+    ],
   ] as const
   it.each(REFUSED)('is refused with the problem kind %s (%#)', (kind, made) =>
     expect(findingsIn(made)[0]?.kind).toBe(kind),

@@ -66,7 +66,7 @@ describe('data preservation: remove-old-data', () => {
 
   it.each<[string, Partial<Observed>]>([
     ['a restore is unfinished', onHost({ restoring: true })],
-    ['a move is unfinished', onHost({ moving: true, unconfirmed: true })],
+    ['a move is unfinished', onHost({ isMovingData: true, unconfirmed: true })],
     ['a member is down', onHost({ service: { activeState: 'failed' } })],
     ['a host was not read', { oldData: { ...listing, unread: ['b'] } }],
     ['the members differ', { cluster: { ...seen.cluster!, divergence: { sides: [] } as never } }],
@@ -103,12 +103,12 @@ describe('the directories that are searched for old, renamed member data', () =>
   const beside = (...others: EtcdCandidate[]) => oldDataLocations(w.desired.layout, own, [own, ...others])
 
   it('include the requested data-dir only on a host without another etcd', () => {
-    expect(beside().folders).toContain(inInputs)
-    expect(beside(etcd('etcd', '/m')).folders).toEqual(['/e/member', '/e/member/wal'])
+    expect(beside().dirs).toContain(inInputs)
+    expect(beside(etcd('etcd', '/m')).dirs).toEqual(['/e/member', '/e/member/wal'])
   })
 
   it("count as foreign if another service uses them, except for the member's former unit", () => {
-    expect(beside(etcd('etcd', '/e')).foreign).toContain('/e/member')
-    expect(beside(etcd('etcd', '/e', false)).foreign).toEqual([])
+    expect(beside(etcd('etcd', '/e')).otherServiceDirs).toContain('/e/member')
+    expect(beside(etcd('etcd', '/e', false)).otherServiceDirs).toEqual([])
   })
 })

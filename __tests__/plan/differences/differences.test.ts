@@ -146,7 +146,7 @@ describe("a single deviation from the inputs on a member's host", () => {
     expect(differences(change)).toContainEqual({
       member: second.name,
       aspect,
-      removedBy: 'impossible',
+      fixedBy: 'impossible',
       detail: expect.stringContaining(detail),
     })
   })
@@ -200,7 +200,7 @@ describe('a changed input', () => {
     expect(differences({}, desired)).toContainEqual({
       member: second.name,
       aspect,
-      removedBy: 'impossible',
+      fixedBy: 'impossible',
       detail: expect.stringContaining(detail),
     })
   })
@@ -238,26 +238,26 @@ describe('the fix for a member that differs from the inputs', () => {
     ['formed', 'lines that matter only at the next start', unguarded, []],
     ['formed', 'a comment', unit(`# mine\n${wantedUnit(w.desired, second)}`), []],
     ['formed', 'a unit that systemd has not read', service({ needsReload: true }), []],
-    ['formed', 'no user', { userExists: false }, ['user nothing']],
+    ['formed', 'no user', { userExists: false }, ['user live-change']],
     ['starting', 'a unit that systemd has not read', service({ needsReload: true }), ['process start']],
     ['cluster', 'a unit that systemd has not read', service({ needsReload: true }), ['process restart']],
     ['cluster', 'another etcd', oldEtcd, ['release restart']],
-    ['cluster', 'another etcdctl', oldTool, ['tools nothing']],
+    ['cluster', 'another etcdctl', oldTool, ['tools live-change']],
     ['cluster', 'a member that is down', dead, ['process restart']],
-    ['cluster', 'a world-readable directory', open, ['directories nothing']],
+    ['cluster', 'a world-readable directory', open, ['directories live-change']],
     [
       'cluster',
       'a service that is not started at boot',
       service({ unitFileState: 'disabled' }),
-      ['boot nothing'],
+      ['boot live-change'],
     ],
     ['cluster', 'a flag of the unit', oldFlag, ['unit restart']],
-    ['cluster', 'lines that matter only at the next start', unguarded, ['unit nothing']],
-    ['cluster', 'a comment', unit(`# mine\n${wantedUnit(w.desired, second)}`), ['unit nothing']],
+    ['cluster', 'lines that matter only at the next start', unguarded, ['unit live-change']],
+    ['cluster', 'a comment', unit(`# mine\n${wantedUnit(w.desired, second)}`), ['unit live-change']],
     ['cluster', 'no user', { userExists: false }, []],
   ]
   it.each(cases)('is the expected one in the phase "%s", for %s', (phase, _, change, removedBy) => {
-    const told = differences(change, w.desired, w.now, phase).map((of) => `${of.aspect} ${of.removedBy}`)
+    const told = differences(change, w.desired, w.now, phase).map((of) => `${of.aspect} ${of.fixedBy}`)
     expect([...new Set(told)].sort()).toEqual([...removedBy].sort())
   })
 })

@@ -66,7 +66,7 @@ const WORK: Record<UnfinishedWork, { marker: Change; stage: string; refusedBy?: 
     refusedBy: DISRUPTIVE,
   },
   'data-move': {
-    marker: () => ({ moving: true, unconfirmed: true }),
+    marker: () => ({ isMovingData: true, unconfirmed: true }),
     stage: 'revert-leftovers',
     refusedBy: [...DISRUPTIVE, 'restore', 'destroy'],
   },
@@ -76,13 +76,13 @@ const WORK: Record<UnfinishedWork, { marker: Change; stage: string; refusedBy?: 
     refusedBy: [...DISRUPTIVE, 'restore'],
   },
   'authentication-switch': {
-    marker: () => ({ unprovenSwitch: clusterId }),
+    marker: () => ({ unverifiedAuthClusterId: clusterId }),
     stage: 'revert-authentication',
     refusedBy: DISRUPTIVE,
   },
   bootstrap: { marker: () => ({ bootstrapMarker: w.marker }), stage: 'confirm' },
-  downgrade: { marker: () => ({ downgradeNote: true }), stage: 'cancel-downgrade' },
-  'user-change': { marker: () => ({ unprovenUsers: true }), stage: 'logins' },
+  downgrade: { marker: () => ({ hasDowngradeMarker: true }), stage: 'cancel-downgrade' },
+  'user-change': { marker: () => ({ hasUnverifiedUsers: true }), stage: 'logins' },
   'stopped-dependents': { marker: service({ notedDependents: ['app.service'] }), stage: 'resume' },
 }
 
@@ -147,7 +147,7 @@ describe('expect-cluster-id', () => {
     [
       'rebuilding from one member',
       'deploy',
-      { force: { member: w.names[0]!, clusterId, gone: [] } },
+      { forceNewCluster: { member: w.names[0]!, clusterId, gone: [] } },
       withoutQuorum(waits, lost, lost),
     ],
     ['starting stopped members', 'deploy', {}, withoutQuorum(stopped, stopped, stopped)],
@@ -155,16 +155,16 @@ describe('expect-cluster-id', () => {
       'finishing a data move while no member answers',
       'deploy',
       {},
-      withoutQuorum(w.but(stopped, { moving: true, unconfirmed: true }), stopped, stopped),
+      withoutQuorum(w.but(stopped, { isMovingData: true, unconfirmed: true }), stopped, stopped),
     ],
     [
       'disabling authentication while etcd denies access',
       'deploy',
       {},
       {
-        ...serving(() => ({ dataOf, unprovenSwitch: clusterId })),
+        ...serving(() => ({ dataIdentity: dataOf, unverifiedAuthClusterId: clusterId })),
         cluster: undefined,
-        silent: w.names.map((member) => ({ member, reason: 'etcdserver: permission denied' })),
+        silentMembers: w.names.map((member) => ({ member, reason: 'etcdserver: permission denied' })),
       },
     ],
   ])('is checked before %s', (_, operation, more, observed) => {
@@ -197,11 +197,15 @@ describe('expect-cluster-id', () => {
     expect([clusterId, 'def', 'abc'].map(kindsFor)).toEqual([[], [], ['unexpected-cluster']])
   })
 
-  it.each([{ unprovenSwitch: 'def' }, { unconfirmed: true }, { moving: true, unconfirmed: true }] as const)(
+  it.each([
+    { unverifiedAuthClusterId: 'def' },
+    { unconfirmed: true },
+    { isMovingData: true, unconfirmed: true },
+  ] as const)(
     "is checked before finishing another cluster's interrupted work on one listed host: %o",
     (marker) => {
-      const observed = serving(() => ({ ...marker, dataOf: { ...dataOf, clusterId: 'def' } }))
-      const { member } = observed.hosts.find((host) => host.dataOf?.clusterId === 'def')!
+      const observed = serving(() => ({ ...marker, dataIdentity: { ...dataOf, clusterId: 'def' } }))
+      const { member } = observed.hosts.find((host) => host.dataIdentity?.clusterId === 'def')!
       for (const expected of [clusterId, '']) {
         expect(decide(asking('deploy', expected), observed)).toMatchObject({
           findings: [{ kind: 'unexpected-cluster', about: aboutMembers(member) }],
@@ -212,9 +216,9 @@ describe('expect-cluster-id', () => {
 
   it("is checked before finishing another cluster's interrupted work while no member answers", () => {
     const foreign = w.but(stopped, {
-      moving: true,
+      isMovingData: true,
       unconfirmed: true,
-      dataOf: { ...dataOf, clusterId: 'def' },
+      dataIdentity: { ...dataOf, clusterId: 'def' },
     })
     expect(decide(asking('deploy', clusterId), withoutQuorum(stopped, stopped, foreign))).toMatchObject({
       findings: [{ kind: 'unexpected-cluster', about: aboutMembers(w.names[2]!) }],

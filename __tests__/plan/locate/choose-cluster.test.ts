@@ -116,7 +116,7 @@ describe('the selection of a cluster on the hosts', () => {
   it('matches and keeps client port 443, although URL parsing drops it as the HTTPS default', () => {
     const usual = running('usual', 444)
     expect(chooseCluster([{ member, etcds: [main, usual] }], { clientPort: 443 })).toMatchObject({
-      model: usual,
+      sampleEtcd: usual,
     })
     expect(withAdvertisedUrls(member, usual, usual).clientUrl).toBe('https://10.0.0.1:443')
     expect(withAdvertisedUrls(second, undefined, usual).clientUrl).toBe('https://10.0.0.2:443')
@@ -200,8 +200,8 @@ describe('the discovery of etcdctl and a client certificate on a host', () => {
       issuer,
       extensions: ['basicConstraints=CA:FALSE', `extendedKeyUsage=${usage}`],
     }).certPem
-  const [client, serverOnly] = [{ pem: leaf('clientAuth') }, { pem: leaf('serverAuth') }]
-  const stranger = { pem: leaf('clientAuth', makeCa({ subject: '/CN=other' })) }
+  const [client, serverOnly] = [{ pem: leaf('clientAuth') }, { content: leaf('serverAuth') }]
+  const stranger = { content: leaf('clientAuth', makeCa({ subject: '/CN=other' })) }
   const flags =
     '--trusted-ca-file=/ca.pem --cert-file=/s --key-file=/sk --peer-cert-file=/p --peer-key-file=/pk'
   const etcd = running('main', 2380, ...flags.split(' '))
@@ -248,12 +248,14 @@ describe('the discovery of etcdctl and a client certificate on a host', () => {
     const files = filesToCheckForDiscovery(etcd, given).map((file): CheckedFile => ({
       ...file,
       state: 'ok',
-      pem: file.path.endsWith('ca.pem') ? ca.certPem : client.pem,
+      content: file.path.endsWith('ca.pem') ? ca.certPem : client.pem,
       ...changed[file.path],
     }))
-    const { toolkit } = decideDiscovery(member, etcd, given, files)
+    const { toolsOrReason } = decideDiscovery(member, etcd, given, files)
     expect(
-      typeof toolkit === 'string' ? toolkit : `${toolkit.programs.etcdctl} ${toolkit.tls?.key}`,
+      typeof toolsOrReason === 'string'
+        ? toolsOrReason
+        : `${toolsOrReason.programs.etcdctl} ${toolsOrReason.tls?.key}`,
     ).toContain(expected)
   })
 
@@ -266,7 +268,7 @@ describe('the discovery of etcdctl and a client certificate on a host', () => {
     const files = filesToCheckForDiscovery(found, given).map((file): CheckedFile => ({
       ...file,
       state: 'ok',
-      pem: file.path,
+      content: file.path,
     }))
     expect(decideDiscovery(member, found, given, files).pems).toEqual({
       certificate: '/s',

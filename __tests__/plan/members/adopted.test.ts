@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { memberTask } from '../../../src/apply/tasks.js'
-import { type Desired, KEPT_INPUTS, type Layout } from '../../../src/cluster/desired.js'
+import { type Desired, RETAINED_INPUTS, type Layout } from '../../../src/cluster/desired.js'
 import type { Member } from '../../../src/cluster/member.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
@@ -57,7 +57,7 @@ const theirs =
     return {
       ...w.butService(w.runningHost, { unit: w.publicFile(unitText) })(member),
       process: { pid: 4711, exeSha256: 'aa', argv: parseExecStart(unitText)! },
-      dataOf: { clusterId: CLUSTER, memberId: rows[w.members.indexOf(member)]!.id },
+      dataIdentity: { clusterId: CLUSTER, memberId: rows[w.members.indexOf(member)]!.id },
       adopted: { layout: layoutFor(member), units, program, override: {}, peerCaPem: w.testCa.certPem },
     }
   }
@@ -69,7 +69,7 @@ const stopped = (more = '') =>
 const lost =
   (more = '', facts: Partial<HostObserved> = {}): Build =>
   (member) => {
-    const { dataOf, ...host } = stopped(more)(member)
+    const { dataIdentity, ...host } = stopped(more)(member)
     return { ...host, hasMemberData: false, ...facts }
   }
 const having = (...paths: string[]) =>
@@ -79,10 +79,10 @@ const signing = (issuerPem: string) => ({ certificates: { ...w.desired.certifica
 const plan = (observed: Observed, more: Partial<Desired> = {}): Plan =>
   planOf(observed, {
     layout: layoutFor(first),
-    layouts: Object.fromEntries(
+    adoptedLayouts: Object.fromEntries(
       observed.hosts.flatMap(({ member, adopted }) => (adopted ? [[member, adopted.layout]] : [])),
     ),
-    leftOut: KEPT_INPUTS,
+    unsetInputs: RETAINED_INPUTS,
     ...signing(w.testCa.certPem),
     ...more,
   })
@@ -157,7 +157,7 @@ describe('an adopted member that connects to a new member from another source ad
 describe('a blank host added to an adopted cluster', () => {
   it("gets a copy of an existing member's unit with its own values, in a single step", () => {
     const { units, steps, openEnd } = readyOf(plan(adding()))
-    const { files, pairs } = units[0]!.setup!.copy!
+    const { files, pairs } = units[0]!.adoptedSetup!.installation!
     expect([steps, openEnd]).toEqual([undefined, undefined])
     expect(files.map(({ path }) => path)).toEqual(['/lib/systemd/system/etcd.service'])
     expect(files[0]!.content.replaceAll('\n', ' ')).toEqual(
@@ -181,7 +181,7 @@ describe('a blank host added to an adopted cluster', () => {
       const { units, warnings = [] } = readyOf(
         plan(adding(w.but(w.bareHost, { addressesOfName })), { members: [...w.members.slice(0, 2), named] }),
       )
-      const { flags, pairs } = units[0]!.setup!.copy!
+      const { flags, pairs } = units[0]!.adoptedSetup!.installation!
       return {
         listens: flags.find(({ name }) => name === 'listen-client-urls')?.value,
         ips: pairs[0]!.request.sans.ips.filter((ip) => ip !== '127.0.0.1'),
@@ -212,7 +212,7 @@ it('a lost adopted member is replaced using its existing unit, without a new rel
     'join: 3',
     'late-save-snapshots: 1 2 3',
   ])
-  expect(planned.units[0]!.setup).toMatchObject({
+  expect(planned.units[0]!.adoptedSetup).toMatchObject({
     firstStart: { settings: 'ETCD_INITIAL_CLUSTER_STATE=existing\n' },
   })
 })
@@ -332,7 +332,7 @@ describe('a membership change in an adopted cluster', () => {
     [
       'member-not-proven',
       CLUSTER,
-      adding(w.bareHost, w.but(theirs(), { dataOf: { clusterId: 'f', memberId: 'f' } })),
+      adding(w.bareHost, w.but(theirs(), { dataIdentity: { clusterId: 'f', memberId: 'f' } })),
     ],
     ['unit-unfit-to-join', 'force-new-cluster', listing(lost(' --force-new-cluster'))],
     [
@@ -347,7 +347,7 @@ describe('a membership change in an adopted cluster', () => {
       'adopted-not-forceable',
       'ready',
       withoutQuorum(stopped(), lost(), lost()),
-      { force: { member: first.name, clusterId: CLUSTER, gone: [] } },
+      { forceNewCluster: { member: first.name, clusterId: CLUSTER, gone: [] } },
     ],
     ['log-missing', 'etcd.service, but no log', withoutQuorum(stopped(), lost(), lost())],
     ['log-deleted-while-running', 'although it runs', listing(w.but(theirs(), { hasMemberData: false }))],

@@ -17,7 +17,11 @@ const ofTwo = { clusterId: CLUSTER, memberId: rows[1]!.id }
 const linked = (member: Member): HostObserved => {
   const own = rows.find(({ name }) => name === member.name)!
   const peers = rows.flatMap(({ id }) => (id === own.id ? [] : [id]))
-  return { ...w.runningHost(member), peers, dataOf: { clusterId: CLUSTER, memberId: own.id } }
+  return {
+    ...w.runningHost(member),
+    connectedPeerIds: peers,
+    dataIdentity: { clusterId: CLUSTER, memberId: own.id },
+  }
 }
 const cloneAt = (name: string): HostObserved => ({ ...stopped(ofTwo)(two), member: name })
 

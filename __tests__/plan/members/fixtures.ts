@@ -55,6 +55,6 @@ export const stopped = (dataOf?: DataIdentity, more: Partial<HostObserved> = {})
     process: undefined,
     listeners: [],
     hasMemberData: dataOf !== undefined,
-    ...(dataOf && { dataOf }),
+    ...(dataOf && { dataIdentity: dataOf }),
     ...more,
   })

@@ -68,12 +68,12 @@ export const observeWith = (asked: Desired, { hosts, ...observed }: Observed): O
   ...observed,
   hosts: hosts
     .filter(({ member }) => [...asked.members, ...(asked.leaving ?? [])].some(({ name }) => name === member))
-    .map(({ dataOf, ...host }) => {
+    .map(({ dataIdentity, ...host }) => {
       const dir = /--data-dir=(\S+)/.exec(host.service.unit?.text ?? '')?.[1]
-      const memberId = dataOf?.memberId ?? rows[w.names.indexOf(host.member)]!.id
-      const atRest = dir && !host.process && { unitHolds: host.hasMemberData ? [dir] : [] }
+      const memberId = dataIdentity?.memberId ?? rows[w.names.indexOf(host.member)]!.id
+      const atRest = dir && !host.process && { stoppedUnitDataDirs: host.hasMemberData ? [dir] : [] }
       return host.hasMemberData && dir === asked.layout.dataDir
-        ? { ...host, ...atRest, dataOf: { clusterId: CLUSTER, memberId, ...dataOf } }
+        ? { ...host, ...atRest, dataIdentity: { clusterId: CLUSTER, memberId, ...dataIdentity } }
         : { ...host, ...atRest, hasMemberData: false, dataDir: w.bareHost(one).dataDir }
     }),
 })
@@ -143,7 +143,7 @@ export const POINTS = {
   'one trusts both CAs': observedCluster(rows, trustingBoth),
   'one trusts both CAs, one reinstalled': observedCluster(rows, trustingBoth, w.bareHost),
   'restart unconfirmed': withThird(rows[2], w.but(w.runningHost, { unconfirmed: true })),
-  'move on record': withThird(rows[2], stopped(undefined, { unconfirmed: true, moving: true })),
+  'move on record': withThird(rows[2], stopped(undefined, { unconfirmed: true, isMovingData: true })),
   'one moved': observedCluster(rows, moved),
   'one moved, one disk lost': observedCluster(rows, moved, stopped()),
   // Only the cluster version shows that the lost member was not the last on an older minor version.

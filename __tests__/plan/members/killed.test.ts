@@ -15,7 +15,7 @@ describe('a membership change that was killed', () => {
   const learner = [...rows.slice(0, 2), rowOf(2, { isLearner: true })]
   const unit = (requiresWal: boolean) => (observed: Observed) => {
     const { units } = readyOf(planOf(observedCluster(rows.slice(0, 2), w.readyHost)))
-    const text = requiresWal ? units[0]!.settled : units[0]!.firstStart!
+    const text = requiresWal ? units[0]!.text : units[0]!.firstStartText!
     return {
       ...observed,
       hosts: observed.hosts.map((host) =>
@@ -48,19 +48,19 @@ describe('a membership change that was killed', () => {
       ],
       [
         'the learner was started',
-        ready(observedCluster(learner, w.but(w.runningHost, { dataOf: own }))),
+        ready(observedCluster(learner, w.but(w.runningHost, { dataIdentity: own }))),
         {},
         ['snapshot: 1', 'join: 3', SAVE_ALL],
       ],
       [
         'the member was promoted',
-        ready(observedCluster(rows, w.but(w.runningHost, { dataOf: own }))),
+        ready(observedCluster(rows, w.but(w.runningHost, { dataIdentity: own }))),
         {},
         ['correct: 3', 'verify: 1 2 3'],
       ],
       [
         'the join is complete',
-        unit(true)(observedCluster(rows, w.but(w.runningHost, { dataOf: own }))),
+        unit(true)(observedCluster(rows, w.but(w.runningHost, { dataIdentity: own }))),
         {},
         [],
       ],

@@ -50,12 +50,15 @@ describe('a host whose data does not belong to its member', () => {
     ['another cluster', { clusterId: 'f00', memberId: 'abc' }, 'cluster f00'],
     ['another member', { clusterId: CLUSTER, memberId: rows[1]!.id }, `${two.name} (${rows[1]!.id})`],
   ])('is not cleared when it leaves if the data belongs to %s', (_, dataOf, says) => {
-    const plan = planOf(observedCluster(rows, w.but(w.runningHost, { dataOf })), leave)
+    const plan = planOf(observedCluster(rows, w.but(w.runningHost, { dataIdentity: dataOf })), leave)
     expect(findingsOf(plan)).toEqual([finding('leaving-host-has-other-data', three.name, says)])
   })
 
   it('has the expected wording for why it cannot leave', async () => {
-    const observed = observedCluster(rows, w.but(w.runningHost, { dataOf: { ...removed, clusterId: 'f00' } }))
+    const observed = observedCluster(
+      rows,
+      w.but(w.runningHost, { dataIdentity: { ...removed, clusterId: 'f00' } }),
+    )
     await expectWording('seats', findingsOf(planOf(observed, leave)))
   })
 })

@@ -68,7 +68,7 @@ describe('a move of member data to other directories', () => {
     expect(findingsOf(plan)).toEqual([])
     expect(toldBy(plan)).toEqual(['relocate: 1 2 3'])
     expect(stagesOf(plan)[0]?.items[0]).toMatchObject({ moves })
-    expect(readyOf(plan).units[0]?.settled).toContain(`--data-dir=${to[0]}`)
+    expect(readyOf(plan).units[0]?.text).toContain(`--data-dir=${to[0]}`)
   })
 
   it('requires move-data, and the refusal advises it', () => {
@@ -80,13 +80,13 @@ describe('a move of member data to other directories', () => {
 
   it('is refused if a host cannot run commands as the service user', () => {
     const { hosts, ...observed } = observedIn(DATA, '')
-    const bare = { ...hosts[2]!, offers: { lacks: ['runuser', 'setpriv'], closed: [] } }
+    const bare = { ...hosts[2]!, capabilities: { lacks: ['runuser', 'setpriv'], closed: [] } }
     const plan = planOf({ ...observed, hosts: [...hosts.slice(0, 2), bare] }, toFast)
     expect(findingsOf(plan)).toEqual([finding('program-missing', w.names[2]!)])
   })
 
   it.each<[string, readonly MemberListed[], Partial<HostObserved>]>([
-    ['move-target-exists', w.cluster.members, { dataFolders: ['/fast/wal'] }],
+    ['move-target-exists', w.cluster.members, { existingDataDirs: ['/fast/wal'] }],
     [
       'unreached-during-move',
       [...w.cluster.members, { ...w.cluster.members[2]!, id: 'f', name: 'f', peerUrls: ['https://f:2380'] }],
@@ -124,7 +124,7 @@ describe('a move of member data to other directories', () => {
       observedIn(DATA, '', true),
     ]
     const dataOf = { clusterId: w.cluster.clusterId, memberId: w.cluster.members[0]!.id }
-    const stopped = { ...there[0]!, process: undefined, dataOf }
+    const stopped = { ...there[0]!, process: undefined, dataIdentity: dataOf }
     const first = { ...stopped, service: { ...stopped.service, activeState: 'inactive', mainPid: 0 } }
     const planWith = (host: HostObserved) => planOf({ ...observed, hosts: [host, ...hosts.slice(1)] }, toFast)
     const plan = planWith(first)
@@ -138,8 +138,8 @@ describe('a move of member data to other directories', () => {
     for (const other of [
       { hasMemberData: false },
       { damaged: 'crc mismatch' },
-      { dataOf: { ...dataOf, memberId: 'f00' } },
-      { dataOf: { ...dataOf, clusterId: 'f00' } },
+      { dataIdentity: { ...dataOf, memberId: 'f00' } },
+      { dataIdentity: { ...dataOf, clusterId: 'f00' } },
     ])
       expect(planWith({ ...first, ...other }).kind, JSON.stringify(other)).toBe('blocked')
   })
@@ -147,7 +147,7 @@ describe('a move of member data to other directories', () => {
   it('is refused while a member has lost its data', async () => {
     const { hosts, ...observed } = observedIn(DATA, '')
     const lost = hosts.map((host) =>
-      host.member === w.names[2] ? { ...host, process: undefined, unitHolds: [] } : host,
+      host.member === w.names[2] ? { ...host, process: undefined, stoppedUnitDataDirs: [] } : host,
     )
     expect(findingsOf(planOf({ ...observed, hosts: lost }, toFast))).toMatchObject([
       finding('no-data-to-move', w.names[2]!, DATA),

@@ -39,7 +39,10 @@ const [oldHost, newHost] = [await settled(w.members.map(old)), await settled(w.m
 /** `moved`: the members that are listed at their old addresses. `down`: they no longer serve there. */
 const observedAfterMove = (moved: readonly number[], down: boolean): Observed => {
   const hosts = w.members.map((member, index): HostObserved => {
-    const seen = { dataOf: dataOf(index), peers: down ? peers.filter((_, at) => !moved.includes(at)) : peers }
+    const seen = {
+      dataIdentity: dataOf(index),
+      connectedPeerIds: down ? peers.filter((_, at) => !moved.includes(at)) : peers,
+    }
     if (!moved.includes(index)) return w.but(newHost, seen)(member)
     return down ? stopped(dataOf(index))(member) : w.but(oldHost, seen)(member)
   })
@@ -79,14 +82,18 @@ describe('members whose addresses have changed', () => {
     const hosts = [...observed.hosts.slice(0, 2), w.bareHost(w.members[2]!)]
     const plan = planOf({ ...observed, hosts, cluster }, covering)
     expect(findingsOf(plan)).toEqual([])
-    expect(readyOf(plan).units[0]?.firstStart).toContain(`--initial-cluster=${one}=https://10.1.1.1:2380,`)
+    expect(readyOf(plan).units[0]?.firstStartText).toContain(
+      `--initial-cluster=${one}=https://10.1.1.1:2380,`,
+    )
     expect(readyOf(plan).summary).toMatch(/add .*; then restart 2 of 3 members/)
   })
 
   it('are not restarted if they already serve at the new address and only the member list is outdated', () => {
     const observed = observedAfterMove([2], false)
     const hosts = observed.hosts.map((host, index) =>
-      index === 2 ? w.but(newHost, { dataOf: dataOf(2), peers })(w.members[2]!) : host,
+      index === 2
+        ? w.but(newHost, { dataIdentity: dataOf(2), connectedPeerIds: peers })(w.members[2]!)
+        : host,
     )
     const plan = planOf({ ...observed, hosts }, covering)
     expect(toldBy(plan)).toEqual(['readdress: 3'])
@@ -129,7 +136,7 @@ describe('a stopped member with a new address, in a cluster that has no quorum w
     const was = old(w.members[0]!)
     const hosts = [
       stopped(dataOf(0))(was),
-      ...others.map((host, index) => ({ ...host(members[index + 1]!), dataOf: dataOf(index + 1) })),
+      ...others.map((host, index) => ({ ...host(members[index + 1]!), dataIdentity: dataOf(index + 1) })),
     ]
     const listed = [was, ...members.slice(1)]
     const seen = w.observedState(hosts, {
@@ -141,9 +148,9 @@ describe('a stopped member with a new address, in a cluster that has no quorum w
     expect(toldBy(plan)).toEqual(['staging: 1', 'roll: 1'])
     expect(planJson(plan).first).toBe(true)
     // The unit keeps the cluster's token, although the inputs set none.
-    expect(readyOf(plan).units[0]?.settled).toContain('--initial-cluster-token=etcd-cluster-0')
+    expect(readyOf(plan).units[0]?.text).toContain('--initial-cluster-token=etcd-cluster-0')
     const at = { desired: { ...w.desired, members }, observed: seen, plan: readyOf(plan) }
-    expect(rollingRestartTask(at).members[0]?.moves).toEqual({
+    expect(rollingRestartTask(at).members[0]?.peerUrlChange).toEqual({
       id: rows[0]!.id,
       from: was.peerUrl,
       to: members[0]!.peerUrl,
@@ -157,13 +164,13 @@ describe('a stopped member with a new address, in a cluster that has no quorum w
     })
     const plan = readyOf(planOf(seen, { ...covering, members }))
     const [first] = rollingRestartTask({ desired: { ...w.desired, members }, observed: seen, plan }).members
-    expect(first?.moves).toMatchObject({ id: rows[0]!.id, to: members[0]!.peerUrl })
+    expect(first?.peerUrlChange).toMatchObject({ id: rows[0]!.id, to: members[0]!.peerUrl })
   })
 
   it('gets a new certificate with the address, even if etcd exited because of the old one', () => {
     const members = w.members.slice(0, 1)
     const was = old(w.members[0]!)
-    const ended = stopped(dataOf(0), { pairRefused: 'tls: private key does not match public key' })(was)
+    const ended = stopped(dataOf(0), { keyPairError: 'tls: private key does not match public key' })(was)
     const host = { ...ended, service: { ...ended.service, activeState: 'failed' } }
     const plan = planOf(w.observedState([host], { offlineData: [offlineData(0, [was])] }), {
       ...covering,

@@ -108,7 +108,7 @@ describe('a member that uses an outdated member list', () => {
     }))
     const hosts = THREE.hosts.map((host, at) => ({
       ...host,
-      dataOf: { clusterId: CLUSTER, memberId: ids[at]! },
+      dataIdentity: { clusterId: CLUSTER, memberId: ids[at]! },
     }))
     const plan = planOf(withOld({ ...THREE, hosts }, 2), { members: [first!, third!], leaving: [leaves!] })
     expect(findingsOf(plan).map(({ kind }) => kind)).toEqual(['not-in-hosts', 'old-members'])

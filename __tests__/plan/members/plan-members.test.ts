@@ -96,7 +96,7 @@ const CASES: readonly [name: string, world: Observed, more: Partial<Desired>, st
     'a running learner whose address has changed',
     observedCluster(
       [...rows.slice(0, 2), rowOf(2, { isLearner: true, peerUrls: ['https://10.1.1.3:2380'] })],
-      w.but(w.runningHost, { dataOf: own }),
+      w.but(w.runningHost, { dataIdentity: own }),
     ),
     {},
     ['snapshot: 1', 'take-out: 3', 'make-ready: 3, cleared', 'join: 3', SAVE_ALL],
@@ -183,13 +183,13 @@ describe('the plan that makes the member list match hosts', () => {
   it('gives each new member an initial-cluster with the members that exist when it joins', () => {
     const { units } = readyOf(planOf(CASES[0]![1]))
     const clusters = units.map(
-      ({ firstStart }) => /--initial-cluster=(\S+)/.exec(firstStart ?? '')?.[1]?.split(',').length,
+      ({ firstStartText }) => /--initial-cluster=(\S+)/.exec(firstStartText ?? '')?.[1]?.split(',').length,
     )
     expect(clusters).toEqual([2, 3])
-    for (const { firstStart, settled } of units) {
-      expect(firstStart).toContain('--initial-cluster-state=existing')
-      expect(firstStart).not.toContain('AssertPathExists')
-      expect(settled).toContain('AssertPathExists')
+    for (const { firstStartText, text } of units) {
+      expect(firstStartText).toContain('--initial-cluster-state=existing')
+      expect(firstStartText).not.toContain('AssertPathExists')
+      expect(text).toContain('AssertPathExists')
     }
   })
 })
@@ -221,7 +221,7 @@ describe('a membership change is refused', () => {
 
   it('while the remaining members are not all connected to each other', () => {
     const { hosts, ...observed } = observedCluster(rows.slice(0, 2), w.bareHost)
-    const findings = blockedBy({ ...observed, hosts: hosts.with(1, { ...hosts[1]!, peers: [] }) })
+    const findings = blockedBy({ ...observed, hosts: hosts.with(1, { ...hosts[1]!, connectedPeerIds: [] }) })
     expect(findings).toEqual([expect.objectContaining({ member: two.name, problem: mentioning(one.name) })])
   })
 
@@ -250,7 +250,7 @@ describe('a membership change is refused', () => {
 
   it('if a new member has the name of a running member that is to be removed', async () => {
     const again = { ...memberAt('10.0.0.9'), name: three.name }
-    const linked = w.but(w.runningHost, { peers: rows.map(({ id }) => id) })
+    const linked = w.but(w.runningHost, { connectedPeerIds: rows.map(({ id }) => id) })
     const observed = w.observedState([linked(one), linked(two), w.bareHost(again)], { cluster: w.cluster })
     const findings = blockedBy(observed, { members: [one, two, again], prune: true }).filter(
       ({ kind }) => kind === 'name-in-use',

@@ -17,8 +17,8 @@ interface Of {
 const dataOf = ({ id }: Of) => ({ clusterId: CLUSTER, memberId: id })
 const serving = (of: Of, ...peers: readonly Of[]): HostObserved => ({
   ...w.runningHost(of.member),
-  dataOf: dataOf(of),
-  peers: peers.map(({ id }) => id),
+  dataIdentity: dataOf(of),
+  connectedPeerIds: peers.map(({ id }) => id),
 })
 
 /** The member at its old address. It is listed at the new one, but its files and process are the old ones. */
@@ -26,8 +26,8 @@ const was: Member = { ...memberAt('10.1.1.3'), name: three.member.name }
 const BETWEEN = {
   'was rolled back to its old address': {
     ...w.runningHost(was),
-    dataOf: dataOf(three),
-    peers: [one.id, two.id],
+    dataIdentity: dataOf(three),
+    connectedPeerIds: [one.id, two.id],
   },
   'is stopped': stopped(dataOf(three))(was),
 } as const satisfies Readonly<Record<string, HostObserved>>

@@ -32,7 +32,7 @@ describe('unfinished work first: a run after an interrupted membership change or
   it('promotes a learner in its old directory, and then moves its data with the others', () => {
     const plan = readyOf(planFor(withDataDir(NEW), POINTS['learner runs']))
     expect(outline(plan)).toBe('join 3, relocate 123')
-    expect(plan.units[0]?.settled).toContain(`--data-dir=${OLD}`)
+    expect(plan.units[0]?.text).toContain(`--data-dir=${OLD}`)
   })
 
   it('re-adds a learner whose first start left a damaged database', () =>
@@ -55,7 +55,7 @@ describe('unfinished work first: a run after an interrupted membership change or
 describe('an existing member directory at the destination of a data move', () => {
   const planWith = (build: Build) => {
     const { hosts, ...observed } = observeWith(withDataDir(NEW), observedCluster(rows, build))
-    const third = { ...hosts[2]!, dataFolders: [`${NEW}/member`] }
+    const third = { ...hosts[2]!, existingDataDirs: [`${NEW}/member`] }
     return {
       third,
       plan: (host = third) =>
@@ -74,7 +74,7 @@ describe('an existing member directory at the destination of a data move', () =>
 
   it("is treated as the member's data after a move that left no marker file", () => {
     const { third, plan } = planWith(stopped())
-    expect(outline(plan({ ...third, hasMemberData: true, dataOf: own }))).toBe('relocate 123')
+    expect(outline(plan({ ...third, hasMemberData: true, dataIdentity: own }))).toBe('relocate 123')
   })
 })
 
@@ -110,7 +110,7 @@ describe('a host whose member has left the cluster', () => {
       dataIn: [],
       argv: [],
     } as const
-    const observed = withThird(undefined, w.but(w.bareHost, { dormantEtcd: [{ ...unit, unitText }] }))
+    const observed = withThird(undefined, w.but(w.bareHost, { otherStoppedEtcds: [{ ...unit, unitText }] }))
     expect(outline(planFor(base, observed))).toBe('join 3')
   })
 
@@ -143,7 +143,7 @@ describe('a restored cluster of one member, and a host that returns with the old
     planFor(base, observedCluster(rows.slice(0, 1), second, third))
 
   it.each<[string, Build, Build]>([
-    ['runs', disabled(stopped()), w.but(w.waitingHost, { dataOf: former, bootstrapMarker: undefined })],
+    ['runs', disabled(stopped()), w.but(w.waitingHost, { dataIdentity: former, bootstrapMarker: undefined })],
     ['is stopped', disabled(stopped()), stopped(former)],
     ['is listed beside a new host', w.bareHost, stopped(former)],
   ])('causes a refusal only for that host if it %s', (_, second, third) => {

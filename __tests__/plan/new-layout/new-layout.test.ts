@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
+import { type Desired, RETAINED_INPUTS } from '../../../src/cluster/desired.js'
 import type { Member } from '../../../src/cluster/member.js'
 import type { AdoptedFact, HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
@@ -22,7 +22,7 @@ interface Case {
   readonly inputs?: Partial<Desired>
   readonly adopted?: Partial<AdoptedFact>
   readonly destination?: Partial<HostObserved>
-  readonly exposed?: HostObserved['exposed']
+  readonly exposed?: HostObserved['exposedParents']
   readonly dropIn?: string
   /** The service and the client port of the last member, if they are not those of the others. */
   readonly last?: { readonly serviceName?: string; readonly clientPort?: number }
@@ -43,7 +43,7 @@ const theirs = ({ flags = '', dropIn, ...made }: Case): HostObserved[] =>
     return {
       ...host,
       unconfirmed: made.unconfirmed === true,
-      exposed: made.exposed ?? [],
+      exposedParents: made.exposed ?? [],
       files: Object.fromEntries(files) as HostObserved['files'],
       service: { ...host.service, unit: w.publicFile(unitText) },
       process: { pid: 4711, exeSha256: '', argv: parseExecStart(unitText)! },
@@ -71,7 +71,12 @@ const theirs = ({ flags = '', dropIn, ...made }: Case): HostObserved[] =>
   })
 
 const release = (version: string) => ({ ...w.desired.release, version })
-const asked: Desired = { ...w.desired, release: release(''), leftOut: KEPT_INPUTS, ownLayout: true }
+const asked: Desired = {
+  ...w.desired,
+  release: release(''),
+  unsetInputs: RETAINED_INPUTS,
+  migrateLayout: true,
+}
 
 const planFor = (made: Case = {}) => {
   const statuses = (made.versions ?? [RUNS, RUNS, RUNS]).map((version, index) => ({
@@ -104,14 +109,14 @@ it('layout: own keeps flags, listeners and priority, adds no tuning, and later r
   const { units } = readyOf(
     planFor({ flags: '--heartbeat-interval 250 --proxy=off --experimental-initial-corrupt-check' }),
   )
-  const unit = units[0]!.settled
+  const unit = units[0]!.text
   expect(unit).toMatch(
     /Nice=-10.*=https:\/\/127.0.0.1:2379,https:\/\/10.0.0.1:2379 .*--heartbeat-interval=250/s,
   )
   expect(unit).not.toMatch(/auto-compaction|quota/)
   const hosts = w.convergedState.hosts.map((host, index) => ({
     ...host,
-    service: { ...host.service, unit: w.publicFile(units[index]!.settled) },
+    service: { ...host.service, unit: w.publicFile(units[index]!.text) },
   }))
   const later = (inputs: Partial<Desired>) => {
     const desired = fillUnsetInputs({ ...asked, ...inputs }, w.observedState(hosts))
@@ -156,7 +161,7 @@ const OBSTACLES: readonly (readonly [string, Case])[] = [
   ['layout-while-down', { versions: [RUNS, RUNS] }],
   ['layout-with-releases', { versions: [RUNS, RUNS, '3.5.16'] }],
   ['layout-with-members', { inputs: { members: w.members.slice(0, 2), leaving: w.members.slice(2) } }],
-  ['layout-with-urls', { inputs: { leftOut: [], etcd: { ...asked.etcd, clientPort: 4001 } } }],
+  ['layout-with-urls', { inputs: { unsetInputs: [], etcd: { ...asked.etcd, clientPort: 4001 } } }],
   ['layout-with-other-ca', { adopted: { peerCaPem: w.otherCa.certPem } }],
   [
     'ca-dir-in-use',
@@ -187,7 +192,7 @@ it.each(['events', 'renamed'])(
       adopted: { layout: { ...w.desired.layout, serviceName: 'events', serviceUser: 'root' } },
       inputs: {
         layout: { ...w.desired.layout, serviceName },
-        leftOut: KEPT_INPUTS.filter((input) => input !== 'service-name'),
+        unsetInputs: RETAINED_INPUTS.filter((input) => input !== 'service-name'),
       },
     })
     expect(findingsOf(plan)).toMatchObject([
@@ -203,8 +208,8 @@ it('layout: own checks the directories whose owner changes, not those to which t
     exposed: [{ of: 'wal', path: '/srv/log', how: '', isEtcds: false }],
   }
   const kindsWith = (walDir: string) => {
-    const leftOut = KEPT_INPUTS.filter((input) => input !== 'wal-dir')
-    const inputs = { layout: { ...asked.layout, walDir }, leftOut, moveData: true as const }
+    const leftOut = RETAINED_INPUTS.filter((input) => input !== 'wal-dir')
+    const inputs = { layout: { ...asked.layout, walDir }, unsetInputs: leftOut, moveData: true as const }
     return [...new Set(findingsOf(planFor({ ...made, inputs })).map(({ kind }) => kind))]
   }
   expect(kindsWith('/mnt/log')).toEqual(['data-owner-unsafe'])
@@ -221,7 +226,7 @@ describe("a new layout for members that have this action's unit", () => {
   const [one, two, three] = w.members as [Member, Member, Member]
   const renamed: Desired = {
     ...w.desired,
-    ownLayout: true,
+    migrateLayout: true,
     layout: { ...w.desired.layout, serviceName: 'other' },
   }
   const hasNewName = deployedWith(renamed, w.runningHost)
@@ -319,7 +324,7 @@ describe("a new layout for members that have this action's unit", () => {
     }
     const { serviceUser, caDir } = w.desired.layout
     const exposed = [{ of: 'data', path: '/var/lib/etcd', how: '', isEtcds: true } as const]
-    expect(adviceAt({ serviceUser: 'other' }, { exposed })).toEqual([
+    expect(adviceAt({ serviceUser: 'other' }, { exposedParents: exposed })).toEqual([
       { set: { 'service-user': serviceUser } },
     ])
     const taken = w.files({ ca: w.publicFile(w.otherCa.certPem) })(w.bareHost(one))

@@ -1,13 +1,15 @@
 import type { DormantEtcdFact, ForeignEtcdFact, UnexplainedData } from '../../../src/cluster/facts/etcds.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 
-type Found = Partial<Pick<HostObserved, 'foreignEtcd' | 'dormantEtcd' | 'foundData'>>
+type Found = Partial<Pick<HostObserved, 'otherRunningEtcds' | 'otherStoppedEtcds' | 'foundData'>>
 
 const process = (argv: readonly string[], more: Partial<ForeignEtcdFact> = {}): Found => ({
-  foreignEtcd: [{ pid: 99, unit: 'etcd-main.service', argv: ['/usr/local/bin/etcd', ...argv], ...more }],
+  otherRunningEtcds: [
+    { pid: 99, unit: 'etcd-main.service', argv: ['/usr/local/bin/etcd', ...argv], ...more },
+  ],
 })
 const unit = (exec: string, more: Partial<DormantEtcdFact> = {}): Found => ({
-  dormantEtcd: [
+  otherStoppedEtcds: [
     {
       kind: 'unit',
       name: 'etcd-main.service',
@@ -83,7 +85,7 @@ export const FOUND: readonly FoundCase[] = [
     "kubeadm's static pod",
     {
       ...process(AT_OURS, { unit: '', container: 'kubepods/cri-containerd-abc.scope' }),
-      dormantEtcd: [{ ...STATIC_POD, argv: ['etcd', ...AT_OURS] }],
+      otherStoppedEtcds: [{ ...STATIC_POD, argv: ['etcd', ...AT_OURS] }],
     },
     ['pid 99', 'kubepods/cri-containerd-abc.scope'],
   ),
@@ -117,7 +119,7 @@ export const FOUND: readonly FoundCase[] = [
   atRest(
     'a stopped container',
     {
-      dormantEtcd: [
+      otherStoppedEtcds: [
         {
           kind: 'container',
           name: 'etcd1',
@@ -155,7 +157,7 @@ export const FOUND: readonly FoundCase[] = [
     ['another etcd', '/var/lib/etcd/default.etcd'],
   ),
   atRest('a unit whose disk is missing', unit(`/usr/bin/etcd ${AT_OURS.join(' ')}`), ['/srv/etcd']),
-  atRest('a static pod while the kubelet is stopped', { dormantEtcd: [STATIC_POD] }, [
+  atRest('a static pod while the kubelet is stopped', { otherStoppedEtcds: [STATIC_POD] }, [
     '/etc/kubernetes/manifests/etcd.yaml',
   ]),
   atRest('data without a unit or process', data('/srv/etcd'), ['/srv/etcd']),

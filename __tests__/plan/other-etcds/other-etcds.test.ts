@@ -98,7 +98,7 @@ describe('a cluster whose inputs point to other paths or names', () => {
       return {
         ...w.bareHost(member),
         hasMemberData: true,
-        foreignEtcd: [{ pid: 5, unit: 'etcd.service', argv }],
+        otherRunningEtcds: [{ pid: 5, unit: 'etcd.service', argv }],
       }
     })
     expect(findingsOf(planOf(w.observedState(hosts), renamed))).toContainEqual({
@@ -113,7 +113,7 @@ describe('a cluster whose inputs point to other paths or names', () => {
     const hosts = w.members.map((member) => ({
       ...w.bareHost(member),
       hasMemberData: true,
-      foreignEtcd: [{ pid: 5, unit: 'etcd@main.service', argv: w.runningHost(member).process!.argv }],
+      otherRunningEtcds: [{ pid: 5, unit: 'etcd@main.service', argv: w.runningHost(member).process!.argv }],
     }))
     const { message } = blockedFailure(blockedOf(planOf(w.observedState(hosts))))
     expect(message).toContain('leave service-name out')

@@ -20,7 +20,7 @@ const replacedBy = (shared: Partial<typeof OTHER_CLUSTER>, unit: Partial<Dormant
   return replacedUnits(
     { ...w.desired.layout, ...layout },
     { ...member, peerUrl },
-    { ...w.bareHost(member), dormantEtcd: [{ kind: 'unit', ...retired, ...unit }] },
+    { ...w.bareHost(member), otherStoppedEtcds: [{ kind: 'unit', ...retired, ...unit }] },
   )
 }
 

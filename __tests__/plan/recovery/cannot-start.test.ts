@@ -11,14 +11,14 @@ const stopped = w.but(
   { process: undefined, listeners: [] },
 )
 const locked: Partial<HostObserved> = {
-  locked: { path: '/var/lib/etcd/member', user: 'etcd', owner: 'root' },
+  inaccessibleData: { path: '/var/lib/etcd/member', user: 'etcd', owner: 'root' },
 }
 
 describe('members that have their data but cannot start', () => {
   it('get a chown command for unwritable data, also with force-new-cluster', async () => {
     const hosts = w.hostsOf(stopped, w.but(stopped, locked), stopped)
     const force = { member: one, clusterId: w.cluster.clusterId, gone: [] }
-    for (const desired of [w.desired, { ...w.desired, force }]) {
+    for (const desired of [w.desired, { ...w.desired, forceNewCluster: force }]) {
       expect(findingsOf(makePlan(desired, w.observedState(hosts), { now: w.now }))).toEqual([
         {
           kind: 'data-not-writable',
@@ -35,7 +35,9 @@ describe('members that have their data but cannot start', () => {
   })
 
   it('are advised to change the mode if the service user already owns the data', () => {
-    const closed = w.but(stopped, { locked: { path: '/var/lib/etcd/member', user: 'etcd', owner: 'etcd' } })
+    const closed = w.but(stopped, {
+      inaccessibleData: { path: '/var/lib/etcd/member', user: 'etcd', owner: 'etcd' },
+    })
     const plan = makePlan(w.desired, w.observedState(w.hostsOf(stopped, closed, stopped)), { now: w.now })
     expect(findingsOf(plan)).toMatchObject([
       { kind: 'data-not-writable', member: two, next: mentioning('chmod -R u+rwX /var/lib/etcd ') },

@@ -31,10 +31,11 @@ const offlineData = (
 const left = (hosts: readonly HostObserved[], ...of: readonly OfflineData[]): Observed =>
   w.observedState(hosts, { offlineData: of })
 const force = { member: one, clusterId, gone: [] }
-const forced = (observed: Observed) => makePlan({ ...w.desired, force }, observed, { now: w.now })
+const forced = (observed: Observed) =>
+  makePlan({ ...w.desired, forceNewCluster: force }, observed, { now: w.now })
 
 it('force-new-cluster is refused for an unknown member name, even while the cluster serves', () => {
-  const asked = { ...w.desired, force: { ...force, member: 'infra9' } }
+  const asked = { ...w.desired, forceNewCluster: { ...force, member: 'infra9' } }
   const serving = w.observedState(w.members.map(w.runningHost), { cluster: w.cluster })
   for (const observed of [serving, left(w.hostsOf(stopped, lost, lost), offlineData(0, '3', '120'))])
     expect(findingsOf(makePlan(asked, observed, { now: w.now }))).toMatchObject([
@@ -43,7 +44,7 @@ it('force-new-cluster is refused for an unknown member name, even while the clus
 })
 
 it('force-new-cluster is refused if the chosen host cannot run commands as the service user', () => {
-  const bare = w.but(stopped, { offers: { lacks: ['runuser', 'setpriv'], closed: [] } })
+  const bare = w.but(stopped, { capabilities: { lacks: ['runuser', 'setpriv'], closed: [] } })
   const seen = left(w.hostsOf(bare, lost, lost), offlineData(0, '3', '120'))
   expect(findingsOf(forced(seen))).toEqual([finding('program-missing', one)])
 })
@@ -74,7 +75,7 @@ describe('a database that is ahead of its WAL', () => {
   ])('blocks force-new-cluster from another member whose WAL ends at index %s: %s', (index, blocks) => {
     const five = [...members, ...['a', 'b'].map((id) => ({ ...members[2]!, id, name: id, peerUrls: [] }))]
     const data = [ahead, offlineData(1, '3', index)].map((entry) => ({ ...entry, members: five }))
-    const asked = { ...w.desired, force: { ...force, member: two, gone: ['a', 'b'] } }
+    const asked = { ...w.desired, forceNewCluster: { ...force, member: two, gone: ['a', 'b'] } }
     const plan = makePlan(asked, left(w.hostsOf(stopped, stopped, lost), ...data), { now: w.now })
     const findings = [{ kind: 'database-ahead-of-log', next: mentioning(`${one}:`, 'gone-members: a,b') }]
     expect(plan).toMatchObject(blocks ? { findings } : { kind: 'ready' })
@@ -104,13 +105,17 @@ describe('force-new-cluster with conflicting member lists on disk', () => {
     const desired = { ...w.desired, members: w.members.slice(0, 1) }
     const alone = { members: members.slice(0, 1), perhaps: members.slice(1) }
     const seen = left(w.hostsOf(stopped).slice(0, 1), offlineData(0, '3', '120', alone))
-    const plan = makePlan({ ...desired, force }, seen, { now: w.now })
+    const plan = makePlan({ ...desired, forceNewCluster: force }, seen, { now: w.now })
     expect(findingsOf(plan)).toEqual([two, three].map((name) => finding('member-may-return', name)))
   })
 })
 
 it('force-new-cluster is refused while a member answers, even if it is listed in gone-members', () => {
-  const desired = { ...w.desired, members: w.members.slice(0, 1), force: { ...force, gone: [two, three] } }
+  const desired = {
+    ...w.desired,
+    members: w.members.slice(0, 1),
+    forceNewCluster: { ...force, gone: [two, three] },
+  }
   const seen = left(
     w.hostsOf(stopped).slice(0, 1),
     offlineData(0, '3', '120', { answering: [members[1]!.id] }),

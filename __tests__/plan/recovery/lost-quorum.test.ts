@@ -126,15 +126,19 @@ describe('the recovery options for a cluster without a quorum', () => {
 
 describe('force-new-cluster', () => {
   const planFor = (observed: Observed, force: Partial<ForceNewCluster> = {}) =>
-    makePlan({ ...w.desired, force: { member: one, clusterId, gone: [], ...force } }, observed, {
+    makePlan({ ...w.desired, forceNewCluster: { member: one, clusterId, gone: [], ...force } }, observed, {
       now: w.now,
     })
 
   it('is refused if hosts has empty items', () => {
     const force = { member: one, clusterId, gone: [] }
-    const plan = makePlan({ ...w.desired, force, emptyHosts: 'item 4 of 4 is empty' }, oneIsLeft, {
-      now: w.now,
-    })
+    const plan = makePlan(
+      { ...w.desired, forceNewCluster: force, emptyHosts: 'item 4 of 4 is empty' },
+      oneIsLeft,
+      {
+        now: w.now,
+      },
+    )
     expect(plan.summary).toBe(`hosts has empty items, and this run would remove every member except ${one}`)
   })
 
@@ -163,7 +167,7 @@ describe('force-new-cluster', () => {
 
   const elsewhere = offlineData(1, '3', '1', { of: { clusterId: 'c0ffee', memberId: 'ab' } })
   const foreign = w.but(w.bareHost, {
-    foreignEtcd: [{ pid: 9, unit: '', argv: ['etcd', '--listen-peer-urls=https://10.0.0.3:2380'] }],
+    otherRunningEtcds: [{ pid: 9, unit: '', argv: ['etcd', '--listen-peer-urls=https://10.0.0.3:2380'] }],
   })
   const refusals: readonly [string, Observed, Partial<ForceNewCluster>, unknown][] = [
     [
@@ -258,7 +262,7 @@ describe('force-new-cluster', () => {
     const seen = left(w.hostsOf(waits, lost).slice(0, 2), offlineData(0, '3', '120'))
     const force = { member: one, clusterId, gone: [] }
     const plan = (gone: readonly string[]) =>
-      makePlan({ ...desired, force: { ...force, gone } }, seen, { now: w.now })
+      makePlan({ ...desired, forceNewCluster: { ...force, gone } }, seen, { now: w.now })
     expect(findingsOf(plan([]))).toEqual([advice('member-may-return', three, 'gone-members')])
     await expectWording('force-gone', findingsOf(plan([])))
     expect(plan([three]).kind).toBe('ready')

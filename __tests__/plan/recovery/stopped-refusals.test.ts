@@ -114,7 +114,7 @@ describe('stopped members are not started', () => {
     const runsAsEtcd: Build = (member) =>
       w.butService(
         w.but(stopped, {
-          foreignEtcd: [
+          otherRunningEtcds: [
             {
               pid: 99,
               unit: 'etcd.service',

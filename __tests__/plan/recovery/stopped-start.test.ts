@@ -14,7 +14,7 @@ const failed = w.butService(stopped, { activeState: 'failed', subState: 'failed'
 const loops = w.butService(stopped, { activeState: 'activating', subState: 'auto-restart', restarts: 14 })
 const broken: Build = (member) => ({
   ...stopped(member),
-  pairRefused: 'tls: private key does not match public key',
+  keyPairError: 'tls: private key does not match public key',
 })
 
 const stages = (...args: Parameters<typeof planOf>): readonly string[] =>

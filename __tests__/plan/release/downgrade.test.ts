@@ -36,7 +36,7 @@ const all = (version: string, status?: Partial<MemberStatus>) => on([version, ve
 /** Adds the marker file, which shows that this action enabled the downgrade and not a person. */
 const noted = (observed: Observed): Observed => ({
   ...observed,
-  hosts: observed.hosts.map((host) => ({ ...host, downgradeNote: true })),
+  hosts: observed.hosts.map((host) => ({ ...host, hasDowngradeMarker: true })),
 })
 /** The third member is stopped, with its data or without. */
 const thirdDown = (observed: Observed, hasData = true): Observed => {
@@ -161,8 +161,8 @@ describe('allow-downgrade', () => {
       return back(V35, { etcd: { ...w.desired.etcd, inherited } })
     }
     const { units } = readyOf(planOf(all(V36), keeping('feature-gates', 'InitialCorruptCheck=true')))
-    expect(units[0]!.settled).toContain('--experimental-initial-corrupt-check=true')
-    expect(units[0]!.settled).not.toContain('--feature-gates')
+    expect(units[0]!.text).toContain('--experimental-initial-corrupt-check=true')
+    expect(units[0]!.text).not.toContain('--feature-gates')
     expect(outline(all(V36), keeping('log-format', 'console'))).toBe('refused: flag-unknown-to-release')
   })
 })

@@ -177,9 +177,9 @@ describe('a run that would complete an upgrade by replacing a member', () => {
 describe('a rebuild from an upgraded member with force-new-cluster', () => {
   const planRebuild = async (version: string, more: Partial<Desired> = {}): Promise<Plan> => {
     const force = { member: name(1), clusterId: w.cluster.clusterId, gone: [] }
-    const asked = asking(version, { force, ...more })
+    const asked = asking(version, { forceNewCluster: force, ...more })
     const { hosts, cluster } = await paused(asked, ['3.6.14', LOST, LOST])
-    const offlineData = [{ member: name(1), of: hosts[0]!.dataOf!, members: cluster.members }]
+    const offlineData = [{ member: name(1), of: hosts[0]!.dataIdentity!, members: cluster.members }]
     return makePlan(asked, w.observedState(hosts, { offlineData, clusterVersion: '3.5.0' }), NOW)
   }
 
@@ -208,7 +208,7 @@ it('the first rollback tolerates the lost member, and expects the other one on t
   const observed = await paused(asked, ['3.6.14', '3.6.14', LOST], '3.5.0')
   const { plan, target } = planRun(asked, observed, NOW)
   expect(rollingRestartTask({ desired: target, observed, plan: readyOf(plan) })).toMatchObject({
-    leftOut: [observed.cluster.members[2]!.id],
+    ignoredMemberIds: [observed.cluster.members[2]!.id],
     members: [
       { version: '3.5.33', needsChange: true },
       { version: '3.6.14', needsChange: false },

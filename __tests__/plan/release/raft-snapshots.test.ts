@@ -149,7 +149,7 @@ describe('a plan makes etcd 3.6 members save a raft snapshot with the current me
 
   it('or refuses restarts if the members cannot save one', async () => {
     const refused = [{ members: w.names, user: 'etcd', reason: 'etcdserver: permission denied' }]
-    const observed = { ...three([UNTIL_RESTART]), refused }
+    const observed = { ...three([UNTIL_RESTART]), deniedAccess: refused }
     const desired = { ...w.desired, ...RESTARTS }
     const context = { trust: checkTrust(desired, observed.hosts, w.now), now: w.now }
     const changes = w.members.map((member) => memberChange(desired, observed, member, context))
@@ -173,9 +173,9 @@ describe('a downgrade of the cluster', () => {
   const TOLD = { downgradeTo: '3.5.0' }
 
   it('is cancelled without other changes to the plan if a killed run left it enabled', () => {
-    const left = { ...UNTIL_RESTART, downgradeNote: true as const }
+    const left = { ...UNTIL_RESTART, hasDowngradeMarker: true as const }
     expect(toldBy(planOf(three([left], TOLD)))).toEqual(['cancel-downgrade: 1 2 3', ALL, 'verify: 1 2 3'])
-    const settled = planOf(three([{ ...RIGHT, downgradeNote: true }], TOLD))
+    const settled = planOf(three([{ ...RIGHT, hasDowngradeMarker: true }], TOLD))
     expect(toldBy(settled)).toEqual(['cancel-downgrade: 1 2 3', 'verify: 1 2 3'])
     expect(readyOf(settled).summary).toContain('cancel the downgrade that an earlier run left enabled')
   })
@@ -187,7 +187,7 @@ describe('a downgrade of the cluster', () => {
   })
 
   it('to the requested version causes no advice to cancel it, even with a marker file', () => {
-    const observed = three([{ downgradeNote: true }], TOLD)
+    const observed = three([{ hasDowngradeMarker: true }], TOLD)
     const asked = { ...w.desired, release: { ...w.desired.release, version: '3.5.30' } }
     const { plan } = planRun(asked, observed, { now: w.now })
     expect(JSON.stringify(findingsOf(plan))).not.toContain('downgrade cancel')

@@ -135,7 +135,7 @@ const FAULTS: readonly (readonly [string, Change, Partial<BootFacts>, string, 'r
   ['a change is unconfirmed', () => ({ unconfirmed: true }), {}, 'unconfirmed-change'],
   [
     'enabling authentication was not verified',
-    () => ({ unprovenSwitch: cluster.clusterId }),
+    () => ({ unverifiedAuthClusterId: cluster.clusterId }),
     {},
     'switch-unproven',
   ],
@@ -228,7 +228,7 @@ describe('the checks before a restart or reboot', () => {
   })
 
   it('refuse if a member has no connection to another one', () =>
-    expect(findingsFor(RESTART, () => ({ peers: [cluster.members[0]!.id] }))).toEqual([
+    expect(findingsFor(RESTART, () => ({ connectedPeerIds: [cluster.members[0]!.id] }))).toEqual([
       expect.objectContaining({ member: two, problem: mentioning(three) }),
     ]))
 
@@ -247,7 +247,7 @@ describe('the checks before a restart or reboot', () => {
       { kind: 'restore-unfinished', advice: expect.anything() as unknown },
     ]))
 
-  it.each([{ unconfirmed: true }, { unprovenSwitch: cluster.clusterId }])(
+  it.each([{ unconfirmed: true }, { unverifiedAuthClusterId: cluster.clusterId }])(
     'actionable advice: advise a deploy for work that a deploy left unfinished: %o',
     (left) =>
       expect(findingsFor(ALWAYS, () => left)).toMatchObject([
@@ -265,7 +265,7 @@ describe('the checks before a restart or reboot', () => {
   })
 
   it('refuse members in containers', () =>
-    expect(findingsFor(ALWAYS, () => ({ runBy: 'the container etcd' }))).toEqual([
+    expect(findingsFor(ALWAYS, () => ({ container: 'the container etcd' }))).toEqual([
       finding('runs-in-container', two),
     ]))
 
@@ -275,7 +275,10 @@ describe('the checks before a restart or reboot', () => {
     ]))
 
   it('refuse a reboot if another cluster on the hosts has a member down elsewhere', () => {
-    const observed = changed({ 1: () => ({ foreignEtcd: [EVENTS] }), 2: () => ({ dormantEtcd: [DORMANT] }) })
+    const observed = changed({
+      1: () => ({ otherRunningEtcds: [EVENTS] }),
+      2: () => ({ otherStoppedEtcds: [DORMANT] }),
+    })
     expect(findingsOf(planFor(NEEDED, { 1: NEEDS }, observed))).toEqual([
       finding('other-cluster-member-down', three),
     ])

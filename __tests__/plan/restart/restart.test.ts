@@ -125,7 +125,7 @@ it('the plan of a reboot lists the other services that stop', () => {
   const host: Change = (seen) => ({
     ...service({ dependents: ['api.service'] })(seen),
     binaries: runs('3.6.15')(seen).binaries!,
-    foreignEtcd: [EVENTS],
+    otherRunningEtcds: [EVENTS],
   })
   const plan = readyOf(planFor(STARTING, { 1: { ...NEEDS, services }, 2: noted() }, changed({ 1: host })))
   expect([...planLines(plan), ...plan.warnings!].join('\n')).toMatchInlineSnapshot(`

@@ -13,7 +13,7 @@ const [one, two, three] = w.names as [string, string, string]
 const DATABASE = '/var/lib/etcd/member/snap/db'
 
 const suspended: Change = ({ process }) => ({ process: { ...process!, suspended: 'signal' } })
-const withoutDatabase: Change = () => ({ deleted: { path: DATABASE, isRewritable: true } })
+const withoutDatabase: Change = () => ({ deletedOpenFile: { path: DATABASE, isRewritable: true } })
 
 /** Returns a cluster that its first member leads, and in which the members in `silent` time out. */
 const observing = (changes: Readonly<Record<number, Change>>, ...silent: readonly string[]): Observed =>
@@ -24,7 +24,11 @@ const observing = (changes: Readonly<Record<number, Change>>, ...silent: readonl
         .filter(({ member }) => !silent.includes(member))
         .map((status) => ({ ...status, raft: { term: '2', index: '9' } })),
     },
-    silent: silent.map((member) => ({ member, reason: 'context deadline exceeded', statusTimedOut: true })),
+    silentMembers: silent.map((member) => ({
+      member,
+      reason: 'context deadline exceeded',
+      statusTimedOut: true,
+    })),
   })
 
 const planFor = (operation: Desired['operation'], observed: Observed, boot: Partial<BootFacts> = {}) => {
@@ -54,7 +58,7 @@ describe('a frozen member', () => {
     ['could not start again', observing({ 2: withoutDatabase }, three), {}, 'do not restart'],
     [
       'fails without a timeout',
-      { ...observing({}, three), silent: [{ member: three, reason: 'x509' }] },
+      { ...observing({}, three), silentMembers: [{ member: three, reason: 'x509' }] },
       {},
       'journal',
     ],

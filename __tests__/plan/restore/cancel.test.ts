@@ -75,7 +75,7 @@ describe('cancel-restore', () => {
 
   it('needs setpriv or runuser only on hosts where it runs commands as the service user', () => {
     const without = (host: Host, lacks = ['runuser', 'setpriv']) =>
-      w.but(host, { offers: { lacks, closed: [] } })
+      w.but(host, { capabilities: { lacks, closed: [] } })
     const refusal = [{ kind: 'program-missing', problem: expect.stringContaining('setpriv') as unknown }]
     const hosts = [ASIDE, ASIDE, without(ASIDE)]
     expect(findingsIn(planFor(hosts))).toMatchObject(refusal)

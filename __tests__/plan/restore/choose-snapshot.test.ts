@@ -77,7 +77,7 @@ describe('the choice of a snapshot for a cluster without data', () => {
     expect(chooseSnapshot(files, { from: LATEST, clusterId: '', destroyedId, dir })).toBe(chosen),
   )
 
-  const own = { peerUrls: ['https://10.0.0.1:2382'], addresses: ['10.0.0.1', '10.0.1.1'], inUnits: [] }
+  const own = { peerUrls: ['https://10.0.0.1:2382'], addresses: ['10.0.0.1', '10.0.1.1'], unitPeerUrls: [] }
   it.each([[['https://10.0.0.1:2380']], [['https://10.0.0.9:2380', 'https://10.0.1.1:2382']]])(
     'refuses the snapshot of a neighboring cluster with members at %j',
     (urls) => expect(() => refuseSnapshotOfNeighbour(OTHER, urls, own)).toThrow('another one on these hosts'),
@@ -100,7 +100,9 @@ describe('the choice of a snapshot for a cluster without data', () => {
 
   it("also refuses if the later cluster's units have other peer URLs than the inputs", () => {
     const inUnits = ['https://10.0.0.1:2380']
-    expect(() => refuseSnapshotOfSuccessor(OTHER, inUnits, { ...own, inUnits })).toThrow('a newer snapshot')
+    expect(() => refuseSnapshotOfSuccessor(OTHER, inUnits, { ...own, unitPeerUrls: inUnits })).toThrow(
+      'a newer snapshot',
+    )
   })
 })
 

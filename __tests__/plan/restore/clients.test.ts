@@ -23,7 +23,7 @@ const PATRONI = patroniIn('/service/pg')
 
 const asking = (leases: Leases, seen: RestoreSituation = situation()): RestoreSituation => ({
   ...seen,
-  asked: { ...seen.asked, ...(leases && { leases }) },
+  restoreRequest: { ...seen.restoreRequest, ...(leases && { leases }) },
 })
 const planOf = (clients: Clients, seen = situation()) =>
   readyOf(planRestore(seen, { ...proven, clients }, w.now))
@@ -91,7 +91,7 @@ describe('the plan of a restore', () => {
   })
 
   it('has the expected wording for the effects on clients', () => {
-    const clients = { ...clientsOf(...PATRONI, '/registry/a', '/apisix/a'), unread: 'it timed out' }
+    const clients = { ...clientsOf(...PATRONI, '/registry/a', '/apisix/a'), incompleteReason: 'it timed out' }
     const statuses = [{ member: w.names[0]!, version: '3.6.14', storageVersion: '', isLeader: true }]
     const observed = { ...situation().observed, cluster: { ...w.cluster, statuses } }
     const { clientEffects, warnings } = planOf(clients, { ...situation(), observed })

@@ -37,13 +37,14 @@ export const contents: SnapshotContents = {
   sizeInUseBytes: 4096,
   release: '3.6',
   alarms: [],
-  access: { isOn: false, users: new Map(), roles: new Map() },
+  authState: { isOn: false, users: new Map(), roles: new Map() },
   leases: 0,
   members: w.cluster.members,
 }
 export const proven = { snapshot, contents, clients: clientCounter().result(), outsiders: [], loss: [] }
 
-export const holding = (clusterId: string) => w.but(w.runningHost, { dataOf: { clusterId, memberId: 'a1' } })
+export const holding = (clusterId: string) =>
+  w.but(w.runningHost, { dataIdentity: { clusterId, memberId: 'a1' } })
 
 export interface Changes {
   readonly all?: typeof w.bareHost
@@ -68,10 +69,17 @@ export const situation = ({
     certificates: { ...w.desired.certificates, issuerPem: w.testCa.certPem },
     ...desired,
   },
-  asked: { from: { kind: 'latest' }, confirm, gone: [], allowUnhashed: false, keys: [], overwrite: false },
-  from: 'latest',
+  restoreRequest: {
+    from: { kind: 'latest' },
+    confirm,
+    gone: [],
+    allowUnhashed: false,
+    keys: [],
+    overwrite: false,
+  },
+  restoreFromKey: 'latest',
   observed: w.observedState(w.hostsOf(w.but(all, first), all, all)),
-  traces: w.names.map((member, index) => ({
+  hostFacts: w.names.map((member, index) => ({
     member,
     unrenamable: [],
     unwritable: [],

@@ -59,7 +59,7 @@ const plan = (
     member: w.names[0]!,
     snapshot,
     contents: seen.cluster!,
-    questions: [],
+    unresolvedLines: [],
     surveys: [{ ...SURVEY, ...survey }],
   }
   return refusalOfWrites(asked(confirm), observed) ?? planRestoreKeys(asked(), observed, surveyed)
@@ -72,7 +72,7 @@ const planFor = (surveyed: Partial<KeyComparison>, desired = asked()): Plan =>
       member: w.names[0]!,
       snapshot: { name: 'etcd.db', sha256: 'bb', clusterId: '' },
       contents: seen.cluster!,
-      questions: [],
+      unresolvedLines: [],
       surveys: [],
       ...surveyed,
     },
@@ -85,7 +85,7 @@ describe('the plan of restore-keys', () => {
   const own = [plan(NOTHING), plan({ bytes: 5 * 1024 ** 3 }), plan({}, {}, 'c0ffee')] as const
 
   const question = { line: '/a,b/', narrow: ['/a,b/'], wide: ['/a', 'b/'] }
-  const unclear = planFor({ questions: [true, false].map((bothMatch) => ({ ...question, bothMatch })) })
+  const unclear = planFor({ unresolvedLines: [true, false].map((bothMatch) => ({ ...question, bothMatch })) })
 
   it.each([
     ['a line that can be read in two ways', unclear, ['unclear-prefix']],
@@ -104,7 +104,7 @@ describe('the plan of restore-keys', () => {
 
   it('treats a member that denies permission as up, as backup and defrag do', () => {
     const silent = w.names.map((member) => ({ member, reason: 'etcdserver: permission denied' }))
-    const observed = { ...seen, silent, cluster: { ...seen.cluster!, statuses: [] } }
+    const observed = { ...seen, silentMembers: silent, cluster: { ...seen.cluster!, statuses: [] } }
     for (const made of [
       refusalOfWrites(asked(), observed)!,
       planBackup(w.desired, observed),
@@ -121,7 +121,7 @@ describe('the plan of restore-keys', () => {
       member,
       reason: index === 0 ? 'context deadline exceeded' : 'etcdserver: permission denied',
     }))
-    const observed = { ...seen, silent, cluster }
+    const observed = { ...seen, silentMembers: silent, cluster }
     for (const made of [
       refusalOfWrites(asked(), observed)!,
       planBackup(w.desired, observed),

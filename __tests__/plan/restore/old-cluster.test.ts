@@ -7,7 +7,7 @@ import * as w from '../fixtures.js'
 import { findingsIn, interrupted, OLD_ID, proven, record, situation, snapshot } from './fixtures.js'
 
 it('a restore is refused if a single host holds the data of another cluster', () => {
-  const found = situation({ first: { dataOf: { clusterId: 'def', memberId: 'a1' } } })
+  const found = situation({ first: { dataIdentity: { clusterId: 'def', memberId: 'a1' } } })
   const running = { ...found, observed: { ...found.observed, cluster: w.cluster } }
   expect(identityFindings(running)).toMatchObject([
     { kind: 'several-clusters', problem: expect.stringContaining('cluster def') },
@@ -16,7 +16,7 @@ it('a restore is refused if a single host holds the data of another cluster', ()
 
 it('a restore from another snapshot is not the recorded restore', () => {
   expect(asksForSameRestore(situation(), record('begun'))).toBe(true)
-  expect(asksForSameRestore({ ...situation(), from: 'other.db' }, record('begun'))).toBe(false)
+  expect(asksForSameRestore({ ...situation(), restoreFromKey: 'other.db' }, record('begun'))).toBe(false)
 })
 
 it("the old cluster's revision includes the data of stopped members", () => {
@@ -37,7 +37,7 @@ it.each<[string, Partial<HostObserved>]>([
 })
 
 it('a restore is refused while a member that is not in hosts still answers', () => {
-  const outsiders = [{ ...w.cluster.members[0]!, name: 'a', answers: true, ranOnHosts: false }]
+  const outsiders = [{ ...w.cluster.members[0]!, name: 'a', isReachable: true, ranOnHosts: false }]
   expect(findingsIn(planRestore(situation(), { ...proven, outsiders }, w.now))).toMatchObject([
     { kind: 'unlisted-member-answers' },
   ])
@@ -52,7 +52,7 @@ it('a restore is refused before it begins if the release cannot read the snapsho
 it('a committed restore is not finished with another choice for its leases', () => {
   const seen = interrupted(['committed'])
   const plan = planResumedRestore(
-    { ...seen, asked: { ...seen.asked, leases: 'revoke' } },
+    { ...seen, restoreRequest: { ...seen.restoreRequest, leases: 'revoke' } },
     record('committed'),
     w.now,
   )

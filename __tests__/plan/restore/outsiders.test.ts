@@ -34,8 +34,12 @@ describe("a restore's check for old members that are not in hosts", () => {
       const replacement = { ...lost, name, address: '192.0.2.7', peerUrl: 'https://192.0.2.7:2380' }
       const begun = interrupted(['begun'], { desired: { members: [...w.members.slice(0, 2), replacement] } })
       const hosts = [...begun.observed.hosts.slice(0, 2), w.bareHost(replacement)]
-      const seen = { ...begun, asked: { ...begun.asked, gone }, observed: { ...begun.observed, hosts } }
-      const silent = oldMembersNotInHosts(seen, []).map((row) => ({ ...row, answers: false }))
+      const seen = {
+        ...begun,
+        restoreRequest: { ...begun.restoreRequest, gone },
+        observed: { ...begun.observed, hosts },
+      }
+      const silent = oldMembersNotInHosts(seen, []).map((row) => ({ ...row, isReachable: false }))
       return outsiderFindings(seen, silent)
     }
     expect(findingsWith(lost.name, [])[0]?.next).toContain(
@@ -58,12 +62,16 @@ describe('a member that the snapshot lists at a former address', () => {
     changes: Changes,
     { answers = false, gone = [] as string[] } = {},
   ) => {
-    const { observed, asked, ...rest } = situation(changes)
-    const seen = { ...rest, asked: { ...asked, gone }, observed: { ...observed, cluster: undefined } }
+    const { observed, restoreRequest, ...rest } = situation(changes)
+    const seen = {
+      ...rest,
+      restoreRequest: { ...restoreRequest, gone },
+      observed: { ...observed, cluster: undefined },
+    }
     const found = oldMembersNotInHosts(seen, [...rows, ...others])
     return outsiderFindings(
       seen,
-      found.map((row) => ({ ...row, answers })),
+      found.map((row) => ({ ...row, isReachable: answers })),
     )
   }
 

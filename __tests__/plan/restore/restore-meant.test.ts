@@ -1,7 +1,7 @@
 /** A restore changes only the intended cluster, and uses the records on the hosts. */
 import { describe, expect, it } from 'vitest'
 import type { RestoreRecord } from '../../../src/cluster/data/restore-record.js'
-import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
+import { type Desired, RETAINED_INPUTS } from '../../../src/cluster/desired.js'
 import type { DormantEtcdFact } from '../../../src/cluster/facts/etcds.js'
 import type { EnvironmentRow } from '../../../src/cluster/facts/service.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
@@ -64,7 +64,7 @@ describe('whether a restore only repeats one that has already finished', () => {
     ['no without confirm after a later backup', ON_BLANK, '', HOUR, true, false],
     ['no without confirm days later', ON_BLANK, '', 50 * HOUR, false, false],
   ])('%s', (_, one, confirm, ms, hasBackup, isRepeat) => {
-    const site = { since: { ms, hasBackup } }
+    const site = { sinceRestore: { ms, hasBackup } }
     const seen = situation({ all: holding(shared.clusterId), records: [one, one, one], confirm, site })
     expect(repeatedRestore(seen) !== undefined).toBe(isRepeat)
   })
@@ -83,7 +83,7 @@ describe('another etcd service on a host, when a restore is planned,', () => {
       argv: [],
       unitText,
     }
-    return { dormantEtcd: [unit] }
+    return { otherStoppedEtcds: [unit] }
   }
   const { dataDir } = w.desired.layout
   const withData = w.but(w.bareHost, { hasMemberData: true })
@@ -111,7 +111,9 @@ describe('another etcd service on a host, when a restore is planned,', () => {
       'is ignored if it is a container with the same path inside',
       {
         first: {
-          foreignEtcd: [{ pid: 9, unit: '', container: 'app', argv: ['etcd', `--data-dir=${dataDir}`] }],
+          otherRunningEtcds: [
+            { pid: 9, unit: '', container: 'app', argv: ['etcd', `--data-dir=${dataDir}`] },
+          ],
         },
       },
       false,
@@ -149,7 +151,7 @@ describe('a destroyed cluster', () => {
   const asking = (operation: Desired['operation']): Desired => ({
     ...w.desired,
     operation,
-    leftOut: KEPT_INPUTS,
+    unsetInputs: RETAINED_INPUTS,
   })
 
   it.each([
@@ -220,7 +222,7 @@ describe('a problem that keeps a deploy from starting a member', () => {
 describe('a restore from a snapshot without keys', () => {
   const named = {
     ...situation(),
-    asked: { ...situation().asked, from: { kind: 'name', name: 'etcd.db' } },
+    restoreRequest: { ...situation().restoreRequest, from: { kind: 'name', name: 'etcd.db' } },
   } as const
   it.each([
     ['is refused if it was chosen as the latest', situation(), 5, 'snapshot-empty'],
@@ -229,7 +231,11 @@ describe('a restore from a snapshot without keys', () => {
     ['is accepted for a cluster without keys', situation(), 0, ''],
     ['is accepted for blank hosts', situation({ all: w.bareHost }), undefined, ''],
   ])('%s', (_, seen, goneKeys, expected) => {
-    const plan = planRestore(seen, { ...proven, contents: { ...contents, keys: 0 }, goneKeys }, w.now)
+    const plan = planRestore(
+      seen,
+      { ...proven, contents: { ...contents, keys: 0 }, lostKeyCount: goneKeys },
+      w.now,
+    )
     const isWarned =
       plan.kind === 'ready' && readyOf(plan).warnings?.some((line) => line.includes('has no keys'))
     expect(isWarned ? 'warned' : kinds(findingsIn(plan)).join()).toBe(expected)

@@ -40,7 +40,7 @@ import {
 const outsider = (name: string, answers: boolean) => ({
   ...w.cluster.members[0]!,
   name,
-  answers,
+  isReachable: answers,
   ranOnHosts: false,
 })
 
@@ -126,8 +126,8 @@ describe('the plan of a restore', () => {
       ],
       ['the users cannot be read', on, { ...on, users: undefined }, ['is on', 'users could not be compared']],
     ])('has the expected warnings if %s', (_, now, access, said) => {
-      const seen = situation({ site: { access: now } })
-      const plan = planRestore(seen, { ...proven, contents: { ...contents, access } }, w.now)
+      const seen = situation({ site: { oldAuthState: now } })
+      const plan = planRestore(seen, { ...proven, contents: { ...contents, authState: access } }, w.now)
       expect(plan).toMatchObject({ warnings: said.map((words) => expect.stringContaining(words)) })
     })
 
@@ -142,7 +142,7 @@ describe('the plan of a restore', () => {
       const access = { ...on, users: accounts('root') }
       const plan = planRestore(
         { ...seen, desired },
-        { ...proven, loginRefusal, contents: { ...contents, access } },
+        { ...proven, loginRefusal, contents: { ...contents, authState: access } },
         w.now,
       )
       expect(plan.kind === 'blocked' ? plan.findings.map(({ kind }) => kind) : []).toEqual(kinds)
@@ -150,8 +150,8 @@ describe('the plan of a restore', () => {
   })
 
   it("describes the effects of the snapshot's contents", () => {
-    const access = { ...contents.access, isOn: true, users: undefined }
-    const all = { ...contents, alarms: ['NOSPACE', 'CORRUPT'], access, members: [] }
+    const access = { ...contents.authState, isOn: true, users: undefined }
+    const all = { ...contents, alarms: ['NOSPACE', 'CORRUPT'], authState: access, members: [] }
     const plan = planRestore(situation({ confirm: '' }), { ...proven, contents: all }, w.now)
     expect(plan.kind === 'ready' && [plan.summary, plan.notes, plan.warnings].flat()).toMatchInlineSnapshot(`
       [
@@ -236,21 +236,21 @@ describe('a restore is refused', () => {
     ],
     [
       'several-clusters',
-      identityFindings(situation({ first: { dataOf: { clusterId: 'beef', memberId: '1' } } })),
+      identityFindings(situation({ first: { dataIdentity: { clusterId: 'beef', memberId: '1' } } })),
     ],
     ['member-may-return', outsiderFindings(situation(), [outsider('a', false)])],
     [
       'unlisted-member-answers',
-      outsiderFindings({ ...situation(), asked: { ...situation().asked, gone: ['a', 'b'] } }, [
-        outsider('a', true),
-        outsider('b', false),
-      ]),
+      outsiderFindings(
+        { ...situation(), restoreRequest: { ...situation().restoreRequest, gone: ['a', 'b'] } },
+        [outsider('a', true), outsider('b', false)],
+      ),
     ],
     ['snapshot-too-new', releaseFindings('3.4.40', { minor: '3.5' })],
     ['snapshot-too-old', releaseFindings('3.7.1', { minor: '3.5' })],
     ['release-cannot-bump', releaseFindings('3.5.9', { minor: '' })],
     ['release-cannot-bump', releaseFindings('3.4.23', { minor: '3.4' }, true)],
-    ['not-ours-to-change', unchangeableFindings(situation({ first: { runBy: 'the container etcd' } }))],
+    ['not-ours-to-change', unchangeableFindings(situation({ first: { container: 'the container etcd' } }))],
     ['restore-keeps-layout', unchangeableFindings(situation({ first: { adopted } }))],
     [
       'restore-keeps-places',

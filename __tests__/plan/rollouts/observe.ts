@@ -60,7 +60,7 @@ export const observe = (cluster: Cluster, inputs: RunInputs): { desired: Desired
   const observed: Observed = {
     hosts: hosts.map((host) => ({
       ...observeHost(host, cluster.members.includes(host.number)),
-      ...(isRunning(host) && !host.adopted && { peers: peersOf(cluster, host) }),
+      ...(isRunning(host) && !host.adopted && { connectedPeerIds: peersOf(cluster, host) }),
     })),
     links: [],
     cluster: serving.length > 0 ? observeCluster(cluster, serving) : undefined,
@@ -73,7 +73,7 @@ export const observe = (cluster: Cluster, inputs: RunInputs): { desired: Desired
     adopted ? [[member, adopted.layout] as const] : [],
   )
   const desired = layouts[0]
-    ? { ...asked, layout: layouts[0][1], layouts: Object.fromEntries(layouts), givenLayout: {} }
+    ? { ...asked, layout: layouts[0][1], adoptedLayouts: Object.fromEntries(layouts), explicitLayout: {} }
     : fillUnsetInputs(asked, observed)
   return { desired, observed }
 }
@@ -120,7 +120,7 @@ const observeCluster = (cluster: Cluster, serving: readonly Host[]): ClusterObse
 const hasData = ({ status }: Host): boolean => status === 'running' || status === 'stopped'
 
 const observeWithoutQuorum = (cluster: Cluster, hosts: readonly Host[]): Partial<Observed> => ({
-  silent: hosts
+  silentMembers: hosts
     .filter(isRunning)
     .map(({ number }) => ({ member: nameOf(number), reason: 'context deadline exceeded' })),
   offlineData: hosts.filter(hasData).map(({ number }) => ({
@@ -197,7 +197,7 @@ const hostInOwnLayout = (host: Host, member: Member, isListed: boolean): HostObs
       ? { process: { pid: 4711, exeSha256: host.version, argv } }
       : { process: undefined, listeners: [] }),
     ...(hasData(host)
-      ? { dataOf: { clusterId: CLUSTER_ID, memberId: memberIdOf(host.number) } }
+      ? { dataIdentity: { clusterId: CLUSTER_ID, memberId: memberIdOf(host.number) } }
       : { hasMemberData: false, dataDir: { ...running.dataDir, empty: true } }),
   }
 }
@@ -215,7 +215,7 @@ const withAdoptedLayout = (facts: HostObserved, host: Host, member: Member): Hos
   const read = (file: FileToCheck): CheckedFile => ({
     ...file,
     state: file.path.endsWith('/etcdutl') && minorOf(releaseAt(file.path)) === '3.4' ? 'missing' : 'ok',
-    pem: contentOf(file),
+    content: contentOf(file),
     stat: { mode: file.kind === 'key' ? '600' : '644', owner: 'root', group: 'root', modified: 0 },
   })
   const unitPath = '/etc/systemd/system/etcd.service'

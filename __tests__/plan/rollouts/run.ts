@@ -6,7 +6,7 @@ import { renderMessage } from '../../../src/message.js'
 import { describeFinding } from '../../../src/plan/blocked.js'
 import { planRun } from '../../../src/plan/make-plan.js'
 import { allStages, type Plan, type ReadyPlan, stepsIn } from '../../../src/plan/plan.js'
-import { membersAhead, membersRestartedFor } from '../../../src/plan/release/staged-settings.js'
+import { historiesOfUpdatedMembers, membersRestartedFor } from '../../../src/plan/release/staged-settings.js'
 import { restoreVersion } from '../../../src/plan/restore/release.js'
 import {
   planRestore,
@@ -15,7 +15,7 @@ import {
   withRestoreTarget,
 } from '../../../src/plan/restore/restore.js'
 import { overviewLines } from '../../../src/report/lines.js'
-import { withHistories } from '../../../src/run/deploy/upgrade-evidence.js'
+import { withMemberHistories } from '../../../src/run/deploy/upgrade-evidence.js'
 import { proven } from '../restore/fixtures.js'
 import { now } from '../fixtures.js'
 import type { Cluster } from './cluster.js'
@@ -73,7 +73,7 @@ export const runOperation = async (before: Cluster, inputs: RunInputs): Promise<
 const planStep = async (cluster: Cluster, inputs: RunInputs, previous?: ReadyPlan): Promise<Step> => {
   const { desired, observed, step } = planWithoutHistories(cluster, inputs)
   if (desired.operation !== 'deploy') return step
-  const completed = await withHistories(observed, sitesOf(cluster, desired), previous, step.plan)
+  const completed = await withMemberHistories(observed, sitesOf(cluster, desired), previous, step.plan)
   return completed === observed ? step : planWithHistories(cluster, inputs, completed)
 }
 
@@ -111,7 +111,13 @@ const planRestoreStep = (desired: Desired, observed: Observed, minor: string): S
     unwritable: [],
     leftoverBytes: 0,
   }))
-  const seen = { desired, observed, asked: desired.restore!, from: 'latest', traces }
+  const seen = {
+    desired,
+    observed,
+    restoreRequest: desired.restore!,
+    restoreFromKey: 'latest',
+    hostFacts: traces,
+  }
   const version = restoreVersion(seen, snapshot)
   const situation = withRestoreTarget(seen, { version, token: 'restored' })
   const plan =
@@ -139,9 +145,9 @@ export const crashEvidence = async (
 ): Promise<ReadonlyMap<number, string>> => {
   const { desired, observed, step } = planWithoutHistories(cluster, inputs)
   const { plan } = step
-  const completed = await withHistories(observed, sitesOf(cluster, desired), undefined, plan)
+  const completed = await withMemberHistories(observed, sitesOf(cluster, desired), undefined, plan)
   const lacking =
     plan.kind === 'ready' ? [...membersRestartedFor(allStages(plan), 'unit'), ...(plan.remaining ?? [])] : []
-  const histories = completed.histories ?? membersAhead(completed, lacking)
+  const histories = completed.histories ?? historiesOfUpdatedMembers(completed, lacking)
   return new Map(histories.map((history) => [numberOf(history.member), describeCrashes(history)]))
 }

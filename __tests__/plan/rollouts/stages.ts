@@ -51,9 +51,7 @@ const nextTime = ({ hosts }: Cluster): number =>
   Math.max(0, ...hosts.flatMap(auditEntries).map(({ time = 0 }) => time)) + 1
 
 const withUnit = (host: Host, { unit }: Work): Host =>
-  host.adopted
-    ? { ...host, adopted: { ...host.adopted, dropIn: unit!.settled } }
-    : { ...host, unit: unit!.settled }
+  host.adopted ? { ...host, adopted: { ...host.adopted, dropIn: unit!.text } } : { ...host, unit: unit!.text }
 
 const roll = (host: Host, work: Work): Host => {
   const parts = 'parts' in work.item ? work.item.parts : []
@@ -77,10 +75,10 @@ const prepare = (host: Host, work: Work): Host => {
   if (act === 'clear') return withoutData(host)
   if (act === 'install-release') return { ...host, version }
   if (act !== 'write-unit') return host
-  if (!unit?.setup) return withUnit(host, work)
-  if (!unit.setup.copy) return host
+  if (!unit?.adoptedSetup) return withUnit(host, work)
+  if (!unit.adoptedSetup.installation) return host
   const contentOf = (suffix: string): string =>
-    unit.setup?.copy?.files.find(({ path }) => path.endsWith(suffix))?.content ?? ''
+    unit.adoptedSetup?.installation?.files.find(({ path }) => path.endsWith(suffix))?.content ?? ''
   return { ...host, unit: contentOf('.service'), adopted: { version, dropIn: contentOf('.conf') } }
 }
 
@@ -96,7 +94,7 @@ const removeMember: Effect = (cluster, host) => ({
 
 const join: Effect = (cluster, host, work) => {
   const announced = work.target.stopAfter ? audited(host, work, 'joins during a staged rollout') : host
-  const started = restarted(work.unit?.setup ? announced : withUnit(announced, work))
+  const started = restarted(work.unit?.adoptedSetup ? announced : withUnit(announced, work))
   return withMember(cluster, audited(started, work, 'joined the cluster as member 1'))
 }
 

@@ -6,7 +6,7 @@ import { planRun } from '../../../src/plan/make-plan.js'
 import { membersIn } from '../../../src/plan/stage.js'
 import { recordedTurns } from '../../../src/plan/state/unfinished-turns.js'
 import { planDigest } from '../../../src/plan/steps/digest.js'
-import { observedAfter } from '../../../src/plan/steps/forecast.js'
+import { predictObservedAfter } from '../../../src/plan/steps/forecast.js'
 import { withHostNotices } from '../../../src/plan/warnings/host-notices.js'
 import { readyOf } from '../acts.js'
 import { changed, cluster, unit } from '../change/fixtures.js'
@@ -46,7 +46,7 @@ const planned = (asked: Desired, observed: Observed) => {
   return {
     ...ready,
     finished: membersIn(ready.stages, 'finish-turns'),
-    digest: planDigest(plan, target, { request: asked, hosts: observed.hosts }),
+    digest: planDigest(plan, target, { runDesired: asked, hosts: observed.hosts }),
     turnWarnings: ready.warnings?.filter((warning) => warning.includes('after-member')) ?? [],
   }
 }
@@ -85,7 +85,7 @@ describe("a member's pending after-member hook or soak time from an interrupted 
 
   it('is not planned again for the later steps of the run', () => {
     const observed = { ...withMarker(changed({})), cluster }
-    const forecast = observedAfter(observed, { ...planned(HOOKS, observed), target: HOOKS })
+    const forecast = predictObservedAfter(observed, { ...planned(HOOKS, observed), target: HOOKS })
     expect(planned(HOOKS, forecast).stages).toEqual([])
   })
 

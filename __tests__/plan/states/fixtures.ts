@@ -36,7 +36,9 @@ export const buildFixture = (states: Hosts, alarm = false): Fixture => {
     up.length > 0 && up.length >= quorumOf(voters.length) ? clusterOf(seats, rows, alarm) : undefined
   const hosts = seats.map(({ member, state, host }) => ({
     ...host,
-    ...(state.votes && { peers: up.filter((of) => of.member !== member).map((of) => idOf(of.member)) }),
+    ...(state.votes && {
+      connectedPeerIds: up.filter((of) => of.member !== member).map((of) => idOf(of.member)),
+    }),
   }))
   const silent = seats
     .filter(({ host, state }) => host.service.activeState === 'active' && (!cluster || !state.serves))
@@ -52,7 +54,7 @@ export const buildFixture = (states: Hosts, alarm = false): Fixture => {
       hosts,
       links: [],
       cluster,
-      ...(silent.length > 0 && { silent }),
+      ...(silent.length > 0 && { silentMembers: silent }),
       ...(offlineData.length > 0 && { offlineData }),
     },
   }
@@ -90,15 +92,15 @@ const clusterOf = (
 }
 
 const remainsOf = ({ host }: Seat, rows: readonly MemberListed[]): readonly OfflineData[] =>
-  host.dataOf === undefined
+  host.dataIdentity === undefined
     ? []
     : [
         {
           member: host.member,
-          of: host.dataOf,
+          of: host.dataIdentity,
           last: { term: '4', index: '120' },
           revision: '61',
-          members: host.dataOf.clusterId === CLUSTER ? rows : [],
+          members: host.dataIdentity.clusterId === CLUSTER ? rows : [],
         },
       ]
 

@@ -43,7 +43,11 @@ type Build = (member: Member) => HostObserved
 
 const serving: Build = (member) => {
   const host = w.runningHost(member)
-  return { ...host, ...w.files({ certificate: w.publicFile(valid(member)) })(host), dataOf: own(member) }
+  return {
+    ...host,
+    ...w.files({ certificate: w.publicFile(valid(member)) })(host),
+    dataIdentity: own(member),
+  }
 }
 
 /** Returns the builder with changes to the service and to other facts. */
@@ -67,7 +71,7 @@ const loops = but(serving, LOOPS, GONE)
 const waits = but(serving, { activeState: 'activating', subState: 'start' })
 const holding =
   (build: Build, dataOf: DataIdentity): Build =>
-  (member) => ({ ...build(member), dataOf })
+  (member) => ({ ...build(member), dataIdentity: dataOf })
 const OLDER = '3.6.13'
 const older: Build = (member) => {
   const host = serving(member)
@@ -79,7 +83,7 @@ const older: Build = (member) => {
   }
 }
 const withoutData: Build = (member) => {
-  const { dataOf, ...host } = stopped(member)
+  const { dataIdentity, ...host } = stopped(member)
   return { ...host, hasMemberData: false, dataDir: { ...host.dataDir, empty: true } }
 }
 const fromOthers: Build = (member) => {

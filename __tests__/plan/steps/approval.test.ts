@@ -10,7 +10,7 @@ import { approvedDeletions } from '../../../src/plan/steps/approval.js'
 import { limitDeletions } from '../../../src/plan/steps/deletions.js'
 import { formatDigest, parseDigest } from '../../../src/plan/steps/digest-format.js'
 import { digestOrigin } from '../../../src/plan/steps/digest-origin.js'
-import { observedAfter } from '../../../src/plan/steps/forecast.js'
+import { predictObservedAfter } from '../../../src/plan/steps/forecast.js'
 import { renderReportJson } from '../../../src/report/json.js'
 import { replay } from '../../../src/report/replay.js'
 import { type Decision, decideNextStep } from '../../../src/run/deploy/decide.js'
@@ -23,7 +23,13 @@ import { backup, clusterWith, type Housekeeping, upgrade, withoutCa } from './ho
 
 const decide = (desired: Desired, observed: Observed, given = desired, previous?: Decision) => {
   const ci = { info: () => {}, debug: () => {}, warning: () => {} }
-  const run = { ci, inputs: { desired }, given, progress: {}, startedAt: w.now } as unknown as Run
+  const run = {
+    ci,
+    inputs: { desired },
+    inputDesired: given,
+    progress: {},
+    startedAt: w.now,
+  } as unknown as Run
   return { ...decideNextStep(run, observed, previous), progress: run.progress }
 }
 
@@ -107,12 +113,12 @@ describe('a run in which several steps take a snapshot', () => {
     const asked = { ...upgrade, expectPlan }
     const before = older(4)
     const first = decide(asked, before)
-    const after = observedAfter(
+    const after = predictObservedAfter(
       { ...before, cluster: before.cluster! },
       { ...first.plan, target: first.target },
     )
     const second = decide(asked, { ...after, snapshots: older(9).snapshots! }, asked, first)
-    expect(second.isPublished).toBeUndefined()
+    expect(second.wasPlanPrinted).toBeUndefined()
     expect(deletedBy(second.plan)).toEqual(deleted)
   })
 
@@ -228,7 +234,7 @@ describe('the error for an expect-plan digest that does not match the current pl
     expect(causeOf(ofOtherRelease, halfway)).toMatch(
       /^the inputs are the same, but another release of etcd-deploy/,
     )
-    expect(decide({ ...upgrade, expectPlan: ofOtherRelease }, before).isPublished).toBe(true)
+    expect(decide({ ...upgrade, expectPlan: ofOtherRelease }, before).wasPlanPrinted).toBe(true)
   })
 
   it('guesses no cause if any one digit is mistyped', () => {

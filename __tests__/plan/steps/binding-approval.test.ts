@@ -23,7 +23,7 @@ const runWith = (desired: Desired) => {
   const ci = { info: print, notice: print, warning: (message: Message) => print(renderMessage(message)) }
   return {
     lines,
-    run: { ci, inputs: { desired }, given: desired, progress: {}, startedAt: w.now } as unknown as Run,
+    run: { ci, inputs: { desired }, inputDesired: desired, progress: {}, startedAt: w.now } as unknown as Run,
   }
 }
 
@@ -169,13 +169,13 @@ describe('two requested changes in one run', () => {
       cluster,
     } = observeModel(await clusterBefore(requested), asked, 1)
     const service = { ...host!.service, activeState: 'inactive' }
-    const stopped = { ...host!, service, process: undefined, unitHolds: ['/var/lib/etcd'] }
+    const stopped = { ...host!, service, process: undefined, stoppedUnitDataDirs: ['/var/lib/etcd'] }
     const observed = w.observedState([stopped, ...others], {
       cluster: { ...cluster!, statuses: cluster!.statuses!.slice(1) },
     })
     const plan = readyOf(makePlan(asked, observed, { now: w.now }))
     expect(outline(plan)).toBe('relocate, roll')
-    expect(plan.units.map(({ settled }) => settled.includes(':2390'))).toEqual([false, false, false])
+    expect(plan.units.map(({ text }) => text.includes(':2390'))).toEqual([false, false, false])
   })
 })
 
@@ -217,7 +217,7 @@ describe('an approved plan digest limits what a run may change', () => {
                   .sort(),
               )
               .filter(({ length }) => length > 0)
-          expect(work(real)).toEqual(work([real[0]!, ...done[0]!.remaining]))
+          expect(work(real)).toEqual(work([real[0]!, ...done[0]!.laterSteps]))
           expect(makePlan(asked, observeModel(model, asked), { now: w.now })).toMatchObject({ stages: [] })
         }),
         { numRuns: IS_LONG_RUN ? 20 : 5 },

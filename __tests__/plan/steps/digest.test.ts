@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
+import { type Desired, RETAINED_INPUTS } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { planChange } from '../../../src/plan/change/change.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { approvedDeletions } from '../../../src/plan/steps/approval.js'
-import { settingsDigest } from '../../../src/plan/steps/digest.js'
+import { restoreInputsDigest } from '../../../src/plan/steps/digest.js'
 import { actsOf, readyOf, shortly } from '../acts.js'
 import { situation } from '../adopted/plain-cluster.js'
 import { changed, cluster, down, running, service, statuses, unit } from '../change/fixtures.js'
@@ -135,7 +135,11 @@ describe('the inputs for certificates', () => {
     const [soon, later] = [30, 90].map((days) => {
       const { certificates } = asking({ sans: ['a.example'], renewBeforeMs: days * 86_400_000 })
       const [asked, observed] = situation(
-        { mode: 'plan', certificates, leftOut: KEPT_INPUTS.filter((input) => input !== 'certificate-sans') },
+        {
+          mode: 'plan',
+          certificates,
+          unsetInputs: RETAINED_INPUTS.filter((input) => input !== 'certificate-sans'),
+        },
         { clients: 'https', peers: 'https' },
       )
       return digestFor(readyOf(makePlan(asked, observed, { now: w.now })), asked)
@@ -169,9 +173,9 @@ it('plan digests from release 1.0.0 still approve an empty plan, an upgrade and 
 
 it('the approval of a resumed restore depends on listen= and snapshot, but not on a lost host', () => {
   const members = w.desired.members.map((member) => ({ ...member, listen: ['0.0.0.0'] }))
-  const approved = settingsDigest({ ...w.desired, members })
+  const approved = restoreInputsDigest({ ...w.desired, members })
   const snapshot = { ...w.desired.snapshot, when: 'always' } as const
-  expect(settingsDigest(w.desired)).not.toBe(approved)
-  expect(settingsDigest({ ...w.desired, members, snapshot })).not.toBe(approved)
-  expect(settingsDigest({ ...w.desired, members: members.slice(1) })).toBe(approved)
+  expect(restoreInputsDigest(w.desired)).not.toBe(approved)
+  expect(restoreInputsDigest({ ...w.desired, members, snapshot })).not.toBe(approved)
+  expect(restoreInputsDigest({ ...w.desired, members: members.slice(1) })).toBe(approved)
 })

@@ -115,7 +115,7 @@ describe('the plan of an upgrade across several releases', () => {
 
   it('describes a single-member cluster without "one at a time"', () => {
     const members = w.members.slice(0, 1)
-    const target = { ...to('3.6.14', { members }), waypoints: [], isFinal: true }
+    const target = { ...to('3.6.14', { members }), laterTargets: [], isFinal: true }
     expect(describeIntermediateStep(to('3.5.33', { members }), target)).toMatchInlineSnapshot(
       `"upgrade it from 3.5.33 to 3.6.14: restart its member, then save raft snapshots"`,
     )

@@ -113,7 +113,7 @@ export const applyFirstStep = async (model: Model, { plan, target }: Decision): 
   for (const { kind, items } of plan.stages) {
     for (const item of items) {
       const member = target.members.find(({ name }) => name === item.member)!
-      const unit = plan.units.find((planned) => planned.member === item.member)?.settled ?? ''
+      const unit = plan.units.find((planned) => planned.member === item.member)?.text ?? ''
       const set = (change: Partial<Installed>) =>
         hosts.set(item.member, { ...hosts.get(item.member)!, ...change })
       const parts = kind === 'roll' && 'parts' in item ? item.parts : []
@@ -166,7 +166,7 @@ const observeModelHost = (
     ...host,
     ...w.files({ ca: w.publicFile(ca), certificate: w.publicFile(certificate) })(host),
     ...(dataDir === asked.layout.dataDir
-      ? { dataOf: { clusterId: w.cluster.clusterId, memberId: id } }
+      ? { dataIdentity: { clusterId: w.cluster.clusterId, memberId: id } }
       : { hasMemberData: false, dataDir: w.bareHost(member).dataDir }),
     binaries: { etcd: binary, etcdctl: binary, etcdutl: binary },
     service: { ...host.service, unit: w.publicFile(unit) },

@@ -1,7 +1,7 @@
 /** Works out what a deploy writes to hosts, from the functions that its executors use and not from a digest. */
 import { type Desired, layoutOf } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { givenDigest, pinnedDigest } from '../../../src/etcd/releases/release.js'
+import { digestFromInput, pinnedDigest } from '../../../src/etcd/releases/release.js'
 import { memberCertificateRequest } from '../../../src/pki/issue.js'
 import { adoptedRenewal } from '../../../src/plan/adopted/certificates.js'
 import { sortObserved } from '../../../src/plan/make-plan.js'
@@ -12,7 +12,7 @@ import { membersWithNewCertificate, membersChangedBy } from '../../../src/plan/s
 import { firstCertificateRequest } from '../../../src/plan/state/added-tls.js'
 import { isAdopted } from '../../../src/plan/state/adopted.js'
 import { hostOf } from '../../../src/plan/state/hosts.js'
-import { observedAfter } from '../../../src/plan/steps/forecast.js'
+import { predictObservedAfter } from '../../../src/plan/steps/forecast.js'
 import { inputsAfterTlsStep } from '../../../src/plan/tls/steps.js'
 import { readyOf } from '../acts.js'
 import { now } from '../fixtures.js'
@@ -21,7 +21,7 @@ const writesOfStep = ({ stages, units }: ReadyPlan, target: Desired, observed: O
   const { certificates, release, snapshot, members } = target
   const requests = membersWithNewCertificate(stages).map((name) => {
     const [member, host] = [members.find((one) => one.name === name)!, hostOf(observed, { name })]
-    if (!isAdopted(host) || !target.layouts)
+    if (!isAdopted(host) || !target.adoptedLayouts)
       return memberCertificateRequest({ member, members, certificates })
     return membersIn(stages, 'tls-files').includes(name)
       ? firstCertificateRequest(target, member, host)
@@ -40,7 +40,7 @@ const writesOfStep = ({ stages, units }: ReadyPlan, target: Desired, observed: O
     certificates: requests.map((request) => [request, certificates.days]),
     archive:
       membersIn(stages, 'fetch').length > 0 &&
-      (givenDigest(release.archiveSha256, release.version, 'amd64') ??
+      (digestFromInput(release.archiveSha256, release.version, 'amd64') ??
         pinnedDigest(release.version, 'amd64') ??
         release.downloadBaseUrl),
     snapshot: membersIn(stages, 'snapshot').length > 0 && [
@@ -55,10 +55,10 @@ export const writesOfRun = (run: ReadyPlan, target: Desired, asked: Desired, obs
   let plan = run
   const writes = [writesOfStep(plan, target, observed)]
   while (writes.length < stepsIn(run).length) {
-    const done = { ...target, waypoints: [], isFinal: false }
+    const done = { ...target, laterTargets: [], isFinal: false }
     observed = sortObserved(
       asked,
-      observedAfter({ ...observed, cluster: observed.cluster! }, { ...plan, target: done }),
+      predictObservedAfter({ ...observed, cluster: observed.cluster! }, { ...plan, target: done }),
     )
     asked = inputsAfterTlsStep(asked, done, observed)
     const next = planNextStep(asked, observed, { now })

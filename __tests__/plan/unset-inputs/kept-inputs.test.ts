@@ -12,8 +12,8 @@ import {
 import {
   fillUnsetInputs,
   needsAnotherObservation,
-  withPinnedInputs,
-  guessUnsetInputs,
+  withInputsFixedForRun,
+  fillUnsetInputsFromUnits,
 } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { deploy, readWith, type Texts } from '../../inputs/setting.js'
 import { authorityOf } from '../../pki/members.js'
@@ -47,9 +47,9 @@ const deployed = async (texts: Texts): Promise<HostObserved[]> => {
 }
 
 const expectKept = (hosts: readonly HostObserved[], given: Texts, expected: Texts): void =>
-  expect({ ...fillUnsetInputs(asked(given), w.observedState(hosts)), leftOut: [] }).toEqual({
+  expect({ ...fillUnsetInputs(asked(given), w.observedState(hosts)), unsetInputs: [] }).toEqual({
     ...asked({ ...QUICK, ...expected }),
-    leftOut: [],
+    unsetInputs: [],
   })
 
 describe('inputs that a deploy omits', () => {
@@ -71,7 +71,7 @@ describe('inputs that a deploy omits', () => {
     expectKept(hosts.with(2, w.bareHost(w.members[2]!)), {}, texts)
     const given = asked(texts)
     expect(needsAnotherObservation(given, fillUnsetInputs(given, w.observedState(hosts)))).toBe(false)
-    const guess = guessUnsetInputs(
+    const guess = fillUnsetInputsFromUnits(
       asked(),
       hosts.map(({ service }) => service.unit!.text),
     )
@@ -150,7 +150,7 @@ describe('inputs that a deploy omits', () => {
 
   it('keep the name of a member that is being replaced for the rest of the run', async () => {
     const hosts = await deployed({ hosts: '10.0.0.1 name=a\n10.0.0.2\n10.0.0.3' })
-    const settled = withPinnedInputs(asked(), fillUnsetInputs(asked(), w.observedState(hosts)))
+    const settled = withInputsFixedForRun(asked(), fillUnsetInputs(asked(), w.observedState(hosts)))
     const later = w.observedState(hosts.with(0, w.bareHost(w.members[0]!)))
     expect(fillUnsetInputs(settled, later).members[0]?.name).toBe('a')
   })
@@ -207,7 +207,7 @@ describe('other clusters of this action on the same hosts', () => {
   const running = (...clusters: Texts[]): HostObserved[] =>
     w.members.map((member, index) => ({
       ...w.bareHost(member),
-      foreignEtcd: clusters.map(asked).map((desired) => ({
+      otherRunningEtcds: clusters.map(asked).map((desired) => ({
         pid: 9,
         unit: `${desired.layout.serviceName}.service`,
         hasOurUnit: true,
@@ -245,7 +245,10 @@ describe('other clusters of this action on the same hosts', () => {
   it.each(['https://10.0.0.1:7001', 'https://10.0.0.9:12380'])(
     'are found at their listen address, although their initial peer URL was %s',
     (first) => {
-      const argv = [...running(SECOND)[0]!.foreignEtcd[0]!.argv, `--initial-advertise-peer-urls=${first}`]
+      const argv = [
+        ...running(SECOND)[0]!.otherRunningEtcds[0]!.argv,
+        `--initial-advertise-peer-urls=${first}`,
+      ]
       const etcd = { owner: 'b.service', serviceName: 'b', argv }
       expect(withAdvertisedUrls(w.members[0]!, etcd, etcd).peerUrl).toBe('https://10.0.0.1:12380')
       const unit = { ...etcd, argv: [], unitText: `[Service]\nExecStart=${argv.join(' ')}\n` }

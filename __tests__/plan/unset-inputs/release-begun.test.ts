@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { RECOMMENDED } from '../../../src/etcd/releases/release.js'
+import { RECOMMENDED_VERSION } from '../../../src/etcd/releases/release.js'
 import { planRun } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { bootstrapMarker } from '../../../src/plan/state/bootstrap-marker.js'
@@ -24,14 +24,14 @@ describe('a bootstrap without version', () => {
   const marked = (version: string) => w.but(w.bareHost, { bootstrapMarker: markedWith(version) })
   const begun = (version: string) =>
     `version is not set: using etcd ${version}, which this bootstrap was started with`
-  const recommended = `version is not set: using etcd ${RECOMMENDED}, the default for a new cluster`
+  const recommended = `version is not set: using etcd ${RECOMMENDED_VERSION}, the default for a new cluster`
 
   it.each<[string, Observed, string, string]>([
-    ['uses the recommended release on blank hosts', w.freshState, RECOMMENDED, recommended],
+    ['uses the recommended release on blank hosts', w.freshState, RECOMMENDED_VERSION, recommended],
     [
       'uses the recommended release even if bin-dir has an older one',
       w.observedState(w.hostsOf(onDisk('3.4.23'), onDisk('3.4.23'), onDisk('3.4.23'))),
-      RECOMMENDED,
+      RECOMMENDED_VERSION,
       recommended,
     ],
     [
@@ -61,7 +61,7 @@ describe('a bootstrap without version', () => {
     [
       'uses the recommended release if no version was recorded and no member runs',
       w.observedState(w.hostsOf(marked(''), marked(''), marked(''))),
-      RECOMMENDED,
+      RECOMMENDED_VERSION,
       recommended,
     ],
   ])('%s', (_, observed, version, line) => {
@@ -69,7 +69,7 @@ describe('a bootstrap without version', () => {
     expect(planKind(plan)).toBe('bootstrap')
     expect(plan.summary).toContain(`3 members with etcd ${version}`)
     expect(desired.release.version).toBe(version)
-    expect(desired.release.kept).toBeUndefined()
+    expect(desired.release.isRetained).toBeUndefined()
     expect(logLines).toEqual([line])
   })
 

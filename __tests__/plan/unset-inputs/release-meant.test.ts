@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { RECOMMENDED } from '../../../src/etcd/releases/release.js'
+import { RECOMMENDED_VERSION } from '../../../src/etcd/releases/release.js'
 import { makePlan, planRun } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { actsOf, findingsOf } from '../acts.js'
@@ -34,7 +34,11 @@ const runs =
 
 describe('an omitted version on an existing cluster', () => {
   it.each<[string, Observed, string]>([
-    ['keeps the recommended release', running(RECOMMENDED, RECOMMENDED, RECOMMENDED), RECOMMENDED],
+    [
+      'keeps the recommended release',
+      running(RECOMMENDED_VERSION, RECOMMENDED_VERSION, RECOMMENDED_VERSION),
+      RECOMMENDED_VERSION,
+    ],
     ['keeps an older minor version', running('3.5.30', '3.5.30', '3.5.30'), '3.5.30'],
     ['keeps the oldest supported minor version', running('3.4.23', '3.4.23', '3.4.23'), '3.4.23'],
     ['keeps a release that this action does not know', running('3.9.99', '3.9.99', '3.9.99'), '3.9.99'],
@@ -74,7 +78,7 @@ describe('an omitted version on an existing cluster', () => {
             },
           }
     const { plan, target: desired, logLines } = planned(observed)
-    expect(desired.release).toMatchObject({ version, kept: true })
+    expect(desired.release).toMatchObject({ version, isRetained: true })
     expect(logLines).toEqual([`version is not set: keeping etcd ${version}, which every member runs`])
     const parts = actsOf(plan).flatMap((step) => (step.kind === 'roll' ? step.parts : []))
     expect(parts.filter((part) => part !== 'process')).toEqual([])

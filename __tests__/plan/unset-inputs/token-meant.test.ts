@@ -8,7 +8,7 @@ import { planKind } from '../../../src/plan/plan-kind.js'
 import { bootstrapMarker } from '../../../src/plan/state/bootstrap-marker.js'
 import {
   TOKEN_PLACEHOLDER,
-  withKeptFlags,
+  withRetainedFlags,
   withToken,
 } from '../../../src/plan/unset-inputs/release-and-token.js'
 import { actsOf, findingsOf, readyOf } from '../acts.js'
@@ -139,8 +139,8 @@ describe('a tuning value that was a default in an earlier release of this action
     before: readonly string[],
   ): string | undefined => {
     const observed = changed({ 0: host })
-    const desired = withKeptFlags(withArgs(leftOut, args), leftOut, observed, table(before))
-    return desired.etcd.kept
+    const desired = withRetainedFlags(withArgs(leftOut, args), leftOut, observed, table(before))
+    return desired.etcd.retainedFlags
       ?.find(({ member }) => member === w.names[0])
       ?.flags.find(({ name }) => name === 'snapshot-count')?.value
   }
@@ -156,13 +156,13 @@ describe('a tuning value that was a default in an earlier release of this action
 
   it('is not kept if etcd-args sets the flag', () => {
     const args = [{ name: 'snapshot-count', value: '50000' }]
-    const desired = withKeptFlags(
+    const desired = withRetainedFlags(
       withArgs(leftOut, args),
       withArgs(leftOut, args),
       changed({}),
       table(['50000']),
     )
-    expect(desired.etcd.kept?.flatMap(({ flags }) => flags.map(({ name }) => name))).not.toContain(
+    expect(desired.etcd.retainedFlags?.flatMap(({ flags }) => flags.map(({ name }) => name))).not.toContain(
       'snapshot-count',
     )
   })
@@ -170,7 +170,7 @@ describe('a tuning value that was a default in an earlier release of this action
   it('appears in the flags of the member that keeps it', () => {
     const [first, second] = w.members
     const kept = [{ member: first!.name, flags: [{ name: 'snapshot-count', value: '10000' }] }]
-    const desired = { ...w.desired, etcd: { ...w.desired.etcd, kept } }
+    const desired = { ...w.desired, etcd: { ...w.desired.etcd, retainedFlags: kept } }
     const flag = (member = first!) =>
       memberFlags(desired, member).find(({ name }) => name === 'snapshot-count')
     expect(flag()?.value).toBe('10000')

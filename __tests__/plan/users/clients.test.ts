@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { UsersSeen } from '../../../src/cluster/auth/users.js'
+import type { AuthObserved } from '../../../src/cluster/auth/users.js'
 import type { Desired } from '../../../src/cluster/desired.js'
 import { type Plan, stepsIn } from '../../../src/plan/plan.js'
 import { planLines } from '../../../src/report/lines.js'
@@ -36,7 +36,7 @@ describe.each([
 ])('the planned certificates, %s the authentication input,', (_, input) => {
   const renamed = withCertificates({ subject: [['CN', 'other']] })
 
-  it.each<[string, Partial<Desired>, UsersSeen, string[]]>([
+  it.each<[string, Partial<Desired>, AuthObserved, string[]]>([
     ['are refused for a client without a CN or a user', NAMELESS, seen(true), ['members-name-lent']],
     [
       'are refused for a client without a CN whose user has limited permissions',
@@ -113,7 +113,7 @@ describe('a deploy that does not manage users', () => {
     const expected = planOf(changed({}), asking('', more))
     expect(
       planOf(
-        observedWithUsers(withApp(true), () => ({ unprovenUsers: true })),
+        observedWithUsers(withApp(true), () => ({ hasUnverifiedUsers: true })),
         asking('', more),
       ),
     ).toEqual(expected)
@@ -129,7 +129,7 @@ describe('a deploy that does not manage users', () => {
 })
 
 describe("the plan's warnings about connected clients", () => {
-  it.each<[string, UsersSeen, boolean]>([
+  it.each<[string, AuthObserved, boolean]>([
     ['readwrite: /b/', withApp(true), true],
     ['readwrite: /app/a/', withApp(true), true],
     ['write: /app/', withApp(true), true],
@@ -168,7 +168,7 @@ describe("the plan's warnings about connected clients", () => {
     ),
   )
 
-  it.each<[string, UsersSeen, boolean]>([
+  it.each<[string, AuthObserved, boolean]>([
     ['jwt,priv-key=/a,sign-method=RS256', seen(true), true],
     ['jwt,priv-key=/a,sign-method=RS256', withApp(true), false],
     ['jwt,priv-key=/a,sign-method=RS256', seen(false), false],

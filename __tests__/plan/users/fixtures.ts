@@ -3,8 +3,8 @@ import {
   type DeclaredUser,
   type Permission,
   permissionOf,
-  type UserSeen,
-  type UsersSeen,
+  type UserObserved,
+  type AuthObserved,
 } from '../../../src/cluster/auth/users.js'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
@@ -40,9 +40,9 @@ export const onApp = permissionOf({ right: 'readwrite', prefix: '/app/' })
 /** A cluster with the action's own users, these others, and these roles. */
 export const seen = (
   isOn: boolean,
-  others: readonly UserSeen[] = [],
+  others: readonly UserObserved[] = [],
   roles: Readonly<Record<string, readonly Permission[]>> = {},
-): UsersSeen => ({
+): AuthObserved => ({
   isOn,
   names: [...OWN, ...others].map(({ name }) => name),
   users: [...OWN, ...others],
@@ -50,16 +50,20 @@ export const seen = (
   withOtherPair: [],
 })
 export const NOBODY = { ...seen(false), names: [], users: [] }
-export const withApp = (isOn: boolean, more: Partial<UserSeen> = {}, permissions = [onApp]): UsersSeen =>
+export const withApp = (
+  isOn: boolean,
+  more: Partial<UserObserved> = {},
+  permissions = [onApp],
+): AuthObserved =>
   seen(isOn, [{ name: 'app', roles: ['etcd-deploy:app'], ...more }], { 'etcd-deploy:app': permissions })
 
-export const withoutMembersUser = (all: UsersSeen): UsersSeen => ({
+export const withoutMembersUser = (all: AuthObserved): AuthObserved => ({
   ...all,
   names: all.names.filter((name) => name !== 'etcd'),
   users: all.users.filter(({ name }) => name !== 'etcd'),
 })
 
-export const observedWithUsers = (users: UsersSeen, change: Change = () => ({})): Observed =>
+export const observedWithUsers = (users: AuthObserved, change: Change = () => ({})): Observed =>
   changed({ 0: change }, { users })
 
 export const withCertificates = (more: Partial<Desired['certificates']>) => ({

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { callsForUserChange } from '../../../src/apply/stages/users.js'
-import type { UserSeen, UsersSeen } from '../../../src/cluster/auth/users.js'
+import type { UserObserved, AuthObserved } from '../../../src/cluster/auth/users.js'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { renderMessage } from '../../../src/message.js'
@@ -47,7 +47,7 @@ const workOf = (plan: Plan): readonly string[] =>
 const TYPED = '--interactive=false app'
 
 describe('the planned changes to users and authentication', () => {
-  it.each<[string, Desired, UsersSeen, readonly string[]]>([
+  it.each<[string, Desired, AuthObserved, readonly string[]]>([
     ['are empty if nothing differs', asking(APP, ON), withApp(true), []],
     [
       'are empty if the password is the same',
@@ -201,7 +201,7 @@ describe("the members' certificate CN as an etcd user, whose permissions JSON ga
     certificates: { ...w.desired.certificates, subject: [['CN', 'root']] as const },
   }
 
-  it.each<[string, Desired, UsersSeen, RegExp]>([
+  it.each<[string, Desired, AuthObserved, RegExp]>([
     [
       'is refused as a new user if password users exist',
       asking(WITH_PASSWORD, ON),
@@ -274,7 +274,7 @@ describe("the members' certificate CN as an etcd user, whose permissions JSON ga
 it.each(['Patroni from before', 'a gRPC client'])(
   'the warning that starts with "%s" appears only when authentication is being enabled with password users',
   (start) => {
-    const warns = (desired: Desired, users: UsersSeen) =>
+    const warns = (desired: Desired, users: AuthObserved) =>
       readyOf(planOf(observedWithUsers(users), desired)).warnings?.some((one) => one.startsWith(start)) ===
       true
     expect(warns(asking(WITH_PASSWORD, { ...ON, ...LOGIN }), NOBODY)).toBe(true)
@@ -304,7 +304,9 @@ describe('a run that manages users', () => {
     ['the same inputs', asking(APP, ON), ['revert-authentication', 'verify authentication logins']],
     ['no user inputs', w.desired, ['revert-authentication']],
   ])('first rolls back an unverified enabling of authentication, with %s', (_, desired, kinds) => {
-    const observed = observedWithUsers(withApp(true), () => ({ unprovenSwitch: w.cluster.clusterId }))
+    const observed = observedWithUsers(withApp(true), () => ({
+      unverifiedAuthClusterId: w.cluster.clusterId,
+    }))
     expect(kindsIn(planOf(observed, desired))).toEqual(kinds)
   })
 
@@ -312,8 +314,14 @@ describe('a run that manages users', () => {
     const dataOf = { clusterId: 'abc', memberId: '1' }
     const silent = w.names.map((member) => ({ member, reason: 'etcdserver: user name is empty' }))
     const outdated = (unprovenSwitch: string) =>
-      readyOf(planOf(changed({ 0: () => ({ dataOf, unprovenSwitch }) }, { cluster: undefined, silent })))
-        .stages
+      readyOf(
+        planOf(
+          changed(
+            { 0: () => ({ dataIdentity: dataOf, unverifiedAuthClusterId: unprovenSwitch }) },
+            { cluster: undefined, silentMembers: silent },
+          ),
+        ),
+      ).stages
     expect(outdated('abc')).toMatchObject([{ kind: 'revert-authentication', items: [{ isOutdated: false }] }])
     expect(outdated('def')).toMatchObject([{ items: [{ isOutdated: true }] }])
   })
@@ -322,7 +330,7 @@ describe('a run that manages users', () => {
     expect(
       kindsIn(
         planOf(
-          observedWithUsers(withApp(true), () => ({ unprovenUsers: true })),
+          observedWithUsers(withApp(true), () => ({ hasUnverifiedUsers: true })),
           asking(APP),
         ),
       ),
@@ -332,11 +340,18 @@ describe('a run that manages users', () => {
 describe('the approval of a plan with users', () => {
   const decide = (desired: Desired, observed: Observed): string => {
     const ci = { info: () => {}, warning: () => {} }
-    const run = { ci, inputs: { desired }, given: desired, progress: {}, startedAt: w.now } as unknown as Run
+    const run = {
+      ci,
+      inputs: { desired },
+      inputDesired: desired,
+      progress: {},
+      startedAt: w.now,
+    } as unknown as Run
     decideNextStep(run, observed)
     return run.progress.planDigest!
   }
-  const closed = (more: Partial<UserSeen> = {}) => observedWithUsers(withoutMembersUser(withApp(true, more)))
+  const closed = (more: Partial<UserObserved> = {}) =>
+    observedWithUsers(withoutMembersUser(withApp(true, more)))
   const blind = decide(asking(WITH_PASSWORD, { ...LOGIN, mode: 'plan' }), closed())
 
   it.each(['same', 'different', 'none'] as const)(

@@ -48,9 +48,9 @@ describe('a patch upgrade that makes authentication stricter', () => {
   const old = running('3.5.16', '3.5.16', '3.5.16')
   const withMetrics = {
     ...old,
-    hosts: old.hosts.map((host) => ({ ...host, peers: w.cluster.members.map(({ id }) => id) })),
+    hosts: old.hosts.map((host) => ({ ...host, connectedPeerIds: w.cluster.members.map(({ id }) => id) })),
   }
-  const withoutMetrics = { ...old, hosts: old.hosts.map(({ peers, ...host }) => host) }
+  const withoutMetrics = { ...old, hosts: old.hosts.map(({ connectedPeerIds, ...host }) => host) }
   const users = (isOn: boolean) => ({
     isOn,
     names: ['etcd', 'root'],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Desired, type EtcdFlag, KEPT_INPUTS } from '../../../src/cluster/desired.js'
+import { type Desired, type EtcdFlag, RETAINED_INPUTS } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
@@ -11,7 +11,7 @@ import { digestFor } from '../digest.fixture.js'
 import * as w from '../fixtures.js'
 
 const ALL = Object.fromEntries(
-  ['hosts', 'version', 'ca-cert', 'etcd-args', 'keep-proxy', ...KEPT_INPUTS].map((name) => [name, 'f:1']),
+  ['hosts', 'version', 'ca-cert', 'etcd-args', 'keep-proxy', ...RETAINED_INPUTS].map((name) => [name, 'f:1']),
 )
 const QUOTA = { name: 'quota-backend-bytes', value: '12884901888' }
 const HEARTBEAT = { name: 'heartbeat-interval', value: '150' }

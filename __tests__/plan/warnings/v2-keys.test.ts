@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Desired, type EtcdFlag, KEPT_INPUTS } from '../../../src/cluster/desired.js'
+import { type Desired, type EtcdFlag, RETAINED_INPUTS } from '../../../src/cluster/desired.js'
 import type { V2Keys } from '../../../src/cluster/keys/v2-keys.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
@@ -153,7 +153,10 @@ describe('a deploy that disables the v2 API', () => {
     })
     const theirs = { ...observed, hosts }
     const plan = (args: readonly EtcdFlag[]) =>
-      planOf(fillUnsetInputs(asking(args, { ownLayout: true, leftOut: KEPT_INPUTS }), theirs), theirs)
+      planOf(
+        fillUnsetInputs(asking(args, { migrateLayout: true, unsetInputs: RETAINED_INPUTS }), theirs),
+        theirs,
+      )
     expect(findingsOf(plan([v2Flag('false')]))).toEqual(refused(KEYS))
     expect(findingsOf(plan([]))).toEqual([])
   })

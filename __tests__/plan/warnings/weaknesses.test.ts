@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
+import { type Desired, RETAINED_INPUTS } from '../../../src/cluster/desired.js'
 import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { renderUnit } from '../../../src/etcd/unit/unit.js'
 import { renderMessage } from '../../../src/message.js'
@@ -40,7 +40,7 @@ it.each<[string, Desired]>([
   'the security warning "%s" appears once, even if the input is omitted, until its cause is removed',
   (says, weak) => {
     expect(warnings(SAFE, weak)).toEqual([mentioning(...w.names, says)])
-    expect(warnings(weak, { ...SAFE, leftOut: KEPT_INPUTS })).toEqual([mentioning(...w.names, says)])
+    expect(warnings(weak, { ...SAFE, unsetInputs: RETAINED_INPUTS })).toEqual([mentioning(...w.names, says)])
     expect(warnings(weak, SAFE)).toEqual([])
   },
 )

@@ -87,7 +87,7 @@ export const fetchReleases = async (
   try {
     await Promise.all(
       itemsWithHosts(context, items).map(({ item, host }) =>
-        context.materials.archiveFor(host.machine, item.version),
+        context.fileProvider.archiveFor(host.machine, item.version),
       ),
     )
   } catch (error) {
@@ -109,7 +109,7 @@ export const requireWalOnceActive = async (
   const { say, signal } = context
   const unitWrites: Promise<void>[] = []
   const requireWal = ({ member, site, unit }: HostContext): void => {
-    const unitWrite = putUnit(site, unit().settled)
+    const unitWrite = putUnit(site, unit().text)
     // The error is logged at once, because the run may go on to fail with another member's error.
     unitWrite.catch((error: unknown) =>
       say(`${member.name}: its unit does not yet check that the data exists: ${errorSentence(error)}`),
@@ -141,7 +141,7 @@ export const prepareHosts = async (
   items: readonly Pick<StageItems['prepare'], 'member' | 'act'>[],
   context: ApplyContext,
 ): Promise<void> => {
-  const { hosts, materials, observed, signal } = context
+  const { hosts, fileProvider, observed, signal } = context
   const isPlanned = ({ member }: HostContext, act: Preparation): boolean =>
     items.some((item) => item.member === member.name && item.act === act)
   const perform = async (host: HostContext, act: keyof typeof PREPARATIONS): Promise<void> => {
@@ -171,7 +171,7 @@ export const prepareHosts = async (
       [
         setUp(),
         ...(isPlanned(host, 'install-release') ? [send(context, host)] : []),
-        ...(installsCertificates ? [materials.certificateFor(member).then(() => undefined)] : []),
+        ...(installsCertificates ? [fileProvider.certificateFor(member).then(() => undefined)] : []),
       ],
       { where: member.name, signal },
     )
@@ -206,7 +206,7 @@ const requireEtcdAcceptsFirstPair = async (
   host: HostContext,
   release: StoredRelease | undefined,
 ): Promise<void> =>
-  requireEtcdAcceptsNewPair(context, host, await context.materials.certificateFor(host.member), {
+  requireEtcdAcceptsNewPair(context, host, await context.fileProvider.certificateFor(host.member), {
     release,
     caPem: context.desired.certificates.caPem,
   }).catch((error: unknown) => {
@@ -246,10 +246,10 @@ const PREPARATIONS: Readonly<Record<Exclude<Preparation, 'install-release'>, Hos
 
   'place-certificates': withDurationLogged(
     'install certificates',
-    async ({ desired, materials }, { member, site }) => {
+    async ({ desired, fileProvider }, { member, site }) => {
       const { serviceUser } = site.layout
       const paths = tlsFilePaths(site.layout)
-      const { certificatePem, privateKeyPem } = await materials.certificateFor(member)
+      const { certificatePem, privateKeyPem } = await fileProvider.certificateFor(member)
       // Key and certificate go in one call: etcd reads both at each handshake, and they must match.
       await putFiles(site, [
         { path: paths.ca, mode: '644', owner: 'root', group: 'root', content: desired.certificates.caPem },
@@ -261,7 +261,7 @@ const PREPARATIONS: Readonly<Record<Exclude<Preparation, 'install-release'>, Hos
 
   'write-unit': withDurationLogged('write unit', async (_, { site, unit }) => {
     const path = unitPath(site.layout)
-    const content = unit().firstStart ?? unit().settled
+    const content = unit().firstStartText ?? unit().text
     await putFiles(site, [{ path, mode: '644', owner: 'root', group: 'root', content }])
   }),
 }

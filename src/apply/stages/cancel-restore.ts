@@ -5,7 +5,7 @@
 import { FINISH_COMMITTED_RESTORE, isRestoreUnfinished } from '../../cluster/data/restore-record.js'
 import { RESTORE_CANCELLED_ENTRY } from '../../cluster/roll/history.js'
 import { errorSentence, Failure, advisedRun, nextStepOf } from '../../failure.js'
-import { rollBackRestore, readRestoreTraces } from '../../host/restore.js'
+import { rollBackRestore, readRestoreHostFacts } from '../../host/restore.js'
 import { readServiceState } from '../../host/service.js'
 import { unprotectSnapshots } from '../../host/stored-snapshots.js'
 import { layoutOfRestore } from '../../plan/restore/cancel.js'
@@ -59,7 +59,7 @@ export const cancelRestore = async (
  * record of the restore, it waits for any script that a killed run has left running.
  */
 const requireNotCommitted = async ({ unchangedState }: ApplyContext, host: Host): Promise<void> => {
-  const { record } = await readRestoreTraces(host.site)
+  const { record } = await readRestoreHostFacts(host.site)
   if (!isRestoreUnfinished(record) || record?.phase === 'begun') return
   throw new Failure({
     what: 'the restore cannot be cancelled',
@@ -122,6 +122,6 @@ const waitForOldMembers = async (context: ApplyContext, started: readonly Host[]
     timeoutMs: timeToJoin(context),
     everyMs: POLL_INTERVAL_MS,
     signal: context.signal,
-    onWaiting: (waiting) => context.live.set(`waiting for ${namesOfHosts(waiting)} to serve`),
+    onWaiting: (waiting) => context.activity.set(`waiting for ${namesOfHosts(waiting)} to serve`),
   })
 }

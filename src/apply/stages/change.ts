@@ -166,12 +166,12 @@ const renewPairs = async (
   context: ApplyContext,
   restarted: readonly string[],
 ): Promise<void> => {
-  const { desired, materials, cleanupSites, say } = context
+  const { desired, fileProvider, cleanupSites, say } = context
   const caOf = peerCaLookup(context, restarted)
   const renewing = hostsOfItems(context, items)
   const stageOne = async (host: HostContext): Promise<void> => {
     if (host.site.layout.adopted) return stageNext(host.site, {}).then(() => stageAdoptedPairs(context, host))
-    const pair = await materials.certificateFor(host.member)
+    const pair = await fileProvider.certificateFor(host.member)
     await requireEtcdAcceptsNewPair(context, host, pair, { caPem: caOf(host.member.name) })
     await stageNext(host.site, { pair })
   }
@@ -227,7 +227,7 @@ export const correctHosts = async (
     const { site, unit } = host
     const work = async (): Promise<void> => {
       await ensureDirectories(site)
-      if (item.unit === true) await putUnit(site, unit().settled)
+      if (item.unit === true) await putUnit(site, unit().text)
       await correctKeyAndEnableService(site)
     }
     await logDuration(context, host, 'corrected', () => correctAndCheckServing(host, work))
@@ -282,7 +282,10 @@ type StagingItem = StageItems['staging']
  * Puts the files that the restarts need on all hosts at once, and waits for every host even if one fails.
  * Throws Failure.
  */
-export const stageRestarts = async (items: readonly StagingItem[], context: ApplyContext): Promise<void> => {
+export const stageFilesForRestarts = async (
+  items: readonly StagingItem[],
+  context: ApplyContext,
+): Promise<void> => {
   await awaitAllThenThrowFirst(
     itemsWithHosts(context, items).map(({ item, host }) =>
       logDuration(context, host, 'new files staged', () => stageMember(item, context, host)),
@@ -320,9 +323,9 @@ const stageFiles = async (
   parts: StagingItem['parts'],
   release: StoredRelease | undefined,
 ): Promise<void> => {
-  const { desired, materials } = context
+  const { desired, fileProvider } = context
   const { member, site } = host
-  const { settled: unit, config, flags } = host.unit()
+  const { text: unit, config, flags } = host.unit()
   await tryFlags(site, {
     binary: etcdBinary(site.layout, release),
     version: desired.release.version,
@@ -330,7 +333,7 @@ const stageFiles = async (
   })
   const renewsAdopted = parts.includes('certificate') && site.layout.adopted !== undefined
   const pair =
-    parts.includes('certificate') && !renewsAdopted ? await materials.certificateFor(member) : undefined
+    parts.includes('certificate') && !renewsAdopted ? await fileProvider.certificateFor(member) : undefined
   if (pair)
     await requireEtcdAcceptsNewPair(context, host, pair, { release, caPem: desired.certificates.caPem })
   const next: StagedFiles = {

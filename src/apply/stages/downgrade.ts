@@ -7,7 +7,7 @@ import { minorOf } from '../../cluster/version.js'
 import { downgradeEnable } from '../../etcd/api/etcdctl.js'
 import { isDowngradeEnabledIn } from '../../etcd/storage/database.js'
 import { Failure, retryAfter } from '../../failure.js'
-import { readMemberRows } from '../../host/data.js'
+import { readMemberPages } from '../../host/data.js'
 import { writeDowngradeMarker } from '../../host/files.js'
 import { downgradeTarget, isMinorDowngrade } from '../../plan/release/downgrade.js'
 import { type Item, membersIn } from '../../plan/stage.js'
@@ -141,7 +141,7 @@ const awaitEndByLeader = async (
 ): Promise<boolean> => {
   const observe = () =>
     Promise.all(
-      members.map(({ site }) => readMemberRows(site, 'quick').then(isDowngradeEnabledIn, () => undefined)),
+      members.map(({ site }) => readMemberPages(site, 'quick').then(isDowngradeEnabledIn, () => undefined)),
     )
   const pollOptions = { ...etcdPollOptions(context), everyMs: 500 }
   const isEnabledOn = await pollUntil(observe, (all) => all.includes(false) || !isUniform, pollOptions)

@@ -5,7 +5,7 @@ import { finishEarlierTurns } from '../../engine/end-of-turn.js'
 import { defineEngine, DEFAULT_RULES } from '../../engine/engine.js'
 import type { EngineState } from '../../engine/state.js'
 import type { Item } from '../../plan/stage.js'
-import { memberOfRow } from '../../plan/state/moved-members.js'
+import { memberOfListEntry } from '../../plan/state/moved-members.js'
 import { recordedTurns } from '../../plan/state/unfinished-turns.js'
 import type { ApplyContext } from '../context.js'
 import { withDependentUnitChecks } from '../dependents.js'
@@ -15,7 +15,13 @@ import { defragmentTask } from '../tasks.js'
 const removedMembers = ({ observed }: ApplyContext): readonly Member[] =>
   recordedTurns(observed).flatMap(({ member: name, act, removal }) =>
     act === 'remove' && removal
-      ? memberOfRow({ id: removal.id, name, peerUrls: [], clientUrls: [removal.endpoint], isLearner: false })
+      ? memberOfListEntry({
+          id: removal.id,
+          name,
+          peerUrls: [],
+          clientUrls: [removal.endpoint],
+          isLearner: false,
+        })
       : [],
   )
 
@@ -41,9 +47,9 @@ export const finishTurns = (
   )
   const isDefrag = desired.operation === 'defrag'
   return context.runEngine(
-    isDefrag ? task : { ...task, act: desired.operation === 'reboot' ? 'reboot' : 'restart' },
+    isDefrag ? task : { ...task, kind: desired.operation === 'reboot' ? 'reboot' : 'restart' },
     withDependentUnitChecks(context, engine),
     isDefrag ? DEFRAGMENT_RULES : DEFAULT_RULES,
-    { checked, gone: removedMembers(context) },
+    { checked, down: removedMembers(context) },
   )
 }

@@ -121,7 +121,7 @@ export const writeKeys = async (items: readonly KeysToWrite[], context: KeysCont
   const record = (outcome: WriteResult, puts: readonly GuardedPut[]): void => {
     for (const { key } of puts) results[outcome] = sampleWithKey(results[outcome], key)
     onWritten(results.written.count)
-    context.live.set(progress())
+    context.activity.set(progress())
   }
   try {
     for await (const batch of readPutBatches(stores.snapshot, planned))

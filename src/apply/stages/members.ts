@@ -9,9 +9,9 @@ import { createJoinEngine, removeEngine, MEMBER_RULES } from '../../engine/membe
 import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
 import {
   appliedIndex,
-  type CommitMark,
+  type CommitRecord,
   dropsAppliedEntries,
-  missingCommitMark,
+  missingCommitRecord,
 } from '../../etcd/storage/commit-mark.js'
 import { retireRemovedMember, forceNewCluster, readDataExcerpts, stopSurvivor } from '../../host/data.js'
 import { removeJoinDropIn } from '../../host/entries.js'
@@ -23,7 +23,7 @@ import { type Item, membersIn, type StageItems } from '../../plan/stage.js'
 import { ourMemberHoldsData } from '../../plan/state/current-member.js'
 import { hostOf } from '../../plan/state/hosts.js'
 import { findListedMember } from '../../plan/state/member-list.js'
-import { memberOfRow, peerUrlsAfterMove } from '../../plan/state/moved-members.js'
+import { memberOfListEntry, peerUrlsAfterMove } from '../../plan/state/moved-members.js'
 import {
   type ApplyContext,
   type WatchedMembers,
@@ -55,7 +55,7 @@ export const removeFaultyMembers = async (
     staying,
     watched: {
       checked: [...staying, ...leaving.filter(responds)],
-      gone: leaving.filter((each) => !responds(each)),
+      down: leaving.filter((each) => !responds(each)),
     },
   })
 }
@@ -82,7 +82,10 @@ const removeFromMemberList = async (
   context: ApplyContext,
   { staying, watched }: RemovalScope,
 ): Promise<void> => {
-  const moving = leavingMembers(context, items).map((member, index) => ({ member, leaves: items[index]!.id }))
+  const moving = leavingMembers(context, items).map((member, index) => ({
+    member,
+    leavingId: items[index]!.id,
+  }))
   await context.runEngine(
     memberTask(context, 'remove', { staying, moving }),
     removeEngine,
@@ -105,16 +108,16 @@ export const joinMembers = async (
   if (context.desired.stopAfter !== undefined)
     await Promise.all(joining.map((host) => context.audit(host, JOINS_ROLLOUT_ENTRY)))
   const staying = membersBeforeJoin(context)
-  const moving = joining.map(({ member }) => ({ member, joins: member.peerUrl }))
+  const moving = joining.map(({ member }) => ({ member, joiningPeerUrl: member.peerUrl }))
   const afterPromotion = async (name: string): Promise<void> => {
     const { site, unit } = joining.find(({ member }) => member.name === name)!
     // From now on the unit does not start the member without its WAL.
-    if (!unit().setup) await putUnit(site, unit().settled)
+    if (!unit().adoptedSetup) await putUnit(site, unit().text)
   }
   const beforePromotion = async (name: string): Promise<void> => {
     const { site, unit } = joining.find(({ member }) => member.name === name)!
-    const { setup } = unit()
-    if (setup?.firstStart) await removeJoinDropIn(site, firstStartPaths(setup.layout))
+    const { adoptedSetup } = unit()
+    if (adoptedSetup?.firstStart) await removeJoinDropIn(site, firstStartPaths(adoptedSetup.layout))
   }
   await runEngine(
     memberTask(context, 'join', { staying, moving }),
@@ -187,7 +190,8 @@ export const leavingMembers = (
     const row = observed.cluster?.members.find((each) => each.id === id)
     if (!row) throw new Error(`${member} (${id}) is in no member list`)
     return (
-      stayingAndLeavingMembers(desired).find(({ peerUrl }) => hasPeerUrl(row, peerUrl)) ?? memberOfRow(row)
+      stayingAndLeavingMembers(desired).find(({ peerUrl }) => hasPeerUrl(row, peerUrl)) ??
+      memberOfListEntry(row)
     )
   })
 
@@ -239,8 +243,8 @@ export const rebuildFromOneMember = async (
       id: item.id,
       at: startedAt,
       timeoutMs: desired.health.timeoutMs,
-      members: raftState,
-      mark,
+      raftSnapshotState: raftState,
+      commitRecord: mark,
     })
     if (mark) say(`${host.member.name}: the last log entries that it had applied were marked as committed`)
     for (const path of copies) say(`${host.member.name}: a copy of its original data is in ${path}`)
@@ -263,11 +267,11 @@ export const rebuildFromOneMember = async (
 const findMissingCommitMark = async (
   { observed }: ApplyContext,
   site: Site,
-): Promise<CommitMark | undefined> => {
-  const read = async (): Promise<CommitMark | undefined> => {
-    const { end, endOffset, database } = await readDataExcerpts(site)
-    const mark = missingCommitMark(end, appliedIndex(database))
-    return mark && { ...mark, offset: endOffset + mark.offset }
+): Promise<CommitRecord | undefined> => {
+  const read = async (): Promise<CommitRecord | undefined> => {
+    const { walTail, walTailOffset, databasePages } = await readDataExcerpts(site)
+    const mark = missingCommitRecord(walTail, appliedIndex(databasePages))
+    return mark && { ...mark, offset: walTailOffset + mark.offset }
   }
   const { binaries } = observed.hosts.find(({ member }) => member === site.member)!
   if (!dropsAppliedEntries(binaries.etcd?.version ?? '') || (await read()) === undefined) return undefined
@@ -304,14 +308,14 @@ export const prepareJoiningHosts = async (
   )
   const joining = itemsWithHosts(context, items)
   await prepareHosts(
-    joining.flatMap(({ item, host }) => (item.act === 'clear' || host.unit().setup ? [] : [item])),
+    joining.flatMap(({ item, host }) => (item.act === 'clear' || host.unit().adoptedSetup ? [] : [item])),
     context,
   )
   const setUp = async (host: HostContext): Promise<void> => {
-    const { setup } = host.unit()
-    if (setup)
+    const { adoptedSetup } = host.unit()
+    if (adoptedSetup)
       await logDuration(context, host, 'prepared in the layout of the others', () =>
-        setUpMember(context, host, setup),
+        setUpMember(context, host, adoptedSetup),
       )
   }
   const hosts = [...new Set(joining.map(({ host }) => host))]
@@ -328,7 +332,10 @@ export const updatePeerUrls = async (
   for (const { item, host } of itemsWithHosts(context, items)) {
     const { member, site } = host
     const row = observed.cluster!.members.find(({ id }) => id === item.id)!
-    await memberListEditor({ requestMs, site, member }).readdress(row.id, peerUrlsAfterMove({ member, row }))
+    await memberListEditor({ requestMs, site, member }).readdress(
+      row.id,
+      peerUrlsAfterMove({ member, listEntry: row }),
+    )
     say(`${member.name} is listed at ${member.peerUrl}`)
     await context.audit(host, `listed at ${member.peerUrl}`)
   }

@@ -41,12 +41,12 @@ export const stageNewLayout = async (
   const [{ layout }, { release }] = [site, desired]
   const host = hostOf(observed, member)
   if (!isAdopted(host)) throw new Error(`${member.name} has no layout to leave`)
-  const flags = (parseExecStart(unit().settled) ?? []).slice(1)
+  const flags = (parseExecStart(unit().text) ?? []).slice(1)
   await tryFlags(site, { binary: etcdBinary(layout), version: release.version, flags })
   await stageUnitMigration(site, {
     from: host.adopted.layout,
 
-    unit: unit().settled,
+    unit: unit().text,
     obsolete: obsoleteFiles(host, layout),
   })
 }

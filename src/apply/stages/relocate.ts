@@ -1,10 +1,10 @@
-import { type DirectoryMove, logDirectory } from '../../cluster/paths.js'
+import { type DirectoryMove, effectiveWalDir } from '../../cluster/paths.js'
 import { DATA_MOVED_ENTRY, STARTED_AFTER_MOVE_ENTRY } from '../../cluster/roll/history.js'
 import { timeForDatabase } from '../../cluster/sizes.js'
-import { MEMBER_RULES, createMoveEngine } from '../../engine/members.js'
+import { MEMBER_RULES, createDataMoveEngine } from '../../engine/members.js'
 import { Failure, errorSentence } from '../../failure.js'
 import { ensureDirectories } from '../../host/files.js'
-import { moveData, type MoveLimits, settleMove } from '../../host/move.js'
+import { moveData, type MoveLimits, finishOrRollBackMove } from '../../host/move.js'
 import type { StageItems } from '../../plan/stage.js'
 import { hostOf } from '../../plan/state/hosts.js'
 import { type ApplyContext, type HostContext, itemsWithHosts, withState } from '../context.js'
@@ -30,7 +30,7 @@ export const relocate = async (
     const site = cleanupSites.find(({ member }) => member === name) ?? host.site
     return relocateMemberData(context, { ...host, site }, item.moves)
   }
-  const engine = withDependentUnitChecks(context, createMoveEngine(move))
+  const engine = withDependentUnitChecks(context, createDataMoveEngine(move))
   await runEngine(memberTask(context, 'move', { staying, moving }), engine, MEMBER_RULES, {
     checked: [...staying, ...moving.map(({ member }) => member)],
   })
@@ -52,11 +52,11 @@ const relocateMemberData = async (
   const { member, site } = host
 
   await ensureDirectories(site)
-  if (moves.some(([, to]) => `${logDirectory(site.layout)}/`.startsWith(`${to}/`))) {
+  if (moves.some(([, to]) => `${effectiveWalDir(site.layout)}/`.startsWith(`${to}/`))) {
     await startDiskCheck(context, host)()
   }
   let failure: unknown = new Failure({ what: 'etcd exited right after its start in the new directories' })
-  const move = { ...dataMoveTimeLimits(context), moves, at, unit: host.unit().settled }
+  const move = { ...dataMoveTimeLimits(context), moves, at, unit: host.unit().text }
   const originals = await moveData(site, move).catch((error: unknown) => {
     failure = error
     return undefined
@@ -84,14 +84,14 @@ export const resolveEarlierChanges = async (
   items: readonly StageItems['revert-leftovers'][],
   context: ApplyContext,
 ): Promise<void> => {
-  const { observed, say, live } = context
+  const { observed, say, activity } = context
   const interrupted = itemsWithHosts(context, items).filter(
-    ({ host }) => hostOf(observed, host.member).moving,
+    ({ host }) => hostOf(observed, host.member).isMovingData,
   )
   if (interrupted.length === 0) return resolveUnconfirmedChanges(items, context)
   for (const { host } of interrupted) {
     const { name } = host.member
-    live.set(`waiting for the host of ${name} to finish or roll back the move of its data`)
+    activity.set(`waiting for the host of ${name} to finish or roll back the move of its data`)
     if (await finishOrUndoDataMove(context, host)) {
       say(`${name}: the move of an earlier run is finished, and it serves from the new directory`)
       continue
@@ -102,7 +102,7 @@ export const resolveEarlierChanges = async (
       `${name}: the move of an earlier run is rolled back, ${serves ? 'and it serves' : 'but it does not serve'}`,
     )
   }
-  live.clear()
+  activity.clear()
 }
 
 /**
@@ -121,7 +121,7 @@ const dataMoveTimeLimits = ({ desired, observed }: ApplyContext): MoveLimits => 
  * finished. Throws Failure.
  */
 const finishOrUndoDataMove = (context: ApplyContext, { site }: HostContext): Promise<boolean> =>
-  settleMove(site, dataMoveTimeLimits(context)).catch((error: unknown) => {
+  finishOrRollBackMove(site, dataMoveTimeLimits(context)).catch((error: unknown) => {
     throw withState(error, HOST_CONTINUES)
   })
 

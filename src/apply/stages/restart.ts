@@ -17,7 +17,7 @@ import { type AuditEntry, restartService } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
 import { ofMember, renderMessage } from '../../message.js'
 import { pendingEdits } from '../../plan/checks/edits.js'
-import { startAgainFindings } from '../../plan/restart/start-obstacles.js'
+import { restartObstacleFindings } from '../../plan/restart/start-obstacles.js'
 import { adviceOnServicesDown, disabledServiceFindings } from '../../plan/restart/neighbours.js'
 import type { Item, StageItems } from '../../plan/stage.js'
 import {
@@ -54,7 +54,7 @@ const restartTask = (context: RestartContext, items: readonly Item[]): RolloutTa
   // A restart needs the same task as a defragmentation, but in the plan's order.
   const { members, ...task } = defragmentTask(context, items)
   const position = ({ name }: { name: string }): number => items.findIndex(({ member }) => member === name)
-  return { ...task, act: context.operation, members: members.toSorted((a, b) => position(a) - position(b)) }
+  return { ...task, kind: context.operation, members: members.toSorted((a, b) => position(a) - position(b)) }
 }
 
 /**
@@ -73,7 +73,7 @@ const isDueAfterHook = async (
     context.say(`${member}: needs ${facts.need?.answer === 'yes' ? 'a' : 'no'} reboot: ${facts.need?.reason}`)
   if (ifNeeded && facts.need?.answer !== 'yes') return false
   const findings = [
-    ...startAgainFindings(desired, observed, member, new Date()),
+    ...restartObstacleFindings(desired, observed, member, new Date()),
     ...disabledServiceFindings(desired, hostOf(observed, { name: member }), facts),
   ]
   const newEdits = pendingEdits(
@@ -81,7 +81,7 @@ const isDueAfterHook = async (
     observed,
     desired.members.find(({ name }) => name === member)!,
   )
-    .map(({ shown }) => shown)
+    .map(({ description }) => description)
     .filter((shown) => !edits.includes(shown))
   if (findings.length === 0 && newEdits.length > 0)
     context.say(renderMessage(describeEdits(member, newEdits)))
@@ -101,11 +101,11 @@ const restartHosts = (
   items: readonly RestartItem[],
   skipped: Set<string>,
 ): RestartDriver => {
-  const { operation, desired, cleanupSites, live } = context
+  const { operation, desired, cleanupSites, activity } = context
   const siteOf = (name: string): Site => cleanupSites.find(({ member }) => member === name)!
   let bootId = ''
   return {
-    isDue: async (member) => {
+    needsRestart: async (member) => {
       const isDue = await isDueAfterHook(
         context,
         items.find((item) => item.member === member)!,
@@ -113,7 +113,7 @@ const restartHosts = (
       if (!isDue) skipped.add(member)
       return isDue
     },
-    markBegun: async (member) => void (bootId = await beginRestart(siteOf(member), operation)),
+    markTurnBegun: async (member) => void (bootId = await beginRestart(siteOf(member), operation)),
     restartFrozen: (member) => restartService(siteOf(member), HUNG_STOP_SECONDS),
     reboot: (member, signal) =>
       rebootAndWait(siteOf(member), {
@@ -122,9 +122,9 @@ const restartHosts = (
         locks: [...context.locks].filter(({ target }) => target === siteOf(member).target),
         timeoutMs: desired.reboot!.timeoutMs,
         signal,
-        onWaiting: (reason) => live.set(`${member}: rebooting its host: ${reason}`),
+        onWaiting: (reason) => activity.set(`${member}: rebooting its host: ${reason}`),
       }),
-    markEnded: async (member) => {
+    markTurnEnded: async (member) => {
       // After a cancel there is no time to wait for services, so the next run ends the turn.
       if (skipped.has(member) || context.signal.aborted) return undefined
       const units = await finishRestart(siteOf(member), operation, desired.health.timeoutMs)
@@ -178,7 +178,7 @@ export const forgetTurns = (items: readonly Item[], context: RestartContext): Pr
   )
 
 /** Resumes etcd processes that are suspended. Throws Failure. */
-export const thawMembers = (items: readonly Item[], context: RestartContext): Promise<void> =>
+export const resumeSuspendedMembers = (items: readonly Item[], context: RestartContext): Promise<void> =>
   onAllHosts(
     hostsOfItems(context, items),
     'no member was restarted',

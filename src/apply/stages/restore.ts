@@ -74,8 +74,8 @@ const awaitOnEachHost = (
   )
 
 const restoreRecordFor = (context: RestoreContext, name: string, phase: RestorePhase): RestoreRecord => {
-  const { record, formerState } = context.restore
-  return { ...record, ...formerState(name), phase }
+  const { record, stateBeforeRestore } = context.restore
+  return { ...record, ...stateBeforeRestore(name), phase }
 }
 
 const isPlannedAfterCommit = ({ plan }: ApplyContext, { member }: HostContext, act: Preparation): boolean =>
@@ -92,7 +92,7 @@ const isPlannedAfterCommit = ({ plan }: ApplyContext, { member }: HostContext, a
 const restoreBinDirOn = async (context: RestoreContext, host: HostContext): Promise<string> => {
   const [{ binDir }, { version }] = [host.site.layout, context.desired.release]
   if (!isPlannedAfterCommit(context, host, 'install-release')) return binDir
-  const { sha256 } = await context.materials.archiveFor(host.machine, version)
+  const { sha256 } = await context.fileProvider.archiveFor(host.machine, version)
   return releasePath({ binDir, version, sha256 })
 }
 
@@ -118,7 +118,7 @@ const restoreBinariesOn = async (context: RestoreContext, host: HostContext) => 
  */
 export const prepareRestoreHosts: Executor = (items, context) =>
   awaitOnEachHost(context, hostsOfItems(context, items), async (host) => {
-    const { desired, materials } = context
+    const { desired, fileProvider } = context
     const { site, member } = host
     const { layout } = site
     const { userExists, account } = hostOf(context.observed, member)
@@ -128,10 +128,10 @@ export const prepareRestoreHosts: Executor = (items, context) =>
     const release = isPlannedAfterCommit(context, host, 'install-release')
       ? await sendRelease(context, host)
       : undefined
-    const flags = (parseExecStart(host.unit().settled) ?? []).slice(1)
+    const flags = (parseExecStart(host.unit().text) ?? []).slice(1)
     await tryFlags(site, { binary: etcdBinary(layout, release), version: desired.release.version, flags })
     if (isPlannedAfterCommit(context, host, 'place-certificates'))
-      await requireEtcdAcceptsNewPair(context, host, await materials.certificateFor(member), {
+      await requireEtcdAcceptsNewPair(context, host, await fileProvider.certificateFor(member), {
         release,
         caPem: desired.certificates.caPem,
       })
@@ -146,10 +146,13 @@ export const buildRestoreData: Executor = (items, context) =>
 
 /** Also stores the hash of the snapshot in `context.restore.reference`. */
 const buildRestoreDataOn = async (context: RestoreContext, hosts: readonly HostContext[]): Promise<void> => {
-  const [restore, { deliver, examine, pems }] = [context.restore, restoreSourceOf(context)]
+  const [restore, { copyToHosts, readBumpedContents, trialPems }] = [
+    context.restore,
+    restoreSourceOf(context),
+  ]
   const { token, snapshot, members } = restore.record
   const bump = revisionBump(restore.record)
-  const files = await deliver()
+  const files = await copyToHosts()
   const buildOne = async (host: HostContext, file: string): Promise<void> => {
     const command = [
       (await restoreBinariesOn(context, host)).tool,
@@ -162,10 +165,16 @@ const buildRestoreDataOn = async (context: RestoreContext, hosts: readonly HostC
       '--mark-compacted',
       ...(snapshot.hasHash ? [] : ['--skip-hash-check']),
     ]
-    await buildRestoredData(host.site, { file, token, command, pems, workMs: timeForDatabase(snapshot.size) })
+    await buildRestoredData(host.site, {
+      file,
+      token,
+      command,
+      pems: trialPems,
+      workMs: timeForDatabase(snapshot.size),
+    })
   }
   const readReference = async (): Promise<void> => {
-    restore.reference = await examine(bump, await restoreBinDirOn(context, hosts[0]!))
+    restore.expectedContents = await readBumpedContents(bump, await restoreBinDirOn(context, hosts[0]!))
   }
   await awaitAllThenThrowFirst([
     awaitOnEachHost(context, hosts, (host, index) =>
@@ -183,11 +192,11 @@ const buildRestoreDataOn = async (context: RestoreContext, hosts: readonly HostC
  */
 export const stopOldMembers: Executor = async (items, context) => {
   const [restore, hosts] = [context.restore, hostsOfItems(context, items)]
-  await restoreSourceOf(context).protect()
-  restore.hooked = []
+  await restoreSourceOf(context).protectFromDeletion()
+  restore.membersPastBeforeHook = []
   for (const { member } of hosts) {
     await context.restoreHook('before', member)
-    restore.hooked.push(member)
+    restore.membersPastBeforeHook.push(member)
   }
   restore.hasBegun = true
   // This takes a reload of systemd, so it is done on all hosts while the members still serve.
@@ -249,8 +258,8 @@ export const moveAllOldDataAside: Executor = async (items, context) => {
  */
 export const runRestoreTrial: Executor = async (items, context) => {
   const { say, signal, desired, observed } = context
-  const { record, reference } = context.restore
-  if (reference === undefined) throw new Error('the new data was not built')
+  const { record, expectedContents } = context.restore
+  if (expectedContents === undefined) throw new Error('the new data was not built')
   const members = await Promise.all(
     hostsOfItems(context, items).map(async (host) => ({
       ...host,
@@ -262,7 +271,7 @@ export const runRestoreTrial: Executor = async (items, context) => {
     ...restoreSourceOf(context),
     members,
     record,
-    reference,
+    expectedContents,
     say,
     signal,
     timeoutMs: desired.health.timeoutMs,
@@ -356,7 +365,7 @@ export const finishRestore: Executor = async (items, context) => {
  */
 export const undoRestore = async (context: RestoreContext, error: unknown): Promise<unknown> => {
   const { desired, cleanupSites, warn } = context
-  const { hasBegun, hooked } = context.restore
+  const { hasBegun, membersPastBeforeHook } = context.restore
   const failedHosts: string[] = []
   const enqueue = newStartQueue(context)
   await Promise.all(
@@ -369,9 +378,9 @@ export const undoRestore = async (context: RestoreContext, error: unknown): Prom
       })
     }),
   )
-  if (failedHosts.length === 0 && (hasBegun || hooked))
+  if (failedHosts.length === 0 && (hasBegun || membersPastBeforeHook))
     await Promise.allSettled(cleanupSites.map((site) => unprotectSnapshots(site, desired.snapshot.dir)))
-  for (const member of hasBegun ? context.hosts.map(({ member }) => member) : (hooked ?? []))
+  for (const member of hasBegun ? context.hosts.map(({ member }) => member) : (membersPastBeforeHook ?? []))
     await context
       .restoreHook('after', member)
       .catch((reason: unknown) =>

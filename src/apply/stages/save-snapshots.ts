@@ -127,7 +127,7 @@ export const waitForEachMember = async (
   targets: readonly QueriedMember[],
   { what, doing, check }: WaitCondition,
 ): Promise<void> => {
-  const { live, signal } = context
+  const { activity, signal } = context
   const pollOptions = etcdPollOptions(context)
   const reasons = new Map<QueriedMember, string | undefined>()
   const isDone = async (target: QueriedMember): Promise<boolean> => {
@@ -136,9 +136,9 @@ export const waitForEachMember = async (
   }
   const namesOf = (some: readonly QueriedMember[]): string => some.map(({ name }) => name).join(', ')
   const onWaiting = (waiting: readonly QueriedMember[]): void =>
-    live.set(`${doing} ${namesOf(waiting)}`, PROGRESS_KEY)
+    activity.set(`${doing} ${namesOf(waiting)}`, PROGRESS_KEY)
   const late = await pollEach(targets, isDone, { ...pollOptions, onWaiting })
-  live.clear(PROGRESS_KEY)
+  activity.clear(PROGRESS_KEY)
   const why = late[0] && reasons.get(late[0])
   if (why === undefined) return
   throw raftSnapshotFailure({

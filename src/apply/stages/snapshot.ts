@@ -6,7 +6,7 @@ import { Failure, retryAfter } from '../../failure.js'
 import { fetchFile } from '../../host/snapshot.js'
 import { renderMessage } from '../../message.js'
 import {
-  answeringFirst,
+  sortResponsiveFirst,
   compareSnapshotSource,
   memberQueries,
   queriesForUnreached,
@@ -57,7 +57,7 @@ const requireSameDataAsOthers = async (
   const others = witnesses.filter((witness) => witness.name !== name)
   const compared = await compareSnapshotSource(
     witnesses.find((witness) => witness.name === name)!,
-    answeringFirst(others, observed.cluster),
+    sortResponsiveFirst(others, observed.cluster),
     { voters: witnesses.length },
   )
   if (compared.kind !== 'differ') return compared
@@ -75,7 +75,7 @@ const takeAndLogSnapshot = async (
   host: HostContext,
   { deletes = [], keeps }: StageItems['snapshot'],
 ): Promise<Snapshot> => {
-  const { desired, say, live, startedAt } = context
+  const { desired, say, activity, startedAt } = context
   const { member, currentMember, site } = host
   const compared = await requireSameDataAsOthers(context, host)
   const access = { endpoint: currentMember.clientUrl }
@@ -95,19 +95,19 @@ const takeAndLogSnapshot = async (
     site,
     cleanupSite,
     access,
-    scratchPair: context.materials.scratchPair,
+    createScratchKeyPair: context.fileProvider.createScratchKeyPair,
     status: answer.value,
   }
-  live.set(
+  activity.set(
     `taking a snapshot of ${member.name}, whose database has ${formatByteProgress(answer.value.dbSize, undefined)}`,
     PROGRESS_KEY,
   )
   const { dir, verify, keep: count, isKeepOmitted } = desired.snapshot
   const keep = isKeepOmitted ? keeps : { count, time: startedAt.toISOString() }
   const record = { takenBy: desired.operation, ...(keep && { keep }) }
-  const request = { dir, verify, compared, record, deletes: deletes.map(({ path }) => path) }
+  const request = { dir, verify, compared, record, pathsToDelete: deletes.map(({ path }) => path) }
   const taken = await takeSnapshot(source, request, startedAt)
-  live.clear(PROGRESS_KEY)
+  activity.clear(PROGRESS_KEY)
   // The last line of a backup has the path and the revision.
   if (desired.operation === 'backup') say(`snapshot of ${taken.member}: ${taken.size} bytes`)
   else
@@ -136,7 +136,7 @@ const PROGRESS_KEY = 'snapshot'
 
 /** Returns the path of the copy on the runner, or undefined if no copy is requested. */
 const downloadSnapshot = async (
-  { desired: { snapshot: policy }, say, warn, live, encrypt }: ApplyContext,
+  { desired: { snapshot: policy }, say, warn, activity, encrypt }: ApplyContext,
   { site }: HostContext,
   { path, sha256, size }: Snapshot,
 ): Promise<string | undefined> => {
@@ -146,7 +146,7 @@ const downloadSnapshot = async (
   const to = join(policy.download, `${basename(path)}${isEncrypted ? '.age' : ''}`)
   const logProgress = makeDownloadLogger(basename(to), say)
   const onProgress = (bytes: number): void => {
-    live.set(`copying ${basename(to)}: ${formatByteProgress(bytes, size)}`, PROGRESS_KEY)
+    activity.set(`copying ${basename(to)}: ${formatByteProgress(bytes, size)}`, PROGRESS_KEY)
     logProgress(bytes, size)
   }
   const copy = await fetchFile(site, {
@@ -158,7 +158,7 @@ const downloadSnapshot = async (
     warn,
     encrypt: isEncrypted ? encrypt : undefined,
   })
-  live.clear(PROGRESS_KEY)
+  activity.clear(PROGRESS_KEY)
   say(`copied to ${copy}${isEncrypted ? ', encrypted' : ''}`)
   return copy
 }

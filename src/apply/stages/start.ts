@@ -79,7 +79,7 @@ const waitUntilServing = async (
   starting: readonly HostContext[],
   startErrors: ReadonlyMap<HostContext, string>,
 ): Promise<Outcome> => {
-  const { desired, observed, live, signal, startedAt } = context
+  const { desired, observed, activity, signal, startedAt } = context
   // If the cluster already has a quorum, the following stages need every one of these members.
   const { quorum, waiting: alreadyRunning } = quorumShortfall(desired, observed, startedAt) ?? {
     quorum: starting.length,
@@ -102,7 +102,9 @@ const waitUntilServing = async (
       everyMs: POLL_INTERVAL_MS,
       signal,
       onWaiting: ({ running, serving }) =>
-        live.set(`waiting for ${namesOfHosts(running.filter((host) => !serving?.includes(host)))} to serve`),
+        activity.set(
+          `waiting for ${namesOfHosts(running.filter((host) => !serving?.includes(host)))} to serve`,
+        ),
     },
   )
   const serving = last.serving ?? (await servingHosts(context, last.running))

@@ -22,7 +22,7 @@ const adoptedFactsOf = ({ observed }: IssuingContext, { member }: HostContext): 
 
 /** Issues the first key and certificate of a member. A second call returns the same ones. Throws Failure. */
 export const issueFirstPair = (context: IssuingContext, host: HostContext): Promise<CertificatePair> =>
-  context.materials.issue(
+  context.fileProvider.issue(
     host.member,
     firstCertificateRequest(context.desired, host.member, adoptedFactsOf(context, host)),
   )

@@ -259,7 +259,7 @@ export const verifyLogins = async (items: readonly Item[], context: UsersContext
   }
   if (timerHost) await confirmAuthentication(context, timerHost)
   const marked = [
-    ...observed.hosts.flatMap(({ member, unprovenUsers }) => (unprovenUsers ? member : [])),
+    ...observed.hosts.flatMap(({ member, hasUnverifiedUsers }) => (hasUnverifiedUsers ? member : [])),
     ...(timerHost ? [] : membersIn(plan.stages, 'users')),
   ]
   await Promise.all(hostsIn(marked).map(({ site }) => removeUsersMarker(site)))

@@ -2,15 +2,15 @@
 import { X509Certificate } from 'node:crypto'
 
 /** A digest of each user or role, by its name in latin1; undefined if there are too many to read. */
-export type Accounts = ReadonlyMap<string, string> | undefined
+export type DigestsByName = ReadonlyMap<string, string> | undefined
 
 /** The state of etcd's authentication in one database. */
-export interface Access {
+export interface AuthState {
   readonly isOn: boolean
   /** A digest covers a user's password and roles. */
-  readonly users: Accounts
+  readonly users: DigestsByName
   /** A digest covers a role's permissions. */
-  readonly roles: Accounts
+  readonly roles: DigestsByName
 }
 
 /** A login to etcd. The password is behind a function, so that nothing prints it by accident. */
@@ -27,7 +27,7 @@ const MAX_LOGIN_MS = 5000
  * (client/v3/client.go, newClient), and takes a bcrypt comparison and a raft entry. The default of two
  * seconds is too short for that on a busy host.
  */
-export const withTimeToLogIn = (argv: readonly string[]): readonly string[] => {
+export const withLoginDialTimeout = (argv: readonly string[]): readonly string[] => {
   const parseMs = (arg = ''): number => Number.parseInt(arg.slice(arg.indexOf('=') + 1)) || 0
   const wanted = Math.min(MAX_LOGIN_MS, parseMs(argv.find((arg) => arg.startsWith('--command-timeout='))))
   return argv.map((arg) =>

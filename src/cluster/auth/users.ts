@@ -28,7 +28,7 @@ export interface Permission extends KeyRange {
 }
 
 /** A user that exists. */
-export interface UserSeen {
+export interface UserObserved {
   readonly name: string
   readonly roles: readonly string[]
   /**
@@ -39,12 +39,12 @@ export interface UserSeen {
 }
 
 /** The authentication of a running cluster. */
-export interface UsersSeen {
+export interface AuthObserved {
   readonly isOn: boolean
   /** The names of all users. */
   readonly names: readonly string[]
   /** Those of them that the inputs name, or that the action may log in as. */
-  readonly users: readonly UserSeen[]
+  readonly users: readonly UserObserved[]
   /** The roles of these users, and the action's roles for them. Empty without `users`; never has root. */
   readonly roles: readonly { readonly name: string; readonly permissions: readonly Permission[] }[]
   /** Members that are queried with a certificate that is not among the facts of their hosts. */

@@ -53,5 +53,5 @@ export interface MemberToDestroy extends MemberPathsState {
   readonly member: string
   readonly home: MemberPaths
   /** The other etcds of its host that have the same data directory. */
-  readonly sharers: readonly { readonly owner: string; readonly isInUse: boolean }[]
+  readonly dataDirSharers: readonly { readonly owner: string; readonly isInUse: boolean }[]
 }

@@ -13,9 +13,9 @@ export interface DestroyedFact {
 
 export interface HostHistory {
   /** The ID of the cluster in which a run enabled authentication, and has not verified the logins. */
-  readonly unprovenSwitch?: string
+  readonly unverifiedAuthClusterId?: string
   /** A run changed users while authentication was on, and has not seen their logins work. */
-  readonly unprovenUsers?: true
+  readonly hasUnverifiedUsers?: true
   /** The member that was destroyed last in the service that was looked at; absent if there is none. */
   readonly destroyed?: DestroyedFact
   /** The same for the other services of the host; absent if there are none. */

@@ -1,6 +1,6 @@
 /** The record that a restore keeps on each host, so that a later run knows how far it got. */
 import type { AdvisedRun } from '../../failure.js'
-import type { Access } from '../auth/access.js'
+import type { AuthState } from '../auth/access.js'
 import type { ChosenSnapshot } from './snapshots.js'
 
 /**
@@ -60,11 +60,11 @@ export interface RestoreHostFacts {
   /** The size of new data that an interrupted run has left. It is deleted first. */
   readonly leftoverBytes: number
   /** The time since its restored member was started, and whether the host got a backup of it later. */
-  readonly since?: { readonly ms: number; readonly hasBackup: boolean }
+  readonly sinceRestore?: { readonly ms: number; readonly hasBackup: boolean }
   /** A revision that a destroyed cluster had reached, in decimal; absent or empty if none is known. */
   readonly destroyedRevision?: string
   /** The authentication in its old data; absent if it has none that can be read. */
-  readonly access?: Access
+  readonly oldAuthState?: AuthState
 }
 
 /** Checks whether a host is in the middle of a restore, so that its service cannot start. */

@@ -1,10 +1,10 @@
 /** Decides whether a file that etcd reads only at its start has changed since then. */
 
 /** By path, whether a file differs from the checksum that was recorded for the running process. */
-export type RecordedChanges = ReadonlyMap<string, boolean>
+export type ChecksumChanges = ReadonlyMap<string, boolean>
 
 /** Returns whether any of the files has changed; undefined if the record does not tell. */
-export const changedByRecord = (record: RecordedChanges, paths: readonly string[]): boolean | undefined => {
+export const changedByChecksum = (record: ChecksumChanges, paths: readonly string[]): boolean | undefined => {
   const answers = paths.filter((path) => path !== '').map((path) => record.get(path))
   if (answers.includes(true)) return true
   return answers.includes(undefined) ? undefined : false
@@ -25,7 +25,7 @@ export interface ProcessStart {
   /** Epoch seconds. */
   readonly time: number
   /** The service has not been restarted since the boot. */
-  readonly isFirst: boolean
+  readonly isFirstSinceBoot: boolean
 }
 
 /**
@@ -33,11 +33,11 @@ export interface ProcessStart {
  * was moved or copied into place with an older mtime, but chmod, chown and an SELinux relabel also set it. A
  * newer ctime is therefore a change, unless the other timestamps show that only metadata has changed.
  */
-export const changedByTimes = (file: FileTimes, directory: FileTimes, start: ProcessStart): boolean => {
+export const changedByTimestamps = (file: FileTimes, directory: FileTimes, start: ProcessStart): boolean => {
   const isLater = (time: number): boolean => time - start.time > CLOCK_GRAIN_S
   const wasWritten = isLater(file.modified) || !(Math.abs(file.modified - file.created) <= CLOCK_GRAIN_S)
   const wasMovedIn = isLater(directory.modified)
   // `cp -p` restores the mtime when an edit is undone after a restart. A relabel includes the directory.
-  const mayBeCopiedBack = !start.isFirst && !isLater(directory.changed)
+  const mayBeCopiedBack = !start.isFirstSinceBoot && !isLater(directory.changed)
   return isLater(file.changed) && (wasWritten || wasMovedIn || mayBeCopiedBack)
 }

@@ -12,7 +12,7 @@ export interface Clients {
   /** The snapshot's keys that have a lease, by prefix. The largest groups come first. */
   readonly leased: readonly { readonly prefix: string; readonly keys: number }[]
   /** Why not all keys of the snapshot were seen; absent if they were. */
-  readonly unread?: string
+  readonly incompleteReason?: string
 }
 
 /** The API server records its compactions in a key outside its prefix. */

@@ -1,6 +1,6 @@
 /** The keys of a snapshot, and how they differ from those of a running cluster. */
 import { count, escapeForLog } from '../../text.js'
-import type { Access } from '../auth/access.js'
+import type { AuthState } from '../auth/access.js'
 import type { MemberListed } from '../status/answers.js'
 
 /** The facts of a snapshot, from an etcd that was started on it. Revisions are decimal text. */
@@ -17,7 +17,7 @@ export interface SnapshotContents {
   readonly release: string
   /** `NOSPACE` or `CORRUPT`, each at most once. */
   readonly alarms: readonly string[]
-  readonly access: Access
+  readonly authState: AuthState
   /** A lease of a few seconds may expire before it is counted. */
   readonly leases: number
   readonly members: readonly MemberListed[]

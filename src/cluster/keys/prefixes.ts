@@ -66,7 +66,7 @@ export const resolvePrefixes = (
   keys: readonly string[],
   unclear: readonly AmbiguousLine[],
   hasKeys: HasKeys,
-): { readonly prefixes: readonly string[]; readonly questions: readonly UnresolvedLine[] } => {
+): { readonly prefixes: readonly string[]; readonly unresolvedLines: readonly UnresolvedLine[] } => {
   const lines = new Set(unclear.map(({ line }) => line))
   const resolved = unclear.map((line) => resolveAmbiguousLine(line, hasKeys))
   return {
@@ -74,6 +74,6 @@ export const resolvePrefixes = (
       ...keys.filter((key) => !lines.has(key)),
       ...resolved.flatMap((one) => ('prefixes' in one ? one.prefixes : [])),
     ],
-    questions: resolved.filter((one) => 'line' in one),
+    unresolvedLines: resolved.filter((one) => 'line' in one),
   }
 }

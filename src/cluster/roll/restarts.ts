@@ -65,7 +65,7 @@ export interface BootFacts {
 /** A member's health before its restart, which it must have again afterwards. */
 export interface HealthBaseline {
   /** Errors from before the restart, as `KIND MEMBER`. A kind alone is a rule that could not be evaluated. */
-  readonly excused: readonly string[]
+  readonly knownErrors: readonly string[]
   /** The `HOST:PORT` at which another host reached it, then its listeners. Empty if no host reached it. */
-  readonly openAt: readonly string[]
+  readonly openEndpoints: readonly string[]
 }

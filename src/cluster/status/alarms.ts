@@ -8,7 +8,7 @@ interface AlarmTexts extends NextStep {
   readonly meaning: string
   /** The meaning if the alarm names no member. */
   readonly meaningWithoutMember?: string
-  readonly setsFlags?: readonly string[]
+  readonly advisedFlags?: readonly string[]
 }
 
 /**
@@ -23,7 +23,7 @@ const ALARM_TEXTS: Readonly<Record<string, AlarmTexts>> = {
       'use etcdctl on one member, in this order: delete what is not needed (deletes still work), compact to the revision that endpoint status shows, ' +
       'defrag every member, one after the other, the leader last, then alarm disarm; if nothing can be deleted, stop the clients that write, run ' +
       'alarm disarm and deploy with a larger --quota-backend-bytes in etcd-args',
-    setsFlags: ['quota-backend-bytes'],
+    advisedFlags: ['quota-backend-bytes'],
     nextRun: advisedRun('defrag', { 'recover-space': 'true' }),
   },
   CORRUPT: {
@@ -48,7 +48,7 @@ export const alarmAdvice = (alarm: string): string =>
   `check the journal of that member, and run ${shell`etcdctl alarm disarm`} once the cause is gone`
 
 /** Returns the flags that `alarmAdvice` advises to set in `etcd-args`, if any. */
-export const flagsInAlarmAdvice = (alarm: string) => ALARM_TEXTS[alarm]?.setsFlags
+export const flagsInAlarmAdvice = (alarm: string) => ALARM_TEXTS[alarm]?.advisedFlags
 
 export const alarmStep = (alarm: string): NextStep => ({
   next: alarmAdvice(alarm),

@@ -31,7 +31,7 @@ export interface HealthEntry {
 export const DEADLINE_EXCEEDED = 'context deadline exceeded'
 
 /** The error of `endpoint health` if its read succeeded and its next request did not (ep_command.go). */
-export const NO_ALARM_LIST = 'Unable to fetch the alarm list'
+export const ALARM_LIST_ERROR = 'Unable to fetch the alarm list'
 
 /**
  * A row of `endpoint status`. IDs are lower-case hex without leading zeros, raft numbers decimal text (both
@@ -118,11 +118,11 @@ export interface EndpointAnswers {
    * This endpoint's own member list, whose header tells who answered. It replaces a status that etcd denied
    * to a user with few permissions, and is absent otherwise.
    */
-  readonly identity?: Answer<MemberListReply>
+  readonly listInsteadOfStatus?: Answer<MemberListReply>
   /** This endpoint's own member list. Set only if another endpoint reports the same member ID. */
-  readonly ownList?: Answer<MemberListReply>
+  readonly listIfDuplicateId?: Answer<MemberListReply>
   /** The index of the etcdctl runner that got these answers, if it is not the one on the member's host. */
-  readonly askedBy?: number
+  readonly fallbackEtcdctlIndex?: number
 }
 
 /** All answers that one verdict is based on. */

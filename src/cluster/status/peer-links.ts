@@ -2,7 +2,7 @@
  * The missing peer connections that a member's restart will repair: only its outgoing ones (`own`), or also
  * incoming ones (`all`), if it listens at another address until the restart.
  */
-export type LinksFixedByRestart = 'own' | 'all'
+export type LinksFixedByRestart = 'outgoing' | 'both-ways'
 
 /** A member's report of its connections to other members. */
 export interface PeerReport {

@@ -21,7 +21,7 @@ export const hasStaleRaftBug = (version: string): boolean => minorOf(version) ==
  * The evidence on a host of which members its etcd works with. Empty if the log has no snapshot yet, and so
  * is always replayed from its first entry.
  */
-export interface RaftMembersSeen {
+export interface RaftMembersObserved {
   /** The members of the running process. Read only if the snapshot leaves a doubt; absent if unknown. */
   readonly now?: RaftMembers
   /**
@@ -43,7 +43,7 @@ export interface RaftMembersSeen {
 export type RaftAgreement = 'yes' | 'until-restart' | 'no' | 'unknown'
 
 export const judgeRaftAgreement = (
-  observed: RaftMembersSeen | undefined,
+  observed: RaftMembersObserved | undefined,
   listed: readonly MemberListed[],
 ): RaftAgreement => {
   if (observed === undefined) return 'unknown'
@@ -79,7 +79,7 @@ export interface RaftMismatch {
  */
 export const findRaftMismatch = (
   member: string,
-  observed: RaftMembersSeen | undefined,
+  observed: RaftMembersObserved | undefined,
   listed: readonly MemberListed[],
 ): RaftMismatch | undefined => {
   const works = judgeRaftAgreement(observed, listed)

@@ -25,7 +25,7 @@ export interface PageRequest extends KeyRange {
   /** "0" means the newest. */
   readonly revision: string
   /** True if the member may answer without a quorum. */
-  readonly isLocal: boolean
+  readonly isSerializable: boolean
 }
 
 /** By default etcd accepts this many operations in a transaction (server/embed/config.go). */
@@ -38,9 +38,9 @@ const rangeRequestLine = ({
   withValues,
   isByValue,
   revision,
-  isLocal,
+  isSerializable,
 }: PageRequest): string => {
-  const flags = `--limit=${limit} --rev=${revision} --keys-only=${!withValues} --consistency=${isLocal ? 's' : 'l'}`
+  const flags = `--limit=${limit} --rev=${revision} --keys-only=${!withValues} --consistency=${isSerializable ? 's' : 'l'}`
   return `get ${flags}${isByValue ? ' --sort-by=VALUE' : ''} -- ${goStringLiteral(from)} ${goStringLiteral(to)}`
 }
 

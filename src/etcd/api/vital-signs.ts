@@ -147,9 +147,9 @@ export interface MemberMetrics extends Pick<
   readonly id: string
   readonly speed: MemberSpeed
   /** The WAL fsyncs that took longer than the election timeout. */
-  readonly stalls: Watched<number>
+  readonly syncStalls: Watched<number>
   /** It had one leader throughout the window. False without a window. */
-  readonly keptLeader: boolean
+  readonly hadStableLeader: boolean
   /** Requests reached it in the window, and got no reply. */
   readonly waitsForRaft: boolean
   readonly isDefragmenting: boolean
@@ -214,8 +214,10 @@ export const parseVitalMetrics = (
     dbSizeInUse: gaugeIn(last, 'dbSizeInUse') ?? 0,
     quota: Math.max(0, gaugeIn(last, 'quota') ?? 0),
     ...(compactedAt && { compactedAgoMs: Math.max(0, now - compactedAt) * 1000 }),
-    stalls: counter((samples) => latencyOf(samplesFor(samples, 'logSyncs'), [], electionMs).overHeartbeat),
-    keptLeader: earlier !== last && keptLeader(earlier, last),
+    syncStalls: counter(
+      (samples) => latencyOf(samplesFor(samples, 'logSyncs'), [], electionMs).overHeartbeat,
+    ),
+    hadStableLeader: earlier !== last && keptLeader(earlier, last),
     waitsForRaft: waitsForRaft(earlier, last),
     isDefragmenting: [earlier, last].some((samples) => gaugeIn(samples, 'defragmenting')),
     watchers: {

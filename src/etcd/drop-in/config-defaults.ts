@@ -18,13 +18,13 @@ const isNamedIn = (flags: readonly Pick<EtcdFlag, 'name'>[], flag: Pick<EtcdFlag
 export const configDefaultsFor = (
   set: readonly EtcdFlag[],
   { theirs, now }: { readonly theirs: ForeignSettings; readonly now: ForeignSettings },
-  { runs, version }: { readonly runs: string; readonly version: string },
+  { runningVersion, version }: { readonly runningVersion: string; readonly version: string },
 ): readonly EtcdFlag[] => {
   if (theirs.config === undefined) return []
   const theirDefaults = (lacksDefaults(version) ? theirs.all : [])
     .filter((setting) => !isNamedIn(set, setting))
     .flatMap(({ name, value = '' }) => configDefaultsNeededBy({ name, value }))
-    .filter((flag) => !lacksDefaults(runs) || isNamedIn(now.all, flag))
+    .filter((flag) => !lacksDefaults(runningVersion) || isNamedIn(now.all, flag))
   return [...set.flatMap(configDefaultsNeededBy), ...theirDefaults]
     .filter((flag) => !isNamedIn([...set, ...theirs.all], flag))
     .filter((flag) => lacksDefaults(version) || isNamedIn(now.all, flag))

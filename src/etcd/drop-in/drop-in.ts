@@ -12,10 +12,10 @@ import { FLAG_CATALOGUE } from '../flags/catalogue.js'
 import { whyFlagUnknown } from '../flags/check-flag.js'
 import { isTooNew, translateForDowngrade } from '../releases/downgrade-flags.js'
 import {
-  GATES,
+  FEATURE_GATES_FLAG,
   isAlreadySetIn,
-  isDropped,
-  SNAPSHOT_COUNT,
+  isRemovedFlag,
+  TEMPORARY_SNAPSHOT_COUNT,
   successorOf,
   translateFlag,
 } from '../releases/upgrade-flags.js'
@@ -32,7 +32,7 @@ import { clientCertAuthFindings, keepsAddresses, tlsEdits } from '../settings/tl
 import {
   CONFIG_COPY,
   DROP_IN,
-  type ForeignStart,
+  type StartConfig,
   isOurOverrideFile,
   execStartFlags,
   foreignSettings,
@@ -43,23 +43,23 @@ import { rejectedSettingFindings } from '../validation/validate.js'
 import { configDefaultsFor } from './config-defaults.js'
 import { listenerEdits } from './local-listener.js'
 import type { Obstacle } from './obstacle.js'
-import { mergeWithRecordedRequests } from './requests.js'
+import { mergeWithRecordedOverrides } from './requests.js'
 import {
   DROP_IN_HEAD,
-  type DropInRequests,
+  type DropInOverrides,
   flagAsArgument,
-  type RecordedRequests,
+  type RecordedOverrides,
   renderDropIn,
 } from './text.js'
 
-export interface DropInSpec extends DropInRequests {
+export interface DropInSpec extends DropInOverrides {
   /** The path of `NAME.service.d`. */
-  readonly folder: string
+  readonly dropInDir: string
   /** `runs` is the member's current release, and `version` the one that it must run. */
-  readonly runs: string
+  readonly runningVersion: string
   readonly version: string
   /** An alternative to using a drop-in, which is appended to the advice of obstacles. */
-  readonly orElse?: string
+  readonly adviceSuffix?: string
 }
 
 export interface DropInFiles {
@@ -75,14 +75,14 @@ export interface DropInPlan {
   /** One clause for each setting that changes, without secrets: `--snapshot-count: 10000 -> 50000`. */
   readonly changes: readonly string[]
   /** The inputs, given now or recorded earlier, that are not in effect on the member. */
-  readonly unmet: readonly RequestInput[]
+  readonly unappliedInputs: readonly RequestInput[]
   /** True if the present drop-in still sets SNAPSHOT_COUNT, and the new one does not. */
-  readonly endsTemporaryFlag?: boolean
+  readonly removesSnapshotCount?: boolean
   /** Absent if nothing changes, or if there are findings. */
   readonly files?: DropInFiles
   /** The binary of the next start, and the one that the unit starts without the drop-in. */
   readonly program: string
-  readonly theirProgram: string
+  readonly originalProgram: string
   /** The flags that the drop-in sets, to be tried with the binary before a member is stopped. */
   readonly flags: readonly EtcdFlag[]
 }
@@ -101,16 +101,20 @@ const settingAsFlag = ({ name, value = '' }: Setting): EtcdFlag => ({ name, valu
  * runs with the requested settings. Flags that the release has dropped, or does not have yet, are translated;
  * one that cannot be, or a listener that cannot be applied, is a finding.
  */
-const dropInFlagEdits = (theirs: readonly Setting[], requests: RecordedRequests, spec: DropInSpec): Edits => {
-  const { args = [], peers = [], metricsUrls, localHttpListener } = requests
+const dropInFlagEdits = (
+  theirs: readonly Setting[],
+  requests: RecordedOverrides,
+  spec: DropInSpec,
+): Edits => {
+  const { args = [], peerFlags = [], metricsUrls, localHttpListener } = requests
   const theirFlags = theirs.filter(({ value }) => value !== undefined).map(settingAsFlag)
-  const tls = tlsEdits([...theirFlags, ...peers], requests.tls, localHttpListener)
-  const listener = listenerEdits([...theirFlags, ...tls], localHttpListener, spec.orElse)
+  const tls = tlsEdits([...theirFlags, ...peerFlags], requests.tls, localHttpListener)
+  const listener = listenerEdits([...theirFlags, ...tls], localHttpListener, spec.adviceSuffix)
   const requested = [
     ...args,
-    ...peers,
+    ...peerFlags,
     ...tls,
-    ...(spec.args?.includes(SNAPSHOT_COUNT) ? [SNAPSHOT_COUNT] : []),
+    ...(spec.args?.includes(TEMPORARY_SNAPSHOT_COUNT) ? [TEMPORARY_SNAPSHOT_COUNT] : []),
     ...(metricsUrls === undefined ? [] : [{ name: 'listen-metrics-urls', value: metricsUrls }]),
     ...listener.set,
   ]
@@ -123,12 +127,18 @@ const dropInFlagEdits = (theirs: readonly Setting[], requests: RecordedRequests,
     ...[...set].map(([name, value]): Setting => ({ name, value, source: 'etcd-args', from: 'flag' })),
   ]
   // A setting that the running release ignores stays ignored, unless a drop-in has translated it.
-  const needsTranslation = (isUnsupported: typeof isDropped, flag: Setting, isInEffect: boolean): boolean =>
+  const needsTranslation = (
+    isUnsupported: typeof isRemovedFlag,
+    flag: Setting,
+    isInEffect: boolean,
+  ): boolean =>
     isUnsupported(spec.version, settingAsFlag(flag)) &&
-    (isInEffect || requests.translated.includes(flag.name) || !isUnsupported(spec.runs, settingAsFlag(flag)))
+    (isInEffect ||
+      requests.translatedFlags.includes(flag.name) ||
+      !isUnsupported(spec.runningVersion, settingAsFlag(flag)))
   const tooNew = merged.filter((flag) => needsTranslation(isTooNew, flag, false))
   const unsupported = [
-    ...merged.filter((flag) => needsTranslation(isDropped, flag, flag.from === 'flag')),
+    ...merged.filter((flag) => needsTranslation(isRemovedFlag, flag, flag.from === 'flag')),
     ...tooNew,
   ]
   const translate = (flag: Setting) =>
@@ -137,10 +147,11 @@ const dropInFlagEdits = (theirs: readonly Setting[], requests: RecordedRequests,
   for (const { name } of unsupported) set.delete(name)
   for (const successor of unsupported.flatMap((flag) => translate(flag) ?? [])) {
     if (isAlreadySetIn(keptFlags, successor)) continue
-    const gates = set.get(GATES) ?? keptFlags.find(({ name }) => name === GATES)?.value
+    const gates =
+      set.get(FEATURE_GATES_FLAG) ?? keptFlags.find(({ name }) => name === FEATURE_GATES_FLAG)?.value
     set.set(
       successor.name,
-      successor.name === GATES && gates ? `${gates},${successor.value}` : successor.value,
+      successor.name === FEATURE_GATES_FLAG && gates ? `${gates},${successor.value}` : successor.value,
     )
   }
   const untranslatable = unsupported.filter((flag) => translate(flag) === undefined)
@@ -168,15 +179,15 @@ const isRequestedUnderOtherName = (flag: EtcdFlag, requested: readonly EtcdFlag[
 
 const droppedSettingFinding = (
   { name, source }: Setting,
-  { runs, version }: DropInSpec,
+  { runningVersion, version }: DropInSpec,
   isNew: boolean,
 ): Obstacle => ({
   kind: 'setting-dropped',
   problem: `it runs with --${name} (${source}), which etcd ${version} ${isNew ? 'does not have in that form' : 'has dropped'}, and which cannot be translated`,
   ...(isBooleanFlag(name)
     ? {
-        next: `if nothing needs it, first deploy ${runs} with --${name}=false in etcd-args`,
-        setsFlags: [name],
+        next: `if nothing needs it, first deploy ${runningVersion} with --${name}=false in etcd-args`,
+        advisedFlags: [name],
       }
     : { next: 'if nothing needs it, remove it there and restart the member' }),
 })
@@ -187,16 +198,16 @@ const droppedSettingFinding = (
  * else only `--config-file` and the removal of unsupported flags.
  */
 const moveEditsToConfigCopy = (
-  start: ForeignStart,
+  start: StartConfig,
   theirs: ForeignSettings,
   edits: Edits,
-  { version, folder, orElse = '' }: DropInSpec,
+  { version, dropInDir, adviceSuffix = '' }: DropInSpec,
 ) => {
   if (theirs.config === undefined) return { onLine: edits }
   const { path, text } = theirs.config
   // etcd parses its flags although it does not use them. A dropped key needs no copy, because it is ignored.
   const removed = execStartFlags(start, theirs.line)
-    .filter((flag) => [isDropped, isTooNew].some((lacks) => lacks(version, settingAsFlag(flag))))
+    .filter((flag) => [isRemovedFlag, isTooNew].some((lacks) => lacks(version, settingAsFlag(flag))))
     .map(({ name }) => name)
   if (text !== undefined && edits.set.length === 0) return { onLine: { ...edits, removed } }
   const copy = text === undefined ? undefined : editConfigText(text, edits.set, edits.removed)
@@ -205,7 +216,7 @@ const moveEditsToConfigCopy = (
     const problem = `it reads only ${path}, and --${flag.name} ${why}`
     return why === undefined
       ? []
-      : [{ kind: 'flag-has-no-key' as const, problem, next: `change etcd-args${orElse}` }]
+      : [{ kind: 'flag-has-no-key' as const, problem, next: `change etcd-args${adviceSuffix}` }]
   })
   const unreadable = {
     kind: 'config-file-unreadable' as const,
@@ -213,7 +224,7 @@ const moveEditsToConfigCopy = (
     next: 'make it readable for the member, and write its values without anchors',
   }
   const findings = [...edits.findings, ...noKeyFindings, ...(copy === undefined ? [unreadable] : [])]
-  const set = [{ name: 'config-file', value: `${folder}/${CONFIG_COPY}` }]
+  const set = [{ name: 'config-file', value: `${dropInDir}/${CONFIG_COPY}` }]
   return { onLine: { set, removed, findings }, config: `# Copy of ${path}\n${DROP_IN_HEAD}\n${copy ?? ''}` }
 }
 
@@ -222,14 +233,14 @@ const moveEditsToConfigCopy = (
  * script, a later drop-in overrides ours, or a flag that must go comes from a variable.
  */
 const execStartFindings = (
-  start: ForeignStart,
+  start: StartConfig,
   { line }: ForeignSettings,
   { removed }: Edits,
-  { orElse = '' }: DropInSpec,
+  { adviceSuffix = '' }: DropInSpec,
 ): Obstacle[] => {
   if (line.program === '') {
     const problem = `ExecStart= in ${line.path} starts etcd through a script, or a shell that does more than set variables, which a drop-in cannot change`
-    return [{ kind: 'start-wrapped', problem, next: `start etcd directly there${orElse}` }]
+    return [{ kind: 'start-wrapped', problem, next: `start etcd directly there${adviceSuffix}` }]
   }
   if (line.path.endsWith('.conf') && line.path.slice(line.path.lastIndexOf('/') + 1) > DROP_IN) {
     const problem = `${line.path} sets ExecStart=, and would override ${DROP_IN}`
@@ -287,7 +298,7 @@ const settingChanges = (current: ForeignSettings, next: ForeignSettings, request
  * in effect yet. `changed` names the flags that a new drop-in would change.
  */
 const unmetRequests = (
-  requests: DropInRequests,
+  requests: DropInOverrides,
   current: ForeignSettings,
   changed: readonly string[],
 ): readonly RequestInput[] => {
@@ -298,7 +309,7 @@ const unmetRequests = (
       [...args, ...args.flatMap(configDefaultsNeededBy)].some(({ name }) => changed.includes(name)),
     ],
     ['metrics-urls', metricsUrls !== undefined && changed.includes('listen-metrics-urls')],
-    ['local-http-listener', listenerEdits(current.known, localHttpListener).set.length > 0],
+    ['local-http-listener', listenerEdits(current.knownFlags, localHttpListener).set.length > 0],
   ]
   return rows.flatMap(([input, isUnmet]) => (isUnmet ? input : []))
 }
@@ -308,7 +319,10 @@ const unmetRequests = (
  * binary, arguments with variables or specifiers, and arguments that are not flags.
  */
 const unresolvedStartArguments = ({ line }: ForeignSettings): string =>
-  [line.lead, ...line.args.flatMap(({ written, value }) => (value === undefined ? [written] : []))].join(' ')
+  [
+    line.beforeProgram,
+    ...line.args.flatMap(({ rawText, value }) => (value === undefined ? [rawText] : [])),
+  ].join(' ')
 
 /**
  * Returns a finding for each changed flag in `names` that defines the member (name, directories, URLs, TLS
@@ -320,7 +334,7 @@ const riskyUnitChangeFindings = (
   { config, line }: ForeignSettings,
 ): readonly Obstacle[] =>
   names
-    .filter((name) => FLAG_CATALOGUE.get(name)?.owner !== undefined || name === 'force-new-cluster')
+    .filter((name) => FLAG_CATALOGUE.get(name)?.owningInputs !== undefined || name === 'force-new-cluster')
     .filter((name) => name !== 'listen-metrics-urls' && name !== 'listen-client-urls')
     .map((name) => ({
       kind: 'changed-below-drop-in' as const,
@@ -332,7 +346,7 @@ const riskyUnitChangeFindings = (
  * Returns a member's unit files and config files with this action's drop-in and config copy replaced by
  * `files`, or removed if `files` is not given.
  */
-const withDropInFiles = ({ units, configs = [] }: ForeignStart, folder: string, files?: DropInFiles) => {
+const withDropInFiles = ({ units, configs = [] }: StartConfig, folder: string, files?: DropInFiles) => {
   const ours = (name: string, text?: string) =>
     text === undefined ? [] : [{ path: `${folder}/${name}`, text }]
   return {
@@ -346,10 +360,10 @@ const withDropInFiles = ({ units, configs = [] }: ForeignStart, folder: string, 
  * changes and any findings against it. The result has files to write only if something changes and there is
  * no finding.
  */
-export const planDropIn = (start: ForeignStart, spec: DropInSpec): DropInPlan => {
+export const planDropIn = (start: StartConfig, spec: DropInSpec): DropInPlan => {
   const current = foreignSettings(start)
-  const theirs = foreignSettings(start, withDropInFiles(start, spec.folder))
-  const requests = mergeWithRecordedRequests(start, theirs.all, spec)
+  const theirs = foreignSettings(start, withDropInFiles(start, spec.dropInDir))
+  const requests = mergeWithRecordedOverrides(start, theirs.all, spec)
   const flagEdits = dropInFlagEdits(theirs.all, requests, spec)
   const edits = {
     ...flagEdits,
@@ -359,9 +373,9 @@ export const planDropIn = (start: ForeignStart, spec: DropInSpec): DropInPlan =>
   const unchanged = {
     findings: [],
     changes: [],
-    unmet: [],
+    unappliedInputs: [],
     program,
-    theirProgram: theirs.program,
+    originalProgram: theirs.program,
     flags: edits.set,
   }
   const isSet = (flag: EtcdFlag): boolean =>
@@ -379,14 +393,15 @@ export const planDropIn = (start: ForeignStart, spec: DropInSpec): DropInPlan =>
     ...onLine.findings,
   ]
   if (obstacles.length > 0) return { ...unchanged, findings: obstacles }
-  const dropIn = renderDropIn(start, theirs, { ...requests, translated: edits.removed }, onLine)
+  const dropIn = renderDropIn(start, theirs, { ...requests, translatedFlags: edits.removed }, onLine)
   const files = config === undefined ? { dropIn } : { dropIn, config }
-  const next = foreignSettings(start, withDropInFiles(start, spec.folder, files))
-  const peerFlagNames = (spec.peers ?? []).map(({ name }) => name)
+  const next = foreignSettings(start, withDropInFiles(start, spec.dropInDir, files))
+  const peerFlagNames = (spec.peerFlags ?? []).map(({ name }) => name)
   const changed = settingChanges(current, next, peerFlagNames)
   const isForTls = (name: string): boolean =>
     spec.tls !== undefined &&
-    (spec.tls.flags.some((flag) => flag.name === name) || keepsAddresses(name, current.known, next.known))
+    (spec.tls.flags.some((flag) => flag.name === name) ||
+      keepsAddresses(name, current.knownFlags, next.knownFlags))
   const changedNames = changed.map(({ name }) => name).filter((name) => !peerFlagNames.includes(name))
   // Without its copy the member cannot start, so every setting seems new.
   const isCopyLost = current.config !== undefined && current.config.text === undefined
@@ -397,10 +412,10 @@ export const planDropIn = (start: ForeignStart, spec: DropInSpec): DropInPlan =>
           changedNames.filter((name) => !isForTls(name)),
           theirs,
         ),
-        ...clientCertAuthFindings(spec.args ?? [], current.known, next.known),
+        ...clientCertAuthFindings(spec.args ?? [], current.knownFlags, next.knownFlags),
         ...rejectedSettingFindings(
           { version: spec.version, settings: next },
-          { version: spec.runs, settings: start.argv && current },
+          { version: spec.runningVersion, settings: start.argv && current },
         ),
       ]
   const changes = [
@@ -412,13 +427,14 @@ export const planDropIn = (start: ForeignStart, spec: DropInSpec): DropInPlan =>
   const isChange = changes.length > 0 || next.program !== current.program
   const unmet = isCopyLost ? [] : unmetRequests(requests, current, changedNames)
   const endsTemporaryFlag =
-    changedNames.includes(SNAPSHOT_COUNT.name) && current.value(SNAPSHOT_COUNT.name) === SNAPSHOT_COUNT.value
+    changedNames.includes(TEMPORARY_SNAPSHOT_COUNT.name) &&
+    current.value(TEMPORARY_SNAPSHOT_COUNT.name) === TEMPORARY_SNAPSHOT_COUNT.value
   return {
     ...unchanged,
     findings,
     changes,
-    unmet,
-    ...(endsTemporaryFlag && { endsTemporaryFlag }),
+    unappliedInputs: unmet,
+    ...(endsTemporaryFlag && { removesSnapshotCount: endsTemporaryFlag }),
     ...(isChange && findings.length === 0 && { files }),
   }
 }
@@ -427,7 +443,7 @@ export const planDropIn = (start: ForeignStart, spec: DropInSpec): DropInPlan =>
  * Forecasts the unit files, config files and command line that a member has once it is restarted with this
  * drop-in.
  */
-export const startAfterDropIn = (start: ForeignStart, folder: string, files: DropInFiles): ForeignStart => {
+export const startAfterDropIn = (start: StartConfig, folder: string, files: DropInFiles): StartConfig => {
   const after = withDropInFiles(start, folder, files)
   const { line } = foreignSettings(start, after)
   return {

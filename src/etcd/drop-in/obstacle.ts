@@ -14,5 +14,5 @@ export interface Obstacle {
     | 'start-wrapped'
   readonly problem: string
   readonly next: string
-  readonly setsFlags?: readonly string[]
+  readonly advisedFlags?: readonly string[]
 }

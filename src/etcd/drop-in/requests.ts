@@ -1,38 +1,43 @@
 import type { EtcdFlag } from '../../cluster/desired.js'
 import { minorOf } from '../../cluster/version.js'
-import { isAlreadySetIn, isDropped, SNAPSHOT_COUNT, translateFlag } from '../releases/upgrade-flags.js'
-import { HOPS } from '../releases/upgrade-rules.js'
+import {
+  isAlreadySetIn,
+  isRemovedFlag,
+  TEMPORARY_SNAPSHOT_COUNT,
+  translateFlag,
+} from '../releases/upgrade-flags.js'
+import { MINOR_UPGRADES } from '../releases/upgrade-rules.js'
 import type { Setting } from '../settings/settings.js'
 import { mergeTlsRequests } from '../settings/tls.js'
-import { type ForeignStart, isOurOverrideFile } from '../unit/foreign-start.js'
-import { type DropInRequests, readDropIn, type RecordedRequests } from './text.js'
+import { type StartConfig, isOurOverrideFile } from '../unit/foreign-start.js'
+import { type DropInOverrides, readDropIn, type RecordedOverrides } from './text.js'
 
 /** The requests of this run, and the release X.Y.Z that the member is to run. */
-type Requested = DropInRequests & { readonly version: string }
+type Requested = DropInOverrides & { readonly version: string }
 
 /**
  * Returns the binary and inputs that a member's drop-in must apply. Each comes from this run, or else from
  * the record in the existing drop-in. Leaves out SNAPSHOT_COUNT, the temporary `--snapshot-count` of an
  * upgrade.
  */
-export const mergeWithRecordedRequests = (
-  { units }: ForeignStart,
+export const mergeWithRecordedOverrides = (
+  { units }: StartConfig,
   theirs: readonly Setting[],
   spec: Requested,
-): RecordedRequests => {
+): RecordedOverrides => {
   const recorded = readDropIn(units.find(isOurOverrideFile)?.text ?? '')
-  const args = spec.args?.filter((flag) => flag !== SNAPSHOT_COUNT) ?? []
+  const args = spec.args?.filter((flag) => flag !== TEMPORARY_SNAPSHOT_COUNT) ?? []
   return {
     program: spec.program ?? recorded.program,
     args:
       args.length > 0
         ? [...recordedDisablingFlags(recorded.args ?? [], theirs, spec), ...args]
         : recorded.args,
-    peers: spec.peers ?? recorded.peers,
+    peerFlags: spec.peerFlags ?? recorded.peerFlags,
     tls: mergeTlsRequests(recorded.tls, spec.tls),
     metricsUrls: spec.metricsUrls ?? recorded.metricsUrls,
     localHttpListener: spec.localHttpListener ?? recorded.localHttpListener,
-    translated: recorded.translated,
+    translatedFlags: recorded.translatedFlags,
   }
 }
 
@@ -46,12 +51,13 @@ const recordedDisablingFlags = (
   { version, args = [] }: Requested,
 ): readonly EtcdFlag[] => {
   // A step with SNAPSHOT_COUNT prepares for the next minor.
-  const nextHop = args.includes(SNAPSHOT_COUNT) && HOPS.find(({ from }) => from === minorOf(version))
+  const nextHop =
+    args.includes(TEMPORARY_SNAPSHOT_COUNT) && MINOR_UPGRADES.find(({ from }) => from === minorOf(version))
   const targetVersion = nextHop ? nextHop.minimumTo : version
   return recorded.filter((flag) => {
     const original = theirs.find(({ name }) => name === flag.name)
     const blocks =
-      original && isDropped(targetVersion, flag) && translateFlag(targetVersion, original) === undefined
+      original && isRemovedFlag(targetVersion, flag) && translateFlag(targetVersion, original) === undefined
     return blocks && !isAlreadySetIn(args, flag)
   })
 }

@@ -7,13 +7,13 @@ import { TLS_STEPS, type TlsRequest } from '../settings/tls.js'
 import {
   execStartFlags,
   type ForeignSettings,
-  type ForeignStart,
+  type StartConfig,
   unquoteUnitWord,
 } from '../unit/foreign-start.js'
 import { quoteArgument, quoteBinaryPath, quoteWord } from '../unit/parse-unit.js'
 
 /** The requests that a drop-in records. One that is left out stays as the drop-in has it. */
-export interface DropInRequests {
+export interface DropInOverrides {
   readonly program?: string | undefined
   /** `etcd-args`. A list that is not empty replaces the recorded one. */
   readonly args?: readonly EtcdFlag[] | undefined
@@ -21,14 +21,14 @@ export interface DropInRequests {
   readonly metricsUrls?: string | undefined
   readonly localHttpListener?: boolean | undefined
   /** The flags that make a single member that listens on loopback reachable for new peers. */
-  readonly peers?: readonly EtcdFlag[] | undefined
+  readonly peerFlags?: readonly EtcdFlag[] | undefined
   /** The step of the migration to TLS. It is merged with the recorded one. */
   readonly tls?: TlsRequest | undefined
 }
 
-export interface RecordedRequests extends DropInRequests {
+export interface RecordedOverrides extends DropInOverrides {
   /** Dropped settings that were in effect before an upgrade. Other dropped settings stay ignored. */
-  readonly translated: readonly string[]
+  readonly translatedFlags: readonly string[]
 }
 
 export const DROP_IN_HEAD =
@@ -38,7 +38,7 @@ export const DROP_IN_HEAD =
  * Reads what earlier runs have recorded in the comments of this action's drop-in: the requested binary and
  * inputs, and the removed flags that were translated for a newer release.
  */
-export const readDropIn = (text: string): RecordedRequests => {
+export const readDropIn = (text: string): RecordedOverrides => {
   const values = (key: string): readonly string[] =>
     text
       .split('\n')
@@ -54,11 +54,11 @@ export const readDropIn = (text: string): RecordedRequests => {
   return {
     program: values('program')[0],
     args: flags('etcd-args'),
-    peers: flags('peers'),
+    peerFlags: flags('peers'),
     tls: step && { step, flags: flags('tls') },
     metricsUrls: values('metrics-urls')[0],
     localHttpListener: listener === undefined ? undefined : listener === 'true',
-    translated: values('translated'),
+    translatedFlags: values('translated'),
   }
 }
 
@@ -68,20 +68,20 @@ export const flagAsArgument = ({ name, value }: EtcdFlag): string => `--${name}=
 const requestComments = ({
   program,
   args = [],
-  peers = [],
+  peerFlags = [],
   tls,
   metricsUrls,
   localHttpListener,
-  translated,
-}: RecordedRequests) =>
+  translatedFlags,
+}: RecordedOverrides) =>
   Object.entries({
     program: [program],
     'etcd-args': args.map(flagAsArgument),
-    peers: peers.map(flagAsArgument),
+    peers: peerFlags.map(flagAsArgument),
     tls: tls ? [tls.step, ...tls.flags.map(flagAsArgument)] : [],
     'metrics-urls': [metricsUrls],
     'local-http-listener': [localHttpListener?.toString()],
-    translated,
+    translated: translatedFlags,
   }).flatMap(([key, values]) =>
     values.flatMap((value) => (value === undefined ? [] : [`# ${key}: ${quoteWord(value)}`])),
   )
@@ -92,9 +92,9 @@ const requestComments = ({
  * specifier is not replaced, only overridden.
  */
 export const renderDropIn = (
-  start: ForeignStart,
+  start: StartConfig,
   { line }: ForeignSettings,
-  requests: RecordedRequests,
+  requests: RecordedOverrides,
   { set, removed }: { readonly set: readonly EtcdFlag[]; readonly removed: readonly string[] },
 ): string => {
   const names = set.map(({ name }) => name)
@@ -106,8 +106,8 @@ export const renderDropIn = (
     flagsToOverride(before.find(({ name }) => name === flag.name)?.value, flag),
   )
   const args = [
-    line.lead + (requests.program === undefined ? line.program : quoteBinaryPath(requests.program)),
-    ...kept.map(({ written }) => written),
+    line.beforeProgram + (requests.program === undefined ? line.program : quoteBinaryPath(requests.program)),
+    ...kept.map(({ rawText }) => rawText),
     ...appended.map((flag) => quoteArgument(flagAsArgument(flag))),
   ]
   return [

@@ -18,7 +18,7 @@ export interface FlagRule {
    * `refused` stops the run before any connection. `kept` stops it unless the members already run with the
    * flag, which an earlier version of this action may have allowed. `warned` lets the run continue.
    */
-  readonly verdict: 'refused' | 'kept' | 'warned'
+  readonly verdict: 'refused' | 'refused-if-new' | 'warned'
   /** The reason, as a clause that follows the flag in a message. */
   readonly clause: string
   /** How to make the value safe, as an alternative to leaving the flag out. */
@@ -26,11 +26,11 @@ export interface FlagRule {
   /** Limits the rule to some values. `flagValue` looks up other flags. Without it the rule always applies. */
   readonly appliesTo?: (value: string, flagValue: FlagLookup) => boolean
   /** The flag exposes a member or endangers its data, so a member that already has it gets a warning. */
-  readonly risk?: true
+  readonly isRisky?: true
   /** The flag weakens a member while it is set, so the warning is about members, not `etcd-args`. */
-  readonly weakens?: true
+  readonly weakensMember?: true
   /** The flags that `clause` advises to set in `etcd-args`. */
-  readonly setsFlags?: readonly string[]
+  readonly advisedFlags?: readonly string[]
 }
 
 /** For messages that have no separate place for advice. */
@@ -40,7 +40,7 @@ export const clauseWithFix = ({ clause, fix }: Pick<FlagRule, 'clause' | 'fix'>)
 /** The facts about a flag that etcd's binaries do not report. */
 export interface FlagRecord {
   /** The inputs that set this flag. `etcd-args` must not set it. */
-  readonly owner?: string
+  readonly owningInputs?: string
   readonly rules?: readonly FlagRule[]
   /** The replacement once the flag is removed. `--experimental-X` becomes `--X` unless this is set. */
   readonly instead?: string
@@ -66,10 +66,13 @@ const ruleWith =
   })
 const refused = ruleWith('refused')
 const warned = ruleWith('warned')
-const kept = ruleWith('kept')
-const weakeningRule: typeof warned = (clause, appliesTo) => ({ ...warned(clause, appliesTo), weakens: true })
+const kept = ruleWith('refused-if-new')
+const weakeningRule: typeof warned = (clause, appliesTo) => ({
+  ...warned(clause, appliesTo),
+  weakensMember: true,
+})
 
-const markRisky = (rule: FlagRule): FlagRule => ({ ...rule, risk: true })
+const markRisky = (rule: FlagRule): FlagRule => ({ ...rule, isRisky: true })
 
 const PRINTS_AND_EXITS = refused('makes etcd print something and exit, so that no member would ever start')
 const AUTO_TLS =
@@ -136,7 +139,7 @@ const SAVES_CONSTANTLY = {
     'makes etcd save a raft snapshot after every few writes, which loads the disk; unless an upgrade is still using it, set it to 10000 or more in etcd-args',
     (value) => Number(value) > 0 && Number(value) < 100,
   ),
-  setsFlags: ['snapshot-count'],
+  advisedFlags: ['snapshot-count'],
 }
 const TRACES = weakeningRule('sends traces of requests to a collector without TLS', isOnValue)
 const LOCKS_MEMORY = warned('needs LimitMEMLOCK= in the unit, which this action does not set', isOnValue)
@@ -145,7 +148,7 @@ const LOCKS_MEMORY = warned('needs LimitMEMLOCK= in the unit, which this action 
 const NO_RULES: FlagRecord = {}
 
 const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatible', FlagRecord> = {
-  'advertise-client-urls': { owner: 'hosts and client-port' },
+  'advertise-client-urls': { owningInputs: 'hosts and client-port' },
   'auth-token': {
     rules: [
       warned(
@@ -170,7 +173,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
     ],
   },
   'bootstrap-defrag-threshold-megabytes': NO_RULES,
-  'cert-file': { owner: 'ca-dir' },
+  'cert-file': { owningInputs: 'ca-dir' },
   'cipher-suites': {
     rules: [
       weakeningRule(
@@ -197,7 +200,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
       ),
     ],
   },
-  'data-dir': { owner: 'data-dir' },
+  'data-dir': { owningInputs: 'data-dir' },
   debug: { rules: [weakeningRule(DEBUG.clause, isOnValue)], instead: '--log-level=debug' },
   discovery: { rules: [DISCOVERY] },
   'discovery-cacert': { rules: [DISCOVERY_OPTION] },
@@ -289,12 +292,12 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'host-whitelist': {
     rules: [warned('has no effect: etcd checks the requested host name only without TLS')],
   },
-  'initial-advertise-peer-urls': { owner: 'hosts and peer-port' },
-  'initial-cluster': { owner: 'hosts' },
-  'initial-cluster-state': { owner: 'cluster-state' },
-  'initial-cluster-token': { owner: 'cluster-token' },
+  'initial-advertise-peer-urls': { owningInputs: 'hosts and peer-port' },
+  'initial-cluster': { owningInputs: 'hosts' },
+  'initial-cluster-state': { owningInputs: 'cluster-state' },
+  'initial-cluster-token': { owningInputs: 'cluster-token' },
   'initial-election-tick-advance': NO_RULES,
-  'key-file': { owner: 'ca-dir' },
+  'key-file': { owningInputs: 'ca-dir' },
   'listen-client-http-urls': {
     rules: [
       markRisky(
@@ -304,9 +307,9 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
       ),
     ],
   },
-  'listen-client-urls': { owner: 'hosts, client-port and local-http-listener' },
-  'listen-metrics-urls': { owner: 'metrics-urls' },
-  'listen-peer-urls': { owner: 'hosts and peer-port' },
+  'listen-client-urls': { owningInputs: 'hosts, client-port and local-http-listener' },
+  'listen-metrics-urls': { owningInputs: 'metrics-urls' },
+  'listen-peer-urls': { owningInputs: 'hosts and peer-port' },
   'log-format': NO_RULES,
   'log-level': { rules: [weakeningRule(DEBUG.clause, (value) => value === 'debug')] },
   'log-output': { rules: LOG_OUTPUT_RULES, instead: '--log-outputs' },
@@ -325,7 +328,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'max-wals': { rules: [KEEPS_ALL_FILES] },
   'memory-mlock': { rules: [LOCKS_MEMORY] },
   metrics: NO_RULES,
-  name: { owner: 'hosts' },
+  name: { owningInputs: 'hosts' },
   'next-cluster-version-compatible': { removed: { since: '3.5' } },
   'peer-auto-tls': { rules: [markRisky(refused(AUTO_TLS, isOnValue)), refused(AUTO_TLS)] },
   'peer-cert-allowed-cn': {
@@ -337,14 +340,14 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
     ],
   },
   'peer-cert-allowed-hostname': { rules: [NAMES_ALLOWED] },
-  'peer-cert-file': { owner: 'ca-dir' },
+  'peer-cert-file': { owningInputs: 'ca-dir' },
   'peer-client-cert-auth': { rules: PEER_CERTIFICATE_AUTH },
   'peer-client-cert-file': { rules: [OTHER_CERTIFICATE] },
   'peer-client-key-file': { rules: [OTHER_CERTIFICATE] },
   'peer-crl-file': { rules: [CRL_FILE] },
-  'peer-key-file': { owner: 'ca-dir' },
+  'peer-key-file': { owningInputs: 'ca-dir' },
   'peer-skip-client-san-verification': { rules: [SKIPS_SAN_CHECK], neverBackported: true },
-  'peer-trusted-ca-file': { owner: 'ca-dir' },
+  'peer-trusted-ca-file': { owningInputs: 'ca-dir' },
   'pre-vote': { rules: [weakeningRule('lets a member that comes back disturb the leader', isOffValue)] },
   proxy: {
     rules: [refused(V2_PROXY.clause, (value) => value !== 'off')],
@@ -374,13 +377,13 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   },
   'tls-max-version': NO_RULES,
   'tls-min-version': NO_RULES,
-  'trusted-ca-file': { owner: 'ca-dir' },
+  'trusted-ca-file': { owningInputs: 'ca-dir' },
   'unsafe-no-fsync': {
     rules: [markRisky(kept('loses writes that were acknowledged when a host goes down', isOnValue))],
   },
   'v2-deprecation': { removed: { since: '3.8' } },
   version: { rules: [PRINTS_AND_EXITS] },
-  'wal-dir': { owner: 'wal-dir' },
+  'wal-dir': { owningInputs: 'wal-dir' },
   'warning-apply-duration': NO_RULES,
   'warning-unary-request-duration': NO_RULES,
   'watch-progress-notify-interval': NO_RULES,
@@ -407,4 +410,4 @@ export const matchingRules = (
  * etcd treats an empty value as not set.
  */
 export const weaknessOf = (flag: EtcdFlag): FlagRule | undefined =>
-  flag.value === '' ? undefined : matchingRules(flag).find((rule) => rule.weakens)
+  flag.value === '' ? undefined : matchingRules(flag).find((rule) => rule.weakensMember)

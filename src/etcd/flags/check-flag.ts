@@ -87,7 +87,7 @@ export interface UnknownFlag {
   /** The reason: "removed in 3.5" or "it was added in 3.6". */
   readonly why: string
   /** The advice, as a clause. Empty for a flag that comes only with a later minor. */
-  readonly use: string
+  readonly removalAdvice: string
 }
 
 /**
@@ -101,12 +101,12 @@ export const explainUnknownFlag = (version: string, flag: EtcdFlag): UnknownFlag
     return {
       flag: `--${flag.name}${removal.value === undefined ? '' : `=${removal.value}`}`,
       why: `removed in ${removal.since}`,
-      use: removal.instead === '' ? 'leave it out' : `use ${removal.instead}`,
+      removalAdvice: removal.instead === '' ? 'leave it out' : `use ${removal.instead}`,
     }
   }
   const since = FLAG_CATALOGUE.get(flag.name)?.neverBackported && firstMinorWith(flag.name)
   return since !== undefined && isBeforeMinor(version, since)
-    ? { flag: `--${flag.name}`, why: `it was added in ${since}`, use: '' }
+    ? { flag: `--${flag.name}`, why: `it was added in ${since}`, removalAdvice: '' }
     : undefined
 }
 
@@ -115,8 +115,8 @@ export const unknownFlags = (version: string, flags: readonly EtcdFlag[]): reado
   flags.flatMap((given) => {
     const unknown = explainUnknownFlag(version, given)
     if (unknown === undefined) return []
-    const { flag, why, use } = unknown
-    return [`does not know ${flag} ${use === '' ? `yet (${why})` : `(${why}): ${use}`}`]
+    const { flag, why, removalAdvice } = unknown
+    return [`does not know ${flag} ${removalAdvice === '' ? `yet (${why})` : `(${why}): ${removalAdvice}`}`]
   })
 
 const isBeforeMinor = (version: string, minor: string): boolean => {
@@ -144,7 +144,7 @@ export const checkFlag = (
   flag: EtcdFlag,
   allFlags: readonly EtcdFlag[] = [],
 ): FlagCheck | undefined => {
-  const owner = FLAG_CATALOGUE.get(flag.name)?.owner
+  const owner = FLAG_CATALOGUE.get(flag.name)?.owningInputs
   const objection = (verdict: FlagRule['verdict'], clause: string): FlagCheck => ({
     verdict,
     clause,
@@ -180,8 +180,8 @@ const describeOwningInputs = (owner: string): string =>
 export const whyFlagUnknown = (version: string, flag: EtcdFlag): string | undefined => {
   const unknown = explainUnknownFlag(version, flag)
   if (unknown !== undefined) {
-    const { why, use } = unknown
-    return `is not known to etcd ${version} (${why})${use === '' ? suggestExperimentalName(version, flag) : `: ${use}`}`
+    const { why, removalAdvice } = unknown
+    return `is not known to etcd ${version} (${why})${removalAdvice === '' ? suggestExperimentalName(version, flag) : `: ${removalAdvice}`}`
   }
   const absent = whyFlagNotInTable(version, flag.name)
   return absent && `${absent}${suggestExperimentalName(version, flag)}`
@@ -215,6 +215,6 @@ export const whyVariableIgnored = (version: string, name: string, value: string)
   const flag = flagForVariable(name)
   const unknown = flag === undefined ? undefined : explainUnknownFlag(version, { name: flag, value })
   if (unknown === undefined) return undefined
-  const { flag: shownFlag, why, use } = unknown
-  return use === '' ? `does not know ${shownFlag} yet (${why})` : `${why}: ${use}`
+  const { flag: shownFlag, why, removalAdvice } = unknown
+  return removalAdvice === '' ? `does not know ${shownFlag} yet (${why})` : `${why}: ${removalAdvice}`
 }

@@ -16,8 +16,8 @@ import { type Member, bareHost, isIpAddress } from '../../cluster/member.js'
 import { tlsFilePaths, walDirFlag } from '../../cluster/paths.js'
 import type { TargetState } from '../../cluster/target.js'
 import { translateIfTooNew } from '../releases/downgrade-flags.js'
-import { isDropped, translateFlag } from '../releases/upgrade-flags.js'
-import { ALLOWED_CN, ALLOWED_HOSTNAME, canBeAllowed, commonNameIn } from '../settings/peer-names.js'
+import { isRemovedFlag, translateFlag } from '../releases/upgrade-flags.js'
+import { ALLOWED_CN, ALLOWED_HOSTNAME, isValidAllowedCn, commonNameIn } from '../settings/peer-names.js'
 import { QUOTA_FLAG, quotaFor } from '../settings/quota.js'
 import { withoutPlainUrls } from '../settings/tls.js'
 import { isGoFalse } from './catalogue.js'
@@ -34,13 +34,13 @@ export const metricsUrlAt = (port = METRICS_PORT): string => `http://127.0.0.1:$
 export const METRICS_URL = metricsUrlAt()
 
 /** The placeholder for a member's client or peer port in inherited URLs. */
-export const OWN_PORT = '{port}'
+export const PORT_PLACEHOLDER = '{port}'
 
 /** The flags in which another tool may have given a member more URLs than this action would. */
 export const URL_FLAGS = ['listen-peer-urls', 'listen-client-urls', 'advertise-client-urls'] as const
 
 /** The placeholder for a member's own address in `metrics-urls`. */
-export const OWN_ADDRESS = '{address}'
+export const ADDRESS_PLACEHOLDER = '{address}'
 
 /** A URL to listen at, as `metrics-urls` has it. */
 export interface MetricsUrl {
@@ -51,7 +51,7 @@ export interface MetricsUrl {
 }
 
 /** Parses exactly `SCHEME://HOST:PORT`. Returns undefined for anything else. */
-export const readMetricsUrl = (url: string): MetricsUrl | undefined => {
+export const splitListenUrl = (url: string): MetricsUrl | undefined => {
   const [, scheme, host, port] = /^(https?):\/\/(\[[\da-f:.]+\]|[\w.{}-]+):(\d{1,5})\/?$/i.exec(url) ?? []
   if (scheme === undefined || host === undefined) return undefined
   return { scheme: scheme.toLowerCase() === 'http' ? 'http' : 'https', host, port: Number(port) }
@@ -65,7 +65,7 @@ export const isLoopbackMetricsUrl = ({ host }: MetricsUrl): boolean =>
 
 /** Checks whether a metrics URL answers at this port of loopback without TLS. */
 export const coversLoopback = (url: string, port = METRICS_PORT): boolean => {
-  const parts = readMetricsUrl(url)
+  const parts = splitListenUrl(url)
   return (
     parts?.scheme === 'http' &&
     parts.port === port &&
@@ -79,7 +79,7 @@ export const coversLoopback = (url: string, port = METRICS_PORT): boolean => {
  */
 export const listenMetricsUrls = ({ etcd }: Pick<Desired, 'etcd'>, member: Member): string => {
   const address = /^https:\/\/(.*):\d+$/.exec(localUrl(member, member.clientUrl))?.[1] ?? ''
-  const urls = (etcd.metricsUrls ?? []).map((url) => url.replace(OWN_ADDRESS, address))
+  const urls = (etcd.metricsUrls ?? []).map((url) => url.replace(ADDRESS_PLACEHOLDER, address))
   const isCovered = urls.some((url) => coversLoopback(url, etcd.metricsPort))
   return [...new Set(isCovered ? urls : [metricsUrlAt(etcd.metricsPort), ...urls])].join(',')
 }
@@ -89,7 +89,7 @@ export const metricsPorts = ({
   metricsUrls = [],
   metricsPort = METRICS_PORT,
 }: Pick<Desired['etcd'], 'metricsUrls' | 'metricsPort'>): readonly number[] => [
-  ...new Set([metricsPort, ...metricsUrls.flatMap((url) => readMetricsUrl(url)?.port ?? [])]),
+  ...new Set([metricsPort, ...metricsUrls.flatMap((url) => splitListenUrl(url)?.port ?? [])]),
 ]
 
 /**
@@ -106,7 +106,7 @@ export const inheritedSettingsOf = (
   const flags = new Map<string, string>()
   for (const old of inherited.flags) {
     for (const { name, value } of (version !== '' &&
-      isDropped(version, old) &&
+      isRemovedFlag(version, old) &&
       translateFlag(version, old)) ||
       translateIfTooNew(version, old)) {
       flags.set(name, name === 'feature-gates' && flags.has(name) ? `${flags.get(name)},${value}` : value)
@@ -127,7 +127,9 @@ const inheritedUrls = (
   url: string,
 ): string | undefined => {
   const template = inherited?.urls.find(({ name }) => name === flag)?.value
-  return template?.replaceAll(OWN_ADDRESS, splitUrl(url).hostname).replaceAll(OWN_PORT, splitUrl(url).port)
+  return template
+    ?.replaceAll(ADDRESS_PLACEHOLDER, splitUrl(url).hostname)
+    .replaceAll(PORT_PLACEHOLDER, splitUrl(url).port)
 }
 
 /** A flag that is set unless `etcd-args` says otherwise. */
@@ -145,14 +147,14 @@ export interface TuningFlag extends EtcdFlag {
 export const TOKEN_FLAG = 'initial-cluster-token'
 
 /** Returns the flags that the named member keeps because the inputs do not set them. */
-export const keptFlags = ({ etcd }: Pick<TargetState, 'etcd'>, name: string): readonly EtcdFlag[] =>
-  etcd.kept?.find(({ member }) => member === name)?.flags ?? []
+export const retainedFlagsOf = ({ etcd }: Pick<TargetState, 'etcd'>, name: string): readonly EtcdFlag[] =>
+  etcd.retainedFlags?.find(({ member }) => member === name)?.flags ?? []
 
 /**
  * Selects the current flags of a member that stay if the inputs do not set them: the cluster's token, and
  * tuning values that were once this action's defaults. `currentValue` looks up a flag of the member.
  */
-export const flagsToKeep = (
+export const flagsToRetain = (
   { clusterToken, args }: Pick<Desired['etcd'], 'clusterToken' | 'args'>,
   currentValue: (name: string) => string | undefined,
   tuning: readonly TuningFlag[],
@@ -172,7 +174,7 @@ const flagIfSet = (name: string, value: string | undefined): readonly EtcdFlag[]
 
 export interface FlagOptions {
   /** Values from an existing unit that override the computed ones, by flag name without dashes. */
-  readonly kept?: ReadonlyMap<string, string>
+  readonly flagOverrides?: ReadonlyMap<string, string>
 }
 
 /** kubeasz's tuning values, which `etcd-args` may replace. Add any value you replace to `formerDefaults`. */
@@ -201,7 +203,7 @@ export const memberFlags = (
   limitPeerPort(desired, args)
   // The list below always sets this flag.
   args.delete('client-cert-auth')
-  const keptValues = new Map(keptFlags(desired, member.name).map(({ name, value }) => [name, value]))
+  const keptValues = new Map(retainedFlagsOf(desired, member.name).map(({ name, value }) => [name, value]))
   const token = keptValues.get(TOKEN_FLAG) ?? etcd.clusterToken
   // Our values would change a cluster that has run with etcd's own, for example by compacting its history.
   const tuning = TUNING.filter(({ name }) => inherited === undefined || args.has(name)).map(
@@ -237,7 +239,7 @@ export const memberFlags = (
     { name: 'listen-metrics-urls', value: listenMetricsUrls(desired, member) },
     ...[...args].filter(([name]) => !tuningNames.has(name)).map(([name, value]) => ({ name, value })),
   ]
-  return flags.map(({ name, value }) => ({ name, value: options.kept?.get(name) ?? value }))
+  return flags.map(({ name, value }) => ({ name, value: options.flagOverrides?.get(name) ?? value }))
 }
 
 /**
@@ -249,7 +251,7 @@ const limitPeerPort = ({ etcd, layout, certificates }: Desired, args: Map<string
   if (args.get(ALLOWED_CN) === '') args.delete(ALLOWED_CN)
   else if (etcd.membersOnly && !layout.adopted && !args.has(ALLOWED_CN) && !args.get(ALLOWED_HOSTNAME)) {
     const name = commonNameIn(certificates.subject)
-    if (canBeAllowed(name)) args.set(ALLOWED_CN, name)
+    if (isValidAllowedCn(name)) args.set(ALLOWED_CN, name)
   }
 }
 
@@ -305,7 +307,7 @@ export const gatewayIsOff = ({ etcd }: Pick<Desired, 'etcd'>): boolean =>
 
 /** Returns a member's quota in bytes once the inputs are applied; Infinity if unlimited. */
 export const databaseQuota = (
-  desired: Pick<Desired, 'etcd' | 'layout' | 'layouts'>,
+  desired: Pick<Desired, 'etcd' | 'layout' | 'adoptedLayouts'>,
   name: string,
 ): number => {
   const { inherited, args } = desired.etcd
@@ -314,5 +316,5 @@ export const databaseQuota = (
   const requested = lastFlag([...(carriedOver ?? []), ...args], QUOTA_FLAG)
   if (requested !== undefined) return quotaFor(requested)
   if (adopted) return quotaFor(adopted.quotaBytes)
-  return quotaFor(lastFlag([...(carriedOver ? [] : TUNING), ...keptFlags(desired, name)], QUOTA_FLAG))
+  return quotaFor(lastFlag([...(carriedOver ? [] : TUNING), ...retainedFlagsOf(desired, name)], QUOTA_FLAG))
 }

@@ -4,7 +4,7 @@ import { compareMinors } from '../../cluster/version.js'
 import { isGoFalse } from '../flags/catalogue.js'
 import { firstMinorWith, KNOWN_FLAGS } from '../flags/check-flag.js'
 import { canonicalValue } from '../settings/config-keys.js'
-import { GATES, gateName, successorOf, UNUSED_BY_MEMBERS } from './upgrade-flags.js'
+import { FEATURE_GATES_FLAG, gateName, successorOf, UNUSED_BY_MEMBERS } from './upgrade-flags.js'
 
 /** Feature gates that came after 3.6, with their first minor (server/features/etcd_features.go). */
 export const LATER_GATES: ReadonlyMap<string, string> = new Map([
@@ -28,12 +28,12 @@ const gatesIn = (value: string): readonly string[] => value.split(',').filter((g
 
 /** Checks whether a release lacks the gate of an entry `NAME=VALUE`, or has no gates at all. */
 const lacksGate = (version: string, gate: string): boolean =>
-  predates(version, LATER_GATES.get(gateName(gate)) ?? firstMinorWith(GATES))
+  predates(version, LATER_GATES.get(gateName(gate)) ?? firstMinorWith(FEATURE_GATES_FLAG))
 
 /** Checks whether a flag, or a feature gate in its value, came only with a later minor than `version`. */
 export const isTooNew = (version: string, { name, value }: EtcdFlag): boolean =>
   predates(version, firstMinorWith(name)) ||
-  (name === GATES && gatesIn(value).some((gate) => lacksGate(version, gate)))
+  (name === FEATURE_GATES_FLAG && gatesIn(value).some((gate) => lacksGate(version, gate)))
 
 /**
  * Returns the equivalent flags in release `version` for a flag that is too new for it; an empty list if none
@@ -45,7 +45,7 @@ export const translateForDowngrade = (
 ): readonly EtcdFlag[] | undefined => {
   if (UNUSED_BY_MEMBERS.test(name)) return []
   if (value === undefined) return undefined
-  if (name === GATES) return translateGatesForDowngrade(version, gatesIn(value))
+  if (name === FEATURE_GATES_FLAG) return translateGatesForDowngrade(version, gatesIn(value))
   if (value === '' || FORMER_BEHAVIOR.get(name) === canonicalValue({ name, value })) return []
   const earlier = `experimental-${name}`
   const isKnown = firstMinorWith(earlier) !== undefined && !predates(version, firstMinorWith(earlier))
@@ -60,7 +60,10 @@ const translateGatesForDowngrade = (
   const staying = gates.filter((gate) => !lacksGate(version, gate))
   const flags = gates.filter((gate) => lacksGate(version, gate)).map(flagsForGate)
   if (!flags.every((some) => some !== undefined)) return undefined
-  return [...(staying.length > 0 ? [{ name: GATES, value: staying.join(',') }] : []), ...flags.flat()]
+  return [
+    ...(staying.length > 0 ? [{ name: FEATURE_GATES_FLAG, value: staying.join(',') }] : []),
+    ...flags.flat(),
+  ]
 }
 
 /** Returns the flag that a gate has replaced, none for a new feature that is off, and else undefined. */
@@ -68,7 +71,7 @@ const flagsForGate = (gate: string): readonly EtcdFlag[] | undefined => {
   const value = gate.slice(gate.indexOf('=') + 1).trim()
   const name = KNOWN_FLAGS.find((flag) => {
     const successor = successorOf({ name: flag, value: 'true' })
-    return successor?.name === GATES && gateName(successor.value) === gateName(gate)
+    return successor?.name === FEATURE_GATES_FLAG && gateName(successor.value) === gateName(gate)
   })
   if (name !== undefined) return [{ name, value }]
   // AllBeta=false also disables features that older minors have enabled.

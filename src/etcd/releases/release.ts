@@ -67,7 +67,7 @@ export const releaseOfDirectory = (
 }
 
 /** Returns the first SHA-256 in `archive-sha256` that applies to an archive. */
-export const givenDigest = (
+export const digestFromInput = (
   given: readonly ArchiveDigest[],
   version: string,
   arch: Arch,
@@ -102,4 +102,4 @@ export const digestInSums = (sums: string, fileName: string): string | undefined
  * would also refuse `--force-new-cluster` on a log that lacks entries, but its digest for arm64 is not known
  * (December 2026).
  */
-export const RECOMMENDED = '3.6.15'
+export const RECOMMENDED_VERSION = '3.6.15'

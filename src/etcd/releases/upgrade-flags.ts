@@ -3,7 +3,7 @@ import type { EtcdFlag } from '../../cluster/desired.js'
 import { explainUnknownFlag, findRemoval, whyFlagUnknown } from '../flags/check-flag.js'
 import { canonicalValue } from '../settings/config-keys.js'
 
-export const GATES = 'feature-gates'
+export const FEATURE_GATES_FLAG = 'feature-gates'
 
 /**
  * The flag that one step of an upgrade adds to `etcd-args`. A member replays its log from its latest raft
@@ -11,11 +11,11 @@ export const GATES = 'feature-gates'
  * restart. A drop-in recognizes this object and does not record it, so the next step restores the earlier
  * number.
  */
-export const SNAPSHOT_COUNT: EtcdFlag = { name: 'snapshot-count', value: '10' }
+export const TEMPORARY_SNAPSHOT_COUNT: EtcdFlag = { name: 'snapshot-count', value: '10' }
 
 /** Checks whether etcd removed a flag, or this value of it, in `version` or earlier. */
-export const isDropped = (version: string, flag: EtcdFlag): boolean =>
-  Boolean(explainUnknownFlag(version, flag)?.use)
+export const isRemovedFlag = (version: string, flag: EtcdFlag): boolean =>
+  Boolean(explainUnknownFlag(version, flag)?.removalAdvice)
 
 /**
  * Returns the flag and value that replace a removed flag in later releases, such as a feature gate. Undefined
@@ -28,7 +28,7 @@ export const successorOf = (flag: EtcdFlag): EtcdFlag | undefined => {
   if (name === undefined) return undefined
   if (fixedValue === undefined) return { name, value: flag.value }
   const value = canonicalValue(flag)
-  if (name === GATES) return { name, value: `${gateName(fixedValue)}=${value}` }
+  if (name === FEATURE_GATES_FLAG) return { name, value: `${gateName(fixedValue)}=${value}` }
   return value === 'false' ? undefined : { name, value: fixedValue }
 }
 
@@ -41,7 +41,8 @@ export const gateName = (gate: string): string => gate.split('=')[0]?.trim() ?? 
 export const isAlreadySetIn = (flags: readonly EtcdFlag[], flag: EtcdFlag): boolean =>
   flags.some(
     ({ name, value }) =>
-      name === flag.name && (name !== GATES || value.split(',').map(gateName).includes(gateName(flag.value))),
+      name === flag.name &&
+      (name !== FEATURE_GATES_FLAG || value.split(',').map(gateName).includes(gateName(flag.value))),
   )
 
 /** Options of the v2 proxy and of discovery, which a member with data never uses. */

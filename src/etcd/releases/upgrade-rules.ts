@@ -91,7 +91,7 @@ export const BEST_PATCH: Readonly<Record<string, string>> = {
 }
 
 /** Log entries of older minors that keep a release from starting until a newer raft snapshot exists. */
-export interface OldLog {
+export interface OldWalRule {
   /** The first patch that can read these entries. Absent if none can. */
   readonly readSince?: string
   /** The note in a plan that cannot make members save a raft snapshot. Absent if it can check the log. */
@@ -99,7 +99,7 @@ export interface OldLog {
 }
 
 /** The rules for an upgrade from one minor version to the next. */
-export interface Hop {
+export interface MinorUpgrade {
   /** Minors, X.Y. */
   readonly from: string
   readonly to: string
@@ -113,11 +113,11 @@ export interface Hop {
   /** Oldest patch that may be upgraded to. */
   readonly minimumTo: string
   readonly minimumToWhy: string
-  readonly oldLog?: OldLog
+  readonly oldWal?: OldWalRule
   readonly source: string
 }
 
-export const HOPS: readonly Hop[] = [
+export const MINOR_UPGRADES: readonly MinorUpgrade[] = [
   {
     from: '3.4',
     to: '3.5',
@@ -139,7 +139,7 @@ export const HOPS: readonly Hop[] = [
     minimumTo: '3.6.5',
     minimumToWhy:
       'may not start on the log of a member that was promoted from a learner (fixed in 3.6.1 to 3.6.5)',
-    oldLog: {},
+    oldWal: {},
     source: 'etcd.io docs/v3.6/upgrades/upgrade_3_6; etcd issues 19557, 20793, 20967; CHANGELOG-3.6',
   },
   {
@@ -151,7 +151,7 @@ export const HOPS: readonly Hop[] = [
     advice: '',
     minimumTo: '3.7.0',
     minimumToWhy: '',
-    oldLog: {
+    oldWal: {
       readSince: '3.7.4',
       warning:
         'a member that has saved no raft snapshot since it ran 3.5 does not start on 3.7.0 to 3.7.3, and is rolled back: see docs/upgrading.md#before-37',
@@ -192,9 +192,9 @@ export const BAD_RELEASES: readonly BadReleases[] = [
  * Returns the rule about WAL entries from an older minor that can keep `release` from starting after this
  * upgrade. Undefined if the upgrade has no such rule, or the release can read those entries.
  */
-export const oldLogObstacle = ({ oldLog }: Hop, release: string): OldLog | undefined => {
-  const [version, firstReader] = [release, oldLog?.readSince ?? ''].map(parseVersion)
+export const oldWalObstacle = ({ oldWal }: MinorUpgrade, release: string): OldWalRule | undefined => {
+  const [version, firstReader] = [release, oldWal?.readSince ?? ''].map(parseVersion)
   return version !== undefined && firstReader !== undefined && compareVersions(version, firstReader) >= 0
     ? undefined
-    : oldLog
+    : oldWal
 }

@@ -12,8 +12,8 @@ import {
 import type { AdvisedRun } from '../../failure.js'
 import { unknownFlags } from '../flags/check-flag.js'
 import { pinnedDigest } from './release.js'
-import { SNAPSHOT_COUNT } from './upgrade-flags.js'
-import { HOPS, BEST_PATCH, BAD_RELEASES, type Hop } from './upgrade-rules.js'
+import { TEMPORARY_SNAPSHOT_COUNT } from './upgrade-flags.js'
+import { MINOR_UPGRADES, BEST_PATCH, BAD_RELEASES, type MinorUpgrade } from './upgrade-rules.js'
 
 /** The release that a member serves now. */
 export interface MemberVersion {
@@ -44,7 +44,7 @@ export type UpgradeCheck =
   | {
       readonly ok: true
       /** The upgrade goes to a higher minor. Once the last member runs it, none can be rolled back. */
-      readonly minor: boolean
+      readonly isMinorUpgrade: boolean
       /** The data must be prepared for an older minor first. */
       readonly enablesDowngrade?: true
       readonly notes: readonly string[]
@@ -59,7 +59,7 @@ export type UpgradeCheck =
       readonly path: readonly string[]
       /** The advice, as one clause. */
       readonly next: string
-      readonly setsFlags?: readonly string[] | undefined
+      readonly advisedFlags?: readonly string[] | undefined
       readonly advice?: AdvisedRun
     }
 
@@ -85,7 +85,7 @@ const checkDowngrade = (
   if (target === '3.4' || target === '3.3') {
     return refuseUpgrade(`this action cannot downgrade from ${from} to ${target}`, RESTORE_WITH_34)
   }
-  const hop = HOPS.find((candidate) => candidate.to === minors.at(-1))
+  const hop = MINOR_UPGRADES.find((candidate) => candidate.to === minors.at(-1))
   if (hop !== undefined && hop.from !== target) {
     return refuseUpgrade(
       `etcd is downgraded one minor version at a time, and ${from} to ${target} skips ${hop.from}`,
@@ -98,7 +98,7 @@ const checkDowngrade = (
   )
   if (isDataReady) {
     const notes = [`a downgrade to ${target} is enabled, and the data is ready for it`]
-    return { ok: true, minor: false, notes }
+    return { ok: true, isMinorUpgrade: false, notes }
   }
   if (hop === undefined) {
     return refuseUpgrade(`no rule is known for a downgrade from ${from}`, 'use a newer release of the action')
@@ -123,7 +123,7 @@ const checkDowngrade = (
     }
   }
   const note = `snapshots that were taken on ${from} can be restored as a whole only with ${from}: take a backup after this run`
-  return { ok: true, minor: false, enablesDowngrade: true, notes: [note] }
+  return { ok: true, isMinorUpgrade: false, enablesDowngrade: true, notes: [note] }
 }
 
 /**
@@ -134,7 +134,7 @@ const checkDowngrade = (
 export const pathBetween = (from: string, to: string): readonly string[] => {
   const path = [from]
   for (let at = from; minorOf(at) !== minorOf(to); at = path.at(-1) ?? to) {
-    const hop = HOPS.find((candidate) => candidate.from === minorOf(at))
+    const hop = MINOR_UPGRADES.find((candidate) => candidate.from === minorOf(at))
     if (hop === undefined || isNewerRelease(at, to)) return []
     const bestPatch = BEST_PATCH[hop.from] ?? hop.recommendedFrom
     if (
@@ -159,7 +159,7 @@ const versionOrZero = (text: string): Version => parseVersion(text) ?? { major: 
 
 /** The effect of v2 data on an upgrade from 3.5 to 3.6: a refusal with advice, or notes for the plan. */
 export type V2Check =
-  | { readonly refusal: string; readonly next: string; readonly setsFlags?: readonly string[] }
+  | { readonly refusal: string; readonly next: string; readonly advisedFlags?: readonly string[] }
   | { readonly notes: readonly string[] }
 
 /**
@@ -218,11 +218,11 @@ export const checkV2Data = (
 /** Only the tools of 3.5.32 and later see a deletion before the next raft snapshot. */
 const DELETE_V2_DATA = {
   next: `delete the keys of the v2 API with their directories, and its users and roles (${shell`ETCDCTL_API=2 etcdctl ls`} and then rm --recursive), then run again; if that API is off, first deploy the version that runs now with --enable-v2=true in etcd-args; if the members are older than 3.5.32, deploy ${BEST_PATCH['3.5']} before you run again`,
-  setsFlags: ['enable-v2'],
+  advisedFlags: ['enable-v2'],
 }
 
 /** The run clears the log by itself, unless a member is on 3.6 already or too few entries were written. */
-const AWAIT_RAFT_SNAPSHOT = `write more than ${SNAPSHOT_COUNT.value} keys, so that the members save a new raft snapshot, then run again; if a member already runs 3.6, first deploy ${BEST_PATCH['3.5']}`
+const AWAIT_RAFT_SNAPSHOT = `write more than ${TEMPORARY_SNAPSHOT_COUNT.value} keys, so that the members save a new raft snapshot, then run again; if a member already runs 3.6, first deploy ${BEST_PATCH['3.5']}`
 
 const UPDATE_PATCH_FIRST = `deploy ${BEST_PATCH['3.5']} first, so that the next plan can check this`
 
@@ -243,7 +243,7 @@ export const checkUpgrade = (request: UpgradeRequest): UpgradeCheck => {
   }
   const [clause] = unknownFlags(to, flags)
   if (clause !== undefined)
-    return { ...refuseUpgrade(`etcd ${to} ${clause}`, 'correct that flag in etcd-args'), setsFlags: [] }
+    return { ...refuseUpgrade(`etcd ${to} ${clause}`, 'correct that flag in etcd-args'), advisedFlags: [] }
   const downgrading = members.find(
     ({ downgradeTo = '' }) => downgradeTo !== '' && minorOf(downgradeTo) !== minorOf(to),
   )
@@ -254,7 +254,7 @@ export const checkUpgrade = (request: UpgradeRequest): UpgradeCheck => {
     )
   }
   const changing = members.filter(({ version }) => version !== to)
-  if (changing.length === 0) return { ok: true, minor: false, notes: [] }
+  if (changing.length === 0) return { ok: true, isMinorUpgrade: false, notes: [] }
   const badRange = BAD_RELEASES.find(
     ({ first, last }) => compareReleases(first, to) <= 0 && compareReleases(to, last) <= 0,
   )
@@ -314,7 +314,7 @@ const checkPatchChange = (members: readonly MemberVersion[], to: string): Upgrad
           ].join(', ')} to ${to}: fixes made in between are lost`,
         ]),
   ]
-  return { ok: true, minor: false, notes }
+  return { ok: true, isMinorUpgrade: false, notes }
 }
 
 /**
@@ -326,7 +326,7 @@ const checkMinorUpgrade = (
   members: readonly MemberVersion[],
   oldest: string,
 ): UpgradeCheck => {
-  const hop = HOPS.find(({ from }) => from === minorOf(oldest))
+  const hop = MINOR_UPGRADES.find(({ from }) => from === minorOf(oldest))
   const path = pathBetween(oldest, to)
   if (hop === undefined) {
     return refuseUpgrade(
@@ -357,20 +357,20 @@ const checkMinorUpgrade = (
   }
   if (hop.from === '3.4' && facts.authentication === true) return AUTHENTICATION_REFUSAL
   const v2 = hop.from === '3.5' ? checkV2Data(facts.v2 ?? [], old) : { notes: [] }
-  if ('refusal' in v2) return { ...refuseUpgrade(v2.refusal, v2.next), setsFlags: v2.setsFlags }
-  return { ok: true, minor: true, notes: [...minorUpgradeNotes(hop, to, old, facts), ...v2.notes] }
+  if ('refusal' in v2) return { ...refuseUpgrade(v2.refusal, v2.next), advisedFlags: v2.advisedFlags }
+  return { ok: true, isMinorUpgrade: true, notes: [...minorUpgradeNotes(hop, to, old, facts), ...v2.notes] }
 }
 
 /** Describes what becomes impossible when a minor upgrade to this release is complete. */
 export const describePointOfNoReturn = (to: string, moment = `once the last member runs ${to}`): string => {
-  const from = HOPS.find((hop) => hop.to === minorOf(to))?.from ?? 'an older minor version'
+  const from = MINOR_UPGRADES.find((hop) => hop.to === minorOf(to))?.from ?? 'an older minor version'
   const exception = from === '3.4' ? '' : ' except with allow-downgrade'
   return `${moment}, none can downgrade to ${from}${exception}`
 }
 
 /** `old` lists the members that still run the older minor. */
 const minorUpgradeNotes = (
-  hop: Hop,
+  hop: MinorUpgrade,
   to: string,
   old: readonly MemberVersion[],
   { authentication }: UpgradeFacts,

@@ -3,7 +3,7 @@ import { trimMatching } from '../../text.js'
 import { yaml } from './yaml.js'
 
 /** One setting as it is written in a command line, an environment or a config file. */
-export interface GivenSetting {
+export interface RawSetting {
   /** The name in that format: `--data-dir`, `ETCD_DATA_DIR`, `data-dir`. */
   readonly name: string
   /** Undefined if the value may be secret and was not read. */
@@ -17,7 +17,7 @@ export interface SettingsFormat<Written> {
   /**
    * Returns the settings in order. If a name occurs twice, the last one counts. `file` names their source.
    */
-  readonly read: (written: Written, file: string) => readonly GivenSetting[]
+  readonly read: (written: Written, file: string) => readonly RawSetting[]
   /** Returns the name that a flag (without dashes) has in this format. */
   readonly nameOf: (flag: string) => string
 }

@@ -7,7 +7,7 @@ import type { EtcdFlag } from '../../cluster/desired.js'
 import { FLAG_CATALOGUE, isGoFalse } from '../flags/catalogue.js'
 import { DURATION_UNITS, parseGoBoolean, parseDurationNs } from '../flags/go-syntax.js'
 import { configFile, isNestedTooDeeply, YAML_OPTIONS } from './config-file.js'
-import { ALLOWED_CN, NAME_LISTS_SINCE, takesNameList } from './peer-names.js'
+import { ALLOWED_CN, NAME_LISTS_SINCE, supportsAllowedCnList } from './peer-names.js'
 import { yaml } from './yaml.js'
 
 const CLIENT = 'client-transport-security'
@@ -104,7 +104,9 @@ const asFlagValue = (name: string, value: string): string => {
 export const whyNotInConfigFile = (flag: EtcdFlag, version: string): string | undefined => {
   // Older releases ignore the key, or exit because it is a list.
   if (flag.name === ALLOWED_CN)
-    return takesNameList(version) ? undefined : `can be set there only with etcd ${NAME_LISTS_SINCE} or later`
+    return supportsAllowedCnList(version)
+      ? undefined
+      : `can be set there only with etcd ${NAME_LISTS_SINCE} or later`
   const key = configKeyForFlag(flag.name)
   if (key === '') return 'has no key in a config file'
   const isNested = IRREGULAR_KEYS.has(flag.name) && key.includes('.')

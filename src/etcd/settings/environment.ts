@@ -5,7 +5,7 @@ import { shell } from '../../advised-command.js'
 import { parseEnvironmentFile } from '../../cluster/facts/environment-file.js'
 import type { EnvironmentFact, EnvironmentRow } from '../../cluster/facts/service.js'
 import { expandSpecifiers, type Specifiers, splitWords } from '../unit/parse-unit.js'
-import type { SettingsFormat, GivenSetting } from './config-file.js'
+import type { SettingsFormat, RawSetting } from './config-file.js'
 import { isSecretVariable } from './redact.js'
 
 const PREFIX = 'ETCD_'
@@ -31,7 +31,7 @@ export const formatVariable = ({
 export const environmentFile: SettingsFormat<string> = { read: parseEnvironmentFile, nameOf: variableForFlag }
 
 /** An environment variable with its source: a line of a file, systemd itself or the running process. */
-export type Variable = GivenSetting
+export type Variable = RawSetting
 
 const MANAGER = `the environment of systemd (${shell`systemctl show-environment`})`
 

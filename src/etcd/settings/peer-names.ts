@@ -14,14 +14,14 @@ export const ALLOWED_HOSTNAME = 'peer-cert-allowed-hostname'
 export const NAME_LISTS_SINCE = '3.5.15'
 
 /** Checks whether a release splits `ALLOWED_CN` at commas. An older one reads the whole value as one name. */
-export const takesNameList = (version: string): boolean => !isDowngrade([NAME_LISTS_SINCE], version)
+export const supportsAllowedCnList = (version: string): boolean => !isDowngrade([NAME_LISTS_SINCE], version)
 
 /** Returns the common name in a subject as Go reads it, which is the last one; empty if it has none. */
 export const commonNameIn = (subject: DesiredCertificates['subject']): string =>
   subject.findLast(([attribute]) => attribute === 'CN')?.[1] ?? ''
 
 /** Checks whether `ALLOWED_CN` can have this common name in every release. */
-export const canBeAllowed = (name: string): boolean => name !== '' && !name.includes(',')
+export const isValidAllowedCn = (name: string): boolean => name !== '' && !name.includes(',')
 
 /** Checks whether this value of `ALLOWED_CN` admits a common name. An empty value admits every name. */
 export const admitsName = (allowed: string, name: string): boolean =>

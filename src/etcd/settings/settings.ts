@@ -1,5 +1,5 @@
 /** A member's settings as etcd resolves them from its flags, its variables and its config file. */
-import { localUrl, substituteAddress } from '../../cluster/addresses.js'
+import { localUrl, alternateBindAddress } from '../../cluster/addresses.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
 import { bareHost, isIpAddress, type Member, portOf } from '../../cluster/member.js'
 import type { ConfigText, HostObserved } from '../../cluster/observed-host.js'
@@ -35,7 +35,7 @@ export interface Settings {
   /** Every setting that is not left to its default. With a config file, only those in the file. */
   readonly all: readonly Setting[]
   /** Those of `all` whose value is known. */
-  readonly known: readonly EtcdFlag[]
+  readonly knownFlags: readonly EtcdFlag[]
   /** The file that replaces flags and variables, if any. `source` also tells which variable names it. */
   readonly configFile:
     | { readonly path: string; readonly source: string; readonly isRead: boolean }
@@ -66,7 +66,7 @@ export interface SettingSources {
   /** Falls back to flags and variables if the config file was not read. */
   readonly ignoresUnreadConfig?: boolean
   /** The working directory, if it is known. */
-  readonly folder?: string | undefined
+  readonly workingDir?: string | undefined
 }
 
 /**
@@ -85,7 +85,7 @@ export const resolveSettings = (sources: SettingSources): Settings => {
     .readConfig?.(path)
     ?.map((key): Setting => ({ ...key, from: 'config file', source: path }))
   return buildSettings(sources, configSettings ?? (sources.ignoresUnreadConfig ? given : []), {
-    path: resolvePath(sources.folder, path),
+    path: resolvePath(sources.workingDir, path),
     source: configSetting.from === 'variable' ? `${path} (${configSetting.source})` : path,
     isRead: configSettings !== undefined,
   })
@@ -93,7 +93,7 @@ export const resolveSettings = (sources: SettingSources): Settings => {
 
 /** If a name occurs twice in `given`, the last one takes precedence. */
 const buildSettings = (
-  { argv, folder }: SettingSources,
+  { argv, workingDir }: SettingSources,
   given: readonly Setting[],
   configFile: Settings['configFile'],
 ): Settings => {
@@ -108,15 +108,15 @@ const buildSettings = (
   return {
     program: argv[0] ?? '',
     all,
-    known: all.flatMap(({ name, value }) => (value === undefined ? [] : { name, value })),
+    knownFlags: all.flatMap(({ name, value }) => (value === undefined ? [] : { name, value })),
     configFile,
     get: (name) => byName.get(name) ?? { name, ...unset },
     value,
-    path: (name) => resolvePath(folder, value(name)),
+    path: (name) => resolvePath(workingDir, value(name)),
     urls,
     ports: (name) =>
       urls(name).flatMap((url) => (/^https?:/.test(url) && URL.canParse(url) ? portOf(url) : [])),
-    dataDir: resolvePath(folder, value('data-dir') || `${value('name') || 'default'}.etcd`),
+    dataDir: resolvePath(workingDir, value('data-dir') || `${value('name') || 'default'}.etcd`),
     quota: quotaFor(value(QUOTA_FLAG)),
   }
 }
@@ -286,7 +286,7 @@ export const knownSettings = (
   config?: readonly EtcdFlag[],
 ): readonly EtcdFlag[] | undefined => {
   const settings = runningSettings(config ? { ...host, config } : host)
-  return settings?.configFile?.isRead === false ? undefined : settings?.known
+  return settings?.configFile?.isRead === false ? undefined : settings?.knownFlags
 }
 
 const WILDCARD_ADDRESSES = ['0.0.0.0', '::']
@@ -317,7 +317,7 @@ export const isAtAddressesOf = (settings: Settings, member: Member): boolean =>
   listensForPeersOf(settings, member) &&
   listensAt(settings, localUrl(member, member.clientUrl), 'client') &&
   // Behind NAT, the addresses that it binds do not show which one it has.
-  (substituteAddress(member) === undefined ||
+  (alternateBindAddress(member) === undefined ||
     settings.urls('advertise-client-urls').some((url) => hostAndPort(url)?.host === member.address))
 
 /**

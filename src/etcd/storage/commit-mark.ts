@@ -28,7 +28,7 @@ export const appliedIndex = (pages: readonly string[]): bigint => {
 }
 
 /** A record to write into the preallocated space of a WAL file. */
-export interface CommitMark {
+export interface CommitRecord {
   readonly offset: number
   readonly record: Buffer
 }
@@ -40,7 +40,7 @@ const STATE = 3n
  * Returns the record that marks the log as committed up to `applied`, with its offset in `walTail`. Returns
  * undefined if the log already has that mark or lacks that entry, or if its tail cannot be read.
  */
-export const missingCommitMark = (walTail: Buffer, applied: bigint): CommitMark | undefined => {
+export const missingCommitRecord = (walTail: Buffer, applied: bigint): CommitRecord | undefined => {
   const records = recordsInWalTail(walTail)
   const newest = records.findLast(({ kind }) => kind === STATE)?.data
   const state = newest && protobufFieldsByNumber(newest)

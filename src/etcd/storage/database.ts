@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { Access, Accounts } from '../../cluster/auth/access.js'
+import type { AuthState, DigestsByName } from '../../cluster/auth/access.js'
 import { hasPeerUrl, quorumOf } from '../../cluster/member.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
 import { asFields, asHexId, parseExactJson, asString, asStrings } from '../api/replies.js'
@@ -109,10 +109,10 @@ const leafRows = (page: Buffer, order: ByteOrder): Bucket | undefined => {
  * Reads from a database (the output of host/sh/lib/database-pages.sh) whether authentication is on, and a
  * digest of each user and role (server/storage/schema/auth.go). Undefined if it is unreadable.
  */
-export const authenticationInDatabase = (lines: readonly string[]): Access | undefined => {
+export const authenticationInDatabase = (lines: readonly string[]): AuthState | undefined => {
   const bucket = readDatabase(lines)
   // A user's row has the hash of its password, so only a digest of the row leaves this function.
-  const digests = (rows: Bucket | undefined): Accounts =>
+  const digests = (rows: Bucket | undefined): DigestsByName =>
     rows && new Map([...rows].map(([name, row]) => [name, createHash('sha256').update(row).digest('hex')]))
   const auth = bucket('auth')
   if (auth === undefined) return undefined
@@ -127,7 +127,7 @@ export interface StoredMembers {
   /** The actual members, as far as the database shows. */
   readonly members: readonly MemberListed[]
   /** Rows that are not in raft's configuration. A restore or `--force-new-cluster` may have caused them. */
-  readonly perhaps: readonly MemberListed[]
+  readonly uncertainMembers: readonly MemberListed[]
 }
 
 /**
@@ -137,7 +137,7 @@ export interface StoredMembers {
  * configuration, so it is ignored if it lacks `ownId`, the database's owner, or has a member without a row.
  * `moves` are changes of peer URLs that the rows may lack, the oldest first.
  */
-export const knownMembers = (
+export const membersInDatabase = (
   lines: readonly string[],
   ownId: string,
   moves: readonly MemberPeerUrls[] = [],
@@ -151,10 +151,14 @@ export const knownMembers = (
     return row === undefined ? [] : [{ ...row, ...entry }]
   })
   const isConfigValid = members.some(({ id }) => id === ownId) && members.length === configuration.length
-  if (!isConfigValid) return { rows, members: rows, perhaps: [] }
+  if (!isConfigValid) return { rows, members: rows, uncertainMembers: [] }
   const isKnown = (row: MemberListed): boolean =>
     members.some(({ id, peerUrls }) => id === row.id || peerUrls.some((url) => hasPeerUrl(row, url)))
-  return { rows, members: nameStartedMembers(members, rows), perhaps: rows.filter((row) => !isKnown(row)) }
+  return {
+    rows,
+    members: nameStartedMembers(members, rows),
+    uncertainMembers: rows.filter((row) => !isKnown(row)),
+  }
 }
 
 /** Applies a change of peer URLs, unless another member has one of them: etcd refuses such a change. */

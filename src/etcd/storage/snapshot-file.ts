@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import type { SnapshotFileFacts } from '../../cluster/data/snapshots.js'
-import { isAgreedVersion } from '../../cluster/version.js'
+import { isNegotiatedVersion } from '../../cluster/version.js'
 import { type ByteOrder, byteOrderOf } from './byte-order.js'
 import { readDatabase } from './database.js'
 
@@ -125,7 +125,7 @@ export const snapshotFileProblem = (
 export const minorOfDatabase = (pages: readonly string[]): string => {
   const stored = readDatabase(pages)('cluster')?.get('clusterVersion')?.toString() ?? ''
   const [minor = ''] = /^\d{1,3}\.\d{1,3}/.exec(stored) ?? []
-  return isAgreedVersion(`${minor}.0`) ? minor : ''
+  return isNegotiatedVersion(`${minor}.0`) ? minor : ''
 }
 
 const LEAF = 2

@@ -25,7 +25,7 @@ export interface TextFile {
 }
 
 /** Everything that decides how systemd starts a member. The texts may hold secrets. */
-export interface ForeignStart {
+export interface StartConfig {
   /** The unit, and then all of its drop-ins in systemd's order, including ours. */
   readonly units: readonly TextFile[]
   /** The variables that the service would get without our drop-in. */
@@ -42,7 +42,7 @@ export const isOurOverrideFile = ({ path }: Pick<TextFile, 'path'>): boolean =>
 /** A flag with its value, or any other word, in ExecStart=. */
 export interface Argument {
   /** The text with its quotes, variables and specifiers. */
-  readonly written: string
+  readonly rawText: string
   /** The flag without dashes; empty for another word, such as `$DAEMON_ARGS`. */
   readonly name: string
   /** Undefined if systemd expands something in it. */
@@ -54,7 +54,7 @@ export interface StartLine {
   /** The unit or drop-in that has it. */
   readonly path: string
   /** The text before the binary: systemd's prefixes, and commands such as `ionice -c2` or a shell. */
-  readonly lead: string
+  readonly beforeProgram: string
   /** The binary as it is written; empty if the line starts it in a way that is not understood. */
   readonly program: string
   readonly args: readonly Argument[]
@@ -126,9 +126,10 @@ export const parseStartLine = (units: readonly TextFile[]): StartLine => {
   const all: readonly string[] = line.slice(prefix.length).match(WORD) ?? []
   const { lead: shell, words } = splitShellCommand(all) ?? { lead: [], words: all }
   const at = words.findIndex((word) => ETCD.test(unquoteUnitWord(word)))
-  if (at < 0 || !isHarmlessWrapper(words.slice(0, at))) return { path, lead: '', program: '', args: [] }
+  if (at < 0 || !isHarmlessWrapper(words.slice(0, at)))
+    return { path, beforeProgram: '', program: '', args: [] }
   const lead = prefix + [...shell, ...words.slice(0, at), ''].join(' ')
-  return { path, lead, program: words[at] ?? '', args: groupArguments(words.slice(at + 1)) }
+  return { path, beforeProgram: lead, program: words[at] ?? '', args: groupArguments(words.slice(at + 1)) }
 }
 
 /**
@@ -140,12 +141,12 @@ const groupArguments = (words: readonly string[]): readonly Argument[] => {
   for (let at = 0; at < words.length; at++) {
     const [written = '', next] = [words[at], words[at + 1]]
     const [, name = '', value] = /^--?([a-z][\w-]*)(?:=([^]*))?$/.exec(unquoteUnitWord(written)) ?? []
-    if (name === '') args.push({ written, name, value: undefined })
-    else if (value !== undefined) args.push({ written, name, value: valueWithoutExpansion(value) })
+    if (name === '') args.push({ rawText: written, name, value: undefined })
+    else if (value !== undefined) args.push({ rawText: written, name, value: valueWithoutExpansion(value) })
     else if (next === undefined || isBooleanFlag(name) || /^--?[a-z]/.test(unquoteUnitWord(next))) {
-      args.push({ written, name, value: 'true' })
+      args.push({ rawText: written, name, value: 'true' })
     } else {
-      args.push({ written: `${written} ${next}`, name, value: valueWithoutExpansion(unquoteUnitWord(next)) })
+      args.push({ rawText: `${written} ${next}`, name, value: valueWithoutExpansion(unquoteUnitWord(next)) })
       at++
     }
   }
@@ -172,7 +173,7 @@ const firstNonFlagIndex = ({ args }: StartLine): number => {
  * Returns the flags that an ExecStart= passes to etcd, in order. The values of its variables and specifiers
  * come from the command line of the running process, which may run with or without our drop-in.
  */
-export const execStartFlags = (start: ForeignStart, line: StartLine): readonly Setting[] => {
+export const execStartFlags = (start: StartConfig, line: StartLine): readonly Setting[] => {
   const processFlags = parseFlags(start.argv ?? [])
   const currentLine = parseStartLine(start.units)
   /**
@@ -218,8 +219,8 @@ export interface ForeignSettings extends Settings {
  * and config file. The second argument replaces the member's present files. Some values may be secret.
  */
 export const foreignSettings = (
-  start: ForeignStart,
-  { units, configs = [] }: Pick<ForeignStart, 'units' | 'configs'> = start,
+  start: StartConfig,
+  { units, configs = [] }: Pick<StartConfig, 'units' | 'configs'> = start,
 ): ForeignSettings => {
   const line = parseStartLine(units)
   const unset = units.filter(isOurOverrideFile).flatMap((file) => serviceValues(file, 'UnsetEnvironment'))

@@ -85,10 +85,14 @@ export const startSettings = memoizeByObject((start: EtcdStart): Settings | unde
   if (config !== undefined) {
     // The host has found the file, even if the command line shows it only through an unknown variable.
     const configArgv = [argv[0] ?? '', `--config-file=${config.path}`]
-    return resolveSettings({ argv: configArgv, folder, readConfig: () => settingsInConfig(config) })
+    return resolveSettings({
+      argv: configArgv,
+      workingDir: folder,
+      readConfig: () => settingsInConfig(config),
+    })
   }
   // If no config file could be read, flags and variables are at least a hint.
-  return resolveSettings({ argv, variables, folder, ignoresUnreadConfig: true })
+  return resolveSettings({ argv, variables, workingDir: folder, ignoresUnreadConfig: true })
 })
 
 /**

@@ -7,9 +7,9 @@ import {
   coversLoopback,
   METRICS_PORT,
   metricsUrlAt,
-  OWN_ADDRESS,
-  OWN_PORT,
-  readMetricsUrl,
+  ADDRESS_PLACEHOLDER,
+  PORT_PLACEHOLDER,
+  splitListenUrl,
   URL_FLAGS,
 } from '../flags/flags.js'
 import { resolveSettings, type Settings } from '../settings/settings.js'
@@ -22,7 +22,7 @@ import { ADDRESSES_COMMENT, INHERITED_COMMENT } from './unit.js'
  * else of its first URL. Undefined if it has no URL of the form `http(s)://HOST:PORT`.
  */
 export const mainUrl = (flag: string, settings: Settings) => {
-  const urls = settings.urls(flag).flatMap((url) => readMetricsUrl(url) ?? [])
+  const urls = settings.urls(flag).flatMap((url) => splitListenUrl(url) ?? [])
   const url = urls.find(({ host }) => !/^(?:127\.|localhost$|\[::1\]$)/.test(host)) ?? urls[0]
   return url && { ...url, address: bareHost(url.host) }
 }
@@ -52,11 +52,11 @@ export const inputsFromUnit = (unitText: string, settings = settingsFromUnit(uni
     ),
     settings,
     /** Its `listen=` and `peer=`, if they are not the defaults. */
-    words: addressOptions,
+    addressOptions,
     name: settings.get('name').value,
     address: client?.address,
     /** The value of `--wal-dir`. */
-    log: withoutTrailingSlashes(settings.value('wal-dir')),
+    walDirValue: withoutTrailingSlashes(settings.value('wal-dir')),
     serviceUser: line('User') || 'root',
     clientPort: client?.port,
     peerPort: peer?.port,
@@ -90,7 +90,7 @@ const parseAddressOptions = (unitText: string): Omit<Addressing, 'address'> => {
 
 /** Checks whether a unit has a member's address, with the same `listen=` and `peer=`. */
 export const hasAddressesOf = (unitText: string, member: Addressing): boolean => {
-  const { address, words: addressOptions } = inputsFromUnit(unitText)
+  const { address, addressOptions } = inputsFromUnit(unitText)
   return (
     address === member.address &&
     formatAddressOptions({ address, ...addressOptions }) === formatAddressOptions(member)
@@ -105,12 +105,12 @@ export type UnitInputs = ReturnType<typeof inputsFromUnit>
  */
 const metricsInputsFromSettings = (settings: Settings, host: string) => {
   const urls = settings.urls('listen-metrics-urls')
-  const ports = urls.flatMap((url) => readMetricsUrl(url)?.port ?? [])
+  const ports = urls.flatMap((url) => splitListenUrl(url)?.port ?? [])
   const metricsPort = [METRICS_PORT, ...ports].find((port) => urls.some((url) => coversLoopback(url, port)))
   const metricsUrls = urls
     // etcd-deploy adds its own URL at the front, so that URL is not part of the input.
     .filter((url, index) => index > 0 || url !== metricsUrlAt(metricsPort))
-    .map((url) => url.replace(`//${host}:`, `//${OWN_ADDRESS}:`))
+    .map((url) => url.replace(`//${host}:`, `//${ADDRESS_PLACEHOLDER}:`))
   return { metricsPort, metricsUrls }
 }
 
@@ -127,7 +127,7 @@ export const inheritFrom = (
   names: readonly string[],
   settings = settingsFromUnit(unitText),
 ): InheritedSettings => {
-  const { clientPort, peerPort, words: addressOptions } = inputsFromUnit(unitText, settings)
+  const { clientPort, peerPort, addressOptions } = inputsFromUnit(unitText, settings)
   const host = mainUrl('advertise-client-urls', settings)?.host
   const flags = names.flatMap((name): readonly EtcdFlag[] => {
     const { value } = settings.get(name)
@@ -144,7 +144,9 @@ export const inheritFrom = (
       .urls(name)
       .filter((url) => name !== 'listen-client-urls' || url !== `http://127.0.0.1:${port}`)
       .map((url) =>
-        url.replace(`//${host}:`, `//${OWN_ADDRESS}:`).replace(new RegExp(`:${port}$`), `:${OWN_PORT}`),
+        url
+          .replace(`//${host}:`, `//${ADDRESS_PLACEHOLDER}:`)
+          .replace(new RegExp(`:${port}$`), `:${PORT_PLACEHOLDER}`),
       )
     return { name, value: templates.join(',') }
   })

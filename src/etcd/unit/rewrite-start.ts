@@ -1,6 +1,6 @@
 /** Edits the settings in an adopted member's unit and environment files, and keeps their original form. */
 import type { EtcdFlag, Layout } from '../../cluster/desired.js'
-import { isWithin, logDirectory } from '../../cluster/paths.js'
+import { isWithin, effectiveWalDir } from '../../cluster/paths.js'
 import { editConfigText } from '../settings/config-keys.js'
 import { variableForFlag } from '../settings/environment.js'
 import { parseUnit } from './parse-unit.js'
@@ -79,13 +79,13 @@ const PATH_CHECK = /^(?:Assert|Condition)(?:PathExists|PathExistsGlob|PathIsDire
 /** Checks whether a setting of [Unit] keeps a member from starting until it has data. */
 const requiresData = (layout: DataPaths, key: string, value: string): boolean =>
   PATH_CHECK.test(key) &&
-  [`${layout.dataDir}/member`, logDirectory(layout)].some((directory) => isWithin(value, directory))
+  [`${layout.dataDir}/member`, effectiveWalDir(layout)].some((directory) => isWithin(value, directory))
 
 /**
  * Returns a unit without its checks for the member's data. A new member does not need them later either: its
  * settings say that the cluster exists, so it never bootstraps one.
  */
-export const withoutDataChecks = (unitText: string, layout: DataPaths): string =>
+export const withoutDataPathChecks = (unitText: string, layout: DataPaths): string =>
   unitText
     .split('\n')
     .filter(
@@ -103,7 +103,7 @@ const linesLiftingDataChecks = (unitText: string, layout: DataPaths): readonly s
   })
 
 /** The texts of the files at `firstStartPaths`. The settings may hold secrets. */
-export interface FirstStart {
+export interface FirstStartFiles {
   readonly dropIn: string
   readonly settings: string
 }
@@ -123,7 +123,7 @@ export const renderFirstStart = (
   }: { unitText: string; layout?: DataPaths; config?: { path: string; lines: string } | undefined },
   flags: readonly EtcdFlag[],
   settingsPath: string,
-): FirstStart | undefined => {
+): FirstStartFiles | undefined => {
   const lifted = layout ? linesLiftingDataChecks(unitText, layout) : []
   const dropIn = (...lines: string[]): string =>
     [JOIN_HEADING, ...lifted, '[Service]', ...lines, ''].join('\n')

@@ -1,7 +1,7 @@
 import { formatAddressOptions } from '../../cluster/addresses.js'
 import type { Layout, Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
-import { logDirectory, toolPath, parentOf, UNIT_HEADING } from '../../cluster/paths.js'
+import { effectiveWalDir, toolPath, parentOf, UNIT_HEADING } from '../../cluster/paths.js'
 import { memberFlags, type FlagOptions, inheritedSettingsOf } from '../flags/flags.js'
 import { PROXY_VARIABLES } from '../settings/environment.js'
 import { execStart } from '../settings/settings.js'
@@ -15,7 +15,7 @@ import { quotePath, quoteWord, parseUnit } from './parse-unit.js'
  */
 export const walGuardLines = (layout: Layout): readonly string[] => [
   ...(layout.walDir === '' ? [] : [`RequiresMountsFor=${quoteWord(layout.walDir)}`]),
-  `AssertPathExists=${quotePath(logDirectory(layout))}`,
+  `AssertPathExists=${quotePath(effectiveWalDir(layout))}`,
 ]
 
 /**
@@ -25,7 +25,7 @@ export const walGuardLines = (layout: Layout): readonly string[] => [
 export const unitRequiresWal = (unitText: string, layout: Layout): boolean =>
   parseUnit(unitText).some(
     ({ section, key, value }) =>
-      section === 'Unit' && key === 'AssertPathExists' && value === quotePath(logDirectory(layout)),
+      section === 'Unit' && key === 'AssertPathExists' && value === quotePath(effectiveWalDir(layout)),
   )
 
 /**

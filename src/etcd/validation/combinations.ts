@@ -4,7 +4,7 @@
  */
 import { isOlderRelease } from '../flags/check-flag.js'
 import { parseGoBoolean, parseDurationNs, parseGoInteger } from '../flags/go-syntax.js'
-import { GATES, gateName, successorOf } from '../releases/upgrade-flags.js'
+import { FEATURE_GATES_FLAG, gateName, successorOf } from '../releases/upgrade-flags.js'
 import { ALLOWED_CN, ALLOWED_HOSTNAME } from '../settings/peer-names.js'
 import { isSinceMinor, type Objection, type StartContext } from './context.js'
 import { gateEntries } from './strings.js'
@@ -106,26 +106,26 @@ const PERSIST = `${CHECKPOINT}-persist`
 
 const persistNeedsCheckpoint: Combination = (context) => {
   const { get, names } = context
-  const gates = new Map(gateEntries(get(GATES) ?? ''))
+  const gates = new Map(gateEntries(get(FEATURE_GATES_FLAG) ?? ''))
   const isEnabled = (gate: string, flag: string): boolean | undefined => {
     if (names.includes(flag)) return isFlagOn(context, flag)
-    const isKnown = get(flag) !== undefined && get(GATES) !== undefined
+    const isKnown = get(flag) !== undefined && get(FEATURE_GATES_FLAG) !== undefined
     return gates.get(gate) ?? (isKnown ? gates.get('AllAlpha') === true : undefined)
   }
   const isSetByGate = !names.includes(PERSIST)
   return conflictIf(
     isEnabled('LeaseCheckpointPersist', PERSIST) && isEnabled('LeaseCheckpoint', CHECKPOINT) === false,
-    isSetByGate ? [GATES, CHECKPOINT] : [PERSIST, CHECKPOINT, GATES],
+    isSetByGate ? [FEATURE_GATES_FLAG, CHECKPOINT] : [PERSIST, CHECKPOINT, FEATURE_GATES_FLAG],
     'persists lease checkpoints, which are disabled',
     `also set ${isSetByGate ? 'LeaseCheckpoint' : `--${CHECKPOINT}`}=true`,
   )
 }
 
 /** SetFeatureGatesFromExperimentalFlags searches for a substring, after the flag has expanded its groups. */
-const mentionsGate = ({ get, usesFlags }: StartContext, gate: string): boolean => {
-  const gates = get(GATES) ?? ''
+const mentionsGate = ({ get, isCommandLine }: StartContext, gate: string): boolean => {
+  const gates = get(FEATURE_GATES_FLAG) ?? ''
   const group = gate === 'TxnModeWriteWithSharedBuffer' ? 'AllBeta' : 'AllAlpha'
-  return gates.includes(gate) || (usesFlags && gates.includes(group))
+  return gates.includes(gate) || (isCommandLine && gates.includes(group))
 }
 
 /** Only 3.6 has both names. */
@@ -137,12 +137,12 @@ const oldAndNewName: Combination = (context) => {
     if (successor === undefined || !names.includes(successor.name)) return []
     const flags = [name, successor.name] as const
     const gate = gateName(successor.value)
-    if (successor.name === GATES)
+    if (successor.name === FEATURE_GATES_FLAG)
       return conflictIf(
         mentionsGate(context, gate),
         flags,
-        `cannot be combined with ${gate} in --${GATES}`,
-        `set it only in --${GATES}`,
+        `cannot be combined with ${gate} in --${FEATURE_GATES_FLAG}`,
+        `set it only in --${FEATURE_GATES_FLAG}`,
       )
     // server/etcdmain/config.go, parseWarningUnaryRequestDuration: zero counts as unset.
     const areBothSet =

@@ -5,9 +5,9 @@ export interface StartContext {
   /** The release, X.Y.Z. */
   readonly version: string
   /** The release is unknown or newer than the flag table, so it may have values that are not listed here. */
-  readonly mayHaveNewValues: boolean
+  readonly allowsUnknownValues: boolean
   /** False for a config file, and if the settings may end up in one. etcd parses some keys differently. */
-  readonly usesFlags: boolean
+  readonly isCommandLine: boolean
   /** The names of the flags that are set. */
   readonly names: readonly string[]
   /** Returns a flag's value, or `fallback` if it is known to be unset. Undefined if the value is unknown. */

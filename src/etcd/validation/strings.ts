@@ -42,7 +42,7 @@ const checkLogLevel: ValueCheck = (value, context) => {
   }
   const level = value.toLowerCase()
   // zap 1.27.1 added "warning".
-  if (level === 'warning' && (isSinceMinor(context, '3.7') || context.mayHaveNewValues)) return undefined
+  if (level === 'warning' && (isSinceMinor(context, '3.7') || context.allowsUnknownValues)) return undefined
   return level === '' ? undefined : checkKeyword(level, LOG_LEVELS)
 }
 
@@ -58,9 +58,9 @@ const checkRetention: ValueCheck = (value, { version }) => {
 /** server/etcdmain/config.go, newConfig. Only the flag is checked against this list. */
 const checkV2Deprecation: ValueCheck = (value, context) => {
   const isV2Gone = isSinceMinor(context, '3.6')
-  if (isV2Gone && !context.usesFlags) return undefined
+  if (isV2Gone && !context.isCommandLine) return undefined
   if (isV2Gone && value === 'not-yet') return { problem: 'was removed in etcd 3.6', next: 'use write-only' }
-  if (context.mayHaveNewValues || (value === '' && !context.usesFlags)) return undefined
+  if (context.allowsUnknownValues || (value === '' && !context.isCommandLine)) return undefined
   const known = [
     ...(isV2Gone ? [] : ['not-yet']),
     'write-only',
@@ -92,11 +92,11 @@ export const CIPHER_SUITES: readonly string[] = [
   ...[...AES_AND_RC4, '3DES_EDE_CBC_SHA'].map((cipher) => `TLS_RSA_WITH_${cipher}`),
 ]
 
-const checkCipherSuites: ValueCheck = (value, { usesFlags }) => {
+const checkCipherSuites: ValueCheck = (value, { isCommandLine }) => {
   // The copy of a config file gets a list without the empty entries.
   const unknown = value
     .split(',')
-    .find((suite) => !CIPHER_SUITES.includes(suite) && (usesFlags || suite !== ''))
+    .find((suite) => !CIPHER_SUITES.includes(suite) && (isCommandLine || suite !== ''))
   if (unknown === undefined) return undefined
   if (unknown === '') return { problem: 'has an empty entry', next: 'remove the extra comma, or the flag' }
   return {
@@ -134,7 +134,7 @@ export const gateEntries = (value: string): readonly (readonly [name: string, is
 const checkFeatureGates: ValueCheck = (value, context) => {
   const known = FEATURE_GATES.filter((gate) => isSinceMinor(context, LATER_GATES.get(gate) ?? '3.6'))
   for (const [gate, isOn] of gateEntries(value)) {
-    if (!known.includes(gate) && !context.mayHaveNewValues)
+    if (!known.includes(gate) && !context.allowsUnknownValues)
       return {
         problem: `has the gate ${gate}, which etcd ${context.version} lacks`,
         next: keywordAdvice(gate, known),
@@ -148,8 +148,8 @@ const checkFeatureGates: ValueCheck = (value, context) => {
 /** client/pkg/types/urls.go, NewURLs. It requires the colon, but neither a host nor a valid port number. */
 const ORIGIN = /^(?:unixs?:|https?:\/\/[^/?#]*:\d*(?:[?#]|$))/i
 
-const checkOrigins: ValueCheck = (value, { usesFlags }) => {
-  if (value === '*' || (value === '' && !usesFlags)) return undefined
+const checkOrigins: ValueCheck = (value, { isCommandLine }) => {
+  if (value === '*' || (value === '' && !isCommandLine)) return undefined
   const invalid = value.split(',').find((origin) => !ORIGIN.test(origin.trim()))
   if (invalid === undefined) return undefined
   const url = new URL(/^https?:/.test(invalid) && URL.canParse(invalid) ? invalid : 'https://example.com')
@@ -179,7 +179,7 @@ const checkAuthToken: ValueCheck = (value, context) => {
   const methods = ['RS', 'PS', 'ES', 'HS'].flatMap((family) =>
     [256, 384, 512].map((bits) => `${family}${bits}`),
   )
-  if (isSinceMinor(context, '3.6') || context.mayHaveNewValues) methods.push('EdDSA')
+  if (isSinceMinor(context, '3.6') || context.allowsUnknownValues) methods.push('EdDSA')
   if (!methods.includes(method))
     return { problem: 'has no supported sign-method', next: keywordAdvice(method, methods) }
   const hasKey = options.get('priv-key') || (options.get('pub-key') && !method.startsWith('HS'))

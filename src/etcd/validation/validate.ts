@@ -20,7 +20,7 @@ export interface RejectedFlag extends FlagConflict {
   readonly shown: string
 }
 
-interface Scope extends Pick<StartContext, 'version' | 'mayHaveNewValues' | 'usesFlags'> {
+interface Scope extends Pick<StartContext, 'version' | 'allowsUnknownValues' | 'isCommandLine'> {
   /** The member has no other settings, so every other flag has etcd's default. */
   readonly isComplete: boolean
 }
@@ -80,7 +80,7 @@ const findRejected = (
  * empty, returns those that are rejected by every release that has the flag.
  */
 export const rejectedArgs = (version: string, args: readonly EtcdFlag[]): readonly RejectedFlag[] => {
-  const scope = { mayHaveNewValues: isNewerThanTable(version), usesFlags: false, isComplete: false }
+  const scope = { allowsUnknownValues: isNewerThanTable(version), isCommandLine: false, isComplete: false }
   if (version !== '') return findRejected(args, { ...scope, version })
   const results = KNOWN_RELEASES.map((release) => ({
     release,
@@ -108,8 +108,8 @@ export const rejectedSettings = ({ version, settings }: MemberStart): readonly R
     ? []
     : findRejected(settings.all, {
         version,
-        mayHaveNewValues: isNewerThanTable(version),
-        usesFlags: settings.configFile === undefined,
+        allowsUnknownValues: isNewerThanTable(version),
+        isCommandLine: settings.configFile === undefined,
         isComplete: settings.configFile?.isRead !== false,
       })
 

@@ -8,12 +8,12 @@ import { type HealthFinding, memberCause } from '../finding.js'
 import {
   clusterErrors,
   clusterRule,
-  gapIfNoneAnswers,
-  NOT_AT_METRICS_PORT,
-  ruleGap,
+  unavailableIfNoneAnswers,
+  UNAVAILABLE_AT_METRICS_PORT,
+  uncheckedPart,
   type RuleInput,
 } from '../rule.js'
-import { expectedGap, knownSignal } from '../signal.js'
+import { unavailable, readingOf } from '../signal.js'
 import { describeStatusDenied } from '../state.js'
 import { type ReportedState, describeEndpoint, responderIds } from '../verdict.js'
 
@@ -21,10 +21,12 @@ export const ONE_CLUSTER = clusterRule({
   kind: 'cluster',
   title: 'All agree on one cluster',
   subject: 'the ID of the cluster',
-  signal: (input) => {
-    if (input.ports) return NOT_AT_METRICS_PORT
+  reading: (input) => {
+    if (input.metricsAnswers) return UNAVAILABLE_AT_METRICS_PORT
     // The member list also has the ID.
-    return (input.state.clusterId === '' && gapIfNoneAnswers(input)) || knownSignal(input.state.clusterId)
+    return (
+      (input.state.clusterId === '' && unavailableIfNoneAnswers(input)) || readingOf(input.state.clusterId)
+    )
   },
   evaluate: (actualId, input) => {
     const expectedId = input.expected.clusterId
@@ -60,11 +62,11 @@ const splitWithEqualIds = ({ answers }: RuleInput): readonly HealthFinding[] => 
   return clusterErrors('cluster', causes, {
     next: 'each of them was bootstrapped on its own, so take a snapshot of each (etcdctl snapshot save) and decide which data to keep; then stop the others, move their data directories aside, and add them as new members',
     nextRun: null,
-  }).map((error) => ({ ...error, explains: { kinds: ['members', 'peer-link'], members: [] } }))
+  }).map((error) => ({ ...error, rootCauseOf: { kinds: ['members', 'peer-link'], members: [] } }))
 }
 
 const selfListing = (endpoint: EndpointAnswers): string | undefined => {
-  const listed = endpoint.ownList?.ok ? endpoint.ownList.value.members : []
+  const listed = endpoint.listIfDuplicateId?.ok ? endpoint.listIfDuplicateId.value.members : []
   const entry = listed.find(({ id }) => id === responderIds(endpoint)?.memberId)
   return entry && `${entry.name} at ${entry.clientUrls.join(', ')}`
 }
@@ -83,15 +85,15 @@ const strayMemberAdvice = (members: readonly string[], { from }: RuleInput): Par
   members,
   next: `if ${members.join(', ')} should be in another cluster, correct ${from === 'endpoints' ? 'endpoints' : 'hosts'}; otherwise stop etcd there, and move its data directory aside, which holds what clients wrote there; the plan operation then shows how a deploy adds it to this cluster again`,
   nextRun: advisedRun('plan'),
-  explains: { kinds: ['members', 'peer-link'], members: [] },
+  rootCauseOf: { kinds: ['members', 'peer-link'], members: [] },
 })
 
 export const ONE_LEADER = clusterRule({
   kind: 'leader',
   title: 'All agree on one leader',
-  narrowerTitles: { metrics: 'Exactly one member leads' },
+  titleBySource: { metrics: 'Exactly one member leads' },
   subject: 'the leader',
-  signal: (input) => gapIfNoneAnswers(input) ?? knownSignal(input.state),
+  reading: (input) => unavailableIfNoneAnswers(input) ?? readingOf(input.state),
   evaluate: (state, input) => {
     const { answers, members } = input
     if (!answers)
@@ -129,9 +131,14 @@ export const ONE_LEADER = clusterRule({
       ...clusterErrors('term', disagreeOn('disagree on the raft term', 'raftTerm'), slownessAdvice()),
     ]
   },
-  gaps: (_, input) =>
+  uncheckedParts: (_, input) =>
     isSplit(input)
-      ? [ruleGap({ kind: 'leader', subject: 'the leader' }, expectedGap('they belong to different clusters'))]
+      ? [
+          uncheckedPart(
+            { kind: 'leader', subject: 'the leader' },
+            unavailable('they belong to different clusters'),
+          ),
+        ]
       : describeStatusDenied(input.answers).map((names) => ({
           kind: 'leader',
           text: `whether ${names} agree on the leader and the raft term`,

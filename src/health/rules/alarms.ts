@@ -3,18 +3,18 @@ import { shortSize } from '../../cluster/sizes.js'
 import { alarmAdvice, describeAlarm, alarmStep } from '../../cluster/status/alarms.js'
 import type { MemberListed, AlarmEntry } from '../../cluster/status/answers.js'
 import type { HealthFinding } from '../finding.js'
-import { clusterRule, gapIfNoneAnswers, type RuleInput } from '../rule.js'
-import { expectedGap, knownSignal, type Signal } from '../signal.js'
-import { smallQuotas } from './database.js'
+import { clusterRule, unavailableIfNoneAnswers, type RuleInput } from '../rule.js'
+import { unavailable, readingOf, type Reading } from '../signal.js'
+import { findUndersizedQuotas } from './database.js'
 
-const alarmsSignal = (input: RuleInput): Signal<readonly AlarmEntry[]> => {
-  const { answers, ports = [], state } = input
+const alarmsSignal = (input: RuleInput): Reading<readonly AlarmEntry[]> => {
+  const { answers, metricsAnswers = [], state } = input
   if (answers?.alarms.ok) return answers.alarms
-  if (ports.some(({ check }) => check?.alarm !== undefined && check.error === ''))
-    return knownSignal(state.alarms ?? [])
-  const isTooOld = !answers && ports.every(({ check }) => check?.alarm === undefined)
+  if (metricsAnswers.some(({ check }) => check?.alarm !== undefined && check.error === ''))
+    return readingOf(state.alarms ?? [])
+  const isTooOld = !answers && metricsAnswers.every(({ check }) => check?.alarm === undefined)
   const reason = isTooOld ? 'the metrics port shows them since etcd 3.5' : 'no member lists them'
-  return gapIfNoneAnswers(input) ?? expectedGap(reason)
+  return unavailableIfNoneAnswers(input) ?? unavailable(reason)
 }
 
 /** `endpoint health` checks alarms only since 3.5.0 (etcdctl/ctlv3/command/ep_command.go). */
@@ -22,7 +22,7 @@ export const NO_ALARM = clusterRule({
   kind: 'alarm',
   title: 'No alarm is raised',
   subject: 'alarms',
-  signal: alarmsSignal,
+  reading: alarmsSignal,
   evaluate: (alarms, input) =>
     alarms.map((entry) => ({
       kind: 'alarm',
@@ -43,13 +43,13 @@ export const NO_ALARM = clusterRule({
 
 /** Replaces the usual advice, which would delete the history and might not free enough for a small quota. */
 const smallQuotaAdvice = (input: RuleInput): Partial<HealthFinding> => {
-  const { small, largest } = smallQuotas(input)
+  const { small, largest } = findUndersizedQuotas(input)
   if (small.length === 0) return {}
   return {
     evidence: `the quota is ${small.map(({ name, quota }) => `${shortSize(quota)} on ${name}`).join(', ')}, but ${shortSize(largest)} on another member`,
     next: `give every member the same quota, which deletes nothing: stop the clients that write, run ${shell`etcdctl alarm disarm`} and deploy with --quota-backend-bytes=${largest} in etcd-args`,
     nextRun: null,
-    explains: { kinds: ['free-pages'], members: [] },
+    rootCauseOf: { kinds: ['free-pages'], members: [] },
   }
 }
 

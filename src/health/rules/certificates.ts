@@ -9,9 +9,9 @@ import { whyAllPeersReject } from '../../pki/verify.js'
 import { count } from '../../text.js'
 import { certificateDaysLeft, expiryProblem } from '../certificate-expiry.js'
 import { memberCause } from '../finding.js'
-import { OUTAGE } from '../ranking.js'
+import { OUTAGE_SYMPTOMS } from '../ranking.js'
 import { type CheckedMember, clusterRule, type HealthRule, memberRule } from '../rule.js'
-import { expectedGap, knownSignal } from '../signal.js'
+import { unavailable, readingOf } from '../signal.js'
 
 /** A one-day certificate is reissued for each job. The extra half day allows for backdating by the CA. */
 const SHORT_LIVED_MS = 1.5 * DAY_MS
@@ -21,32 +21,32 @@ const DEPLOY_ISSUES_ONE = 'run the deploy operation with ca-cert and ca-key, whi
 export const VALID_CERTIFICATES: HealthRule = memberRule({
   kind: 'certificates',
   title: 'No certificate is due for renewal',
-  narrowerTitles: { endpoints: 'No certificate of a client port is due for renewal' },
+  titleBySource: { endpoints: 'No certificate of a client port is due for renewal' },
   subject: 'when the certificates expire',
-  signal: ({ certificates, health }) =>
+  reading: ({ certificates, health }) =>
     certificates?.ok &&
     !isPlainUrl(health.endpoint) &&
     certificatesIn(certificates.value.certificate).length === 0
-      ? expectedGap('the certificate could not be read')
+      ? unavailable('the certificate could not be read')
       : certificates,
-  evaluate: (members, { renewal, members: all }) => {
-    if (renewal === undefined) return []
-    const { inputs, now } = renewal
-    const due = members.filter(({ signal }) => expiryProblem([signal], inputs, now))
+  evaluate: (members, { certificateCheck, members: all }) => {
+    if (certificateCheck === undefined) return []
+    const { inputs, now } = certificateCheck
+    const due = members.filter(({ reading }) => expiryProblem([reading], inputs, now))
     const problem = expiryProblem(
-      due.map(({ signal }) => signal),
+      due.map(({ reading }) => reading),
       inputs,
       now,
     )
     if (problem === undefined) return []
     const expired = due
-      .filter(({ signal, health }) => health.down && (certificateDaysLeft([signal], now) ?? 0) < 0)
+      .filter(({ reading, health }) => health.down && (certificateDaysLeft([reading], now) ?? 0) < 0)
       .map(({ name }) => name)
     const names = due.map(({ name }) => name)
     const scope = due.length < all.length && { evidence: `on ${names.join(', ')}` }
     const finding = { members: names, ...problem, ...scope }
     return expired.length > 0
-      ? [{ ...finding, severity: 'error', explains: { ...OUTAGE, members: expired } }]
+      ? [{ ...finding, severity: 'error', rootCauseOf: { ...OUTAGE_SYMPTOMS, members: expired } }]
       : [{ ...finding, severity: 'warning' }]
   },
 })
@@ -56,9 +56,9 @@ export const VALID_CLIENT_CERTIFICATE: HealthRule = clusterRule({
   kind: 'certificates',
   title: 'client-cert is not due for renewal',
   subject: 'when client-cert expires',
-  signal: ({ renewal }) => {
-    const [certificate] = certificatesIn(renewal?.clientCertificate ?? '')
-    return renewal && certificate && knownSignal({ ...renewal, certificate })
+  reading: ({ certificateCheck }) => {
+    const [certificate] = certificatesIn(certificateCheck?.clientCertificate ?? '')
+    return certificateCheck && certificate && readingOf({ ...certificateCheck, certificate })
   },
   evaluate: ({ certificate: { notBefore, notAfter }, inputs, now }) => {
     const days = daysUntil(notAfter, now)
@@ -81,20 +81,20 @@ export const CERTIFICATE_HAS_ADDRESS: HealthRule = memberRule({
   kind: 'certificates',
   title: 'No member is down because its certificate lacks its IP address',
   subject: 'the addresses in the certificates',
-  signal: ({ health, certificates }, { from }) =>
+  reading: ({ health, certificates }, { from }) =>
     from === 'hosts' && health.down && certificates?.ok ? certificates : undefined,
   evaluate: (members) =>
-    members.flatMap(({ name, health, signal }) => {
-      if (signal.selfMadeIn || isPlainUrl(health.endpoint)) return []
+    members.flatMap(({ name, health, reading }) => {
+      if (reading.autoTlsCertDir || isPlainUrl(health.endpoint)) return []
       const address = bareHost(urlHostname(health.endpoint))
-      const listed = certificatesIn(signal.certificate)[0]?.sans.ips.map(canonicalAddress)
+      const listed = certificatesIn(reading.certificate)[0]?.sans.ips.map(canonicalAddress)
       if (!isIpAddress(address) || !listed || listed.includes(canonicalAddress(address))) return []
       return {
         severity: 'error',
         members: [name],
         cause: `the certificate of ${name} is not valid for its address ${address}`,
         next: DEPLOY_ISSUES_ONE,
-        explains: OUTAGE,
+        rootCauseOf: OUTAGE_SYMPTOMS,
       }
     }),
 })
@@ -126,20 +126,23 @@ export const PEERS_ACCEPT_CERTIFICATES: HealthRule = memberRule({
   kind: 'certificates',
   title: 'No peer certificate has an issuer, usage or common name that all peers reject',
   subject: 'the peer certificates',
-  signal: (member, { members }) => {
+  reading: (member, { members }) => {
     const tls = members.length > 1 ? peerTlsOf(member) : undefined
-    return tls && knownSignal(tls)
+    return tls && readingOf(tls)
   },
-  evaluate: (members, { renewal, members: all }) => {
+  evaluate: (members, { certificateCheck, members: all }) => {
     // A running member that verifies no certificates accepts all of them.
-    if (renewal === undefined || members.length < all.filter(({ settings }) => settings).length) return []
-    const caPems = members.map(({ signal }) => signal.ca)
-    return members.flatMap(({ name, health, signal }) => {
-      const isNameAllowed = members.some((peer) => admitsName(peer.signal.allowedNames, signal.commonName))
-      const problem = isNameAllowed ? whyAllPeersReject(signal, caPems, [renewal.now]) : NAME_NOT_ALLOWED
+    if (certificateCheck === undefined || members.length < all.filter(({ settings }) => settings).length)
+      return []
+    const caPems = members.map(({ reading }) => reading.ca)
+    return members.flatMap(({ name, health, reading }) => {
+      const isNameAllowed = members.some((peer) => admitsName(peer.reading.allowedNames, reading.commonName))
+      const problem = isNameAllowed
+        ? whyAllPeersReject(reading, caPems, [certificateCheck.now])
+        : NAME_NOT_ALLOWED
       // `VALID_CERTIFICATES` reports an expiry, and the hosts' clocks decide when a validity begins.
       if (problem === undefined || problem.kind === 'time') return []
-      const fix = signal.isInContainer
+      const fix = reading.isInContainer
         ? 'replace it with the tool that set up the containers'
         : `${DEPLOY_ISSUES_ONE}${problem.kind === 'usage' ? '' : '; in an adopted cluster, replace the file yourself'}`
       return {
@@ -147,7 +150,7 @@ export const PEERS_ACCEPT_CERTIFICATES: HealthRule = memberRule({
         ...memberCause(name, 'has a certificate that its peers reject on new connections'),
         evidence: `it ${problem.rule}`,
         next: `do not restart the member; ${fix}`,
-        ...(health.down ? { severity: 'error', explains: OUTAGE } : { severity: 'warning' }),
+        ...(health.down ? { severity: 'error', rootCauseOf: OUTAGE_SYMPTOMS } : { severity: 'warning' }),
       }
     })
   },

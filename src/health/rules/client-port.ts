@@ -6,16 +6,16 @@ export const REACHABLE_CLIENT_PORTS: HealthRule = memberRule({
   kind: 'client-port',
   title: 'Another host reaches each client port',
   subject: 'whether the client port is reachable from other hosts',
-  signal: ({ clientPort }) => clientPort,
+  reading: ({ clientPort }) => clientPort,
   evaluate: (members) => {
-    const open = members.filter(({ signal }) => signal.isOpen).map(({ name }) => name)
-    const closed = open.length === 0 ? [] : members.filter(({ signal }) => !signal.isOpen)
-    return closed.map(({ name, signal }) => ({
+    const open = members.filter(({ reading }) => reading.isOpen).map(({ name }) => name)
+    const closed = open.length === 0 ? [] : members.filter(({ reading }) => !reading.isOpen)
+    return closed.map(({ name, reading }) => ({
       severity: 'warning',
       members: [name],
       cause: `other hosts reach the client port of ${open.join(', ')}, but not that of ${name}`,
-      evidence: signal.evidence,
-      next: `${openClientPortAdvice(signal.address)}; if only clients may connect, use the same rule on every host`,
+      evidence: reading.evidence,
+      next: `${openClientPortAdvice(reading.address)}; if only clients may connect, use the same rule on every host`,
     }))
   },
 })

@@ -2,8 +2,8 @@ import { shell } from '../../advised-command.js'
 import { faultTolerance, quorumOf } from '../../cluster/member.js'
 import { type NextStep, advisedRun } from '../../failure.js'
 import { memberCause } from '../finding.js'
-import { hostSignal, type LostFile } from '../host-signals.js'
-import { OUTAGE } from '../ranking.js'
+import { hostReading, type LostFile } from '../host-signals.js'
+import { OUTAGE_SYMPTOMS } from '../ranking.js'
 import { type CheckedMember, memberRule, type RuleInput } from '../rule.js'
 
 /** etcd keeps serving from files that it has open, so only its next start would reveal the loss. */
@@ -11,14 +11,14 @@ export const DATA_FILES_IN_PLACE = memberRule({
   kind: 'data-missing',
   title: 'The database and WAL files are in place',
   subject: 'data files',
-  signal: (member) => hostSignal(member, 'lostFiles'),
+  reading: (member) => hostReading(member, 'lostFiles'),
   evaluate: (members, input) =>
     members
-      .filter(({ signal }) => signal.length > 0)
+      .filter(({ reading }) => reading.length > 0)
       .map((member) => {
         const examples = [
-          member.signal.find(({ kind }) => kind !== 'wal'),
-          member.signal.find(({ kind }) => kind === 'wal'),
+          member.reading.find(({ kind }) => kind !== 'wal'),
+          member.reading.find(({ kind }) => kind === 'wal'),
         ].filter((file) => file !== undefined)
         const fileKinds = examples.map(({ kind }) => (kind === 'wal' ? 'WAL' : 'database')).join(' and ')
         return {
@@ -30,7 +30,7 @@ export const DATA_FILES_IN_PLACE = memberRule({
           ),
           evidence: examples.map(describeLostFile).join(', '),
           ...lostFilesAdvice(member, input),
-          explains: OUTAGE,
+          rootCauseOf: OUTAGE_SYMPTOMS,
         }
       }),
 })
@@ -39,7 +39,7 @@ const describeLostFile = ({ path, movedTo }: LostFile): string =>
   movedTo === undefined ? `${path} was deleted or replaced` : `${path} was moved to ${movedTo}`
 
 const knownLostFiles = (member: CheckedMember): readonly LostFile[] => {
-  const files = hostSignal(member, 'lostFiles')
+  const files = hostReading(member, 'lostFiles')
   return files?.ok ? files.value : []
 }
 
@@ -55,7 +55,7 @@ const lostFilesAdvice = (member: CheckedMember, { members }: RuleInput): NextSte
     return { next: `${keepRunning} before you have moved the files back with mv`, nextRun: null }
   const voters = members.filter(({ health }) => !health.isLearner)
   const serving = voters.filter(({ health }) => !health.down)
-  const process = hostSignal(member, 'process')
+  const process = hostReading(member, 'process')
   const service = process?.ok ? process.value.serviceName : undefined
   // A defragmentation copies the open database to a new file (etcd server/storage/backend/backend.go).
   if (lost.every(({ kind }) => kind === 'database')) {

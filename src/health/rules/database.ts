@@ -2,7 +2,7 @@ import { MIN_DEFRAG_THRESHOLD, isNearQuota, shortSize } from '../../cluster/size
 import { advisedRun } from '../../failure.js'
 import { combinedFinding } from '../metrics.js'
 import { type CheckedMember, memberRule, type RuleInput } from '../rule.js'
-import { expectedGap, knownSignal, type Signal } from '../signal.js'
+import { unavailable, readingOf, type Reading } from '../signal.js'
 
 const MIB = 1024 * 1024
 
@@ -16,29 +16,29 @@ interface DatabaseSizes {
 }
 
 /** Returns a member's sizes, from its status or else its metrics. */
-const databaseSizes = (member: CheckedMember, { members, answers }: RuleInput): Signal<DatabaseSizes> => {
+const databaseSizes = (member: CheckedMember, { members, answers }: RuleInput): Reading<DatabaseSizes> => {
   const { health, metrics } = member
   const status = answers?.endpoints[members.indexOf(member)]?.status
   const measured = metrics?.ok ? metrics.value : undefined
   const { dbSize = health.dbSize, dbSizeInUse } = (status?.ok ? status.value : measured) ?? {}
-  if (dbSize === 0) return metrics?.ok === false ? metrics : expectedGap('etcd does not report the size')
+  if (dbSize === 0) return metrics?.ok === false ? metrics : unavailable('etcd does not report the size')
   const quota = health.dbSizeQuota ?? measured?.quota ?? member.quota
-  return knownSignal({ dbSize, quota, freeBytes: dbSize - (dbSizeInUse || dbSize) })
+  return readingOf({ dbSize, quota, freeBytes: dbSize - (dbSizeInUse || dbSize) })
 }
 
 const sizeAndQuota = (
   member: CheckedMember,
   input: RuleInput,
-): Signal<{ readonly dbSize: number; readonly quota: number }> | undefined => {
+): Reading<{ readonly dbSize: number; readonly quota: number }> | undefined => {
   const sizes = databaseSizes(member, input)
   if (!sizes.ok) return member.metrics || member.quota !== undefined ? sizes : undefined
   const { dbSize, quota } = sizes.value
-  if (quota !== undefined) return knownSignal({ dbSize, quota })
+  if (quota !== undefined) return readingOf({ dbSize, quota })
   return member.metrics?.ok === false ? member.metrics : undefined
 }
 
 /** Returns the members that are full only because their quota is below the largest one in the cluster. */
-export const smallQuotas = (input: RuleInput) => {
+export const findUndersizedQuotas = (input: RuleInput) => {
   const all = input.members.flatMap((member) => {
     const sizes = sizeAndQuota(member, input)
     return sizes?.ok ? { name: member.name, ...sizes.value } : []
@@ -55,9 +55,9 @@ export const ROOM_IN_DATABASE = memberRule({
   kind: 'database-full',
   title: 'Every database is below 80 % of its quota',
   subject: 'the database quota',
-  signal: sizeAndQuota,
+  reading: sizeAndQuota,
   evaluate: (members, input) =>
-    members.flatMap(({ name, signal: { dbSize, quota } }) => {
+    members.flatMap(({ name, reading: { dbSize, quota } }) => {
       if (!isNearQuota(dbSize, quota) || hasSpaceAlarm(input)) return []
       const percent = Math.floor((100 * dbSize) / quota)
       return {
@@ -89,11 +89,11 @@ export const FEW_FREE_PAGES = memberRule({
   kind: 'free-pages',
   title: 'No database needs defragmentation',
   subject: 'fragmentation',
-  signal: (member, input) => member.metrics && databaseSizes(member, input),
+  reading: (member, input) => member.metrics && databaseSizes(member, input),
   evaluate: (members, input) =>
     combinedFinding(
       members
-        .map(({ name, signal }) => ({ name, ...signal }))
+        .map(({ name, reading }) => ({ name, ...reading }))
         .filter((sizes) => sizes.freeBytes > MIB && isLargeShare(sizes.freeBytes, sizes)),
       ({ freeBytes, dbSize }) => `${shortSize(freeBytes)} of ${shortSize(dbSize)} are free`,
       (names, affected) => {

@@ -1,5 +1,5 @@
 import { memberCause } from '../finding.js'
-import { OUTAGE } from '../ranking.js'
+import { OUTAGE_SYMPTOMS } from '../ranking.js'
 import { memberRule } from '../rule.js'
 import { describeEndpoint } from '../verdict.js'
 
@@ -8,10 +8,10 @@ export const NOT_DEFRAGMENTING = memberRule({
   kind: 'down',
   title: 'No defragmentation blocks a member',
   subject: 'defragmentations',
-  signal: ({ health, metrics }) => (health.down && metrics?.ok ? metrics : undefined),
+  reading: ({ health, metrics }) => (health.down && metrics?.ok ? metrics : undefined),
   evaluate: (members) =>
     members
-      .filter(({ signal }) => signal.isDefragmenting)
+      .filter(({ reading }) => reading.isDefragmenting)
       .map(({ name, health }) => ({
         severity: 'error',
         members: [name],
@@ -20,6 +20,6 @@ export const NOT_DEFRAGMENTING = memberRule({
           'is being defragmented, and serves no requests until that ends',
         ),
         next: 'wait for the defragmentation, and do not restart the member; if planned ones take this long, raise health-timeout',
-        explains: OUTAGE,
+        rootCauseOf: OUTAGE_SYMPTOMS,
       })),
 })

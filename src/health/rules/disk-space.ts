@@ -3,8 +3,8 @@ import { isWithin } from '../../cluster/paths.js'
 import { shortSize } from '../../cluster/sizes.js'
 import { type NextStep, advisedRun } from '../../failure.js'
 import { count } from '../../text.js'
-import { type DiskSignals, hostSignal } from '../host-signals.js'
-import { OUTAGE } from '../ranking.js'
+import { type DiskReading, hostReading } from '../host-signals.js'
+import { OUTAGE_SYMPTOMS } from '../ranking.js'
 import { type CheckedMember, memberRule } from '../rule.js'
 import { hasCrashed } from '../service-state.js'
 
@@ -28,10 +28,10 @@ export const ROOM_ON_DISK = memberRule({
   kind: 'disk-full',
   title: 'The disks are writable, and have free space and inodes',
   subject: 'disk space',
-  signal: (member) => hostSignal(member, 'disks'),
+  reading: (member) => hostReading(member, 'disks'),
   evaluate: (members) =>
     members.flatMap((member) => {
-      const problems = member.signal.flatMap((disk) => {
+      const problems = member.reading.flatMap((disk) => {
         const problem = diskProblem(disk, member)
         return problem ? { ...problem, path: disk.path } : []
       })
@@ -54,7 +54,7 @@ export const ROOM_ON_DISK = memberRule({
           evidence,
           next: crashed ? `${next}; then run ${shell`systemctl restart ${crashed}`} there` : next,
           nextRun,
-          ...(crashed && { explains: OUTAGE }),
+          ...(crashed && { rootCauseOf: OUTAGE_SYMPTOMS }),
         }
       })
     }),
@@ -66,7 +66,7 @@ const crashedServiceName = ({ health, host }: CheckedMember): string | undefined
   return hasCrashed(service) ? service.name : undefined
 }
 
-const diskProblem = (disk: DiskSignals, member: CheckedMember): DiskProblem | undefined => {
+const diskProblem = (disk: DiskReading, member: CheckedMember): DiskProblem | undefined => {
   if (disk.isReadOnly) {
     return {
       condition: 'is read-only',
@@ -80,12 +80,12 @@ const diskProblem = (disk: DiskSignals, member: CheckedMember): DiskProblem | un
 }
 
 const lowSpaceProblem = (
-  { holds, path, freeBytes, totalBytes }: DiskSignals,
+  { usedFor, path, freeBytes, totalBytes }: DiskReading,
   { name, health }: CheckedMember,
 ): DiskProblem | undefined => {
   const isFatal = freeBytes < MIN_FREE_BYTES
   const isLow = isFatal || freeBytes < Math.min(LOW_SHARE * totalBytes, LOW_BYTES)
-  if (!isLow && (holds === 'wal' || freeBytes >= health.dbSize)) return undefined
+  if (!isLow && (usedFor === 'wal' || freeBytes >= health.dbSize)) return undefined
   const need = isLow ? '' : `, and a snapshot from the leader needs ${shortSize(health.dbSize)}`
   return {
     condition: 'is nearly full',
@@ -97,7 +97,7 @@ const lowSpaceProblem = (
 }
 
 const lowInodesProblem = (
-  { path, freeInodes, totalInodes }: DiskSignals,
+  { path, freeInodes, totalInodes }: DiskReading,
   { name }: CheckedMember,
 ): DiskProblem | undefined => {
   const isFatal = freeInodes < MIN_FREE_INODES

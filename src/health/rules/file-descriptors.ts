@@ -1,8 +1,8 @@
 import { shell } from '../../advised-command.js'
 import { combinedFinding, type MeasuredMember } from '../metrics.js'
-import { OUTAGE } from '../ranking.js'
+import { OUTAGE_SYMPTOMS } from '../ranking.js'
 import { type HealthRule, memberRule } from '../rule.js'
-import { expectedGap } from '../signal.js'
+import { unavailable } from '../signal.js'
 import { withCommas } from '../format.js'
 
 /** etcd keeps this many descriptors for itself, and limits clients to the rest (server/embed/etcd.go). */
@@ -17,24 +17,24 @@ export const FREE_DESCRIPTORS: HealthRule = memberRule({
   kind: 'file-descriptors',
   title: 'Every member has free file descriptors',
   subject: 'file descriptors',
-  signal: ({ metrics }) =>
+  reading: ({ metrics }) =>
     metrics?.ok && metrics.value.descriptors.limit === 0
-      ? expectedGap('the metrics lack the limit')
+      ? unavailable('the metrics lack the limit')
       : metrics,
   evaluate: (members, { from }) => {
-    const limited = members.filter(({ signal }) => signal.descriptors.limit > RESERVED)
+    const limited = members.filter(({ reading }) => reading.descriptors.limit > RESERVED)
     // The limit does not apply to the metrics port, so a successful read there says nothing about clients.
-    const isExhausted = ({ health, signal: { descriptors } }: MeasuredMember): boolean =>
+    const isExhausted = ({ health, reading: { descriptors } }: MeasuredMember): boolean =>
       descriptors.open >= descriptors.limit - RESERVED && (health.down || from === 'metrics')
     const isLow = ({
-      signal: {
+      reading: {
         descriptors: { open, limit },
       },
     }: MeasuredMember): boolean => open >= Math.min(WARNING_SHARE * limit, limit - RESERVED)
     return [
       ...combinedFinding(limited.filter(isExhausted), describeDescriptors, (names) => ({
         severity: 'error' as const,
-        explains: OUTAGE,
+        rootCauseOf: OUTAGE_SYMPTOMS,
         cause: `no file descriptors are left for new clients on ${names}`,
         next: NEXT,
       })),
@@ -51,5 +51,5 @@ export const FREE_DESCRIPTORS: HealthRule = memberRule({
   },
 })
 
-const describeDescriptors = ({ signal: { descriptors } }: MeasuredMember): string =>
+const describeDescriptors = ({ reading: { descriptors } }: MeasuredMember): string =>
   `${withCommas(descriptors.open)} of ${withCommas(descriptors.limit)} are in use, and etcd reserves ${RESERVED} for itself`

@@ -8,8 +8,8 @@ import { count } from '../../text.js'
 import { formatDuration, formatTimeOfDay } from '../../time/format.js'
 import type { HealthFinding } from '../finding.js'
 import { combinedFinding, MINUTE_MS } from '../metrics.js'
-import { type CheckedMember, type HealthRule, memberGaps, memberRule, type RuleInput } from '../rule.js'
-import { expectedGap, type Gap } from '../signal.js'
+import { type CheckedMember, type HealthRule, uncheckedMembers, memberRule, type RuleInput } from '../rule.js'
+import { unavailable, type MissingReading } from '../signal.js'
 import {
   type Downtime,
   findDowntimes,
@@ -153,16 +153,16 @@ const recentOutages = (input: RuleInput): readonly Omit<HealthFinding, 'kind'>[]
 }
 
 /** Returns why the journal may lack some of a member's leader changes and alarms. */
-const logGap = ({ journal, settings = [] }: CheckedMember): Gap | undefined => {
+const logGap = ({ journal, settings = [] }: CheckedMember): MissingReading | undefined => {
   if (!journal?.ok) return undefined
   const { since, loggedSince } = journal.value
   const outputs = lastFlag(settings, 'log-outputs') || 'default'
   if (loggedSince === undefined || !/\b(?:default|stderr|stdout|systemd\/journal)\b/.test(outputs))
-    return expectedGap('etcd does not log to the journal')
+    return unavailable('etcd does not log to the journal')
   if (!['info', 'debug'].includes(lastFlag(settings, 'log-level') || 'info'))
-    return expectedGap('etcd logs them only with --log-level=info')
+    return unavailable('etcd logs them only with --log-level=info')
   return loggedSince > since && !isNewMember(journal.value)
-    ? expectedGap(`etcd's log was read only back to ${timeOfDay(loggedSince)}`)
+    ? unavailable(`etcd's log was read only back to ${timeOfDay(loggedSince)}`)
     : undefined
 }
 
@@ -171,7 +171,7 @@ const SUBJECT = { kind: 'recent-outage', subject: 'outages and elections in the 
 const JOURNAL_RULE = memberRule({
   ...SUBJECT,
   title: 'The journals show no outage in the last hour',
-  signal: ({ journal }) => journal,
+  reading: ({ journal }) => journal,
   evaluate: (_, input) => recentOutages(input),
 })
 
@@ -179,8 +179,8 @@ export const NO_RECENT_OUTAGE: HealthRule = {
   ...JOURNAL_RULE,
   check: (input) => {
     const evaluation = JOURNAL_RULE.check(input)
-    const gaps = memberGaps(SUBJECT, input.members, input.members.map(logGap))
-    return evaluation && { ...evaluation, gaps: [...evaluation.gaps, ...gaps] }
+    const gaps = uncheckedMembers(SUBJECT, input.members, input.members.map(logGap))
+    return evaluation && { ...evaluation, uncheckedParts: [...evaluation.uncheckedParts, ...gaps] }
   },
 }
 

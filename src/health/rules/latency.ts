@@ -2,7 +2,7 @@ import { slownessAdvice } from '../advice.js'
 import { memberCause } from '../finding.js'
 import { latencyOverhead } from '../latency.js'
 import { memberRule } from '../rule.js'
-import { expectedGap, knownSignal } from '../signal.js'
+import { unavailable, readingOf } from '../signal.js'
 import { describeEndpoint, type EndpointHealth } from '../verdict.js'
 
 const describeLatency = ({ latencyMs, latencyMethod }: EndpointHealth): string => {
@@ -14,15 +14,15 @@ export const WITHIN_MAX_LATENCY = memberRule({
   kind: 'latency',
   title: 'Reads are within max-latency',
   subject: 'max-latency',
-  signal: ({ health: { latencyMs, latencyMethod } }, { expected }) => {
+  reading: ({ health: { latencyMs, latencyMethod } }, { expected }) => {
     if (expected.maxLatencyMs === undefined) return undefined
     return latencyMs === undefined || latencyMethod === 'timeout'
-      ? expectedGap('no read was timed')
-      : knownSignal(latencyMs)
+      ? unavailable('no read was timed')
+      : readingOf(latencyMs)
   },
   evaluate: (members, { expected: { maxLatencyMs = Infinity } }) =>
     members
-      .filter(({ signal }) => signal > maxLatencyMs)
+      .filter(({ reading }) => reading > maxLatencyMs)
       .map(({ name, health }) => ({
         severity: 'error',
         members: [name],

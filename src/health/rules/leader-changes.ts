@@ -1,7 +1,13 @@
 import { count } from '../../text.js'
 import { formatAge } from '../../time/format.js'
 import { slownessAdvice } from '../advice.js'
-import { combinedFinding, isFrequent, metricsRule, MINUTE_MS, type MeasuredMember } from '../metrics.js'
+import {
+  combinedFinding,
+  occursAtLeastEvery,
+  metricsRule,
+  MINUTE_MS,
+  type MeasuredMember,
+} from '../metrics.js'
 import type { HealthRule } from '../rule.js'
 import { electionBurst } from './last-hour.js'
 
@@ -19,19 +25,19 @@ const METRICS_RULE = metricsRule({
   kind: 'leader-changes',
   title: 'The leader rarely changes',
   subject: 'leader changes',
-  narrowerTitles: { metrics: AVERAGE_TITLE, endpoints: AVERAGE_TITLE },
-  evaluate: (members, { reportsPast }) =>
+  titleBySource: { metrics: AVERAGE_TITLE, endpoints: AVERAGE_TITLE },
+  evaluate: (members, { isDiagnosis }) =>
     combinedFinding(
       members,
-      ({ signal }) => {
-        const { window, sinceStart } = signal.speed.leaderChanges
+      ({ reading }) => {
+        const { window, sinceStart } = reading.speed.leaderChanges
         // A scheduled check may coincide with the one transfer of a rolling restart.
         const isUnstable =
-          window >= (reportsPast ? 1 : 2) ||
-          (sinceStart >= 3 && isFrequent(sinceStart, signal, THREE_A_DAY_MS))
+          window >= (isDiagnosis ? 1 : 2) ||
+          (sinceStart >= 3 && occursAtLeastEvery(sinceStart, reading, THREE_A_DAY_MS))
         return (
           isUnstable &&
-          `${count(sinceStart, 'change')} in the ${formatAge(signal.speed.uptimeMs)} since its start${window > 0 ? `, ${window} of them just now` : ''}`
+          `${count(sinceStart, 'change')} in the ${formatAge(reading.speed.uptimeMs)} since its start${window > 0 ? `, ${window} of them just now` : ''}`
         )
       },
       (names, affected) => ({
@@ -63,7 +69,7 @@ export const STABLE_LEADER: HealthRule = {
       evidence,
       ...slownessAdvice((clause) => `${clause}; ${LONGER_TIMEOUT}`),
     } as const
-    return { findings: [finding], gaps: evaluation?.gaps ?? [] }
+    return { findings: [finding], uncheckedParts: evaluation?.uncheckedParts ?? [] }
   },
 }
 
@@ -72,8 +78,8 @@ export const STABLE_LEADER: HealthRule = {
  * counts a change when a member loses contact with the leader and then finds the same leader again.
  */
 const isLeaderWithFewerChanges = (
-  { health, signal: { speed } }: MeasuredMember,
-  { signal: { speed: other } }: MeasuredMember,
+  { health, reading: { speed } }: MeasuredMember,
+  { reading: { speed: other } }: MeasuredMember,
 ): boolean =>
   health.isLeader &&
   speed.leaderChanges.window === 0 &&

@@ -1,14 +1,14 @@
 import { describeLockHolder } from '../../cluster/lock-holder.js'
 import type { HealthFinding, Symptoms } from '../finding.js'
-import { OUTAGE } from '../ranking.js'
+import { OUTAGE_SYMPTOMS } from '../ranking.js'
 import { clusterRule } from '../rule.js'
-import { knownSignal } from '../signal.js'
+import { readingOf } from '../signal.js'
 import type { HealthVerdict } from '../verdict.js'
 
 /** The findings that a run can cause by stopping members. Damage, such as an alarm, is never among them. */
 const DISRUPTION: Symptoms = {
   kinds: [
-    ...OUTAGE.kinds,
+    ...OUTAGE_SYMPTOMS.kinds,
     'stopped',
     'unread',
     'term',
@@ -30,7 +30,7 @@ export const NO_MAINTENANCE = clusterRule({
   kind: 'maintenance',
   title: 'No other run is working on the cluster',
   subject: 'other runs',
-  signal: ({ otherRun }) => otherRun && knownSignal(otherRun),
+  reading: ({ lockHolder }) => lockHolder && readingOf(lockHolder),
   evaluate: (lockHolder) => [
     {
       kind: 'maintenance',
@@ -39,7 +39,7 @@ export const NO_MAINTENANCE = clusterRule({
       cause: 'another run of etcd-deploy has locked the cluster for maintenance',
       evidence: describeLockHolder(lockHolder),
       next: 'let that run finish without changing anything by hand, and then check again',
-      ...(!NON_DISRUPTIVE_OPERATIONS.includes(lockHolder.operation ?? '') && { explains: DISRUPTION }),
+      ...(!NON_DISRUPTIVE_OPERATIONS.includes(lockHolder.operation ?? '') && { rootCauseOf: DISRUPTION }),
     },
   ],
 })

@@ -8,31 +8,32 @@ import type { MetricsAnswers } from '../metrics-port.js'
 import {
   clusterErrors,
   clusterRule,
-  gapIfNoneAnswers,
-  gapWithoutRoot,
-  NOT_AT_METRICS_PORT,
-  ruleGap,
-  type RuleGap,
+  unavailableIfNoneAnswers,
+  unavailableWithoutRoot,
+  UNAVAILABLE_AT_METRICS_PORT,
+  uncheckedPart,
+  type UncheckedPart,
 } from '../rule.js'
-import { expectedGap, knownSignal } from '../signal.js'
+import { unavailable, readingOf } from '../signal.js'
 import { endpointStatuses } from '../state.js'
 import { describeEndpoint, responderIds } from '../verdict.js'
 
 export const MEMBERSHIP = clusterRule({
   kind: 'members',
   title: 'The members are the expected voters',
-  narrowerTitles: { endpoints: 'Every listed member is a voter that has started' },
+  titleBySource: { endpoints: 'Every listed member is a voter that has started' },
   subject: 'the member list',
-  signal: (input) =>
+  reading: (input) =>
     input.answers?.members.ok
-      ? knownSignal(input)
-      : (gapIfNoneAnswers(input) ?? (input.ports ? knownSignal(input) : expectedGap('no member returns it'))),
-  evaluate: ({ answers, ports = [], expected, members }) => {
+      ? readingOf(input)
+      : (unavailableIfNoneAnswers(input) ??
+        (input.metricsAnswers ? readingOf(input) : unavailable('no member returns it'))),
+  evaluate: ({ answers, metricsAnswers = [], expected, members }) => {
     // A learner has a status, but rejects linearizable reads (etcd server/etcdserver/api/v3rpc/util.go).
     const learners = members.filter(({ health }) => health.isLearner).map(({ name }) => name)
     const errors = clusterErrors(
       'members',
-      answers ? membershipProblems(answers, expected.members) : membershipProblemsFromMetrics(ports),
+      answers ? membershipProblems(answers, expected.members) : membershipProblemsFromMetrics(metricsAnswers),
       {
         next: 'if hosts lists the right members, the plan operation shows how a deploy repairs the member list',
         nextRun: advisedRun('plan'),
@@ -42,10 +43,10 @@ export const MEMBERSHIP = clusterRule({
       ? errors
       : errors.map((error) => ({
           ...error,
-          explains: { kinds: ['down', 'failed-requests'], members: learners },
+          rootCauseOf: { kinds: ['down', 'failed-requests'], members: learners },
         }))
   },
-  gaps: ({ ports }) => (ports ? gapsAtMetricsPorts(ports) : []),
+  uncheckedParts: ({ metricsAnswers }) => (metricsAnswers ? gapsAtMetricsPorts(metricsAnswers) : []),
 })
 
 /**
@@ -58,11 +59,11 @@ const mayHideLearner = ({ report }: MetricsAnswers): boolean =>
   !report.value.isLearner &&
   (parseVersion(report.value.version) === undefined || compareMinors(report.value.version, '3.6.0') < 0)
 
-const gapsAtMetricsPorts = (ports: readonly MetricsAnswers[]): readonly RuleGap[] =>
+const gapsAtMetricsPorts = (ports: readonly MetricsAnswers[]): readonly UncheckedPart[] =>
   [
     'the member list, and so a member that is down and is not in hosts',
     ...(ports.some(mayHideLearner) ? ['whether a member is a learner, before etcd 3.6'] : []),
-  ].map((subject) => ruleGap({ kind: 'members', subject }, NOT_AT_METRICS_PORT))
+  ].map((subject) => uncheckedPart({ kind: 'members', subject }, UNAVAILABLE_AT_METRICS_PORT))
 
 const RAFT = { kind: 'raft', subject: 'whether raft uses the listed members' } as const
 
@@ -70,9 +71,9 @@ const RAFT = { kind: 'raft', subject: 'whether raft uses the listed members' } a
 export const RAFT_MEMBERS = clusterRule({
   ...RAFT,
   title: 'Raft uses the listed members',
-  signal: ({ atOdds, from }) => {
-    if (atOdds) return knownSignal(atOdds)
-    return from === 'hosts' ? undefined : gapWithoutRoot(from)
+  reading: ({ raftMismatches, from }) => {
+    if (raftMismatches) return readingOf(raftMismatches)
+    return from === 'hosts' ? undefined : unavailableWithoutRoot(from)
   },
   evaluate: (atOdds) =>
     atOdds.flatMap(({ member, works, says: description }): HealthFinding | [] => {
@@ -83,10 +84,15 @@ export const RAFT_MEMBERS = clusterRule({
         ? { ...finding, severity: 'warning', next, nextRun: advisedRun('deploy') }
         : []
     }),
-  gaps: (_, { raftUnknown = [] }) =>
-    raftUnknown.length === 0
+  uncheckedParts: (_, { membersWithUnreadRaft = [] }) =>
+    membersWithUnreadRaft.length === 0
       ? []
-      : [ruleGap(RAFT, expectedGap(`the raft snapshot of ${raftUnknown.join(', ')} could not be read`))],
+      : [
+          uncheckedPart(
+            RAFT,
+            unavailable(`the raft snapshot of ${membersWithUnreadRaft.join(', ')} could not be read`),
+          ),
+        ],
 })
 
 type ExpectedMembers = NonNullable<Expectations['members']>

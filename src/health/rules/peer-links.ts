@@ -8,8 +8,14 @@ import {
   type PeerReport,
 } from '../../cluster/status/peer-links.js'
 import type { HealthFinding } from '../finding.js'
-import { clusterRule, gapWithoutRoot, memberGaps, ruleGap, type RuleInput } from '../rule.js'
-import { expectedGap, knownSignal } from '../signal.js'
+import {
+  clusterRule,
+  unavailableWithoutRoot,
+  uncheckedMembers,
+  uncheckedPart,
+  type RuleInput,
+} from '../rule.js'
+import { unavailable, readingOf } from '../signal.js'
 import { describeEndpoint } from '../verdict.js'
 
 const LINKS = { kind: 'peer-link', subject: 'peer connections' } as const
@@ -32,7 +38,7 @@ const disconnectedMembers = (
 export const PEER_LINKS = clusterRule({
   ...LINKS,
   title: 'Every member is connected to every other one',
-  signal: ({ links }) => links && knownSignal(links),
+  reading: ({ links }) => links && readingOf(links),
   evaluate: (links, input) => {
     const disconnected = disconnectedMembers(links, input)
     const others = links.filter(({ memberId }) => !disconnected.some(({ id }) => id === memberId))
@@ -51,19 +57,19 @@ export const PEER_LINKS = clusterRule({
       })),
     ].map((finding) => ({ kind: 'peer-link', severity: 'warning', ...finding }))
   },
-  gaps: (links, { members }) => {
+  uncheckedParts: (links, { members }) => {
     if (links.length === 1) return []
     const uncheckedNames = links
       .map(({ name }) => name)
       .filter((name) => !members.some((one) => one.name === name))
     return [
-      ...memberGaps(
+      ...uncheckedMembers(
         LINKS,
         members,
         members.map(({ metrics }) => metrics),
       ),
       ...(uncheckedNames.length > 0
-        ? [ruleGap(LINKS, expectedGap(`endpoints has no URL of ${uncheckedNames.join(', ')}`))]
+        ? [uncheckedPart(LINKS, unavailable(`endpoints has no URL of ${uncheckedNames.join(', ')}`))]
         : []),
     ]
   },
@@ -75,28 +81,26 @@ const NEW_LINKS = { kind: 'peer-link', subject: 'whether a restarted member coul
 const explainLostLeader = (
   failed: readonly PeerPortAttempt[],
   { members, answers }: RuleInput,
-): Pick<HealthFinding, 'explains'> => {
+): Pick<HealthFinding, 'rootCauseOf'> => {
   const leader = members.find(({ health }) => health.isLeader)?.name
   const cutOff = failed.flatMap(({ from, to }) => (from === leader ? to : to === leader ? from : []))
   const leaderless = cutOff.filter((name) => {
     const status = answers?.endpoints[members.findIndex((one) => one.name === name)]?.status
     return status?.ok && status.value.leader === ''
   })
-  return leaderless.length > 0 ? { explains: { kinds: ['down', 'leader'], members: leaderless } } : {}
+  return leaderless.length > 0 ? { rootCauseOf: { kinds: ['down', 'leader'], members: leaderless } } : {}
 }
 
 export const NEW_PEER_CONNECTIONS = clusterRule({
   ...NEW_LINKS,
   title: 'Every peer port accepts new TCP connections',
-  signal: ({ links, peerPorts, from }) => {
+  reading: ({ links, peerPorts, from }) => {
     if (links === undefined || links.length === 1) return undefined
-    if (from !== 'hosts') return gapWithoutRoot(from)
+    if (from !== 'hosts') return unavailableWithoutRoot(from)
     if (peerPorts === undefined) return undefined
     // `PEER_LINKS` already reports that link, with the same kind and member.
-    if (deadLinks(links).length > 0) return expectedGap('a connection between members is already missing')
-    return peerPorts.length > 0
-      ? knownSignal(peerPorts)
-      : expectedGap('there is no other host to connect from')
+    if (deadLinks(links).length > 0) return unavailable('a connection between members is already missing')
+    return peerPorts.length > 0 ? readingOf(peerPorts) : unavailable('there is no other host to connect from')
   },
   evaluate: (attempts, input) =>
     groupBy(
@@ -111,8 +115,8 @@ export const NEW_PEER_CONNECTIONS = clusterRule({
       next: 'do not restart any member yet; check the firewalls and routes to the peer port, and that the names in the peer URLs resolve',
       ...explainLostLeader(failed, input),
     })),
-  gaps: (attempts) =>
+  uncheckedParts: (attempts) =>
     [...new Set(attempts.flatMap(({ result, reason }) => (result === 'untested' ? reason : [])))].map(
-      (reason) => ruleGap(NEW_LINKS, expectedGap(reason)),
+      (reason) => uncheckedPart(NEW_LINKS, unavailable(reason)),
     ),
 })

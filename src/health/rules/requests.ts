@@ -1,10 +1,10 @@
 /** The rules on slow and failed requests, from etcd's metrics. */
 
 import type { Watched } from '../../cluster/status/diagnosis.js'
-import { combinedFinding, isFrequent, metricsRule, MINUTE_MS, SPAN_TEXT } from '../metrics.js'
+import { combinedFinding, occursAtLeastEvery, metricsRule, MINUTE_MS, SPAN_TEXT } from '../metrics.js'
 import { type HealthRule, memberRule, type RuleInput } from '../rule.js'
-import { expectedGap } from '../signal.js'
-import type { MetricsSignal } from '../signals.js'
+import { unavailable } from '../signal.js'
+import type { WindowedMetrics } from '../signals.js'
 import { withCommas } from '../format.js'
 import { slowDiskEvidence } from './slow-disk.js'
 import { slowRoundTrips } from './slow-link.js'
@@ -16,19 +16,19 @@ interface ErrorRate {
   readonly verb: string
 }
 
-const slowApplies = ({ speed }: MetricsSignal): ErrorRate => ({
+const slowApplies = ({ speed }: WindowedMetrics): ErrorRate => ({
   bad: speed.slowApplies,
   all: speed.requests,
   noun: 'requests',
   verb: 'took over 100 ms',
 })
-const failedProposals = (signal: MetricsSignal): ErrorRate => ({
+const failedProposals = (signal: WindowedMetrics): ErrorRate => ({
   bad: signal.failedProposals,
   all: signal.proposals,
   noun: 'proposals',
   verb: 'failed',
 })
-const failedCalls = (signal: MetricsSignal): ErrorRate => ({
+const failedCalls = (signal: WindowedMetrics): ErrorRate => ({
   bad: signal.failedCalls,
   all: signal.calls,
   noun: 'requests',
@@ -40,9 +40,9 @@ const MIN_EVENTS = { window: 10, sinceStart: 100 } as const
 /** Requests also fail during a restart or an election, so `health` reports only those in the window. */
 const rateEvidence = (
   { bad, all, noun, verb }: ErrorRate,
-  { reportsPast }: RuleInput,
+  { isDiagnosis }: RuleInput,
 ): string | undefined => {
-  const spans = reportsPast ? (['window', 'sinceStart'] as const) : (['window'] as const)
+  const spans = isDiagnosis ? (['window', 'sinceStart'] as const) : (['window'] as const)
   const span = spans.find((name) => bad[name] >= Math.max(MIN_EVENTS[name], all[name] / 100))
   return (
     span &&
@@ -51,20 +51,20 @@ const rateEvidence = (
 }
 
 /** Checks whether slow or failed requests have been so frequent since the start that they may continue. */
-export const hasFrequentFailures = (signal: MetricsSignal): boolean =>
+export const hasFrequentFailures = (signal: WindowedMetrics): boolean =>
   [slowApplies(signal), failedProposals(signal), failedCalls(signal)].some(
     ({ bad, all }) =>
       bad.sinceStart >= Math.max(MIN_EVENTS.window, all.sinceStart / 1000) &&
-      isFrequent(bad.sinceStart, signal, MINUTE_MS),
+      occursAtLeastEvery(bad.sinceStart, signal, MINUTE_MS),
   )
 
 /** True if the window has slow requests, but too few to report. The slower they are, the fewer finish. */
-export const hasTooFewSlowRequests = (signal: MetricsSignal): boolean => {
+export const hasUnconfirmedSlowness = (signal: WindowedMetrics): boolean => {
   const { bad, all } = slowApplies(signal)
   return bad.window >= Math.max(1, all.window / 100) && bad.window < MIN_EVENTS.window
 }
 
-const isBehindSlowLinks = (signal: MetricsSignal): boolean =>
+const isBehindSlowLinks = (signal: WindowedMetrics): boolean =>
   signal.knowsTimeouts && slowRoundTrips(signal).length >= Math.max(1, signal.speed.roundTrips.length)
 
 export const FAST_REQUESTS: HealthRule = metricsRule({
@@ -77,10 +77,10 @@ export const FAST_REQUESTS: HealthRule = metricsRule({
       members.filter(
         (member) =>
           slowDiskEvidence(member, input) === undefined &&
-          member.signal.role !== 'no leader' &&
-          !isBehindSlowLinks(member.signal),
+          member.reading.role !== 'no leader' &&
+          !isBehindSlowLinks(member.reading),
       ),
-      ({ signal }) => rateEvidence(slowApplies(signal), input),
+      ({ reading }) => rateEvidence(slowApplies(reading), input),
       (names) => ({
         severity: 'warning',
         cause: `requests are slow on ${names}, although its disk keeps up`,
@@ -94,11 +94,11 @@ export const WATCHERS_KEEP_UP: HealthRule = memberRule({
   kind: 'slow-requests',
   title: 'Every watcher keeps up',
   subject: 'slow watchers',
-  signal: ({ metrics }, { reportsPast }) => (reportsPast ? metrics : undefined),
+  reading: ({ metrics }, { isDiagnosis }) => (isDiagnosis ? metrics : undefined),
   evaluate: (members) =>
     combinedFinding(
       members,
-      ({ signal: { watchers } }) =>
+      ({ reading: { watchers } }) =>
         watchers.behind > 0 &&
         `${withCommas(watchers.behind)} of ${withCommas(Math.max(watchers.all, watchers.behind))} watchers have unsent events`,
       (names) => ({
@@ -116,7 +116,7 @@ export const PROPOSALS_SUCCEED: HealthRule = metricsRule({
   evaluate: (members, input) =>
     combinedFinding(
       members.filter(({ health }) => !health.down),
-      ({ signal }) => rateEvidence(failedProposals(signal), input),
+      ({ reading }) => rateEvidence(failedProposals(reading), input),
       (names) => ({
         severity: 'warning',
         cause: `writes through ${names} time out or are dropped before they are committed`,
@@ -132,17 +132,17 @@ export const REQUESTS_SUCCEED: HealthRule = memberRule({
   kind: 'failed-requests',
   title: 'Few requests fail',
   subject: 'failed requests',
-  signal: ({ metrics, health }, input) =>
+  reading: ({ metrics, health }, input) =>
     metrics?.ok &&
     COUNTS_ONE_LISTENER.test(health.version) &&
     !rateEvidence(failedCalls(metrics.value), input)
-      ? expectedGap('etcd 3.6.0 to 3.6.5 counts the requests of only one client listener')
+      ? unavailable('etcd 3.6.0 to 3.6.5 counts the requests of only one client listener')
       : metrics,
   evaluate: (members, input) =>
     combinedFinding(
       // An outage or an alarm already explains the failures, which then include this check's own requests.
       members.filter(({ health }) => !health.down && input.state.alarms === undefined),
-      ({ signal }) => rateEvidence(failedCalls(signal), input),
+      ({ reading }) => rateEvidence(failedCalls(reading), input),
       (names) => ({
         severity: 'warning',
         cause: `client requests fail on ${names}`,

@@ -1,20 +1,26 @@
 import { countVoters } from '../../cluster/status/answers.js'
 import { describeDivergence, DIVERGED, DIVERGED_STEP } from '../../cluster/status/divergence.js'
-import { clusterErrors, clusterRule, NOT_AT_METRICS_PORT, ruleGap, type RuleInput } from '../rule.js'
-import { expectedGap, knownSignal } from '../signal.js'
+import {
+  clusterErrors,
+  clusterRule,
+  UNAVAILABLE_AT_METRICS_PORT,
+  uncheckedPart,
+  type RuleInput,
+} from '../rule.js'
+import { unavailable, readingOf } from '../signal.js'
 import { describeStatusDenied } from '../state.js'
 
 const DATA = { kind: 'data', subject: 'whether the members hold the same data' } as const
 
-const DENIED = expectedGap('etcd denies their hashes to a user without the role root')
+const DENIED = unavailable('etcd denies their hashes to a user without the role root')
 
 export const SAME_DATA = clusterRule({
   ...DATA,
   title: 'The members hold the same data',
-  signal: ({ answers, data, state }) => {
-    if (!answers) return NOT_AT_METRICS_PORT
+  reading: ({ answers, data, state }) => {
+    if (!answers) return UNAVAILABLE_AT_METRICS_PORT
     if (data === undefined) return undefined
-    if (data.unknown === undefined) return knownSignal(data)
+    if (data.unknown === undefined) return readingOf(data)
     // A single voter has nothing to differ from.
     if (countVoters(state.members) === 1) return undefined
     if (describeStatusDenied(answers).length > 0) return DENIED
@@ -26,9 +32,9 @@ export const SAME_DATA = clusterRule({
       divergence ? [`${DIVERGED}: ${describeDivergence(divergence)}`] : [],
       DIVERGED_STEP,
     ),
-  gaps: ({ matching }, input) =>
+  uncheckedParts: ({ matching }, input) =>
     (matching ? reasonsForPartialComparison(matching, input) : []).map((reason) =>
-      ruleGap(DATA, expectedGap(reason)),
+      uncheckedPart(DATA, unavailable(reason)),
     ),
 })
 

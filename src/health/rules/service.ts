@@ -3,8 +3,13 @@ import { shell } from '../../advised-command.js'
 import { type NextStep, advisedRun, nextStepOf } from '../../failure.js'
 import { count } from '../../text.js'
 import type { HealthFinding } from '../finding.js'
-import { hostSignal, RECENT_RESTART_MINUTES, type ServiceSignals, type BootSignals } from '../host-signals.js'
-import { OUTAGE } from '../ranking.js'
+import {
+  hostReading,
+  RECENT_RESTART_MINUTES,
+  type ServiceReading,
+  type BootReading,
+} from '../host-signals.js'
+import { OUTAGE_SYMPTOMS } from '../ranking.js'
 import { memberRule, type RuleInput } from '../rule.js'
 import { describeServiceDown, exitClause, hasCrashed, isEnabledAtBoot } from '../service-state.js'
 
@@ -12,27 +17,27 @@ export const SERVICE_RUNNING = memberRule({
   kind: 'stopped',
   title: 'No member is down because its service has stopped',
   subject: 'service states',
-  signal: (member) => hostSignal(member, 'service'),
+  reading: (member) => hostReading(member, 'service'),
   evaluate: (members, input) => [
     ...members
       .filter(
-        ({ health, signal }) =>
+        ({ health, reading }) =>
           health.down &&
-          (signal.activeState === 'inactive' || hasCrashed(signal) || isStuckStarting(signal, input)),
+          (reading.activeState === 'inactive' || hasCrashed(reading) || isStuckStarting(reading, input)),
       )
       .map(
-        ({ name, signal: service }) =>
+        ({ name, reading: service }) =>
           ({
             severity: 'error',
             members: [name],
             cause: stoppedCause(name, service),
             ...(nextStepOf(input.unfinishedRestore ?? {}) ?? stoppedAdvice(name, service, input)),
-            explains: OUTAGE,
+            rootCauseOf: OUTAGE_SYMPTOMS,
           }) as const,
       ),
     // A restore or a rebuild runs a temporary etcd outside the unit.
-    ...(input.otherRun || input.unfinishedRestore ? [] : members).flatMap(({ name, health, signal }) =>
-      health.down ? [] : outsideProcessWarnings(name, signal),
+    ...(input.lockHolder || input.unfinishedRestore ? [] : members).flatMap(({ name, health, reading }) =>
+      health.down ? [] : outsideProcessWarnings(name, reading),
     ),
   ],
 })
@@ -40,7 +45,7 @@ export const SERVICE_RUNNING = memberRule({
 /** An active unit without a process has started etcd through another program. */
 const outsideProcessWarnings = (
   member: string,
-  { name, activeState, outsidePid }: ServiceSignals,
+  { name, activeState, outsidePid }: ServiceReading,
 ): readonly Omit<HealthFinding, 'kind'>[] =>
   outsidePid === undefined || activeState === 'active'
     ? []
@@ -52,12 +57,12 @@ const outsideProcessWarnings = (
           evidence: `process ${outsidePid} has the member's database open`,
           next: `${shell`systemctl status ${outsidePid}`} on ${member} shows what started it; while the other members are healthy, stop that process and run ${shell`systemctl restart ${name}`} there`,
           nextRun: null,
-          explains: { kinds: ['restarts'] },
+          rootCauseOf: { kinds: ['restarts'] },
         },
       ]
 
 /** Without a quorum, every member waits during its start, so a member is stuck only if others are healthy. */
-const isStuckStarting = ({ activeState }: ServiceSignals, { members }: RuleInput): boolean =>
+const isStuckStarting = ({ activeState }: ServiceReading, { members }: RuleInput): boolean =>
   activeState === 'activating' && members.some(({ health }) => health.healthy)
 
 /**
@@ -65,10 +70,10 @@ const isStuckStarting = ({ activeState }: ServiceSignals, { members }: RuleInput
  * only to word a finding: `hasCrashed` requires two restarts so that it reports no member during a cold start
  * of the cluster, in which all members wait for a quorum.
  */
-const isDownAfterCrash = (service: ServiceSignals): boolean =>
+const isDownAfterCrash = (service: ServiceReading): boolean =>
   hasCrashed(service) || (service.activeState === 'activating' && service.restarts > 0)
 
-const stoppedCause = (member: string, service: ServiceSignals): string => {
+const stoppedCause = (member: string, service: ServiceReading): string => {
   const unit = `${service.name}.service on ${member}`
   if (service.startRefused === 'assert') return `an assertion of ${unit} has failed`
   if (service.activeState === 'activating' && !isDownAfterCrash(service))
@@ -84,7 +89,7 @@ const stoppedCause = (member: string, service: ServiceSignals): string => {
   return service.result.startsWith('start-limit') ? `${why}, and has reached systemd's start limit` : why
 }
 
-const stoppedAdvice = (member: string, service: ServiceSignals, { state }: RuleInput): NextStep => {
+const stoppedAdvice = (member: string, service: ServiceReading, { state }: RuleInput): NextStep => {
   const { name, loadState } = service
   // If the host is not a member, a manually started etcd would exit again.
   const isUnlisted = state.members.length > 0 && !state.members.some((row) => row.name === member)
@@ -112,11 +117,11 @@ export const NO_RECENT_RESTARTS = memberRule({
   kind: 'restarts',
   title: 'No member has crashed recently',
   subject: 'automatic restarts',
-  signal: (member) => hostSignal(member, 'restarts'),
+  reading: (member) => hostReading(member, 'restarts'),
   evaluate: (members) =>
     members
-      .filter(({ signal }) => signal.recent > 0)
-      .map(({ name, health, signal: { service, recent } }) => {
+      .filter(({ reading }) => reading.recent > 0)
+      .map(({ name, health, reading: { service, recent } }) => {
         const { lastExit } = service
         const journals = `${shell`journalctl -u ${service.name}`}${lastExit.ended.includes('SIGKILL') ? ` (and ${shell`journalctl -k`} for the OOM killer)` : ''}`
         return {
@@ -130,7 +135,7 @@ export const NO_RECENT_RESTARTS = memberRule({
           ...(health.down &&
             !hasCrashed(service) &&
             health.memberId === '' && {
-              explains: OUTAGE,
+              rootCauseOf: OUTAGE_SYMPTOMS,
               next: `check ${journals} on ${name}; if its data is lost, the plan operation shows how to recover`,
               nextRun: advisedRun('plan'),
             }),
@@ -142,9 +147,9 @@ export const STARTS_AT_BOOT = memberRule({
   kind: 'boot',
   title: 'Every unit is enabled, and has the files that it needs to start',
   subject: 'start at boot',
-  signal: (member) => hostSignal(member, 'boot'),
+  reading: (member) => hostReading(member, 'boot'),
   evaluate: (members) =>
-    members.flatMap(({ name, health, signal: { service, missing, unwritable, unreadable, shadowed } }) => {
+    members.flatMap(({ name, health, reading: { service, missing, unwritable, unreadable, shadowed } }) => {
       // The rule `stopped` already reports a missing or masked unit that is not running.
       if (['not-found', 'masked'].includes(service.loadState) && service.mainPid === 0) return []
       const obstacles = [
@@ -173,7 +178,7 @@ export const STARTS_AT_BOOT = memberRule({
         ...(health.down &&
           unreadable.length > 0 && {
             cause: `etcd on ${name} has lost access to its files`,
-            explains: { kinds: ['tls', 'peer-link'] },
+            rootCauseOf: { kinds: ['tls', 'peer-link'] },
           }),
       }
     }),
@@ -181,7 +186,7 @@ export const STARTS_AT_BOOT = memberRule({
 
 type BootObstacle = readonly [evidence: string, next: string]
 
-const unitObstacles = (member: string, service: ServiceSignals): readonly BootObstacle[] => {
+const unitObstacles = (member: string, service: ServiceReading): readonly BootObstacle[] => {
   const { name, loadState, unitFileState, pulledInBy } = service
   // A reboot removes a runtime mask.
   if (unitFileState === 'masked-runtime') return []
@@ -217,7 +222,7 @@ const fileObstacles = (member: string, missing: readonly string[]): readonly Boo
         ],
       ]
 
-const ownerObstacles = (member: string, paths: BootSignals['unwritable']): readonly BootObstacle[] =>
+const ownerObstacles = (member: string, paths: BootReading['unwritable']): readonly BootObstacle[] =>
   paths.map(({ path, uid }) => [
     `another user owns ${path}, so etcd cannot write there and may crash at any time`,
     `run ${shell`chown -R ${uid} ${path}`} on ${member}`,

@@ -7,7 +7,7 @@ import {
   authenticationRefusal,
   DEADLINE_EXCEEDED,
   isLockedOut,
-  NO_ALARM_LIST,
+  ALARM_LIST_ERROR,
   stepOnAuthenticationError,
 } from '../../cluster/status/answers.js'
 import type { Cause } from '../../failure.js'
@@ -15,37 +15,37 @@ import { downMembersAdvice, tlsAdvice, SLOW_LOGIN, slownessAdvice, SLOW_LOGIN_ST
 import { type HealthFinding, type HealthStep, memberCause } from '../finding.js'
 import type { HealthKind } from '../kind.js'
 import {
-  areInaccessibleDown,
+  mustInaccessibleBeDown,
   isPortInaccessible,
   type MetricsAnswers,
   NO_FORWARDING,
   NO_SESSION,
 } from '../metrics-port.js'
 import { clusterErrors, clusterRule, type RuleInput } from '../rule.js'
-import { knownSignal } from '../signal.js'
+import { readingOf } from '../signal.js'
 import { ALARM_PREFIX, healthError, describeStatusDenied } from '../state.js'
 import { describeEndpoint, type EndpointHealth, type HealthProblem, type Unchecked } from '../verdict.js'
 
 export const SERVING = clusterRule({
   kind: 'down',
   title: 'Every endpoint is healthy',
-  narrowerTitles: { metrics: 'Every member reports at its metrics port that it is healthy' },
+  titleBySource: { metrics: 'Every member reports at its metrics port that it is healthy' },
   subject: 'the health of the endpoints',
   // A missing answer is what this rule reports.
-  signal: ({ members }) => knownSignal(members),
+  reading: ({ members }) => readingOf(members),
   evaluate: (members, input) => {
-    const { answers, ports, state } = input
+    const { answers, metricsAnswers, state } = input
     if (members.length === 0)
       return clusterErrors('endpoints', ['there is no endpoint to check'], { next: 'set hosts or endpoints' })
     return members.flatMap(({ name, health }, index) =>
       (answers
         ? answerProblems(answers.endpoints[index]!, state.alarms ?? [], doAllFailTls(answers))
-        : selfCheckProblems(health, ports![index]!, ports!)
+        : selfCheckProblems(health, metricsAnswers![index]!, metricsAnswers!)
       ).map((problem) => withAdvice(problem, [name], input)),
     )
   },
-  gaps: (_, { answers, ports }) => [
-    ...(ports ? uncheckedAtMetricsPorts(ports) : []),
+  uncheckedParts: (_, { answers, metricsAnswers }) => [
+    ...(metricsAnswers ? uncheckedAtMetricsPorts(metricsAnswers) : []),
     ...describeStatusDenied(answers).map((names) => ({
       kind: 'status',
       text: `the version and the database size of ${names}: etcd denies their status to a user without the role root`,
@@ -57,9 +57,9 @@ export const READABLE = clusterRule({
   kind: 'unread',
   title: 'The member list and the alarms are readable',
   subject: 'the member list and the alarms',
-  signal: ({ answers }) =>
+  reading: ({ answers }) =>
     answers?.endpoints.some(({ health }) => health.ok && health.value.healthy)
-      ? knownSignal(answers)
+      ? readingOf(answers)
       : undefined,
   evaluate: ({ members, alarms }, input) =>
     Object.entries({ 'the member list': members, 'the alarms': alarms }).flatMap(([what, answer]) => {
@@ -108,7 +108,7 @@ const selfCheckProblems = (
 ): readonly HealthProblem[] => {
   if (!health.down) return []
   const predicate = isPortInaccessible(health.error) ? 'cannot be checked' : 'is unhealthy'
-  const mayBeUp = [NO_SESSION, NO_FORWARDING].includes(health.error) && !areInaccessibleDown(all)
+  const mayBeUp = [NO_SESSION, NO_FORWARDING].includes(health.error) && !mustInaccessibleBeDown(all)
   return [
     {
       kind: mayBeUp ? 'status' : 'down',
@@ -142,13 +142,13 @@ const answerProblems = (
   isResetTlsError: boolean,
 ): readonly HealthProblem[] => {
   const { health } = answers
-  const status = answers.identity ?? answers.status
+  const status = answers.listInsteadOfStatus ?? answers.status
   const endpointError = healthError(health, [])
   if (isLoginSlow(answers))
     return [
       { kind: 'down', ...endpointCause(answers, `${SLOW_LOGIN}: ${endpointError}`), symptom: 'slow-login' },
     ]
-  if (endpointError === NO_ALARM_LIST)
+  if (endpointError === ALARM_LIST_ERROR)
     return [
       {
         kind: 'latency',

@@ -2,13 +2,13 @@ import { isLoopbackAddress } from '../../cluster/addresses.js'
 import { groupBy } from '../../cluster/group-by.js'
 import { bareHost, urlHostname } from '../../cluster/member.js'
 import type { HealthFinding } from '../finding.js'
-import { clusterRule, type HealthRule, memberRule, NOT_AT_METRICS_PORT } from '../rule.js'
-import { expectedGap, knownSignal } from '../signal.js'
+import { clusterRule, type HealthRule, memberRule, UNAVAILABLE_AT_METRICS_PORT } from '../rule.js'
+import { unavailable, readingOf } from '../signal.js'
 
 /** Returns one warning for each distinct risk, which lists all members that have that risk. */
-const sharedWarnings = (members: readonly { readonly name: string; readonly signal: readonly string[] }[]) =>
+const sharedWarnings = (members: readonly { readonly name: string; readonly reading: readonly string[] }[]) =>
   groupBy(
-    members.flatMap(({ name, signal }) => signal.map((risk) => ({ name, risk }))),
+    members.flatMap(({ name, reading }) => reading.map((risk) => ({ name, risk }))),
     ({ risk }) => risk,
   ).map((group): Omit<HealthFinding, 'kind'> => {
     const names = group.map(({ name }) => name)
@@ -19,7 +19,7 @@ export const SAFE_SETTINGS: HealthRule = memberRule({
   kind: 'settings',
   title: 'No setting is known to be broken or to endanger the data',
   subject: 'insecure or risky settings of the members',
-  signal: ({ settingRisks }) => settingRisks,
+  reading: ({ settingRisks }) => settingRisks,
   evaluate: sharedWarnings,
 })
 
@@ -28,7 +28,7 @@ export const SETTING_ADVICE: HealthRule = memberRule({
   kind: 'settings',
   title: 'No setting weakens a member',
   subject: 'weak settings',
-  signal: ({ settingAdvice }) => (settingAdvice?.length ? knownSignal(settingAdvice) : undefined),
+  reading: ({ settingAdvice }) => (settingAdvice?.length ? readingOf(settingAdvice) : undefined),
   evaluate: (members) => sharedWarnings(members).map((finding) => ({ ...finding, isAdvice: true })),
 })
 
@@ -39,11 +39,11 @@ export const ADVERTISES_OWN_ADDRESS = clusterRule({
   kind: 'settings',
   title: 'No member advertises only a loopback URL',
   subject: 'the advertised client URLs',
-  signal: ({ ports, state }) => {
-    if (ports) return NOT_AT_METRICS_PORT
+  reading: ({ metricsAnswers, state }) => {
+    if (metricsAnswers) return UNAVAILABLE_AT_METRICS_PORT
     return state.members.length > 0
-      ? knownSignal(state.members)
-      : expectedGap('no member returns the member list')
+      ? readingOf(state.members)
+      : unavailable('no member returns the member list')
   },
   evaluate: (listed, { members }) =>
     members.flatMap(({ name, health: { memberId, endpoint } }): HealthFinding | [] => {
@@ -64,8 +64,8 @@ export const ADVERTISES_TLS = clusterRule({
   kind: 'no-tls',
   title: 'Every advertised client URL uses TLS',
   subject: 'the advertised client URLs',
-  signal: ({ knowsListeners, state }) =>
-    knowsListeners || state.members.length === 0 ? undefined : knownSignal(state.members),
+  reading: ({ hasListenerSettings, state }) =>
+    hasListenerSettings || state.members.length === 0 ? undefined : readingOf(state.members),
   evaluate: (listed, { state, members }) =>
     listed.flatMap(({ id, name, clientUrls }): HealthFinding | [] => {
       const urls = clientUrls.filter((url) => url.startsWith('http://'))

@@ -1,12 +1,12 @@
-import { NO_ALARM_LIST } from '../../cluster/status/answers.js'
+import { ALARM_LIST_ERROR } from '../../cluster/status/answers.js'
 import { type Latency, RECOMMENDED_MS, SLOW_MS } from '../../cluster/status/diagnosis.js'
 import { deadLinks } from '../../cluster/status/peer-links.js'
 import { formatAge } from '../../time/format.js'
-import { combinedFinding, isFrequent, type MeasuredMember, MINUTE_MS, SPAN_TEXT } from '../metrics.js'
-import { OUTAGE } from '../ranking.js'
+import { combinedFinding, occursAtLeastEvery, type MeasuredMember, MINUTE_MS, SPAN_TEXT } from '../metrics.js'
+import { OUTAGE_SYMPTOMS } from '../ranking.js'
 import { type HealthRule, memberRule, type RuleInput } from '../rule.js'
-import { expectedGap } from '../signal.js'
-import type { MetricsSignal } from '../signals.js'
+import { unavailable } from '../signal.js'
+import type { WindowedMetrics } from '../signals.js'
 import { cliCommand, shortMs, withCommas } from '../format.js'
 import { slowRoundTrips } from './slow-link.js'
 
@@ -24,14 +24,14 @@ export const FAST_DISKS: HealthRule = memberRule({
   kind: 'slow-disk',
   title: 'Every disk keeps up',
   subject: 'disk speed',
-  signal: (member, input) => {
+  reading: (member, input) => {
     const { metrics } = member
     if (!metrics?.ok || metrics.value.speed.logSyncs.window.samples > 0) return metrics
     const isInconclusive =
       slowSyncsSinceStart(metrics.value, false) &&
-      !slowDiskEvidence({ ...member, signal: metrics.value }, input)
+      !slowDiskEvidence({ ...member, reading: metrics.value }, input)
     return isInconclusive
-      ? expectedGap(
+      ? unavailable(
           'earlier syncs were slow, and nothing was written during the check; the diagnose operation shows them',
         )
       : metrics
@@ -43,14 +43,14 @@ export const FAST_DISKS: HealthRule = memberRule({
         members.filter(
           (member) =>
             isOutage ===
-            (member.health.down && (member.signal.stalls.window > 0 || isSyncHanging(member, input))),
+            (member.health.down && (member.reading.syncStalls.window > 0 || isSyncHanging(member, input))),
         ),
         (member) => slowDiskEvidence(member, input),
         (names, slowMembers) => ({
           ...(isOutage
-            ? ({ severity: 'error', explains: OUTAGE } as const)
+            ? ({ severity: 'error', rootCauseOf: OUTAGE_SYMPTOMS } as const)
             : ({ severity: 'warning' } as const)),
-          cause: `the disk of ${names} ${slowMembers.some((member) => isSyncHanging(member, input) || slowSyncsNow(member.signal)) ? 'is' : 'has been'} too slow`,
+          cause: `the disk of ${names} ${slowMembers.some((member) => isSyncHanging(member, input) || slowSyncsNow(member.reading)) ? 'is' : 'has been'} too slow`,
           next: slowDiskAdvice(slowMembers, members, input),
         }),
       ),
@@ -58,15 +58,15 @@ export const FAST_DISKS: HealthRule = memberRule({
 })
 
 export const slowDiskEvidence = (member: MeasuredMember, input: RuleInput): string | undefined => {
-  const { signal } = member
+  const { reading } = member
   if (isSyncHanging(member, input))
-    return `a sync seems to hang: none finished in ${formatAge(signal.windowMs)}, while the member had a leader and requests were waiting`
-  return slowSyncsNow(signal) ?? (input.reportsPast ? slowSyncsSinceStart(signal, true) : undefined)
+    return `a sync seems to hang: none finished in ${formatAge(reading.windowMs)}, while the member had a leader and requests were waiting`
+  return slowSyncsNow(reading) ?? (input.isDiagnosis ? slowSyncsSinceStart(reading, true) : undefined)
 }
 
 /** Describes the slow syncs between the two readings (the window), or returns undefined if there are none. */
-export const slowSyncsNow = (signal: MetricsSignal): string | undefined => {
-  if (signal.stalls.window > 0) return describeStalls(signal, 'window')
+export const slowSyncsNow = (signal: WindowedMetrics): string | undefined => {
+  if (signal.syncStalls.window > 0) return describeStalls(signal, 'window')
   const type = SYNC_TYPES.find(
     (candidate) => countHarmfulSyncs(signal.speed[candidate].window, candidate) > 0,
   )
@@ -74,7 +74,7 @@ export const slowSyncsNow = (signal: MetricsSignal): string | undefined => {
   return hasSlowSyncsInWindow(signal) ? slowSyncsSinceStart(signal, false) : undefined
 }
 
-export const hasSlowSyncsInWindow = ({ speed }: MetricsSignal): boolean =>
+export const hasSlowSyncsInWindow = ({ speed }: WindowedMetrics): boolean =>
   SYNC_TYPES.some((type) => speed[type].window.overHeartbeat > 0 || hasSlowMedian(speed[type].window, type))
 
 /**
@@ -83,33 +83,41 @@ export const hasSlowSyncsInWindow = ({ speed }: MetricsSignal): boolean =>
  * member reports that it has no leader within two election timeouts.
  */
 const isSyncHanging = (member: MeasuredMember, input: RuleInput): boolean =>
-  seemsBlocked(member, input) && syncedNothingWithLeader(member.signal) && !hasOtherCause(member, input)
+  seemsBlocked(member, input) && syncedNothingWithLeader(member.reading) && !hasOtherCause(member, input)
 
-const seemsBlocked = ({ health, signal }: MeasuredMember, { from }: RuleInput): boolean => {
+const seemsBlocked = ({ health, reading }: MeasuredMember, { from }: RuleInput): boolean => {
   // A learner rejects reads as Unavailable, which counts as no reply (api/v3rpc/rpctypes/error.go).
   if (!health.down || health.isLearner) return false
   // A follower that serves reads is not blocked. It syncs nothing if the entries do not reach it.
-  if (!health.isLeader && health.error === NO_ALARM_LIST) return false
+  if (!health.isLeader && health.error === ALARM_LIST_ERROR) return false
   // A read at the metrics port is not a gRPC call, and has no TLS or login that could fail instead.
-  return signal.waitsForRaft || from === 'metrics'
+  return reading.waitsForRaft || from === 'metrics'
 }
 
-const syncedNothingWithLeader = ({ keptLeader, speed, windowMs, electionMs }: MetricsSignal): boolean =>
-  keptLeader && speed.logSyncs.window.samples === 0 && windowMs >= 2 * electionMs
+const syncedNothingWithLeader = ({
+  hadStableLeader,
+  speed,
+  windowMs,
+  electionMs,
+}: WindowedMetrics): boolean =>
+  hadStableLeader && speed.logSyncs.window.samples === 0 && windowMs >= 2 * electionMs
 
-const hasOtherCause = ({ name, signal }: MeasuredMember, { links = [] }: RuleInput): boolean =>
-  signal.isDefragmenting ||
-  slowRoundTrips(signal).length > 0 ||
+const hasOtherCause = ({ name, reading }: MeasuredMember, { links = [] }: RuleInput): boolean =>
+  reading.isDefragmenting ||
+  slowRoundTrips(reading).length > 0 ||
   deadLinks(links).some((link) => link.from === name || link.to.includes(name))
 
 /** Describes the slow syncs since etcd started. Unless `includeRare` is set, they have to be frequent. */
-export const slowSyncsSinceStart = (signal: MetricsSignal, includeRare: boolean): string | undefined => {
-  const { speed, stalls } = signal
+export const slowSyncsSinceStart = (signal: WindowedMetrics, includeRare: boolean): string | undefined => {
+  const { speed, syncStalls } = signal
   const { sinceStart } = speed.logSyncs
-  if (stalls.sinceStart >= sinceStart.samples / 100 && isFrequent(stalls.sinceStart, signal, 15 * MINUTE_MS))
+  if (
+    syncStalls.sinceStart >= sinceStart.samples / 100 &&
+    occursAtLeastEvery(syncStalls.sinceStart, signal, 15 * MINUTE_MS)
+  )
     return describeStalls(signal, 'sinceStart')
   const type = SYNC_TYPES.find((candidate) =>
-    isFrequent(
+    occursAtLeastEvery(
       countHarmfulSyncs(speed[candidate].sinceStart, candidate),
       signal,
       includeRare ? Infinity : MINUTE_MS,
@@ -132,11 +140,14 @@ const countHarmfulSyncs = (latency: Latency, type: SyncType): number => {
   return overHeartbeat >= Math.max(ENOUGH_SYNCS.count, samples / 100) ? overHeartbeat : 0
 }
 
-const describeStalls = ({ stalls, speed, electionMs, knowsTimeouts }: MetricsSignal, span: Span): string =>
-  `${withCommas(stalls[span])} of ${withCommas(speed.logSyncs[span].samples)} ${SYNC_LABELS.logSyncs} ${SPAN_TEXT[span]} outlasted the ${knowsTimeouts ? '' : 'default '}election timeout of ${electionMs} ms`
+const describeStalls = (
+  { syncStalls, speed, electionMs, knowsTimeouts }: WindowedMetrics,
+  span: Span,
+): string =>
+  `${withCommas(syncStalls[span])} of ${withCommas(speed.logSyncs[span].samples)} ${SYNC_LABELS.logSyncs} ${SPAN_TEXT[span]} outlasted the ${knowsTimeouts ? '' : 'default '}election timeout of ${electionMs} ms`
 
 const describeSyncs = (
-  { speed, heartbeatMs, knowsTimeouts }: MetricsSignal,
+  { speed, heartbeatMs, knowsTimeouts }: WindowedMetrics,
   type: SyncType,
   span: Span,
 ): string => {
@@ -155,11 +166,13 @@ const slowDiskAdvice = (
     return `check the disk of ${slowMembers.map(({ name }) => name).join(', ')} for errors (dmesg), for throttling and for other writers (iostat -x 1); etcd recovers by itself once its syncs are fast again`
   const fix =
     'stop what else writes to that disk, or deploy with wal-dir or data-dir on a faster one and move-data: true; if iostat -x 1 shows a fast disk, etcd lacks CPU time, which also delays its syncs'
-  const leader = slowMembers.find(({ signal }) => signal.role === 'leader')
+  const leader = slowMembers.find(({ reading }) => reading.role === 'leader')
   if (leader === undefined) return fix
-  const fast = members.find((member) => member.signal.role === 'follower' && !slowDiskEvidence(member, input))
+  const fast = members.find(
+    (member) => member.reading.role === 'follower' && !slowDiskEvidence(member, input),
+  )
   // A check without root does not know the client URLs.
   return fast && input.from !== 'metrics'
-    ? `first move the leadership to ${fast.name}, whose disk keeps up: ${cliCommand(input, 'etcdctl', ['--', `--endpoints=${leader.health.endpoint}`, 'move-leader', fast.signal.id])}; then ${fix}`
+    ? `first move the leadership to ${fast.name}, whose disk keeps up: ${cliCommand(input, 'etcdctl', ['--', `--endpoints=${leader.health.endpoint}`, 'move-leader', fast.reading.id])}; then ${fix}`
     : `${fix}; until then, a longer --heartbeat-interval and --election-timeout in etcd-args avoid elections`
 }

@@ -1,11 +1,11 @@
 import { roundTripLimitMs } from '../../cluster/status/diagnosis.js'
 import { type CheckedMember, type HealthRule, memberRule } from '../rule.js'
-import type { MetricsSignal } from '../signals.js'
+import type { WindowedMetrics } from '../signals.js'
 import { shortMs } from '../format.js'
 
 /** Returns a member's slow round trips, as measured by the kernel or else by the median of etcd's probes. */
 export const slowRoundTrips = (
-  signal: MetricsSignal,
+  signal: WindowedMetrics,
 ): readonly { readonly to: string; readonly ms: number }[] =>
   signal.speed.roundTrips
     .map(({ to, nowMs, sinceStart }) => ({ to, ms: nowMs ?? (sinceStart.medianMs ?? 0) / 2 }))
@@ -16,15 +16,15 @@ export const FAST_LINKS: HealthRule = memberRule({
   title: 'The network is fast enough for the election timeout',
   subject: 'network speed',
   // The metrics lack the timeouts, and a cluster across regions may be tuned for long round trips.
-  signal: ({ metrics, settingRisks }): CheckedMember['metrics'] => {
+  reading: ({ metrics, settingRisks }): CheckedMember['metrics'] => {
     if (!metrics?.ok || metrics.value.knowsTimeouts) return metrics
     return settingRisks?.ok === false
       ? settingRisks
       : { ok: false, reason: 'the election timeout is unknown' }
   },
   evaluate: (members) => {
-    const links = members.flatMap(({ name, signal }) =>
-      slowRoundTrips(signal).map((trip) => ({ from: name, signal, ...trip })),
+    const links = members.flatMap(({ name, reading }) =>
+      slowRoundTrips(reading).map((trip) => ({ from: name, signal: reading, ...trip })),
     )
     if (links.length === 0) return []
     const { signal } = links[0]!

@@ -3,19 +3,19 @@
 import { shell } from '../../advised-command.js'
 import { minorOf } from '../../cluster/version.js'
 import { clusterRule } from '../rule.js'
-import { expectedGap, knownSignal } from '../signal.js'
+import { unavailable, readingOf } from '../signal.js'
 
 export const CLUSTER_VERSION = clusterRule({
   kind: 'cluster-version',
   title: 'No minor upgrade or downgrade is unfinished',
   subject: 'the cluster version',
-  signal: ({ state, changesRelease }) => {
+  reading: ({ state, mayHaveChangedVersion }) => {
     const minors = new Set(state.endpoints.flatMap(({ version }) => (version === '' ? [] : minorOf(version))))
     const isSettled = minors.size === 1 && state.heldAt === undefined
-    if (isSettled || state.downgradeTo !== undefined) return knownSignal(state)
-    if (changesRelease) return undefined
-    if (state.heldAt !== undefined) return knownSignal(state)
-    return expectedGap(
+    if (isSettled || state.downgradeTo !== undefined) return readingOf(state)
+    if (mayHaveChangedVersion) return undefined
+    if (state.heldAt !== undefined) return readingOf(state)
+    return unavailable(
       minors.size === 0
         ? 'no member reports its release'
         : 'the members run different minor releases, and none reports that version',
@@ -41,7 +41,7 @@ export const NO_UNFINISHED_RESTORE = clusterRule({
   kind: 'restore-unfinished',
   title: 'No restore is unfinished',
   subject: 'unfinished restores',
-  signal: ({ unfinishedRestore }) => unfinishedRestore && knownSignal(unfinishedRestore),
+  reading: ({ unfinishedRestore }) => unfinishedRestore && readingOf(unfinishedRestore),
   evaluate: ({ why, next, nextRun }) => [
     { kind: 'restore-unfinished', severity: 'warning', members: [], cause: why, next, nextRun },
   ],

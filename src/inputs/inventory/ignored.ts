@@ -6,7 +6,7 @@ import {
   BIND_VARIABLES,
   describeComputedValue,
   findHostVariable,
-  type GivenInput,
+  type ReadExplicitInput,
   type Setting,
   SETTINGS,
 } from './member-line.js'
@@ -57,13 +57,13 @@ const IGNORED: readonly IgnoredSetting[] = [
   },
 ]
 
-const withoutReplacement = (given: GivenInput): readonly IgnoredSetting[] =>
+const withoutReplacement = (given: ReadExplicitInput): readonly IgnoredSetting[] =>
   IGNORED.filter(({ inputs }) => inputs.every((input) => given(input) === ''))
 
 /** Returns one warning for each kind of setting, however many hosts have it. */
 export const ignoredVariableWarnings = (
   hosts: readonly EtcdHost[],
-  given: GivenInput,
+  given: ReadExplicitInput,
 ): readonly LineError[] =>
   withoutReplacement(given).flatMap(({ variables, when, advice }) => {
     const found = hosts
@@ -74,7 +74,7 @@ export const ignoredVariableWarnings = (
 
 export const overriddenInputWarnings = (
   hosts: readonly EtcdHost[],
-  given: GivenInput,
+  given: ReadExplicitInput,
 ): readonly LineError[] =>
   [SETTINGS.user, SETTINGS.port].flatMap(({ variables, input }) => {
     const found = hosts.map((host) => findHostVariable(host, variables))
@@ -100,7 +100,7 @@ const MAX_VARIABLE_FILES = 200
  */
 export const variableFileWarnings = (
   hosts: readonly EtcdHost[],
-  given: GivenInput,
+  given: ReadExplicitInput,
   { path, readFile }: InventoryFile,
 ): readonly LineError[] => {
   const settings: readonly Pick<IgnoredSetting, 'variables' | 'when'>[] = [

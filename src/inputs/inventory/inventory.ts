@@ -9,7 +9,7 @@ import {
   variableFileWarnings,
 } from './ignored.js'
 import { parseIniInventory } from './ini.js'
-import { findHostVariable, type GivenInput, inventoryMemberLine, SETTINGS } from './member-line.js'
+import { findHostVariable, type ReadExplicitInput, inventoryMemberLine, SETTINGS } from './member-line.js'
 import { emptyInventory, type Inventory, INVENTORY_LIMITS } from './model.js'
 import { type EtcdHost, resolveEtcdHosts } from './resolve.js'
 import { EXPORT_ADVICE, parseYamlInventory } from './yaml.js'
@@ -70,7 +70,7 @@ export interface ConvertedInventory {
 
 export const convertInventory = (
   text: string,
-  given: GivenInput,
+  given: ReadExplicitInput,
   file?: InventoryFile,
 ): ConvertedInventory => {
   const inventory = parseInventory(text)
@@ -94,7 +94,7 @@ export const convertInventory = (
 const structureWarnings = (
   inventory: Inventory,
   hosts: readonly EtcdHost[],
-  given: GivenInput,
+  given: ReadExplicitInput,
 ): readonly LineError[] => {
   const warnings = [...new Set(hosts.flatMap(({ groups }) => groups))].flatMap(({ skippedLine: line }) =>
     line

@@ -10,7 +10,7 @@ import type { Variable } from './model.js'
 import type { EtcdHost } from './resolve.js'
 
 /** Reads another input without its default: empty unless the invocation or the cluster file sets it. */
-export type GivenInput = (name: string) => string
+export type ReadExplicitInput = (name: string) => string
 
 export interface Setting {
   /** The first of these that is set takes precedence. */
@@ -96,7 +96,7 @@ const describeInvalidValue = (text: string, expected: string): string =>
 /** The returned line is usable only if there are no errors. The errors never quote a value. */
 export const inventoryMemberLine = (
   host: EtcdHost,
-  given: GivenInput,
+  given: ReadExplicitInput,
 ): {
   readonly text: string
   readonly errors: readonly LineError[]

@@ -6,8 +6,8 @@ import type { DatabaseContents, MemberExamined } from '../../cluster/status/diag
 import { DEFAULT_TIMEOUTS, type MemberMetrics, timeoutsInSettings } from '../../etcd/api/vital-signs.js'
 import { keySizesReader } from '../../etcd/storage/key-sizes.js'
 import { errorClause, Failure } from '../../failure.js'
-import { hostSignal } from '../../health/host-signals.js'
-import type { MemberSignals } from '../../health/signals.js'
+import { hostReading } from '../../health/host-signals.js'
+import type { MemberReadings } from '../../health/signals.js'
 import { streamKeySizes } from '../../host/diagnosis.js'
 import type { Site } from '../../host/site.js'
 import { visibleLine } from '../../text.js'
@@ -52,9 +52,9 @@ const figuresFromStatus = (status: Answer<StatusEntry>) => {
 export const examineMember = (
   member: Member,
   status: Answer<StatusEntry>,
-  { host, metrics, settings, quota }: MemberSignals = {},
+  { host, metrics, settings, quota }: MemberReadings = {},
 ): MemberExamined => {
-  const disks = hostSignal({ host }, 'disks')
+  const disks = hostReading({ host }, 'disks')
   const freeBytes = disks?.ok ? disks.value[0]?.freeBytes : undefined
   const setting = (name: string): string => lastFlag(settings ?? [], name) ?? ''
   const retention = setting('auto-compaction-retention')

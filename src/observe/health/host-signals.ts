@@ -6,15 +6,15 @@ import type { TurnMarker } from '../../cluster/roll/turn.js'
 import { exitReasonInJournal } from '../../etcd/exit-reason.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
 import {
-  type BootSignals,
-  type DiskSignals,
-  type HostSignals,
+  type BootReading,
+  type DiskReading,
+  type HostReadings,
   type LostFile,
-  type ProcessSignals,
+  type ProcessReading,
   RECENT_RESTART_MINUTES,
-  type ServiceSignals,
+  type ServiceReading,
 } from '../../health/host-signals.js'
-import { expectedGap, knownSignal, unexpectedGap } from '../../health/signal.js'
+import { unavailable, readingOf, failedReading } from '../../health/signal.js'
 import { fromBase64 } from '../../host/etcdctl.js'
 import { parseLockHolder } from '../../host/lock.js'
 import { queryHostSignals, type RunFiles, type RunningFacts } from '../../host/network.js'
@@ -24,10 +24,10 @@ import { parseTurnMarkers } from '../../host/turn-marker.js'
 import { splitOnce } from '../../text.js'
 
 export interface InspectedHost extends RunningFacts {
-  readonly signals: HostSignals
+  readonly readings: HostReadings
   /** Absent unless a live run holds the lock. */
   readonly lockHolder?: LockHolder
-  readonly turns: readonly TurnMarker[]
+  readonly turnMarkers: readonly TurnMarker[]
 }
 
 /** Reads a member's running facts and host signals with one command. Throws Failure. */
@@ -41,7 +41,7 @@ export const inspectMemberHost = async (site: Site, files: RunFiles = {}): Promi
     files,
   )
   const settings = runningSettings({ ...facts, config: discovery?.config })
-  const signals = parseHostSignals(stdout, {
+  const signals = parseHostReadings(stdout, {
     // An etcd that no unit runs has `pid:…` in place of a service name.
     serviceName: layout.serviceName.startsWith('pid:') ? undefined : layout.serviceName,
     isInContainer: Boolean(discovery?.process?.container),
@@ -53,7 +53,12 @@ export const inspectMemberHost = async (site: Site, files: RunFiles = {}): Promi
   const rows = signalRows(stdout)
   const [holder] = rows('locked')
   const turns = parseTurnMarkers(site.member, rows('turn'))
-  return { ...facts, signals, turns, ...(holder && { lockHolder: parseLockHolder(holder[0] ?? '') }) }
+  return {
+    ...facts,
+    readings: signals,
+    turnMarkers: turns,
+    ...(holder && { lockHolder: parseLockHolder(holder[0] ?? '') }),
+  }
 }
 
 /** Only paths are taken from a config file, because its other settings may be secret. */
@@ -82,12 +87,12 @@ const signalRows = (text: string): SignalRows => {
   return (key) => lines.filter(([first]) => first === key).map((row) => row.slice(1))
 }
 
-const DISK_TIMED_OUT = unexpectedGap('the disk did not respond in time')
+const DISK_TIMED_OUT = failedReading('the disk did not respond in time')
 
-export const parseHostSignals = (text: string, context: HostSignalContext): HostSignals => {
+export const parseHostReadings = (text: string, context: HostSignalContext): HostReadings => {
   const rows = signalRows(text)
   const service = parseService(rows, context)
-  const unknownPaths = context.hasUnknownPaths && expectedGap("etcd's data-dir setting could not be read")
+  const unknownPaths = context.hasUnknownPaths && unavailable("etcd's data-dir setting could not be read")
   return {
     service,
     restarts: service.ok ? parseRestarts(rows, service.value) : service,
@@ -109,12 +114,12 @@ const unitProperty = (rows: SignalRows, name: string): string | undefined =>
 const parseService = (
   rows: SignalRows,
   { serviceName, isInContainer }: HostSignalContext,
-): HostSignals['service'] => {
-  if (serviceName === undefined) return expectedGap('etcd is not a systemd service')
-  if (!unitProperty(rows, 'ActiveState')) return unexpectedGap('systemd did not respond')
+): HostReadings['service'] => {
+  if (serviceName === undefined) return unavailable('etcd is not a systemd service')
+  if (!unitProperty(rows, 'ActiveState')) return failedReading('systemd did not respond')
   // The unit may have started a process since its state was read.
   const outside = rows('holder').find(([, cgroups]) => !cgroups?.includes(`/${serviceName}.service`))
-  return knownSignal({
+  return readingOf({
     ...(outside && !isInContainer && { outsidePid: Number(outside[0]) }),
     ...parseServiceState(rows('unit').map(([line = '']) => line)),
     name: serviceName,
@@ -126,14 +131,14 @@ const parseService = (
   })
 }
 
-const parseRestarts = (rows: SignalRows, service: ServiceSignals): HostSignals['restarts'] =>
+const parseRestarts = (rows: SignalRows, service: ServiceReading): HostReadings['restarts'] =>
   unitProperty(rows, 'NRestarts') === undefined
-    ? expectedGap('this needs systemd 235 or later')
-    : knownSignal({ service, recent: Number(rows('restarts')[0]?.[0]) || 0 })
+    ? unavailable('this needs systemd 235 or later')
+    : readingOf({ service, recent: Number(rows('restarts')[0]?.[0]) || 0 })
 
-const parseBoot = (rows: SignalRows, service: ServiceSignals): HostSignals['boot'] =>
+const parseBoot = (rows: SignalRows, service: ServiceReading): HostReadings['boot'] =>
   wasPartRead(rows, 'files')
-    ? knownSignal({
+    ? readingOf({
         service,
         missing: [...new Set(rows('missing').map(([path = '']) => path))],
         unwritable: inaccessiblePaths(rows('foreign')),
@@ -143,27 +148,27 @@ const parseBoot = (rows: SignalRows, service: ServiceSignals): HostSignals['boot
     : DISK_TIMED_OUT
 
 /** Removes duplicates, because clients and peers can use the same file. */
-const inaccessiblePaths = (rows: ReturnType<SignalRows>): BootSignals['unwritable'] => [
+const inaccessiblePaths = (rows: ReturnType<SignalRows>): BootReading['unwritable'] => [
   ...new Map(rows.map(([path = '', uid]) => [path, { path, uid: Number(uid) }])).values(),
 ]
 
-const NOT_RUNNING = expectedGap('no etcd process was found')
+const NOT_RUNNING = unavailable('no etcd process was found')
 
 const parseProcess = (
   rows: SignalRows,
   { serviceName, isInContainer }: HostSignalContext,
-): HostSignals['process'] => {
+): HostReadings['process'] => {
   const pid = Number(rows('state')[0]?.[0])
   if (!(pid > 0)) return NOT_RUNNING
   const frozen = parseFrozen(rows)
-  return knownSignal({
+  return readingOf({
     pid,
     ...(serviceName && !isInContainer && { serviceName }),
     ...(frozen && { frozen }),
   })
 }
 
-const parseFrozen = (rows: SignalRows): ProcessSignals['frozen'] => {
+const parseFrozen = (rows: SignalRows): ProcessReading['frozen'] => {
   const file = rows('freezer')[0]?.[0]
   if (file)
     return unitProperty(rows, 'FreezerState') === 'frozen' ? { by: 'systemd' } : { by: 'cgroup', file }
@@ -171,11 +176,11 @@ const parseFrozen = (rows: SignalRows): ProcessSignals['frozen'] => {
   return rows('state')[0]?.[1] === 'T' ? { by: 'signal' } : undefined
 }
 
-const parseLostFiles = (rows: SignalRows): HostSignals['lostFiles'] => {
+const parseLostFiles = (rows: SignalRows): HostReadings['lostFiles'] => {
   if (rows('state').length === 0) return NOT_RUNNING
   if (!wasPartRead(rows, 'all')) return DISK_TIMED_OUT
-  if (!wasPartRead(rows, 'data')) return expectedGap("etcd's open files could not be inspected")
-  return knownSignal(
+  if (!wasPartRead(rows, 'data')) return unavailable("etcd's open files could not be inspected")
+  return readingOf(
     rows('lost').map(([kind, path = '', target = '']): LostFile => ({
       kind: kind === 'wal' || kind === 'snap-directory' ? kind : 'database',
       path,
@@ -184,13 +189,13 @@ const parseLostFiles = (rows: SignalRows): HostSignals['lostFiles'] => {
   )
 }
 
-const parseDisks = (rows: SignalRows): HostSignals['disks'] => {
+const parseDisks = (rows: SignalRows): HostReadings['disks'] => {
   if (!wasPartRead(rows, 'disks')) return DISK_TIMED_OUT
-  const disks = rows('disk').map(([holds, figures = '', path = '']): DiskSignals => {
+  const disks = rows('disk').map(([holds, figures = '', path = '']): DiskReading => {
     const [mode, ...numbers] = figures.split(' ')
     const [blockSize = 0, blocks = 0, freeBlocks = 0, totalInodes = 0, freeInodes = 0] = numbers.map(Number)
     return {
-      holds: holds === 'wal' ? 'wal' : 'data',
+      usedFor: holds === 'wal' ? 'wal' : 'data',
       path,
       isReadOnly: mode === 'ro',
       totalBytes: blocks * blockSize,
@@ -199,17 +204,17 @@ const parseDisks = (rows: SignalRows): HostSignals['disks'] => {
       freeInodes,
     }
   })
-  if (disks[0]?.holds !== 'data') return expectedGap('the data directory was not found')
+  if (disks[0]?.usedFor !== 'data') return unavailable('the data directory was not found')
   return disks.every(({ totalBytes }) => totalBytes > 0)
-    ? knownSignal(disks)
-    : expectedGap('the file system does not report its size')
+    ? readingOf(disks)
+    : unavailable('the file system does not report its size')
 }
 
 /** The host prints its time in whole seconds, at an unknown moment while the command runs. */
-const parseClock = (rows: SignalRows, { sentMs, receivedMs }: HostSignalContext): HostSignals['clock'] => {
+const parseClock = (rows: SignalRows, { sentMs, receivedMs }: HostSignalContext): HostReadings['clock'] => {
   const hostMs = Number(rows('now')[0]?.[0]) * 1000
-  if (!(hostMs > 0)) return unexpectedGap('the host did not report its time')
-  return knownSignal({
+  if (!(hostMs > 0)) return failedReading('the host did not report its time')
+  return readingOf({
     clockSkewMs: hostMs + 500 - (sentMs + receivedMs) / 2,
     clockErrorMs: 500 + Math.abs(receivedMs - sentMs) / 2,
   })

@@ -2,7 +2,7 @@
 import { ALARM_DISARMED_ENTRY, ENTRIES_AFTER_STOP, ROLLED_BACK_ENTRY } from '../../cluster/roll/history.js'
 import { errorClause } from '../../failure.js'
 import { type JournalEvent, type MemberJournal, RECENT_OUTAGE_MINUTES } from '../../health/timeline.js'
-import { expectedGap, knownSignal, type Signal, unexpectedGap } from '../../health/signal.js'
+import { unavailable, readingOf, type Reading, failedReading } from '../../health/signal.js'
 import { runScript } from '../../host/run-script.js'
 import { sh } from '../../host/scripts.js'
 import { parseAuditLine } from '../../host/service.js'
@@ -18,9 +18,9 @@ const UNIT_EVENTS = new Map<string, JournalEvent['type']>([
 ])
 
 /** Never rejects. */
-export const readMemberJournal = async (site: Site): Promise<Signal<MemberJournal>> => {
+export const readMemberJournal = async (site: Site): Promise<Reading<MemberJournal>> => {
   const { serviceName } = site.layout
-  if (serviceName.startsWith('pid:')) return expectedGap('etcd is not a systemd service')
+  if (serviceName.startsWith('pid:')) return unavailable('etcd is not a systemd service')
   return runScript(site, {
     label: 'read the last hour of the journal',
     script: sh['last-hour'],
@@ -29,15 +29,15 @@ export const readMemberJournal = async (site: Site): Promise<Signal<MemberJourna
     what: 'cannot read the journal',
   }).then(
     ({ stdout }) => parseMemberJournal(stdout, serviceName),
-    (error: unknown) => unexpectedGap(errorClause(error)),
+    (error: unknown) => failedReading(errorClause(error)),
   )
 }
 
-export const parseMemberJournal = (output: string, serviceName: string): Signal<MemberJournal> => {
+export const parseMemberJournal = (output: string, serviceName: string): Reading<MemberJournal> => {
   const lines = output.split('\n').map((line) => line.split('\t'))
   const rows = (key: string) => lines.flatMap(([first, ...fields]) => (first === key ? [fields] : []))
   const since = Number(rows('since')[0]?.[0]) * 1000
-  if (!(since > 0) || rows('read').length === 0) return expectedGap('journalctl failed or took too long')
+  if (!(since > 0) || rows('read').length === 0) return unavailable('journalctl failed or took too long')
   const lastAlive = new Map(rows('alive').map(([boot, time]) => [boot, Number(time) / 1000]))
   const entries = rows('entry').flatMap(([time, boot, id = '', result, message = ''], index, all) => {
     const at = Number(time) / 1000
@@ -54,7 +54,7 @@ export const parseMemberJournal = (output: string, serviceName: string): Signal<
     ({ at, aliveAt = at }: JournalEvent) => isTime(at) && isTime(aliveAt),
   )
   const oldest = Number(rows('oldest')[0]?.[0]) * 1000
-  return knownSignal({
+  return readingOf({
     since,
     loggedSince: isTime(oldest) ? Math.max(since, oldest) : undefined,
     events: events.toSorted((a, b) => a.at - b.at),

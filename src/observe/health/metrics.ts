@@ -2,7 +2,7 @@
 import { bareHost, canonicalAddress, type Member, urlHostname } from '../../cluster/member.js'
 import { memberIdIn, METRICS_PATTERN, parseSocketRoundTrips } from '../../etcd/api/vital-signs.js'
 import { errorClause } from '../../failure.js'
-import type { Gap, Signal } from '../../health/signal.js'
+import type { MissingReading, Reading } from '../../health/signal.js'
 import { downloadMetrics, readPeerSockets } from '../../host/diagnosis.js'
 import type { Site } from '../../host/site.js'
 import { visibleLine } from '../../text.js'
@@ -21,13 +21,13 @@ export interface MetricsReading {
 
 export const ALL_METRICS: MetricsRequest = { path: '/metrics', timeoutMs: 5000, compressed: true }
 
-export const noMetrics = (why: string, { isUnexpected = false } = {}): Gap => ({
+export const noMetrics = (why: string, { isUnexpected = false } = {}): MissingReading => ({
   ok: false,
   reason: `no metrics: ${why}`,
   ...(isUnexpected && { isUnexpected }),
 })
 
-export const toMetricsReading = (reply: MetricsReply): Signal<MetricsReading> => {
+export const toMetricsReading = (reply: MetricsReply): Reading<MetricsReading> => {
   if (reply.kind !== 'answered')
     return noMetrics(noReplyReason(reply), {
       isUnexpected: reply.kind === 'failed' && !reply.wasNotForwarded,
@@ -43,7 +43,7 @@ export const readMetricsAsRoot = async (
   site: Site,
   { clientUrl }: Member,
   get: MetricsGetter,
-): Promise<Signal<MetricsReading>> => {
+): Promise<Reading<MetricsReading>> => {
   const reply = await get(ALL_METRICS)
   const forwarded = toMetricsReading(reply)
   // A second attempt would only wait for a silent member again.
@@ -56,7 +56,7 @@ export const readMetricsAsRoot = async (
   return isStopped ? noMetrics('the member is stopped') : readOnHost(site, clientUrl)
 }
 
-const readOnHost = async (site: Site, url: string): Promise<Signal<MetricsReading>> => {
+const readOnHost = async (site: Site, url: string): Promise<Reading<MetricsReading>> => {
   try {
     const { text, lastError } = await downloadMetrics(site, url, METRICS_PATTERN)
     const date = text.startsWith('Date: ') ? text.slice('Date: '.length, text.indexOf('\n')) : undefined

@@ -11,7 +11,7 @@ import {
   type ClusterAnswers,
   type EndpointAnswers,
   type HealthEntry,
-  NO_ALARM_LIST,
+  ALARM_LIST_ERROR,
 } from '../../cluster/status/answers.js'
 import type { EtcdctlCommand, RunEtcdctl } from '../../etcd/api/etcdctl.js'
 import { type EndpointHealth, type HealthVerdict, problemTexts, responderIds } from '../../health/verdict.js'
@@ -19,7 +19,7 @@ import { pause, untilAborted } from '../../time/abort.js'
 import {
   ALARMS,
   queryEndpoint,
-  COMMIT,
+  WRITE_TEST,
   type EndpointRoute,
   hashAt,
   HEALTH,
@@ -35,7 +35,7 @@ interface ProbedEndpoint {
   readonly endpoint: string
   readonly name: string
   /** The index in `runners` of the runner on the member's own host. If absent, another runner is used. */
-  readonly ownRunner?: number
+  readonly localEtcdctlIndex?: number
   /** Set if the member's host has no runner, although it has answered over SSH. */
   readonly isHostUp?: boolean
   readonly client?: TokenClient | undefined
@@ -45,7 +45,7 @@ export interface HealthProbe {
   /** In the order of the verdict. */
   readonly endpoints: readonly ProbedEndpoint[]
   /** Functions that run etcdctl: one for each host of the cluster, or a single one on the CI machine. */
-  readonly runners: readonly RunEtcdctl[]
+  readonly etcdctls: readonly RunEtcdctl[]
   /** Returns a variant of the runner with this index that fetches all `commands` in one round trip. */
   readonly prefetch?: (runner: number, commands: readonly EtcdctlCommand[]) => RunEtcdctl
   /** The timeout of each query, which also limits the wait for a dead endpoint. Defaults to etcdctl's. */
@@ -62,12 +62,14 @@ export interface HealthProbe {
  * `attempt` counts the earlier probes, so that each probe falls back to a different host.
  */
 export const probeHealth = async (probe: HealthProbe, attempt = 0): Promise<ClusterAnswers> => {
-  const { endpoints, runners, prefetch } = probe
-  if (runners.length === 0) return noAnswers(endpoints)
-  const prefetching = runners.map((run, index) => prefetch?.(index, commandsIfHealthy(probe, index)) ?? run)
-  const checks = endpoints.map((target) => checkEndpoint({ ...probe, runners: prefetching }, target, attempt))
+  const { endpoints, etcdctls, prefetch } = probe
+  if (etcdctls.length === 0) return noAnswers(endpoints)
+  const prefetching = etcdctls.map((run, index) => prefetch?.(index, commandsIfHealthy(probe, index)) ?? run)
+  const checks = endpoints.map((target) =>
+    checkEndpoint({ ...probe, etcdctls: prefetching }, target, attempt),
+  )
   const collectAnswers = async (
-    { endpoint, name, ownRunner }: ProbedEndpoint,
+    { endpoint, name, localEtcdctlIndex }: ProbedEndpoint,
     index: number,
   ): Promise<EndpointAnswers> => {
     const check = await checks[index]!
@@ -82,8 +84,8 @@ export const probeHealth = async (probe: HealthProbe, attempt = 0): Promise<Clus
       name,
       health,
       status,
-      ...(identity && { identity }),
-      ...(runner !== ownRunner && { askedBy: runner }),
+      ...(identity && { listInsteadOfStatus: identity }),
+      ...(runner !== localEtcdctlIndex && { fallbackEtcdctlIndex: runner }),
     }
   }
   const pendingChecks = Promise.all(checks)
@@ -95,7 +97,7 @@ export const probeHealth = async (probe: HealthProbe, attempt = 0): Promise<Clus
   )
   const [members, ...rows] = await Promise.all([pendingMembers, ...endpoints.map(collectAnswers)])
   const statusAlarms = alarmsFromStatuses(rows)
-  const deniedCheck = (await pendingChecks).find((_, index) => rows[index]!.identity?.ok)
+  const deniedCheck = (await pendingChecks).find((_, index) => rows[index]!.listInsteadOfStatus?.ok)
   const alarms = statusAlarms.ok || !deniedCheck ? statusAlarms : await queryIfReached(deniedCheck, ALARMS)
   return { endpoints: await withOwnLists(rows, await pendingChecks), members, alarms }
 }
@@ -113,9 +115,9 @@ const noAnswers = (endpoints: readonly ProbedEndpoint[]): ClusterAnswers => {
 /** `endpoint health` commits a request only since etcdctl 3.5.0 (etcdctl/ctlv3/command/ep_command.go). */
 const withWriteTested = async ({ health, route }: EndpointCheck): Promise<Answer<HealthEntry>> => {
   if (!health.ok || !health.value.healthy) return health
-  const commit = await queryEndpoint(route, COMMIT)
+  const commit = await queryEndpoint(route, WRITE_TEST)
   if (commit.ok) return health
-  const error = authenticationRefusal(commit.reason) ? commit.reason : NO_ALARM_LIST
+  const error = authenticationRefusal(commit.reason) ? commit.reason : ALARM_LIST_ERROR
   return { ok: true, value: { ...health.value, healthy: false, error } }
 }
 
@@ -132,7 +134,7 @@ const withOwnLists = (
     rows.map(async (row, index) => {
       const id = responderIds(row)?.memberId
       const isShared = id && rows.some((other) => other !== row && responderIds(other)?.memberId === id)
-      return isShared ? { ...row, ownList: await queryIfReached(checks[index]!, MEMBERS) } : row
+      return isShared ? { ...row, listIfDuplicateId: await queryIfReached(checks[index]!, MEMBERS) } : row
     }),
   )
 
@@ -143,10 +145,10 @@ interface EndpointCheck {
 }
 
 const routeVia = (
-  { runners, commandTimeoutMs }: HealthProbe,
+  { etcdctls, commandTimeoutMs }: HealthProbe,
   { endpoint, client }: ProbedEndpoint,
   runner: number,
-): EndpointRoute => ({ run: runners[runner]!, access: { endpoint, commandTimeoutMs }, client })
+): EndpointRoute => ({ run: etcdctls[runner]!, access: { endpoint, commandTimeoutMs }, client })
 
 /** A member that its own host cannot reach is almost always down, so a second host waits only briefly. */
 const SECOND_HOST_MS = 2000
@@ -167,9 +169,10 @@ const checkEndpoint = async (
     const route = routeVia({ ...probe, commandTimeoutMs }, target, runner)
     return { health: await withCause(await queryEndpoint(route, HEALTH), route), route, runner }
   }
-  const ownCheck = target.ownRunner === undefined ? undefined : await checkFrom(target.ownRunner)
+  const ownCheck =
+    target.localEtcdctlIndex === undefined ? undefined : await checkFrom(target.localEtcdctlIndex)
   if (ownCheck && isReached(ownCheck.health)) return ownCheck
-  const others = [...probe.runners.keys()].filter((runner) => runner !== target.ownRunner)
+  const others = [...probe.etcdctls.keys()].filter((runner) => runner !== target.localEtcdctlIndex)
   let firstFailure = ownCheck
   for (const offset of others.keys()) {
     const runner = others[(attempt + offset) % others.length]!
@@ -233,10 +236,10 @@ const commandsIfHealthy = (
   { endpoints, commandTimeoutMs, mayHaveOldEtcdctl }: HealthProbe,
   runner: number,
 ): readonly EtcdctlCommand[] => {
-  const target = endpoints.find(({ ownRunner }) => ownRunner === runner)
+  const target = endpoints.find(({ localEtcdctlIndex }) => localEtcdctlIndex === runner)
   if (target === undefined) return []
   const reads = target === endpoints[0] ? [HEALTH, STATUS, MEMBERS] : [HEALTH, STATUS]
-  const queries = mayHaveOldEtcdctl ? [...reads, COMMIT] : reads
+  const queries = mayHaveOldEtcdctl ? [...reads, WRITE_TEST] : reads
   return queries.map(({ command }) => command({ endpoint: target.endpoint, commandTimeoutMs }))
 }
 
@@ -245,10 +248,10 @@ const commandsIfHealthy = (
  * its data after it has served a linearizable read.
  */
 export const comparableMembers = ({ endpoints, members }: ClusterAnswers): readonly DataMember[] =>
-  endpoints.flatMap(({ endpoint, name, health, status, ownList }) => {
+  endpoints.flatMap(({ endpoint, name, health, status, listIfDuplicateId }) => {
     if (!status.ok || !isHealthy(health)) return []
     // Endpoints with one member ID would get one name.
-    const listed = members.ok && !ownList ? members.value.members : []
+    const listed = members.ok && !listIfDuplicateId ? members.value.members : []
     const memberName = name || listed.find(({ id }) => id === status.value.memberId)?.name
     return [{ name: memberName || endpoint, status: status.value }]
   })
@@ -261,7 +264,11 @@ export const dataQueries = (probe: HealthProbe, answers: ClusterAnswers): DataQu
         const index = probe.endpoints.findIndex(({ endpoint }) => endpoint === status.endpoint)
         const target = probe.endpoints[index]!
         return queryEndpoint(
-          routeVia(probe, target, answers.endpoints[index]!.askedBy ?? target.ownRunner!),
+          routeVia(
+            probe,
+            target,
+            answers.endpoints[index]!.fallbackEtcdctlIndex ?? target.localEtcdctlIndex!,
+          ),
           query,
         )
       }),

@@ -57,7 +57,7 @@ const toSelfReport = (reply: MetricsReply): Answer<SelfReport> => {
 
 export const noReplyReason = (reply: Exclude<MetricsReply, { kind: 'answered' }>): string => {
   if (reply.kind === 'failed') return visibleLine(reply.reason)
-  return reply.kind === 'nobody' ? METRICS_PORT_CLOSED : NO_FORWARDING
+  return reply.kind === 'not-listening' ? METRICS_PORT_CLOSED : NO_FORWARDING
 }
 
 /**

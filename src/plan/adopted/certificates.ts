@@ -4,7 +4,7 @@
  * input requests a change. CA files never change. A "pair" is a key and its certificate.
  */
 import { peerAddressOf } from '../../cluster/addresses.js'
-import { type Desired, isGiven } from '../../cluster/desired.js'
+import { type Desired, isInputSet } from '../../cluster/desired.js'
 import type { FileAtPath } from '../../cluster/facts/files.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { type CertificateFacts, certificatesIn, isSameCa, readCertificate } from '../../pki/certificate.js'
@@ -16,7 +16,7 @@ import { isFromSameAuthority, issuerIn, isTrustedBy } from '../../pki/trust.js'
 import { reviewReissuedCas } from '../certificates/outdated-ca.js'
 import { coversAddress, requiredPeerUsages } from '../checks/links.js'
 import { type HostFinding, when } from '../findings.js'
-import { orMigrateAdvice } from '../state/adopted.js'
+import { migrationAdviceSuffix } from '../state/adopted.js'
 
 /** The key and certificate of the client port (`server`) or of the peer port. Both may be the same files. */
 interface FoundKeyPair {
@@ -35,7 +35,7 @@ export interface PairRenewal extends FoundKeyPair {
 export interface AdoptedRenewal {
   readonly pairs: readonly PairRenewal[]
   /** The reasons for `pairs`. */
-  readonly renew: readonly string[]
+  readonly renewalReasons: readonly string[]
   readonly findings: readonly HostFinding[]
   readonly notes: readonly string[]
   readonly warnings: readonly string[]
@@ -45,7 +45,7 @@ export interface AdoptedRenewal {
  * Forecasts an adopted member's TLS files after a renewal: an empty `names` field marks both certificates as
  * newly issued. Their old text stays, because the CA is the same.
  */
-export const withRenewedInPlace = (files: HostObserved['files']): HostObserved['files'] => {
+export const withPredictedRenewal = (files: HostObserved['files']): HostObserved['files'] => {
   const asRenewed = (file: FileAtPath | undefined) => file && { ...file, names: '' }
   return {
     ...files,
@@ -68,9 +68,9 @@ const keyPairsOf = ({ files, adopted }: HostObserved): readonly FoundKeyPair[] =
 const renewalRequestFor = (desired: Desired, { leaf }: FoundKeyPair): CertificateRequest => {
   const { sans, subject, key } = desired.certificates
   return {
-    ...requestLike(leaf, { add: isGiven(desired, 'certificate-sans') ? sans : [] }),
-    ...(isGiven(desired, 'certificate-subject') && { subject }),
-    ...(isGiven(desired, 'certificate-key') && { key }),
+    ...requestLike(leaf, { add: isInputSet(desired, 'certificate-sans') ? sans : [] }),
+    ...(isInputSet(desired, 'certificate-subject') && { subject }),
+    ...(isInputSet(desired, 'certificate-key') && { key }),
   }
 }
 
@@ -80,8 +80,8 @@ const sharesKeyWithOthers = ({ leaf }: FoundKeyPair, others: readonly HostObserv
 /** Returns one clause for each way in which a key and its certificate differ from the inputs that are set. */
 const requestedChanges = (desired: Desired, pair: FoundKeyPair, others: readonly HostObserved[]) => {
   const request = renewalRequestFor(desired, pair)
-  const key = isGiven(desired, 'certificate-key') ? pair.leaf.key : request.key
-  const wantsUniqueKey = isGiven(desired, 'certificate-mode') && desired.certificates.mode === 'per-member'
+  const key = isInputSet(desired, 'certificate-key') ? pair.leaf.key : request.key
+  const wantsUniqueKey = isInputSet(desired, 'certificate-mode') && desired.certificates.mode === 'per-member'
   return [
     ...differencesFromRequest({ ...pair.leaf, key }, request),
     ...when(wantsUniqueKey && sharesKeyWithOthers(pair, others), 'has the same key as another member'),
@@ -169,11 +169,11 @@ const keyWarnings = (
   isSharedAfter: boolean,
 ): readonly string[] => {
   const { path, mode } = pair.key
-  const wantsShared = isGiven(desired, 'certificate-mode') && desired.certificates.mode === 'shared'
+  const wantsShared = isInputSet(desired, 'certificate-mode') && desired.certificates.mode === 'shared'
   return [
     ...when(
       /[4-7]$/.test(mode),
-      `${path} has mode 0${mode}, which lets every user read it; change that${orMigrateAdvice(host)}`,
+      `${path} has mode 0${mode}, which lets every user read it; change that${migrationAdviceSuffix(host)}`,
     ),
     ...when(
       isSharedAfter && !wantsShared,
@@ -230,13 +230,13 @@ const decidePairRenewal = (
     ...usages.warnings,
     ...keyWarnings(desired, host, pair, !renews && sharesKeyWithOthers(pair, others)),
   ]
-  const noRenewal = { pairs: [], renew: [], findings: [], warnings }
+  const noRenewal = { pairs: [], renewalReasons: [], findings: [], warnings }
   if (renews) {
     const request = {
       ...renewalRequestFor(desired, pair),
       ...(usages.reasons.length > 0 && { usages: MEMBER_USAGES }),
     }
-    return { ...noRenewal, pairs: [{ ...pair, request }], renew: reasons }
+    return { ...noRenewal, pairs: [{ ...pair, request }], renewalReasons: reasons }
   }
   if (obstacle === undefined) return noRenewal
   const problem = `${reasons.join('; ')}, and is not renewed, because ${obstacle.why}`
@@ -263,10 +263,10 @@ export const adoptedRenewal = (
   const reissued = reviewReissuedCas(desired, host, renewed, now)
   return {
     pairs,
-    renew: [...new Set(decisions.flatMap((one) => one.renew))],
+    renewalReasons: [...new Set(decisions.flatMap((one) => one.renewalReasons))],
     findings: [...unrelatedCaFindings(desired, host), ...reissued.findings, ...findings.values()],
     notes: when(
-      pairs.length > 0 && host.foreignEtcd.length > 0,
+      pairs.length > 0 && host.otherRunningEtcds.length > 0,
       'another etcd on its host that reads the same files gets the new certificate too, without a restart',
     ),
     warnings: [...new Set(decisions.flatMap((one) => one.warnings)), ...reissued.warnings],

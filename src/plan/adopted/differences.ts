@@ -2,7 +2,7 @@
  * Compares an adopted member (one that another tool installed) with the inputs. Only inputs that are set are
  * compared, and a single systemd drop-in applies both the release and the settings.
  */
-import { type EtcdFlag, isGiven } from '../../cluster/desired.js'
+import { type EtcdFlag, isInputSet } from '../../cluster/desired.js'
 import { isPlainUrl, type Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { parentOf, overridePaths, unitName } from '../../cluster/paths.js'
@@ -15,16 +15,16 @@ import { foreignSettings } from '../../etcd/unit/foreign-start.js'
 import { type Message, ofMember } from '../../message.js'
 import { forceFlagFindings } from '../checks/environment.js'
 import { foreignDataFindings } from '../checks/identity.js'
-import { isCutOff } from '../checks/links.js'
+import { hasUnusableCertificate } from '../checks/links.js'
 import { pendingEditFindings } from '../differences/pending-edits.js'
 import { diffLines, sha256 } from '../differences/text-diff.js'
 import { type HostFinding, when } from '../findings.js'
 import type { FileChange } from '../plan.js'
-import type { Restarted } from '../stage.js'
+import type { RestartCause } from '../stage.js'
 import { tlsRequestFor } from '../state/added-tls.js'
-import { type AdoptedMember, orMigrateAdvice, startConfigOf } from '../state/adopted.js'
+import { type AdoptedMember, migrationAdviceSuffix, startConfigOf } from '../state/adopted.js'
 import { type MovedMember, movedReason } from '../state/moved-members.js'
-import { servedVersion } from '../state/versions.js'
+import { currentVersionOf } from '../state/versions.js'
 import { adoptedRenewal } from './certificates.js'
 import { flagsForPeers } from './lone-member.js'
 import { layoutFindings, dropInRemarks, adoptedUnitWarnings } from './remarks.js'
@@ -37,9 +37,9 @@ const planDropIns = (desired: TargetState, member: Member, host: AdoptedMember, 
   const { layout, release, etcd } = desired
   const start = startConfigOf(host)
   const common = {
-    folder: parentOf(overridePaths(layout).dropIn),
-    runs: runningVersion,
-    orElse: orMigrateAdvice(host),
+    dropInDir: parentOf(overridePaths(layout).dropIn),
+    runningVersion,
+    adviceSuffix: migrationAdviceSuffix(host),
   }
   const metricsUrls = () =>
     memberFlags(desired, member).find(({ name }) => name === 'listen-metrics-urls')?.value
@@ -48,10 +48,10 @@ const planDropIns = (desired: TargetState, member: Member, host: AdoptedMember, 
     version: release.version,
     program: host.binaries.etcd?.version === release.version ? undefined : `${layout.binDir}/etcd`,
     args: etcd.args,
-    peers: desired.members.length === 1 ? flagsForPeers(member, host) : undefined,
+    peerFlags: desired.members.length === 1 ? flagsForPeers(member, host) : undefined,
     tls: tlsRequestFor(desired, host),
-    metricsUrls: isGiven(desired, 'metrics-urls') ? metricsUrls() : undefined,
-    localHttpListener: isGiven(desired, 'local-http-listener') ? etcd.localHttpListener : undefined,
+    metricsUrls: isInputSet(desired, 'metrics-urls') ? metricsUrls() : undefined,
+    localHttpListener: isInputSet(desired, 'local-http-listener') ? etcd.localHttpListener : undefined,
   })
   return { requested, baseline: planDropIn(start, { ...common, version: runningVersion }) }
 }
@@ -70,9 +70,11 @@ const inputsAskForNewDropIn = (
 ): boolean =>
   dropInFingerprint(requested) !== dropInFingerprint(baseline) ||
   // An upgrade that stopped after an intermediate release is undone by setting that release.
-  (requested.endsTemporaryFlag === true && desired.release.version !== '' && !desired.release.kept) ||
-  requested.unmet.some((input) =>
-    input === 'etcd-args' ? desired.etcd.args.length > 0 : isGiven(desired, input),
+  (requested.removesSnapshotCount === true &&
+    desired.release.version !== '' &&
+    !desired.release.isRetained) ||
+  requested.unappliedInputs.some((input) =>
+    input === 'etcd-args' ? desired.etcd.args.length > 0 : isInputSet(desired, input),
   )
 
 /**
@@ -96,7 +98,7 @@ export const settingsAfterRun = (
   )
   const files = inputsAskForNewDropIn(desired, plans) ? plans.requested.files : undefined
   const running = runningSettings(host)
-  if (files === undefined && running !== undefined) return running.known
+  if (files === undefined && running !== undefined) return running.knownFlags
   const start = startConfigOf(host)
   const folder = parentOf(overridePaths(desired.layout).dropIn)
   return foreignSettings(files ? startAfterDropIn(start, folder, files) : start).all.map(
@@ -119,7 +121,7 @@ const restartParts = (
 ) => {
   const installed = host.binaries.etcd?.version
   const { activeState, subState } = host.service
-  const parts = new Map<Restarted, readonly string[]>()
+  const parts = new Map<RestartCause, readonly string[]>()
   if (installed !== version)
     parts.set('release', [`${runningVersion || 'etcd'} -> ${version}, in ${layout.binDir}`])
   if (dropIn?.files) {
@@ -155,7 +157,7 @@ export const adoptedChange = (
 ) => {
   const { release } = desired
   const status = cluster?.statuses?.find((one) => one.member === member.name)
-  const version = servedVersion(host, cluster)
+  const version = currentVersionOf(host, cluster)
   const { requested, baseline } = planDropIns(desired, member, host, version || release.version)
   const keepsRelease = version === release.version && host.binaries.etcd?.version === version
   const dropIn =
@@ -169,25 +171,29 @@ export const adoptedChange = (
   const isActive = host.service.activeState === 'active'
   // As in our own layout, a new certificate revives a member that waits for its peers, or has no quorum.
   const cutOff =
-    renewal.renew.length > 0 &&
-    isCutOff(host, hosts, now) &&
+    renewal.renewalReasons.length > 0 &&
+    hasUnusableCertificate(host, hosts, now) &&
     (host.process !== undefined || cluster === undefined)
   if (!isActive && cutOff) parts.delete('process')
-  if (!isActive && !cutOff && renewal.renew.length > 0) parts.set('certificate', renewal.renew)
+  if (!isActive && !cutOff && renewal.renewalReasons.length > 0)
+    parts.set('certificate', renewal.renewalReasons)
   const tool = snapshotTool(release.version)
   const withMember = (message: Message): Message => ofMember(member.name, message)
   return {
     member,
     host,
     down: !isActive || status === undefined,
-    cutOff,
+    isCertRejected: cutOff,
     isLeader: status?.isLeader ?? false,
-    repairedLinks: undefined,
+    linksFixedByRestart: undefined,
     version,
-    parts,
-    correct: [],
-    tools: when(keepsRelease && !release.kept && !host.binaries[tool], `there is no ${tool}`),
-    renew: parts.has('certificate') ? [] : renewal.renew,
+    restartCauses: parts,
+    fileFixReasons: [],
+    toolInstallReasons: when(
+      keepsRelease && !release.isRetained && !host.binaries[tool],
+      `there is no ${tool}`,
+    ),
+    renewalReasons: parts.has('certificate') ? [] : renewal.renewalReasons,
     findings: [
       ...adoptedDataFindings(desired, host),
       ...foreignDataFindings(desired, member, host, cluster),
@@ -197,10 +203,13 @@ export const adoptedChange = (
       ...(parts.size > 0 ? restartBlockers : []),
     ],
     unit: dropIn?.files?.dropIn ?? host.adopted.override.unitText ?? '',
-    override: { flags: requested.flags, config: dropIn?.files?.config },
+    adoptedDropIn: { flags: requested.flags, config: dropIn?.files?.config },
     rewritesUnit: parts.has('unit'),
     warnings: [
-      ...restartBlockers.map(({ problem, next, setsFlags }) => ({ text: `${problem}; ${next}`, setsFlags })),
+      ...restartBlockers.map(({ problem, next, advisedFlags }) => ({
+        text: `${problem}; ${next}`,
+        advisedFlags: advisedFlags,
+      })),
       ...remarks.warnings,
       ...renewal.warnings,
       ...when(

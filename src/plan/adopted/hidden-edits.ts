@@ -8,7 +8,7 @@ import { parentOf, overridePaths } from '../../cluster/paths.js'
 import { planDropIn } from '../../etcd/drop-in/drop-in.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { type AdoptedMember, isAdopted, startConfigOf } from '../state/adopted.js'
-import { servedVersion } from '../state/versions.js'
+import { currentVersionOf } from '../state/versions.js'
 
 export const hiddenEditAdvice = ({ adopted }: AdoptedMember): string => {
   const { dropIn, config } = overridePaths(adopted.layout)
@@ -19,16 +19,16 @@ export const hiddenEditAdvice = ({ adopted }: AdoptedMember): string => {
 }
 
 const hiddenEditFindings = (host: AdoptedMember, { cluster }: Observed): readonly Finding[] => {
-  const version = servedVersion(host, cluster)
+  const version = currentVersionOf(host, cluster)
   if (host.adopted.override.unitText === undefined || host.unconfirmed || version === '') return []
   const { dropIn } = overridePaths(host.adopted.layout)
-  const { changes, findings, unmet } = planDropIn(startConfigOf(host), {
-    folder: parentOf(dropIn),
-    runs: version,
+  const { changes, findings, unappliedInputs } = planDropIn(startConfigOf(host), {
+    dropInDir: parentOf(dropIn),
+    runningVersion: version,
     version,
   })
   // With findings, the edits must not be applied. Unmet inputs mean that our own files were edited.
-  if (changes.length === 0 || findings.length + unmet.length > 0) return []
+  if (changes.length === 0 || findings.length + unappliedInputs.length > 0) return []
   return [
     {
       kind: 'edit-hidden',

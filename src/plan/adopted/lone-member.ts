@@ -34,5 +34,5 @@ export const flagsForPeers = (
 }
 
 /** Checks whether `members` is a single member that other hosts can reach only after a restart. */
-export const isClosedToPeers = (members: readonly Member[], observed: Observed): boolean =>
+export const isLoneMemberUnreachable = (members: readonly Member[], observed: Observed): boolean =>
   members.length === 1 && members.every((member) => flagsForPeers(member, hostOf(observed, member)))

@@ -11,15 +11,15 @@ import type { Message } from '../../message.js'
 import type { Plan, StepPlan } from '../plan.js'
 import { isAdopted, startConfigOf } from '../state/adopted.js'
 
-/** Adds the recorded flags to every finding and warning that has `setsFlags`. */
+/** Adds the recorded flags to every finding and warning that has `advisedFlags`. */
 export const withRecordedArgs = (plan: Plan, request: Desired, { hosts }: Observed): Plan => {
-  if (request.etcd.args.length > 0 || request.ownLayout) return plan
+  if (request.etcd.args.length > 0 || request.migrateLayout) return plan
   const recorded = hosts
     .filter(isAdopted)
     .flatMap((host) => readDropIn(startConfigOf(host).units.find(isOurOverrideFile)?.text ?? '').args ?? [])
-  const withOtherFlags = (advice: string, setsFlags: readonly string[] | undefined): string => {
+  const withOtherFlags = (advice: string, advisedFlags: readonly string[] | undefined): string => {
     const others = recorded
-      .filter(({ name }) => setsFlags?.includes(name) === false)
+      .filter(({ name }) => advisedFlags?.includes(name) === false)
       .map(({ name, value }) => `--${name}=${redactValue(`--${name}`, value)}`)
     if (others.length === 0) return advice
     const list = [...new Set(others)].join(' and ')
@@ -30,13 +30,13 @@ export const withRecordedArgs = (plan: Plan, request: Desired, { hosts }: Observ
       ...plan,
       findings: plan.findings.map((finding) => ({
         ...finding,
-        next: withOtherFlags(finding.next, finding.setsFlags),
+        next: withOtherFlags(finding.next, finding.advisedFlags),
       })),
     }
   const inWarning = (warning: Message): Message =>
     typeof warning === 'string'
       ? warning
-      : { ...warning, text: withOtherFlags(warning.text, warning.setsFlags) }
+      : { ...warning, text: withOtherFlags(warning.text, warning.advisedFlags) }
   const inWarnings = <S extends StepPlan>(step: S): S =>
     step.warnings === undefined ? step : { ...step, warnings: step.warnings.map(inWarning) }
   return { ...inWarnings(plan), ...(plan.steps && { steps: plan.steps.map(inWarnings) }) }

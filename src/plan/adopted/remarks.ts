@@ -3,7 +3,7 @@
  * the consequences. Some advise `layout: own`, which migrates the member to etcd-deploy's unit and paths.
  */
 import { shell } from '../../advised-command.js'
-import { type Desired, isGiven } from '../../cluster/desired.js'
+import { type Desired, isInputSet } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { parentOf, overridePaths, unitName } from '../../cluster/paths.js'
 import { isDowngrade } from '../../cluster/version.js'
@@ -13,7 +13,12 @@ import { parseUnit } from '../../etcd/unit/parse-unit.js'
 import { unitRequiresWal } from '../../etcd/unit/unit.js'
 import { giveToRootAdvice } from '../checks/ownership-advice.js'
 import { type HostFinding, when } from '../findings.js'
-import { canGetOurLayout, type AdoptedMember, orMigrateAdvice, startConfigOf } from '../state/adopted.js'
+import {
+  canMigrateLayout,
+  type AdoptedMember,
+  migrationAdviceSuffix,
+  startConfigOf,
+} from '../state/adopted.js'
 import { hiddenEditAdvice } from './hidden-edits.js'
 
 /** Returns a key's last value in a member's unit and drop-ins, in any section; empty if there is none. */
@@ -30,11 +35,13 @@ const hasSandbox = (host: AdoptedMember): boolean =>
 export const unsafeDataDirectoryFindings = ({
   adopted,
   dataDir,
-  exposed = [],
+  exposedParents = [],
 }: HostObserved): readonly HostFinding[] => {
   if (adopted?.layout.serviceUser !== 'root') return []
   const ownedByOthers = when(dataDir.exists && dataDir.owner !== 'root', adopted.layout.dataDir)
-  const writableByOthers = exposed.filter(({ of }) => of === 'data' || of === 'wal').map(({ path }) => path)
+  const writableByOthers = exposedParents
+    .filter(({ of }) => of === 'data' || of === 'wal')
+    .map(({ path }) => path)
   return [...new Set([...writableByOthers, ...ownedByOthers])].map((path) => ({
     kind: 'unsafe-directory',
     problem: `runs etcd as root, but another user can write to ${path}, so a restore cannot safely work there`,
@@ -47,7 +54,7 @@ export const MANUAL_SANDBOX_ADVICE = 'ProtectSystem=full in its unit is a start'
 
 /** Reports a `data-dir`, `wal-dir`, `service-user` or `hardening` that no drop-in can give the member. */
 export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly HostFinding[] => {
-  const { givenLayout: given = {}, etcd } = desired
+  const { explicitLayout: given = {}, etcd } = desired
   const { layout } = host.adopted
   const rows = [
     ['data-dir', given.dataDir, layout.dataDir],
@@ -59,7 +66,7 @@ export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly 
     ['service-user', given.serviceUser, layout.serviceUser],
     [
       'hardening',
-      isGiven(desired, 'hardening') ? String(etcd.hardening) : undefined,
+      isInputSet(desired, 'hardening') ? String(etcd.hardening) : undefined,
       String(hasSandbox(host)),
     ],
   ] as const
@@ -68,7 +75,7 @@ export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly 
     .map(([input, requested, found]) => ({
       kind: 'needs-own-layout',
       problem: `another tool has set it up with ${input} ${found || 'none'}, and the inputs ask for ${requested || 'none'}`,
-      next: `leave ${input} out${orMigrateAdvice(host)}`,
+      next: `leave ${input} out${migrationAdviceSuffix(host)}`,
       // A new layout is a migration of its own, and refuses many changes that the same run may ask for.
       advice: { set: { [input]: '' } },
     }))
@@ -77,9 +84,9 @@ export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly 
 export const adoptedUnitWarnings = (desired: Desired, host: AdoptedMember): readonly string[] => {
   const { layout } = host.adopted
   const theirBinDir = parentOf(host.adopted.program.path)
-  const { binDir = theirBinDir, caDir = layout.caDir } = desired.givenLayout ?? {}
+  const { binDir = theirBinDir, caDir = layout.caDir } = desired.explicitLayout ?? {}
   const settings = foreignSettings(startConfigOf(host))
-  const [sandboxAdvice, emptyStartAdvice, moveAdvice] = canGetOurLayout(host)
+  const [sandboxAdvice, emptyStartAdvice, moveAdvice] = canMigrateLayout(host)
     ? ['layout: own gives it one', 'layout: own prevents that', '; layout: own moves its files there']
     : [
         MANUAL_SANDBOX_ADVICE,
@@ -139,16 +146,16 @@ export const dropInRemarks = (host: AdoptedMember, version: string, baseline: Dr
   const isUnused = layout.adopted?.program !== program.path && program.version !== ''
   const isNewer = isUnused && version !== '' && isDowngrade([program.version], version)
   const unusedNote = `${program.path} is ${program.version}, and is not used: ${dropIn} starts ${version || 'another etcd'}`
-  const { changes = [], findings = [], unmet = [] } = baseline ?? {}
-  const inputs = unmet.join(' and ')
+  const { changes = [], findings = [], unappliedInputs = [] } = baseline ?? {}
+  const inputs = unappliedInputs.join(' and ')
   return {
     notes: [managingToolNote(host), ...when(isUnused && !isNewer, unusedNote)],
     warnings: [
       ...when(isNewer, `${unusedNote}; set version to ${program.version} to follow it`),
-      ...findings.map(({ problem, next, setsFlags }) => ({ text: `${problem}; ${next}`, setsFlags })),
+      ...findings.map(({ problem, next, advisedFlags }) => ({ text: `${problem}; ${next}`, advisedFlags })),
       ...when(
         changes.length > 0 && findings.length === 0,
-        unmet.length > 0
+        unappliedInputs.length > 0
           ? `${dropIn} does not have the effect that ${inputs} once asked for (${changes.join(', ')}); deploy with ${inputs} again to correct that`
           : `${dropIn} hides later edits of its settings (${changes.join(', ')}); the next change of version or etcd-args applies them; to have them sooner, ${hiddenEditAdvice(host)}`,
       ),

@@ -2,8 +2,8 @@
 import {
   type Desired,
   stayingAndLeavingMembers,
-  isGiven,
-  KEPT_INPUTS,
+  isInputSet,
+  RETAINED_INPUTS,
   layoutOf,
 } from '../../cluster/desired.js'
 import { isPlainUrl } from '../../cluster/member.js'
@@ -16,8 +16,8 @@ import { isTrustedBy } from '../../pki/trust.js'
 import { count } from '../../text.js'
 import { refusalOfDivergence, blockedIfAny, blocked } from '../blocked.js'
 import { listMismatches } from '../locate/choose-cluster.js'
-import { aboutInput, aboutMembers, type Finding, type Plan, OWN_LAYOUT_FIRST } from '../plan.js'
-import { allCanGetOurLayout } from '../state/adopted.js'
+import { aboutInput, aboutMembers, type Finding, type Plan, MIGRATE_LAYOUT_FIRST_ADVICE } from '../plan.js'
+import { canAllMigrateLayout } from '../state/adopted.js'
 import { hostOf } from '../state/hosts.js'
 
 const STILL_WORKS = 'health, backup and defrag still work'
@@ -31,13 +31,13 @@ const describeContainerKind = (isPod = false): string =>
  * This action neither stops nor starts members in containers, so both running and stopped ones are reported.
  */
 export const containerFindings = ({ hosts }: Pick<Observed, 'hosts'>): readonly Finding[] =>
-  hosts.flatMap(({ member, runBy, isPod, process }) =>
-    runBy === undefined
+  hosts.flatMap(({ member, container, isPod, process }) =>
+    container === undefined
       ? []
       : {
           kind: process ? 'runs-in-container' : 'container-stopped',
           about: aboutMembers(member),
-          problem: process ? `runs in ${describeContainerKind(isPod)}` : `${runBy} is stopped`,
+          problem: process ? `runs in ${describeContainerKind(isPod)}` : `${container} is stopped`,
           next: process
             ? `change it with the tool that set it up; ${STILL_WORKS}`
             : 'keep its data, and start it with the tool that set it up',
@@ -59,15 +59,15 @@ const inputsAskingForChange = (desired: Desired, { hosts, cluster }: Observed): 
     hosts: cluster && listMismatches(desired.members, cluster.members).length > 0,
     'etcd-args': desired.etcd.args.length > 0,
     'ca-cert': hosts.some(isOfOtherCa),
-    'force-new-cluster': desired.force,
+    'force-new-cluster': desired.forceNewCluster,
     'move-data': desired.moveData,
-    layout: desired.ownLayout,
+    layout: desired.migrateLayout,
     tls:
       desired.tls && desired.members.some(({ clientUrl, peerUrl }) => [clientUrl, peerUrl].some(isPlainUrl)),
   }
   return [
     ...Object.entries(requestsChange).flatMap(([input, isRequested]) => (isRequested ? input : [])),
-    ...KEPT_INPUTS.filter((input) => isGiven(desired, input) && !LOCATING_INPUTS.includes(input)),
+    ...RETAINED_INPUTS.filter((input) => isInputSet(desired, input) && !LOCATING_INPUTS.includes(input)),
   ]
 }
 
@@ -98,8 +98,8 @@ export const planContainers = (
   }
   const { clusterId } = cluster
   const summary = `nothing to change: ${clusterNamed(clusterId)} has ${count(hosts.length, 'member')} with etcd ${[...new Set(versions)].join(' and ')}`
-  const warnings = hosts.flatMap(({ member, runBy, isPod }) =>
-    runBy
+  const warnings = hosts.flatMap(({ member, container, isPod }) =>
+    container
       ? ofMember(
           member,
           `etcd runs in ${describeContainerKind(isPod)}, so deploy changes and renews nothing; ${STILL_WORKS}`,
@@ -108,7 +108,10 @@ export const planContainers = (
   )
   return {
     plan: { kind: 'ready', stages: [], units: [], clusterId, summary, warnings },
-    desired: { ...request, release: { ...request.release, version: lowestVersion(versions), kept: true } },
+    desired: {
+      ...request,
+      release: { ...request.release, version: lowestVersion(versions), isRetained: true },
+    },
   }
 }
 
@@ -130,11 +133,11 @@ export const refusalOfIncompleteAdopted = (desired: Desired, observed: Observed)
       kind: 'adopted-without-unit' as const,
       about,
       problem,
-      ...(!allCanGetOurLayout(observed.hosts)
+      ...(!canAllMigrateLayout(observed.hosts)
         ? { next: 'correct its address in hosts, or restore its unit' }
         : {
             next: 'correct its address in hosts, or restore its unit; to change an address, first deploy with the old one and layout set to own',
-            advice: OWN_LAYOUT_FIRST,
+            advice: MIGRATE_LAYOUT_FIRST_ADVICE,
           }),
     }
   })

@@ -149,7 +149,7 @@ export const planBootstrap = (
     return { member, host, differences: differencesOf(desired, member, host, { phase, unit, now }) }
   })
   const differences = hosts.flatMap((host) =>
-    host.differences.filter(({ removedBy }) => removedBy === 'impossible'),
+    host.differences.filter(({ fixedBy }) => fixedBy === 'impossible'),
   )
   if (differences.length > 0) {
     return blocked(
@@ -178,14 +178,14 @@ export const planBootstrap = (
       ...NO_WORK,
       desired,
       observed,
-      firstStarts: hosts,
+      firstStartHosts: hosts,
       skipsVerify: false,
     }),
     summary: `${verb} ${describeCluster(desired)}`,
     units: hosts.map(({ member, host }) => ({
       member: member.name,
-      firstStart: unitForFirstStart(withRealToken, member, host),
-      settled: unitForExistingMember(withRealToken, member, host, observed.cluster),
+      firstStartText: unitForFirstStart(withRealToken, member, host),
+      text: unitForExistingMember(withRealToken, member, host, observed.cluster),
     })),
     ...(notes.length > 0 && { notes }),
     ...(warnings.length > 0 && { warnings }),

@@ -1,12 +1,12 @@
-import { type Desired, KEPT_INPUTS, type Layout } from '../../cluster/desired.js'
+import { type Desired, RETAINED_INPUTS, type Layout } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { logDirectory, unitName } from '../../cluster/paths.js'
+import { effectiveWalDir, unitName } from '../../cluster/paths.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { runningSettings, type Settings, unitSettings } from '../../etcd/settings/settings.js'
 import { unitRequiresWal } from '../../etcd/unit/unit.js'
-import type { KindWithoutRun } from '../finding-kind.js'
+import type { KindWithoutAdvisedRun } from '../finding-kind.js'
 import {
   dormantOtherEtcds,
   conflictsWithMember,
@@ -20,7 +20,7 @@ import { managerOf, ourMemberHoldsData, currentMemberOn } from '../state/current
 import { hostOf } from '../state/hosts.js'
 import { findListedMember } from '../state/member-list.js'
 import { presentMemberOn } from '../state/present-members.js'
-import { keptDirectories } from '../unset-inputs/kept-inputs.js'
+import { retainedDirectories } from '../unset-inputs/kept-inputs.js'
 
 /**
  * The traces of etcd on one host. The marker is a file in which a bootstrap records its inputs.
@@ -50,11 +50,11 @@ export interface Evidence {
   readonly next?: string | undefined
   readonly advice?: Finding['advice'] | undefined
   /** Overrides the finding kind in `FINDING_KINDS` with a more specific one. */
-  readonly findingKind?: KindWithoutRun
+  readonly findingKind?: KindWithoutAdvisedRun
 }
 
 /** The kind of the finding that reports each kind of evidence. */
-export const FINDING_KINDS: Readonly<Record<Evidence['kind'], KindWithoutRun>> = {
+export const FINDING_KINDS: Readonly<Record<Evidence['kind'], KindWithoutAdvisedRun>> = {
   bare: 'no-data',
   marked: 'prepared-without-data',
   started: 'data-of-this-bootstrap',
@@ -77,7 +77,7 @@ export const layoutInUnit = (desired: Desired, host: HostObserved): Layout => {
   const present = presentMemberOn({}, host)
   if (present === undefined) return desired.layout
   const { isLogInWalDir, ...layout } = desired.layout
-  return { ...layout, ...keptDirectories({ ...desired, leftOut: KEPT_INPUTS }, [present]) }
+  return { ...layout, ...retainedDirectories({ ...desired, unsetInputs: RETAINED_INPUTS }, [present]) }
 }
 
 /** Classifies a member's host by its traces of etcd: data, marker, unit, processes and peer port. */
@@ -105,7 +105,7 @@ export const classifyHost = (desired: Desired, observed: Observed, member: Membe
   const { process, adopted } = host
   // The directories of an adopted member were read from its unit, so its data cannot be elsewhere.
   if (adopted) {
-    const clause = `has ${unitName(adopted.layout)}, but no log in ${logDirectory(adopted.layout)}`
+    const clause = `has ${unitName(adopted.layout)}, but no log in ${effectiveWalDir(adopted.layout)}`
     return host.service.activeState === 'active'
       ? evidence('unlinked', `${clause}, although it runs`)
       : evidence('lost', clause)
@@ -118,7 +118,7 @@ export const classifyHost = (desired: Desired, observed: Observed, member: Membe
     const service = `${desired.layout.serviceName}.service (pid ${process.pid})`
     return evidence(
       'unlinked',
-      `runs ${service}, and its log in ${logDirectory(desired.layout)} was deleted while it was running`,
+      `runs ${service}, and its log in ${effectiveWalDir(desired.layout)} was deleted while it was running`,
     )
   }
   // Only the member list can confirm that the unit's member is gone. Otherwise its disk may just be missing.
@@ -150,7 +150,7 @@ const describeLostLog = (desired: Desired, member: Member, host: HostObserved): 
     return undefined
   if (!unitRequiresWal(text, desired.layout) || !usesRequestedDirectories(desired, member, settings))
     return undefined
-  const lost = `has lost the log of its member, which was in ${logDirectory(desired.layout)}`
+  const lost = `has lost the log of its member, which was in ${effectiveWalDir(desired.layout)}`
   return service.startRefused === 'assert' ? `${lost}, so systemd refuses to start it` : lost
 }
 

@@ -8,7 +8,7 @@ import type { MemberListed } from '../../cluster/status/answers.js'
 import { count } from '../../text.js'
 import { differentCaCause } from '../change/quorum.js'
 import { deletedDataFindings } from '../checks/database.js'
-import type { KindWithoutRun } from '../finding-kind.js'
+import type { KindWithoutAdvisedRun } from '../finding-kind.js'
 import { otherEtcdsBeforeBootstrap } from '../other-etcds/other-etcds.js'
 import { aboutMembers, type Finding } from '../plan.js'
 import { ourMemberHoldsData } from '../state/current-member.js'
@@ -33,7 +33,7 @@ interface HostDataState {
 }
 
 interface UnusableData {
-  readonly kind: KindWithoutRun
+  readonly kind: KindWithoutAdvisedRun
   readonly clause: string
   readonly next?: string
 }
@@ -152,21 +152,24 @@ const adviceToHostWithData = (
 }
 
 const whyDataIsUnusable = (
-  { member, hasMemberData, dataOf, damaged }: HostObserved,
+  { member, hasMemberData, dataIdentity, damaged }: HostObserved,
   clusterId: string | undefined,
   survivors: Survivors | undefined,
 ): UnusableData | undefined => {
   if (!hasMemberData) return undefined
   if (damaged !== undefined) return { kind: 'data-damaged', clause: `holds damaged data (${damaged})` }
-  if (dataOf === undefined || clusterId === undefined) return undefined
-  if (dataOf.clusterId !== clusterId) {
-    const clause = `holds data of a different cluster, ${clusterNamed(dataOf.clusterId)}`
+  if (dataIdentity === undefined || clusterId === undefined) return undefined
+  if (dataIdentity.clusterId !== clusterId) {
+    const clause = `holds data of a different cluster, ${clusterNamed(dataIdentity.clusterId)}`
     return { kind: 'data-of-other-cluster', clause, next: 'leave its host out of hosts' }
   }
-  const isVoter = survivors?.holders.some((entry) => entry.member === member) ?? true
-  return isVoter || survivors?.unread.includes(member) === true
+  const isVoter = survivors?.votersWithData.some((entry) => entry.member === member) ?? true
+  return isVoter || survivors?.unreadableHosts.includes(member) === true
     ? undefined
-    : { kind: 'data-of-non-voter', clause: `holds data of member ${dataOf.memberId}, which has no vote` }
+    : {
+        kind: 'data-of-non-voter',
+        clause: `holds data of member ${dataIdentity.memberId}, which has no vote`,
+      }
 }
 
 /**
@@ -253,12 +256,12 @@ const checkNewHostsCanJoin = (
     return undefined
   const described = unfitHosts.map((entry) => {
     const host = hostOf(observed, { name: entry.member })
-    const { dataOf, process } = host
+    const { dataIdentity, process } = host
     if (entry.kind === 'foreign' && ourMemberHoldsData(host))
       return { ...entry, next: adviceOnFormerMember(layoutInUnit(desired, host)) }
-    if (dataOf === undefined || dataOf.clusterId === cluster.clusterId) return entry
+    if (dataIdentity === undefined || dataIdentity.clusterId === cluster.clusterId) return entry
     const runs = process === undefined ? '' : ', which its etcd still runs with and may serve to clients'
-    const clause = `holds data of a different cluster, ${clusterNamed(dataOf.clusterId)}${runs}`
+    const clause = `holds data of a different cluster, ${clusterNamed(dataIdentity.clusterId)}${runs}`
     return {
       ...entry,
       clause,

@@ -1,7 +1,7 @@
 /** The summary, notes and warnings of a plan about a CA rotation. */
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { TargetState } from '../../cluster/target.js'
-import { caNames, droppedCaNames, isTrustedBy } from '../../pki/trust.js'
+import { caNames, caNamesMissingFrom, isTrustedBy } from '../../pki/trust.js'
 import { describeRestartOfAll } from '../changes.js'
 import { when } from '../findings.js'
 import type { TrustCheck } from './trust.js'
@@ -21,7 +21,7 @@ export const caSummary = (desired: TargetState): string | undefined => {
 export const caNotes = (
   desired: TargetState,
   later: readonly TargetState[],
-  { stillAccepted }: TrustCheck,
+  { removedCaWarnings }: TrustCheck,
 ): readonly string[] => {
   const hasStep = (step: string): boolean =>
     [desired, ...later].some(({ certificates }) => certificates.caChange?.step === step)
@@ -33,7 +33,7 @@ export const caNotes = (
     ),
     // The step that drops the CA has its own note.
     ...when(
-      later.length > 0 && hasStep('drop') && stillAccepted.length === 0,
+      later.length > 0 && hasStep('drop') && removedCaWarnings.length === 0,
       `clients with a certificate from ${describeOldCa(desired)} are rejected in the last step`,
     ),
   ]
@@ -47,7 +47,7 @@ export const caWarnings = (
   desired: TargetState,
   later: readonly TargetState[],
   hosts: readonly HostObserved[],
-  { stillAccepted }: TrustCheck,
+  { removedCaWarnings }: TrustCheck,
 ): readonly string[] => {
   const { caChange } = desired.certificates
   if (caChange?.step !== 'trust' || later.some(({ certificates }) => certificates.caChange?.step === 'renew'))
@@ -55,7 +55,7 @@ export const caWarnings = (
   return [
     `the CA rotation pauses once every member trusts both ${describeOldCa(desired)} and ${describeNewCa(desired)}; ` +
       `members' certificates are from ${describeIssuers(hosts, caChange.oldPem)}. Have every client trust the new CA too, and give it a certificate ` +
-      `from it: then set ca-rotation to finish${stillAccepted.length === 0 ? ', which locks out all other clients' : ''}`,
+      `from it: then set ca-rotation to finish${removedCaWarnings.length === 0 ? ', which locks out all other clients' : ''}`,
   ]
 }
 
@@ -72,4 +72,4 @@ const describeOldCa = ({ certificates: { caChange } }: TargetState): string =>
   `the old CA (${caNames(caChange?.oldPem ?? '').join(' and ')})`
 
 const describeNewCa = ({ certificates: { caPem, caChange } }: TargetState): string =>
-  `the new CA (${[...new Set(droppedCaNames(caPem, caChange?.oldPem ?? ''))].join(' and ')})`
+  `the new CA (${[...new Set(caNamesMissingFrom(caPem, caChange?.oldPem ?? ''))].join(' and ')})`

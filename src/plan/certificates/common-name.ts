@@ -4,7 +4,7 @@
  * members allow both names, get certificates with the new name, and then allow only the new name. Each
  * observation shows which step is next.
  */
-import { type Desired, type DesiredCertificates, isGiven, lastFlag } from '../../cluster/desired.js'
+import { type Desired, type DesiredCertificates, isInputSet, lastFlag } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
@@ -12,13 +12,13 @@ import {
   admitsName,
   ALLOWED_CN,
   allowedCnValue,
-  canBeAllowed,
+  isValidAllowedCn,
   clientsNamed,
   commonNameIn,
   NAME_LISTS_SINCE,
   IMPERSONATES_MEMBER,
   admitsNameExplicitly,
-  takesNameList,
+  supportsAllowedCnList,
 } from '../../etcd/settings/peer-names.js'
 import { runningSettings, unitSettings } from '../../etcd/settings/settings.js'
 import { checkSubject } from '../../pki/der.js'
@@ -74,7 +74,7 @@ const withAllowedNames = (desired: Desired, value: string): Desired => ({
 })
 
 /** An intermediate step in a change of the members' common name. */
-export interface NameStep {
+export interface CnChangeStep {
   /** `admit`: members keep their name, and allow the new one. `renew`: they get it, and still allow both. */
   readonly kind: 'admit' | 'renew'
   readonly desired: Desired
@@ -84,10 +84,13 @@ export interface NameStep {
  * Returns the inputs for the next step of a name change, so that no member rejects another; undefined if the
  * request can be applied directly. An allowed name of '' means that the peer port accepts every name.
  */
-export const nextNameStep = (request: Desired, { hosts, cluster }: Observed): NameStep | undefined => {
+export const nextCnChangeStep = (
+  request: Desired,
+  { hosts, cluster }: Observed,
+): CnChangeStep | undefined => {
   // A bootstrap restarts all its members at once, and other tools' members keep their flags.
   const isBootstrap = cluster === undefined && hosts.some(({ bootstrapMarker }) => bootstrapMarker)
-  if (request.operation !== 'deploy' || request.layouts || isBootstrap) return undefined
+  if (request.operation !== 'deploy' || request.adoptedLayouts || isBootstrap) return undefined
   const members = hostsOfMembers(hosts)
   const [allowedNow, allowedAtEnd] = [members.flatMap(allowedNamesOn), requestedAllowedNames(request)]
   if (allowedNow.length === 0 && allowedAtEnd === '') return undefined
@@ -137,13 +140,13 @@ const admittedSubject = (
  * Adds a note on what follows to the plan of a `NameStep`. Refuses if the members must allow the new name,
  * but the plan changes nothing, because the flag is set outside their units.
  */
-export const explainNameStep = (plan: Plan, { kind }: NameStep, request: Desired): Plan => {
+export const explainCnChangeStep = (plan: Plan, { kind }: CnChangeStep, request: Desired): Plan => {
   if (plan.kind === 'blocked') return plan
   const name = describeName(commonNameIn(request.certificates.subject))
   if (kind === 'admit' && onlyCleansUp(plan)) {
     const problem = `has ${name}, which members reject because of a --${ALLOWED_CN} that is not in their units`
     const next = 'remove that setting (see systemctl cat of the service), or keep the present common name'
-    return blocked(NAMES_REFUSED, {
+    return blocked(COMMON_NAMES_REFUSED, {
       findings: [
         { kind: 'peer-name-set-elsewhere', about: aboutInput('certificate-subject'), problem, next },
       ],
@@ -158,11 +161,11 @@ export const explainNameStep = (plan: Plan, { kind }: NameStep, request: Desired
 
 const describeName = (name: string): string => (name === '' ? 'no common name' : `the common name ${name}`)
 
-export const NAMES_REFUSED = 'the names in certificates do not match those that the peer port allows'
+export const COMMON_NAMES_REFUSED = 'the names in certificates do not match those that the peer port allows'
 
 const adviceToAllow = (desired: Desired, value: string, purpose = ''): RunRemedy => ({
   next: `set --${ALLOWED_CN}=${value} in etcd-args${purpose}`,
-  setsFlags: [ALLOWED_CN],
+  advisedFlags: [ALLOWED_CN],
   advice: {
     set: {
       'etcd-args': withAllowedNames(desired, value)
@@ -180,10 +183,10 @@ const EMPTY_VALUE_CAVEAT =
  * clients.
  */
 export const peerNameFindings = (desired: Desired, { hosts }: Observed): readonly Finding[] => {
-  if (desired.layouts) return adoptedPeerNameFindings(desired, hostsOfMembers(hosts))
+  if (desired.adoptedLayouts) return adoptedPeerNameFindings(desired, hostsOfMembers(hosts))
   const [allowed, name] = [requestedAllowedNames(desired), commonNameIn(desired.certificates.subject)]
   const isFlagUnset = !desired.etcd.args.some((flag) => flag.name.startsWith('peer-cert-allowed-'))
-  const canBeWritten = canBeAllowed(name) && !/\s/.test(name)
+  const canBeWritten = isValidAllowedCn(name) && !/\s/.test(name)
   return [
     ...when(!admitsName(allowed, name), {
       kind: 'peer-name-not-allowed',
@@ -206,7 +209,7 @@ const adoptedPeerNameFindings = (desired: Desired, members: readonly HostObserve
   const names = [...new Set(members.flatMap((host) => peerNameOn(host) ?? []))]
   const refused = names.filter((name) => given !== undefined && !admitsName(given, name))
   const newName = commonNameIn(desired.certificates.subject)
-  const isRenamed = isGiven(desired, 'certificate-subject') && names.some((name) => name !== newName)
+  const isRenamed = isInputSet(desired, 'certificate-subject') && names.some((name) => name !== newName)
   const limit = [...members.flatMap(allowedNamesOn), given ?? ''].find(
     (allowed) => !admitsName(allowed, newName),
   )
@@ -222,17 +225,17 @@ const adoptedPeerNameFindings = (desired: Desired, members: readonly HostObserve
       about: aboutInput('certificate-subject'),
       problem: `has ${describeName(newName)}, which members with --${ALLOWED_CN}=${limit} reject`,
       next: `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${NAME_LISTS_SINCE} or later)`,
-      setsFlags: [ALLOWED_CN],
+      advisedFlags: [ALLOWED_CN],
     }),
   ]
 }
 
 /** Reports a step whose members would get several names in `ALLOWED_CN`, on a release that takes only one. */
-export const nameListFindings = (request: Desired, target: Desired): readonly Finding[] => {
+export const multipleCnFindings = (request: Desired, target: Desired): readonly Finding[] => {
   const { version } = target.release
-  const allowed = target.layouts ? '' : requestedAllowedNames(target)
+  const allowed = target.adoptedLayouts ? '' : requestedAllowedNames(target)
   const isList = allowed.includes(',') && allowed !== commonNameIn(target.certificates.subject)
-  return when(isList && !takesNameList(version), {
+  return when(isList && !supportsAllowedCnList(version), {
     kind: 'peer-name-list',
     about: aboutInput('version'),
     problem: `the peer port must allow several common names (${allowed}), and etcd ${version} takes only one`,
@@ -252,9 +255,11 @@ export const clientNameFindings = (desired: Desired, { hosts }: Observed): reado
   const { clients = [], subject } = desired.certificates
   if (clients.length === 0) return []
   const members = hostsOfMembers(hosts)
-  const requested = desired.layouts ? lastFlag(desired.etcd.args, ALLOWED_CN) : requestedAllowedNames(desired)
+  const requested = desired.adoptedLayouts
+    ? lastFlag(desired.etcd.args, ALLOWED_CN)
+    : requestedAllowedNames(desired)
   const limits = requested === '' ? [] : [requested ?? '', ...members.flatMap(allowedNamesOn)]
-  const taken = [...members.map(peerNameOn), ...when(!desired.layouts, commonNameIn(subject))].filter(
+  const taken = [...members.map(peerNameOn), ...when(!desired.adoptedLayouts, commonNameIn(subject))].filter(
     (name = '') => limits.some((allowed) => admitsNameExplicitly(allowed, name)),
   )
   return clientsNamed(clients, taken).map(({ name }) => ({
@@ -262,6 +267,6 @@ export const clientNameFindings = (desired: Desired, { hosts }: Observed): reado
     about: aboutInput('client-certificates'),
     problem: `${name} ${IMPERSONATES_MEMBER}`,
     next: `give the client another name; or ${adviceToAllow(desired, '', EMPTY_VALUE_CAVEAT).next}`,
-    setsFlags: [ALLOWED_CN],
+    advisedFlags: [ALLOWED_CN],
   }))
 }

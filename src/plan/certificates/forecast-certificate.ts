@@ -24,7 +24,7 @@ type Request = Pick<Desired, 'members' | 'certificates'>
  * Returns a placeholder for the certificate that a step will issue to a member. It has the requested DNS
  * names and addresses, and the issuer's PEM as its text.
  */
-export const forecastCertificate = (
+export const predictedCertificate = (
   target: Desired,
   member: Member,
   trustedPem: string,
@@ -52,7 +52,7 @@ export const namesOfCertificate = (file: FileFact | ForecastCertificate | undefi
  * Returns why a certificate that an earlier step will issue must be replaced again: a clause each if its
  * names or its subject are not the requested ones. Returns undefined for a real certificate.
  */
-export const whyReplaceForecastCertificate = (
+export const whyReplacePredictedCertificate = (
   file: FileFact | ForecastCertificate,
   request: Request,
   member: Member,

@@ -29,7 +29,7 @@ export interface TrustCheck {
   readonly findings: readonly Finding[]
   readonly notes: readonly string[]
   /** One warning for each removed CA whose clients keep their access. */
-  readonly stillAccepted: readonly string[]
+  readonly removedCaWarnings: readonly string[]
 }
 
 /**
@@ -81,7 +81,7 @@ export const checkTrust = (
         : caNames(writeBundle(lockedOut)).map(
             (name) => `clients with a certificate from ${name} are rejected once their member is restarted`,
           ),
-    stillAccepted: [...new Set(acceptedCas.map(describeStillAccepted))],
+    removedCaWarnings: [...new Set(acceptedCas.map(describeStillAccepted))],
   }
 }
 

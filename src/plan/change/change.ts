@@ -2,7 +2,7 @@
 
 import { shell } from '../../advised-command.js'
 import { describeCluster } from '../../cluster/desired.js'
-import { keepsOtherLayout } from '../../cluster/observed-host.js'
+import { staysInForeignLayout } from '../../cluster/observed-host.js'
 import { type Observed, clusterNamed } from '../../cluster/observed.js'
 import type { TargetState } from '../../cluster/target.js'
 import { describeMixedVersions } from '../../cluster/version.js'
@@ -39,7 +39,7 @@ import {
 } from '../release/downgrade.js'
 import {
   limitChangesUntilRaftSnapshots,
-  oldLogPrecaution,
+  oldWalPrecaution,
   type SnapshotLimitedChanges,
 } from '../release/raft-snapshots.js'
 import {
@@ -62,7 +62,7 @@ import { planStages } from '../stages/planners.js'
 import { isAdopted } from '../state/adopted.js'
 import { membershipDifferences } from '../state/member-list.js'
 import type { MovedMember } from '../state/moved-members.js'
-import { servedVersions } from '../state/versions.js'
+import { currentVersionsOf } from '../state/versions.js'
 import { knownChangesFor } from '../warnings/known-changes.js'
 import { otherEtcdNotes, riskWarnings } from '../warnings/risks.js'
 import { memberChange } from './member.js'
@@ -76,9 +76,9 @@ import { summariseChange } from './summary.js'
  */
 const limitWithoutQuorum = (change: MemberChange): MemberChange => ({
   ...change,
-  parts: new Map(),
+  restartCauses: new Map(),
   rewritesUnit: false,
-  renew: change.cutOff ? change.renew : [],
+  renewalReasons: change.isCertRejected ? change.renewalReasons : [],
 })
 
 const describeCurrentCluster = (
@@ -89,7 +89,7 @@ const describeCurrentCluster = (
   const { members, release } = desired
   if (rollout)
     return `${rollout.updated.length} of ${count(members.length, 'member')} with the requested version and settings`
-  const version = release.kept ? servedVersions(observed).join(' and ') : release.version
+  const version = release.isRetained ? currentVersionsOf(observed).join(' and ') : release.version
   return describeCluster({ ...desired, release: { ...release, version } })
 }
 
@@ -191,9 +191,9 @@ const assessChange = (
   )
   const { changes: withinLimit, ...limit } = limitRollout(desired, observed, allChanges, releases)
   const { changes, ...raftSnapshots } = limitChangesUntilRaftSnapshots(desired, observed, withinLimit)
-  const restarting = changes.filter(({ parts }) => parts.size > 0)
+  const restarting = changes.filter(({ restartCauses }) => restartCauses.size > 0)
   const voters = checkQuorum(desired, observed, changes, restarting)
-  const repairsQuorum = !voters.held && mayRestoreQuorum(changes)
+  const repairsQuorum = !voters.hasQuorum && mayRestoreQuorum(changes)
   const hasRestarts = !repairsQuorum && restarting.length > 0
   const versionChanges = changesVersion(desired, restarting)
   const staysMixed =
@@ -214,7 +214,10 @@ const assessChange = (
     voters,
     repairsQuorum,
     snapshotOn,
-    readiness: checkReadiness(desired, observed, possibleChanges, { snapshotOn, rolls: 1 + releases.length }),
+    readiness: checkReadiness(desired, observed, possibleChanges, {
+      snapshotOn,
+      rollingRestarts: 1 + releases.length,
+    }),
     release: hasRestarts && !staysMixed ? checkRelease(desired, observed, changes, releases) : undefined,
     staleAdvice: staleVersionAdvice(
       desired.release.version,
@@ -230,13 +233,15 @@ const deadLinkFindings = (
   observed: Observed,
   changes: readonly MemberChange[],
 ): readonly Finding[] => {
-  const repairs = changes.flatMap(({ member, repairedLinks, cutOff, down, parts, renew }) => {
-    const comesBack = cutOff || (down && parts.size + renew.length > 0)
-    // `own`: the member's outgoing connections are restored.
-    const links = repairedLinks ?? (comesBack ? 'own' : undefined)
-    return links === undefined ? [] : [[member.name, links] as const]
-  })
-  const rejected = changes.flatMap(({ member, cutOff }) => (cutOff ? [member.name] : []))
+  const repairs = changes.flatMap(
+    ({ member, linksFixedByRestart, isCertRejected, down, restartCauses, renewalReasons }) => {
+      const comesBack = isCertRejected || (down && restartCauses.size + renewalReasons.length > 0)
+      // `own`: the member's outgoing connections are restored.
+      const links = linksFixedByRestart ?? (comesBack ? 'outgoing' : undefined)
+      return links === undefined ? [] : [[member.name, links] as const]
+    },
+  )
+  const rejected = changes.flatMap(({ member, isCertRejected }) => (isCertRejected ? [member.name] : []))
   return linkFindings(desired, observed, new Map(repairs), rejected)
 }
 
@@ -262,7 +267,14 @@ const planQuorumRepair = (assessment: Assessment): ReadyPlan | undefined => {
   const changes = assessment.changes.map(limitWithoutQuorum)
   return {
     kind: 'ready',
-    stages: planStages({ ...NO_WORK, desired, observed, later: releases, changes, skipsVerify: true }),
+    stages: planStages({
+      ...NO_WORK,
+      desired,
+      observed,
+      laterReleases: releases,
+      changes,
+      skipsVerify: true,
+    }),
     ...summariseChange({
       clusterId: observed.cluster?.clusterId,
       changes,
@@ -302,7 +314,8 @@ const refusalOfUnsafeChange = ({
   deadLinks,
   raftSnapshots,
 }: Assessment): BlockedPlan | undefined => {
-  if (restarting.length === 0 && changes.every(({ renew }) => renew.length === 0)) return undefined
+  if (restarting.length === 0 && changes.every(({ renewalReasons }) => renewalReasons.length === 0))
+    return undefined
   const what = restarting.length > 0 ? 'restarting members' : 'replacing certificates'
   return blockedIfAny(`${what} now is not safe`, [
     ...voters.findings,
@@ -321,7 +334,12 @@ const refusalOfSnapshot = ({ desired, snapshotOn }: Assessment): BlockedPlan | u
 const planAllowedChange = (assessment: Assessment): ReadyPlan => {
   const { desired, observed, laterTargets, releases, changes, restarting, release } = assessment
   const clusterId = observed.cluster?.clusterId
-  const upgrade = versionChangeOf(desired, restarting, changes, release?.ok === true && release.minor)
+  const upgrade = versionChangeOf(
+    desired,
+    restarting,
+    changes,
+    release?.ok === true && release.isMinorUpgrade,
+  )
   const { rollout } = assessment.limit
   const snapshotOn = snapshotBeforeRestarts(assessment.snapshotOn)
   // Each stage picks its own work. stages/change.ts turns the restarts in `changes` into the stage `roll`.
@@ -329,7 +347,7 @@ const planAllowedChange = (assessment: Assessment): ReadyPlan => {
     ...NO_WORK,
     desired,
     observed,
-    later: releases,
+    laterReleases: releases,
     changes,
     snapshotOn,
     upgrade,
@@ -348,9 +366,9 @@ const planAllowedChange = (assessment: Assessment): ReadyPlan => {
     return { ...planWithoutChanges(assessment, { stages, units }), ...common }
   const files = changes
     .filter(({ rewritesUnit }) => rewritesUnit)
-    .flatMap(({ host, unit, override }) =>
-      override && isAdopted(host)
-        ? dropInFileChanges(host, unit, override.config)
+    .flatMap(({ host, unit, adoptedDropIn }) =>
+      adoptedDropIn && isAdopted(host)
+        ? dropInFileChanges(host, unit, adoptedDropIn.config)
         : unitChange(desired, host, unit),
     )
   return {
@@ -379,10 +397,10 @@ const notesAndWarnings = (
   upgrade: UpgradePlan | undefined,
 ): Pick<ReadyPlan, 'notes' | 'warnings' | 'clientEffects'> => {
   const { desired, observed, laterTargets, changes, release, raftSnapshots, staleAdvice } = assessment
-  const inOurLayout = changes.flatMap(({ member, override }) => (override ? [] : member))
+  const inOurLayout = changes.flatMap(({ member, adoptedDropIn }) => (adoptedDropIn ? [] : member))
   const environment = environmentNotesAndWarnings({ ...desired, members: inOurLayout }, observed)
   const { clientEffects, ...knownChanges } = knownChangesFor(desired, observed, assessment.restarting)
-  const oldLog = oldLogPrecaution(desired, observed, upgrade)
+  const oldLog = oldWalPrecaution(desired, observed, upgrade)
   const notes = [
     ...(release?.ok === true ? release.notes : []),
     ...(typeof oldLog === 'object' ? [oldLog.note] : []),
@@ -396,7 +414,7 @@ const notesAndWarnings = (
     ...environment.notes,
     ...otherEtcdNotes(desired, observed),
   ]
-  const mixedVersions = desired.release.kept && describeMixedVersions(observed.cluster?.statuses ?? [])
+  const mixedVersions = desired.release.isRetained && describeMixedVersions(observed.cluster?.statuses ?? [])
   const warnings = [
     ...(mixedVersions ? [`${mixedVersions}: to continue or undo it, set version`] : []),
     ...assessment.limit.warnings,
@@ -408,9 +426,9 @@ const notesAndWarnings = (
         ]),
     ...(isMinorDowngradeStep(assessment) ? revivedSettingWarnings(desired, changes) : []),
     ...caWarnings(desired, laterTargets, observed.hosts, assessment.trust),
-    ...assessment.trust.stillAccepted,
+    ...assessment.trust.removedCaWarnings,
     ...environment.warnings,
-    ...observed.hosts.flatMap((host) => riskWarnings(desired, host, keepsOtherLayout(desired, host))),
+    ...observed.hosts.flatMap((host) => riskWarnings(desired, host, staysInForeignLayout(desired, host))),
     ...changes.flatMap((member) => member.warnings),
     ...(membersIn(stages, 'late-save-snapshots').length > 0 ? [] : raftSnapshots.warnings),
     ...inOurLayout.flatMap((member) => proxyWarnings(desired, observed, member)),
@@ -428,17 +446,18 @@ const notesAndWarnings = (
  * certificates are renewed while the tools that query a member need installing.
  */
 const mayRestoreQuorum = (changes: readonly MemberChange[]): boolean =>
-  changes.some(({ cutOff }) => cutOff) ||
-  (changes.some(({ renew }) => renew.length > 0) && changes.some(({ tools }) => tools.length > 0))
+  changes.some(({ isCertRejected }) => isCertRejected) ||
+  (changes.some(({ renewalReasons }) => renewalReasons.length > 0) &&
+    changes.some(({ toolInstallReasons }) => toolInstallReasons.length > 0))
 
 const plannedUnits = (changes: readonly MemberChange[]): readonly PlannedUnit[] =>
-  changes.map(({ member, unit, override }) => ({ member: member.name, settled: unit, ...override }))
+  changes.map(({ member, unit, adoptedDropIn }) => ({ member: member.name, text: unit, ...adoptedDropIn }))
 
 const membershipFindings = (desired: TargetState, observed: Observed): readonly Finding[] =>
   observed.cluster === undefined
     ? []
     : membershipDifferences(desired, observed.cluster).map(({ kind, about, detail, next }) =>
-        about.kind === 'listed'
+        about.kind === 'listed-member'
           ? surplusMemberFinding(desired, observed, about.row)
           : {
               kind,

@@ -44,15 +44,21 @@ export const planFirstRollback = (desired: TargetState, observed: Observed, now:
   const changes = desired.members.map((member) => memberChange(desired, observed, member, { trust, now }))
   const [first, ...others] = changes
   // Everything else waits until all members are up.
-  const parts = new Map([...first!.parts].filter(([part]) => part === 'release' || part === 'unit'))
-  const change = { ...first!, parts, renew: [], correct: [], tools: [] }
+  const parts = new Map([...first!.restartCauses].filter(([part]) => part === 'release' || part === 'unit'))
+  const change = {
+    ...first!,
+    restartCauses: parts,
+    renewalReasons: [],
+    fileFixReasons: [],
+    toolInstallReasons: [],
+  }
   const { name } = change.member
   const to = desired.release.version
   const from = changes.map(({ member, version }) => ({ member: member.name, version }))
   // The nameless entry stands for the old member that is about to be removed, which etcd still counts.
   const release = checkUpgrade({ from: [...from, { member: '', version: to }], to, flags: [] })
   const snapshotOn = snapshotMember(desired, [change], true)
-  const readiness = checkReadiness(desired, observed, [change], { snapshotOn, rolls: 1 })
+  const readiness = checkReadiness(desired, observed, [change], { snapshotOn, rollingRestarts: 1 })
   const { voters, quorum, up } = votersOf(observed)
   const stopsWrites = restartStopsWrites(observed)
   const refusal = blockedIfAny(`${name} must return to ${to} before any member is removed, and cannot now`, [
@@ -83,7 +89,7 @@ export const planFirstRollback = (desired: TargetState, observed: Observed, now:
       snapshotOn: snapshotBeforeRestarts(snapshotOn),
       skipsVerify: true,
     }),
-    units: [{ member: name, settled: change.unit, ...change.override }],
+    units: [{ member: name, text: change.unit, ...change.adoptedDropIn }],
     quorum: {
       voters,
       quorum,

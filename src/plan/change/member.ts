@@ -16,17 +16,22 @@ import type { TrustCheck } from '../certificates/trust.js'
 import type { MemberChange } from '../changes.js'
 import { environmentFindings } from '../checks/environment.js'
 import { foreignDataFindings, memberIdentityFindings } from '../checks/identity.js'
-import { isCutOff, uncoveredSourceAddresses, linksRepairedByRestart, proxyReasons } from '../checks/links.js'
+import {
+  hasUnusableCertificate,
+  uncoveredSourceAddresses,
+  linksRepairedByRestart,
+  proxyReasons,
+} from '../checks/links.js'
 import { giveToRootAdvice } from '../checks/ownership-advice.js'
 import { differencesOf } from '../differences/differences.js'
 import { unitForExistingMember } from '../differences/unit.js'
 import { type HostFinding, when } from '../findings.js'
-import type { Aspect, Difference, RemovedBy } from '../plan.js'
-import type { Restarted } from '../stage.js'
+import type { Aspect, Difference, FixedBy } from '../plan.js'
+import type { RestartCause } from '../stage.js'
 import { isAdopted } from '../state/adopted.js'
 import { hostOf, isMemberDown } from '../state/hosts.js'
 import { type MovedMember, movedReason } from '../state/moved-members.js'
-import { servedVersion } from '../state/versions.js'
+import { currentVersionOf } from '../state/versions.js'
 
 export interface ChangeContext {
   readonly trust: TrustCheck
@@ -43,13 +48,13 @@ export const memberChange = (
 ): MemberChange => {
   const host = hostOf(observed, member)
   const { release } = desired
-  const version = release.kept ? servedVersion(host, observed.cluster) : release.version
+  const version = release.isRetained ? currentVersionOf(host, observed.cluster) : release.version
   const forMember = { ...desiredFor(desired, member), release: { ...release, version } }
   const change =
     forMember.layout.adopted && isAdopted(host)
       ? adoptedChange(forMember, observed, member, host, context)
       : changeInOurLayout(forMember, observed, member, context)
-  return release.kept ? { ...change, keepsVersion: true } : change
+  return release.isRetained ? { ...change, keepsVersion: true } : change
 }
 
 const changeInOurLayout = (
@@ -67,18 +72,18 @@ const changeInOurLayout = (
     phase: 'cluster',
     unit,
     now,
-    served: status?.version,
+    reportedVersion: status?.version,
   })
   const restartReasons = (...aspects: readonly Aspect[]): readonly string[] =>
     matchingDetails(differences, 'restart', aspects)
   const liveReasons = (...aspects: readonly Aspect[]): readonly string[] =>
-    matchingDetails(differences, 'nothing', aspects)
+    matchingDetails(differences, 'live-change', aspects)
   const certificateReasons = liveReasons('certificate')
   const isRejected =
     certificateReasons.length > 0 &&
-    (isCutOff(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host))
+    (hasUnusableCertificate(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host))
   const renewal = decideRenewal(desired, host, certificateReasons, { trust, isRefused: isRejected })
-  const cutOff = renewal.renew.length > 0 && isRejected
+  const cutOff = renewal.renewalReasons.length > 0 && isRejected
   // A process that waits for its peers needs no restart once they accept its certificate.
   const waitsForPeers = cutOff && host.process !== undefined
   // Without a quorum, a member that has exited is started with its new certificate, because nothing else can
@@ -90,7 +95,7 @@ const changeInOurLayout = (
   // certificate change in one restart.
   const canSwapWhileRunning = (isActive && atOldAddress === member) || waitsForPeers || hasExited
   const linkReasons = proxyReasons(desired, observed, member)
-  const parts = new Map<Restarted, readonly string[]>(
+  const parts = new Map<RestartCause, readonly string[]>(
     (
       [
         ['address', moves.flatMap(movedReason)],
@@ -98,7 +103,7 @@ const changeInOurLayout = (
         ['unit', restartReasons('unit')],
         ['ca', restartReasons('ca')],
         // Without a process there is no connection to verify the certificate on, so the start does that.
-        ['certificate', canSwapWhileRunning ? [] : renewal.renew],
+        ['certificate', canSwapWhileRunning ? [] : renewal.renewalReasons],
         [
           'process',
           !isActive && canSwapWhileRunning ? [] : [...restartReasons('process', 'flags'), ...linkReasons],
@@ -112,14 +117,14 @@ const changeInOurLayout = (
     member,
     host,
     down: isMemberDown(observed, member),
-    cutOff: cutOff && canSwapWhileRunning,
+    isCertRejected: cutOff && canSwapWhileRunning,
     isLeader: status?.isLeader ?? false,
-    repairedLinks: needsRestart ? linksRepairedByRestart(desired, observed, member) : undefined,
-    version: servedVersion(host, observed.cluster),
-    parts,
-    correct: liveReasons('modes', 'directories', 'boot', 'unit'),
-    tools: liveReasons('tools'),
-    renew: canSwapWhileRunning ? renewal.renew : [],
+    linksFixedByRestart: needsRestart ? linksRepairedByRestart(desired, observed, member) : undefined,
+    version: currentVersionOf(host, observed.cluster),
+    restartCauses: parts,
+    fileFixReasons: liveReasons('modes', 'directories', 'boot', 'unit'),
+    toolInstallReasons: liveReasons('tools'),
+    renewalReasons: canSwapWhileRunning ? renewal.renewalReasons : [],
     findings: [
       ...memberIdentityFindings(desired, member, host, observed.cluster !== undefined || moves.length > 0),
       ...foreignDataFindings(desired, member, host, observed.cluster),
@@ -131,9 +136,9 @@ const changeInOurLayout = (
     unit,
     rewritesUnit: differences.some(({ aspect }) => aspect === 'unit'),
     warnings: [
-      ...(needsRestart ? [] : envFindings).map(({ problem, next, setsFlags }) => ({
+      ...(needsRestart ? [] : envFindings).map(({ problem, next, advisedFlags }) => ({
         text: `${member.name} would not come back from its next restart: ${problem}; ${next}`,
-        setsFlags,
+        advisedFlags,
       })),
       ...writableUnitWarnings(desired, host).map((warning) => ofMember(member.name, warning)),
     ],
@@ -163,11 +168,11 @@ const renewalCoversRejectedSources = (
 
 const matchingDetails = (
   differences: readonly Difference[],
-  removedBy: RemovedBy,
+  removedBy: FixedBy,
   aspects: readonly Aspect[],
 ): readonly string[] =>
   differences.flatMap((entry) =>
-    when(entry.removedBy === removedBy && aspects.includes(entry.aspect), entry.detail),
+    when(entry.fixedBy === removedBy && aspects.includes(entry.aspect), entry.detail),
   )
 
 /** A drop-in may set these flags and is never edited, so a restart would not help. */
@@ -181,14 +186,14 @@ const dropInFindings = (
         kind: 'drop-in-sets-flags',
         problem: `${detail}, which a restart would not change: ${dropIns.join(', ')} may set them`,
         next: `move what is set there to etcd-args, delete the file and run ${shell`systemctl daemon-reload`}`,
-        setsFlags: [],
+        advisedFlags: [],
       }))
 
 const dropInNotes = ({ service: { dropIns = [] } }: HostObserved): readonly string[] =>
   when(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is`)
 
 interface RenewalDecision {
-  readonly renew: readonly string[]
+  readonly renewalReasons: readonly string[]
   readonly notes: readonly string[]
   readonly findings: readonly HostFinding[]
 }
@@ -208,17 +213,17 @@ const decideRenewal = (
     isRefused: isRejected,
   }: { readonly trust: TrustCheck; readonly isRefused: boolean },
 ): RenewalDecision => {
-  if (reasons.length === 0) return { renew: [], notes: [], findings: [] }
+  if (reasons.length === 0) return { renewalReasons: [], notes: [], findings: [] }
   const waitsForClients = certificates.caChange?.step === 'trust' && !isRejected
-  if (mayRenew && !waitsForClients) return { renew: reasons, notes: [], findings: [] }
+  if (mayRenew && !waitsForClients) return { renewalReasons: reasons, notes: [], findings: [] }
   const isStillUsable = !isRejected && isTrustedBy(certificate?.text ?? '', certificates.caPem)
   const until = waitsForClients
     ? 'until members get certificates from the new CA'
     : 'in this run, and is renewed by the next'
   return isStillUsable
-    ? { renew: [], notes: [`its certificate stays ${until}: ${reasons.join('; ')}`], findings: [] }
+    ? { renewalReasons: [], notes: [`its certificate stays ${until}: ${reasons.join('; ')}`], findings: [] }
     : {
-        renew: [],
+        renewalReasons: [],
         notes: [],
         findings: [
           {

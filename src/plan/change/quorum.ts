@@ -89,7 +89,7 @@ const adviceToBringBack = (
 export interface QuorumCheck {
   readonly quorum: QuorumPlan
   /** True if the members that are up form a quorum. */
-  readonly held: boolean
+  readonly hasQuorum: boolean
   /** Reasons why no member may be restarted, and no certificate replaced, now. */
   readonly findings: readonly Finding[]
 }
@@ -105,22 +105,24 @@ export const checkQuorum = (
   restarting: readonly MemberChange[],
 ): QuorumCheck => {
   const { members, roll, health } = desired
-  const { cluster, hosts, silent = [] } = observed
+  const { cluster, hosts, silentMembers = [] } = observed
   const voters = cluster ? countVoters(cluster.members) : members.length
   const quorum = quorumOf(voters)
   const tolerance = faultTolerance(voters)
   const down = changes.filter((change) => change.down)
-  const renewing = changes.filter(({ renew, cutOff }) => renew.length > 0 && !cutOff)
+  const renewing = changes.filter(
+    ({ renewalReasons, isCertRejected }) => renewalReasons.length > 0 && !isCertRejected,
+  )
   const activeToRestart = restarting.filter(({ host }) => host.service.activeState === 'active')
   const held = voters - down.length >= quorum
   const downClause = ({ member, host: { service } }: MemberChange): string => {
     if (service.activeState !== 'active') return `its service is ${service.activeState}`
-    const why = silent.find((one) => one.member === member.name)?.reason
+    const why = silentMembers.find((one) => one.member === member.name)?.reason
     return `does not answer at its client URL${why === undefined ? '' : ` (${why})`}`
   }
-  const stayingDown = down.filter((change) => !restarting.includes(change) && !change.cutOff)
+  const stayingDown = down.filter((change) => !restarting.includes(change) && !change.isCertRejected)
   return {
-    held,
+    hasQuorum: held,
     quorum: {
       voters,
       quorum,
@@ -151,7 +153,7 @@ export const checkQuorum = (
         : []),
       ...(held && restarting.length === 0 && renewing.some((change) => !change.down)
         ? stayingDown
-            .filter((change) => change.renew.length === 0 || down.length > 1)
+            .filter((change) => change.renewalReasons.length === 0 || down.length > 1)
             .map((change) => ({
               kind: 'renewal-while-member-down' as const,
               about: aboutMembers(change.member.name),
@@ -195,7 +197,7 @@ export interface UpcomingWork {
   /** The member on which a snapshot is taken first. */
   readonly snapshotOn: MemberChange | undefined
   /** The number of rolling restarts in the run, including this one. */
-  readonly rolls: number
+  readonly rollingRestarts: number
 }
 
 /**
@@ -206,12 +208,12 @@ export const checkReadiness = (
   desired: TargetState,
   observed: Observed,
   changes: readonly MemberChange[],
-  { snapshotOn, rolls }: UpcomingWork,
+  { snapshotOn, rollingRestarts }: UpcomingWork,
 ): Readiness => {
-  const restarts = changes.some(({ parts }) => parts.size > 0)
+  const restarts = changes.some(({ restartCauses }) => restartCauses.size > 0)
   const hosts = changes.map((change) => ({
     change,
-    planned: { ...plannedWork(desired, observed, change, change === snapshotOn), rolls },
+    planned: { ...plannedWork(desired, observed, change, change === snapshotOn), rollingRestarts },
   }))
   const clusterFindings = restartFindings(desired, observed)
   return {
@@ -240,14 +242,14 @@ export const checkReadiness = (
 const plannedWork = (
   desired: TargetState,
   observed: Observed,
-  { member, host, parts, tools, renew, correct }: MemberChange,
+  { member, host, restartCauses, toolInstallReasons, renewalReasons, fileFixReasons }: MemberChange,
   isSnapshotTaken: boolean,
 ): WorkOnHost => {
   const tasks: readonly HostTask[] = [
-    ...when(parts.size > 0, 'restart'),
-    ...when(parts.has('release') || tools.length > 0, 'install'),
-    ...when(renew.length > 0, 'renew'),
-    ...when(correct.length > 0, 'correct'),
+    ...when(restartCauses.size > 0, 'restart'),
+    ...when(restartCauses.has('release') || toolInstallReasons.length > 0, 'install'),
+    ...when(renewalReasons.length > 0, 'renew'),
+    ...when(fileFixReasons.length > 0, 'fix-files'),
   ]
   const dbSize = observed.cluster?.statuses?.find((status) => status.member === member.name)?.dbSize ?? 0
   return {
@@ -255,6 +257,6 @@ const plannedWork = (
     observed,
     host,
     tasks: new Set(tasks),
-    snapshotOf: isSnapshotTaken ? dbSize : undefined,
+    snapshotDbSize: isSnapshotTaken ? dbSize : undefined,
   }
 }

@@ -63,7 +63,9 @@ const isStopped = ({ host }: MemberChange): boolean => host.service.activeState 
 
 /** A stopped member with the requested files has the change, and only needs a start. */
 const needsChange = (change: MemberChange): boolean =>
-  change.parts.has('release') || change.parts.has('unit') || (change.parts.size > 0 && !isStopped(change))
+  change.restartCauses.has('release') ||
+  change.restartCauses.has('unit') ||
+  (change.restartCauses.size > 0 && !isStopped(change))
 
 /**
  * Orders the members that still need the change. Leadership is ignored, or an election would change the plan.
@@ -79,13 +81,13 @@ const inRolloutOrder = (
   const distance = ({ version }: MemberChange): number =>
     version === release.version ? 0 : minorOf(version) === minorOf(release.version) ? 1 : 2
   const missingFlags = ({ host }: MemberChange): number => {
-    const settings = knownSettings(host) ?? unitSettings(host)?.known ?? []
+    const settings = knownSettings(host) ?? unitSettings(host)?.knownFlags ?? []
     return etcd.args.filter(({ name, value }) => lastFlag(settings, name) !== value).length
   }
   return pending.toSorted(
     (a, b) =>
       distance(a) - distance(b) ||
-      Number(a.parts.has('unit')) - Number(b.parts.has('unit')) ||
+      Number(a.restartCauses.has('unit')) - Number(b.restartCauses.has('unit')) ||
       missingFlags(a) - missingFlags(b) ||
       Number(b.down) - Number(a.down),
   )
@@ -93,17 +95,19 @@ const inRolloutOrder = (
 
 /** Removes a member's restart. A stopped member is still started, with the files that it has. */
 const holdBack = (change: MemberChange): MemberChange => {
-  const { host, parts, override } = change
-  const start = [...parts].filter(([part]) => isStopped(change) && ['process', 'certificate'].includes(part))
+  const { host, restartCauses, adoptedDropIn } = change
+  const start = [...restartCauses].filter(
+    ([part]) => isStopped(change) && ['process', 'certificate'].includes(part),
+  )
   return {
     ...change,
-    parts: new Map(start),
+    restartCauses: new Map(start),
     keepsVersion: true,
-    repairedLinks: undefined,
-    ...(override && { override: { flags: [] } }),
-    ...(parts.has('unit') && {
+    linksFixedByRestart: undefined,
+    ...(adoptedDropIn && { adoptedDropIn: { flags: [] } }),
+    ...(restartCauses.has('unit') && {
       rewritesUnit: false,
-      unit: (override ? host.adopted?.override.unitText : host.service.unit?.text) ?? '',
+      unit: (adoptedDropIn ? host.adopted?.override.unitText : host.service.unit?.text) ?? '',
     }),
   }
 }
@@ -122,7 +126,7 @@ const heldOnNewerVersionWarnings = (
 ): readonly string[] => {
   const newer = held.filter(({ version }) => isDowngrade([version], release.version))
   return when(
-    newer.length > 0 && !release.kept,
+    newer.length > 0 && !release.isRetained,
     `stop-after keeps ${namesOf(newer).join(', ')} on a newer version than ${release.version}: to return all members to ${release.version}, deploy without stop-after`,
   )
 }
@@ -142,11 +146,11 @@ const cannotPauseFindings = (
   if (desired.tlsStep !== undefined) return [cannotPauseFinding('a migration to TLS')]
   return [
     ...when(
-      wanted.some(({ parts }) => parts.has('ca')),
+      wanted.some(({ restartCauses }) => restartCauses.has('ca')),
       'a change of the CA certificates',
     ),
     ...when(
-      wanted.some(({ parts }) => parts.has('address')),
+      wanted.some(({ restartCauses }) => restartCauses.has('address')),
       'a change of addresses or ports',
     ),
     ...when(
@@ -156,11 +160,14 @@ const cannotPauseFindings = (
   ].map(cannotPauseFinding)
 }
 
-const changesAuthToken = (desired: TargetState, { member, host, parts, override }: MemberChange): boolean => {
+const changesAuthToken = (
+  desired: TargetState,
+  { member, host, restartCauses, adoptedDropIn }: MemberChange,
+): boolean => {
   const running = knownSettings(host)
-  if (!parts.has('unit') || running === undefined) return false
+  if (!restartCauses.has('unit') || running === undefined) return false
   const present = lastFlag(running, 'auth-token')
-  const requested = override
+  const requested = adoptedDropIn
     ? (lastFlag(desired.etcd.args, 'auth-token') ?? present)
     : lastFlag(memberFlags(desiredFor(desired, member), member), 'auth-token')
   return (requested ?? 'simple') !== (present ?? 'simple')
@@ -187,14 +194,15 @@ export const refusalOfPause = (findings: readonly Finding[]): BlockedPlan | unde
   blockedIfAny('this change cannot be rolled out in stages', findings)
 
 /** Refuses `stop-after` for a step that it cannot limit: a new layout, a data move or a new common name. */
-export const refusalOfUnlimitedStep = (
+export const refusalIfStepCannotPause = (
   request: Desired,
   observed: Observed,
   { stages, changesCommonName }: { readonly stages: readonly Stage[]; readonly changesCommonName: boolean },
 ): BlockedPlan | undefined => {
   if (request.stopAfter === undefined) return undefined
   // An interrupted move is finished whatever the inputs are.
-  const beginsMove = membersIn(stages, 'relocate').length > 0 && !observed.hosts.some(({ moving }) => moving)
+  const beginsMove =
+    membersIn(stages, 'relocate').length > 0 && !observed.hosts.some(({ isMovingData }) => isMovingData)
   return refusalOfPause([
     ...when(membersInNewLayout(stages).length > 0, cannotPauseFinding('a change of the layout')),
     ...when(beginsMove, cannotPauseFinding('a move of the data')),

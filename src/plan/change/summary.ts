@@ -26,16 +26,24 @@ export const summariseChange = ({
   raftSnapshots = 0,
   laterVersions = [],
   laterCaSteps = [],
-}: SummaryFacts): Pick<ReadyPlan, 'summary' | 'brief' | 'followedBy'> => {
+}: SummaryFacts): Pick<ReadyPlan, 'summary' | 'shortSummary' | 'laterSummaries'> => {
   const cluster = clusterId === undefined || clusterId === '' ? 'the cluster' : `cluster ${clusterId}`
   const old = [...new Set(upgrade?.from.map(({ version }) => version || 'an unknown version'))]
   const from = old.filter((version) => version !== upgrade?.to).join(', ')
   const countMembersWith = (reasons: (change: MemberChange) => readonly string[]): number =>
     changes.filter((change) => reasons(change).length > 0).length
   const withoutRestart = [
-    { verb: 'renew the certificate of', number: countMembersWith(({ renew }) => renew), noun: 'member' },
-    { verb: 'correct', number: countMembersWith(({ correct }) => correct), noun: 'host' },
-    { verb: 'install the tools on', number: countMembersWith(({ tools }) => tools), noun: 'host' },
+    {
+      verb: 'renew the certificate of',
+      number: countMembersWith(({ renewalReasons }) => renewalReasons),
+      noun: 'member',
+    },
+    { verb: 'correct', number: countMembersWith(({ fileFixReasons }) => fileFixReasons), noun: 'host' },
+    {
+      verb: 'install the tools on',
+      number: countMembersWith(({ toolInstallReasons }) => toolInstallReasons),
+      noun: 'host',
+    },
     { verb: 'save a raft snapshot of', number: raftSnapshots, noun: 'member' },
   ].flatMap(({ verb, number, noun }) => when(number > 0, `${verb} ${count(number, noun)}`))
   const restarts = when(
@@ -50,8 +58,13 @@ export const summariseChange = ({
     ),
     ...laterCaSteps,
   ]
-  if (upgrade === undefined) return { summary: `change ${cluster}: ${work}`, brief: work, followedBy }
+  if (upgrade === undefined)
+    return { summary: `change ${cluster}: ${work}`, shortSummary: work, laterSummaries: followedBy }
   const verb = isDowngrade(old, upgrade.to) ? 'downgrade' : 'upgrade'
   const rest = `from ${from} to ${upgrade.to}: ${work}`
-  return { summary: `${verb} ${cluster} ${rest}`, brief: `${verb} ${rest}`, followedBy }
+  return {
+    summary: `${verb} ${cluster} ${rest}`,
+    shortSummary: `${verb} ${rest}`,
+    laterSummaries: followedBy,
+  }
 }

@@ -26,7 +26,7 @@ export const unbindableAddresses = (host: HostObserved, settings: readonly EtcdF
   if (host.addresses === undefined) return []
   const running = host.service.activeState === 'active' ? runningSettings(host) : undefined
   const bindable = new BlockList()
-  for (const range of [...host.addresses, ...addressesBoundBy(running?.known ?? [])]) {
+  for (const range of [...host.addresses, ...addressesBoundBy(running?.knownFlags ?? [])]) {
     const [address = '', prefix] = range.split('/')
     const bits = ipFamily(address) === 'ipv6' ? 128 : 32
     const length = Number(prefix ?? bits)

@@ -24,7 +24,7 @@ export const alarmFindings = (cluster: ClusterObserved | undefined): readonly Fi
       about: names.length === 0 ? ABOUT_CLUSTER : aboutMembers(...names),
       problem: `has raised ${describeAlarm(entry)}`,
       next,
-      setsFlags: flagsInAlarmAdvice(entry.alarm),
+      advisedFlags: flagsInAlarmAdvice(entry.alarm),
       ...(nextRun && { advice: { ...nextRun, isFirst: true } }),
     })
   })

@@ -21,14 +21,14 @@ import { aboutMembers, type Finding, type Plan } from '../plan.js'
  * in the message: "take a snapshot".
  */
 export const authenticationFindings = (
-  { refused = [], silent = [] }: Pick<Observed, 'refused' | 'silent'>,
+  { deniedAccess = [], silentMembers = [] }: Pick<Observed, 'deniedAccess' | 'silentMembers'>,
   purpose = 'restart members one at a time',
 ): readonly Finding[] => {
-  const refusingNames = refused.flatMap(({ members }) => members)
-  const silentRefusals = silent.flatMap(({ member, reason }) =>
+  const refusingNames = deniedAccess.flatMap(({ members }) => members)
+  const silentRefusals = silentMembers.flatMap(({ member, reason }) =>
     when(!refusingNames.includes(member), { members: [member], user: '', reason }),
   )
-  return [...refused, ...silentRefusals].flatMap(({ members, user, reason }): readonly Finding[] => {
+  return [...deniedAccess, ...silentRefusals].flatMap(({ members, user, reason }): readonly Finding[] => {
     const refusal = authenticationRefusal(reason)
     if (refusal === undefined) return []
     const who = user === '' || refusal.cause === 'no-name' ? 'this action' : `the user ${user}`
@@ -47,8 +47,11 @@ export const authenticationFindings = (
  * Checks whether a member is silent only because it refuses the action, and so is not down. Some releases
  * deny even their status to a user without the role root.
  */
-export const deniesAccess = ({ silent = [] }: Pick<Observed, 'silent'>, name: string): boolean =>
-  silent.some(({ member, reason }) => member === name && authenticationRefusal(reason) !== undefined)
+export const deniesAccess = (
+  { silentMembers = [] }: Pick<Observed, 'silentMembers'>,
+  name: string,
+): boolean =>
+  silentMembers.some(({ member, reason }) => member === name && authenticationRefusal(reason) !== undefined)
 
 /**
  * Refuses the last step of a run if the members reject every request of the action. The final health check
@@ -56,7 +59,7 @@ export const deniesAccess = ({ silent = [] }: Pick<Observed, 'silent'>, name: st
  * certificates is allowed if etcd only lacks a user of the present name, because the new name may be a user.
  */
 export const refusalOfLockedOut = (observed: Observed, renews: boolean): Plan | undefined => {
-  const causes = [...(observed.refused ?? []), ...(observed.silent ?? [])]
+  const causes = [...(observed.deniedAccess ?? []), ...(observed.silentMembers ?? [])]
     .filter(({ reason }) => isLockedOut(reason))
     .map(({ reason }) => authenticationRefusal(reason)?.cause)
   return causes.every((cause) => renews && cause === 'no-user')

@@ -40,7 +40,7 @@ import {
  */
 export const accountCheck: HostCheck = {
   name: 'service user and group',
-  blocks: ['bootstrap', 'restart', 'start', 'renew', 'correct'],
+  blocks: ['bootstrap', 'restart', 'start', 'renew', 'fix-files'],
   find: ({ desired: { layout }, host, tasks }) => {
     const { serviceUser: user, dataDir } = layout
     if (user === 'root') return []
@@ -137,7 +137,7 @@ const hostSkewFindings = (host: HostObserved, hosts: readonly HostObserved[]): r
 
 export const systemdCheck: HostCheck = {
   name: 'init',
-  blocks: ['bootstrap', 'restart', 'start', 'correct'],
+  blocks: ['bootstrap', 'restart', 'start', 'fix-files'],
   find: ({ host }) =>
     when(host.init !== 'systemd', {
       kind: 'no-systemd',
@@ -160,7 +160,7 @@ export const architectureCheck: HostCheck = {
 /** systemd neither starts nor enables a masked unit. */
 export const maskedUnitCheck: HostCheck = {
   name: 'masked unit',
-  blocks: ['bootstrap', 'restart', 'start', 'correct'],
+  blocks: ['bootstrap', 'restart', 'start', 'fix-files'],
   find: ({ desired: { layout }, host: { service }, tasks }) =>
     when(service.loadState === 'masked', {
       kind: 'unit-masked',
@@ -184,14 +184,14 @@ const isSupportedArchitecture = (name: string): boolean => {
  */
 export const privatePathsCheck: HostCheck = {
   name: 'only root can write to parent directories',
-  blocks: ['bootstrap', 'restart', 'install', 'renew', 'correct', 'backup'],
-  find: ({ desired, host: { exposed = [] }, tasks, snapshotOf }) => {
+  blocks: ['bootstrap', 'restart', 'install', 'renew', 'fix-files', 'backup'],
+  find: ({ desired, host: { exposedParents = [] }, tasks, snapshotDbSize }) => {
     // Root follows no link in the data directories of an adopted member (sh/lib/user-owned-paths.sh).
     const skipsDataDirectories = hasForeignDirectories(desired.layout)
-    const exposedPaths = exposed
+    const exposedPaths = exposedParents
       .filter(({ of }) => !(skipsDataDirectories && (of === 'data' || of === 'wal')))
       .filter(({ of }) =>
-        tasks.has('backup') ? BACKUP_DIRECTORIES.has(of) : of !== 'snapshot' || snapshotOf !== undefined,
+        tasks.has('backup') ? BACKUP_DIRECTORIES.has(of) : of !== 'snapshot' || snapshotDbSize !== undefined,
       )
     // One directory may be a parent of several.
     return [...new Map(exposedPaths.map((fact) => [fact.path, fact])).values()].map((fact) =>
@@ -295,7 +295,7 @@ export const dataChangeFindings = (
       desired: desiredFor(desired, member),
       observed,
       host: hostOf(observed, member),
-      tasks: new Set(['rework']),
+      tasks: new Set(['move-or-rewrite-data']),
     }),
   )
 

@@ -13,11 +13,11 @@ export const deletedDataFindings = (
   observed: Observed,
   host: HostObserved,
 ): readonly ManualFinding[] =>
-  host.deleted && host.process
+  host.deletedOpenFile && host.process
     ? [
         {
           kind: 'data-missing',
-          problem: `${host.deleted.path} was deleted while etcd was running, so a restart would lose the member's data`,
+          problem: `${host.deletedOpenFile.path} was deleted while etcd was running, so a restart would lose the member's data`,
           next: adviceOnDeletedData(desired, observed, host),
         },
       ]
@@ -30,13 +30,13 @@ export const deletedDataFindings = (
 const adviceOnDeletedData = (desired: Desired, { hosts, cluster }: Observed, host: HostObserved): string => {
   const voters = cluster ? countVoters(cluster.members) : desired.members.length
   const intact = hosts.filter(
-    ({ member, hasMemberData, deleted }) =>
-      hasMemberData && !deleted && cluster?.statuses?.some((status) => status.member === member),
+    ({ member, hasMemberData, deletedOpenFile }) =>
+      hasMemberData && !deletedOpenFile && cluster?.statuses?.some((status) => status.member === member),
   )
   const { serviceName } = layoutOf(desired, { name: host.member })
   const replaceAdvice = `run the backup operation, then ${shell`systemctl stop ${serviceName}`} on that host, then the deploy operation, which replaces the member`
   const isReplaceable = intact.length >= quorumOf(voters)
-  if (!host.deleted?.isRewritable) {
+  if (!host.deletedOpenFile?.isRewritable) {
     return isReplaceable
       ? replaceAdvice
       : 'do not stop it: run the backup operation now, then restore that snapshot (docs/restore.md)'
@@ -51,7 +51,7 @@ const adviceOnDeletedData = (desired: Desired, { hosts, cluster }: Observed, hos
 
 export const deletedDataCheck: HostCheck = {
   name: 'data files exist',
-  blocks: ['restart', 'start', 'rework'],
+  blocks: ['restart', 'start', 'move-or-rewrite-data'],
   // A restore replaces the data.
   find: ({ desired, observed, host }) =>
     desired.operation === 'restore' ? [] : deletedDataFindings(desired, observed, host),
@@ -64,6 +64,6 @@ export const deletedDataCheck: HostCheck = {
 export const preferringIntactData = <T extends { readonly host: HostObserved }>(
   sources: readonly T[],
 ): readonly T[] => {
-  const intact = sources.filter(({ host }) => !host.deleted)
+  const intact = sources.filter(({ host }) => !host.deletedOpenFile)
   return intact.length > 0 ? intact : sources
 }

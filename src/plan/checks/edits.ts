@@ -38,7 +38,7 @@ export const pendingEdits = (desired: Desired, observed: Observed, member: Membe
   if (isAdopted(host)) return pendingEditsOfAdopted(host)
   const { argv } = host.process
   const next =
-    nextStartOf(desiredFor(desired, member), host)?.replaced?.argv ??
+    nextStartOf(desiredFor(desired, member), host)?.commandOverride?.argv ??
     parseExecStart(host.service.unit?.text ?? '') ??
     argv
   const [running, atNextStart] = [
@@ -52,7 +52,7 @@ export const pendingEdits = (desired: Desired, observed: Observed, member: Membe
       name: isPositional(flag) ? '' : flag.slice(2),
       from: running.get(flag)?.at(-1) ?? '',
       to: atNextStart.get(flag)?.at(-1) ?? '',
-      shown,
+      description: shown,
     }))
   })
   return [...flags, ...editedVariables(host)]
@@ -122,7 +122,9 @@ const whyConfigIsRefused = (member: Member, host: HostObserved, { holdsData }: B
 const editedSettings = (desired: Desired, host: HostObserved): Settings | undefined => {
   if (isAdopted(host)) return foreignSettings(startConfigOf(host))
   const start = nextStartOf(desired, host)
-  return start?.replaced ? resolveSettings({ ...start, argv: start.replaced.argv }) : unitSettings(host)
+  return start?.commandOverride
+    ? resolveSettings({ ...start, argv: start.commandOverride.argv })
+    : unitSettings(host)
 }
 
 export const refusedEditFindings = (
@@ -144,7 +146,7 @@ export const refusedEditFindings = (
     if (invalid)
       return {
         kind: 'edit-refused',
-        problem: `its settings were edited after it started (${edit.shown}), and ${invalid.shown} ${invalid.problem}`,
+        problem: `its settings were edited after it started (${edit.description}), and ${invalid.shown} ${invalid.problem}`,
         next: invalid.next,
       }
     const why =
@@ -156,7 +158,7 @@ export const refusedEditFindings = (
     if (why === undefined) return []
     return {
       kind: 'edit-refused',
-      problem: `its settings were edited after it started (${edit.shown}), and ${why}`,
+      problem: `its settings were edited after it started (${edit.description}), and ${why}`,
       next: 'undo or correct that edit; deploy moves data, and changes addresses and TLS',
     }
   })

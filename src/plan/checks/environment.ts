@@ -40,9 +40,9 @@ export interface NextStart {
   /** Variables from systemd, from drop-ins, and from the files that drop-ins name. */
   readonly variables: readonly Variable[]
   /** The command line that a drop-in runs in place of the unit's; undefined if there is none. */
-  readonly replaced: { readonly source: string; readonly argv: readonly string[] } | undefined
+  readonly commandOverride: { readonly source: string; readonly argv: readonly string[] } | undefined
   /** Environment files that drop-ins require, and that do not exist. */
-  readonly missing: readonly { readonly path: string; readonly source: string }[]
+  readonly missingEnvFiles: readonly { readonly path: string; readonly source: string }[]
 }
 
 /**
@@ -58,12 +58,12 @@ export const nextStartOf = (
   const unset = desired.etcd.keepProxy ? [] : PROXY_VARIABLES
   return {
     variables: nextStartVariables(environment, { without: unit, unset }),
-    replaced: dropInCommand(environment),
-    missing: missingEnvironmentFiles(environment.given.filter(({ by }) => by !== unit)),
+    commandOverride: dropInCommand(environment),
+    missingEnvFiles: missingEnvironmentFiles(environment.given.filter(({ by }) => by !== unit)),
   }
 }
 
-const missingEnvironmentFiles = (rows: EnvironmentFact['given']): NextStart['missing'] =>
+const missingEnvironmentFiles = (rows: EnvironmentFact['given']): NextStart['missingEnvFiles'] =>
   rows
     .filter(({ kind }) => kind === 'missing')
     .map(({ file = '', by = '', line = 0 }) => ({ path: file, source: `${by}, line ${line}` }))
@@ -75,7 +75,7 @@ export const wantedFlags = (desired: Desired, member: Member): readonly string[]
     .flatMap((arg) => /^--([^=]+)=/.exec(arg)?.[1] ?? [])
 
 /** Returns the command that drop-ins set with `ExecStart=`, and its source; undefined if they set none. */
-const dropInCommand = ({ given }: EnvironmentFact): NextStart['replaced'] => {
+const dropInCommand = ({ given }: EnvironmentFact): NextStart['commandOverride'] => {
   const rows = given.filter(({ kind }) => kind === 'start')
   const text = rows
     .map((row, index) => (isContinuation(rows, index) ? '' : 'ExecStart=') + row.text)
@@ -108,7 +108,9 @@ export const environmentFindings = (
     ...variableConflictFindings(start, wantedFlags(desired, member)),
     ...dropInCommandFindings(start, wantedUnit(desired, member), host),
     ...missingFileFindings(start),
-    ...forceFlagFindingsIn(resolveSettings({ argv: start.replaced?.argv ?? [], variables: start.variables })),
+    ...forceFlagFindingsIn(
+      resolveSettings({ argv: start.commandOverride?.argv ?? [], variables: start.variables }),
+    ),
     ...droppedVariableFindings(desired, host, start),
   ]
 }
@@ -134,7 +136,9 @@ export const forceFlagFindings = (desired: Desired, host: HostObserved): readonl
   const start = host.adopted ? undefined : nextStartOf(desired, host)
   // A drop-in may start another command than the unit.
   return forceFlagFindingsIn(
-    start?.replaced ? resolveSettings({ ...start, argv: start.replaced.argv }) : unitSettings(host),
+    start?.commandOverride
+      ? resolveSettings({ ...start, argv: start.commandOverride.argv })
+      : unitSettings(host),
   )
 }
 
@@ -153,7 +157,7 @@ export const settingsCheck: HostCheck = {
   blocks: ['start'],
   find: ({ desired, host }) => [
     ...forceFlagFindings(desired, host),
-    ...missingFileFindings({ missing: missingEnvironmentFiles(host.environment?.given ?? []) }),
+    ...missingFileFindings({ missingEnvFiles: missingEnvironmentFiles(host.environment?.given ?? []) }),
   ],
 }
 
@@ -168,7 +172,7 @@ const configFileFindings = ({ variables }: NextStart): readonly HostFinding[] =>
       kind: 'config-file-variable',
       problem: `ETCD_CONFIG_FILE makes etcd read all settings from ${file.source} and ignore its flags`,
       next: `remove that variable, move the settings that you need from the file to etcd-args, ${RELOAD}`,
-      setsFlags: [],
+      advisedFlags: [],
     },
   ]
 }
@@ -196,24 +200,26 @@ const variableConflictFindings = (
 }
 
 const dropInCommandFindings = (
-  { replaced }: NextStart,
+  { commandOverride }: NextStart,
   unitText: string,
   host: HostObserved,
 ): readonly HostFinding[] => {
   const wanted = parseExecStart(unitText)
-  if (replaced === undefined || wanted === undefined) return []
+  if (commandOverride === undefined || wanted === undefined) return []
   const differs =
-    replaced.argv[0] !== wanted[0] ||
-    flagChanges(replaced.argv, unitText, { isBootstrap: !host.hasMemberData }).length > 0
+    commandOverride.argv[0] !== wanted[0] ||
+    flagChanges(commandOverride.argv, unitText, { isBootstrap: !host.hasMemberData }).length > 0
   return when(differs, {
     kind: 'drop-in-replaces-command',
-    problem: `a drop-in overrides the command in its unit (${replaced.source})`,
+    problem: `a drop-in overrides the command in its unit (${commandOverride.source})`,
     next: `move the flags that you need to etcd-args, remove ExecStart= from the drop-in, ${RELOAD}`,
-    setsFlags: [],
+    advisedFlags: [],
   })
 }
 
-const missingFileFindings = ({ missing: files }: Pick<NextStart, 'missing'>): readonly HostFinding[] =>
+const missingFileFindings = ({
+  missingEnvFiles: files,
+}: Pick<NextStart, 'missingEnvFiles'>): readonly HostFinding[] =>
   files.map(({ path, source }) => ({
     kind: 'environment-file-missing',
     problem: `there is no ${path}, which ${source} names as EnvironmentFile=, and systemd does not start a service without it`,
@@ -247,7 +253,7 @@ const droppedVariableFindings = (
         kind: 'variable-dropped',
         problem: `${formatVariable(variable)} (${variable.source}) is in use, and etcd ${version} ignores it (${why})`,
         next: `unset it there, put what you still need in etcd-args, in the form that ${version} accepts, ${RELOAD}`,
-        setsFlags: [],
+        advisedFlags: [],
       },
     ]
   })
@@ -341,7 +347,7 @@ export const environmentNotesAndWarnings = (desired: Desired, observed: Observed
         const values = members.map(({ member, used }) => `${member} ${describeVariable(used, name)}`)
         return {
           text: `the members do not run with the same ${name}: ${values.join(', ')}; set it for all members in etcd-args, and remove the variable`,
-          setsFlags: [],
+          advisedFlags: [],
         }
       }),
       ...members.flatMap(({ member, next }) =>

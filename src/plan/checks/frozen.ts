@@ -18,11 +18,11 @@ export const frozenHosts = (observed: Observed): readonly HostObserved[] =>
   observed.hosts.filter((host) => host.process?.suspended !== undefined || isHung(observed, host))
 
 const isHung = (observed: Observed, { member, service, process }: HostObserved): boolean => {
-  const { cluster, silent = [] } = observed
+  const { cluster, silentMembers = [] } = observed
   return (
     process !== undefined &&
     service.activeState === 'active' &&
-    silent.some((one) => one.member === member && one.statusTimedOut) &&
+    silentMembers.some((one) => one.member === member && one.statusTimedOut) &&
     !cluster?.statuses?.some((status) => status.member === member) &&
     !deniesAccess(observed, member)
   )
@@ -32,19 +32,20 @@ const isHung = (observed: Observed, { member, service, process }: HostObserved):
 const isBusy = ({ boots = [] }: Observed, { member, process }: HostObserved): boolean =>
   !process?.suspended && boots.some((facts) => facts.member === member && facts.isWritingDatabase)
 
-const othersServeAsQuorum = ({ members }: Desired, { cluster, silent = [] }: Observed): boolean =>
-  (cluster?.statuses ?? []).filter(({ member, raft }) => raft && !silent.some((one) => one.member === member))
-    .length >= quorumOf(members.length)
+const othersServeAsQuorum = ({ members }: Desired, { cluster, silentMembers = [] }: Observed): boolean =>
+  (cluster?.statuses ?? []).filter(
+    ({ member, raft }) => raft && !silentMembers.some((one) => one.member === member),
+  ).length >= quorumOf(members.length)
 
 /** Returns the members to resume: those that the quorum needs, because a restart needs a serving cluster. */
-export const hostsToThaw = (desired: Desired, observed: Observed): readonly HostObserved[] =>
+export const frozenHostsToResume = (desired: Desired, observed: Observed): readonly HostObserved[] =>
   othersServeAsQuorum(desired, observed) ? [] : observed.hosts.filter(({ process }) => process?.suspended)
 
 /**
  * Returns the frozen members that are restarted before all others. A hung member may still vote, so the
  * others must be a quorum without it, unless it is the only member.
  */
-export const hostsToRevive = (desired: Desired, observed: Observed): readonly HostObserved[] =>
+export const frozenHostsToRestart = (desired: Desired, observed: Observed): readonly HostObserved[] =>
   othersServeAsQuorum(desired, observed) || desired.members.length === 1
     ? frozenHosts(observed).filter((host) => !isBusy(observed, host))
     : []
@@ -59,8 +60,9 @@ export const describeFrozen = ({ process }: HostObserved): string =>
 
 /** Returns the remedy for a frozen member that this run does not revive. */
 export const remedyForFrozen = (desired: Desired, observed: Observed, host: HostObserved): Remedy => {
-  const canRevive = host.process?.suspended !== undefined || hostsToRevive(desired, observed).includes(host)
-  return canRevive && desired.operation !== 'restart' && !host.deleted
+  const canRevive =
+    host.process?.suspended !== undefined || frozenHostsToRestart(desired, observed).includes(host)
+  return canRevive && desired.operation !== 'restart' && !host.deletedOpenFile
     ? {
         next: 'run the restart operation, which revives that member first',
         advice: { set: { operation: 'restart' }, isFirst: true },
@@ -79,7 +81,7 @@ const manualRevivalAdvice = (
   if (suspended === 'signal')
     return `run ${shell`systemctl kill --signal=CONT ${serviceName}`} on that host to resume it`
   if (suspended === 'freezer') return 'thaw its cgroup; the health operation prints the command'
-  if (host.deleted) return 'check its journal, and do not restart it: its data files were deleted'
+  if (host.deletedOpenFile) return 'check its journal, and do not restart it: its data files were deleted'
   const byHand = `run ${shell`systemctl restart ${serviceName}`} on that host`
   if (isBusy(observed, host))
     return `it is defragmenting or receiving a snapshot, so wait for that to finish; if its journal shows no progress, ${byHand}`

@@ -10,7 +10,7 @@ import { compareMinors, minorOf } from '../../cluster/version.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { listensForPeersOf, serviceSettings } from '../../etcd/settings/settings.js'
 import { parseUnit } from '../../etcd/unit/parse-unit.js'
-import type { KindWithoutRun } from '../finding-kind.js'
+import type { KindWithoutAdvisedRun } from '../finding-kind.js'
 import { type HostFinding, when } from '../findings.js'
 import {
   conflictsWithMember,
@@ -190,7 +190,7 @@ export const foreignDataFindings = (
   if (cluster === undefined || !host.hasMemberData) return []
   const listed = findListedMember(cluster, member.peerUrl)
   const isStopped = host.service.activeState !== 'active'
-  const report = (kind: KindWithoutRun, why: string, next: string): readonly HostFinding[] => [
+  const report = (kind: KindWithoutAdvisedRun, why: string, next: string): readonly HostFinding[] => [
     {
       kind,
       problem: `holds data in ${layout.dataDir}, but ${why}`,
@@ -227,11 +227,11 @@ export const foreignDataFindings = (
     )
   }
   if (!isStopped) return []
-  const { dataOf } = host
-  if (dataOf !== undefined && dataOf.clusterId !== cluster.clusterId) {
+  const { dataIdentity } = host
+  if (dataIdentity !== undefined && dataIdentity.clusterId !== cluster.clusterId) {
     return report(
       'data-of-other-cluster',
-      `it is the data of ${clusterNamed(dataOf.clusterId)}, not of the one that answers`,
+      `it is the data of ${clusterNamed(dataIdentity.clusterId)}, not of the one that answers`,
       replaceAdvice,
     )
   }
@@ -245,11 +245,11 @@ export const foreignDataFindings = (
 }
 
 const isServingAs = (
-  { member, dataOf }: HostObserved,
+  { member, dataIdentity }: HostObserved,
   { statuses = [] }: ClusterObserved,
   id: string,
 ): boolean =>
-  (dataOf === undefined || dataOf.memberId === id) &&
+  (dataIdentity === undefined || dataIdentity.memberId === id) &&
   statuses.some((status) => status.member === member && status.raft !== undefined)
 
 const newerMinorVersions = (

@@ -16,7 +16,7 @@ import { isTrustedBy } from '../../pki/trust.js'
 import { whyAllPeersReject } from '../../pki/verify.js'
 import { isNameRejected } from '../certificates/common-name.js'
 import { type HostFinding, type ManualFinding, when } from '../findings.js'
-import { aboutMembers, DEPLOY_FIRST, type Finding } from '../plan.js'
+import { aboutMembers, DEPLOY_FIRST_ADVICE, type Finding } from '../plan.js'
 import { nextStartFlags } from '../state/added-tls.js'
 import { isAdopted } from '../state/adopted.js'
 import { hostOf, peerCaOn } from '../state/hosts.js'
@@ -27,10 +27,14 @@ import { hostOf, peerCaOn } from '../state/hosts.js'
  * its peer key or certificate is missing, broken, invalid on all clocks or accepted by no member, or if its
  * server certificate has expired. Returns false if in doubt.
  */
-export const isCutOff = (host: HostObserved, hosts: readonly HostObserved[], now: Date): boolean => {
-  const { handshake, pairRefused } = host
+export const hasUnusableCertificate = (
+  host: HostObserved,
+  hosts: readonly HostObserved[],
+  now: Date,
+): boolean => {
+  const { handshake, keyPairError } = host
   const { peerCertificate: certificate, peerKey: key } = host.files
-  if (handshake?.kind === 'broken' || pairRefused !== undefined) return true
+  if (handshake?.kind === 'broken' || keyPairError !== undefined) return true
   const clocks = [now, ...hosts.map((other) => hostTime(other, now))]
   const [peerCert, serverCert] = [certificate, host.files.serverCertificate].map((file) =>
     readCertificate(file?.text ?? ''),
@@ -67,7 +71,7 @@ export const CERTIFICATE_UNUSABLE = {
   kind: 'certificate-unusable',
   problem: 'its certificate has expired, does not match its key, or is accepted by no member',
   next: 'run deploy, which renews it without a restart',
-  advice: DEPLOY_FIRST,
+  advice: DEPLOY_FIRST_ADVICE,
 } as const satisfies HostFinding
 
 /** Returns the usages that a member's peer certificate needs; none if it may have no peers that verify it. */
@@ -112,15 +116,15 @@ const hostTime = ({ clockSkewMs }: HostObserved, now: Date): Date => new Date(no
  * connections.
  */
 export const unreachedPeers = (desired: Desired, observed: Observed, member: Member): readonly Member[] => {
-  const { peers } = hostOf(observed, member)
-  if (peers === undefined || observed.cluster === undefined) return []
+  const { connectedPeerIds } = hostOf(observed, member)
+  if (connectedPeerIds === undefined || observed.cluster === undefined) return []
   const { members: listed, statuses } = observed.cluster
   const isUp = ({ name }: Member): boolean =>
     statuses?.some((status) => status.member === name) ??
     hostOf(observed, { ...member, name }).service.activeState === 'active'
   return desired.members.filter((other) => {
     const id = listed.find(({ name }) => name === other.name)?.id
-    return other.name !== member.name && id !== undefined && isUp(other) && !peers.includes(id)
+    return other.name !== member.name && id !== undefined && isUp(other) && !connectedPeerIds.includes(id)
   })
 }
 
@@ -161,8 +165,8 @@ export const linksRepairedByRestart = (
   member: Member,
 ): LinksFixedByRestart | undefined => {
   const settings = runningSettings(hostOf(observed, member))
-  if (settings !== undefined && !listensForPeersOf(settings, member)) return 'all'
-  return proxyReasons(desired, observed, member).length > 0 ? 'own' : undefined
+  if (settings !== undefined && !listensForPeersOf(settings, member)) return 'both-ways'
+  return proxyReasons(desired, observed, member).length > 0 ? 'outgoing' : undefined
 }
 
 /** Returns no warning if the member is restarted because of the proxy (see `proxyReasons`). */
@@ -214,7 +218,7 @@ export const linkFindings = (
         return false
       const [isRepaired, isOtherRepaired] = [repaired.has(name), repaired.has(other.name)]
       if (isRepaired && isOtherRepaired) return false
-      return isUnreached(other.name, name) || !(isRepaired || repaired.get(other.name) === 'all')
+      return isUnreached(other.name, name) || !(isRepaired || repaired.get(other.name) === 'both-ways')
     })
     if (others.length === 0) return []
     return {

@@ -26,7 +26,7 @@ interface RequiredBinary {
   readonly onlyIf?: (planned: WorkOnHost) => boolean
 }
 
-const CHANGING_TASKS: readonly HostTask[] = ['bootstrap', 'restart', 'start', 'install', 'renew', 'correct']
+const CHANGING_TASKS: readonly HostTask[] = ['bootstrap', 'restart', 'start', 'install', 'renew', 'fix-files']
 
 const hasServiceUser = ({ desired }: WorkOnHost): boolean => desired.layout.serviceUser !== 'root'
 
@@ -35,13 +35,13 @@ const hasServiceUser = ({ desired }: WorkOnHost): boolean => desired.layout.serv
  * here, because sh/inspect/member-files.sh requires setpriv before anything is planned.
  */
 const runsAsServiceUser = ({ desired: { layout, maxFsyncMs }, host, tasks }: WorkOnHost): boolean => {
-  if (tasks.has('restore') || tasks.has('cancel-restore') || tasks.has('rework')) return true
+  if (tasks.has('restore') || tasks.has('cancel-restore') || tasks.has('move-or-rewrite-data')) return true
   // sh/inspect/sync-times.sh. Without a limit, the measurement is optional.
   if (tasks.has('bootstrap') && maxFsyncMs !== undefined) return true
   if (layout.adopted) return false
   // sh/install/directories.sh, below a directory that root does not control.
-  const { exposed = [] } = host
-  return layout.inheritsDirectories === true && exposed.some(({ of }) => of === 'data' || of === 'wal')
+  const { exposedParents = [] } = host
+  return layout.inheritsDirectories === true && exposedParents.some(({ of }) => of === 'data' || of === 'wal')
 }
 
 export const REQUIRED_BINARIES: readonly RequiredBinary[] = [
@@ -84,7 +84,7 @@ export const REQUIRED_BINARIES: readonly RequiredBinary[] = [
     binaries: ['setpriv', 'runuser'],
     inPackage: 'util-linux',
     purpose: 'work as the service user',
-    tasks: ['bootstrap', 'restart', 'correct', 'restore', 'cancel-restore', 'rework'],
+    tasks: ['bootstrap', 'restart', 'fix-files', 'restore', 'cancel-restore', 'move-or-rewrite-data'],
     onlyIf: (planned) => hasServiceUser(planned) && runsAsServiceUser(planned),
   },
   { binaries: ['setsid'], inPackage: 'util-linux', purpose: 'test the restored data', tasks: ['restore'] },
@@ -93,11 +93,11 @@ export const REQUIRED_BINARIES: readonly RequiredBinary[] = [
 
 const binariesCheck: HostCheck = {
   name: 'programs',
-  blocks: [...CHANGING_TASKS, 'backup', 'restore', 'cancel-restore', 'rework'],
+  blocks: [...CHANGING_TASKS, 'backup', 'restore', 'cancel-restore', 'move-or-rewrite-data'],
   find: (planned) =>
     REQUIRED_BINARIES.filter(
       ({ binaries, tasks, onlyIf }) =>
-        binaries.every((binary) => planned.host.offers?.lacks.includes(binary)) &&
+        binaries.every((binary) => planned.host.capabilities?.lacks.includes(binary)) &&
         tasks.some((task) => planned.tasks.has(task)) &&
         (onlyIf?.(planned) ?? true),
     ).map(({ binaries, label = binaries.join(' or '), inPackage, purpose }) => ({
@@ -138,8 +138,8 @@ export const SYSTEMD_NEEDS = {
 const systemdVersionCheck: HostCheck = {
   name: "systemd's version",
   blocks: ['bootstrap', 'restart'],
-  find: ({ desired: { layout, etcd }, host: { offers, service, hasMemberData } }) => {
-    const version = offers?.systemd
+  find: ({ desired: { layout, etcd }, host: { capabilities, service, hasMemberData } }) => {
+    const version = capabilities?.systemd
     if (layout.adopted || version === undefined) return []
     const fails = ({ line, since }: { line: string; since: number }): boolean =>
       version < since && !(hasMemberData && service.unit?.text.includes(line))
@@ -170,8 +170,8 @@ const UNSET_SINCE = 235
 const unsetCheck: HostCheck = {
   name: 'systemd can unset a variable',
   blocks: ['restart'],
-  find: ({ desired: { layout, etcd }, host: { offers, environment } }) => {
-    const version = offers?.systemd ?? UNSET_SINCE
+  find: ({ desired: { layout, etcd }, host: { capabilities, environment } }) => {
+    const version = capabilities?.systemd ?? UNSET_SINCE
     if (!layout.adopted || environment === undefined || version >= UNSET_SINCE) return []
     const variables = nextStartVariables(environment)
     return etcd.args.flatMap(({ name }) =>
@@ -213,11 +213,11 @@ const arm64Check: HostCheck = {
 const directoryAccessCheck: HostCheck = {
   name: 'the service user reaches its files',
   blocks: ['bootstrap', 'restart', 'install'],
-  find: ({ desired: { layout }, host: { offers }, tasks }) => {
+  find: ({ desired: { layout }, host: { capabilities }, tasks }) => {
     // An interrupted run may have left the WAL directory owned by root. The next run transfers it to the
     // service user.
     const walParent = layout.isLogInWalDir ? parentOf(layout.walDir) : ''
-    const closed = (offers?.closed ?? []).filter(({ of, path }) =>
+    const closed = (capabilities?.closed ?? []).filter(({ of, path }) =>
       layout.adopted ? of === 'bin' && tasks.has('install') : path !== walParent,
     )
     return [...new Map(closed.map(({ path, how }) => [path, how]))]
@@ -256,7 +256,7 @@ const selinuxCheck: HostCheck = {
   name: 'SELinux',
   blocks: ['bootstrap', 'install'],
   find: ({ desired, host }) => {
-    const [type = '', { binDir }] = [host.offers?.selinuxType, desired.layout]
+    const [type = '', { binDir }] = [host.capabilities?.selinuxType, desired.layout]
     const relabel = shell`install -d ${binDir} && semanage fcontext -a -t bin_t ${`${binDir}(/.*)?`} && restorecon -R ${binDir}`
     return when(NON_EXECUTABLE_TYPES.has(type) && !runsFromBinDir(desired, host), {
       kind: 'selinux-type',
@@ -274,8 +274,8 @@ const fapolicydCheck: HostCheck = {
   name: 'fapolicyd',
   blocks: ['install', 'restore'],
   find: ({ desired, host, tasks }) => {
-    if (host.offers?.fapolicyd === undefined) return []
-    const { binDir, nearest, allowed } = host.offers.fapolicyd
+    if (host.capabilities?.fapolicyd === undefined) return []
+    const { binDir, nearest, allowed } = host.capabilities.fapolicyd
     const allows = (directory: string): boolean => allowed.some((start) => `${directory}/`.startsWith(start))
     const create = shell`install -d ${binDir}`
     const rule = `allow perm=any all : dir=${binDir}/`

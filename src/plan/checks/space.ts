@@ -30,11 +30,11 @@ export type HostTask =
   | 'start'
   | 'install'
   | 'renew'
-  | 'correct'
+  | 'fix-files'
   | 'backup'
   | 'restore'
   | 'cancel-restore'
-  | 'rework'
+  | 'move-or-rewrite-data'
 
 /** One host, and what is about to be done there. */
 export interface WorkOnHost {
@@ -43,9 +43,9 @@ export interface WorkOnHost {
   readonly host: HostObserved
   readonly tasks: ReadonlySet<HostTask>
   /** The size in bytes of the database whose snapshot is taken on this host; absent if none is taken. */
-  readonly snapshotOf?: number | undefined
+  readonly snapshotDbSize?: number | undefined
   /** The number of rolling restarts in this run, one for each release that it installs. Defaults to 1. */
-  readonly rolls?: number
+  readonly rollingRestarts?: number
 }
 
 export interface HostCheck {
@@ -96,7 +96,7 @@ const START_REASON = 'at each start etcd allocates two segments of its log, 64 M
 
 /** Returns each directory that the planned work writes to, with the bytes and inodes that it needs. */
 export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
-  const { desired, host, tasks, snapshotOf, rolls = 1 } = planned
+  const { desired, host, tasks, snapshotDbSize, rollingRestarts = 1 } = planned
   const { layout, snapshot } = desired
   const hasTask = (...any: readonly HostTask[]): boolean => any.some((task) => tasks.has(task))
   const smallBytes = hasTask('bootstrap', 'restart')
@@ -106,8 +106,8 @@ export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
       : 0
   const smallInodes = hasTask('bootstrap', 'restart', 'renew', 'install') ? MIN_FREE_INODES : 0
   // Every start creates a WAL segment.
-  const dataInodes = hasTask('start', 'rework') ? MIN_FREE_INODES : smallInodes
-  const usesData = hasTask('bootstrap', 'restart', 'start', 'correct', 'rework')
+  const dataInodes = hasTask('start', 'move-or-rewrite-data') ? MIN_FREE_INODES : smallInodes
+  const usesData = hasTask('bootstrap', 'restart', 'start', 'fix-files', 'move-or-rewrite-data')
   const need = (
     path: string,
     fact: DirectoryFact | undefined,
@@ -124,13 +124,13 @@ export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
       layout.binDir,
       host.binDir,
       hasTask('bootstrap', 'install'),
-      hasTask('install') ? RELEASE_BYTES * Math.min(rolls, MAX_RELEASES) : 0,
+      hasTask('install') ? RELEASE_BYTES * Math.min(rollingRestarts, MAX_RELEASES) : 0,
     ),
-    ...need(layout.caDir, host.caDir, hasTask('bootstrap', 'restart', 'renew', 'correct'), smallBytes),
+    ...need(layout.caDir, host.caDir, hasTask('bootstrap', 'restart', 'renew', 'fix-files'), smallBytes),
     ...need(
       'the directory of systemd units',
       host.unitDir,
-      hasTask('bootstrap', 'restart', 'start', 'correct'),
+      hasTask('bootstrap', 'restart', 'start', 'fix-files'),
       smallBytes,
     ),
     ...need(
@@ -152,16 +152,16 @@ export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
     ...need(
       snapshot.dir,
       host.snapshotDir,
-      snapshotOf !== undefined,
-      spaceForSnapshot(snapshotOf ?? 0, snapshot.verify) + (snapshotOf ?? 0) * (rolls - 1),
+      snapshotDbSize !== undefined,
+      spaceForSnapshot(snapshotDbSize ?? 0, snapshot.verify) + (snapshotDbSize ?? 0) * (rollingRestarts - 1),
       2,
       whySnapshotNeedsSpace(planned),
     ),
   ]
 }
 
-const whySnapshotNeedsSpace = ({ tasks, desired: { snapshot }, rolls = 1 }: WorkOnHost): string => {
-  const taken = rolls > 1 ? 'before each minor' : 'before the first restart'
+const whySnapshotNeedsSpace = ({ tasks, desired: { snapshot }, rollingRestarts = 1 }: WorkOnHost): string => {
+  const taken = rollingRestarts > 1 ? 'before each minor' : 'before the first restart'
   const reason = tasks.has('backup') ? 'it holds the snapshot' : `a snapshot is taken ${taken}`
   return snapshot.verify === 'restore' ? `${reason}, and a test restore of it` : reason
 }
@@ -178,7 +178,16 @@ const dataAndLogBytes = ({ host, tasks }: WorkOnHost): { readonly data: number; 
 /** Checks that directories are writable, and that each file system has enough bytes and inodes. */
 export const spaceCheck: HostCheck = {
   name: 'space',
-  blocks: ['bootstrap', 'restart', 'start', 'install', 'renew', 'correct', 'backup', 'rework'],
+  blocks: [
+    'bootstrap',
+    'restart',
+    'start',
+    'install',
+    'renew',
+    'fix-files',
+    'backup',
+    'move-or-rewrite-data',
+  ],
   find: (planned) => {
     const needs = spaceNeeds(planned)
     const down =
@@ -312,9 +321,9 @@ export const mountCheck: HostCheck = {
 export const snapshotMountCheck: HostCheck = {
   name: 'the disk for snapshots is mounted',
   blocks: spaceCheck.blocks,
-  find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotOf }) =>
+  find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotDbSize }) =>
     when(
-      point !== '' && snapshotOf !== undefined,
+      point !== '' && snapshotDbSize !== undefined,
       unmountedDiskFinding(point, ', or choose another snapshot-dir'),
     ),
 }

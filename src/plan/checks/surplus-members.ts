@@ -10,7 +10,7 @@ type Row = Pick<MemberListed, 'id' | 'name' | 'peerUrls'>
 
 export const surplusMemberFinding = (desired: Desired, observed: Observed, row: Row): Finding => ({
   kind: 'not-in-hosts',
-  about: { kind: 'listed', row },
+  about: { kind: 'listed-member', row },
   problem: 'is in the member list but not in hosts',
   next: 'add its host to hosts to keep it; to remove it, add its host with leave at the end of the line, or, if that host is permanently lost, set prune to true',
   ...(oldPortAdvice(desired, row) ?? pruneAdvice(observed, row)),
@@ -39,4 +39,4 @@ export const pruneAdvice = (observed: Observed, row: Row): Remedy | undefined =>
 export const isUp = ({ cluster, hosts }: Observed, { id, name }: Row): boolean =>
   cluster?.statuses?.some(({ member }) => member === name) === true ||
   cluster?.answering?.includes(id) === true ||
-  hosts.some(({ peers }) => peers?.includes(id) === true)
+  hosts.some(({ connectedPeerIds }) => connectedPeerIds?.includes(id) === true)

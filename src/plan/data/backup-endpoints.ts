@@ -11,7 +11,7 @@ import { evaluateAnswers } from '../../health/evaluate.js'
 import { describeEndpoint, type EndpointHealth, type HealthVerdict } from '../../health/verdict.js'
 import { refusalOfDivergence, blocked } from '../blocked.js'
 import { alarmFindings } from '../checks/alarms.js'
-import type { KindWithoutRun } from '../finding-kind.js'
+import type { KindWithoutAdvisedRun } from '../finding-kind.js'
 import { ABOUT_CLUSTER, type Finding, type Plan } from '../plan.js'
 import { preferFollower } from '../stages/change.js'
 import { agreeingMajority, divergenceWarnings, restoreReleaseWarnings } from './backup.js'
@@ -108,7 +108,7 @@ const endpointFindings = (
   { verdict, cluster, denial }: BackupAtEndpoints,
   hasSource: boolean,
 ): readonly Finding[] => {
-  const finding = (kind: KindWithoutRun, problem: string, next = ''): Finding => ({
+  const finding = (kind: KindWithoutAdvisedRun, problem: string, next = ''): Finding => ({
     kind,
     about: ABOUT_CLUSTER,
     problem,

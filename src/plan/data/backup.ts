@@ -176,9 +176,9 @@ export const refusalWithoutSource = (
   return blocked(denied.length > 0 ? ifDenied : ifDown, { findings: [...denied, ...down] })
 }
 
-const downFinding = ({ hosts, silent = [] }: Observed, name: string): Finding => {
+const downFinding = ({ hosts, silentMembers = [] }: Observed, name: string): Finding => {
   const state = hosts.find(({ member }) => member === name)?.service.activeState
-  const reason = silent.find(({ member }) => member === name)?.reason
+  const reason = silentMembers.find(({ member }) => member === name)?.reason
   const problem =
     state === undefined
       ? 'its host could not be reached'
@@ -223,12 +223,12 @@ const snapshotHostFindings = (
   { member, host, status: { dbSize = 0, version } }: SnapshotSource,
 ): readonly Finding[] =>
   withSubject(aboutMembers(member.name), [
-    ...checkHost({ desired, observed, host, tasks: new Set(['backup']), snapshotOf: dbSize }),
-    ...(host.deleted?.isRewritable && !sendsDeletedDatabase(version)
+    ...checkHost({ desired, observed, host, tasks: new Set(['backup']), snapshotDbSize: dbSize }),
+    ...(host.deletedOpenFile?.isRewritable && !sendsDeletedDatabase(version)
       ? deletedDataFindings(desired, observed, host)
       : []),
     ...snapshotToolFindings(
-      { ...desired, release: { ...desired.release, kept: true } },
+      { ...desired, release: { ...desired.release, isRetained: true } },
       { host, version },
       `run deploy with version ${version}, which installs it`,
     ),
@@ -236,16 +236,16 @@ const snapshotHostFindings = (
 
 /** Neither an alarm reported here nor a member that is down or silent blocks a backup. */
 const backupWarnings = (
-  { hosts, silent = [] }: Observed,
+  { hosts, silentMembers = [] }: Observed,
   { alarms = [], statuses = [] }: ClusterObserved,
 ): readonly string[] => [
   ...hosts
     .filter(
       ({ member, service }) =>
-        service.activeState !== 'active' && !silent.some((one) => one.member === member),
+        service.activeState !== 'active' && !silentMembers.some((one) => one.member === member),
     )
     .map(({ member, service }) => `${member} is down: its service is ${service.activeState}`),
-  ...silent.map(({ member, reason }) => `${member} does not answer: ${reason}`),
+  ...silentMembers.map(({ member, reason }) => `${member} does not answer: ${reason}`),
   ...alarms.map((alarm) => `the cluster has raised ${describeAlarm(alarm)}`),
   ...[describeMixedVersions(statuses) ?? []].flat(),
 ]

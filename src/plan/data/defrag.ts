@@ -21,7 +21,7 @@ import { downtimeFindings } from '../downtime.js'
 import { when, withSubject } from '../findings.js'
 import { membersWithOutdatedList } from '../members/outdated-list.js'
 import {
-  DEPLOY_FIRST,
+  DEPLOY_FIRST_ADVICE,
   ABOUT_CLUSTER,
   aboutMembers,
   type Finding,
@@ -64,7 +64,7 @@ export const wholeClusterFindings = (
       about,
       problem: detail,
       ...(['learner', 'never-started'].includes(kind)
-        ? { next: 'run deploy first, which finishes adding it', advice: DEPLOY_FIRST }
+        ? { next: 'run deploy first, which finishes adding it', advice: DEPLOY_FIRST_ADVICE }
         : kind === 'peer-url-differs'
           ? {
               next: 'if a deploy was changing its address or giving it TLS, run that again first; otherwise correct its line in hosts',
@@ -81,7 +81,7 @@ export const wholeClusterFindings = (
       about: aboutMembers(member),
       problem: says,
       next: OUTDATED_LIST_ADVICE,
-      advice: DEPLOY_FIRST,
+      advice: DEPLOY_FIRST_ADVICE,
     })),
   ]
 }
@@ -143,15 +143,15 @@ const MANUAL_DEFRAG_ADVICE =
 /** Reports members that returned no status, except those that only reject our certificate. */
 const silentFindings = (
   { members }: Desired,
-  { cluster, silent = [], hosts }: Observed,
+  { cluster, silentMembers = [], hosts }: Observed,
   done: string,
 ): readonly Finding[] =>
   members
     .filter(({ name }) => !cluster?.statuses?.some(({ member }) => member === name))
-    .filter(({ name }) => !deniesAccess({ silent }, name))
+    .filter(({ name }) => !deniesAccess({ silentMembers }, name))
     .map(({ name }) => {
       const state = hosts.find(({ member }) => member === name)?.service.activeState ?? 'unknown'
-      const why = silent.find(({ member }) => member === name)?.reason
+      const why = silentMembers.find(({ member }) => member === name)?.reason
       return {
         kind: 'member-down' as const,
         about: aboutMembers(name),
@@ -175,7 +175,7 @@ const defragHostFindings = (
   const about = aboutMembers(name)
   if (host === undefined || !members.includes(name)) return []
   // etcd may exit if it cannot create the new database file.
-  if (host.process && host.deleted?.isRewritable === false)
+  if (host.process && host.deletedOpenFile?.isRewritable === false)
     return withSubject(about, deletedDataFindings(desired, observed, host))
   if (!host.hasMemberData) {
     const next =
@@ -231,10 +231,10 @@ const stillFullWarnings = (
   const stillFull = nearStatuses.filter((status) => !members.includes(status.member) || !wouldShrink(status))
   const meetsMinThreshold = ({ dbSize = 0, dbSizeInUse = dbSize }: MemberStatus): boolean =>
     dbSizeInUse <= (1 - MIN_UNUSED_SHARE) * dbSize
-  const { next, setsFlags } = stillFull.every((status) => wouldShrink(status) && meetsMinThreshold(status))
+  const { next, advisedFlags } = stillFull.every((status) => wouldShrink(status) && meetsMinThreshold(status))
     ? {
         next: `run the defrag operation with defrag-threshold: ${MIN_DEFRAG_THRESHOLD}`,
-        setsFlags: undefined,
+        advisedFlags: undefined,
       }
     : NEAR_QUOTA_ADVICE
   const recoverSpaceHint = defrag.recoverSpace
@@ -242,7 +242,7 @@ const stillFullWarnings = (
     : ''
   return when(stillFull.length > 0, {
     text: `${stillFull.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${recoverSpaceHint}; ${next}`,
-    setsFlags,
+    advisedFlags,
   })
 }
 
@@ -276,7 +276,7 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
       members.length === 0
         ? `${stages.length === 0 ? 'nothing to change' : summariseEarlierTurns(stages)}: no database of ${clusterName} has enough unused space to defragment (${limit})`
         : `${recoversFromNoSpace(desired, observed) ? 'recover the full database: compact, disarm the alarm NOSPACE, and ' : ''}defragment ${members.length} of ${count(desired.members.length, 'member')} of ${clusterName}, one at a time`,
-    units: hosts.map(({ member, service }) => ({ member, settled: service.unit?.text ?? '' })),
+    units: hosts.map(({ member, service }) => ({ member, text: service.unit?.text ?? '' })),
     clusterId: cluster?.clusterId,
     quorum: members.length > 0 ? defragQuorumPlan(desired.members.length) : undefined,
     ...(notes.length > 0 && { notes }),

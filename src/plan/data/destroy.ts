@@ -27,7 +27,7 @@ export const NOTHING_OBSERVED: Observed = { hosts: [], links: [], cluster: undef
  * Returns a host's `present` etcds plus those that an earlier `destroy` removed. A destroyed etcd is left out
  * if a present one has its service name, which may now run a new cluster.
  */
-export const withDestroyed = (
+export const withDestroyedEtcds = (
   present: readonly EtcdCandidate[],
   destroyed: readonly EtcdCandidate[],
 ): readonly EtcdCandidate[] => [
@@ -75,7 +75,7 @@ export const serviceAndDirectoriesOf = (member: string, etcd: EtcdCandidate): Me
 export const etcdsSharingDataDir = (
   memberPaths: MemberPaths,
   etcds: readonly EtcdCandidate[],
-): MemberToDestroy['sharers'] =>
+): MemberToDestroy['dataDirSharers'] =>
   etcds
     .filter(
       ({ serviceName, running, enabled }) =>
@@ -95,7 +95,7 @@ export const planDestroy = (desired: Desired, members: readonly MemberToDestroy[
   const clusterId = clusterIdToDestroy(members, confirm)
   const refusal = refusalByGuards(desired, {
     cluster: clusterId === '' ? undefined : { clusterId },
-    hosts: members.map(({ member, isMoving }) => ({ member, ...(isMoving && { moving: true }) })),
+    hosts: members.map(({ member, isMoving }) => ({ member, ...(isMoving && { isMovingData: true }) })),
   })
   if (refusal) return refusal
   const findings = [
@@ -185,7 +185,7 @@ const destroyFindings = (target: MemberToDestroy, clusterId: string): readonly F
 
 const sharedDataFindings = (target: MemberToDestroy): readonly HostFinding[] => {
   // A disabled unit is harmless, as a new layout leaves one behind, unless the member has no unit itself.
-  const sharer = target.sharers.find(({ isInUse }) => isInUse || target.unit === '')
+  const sharer = target.dataDirSharers.find(({ isInUse }) => isInUse || target.unit === '')
   if (sharer === undefined) return []
   return when(target.data.length > 0, {
     kind: 'destroy-shared-data',
@@ -216,7 +216,7 @@ const unlistedMemberFindings = (
     .filter(({ data }) => data.length === 0)
     .map(({ member, recordedClusterId, addresses }) => ({
       member: members.find(({ name }) => name === member)!,
-      confirmsName: recordedClusterId === clusterId,
+      hasRecordOfName: recordedClusterId === clusterId,
       addresses,
     }))
   return [...new Map(rows.map((row) => [row.id, row])).values()]
@@ -228,7 +228,7 @@ const unlistedMemberFindings = (
     )
     .map((row) => ({
       kind: 'destroy-unlisted' as const,
-      about: { kind: 'listed', row },
+      about: { kind: 'listed-member', row },
       problem: 'is a member, but is not in hosts',
       next: `add it to hosts; ${goneMembersAdvice(members, row)}`,
     }))

@@ -12,9 +12,9 @@ import { serviceAndDirectoriesOf } from './destroy.js'
 
 export interface OldDataLocations {
   readonly serviceName: string
-  readonly folders: readonly string[]
+  readonly dirs: readonly string[]
   /** The directories of the host's other services, which may own the old data next to them. */
-  readonly foreign: readonly string[]
+  readonly otherServiceDirs: readonly string[]
 }
 
 /** Always includes `member/wal`, because a WAL that moves to another disk leaves its original there. */
@@ -52,5 +52,5 @@ export const oldDataLocations = (
     etcd.enabled === false && !etcd.running && folders.includes(directoriesOfEtcd(etcd)[0] ?? '')
   const others = etcds.filter((etcd) => !isOwn(etcd) && startSettings(etcd) && !isFormerUnit(etcd))
   const inInputs = others.length > 0 ? [] : directoriesWithOldData({ ...layout, logDir: walDirFlag(layout) })
-  return { serviceName, folders: [...folders, ...inInputs], foreign: others.flatMap(directoriesOfEtcd) }
+  return { serviceName, dirs: [...folders, ...inInputs], otherServiceDirs: others.flatMap(directoriesOfEtcd) }
 }

@@ -11,10 +11,10 @@ import { compareVersions, parseVersion } from '../../cluster/version.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { memberCertificateRequest } from '../../pki/issue.js'
 import { reviewCertificate } from '../../pki/review.js'
-import { sameCaBundle, droppedCaNames } from '../../pki/trust.js'
-import { whyReplaceForecastCertificate } from '../certificates/forecast-certificate.js'
+import { sameCaBundle, caNamesMissingFrom } from '../../pki/trust.js'
+import { whyReplacePredictedCertificate } from '../certificates/forecast-certificate.js'
 import { when } from '../findings.js'
-import type { Aspect, Difference, RemovedBy } from '../plan.js'
+import type { Aspect, Difference, FixedBy } from '../plan.js'
 import { type HostDifference, type MemberPhase, flagChanges, unitDifferences } from './unit.js'
 
 /** Compares the CA, certificate and key of a member with the inputs. */
@@ -42,7 +42,7 @@ const caDifferences = (
 }
 
 const describeCaMismatch = (text: string, { caPem, caChange }: TargetState['certificates']): string => {
-  const [lacks, surplus] = [droppedCaNames(caPem, text), droppedCaNames(text, caPem)]
+  const [lacks, surplus] = [caNamesMissingFrom(caPem, text), caNamesMissingFrom(text, caPem)]
   if (caChange === undefined || lacks.length + surplus.length === 0) {
     return 'holds other CA certificates than ca-cert'
   }
@@ -60,7 +60,7 @@ const leafDifferences = (
 ): readonly HostDifference[] => {
   const path = tlsFilePaths(layout).serverCertificate
   if (certificate === undefined) return [{ aspect: 'certificate', detail: `there is no ${path}` }]
-  const forecastReasons = whyReplaceForecastCertificate(certificate, { members, certificates }, member)
+  const forecastReasons = whyReplacePredictedCertificate(certificate, { members, certificates }, member)
   if (forecastReasons)
     return forecastReasons.map((reason) => ({ aspect: 'certificate', detail: `${path} ${reason}` }))
   const trustedPem = certificates.caPem || (ca?.text ?? '')
@@ -82,13 +82,13 @@ const leafDifferences = (
 const servedCertificateDifferences = (
   { layout }: TargetState,
   { clientUrl, peerUrl }: Member,
-  { files, handshake, service, pairRefused }: HostObserved,
+  { files, handshake, service, keyPairError }: HostObserved,
 ): readonly HostDifference[] => {
-  if (pairRefused !== undefined) {
+  if (keyPairError !== undefined) {
     return [
       {
         aspect: 'certificate',
-        detail: `etcd exited because it cannot use its key with ${tlsFilePaths(layout).serverCertificate}: ${pairRefused}`,
+        detail: `etcd exited because it cannot use its key with ${tlsFilePaths(layout).serverCertificate}: ${keyPairError}`,
       },
     ]
   }
@@ -151,7 +151,7 @@ export interface ProcessOptions {
   /** The differences between the unit on the host and `wanted`. */
   readonly unit: readonly HostDifference[]
   /** The version that the member reports, X.Y.Z; undefined if it does not answer. */
-  readonly served?: string | undefined
+  readonly reportedVersion?: string | undefined
 }
 
 /**
@@ -175,7 +175,8 @@ export const processDifferences = (
   }
   const runsOtherBinary =
     process !== undefined && process.exeSha256 !== '' && process.exeSha256 !== etcd?.sha256
-  const runsOtherVersion = options.served !== undefined && options.served !== release.version
+  const runsOtherVersion =
+    options.reportedVersion !== undefined && options.reportedVersion !== release.version
   // If the unit is rewritten anyway, the next start brings the right flags.
   const flags =
     process === undefined || unitNeedsRestart(options)
@@ -217,7 +218,7 @@ export const releaseDifferences = (
   { release, layout }: TargetState,
   host: HostObserved,
 ): readonly HostDifference[] => {
-  if (release.kept === true) return []
+  if (release.isRetained === true) return []
   const version = parseVersion(release.version)
   const withEtcdutl = version !== undefined && compareVersions(version, FIRST_WITH_ETCDUTL) >= 0
   const names = ['etcd', 'etcdctl', ...when(withEtcdutl, 'etcdutl')] as const
@@ -240,7 +241,7 @@ export const releaseDifferences = (
  * The action that removes a difference in each aspect, by the member's phase. `nothing` means that it is
  * fixed without a restart. Aspects that are not listed are ignored.
  */
-const REMOVED_BY: Readonly<Record<MemberPhase, Readonly<Partial<Record<Aspect, RemovedBy>>>>> = {
+const REMOVED_BY: Readonly<Record<MemberPhase, Readonly<Partial<Record<Aspect, FixedBy>>>>> = {
   starting: {
     user: 'start',
     release: 'start',
@@ -254,7 +255,7 @@ const REMOVED_BY: Readonly<Record<MemberPhase, Readonly<Partial<Record<Aspect, R
   },
   formed: {
     // Only the next start needs the user.
-    user: 'nothing',
+    user: 'live-change',
     release: 'impossible',
     tools: 'impossible',
     ca: 'impossible',
@@ -268,12 +269,12 @@ const REMOVED_BY: Readonly<Record<MemberPhase, Readonly<Partial<Record<Aspect, R
   },
   cluster: {
     release: 'restart',
-    tools: 'nothing',
+    tools: 'live-change',
     ca: 'restart',
-    certificate: 'nothing',
-    modes: 'nothing',
-    directories: 'nothing',
-    boot: 'nothing',
+    certificate: 'live-change',
+    modes: 'live-change',
+    directories: 'live-change',
+    boot: 'live-change',
     unit: 'restart',
     flags: 'restart',
     process: 'restart',
@@ -287,7 +288,7 @@ export interface DifferenceOptions {
   /** The runner's time, to find certificates that are about to expire. */
   readonly now: Date
   /** The version that the member reports, X.Y.Z; undefined if it does not answer. */
-  readonly served?: string | undefined
+  readonly reportedVersion?: string | undefined
 }
 
 /**
@@ -298,7 +299,7 @@ export const differencesOf = (
   desired: TargetState,
   member: Member,
   host: HostObserved,
-  { phase, unit: wanted, now, served }: DifferenceOptions,
+  { phase, unit: wanted, now, reportedVersion }: DifferenceOptions,
 ): readonly Difference[] => {
   const isBootstrap = phase !== 'cluster'
   const unit = unitDifferences(desired.layout, host, wanted, { isBootstrap })
@@ -312,7 +313,7 @@ export const differencesOf = (
     ...unit.filter(
       ({ needsNoRestart }) => !(isBootstrap && needsNoRestart !== undefined && host.process !== undefined),
     ),
-    ...processDifferences(desired, host, { wanted, unit, phase, served }),
+    ...processDifferences(desired, host, { wanted, unit, phase, reportedVersion }),
   ]
   return all.flatMap(({ aspect, detail, needsNoRestart }) => {
     const removedBy = REMOVED_BY[phase][aspect]
@@ -321,7 +322,7 @@ export const differencesOf = (
       {
         member: member.name,
         aspect,
-        removedBy: needsNoRestart !== undefined && removedBy === 'restart' ? 'nothing' : removedBy,
+        fixedBy: needsNoRestart !== undefined && removedBy === 'restart' ? 'live-change' : removedBy,
         detail,
       },
     ]

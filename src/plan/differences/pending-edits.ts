@@ -21,7 +21,7 @@ export interface Edit {
   readonly from: string
   readonly to: string
   /** The description of the edit in messages. */
-  readonly shown: string
+  readonly description: string
 }
 
 /** Returns the edits of etcd's variables. Those that matter only at the bootstrap are left out. */
@@ -39,7 +39,7 @@ export const editedVariables = ({ environment }: HostObserved): readonly Edit[] 
     const isSame = value.includes('%') || value === from
     return isSame || flag === undefined || ONLY_AT_BOOTSTRAP.includes(`--${flag}`)
       ? []
-      : { kind: 'variable' as const, name: flag, from, to: value, shown: `${name} (${source})` }
+      : { kind: 'variable' as const, name: flag, from, to: value, description: `${name} (${source})` }
   })
 }
 
@@ -65,7 +65,7 @@ const editedFlags = (host: AdoptedMember): readonly Edit[] => {
       name: flag.slice(2),
       from: current.get(flag)?.at(-1) ?? '',
       to: next.get(flag) ?? '',
-      shown: `${flag} (${path})`,
+      description: `${flag} (${path})`,
     }))
 }
 
@@ -75,7 +75,7 @@ export const pendingEditsOfAdopted = (host: AdoptedMember): readonly Edit[] => {
   return [
     ...editedFlags(host),
     ...editedVariables(host),
-    ...when(configChangedSince, { kind: 'config file', name: '', from: '', to: '', shown }),
+    ...when(configChangedSince, { kind: 'config file', name: '', from: '', to: '', description: shown }),
   ]
 }
 
@@ -87,7 +87,7 @@ export const pendingEditsOfAdopted = (host: AdoptedMember): readonly Edit[] => {
 export const pendingEditFindings = (host: AdoptedMember): readonly HostFinding[] => {
   // The files of an unconfirmed change are ours, and are rolled back or confirmed first.
   if (host.unconfirmed) return []
-  const edited = pendingEditsOfAdopted(host).map(({ shown }) => shown)
+  const edited = pendingEditsOfAdopted(host).map(({ description }) => description)
   const missing = (host.environment?.given ?? []).filter(({ kind }) => kind === 'missing')
 
   return [

@@ -220,7 +220,7 @@ export const unitForExistingMember = (
   const token =
     kept.get('initial-cluster-token') ?? (text === undefined ? desired.etcd.clusterToken : DEFAULT_TOKEN)
   if (joinedAfterBootstrap(member, token, cluster)) kept.set('initial-cluster-state', 'existing')
-  return renderUnit(desired, member, { kept, requiresWal: true })
+  return renderUnit(desired, member, { flagOverrides: kept, requiresWal: true })
 }
 
 /** Checks by its ID whether a member was added after the bootstrap; false if it is not listed. */

@@ -32,12 +32,13 @@ export const refusalOfOtherCluster = (desired: Desired, state: GuardedState): Bl
 
 /** A cluster that is stopped, has expired certificates or denies access is identified by its data on disk. */
 const observedClusterId = (
-  { force }: Desired,
+  { forceNewCluster }: Desired,
   { cluster, hosts, offlineData = [] }: GuardedState,
 ): string | undefined => {
-  if (force && offlineData.some(({ of }) => of.clusterId === force.clusterId)) return force.clusterId
-  const onDisks = hosts.flatMap(({ member, unfinishedRestore, dataOf }) => {
-    const data = dataOf ?? offlineData.find((entry) => entry.member === member)?.of
+  if (forceNewCluster && offlineData.some(({ of }) => of.clusterId === forceNewCluster.clusterId))
+    return forceNewCluster.clusterId
+  const onDisks = hosts.flatMap(({ member, unfinishedRestore, dataIdentity }) => {
+    const data = dataIdentity ?? offlineData.find((entry) => entry.member === member)?.of
     return unfinishedRestore?.oldClusterId || data?.clusterId || []
   })
   return cluster?.clusterId ?? mostCommon(onDisks, undefined)
@@ -55,21 +56,23 @@ export const refusalOfForeignWork = (
   const ourId = expectClusterId || cluster?.clusterId
   // During and after a restore, hosts of one cluster have different IDs.
   if (!ourId || hosts.some(({ unfinishedRestore }) => unfinishedRestore)) return undefined
-  const findings = hosts.flatMap(({ member, dataOf, moving, unconfirmed, unprovenSwitch }) => {
-    const idOnHost = dataOf?.clusterId
-    if (!idOnHost || idOnHost === ourId || isRestoredFrom(hosts, ourId, idOnHost)) return []
-    const wouldChange =
-      (moving && finishes('data-move')) ||
-      (unconfirmed && finishes('member-change')) ||
-      (unprovenSwitch === idOnHost && finishes('authentication-switch'))
-    if (!wouldChange) return []
-    return {
-      kind: 'unexpected-cluster' as const,
-      about: aboutMembers(member),
-      problem: `has the data and an unfinished change of ${clusterNamed(idOnHost)}, not of ${clusterNamed(ourId)}`,
-      next: 'remove it from hosts, and finish that change with a deploy of its own cluster',
-    }
-  })
+  const findings = hosts.flatMap(
+    ({ member, dataIdentity, isMovingData, unconfirmed, unverifiedAuthClusterId }) => {
+      const idOnHost = dataIdentity?.clusterId
+      if (!idOnHost || idOnHost === ourId || isRestoredFrom(hosts, ourId, idOnHost)) return []
+      const wouldChange =
+        (isMovingData && finishes('data-move')) ||
+        (unconfirmed && finishes('member-change')) ||
+        (unverifiedAuthClusterId === idOnHost && finishes('authentication-switch'))
+      if (!wouldChange) return []
+      return {
+        kind: 'unexpected-cluster' as const,
+        about: aboutMembers(member),
+        problem: `has the data and an unfinished change of ${clusterNamed(idOnHost)}, not of ${clusterNamed(ourId)}`,
+        next: 'remove it from hosts, and finish that change with a deploy of its own cluster',
+      }
+    },
+  )
   return blockedIfAny('a host belongs to another cluster', findings)
 }
 

@@ -3,7 +3,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 
 export type GuardedHost = HostHistory &
-  Pick<HostObserved, 'member' | 'dataOf' | 'restoring' | 'moving' | 'unconfirmed'>
+  Pick<HostObserved, 'member' | 'dataIdentity' | 'restoring' | 'isMovingData' | 'unconfirmed'>
 
 /** The part of `Observed` that guards read. `diagnose` and `destroy` gather no more than this. */
 export interface GuardedState extends Pick<Observed, 'offlineData'> {

@@ -57,8 +57,8 @@ export const committedHosts = (hosts: readonly GuardedHost[]): readonly GuardedH
     ({ clusterId }) => clusterId,
   )
   return hosts.filter(
-    ({ unfinishedRestore, restored, dataOf }) =>
+    ({ unfinishedRestore, restored, dataIdentity }) =>
       (unfinishedRestore && unfinishedRestore.phase !== 'begun') ??
-      [restored?.clusterId, dataOf?.clusterId].some((id) => newIds.includes(id)),
+      [restored?.clusterId, dataIdentity?.clusterId].some((id) => newIds.includes(id)),
   )
 }

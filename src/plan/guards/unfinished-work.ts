@@ -1,8 +1,8 @@
 /** The kinds of work that an interrupted run can leave on a host, and the refusals that they cause. */
 import type { Operation } from '../../cluster/operations.js'
 import { blockedIfAny } from '../blocked.js'
-import type { KindWithRun } from '../finding-kind.js'
-import { type FindingDetails, aboutMembers, type BlockedPlan, DEPLOY_FIRST } from '../plan.js'
+import type { KindWithAdvisedRun } from '../finding-kind.js'
+import { type FindingDetails, aboutMembers, type BlockedPlan, DEPLOY_FIRST_ADVICE } from '../plan.js'
 import type { GuardedHost, GuardedState } from './state.js'
 import { refusalOfUnfinishedRestore } from './unfinished-restore.js'
 
@@ -20,7 +20,7 @@ export type BlockingWork = TimedWork | 'restore'
 export type UnfinishedWork = BlockingWork | 'bootstrap' | 'downgrade' | 'user-change' | 'stopped-dependents'
 
 /** Finding kinds are public, and `restore` and `destroy` were released with the second spelling. */
-const unconfirmedKind = (operation: Operation): KindWithRun =>
+const unconfirmedKind = (operation: Operation): KindWithAdvisedRun =>
   operation !== 'restore' && operation !== 'destroy' ? 'unconfirmed-change' : 'change-unconfirmed'
 
 const DETECTORS: Readonly<
@@ -29,24 +29,24 @@ const DETECTORS: Readonly<
     (
       host: GuardedHost,
       operation: Operation,
-    ) => (FindingDetails & { readonly kind: KindWithRun }) | false | undefined
+    ) => (FindingDetails & { readonly kind: KindWithAdvisedRun }) | false | undefined
   >
 > = {
-  'data-move': ({ moving }, operation) =>
-    moving && {
+  'data-move': ({ isMovingData }, operation) =>
+    isMovingData && {
       kind: unconfirmedKind(operation),
       problem: 'its data is being moved, and may not be where its unit says',
       next: 'run deploy, which finishes the move or rolls it back, or wait until its host has done so',
     },
-  'member-change': ({ unconfirmed, moving }, operation) =>
+  'member-change': ({ unconfirmed, isMovingData }, operation) =>
     unconfirmed &&
-    !moving && {
+    !isMovingData && {
       kind: unconfirmedKind(operation),
       problem: 'an earlier run left an unconfirmed change on it',
       next: 'run deploy, which confirms the change or rolls it back, or wait a few minutes until its host rolls it back',
     },
-  'authentication-switch': ({ unprovenSwitch }) =>
-    unprovenSwitch !== undefined && {
+  'authentication-switch': ({ unverifiedAuthClusterId }) =>
+    unverifiedAuthClusterId !== undefined && {
       kind: 'switch-unproven',
       problem: 'an earlier run enabled authentication there, and ended before it had verified the logins',
       next: 'run deploy first, which finishes the change or rolls it back',
@@ -61,7 +61,7 @@ export const refusalOfUnfinishedWork = (
   const findings = hosts.flatMap((host) =>
     TIMED_WORK.filter(isRefused)
       .flatMap((kind) => DETECTORS[kind](host, operation) || [])
-      .map((finding) => ({ ...finding, about: aboutMembers(host.member), advice: DEPLOY_FIRST })),
+      .map((finding) => ({ ...finding, about: aboutMembers(host.member), advice: DEPLOY_FIRST_ADVICE })),
   )
   // A restore comes first, because it also blocks the deploy that the other findings advise.
   return (

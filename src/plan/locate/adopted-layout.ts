@@ -22,7 +22,7 @@ import {
   parentOf,
   type GivenPaths,
   overridePaths,
-  type Discovery,
+  type DiscoveredMember,
   UNVERIFIED_TLS,
 } from '../../cluster/paths.js'
 import {
@@ -114,7 +114,7 @@ const usableFileAt = (
 
 const configTextAt = (examined: ExaminedService, path: string): ConfigText | undefined => {
   const file = usableFileAt(examined, path, 'text')
-  return file && { path, lines: file.pem }
+  return file && { path, lines: file.content }
 }
 
 /** The directories, in order, in which systemd searches for a binary that a unit names without a path. */
@@ -190,7 +190,7 @@ export const filesToCheckForAdopted = (
  * Derives the layout of another tool's member from its service, its settings and its TLS files. `binDir` is
  * the directory for releases that this action installs, not the directory of the member's current binary.
  */
-const adoptedLayoutOf = (examined: ExaminedService, { toolkit, metricsUrl }: Discovery) => {
+const adoptedLayoutOf = (examined: ExaminedService, { toolsOrReason, metricsUrl }: DiscoveredMember) => {
   const etcd = asRunningEtcd(examined)
   const { path } = startSettings(etcd)!
   const { serviceName, user, group } = examined.service
@@ -198,7 +198,8 @@ const adoptedLayoutOf = (examined: ExaminedService, { toolkit, metricsUrl }: Dis
     const { mode = '', owner = '', group = '' } = usableFileAt(examined, path(flag))?.stat ?? {}
     return { path: path(flag), mode, owner, group }
   }
-  const clientCertificate = typeof toolkit === 'string' ? path('cert-file') : toolkit.tls?.certificate
+  const clientCertificate =
+    typeof toolsOrReason === 'string' ? path('cert-file') : toolsOrReason.tls?.certificate
   return {
     binDir: adoptedBinDir(serviceName),
     caDir: parentOf(path('cert-file')),
@@ -226,7 +227,7 @@ const adoptedLayoutOf = (examined: ExaminedService, { toolkit, metricsUrl }: Dis
 
 /** Returns the digest and the version of an etcd binary; undefined if the binary cannot be used. */
 const releaseAt = (examined: ExaminedService, path: string) => {
-  const text = usableFileAt(examined, path, 'release')?.pem
+  const text = usableFileAt(examined, path, 'release')?.content
   return text === undefined
     ? undefined
     : { sha256: text.slice(0, 64), version: /Version: (\d+\.\d+\.\d+\S*)/.exec(text)?.[1] ?? '' }
@@ -236,7 +237,11 @@ const isNewerThanProcess = (examined: ExaminedService, path: string): boolean =>
   (usableFileAt(examined, path)?.stat?.modified ?? 0) >
   (examined.service.startedAt ?? Infinity) + CLOCK_GRAIN_S
 
-const adoptedFactOf = (examined: ExaminedService, layout: Layout, { metricsUrl }: Discovery): AdoptedFact => {
+const adoptedFactOf = (
+  examined: ExaminedService,
+  layout: Layout,
+  { metricsUrl }: DiscoveredMember,
+): AdoptedFact => {
   const { service } = examined
   const ours = overridePaths(service)
   const path = etcdBinaryOf(examined, 'theirs')
@@ -250,7 +255,7 @@ const adoptedFactOf = (examined: ExaminedService, layout: Layout, { metricsUrl }
     ...(config && { config }),
     override: { ...(dropIn && { unitText: dropIn.unitText }), ...(copy && { config: copy }) },
     ...(isNewerThanProcess(examined, configPath(currentStart(examined))) && { configChangedSince: true }),
-    peerCaPem: usableFileAt(examined, layout.adopted?.files.peerCa.path ?? '')?.pem ?? '',
+    peerCaPem: usableFileAt(examined, layout.adopted?.files.peerCa.path ?? '')?.content ?? '',
     ...(metricsUrl !== undefined && { metricsUrl }),
   }
 }
@@ -262,16 +267,16 @@ const adoptedFactOf = (examined: ExaminedService, layout: Layout, { metricsUrl }
  */
 const preferInstalledBinaries = (
   examined: ExaminedService,
-  toolkit: Discovery['toolkit'],
+  toolkit: DiscoveredMember['toolsOrReason'],
   store: string,
-): Discovery['toolkit'] => {
+): DiscoveredMember['toolsOrReason'] => {
   if (typeof toolkit === 'string') return toolkit
   // Before 3.6, etcdctl can replace a missing etcdutl.
   const theirs = { ...toolkit.programs, etcdutl: toolkit.programs.etcdutl || toolkit.programs.etcdctl }
   const best = (tool: 'etcdctl' | 'etcdutl') =>
     usableFileAt(examined, `${store}/${tool}`)?.path ?? theirs[tool]
   const programs = { etcd: etcdBinaryOf(examined, 'all'), etcdctl: best('etcdctl'), etcdutl: best('etcdutl') }
-  return { ...toolkit, programs, store: { folder: store, fallback: theirs } }
+  return { ...toolkit, programs, preferredBinaries: { dir: store, fallback: theirs } }
 }
 
 /**
@@ -303,12 +308,12 @@ export const describeAdopted = (
   member: Member,
   examined: ExaminedService,
   given: GivenPaths,
-): { readonly discovery: Discovery; readonly facts: AdoptedHost } => {
+): { readonly discovery: DiscoveredMember; readonly facts: AdoptedHost } => {
   const discovery = decideDiscovery(member, asRunningEtcd(examined), given, examined.files)
   const layout = adoptedLayoutOf(examined, discovery)
   const { files } = layout.adopted
   const fileFact = ({ path, mode, owner }: AdoptedFile) => {
-    const text = usableFileAt(examined, path, 'certificate')?.pem ?? ''
+    const text = usableFileAt(examined, path, 'certificate')?.content ?? ''
     const obstacle = usableFileAt(examined, path)?.obstacle
     return mode === '' ? undefined : { path, mode, owner, text, ...(obstacle && { obstacle }) }
   }
@@ -317,7 +322,7 @@ export const describeAdopted = (
       ...discovery,
       layout,
       dataDir: layout.dataDir,
-      toolkit: preferInstalledBinaries(examined, discovery.toolkit, layout.binDir),
+      toolsOrReason: preferInstalledBinaries(examined, discovery.toolsOrReason, layout.binDir),
     },
     facts: {
       adopted: adoptedFactOf(examined, layout, discovery),
@@ -341,7 +346,7 @@ export const describeAdopted = (
  * Builds the discovery of a new member from the layout of another tool, without searching its host; undefined
  * for this action's layout.
  */
-export const discoveryFromLayout = (layout: Layout): Discovery | undefined => {
+export const discoveryFromLayout = (layout: Layout): DiscoveredMember | undefined => {
   const { adopted, binDir, serviceName, dataDir } = layout
   if (adopted === undefined) return undefined
   const { files, clientPair: pair, program, metricsUrl } = adopted
@@ -351,7 +356,7 @@ export const discoveryFromLayout = (layout: Layout): Discovery | undefined => {
   const toolkit = {
     process: { pid: 0, uid: layout.serviceUser, gid: adopted.serviceGroup, groups: '', container: '' },
     programs,
-    store: { folder: binDir, fallback: programs },
+    preferredBinaries: { dir: binDir, fallback: programs },
     ...(pair && {
       tls: { ca, certificate: files[`${pair}Certificate`].path, key: files[`${pair}Key`].path },
     }),
@@ -365,7 +370,7 @@ export const discoveryFromLayout = (layout: Layout): Discovery | undefined => {
     dataDir,
     layout,
     pems,
-    toolkit,
+    toolsOrReason: toolkit,
     ...(metricsUrl && { metricsUrl }),
   }
 }

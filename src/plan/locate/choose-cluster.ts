@@ -15,7 +15,7 @@ import {
   isPlainUrl,
 } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
-import { addedTlsDir, parentOf, type GivenPaths, DEFAULT_PEER_PORT } from '../../cluster/paths.js'
+import { adoptedTlsDir, parentOf, type GivenPaths, DEFAULT_PEER_PORT } from '../../cluster/paths.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
 import { METRICS_PORT } from '../../etcd/flags/flags.js'
 import { QUOTA_FLAG } from '../../etcd/settings/quota.js'
@@ -112,7 +112,7 @@ export type ClusterChoice =
   | {
       readonly kind: 'found'
       readonly etcds: readonly (EtcdCandidate | undefined)[]
-      readonly model: EtcdCandidate
+      readonly sampleEtcd: EtcdCandidate
     }
   | { readonly kind: 'none' | 'several' | 'stopped'; readonly facts: FailureFacts }
 
@@ -161,7 +161,7 @@ export const chooseCluster = (
   }
   return {
     kind: 'found',
-    model,
+    sampleEtcd: model,
     etcds: chosen.map(({ etcds }, index) => running[index]?.etcds[0] ?? etcds[0]),
   }
 }
@@ -293,7 +293,8 @@ export const isLocalUrl = (url: string): boolean =>
  */
 export const withReachablePeerUrl = (member: Member, etcd: EtcdCandidate): Member => {
   const certificate = startSettings(etcd)?.value('peer-cert-file') ?? ''
-  const mayMove = isPlainUrl(member.peerUrl) || parentOf(certificate) === addedTlsDir(etcd.serviceName ?? '')
+  const mayMove =
+    isPlainUrl(member.peerUrl) || parentOf(certificate) === adoptedTlsDir(etcd.serviceName ?? '')
   return mayMove && isLocalUrl(member.peerUrl) && !isLocalUrl(member.clientUrl)
     ? { ...member, peerUrl: originOf(new URL(member.peerUrl), new URL(member.clientUrl).hostname) }
     : member

@@ -6,7 +6,7 @@ import {
   tlsFilePaths,
   parentOf,
   type GivenPaths,
-  type Discovery,
+  type DiscoveredMember,
   type Tool,
   type ClientTools,
   UNVERIFIED_TLS,
@@ -37,7 +37,7 @@ export const binaryCandidates = (
  * undefined unless it serves clients with such a certificate (server/embed/config.go, ClientSelfCert).
  */
 const autoTlsDirectory = (etcd: EtcdCandidate): string | undefined =>
-  etcd.running && usesAutoTls(startSettings(etcd)?.known ?? [], 'auto-tls')
+  etcd.running && usesAutoTls(startSettings(etcd)?.knownFlags ?? [], 'auto-tls')
     ? `${etcd.running.dataDir}/fixtures`
     : undefined
 
@@ -65,7 +65,7 @@ const tlsFiles = (etcd: EtcdCandidate, { caDir }: GivenPaths) => {
 /** Returns the paths of the peer certificate and CA, if peers use TLS with other files than clients. */
 const separatePeerFiles = (etcd: EtcdCandidate): Record<'certificate' | 'ca', string> | undefined => {
   const settings = startSettings(etcd)
-  if (!settings || listensOnlyPlain(settings.known, 'peer')) return undefined
+  if (!settings || listensOnlyPlain(settings.knownFlags, 'peer')) return undefined
   const { path } = settings
   const [certificate, ca] = [path('peer-cert-file'), path('peer-trusted-ca-file')]
   const isShared = certificate === path('cert-file') && ca === path('trusted-ca-file')
@@ -94,7 +94,7 @@ export const filesToCheckForDiscovery = (etcd: EtcdCandidate, given: GivenPaths)
 type Files = readonly CheckedFile[]
 const isUsable = (files: Files, path: string): boolean =>
   files.some((file) => file.path === path && file.state === 'ok')
-const pemAt = (files: Files, path: string): string => files.find((file) => file.path === path)?.pem ?? ''
+const pemAt = (files: Files, path: string): string => files.find((file) => file.path === path)?.content ?? ''
 
 /**
  * Builds a member's discovery from its etcd, the inputs and the checked files. If its host cannot query the
@@ -105,12 +105,12 @@ export const decideDiscovery = (
   etcd: EtcdCandidate | undefined,
   given: GivenPaths,
   files: Files,
-): Discovery => {
+): DiscoveredMember => {
   const { owner = '', serviceName, isPod } = etcd ?? {}
   const names = { owner, ...(serviceName !== undefined && { serviceName }), ...(isPod && { isPod }) }
   if (etcd?.running === undefined) {
     const toolkit = etcd ? `${owner} is stopped` : 'its host has no etcd of this cluster'
-    return { ...names, dataDir: '', pems: { certificate: '', ca: '' }, toolkit }
+    return { ...names, dataDir: '', pems: { certificate: '', ca: '' }, toolsOrReason: toolkit }
   }
   const { process, dataDir } = etcd.running
   const { served, trusted, ca } = tlsFiles(etcd, given)
@@ -133,9 +133,9 @@ export const decideDiscovery = (
       ca: pemAt(files, trusted) || pemAt(files, ca),
       ...(peer && { peer: { certificate: pemAt(files, peer.certificate), ca: pemAt(files, peer.ca) } }),
       ...(process.container !== '' && { isInContainer: true }),
-      ...(selfMadeIn && { selfMadeIn }),
+      ...(selfMadeIn && { autoTlsCertDir: selfMadeIn }),
     },
-    toolkit:
+    toolsOrReason:
       typeof programs === 'string'
         ? programs
         : typeof tls === 'string'

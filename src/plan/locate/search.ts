@@ -2,7 +2,7 @@
  * Decides from a first observation whether the cluster may be another tool's, so that the hosts must be
  * searched.
  */
-import { type Desired, stayingAndLeavingMembers, isGiven } from '../../cluster/desired.js'
+import { type Desired, stayingAndLeavingMembers, isInputSet } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { isRestartOperation } from '../../cluster/operations.js'
@@ -21,11 +21,11 @@ const hasOtherUnit = (host: HostObserved): boolean =>
  * set. Their binary and certificate must be at our paths already. Also, one member must have our unit, or an
  * input such as `service-user` or `bin-dir` must be given.
  */
-export const isTakeOverByInputs = (desired: Desired, hosts: readonly HostObserved[]): boolean => {
-  const { layout, ownLayout } = desired
+export const inputsImplyLayoutMigration = (desired: Desired, hosts: readonly HostObserved[]): boolean => {
+  const { layout, migrateLayout } = desired
   const withOtherUnit = hosts.filter(hasOtherUnit)
-  const isAnyGiven = (...inputs: Parameters<typeof isGiven>[1][]) =>
-    inputs.some((input) => isGiven(desired, input))
+  const isAnyGiven = (...inputs: Parameters<typeof isInputSet>[1][]) =>
+    inputs.some((input) => isInputSet(desired, input))
   const isAtOurPaths = ({ files, binaries, service: { dropIns = [] } }: HostObserved): boolean =>
     files.serverCertificate !== undefined &&
     binaries.etcd !== undefined &&
@@ -36,7 +36,7 @@ export const isTakeOverByInputs = (desired: Desired, hosts: readonly HostObserve
     isAnyGiven('service-user') ||
     (hasOurUser && isAnyGiven('bin-dir', 'ca-dir', 'hardening'))
   return (
-    !ownLayout &&
+    !migrateLayout &&
     !layout.inheritsDirectories &&
     isRequested &&
     withOtherUnit.length > 0 &&
@@ -68,10 +68,10 @@ export const searchCriteria = (
 ): GivenPaths | undefined => {
   const { hosts } = observed
   if (portsMatchOtherService(desired, observed, given)) return given
-  if (!isRestartOperation(desired.operation) && isTakeOverByInputs(desired, hosts)) return undefined
+  if (!isRestartOperation(desired.operation) && inputsImplyLayoutMigration(desired, hosts)) return undefined
   if (hosts.some(hostHasOurUnit))
     return hosts.some(hasOtherUnit) ? { ...given, serviceName: desired.layout.serviceName } : undefined
   const hasEtcd = (host: HostObserved): boolean =>
-    hasOtherUnit(host) || host.foreignEtcd.length > 0 || (host.dormantEtcd ?? []).length > 0
+    hasOtherUnit(host) || host.otherRunningEtcds.length > 0 || (host.otherStoppedEtcds ?? []).length > 0
   return hosts.some(hasEtcd) ? given : undefined
 }

@@ -1,6 +1,6 @@
 /** Refuses changes that are impossible for adopted members, which keep the unit of another tool. */
 import { shell } from '../../advised-command.js'
-import { type Desired, isGiven, layoutOf } from '../../cluster/desired.js'
+import { type Desired, isInputSet, layoutOf } from '../../cluster/desired.js'
 import { hasUrlWithPort, isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { unitName } from '../../cluster/paths.js'
@@ -8,9 +8,9 @@ import { atAddressIn, serviceSettings } from '../../etcd/settings/settings.js'
 import { blockedIfAny, blocked } from '../blocked.js'
 import { when } from '../findings.js'
 import { isLocalUrl } from '../locate/choose-cluster.js'
-import { isTakeOverByInputs } from '../locate/search.js'
-import { type Finding, aboutMembers, OWN_LAYOUT_FIRST, type Plan } from '../plan.js'
-import { canGetOurLayout, allCanGetOurLayout, isAdopted } from '../state/adopted.js'
+import { inputsImplyLayoutMigration } from '../locate/search.js'
+import { type Finding, aboutMembers, MIGRATE_LAYOUT_FIRST_ADVICE, type Plan } from '../plan.js'
+import { canMigrateLayout, canAllMigrateLayout, isAdopted } from '../state/adopted.js'
 import { type CurrentMember, currentMemberOn } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
 import { changesOnlyScheme, findMovedMembers } from '../state/moved-members.js'
@@ -25,12 +25,12 @@ const fitsPort = (urls: readonly string[], port: number | undefined): boolean =>
 
 /** Describes the URLs of an adopted member if they lack a port that the inputs set. */
 const describePortMismatch = (
-  { givenLayout = {} }: Desired,
+  { explicitLayout = {} }: Desired,
   member: Member,
   current: CurrentMember,
 ): string | undefined =>
-  fitsPort([member.peerUrl, ...current.peerUrls], givenLayout.peerPort) &&
-  fitsPort([member.clientUrl, ...current.clientUrls], givenLayout.clientPort)
+  fitsPort([member.peerUrl, ...current.peerUrls], explicitLayout.peerPort) &&
+  fitsPort([member.clientUrl, ...current.clientUrls], explicitLayout.clientPort)
     ? undefined
     : `at ${member.peerUrl} and ${member.clientUrl}`
 
@@ -47,7 +47,7 @@ const describeAddressMismatch = (
   // A unit without data is ignored: it may belong to a package that was never used.
   const settings = currentMemberOn(host)?.holdsData ? serviceSettings(host) : undefined
   const { configFile } = settings ?? {}
-  if (configFile?.isRead === false && !isTakeOverByInputs(desired, observed.hosts))
+  if (configFile?.isRead === false && !inputsImplyLayoutMigration(desired, observed.hosts))
     return `at the URLs in ${configFile.source}, which are not those of the inputs`
   const current = atAddressIn(settings, member)
   const urls = [current.peerUrl, current.clientUrl]
@@ -55,7 +55,7 @@ const describeAddressMismatch = (
     withScheme(url, 'https') !== [member.peerUrl, member.clientUrl][index]
   // With any of these inputs, members with TLS get etcd-deploy's unit, and with it the new URLs.
   const getsOurUnit = (['service-user', 'bin-dir', 'ca-dir', 'hardening'] as const).some((input) =>
-    isGiven(desired, input),
+    isInputSet(desired, input),
   )
   // An etcd with plain HTTP on loopback was started by a package, and is not a member.
   const isElsewhere = urls.every((url) => url.startsWith('https:'))
@@ -74,13 +74,13 @@ const otherUrlFindings = (desired: Desired, observed: Observed, member: Member):
     : describeAddressMismatch(desired, observed, member)
   // Closing plain HTTP locks clients out, so no advice does that unless the inputs ask for it.
   const isPlain = [current.clientUrls[0], current.peerUrls[0]].some((url = '') => isPlainUrl(url))
-  const canGetOurUnit = isPlain ? desired.tls === 'only' : !isAdopted(host) || canGetOurLayout(host)
+  const canGetOurUnit = isPlain ? desired.tls === 'only' : !isAdopted(host) || canMigrateLayout(host)
   return when(mismatch !== undefined, {
     kind: 'adopted-at-other-urls',
     about: aboutMembers(member.name),
     problem: `another tool has set up its ${unitName(host.adopted?.layout ?? desired.layout)} ${mismatch}`,
     next: 'list the address and ports that it advertises; to change them, first deploy with those and with layout set to own, and with tls: only if it has plain HTTP; for a second cluster, set another service-name, client-port and peer-port',
-    ...(canGetOurUnit && { advice: OWN_LAYOUT_FIRST }),
+    ...(canGetOurUnit && { advice: MIGRATE_LAYOUT_FIRST_ADVICE }),
   })
 }
 
@@ -99,23 +99,23 @@ export const refusalOfAdoptedChange = (desired: Desired, observed: Observed): Pl
   if (!isAdoptedCluster) return undefined
   // A single member on loopback is exempt: a drop-in is enough to open it to peers.
   const moved = findMovedMembers(desired, observed).filter(
-    ({ member, row }) =>
+    ({ member, listEntry }) =>
       layoutOf(desired, member).adopted &&
-      !changesOnlyScheme({ member, row }) &&
-      !(row.peerUrls.every(isLocalUrl) && !isLocalUrl(member.peerUrl)),
+      !changesOnlyScheme({ member, listEntry }) &&
+      !(listEntry.peerUrls.every(isLocalUrl) && !isLocalUrl(member.peerUrl)),
   )
   const survivor =
-    observed.offlineData && observed.hosts.find(({ member }) => member === desired.force?.member)
+    observed.offlineData && observed.hosts.find(({ member }) => member === desired.forceNewCluster?.member)
   const forceBlocker = survivor && whyNotForceable(survivor)
   const findings = [
-    ...moved.map(({ member, row }) => ({
+    ...moved.map(({ member, listEntry }) => ({
       kind: 'adopted-member-moves' as const,
       about: aboutMembers(member.name),
-      problem: `holds the data of ${row.name}, which is listed at ${row.peerUrls.join(', ')}; its address is in the files and certificates of another tool`,
-      ...(allCanGetOurLayout(observed.hosts)
-        ? { next: MIGRATE_FIRST_ADVICE, advice: OWN_LAYOUT_FIRST }
+      problem: `holds the data of ${listEntry.name}, which is listed at ${listEntry.peerUrls.join(', ')}; its address is in the files and certificates of another tool`,
+      ...(canAllMigrateLayout(observed.hosts)
+        ? { next: MIGRATE_FIRST_ADVICE, advice: MIGRATE_LAYOUT_FIRST_ADVICE }
         : {
-            next: `put the listed address back into its settings and into hosts; or, to finish the move, run ${shell`etcdctl member update ${row.id} --peer-urls=${member.peerUrl}`}`,
+            next: `put the listed address back into its settings and into hosts; or, to finish the move, run ${shell`etcdctl member update ${listEntry.id} --peer-urls=${member.peerUrl}`}`,
           }),
     })),
     ...(survivor && forceBlocker

@@ -27,7 +27,7 @@ import { findListedMember } from '../state/member-list.js'
 import {
   blankHostFindings,
   pathFactAt,
-  forecastOfNewHost,
+  predictNewHostFacts,
   isCertificateValidFor,
   withPortableOwner,
   planFilesOfBlankHost,
@@ -88,7 +88,12 @@ export const planSetup = (desired: Desired, observed: Observed, joiner: Joiner):
   const directories = directoriesForNewMember(model, layout, fileDirectories(model.host))
   const copy = planFilesOfBlankHost(request, directories)
   return {
-    setup: { layout, folders: directories, copy, foreseen: forecastOfNewHost(request, copy) },
+    setup: {
+      layout,
+      dirs: directories,
+      installation: copy,
+      predictedFacts: predictNewHostFacts(request, copy),
+    },
     findings: [
       ...blankHostFindings(request),
       ...unbindableFindings(member, host, request.flags),
@@ -120,7 +125,7 @@ const directoriesForNewMember = (
   model: Model | undefined,
   layout: Layout,
   otherPaths: readonly string[],
-): MemberSetup['folders'] => {
+): MemberSetup['dirs'] => {
   const { serviceUser, adopted } = layout
   const data = dataDirectories(layout)
   return withParents([...data, ...otherPaths.filter((path) => pathFactAt(model?.host, path))]).map((path) => {
@@ -171,7 +176,7 @@ const planJoinUnderExistingUnit = (
     next: 'correct that with the tool that set it up, or uninstall etcd there to have the host set up like the others',
   }))
   const folders = host.hasMemberData ? [] : directoriesForNewMember(model, layout, [])
-  return { findings, setup: firstStart && { layout, folders, firstStart, foreseen: { adopted } } }
+  return { findings, setup: firstStart && { layout, dirs: folders, firstStart, predictedFacts: { adopted } } }
 }
 
 const whyFilesCannotJoin = (
@@ -188,7 +193,7 @@ const whyFilesCannotJoin = (
   const belongsToCluster =
     cluster &&
     (findListedMember(cluster, member.peerUrl) !== undefined ||
-      host.dataOf?.clusterId === cluster.clusterId ||
+      host.dataIdentity?.clusterId === cluster.clusterId ||
       isUnitOfCluster(host, cluster) ||
       namesOnlyItself(settings, member))
   const address = bareHost(new URL(member.peerUrl).hostname)
@@ -242,19 +247,25 @@ const namesOnlyItself = (settings: ReadonlyMap<string, string>, { name, peerUrl 
 export const setupDifferences = (
   { release }: Desired,
   { name }: Member,
-  { layout, copy }: MemberSetup,
+  { layout, installation }: MemberSetup,
 ): readonly Difference[] => {
   const listPaths = (files: readonly { readonly path: string }[]): string =>
     files.map(({ path }) => path).join(', ')
-  const details: readonly (readonly [Aspect, string])[] = copy
+  const details: readonly (readonly [Aspect, string])[] = installation
     ? [
-        ['user', copy.users.map((user) => `${user}, if missing`).join('; ')],
-        ['release', `etcd ${release.version} in ${parentOf(copy.program)}`],
+        ['user', installation.users.map((user) => `${user}, if missing`).join('; ')],
+        ['release', `etcd ${release.version} in ${parentOf(installation.etcdPath)}`],
         [
           'certificate',
-          listPaths([...copy.caFiles, ...copy.pairs.flatMap(({ certificate, key }) => [certificate, key])]),
+          listPaths([
+            ...installation.caFiles,
+            ...installation.pairs.flatMap(({ certificate, key }) => [certificate, key]),
+          ]),
         ],
-        ['unit', `like those of ${copy.model}: ${listPaths([...copy.environmentFiles, ...copy.files])}`],
+        [
+          'unit',
+          `like those of ${installation.model}: ${listPaths([...installation.environmentFiles, ...installation.files])}`,
+        ],
       ]
     : [
         [
@@ -263,13 +274,13 @@ export const setupDifferences = (
         ],
       ]
   return details.flatMap(([aspect, detail]) =>
-    detail === '' ? [] : { member: name, aspect, removedBy: 'start' as const, detail },
+    detail === '' ? [] : { member: name, aspect, fixedBy: 'start' as const, detail },
   )
 }
 
 /** Records a digest of each copied unit and config file, so that an approval of the plan covers them. */
 export const copiedFileChanges = ({ name }: Member, setup: MemberSetup | undefined): readonly FileChange[] =>
-  (setup?.copy?.files ?? []).map(({ path, content }) => ({
+  (setup?.installation?.files ?? []).map(({ path, content }) => ({
     member: name,
     path,
     before: '',
@@ -286,10 +297,14 @@ export const unverifiedMemberFindings = (
   members: readonly Member[],
 ): readonly Finding[] =>
   members.flatMap((member) => {
-    const { adopted, dataOf } = hostOf(observed, member)
+    const { adopted, dataIdentity } = hostOf(observed, member)
     const { cluster } = observed
     const row = cluster && findListedMember(cluster, member.peerUrl)
-    if (!adopted || (row && dataOf?.memberId === row.id && dataOf.clusterId === cluster.clusterId)) return []
+    if (
+      !adopted ||
+      (row && dataIdentity?.memberId === row.id && dataIdentity.clusterId === cluster.clusterId)
+    )
+      return []
     return {
       kind: 'member-not-proven' as const,
       about: aboutMembers(member.name),

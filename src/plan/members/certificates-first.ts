@@ -19,7 +19,7 @@ import { findMovedMembers } from '../state/moved-members.js'
 import { hasDataForQuorum, findSurvivors } from '../state/survivors.js'
 import type { PlannerResult } from '../step.js'
 import { caChangeSteps } from '../steps/intermediate-targets.js'
-import { uncoveredRoutes } from './networks.js'
+import { routesMissingFromSans } from './networks.js'
 import { withOldAddresses } from './new-address.js'
 import { hostRole } from './membership-change.js'
 
@@ -40,7 +40,7 @@ export const planRejectedCertificatesFirst = (
   const survivors = observed.cluster === undefined ? findSurvivors(requested, observed) : undefined
   if (observed.cluster === undefined && (survivors === undefined || !hasDataForQuorum(survivors)))
     return undefined
-  return planOnlyRenewals({ ...requested, members }, observed, now, ({ cutOff }) => cutOff)
+  return planOnlyRenewals({ ...requested, members }, observed, now, ({ isCertRejected }) => isCertRejected)
 }
 
 const isVoterWithData = (observed: Observed, member: Member): boolean => {
@@ -61,7 +61,7 @@ export const planCertificatesBeforeJoins = (
   now: Date,
 ): PlannerResult | undefined => {
   const { cluster, networks } = observed
-  if (cluster === undefined || networks === undefined || requested.layouts) return undefined
+  if (cluster === undefined || networks === undefined || requested.adoptedLayouts) return undefined
   const { leaving, prune, ...inputs } = requested
   const withLeaving = { ...inputs, members: stayingAndLeavingMembers(requested) }
   const joining = requested.members.filter(
@@ -80,10 +80,15 @@ export const planCertificatesBeforeJoins = (
   if (joining.length === 0 || mustStartMemberFirst || caChangeSteps(requested, hosts, now) !== undefined)
     return undefined
   const desired = { ...inputs, members }
-  const plan = planOnlyRenewals(desired, observed, now, ({ member, host, renew }) => {
+  const plan = planOnlyRenewals(desired, observed, now, ({ member, host, renewalReasons }) => {
     const { ips } = memberCertificateRequest({ ...desired, member }).sans
-    const routes = uncoveredRoutes(observed, member, namesOfCertificate(host.files.peerCertificate), joining)
-    return renew.length > 0 && routes.some(({ from }) => ips.includes(from))
+    const routes = routesMissingFromSans(
+      observed,
+      member,
+      namesOfCertificate(host.files.peerCertificate),
+      joining,
+    )
+    return renewalReasons.length > 0 && routes.some(({ from }) => ips.includes(from))
   })
   return plan && { plan, desired }
 }
@@ -100,9 +105,18 @@ const planOnlyRenewals = (
   const changes = desired.members
     .map((member) => memberChange(desired, { ...observed, hosts }, member, { trust, now }))
     .filter((change) => isUrgent(change) && change.findings.length === 0)
-    .map((change) => ({ ...change, parts: new Map(), rewritesUnit: false, correct: [], tools: [] }))
+    .map((change) => ({
+      ...change,
+      restartCauses: new Map(),
+      rewritesUnit: false,
+      fileFixReasons: [],
+      toolInstallReasons: [],
+    }))
   if (changes.length === 0 || trust.findings.length > 0) return undefined
-  const { findings, notes } = checkReadiness(desired, observed, changes, { snapshotOn: undefined, rolls: 1 })
+  const { findings, notes } = checkReadiness(desired, observed, changes, {
+    snapshotOn: undefined,
+    rollingRestarts: 1,
+  })
   if (findings.length > 0) return blocked('the hosts are not ready for new certificates', { findings })
   const clusterId = observed.cluster?.clusterId
   return {

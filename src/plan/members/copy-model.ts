@@ -10,18 +10,18 @@ import { quoteWord } from '../../etcd/unit/parse-unit.js'
 import {
   isPlainValue,
   replaceFlagValues,
-  withoutDataChecks,
+  withoutDataPathChecks,
   withVariables,
 } from '../../etcd/unit/rewrite-start.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { whyNotReissuable } from '../../pki/reissue.js'
 import { daysLeft, isFromSameAuthority, isTrustedBy } from '../../pki/trust.js'
-import { withRenewedInPlace } from '../adopted/certificates.js'
+import { withPredictedRenewal } from '../adopted/certificates.js'
 import { coversAddress } from '../checks/links.js'
 import { type HostFinding, when } from '../findings.js'
 import type { CopiedInstallation, NewFile, NewKeyPair } from '../member-setup.js'
-import { withoutAddedTls } from '../state/added-tls.js'
-import { canGetOurLayout } from '../state/adopted.js'
+import { withoutDropInTls } from '../state/added-tls.js'
+import { canMigrateLayout } from '../state/adopted.js'
 import {
   environmentPaths,
   type CopiedLayout,
@@ -115,7 +115,7 @@ const rewrittenStartFiles = ({ model: { host }, flags }: CopyRequest): readonly 
   const settings = nextStartSettings(host)
   const addedFlags = configs.length > 0 ? [] : flags.filter(({ name }) => !settings.has(name))
   const metricsUrls = flags.find(({ name }) => name === 'listen-metrics-urls')?.value
-  const flagsFor = (path: string) => (isOurOverrideFile({ path }) ? flags : withoutAddedTls(host, flags))
+  const flagsFor = (path: string) => (isOurOverrideFile({ path }) ? flags : withoutDropInTls(host, flags))
   const file = (path: string, content: string): NewFile => ({
     ...withPortableOwner(pathFactAt(host, path) ?? { path, mode: '644', owner: 'root', group: 'root' }),
     content,
@@ -124,7 +124,7 @@ const rewrittenStartFiles = ({ model: { host }, flags }: CopyRequest): readonly 
     ...configs.map(({ path, text }) => file(path, editConfigText(text, flagsFor(path)) ?? '')),
     ...units.map(({ path, text }, index) => {
       const changed = withVariables(
-        replaceFlagValues(withoutDataChecks(text, host.adopted.layout), flagsFor(path)),
+        replaceFlagValues(withoutDataPathChecks(text, host.adopted.layout), flagsFor(path)),
         index === units.length - 1 ? addedFlags : [],
       )
       // etcd-deploy's drop-in records the metrics URLs that were requested for its member.
@@ -167,12 +167,12 @@ export const planFilesOfBlankHost = (
   const { clientPair: pair, files: tls } = layout.adopted
   return {
     model: model.member.name,
-    program: model.host.adopted.program.path,
+    etcdPath: model.host.adopted.program.path,
     users,
     pairs,
     caFiles,
     environmentFiles,
-    flags: withoutAddedTls(model.host, flags),
+    flags: withoutDropInTls(model.host, flags),
     ...(pair && { etcdctlPair: { CERT: tls[`${pair}Certificate`].path, KEY: tls[`${pair}Key`].path } }),
     files,
   }
@@ -257,7 +257,7 @@ export const blankHostFindings = (request: CopyRequest): readonly HostFinding[] 
     ...whyNotCopyable(request).map((why) => ({
       kind: 'model-not-copyable' as const,
       problem: `cannot be set up like ${model.member.name}, because ${why}`,
-      next: `add it with the tool that set up the others${canGetOurLayout(model.host) ? ', or first deploy with layout set to own' : ''}`,
+      next: `add it with the tool that set up the others${canMigrateLayout(model.host) ? ', or first deploy with layout set to own' : ''}`,
     })),
     ...when(
       host.service.loadState === 'loaded',
@@ -279,7 +279,7 @@ export const blankHostFindings = (request: CopyRequest): readonly HostFinding[] 
 }
 
 /** Returns the facts that a blank host will have once its member runs. Later steps are planned from them. */
-export const forecastOfNewHost = (
+export const predictNewHostFacts = (
   { desired, model, host, layout, flags }: CopyRequest,
   { files, flags: inEnvironment }: CopiedInstallation,
 ): Partial<HostObserved> => {
@@ -314,6 +314,6 @@ export const forecastOfNewHost = (
       })),
     },
     process: { pid: 0, exeSha256: '', argv },
-    files: withRenewedInPlace(model.host.files),
+    files: withPredictedRenewal(model.host.files),
   }
 }

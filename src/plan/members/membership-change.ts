@@ -12,7 +12,7 @@ import { type ClusterObserved, type Observed, clusterNamed } from '../../cluster
 import { countVoters, type MemberListed } from '../../cluster/status/answers.js'
 import { unitSettings } from '../../etcd/settings/settings.js'
 import { count } from '../../text.js'
-import { isClosedToPeers } from '../adopted/lone-member.js'
+import { isLoneMemberUnreachable } from '../adopted/lone-member.js'
 import { blockedIfAny } from '../blocked.js'
 import { stoppedEtcdEvidence, classifyHost } from '../bootstrap/evidence.js'
 import {
@@ -29,10 +29,10 @@ import { when } from '../findings.js'
 import { aboutMembers, type Finding, aboutInput, type Plan, type QuorumPlan } from '../plan.js'
 import { hostOf } from '../state/hosts.js'
 import { findListedMember } from '../state/member-list.js'
-import { memberOfRow, type MovedMember } from '../state/moved-members.js'
+import { memberOfListEntry, type MovedMember } from '../state/moved-members.js'
 
 /** `taken`: the host has its member. `unclear`: other checks must decide. Otherwise a member joins there. */
-export type HostRole = 'taken' | 'unclear' | JoiningMember
+export type HostRole = 'already-member' | 'undetermined' | JoiningMember
 
 /**
  * Decides whether a host has its member in the running cluster, or needs a member added or replaced. Returns
@@ -57,14 +57,14 @@ export const hostRole = (
     host.process !== undefined ||
     stoppedEtcdEvidence(memberDesired, observed, member) !== undefined
   )
-    return 'unclear'
+    return 'undetermined'
   // A start that fails before the WAL exists leaves a database, which a full disk may have truncated.
   const isDamaged = host.damaged !== undefined
   const leftover = (host.adopted !== undefined || isDamaged) &&
-    !host.dataDir.empty && { replaces: { id: UNKNOWN_MEMBER_ID, listed: false, votes: false } }
+    !host.dataDir.empty && { replaces: { id: UNKNOWN_MEMBER_ID, isListed: false, isVoter: false } }
   if (row === undefined) return { member, reason: 'it is not a member yet', ...leftover }
   if (row.isLearner && row.name === '' && !isDamaged)
-    return { member, reason: UNFINISHED_JOIN, added: row.id }
+    return { member, reason: UNFINISHED_JOIN, addedId: row.id }
   const history = row.name === '' ? 'was added and has never started' : 'ran there before'
   return {
     member,
@@ -87,8 +87,8 @@ const UNFINISHED_JOIN = 'an earlier run added it and did not finish'
 
 const replacedMember = ({ id, isLearner }: MemberListed): ReplacedMember => ({
   id,
-  listed: true,
-  votes: !isLearner,
+  isListed: true,
+  isVoter: !isLearner,
 })
 
 /**
@@ -101,12 +101,12 @@ const roleOfHostWithData = (
   member: Member,
   row: MemberListed | undefined,
 ): HostRole => {
-  const { dataOf, damaged } = host
+  const { dataIdentity, damaged } = host
   // Data of another cluster is never replaced, because somebody may need it.
-  if (dataOf !== undefined && dataOf.clusterId !== cluster.clusterId) {
-    return row === undefined || row.isLearner ? 'unclear' : 'taken'
+  if (dataIdentity !== undefined && dataIdentity.clusterId !== cluster.clusterId) {
+    return row === undefined || row.isLearner ? 'undetermined' : 'already-member'
   }
-  const owner = cluster.members.find(({ id }) => id === dataOf?.memberId)
+  const owner = cluster.members.find(({ id }) => id === dataIdentity?.memberId)
   if (row === undefined && owner?.isLearner === true) {
     const reason = `it is a learner that is listed at ${owner.peerUrls.join(', ')}, and is added again at ${member.peerUrl}`
     return { member, reason, replaces: replacedMember(owner) }
@@ -116,25 +116,25 @@ const roleOfHostWithData = (
   }
   // A damaged log may not even show which member it belongs to.
   const unreadableId = damaged !== undefined && isUnitOfCluster(host, cluster) ? UNKNOWN_MEMBER_ID : undefined
-  const removedId = dataOf === undefined ? unreadableId : owner ? undefined : dataOf.memberId
+  const removedId = dataIdentity === undefined ? unreadableId : owner ? undefined : dataIdentity.memberId
   if (row?.isLearner === true) {
-    const added = { member, reason: UNFINISHED_JOIN, added: row.id }
+    const added = { member, reason: UNFINISHED_JOIN, addedId: row.id }
     return removedId === undefined
       ? added
-      : { ...added, replaces: { id: removedId, listed: false, votes: false } }
+      : { ...added, replaces: { id: removedId, isListed: false, isVoter: false } }
   }
   const oldDataReason = `it holds the data of member ${removedId}, which was removed`
   // An entry that never started may belong to a cluster that was bootstrapped again, without this data.
   const isReplaceable =
     host.service.activeState !== 'active' && (row === undefined || row.clientUrls.length > 0)
   if (removedId === undefined || !isReplaceable || isAheadOfCluster(host, cluster))
-    return row === undefined ? 'unclear' : 'taken'
+    return row === undefined ? 'undetermined' : 'already-member'
   return row === undefined
-    ? { member, reason: oldDataReason, replaces: { id: removedId, listed: false, votes: false } }
+    ? { member, reason: oldDataReason, replaces: { id: removedId, isListed: false, isVoter: false } }
     : { member, reason: `${oldDataReason}, and none of member ${row.id}`, replaces: replacedMember(row) }
 }
 
-type RemovedFirst = Pick<LeavingMember, 'member' | 'votes'> & Pick<ReplacedMember, 'serves'>
+type RemovedFirst = Pick<LeavingMember, 'member' | 'isVoter'> & { readonly isServing?: boolean }
 
 /**
  * Returns the members that are removed before any is added: those that are replaced, or leave and are down.
@@ -143,8 +143,8 @@ export const removedFirst = ({
   joining,
   leaving,
 }: Pick<MembershipChange, 'joining' | 'leaving'>): readonly RemovedFirst[] => [
-  ...joining.flatMap(({ member, replaces }) => (replaces?.listed ? [{ member, ...replaces }] : [])),
-  ...leaving.filter(({ listed, up }) => listed && !up),
+  ...joining.flatMap(({ member, replaces }) => (replaces?.isListed ? [{ member, ...replaces }] : [])),
+  ...leaving.filter(({ isListed, isServing }) => isListed && !isServing),
 ]
 
 /**
@@ -156,10 +156,13 @@ export const membershipChange = (desired: Desired, observed: Observed): Membersh
   const isBootstrapping = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined)
   if (cluster === undefined || cluster.elsewhere !== undefined || isBootstrapping) return undefined
   const roles = desired.members.map((member) => hostRole(desired, observed, cluster, member))
-  if (roles.includes('unclear')) return undefined
+  if (roles.includes('undetermined')) return undefined
   const newMembers = roles.filter((role) => typeof role === 'object')
   // etcd has one learner at a time.
-  const joining = [...newMembers.filter(({ added }) => added), ...newMembers.filter(({ added }) => !added)]
+  const joining = [
+    ...newMembers.filter(({ addedId }) => addedId),
+    ...newMembers.filter(({ addedId }) => !addedId),
+  ]
   const knownIds = stayingAndLeavingMembers(desired).map(
     ({ peerUrl }) => findListedMember(cluster, peerUrl)?.id,
   )
@@ -171,7 +174,7 @@ export const membershipChange = (desired: Desired, observed: Observed): Membersh
   ]
   if (joining.length + leaving.length === 0) return undefined
   return {
-    staying: desired.members.filter((_, index) => roles[index] === 'taken'),
+    staying: desired.members.filter((_, index) => roles[index] === 'already-member'),
     joining,
     leaving,
     findings: [
@@ -187,17 +190,17 @@ const wrongHostFindings = (
   cluster: ClusterObserved,
   member: Member,
 ): readonly Finding[] => {
-  const { dataOf } = hostOf(observed, member)
+  const { dataIdentity } = hostOf(observed, member)
   const row = findListedMember(cluster, member.peerUrl)
-  if (row === undefined || dataOf === undefined || dataOf.memberId === row.id) return []
-  const owner = cluster.members.find(({ id }) => id === dataOf.memberId)
-  const isOurs = dataOf.clusterId === cluster.clusterId
+  if (row === undefined || dataIdentity === undefined || dataIdentity.memberId === row.id) return []
+  const owner = cluster.members.find(({ id }) => id === dataIdentity.memberId)
+  const isOurs = dataIdentity.clusterId === cluster.clusterId
   if (isOurs && owner === undefined) return []
   return [
     {
       kind: 'leaving-host-has-other-data',
       about: aboutMembers(member.name),
-      problem: `is marked to leave, but its host holds the data of ${isOurs ? `${owner?.name} (${dataOf.memberId})` : clusterNamed(dataOf.clusterId)}`,
+      problem: `is marked to leave, but its host holds the data of ${isOurs ? `${owner?.name} (${dataIdentity.memberId})` : clusterNamed(dataIdentity.clusterId)}`,
       next: 'check its line in hosts, especially ssh=',
     },
   ]
@@ -216,27 +219,27 @@ const removalByLeave = (
     ]
   }
   const host = hostOf(observed, member)
-  const { hasMemberData, dataOf, service } = host
-  const isOurs = dataOf ? dataOf.clusterId === cluster.clusterId : isUnitOfCluster(host, cluster)
+  const { hasMemberData, dataIdentity, service } = host
+  const isOurs = dataIdentity ? dataIdentity.clusterId === cluster.clusterId : isUnitOfCluster(host, cluster)
   if (!isOurs || !(hasMemberData || service.unitFileState === 'enabled')) return []
   const reason = `it was already removed from the member list, but its service ${hasMemberData ? 'and data are' : 'is'} still there`
-  const id = dataOf?.memberId ?? UNKNOWN_MEMBER_ID
-  return [{ member, reason, id, listed: false, votes: false, up: false, isInHosts: true }]
+  const id = dataIdentity?.memberId ?? UNKNOWN_MEMBER_ID
+  return [{ member, reason, id, isListed: false, isVoter: false, isServing: false, isInHosts: true }]
 }
 
 /** The host of a pruned member is not touched. */
 const removalByPrune = (observed: Observed, row: MemberListed): LeavingMember => ({
   ...listedState(observed, row),
-  member: memberOfRow(row),
+  member: memberOfListEntry(row),
   reason: 'it is not listed in hosts, and prune is true',
   isInHosts: false,
 })
 
 const listedState = (observed: Observed, row: MemberListed) => ({
   id: row.id,
-  listed: true,
-  votes: !row.isLearner,
-  up: isUp(observed, row),
+  isListed: true,
+  isVoter: !row.isLearner,
+  isServing: isUp(observed, row),
 })
 
 /**
@@ -282,7 +285,7 @@ export const describeMembershipChange = (
   change: MembershipChange,
 ): { readonly summary: string; readonly quorum: QuorumPlan } => {
   const { joining, leaving } = change
-  const removedLast = leaving.filter(({ listed, up }) => listed && up)
+  const removedLast = leaving.filter(({ isListed, isServing }) => isListed && isServing)
   const voterChanges = [
     ...removedFirst(change).map(voterChangeOnRemoval),
     ...joining.map(() => 1),
@@ -294,19 +297,19 @@ export const describeMembershipChange = (
   )
   const fewest = Math.min(...voterCounts)
   const [replaced, added] = [
-    joining.filter(({ replaces }) => replaces?.listed),
-    joining.filter(({ replaces }) => !replaces?.listed),
+    joining.filter(({ replaces }) => replaces?.isListed),
+    joining.filter(({ replaces }) => !replaces?.isListed),
   ]
   const parts = [
     ...describeAction('replace', replaced),
     ...describeAction('add', added),
     ...describeAction(
       'remove',
-      leaving.filter((entry) => entry.listed),
+      leaving.filter((entry) => entry.isListed),
     ),
     ...describeAction(
       'clean up the host of',
-      leaving.filter((entry) => !entry.listed),
+      leaving.filter((entry) => !entry.isListed),
     ),
   ]
   return {
@@ -320,7 +323,7 @@ export const describeMembershipChange = (
   }
 }
 
-const voterChangeOnRemoval = ({ votes }: { readonly votes: boolean }): number => (votes ? -1 : 0)
+const voterChangeOnRemoval = ({ isVoter }: { readonly isVoter: boolean }): number => (isVoter ? -1 : 0)
 
 const describeAction = (
   verb: string,
@@ -353,7 +356,7 @@ export const mustRestartFirst = (
     linksRepairedByRestart(current, observed, member) !== undefined ||
     moving.some((entry) => entry.member.name === member.name)
   if (currentAmong(change.joining.map(({ member }) => member)).length > 0) return false
-  return staying.some(needsRestart) || isClosedToPeers(staying, observed)
+  return staying.some(needsRestart) || isLoneMemberUnreachable(staying, observed)
 }
 
 /**

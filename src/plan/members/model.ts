@@ -7,7 +7,7 @@ import {
   bindAddresses,
   EVERY_ADDRESS,
   isLoopbackAddress,
-  substituteAddress,
+  alternateBindAddress,
   withAddress,
 } from '../../cluster/addresses.js'
 import {
@@ -15,7 +15,7 @@ import {
   type Desired,
   type EtcdFlag,
   stayingAndLeavingMembers,
-  isGiven,
+  isInputSet,
   type Layout,
 } from '../../cluster/desired.js'
 import { firstStartPaths, type PathQuery } from '../../cluster/facts/paths.js'
@@ -157,7 +157,7 @@ const addressOfSameFamily = (modelAddress: string, addresses: readonly string[])
 
 /** Returns the addresses that `listen=` and `peer=` in `hosts` set for a URL flag, if any. */
 const givenAddressesFor = (member: Member, flag: string): readonly string[] | undefined => {
-  const substitute = substituteAddress(member)
+  const substitute = alternateBindAddress(member)
   if (!flag.startsWith('listen-')) return member.peer === undefined ? undefined : [member.address]
   if (flag.startsWith('listen-client-')) return member.listen
   if (flag === 'listen-peer-urls' && member.peer !== undefined) return bindAddresses(member).peer.slice(0, 1)
@@ -280,10 +280,10 @@ export const certificateRequestForNewMember = (
     ).slice(0, 64)
   return {
     ...request,
-    subject: isGiven(desired, 'certificate-subject')
+    subject: isInputSet(desired, 'certificate-subject')
       ? subject
       : request.subject.map(([type, value]) => [type, type === 'CN' ? commonName(value) : value]),
-    ...(isGiven(desired, 'certificate-key') && { key }),
+    ...(isInputSet(desired, 'certificate-key') && { key }),
   }
 }
 

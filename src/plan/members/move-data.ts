@@ -25,7 +25,7 @@ import { planStages } from '../stages/planners.js'
 import { hostOf } from '../state/hosts.js'
 import { findListedMember, oldPortAdvice, matchesNameOrAddress } from '../state/member-list.js'
 import { changesOnlyScheme, type MovedMember } from '../state/moved-members.js'
-import { servedVersion } from '../state/versions.js'
+import { currentVersionOf } from '../state/versions.js'
 import { unknownFlagFindings } from '../unset-inputs/release-and-token.js'
 import { memberChangeFindings } from './plan-members.js'
 import { membershipChange } from './membership-change.js'
@@ -100,8 +100,8 @@ const hasOwnData = (
 ): boolean =>
   host.hasMemberData &&
   host.damaged === undefined &&
-  host.dataOf?.clusterId === cluster.clusterId &&
-  host.dataOf.memberId === findListedMember(cluster, member.peerUrl)?.id &&
+  host.dataIdentity?.clusterId === cluster.clusterId &&
+  host.dataIdentity.memberId === findListedMember(cluster, member.peerUrl)?.id &&
   foreignDataFindings(desired, member, host, cluster).length === 0
 
 const currentDirectories = (host: HostObserved): Directories | undefined => {
@@ -133,7 +133,7 @@ export const planDataMoves = (
       !names.includes(name) && findListedMember(observed.cluster!, peerUrl) !== undefined,
   )
   const hosts = relocated.map(({ member }) => hostOf(observed, member))
-  const runningVersion = lowestVersion(hosts.map((host) => servedVersion(host, observed.cluster)))
+  const runningVersion = lowestVersion(hosts.map((host) => currentVersionOf(host, observed.cluster)))
   const findings = [
     ...hosts.flatMap((host) => missingDataFindings(desired, host)),
     ...relocated.flatMap(({ member, moves }) =>
@@ -167,21 +167,21 @@ export const planDataMoves = (
   const { clusterId } = observed.cluster!
   const units = relocated.map(({ member }) => {
     const host = { ...hostOf(observed, member), hasMemberData: true }
-    return { member: member.name, settled: unitForExistingMember(desired, member, host, observed.cluster) }
+    return { member: member.name, text: unitForExistingMember(desired, member, host, observed.cluster) }
   })
   return {
     kind: 'ready',
     clusterId,
     units,
     files: units
-      .map(({ member, settled }) => unitChange(desired, hostOf(observed, { name: member }), settled))
+      .map(({ member, text }) => unitChange(desired, hostOf(observed, { name: member }), text))
       .filter(({ before, after }) => before !== after),
     stages: planStages({
       ...NO_WORK,
       desired,
       observed,
       skipsVerify: true,
-      relocated,
+      dataMoves: relocated,
     }),
     ...clusterSummary(
       clusterId,
@@ -213,7 +213,7 @@ const notInHostsDuringMoveFindings = (
     )
     .map((row) => ({
       kind: 'unreached-during-move',
-      about: { kind: 'listed', row },
+      about: { kind: 'listed-member', row },
       problem:
         'is in the member list but not in hosts, and data is moved only while every member can be checked',
       next: 'add its host to hosts; if it is permanently lost, first deploy with prune and the old data-dir and wal-dir',
@@ -230,7 +230,7 @@ const notInHostsDuringMoveFindings = (
 const listedElsewhereFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
   desired.members
     .filter((member) => findListedMember(observed.cluster!, member.peerUrl))
-    .filter((member) => linksRepairedByRestart(desired, observed, member) === 'all')
+    .filter((member) => linksRepairedByRestart(desired, observed, member) === 'both-ways')
     .map(({ name, peerUrl }) => ({
       kind: 'old-address-during-move',
       about: aboutMembers(name),
@@ -248,7 +248,7 @@ const learnerDuringMoveFindings = ({ members }: ClusterObserved): readonly Findi
     .filter(({ isLearner }) => isLearner)
     .map((row) => ({
       kind: 'learner-during-move',
-      about: { kind: 'listed', row },
+      about: { kind: 'listed-member', row },
       problem: 'is a learner, and data is moved only while every member votes',
       next: 'first deploy with the old data-dir and wal-dir: it is promoted if it is in hosts, and removed with leave or prune',
       advice: DEPLOY_WITH_OLD_DIRECTORIES,
@@ -260,12 +260,12 @@ const learnerDuringMoveFindings = ({ members }: ClusterObserved): readonly Findi
  */
 const moveTargetExistsFindings = (
   { member, moves }: MemberDataMove,
-  { process, unitHolds = [], dataFolders = [] }: HostObserved,
+  { process, stoppedUnitDataDirs = [], existingDataDirs = [] }: HostObserved,
 ): readonly Finding[] => {
   const isAtSource = (from: string): boolean =>
-    process !== undefined || unitHolds.some((dir) => from === dir || from === `${dir}/member`)
+    process !== undefined || stoppedUnitDataDirs.some((dir) => from === dir || from === `${dir}/member`)
   return moves
-    .filter(([from, to]) => dataFolders.includes(to) && isAtSource(from))
+    .filter(([from, to]) => existingDataDirs.includes(to) && isAtSource(from))
     .slice(0, 1)
     .map(([from, to]) => ({
       kind: 'move-target-exists',
@@ -277,9 +277,9 @@ const moveTargetExistsFindings = (
 
 const missingDataFindings = (
   { layout }: Desired,
-  { member, hasMemberData, unitHolds }: HostObserved,
+  { member, hasMemberData, stoppedUnitDataDirs }: HostObserved,
 ): readonly Finding[] =>
-  when(!hasMemberData && unitHolds !== undefined && unitHolds.length === 0, {
+  when(!hasMemberData && stoppedUnitDataDirs !== undefined && stoppedUnitDataDirs.length === 0, {
     kind: 'no-data-to-move',
     about: aboutMembers(member),
     problem: `has no data in its old directory or in ${layout.dataDir}`,
@@ -296,12 +296,12 @@ export const planAddressCorrection = (
   observed: Observed,
   moved: readonly MovedMember[],
 ): Plan | undefined => {
-  const unlisted = moved.filter(({ member, row, up }) => {
+  const unlisted = moved.filter(({ member, listEntry, isServing }) => {
     const settings = runningSettings(hostOf(observed, member))
-    if (!up || settings === undefined) return false
+    if (!isServing || settings === undefined) return false
     // The host may have rolled back the restart with TLS, or the run may have ended before that restart.
-    if (changesOnlyScheme({ member, row })) {
-      const listeners = urlsInEffect(settings.known, 'listen-peer-urls')
+    if (changesOnlyScheme({ member, listEntry })) {
+      const listeners = urlsInEffect(settings.knownFlags, 'listen-peer-urls')
       return listeners.some((url) => isPlainUrl(url) === isPlainUrl(member.peerUrl))
     }
     const flagHasPeerUrl = (flag: string): boolean =>
@@ -316,7 +316,7 @@ export const planAddressCorrection = (
     kind: 'ready',
     clusterId,
     units: [],
-    stages: planStages({ ...NO_WORK, desired, observed, misaddressed: unlisted, skipsVerify: true }),
+    stages: planStages({ ...NO_WORK, desired, observed, listedAtOldAddress: unlisted, skipsVerify: true }),
     ...clusterSummary(
       clusterId,
       `correct the address of ${unlisted.map(({ member }) => member.name).join(' and ')} in the member list`,

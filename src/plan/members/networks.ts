@@ -9,7 +9,7 @@ import {
   type HostNetwork,
   localAddress,
   peerAddressOf,
-  substituteAddress,
+  alternateBindAddress,
 } from '../../cluster/addresses.js'
 import {
   type Desired,
@@ -19,7 +19,7 @@ import {
   withMembersReplaced,
 } from '../../cluster/desired.js'
 import { isIpAddress, isPlainUrl, type Member } from '../../cluster/member.js'
-import { keepsOtherLayout, type HostObserved } from '../../cluster/observed-host.js'
+import { staysInForeignLayout, type HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { socketsOf, isEveryAddress } from '../../etcd/settings/in-force.js'
@@ -33,7 +33,7 @@ import { unresolvedNameFindings } from '../checks/names.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
 import { nextStartFlags } from '../state/added-tls.js'
-import { isAdopted, orMigrateAdvice } from '../state/adopted.js'
+import { isAdopted, migrationAdviceSuffix } from '../state/adopted.js'
 import { unitTextOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
 import { isInPeerCertificate } from './new-address.js'
@@ -45,7 +45,7 @@ const routesFrom = ({ networks }: Observed, { name }: Member) =>
  * Sets each member's `sources`: the addresses in its certificate from which its host connects to a current or
  * future peer. A renewed certificate must keep them. Addresses that the certificate lacks are never added.
  */
-export const withSourceAddressesKept = (requested: Desired, observed: Observed): Desired => {
+export const withRetainedSourceAddresses = (requested: Desired, observed: Observed): Desired => {
   if (observed.networks === undefined) return requested
   const everyone = stayingAndLeavingMembers(requested)
   const listed = (observed.cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls)
@@ -71,7 +71,7 @@ const getsNewAddresses = (member: Member, host: HostObserved): boolean =>
  * `listen=` or `peer=`, or members could not connect. Call `withSourceAddressesKept` first.
  */
 export const networkFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
-  const staysAdopted = (member: Member): boolean => keepsOtherLayout(desired, hostOf(observed, member))
+  const staysAdopted = (member: Member): boolean => staysInForeignLayout(desired, hostOf(observed, member))
   const managed = desired.members.filter((member) => !staysAdopted(member))
   const changing = managed.filter((member) => getsNewAddresses(member, hostOf(observed, member)))
   const findingsFor = (members: readonly Member[], find: (member: Member) => readonly HostFinding[]) =>
@@ -93,7 +93,7 @@ export const networkFindings = (desired: Desired, observed: Observed): readonly 
   const links = observed.links.filter(({ to }) => moving.some(({ name }) => name === to))
   return [
     ...reachabilityFindings(desired.members, { ...observed, links }),
-    ...(desired.layouts
+    ...(desired.adoptedLayouts
       ? []
       : findingsFor(managed, (member) =>
           sourceAddressFindings(desired, observed, member, desired.members, { mayMove: true }),
@@ -111,7 +111,7 @@ const firstStartFindings = (
   host: HostObserved,
   staysAdopted: boolean,
 ): readonly HostFinding[] => {
-  if (host.addresses === undefined || host.runBy !== undefined) return []
+  if (host.addresses === undefined || host.container !== undefined) return []
   const startsAnew = desired.operation === 'restore' || !host.hasMemberData
   if (staysAdopted && isAdopted(host)) {
     const next = 'correct that with the tool that set it up, or give the host that address'
@@ -152,7 +152,7 @@ const localListenerFindings = (desired: Desired, member: Member): readonly HostF
 }
 
 /** Returns a member's routes to `peers` whose source address is not among its certificate's `names`. */
-export const uncoveredRoutes = (
+export const routesMissingFromSans = (
   observed: Observed,
   member: Member,
   names: readonly string[],
@@ -167,14 +167,14 @@ export const uncoveredRoutes = (
  * that cannot be known: behind NAT the peers see another address, and they resolve DNS names themselves.
  */
 const rejectedRoute: (
-  ...route: Parameters<typeof uncoveredRoutes>
+  ...route: Parameters<typeof routesMissingFromSans>
 ) => HostNetwork['routes'][number] | undefined = (observed, member, names, peers) => {
   const hasDnsName = names.some((name) => name !== 'localhost' && !isIpAddress(name))
   const lacksOwnAddress = routesFrom(observed, member).some(
     ({ to, from }) => to === peerAddressOf(member) && from !== to,
   )
-  if (hasDnsName || lacksOwnAddress || substituteAddress(member) !== undefined) return undefined
-  return uncoveredRoutes(observed, member, names, peers)[0]
+  if (hasDnsName || lacksOwnAddress || alternateBindAddress(member) !== undefined) return undefined
+  return routesMissingFromSans(observed, member, names, peers)[0]
 }
 
 /** Checks whether these flags make a member accept its peers from any address. */
@@ -228,12 +228,12 @@ export const joinSourceFindings = (
     const route = rejectedRoute(observed, member, names, tlsJoiners)
     // `layouts` is set in an adopted cluster, where new members get the settings of the old ones.
     const settings = serviceSettings(host)
-    const checksSource = desired.layouts
-      ? Boolean(settings?.value('peer-trusted-ca-file')) && !skipsSourceCheck(settings?.known ?? [])
+    const checksSource = desired.adoptedLayouts
+      ? Boolean(settings?.value('peer-trusted-ca-file')) && !skipsSourceCheck(settings?.knownFlags ?? [])
       : !skipsSourceCheck(desired.etcd.args)
     if (route === undefined || names.length === 0 || !checksSource) return []
     const finding = { kind: 'source-address-not-in-certificate' as const, problem: describeRejection(route) }
-    if (desired.layouts)
+    if (desired.adoptedLayouts)
       return [{ ...finding, next: `first have the tool that set it up add ${route.from} to its certificate` }]
     const [missingFromInputs] = sourceAddressFindings(desired, observed, member, joining)
     return [
@@ -250,7 +250,7 @@ export const joinSourceFindings = (
   }
   return [
     ...existing.flatMap((member) => withSubject(aboutMembers(member.name), checkExisting(member))),
-    ...(desired.layouts ? [] : joining).flatMap((member) =>
+    ...(desired.adoptedLayouts ? [] : joining).flatMap((member) =>
       withSubject(aboutMembers(member.name), sourceAddressFindings(desired, observed, member, existing)),
     ),
   ]
@@ -258,7 +258,7 @@ export const joinSourceFindings = (
 
 const adoptedAddressFindings = (member: Member, host: HostObserved): readonly HostFinding[] => {
   if (!hasAddressOptions(member)) return []
-  const bound = socketsOf(serviceSettings(host)?.known ?? [], 'listen-client-urls').map(
+  const bound = socketsOf(serviceSettings(host)?.knownFlags ?? [], 'listen-client-urls').map(
     ({ address }) => address,
   )
   const unbound =
@@ -275,6 +275,6 @@ const adoptedAddressFindings = (member: Member, host: HostObserved): readonly Ho
   return when(clauses.length > 0, {
     kind: 'adopted-addresses-differ',
     problem: `${clauses.join(', and ')}; its addresses are in the files and certificates of another tool`,
-    next: `write listen= and peer= as it runs now${host.adopted && orMigrateAdvice(host) ? ', and to change them, first deploy with layout set to own' : ''}`,
+    next: `write listen= and peer= as it runs now${host.adopted && migrationAdviceSuffix(host) ? ', and to change them, first deploy with layout set to own' : ''}`,
   })
 }

@@ -3,7 +3,7 @@
  * `row` is the entry in the member list, and `was` has the old addresses if `listen=` or `peer=` is involved.
  */
 
-import { allAddressesOf, peerAddressOf, substituteAddress } from '../../cluster/addresses.js'
+import { allAddressesOf, peerAddressOf, alternateBindAddress } from '../../cluster/addresses.js'
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -15,16 +15,23 @@ import { when } from '../findings.js'
 import { type Finding, type Plan, aboutMembers } from '../plan.js'
 import { hostOf } from '../state/hosts.js'
 import { findListedMember, matchesNameOrAddress } from '../state/member-list.js'
-import { memberOfRow, type MovedMember, findMovedMembers, rowOfHost } from '../state/moved-members.js'
+import {
+  memberOfListEntry,
+  type MovedMember,
+  findMovedMembers,
+  listEntryOfHost,
+} from '../state/moved-members.js'
 
 /**
  * Checks whether a member that gets a new address or port could still serve at its listed address: it is up,
  * or its host still has that address.
  */
-export const hasOldAddress = (observed: Observed, { member, row, up }: MovedMember): boolean => {
-  const { address } = memberOfRow(row)
+export const hasOldAddress = (observed: Observed, { member, listEntry, isServing }: MovedMember): boolean => {
+  const { address } = memberOfListEntry(listEntry)
   return (
-    up || address === peerAddressOf(member) || hostOf(observed, member).addresses?.includes(address) === true
+    isServing ||
+    address === peerAddressOf(member) ||
+    hostOf(observed, member).addresses?.includes(address) === true
   )
 }
 
@@ -52,18 +59,23 @@ const oldAddressFindings = (
   moved: readonly MovedMember[],
 ): readonly Finding[] => {
   if (cluster === undefined || cluster.members.length === 1) return []
-  const uncovered = moved.flatMap(({ member, row, up, was }) => {
+  const uncovered = moved.flatMap(({ member, listEntry, isServing, oldAddressing }) => {
     // networks.ts derives the needed addresses from the routes, unless NAT changes the source address.
     const hasRoutes = networks?.some((one) => one.member === member.name && one.routes.length > 0)
-    if (was && hasRoutes && (was.peer !== undefined || substituteAddress(was) === undefined)) return []
-    const [old] = splitSansByKind([memberOfRow(row).address]).ips
+    if (
+      oldAddressing &&
+      hasRoutes &&
+      (oldAddressing.peer !== undefined || alternateBindAddress(oldAddressing) === undefined)
+    )
+      return []
+    const [old] = splitSansByKind([memberOfListEntry(listEntry).address]).ips
     const isCovered =
       old === undefined || splitSansByKind([...allAddressesOf(member), ...sans]).ips.includes(old)
-    return up && !isCovered ? { member, old } : []
+    return isServing && !isCovered ? { member, old } : []
   })
   return uncovered.map(({ member, old }) => ({
     kind: 'old-address-not-in-certificate',
-    about: { kind: 'asked', member },
+    about: { kind: 'requested-member', member },
     problem: `its host still has ${old}, and will connect to the others from there; they would reject a certificate without that address`,
     next: `add ${old} to certificate-sans, and remove it once the host no longer has that address`,
     advice: { set: { 'certificate-sans': [...sans, ...uncovered.map((one) => one.old)].join() } },
@@ -76,25 +88,25 @@ const leavingAtOtherUrlFindings = (desired: Desired, observed: Observed): readon
   const listed = stayingAndLeavingMembers(desired).filter(
     (member) =>
       cluster.members.some((row) => matchesNameOrAddress(member, row)) ||
-      rowOfHost(desired, hostOf(observed, member), cluster),
+      listEntryOfHost(desired, hostOf(observed, member), cluster),
   )
   return findMovedMembers({ ...desired, members: desired.leaving ?? [] }, observed).map(
-    ({ member, row }) => ({
+    ({ member, listEntry }) => ({
       kind: 'leaving-member-moves',
       about: aboutMembers(member.name),
-      problem: `is marked to leave, but is listed at ${row.peerUrls.join(', ')}, not at ${member.peerUrl}`,
+      problem: `is marked to leave, but is listed at ${listEntry.peerUrls.join(', ')}, not at ${member.peerUrl}`,
       next: 'remove it first, with its old address and peer-port, or first deploy with only the present members and without leave',
       advice: { onlyHosts: listed.map(({ address }) => address), isFirst: true },
     }),
   )
 }
 
-const otherNameFindings = ({ member, row }: MovedMember): readonly Finding[] =>
-  when(row.name !== member.name, {
+const otherNameFindings = ({ member, listEntry }: MovedMember): readonly Finding[] =>
+  when(listEntry.name !== member.name, {
     kind: 'moved-under-other-name',
-    about: { kind: 'asked', member },
-    problem: `holds the data of ${row.name}, member ${row.id}, which is listed at ${row.peerUrls.join(', ')}`,
-    next: `to move that member there, write name=${row.name} after its new address`,
+    about: { kind: 'requested-member', member },
+    problem: `holds the data of ${listEntry.name}, member ${listEntry.id}, which is listed at ${listEntry.peerUrls.join(', ')}`,
+    next: `to move that member there, write name=${listEntry.name} after its new address`,
   })
 
 export const withOldAddresses = (desired: Desired, moved: readonly MovedMember[]): Desired => ({
@@ -109,15 +121,15 @@ export const withOldAddresses = (desired: Desired, moved: readonly MovedMember[]
  * Returns a moved member at its old addresses. With `listen=` or `peer=`, its certificate covers the new ones
  * too, because its host connects from them to members that have already moved.
  */
-const atListedAddress = ({ member, row, was }: MovedMember): Member => {
-  const listed = { ...memberOfRow(row), name: member.name, ssh: member.ssh }
-  if (was === undefined) return listed
+const atListedAddress = ({ member, listEntry, oldAddressing }: MovedMember): Member => {
+  const listed = { ...memberOfListEntry(listEntry), name: member.name, ssh: member.ssh }
+  if (oldAddressing === undefined) return listed
   const { detours } = member
-  const peer = listed.address === was.address ? {} : { peer: listed.address }
-  const listen = was.listen ? { listen: was.listen } : {}
+  const peer = listed.address === oldAddressing.address ? {} : { peer: listed.address }
+  const listen = oldAddressing.listen ? { listen: oldAddressing.listen } : {}
   return {
     ...listed,
-    address: was.address,
+    address: oldAddressing.address,
     ...listen,
     ...peer,
     ...(detours && { detours }),
@@ -133,9 +145,12 @@ export const movedWithoutCertificate = (
   observed: Observed,
   moved: readonly MovedMember[],
 ): readonly MovedMember[] =>
-  observed.cluster?.members.length === 1 || !moved.every(({ up }) => up)
+  observed.cluster?.members.length === 1 || !moved.every(({ isServing }) => isServing)
     ? []
-    : moved.filter(({ member, was }) => was && !isInPeerCertificate(observed, member, peerAddressOf(member)))
+    : moved.filter(
+        ({ member, oldAddressing }) =>
+          oldAddressing && !isInPeerCertificate(observed, member, peerAddressOf(member)),
+      )
 
 export const refusalWithoutCertificate = (moved: readonly MovedMember[]): Plan =>
   blocked('member addresses cannot be changed now', {
@@ -160,7 +175,7 @@ export const withNewAddresses = (observed: Observed, moved: readonly MovedMember
         cluster: {
           ...observed.cluster,
           members: observed.cluster.members.map((row) => {
-            const to = moved.find((one) => one.row.id === row.id)
+            const to = moved.find((one) => one.listEntry.id === row.id)
             return to ? { ...row, peerUrls: [to.member.peerUrl] } : row
           }),
         },
@@ -195,21 +210,23 @@ const clonedDataFindings = (desired: Desired, observed: Observed): readonly Find
 const describeClonedData = (
   { cluster, hosts }: Observed,
   member: Member,
-  { dataOf }: HostObserved,
+  { dataIdentity }: HostObserved,
 ): string | undefined => {
-  if (dataOf === undefined) return undefined
+  if (dataIdentity === undefined) return undefined
   const twin = hosts.find(
     (other) =>
       other.member !== member.name &&
-      other.dataOf?.memberId === dataOf.memberId &&
-      other.dataOf.clusterId === dataOf.clusterId,
+      other.dataIdentity?.memberId === dataIdentity.memberId &&
+      other.dataIdentity.clusterId === dataIdentity.clusterId,
   )
   if (cluster === undefined) return twin && `holds the data of the same member as ${twin.member}`
-  const owner = cluster.members.find(({ id }) => id === dataOf.memberId)
+  const owner = cluster.members.find(({ id }) => id === dataIdentity.memberId)
   const ownRow = findListedMember(cluster, member.peerUrl)
-  if (owner === undefined || owner === ownRow || dataOf.clusterId !== cluster.clusterId) return undefined
+  if (owner === undefined || owner === ownRow || dataIdentity.clusterId !== cluster.clusterId)
+    return undefined
   // A member may have moved to an unlisted host, but not while it serves at its old one.
-  const signOfOriginal = ownRow ?? twin ?? hosts.find(({ peers }) => peers?.includes(owner.id))
+  const signOfOriginal =
+    ownRow ?? twin ?? hosts.find(({ connectedPeerIds }) => connectedPeerIds?.includes(owner.id))
   return (
     signOfOriginal &&
     `holds a copy of the data of ${owner.name || owner.id}, which is at ${owner.peerUrls.join(', ')}`

@@ -32,8 +32,8 @@ export const membersWithOutdatedList = ({ cluster, hosts }: Observed): readonly 
  * A removed member's raft differs from the member list too, but that member exits by itself. Returns true if
  * the member's ID is unknown.
  */
-const isStillListed = ({ dataOf }: HostObserved, { members }: ClusterObserved): boolean =>
-  dataOf === undefined || members.some(({ id }) => id === dataOf.memberId)
+const isStillListed = ({ dataIdentity }: HostObserved, { members }: ClusterObserved): boolean =>
+  dataIdentity === undefined || members.some(({ id }) => id === dataIdentity.memberId)
 
 /**
  * Plans or refuses to replace one member whose raft uses an outdated member list. An interrupted replacement
@@ -124,7 +124,7 @@ const unfinishedRepair = (
 ): JoiningMember | undefined => {
   const roles = allMembers.map((member) => hostRole(desired, observed, observed.cluster!, member))
   return roles.find(
-    (role) => typeof role === 'object' && (role.added !== undefined || role.replaces?.listed === false),
+    (role) => typeof role === 'object' && (role.addedId !== undefined || role.replaces?.isListed === false),
   ) as JoiningMember | undefined
 }
 
@@ -137,13 +137,13 @@ const replacementFor = (
   return {
     member,
     reason: `it ${outdated.find((entry) => entry.member === member.name)!.says}`,
-    replaces: { id, listed: true, votes: !isLearner, serves: true },
+    replaces: { id, isListed: true, isVoter: !isLearner, isServing: true },
   }
 }
 
 const notInHostsFinding = (row: MemberListed): Finding => ({
   kind: 'not-in-hosts',
-  about: { kind: 'listed', row },
+  about: { kind: 'listed-member', row },
   problem: 'is in the member list but not in hosts, and a repair must check all members',
   next: `add its host to hosts, with that address or peer=; if that host is permanently lost, run ${shell`etcdctl member remove ${row.id}`}`,
 })

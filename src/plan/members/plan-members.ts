@@ -1,15 +1,15 @@
 import { shell } from '../../advised-command.js'
 import { type Desired, desiredFor, type EtcdFlag, layoutOf } from '../../cluster/desired.js'
 import { type Member, quorumOf } from '../../cluster/member.js'
-import { keepsOtherLayout } from '../../cluster/observed-host.js'
+import { staysInForeignLayout } from '../../cluster/observed-host.js'
 import { type Observed, hasDowngradeMarker } from '../../cluster/observed.js'
 import { countVoters } from '../../cluster/status/answers.js'
 import type { TargetState } from '../../cluster/target.js'
 import { lowestVersion, minorOf } from '../../cluster/version.js'
 import { checkUpgrade } from '../../etcd/releases/upgrade.js'
 import { renderUnit } from '../../etcd/unit/unit.js'
-import { droppedCaNames } from '../../pki/trust.js'
-import { isClosedToPeers } from '../adopted/lone-member.js'
+import { caNamesMissingFrom } from '../../pki/trust.js'
+import { isLoneMemberUnreachable } from '../adopted/lone-member.js'
 import { blocked } from '../blocked.js'
 import { newMemberFindings, reachabilityFindings } from '../bootstrap/bootstrap.js'
 import { differentCaCause } from '../change/quorum.js'
@@ -37,7 +37,7 @@ import { preferFollower } from '../stages/change.js'
 import { type FirstStartHost, NO_WORK } from '../stages/planned-work.js'
 import { planStages } from '../stages/planners.js'
 import { hostOf } from '../state/hosts.js'
-import { installedVersion, isDowngradeEnabled, servedVersion } from '../state/versions.js'
+import { installedVersion, isDowngradeEnabled, currentVersionOf } from '../state/versions.js'
 import type { PlannerResult } from '../step.js'
 import { caChangeSteps } from '../steps/intermediate-targets.js'
 import {
@@ -83,9 +83,9 @@ export const memberChangeFindings = (
       : []),
     ...linkFindings({ ...desired, members: existing }, observed, new Map()),
     ...restartFindings(desired, observed),
-    ...joining.flatMap(({ member, replaces, added }) =>
+    ...joining.flatMap(({ member, replaces, addedId }) =>
       newMemberFindings(desiredFor(desired, member), observed, member, {
-        expectsFiles: (replaces ?? added) !== undefined,
+        expectsFiles: (replaces ?? addedId) !== undefined,
       }),
     ),
     ...staying.flatMap((member) => localPeerFindings(observed, member, newMembers)),
@@ -101,8 +101,8 @@ const quorumFindings = (
   { cluster }: Observed,
   change: Pick<MembershipChange, 'joining' | 'leaving'>,
 ): readonly Finding[] => {
-  const down = removedFirst(change).flatMap(({ member, votes, serves }) =>
-    votes && serves !== true ? [member.name] : [],
+  const down = removedFirst(change).flatMap(({ member, isVoter, isServing }) =>
+    isVoter && isServing !== true ? [member.name] : [],
   )
   const voters = countVoters(cluster?.members ?? [])
   const [votersLeft, quorum] = [voters - down.length, quorumOf(voters)]
@@ -122,7 +122,7 @@ const localPeerFindings = (
 ): readonly Finding[] => {
   if (newMembers.every(({ peerUrl }) => isLocalUrl(peerUrl))) return []
   // An earlier phase normally restarts it with an open port. This guards the cases in which it does not.
-  const awaitsRestart = observed.cluster?.members.length === 1 && isClosedToPeers([member], observed)
+  const awaitsRestart = observed.cluster?.members.length === 1 && isLoneMemberUnreachable([member], observed)
   return when(awaitsRestart || isLocalUrl(member.peerUrl), {
     kind: 'peer-url-is-local',
     about: aboutMembers(member.name),
@@ -162,7 +162,7 @@ const trustFindings = (
   fix: RunRemedy,
 ): readonly Finding[] => {
   const { files } = hostOf(observed, member)
-  const distrusted = droppedCaNames(desired.certificates.issuerPem ?? '', files.ca?.text ?? '')
+  const distrusted = caNamesMissingFrom(desired.certificates.issuerPem ?? '', files.ca?.text ?? '')
   return when(distrusted.length > 0, {
     kind: 'new-ca-not-trusted',
     about: aboutMembers(member.name),
@@ -176,7 +176,9 @@ const trustFindings = (
  * joining member is already listed (lost, or still a learner). That member must first join with the old CA.
  */
 const adviceOnNewCa = (existing: readonly Member[], joining: readonly JoiningMember[]): RunRemedy => {
-  const listed = joining.filter(({ replaces, added }) => replaces?.listed === true || added !== undefined)
+  const listed = joining.filter(
+    ({ replaces, addedId }) => replaces?.isListed === true || addedId !== undefined,
+  )
   if (listed.length === 0) {
     return {
       next: 'deploy that CA first, with hosts as the member list is now',
@@ -201,10 +203,10 @@ const takenNameFindings = (
   leaving: MembershipChange['leaving'],
 ): readonly Finding[] =>
   newMembers
-    .filter(({ name }) => leaving.some(({ member, up }) => up && member.name === name))
+    .filter(({ name }) => leaving.some(({ member, isServing }) => isServing && member.name === name))
     .map((member) => ({
       kind: 'name-in-use',
-      about: { kind: 'asked', member },
+      about: { kind: 'requested-member', member },
       problem: 'has the name of a running member that will be removed',
       next: 'give it another name: write name=NAME after its address',
     }))
@@ -239,7 +241,9 @@ export const planMembers = (
   const { staying, joining, leaving } = change
   const refuse = (plan: Plan): PlannerResult => ({ plan, desired: requested })
   // Leaving members serve until the new ones have joined. `reached` means that the member is in `hosts`.
-  const serving = leaving.flatMap(({ member, up, isInHosts }) => (up && isInHosts ? [member] : []))
+  const serving = leaving.flatMap(({ member, isServing, isInHosts }) =>
+    isServing && isInHosts ? [member] : [],
+  )
   const oldNames = [...staying, ...serving].map(({ name }) => name)
   const oldHosts = observed.hosts.filter(({ member }) => oldNames.includes(member))
   const oldRelease = runningRelease(requested, { ...observed, hosts: oldHosts })
@@ -258,7 +262,7 @@ export const planMembers = (
   const desired =
     layouts.length === 0
       ? target
-      : { ...target, layouts: { ...target.layouts, ...Object.fromEntries(layouts) } }
+      : { ...target, adoptedLayouts: { ...target.adoptedLayouts, ...Object.fromEntries(layouts) } }
   const findings = [
     ...memberChangeFindings(desired, observed, {
       ...change,
@@ -281,7 +285,7 @@ export const planMembers = (
     ),
     ...staying
       .map((member) => hostOf(observed, member))
-      .flatMap((host) => riskWarnings(desired, host, keepsOtherLayout(desired, host))),
+      .flatMap((host) => riskWarnings(desired, host, staysInForeignLayout(desired, host))),
   ]
   const snapshotCandidates = (staying.length > 0 ? staying : serving).map(({ name }) => ({
     member: name,
@@ -308,15 +312,15 @@ export const planMembers = (
           member: snapshotSource.member,
           reason: 'before the first member is added or removed',
         },
-        membership: { ...change, firstStarts },
+        membership: { ...change, firstStartHosts: firstStarts },
       }),
       ...clusterSummary(cluster.clusterId, description.summary),
       quorum: description.quorum,
       notes: [
         ...joining.flatMap(({ member }) => storageNotes(hostOf(observed, member), layoutOf(desired, member))),
-        ...leaving.flatMap(({ member, up, isInHosts }) =>
+        ...leaving.flatMap(({ member, isServing, isInHosts }) =>
           when(
-            up && !isInHosts,
+            isServing && !isInHosts,
             `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run ${shell`systemctl disable --now ${layoutOf(desired, member).serviceName}`} there)`,
           ),
         ),
@@ -335,8 +339,8 @@ const planJoiners = (
   now: Date,
 ): readonly PlannedJoiner[] => {
   const absentIds = [
-    ...joining.flatMap(({ replaces, added }) => [replaces?.id, added]),
-    ...leaving.flatMap(({ id, up }) => (up ? [] : id)),
+    ...joining.flatMap(({ replaces, addedId }) => [replaces?.id, addedId]),
+    ...leaving.flatMap(({ id, isServing }) => (isServing ? [] : id)),
   ]
   const present = observed.cluster!.members.filter(({ id }) => !absentIds.includes(id))
   return joiningFlags(present, joining).map((joinFlags, index) => {
@@ -355,13 +359,18 @@ const planJoinerHost = (
   // The replaced member is stopped by then.
   const host = replaces ? { ...observedHost, process: undefined } : observedHost
   if (setup) {
-    const unit = { member: member.name, settled: '', setup }
+    const unit = { member: member.name, text: '', adoptedSetup: setup }
     return { member, host, unit, differences: setupDifferences(desired, member, setup) }
   }
   const kept = new Map(joinFlags.map(({ name, value }) => [name, value]))
-  const render = (requiresWal: boolean): string => renderUnit(desired, member, { kept, requiresWal })
-  const unit = { member: member.name, firstStart: render(false), settled: render(true) }
-  const differences = differencesOf(desired, member, host, { phase: 'starting', unit: unit.firstStart, now })
+  const render = (requiresWal: boolean): string =>
+    renderUnit(desired, member, { flagOverrides: kept, requiresWal })
+  const unit = { member: member.name, firstStartText: render(false), text: render(true) }
+  const differences = differencesOf(desired, member, host, {
+    phase: 'starting',
+    unit: unit.firstStartText,
+    now,
+  })
   return { member, host, unit, differences }
 }
 
@@ -371,7 +380,7 @@ const planJoinerHost = (
  */
 const runningRelease = (requested: Desired, observed: Observed): ResolvedRelease => {
   const { release } = requested
-  const version = lowestVersion(observed.hosts.map((host) => servedVersion(host, observed.cluster)))
+  const version = lowestVersion(observed.hosts.map((host) => currentVersionOf(host, observed.cluster)))
   return (release.version === '' && !hasDowngradeMarker(observed.hosts)) || version === ''
     ? releaseOfCluster({ ...requested, release: { ...release, version: '' } }, observed)
     : { ok: true, release: { ...release, version }, logLine: '' }
@@ -390,10 +399,10 @@ const versionForNewMembers = (
 ): string => {
   const { release, stopAfter } = requested
   if (joining.length === 0 || release.version === '') return runningVersion
-  const { minor, isAssumed } = oldestAcceptedMinor(requested, observed)
-  const isAccepted = minorOf(release.version) === minor && !isAssumed && !isDowngradeEnabled(observed)
+  const { minor, isMinorGuessed } = oldestAcceptedMinor(requested, observed)
+  const isAccepted = minorOf(release.version) === minor && !isMinorGuessed && !isDowngradeEnabled(observed)
   const patches = joining
-    .filter(({ replaces }) => stopAfter !== undefined && replaces?.listed)
+    .filter(({ replaces }) => stopAfter !== undefined && replaces?.isListed)
     .map(({ member }) => installedVersion(hostOf(observed, member)))
     .filter((version) => minorOf(version) === minorOf(runningVersion))
   const isSafe = (to: string): boolean =>

@@ -21,7 +21,7 @@ import { membershipChange } from './membership-change.js'
  * unit may point to a directory that does not have its data.
  */
 export const planUnfinishedMoves = (desired: Desired, observed: Observed): Plan | undefined => {
-  const names = observed.hosts.flatMap(({ member, moving }) => (moving ? [member] : []))
+  const names = observed.hosts.flatMap(({ member, isMovingData }) => (isMovingData ? [member] : []))
   if (names.length === 0) return undefined
   return {
     kind: 'ready',
@@ -51,14 +51,14 @@ export const planLearnersAndLostMembers = (
     ...inputs,
     layout: learner ? layoutInUnit(requested, hostOf(actual, learner)) : requested.layout,
     members: requested.members.filter((member) => {
-      const memberId = hostOf(actual, member).dataOf?.memberId
+      const memberId = hostOf(actual, member).dataIdentity?.memberId
       return findListedMember(cluster, member.peerUrl) ?? cluster.members.some(({ id }) => id === memberId)
     }),
   }
   const change = membershipChange({ ...desired, leaving }, observed)
   if (change === undefined) return undefined
-  const removeLater = change.leaving.filter(({ up, votes }) => up && votes)
-  const removeNow = change.leaving.filter((entry) => entry.listed && !removeLater.includes(entry))
+  const removeLater = change.leaving.filter(({ isServing, isVoter }) => isServing && isVoter)
+  const removeNow = change.leaving.filter((entry) => entry.isListed && !removeLater.includes(entry))
   if (change.joining.length + removeNow.length === 0 || removeLater.some(({ isInHosts }) => !isInHosts))
     return undefined
   const leavingLater = removeLater.map(({ member }) => member)

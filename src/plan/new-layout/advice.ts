@@ -1,8 +1,8 @@
 /** Advises how to split a new layout and another change into separate runs. */
-import { type Desired, isGiven, stayingAndLeavingMembers } from '../../cluster/desired.js'
+import { type Desired, isInputSet, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
-import { OLD_URLS_FIRST, type RunRemedy } from '../plan.js'
+import { KEEP_URLS_FIRST_ADVICE, type RunRemedy } from '../plan.js'
 import { currentMemberOn, managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
 
@@ -18,8 +18,8 @@ const currentServiceName = ({ layout }: Desired, { hosts }: Observed): string | 
  * Advises a deploy that keeps the layout. If `service-name` is set, the advice sets it to the current name
  * instead of omitting it. That input selects the cluster, so omitting it could select another one.
  */
-export const adviseLayoutLast = (desired: Desired, observed: Observed): RunRemedy => {
-  const name = isGiven(desired, 'service-name') ? currentServiceName(desired, observed) : undefined
+export const adviseChangingLayoutLater = (desired: Desired, observed: Observed): RunRemedy => {
+  const name = isInputSet(desired, 'service-name') ? currentServiceName(desired, observed) : undefined
   const inputs = name
     ? `with service-name: ${name} and without layout, bin-dir, ca-dir and service-user`
     : 'without layout, bin-dir, ca-dir, service-user and service-name'
@@ -53,14 +53,17 @@ export const adviseSeparateRuns = (
   if (serving.every(isRenamed) || !serving.some(isRenamed)) {
     const isAdoptedCluster = observed.hosts.some((host) => managerOf(host) === 'other-tool')
     const next = 'first deploy with the earlier ones, then change them in another run'
-    const layoutLast = adviseLayoutLast(desired, observed)
-    return { members: layoutLast, urls: isAdoptedCluster ? { next, advice: OLD_URLS_FIRST } : layoutLast }
+    const layoutLast = adviseChangingLayoutLater(desired, observed)
+    return {
+      members: layoutLast,
+      urls: isAdoptedCluster ? { next, advice: KEEP_URLS_FIRST_ADVICE } : layoutLast,
+    }
   }
   return {
     members: {
       next: `${FINISH_FIRST}, with only the present members in hosts and without leave`,
       advice: { onlyHosts: serving.map(({ address }) => address), isFirst: true },
     },
-    urls: { next: `${FINISH_FIRST}, with the earlier addresses and ports`, advice: OLD_URLS_FIRST },
+    urls: { next: `${FINISH_FIRST}, with the earlier addresses and ports`, advice: KEEP_URLS_FIRST_ADVICE },
   }
 }

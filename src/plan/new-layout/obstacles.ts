@@ -17,20 +17,20 @@ import { membersWithOutdatedList } from '../members/outdated-list.js'
 import { sharedDirectoryFindings } from '../other-etcds/neighbours.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding } from '../plan.js'
 import { nextStartFlags } from '../state/added-tls.js'
-import { canGetOurLayout, type AdoptedMember, isAdopted, startConfigOf } from '../state/adopted.js'
+import { canMigrateLayout, type AdoptedMember, isAdopted, startConfigOf } from '../state/adopted.js'
 import { managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
 import { findListedMember } from '../state/member-list.js'
 import { localDropIns } from '../state/old-unit.js'
 import { flagsToInherit, mayHoldSecret } from '../state/present-members.js'
 import { listUnits } from '../warnings/dependents.js'
-import { adviseLayoutLast, adviseSeparateRuns } from './advice.js'
+import { adviseChangingLayoutLater, adviseSeparateRuns } from './advice.js'
 
 export const clusterObstacles = (desired: Desired, observed: Observed): readonly Finding[] => {
   const { members } = desired
   const { members: listed = [], statuses = [] } = observed.cluster ?? {}
   const fixes = adviseSeparateRuns(desired, observed)
-  const layoutLast = adviseLayoutLast(desired, observed)
+  const layoutLast = adviseChangingLayoutLater(desired, observed)
   const hasLearner = listed.some(({ isLearner }) => isLearner)
   const clusterFindings = [
     ...when(membersWithOutdatedList(observed).length > 0, {
@@ -92,7 +92,7 @@ const membershipObstacles = (
   const { cluster } = observed
   const row = cluster && findListedMember(cluster, member.peerUrl)
   if (!cluster?.statuses?.some((status) => status.member === member.name)) {
-    const fix = row ? adviseLayoutLast(desired, observed) : fixes.members
+    const fix = row ? adviseChangingLayoutLater(desired, observed) : fixes.members
     return [{ kind: 'layout-while-down', problem: 'does not serve as a member of the cluster', ...fix }]
   }
   const { peerUrls = [], clientUrls = [] } = cluster.members.find(({ name }) => name === member.name) ?? {}
@@ -219,10 +219,10 @@ const trustObstacles = (
       kind: 'layout-with-other-ca',
       problem: 'does not trust exactly the CAs in ca-cert, for both clients and peers',
       ...(isOurs
-        ? adviseLayoutLast(target, observed)
+        ? adviseChangingLayoutLater(target, observed)
         : {
             next: 'set ca-cert to the CA file of the members, and rotate the CA in another run; separate CAs for clients and peers need the present layout',
-            ...(canGetOurLayout(host) && { advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }),
+            ...(canMigrateLayout(host) && { advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }),
           }),
     }),
     ...when(!keepsTlsFiles(target, host) && (wouldOverwrite || hasOtherCa(target, destination)), {
@@ -240,10 +240,10 @@ const trustObstacles = (
 
 const dataObstacles = (
   { layout }: Desired,
-  { adopted: { layout: current }, exposed = [] }: AdoptedMember,
+  { adopted: { layout: current }, exposedParents = [] }: AdoptedMember,
 ): readonly HostFinding[] => {
   // A WAL in a directory below `wal-dir` changes owner together with `wal-dir`, which belongs to etcd.
-  const unsafePath = exposed.find(
+  const unsafePath = exposedParents.find(
     ({ of }) => of === 'data' || (of === 'wal' && current.walDir === layout.walDir),
   )
   return [

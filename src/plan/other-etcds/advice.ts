@@ -1,5 +1,5 @@
 import { shell } from '../../advised-command.js'
-import { type Desired, isGiven } from '../../cluster/desired.js'
+import { type Desired, isInputSet } from '../../cluster/desired.js'
 import { portOf } from '../../cluster/member.js'
 import { SERVICE_NAME } from '../../cluster/paths.js'
 import type { EtcdLocations } from '../../etcd/unit/found-start.js'
@@ -35,7 +35,7 @@ export type OtherEtcdSituation =
 
 export interface OtherEtcdFacts {
   readonly situation: OtherEtcdSituation
-  readonly places: EtcdLocations
+  readonly locations: EtcdLocations
   /** The name of the unit, or the path of a static pod; empty if there is none. */
   readonly unit: string
 }
@@ -61,8 +61,8 @@ const ADVICE: Readonly<Record<OtherEtcdSituation, Advice>> = {
     `${LEAVE_RUNNING}: it is the member itself; ${inputAdvice(desired, facts)} ${RUN_PLAN}`,
   'member in a container': () =>
     `${LEAVE_RUNNING}: it is the member itself, and this action cannot manage an etcd in a container; use other hosts`,
-  'member by a file': (_, { places }) =>
-    `${LEAVE_RUNNING}: it is the member itself, with its settings in ${places.configFile}; ${OMIT_LOCATING_INPUTS} ${RUN_PLAN}`,
+  'member by a file': (_, { locations }) =>
+    `${LEAVE_RUNNING}: it is the member itself, with its settings in ${locations.configFile}; ${OMIT_LOCATING_INPUTS} ${RUN_PLAN}`,
   'member by hand': () =>
     `${LEAVE_RUNNING}: it is the member itself, and this action only manages systemd services; use other hosts`,
   'data in use': () => `${LEAVE_RUNNING}; choose another data-dir and wal-dir, or another host`,
@@ -70,7 +70,7 @@ const ADVICE: Readonly<Record<OtherEtcdSituation, Advice>> = {
   'name in use': () => `${LEAVE_RUNNING}; choose another service-name, or another host`,
   'member at rest': (desired, facts) =>
     `${KEEP_DATA}; if that is the cluster you mean, start it there (${shell`systemctl start ${facts.unit}`}) and ${
-      facts.places.configFile === ''
+      facts.locations.configFile === ''
         ? `${inputAdvice(desired, facts)} ${RUN_PLAN}`
         : `${OMIT_LOCATING_INPUTS} ${RUN_PLAN}`
     }; otherwise use other hosts`,
@@ -81,12 +81,12 @@ const ADVICE: Readonly<Record<OtherEtcdSituation, Advice>> = {
     `${KEEP_DATA}; if that is the cluster you mean, start its container again (${unit}), which this action cannot manage; otherwise use other hosts`,
   'unit alone': () =>
     `first check whether its disk is mounted, because the unit suggests that a member ran here; if nobody needs the unit, ${SEE_DOCS}`,
-  'data alone': (_, { places }) =>
-    `${KEEP_DATA}; if it belongs to this cluster, set data-dir to ${places.dataDir}; otherwise use another host, or ${SEE_DOCS}`,
+  'data alone': (_, { locations }) =>
+    `${KEEP_DATA}; if it belongs to this cluster, set data-dir to ${locations.dataDir}; otherwise use another host, or ${SEE_DOCS}`,
   moved: (desired, facts) => {
     const inputs = inputChanges(desired, facts)
     return inputs === ''
-      ? `its data can stay where it is, in ${facts.places.dataDir} with the log in ${facts.places.walDir}, but no input can describe that layout; leave it as it is`
+      ? `its data can stay where it is, in ${facts.locations.dataDir} with the log in ${facts.locations.walDir}, but no input can describe that layout; leave it as it is`
       : `its data can stay where it is: ${inputs}, as it runs now`
   },
   beside: () => 'no action is needed',
@@ -96,14 +96,17 @@ const ADVICE: Readonly<Record<OtherEtcdSituation, Advice>> = {
  * Returns a clause on the changes that point the inputs at an etcd that was discovered: "set data-dir to
  * /srv/etcd". It is empty if there are none.
  */
-const inputChanges = ({ layout, etcd }: Desired, { places, unit }: OtherEtcdFacts): string => {
+const inputChanges = ({ layout, etcd }: Desired, { locations, unit }: OtherEtcdFacts): string => {
   const name = unit.replace(/\.service$/, '')
   const isOtherName = name !== '' && name !== layout.serviceName
-  const wal = walInput(places)
-  const [clientPort, peerPort] = presentPorts(places)
+  const wal = walInput(locations)
+  const [clientPort, peerPort] = presentPorts(locations)
   const sets = [
     ...when(isOtherName && SERVICE_NAME.test(name), `service-name to ${name}`),
-    ...when(places.dataDir !== '' && places.dataDir !== layout.dataDir, `data-dir to ${places.dataDir}`),
+    ...when(
+      locations.dataDir !== '' && locations.dataDir !== layout.dataDir,
+      `data-dir to ${locations.dataDir}`,
+    ),
     ...when(wal !== undefined && wal !== '' && wal !== layout.walDir, `wal-dir to ${wal}`),
     ...when(clientPort !== undefined && clientPort !== etcd.clientPort, `client-port to ${clientPort}`),
     ...when(peerPort !== undefined && peerPort !== etcd.peerPort, `peer-port to ${peerPort}`),
@@ -125,7 +128,7 @@ const inputAdvice = (desired: Desired, facts: OtherEtcdFacts): string =>
 export const renameFirstAdvice = (desired: Desired, places: EtcdLocations): AdvisedRun | undefined => {
   const { clientPort, peerPort } = desired.etcd
   const [client, peer] = presentPorts(places)
-  if (!isGiven(desired, 'service-name') || !client || !peer) return undefined
+  if (!isInputSet(desired, 'service-name') || !client || !peer) return undefined
   if (client === clientPort && peer === peerPort) return undefined
   return { set: { 'client-port': String(client), 'peer-port': String(peer) }, isFirst: true }
 }

@@ -1,10 +1,10 @@
 /** Tells a cluster apart from other clusters on its hosts, and avoids their directories and ports. */
-import { type Desired, stayingAndLeavingMembers, isGiven, type Layout } from '../../cluster/desired.js'
+import { type Desired, stayingAndLeavingMembers, isInputSet, type Layout } from '../../cluster/desired.js'
 import type { EtcdStart } from '../../cluster/facts/etcds.js'
 import { bareHost } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { adoptedBinDir, parentOf, DEFAULT_PEER_PORT } from '../../cluster/paths.js'
-import { METRICS_PORT, readMetricsUrl } from '../../etcd/flags/flags.js'
+import { METRICS_PORT, splitListenUrl } from '../../etcd/flags/flags.js'
 import { startSettings } from '../../etcd/unit/found-start.js'
 import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { isOurUnit } from '../../etcd/unit/unit.js'
@@ -37,7 +37,7 @@ const readEtcd = (start: EtcdStart, unit: string, isOurs: boolean): readonly Etc
     {
       service: /^(.+)\.service$/.exec(unit)?.[1] ?? '',
       isOurs,
-      addresses: advertised.flatMap((url) => readMetricsUrl(url) ?? []).map(({ host }) => bareHost(host)),
+      addresses: advertised.flatMap((url) => splitListenUrl(url) ?? []).map(({ host }) => bareHost(host)),
       clientPorts: settings.ports('listen-client-urls'),
       peerPorts: settings.ports('listen-peer-urls'),
       metricsPorts: settings.ports('listen-metrics-urls'),
@@ -49,9 +49,12 @@ const readEtcd = (start: EtcdStart, unit: string, isOurs: boolean): readonly Etc
 }
 
 /** Returns a host's etcds that run, are enabled or have data, except the service that the inputs name. */
-export const etcdsOn = ({ foreignEtcd, dormantEtcd = [] }: HostObserved): readonly EtcdOnHost[] => [
-  ...foreignEtcd.flatMap((etcd) => readEtcd(etcd, etcd.unit, etcd.hasOurUnit === true)),
-  ...dormantEtcd
+export const etcdsOn = ({
+  otherRunningEtcds,
+  otherStoppedEtcds = [],
+}: HostObserved): readonly EtcdOnHost[] => [
+  ...otherRunningEtcds.flatMap((etcd) => readEtcd(etcd, etcd.unit, etcd.hasOurUnit === true)),
+  ...otherStoppedEtcds
     .filter(({ enabled, dataIn }) => enabled || dataIn.length > 0)
     .flatMap((etcd) => readEtcd(etcd, etcd.name, isOurUnit(etcd.unitText ?? ''))),
 ]
@@ -78,9 +81,10 @@ const etcdsMatchingInputs = (
       stayingAndLeavingMembers(desired).some(({ address }) => addresses.includes(address)),
     )
     .filter(
-      ({ clientPorts }) => !isGiven(desired, 'client-port') || clientPorts.includes(desired.etcd.clientPort),
+      ({ clientPorts }) =>
+        !isInputSet(desired, 'client-port') || clientPorts.includes(desired.etcd.clientPort),
     )
-    .filter(({ peerPorts }) => !isGiven(desired, 'peer-port') || peerPorts.includes(desired.etcd.peerPort))
+    .filter(({ peerPorts }) => !isInputSet(desired, 'peer-port') || peerPorts.includes(desired.etcd.peerPort))
 
 const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }: HostObserved): readonly EtcdOnHost[] =>
   [destroyed ?? [], destroyedOthers]
@@ -93,14 +97,14 @@ const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }: HostObserved): re
  * service matches. Peer port 2380 is preferred. A restore may also find a destroyed service.
  */
 export const findMatchingService = (desired: Desired, hosts: readonly HostObserved[]): string | undefined => {
-  const isPortGiven = isGiven(desired, 'client-port') || isGiven(desired, 'peer-port')
+  const isPortGiven = isInputSet(desired, 'client-port') || isInputSet(desired, 'peer-port')
   const isInUse = hosts.some(
     ({ process, service, hasMemberData }) =>
       process !== undefined ||
       service.unitFileState === 'enabled' ||
       (service.unit !== undefined && (hasMemberData || isOurUnit(service.unit.text))),
   )
-  if (isGiven(desired, 'service-name') || (isInUse && !isPortGiven)) return undefined
+  if (isInputSet(desired, 'service-name') || (isInUse && !isPortGiven)) return undefined
   // Kubernetes keeps events in a second cluster, which is chosen only if an input selects it.
   const matchingIn = (listEtcds: typeof etcdsOn) =>
     etcdsMatchingInputs(desired, hosts, listEtcds).filter(
@@ -125,18 +129,18 @@ export const peerPortOfServiceToRename = (
   desired: Desired,
   hosts: readonly HostObserved[],
 ): number | undefined => {
-  if (!isGiven(desired, 'service-name')) return undefined
+  if (!isInputSet(desired, 'service-name')) return undefined
   const notRenamed = hosts
     .filter(({ service }) => service.loadState === 'not-found')
-    .map((host) => ({ ...host, dormantEtcd: [] }))
+    .map((host) => ({ ...host, otherStoppedEtcds: [] }))
   // Members that are already renamed show the port, even if the inputs request other ports.
   const [renamedMember] = presentMembers(desired, hosts).filter(({ host }) => host.process)
   const hasRenamedPort = ({ isOurs, peerPorts }: EtcdOnHost): boolean =>
     isOurs && peerPorts.some((port) => port === renamedMember?.peerPort)
   if (notRenamed.flatMap(etcdsOn).some(hasRenamedPort)) return renamedMember?.peerPort
   const isToRename = ({ isOurs, service, peerPorts }: EtcdOnHost): boolean =>
-    (isOurs || (desired.ownLayout === true && service !== '')) &&
-    (isGiven(desired, 'client-port') || peerPorts.includes(desired.etcd.peerPort))
+    (isOurs || (desired.migrateLayout === true && service !== '')) &&
+    (isInputSet(desired, 'client-port') || peerPorts.includes(desired.etcd.peerPort))
   return etcdsMatchingInputs(desired, notRenamed).find(isToRename)?.peerPorts[0]
 }
 
@@ -177,8 +181,10 @@ export const freePathsAndPorts = (
     ]),
     // The observation does not include the variable or the config file with which another etcd serves
     // metrics.
-    ...hosts.flatMap(({ listeners, foreignEtcd }) =>
-      listeners.filter(({ pid }) => foreignEtcd.some((other) => other.pid === pid)).map(({ port }) => port),
+    ...hosts.flatMap(({ listeners, otherRunningEtcds }) =>
+      listeners
+        .filter(({ pid }) => otherRunningEtcds.some((other) => other.pid === pid))
+        .map(({ port }) => port),
     ),
     ...when(areDefaultsTaken, METRICS_PORT),
   ]

@@ -98,7 +98,7 @@ export interface OtherEtcd {
 /** Checks whether the other etcd and the member cannot both run. */
 export const conflictsWithMember = ({ relation }: OtherEtcd): boolean => relation !== 'beside'
 
-type EtcdFacts = Pick<HostObserved, 'foreignEtcd' | 'dormantEtcd' | 'foundData' | 'process'>
+type EtcdFacts = Pick<HostObserved, 'otherRunningEtcds' | 'otherStoppedEtcds' | 'foundData' | 'process'>
 
 const DEFAULT_DIRECTORY = 'its default directory'
 
@@ -112,7 +112,7 @@ export const runningOtherEtcds = (
   host: EtcdFacts,
   which: 'all' | 'strangers' = 'strangers',
 ): readonly OtherEtcd[] =>
-  (which === 'all' ? host.foreignEtcd : outsideOwnService(desired, host)).map((fact) =>
+  (which === 'all' ? host.otherRunningEtcds : outsideOwnService(desired, host)).map((fact) =>
     describeRunningEtcd(desired, member, fact),
   )
 
@@ -122,7 +122,9 @@ export const otherEtcdsBeforeBootstrap = (
   member: Member,
   host: EtcdFacts,
 ): readonly OtherEtcd[] => [
-  ...host.foreignEtcd.map((fact) => describeRunningEtcd(desired, member, fact, relationBeforeBootstrap)),
+  ...host.otherRunningEtcds.map((fact) =>
+    describeRunningEtcd(desired, member, fact, relationBeforeBootstrap),
+  ),
   ...dormantOtherEtcds(desired, member, host, relationBeforeBootstrap),
 ]
 
@@ -133,14 +135,14 @@ export const dormantOtherEtcds = (
   host: EtcdFacts,
   classify: Classify = relationOf,
 ): readonly OtherEtcd[] => {
-  const { foreignEtcd, dormantEtcd = [], foundData = [] } = host
-  const runningLocations = foreignEtcd.map((fact) => locationsOf(fact) ?? UNKNOWN_LOCATIONS)
+  const { otherRunningEtcds, otherStoppedEtcds = [], foundData = [] } = host
+  const runningLocations = otherRunningEtcds.map((fact) => locationsOf(fact) ?? UNKNOWN_LOCATIONS)
   // Our own running service is among these facts if its unit is not one that an administrator wrote.
   const isOwnService = (name: string): boolean =>
     host.process !== undefined && name === unitName(desired.layout)
-  const dormant = dormantEtcd.flatMap((fact) => {
+  const dormant = otherStoppedEtcds.flatMap((fact) => {
     const places = isOwnService(fact.name) ? undefined : locationsOf(fact)
-    return places === undefined || isRunningStaticPod(fact, places, foreignEtcd, runningLocations)
+    return places === undefined || isRunningStaticPod(fact, places, otherRunningEtcds, runningLocations)
       ? []
       : [{ fact, places }]
   })
@@ -149,7 +151,8 @@ export const dormantOtherEtcds = (
     ...dormant.flatMap(({ fact, places }) => [...fact.dataIn, places.dataDir, places.walDir]),
   ])
   // Data has another path inside a container, so it is matched by the process that has it open.
-  const isOpen = ({ holder }: UnexplainedData): boolean => foreignEtcd.some(({ pid }) => pid === holder?.pid)
+  const isOpen = ({ holder }: UnexplainedData): boolean =>
+    otherRunningEtcds.some(({ pid }) => pid === holder?.pid)
   return [
     ...dormant.map(({ fact, places }) => describeDormantEtcd(desired, member, fact, places, classify)),
     ...foundData
@@ -196,7 +199,11 @@ const describeRunningEtcd = (
     inUse: true,
     clause: `runs ${what} (pid ${pid}${where}) with ${data}${configFileClause(places)}`,
     next:
-      adviceOnOtherEtcd(desired, { situation: runningSituation(relation, fact, places), places, unit }) +
+      adviceOnOtherEtcd(desired, {
+        situation: runningSituation(relation, fact, places),
+        locations: places,
+        unit,
+      }) +
       secondClusterAdvice(desired, member, places, relation) +
       (advice ? '; to rename it, first deploy the new service-name with its present ports' : ''),
     ...(advice && { advice }),
@@ -276,7 +283,7 @@ const describeDormantEtcd = (
     next:
       adviceOnOtherEtcd(desired, {
         situation,
-        places: { ...places, dataDir: dataIn[0] ?? places.dataDir },
+        locations: { ...places, dataDir: dataIn[0] ?? places.dataDir },
         unit: name,
       }) + secondClusterAdvice(desired, member, places, relation),
     name: `${name}${state === '' ? '' : ` (${state})`}, data in ${places.dataDir || DEFAULT_DIRECTORY}`,
@@ -298,7 +305,7 @@ const describeOrphanData = (
     clause: `holds the data of an etcd member in ${dir}${ownerSuffix(dir)}${who}`,
     next: adviceOnOtherEtcd(desired, {
       situation: relation === 'beside' ? 'beside' : holder === undefined ? 'data alone' : 'data in use',
-      places,
+      locations: places,
       unit: '',
     }),
     name: `a member's data in ${dir}${ownerSuffix(dir)}`,
@@ -329,13 +336,13 @@ const ownerSuffix = (dir: string): string => {
  */
 const outsideOwnService = (
   { layout }: Pick<Desired, 'layout'>,
-  { foreignEtcd }: Pick<HostObserved, 'foreignEtcd'>,
-): readonly ForeignEtcdFact[] => foreignEtcd.filter(({ unit }) => unit !== unitName(layout))
+  { otherRunningEtcds }: Pick<HostObserved, 'otherRunningEtcds'>,
+): readonly ForeignEtcdFact[] => otherRunningEtcds.filter(({ unit }) => unit !== unitName(layout))
 
 export const adviceOnMovedData = (desired: Desired, host: HostObserved): string =>
   adviceOnOtherEtcd(desired, {
     situation: 'moved',
-    places: currentMemberOn(host) ?? UNKNOWN_LOCATIONS,
+    locations: currentMemberOn(host) ?? UNKNOWN_LOCATIONS,
     unit: unitName(desired.layout),
   })
 
@@ -350,5 +357,5 @@ export const adviceOnSameServiceName = (desired: Desired, member: Member, host: 
     ports: isRunning ? 'ports in use' : 'another at rest',
     beside: 'name in use',
   }
-  return adviceOnOtherEtcd(desired, { situation: SITUATIONS[relation], places, unit })
+  return adviceOnOtherEtcd(desired, { situation: SITUATIONS[relation], locations: places, unit })
 }

@@ -36,15 +36,15 @@ export const otherServiceFindings = (
   const sharesData = (other: EtcdStart): boolean => locationsOf(other)?.dataDir === layout.dataDir
   // A path inside a container is not that of the host.
   // `foreignEtcd` lists the etcds that run, and `dormantEtcd` the stopped ones.
-  const foreignEtcd = host.foreignEtcd.filter(
+  const foreignEtcd = host.otherRunningEtcds.filter(
     (other) => !keepsPorts || (!other.container && sharesData(other)),
   )
-  const dormantEtcd = (host.dormantEtcd ?? []).filter(
+  const dormantEtcd = (host.otherStoppedEtcds ?? []).filter(
     (other) => other.name !== unitName(layout) && (!keepsPorts || (other.enabled && sharesData(other))),
   )
   return [
-    ...runningOtherEtcds(desired, member, { ...host, foreignEtcd }),
-    ...dormantOtherEtcds(desired, member, { ...host, dormantEtcd, foundData: [] }),
+    ...runningOtherEtcds(desired, member, { ...host, otherRunningEtcds: foreignEtcd }),
+    ...dormantOtherEtcds(desired, member, { ...host, otherStoppedEtcds: dormantEtcd, foundData: [] }),
   ]
     .filter(conflictsWithMember)
     .map(({ clause }) => ({

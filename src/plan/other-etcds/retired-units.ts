@@ -18,7 +18,7 @@ const isRetired = ({ unitText = '', state, enabled, dataIn }: DormantEtcdFact): 
 export const replacedUnits = (
   layout: Layout,
   member: Member,
-  { dormantEtcd = [] }: HostObserved,
+  { otherStoppedEtcds = [] }: HostObserved,
 ): readonly string[] => {
   const isReplaced = (unit: DormantEtcdFact): boolean => {
     const settings = startSettings(unit)
@@ -29,7 +29,7 @@ export const replacedUnits = (
         settings.urls('initial-advertise-peer-urls').includes(member.peerUrl))
     )
   }
-  return dormantEtcd
+  return otherStoppedEtcds
     .filter(
       (unit) => !layout.adopted && unit.name !== unitName(layout) && isRetired(unit) && isReplaced(unit),
     )

@@ -13,31 +13,33 @@ import {
   type ChangeInput,
   type ChangePhase,
   stepIfPlanned,
-  stepWithOwnTarget,
-  withFlagsKept,
+  stepFromPlannerResult,
+  targetWithRetainedFlags,
 } from './phase.js'
 
 export const changeLayout: ChangePhase = (input) => {
-  const { request, applicable, isReadOnly, target, observed, now } = input
-  if (!isLayoutPending(request, observed)) return undefined
-  if (!isReadOnly && needsTlsBeforeLayout(applicable, observed)) return undefined
-  return stepWithOwnTarget(planNewLayout(withFlagsKept(target, input), request, observed, now))
+  const { runDesired, currentLayoutDesired, needsLayoutFirst, target, observed, now } = input
+  if (!isLayoutPending(runDesired, observed)) return undefined
+  if (!needsLayoutFirst && needsTlsBeforeLayout(currentLayoutDesired, observed)) return undefined
+  return stepFromPlannerResult(
+    planNewLayout(targetWithRetainedFlags(target, input), runDesired, observed, now),
+  )
 }
 
 /** `planMembers` gives new members the running release, and needs the requested one for its checks. */
-const withRequestedRelease = ({ target, request }: ChangeInput): Desired => ({
+const withRequestedRelease = ({ target, runDesired }: ChangeInput): Desired => ({
   ...target,
-  release: request.release,
+  release: runDesired.release,
 })
 
 /** The health checks of an address change or a data move need every listed member to vote and serve. */
 export const settleLearnersAndLostMembers: ChangePhase = (input) => {
   const { target, observed, addressChanges, now } = input
   const needsAllVoters =
-    (addressChanges.length > 0 && addressChanges.every(({ up }) => up)) ||
+    (addressChanges.length > 0 && addressChanges.every(({ isServing }) => isServing)) ||
     findDataMoves(target, observed).length > 0
   return needsAllVoters
-    ? stepWithOwnTarget(planLearnersAndLostMembers(withRequestedRelease(input), observed, now))
+    ? stepFromPlannerResult(planLearnersAndLostMembers(withRequestedRelease(input), observed, now))
     : undefined
 }
 
@@ -46,7 +48,7 @@ export const moveData: ChangePhase = (input) => {
   const { observed } = input
   const dataMoves = findDataMoves(input.target, observed)
   if (dataMoves.length === 0) return undefined
-  const target = withFlagsKept(input.target, input)
+  const target = targetWithRetainedFlags(input.target, input)
   return stepIfPlanned(planDataMoves(target, observed, dataMoves), target)
 }
 
@@ -64,5 +66,5 @@ export const changeMembers: ChangePhase = (input) => {
     hasUntrustedCa(planned) &&
     learnerOf(target, observed) &&
     planLearnersAndLostMembers(target, observed, now)
-  return stepWithOwnTarget(learnerPlan || planned)
+  return stepFromPlannerResult(learnerPlan || planned)
 }

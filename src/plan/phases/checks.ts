@@ -5,14 +5,14 @@ import { planContainers, refusalOfIncompleteAdopted } from '../adopted/unmanaged
 import { blockedIfAny, refusalOfDivergence } from '../blocked.js'
 import {
   clientNameFindings,
-  explainNameStep,
-  nameListFindings,
-  NAMES_REFUSED,
-  type NameStep,
+  explainCnChangeStep,
+  multipleCnFindings,
+  COMMON_NAMES_REFUSED,
+  type CnChangeStep,
   peerNameFindings,
 } from '../certificates/common-name.js'
 import { refusalOfExpiredCa } from '../certificates/outdated-ca.js'
-import { refusalOfUnlimitedStep } from '../change/rollout.js'
+import { refusalIfStepCannotPause } from '../change/rollout.js'
 import { refusalOfLockedOut } from '../checks/authentication.js'
 import { refusalWithoutMoveData } from '../members/move-data.js'
 import { refusalOfAdoptedChange } from '../members/adopted-limits.js'
@@ -20,68 +20,80 @@ import { networkFindings } from '../members/networks.js'
 import { refusalOfClonedData, refusalOfAddressChange, withNewAddresses } from '../members/new-address.js'
 import { refusalIfCannotStart } from '../recovery/cannot-start.js'
 import { membersWithNewCertificate } from '../stages/planners.js'
-import { asInterim, finalStep, hasWork, type PlanWithTarget } from '../step.js'
+import { asInterim, finalStep, isReadyWithWork, type PlanWithTarget } from '../step.js'
 import { refusalOfTls } from '../tls/steps.js'
-import { type CheckOrRepair, stepIfPlanned } from './phase.js'
+import { type CheckOrRepairPhase, stepIfPlanned } from './phase.js'
 
-export const addressesAreUsable: CheckOrRepair = ({ request, observed }) =>
+export const addressesAreUsable: CheckOrRepairPhase = ({ runDesired, observed }) =>
   stepIfPlanned(
-    blockedIfAny('the members cannot have these addresses', networkFindings(request, observed)),
-    request,
+    blockedIfAny('the members cannot have these addresses', networkFindings(runDesired, observed)),
+    runDesired,
   )
 
 /** A run with members in containers ends here, because it can only refuse or find nothing to change. */
-export const containersStayUnchanged: CheckOrRepair = ({ request, observed }) => {
-  const planned = planContainers(request, observed)
+export const containersStayUnchanged: CheckOrRepairPhase = ({ runDesired, observed }) => {
+  const planned = planContainers(runDesired, observed)
   return planned && finalStep(planned.plan, planned.desired)
 }
 
-export const caIsValid: CheckOrRepair = ({ request, observed, now }) =>
-  stepIfPlanned(refusalOfExpiredCa(request, observed, now), request)
+export const caIsValid: CheckOrRepairPhase = ({ runDesired, observed, now }) =>
+  stepIfPlanned(refusalOfExpiredCa(runDesired, observed, now), runDesired)
 
-export const tlsIsPossible: CheckOrRepair = ({ request, observed, now }) =>
-  stepIfPlanned(refusalOfTls(request, observed, now), request)
+export const tlsIsPossible: CheckOrRepairPhase = ({ runDesired, observed, now }) =>
+  stepIfPlanned(refusalOfTls(runDesired, observed, now), runDesired)
 
-export const adoptedClusterIsComplete: CheckOrRepair = ({ applicable, isReadOnly, observed }) =>
-  isReadOnly ? undefined : stepIfPlanned(refusalOfIncompleteAdopted(applicable, observed), applicable)
+export const adoptedClusterIsComplete: CheckOrRepairPhase = ({
+  currentLayoutDesired,
+  needsLayoutFirst,
+  observed,
+}) =>
+  needsLayoutFirst
+    ? undefined
+    : stepIfPlanned(refusalOfIncompleteAdopted(currentLayoutDesired, observed), currentLayoutDesired)
 
-export const membersCanStart: CheckOrRepair = ({ applicable, observed }) =>
-  stepIfPlanned(refusalIfCannotStart(applicable, observed), applicable)
+export const membersCanStart: CheckOrRepairPhase = ({ currentLayoutDesired, observed }) =>
+  stepIfPlanned(refusalIfCannotStart(currentLayoutDesired, observed), currentLayoutDesired)
 
-export const layoutAllowsRequest: CheckOrRepair = ({ request, isReadOnly, observed }) =>
-  isReadOnly ? undefined : stepIfPlanned(refusalOfAdoptedChange(request, observed), request)
+export const layoutAllowsRequest: CheckOrRepairPhase = ({ runDesired, needsLayoutFirst, observed }) =>
+  needsLayoutFirst ? undefined : stepIfPlanned(refusalOfAdoptedChange(runDesired, observed), runDesired)
 
-export const dataIsConsistent: CheckOrRepair = ({ applicable, observed }) =>
-  stepIfPlanned(refusalOfDivergence(observed) ?? refusalOfClonedData(applicable, observed), applicable)
+export const dataIsConsistent: CheckOrRepairPhase = ({ currentLayoutDesired, observed }) =>
+  stepIfPlanned(
+    refusalOfDivergence(observed) ?? refusalOfClonedData(currentLayoutDesired, observed),
+    currentLayoutDesired,
+  )
 
-export const addressesCanChange: CheckOrRepair = ({ applicable, observed, addressChanges }) =>
-  stepIfPlanned(refusalOfAddressChange(applicable, observed, addressChanges), applicable)
+export const addressesCanChange: CheckOrRepairPhase = ({ currentLayoutDesired, observed, addressChanges }) =>
+  stepIfPlanned(refusalOfAddressChange(currentLayoutDesired, observed, addressChanges), currentLayoutDesired)
 
-export const dataIsInPlace: CheckOrRepair = ({ applicable, observed, addressChanges }) =>
-  stepIfPlanned(refusalWithoutMoveData(applicable, withNewAddresses(observed, addressChanges)), applicable)
+export const dataIsInPlace: CheckOrRepairPhase = ({ currentLayoutDesired, observed, addressChanges }) =>
+  stepIfPlanned(
+    refusalWithoutMoveData(currentLayoutDesired, withNewAddresses(observed, addressChanges)),
+    currentLayoutDesired,
+  )
 
 /** Refuses a step after which members would reject each other's common name at their peer ports. */
 export const withPeerNamesChecked = (
   step: PlanWithTarget,
   request: Desired,
   observed: Observed,
-  nameStep: NameStep | undefined,
+  nameStep: CnChangeStep | undefined,
 ): PlanWithTarget => {
   if (request.operation !== 'deploy' || step.plan.kind === 'blocked') return step
-  const isBeforeNewLayout = request.ownLayout && step.target.layouts
+  const isBeforeNewLayout = request.migrateLayout && step.target.adoptedLayouts
   const findings = [
     ...peerNameFindings(request, observed),
     ...(isBeforeNewLayout ? peerNameFindings(step.target, observed) : []),
     ...clientNameFindings(request, observed),
   ]
   const refusal = blockedIfAny(
-    NAMES_REFUSED,
-    findings.length === 0 && hasWork(step) ? nameListFindings(request, step.target) : findings,
+    COMMON_NAMES_REFUSED,
+    findings.length === 0 && isReadyWithWork(step) ? multipleCnFindings(request, step.target) : findings,
   )
   if (refusal) return finalStep(refusal, request)
   if (nameStep === undefined) return step
-  const explained = { ...step, plan: explainNameStep(step.plan, nameStep, request) }
-  return hasWork(step) ? asInterim(explained) : explained
+  const explained = { ...step, plan: explainCnChangeStep(step.plan, nameStep, request) }
+  return isReadyWithWork(step) ? asInterim(explained) : explained
 }
 
 /** Refuses a step that `stop-after` cannot limit. */
@@ -89,11 +101,11 @@ export const withStopAfterChecked = (
   step: PlanWithTarget,
   request: Desired,
   observed: Observed,
-  nameStep: NameStep | undefined,
+  nameStep: CnChangeStep | undefined,
 ): PlanWithTarget => {
   if (step.plan.kind === 'blocked') return step
   const work = { stages: step.plan.stages, changesCommonName: nameStep !== undefined }
-  const refusal = refusalOfUnlimitedStep(request, observed, work)
+  const refusal = refusalIfStepCannotPause(request, observed, work)
   return refusal ? finalStep(refusal, request) : step
 }
 

@@ -2,15 +2,15 @@
  * Builds the target of a phase, so that each phase changes only the parts of the request that it owns. The
  * target has the requested value for those parts, and the cluster's current value for all others.
  */
-import { substituteAddress } from '../../cluster/addresses.js'
-import { type Desired, isGiven, KEPT_INPUTS, type KeptInput } from '../../cluster/desired.js'
+import { alternateBindAddress } from '../../cluster/addresses.js'
+import { type Desired, isInputSet, RETAINED_INPUTS, type RetainedInput } from '../../cluster/desired.js'
 import { isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { walDirFlag } from '../../cluster/paths.js'
 import { socketsOf } from '../../etcd/settings/in-force.js'
 import { urlsInEffect } from '../../etcd/settings/tls.js'
 import { isUp } from '../checks/surplus-members.js'
-import { withSourceAddressesKept } from '../members/networks.js'
+import { withRetainedSourceAddresses } from '../members/networks.js'
 import { withOldAddresses } from '../members/new-address.js'
 import { nextStartFlags } from '../state/added-tls.js'
 import { type AdoptedMember, isAdopted } from '../state/adopted.js'
@@ -18,8 +18,8 @@ import { managerOf } from '../state/current-member.js'
 import { findListedMember } from '../state/member-list.js'
 import { findMovedMembers } from '../state/moved-members.js'
 import { presentMembers } from '../state/present-members.js'
-import { servedVersion } from '../state/versions.js'
-import { keptDirectories } from '../unset-inputs/kept-inputs.js'
+import { currentVersionOf } from '../state/versions.js'
+import { retainedDirectories } from '../unset-inputs/kept-inputs.js'
 
 /**
  * - `layout`: the unit, service user, and paths of binaries and certificates.
@@ -28,7 +28,7 @@ import { keptDirectories } from '../unset-inputs/kept-inputs.js'
  * - `directories`: where data and WAL are. They are stored in `layout`.
  * - `release`: the etcd version.
  */
-export type RequestPart = 'layout' | 'addresses' | 'members' | 'directories' | 'release'
+export type DesiredPart = 'layout' | 'addresses' | 'members' | 'directories' | 'release'
 
 /**
  * The part that each field of a request belongs to. A phase's target has the requested value only if the
@@ -37,10 +37,10 @@ export type RequestPart = 'layout' | 'addresses' | 'members' | 'directories' | '
  */
 const PART_OF_FIELD = {
   layout: 'layout',
-  layouts: 'layout',
-  givenLayout: 'layout',
-  ownLayout: 'layout',
-  leftOut: 'layout',
+  adoptedLayouts: 'layout',
+  explicitLayout: 'layout',
+  migrateLayout: 'layout',
+  unsetInputs: 'layout',
   // While a new layout is pending, flags wait for its unit. Otherwise every phase gets them.
   etcd: 'layout',
   members: 'members',
@@ -56,7 +56,7 @@ const PART_OF_FIELD = {
   operation: 'every',
   mode: 'every',
   emptyHosts: 'every',
-  force: 'every',
+  forceNewCluster: 'every',
   restore: 'every',
   reboot: 'every',
   destroy: 'every',
@@ -74,16 +74,16 @@ const PART_OF_FIELD = {
   snapshot: 'every',
   defrag: 'every',
   expectPlan: 'every',
-} as const satisfies Record<keyof Desired, RequestPart | 'every'>
+} as const satisfies Record<keyof Desired, DesiredPart | 'every'>
 
-type FieldOf<P extends RequestPart> = {
+type FieldOf<P extends DesiredPart> = {
   [F in keyof Desired]-?: (typeof PART_OF_FIELD)[F] extends P ? F : never
 }[keyof Desired]
 
 /** The current values of a part's fields. A part may also be stored inside the fields of another. */
-type CurrentValues<P extends RequestPart> = Pick<Desired, FieldOf<P>> & Partial<Desired>
+type CurrentValues<P extends DesiredPart> = Pick<Desired, FieldOf<P>> & Partial<Desired>
 
-const withCurrent = <P extends RequestPart>(
+const withCurrent = <P extends DesiredPart>(
   part: P,
   request: Desired,
   current: CurrentValues<P>,
@@ -93,11 +93,11 @@ const withCurrent = <P extends RequestPart>(
 }
 
 const CURRENT_VALUES: {
-  readonly [P in Exclude<RequestPart, 'layout'>]: (request: Desired, observed: Observed) => CurrentValues<P>
+  readonly [P in Exclude<DesiredPart, 'layout'>]: (request: Desired, observed: Observed) => CurrentValues<P>
 } = {
   addresses: (request, observed) => {
     const moved = findMovedMembers(request, observed)
-    return moved.length === 0 ? {} : withSourceAddressesKept(withOldAddresses(request, moved), observed)
+    return moved.length === 0 ? {} : withRetainedSourceAddresses(withOldAddresses(request, moved), observed)
   },
 
   members: ({ members, leaving = [] }, observed) => {
@@ -116,9 +116,9 @@ const CURRENT_VALUES: {
   },
 
   directories: (request, { hosts }) => {
-    const directoriesIfUnset = (leftOut: readonly KeptInput[]) =>
-      keptDirectories({ ...request, leftOut }, presentMembers(request, hosts))
-    const current = directoriesIfUnset(KEPT_INPUTS)
+    const directoriesIfUnset = (leftOut: readonly RetainedInput[]) =>
+      retainedDirectories({ ...request, unsetInputs: leftOut }, presentMembers(request, hosts))
+    const current = directoriesIfUnset(RETAINED_INPUTS)
     // If the WAL stays in place, a set `wal-dir` is kept. Unlike an inherited unit, it shows whether the
     // WAL's parent directory is etcd's.
     const directories =
@@ -128,7 +128,7 @@ const CURRENT_VALUES: {
 
   // An empty version keeps whatever each member runs.
   release: ({ release }, { hosts, cluster }) => {
-    const running = new Set(hosts.flatMap((host) => servedVersion(host, cluster) || []))
+    const running = new Set(hosts.flatMap((host) => currentVersionOf(host, cluster) || []))
     const [version = ''] = release.version !== '' && running.size === 1 ? running : []
     return { release: { ...release, version } }
   },
@@ -139,7 +139,7 @@ const CURRENT_VALUES: {
  * because it differs from the current one only while a new one is pending (see `inCurrentLayout`).
  */
 export const targetFor = (
-  isOwned: (part: RequestPart) => boolean,
+  isOwned: (part: DesiredPart) => boolean,
   request: Desired,
   observed: Observed,
 ): Desired => {
@@ -163,12 +163,12 @@ export const inCurrentLayout = (request: Desired, { hosts }: Observed): Desired 
     members.map((member) =>
       withCurrentListeners(member, adopted.find((host) => host.member === member.name) ?? model),
     )
-  const appliesNow = (input: KeptInput): boolean =>
-    isGiven(request, input) && (input.startsWith('certificate-') || input === 'local-http-listener')
+  const appliesNow = (input: RetainedInput): boolean =>
+    isInputSet(request, input) && (input.startsWith('certificate-') || input === 'local-http-listener')
   return withCurrent('layout', request, {
     layout: model.adopted.layout,
-    layouts: Object.fromEntries(adopted.map((host) => [host.member, host.adopted.layout])),
-    leftOut: KEPT_INPUTS.filter((input) => !appliesNow(input)),
+    adoptedLayouts: Object.fromEntries(adopted.map((host) => [host.member, host.adopted.layout])),
+    unsetInputs: RETAINED_INPUTS.filter((input) => !appliesNow(input)),
     etcd: { ...etcd, args: [] },
     release: { ...request.release, version: '' },
     members: withRunningUrls(request.members),
@@ -186,7 +186,7 @@ const withCurrentListeners = (member: Member, host: AdoptedMember): Member => {
   const { listen, ...withoutListen } = member
   // Behind NAT, `listen=` says how to reach the member.
   const isBehindNat =
-    substituteAddress(member) !== undefined &&
+    alternateBindAddress(member) !== undefined &&
     !socketsOf(settings, 'listen-client-urls').some(({ address }) => address === member.address)
   return {
     ...(isBehindNat ? member : withoutListen),

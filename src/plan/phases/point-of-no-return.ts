@@ -24,7 +24,7 @@ import {
   upgradeCompletedBy,
 } from '../release/point-of-no-return.js'
 import { finalStep, interimStep, type PlanWithTarget } from '../step.js'
-import { type ChangePhase, planPhase, runState, withFlagsKept } from './phase.js'
+import { type ChangePhase, planPhase, runState, targetWithRetainedFlags } from './phase.js'
 
 /**
  * Marks a step that completes a minor upgrade. If the deploy requests the older version, the step is replaced
@@ -51,7 +51,7 @@ export const withPointOfNoReturn = (
   const rollback =
     canRollBack(upgrade, observed) &&
     minorOf(version) === upgrade.from &&
-    planPhase({ plan: rollBackFirst, owns: ['release'] }, runState(request, observed, { now }))
+    planPhase({ plan: rollBackFirst, applies: ['release'] }, runState(request, observed, { now }))
   return rollback || finalStep(refusalOfOldVersion(upgrade, version), request)
 }
 
@@ -59,16 +59,16 @@ export const withPointOfNoReturn = (
 const mayBeRolledBackFirst = ({ hosts }: Observed): boolean => hosts.some(({ unconfirmed }) => unconfirmed)
 
 /** A rollback restarts members, so it needs a quorum, and members that agree on the member list. */
-const canRollBack = ({ removed, isAssumed }: CompletedUpgrade, observed: Observed): boolean =>
+const canRollBack = ({ removed, isMinorGuessed }: CompletedUpgrade, observed: Observed): boolean =>
   removed.length > 0 &&
-  !isAssumed &&
+  !isMinorGuessed &&
   observed.cluster?.statuses?.some(({ isLeader }) => isLeader) === true &&
   membersWithOutdatedList(observed).length === 0
 
 const rollBackFirst: ChangePhase = (input) => {
   const { target, observed, now } = input
   const members = target.members.filter(({ name }) => servingVoters(observed).includes(name))
-  const desired = withFlagsKept({ ...target, members }, input)
+  const desired = targetWithRetainedFlags({ ...target, members }, input)
   return interimStep(planFirstRollback(desired, observed, now), desired)
 }
 

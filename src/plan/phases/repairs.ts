@@ -12,37 +12,76 @@ import { planForceNewCluster } from '../recovery/force.js'
 import { planStartAtNewAddress } from '../recovery/start-at-new-address.js'
 import { planStart } from '../recovery/stopped.js'
 import { planAuthenticationRollback } from '../users/plan-users.js'
-import { type CheckOrRepair, stepIfPlanned, stepWithOwnTarget, withFlagsKept } from './phase.js'
+import {
+  type CheckOrRepairPhase,
+  stepIfPlanned,
+  stepFromPlannerResult,
+  targetWithRetainedFlags,
+} from './phase.js'
 
-export const finishDataMoves: CheckOrRepair = ({ request, observed }) =>
-  stepIfPlanned(planUnfinishedMoves(request, observed), request)
+export const finishDataMoves: CheckOrRepairPhase = ({ runDesired, observed }) =>
+  stepIfPlanned(planUnfinishedMoves(runDesired, observed), runDesired)
 
-export const rollBackAuthenticationSwitch: CheckOrRepair = ({ request, observed }) =>
-  stepIfPlanned(planAuthenticationRollback(observed), request)
+export const rollBackAuthenticationSwitch: CheckOrRepairPhase = ({ runDesired, observed }) =>
+  stepIfPlanned(planAuthenticationRollback(observed), runDesired)
 
 /** Skipped while a new layout is pending, because the run would stop before the other members rejoin. */
-export const forceNewCluster: CheckOrRepair = ({ request, observed }) =>
-  isLayoutPending(request, observed) ? undefined : stepWithOwnTarget(planForceNewCluster(request, observed))
+export const forceNewCluster: CheckOrRepairPhase = ({ runDesired, observed }) =>
+  isLayoutPending(runDesired, observed)
+    ? undefined
+    : stepFromPlannerResult(planForceNewCluster(runDesired, observed))
 
 /** The quorum may need a stopped member whose old address is gone. */
-export const startAtNewAddress: CheckOrRepair = (input) => {
-  const { applicable, isReadOnly, observed, now } = input
-  if (isReadOnly) return undefined
-  return stepIfPlanned(planStartAtNewAddress(withFlagsKept(applicable, input), observed, now), applicable)
+export const startAtNewAddress: CheckOrRepairPhase = (input) => {
+  const { currentLayoutDesired, needsLayoutFirst, observed, now } = input
+  if (needsLayoutFirst) return undefined
+  return stepIfPlanned(
+    planStartAtNewAddress(targetWithRetainedFlags(currentLayoutDesired, input), observed, now),
+    currentLayoutDesired,
+  )
 }
 
 /** A member whose address is about to change still counts as a voter. */
-export const startStoppedMembers: CheckOrRepair = ({ applicable, observed, addressChanges, now }) =>
-  stepIfPlanned(planStart(applicable, withNewAddresses(observed, addressChanges), now), applicable)
+export const startStoppedMembers: CheckOrRepairPhase = ({
+  currentLayoutDesired,
+  observed,
+  addressChanges,
+  now,
+}) =>
+  stepIfPlanned(
+    planStart(currentLayoutDesired, withNewAddresses(observed, addressChanges), now),
+    currentLayoutDesired,
+  )
 
-export const renewRejectedCertificates: CheckOrRepair = ({ applicable, isReadOnly, observed, now }) =>
-  isReadOnly ? undefined : stepIfPlanned(planRejectedCertificatesFirst(applicable, observed, now), applicable)
+export const renewRejectedCertificates: CheckOrRepairPhase = ({
+  currentLayoutDesired,
+  needsLayoutFirst,
+  observed,
+  now,
+}) =>
+  needsLayoutFirst
+    ? undefined
+    : stepIfPlanned(planRejectedCertificatesFirst(currentLayoutDesired, observed, now), currentLayoutDesired)
 
-export const renewCertificatesBeforeJoins: CheckOrRepair = ({ applicable, isReadOnly, observed, now }) =>
-  isReadOnly ? undefined : stepWithOwnTarget(planCertificatesBeforeJoins(applicable, observed, now))
+export const renewCertificatesBeforeJoins: CheckOrRepairPhase = ({
+  currentLayoutDesired,
+  needsLayoutFirst,
+  observed,
+  now,
+}) =>
+  needsLayoutFirst
+    ? undefined
+    : stepFromPlannerResult(planCertificatesBeforeJoins(currentLayoutDesired, observed, now))
 
-export const replaceMemberWithStaleRaft: CheckOrRepair = ({ applicable, isReadOnly, observed, now }) =>
-  isReadOnly ? undefined : stepWithOwnTarget(planOutdatedListRepair(applicable, observed, now))
+export const replaceMemberWithStaleRaft: CheckOrRepairPhase = ({
+  currentLayoutDesired,
+  needsLayoutFirst,
+  observed,
+  now,
+}) =>
+  needsLayoutFirst
+    ? undefined
+    : stepFromPlannerResult(planOutdatedListRepair(currentLayoutDesired, observed, now))
 
-export const correctMemberList: CheckOrRepair = ({ applicable, observed, addressChanges }) =>
-  stepIfPlanned(planAddressCorrection(applicable, observed, addressChanges), applicable)
+export const correctMemberList: CheckOrRepairPhase = ({ currentLayoutDesired, observed, addressChanges }) =>
+  stepIfPlanned(planAddressCorrection(currentLayoutDesired, observed, addressChanges), currentLayoutDesired)

@@ -1,7 +1,7 @@
 /** The phases that bootstrap a cluster, upgrade it, or restart members with a new CA, address or flags. */
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
-import { isClosedToPeers } from '../adopted/lone-member.js'
+import { isLoneMemberUnreachable } from '../adopted/lone-member.js'
 import { blocked } from '../blocked.js'
 import { planBootstrap } from '../bootstrap/bootstrap.js'
 import { refusalOfClusterState } from '../bootstrap/cluster-state.js'
@@ -18,14 +18,14 @@ import { membershipChange, mustRestartFirst, refusalOfBootstrap } from '../membe
 import { bringsMembersBack, type Plan } from '../plan.js'
 import { snapshotsMustWait } from '../release/raft-snapshots.js'
 import { membersIn } from '../stage.js'
-import { servedVersions } from '../state/versions.js'
+import { currentVersionsOf } from '../state/versions.js'
 import {
   asInterim,
   finalStep,
   onlyCleansUp,
-  hasWork,
+  isReadyWithWork,
   interimStep,
-  isIdle,
+  isReadyWithoutWork,
   type PlanWithTarget,
 } from '../step.js'
 import { type TargetPath, targetPathTo } from '../steps/intermediate-targets.js'
@@ -36,7 +36,7 @@ import {
   unknownFlagFindings,
   withNewToken,
 } from '../unset-inputs/release-and-token.js'
-import { type ChangeInput, type ChangePhase, withFlagsKept } from './phase.js'
+import { type ChangeInput, type ChangePhase, targetWithRetainedFlags } from './phase.js'
 
 /**
  * Plans a rolling restart that must precede a membership change. If the restart is refused, the membership
@@ -44,14 +44,14 @@ import { type ChangeInput, type ChangePhase, withFlagsKept } from './phase.js'
  * connect without the restart.
  */
 export const restartBeforeMembersChange: ChangePhase = (input) => {
-  const { applicable, target, observed, addressChanges, moving } = input
-  const change = membershipChange(applicable, withNewAddresses(observed, addressChanges))
-  if (!change || !mustRestartFirst(target, observed, change, moving)) return undefined
+  const { currentLayoutDesired, target, observed, addressChanges, addressChangesNow } = input
+  const change = membershipChange(currentLayoutDesired, withNewAddresses(observed, addressChanges))
+  if (!change || !mustRestartFirst(target, observed, change, addressChangesNow)) return undefined
   // Members that leave afterwards must reach the restarted ones too.
   if (networkFindings(target, observed).length > 0) return undefined
   const step = planCluster(input)
-  if (hasWork(step)) return asInterim(step)
-  return !isIdle(step) && isClosedToPeers(change.staying, observed) ? step : undefined
+  if (isReadyWithWork(step)) return asInterim(step)
+  return !isReadyWithoutWork(step) && isLoneMemberUnreachable(change.staying, observed) ? step : undefined
 }
 
 /** Certificates come first, because members connect from their new addresses once the first one has moved. */
@@ -59,17 +59,19 @@ export const issueCertificatesForNewAddresses: ChangePhase = (input) => {
   const uncertified = movedWithoutCertificate(input.observed, input.addressChanges)
   if (uncertified.length === 0) return undefined
   const step = planCluster(input)
-  return isIdle(step) ? finalStep(refusalWithoutCertificate(uncertified), input.request) : asInterim(step)
+  return isReadyWithoutWork(step)
+    ? finalStep(refusalWithoutCertificate(uncertified), input.runDesired)
+    : asInterim(step)
 }
 
 /** This is the last phase unless `enableTls` has work. If nothing is left to do, its step is empty. */
 export const bootstrapOrRestart: ChangePhase = (input) => {
-  const { target, observed, moving } = input
+  const { target, observed, addressChangesNow } = input
   const step = planCluster(input)
   const needsTls = step.target.isFinal && pendingTlsSteps(target, observed).length > 0
-  if (needsTls && isIdle(step)) return undefined
+  if (needsTls && isReadyWithoutWork(step)) return undefined
   // Once all members have moved, a further step may drop the old source addresses from the certificates.
-  const hasSourceAddresses = moving.length > 0 && target.members.some(({ sources }) => sources)
+  const hasSourceAddresses = addressChangesNow.length > 0 && target.members.some(({ sources }) => sources)
   return needsTls || hasSourceAddresses ? asInterim(step) : step
 }
 
@@ -85,7 +87,7 @@ export const enableTls: ChangePhase = (input) => {
 
 /** Plans or refuses a bootstrap, or the next change of a cluster whose members stay the same. */
 const planCluster = (input: ChangeInput): PlanWithTarget => {
-  const { target, moving, now, newToken = TOKEN_PLACEHOLDER } = input
+  const { target, addressChangesNow, now, newToken = TOKEN_PLACEHOLDER } = input
   const refuse = (plan: Plan): PlanWithTarget => finalStep(plan, target)
   const observed = withoutLeavingHosts(target, input.observed)
   const situation = classifySituation(target, observed)
@@ -96,17 +98,17 @@ const planCluster = (input: ChangeInput): PlanWithTarget => {
   if (!resolved.ok)
     return refuse(blocked('version is not set, and the hosts do not show which release to keep', resolved))
   const { release } = resolved
-  const logLines = when(resolved.logLine !== '' && input.request.release.version === '', resolved.logLine)
+  const logLines = when(resolved.logLine !== '' && input.runDesired.release.version === '', resolved.logLine)
   // The flags were checked with the inputs if `version` is set. Otherwise the release is known only now.
-  const versions = release.kept ? servedVersions(observed) : [release.version]
+  const versions = release.isRetained ? currentVersionsOf(observed) : [release.version]
   for (const version of target.release.version === '' ? versions : []) {
     const findings = unknownFlagFindings(target, version)
     if (findings.length > 0)
       return refuse(blocked(`etcd ${version} would not start with etcd-args`, { findings }))
   }
   if (situation.kind === 'existing') {
-    const targets = targetPathTo({ ...withFlagsKept(target, input), release }, observed, now)
-    return { ...planNextTarget(targets, observed, { now, moved: moving }), logLines }
+    const targets = targetPathTo({ ...targetWithRetainedFlags(target, input), release }, observed, now)
+    return { ...planNextTarget(targets, observed, { now, moved: addressChangesNow }), logLines }
   }
   const bootstrapRefusal = situation.kind === 'fresh' ? refusalOfBootstrap(target, input.observed) : undefined
   if (bootstrapRefusal) return refuse(bootstrapRefusal)
@@ -137,6 +139,6 @@ const planNextTarget = (targets: TargetPath, observed: Observed, options: Change
     const savesSnapshotsNext =
       membersIn(plan.stages, 'roll').length > 0 && snapshotsMustWait(desired, observed)
     const isFinal = laterTargets.length === 0 && !savesSnapshotsNext
-    return { plan, target: { ...desired, waypoints: laterTargets, isFinal }, logLines: [] }
+    return { plan, target: { ...desired, laterTargets, isFinal }, logLines: [] }
   }
 }

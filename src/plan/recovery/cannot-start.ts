@@ -7,7 +7,7 @@ import { blockedIfAny } from '../blocked.js'
 import { routableAddresses, unbindableAddresses } from '../checks/addresses.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
-import { canGetOurLayout } from '../state/adopted.js'
+import { canMigrateLayout } from '../state/adopted.js'
 import { findSurvivors } from '../state/survivors.js'
 import { stoppedMembersToMove } from './start-at-new-address.js'
 
@@ -35,7 +35,7 @@ export const refusalIfCannotStart = (desired: Desired, observed: Observed): Plan
  */
 const regainsQuorumAtNewAddress = (desired: Desired, observed: Observed): boolean => {
   const survivors = findSurvivors(desired, observed)
-  const atOwnAddress = survivors?.holders.filter(({ member }) => {
+  const atOwnAddress = survivors?.votersWithData.filter(({ member }) => {
     const host = observed.hosts.find((candidate) => candidate.member === member)
     return host !== undefined && missingAddresses(host).length === 0
   })
@@ -48,10 +48,10 @@ const regainsQuorumAtNewAddress = (desired: Desired, observed: Observed): boolea
 
 const unwritableDataFindings = (
   { dataDir, walDir }: Desired['layout'],
-  { member, locked }: HostObserved,
+  { member, inaccessibleData }: HostObserved,
 ): readonly Finding[] => {
-  if (locked === undefined) return []
-  const { path, user, owner } = locked
+  if (inaccessibleData === undefined) return []
+  const { path, user, owner } = inaccessibleData
   const directories = [dataDir, ...when(walDir !== '', walDir)]
   const cause =
     owner === user
@@ -73,7 +73,7 @@ const addressFindings = (host: HostObserved): readonly Finding[] => {
       ? ''
       : `, make it the host's source address, because its certificate covers no other (ip route replace NETWORK dev DEVICE src ${missing[0]})`
   const moveAdvice =
-    host.adopted && !canGetOurLayout(host)
+    host.adopted && !canMigrateLayout(host)
       ? 'give one member at a time its new URLs, in its settings and with etcdctl member update'
       : `${host.adopted ? 'deploy with layout set to own, and ' : ''}run again with the old and the new addresses of all members in certificate-sans: the members then move to the new ones, one at a time`
   return when(missing.length > 0, {
@@ -87,5 +87,5 @@ const addressFindings = (host: HostObserved): readonly Finding[] => {
 /** Returns the listen addresses that the host of a stopped member with data lacks, as far as is known. */
 const missingAddresses = (host: HostObserved): readonly string[] =>
   host.hasMemberData && host.service.activeState !== 'active'
-    ? unbindableAddresses(host, unitSettings(host)?.known ?? [])
+    ? unbindableAddresses(host, unitSettings(host)?.knownFlags ?? [])
     : []

@@ -22,13 +22,13 @@ import { describeExtent, describeLostWrites } from './lost-quorum.js'
  * Returns a blocked plan if `force-new-cluster` is set to a name that no member in `hosts` has. The members'
  * names are known only after the first observation.
  */
-export const refusalOfUnknownSurvivor = ({ force, members }: Desired): Plan | undefined => {
+export const refusalOfUnknownSurvivor = ({ forceNewCluster, members }: Desired): Plan | undefined => {
   const names = members.map(({ name }) => name)
-  if (force === undefined || names.includes(force.member)) return undefined
+  if (forceNewCluster === undefined || names.includes(forceNewCluster.member)) return undefined
   const finding = {
     kind: 'survivor-unknown' as const,
     about: aboutInput('force-new-cluster'),
-    problem: `names ${force.member}, which is not a member in hosts`,
+    problem: `names ${forceNewCluster.member}, which is not a member in hosts`,
     next: `set it to one of ${names.join(', ')}, or remove it`,
   }
   return blocked('it is not clear from which member to rebuild the cluster', { findings: [finding] })
@@ -44,9 +44,9 @@ export const survivorFindings = (
   survivors: Survivors,
   { hosts }: Observed,
 ): readonly Finding[] => {
-  const { holders, quorum, majorities } = survivors
-  const survivor = holders.find((entry) => entry.member === member)
-  const [newest] = holders
+  const { votersWithData, quorum, majorities } = survivors
+  const survivor = votersWithData.find((entry) => entry.member === member)
+  const [newest] = votersWithData
   if (clusterId !== survivors.clusterId) {
     return [
       {
@@ -61,7 +61,7 @@ export const survivorFindings = (
   const isAlone = quorum === 1 && survivor !== undefined
   const otherMajority = majorities.find(({ members }) => members.some((name) => name !== member))
   if (otherMajority !== undefined || (hasDataForQuorum(survivors) && !isAlone)) {
-    const majority = otherMajority ?? { members: holders.map((entry) => entry.member), quorum }
+    const majority = otherMajority ?? { members: votersWithData.map((entry) => entry.member), quorum }
     return [
       {
         kind: 'force-not-needed',
@@ -107,7 +107,7 @@ export const survivorFindings = (
       },
     ]
   }
-  const aheadFinding = databaseAheadFinding(desired, { survivor: newest, holders, gone })
+  const aheadFinding = databaseAheadFinding(desired, { survivor: newest, votersWithData, gone })
   if (aheadFinding) return [aheadFinding]
   return when(hasNewerLog(newest, survivor), {
     kind: 'survivor-not-newest',
@@ -130,16 +130,16 @@ export const otherMemberFindings = (
   desired: Desired,
   observed: Observed,
   { gone }: ForceNewCluster,
-  { missing, unstarted, possibleMembers, otherClusters, unread, answering }: Survivors,
+  { missing, unstarted, possibleMembers, otherClusters, unreadableHosts, answeringOutsiders }: Survivors,
 ): readonly Finding[] => [
-  ...answering.map((name) => ({
+  ...answeringOutsiders.map((name) => ({
     kind: 'unlisted-member-answers' as const,
     about: aboutMembers(name),
     problem:
       'is not listed in hosts, and something answers at its peer address: it is not gone, and may have a quorum with others',
     next: 'add its host to hosts; if something else answers there, stop that',
   })),
-  ...unread.map((name) => ({
+  ...unreadableHosts.map((name) => ({
     kind: 'data-unreadable' as const,
     about: aboutMembers(name),
     problem: 'holds data of a member that could not be read, and may be the most recent',
@@ -150,7 +150,7 @@ export const otherMemberFindings = (
     .filter(
       (name) =>
         !gone.includes(name) &&
-        !answering.includes(name) &&
+        !answeringOutsiders.includes(name) &&
         !observed.hosts.some(({ member }) => member === name),
     )
     .map((name) => ({
@@ -192,26 +192,28 @@ export const planForceNewCluster = (
   requested: Desired,
   observed: Observed,
 ): { readonly plan: Plan; readonly desired: Desired } | undefined => {
-  const { force } = requested
-  const survivors = force && findSurvivors(requested, observed)
-  if (force === undefined || survivors === undefined) return undefined
+  const { forceNewCluster } = requested
+  const survivors = forceNewCluster && findSurvivors(requested, observed)
+  if (forceNewCluster === undefined || survivors === undefined) return undefined
   const findings = [
-    ...survivorFindings(requested, force, survivors, observed),
+    ...survivorFindings(requested, forceNewCluster, survivors, observed),
     ...requested.members.flatMap((member) =>
-      member.name === force.member ? dataChangeFindings(requested, observed, member) : [],
+      member.name === forceNewCluster.member ? dataChangeFindings(requested, observed, member) : [],
     ),
-    ...otherMemberFindings(requested, observed, force, survivors),
+    ...otherMemberFindings(requested, observed, forceNewCluster, survivors),
   ]
   if (findings.length > 0) {
     return {
       desired: requested,
-      plan: blocked(`the cluster cannot be rebuilt from ${force.member} now`, { findings }),
+      plan: blocked(`the cluster cannot be rebuilt from ${forceNewCluster.member} now`, { findings }),
     }
   }
-  const survivor = observed.hosts.find(({ member }) => member === force.member)
+  const survivor = observed.hosts.find(({ member }) => member === forceNewCluster.member)
   const version = requested.release.version || (survivor?.binaries.etcd?.version ?? '')
   const desired = { ...requested, release: { ...requested.release, version } }
-  const extent = describeExtent(survivors.holders.find(({ member }) => member === force.member)!)
+  const extent = describeExtent(
+    survivors.votersWithData.find(({ member }) => member === forceNewCluster.member)!,
+  )
   return {
     desired,
     plan: {
@@ -223,11 +225,11 @@ export const planForceNewCluster = (
         desired,
         observed,
         skipsVerify: true,
-        force: { survivor: force.member, reason: `it holds the most recent data (${extent})` },
+        force: { survivor: forceNewCluster.member, reason: `it holds the most recent data (${extent})` },
       }),
       ...clusterSummary(
         survivors.clusterId,
-        `rebuild it from ${force.member}, and rename and keep the data of the other members`,
+        `rebuild it from ${forceNewCluster.member}, and rename and keep the data of the other members`,
       ),
       notes: [describeLostWrites(survivors.missing), 'the other hosts then rejoin with empty data'],
     },

@@ -20,16 +20,20 @@ const DOCS = 'docs/lost-quorum.md'
  * a quorum, or if it may still return.
  */
 export const recoveryOptions = (
-  desired: Pick<Desired, 'members' | 'leaving' | 'layout' | 'layouts'>,
+  desired: Pick<Desired, 'members' | 'leaving' | 'layout' | 'adoptedLayouts'>,
   observed: Observed,
 ): readonly Finding[] => {
   const survivors = findSurvivors(desired, observed)
   if (survivors === undefined || mayRegainQuorum(survivors)) return []
-  const { holders, missing, unstarted } = survivors
-  const [newest, ...others] = holders
+  const { votersWithData, missing, unstarted } = survivors
+  const [newest, ...others] = votersWithData
   const ahead =
     newest &&
-    databaseAheadFinding(desired, { survivor: newest, holders, gone: unlistedMembers(survivors, observed) })
+    databaseAheadFinding(desired, {
+      survivor: newest,
+      votersWithData,
+      gone: unlistedMembers(survivors, observed),
+    })
   const secondOption = `second option, if ${missing.length === 0 ? `${unstarted.join(' and ')} cannot be started` : 'the missing members are permanently lost'}`
   return [
     losslessOption(survivors),
@@ -58,8 +62,8 @@ export const recoveryOptions = (
 const unlistedMembers = ({ missing }: Survivors, { hosts }: Observed): readonly string[] =>
   missing.filter((name) => !hosts.some((host) => host.member === name))
 
-const losslessOption = ({ holders, missing, unstarted, quorum }: Survivors): Finding => {
-  const more = quorum - holders.length
+const losslessOption = ({ votersWithData, missing, unstarted, quorum }: Survivors): Finding => {
+  const more = quorum - votersWithData.length
   return missing.length === 0
     ? {
         kind: 'option-start-added-member',
@@ -84,7 +88,9 @@ export const describeLostWrites = (missing: Survivors['missing']): string =>
  */
 export const withRecoveryOptions = (plan: Plan, desired: Desired, observed: Observed): Plan => {
   const options =
-    desired.operation === 'deploy' && desired.force === undefined ? recoveryOptions(desired, observed) : []
+    desired.operation === 'deploy' && desired.forceNewCluster === undefined
+      ? recoveryOptions(desired, observed)
+      : []
   if (options.length === 0 || (plan.kind === 'ready' && bringsMembersBack(plan))) return plan
   return plan.kind === 'blocked'
     ? { ...plan, findings: [...plan.findings, ...options] }

@@ -24,18 +24,20 @@ export const stoppedMembersToMove = (desired: Desired, observed: Observed): read
   // A member that must not start at its old address must not start at a new one either.
   if (unsafeStartFindings(survivors, observed).length > 0) return []
   if (desired.etcd.clusterState === 'new') return []
-  const { holders, quorum } = survivors
-  const running = holders.filter((entry) => hostOf(observed, { name: entry.member }).process !== undefined)
+  const { votersWithData, quorum } = survivors
+  const running = votersWithData.filter(
+    (entry) => hostOf(observed, { name: entry.member }).process !== undefined,
+  )
   if (running.length + 1 < quorum) return []
   return desired.members.flatMap((member) => {
-    const offlineData = holders.find((entry) => entry.member === member.name)
+    const offlineData = votersWithData.find((entry) => entry.member === member.name)
     const host = hostOf(observed, member)
     const settings = host.process === undefined && !host.adopted ? unitSettings(host) : undefined
     if (offlineData === undefined || settings === undefined || isAtAddressesOf(settings, member)) return []
     const { memberId: id } = offlineData.of
     // The newest data has the best member list.
-    const row = holders.flatMap(({ members }) => members).find((entry) => entry.id === id)
-    return [{ member, row: row ?? { ...UNLISTED, id, name: member.name }, up: false }]
+    const row = votersWithData.flatMap(({ members }) => members).find((entry) => entry.id === id)
+    return [{ member, listEntry: row ?? { ...UNLISTED, id, name: member.name }, isServing: false }]
   })
 }
 
@@ -59,7 +61,10 @@ export const planStartAtNewAddress = (
   const trust = checkTrust(desired, observed.hosts, now)
   const change = memberChange(desired, observed, member, { trust, now, moved: [first] })
   if (change.findings.length + trust.findings.length > 0) return undefined
-  const { findings, notes } = checkReadiness(desired, observed, [change], { snapshotOn: undefined, rolls: 1 })
+  const { findings, notes } = checkReadiness(desired, observed, [change], {
+    snapshotOn: undefined,
+    rollingRestarts: 1,
+  })
   if (findings.length > 0)
     return blocked(`${member.name} cannot be started at its new address now`, { findings })
   const { clusterId } = findSurvivors(requested, observed)!
@@ -68,6 +73,6 @@ export const planStartAtNewAddress = (
     stages: planStages({ ...NO_WORK, desired, observed, changes: [change], skipsVerify: true }),
     summary: `start ${member.name}, which is stopped, at ${member.address}, so that ${clusterNamed(clusterId)} has its quorum again`,
     notes: [...notes, ...change.notes],
-    units: [{ member: member.name, settled: change.unit }],
+    units: [{ member: member.name, text: change.unit }],
   }
 }

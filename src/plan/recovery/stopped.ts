@@ -10,14 +10,14 @@ import { alarmsAfterRepair } from '../checks/alarms.js'
 import { authenticationFindings } from '../checks/authentication.js'
 import { checkHost, restartFindings } from '../checks/checks.js'
 import { memberIdentityFindings, foreignDataFindings } from '../checks/identity.js'
-import { isCutOff } from '../checks/links.js'
+import { hasUnusableCertificate } from '../checks/links.js'
 import { surplusMemberFinding } from '../checks/surplus-members.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { unverifiedMemberFindings } from '../members/adopted.js'
 import { membershipChange } from '../members/membership-change.js'
 import { conflictsWithMember, runningOtherEtcds } from '../other-etcds/other-etcds.js'
 import { otherServiceFindings } from '../other-etcds/other-services.js'
-import { DEPLOY_FIRST, aboutMembers, type Finding, type Plan } from '../plan.js'
+import { DEPLOY_FIRST_ADVICE, aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { planStages } from '../stages/planners.js'
 import { hostOf } from '../state/hosts.js'
@@ -33,7 +33,7 @@ export const unsafeStartFindings = (
   survivors: Survivors,
   { offlineData = [] }: Observed,
 ): readonly Finding[] => {
-  const { otherClusters, answering, clusterId } = survivors
+  const { otherClusters, answeringOutsiders, clusterId } = survivors
   const rivalNames = membersOfRivalQuorum(survivors, offlineData)
   const unknownNames = membersUnknownToOthers(survivors)
   return [
@@ -43,7 +43,7 @@ export const unsafeStartFindings = (
       problem: `has data of a different cluster, ${clusterNamed(of.clusterId)}, and the other hosts have data of ${clusterNamed(clusterId)}`,
       next: 'leave its host out of hosts',
     })),
-    ...answering.map((name) => ({
+    ...answeringOutsiders.map((name) => ({
       kind: 'unlisted-member-answers' as const,
       about: aboutMembers(name),
       problem:
@@ -60,7 +60,7 @@ export const unsafeStartFindings = (
     ...when(rivalNames.length > 0, {
       kind: 'split-cluster',
       about: aboutMembers(...rivalNames),
-      problem: `could serve without ${survivors.holders.map(({ member }) => member).join(', ')}, whose newer data does not list them as members: the cluster was split, and there are two versions of the data`,
+      problem: `could serve without ${survivors.votersWithData.map(({ member }) => member).join(', ')}, whose newer data does not list them as members: the cluster was split, and there are two versions of the data`,
       next: 'decide which version to keep, move the other data elsewhere on its hosts, and run again',
     }),
   ]
@@ -78,8 +78,8 @@ const recordsStartOf = ({ members, published = [] }: OfflineData, memberId: stri
  * Detects a cluster bootstrapped again with the same IDs (see checks/identity.ts). Returns the members
  * left from the first bootstrap: their data records that they started, and most other members' data does not.
  */
-const membersUnknownToOthers = ({ holders }: Survivors): readonly string[] =>
-  holders
+const membersUnknownToOthers = ({ votersWithData }: Survivors): readonly string[] =>
+  votersWithData
     .filter((candidate) => {
       const { memberId } = candidate.of
       // A member publishes its client URLs once it is up. A peer that was down may have missed that, so the
@@ -87,9 +87,9 @@ const membersUnknownToOthers = ({ holders }: Survivors): readonly string[] =>
       const recordsAs = (data: OfflineData, hasStarted: boolean): boolean =>
         data.members.some(({ id }) => id === memberId) && recordsStartOf(data, memberId) === hasStarted
       const count = (hasStarted: boolean): number =>
-        holders.filter((entry) => recordsAs(entry, hasStarted)).length
+        votersWithData.filter((entry) => recordsAs(entry, hasStarted)).length
       // Members of the second bootstrap have recorded each other's start.
-      const unawarePeers = holders.filter((entry) => recordsAs(entry, false))
+      const unawarePeers = votersWithData.filter((entry) => recordsAs(entry, false))
       const knowEachOther = unawarePeers.every((one) =>
         unawarePeers.every(({ of }) => recordsStartOf(one, of.memberId)),
       )
@@ -102,10 +102,12 @@ const membersUnknownToOthers = ({ holders }: Survivors): readonly string[] =>
  * `--force-new-cluster` leaves such members behind; removing them one by one does not.
  */
 const membersOfRivalQuorum = (
-  { holders, clusterId }: Survivors,
+  { votersWithData, clusterId }: Survivors,
   offlineData: readonly OfflineData[],
 ): readonly string[] => {
-  const unlisted = offlineData.filter((entry) => entry.of.clusterId === clusterId && !holders.includes(entry))
+  const unlisted = offlineData.filter(
+    (entry) => entry.of.clusterId === clusterId && !votersWithData.includes(entry),
+  )
   const voterIds = ({ members }: OfflineData): string =>
     members
       .flatMap(({ id, isLearner }) => (isLearner ? [] : [id]))
@@ -149,9 +151,9 @@ const withPresentLayout = (desired: Desired, { adopted }: HostObserved): Desired
 /** Reports an adopted member without its log or database. Its unit would bootstrap a cluster then. */
 const incompleteDataFindings = (
   { layout }: Desired,
-  { dataOf, dataDir }: HostObserved,
+  { dataIdentity, dataDir }: HostObserved,
 ): readonly HostFinding[] =>
-  when(dataOf === undefined || dataDir.empty, {
+  when(dataIdentity === undefined || dataDir.empty, {
     kind: 'data-missing',
     problem: `holds no member data in ${layout.dataDir}`,
     next: 'bring its disk back (is it mounted?)',
@@ -161,11 +163,11 @@ const incompleteDataFindings = (
 const unlistedVoterFindings = (
   desired: Desired,
   observed: Observed,
-  { holders }: Survivors,
+  { votersWithData }: Survivors,
 ): readonly Finding[] =>
   desired.prune || !observed.hosts.some(({ adopted }) => adopted)
     ? []
-    : (holders[0]?.members ?? [])
+    : (votersWithData[0]?.members ?? [])
         .filter(
           (row) =>
             !row.isLearner &&
@@ -216,7 +218,7 @@ export const planStart = (desired: Desired, observed: Observed, now: Date): Plan
     units: [],
     stages: planStages({ ...NO_WORK, desired, observed, stopped, skipsVerify: true }),
     summary: `start ${count(members.length, 'stopped member')} of ${clusterNamed(clusterId)}`,
-    brief: `start ${count(members.length, 'stopped member')}`,
+    shortSummary: `start ${count(members.length, 'stopped member')}`,
     ...(warnings.length > 0 && { warnings }),
   }
 }
@@ -231,7 +233,7 @@ export const withAdviceToDeploy = (plan: Plan, desired: Desired, observed: Obser
     ...plan,
     findings: plan.findings.map((finding) =>
       wouldBeStarted(finding)
-        ? { ...finding, next: 'the deploy operation starts it with its data', advice: DEPLOY_FIRST }
+        ? { ...finding, next: 'the deploy operation starts it with its data', advice: DEPLOY_FIRST_ADVICE }
         : finding,
     ),
   }
@@ -308,19 +310,19 @@ interface VoterWithData {
 const usableVoters = (
   desired: Desired,
   observed: Observed,
-  { holders }: Survivors,
+  { votersWithData }: Survivors,
   now: Date,
 ): readonly VoterWithData[] =>
   stayingAndLeavingMembers(desired)
     .map((member) => ({ member, host: hostOf(observed, member) }))
     .filter(({ member, host }) => {
-      const offlineData = holders.find((entry) => entry.member === member.name)
+      const offlineData = votersWithData.find((entry) => entry.member === member.name)
       // `holders` always includes the host with the newest data, even if its member was removed.
       const votes =
         offlineData !== undefined &&
         (offlineData.members.length === 0 ||
           offlineData.members.some(({ id }) => id === offlineData.of.memberId))
-      return votes && !isCutOff(host, observed.hosts, now)
+      return votes && !hasUnusableCertificate(host, observed.hosts, now)
     })
 
 /**
@@ -333,7 +335,7 @@ const decideStartWithoutQuorum = (
   survivors: Survivors,
   now: Date,
 ): StartDecision | undefined => {
-  const isAnyStopped = survivors.holders.some(({ member }) =>
+  const isAnyStopped = survivors.votersWithData.some(({ member }) =>
     observed.hosts.some((host) => host.member === member && isStopped(host)),
   )
   if (!hasDataForQuorum(survivors) || !isAnyStopped) return undefined
@@ -374,11 +376,11 @@ const decideStartBeforeReplacement = (
   const change = cluster && membershipChange(desired, observed)
   if (change === undefined || change.findings.length > 0) return undefined
   // A starting member could not connect to members whose certificates are rejected. Those are renewed first.
-  if (hosts.some((host) => !isStopped(host) && isCutOff(host, hosts, now))) return undefined
+  if (hosts.some((host) => !isStopped(host) && hasUnusableCertificate(host, hosts, now))) return undefined
   const { staying, joining, leaving } = change
   const hasLostMember =
-    joining.some(({ replaces, added }) => replaces?.listed === true || added !== undefined) ||
-    leaving.some(({ listed, up }) => listed && !up)
+    joining.some(({ replaces, addedId }) => replaces?.isListed === true || addedId !== undefined) ||
+    leaving.some(({ isListed, isServing }) => isListed && !isServing)
   const members = startableMembers(desired, observed, staying, now)
   const reason = 'stopped, with its data; others are replaced or removed only while it serves'
   return hasLostMember && members.length > 0
@@ -436,7 +438,7 @@ const startableMembers = (
     const host = hostOf(observed, member)
     return (
       isStopped(host) &&
-      !isCutOff(host, observed.hosts, now) &&
+      !hasUnusableCertificate(host, observed.hosts, now) &&
       foreignDataFindings(desired, member, host, observed.cluster).length === 0 &&
       startFindings(desired, observed, member, host).length === 0
     )

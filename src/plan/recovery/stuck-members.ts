@@ -5,7 +5,7 @@ import type { Observed } from '../../cluster/observed.js'
 import { findingAsMessage, blocked } from '../blocked.js'
 import { deletedDataFindings } from '../checks/database.js'
 import { remedyForFrozen, describeFrozen, frozenHosts } from '../checks/frozen.js'
-import { CERTIFICATE_UNUSABLE, isCutOff } from '../checks/links.js'
+import { CERTIFICATE_UNUSABLE, hasUnusableCertificate } from '../checks/links.js'
 import { withSubject } from '../findings.js'
 import { aboutMembers, type Finding, type Plan, subjectName } from '../plan.js'
 import { membersIn } from '../stage.js'
@@ -51,7 +51,7 @@ const withFrozenCause = (finding: Finding, desired: Desired, observed: Observed,
   const host = frozenHosts(observed).find(({ member }) => member === subjectName(finding.about))
   if (host === undefined || !DOWN_KINDS.includes(finding.kind)) return finding
   // A member that rejects the etcdctl on its host only seems hung, and could not rejoin after a restart.
-  if (!host.process?.suspended && isCutOff(host, observed.hosts, now)) {
+  if (!host.process?.suspended && hasUnusableCertificate(host, observed.hosts, now)) {
     const { problem, next, advice } = CERTIFICATE_UNUSABLE
     return { ...finding, problem: `${finding.problem}; ${problem}`, next, advice }
   }

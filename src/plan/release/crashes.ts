@@ -17,7 +17,11 @@ import { blockedIfAny } from '../blocked.js'
 import { aboutMembers, type Finding, type ReadyPlan, type RunRemedy, type UpgradePlan } from '../plan.js'
 import { membersIn, stagesBeforeReplan } from '../stage.js'
 import type { PlanWithTarget } from '../step.js'
-import { membersRestartedFor, membersWhoseSettingsSpread, hasFlagThatOthersLack } from './staged-settings.js'
+import {
+  membersRestartedFor,
+  membersWithSettingsToRollOut,
+  hasFlagThatOthersLack,
+} from './staged-settings.js'
 
 /** A member that already has the change, so that its crashes block the step. */
 interface ChangedMember {
@@ -31,7 +35,7 @@ interface ChangedMember {
  * Refuses a step that continues a rollout after a crash. A step that first finishes interrupted work is not
  * checked, because the run plans again after that work.
  */
-export const withCrashesChecked = (
+export const refuseRolloutAfterCrash = (
   step: PlanWithTarget,
   request: Desired,
   observed: Observed,
@@ -87,7 +91,9 @@ const asUpgradedMember = (
   const oldest = lowestVersion(statuses.map((status) => status.version))
   // Without a leader, or if the upgrade may be complete already, there is no rollback to advise.
   const preventsRollback =
-    completesUpgrade !== undefined && !completesUpgrade.isAssumed && statuses.some(({ isLeader }) => isLeader)
+    completesUpgrade !== undefined &&
+    !completesUpgrade.isMinorGuessed &&
+    statuses.some(({ isLeader }) => isLeader)
   if (preventsRollback)
     return changedMember(version === oldest ? `the previous ${completesUpgrade.from} release` : oldest)
   const removed = voluntaryRemovals(plan, observed)
@@ -114,7 +120,7 @@ const reconfiguredMembers = (
   request: Desired,
   observed: Observed,
 ): readonly ChangedMember[] => {
-  const spreading = membersWhoseSettingsSpread(plan, observed, request.etcd.args)
+  const spreading = membersWithSettingsToRollOut(plan, observed, request.etcd.args)
   const removed = voluntaryRemovals(plan, observed)
   // A removal counts only if the member has a requested flag that others lack. Otherwise it is a rollback.
   const dropped = (observed.settingsHistories ?? []).filter(

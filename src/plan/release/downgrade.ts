@@ -9,7 +9,7 @@ import { type ClusterObserved, hasDowngradeMarker, type Observed } from '../../c
 import { compareMinors, minorOf } from '../../cluster/version.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { isTooNew } from '../../etcd/releases/downgrade-flags.js'
-import { isDropped, translateFlag } from '../../etcd/releases/upgrade-flags.js'
+import { isRemovedFlag, translateFlag } from '../../etcd/releases/upgrade-flags.js'
 import { redactValue } from '../../etcd/settings/redact.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
 import { type Message, ofMember } from '../../message.js'
@@ -25,7 +25,7 @@ export const downgradeTarget = (cluster: ClusterObserved | undefined): string | 
  * Returns `observed` as if a downgrade that an earlier run left enabled were cancelled already. The run
  * cancels it before other changes, unless the run itself downgrades, which needs its own consent.
  */
-export const withoutOurDowngrade = (observed: Observed): Observed => {
+export const withLeftoverDowngradeCancelled = (observed: Observed): Observed => {
   const { hosts, cluster } = observed
   if (cluster?.statuses === undefined || !hasDowngradeMarker(hosts)) return observed
   const statuses = cluster.statuses.map(({ downgradeTo, ...status }) => status)
@@ -80,8 +80,8 @@ export const untranslatedFlagFindings = (
   desired: Desired,
   changes: readonly MemberChange[],
 ): readonly Finding[] =>
-  changes.flatMap(({ member, override, version }) =>
-    (override ? [] : memberFlags(desiredFor(desired, member), member))
+  changes.flatMap(({ member, adoptedDropIn, version }) =>
+    (adoptedDropIn ? [] : memberFlags(desiredFor(desired, member), member))
       .filter((flag) => isTooNew(desired.release.version, flag))
       .map(({ name, value }) => ({
         kind: 'flag-unknown-to-release',
@@ -91,7 +91,7 @@ export const untranslatedFlagFindings = (
           ? { next: 'if nothing needs it, take it out of etcd-args' }
           : {
               next: `if nothing needs it, first deploy ${version} with --${name} at its default in etcd-args`,
-              setsFlags: [name],
+              advisedFlags: [name],
             }),
       })),
   )
@@ -104,8 +104,8 @@ export const revivedSettingWarnings = (
   changes.flatMap(({ member, host, version }) =>
     (runningSettings(host)?.all ?? []).flatMap(({ name, value = '', source }) =>
       when(
-        isDropped(version, { name, value }) &&
-          !isDropped(release.version, { name, value }) &&
+        isRemovedFlag(version, { name, value }) &&
+          !isRemovedFlag(release.version, { name, value }) &&
           translateFlag(version, { name, value }) === undefined,
         ofMember(
           member.name,

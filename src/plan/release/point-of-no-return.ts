@@ -8,13 +8,13 @@ import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js
 import { hasPeerAddress } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { TargetState } from '../../cluster/target.js'
-import { compareMinors, isAgreedVersion, lowestVersion, minorOf } from '../../cluster/version.js'
-import { HOPS } from '../../etcd/releases/upgrade-rules.js'
+import { compareMinors, isNegotiatedVersion, lowestVersion, minorOf } from '../../cluster/version.js'
+import { MINOR_UPGRADES } from '../../etcd/releases/upgrade-rules.js'
 import { describePointOfNoReturn } from '../../etcd/releases/upgrade.js'
 import { aboutInput, aboutMembers, type CompletedUpgrade, type Finding, type StepPlan } from '../plan.js'
 import type { Stage, StageKind } from '../stage.js'
 import { hostOf } from '../state/hosts.js'
-import { isDowngradeEnabled, servedVersion, versionAtJoin } from '../state/versions.js'
+import { isDowngradeEnabled, currentVersionOf, versionAtJoin } from '../state/versions.js'
 
 /** The version of each member by name, X.Y.Z; empty if it cannot be read. */
 type Versions = ReadonlyMap<string, string>
@@ -22,13 +22,13 @@ type Versions = ReadonlyMap<string, string>
 /** Returns the version of each listed member, or of each host's member if no cluster answers. */
 const memberVersions = (desired: Desired, { hosts, cluster, clusterVersion }: Observed): Versions => {
   const names = cluster?.members.flatMap((row) => {
-    const nameByData = hosts.find(({ dataOf }) => dataOf?.memberId === row.id)?.member
+    const nameByData = hosts.find(({ dataIdentity }) => dataIdentity?.memberId === row.id)?.member
     // A member that has never started is no sign of an older version.
     if (nameByData === undefined && row.name === '' && clusterVersion === undefined) return []
     const declared = stayingAndLeavingMembers(desired).find(({ peerUrl }) => hasPeerAddress(row, peerUrl))
     return nameByData ?? declared?.name ?? (row.name || row.id)
-  }) ?? [...hosts.map(({ member }) => member), ...(desired.force?.gone ?? [])]
-  const versions = new Map(hosts.map((host) => [host.member, servedVersion(host, cluster)]))
+  }) ?? [...hosts.map(({ member }) => member), ...(desired.forceNewCluster?.gone ?? [])]
+  const versions = new Map(hosts.map((host) => [host.member, currentVersionOf(host, cluster)]))
   return new Map(names.map((name) => [name, versions.get(name) ?? '']))
 }
 
@@ -39,19 +39,19 @@ const memberVersions = (desired: Desired, { hosts, cluster, clusterVersion }: Ob
 export const oldestAcceptedMinor = (
   desired: Desired,
   observed: Observed,
-): { readonly minor: string; readonly isAssumed?: true } => {
+): { readonly minor: string; readonly isMinorGuessed?: true } => {
   const { statuses = [] } = observed.cluster ?? {}
   const versions = [...memberVersions(desired, observed).values()]
   const servedNow = statuses.map(({ version }) => version)
   const reported = [observed.clusterVersion ?? '', ...statuses.map(({ storageVersion }) => storageVersion)]
-  const clusterVersion = reported.find(isAgreedVersion)
+  const clusterVersion = reported.find(isNegotiatedVersion)
   // Once all members answer, the cluster version follows them within seconds.
   if (clusterVersion !== undefined && servedNow.length < versions.length)
     return { minor: minorOf(lowestVersion([clusterVersion, ...servedNow])) }
   const minor = minorOf(lowestVersion(versions))
   const isMixed = versions.some((version) => compareMinors(version, `${minor}.0`) > 0)
-  const previous = HOPS.find(({ to }) => to === minor)?.from
-  return versions.includes('') && !isMixed && previous ? { minor: previous, isAssumed: true } : { minor }
+  const previous = MINOR_UPGRADES.find(({ to }) => to === minor)?.from
+  return versions.includes('') && !isMixed && previous ? { minor: previous, isMinorGuessed: true } : { minor }
 }
 
 interface Step extends Pick<StepPlan, 'stages' | 'rollout' | 'upgrade'> {
@@ -66,7 +66,7 @@ const versionsAfter = (
   observed: Observed,
 ): Versions | undefined => {
   const names = stage.items.map(({ member }) => member)
-  const { version, kept } = target.release
+  const { version, isRetained } = target.release
   const withVersions = (members: readonly string[], versionOf: (name: string) => string): Versions =>
     new Map([...before, ...members.map((name) => [name, versionOf(name)] as const)])
   const { kind } = stage
@@ -75,7 +75,7 @@ const versionsAfter = (
   if (kind === 'force') return new Map([...before].filter(([name]) => names.includes(name)))
   if (kind === 'join')
     return withVersions(names, (name) => versionAtJoin(hostOf(observed, { name }), version))
-  if (kind === 'roll' && version !== '' && !kept)
+  if (kind === 'roll' && version !== '' && !isRetained)
     return withVersions(
       names.filter((name) => !rollout?.remaining.includes(name)),
       () => version,
@@ -107,8 +107,8 @@ export const upgradeCompletedBy = (step: Step, observed: Observed): CompletedUpg
   return undefined
 }
 
-const describeUncertainty = ({ isAssumed }: CompletedUpgrade): string =>
-  isAssumed ? ' (unless it is complete already: the cluster version could not be read)' : ''
+const describeUncertainty = ({ isMinorGuessed }: CompletedUpgrade): string =>
+  isMinorGuessed ? ' (unless it is complete already: the cluster version could not be read)' : ''
 
 export const describeCompletionEffect = (upgrade: CompletedUpgrade): string =>
   `leaves no member on ${upgrade.from} and so completes the upgrade to ${minorOf(upgrade.to)}${describeUncertainty(upgrade)}`

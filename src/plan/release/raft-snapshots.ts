@@ -8,8 +8,8 @@ import {
   judgeRaftAgreement,
 } from '../../cluster/status/raft-members.js'
 import { minorOf } from '../../cluster/version.js'
-import { SNAPSHOT_COUNT } from '../../etcd/releases/upgrade-flags.js'
-import { HOPS, oldLogObstacle } from '../../etcd/releases/upgrade-rules.js'
+import { TEMPORARY_SNAPSHOT_COUNT } from '../../etcd/releases/upgrade-flags.js'
+import { MINOR_UPGRADES, oldWalObstacle } from '../../etcd/releases/upgrade-rules.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
 import { computeClusterId } from '../../etcd/storage/data.js'
 import type { MemberChange } from '../changes.js'
@@ -124,20 +124,22 @@ export const snapshotObstacle = (desired: Desired, observed: Observed): Finding 
 }
 
 export const hasTemporarySnapshotCount = (host: HostObserved): boolean =>
-  runningSettings(host)?.value(SNAPSHOT_COUNT.name) === SNAPSHOT_COUNT.value
+  runningSettings(host)?.value(TEMPORARY_SNAPSHOT_COUNT.name) === TEMPORARY_SNAPSHOT_COUNT.value
 
 /**
  * Decides what to do about log entries of 3.5, which the first 3.7 releases cannot read. No host shows
  * whether any remain. Returns `save` if members can save a raft snapshot before the upgrade, or else a note
  * for the plan. Returns undefined if nothing is needed, as after a step with a low `--snapshot-count`.
  */
-export const oldLogPrecaution = (
+export const oldWalPrecaution = (
   desired: Desired,
   observed: Observed,
   upgrade: UpgradePlan | undefined,
 ): 'save' | { readonly note: string } | undefined => {
-  const hop = HOPS.find(({ from }) => upgrade?.from.every(({ version }) => minorOf(version) === from))
-  const note = hop && upgrade?.minor && oldLogObstacle(hop, upgrade.to)?.warning
+  const hop = MINOR_UPGRADES.find(({ from }) =>
+    upgrade?.from.every(({ version }) => minorOf(version) === from),
+  )
+  const note = hop && upgrade?.minor && oldWalObstacle(hop, upgrade.to)?.warning
   if (!note || observed.hosts.every(hasTemporarySnapshotCount)) return undefined
   // Before 3.6, etcdctl cannot enable the downgrade that triggers the snapshots. The version of another
   // tool's etcdctl is unknown, and is taken to match its etcd.
@@ -179,7 +181,7 @@ export const limitChangesUntilRaftSnapshots = (
   const need = raftSnapshotsNeeded(observed)
   const obstacle = need && snapshotObstacle(desired, observed)
   if (need === undefined || obstacle === undefined) return unlimited
-  const restarted = changes.filter(({ parts }) => parts.size > 0)
+  const restarted = changes.filter(({ restartCauses }) => restartCauses.size > 0)
   const running = restarted.filter(({ down }) => !down)
   // One more restart is harmless for members outside `need.atRisk`, and for those that leave 3.6.
   const restartsMemberAtRisk = running.some(({ member }) => need.atRisk.includes(member.name))
@@ -196,7 +198,7 @@ export const limitChangesUntilRaftSnapshots = (
   return {
     ...unlimited,
     changes: changes.map((change) =>
-      change.down ? change : { ...change, parts: new Map(), rewritesUnit: false },
+      change.down ? change : { ...change, restartCauses: new Map(), rewritesUnit: false },
     ),
     notes: ['the others are restarted once all members are up and have saved a raft snapshot'],
   }

@@ -9,10 +9,10 @@ import type { Observed } from '../../cluster/observed.js'
 import type { RolloutChange, SettingsHistory } from '../../cluster/roll/history.js'
 import { knownSettings, unitSettings } from '../../etcd/settings/settings.js'
 import type { ReadyPlan } from '../plan.js'
-import type { Restarted, Stage } from '../stage.js'
+import type { RestartCause, Stage } from '../stage.js'
 
 /** Returns the members whose restart changes `part`. */
-export const membersRestartedFor = (stages: readonly Stage[], part: Restarted): readonly string[] =>
+export const membersRestartedFor = (stages: readonly Stage[], part: RestartCause): readonly string[] =>
   stages.flatMap((stage) =>
     stage.kind === 'roll'
       ? stage.items.filter(({ parts }) => parts.includes(part)).map(({ member }) => member)
@@ -34,7 +34,7 @@ const isStaged = ({ state }: SettingsHistory): boolean => state === 'staged'
  * members in `next` get in this step. `later` lists the other members that lack those settings. A rollback
  * changes only members that the rollout has reached, so none is ahead then.
  */
-export const membersAhead = (
+export const historiesOfUpdatedMembers = (
   { hosts, settingsHistories: histories = [] }: Observed,
   next: readonly string[],
   later: readonly string[] = [],
@@ -67,20 +67,21 @@ export const hasFlagThatOthersLack = (
     hosts
       .filter((host) => host.member === name)
       .some(
-        (host) => lastFlag(knownSettings(host) ?? unitSettings(host)?.known ?? [], flag.name) === flag.value,
+        (host) =>
+          lastFlag(knownSettings(host) ?? unitSettings(host)?.knownFlags ?? [], flag.name) === flag.value,
       )
   return requested.some((flag) => has(member, flag) && others.some((other) => !has(other, flag)))
 }
 
 /** Returns the members whose staged settings a step rolls out to another member. */
-export const membersWhoseSettingsSpread = (
+export const membersWithSettingsToRollOut = (
   { stages, rollout }: Step,
   observed: Observed,
   requested: readonly EtcdFlag[],
 ): readonly SettingsHistory[] => {
   const changing = membersRestartedFor(stages, 'unit')
   const outdated = [...changing, ...(rollout?.remaining ?? [])]
-  const ahead = membersAhead(observed, membersRestartedForSettings(stages), outdated)
+  const ahead = historiesOfUpdatedMembers(observed, membersRestartedForSettings(stages), outdated)
   return (observed.settingsHistories ?? []).filter((history) => {
     if (ahead.includes(history) && !outdated.includes(history.member)) return true
     // Other settings for this member may be the rollback or the fix, unless they keep its staged flag.

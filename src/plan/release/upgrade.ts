@@ -56,14 +56,14 @@ export const staleVersionAdvice = (to: string, running: readonly string[]): stri
 export const releaseFinding = ({
   reason,
   next,
-  setsFlags,
+  advisedFlags,
   advice,
 }: Extract<UpgradeCheck, { readonly ok: false }>): Finding => ({
   kind: 'release-unreachable',
   about: aboutInput('version'),
   problem: reason,
   next,
-  setsFlags,
+  advisedFlags,
   ...(advice && { advice }),
 })
 
@@ -94,7 +94,7 @@ export const describeIntermediateStep = (previous: TargetState, target: Target):
   const [from, to] = [previous.release.version, target.release.version]
   const work = from === to ? 'remove the temporary --snapshot-count' : `upgrade it from ${from} to ${to}`
   const savesRaftSnapshots =
-    target.waypoints.length === 0 && hasStaleRaftBug(to) && minorOf(from) !== minorOf(to)
+    target.laterTargets.length === 0 && hasStaleRaftBug(to) && minorOf(from) !== minorOf(to)
   return (
     caSummary(target) ??
     `${work}: ${describeRestartOfAll(target)}${savesRaftSnapshots ? ', then save raft snapshots' : ''}`
@@ -124,7 +124,7 @@ export const laterReleaseFindings = (
 const archiveFindings = ({ release }: TargetState, later: readonly TargetState[]): readonly Finding[] => {
   if (release.archive === '' || release.archive.includes('{version}')) return []
   const releases = [release, ...later.map((target) => target.release)]
-  const versions = releases.filter(({ kept }) => !kept).map(({ version }) => version)
+  const versions = releases.filter(({ isRetained }) => !isRetained).map(({ version }) => version)
   if (versions.length < 2) return []
   return [
     {
@@ -212,7 +212,7 @@ export const incompleteMemberLists = (
     : (upgrade?.rows ?? []).filter(({ rows }) => !sameMembers(rows, cluster.members))
 
 /** Returns the oldest version that a member reports, X.Y.Z; empty if none answers. */
-export const lowestServedVersion = ({ cluster }: Pick<Observed, 'cluster'>): string =>
+export const lowestReportedVersion = ({ cluster }: Pick<Observed, 'cluster'>): string =>
   lowestVersion((cluster?.statuses ?? []).map(({ version }) => version))
 
 /**
@@ -229,8 +229,8 @@ export const incompleteMemberListFindings = (
       kind: 'member-rows-incomplete',
       about: aboutMembers(member),
       problem: `is down, and the member list in its database is incomplete, so it would not start on ${desired.release.version}`,
-      next: `deploy ${lowestServedVersion(observed)} first, which starts it so that the list can be completed; then deploy this version`,
-      advice: { set: { version: lowestServedVersion(observed) }, isFirst: true },
+      next: `deploy ${lowestReportedVersion(observed)} first, which starts it so that the list can be completed; then deploy this version`,
+      advice: { set: { version: lowestReportedVersion(observed) }, isFirst: true },
     }))
 
 /**
@@ -243,7 +243,7 @@ export const snapshotToolFindings = (
   next = `set version to ${version}, which installs it, or snapshot to never`,
 ): readonly HostFinding[] => {
   const tool = snapshotTool(version)
-  return when(release.kept === true && host.binaries[tool] === undefined, {
+  return when(release.isRetained === true && host.binaries[tool] === undefined, {
     kind: 'snapshot-tool-missing',
     problem: `there is no ${toolPath(layout, tool)}, which is needed to verify a snapshot`,
     next,

@@ -12,9 +12,9 @@ import { aboutMembers, type Finding } from '../plan.js'
 import { bootFactsOf, recentRestartMarker } from '../stages/restart-turns.js'
 import { listUnits } from '../warnings/dependents.js'
 
-export const otherEtcdUnits = ({ foreignEtcd }: HostObserved): readonly string[] => [
+export const otherEtcdUnits = ({ otherRunningEtcds }: HostObserved): readonly string[] => [
   ...new Set(
-    foreignEtcd.flatMap(({ unit, container, byHand }) =>
+    otherRunningEtcds.flatMap(({ unit, container, byHand }) =>
       unit.endsWith('.service') && container === undefined && !byHand ? unit : [],
     ),
   ),
@@ -38,8 +38,8 @@ export const neighbourFindings = (
       problem: 'have the same boot ID, so one reboot would stop them together',
       next: 'give each member a machine of its own, or use the restart operation',
     })),
-    ...hosts.flatMap(({ member, dormantEtcd = [] }) =>
-      dormantEtcd
+    ...hosts.flatMap(({ member, otherStoppedEtcds = [] }) =>
+      otherStoppedEtcds
         .filter(({ name, enabled }) => enabled && stoppedUnits.includes(name))
         .map(({ name }) => ({
           kind: 'other-cluster-member-down' as const,
@@ -102,14 +102,14 @@ export const downServiceFindings = (desired: Desired, observed: Observed): reado
 
 /** Returns the plan's warnings and client effects for the other services of a host that is rebooted. */
 export const neighbourRemarks = (host: HostObserved, { services }: BootFacts) => {
-  const { member, foreignEtcd } = host
+  const { member, otherRunningEtcds } = host
   // The plan has a line of its own for the units that depend on etcd, and the run starts them.
   const others = services.filter(({ unit }) => !isStartedByRun(host, unit))
   const describeServices = (start: RunningService['start'], label: string): readonly Message[] => {
     const units = others.flatMap((one) => (one.start === start ? one.unit : []))
     return when(units.length > 0, ofMember(member, `${label}: ${listUnits(units)}`))
   }
-  const etcds = foreignEtcd.map(({ container, unit, byHand, pid }) =>
+  const etcds = otherRunningEtcds.map(({ container, unit, byHand, pid }) =>
     container === undefined && (byHand || unit === '') ? `PID ${pid}` : (container ?? unit),
   )
   return {

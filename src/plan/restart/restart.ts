@@ -35,7 +35,7 @@ import {
 } from '../stages/restart-turns.js'
 import { listUnits } from '../warnings/dependents.js'
 import { membersNearQuota } from '../warnings/risks.js'
-import { startAgainFindings } from './start-obstacles.js'
+import { restartObstacleFindings } from './start-obstacles.js'
 import {
   downServiceFindings,
   neighbourFindings,
@@ -147,7 +147,7 @@ const restartBlockers = (
   )
   return [
     ...runningNames.flatMap((name) =>
-      withSubject(aboutMembers(name), startAgainFindings(desired, observed, name, now)),
+      withSubject(aboutMembers(name), restartObstacleFindings(desired, observed, name, now)),
     ),
     ...(reboot ? neighbourFindings(observed, toRestart) : []),
     ...observed.hosts

@@ -13,7 +13,7 @@ import { isEnabledAtBoot } from '../../health/service-state.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { checkHost, privatePathsCheck } from '../checks/checks.js'
 import { refusedEditFindings } from '../checks/edits.js'
-import { CERTIFICATE_UNUSABLE, isCutOff } from '../checks/links.js'
+import { CERTIFICATE_UNUSABLE, hasUnusableCertificate } from '../checks/links.js'
 import type { WorkOnHost } from '../checks/space.js'
 import { type HostFinding, when } from '../findings.js'
 import { bootFactsOf, pendingRelease } from '../stages/restart-turns.js'
@@ -35,7 +35,7 @@ export const pathsNeededToStart = (
 }
 
 /** Reports everything on a member's host that prevents its restart, or the host's reboot. */
-export const startAgainFindings = (
+export const restartObstacleFindings = (
   requested: Desired,
   observed: Observed,
   name: string,
@@ -63,7 +63,7 @@ export const startAgainFindings = (
 const stateDirectoryFindings = ({ host, ...planned }: WorkOnHost): readonly HostFinding[] => [
   ...privatePathsCheck.find({
     ...planned,
-    host: { ...host, exposed: (host.exposed ?? []).filter(({ of }) => of === 'state') },
+    host: { ...host, exposedParents: (host.exposedParents ?? []).filter(({ of }) => of === 'state') },
   }),
   ...when(host.stateDir?.writable === false, {
     kind: 'not-writable',
@@ -75,10 +75,10 @@ const stateDirectoryFindings = ({ host, ...planned }: WorkOnHost): readonly Host
 /** Reports data and files that the running etcd holds open or has read, and that a new one would not find. */
 const missingPathFindings = (
   { layout }: Desired,
-  { hasMemberData, deleted }: HostObserved,
+  { hasMemberData, deletedOpenFile }: HostObserved,
   { missing }: BootFacts,
 ): readonly HostFinding[] => [
-  ...when(!hasMemberData && !deleted, {
+  ...when(!hasMemberData && !deletedOpenFile, {
     kind: 'data-missing',
     problem: `its data is not in ${layout.dataDir}`,
     next: 'correct data-dir and wal-dir, or leave them out; if the data is gone, take a backup, and replace the member',
@@ -135,7 +135,7 @@ const unusableTlsFindings = (
       },
     ]
   }
-  return when(isCutOff(host, hosts, now), CERTIFICATE_UNUSABLE)
+  return when(hasUnusableCertificate(host, hosts, now), CERTIFICATE_UNUSABLE)
 }
 
 /** A masked unit has its own finding. */

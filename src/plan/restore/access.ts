@@ -1,5 +1,5 @@
 /** Checks how restoring a whole cluster changes etcd's authentication. */
-import { type Access, type Accounts, commonNameOf } from '../../cluster/auth/access.js'
+import { type AuthState, type DigestsByName, commonNameOf } from '../../cluster/auth/access.js'
 import { type Bytes, listSample, NO_KEYS, sampleWithKey } from '../../cluster/keys/keys.js'
 import { isPlainUrl } from '../../cluster/member.js'
 import type { AuthenticationRefusal } from '../../cluster/status/answers.js'
@@ -9,7 +9,7 @@ import { ABOUT_CLUSTER, type Finding } from '../plan.js'
 import { hostOf } from '../state/hosts.js'
 import type { RestoreSituation } from './old-cluster.js'
 
-const accountChanges = (noun: string, current: Accounts, restored: Accounts): readonly string[] => {
+const accountChanges = (noun: string, current: DigestsByName, restored: DigestsByName): readonly string[] => {
   if (current === undefined || restored === undefined) return [`the ${noun} could not be compared`]
   const clause = (verb: string, names: readonly Bytes[]): readonly string[] =>
     when(names.length > 0, `${noun} that ${verb}: ${listSample(names.reduce(sampleWithKey, NO_KEYS))}`)
@@ -41,7 +41,7 @@ const AUTH_ENABLED =
  * Returns warnings on how a restore changes etcd's authentication, users and roles. `old` has the
  * authentication of each old database that could be read.
  */
-export const accessWarnings = (old: readonly Access[], snapshot: Access): readonly string[] => {
+export const accessWarnings = (old: readonly AuthState[], snapshot: AuthState): readonly string[] => {
   const current = old.find(({ isOn }) => isOn) ?? old[0]
   const names = listSample([...(snapshot.users?.keys() ?? [])].reduce(sampleWithKey, NO_KEYS))
   const userWarnings = when(
@@ -65,7 +65,10 @@ export const accessWarnings = (old: readonly Access[], snapshot: Access): readon
 }
 
 /** Checks whether the members' certificates could name one of the snapshot's users. */
-const mayAcceptMemberCertificates = ({ desired, observed }: RestoreSituation, users: Accounts): boolean =>
+const mayAcceptMemberCertificates = (
+  { desired, observed }: RestoreSituation,
+  users: DigestsByName,
+): boolean =>
   desired.members.some((member) => {
     const host = hostOf(observed, member)
     if (isPlainUrl(member.clientUrl) || (host.adopted && ignoresCertificateNames(host))) return false
@@ -84,7 +87,7 @@ const mayAcceptMemberCertificates = ({ desired, observed }: RestoreSituation, us
  */
 export const lockedOutFindings = (
   situation: RestoreSituation,
-  { isOn, users }: Access,
+  { isOn, users }: AuthState,
   refusal: AuthenticationRefusal | undefined,
 ): readonly Finding[] => {
   const { etcdUser } = situation.desired

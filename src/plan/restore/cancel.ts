@@ -78,13 +78,15 @@ const cancelRestoreFindingsOn = (host: HostObserved, hosts: readonly HostObserve
     ]
   }
   const { oldClusterId } = host.unfinishedRestore
-  const other = hosts.find(({ dataOf }) => oldClusterId && dataOf && dataOf.clusterId !== oldClusterId)
+  const other = hosts.find(
+    ({ dataIdentity }) => oldClusterId && dataIdentity && dataIdentity.clusterId !== oldClusterId,
+  )
   if (other !== undefined) {
     return [
       {
         kind: 'several-clusters',
         about,
-        problem: `would get the data of cluster ${oldClusterId} back, but ${other.member} holds data of cluster ${other.dataOf?.clusterId}`,
+        problem: `would get the data of cluster ${oldClusterId} back, but ${other.member} holds data of cluster ${other.dataIdentity?.clusterId}`,
         next: 'list only the hosts of one cluster in hosts',
       },
     ]
@@ -107,8 +109,8 @@ const unlistedRestoreHostFindings = (desired: Desired, observed: Observed): read
   const recorded = Object.assign({}, ...records.map((one) => one.members)) as Record<string, string>
   const members = recordedMembersWithHosts({ desired, observed }, recorded)
   const listedHosts = members.flatMap(({ host }) => host ?? [])
-  const hasOldData = ({ dataOf }: HostObserved): boolean =>
-    records.every(({ oldClusterId }) => oldClusterId === dataOf?.clusterId)
+  const hasOldData = ({ dataIdentity }: HostObserved): boolean =>
+    records.every(({ oldClusterId }) => oldClusterId === dataIdentity?.clusterId)
   if (new Set(listedHosts).size >= quorumOf(members.length) && listedHosts.some(hasOldData)) return []
   return members
     .filter(({ host }) => host === undefined)

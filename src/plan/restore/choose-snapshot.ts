@@ -110,7 +110,7 @@ export interface RestoredPeers {
   readonly peerUrls: readonly string[]
   readonly addresses: readonly string[]
   /** The peer URLs in the present units of their service. */
-  readonly inUnits: readonly string[]
+  readonly unitPeerUrls: readonly string[]
 }
 
 /**
@@ -168,7 +168,7 @@ export const refuseSnapshotOfSuccessor = (
   inSnapshot: readonly string[],
   peers: RestoredPeers,
 ): void => {
-  const peerUrls = [...peers.peerUrls, ...peers.inUnits]
+  const peerUrls = [...peers.peerUrls, ...peers.unitPeerUrls]
   if (neighbourPeerUrl(inSnapshot, { ...peers, peerUrls }) !== undefined) return
   throw new Failure({
     what: 'cannot choose a snapshot',

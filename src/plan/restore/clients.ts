@@ -35,7 +35,7 @@ export const clientEffects = (
   { leases }: Pick<RestoreRequest, 'leases'>,
   isServing: boolean,
 ): readonly string[] => {
-  const { leased, patroni, hasKubernetes, hasApisix, hasOthers, unread } = clients
+  const { leased, patroni, hasKubernetes, hasApisix, hasOthers, incompleteReason } = clients
   const isAnyKnown = patroni.length > 0 || hasKubernetes || hasApisix
   return [
     ...when(leased.length > 0, leaseEffect(clients, leases)),
@@ -50,7 +50,7 @@ export const clientEffects = (
       'APISIX reads its configuration again by itself, and then serves the routes, consumers and certificates of that time',
     ),
     ...when(
-      hasOthers || unread !== undefined,
+      hasOthers || incompleteReason !== undefined,
       `${isAnyKnown ? 'other clients' : 'clients'} lose their watches, and the leases that they got after the snapshot: restart those that do not read their keys again by themselves`,
     ),
   ]
@@ -61,8 +61,8 @@ export const leaseWarnings = (
   { leases }: Pick<RestoreRequest, 'leases'>,
 ): readonly string[] => [
   ...when(
-    clients.unread !== undefined,
-    `the plan may not name all clients, locks and leader keys of the snapshot: ${clients.unread}`,
+    clients.incompleteReason !== undefined,
+    `the plan may not name all clients, locks and leader keys of the snapshot: ${clients.incompleteReason}`,
   ),
   ...when(
     leases === undefined && clients.leased.length > 0,

@@ -145,12 +145,12 @@ export const unchangeableFindings = ({
   observed,
 }: Pick<RestoreSituation, 'desired' | 'observed'>): readonly Finding[] =>
   observed.hosts.flatMap((host) => {
-    const { member, runBy, adopted } = host
+    const { member, container, adopted } = host
     return withSubject(aboutMembers(member), [
       ...unsafeDataDirectoryFindings(host),
-      ...when(runBy !== undefined, {
+      ...when(container !== undefined, {
         kind: 'not-ours-to-change',
-        problem: `is run by ${runBy}, which this action cannot stop and start`,
+        problem: `is run by ${container}, which this action cannot stop and start`,
         next: 'restore it with the tool that runs it, restore to other hosts, or use restore-keys',
       }),
       ...when(adopted && !layoutOf(desired, { name: member }).adopted, {
@@ -178,7 +178,7 @@ export const ownershipFindings = ({ desired, observed }: RestoreSituation): read
   })
 
 /** If a restored member keeps its unit, applies deploy's check for unsafe settings to that unit. */
-export const keptUnitFindings = (
+export const existingUnitFindings = (
   { desired, observed }: RestoreSituation,
   { member, host, unit }: RestoredHost,
 ): readonly HostFinding[] =>
@@ -217,11 +217,11 @@ export const restoreHostFindings = (
 }
 
 const restoreDirectoryFindings = (
-  { desired, observed, traces }: RestoreSituation,
+  { desired, observed, hostFacts }: RestoreSituation,
   member: Member,
 ): readonly HostFinding[] => {
   const [layout, host] = [layoutOf(desired, member), hostOf(observed, member)]
-  const { unrenamable = [], unwritable = [] } = traces.find((trace) => trace.member === member.name) ?? {}
+  const { unrenamable = [], unwritable = [] } = hostFacts.find((trace) => trace.member === member.name) ?? {}
   const { serviceUser, adopted } = layout
   const settings = adopted ? undefined : unitSettings(host)
   const inUnit = settings && {
@@ -279,7 +279,7 @@ const ourLayoutRestoreFindings = (
   const { service, hasMemberData } = hostOf(observed, member)
   const expectsFiles = service.unit !== undefined || restoreRecordOn(situation, member.name) !== undefined
   const asNewMember = newMemberFindings(desired, observed, member, { expectsFiles })
-  const forKeptUnit = keptUnitFindings(situation, planRestoredHost(situation, member, now))
+  const forKeptUnit = existingUnitFindings(situation, planRestoredHost(situation, member, now))
   const findings = [
     ...asNewMember,
     ...forKeptUnit.filter(({ kind }) => !asNewMember.some((one) => one.kind === kind)),
@@ -341,13 +341,13 @@ const adviceOnOtherRelease = ({ hosts }: Observed, wanted: string): RunRemedy =>
 
 /** The snapshot file that is sent to the host counts too if it is on the same disk as the data. */
 const restoreSpaceFindings = (
-  { desired, observed, traces }: RestoreSituation,
+  { desired, observed, hostFacts }: RestoreSituation,
   member: Member,
   { size }: ChosenSnapshot,
 ): readonly HostFinding[] => {
   const [layout, host] = [layoutOf(desired, member), hostOf(observed, member)]
   const { dataDir, walDir, stateDir } = host
-  const leftoverBytes = traces.find((trace) => trace.member === member.name)?.leftoverBytes ?? 0
+  const leftoverBytes = hostFacts.find((trace) => trace.member === member.name)?.leftoverBytes ?? 0
   const copyBytes = dataDir.mount?.device === stateDir?.mount?.device ? size : 0
   // The old member needs space for its own WAL until it stops.
   const walBytes = 2 * spaceForScratch(0)

@@ -57,7 +57,7 @@ export interface KeyComparison {
   readonly snapshot: Pick<ChosenSnapshot, 'name' | 'sha256' | 'clusterId'>
   readonly contents: Pick<SnapshotContents, 'members'>
   /** Ambiguous lines of `restore-keys`. If there are any, no keys were compared. */
-  readonly questions: readonly UnresolvedLine[]
+  readonly unresolvedLines: readonly UnresolvedLine[]
   readonly surveys: readonly PrefixSurvey[]
 }
 
@@ -69,13 +69,13 @@ const NOTHING_IN_LATEST =
  * The plan is blocked if a prefix is ambiguous, no prefix has keys, or the keys could exceed a quota.
  */
 export const planRestoreKeys = (desired: Desired, observed: Observed, comparison: KeyComparison): Plan => {
-  const { member, snapshot, questions, surveys } = comparison
+  const { member, snapshot, unresolvedLines, surveys } = comparison
   const { clusterId = '', members: listed = [] } = observed.cluster ?? {}
   const overwrite = desired.restore?.overwrite === true
   const emptyPrefixes = surveys.filter(hasNoKeysInSnapshot)
   const noKeys = when(emptyPrefixes.length > 0, emptyPrefixesFinding(emptyPrefixes))
   const findings = [
-    ...questions.map(unclearPrefixFinding),
+    ...unresolvedLines.map(unclearPrefixFinding),
     ...(emptyPrefixes.length === surveys.length ? noKeys : []),
     ...keysOverQuotaFindings(observed, surveys),
   ]

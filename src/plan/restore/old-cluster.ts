@@ -24,21 +24,21 @@ import { hostOf } from '../state/hosts.js'
 export interface RestoreSituation {
   readonly desired: Desired
   /** The inputs of the restore, as in `desired.restore`. */
-  readonly asked: RestoreRequest
+  readonly restoreRequest: RestoreRequest
   /** `restore-from` in the form that a restore record stores, to recognize a repeated request. */
-  readonly from: string
+  readonly restoreFromKey: string
   readonly observed: Observed
   /** Each host's restore facts, such as its record of the latest restore. */
-  readonly traces: readonly RestoreHostFacts[]
+  readonly hostFacts: readonly RestoreHostFacts[]
 }
 
-const restoreRecordsIn = ({ traces }: RestoreSituation): readonly RestoreRecord[] =>
-  traces.flatMap(({ record }) => record ?? [])
+const restoreRecordsIn = ({ hostFacts }: RestoreSituation): readonly RestoreRecord[] =>
+  hostFacts.flatMap(({ record }) => record ?? [])
 
 export const restoreRecordOn = (
-  { traces }: Pick<RestoreSituation, 'traces'>,
+  { hostFacts }: Pick<RestoreSituation, 'hostFacts'>,
   name: string,
-): RestoreRecord | undefined => traces.find(({ member }) => member === name)?.record
+): RestoreRecord | undefined => hostFacts.find(({ member }) => member === name)?.record
 
 /** Returns the record of an interrupted restore, from a host that could still roll back to its old data. */
 export const uncommittedRestore = (situation: RestoreSituation): RestoreRecord | undefined =>
@@ -58,10 +58,10 @@ export const committedRestore = (situation: RestoreSituation): RestoreRecord | u
  * that replaces its cluster.
  */
 export const asksForSameRestore = (
-  { from, asked: { confirm } }: RestoreSituation,
+  { restoreFromKey, restoreRequest: { confirm } }: RestoreSituation,
   record: RestoreRecord,
 ): boolean =>
-  record.from === from &&
+  record.from === restoreFromKey &&
   (confirm === '' ||
     (record.oldClusterId === '' ? confirm !== record.clusterId : confirm === record.oldClusterId))
 
@@ -73,17 +73,18 @@ const REPEAT_WITHIN_MS = 24 * 3_600_000
  * comes within 24 hours. Without `confirm`, `latest` requests a new restore if a backup was taken since.
  */
 const isRepeatOf = (situation: RestoreSituation, record: RestoreRecord): boolean => {
-  const { asked, traces } = situation
+  const { restoreRequest, hostFacts } = situation
   // Earlier releases did not record `confirm`, but required it to replace a cluster.
   const hadConfirm = (record.confirm ?? record.oldClusterId) !== ''
-  const participants = traces.filter((trace) => trace.record?.token === record.token)
+  const participants = hostFacts.filter((trace) => trace.record?.token === record.token)
   const hasLaterBackup = participants.some(
-    (trace) => trace.record?.phase === 'done' && trace.since?.hasBackup,
+    (trace) => trace.record?.phase === 'done' && trace.sinceRestore?.hasBackup,
   )
   return (
     asksForSameRestore(situation, record) &&
-    participants.every(({ since }) => (since?.ms ?? 0) < REPEAT_WITHIN_MS) &&
-    (asked.confirm !== '' || !(hadConfirm || (asked.from.kind === 'latest' && hasLaterBackup)))
+    participants.every(({ sinceRestore }) => (sinceRestore?.ms ?? 0) < REPEAT_WITHIN_MS) &&
+    (restoreRequest.confirm !== '' ||
+      !(hadConfirm || (restoreRequest.from.kind === 'latest' && hasLaterBackup)))
   )
 }
 
@@ -102,11 +103,11 @@ export const repeatedRestore = (situation: RestoreSituation): RestoreRecord | un
 export const hostsWithMember = (
   situation: RestoreSituation,
 ): readonly { readonly member: string; readonly id: string }[] =>
-  situation.observed.hosts.flatMap(({ member, hasMemberData, dataOf, process }) => {
+  situation.observed.hosts.flatMap(({ member, hasMemberData, dataIdentity, process }) => {
     const record = restoreRecordOn(situation, member)
     const oldDataClusterId = record?.phase === 'begun' ? record.oldClusterId : ''
     return hasMemberData || process || oldDataClusterId
-      ? [{ member, id: dataOf?.clusterId ?? oldDataClusterId }]
+      ? [{ member, id: dataIdentity?.clusterId ?? oldDataClusterId }]
       : []
   })
 
@@ -131,12 +132,12 @@ export const oldRevision = (
     ...restoreRecordsIn(situation).map((record) =>
       record.phase === 'begun' ? record.oldRevision : revisionAfterRestore(record),
     ),
-    ...(includesDestroyed ? situation.traces.map(({ destroyedRevision }) => destroyedRevision) : []),
+    ...(includesDestroyed ? situation.hostFacts.map(({ destroyedRevision }) => destroyedRevision) : []),
   ])
 }
 
 export const identityFindings = (situation: RestoreSituation): readonly Finding[] => {
-  const { desired, asked } = situation
+  const { desired, restoreRequest } = situation
   const [id, memberHosts] = [oldClusterId(situation), hostsWithMember(situation)]
   const inOtherCluster = memberHosts.filter((host) => host.id !== '' && host.id !== id)
   if (inOtherCluster.length > 0) {
@@ -148,7 +149,7 @@ export const identityFindings = (situation: RestoreSituation): readonly Finding[
     }))
   }
   // A plan needs no confirmation, because it is how people learn the ID.
-  if (memberHosts.length > 0 && asked.confirm === '' && desired.mode === 'do') {
+  if (memberHosts.length > 0 && restoreRequest.confirm === '' && desired.mode === 'do') {
     return [
       {
         kind: 'confirm-missing',
@@ -158,7 +159,10 @@ export const identityFindings = (situation: RestoreSituation): readonly Finding[
       },
     ]
   }
-  return Object.entries({ confirm: asked.confirm, 'expect-cluster-id': desired.health.expectClusterId })
+  return Object.entries({
+    confirm: restoreRequest.confirm,
+    'expect-cluster-id': desired.health.expectClusterId,
+  })
     .filter(([, given]) => given !== '' && id !== '' && given !== id)
     .map(([input, given]) => ({
       kind: input === 'confirm' ? 'confirm-mismatch' : 'unexpected-cluster',

@@ -23,13 +23,13 @@ export interface OldMember extends MemberListed {
 
 export interface Outsider extends OldMember {
   /** Something accepts connections at its peer URL. */
-  readonly answers: boolean
+  readonly isReachable: boolean
 }
 
 /** Checks whether a member has a peer URL in `hosts`, or its data is on one of those hosts. */
 export const isOnHosts = ({ desired, observed }: RestoreSituation, row: MemberListed): boolean =>
   stayingAndLeavingMembers(desired).some(({ peerUrl }) => hasPeerAddress(row, peerUrl)) ||
-  observed.hosts.some(({ dataOf }) => dataOf?.memberId === row.id)
+  observed.hosts.some(({ dataIdentity }) => dataIdentity?.memberId === row.id)
 
 const hostsWithoutData = ({ desired, observed }: RestoreSituation): readonly HostWithoutData[] =>
   stayingAndLeavingMembers(desired).flatMap((member) => {
@@ -40,7 +40,7 @@ const hostsWithoutData = ({ desired, observed }: RestoreSituation): readonly Hos
     // After a move, a unit keeps its first peer URL, unless the member has `listen=` or `peer=`.
     const firstUrls = confirmsName ? settings.urls('initial-advertise-peer-urls') : []
     const oldAddresses = firstUrls.map((peerUrl) => peerAddressOf({ peerUrl }))
-    return { member, confirmsName, addresses: [...addresses, ...oldAddresses] }
+    return { member, hasRecordOfName: confirmsName, addresses: [...addresses, ...oldAddresses] }
   })
 
 /**
@@ -74,16 +74,16 @@ export const oldMembersNotInHosts = (
  * not answer is accepted if it is in `gone-members`, or last ran on a listed host.
  */
 export const outsiderFindings = (
-  { desired, asked }: RestoreSituation,
+  { desired, restoreRequest }: RestoreSituation,
   found: readonly Outsider[],
 ): readonly Finding[] =>
   found
-    .filter((row) => row.answers || !(isInGoneMembers(asked.gone, row) || row.ranOnHosts))
+    .filter((row) => row.isReachable || !(isInGoneMembers(restoreRequest.gone, row) || row.ranOnHosts))
     .map((row) => {
       const about = aboutMembers(row.name || row.id)
       const problem = `is an old member at ${visibleLine(row.peerUrls.join(', '))} whose host is not listed in hosts`
       const next = 'add its host to hosts, marked leave if it is not to be a member'
-      return row.answers
+      return row.isReachable
         ? { kind: 'unlisted-member-answers', about, problem: `${problem}, and something answers there`, next }
         : {
             kind: 'member-may-return',

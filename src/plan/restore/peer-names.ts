@@ -11,10 +11,10 @@ import type { RestoredHost } from './hosts.js'
  * because a restore often lacks the `etcd-args` that the unit was written with.
  */
 export const withPeerNamesAllowed = (
-  { certificates, layouts }: Desired,
+  { certificates, adoptedLayouts }: Desired,
   hosts: readonly RestoredHost[],
 ): readonly RestoredHost[] => {
-  if (layouts) return hosts
+  if (adoptedLayouts) return hosts
   const names = hosts.map(({ host, differences }) =>
     differences.some(({ aspect }) => aspect === 'certificate')
       ? commonNameIn(certificates.subject)
@@ -29,7 +29,7 @@ export const withPeerNamesAllowed = (
     return {
       ...restored,
       unit: unit.replace(flag(allowed), () => flag(allowedCnValue(names))),
-      differences: [...differences, { member: member.name, aspect: 'unit', removedBy: 'start', detail }],
+      differences: [...differences, { member: member.name, aspect: 'unit', fixedBy: 'start', detail }],
     }
   })
 }

@@ -2,7 +2,7 @@
 import type { ChosenSnapshot } from '../../cluster/data/snapshots.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { compareMinors, isDowngrade, lowestVersion, minorOf, parseVersion } from '../../cluster/version.js'
-import { RECOMMENDED } from '../../etcd/releases/release.js'
+import { RECOMMENDED_VERSION } from '../../etcd/releases/release.js'
 import { BEST_PATCH } from '../../etcd/releases/upgrade-rules.js'
 import { canBumpRevision } from '../../etcd/releases/upgrade.js'
 import { hasRetiredUnit } from '../bootstrap/evidence.js'
@@ -21,8 +21,8 @@ const hasUnitInUse = (host: HostObserved): boolean => host.service.unit !== unde
 /** Returns the oldest minor version that the old cluster accepts, or the snapshot's if no host shows it. */
 const minorBeforeRestore = ({ desired, observed }: RestoreSituation, snapshot: ChosenSnapshot): string => {
   const hosts = observed.hosts.map((host) => (hasUnitInUse(host) ? host : { ...host, binaries: {} }))
-  const { minor, isAssumed } = oldestAcceptedMinor(desired, { ...observed, hosts })
-  return minor === '' || isAssumed ? snapshot.minor : minor
+  const { minor, isMinorGuessed } = oldestAcceptedMinor(desired, { ...observed, hosts })
+  return minor === '' || isMinorGuessed ? snapshot.minor : minor
 }
 
 /** Returns the oldest installed release, preferring those that can read the snapshot; empty if none. */
@@ -63,7 +63,7 @@ export const restoreVersion = (situation: RestoreSituation, snapshot: ChosenSnap
     uncommittedRestore(situation)?.version ||
     (!wouldUpgrade && installed) ||
     (isReleaseUsable && release) ||
-    (BEST_PATCH[minor] ?? RECOMMENDED)
+    (BEST_PATCH[minor] ?? RECOMMENDED_VERSION)
   )
 }
 

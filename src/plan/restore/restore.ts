@@ -12,11 +12,11 @@ import { computeClusterId, bootstrapMemberId } from '../../etcd/storage/data.js'
 import { count } from '../../text.js'
 import { fileTimestamp } from '../../time/format.js'
 import { blockedIfAny, blocked } from '../blocked.js'
-import { nameListFindings, peerNameFindings } from '../certificates/common-name.js'
+import { multipleCnFindings, peerNameFindings } from '../certificates/common-name.js'
 import { blockEmptyHosts } from '../checks/empty-hosts.js'
 import { directoryDifferences } from '../differences/differences.js'
 import { when } from '../findings.js'
-import { networkFindings, withSourceAddressesKept } from '../members/networks.js'
+import { networkFindings, withRetainedSourceAddresses } from '../members/networks.js'
 import {
   aboutInput,
   aboutMembers,
@@ -31,7 +31,7 @@ import { hostOf } from '../state/hosts.js'
 import {
   blockNewUnsafeFlags,
   unknownFlagFindings,
-  withKeptFlags,
+  withRetainedFlags,
   withToken,
 } from '../unset-inputs/release-and-token.js'
 import { v2RestoreFindings, v2RestoreWarnings } from '../warnings/v2-keys.js'
@@ -61,8 +61,15 @@ export const withRestoreTarget = <S extends RestoreSituation>(
   situation: S,
   { version, token }: Pick<RestoreRecord, 'version' | 'token'>,
 ): S => {
-  const [{ observed }, desired] = [situation, withSourceAddressesKept(situation.desired, situation.observed)]
-  const withFlags = withKeptFlags(withToken(desired, desired.etcd.clusterToken || token), desired, observed)
+  const [{ observed }, desired] = [
+    situation,
+    withRetainedSourceAddresses(situation.desired, situation.observed),
+  ]
+  const withFlags = withRetainedFlags(
+    withToken(desired, desired.etcd.clusterToken || token),
+    desired,
+    observed,
+  )
   return { ...situation, desired: { ...withFlags, release: { ...desired.release, version } } }
 }
 
@@ -91,9 +98,9 @@ export const preflightFindings = (
     ),
     ...stopAfterFindings(situation, snapshot),
     ...unknownFlagFindings(desired, desired.release.version),
-    ...(desired.layouts
+    ...(desired.adoptedLayouts
       ? []
-      : [...peerNameFindings(desired, observed), ...nameListFindings(desired, desired)]),
+      : [...peerNameFindings(desired, observed), ...multipleCnFindings(desired, desired)]),
     ...(flagCheck.kind === 'blocked' && !uncommittedRestore(situation) ? flagCheck.findings : []),
     ...(uncommittedRestore(situation) ? [] : v2RestoreFindings(desired, observed)),
     ...networkFindings(desired, { ...observed, links: [] }),
@@ -113,7 +120,7 @@ export interface VerifiedSnapshot {
   /** Lines on the keys that the restore changes. */
   readonly loss: readonly string[]
   /** The number of keys that only the old cluster has; absent if it could not be queried. */
-  readonly goneKeys?: number | undefined
+  readonly lostKeyCount?: number | undefined
 }
 
 /** Plans a restore that has passed `preflightFindings`. The contents of the snapshot may still block it. */
@@ -125,7 +132,7 @@ export const planRestore = (situation: RestoreSituation, verified: VerifiedSnaps
     ...outsiderFindings(situation, verified.outsiders),
     ...snapshotQuotaFindings(hosts, contents),
     ...emptySnapshotFindings(situation, verified),
-    ...lockedOutFindings(situation, contents.access, verified.loginRefusal),
+    ...lockedOutFindings(situation, contents.authState, verified.loginRefusal),
   ])
   if (refusal) return refusal
   const allNames = stayingAndLeavingMembers(desired).map(({ name }) => name)
@@ -133,12 +140,12 @@ export const planRestore = (situation: RestoreSituation, verified: VerifiedSnaps
     !layoutOf(desired, member).adopted && differences.length + directoryDifferences(desired, host).length > 0
   const clusterId = oldClusterId(situation)
   const isServing = situation.observed.cluster?.statuses?.some(({ isLeader }) => isLeader) ?? false
-  const effects = clientEffects(verified.clients, situation.asked, isServing)
+  const effects = clientEffects(verified.clients, situation.restoreRequest, isServing)
   const completesUpgrade = upgradeCompletedByRestore(situation, snapshot)
   const plan = {
     ...readyRestorePlan(situation, hosts, {
       sha256: snapshot.sha256,
-      revokesLeases: situation.asked.leases === 'revoke',
+      revokesLeases: situation.restoreRequest.leases === 'revoke',
       unprepared: hosts.filter(isUnprepared).map(({ member }) => member.name),
       building: desired.members.map(({ name }) => name),
       stopping: allNames,
@@ -175,12 +182,12 @@ export const readyRestorePlan = (
       ...NO_WORK,
       desired,
       observed,
-      firstStarts,
+      firstStartHosts: firstStarts,
       restore,
       snapshotOn,
       skipsVerify: !hasAllMembers,
     }),
-    units: firstStarts.map(({ member, unit }) => ({ member: member.name, settled: unit })),
+    units: firstStarts.map(({ member, unit }) => ({ member: member.name, text: unit })),
   }
 }
 
@@ -201,11 +208,11 @@ const snapshotQuotaFindings = (
 /** Returns a clause if a snapshot without keys would replace a cluster that has keys, or may have. */
 const describeLossToEmptySnapshot = (
   situation: RestoreSituation,
-  { snapshot, contents, goneKeys }: VerifiedSnapshot,
+  { snapshot, contents, lostKeyCount }: VerifiedSnapshot,
 ): string | undefined =>
-  contents.keys > 0 || goneKeys === 0 || hostsWithMember(situation).length === 0
+  contents.keys > 0 || lostKeyCount === 0 || hostsWithMember(situation).length === 0
     ? undefined
-    : `${snapshot.name} has no keys, so the cluster would lose ${goneKeys ? `all of its ${count(goneKeys, 'key')}` : 'all that it has'}`
+    : `${snapshot.name} has no keys, so the cluster would lose ${lostKeyCount ? `all of its ${count(lostKeyCount, 'key')}` : 'all that it has'}`
 
 /**
  * Reports a snapshot without keys that `latest` or a time has chosen, if the cluster has keys or may have. A
@@ -216,7 +223,8 @@ const emptySnapshotFindings = (
   verified: VerifiedSnapshot,
 ): readonly Finding[] => {
   const problem =
-    ['latest', 'time'].includes(situation.asked.from.kind) && describeLossToEmptySnapshot(situation, verified)
+    ['latest', 'time'].includes(situation.restoreRequest.from.kind) &&
+    describeLossToEmptySnapshot(situation, verified)
   const next = 'set it to the name of an earlier snapshot, or to this name if the cluster is to be empty'
   return problem ? [{ kind: 'snapshot-empty', about: aboutInput('restore-from'), problem, next }] : []
 }
@@ -256,7 +264,7 @@ const inputNotes = (situation: RestoreSituation, hosts: readonly RestoredHost[])
       uncommittedRestore(situation) !== undefined,
       'an earlier restore was interrupted before it was committed: this one takes its place',
     ),
-    ...when(id !== '' && situation.asked.confirm === '', `the restore needs confirm: ${id}`),
+    ...when(id !== '' && situation.restoreRequest.confirm === '', `the restore needs confirm: ${id}`),
     ...when(
       hosts.some(({ unit, host }) => unit === host.service.unit?.text),
       'existing members keep their settings: only a deploy changes those',
@@ -284,10 +292,10 @@ const restoreWarnings = (situation: RestoreSituation, verified: VerifiedSnapshot
       'the snapshot comes from other hosts: this cluster will hold all their secrets, and applications that use it act on the same real systems; give a clone its own CA',
     ),
     ...accessWarnings(
-      situation.traces.flatMap(({ access }) => access ?? []),
-      contents.access,
+      situation.hostFacts.flatMap(({ oldAuthState }) => oldAuthState ?? []),
+      contents.authState,
     ),
-    ...leaseWarnings(verified.clients, situation.asked),
+    ...leaseWarnings(verified.clients, situation.restoreRequest),
     ...when(
       !isClone && contents.members.some(({ peerUrls }) => peerUrls.length > 1),
       'each restored member is listed with one peer URL, at its address in hosts: add the others with etcdctl member update',
@@ -331,14 +339,14 @@ export const newRestoreRecord = (
     token,
     clusterId: computeClusterId(members.map(({ peerUrl }) => bootstrapMemberId([peerUrl], token))),
     oldClusterId: oldClusterId(situation),
-    confirm: situation.asked.confirm,
+    confirm: situation.restoreRequest.confirm,
     expectClusterId: situation.desired.health.expectClusterId,
-    from: situation.from,
+    from: situation.restoreFromKey,
     snapshot,
     digest: '',
     version: release.version,
     members: Object.fromEntries(members.map(({ name, peerUrl }) => [name, peerUrl])),
-    ...(situation.asked.leases === 'revoke' && { revokesLeases: true }),
+    ...(situation.restoreRequest.leases === 'revoke' && { revokesLeases: true }),
     revision: contents.revision,
     oldRevision: oldRevision(situation, snapshot),
   }
@@ -356,9 +364,9 @@ export const stateBeforeRestore = (
   const record = restoreRecordOn(situation, name)
   if (record && (isRestoreUnfinished(record) || record.token === token))
     return { suffix: record.suffix, wasRunning: record.wasRunning }
-  const { dataOf, service } = hostOf(situation.observed, { name })
+  const { dataIdentity, service } = hostOf(situation.observed, { name })
   return {
-    suffix: `removed-${dataOf?.memberId ?? 'unknown'}-${fileTimestamp(now)}`,
+    suffix: `removed-${dataIdentity?.memberId ?? 'unknown'}-${fileTimestamp(now)}`,
     wasRunning: ['active', 'activating'].includes(service.activeState),
   }
 }

@@ -3,7 +3,7 @@ import { isRestoreUnfinished, type RestoreRecord } from '../../cluster/data/rest
 import { blocked } from '../blocked.js'
 import { when, withSubject } from '../findings.js'
 import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
-import { certificateFindings, keptUnitFindings } from './hosts.js'
+import { certificateFindings, existingUnitFindings } from './hosts.js'
 import {
   asksForSameRestore,
   continuedIdentityFindings,
@@ -18,7 +18,7 @@ export const planResumedRestore = (situation: RestoreSituation, record: RestoreR
   if (refusal) return refusal
   const { desired } = situation
   const { clusterId, snapshot } = record
-  const participants = situation.traces.filter((trace) => trace.record?.token === record.token)
+  const participants = situation.hostFacts.filter((trace) => trace.record?.token === record.token)
   const pending = participants
     .filter((trace) => isRestoreUnfinished(trace.record))
     .map(({ member }) => member)
@@ -30,7 +30,7 @@ export const planResumedRestore = (situation: RestoreSituation, record: RestoreR
         ...otherInputFindings(situation, record, pending),
         ...certificateFindings(desired, hosts),
         ...hosts.flatMap((one) =>
-          withSubject(aboutMembers(one.member.name), keptUnitFindings(situation, one)),
+          withSubject(aboutMembers(one.member.name), existingUnitFindings(situation, one)),
         ),
       ]
   if (findings.length > 0) return blocked('an earlier restore must be finished first', { findings })
@@ -90,7 +90,7 @@ const otherInputFindings = (
       otherInput('restore-from', `the earlier restore is of ${record.snapshot.name}${confirm}`),
     ),
     ...when(
-      (situation.asked.leases ?? leases) !== leases,
+      (situation.restoreRequest.leases ?? leases) !== leases,
       otherInput('restore-leases', `the earlier restore has built its data with ${leases}`),
     ),
     ...when(hasOtherHosts, otherInput('hosts', `the earlier restore has the members ${recorded.join(', ')}`)),

@@ -26,13 +26,16 @@ export const fetch: StageDefinition<'fetch'> = {
   label: { mark: ' ', action: ({ version }) => `fetch etcd ${version}`, housekeeping: true },
   writes: false,
   needsNoApproval: true,
-  plan: ({ desired, later, firstStarts, membership, changes, newLayoutHosts = [] }) => {
+  plan: ({ desired, laterReleases, firstStartHosts, membership, changes, newLayoutHosts = [] }) => {
     const needingRelease = [
-      ...[...firstStarts, ...newLayoutHosts, ...(membership?.firstStarts ?? [])].filter(needsRelease),
-      ...changes.filter(({ parts, tools }) => parts.has('release') || tools.length > 0),
+      ...[...firstStartHosts, ...newLayoutHosts, ...(membership?.firstStartHosts ?? [])].filter(needsRelease),
+      ...changes.filter(
+        ({ restartCauses, toolInstallReasons }) =>
+          restartCauses.has('release') || toolInstallReasons.length > 0,
+      ),
     ]
     // Every member needs the later releases, even if it has the first one already.
-    const laterItems = later.flatMap(({ release, members }) =>
+    const laterItems = laterReleases.flatMap(({ release, members }) =>
       members.map(({ name }) => ({ member: name, version: release.version })),
     )
     return [
@@ -75,8 +78,8 @@ export const prepare: StageDefinition<'prepare'> = {
   label: { mark: '+', action: ({ act }) => PREPARATION_LABELS[act], noun: 'host' },
   writes: ({ act }) => act !== 'note-bootstrap',
   certifies: ({ act }) => act === 'place-certificates',
-  plan: ({ desired: { layout }, firstStarts }) =>
-    firstStarts.flatMap((host) => {
+  plan: ({ desired: { layout }, firstStartHosts }) =>
+    firstStartHosts.flatMap((host) => {
       const writeMarker: PrepareItem = {
         member: host.member.name,
         act: 'note-bootstrap',
@@ -151,9 +154,11 @@ export const startAll: StageDefinition<'bootstrap'> = {
     'Enables and starts all members at once, and restarts any that use outdated files from an unfinished bootstrap. Reports call this stage `found`.',
   label: { mark: '+', action: 'start', noun: 'member' },
   writes: true,
-  plan: ({ firstStarts }) => {
-    const reasons = [...new Set(firstStarts.map(startReason).filter((reason) => reason !== ''))].join(', ')
-    return firstStarts
+  plan: ({ firstStartHosts }) => {
+    const reasons = [...new Set(firstStartHosts.map(startReason).filter((reason) => reason !== ''))].join(
+      ', ',
+    )
+    return firstStartHosts
       .filter((host) => startReason(host) !== '')
       .map(({ member }) => ({ member: member.name, reason: reasons }))
   },
@@ -165,9 +170,7 @@ const startReason = ({ host, differences }: FirstStartHost): string => {
     return host.hasMemberData
       ? 'members that stopped'
       : 'all at once, since no member becomes ready without a quorum'
-  return differences.some(({ removedBy }) => removedBy === 'start')
-    ? 'members that run with outdated files'
-    : ''
+  return differences.some(({ fixedBy }) => fixedBy === 'start') ? 'members that run with outdated files' : ''
 }
 
 /**
@@ -179,8 +182,8 @@ export const requireWal: StageDefinition<'guard'> = {
   description: 'Waits until each member is active, then makes its unit require the WAL directory.',
   label: { mark: ' ', action: 'wait for', noun: 'member', housekeeping: true },
   writes: false,
-  plan: ({ firstStarts }) =>
-    firstStarts.map(({ member }) => ({
+  plan: ({ firstStartHosts }) =>
+    firstStartHosts.map(({ member }) => ({
       member: member.name,
       reason: 'until etcd has started and joined the cluster',
     })),
@@ -196,12 +199,12 @@ export const removeMarkers: StageDefinition<'confirm'> = {
   label: { mark: '-', action: 'remove the bootstrap marker from', noun: 'host', housekeeping: true },
   writes: false,
   finishesEarlierWork: true,
-  plan: ({ observed, firstStarts, skipsVerify }) => {
+  plan: ({ observed, firstStartHosts, skipsVerify }) => {
     const withMarker = skipsVerify
       ? []
       : observed.hosts.filter(
           ({ member, bootstrapMarker }) =>
-            bootstrapMarker !== undefined || firstStarts.some((host) => host.member.name === member),
+            bootstrapMarker !== undefined || firstStartHosts.some((host) => host.member.name === member),
         )
     return withMarker.map(({ member }) => ({ member, reason: 'the bootstrap is finished' }))
   },

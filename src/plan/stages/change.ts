@@ -4,7 +4,7 @@ import { hashPaceFor } from '../../cluster/status/divergence.js'
 import type { TargetState } from '../../cluster/target.js'
 import type { MemberChange } from '../changes.js'
 import { preferringIntactData } from '../checks/database.js'
-import type { Renewal, InTurn, Item } from '../stage.js'
+import type { Renewal, RollingItem, Item } from '../stage.js'
 import { type PlannedWork, changesWithRestart } from './planned-work.js'
 import type { StageDefinition } from './definition.js'
 import { planRetention, type Retention } from './retention.js'
@@ -18,8 +18,8 @@ declare module '../stage.js' {
     readonly 'late-certificates': Renewal
     readonly start: Item
     readonly snapshot: Item & Retention
-    readonly staging: Item & { readonly parts: readonly Restarted[] }
-    readonly roll: InTurn & { readonly parts: readonly Restarted[] }
+    readonly staging: Item & { readonly parts: readonly RestartCause[] }
+    readonly roll: RollingItem & { readonly parts: readonly RestartCause[] }
     readonly prune: Item & { readonly keep: readonly string[] }
     readonly verify: Item
   }
@@ -31,9 +31,9 @@ export const resolveUnconfirmed: StageDefinition<'revert-leftovers'> = {
   description: 'Confirms or rolls back a change that an earlier run left unconfirmed.',
   label: { mark: '~', action: 'confirm or roll back', noun: 'member' },
   writes: true,
-  stagesFiles: true,
+  leavesStagedFiles: true,
   finishesEarlierWork: true,
-  digest: 'nothing',
+  digestCovers: 'nothing',
   plan: (facts) =>
     facts.observed.hosts
       .filter(({ unconfirmed }) => unconfirmed)
@@ -54,11 +54,11 @@ export const correct: StageDefinition<'correct'> = {
   writes: true,
   plan: ({ changes }) =>
     changes
-      .filter((change) => change.correct.length > 0)
-      .map(({ member, correct: reasons, rewritesUnit, parts }) => ({
+      .filter((change) => change.fileFixReasons.length > 0)
+      .map(({ member, fileFixReasons: reasons, rewritesUnit, restartCauses }) => ({
         member: member.name,
         reason: reasons.join('; '),
-        ...(rewritesUnit && !parts.has('unit') && { unit: true }),
+        ...(rewritesUnit && !restartCauses.has('unit') && { unit: true }),
       })),
 }
 
@@ -69,8 +69,8 @@ export const tools: StageDefinition<'tools'> = {
   writes: true,
   plan: ({ changes }) =>
     changes
-      .filter((change) => change.tools.length > 0)
-      .map((change) => ({ member: change.member.name, reason: change.tools.join('; ') })),
+      .filter((change) => change.toolInstallReasons.length > 0)
+      .map((change) => ({ member: change.member.name, reason: change.toolInstallReasons.join('; ') })),
 }
 
 export const certificates: StageDefinition<'certificates'> = {
@@ -79,11 +79,13 @@ export const certificates: StageDefinition<'certificates'> = {
   label: { mark: '~', action: 'renew certificate of', noun: 'member', oneAtATime: true },
   writes: true,
   certifies: true,
-  stagesFiles: true,
+  leavesStagedFiles: true,
   affectsMember: true,
   plan: (facts) =>
     orderedRenewals(
-      renewalsWaitForRestarts(facts) ? facts.changes.filter(({ cutOff }) => cutOff) : facts.changes,
+      renewalsWaitForRestarts(facts)
+        ? facts.changes.filter(({ isCertRejected }) => isCertRejected)
+        : facts.changes,
     ),
 }
 
@@ -93,10 +95,12 @@ export const lateCertificates: StageDefinition<'late-certificates'> = {
   label: certificates.label,
   writes: true,
   certifies: true,
-  stagesFiles: true,
+  leavesStagedFiles: true,
   affectsMember: true,
   plan: (facts) =>
-    orderedRenewals(renewalsWaitForRestarts(facts) ? facts.changes.filter(({ cutOff }) => !cutOff) : []),
+    orderedRenewals(
+      renewalsWaitForRestarts(facts) ? facts.changes.filter(({ isCertRejected }) => !isCertRejected) : [],
+    ),
 }
 
 /**
@@ -106,20 +110,21 @@ export const lateCertificates: StageDefinition<'late-certificates'> = {
  */
 const renewalsWaitForRestarts = (facts: PlannedWork): boolean =>
   changesWithRestart(facts).some(
-    ({ down, repairedLinks, parts }) => down || repairedLinks !== undefined || parts.has('address'),
+    ({ down, linksFixedByRestart, restartCauses }) =>
+      down || linksFixedByRestart !== undefined || restartCauses.has('address'),
   )
 
 /** The order is: members whose certificate the others reject, then followers, then the leader. */
 const orderedRenewals = (changes: readonly MemberChange[]): readonly Renewal[] => {
-  const renewing = changes.filter(({ renew }) => renew.length > 0)
+  const renewing = changes.filter(({ renewalReasons }) => renewalReasons.length > 0)
   return [
-    ...renewing.filter(({ cutOff }) => cutOff),
-    ...renewing.filter(({ cutOff, isLeader }) => !cutOff && !isLeader),
-    ...renewing.filter(({ cutOff, isLeader }) => !cutOff && isLeader),
-  ].map(({ member, renew, cutOff }) => ({
+    ...renewing.filter(({ isCertRejected }) => isCertRejected),
+    ...renewing.filter(({ isCertRejected, isLeader }) => !isCertRejected && !isLeader),
+    ...renewing.filter(({ isCertRejected, isLeader }) => !isCertRejected && isLeader),
+  ].map(({ member, renewalReasons, isCertRejected }) => ({
     member: member.name,
-    reason: renew.join('; '),
-    ...(cutOff && { cutOff }),
+    reason: renewalReasons.join('; '),
+    ...(isCertRejected && { cutOff: isCertRejected }),
   }))
 }
 
@@ -140,7 +145,7 @@ export const snapshot: StageDefinition<'snapshot'> = {
     "Takes and verifies a snapshot on the member's host, then deletes the older snapshots listed in `deletes`.",
   label: { mark: '+', action: 'take snapshot on', noun: 'host', deletions: ({ deletes = [] }) => deletes },
   writes: true,
-  digest: 'kind',
+  digestCovers: 'kind',
   plan: ({ snapshotOn, desired, observed }) =>
     snapshotOn === undefined
       ? []
@@ -176,13 +181,13 @@ export const staging: StageDefinition<'staging'> = {
   },
   writes: true,
   certifies: ({ parts }) => parts.includes('certificate'),
-  stagesFiles: true,
+  leavesStagedFiles: true,
   needsNoApproval: true,
   plan: (facts) =>
-    changesWithRestart(facts).map(({ member, parts }) => ({
+    changesWithRestart(facts).map(({ member, restartCauses }) => ({
       member: member.name,
-      parts: [...parts.keys()],
-      reason: [...parts.keys()].join(', '),
+      parts: [...restartCauses.keys()],
+      reason: [...restartCauses.keys()].join(', '),
     })),
 }
 
@@ -202,30 +207,30 @@ export const rollingRestart: StageDefinition<'roll'> = {
     detail: ({ parts }) => parts.join(', '),
   },
   writes: true,
-  stagesFiles: true,
+  leavesStagedFiles: true,
   affectsMember: true,
   plan: (facts) => {
     const restarting = changesWithRestart(facts)
     const inOrder = [
       ...restarting.filter(({ down }) => down),
       ...restarting.filter(
-        ({ down, isLeader, repairedLinks }) => !down && !isLeader && repairedLinks !== undefined,
+        ({ down, isLeader, linksFixedByRestart }) => !down && !isLeader && linksFixedByRestart !== undefined,
       ),
       ...restarting.filter(
-        ({ down, isLeader, repairedLinks }) => !down && !isLeader && repairedLinks === undefined,
+        ({ down, isLeader, linksFixedByRestart }) => !down && !isLeader && linksFixedByRestart === undefined,
       ),
       ...restarting.filter(({ down, isLeader }) => !down && isLeader),
     ]
     return inOrder.map((change) => ({
       member: change.member.name,
-      parts: [...change.parts.keys()],
-      reason: [...change.parts.values()].flat().join('; '),
+      parts: [...change.restartCauses.keys()],
+      reason: [...change.restartCauses.values()].flat().join('; '),
       ...firstOrLastTurn(change),
     }))
   },
 }
 
-const firstOrLastTurn = ({ down, isLeader }: MemberChange): Pick<InTurn, 'turn'> =>
+const firstOrLastTurn = ({ down, isLeader }: MemberChange): Pick<RollingItem, 'turn'> =>
   down ? { turn: 'first' } : isLeader ? { turn: 'last' } : {}
 
 /** A release takes 60 MB. The new one and the previous one are kept. */
@@ -253,7 +258,7 @@ export const verify: StageDefinition<'verify'> = {
   label: { mark: ' ', action: 'check', noun: 'member', housekeeping: true },
   writes: false,
   finishesEarlierWork: true,
-  digest: 'nothing',
+  digestCovers: 'nothing',
   plan: ({ desired, observed, skipsVerify }) => {
     // The check does not hash large databases.
     const isHashed = hashPaceFor(observed.cluster?.statuses ?? []) === 'together'

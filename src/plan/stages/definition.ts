@@ -18,13 +18,13 @@ export interface StageDefinition<K extends StageKind> {
   /** True if the member gets a new key and certificate. */
   readonly certifies?: ItemPredicate<StageItems[K]>
   /** Set if a failure can leave staged files on a host, which must then be removed. */
-  readonly stagesFiles?: true
+  readonly leavesStagedFiles?: true
   /** Set if a member of an existing cluster is started, restarted or given a new certificate. */
   readonly affectsMember?: true
   /** Set if the stage only finishes earlier work, and is not a change of its own. */
   readonly finishesEarlierWork?: true
   /** The part of the stage that counts for the plan's digest. By default, its kind and its items do. */
-  readonly digest?: 'kind' | 'nothing'
+  readonly digestCovers?: 'kind' | 'nothing'
   /**
    * Set if a later step of a run may have this stage although the printed plan lacked it. Such a stage only
    * serves another stage, or the need for it depends on what etcd has written to its disk by then.

@@ -6,7 +6,7 @@ import type { StageDefinition } from './definition.js'
 declare module '../stage.js' {
   interface StageItems {
     readonly compact: Item
-    readonly defragment: InTurn
+    readonly defragment: RollingItem
     readonly disarm: Item
   }
 }
@@ -37,7 +37,9 @@ export const defragment: StageDefinition<'defragment'> = {
     const selected = (observed.cluster?.statuses ?? [])
       .map((status) => estimateDefragGain(desired.defrag.threshold, status))
       .map((gain) =>
-        observed.hosts.some(({ member, deleted }) => member === gain.member && deleted?.isRewritable)
+        observed.hosts.some(
+          ({ member, deletedOpenFile }) => member === gain.member && deletedOpenFile?.isRewritable,
+        )
           ? { ...gain, isWorthwhile: true, clause: 'its database file was deleted' }
           : gain,
       )

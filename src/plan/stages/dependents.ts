@@ -10,13 +10,13 @@ declare module '../stage.js' {
  * Dependent units are systemd units that stop with etcd. A marker file lists them, and remains on a host if a
  * run died or failed between stopping etcd and starting it successfully.
  */
-export const resume: StageDefinition<'resume'> = {
+export const startDependents: StageDefinition<'resume'> = {
   kind: 'resume',
   description: 'Starts dependent units that an interrupted run left stopped.',
   label: { mark: '~', action: 'start the units that depend on etcd on', noun: 'host' },
   writes: true,
   finishesEarlierWork: true,
-  digest: 'nothing',
+  digestCovers: 'nothing',
   plan: ({ observed: { hosts, cluster } }) =>
     hosts
       .filter(({ service }) => service.notedDependents && service.activeState === 'active')

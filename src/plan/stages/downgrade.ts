@@ -21,12 +21,12 @@ export const cancelDowngrade: StageDefinition<'cancel-downgrade'> = {
   label: { mark: '~', action: 'cancel the downgrade of the cluster' },
   writes: true,
   finishesEarlierWork: true,
-  digest: 'nothing',
+  digestCovers: 'nothing',
   plan: ({ observed, upgrade }) =>
     observed.cluster === undefined || isMinorDowngrade(upgrade)
       ? []
       : observed.hosts
-          .filter(({ downgradeNote }) => downgradeNote)
+          .filter(({ hasDowngradeMarker }) => hasDowngradeMarker)
           .map(({ member }) => ({
             member,
             reason: 'an earlier run enabled it, and was stopped before it finished',
@@ -40,7 +40,7 @@ export const enableDowngrade: StageDefinition<'enable-downgrade'> = {
     "Enables etcd's downgrade, and waits until every member has its data in the format of the older minor.",
   label: { mark: '~', action: 'enable the downgrade on', noun: 'member' },
   writes: true,
-  stagesFiles: true,
+  leavesStagedFiles: true,
   plan: ({ desired: { members, release }, enablesDowngrade }) =>
     (enablesDowngrade ? members : []).map(({ name }) => ({
       member: name,
@@ -57,7 +57,7 @@ export const endDowngrade: StageDefinition<'end-downgrade'> = {
   description: 'Ends any enabled downgrade once all members run the same minor version.',
   label: { mark: '~', action: 'end the downgrade of the cluster' },
   writes: true,
-  digest: 'nothing',
+  digestCovers: 'nothing',
   plan: ({ desired, observed, upgrade, enablesDowngrade }) => {
     const changesMinor = upgrade?.from.some(({ version }) => minorOf(version) !== minorOf(upgrade.to))
     const isUnderWay =

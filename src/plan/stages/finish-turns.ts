@@ -10,7 +10,7 @@ import { type Item, membersIn, type Stage } from '../stage.js'
 import { hasAfterHook, recordedTurns } from '../state/unfinished-turns.js'
 import { rollingRestart } from './change.js'
 import { defragment } from './defrag.js'
-import { join, relocate, remove, takeOut } from './members.js'
+import { join, relocate, removeServingMembers, removeDownMembers } from './members.js'
 import type { PlannedWork } from './planned-work.js'
 import type { StageDefinition } from './definition.js'
 import { hasOpenRestartTurn } from './restart-turns.js'
@@ -29,7 +29,7 @@ const membersWithTurn = (facts: PlannedWork): readonly string[] => {
     ? [restart]
     : operation === 'defrag'
       ? [defragment]
-      : [takeOut, join, remove, relocate, rollingRestart]
+      : [removeDownMembers, join, removeServingMembers, relocate, rollingRestart]
   return stages.flatMap(({ plan }) => plan(facts).map(({ member }) => member))
 }
 
@@ -38,7 +38,7 @@ const revivesMembers = ({ observed, stopped = [], force, changes }: PlannedWork)
   observed.cluster === undefined ||
   stopped.length > 0 ||
   force !== undefined ||
-  changes.some(({ cutOff }) => cutOff) ||
+  changes.some(({ isCertRejected }) => isCertRejected) ||
   frozenHosts(observed).length > 0
 
 /** Skips members that this step changes anyway: they repeat their whole turn, before the others. */
@@ -73,7 +73,7 @@ export const finishTurns: StageDefinition<'finish-turns'> = {
   label: { mark: '~', action: 'finish the remaining steps for', noun: 'member' },
   writes: true,
   finishesEarlierWork: true,
-  digest: 'nothing',
+  digestCovers: 'nothing',
   plan: (facts) => {
     const restarts = openRestartItems(facts)
     return [

@@ -13,7 +13,7 @@ declare module '../stage.js' {
     readonly force: Item & { readonly id: string }
     readonly 'member-rows': Item
     readonly 'take-out': Item & { readonly id: string }
-    readonly 'make-ready': Readying
+    readonly 'make-ready': PreparationItem
     readonly join: Item
     readonly remove: Item & { readonly id: string }
     readonly retire: Item & { readonly id: string }
@@ -22,7 +22,7 @@ declare module '../stage.js' {
   }
 }
 
-export const disband: StageDefinition<'disband'> = {
+export const retireAllButSurvivor: StageDefinition<'disband'> = {
   kind: 'disband',
   description: 'After a loss of quorum, stops and disables all members but one, and renames their data.',
   label: { mark: '-', action: 'stop and disable etcd, and rename its data directory, on', noun: 'host' },
@@ -63,7 +63,7 @@ export const force: StageDefinition<'force'> = {
  * Completes the member list in each member's database. This needs no approval: it changes no membership, and
  * a busy database alone can trigger it.
  */
-export const memberRows: StageDefinition<'member-rows'> = {
+export const completeStoredMemberList: StageDefinition<'member-rows'> = {
   kind: 'member-rows',
   description:
     'Completes the member list that an older release left in the database, before etcd 3.6 starts from it.',
@@ -74,7 +74,7 @@ export const memberRows: StageDefinition<'member-rows'> = {
     housekeeping: true,
   },
   writes: true,
-  digest: 'nothing',
+  digestCovers: 'nothing',
   plan: ({ desired, observed, upgrade }) =>
     upgrade === undefined
       ? []
@@ -89,17 +89,17 @@ export const memberRows: StageDefinition<'member-rows'> = {
  * Members that are down are removed first, which does not reduce the live voters. They include members whose
  * hosts rejoin with empty data.
  */
-export const takeOut: StageDefinition<'take-out'> = {
+export const removeDownMembers: StageDefinition<'take-out'> = {
   kind: 'take-out',
   description: 'Removes members that are down, or that use an outdated member list.',
   label: { mark: '-', action: 'remove from the member list', noun: 'member', oneAtATime: true },
   writes: true,
   plan: ({ membership }) => [
     ...(membership?.joining ?? []).flatMap(({ member, replaces, reason }) =>
-      replaces?.listed ? [{ member: member.name, id: replaces.id, reason }] : [],
+      replaces?.isListed ? [{ member: member.name, id: replaces.id, reason }] : [],
     ),
-    ...(membership?.leaving ?? []).flatMap(({ member, id, listed, up, reason }) =>
-      when(listed && !up, { member: member.name, id, reason: `${reason}; it does not answer` }),
+    ...(membership?.leaving ?? []).flatMap(({ member, id, isListed, isServing, reason }) =>
+      when(isListed && !isServing, { member: member.name, id, reason: `${reason}; it does not answer` }),
     ),
   ],
 }
@@ -118,7 +118,7 @@ export const makeReady: StageDefinition<'make-ready'> = {
     ...(membership?.joining ?? []).flatMap(({ member, replaces, reason }) =>
       replaces ? [{ member: member.name, act: 'clear' as const, id: replaces.id, reason }] : [],
     ),
-    ...(membership?.firstStarts ?? []).flatMap((host) => preparationItems(layout, host)),
+    ...(membership?.firstStartHosts ?? []).flatMap((host) => preparationItems(layout, host)),
   ],
 }
 
@@ -132,14 +132,14 @@ export const join: StageDefinition<'join'> = {
 }
 
 /** Running members are removed last, after all new members have joined. */
-export const remove: StageDefinition<'remove'> = {
+export const removeServingMembers: StageDefinition<'remove'> = {
   kind: 'remove',
   description: 'Removes one running member at a time. A leader transfers leadership first.',
-  label: takeOut.label,
+  label: removeDownMembers.label,
   writes: true,
   plan: ({ membership }) =>
-    (membership?.leaving ?? []).flatMap(({ member, id, listed, up, reason }) =>
-      listed && up ? [{ member: member.name, id, reason }] : [],
+    (membership?.leaving ?? []).flatMap(({ member, id, isListed, isServing, reason }) =>
+      isListed && isServing ? [{ member: member.name, id, reason }] : [],
     ),
 }
 
@@ -164,11 +164,11 @@ export const readdress: StageDefinition<'readdress'> = {
   description: 'Updates the member list for a member that already serves at its new address.',
   label: { mark: '~', action: 'correct the address in the member list of', noun: 'member' },
   writes: true,
-  plan: ({ misaddressed = [] }) =>
-    misaddressed.map(({ member, row }) => ({
+  plan: ({ listedAtOldAddress = [] }) =>
+    listedAtOldAddress.map(({ member, listEntry }) => ({
       member: member.name,
-      id: row.id,
-      reason: `listed at ${row.peerUrls.join(', ')}, and serves at ${member.peerUrl}`,
+      id: listEntry.id,
+      reason: `listed at ${listEntry.peerUrls.join(', ')}, and serves at ${member.peerUrl}`,
     })),
 }
 
@@ -178,9 +178,9 @@ export const relocate: StageDefinition<'relocate'> = {
     'Stops one member at a time and moves its data or WAL. The host rolls the move back if the member does not start.',
   label: { mark: '~', action: 'move the data of', noun: 'member', oneAtATime: true },
   writes: true,
-  stagesFiles: true,
-  plan: ({ relocated = [] }) =>
-    relocated.map(({ member, moves }) => ({
+  leavesStagedFiles: true,
+  plan: ({ dataMoves = [] }) =>
+    dataMoves.map(({ member, moves }) => ({
       member: member.name,
       moves,
       reason:

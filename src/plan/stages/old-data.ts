@@ -30,6 +30,6 @@ export const removeOldData: StageDefinition<'remove-old-data'> = {
     deletions: ({ paths }) => paths.map((path) => ({ path, reason: 'it is older than remove-old-data' })),
   },
   writes: true,
-  digest: 'nothing',
+  digestCovers: 'nothing',
   plan: ({ removals = [] }) => removals,
 }

@@ -38,24 +38,24 @@ export interface RestoreFacts {
 export interface PlannedWork {
   readonly desired: TargetState
   /** The targets that follow on the upgrade path, one for each further release. */
-  readonly later: readonly TargetState[]
+  readonly laterReleases: readonly TargetState[]
   readonly observed: Observed
   /** The members to bootstrap, in the order of `hosts`; empty if a cluster exists. */
-  readonly firstStarts: readonly FirstStartHost[]
+  readonly firstStartHosts: readonly FirstStartHost[]
   /** In the order of `hosts`; empty if there is no cluster yet. */
   readonly changes: readonly MemberChange[]
   /** The members to add and remove, and what the hosts of new ones lack. */
-  readonly membership?: MembershipChange & { readonly firstStarts: readonly FirstStartHost[] }
+  readonly membership?: MembershipChange & { readonly firstStartHosts: readonly FirstStartHost[] }
   /** The member from which the cluster is rebuilt, and why it is that one. */
   readonly force?: { readonly survivor: string; readonly reason: string }
   /** Stopped members, each with the reason why it is started before anything else. */
   readonly stopped?: readonly Item[]
   /** Members that serve at another address than the member list has. */
-  readonly misaddressed?: readonly MovedMember[]
+  readonly listedAtOldAddress?: readonly MovedMember[]
   /** Members that get a new layout, and what is missing at its paths. */
   readonly newLayoutHosts?: readonly FirstStartHost[]
   /** Members whose data must move. */
-  readonly relocated?: readonly MemberDataMove[]
+  readonly dataMoves?: readonly MemberDataMove[]
   /** Set only for a restore. */
   readonly restore?: RestoreFacts
   /** The member that takes a snapshot, and why; undefined if none is taken. */
@@ -71,13 +71,16 @@ export interface PlannedWork {
 }
 
 /** The facts of a step without work. Planners spread this value and add their own facts. */
-export const NO_WORK: Pick<PlannedWork, 'later' | 'firstStarts' | 'changes' | 'snapshotOn' | 'upgrade'> = {
-  later: [],
-  firstStarts: [],
+export const NO_WORK: Pick<
+  PlannedWork,
+  'laterReleases' | 'firstStartHosts' | 'changes' | 'snapshotOn' | 'upgrade'
+> = {
+  laterReleases: [],
+  firstStartHosts: [],
   changes: [],
   snapshotOn: undefined,
   upgrade: undefined,
 }
 
 export const changesWithRestart = ({ changes }: Pick<PlannedWork, 'changes'>): readonly MemberChange[] =>
-  changes.filter(({ parts }) => parts.size > 0)
+  changes.filter(({ restartCauses }) => restartCauses.size > 0)

@@ -4,7 +4,7 @@ import type { Stage, StageKind, StageOf } from '../stage.js'
 import * as bootstrap from './bootstrap.js'
 import * as change from './change.js'
 import * as defrag from './defrag.js'
-import { resume } from './dependents.js'
+import { startDependents } from './dependents.js'
 import * as destroy from './destroy.js'
 import * as downgrade from './downgrade.js'
 import { finishTurns } from './finish-turns.js'
@@ -57,12 +57,15 @@ const STAGE_GROUPS = {
       title: (n) => `Confirm or roll back ${count(n, 'member')} of an earlier run`,
       stages: [change.resolveUnconfirmed],
     },
-    { stages: [resume] },
+    { stages: [startDependents] },
     {
       title: () => 'Roll back the authentication change of an earlier run',
       stages: [users.rollBackAuthentication],
     },
-    { title: () => 'Rebuild the cluster from one member', stages: [members.disband, members.force] },
+    {
+      title: () => 'Rebuild the cluster from one member',
+      stages: [members.retireAllButSurvivor, members.force],
+    },
     { title: () => 'Fetch the release', stages: [bootstrap.fetch] },
     {
       title: () => 'Bootstrap the cluster',
@@ -79,13 +82,19 @@ const STAGE_GROUPS = {
     },
     { title: () => 'Cancel the downgrade of an earlier run', stages: [downgrade.cancelDowngrade] },
     { title: raftSnapshotTitle, stages: [raft.saveSnapshots] },
-    { title: (n) => `Complete the member list on ${count(n, 'host')}`, stages: [members.memberRows] },
+    {
+      title: (n) => `Complete the member list on ${count(n, 'host')}`,
+      stages: [members.completeStoredMemberList],
+    },
     // Both are slow, so they run in parallel.
     { title: () => 'Prepare the change', stages: [change.snapshot, change.staging], parallel: true },
-    { title: (n) => `Take ${count(n, 'member')} out of the member list`, stages: [members.takeOut] },
+    {
+      title: (n) => `Take ${count(n, 'member')} out of the member list`,
+      stages: [members.removeDownMembers],
+    },
     { title: () => 'Prepare the hosts of new members', stages: [members.makeReady] },
     { title: (n) => `Add ${count(n, 'member')}`, stages: [members.join] },
-    { title: (n) => `Remove ${count(n, 'member')}`, stages: [members.remove] },
+    { title: (n) => `Remove ${count(n, 'member')}`, stages: [members.removeServingMembers] },
     { title: (n) => `Stop etcd on ${count(n, 'host')} without a member`, stages: [members.retire] },
     { title: (n) => `Correct the address of ${count(n, 'member')}`, stages: [members.readdress] },
     { title: (n) => `Move the data of ${count(n, 'member')}`, stages: [members.relocate] },

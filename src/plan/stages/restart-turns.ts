@@ -9,11 +9,11 @@ import type { BootFacts, RestartMarker } from '../../cluster/roll/restarts.js'
 import type { TargetState } from '../../cluster/target.js'
 import { type Message, ofMember } from '../../message.js'
 import { pendingEdits } from '../checks/edits.js'
-import { describeFrozen, hostsToRevive } from '../checks/frozen.js'
-import type { InTurn } from '../stage.js'
+import { describeFrozen, frozenHostsToRestart } from '../checks/frozen.js'
+import type { RollingItem } from '../stage.js'
 import { hostOf } from '../state/hosts.js'
 
-export interface RestartTurn extends InTurn {
+export interface RestartTurn extends RollingItem {
   /** Set if the host is asked after `before-member` whether it needs a reboot, and is spared otherwise. */
   readonly ifNeeded?: true
   /** The settings that were edited since the member started, and that it gets now. */
@@ -74,7 +74,7 @@ const planTurn = (
   const facts = bootFactsOf(observed, member.name)
   const { need } = facts
   const host = hostOf(observed, member)
-  if (!reboot && hostsToRevive(desired, observed).includes(host))
+  if (!reboot && frozenHostsToRestart(desired, observed).includes(host))
     return { turn: 'first', reason: describeFrozen(host) }
   // After a failed restart, people may edit the files of all members, including those already restarted.
   const isDone =
@@ -109,7 +109,7 @@ export const restartTurns = (desired: TargetState, observed: Observed): readonly
     .flatMap((one): readonly RestartTurn[] => {
       const [member, turn] = [one.name, planTurn(desired, observed, one)]
       if (turn === undefined) return []
-      const edits = pendingEdits(desired, observed, one).map(({ shown }) => shown)
+      const edits = pendingEdits(desired, observed, one).map(({ description }) => description)
       return [
         {
           member,

@@ -1,4 +1,4 @@
-import { describeFrozen, hostsToThaw } from '../checks/frozen.js'
+import { describeFrozen, frozenHostsToResume } from '../checks/frozen.js'
 import type { StageDefinition } from './definition.js'
 import { bootFactsOf, recentRestartMarker, type RestartTurn, restartTurns } from './restart-turns.js'
 
@@ -17,7 +17,10 @@ export const thaw: StageDefinition<'thaw'> = {
   label: { mark: '~', action: 'resume', noun: 'member' },
   writes: true,
   plan: ({ desired, observed }) =>
-    hostsToThaw(desired, observed).map((host) => ({ member: host.member, reason: describeFrozen(host) })),
+    frozenHostsToResume(desired, observed).map((host) => ({
+      member: host.member,
+      reason: describeFrozen(host),
+    })),
 }
 
 export const restart: StageDefinition<'restart'> = {
@@ -42,7 +45,7 @@ export const forgetTurns: StageDefinition<'forget-turns'> = {
   label: { mark: ' ', action: 'delete the progress marker on', noun: 'host', housekeeping: true },
   writes: false,
   finishesEarlierWork: true,
-  digest: 'nothing',
+  digestCovers: 'nothing',
   plan: ({ desired, observed }) => {
     const turns = restartTurns(desired, observed).map(({ member }) => member)
     return desired.members

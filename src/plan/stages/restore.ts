@@ -39,7 +39,7 @@ export const prepare: StageDefinition<'restore-prepare'> = {
     'Creates the user and directories if needed, and validates a new release, unit or certificate with etcd.',
   label: { mark: '+', action: 'prepare', noun: 'host' },
   writes: true,
-  digest: 'nothing',
+  digestCovers: 'nothing',
   plan: itemsForGroup(
     'unprepared',
     'the user and directories if missing; new files are checked before anything stops',
@@ -109,8 +109,8 @@ export const install: StageDefinition<'restore-install'> = {
   label: { mark: '+', action: ({ act }) => PREPARATION_LABELS[act], noun: 'host' },
   writes: true,
   certifies: ({ act }) => act === 'place-certificates',
-  plan: ({ desired, firstStarts }) =>
-    firstStarts
+  plan: ({ desired, firstStartHosts }) =>
+    firstStartHosts
       .flatMap((host) => preparationItems(desired.layout, host))
       .filter(({ act }) => act !== 'create-user' && act !== 'make-directories'),
 }

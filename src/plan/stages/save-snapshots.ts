@@ -1,7 +1,7 @@
 import { minorOf } from '../../cluster/version.js'
 import {
   hasStaleRaftBug,
-  oldLogPrecaution,
+  oldWalPrecaution,
   raftSnapshotsNeeded,
   snapshotObstacle,
 } from '../release/raft-snapshots.js'
@@ -27,13 +27,13 @@ export const saveSnapshots: StageDefinition<'save-snapshots'> = {
     'Makes every member save a raft snapshot, so that restarts of etcd 3.6 cannot bring back removed members, and 3.7 can read the log.',
   label: { mark: '+', action: 'save a raft snapshot of', noun: 'member', housekeeping: true },
   writes: true,
-  digest: 'nothing',
+  digestCovers: 'nothing',
   plan: (facts) => {
-    const { desired, observed, membership, misaddressed } = facts
+    const { desired, observed, membership, listedAtOldAddress } = facts
     const need = facts.enablesDowngrade ? undefined : raftSnapshotsNeeded(observed)
     const reason =
-      need?.reason ?? (oldLogPrecaution(desired, observed, facts.upgrade) === 'save' && BEFORE_37)
-    if (!reason || misaddressed || changesMemberList(membership) || snapshotObstacle(desired, observed))
+      need?.reason ?? (oldWalPrecaution(desired, observed, facts.upgrade) === 'save' && BEFORE_37)
+    if (!reason || listedAtOldAddress || changesMemberList(membership) || snapshotObstacle(desired, observed))
       return []
     return desired.members.map(({ name }) => ({ member: name, reason }))
   },
@@ -49,11 +49,11 @@ export const lateSaveSnapshots: StageDefinition<'late-save-snapshots'> = {
   description: 'Saves raft snapshots after a change of members or an upgrade to 3.6.',
   label: saveSnapshots.label,
   writes: true,
-  digest: 'nothing',
+  digestCovers: 'nothing',
   plan: (facts) => {
-    const { desired, later, observed, membership, upgrade } = facts
+    const { desired, laterReleases, observed, membership, upgrade } = facts
     const { version } = desired.release
-    if (!hasStaleRaftBug(version) || later.length > 0 || facts.rollout) return []
+    if (!hasStaleRaftBug(version) || laterReleases.length > 0 || facts.rollout) return []
     if (upgrade?.from.some(({ version: from }) => minorOf(from) !== minorOf(version))) {
       return desired.members.map(({ name }) => ({ member: name, reason: AFTER_UPGRADE }))
     }
@@ -71,7 +71,7 @@ export const lateSaveSnapshots: StageDefinition<'late-save-snapshots'> = {
 /** Clearing the host of a removed member does not change the member list. */
 const changesMemberList = (membership: PlannedWork['membership']): boolean =>
   membership !== undefined &&
-  (membership.joining.length > 0 || membership.leaving.some(({ listed }) => listed))
+  (membership.joining.length > 0 || membership.leaving.some(({ isListed }) => isListed))
 
 const BEFORE_37 = 'a precaution, because this 3.7 release cannot read what 3.5 may have left in the log'
 const AFTER_UPGRADE = 'a precaution, because etcd 3.6 can restart with an outdated member list'

@@ -1,4 +1,4 @@
-import { addedTlsDir } from '../../cluster/paths.js'
+import { adoptedTlsDir } from '../../cluster/paths.js'
 import { firstCertificateRequest, needsTlsFiles } from '../state/added-tls.js'
 import { isAdopted } from '../state/adopted.js'
 import type { StageDefinition } from './definition.js'
@@ -20,7 +20,7 @@ export const tlsFiles: StageDefinition<'tls-files'> = {
     changes.flatMap(({ member, host }) => {
       if (desired.tlsStep !== 'listen' || !isAdopted(host) || !needsTlsFiles(host)) return []
       const { dns, ips } = firstCertificateRequest(desired, member, host).sans
-      const directory = addedTlsDir(host.adopted.layout.serviceName)
+      const directory = adoptedTlsDir(host.adopted.layout.serviceName)
       return { member: member.name, reason: `in ${directory}, for ${[...dns, ...ips].join(', ')}` }
     }),
 }

@@ -42,7 +42,7 @@ declare module '../stage.js' {
 export interface UsersWork {
   readonly unverified?: readonly UnprovenSwitch[]
   readonly changes?: readonly UserChange[]
-  readonly switches?: readonly AuthenticationSwitch[]
+  readonly authSwitches?: readonly AuthenticationSwitch[]
   readonly logins?: readonly Item[]
 }
 
@@ -80,7 +80,7 @@ export const authentication: StageDefinition<'authentication'> = {
     'Enables or disables authentication. After enabling, a timer on a host disables it again unless the logins are verified.',
   label: { mark: '~', action: ({ isOn }) => `${isOn ? 'enable' : 'disable'} authentication` },
   writes: true,
-  plan: ({ usersWork }) => usersWork?.switches ?? [],
+  plan: ({ usersWork }) => usersWork?.authSwitches ?? [],
 }
 
 export const logins: StageDefinition<'logins'> = {
@@ -89,6 +89,6 @@ export const logins: StageDefinition<'logins'> = {
   label: { mark: ' ', action: 'test the logins on', noun: 'member' },
   writes: false,
   finishesEarlierWork: true,
-  digest: 'nothing',
+  digestCovers: 'nothing',
   plan: ({ usersWork }) => usersWork?.logins ?? [],
 }

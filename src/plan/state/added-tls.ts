@@ -5,7 +5,7 @@
 import { type EtcdFlag, lastFlag } from '../../cluster/desired.js'
 import { type Member, withScheme } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { addedTlsDir, tlsFilePaths } from '../../cluster/paths.js'
+import { adoptedTlsDir, tlsFilePaths } from '../../cluster/paths.js'
 import type { TargetState } from '../../cluster/target.js'
 import { isEveryAddress, socketsIn } from '../../etcd/settings/in-force.js'
 import { memoizeByObject } from '../../etcd/settings/settings.js'
@@ -23,11 +23,11 @@ import { type AdoptedMember, startConfigOf } from './adopted.js'
 
 /** Returns the settings of an adopted member's next start, with this action's drop-in. */
 export const nextStartFlags = memoizeByObject(
-  (host: AdoptedMember): readonly EtcdFlag[] => foreignSettings(startConfigOf(host)).known,
+  (host: AdoptedMember): readonly EtcdFlag[] => foreignSettings(startConfigOf(host)).knownFlags,
 )
 
 export const addedTlsFiles = ({ adopted }: AdoptedMember) =>
-  tlsFilePaths({ caDir: addedTlsDir(adopted.layout.serviceName) })
+  tlsFilePaths({ caDir: adoptedTlsDir(adopted.layout.serviceName) })
 
 const usesAddedTlsFiles = (host: AdoptedMember): boolean =>
   nextStartFlags(host).some(({ value }) => value === addedTlsFiles(host).serverCertificate)
@@ -70,7 +70,7 @@ export const tlsRequestFor = (
  * Returns a new member's flags for the other tool's own files. Each port whose certificate is set only in the
  * drop-in of `model` gets plain HTTP, so that the new member, like the others, can start without the drop-in.
  */
-export const withoutAddedTls = (model: AdoptedMember, flags: readonly EtcdFlag[]): readonly EtcdFlag[] => {
+export const withoutDropInTls = (model: AdoptedMember, flags: readonly EtcdFlag[]): readonly EtcdFlag[] => {
   if (!usesAddedTlsFiles(model)) return flags
   const start = startConfigOf(model)
   const isOtherToolFile = ({ path }: TextFile): boolean => !isOurOverrideFile({ path })
@@ -78,7 +78,7 @@ export const withoutAddedTls = (model: AdoptedMember, flags: readonly EtcdFlag[]
     units: start.units.filter(isOtherToolFile),
     configs: start.configs?.filter(isOtherToolFile),
   }
-  const ports = portsWithoutCertificate(foreignSettings(start, files).known)
+  const ports = portsWithoutCertificate(foreignSettings(start, files).knownFlags)
   const names = ports.flatMap((prefix) =>
     prefix === ''
       ? ['listen-client-urls', 'advertise-client-urls']
@@ -135,7 +135,7 @@ export const withAddedTlsFiles = (host: AdoptedMember, { certificates }: TargetS
     ...(forPeers && { peerCertificate: certificate, peerKey: key }),
   }
   const files = { ...layout.adopted!.files, ...added, ...(forPeers && { peerCa: ca }) }
-  const caDir = ports.includes('') ? addedTlsDir(layout.serviceName) : layout.caDir
+  const caDir = ports.includes('') ? adoptedTlsDir(layout.serviceName) : layout.caDir
   return {
     ...host,
     files: { ...host.files, ...added },

@@ -2,7 +2,7 @@
 import type { AdoptedFact, HostObserved } from '../../cluster/observed-host.js'
 import { overridePaths } from '../../cluster/paths.js'
 import { nextStartVariables } from '../../etcd/settings/environment.js'
-import type { ForeignStart } from '../../etcd/unit/foreign-start.js'
+import type { StartConfig } from '../../etcd/unit/foreign-start.js'
 import { sameCaBundle } from '../../pki/trust.js'
 
 export type AdoptedMember = HostObserved & { readonly adopted: AdoptedFact }
@@ -10,7 +10,7 @@ export type AdoptedMember = HostObserved & { readonly adopted: AdoptedFact }
 export const isAdopted = (host: HostObserved): host is AdoptedMember => host.adopted !== undefined
 
 /** Returns everything that decides how systemd starts an adopted member. */
-export const startConfigOf = ({ adopted, environment, process }: AdoptedMember): ForeignStart => {
+export const startConfigOf = ({ adopted, environment, process }: AdoptedMember): StartConfig => {
   const { dropIn } = overridePaths(adopted.layout)
   const { unitText, config: copy } = adopted.override
   const units = [...adopted.units, ...(unitText === undefined ? [] : [{ path: dropIn, unitText }])]
@@ -27,23 +27,23 @@ export const startConfigOf = ({ adopted, environment, process }: AdoptedMember):
  * certificates (auto-TLS).
  */
 export const runsWithoutCa = (hosts: readonly HostObserved[]): boolean =>
-  hosts.some(({ adopted, runBy }) => adopted ?? runBy) &&
-  hosts.every(({ adopted, runBy, files }) => {
+  hosts.some(({ adopted, container }) => adopted ?? container) &&
+  hosts.every(({ adopted, container, files }) => {
     // A configured file counts even if it cannot be read.
     const configured = Object.values(adopted?.layout.adopted?.files ?? {}).filter(({ path }) => path !== '')
-    return (adopted ?? runBy) === undefined || (!files.ca?.text && configured.length === 0)
+    return (adopted ?? container) === undefined || (!files.ca?.text && configured.length === 0)
   })
 
 /**
  * Checks whether an adopted member could migrate to etcd-deploy's layout (`layout: own`). That needs TLS with
  * the same CAs for clients and peers, which no input can supply.
  */
-export const canGetOurLayout = ({ files, adopted }: HostObserved): boolean =>
+export const canMigrateLayout = ({ files, adopted }: HostObserved): boolean =>
   Boolean(files.ca?.text) && sameCaBundle(files.ca?.text ?? '', adopted?.peerCaPem ?? '')
 
-export const allCanGetOurLayout = (hosts: readonly HostObserved[]): boolean =>
-  hosts.filter(isAdopted).every(canGetOurLayout)
+export const canAllMigrateLayout = (hosts: readonly HostObserved[]): boolean =>
+  hosts.filter(isAdopted).every(canMigrateLayout)
 
 /** Returns a suffix for advice that offers `layout: own` as an alternative; empty if that is impossible. */
-export const orMigrateAdvice = (host: HostObserved): string =>
-  canGetOurLayout(host) ? ', or set layout to own' : ''
+export const migrationAdviceSuffix = (host: HostObserved): string =>
+  canMigrateLayout(host) ? ', or set layout to own' : ''

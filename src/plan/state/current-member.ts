@@ -26,11 +26,11 @@ export const unitTextOf = ({ adopted, service }: HostObserved): string =>
 
 /** Returns undefined if the host has neither a service nor a container for the member. */
 export const currentMemberOn = memoizeByObject((host: HostObserved): CurrentMember | undefined => {
-  const { adopted, runBy, process, service, unitHolds = [] } = host
-  if (!(adopted ?? runBy ?? process ?? service.unit) && service.loadState !== 'loaded') return undefined
+  const { adopted, container, process, service, stoppedUnitDataDirs = [] } = host
+  if (!(adopted ?? container ?? process ?? service.unit) && service.loadState !== 'loaded') return undefined
   return {
-    managedBy: runBy ? 'container' : isOurUnit(unitTextOf(host)) ? 'etcd-deploy' : 'other-tool',
-    holdsData: process !== undefined || (adopted ? host.hasMemberData : unitHolds.length > 0),
+    managedBy: container ? 'container' : isOurUnit(unitTextOf(host)) ? 'etcd-deploy' : 'other-tool',
+    holdsData: process !== undefined || (adopted ? host.hasMemberData : stoppedUnitDataDirs.length > 0),
     ...(pathsAndPortsOf(host) ?? UNKNOWN_LOCATIONS),
   }
 })

@@ -11,7 +11,7 @@ import { aboutMembers, type Finding } from '../plan.js'
 interface Rebuild {
   /** The member with the most recent log. */
   readonly survivor: OfflineData
-  readonly holders: readonly OfflineData[]
+  readonly votersWithData: readonly OfflineData[]
   /** Members that are not listed in `hosts`. */
   readonly gone: readonly string[]
 }
@@ -23,11 +23,11 @@ const appliedIndex = ({ appliedBeyondLog = '0' }: OfflineData): bigint => BigInt
  * may be another member's, whose newer writes a rebuild would discard.
  */
 export const databaseAheadFinding = (
-  desired: Pick<Desired, 'layout' | 'layouts'>,
-  { survivor, holders, gone }: Rebuild,
+  desired: Pick<Desired, 'layout' | 'adoptedLayouts'>,
+  { survivor, votersWithData, gone }: Rebuild,
 ): Finding | undefined => {
   const logEnd = BigInt(survivor.last?.index ?? 0)
-  const [ahead] = holders
+  const [ahead] = votersWithData
     .filter((holder) => appliedIndex(holder) > logEnd)
     .sort((a, b) => Number(appliedIndex(b) - appliedIndex(a)))
   if (ahead === undefined) return undefined

@@ -3,14 +3,14 @@ import { type Desired, layoutOf, stayingAndLeavingMembers } from '../../cluster/
 import { type Member, urlHostname, hasPeerUrl } from '../../cluster/member.js'
 import { clusterNamed, type ClusterObserved } from '../../cluster/observed.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
-import type { KindWithoutRun } from '../finding-kind.js'
+import type { KindWithoutAdvisedRun } from '../finding-kind.js'
 import { when } from '../findings.js'
 import type { FindingSubject, Remedy } from '../plan.js'
 
 /** One difference between the member list and `hosts`. `detail` is a clause about its subject. */
 export interface MembershipDifference {
   /** The kind of the finding that reports this difference. */
-  readonly kind: KindWithoutRun
+  readonly kind: KindWithoutAdvisedRun
   readonly about: FindingSubject
   readonly detail: string
   /** The remedy, if it is not a change of `hosts`. */
@@ -35,20 +35,26 @@ export const membershipDifferences = (
       if (listed !== undefined) {
         return entryDifferences(desired, listed, member).map((difference) => ({
           ...difference,
-          about: { kind: 'asked', member },
+          about: { kind: 'requested-member', member },
         }))
       }
       const moved = extra.find(({ name }) => name === member.name)
       const detail = moved
         ? `is in the member list with the peer URL ${moved.peerUrls.join(', ')}, expected ${member.peerUrl}`
         : `is not a member of ${clusterNamed(cluster.clusterId)}`
-      return [{ kind: moved ? 'peer-url-differs' : 'not-a-member', about: { kind: 'asked', member }, detail }]
+      return [
+        {
+          kind: moved ? 'peer-url-differs' : 'not-a-member',
+          about: { kind: 'requested-member', member },
+          detail,
+        },
+      ]
     }),
     ...extra
       .filter(({ name }) => name === '' || !members.some((member) => member.name === name))
       .map((row): MembershipDifference => ({
         kind: 'not-in-hosts',
-        about: { kind: 'listed', row },
+        about: { kind: 'listed-member', row },
         detail: 'is in the member list but not in hosts',
       })),
   ]

@@ -19,7 +19,7 @@ import { when } from '../findings.js'
 import { findListedMember } from './member-list.js'
 
 /** Converts an entry of the member list to a `Member`. The result has no usable SSH login. */
-export const memberOfRow = ({ id, name, peerUrls, clientUrls }: MemberListed): Member => {
+export const memberOfListEntry = ({ id, name, peerUrls, clientUrls }: MemberListed): Member => {
   const [peerUrl = ''] = peerUrls
   const host = URL.canParse(peerUrl) ? bareHost(new URL(peerUrl).hostname) : ''
   return {
@@ -34,26 +34,34 @@ export const memberOfRow = ({ id, name, peerUrls, clientUrls }: MemberListed): M
 /** A voter that has its data, and whose address, peer port or scheme in `hosts` is not the listed one. */
 export interface MovedMember {
   readonly member: Member
-  readonly row: MemberListed
+  readonly listEntry: MemberListed
   /** The member still serves, at the old address. */
-  readonly up: boolean
+  readonly isServing: boolean
   /** Its old addresses, from its unit. Set only if the unit or `hosts` uses `listen=` or `peer=`. */
-  readonly was?: Addressing
+  readonly oldAddressing?: Addressing
 }
 
 /** Returns a reason to restart a member whose entry in the member list has another peer URL. */
-export const movedReason = ({ member: { peerUrl }, row }: MovedMember): readonly string[] =>
-  when(!hasPeerUrl(row, peerUrl), `listed at ${row.peerUrls.join(', ') || 'no URL'}, expected ${peerUrl}`)
+export const movedReason = ({ member: { peerUrl }, listEntry }: MovedMember): readonly string[] =>
+  when(
+    !hasPeerUrl(listEntry, peerUrl),
+    `listed at ${listEntry.peerUrls.join(', ') || 'no URL'}, expected ${peerUrl}`,
+  )
 
 /** Checks whether a member keeps its address and port, so that its peer URL only gains or loses TLS. */
-export const changesOnlyScheme = ({ member, row }: Pick<MovedMember, 'member' | 'row'>): boolean =>
-  hasPeerAddress(row, member.peerUrl)
+export const changesOnlyScheme = ({
+  member,
+  listEntry,
+}: Pick<MovedMember, 'member' | 'listEntry'>): boolean => hasPeerAddress(listEntry, member.peerUrl)
 
 /** Returns a moved member's new peer URLs, comma-separated. If only the scheme changes, all URLs are kept. */
-export const peerUrlsAfterMove = ({ member, row }: Pick<MovedMember, 'member' | 'row'>): string => {
-  if (!changesOnlyScheme({ member, row })) return member.peerUrl
+export const peerUrlsAfterMove = ({
+  member,
+  listEntry,
+}: Pick<MovedMember, 'member' | 'listEntry'>): string => {
+  if (!changesOnlyScheme({ member, listEntry })) return member.peerUrl
   const scheme = isPlainUrl(member.peerUrl) ? 'http' : 'https'
-  return [...new Set(row.peerUrls.map((url) => withScheme(url, scheme)))].join()
+  return [...new Set(listEntry.peerUrls.map((url) => withScheme(url, scheme)))].join()
 }
 
 /**
@@ -66,15 +74,22 @@ export const findMovedMembers = (desired: Desired, observed: Observed): readonly
   if (cluster === undefined) return []
   return desired.members.flatMap((member) => {
     const host = hosts.find((candidate) => candidate.member === member.name)
-    const row = host && rowOfHost(desired, host, cluster)
+    const row = host && listEntryOfHost(desired, host, cluster)
     if (row === undefined || row.isLearner) return []
     if (findListedMember(cluster, member.peerUrl)) return []
     // The only member of a cluster has no peers that could show it to be up.
     const answers = cluster.statuses?.some((status) => status.member === member.name) === true
-    const up = answers || hosts.some(({ peers }) => peers?.includes(row.id) === true)
-    const { address, words } = inputsFromUnit(host?.service.unit?.text ?? '')
-    const was = address === undefined || host?.adopted ? undefined : { address, ...words }
-    return [{ member, row, up, ...(was && [was, member].some(hasAddressOptions) && { was }) }]
+    const up = answers || hosts.some(({ connectedPeerIds }) => connectedPeerIds?.includes(row.id) === true)
+    const { address, addressOptions } = inputsFromUnit(host?.service.unit?.text ?? '')
+    const was = address === undefined || host?.adopted ? undefined : { address, ...addressOptions }
+    return [
+      {
+        member,
+        listEntry: row,
+        isServing: up,
+        ...(was && [was, member].some(hasAddressOptions) && { oldAddressing: was }),
+      },
+    ]
   })
 }
 
@@ -83,14 +98,15 @@ export const findMovedMembers = (desired: Desired, observed: Observed): readonly
  * lost its data. IDs are read only from the requested directories. If the service uses other directories,
  * the entry is found by name and peer URL.
  */
-export const rowOfHost = (
+export const listEntryOfHost = (
   { layout }: Desired,
   host: HostObserved,
   { clusterId, members }: ClusterObserved,
 ): MemberListed | undefined => {
-  const { dataOf, unitHolds } = host
-  if (dataOf) return members.find(({ id }) => id === dataOf.memberId && clusterId === dataOf.clusterId)
-  const settings = runningSettings(host) ?? (unitHolds?.length ? unitSettings(host) : undefined)
+  const { dataIdentity, stoppedUnitDataDirs } = host
+  if (dataIdentity)
+    return members.find(({ id }) => id === dataIdentity.memberId && clusterId === dataIdentity.clusterId)
+  const settings = runningSettings(host) ?? (stoppedUnitDataDirs?.length ? unitSettings(host) : undefined)
   if (settings === undefined) return undefined
   const usesRequestedDirs =
     settings.value('data-dir') === layout.dataDir && settings.value('wal-dir') === walDirFlag(layout)

@@ -26,13 +26,13 @@ export const hasOtherPathsOrUser = (unitText: string, layout: Layout): boolean =
 
 /** Checks whether a service has our unit, and is not about to get other paths, another user or name. */
 export const keepsOurUnit = (
-  { layout, ownLayout }: Desired,
+  { layout, migrateLayout }: Desired,
   { units, serviceName }: DiscoveredService,
 ): boolean => {
   const text = units[0]?.unitText ?? ''
   return (
     isOurUnit(text) &&
-    !(ownLayout && (serviceName !== layout.serviceName || hasOtherPathsOrUser(text, layout)))
+    !(migrateLayout && (serviceName !== layout.serviceName || hasOtherPathsOrUser(text, layout)))
   )
 }
 

@@ -11,7 +11,7 @@ import type { MemberListed } from '../../cluster/status/answers.js'
 export interface HostWithoutData {
   readonly member: Member
   /** A unit or a record on the host confirms that the member of that name ran there. */
-  readonly confirmsName: boolean
+  readonly hasRecordOfName: boolean
   /** The addresses that the host has, or is known to have had. */
   readonly addresses: readonly string[]
 }
@@ -27,11 +27,11 @@ const isNameless = (row: MemberListed): boolean => ['', row.id, ...peerAddresses
  * other row could be that host's member, because a second member on the host might still have its data.
  */
 export const ranOnHost = (
-  { member, confirmsName, addresses }: HostWithoutData,
+  { member, hasRecordOfName, addresses }: HostWithoutData,
   row: MemberListed,
   rows: readonly MemberListed[],
 ): boolean => {
-  if (confirmsName && row.name === member.name) return true
+  if (hasRecordOfName && row.name === member.name) return true
   const hostAddresses = [...allAddressesOf(member), peerAddressOf(member), ...addresses].map(canonicalAddress)
   const isAtHost = (one: MemberListed): boolean =>
     peerAddressesOf(one).some((at) => hostAddresses.includes(at))

@@ -1,5 +1,10 @@
 /** Reads the configuration that members have now from their units, in the terms of the inputs. */
-import { type Desired, type InheritedSettings, isGiven, type KeptInput } from '../../cluster/desired.js'
+import {
+  type Desired,
+  type InheritedSettings,
+  isInputSet,
+  type RetainedInput,
+} from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { toolPath } from '../../cluster/paths.js'
 import { checkFlag } from '../../etcd/flags/check-flag.js'
@@ -13,7 +18,7 @@ import { unitTextOf } from './current-member.js'
 
 /** The inputs that match a unit. The unit is ours, or is another tool's that `layout: own` will replace. */
 export interface PresentUnit extends UnitInputs {
-  readonly isOurs: boolean
+  readonly hasOurUnit: boolean
   /** Undefined if this action has set the member up. */
   readonly inherited: InheritedSettings | undefined
 }
@@ -46,7 +51,9 @@ export const mayHoldSecret = ({ name, value }: Pick<Setting, 'name' | 'value'>):
 
 /** Reads from a unit the inputs that it was written for; undefined unless this action wrote it. */
 export const parseOurUnit = (text: string): PresentUnit | undefined =>
-  isOurUnit(text) ? { ...inputsFromUnit(text), isOurs: true, inherited: inheritedFromUnit(text) } : undefined
+  isOurUnit(text)
+    ? { ...inputsFromUnit(text), hasOurUnit: true, inherited: inheritedFromUnit(text) }
+    : undefined
 
 const memberFromOurUnit = (host: HostObserved, text: string): PresentMember | undefined => {
   const unit = parseOurUnit(text)
@@ -58,11 +65,11 @@ const memberFromOurUnit = (host: HostObserved, text: string): PresentMember | un
  * if another tool has set it up and `layout` is not `own`.
  */
 export const presentMemberOn = (
-  { ownLayout }: Pick<Desired, 'ownLayout'>,
+  { migrateLayout }: Pick<Desired, 'migrateLayout'>,
   host: HostObserved,
 ): PresentMember | undefined => {
   const ours = memberFromOurUnit(host, unitTextOf(host))
-  if (ours || !ownLayout || !isAdopted(host)) return ours
+  if (ours || !migrateLayout || !isAdopted(host)) return ours
   const { layout } = host.adopted
   const settings = { ...foreignSettings(startConfigOf(host)), program: toolPath(layout, 'etcd') }
   const withDropIns = host.service.unit?.text ?? ''
@@ -72,10 +79,10 @@ export const presentMemberOn = (
   return {
     ...inputsFromUnit(withDropIns, settings),
     dataDir: layout.dataDir,
-    log: layout.walDir,
+    walDirValue: layout.walDir,
     serviceUser: layout.serviceUser,
     host,
-    isOurs: false,
+    hasOurUnit: false,
     inherited: inheritFrom(withDropIns, names, settings),
   }
 }
@@ -86,7 +93,7 @@ export const presentMemberOn = (
  * the destroyed members, so that their cluster is restored with the same layout.
  */
 export const presentMembers = (
-  desired: Pick<Desired, 'ownLayout' | 'operation'>,
+  desired: Pick<Desired, 'migrateLayout' | 'operation'>,
   hosts: readonly HostObserved[],
 ): readonly PresentMember[] => {
   const all = hosts.flatMap((host) => presentMemberOn(desired, host) ?? [])
@@ -118,7 +125,7 @@ export const mostCommon = <T>(values: readonly (T | undefined)[], fallback: T): 
  * Returns a function that chooses an input's value: the one that is set, or else the most common one among
  * the members, or else `fallback`.
  */
-export const inputChooser =
+export const unsetInputResolver =
   (request: Desired) =>
-  <T>(input: KeptInput, value: T, found: readonly (T | undefined)[], fallback = value): T =>
-    isGiven(request, input) ? value : mostCommon(found, fallback)
+  <T>(input: RetainedInput, value: T, found: readonly (T | undefined)[], fallback = value): T =>
+    isInputSet(request, input) ? value : mostCommon(found, fallback)

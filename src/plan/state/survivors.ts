@@ -11,7 +11,7 @@ import { when } from '../findings.js'
 export interface Survivors {
   readonly clusterId: string
   /** Voters with usable data, the most recent log first. */
-  readonly holders: readonly OfflineData[]
+  readonly votersWithData: readonly OfflineData[]
   /** Names of the voters without usable data, except those in `unstarted`. */
   readonly missing: readonly string[]
   /** Names of members that contradictory data may or may not list, and that are on none of these hosts. */
@@ -28,9 +28,9 @@ export interface Survivors {
   /** Data of other clusters on these hosts. */
   readonly otherClusters: readonly OfflineData[]
   /** Hosts with data whose member or end of log could not be read. */
-  readonly unread: readonly string[]
+  readonly unreadableHosts: readonly string[]
   /** Names of members that are on none of these hosts, but still answer at their peer address. */
-  readonly answering: readonly string[]
+  readonly answeringOutsiders: readonly string[]
 }
 
 /** Hosts that have the data of voters, and the quorum of their member list. */
@@ -44,10 +44,10 @@ export interface Majority {
  * cluster that is on most hosts. Returns undefined if there is a quorum, or no readable data.
  */
 export const findSurvivors = (
-  desired: Pick<Desired, 'members' | 'leaving' | 'force'>,
+  desired: Pick<Desired, 'members' | 'leaving' | 'forceNewCluster'>,
   { offlineData = [], hosts }: Observed,
 ): Survivors | undefined => {
-  const clusterId = chooseClusterId(offlineData, desired.force?.clusterId)
+  const clusterId = chooseClusterId(offlineData, desired.forceNewCluster?.clusterId)
   const clusterData = offlineData.filter(({ of }) => of.clusterId === clusterId).sort(newestLogFirst)
   const damaged = hosts.filter((host) => host.damaged !== undefined).map(({ member }) => member)
   const usable = clusterData
@@ -73,7 +73,7 @@ export const findSurvivors = (
     everyone[indexInHosts(entry)]?.name ?? (entry.name || entry.id)
   return {
     clusterId,
-    holders,
+    votersWithData: holders,
     // If the database lists no members, assume those in `hosts`.
     missing:
       voters.length > 0
@@ -89,13 +89,13 @@ export const findSurvivors = (
       ...(perhaps.length === 0 ? [] : majorityOf([...members, ...perhaps], usable)),
     ]),
     otherClusters: offlineData.filter(({ of }) => of.clusterId !== clusterId),
-    unread: hosts
+    unreadableHosts: hosts
       .filter(
         ({ member, hasMemberData }) =>
           hasMemberData && !damaged.includes(member) && !offlineData.some((entry) => entry.member === member),
       )
       .map(({ member }) => member),
-    answering: voters
+    answeringOutsiders: voters
       .filter(({ id }) => clusterData.some(({ answering = [] }) => answering.includes(id)))
       .map(nameOf),
   }
@@ -115,16 +115,19 @@ const majorityOf = (
 }
 
 /** Checks whether enough members have their data to form a quorum once they are started. */
-export const hasDataForQuorum = ({ holders, quorum, majorities }: Survivors): boolean =>
-  holders.length >= quorum || majorities.length > 0
+export const hasDataForQuorum = ({ votersWithData, quorum, majorities }: Survivors): boolean =>
+  votersWithData.length >= quorum || majorities.length > 0
 
 /**
  * Checks whether the quorum might still return. Unreadable data and members that answer elsewhere count as
  * present, so that nobody is advised to give them up.
  */
 export const mayRegainQuorum = (survivors: Survivors): boolean => {
-  const { holders, unread, answering, quorum } = survivors
-  return hasDataForQuorum(survivors) || holders.length + unread.length + answering.length >= quorum
+  const { votersWithData, unreadableHosts, answeringOutsiders, quorum } = survivors
+  return (
+    hasDataForQuorum(survivors) ||
+    votersWithData.length + unreadableHosts.length + answeringOutsiders.length >= quorum
+  )
 }
 
 /** A log whose end is unknown is behind every other log. */
@@ -156,12 +159,16 @@ const compareDecimals = (one = '-1', other = '-1'): number => {
  * Returns a clause on why sh/data/force-new-cluster.sh cannot start a member that another tool has set up;
  * undefined if it can, or if the member is in this action's layout.
  */
-export const whyNotForceable = ({ adopted, service, exposed = [] }: HostObserved): string | undefined => {
+export const whyNotForceable = ({
+  adopted,
+  service,
+  exposedParents = [],
+}: HostObserved): string | undefined => {
   if (adopted === undefined) return undefined
   if (adopted.config) return `etcd reads only ${adopted.config.path}`
   if (valuesInEffect(service.unit?.text ?? '', 'Type').at(-1) !== 'notify')
     return 'its unit does not report when etcd is ready'
   if (adopted.layout.walDir !== '') return 'its WAL is outside its data directory'
-  const shared = exposed.find(({ of }) => of === 'data')
+  const shared = exposedParents.find(({ of }) => of === 'data')
   return shared && `users other than root can write to ${shared.path}`
 }

@@ -3,15 +3,15 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import { type ClusterObserved, hasDowngradeMarker, type Observed } from '../../cluster/observed.js'
 
 /** Returns the version that a member reports, X.Y.Z, or else the one that is installed. */
-export const servedVersion = (host: HostObserved, cluster: ClusterObserved | undefined): string =>
+export const currentVersionOf = (host: HostObserved, cluster: ClusterObserved | undefined): string =>
   cluster?.statuses?.find(({ member }) => member === host.member)?.version ?? installedVersion(host)
 
 /** Returns the known versions of these hosts' members, each once. */
-export const servedVersions = ({
+export const currentVersionsOf = ({
   hosts,
   cluster,
 }: Pick<Observed, 'hosts' | 'cluster'>): readonly string[] => [
-  ...new Set(hosts.flatMap((host) => servedVersion(host, cluster) || [])),
+  ...new Set(hosts.flatMap((host) => currentVersionOf(host, cluster) || [])),
 ]
 
 /** Checks whether a run or a person has enabled a downgrade, and has not ended it. */

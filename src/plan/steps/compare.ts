@@ -9,7 +9,7 @@ import { STAGES } from '../stages/planners.js'
  * holds for every stage that restarts a member.
  */
 const needsApproval = ({ kind }: Stage): boolean =>
-  STAGES[kind].digest !== 'nothing' && !STAGES[kind].needsNoApproval
+  STAGES[kind].digestCovers !== 'nothing' && !STAGES[kind].needsNoApproval
 
 /** One thing that a step does. */
 interface Action {

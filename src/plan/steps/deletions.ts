@@ -11,7 +11,7 @@ import { hashOf } from './canonical-json.js'
 
 export interface Deletions {
   /** Only the number counts, because each backup changes which snapshots are the oldest. */
-  readonly snapshots: number
+  readonly snapshotCount: number
   readonly oldData: readonly OldDataRemoval[]
 }
 
@@ -19,7 +19,7 @@ export interface Deletions {
 export const deletionsOf = (plan: ReadyPlan): Deletions => deletionsIn(allStages(plan))
 
 const deletionsIn = (stages: readonly Stage[]): Deletions => ({
-  snapshots: stages.flatMap((stage) =>
+  snapshotCount: stages.flatMap((stage) =>
     stage.kind === 'snapshot' ? stage.items.flatMap(({ deletes = [] }) => deletes) : [],
   ).length,
   oldData: stages.flatMap((stage) => (stage.kind === 'remove-old-data' ? stage.items : [])),
@@ -32,7 +32,7 @@ export const oldDataHash = (removals: readonly OldDataRemoval[]): string =>
  * Returns each list of removals that an earlier plan could have had. More directories expire as time passes,
  * so the lists range from none of `removals` to all of them.
  */
-export const earlierRemovals = (
+export const possibleEarlierRemovals = (
   removals: readonly OldDataRemoval[],
   { oldData }: Pick<Observed, 'oldData'>,
 ): readonly (readonly OldDataRemoval[])[] => {
@@ -52,10 +52,10 @@ export const earlierRemovals = (
 
 /** Returns the plan without the deletions that go beyond `approved`. Earlier steps take precedence. */
 export const limitDeletions = (plan: ReadyPlan, approved: Deletions): ReadyPlan => {
-  let { snapshots } = approved
+  let { snapshotCount } = approved
   const stagesOfSteps = stepsIn(plan).map((step) => {
-    const stages = step.stages.flatMap((stage) => limitedStage(stage, { ...approved, snapshots }))
-    snapshots -= deletionsIn(stages).snapshots
+    const stages = step.stages.flatMap((stage) => limitedStage(stage, { ...approved, snapshotCount }))
+    snapshotCount -= deletionsIn(stages).snapshotCount
     return stages
   })
   return withStages(plan, stagesOfSteps, 'the approved plan')
@@ -81,7 +81,7 @@ const withStages = (
   limit: string,
 ): ReadyPlan => {
   const [before, after] = [deletionsOf(plan), deletionsIn(stagesOfSteps.flat())]
-  const snapshots = before.snapshots - after.snapshots
+  const snapshots = before.snapshotCount - after.snapshotCount
   const directories = countDirectories(before) - countDirectories(after)
   const kept = [
     ...(snapshots > 0 ? [count(snapshots, 'older snapshot')] : []),
@@ -99,12 +99,12 @@ const withStages = (
 
 const countDirectories = ({ oldData }: Deletions): number => oldData.flatMap(({ paths }) => paths).length
 
-const limitedStage = (stage: Stage, { snapshots, oldData }: Deletions): readonly Stage[] => {
+const limitedStage = (stage: Stage, { snapshotCount, oldData }: Deletions): readonly Stage[] => {
   if (stage.kind === 'remove-old-data') return oldData.length > 0 ? [{ ...stage, items: oldData }] : []
   if (stage.kind !== 'snapshot') return [stage]
   // The oldest snapshots are listed first.
   const items = stage.items.map(({ deletes, ...item }) =>
-    deletes && snapshots > 0 ? { ...item, deletes: deletes.slice(0, snapshots) } : item,
+    deletes && snapshotCount > 0 ? { ...item, deletes: deletes.slice(0, snapshotCount) } : item,
   )
   return [{ ...stage, items }]
 }

@@ -6,10 +6,10 @@
  * Certificate and snapshot fields are excluded by name, so a new one is covered by default.
  * docs/develop/digest-inputs.md lists the inputs that are excluded on purpose.
  */
-import { type Desired, type DesiredRelease, isGiven, KEPT_INPUTS } from '../../cluster/desired.js'
+import { type Desired, type DesiredRelease, isInputSet, RETAINED_INPUTS } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { archOfMachine, givenDigest, pinnedDigest } from '../../etcd/releases/release.js'
+import { archOfMachine, digestFromInput, pinnedDigest } from '../../etcd/releases/release.js'
 import { sha256 } from '../differences/text-diff.js'
 import { allStages, type ReadyPlan } from '../plan.js'
 import { membersIn, type Stage, replacesCa } from '../stage.js'
@@ -17,39 +17,39 @@ import { membersWithNewCertificate } from '../stages/planners.js'
 
 /** The inputs of a run and its hosts. */
 export interface PlanInputs extends Pick<Observed, 'hosts'> {
-  readonly request: Desired
+  readonly runDesired: Desired
 }
 
 /**
  * Returns those contents for a whole run. They come from `request`, because the target of the first step may
  * still have the old CA, subject or members.
  */
-export const digestedContents = (plan: ReadyPlan, { request, hosts }: PlanInputs): object => {
+export const digestedWrittenInputs = (plan: ReadyPlan, { runDesired, hosts }: PlanInputs): object => {
   const stages = allStages(plan)
-  const archives = hosts.flatMap((host) => unofficialArchives(request.release, stages, host)).sort()
+  const archives = hosts.flatMap((host) => unofficialArchives(runDesired.release, stages, host)).sort()
   const laterStages = (plan.steps ?? []).slice(1).flatMap((step) => step.stages)
   const addsUnit = stages.some(({ items }) =>
     items.some((item) => 'act' in item && item.act === 'write-unit'),
   )
   return {
     // `stop-after` can refuse a restore, but never changes its work.
-    ...(request.operation === 'deploy' &&
-      request.stopAfter !== undefined && { stopAfter: request.stopAfter }),
+    ...(runDesired.operation === 'deploy' &&
+      runDesired.stopAfter !== undefined && { stopAfter: runDesired.stopAfter }),
     // The name of a unit is not in its text.
-    ...(addsUnit && { serviceName: request.layout.serviceName }),
-    ...(membersWithNewCertificate(stages).length > 0 && { certificates: certificateContents(request) }),
-    ...(replacesCa(laterStages) && { finalCa: sha256(request.certificates.caPem) }),
+    ...(addsUnit && { serviceName: runDesired.layout.serviceName }),
+    ...(membersWithNewCertificate(stages).length > 0 && { certificates: certificateContents(runDesired) }),
+    ...(replacesCa(laterStages) && { finalCa: sha256(runDesired.certificates.caPem) }),
     ...(archives.length > 0 && { archives }),
     ...(membersIn(stages, 'snapshot').length > 0 &&
-      snapshotSettings(request, membersIn(laterStages, 'snapshot').length > 0)),
+      snapshotSettings(runDesired, membersIn(laterStages, 'snapshot').length > 0)),
   }
 }
 
 /** Returns the inputs that decide what members and snapshots contain, whichever stages a plan has. */
-export const digestedSettings = (request: Desired): object => ({
+export const digestedRestoreInputs = (request: Desired): object => ({
   etcd: request.etcd,
   layout: request.layout,
-  leftOut: request.leftOut,
+  leftOut: request.unsetInputs,
   // A restore may be finished without a lost host, and compares its members by itself.
   certificates: certificateContents({ ...request, members: [] }),
   listen: [...new Set(request.members.flatMap(({ listen = [] }) => listen))].sort(),
@@ -66,8 +66,10 @@ const certificateContents = (request: Desired): object => {
     sans: contents.sans.toSorted(),
     members: request.members.map(({ ssh, detours, ...addresses }) => addresses),
     // An adopted member's certificate is copied, except for the inputs that are set.
-    ...(request.layouts && {
-      given: KEPT_INPUTS.filter((input) => input.startsWith('certificate-') && isGiven(request, input)),
+    ...(request.adoptedLayouts && {
+      given: RETAINED_INPUTS.filter(
+        (input) => input.startsWith('certificate-') && isInputSet(request, input),
+      ),
       // Its client and peer certificates may be due at different times, which the stages do not show.
       renewBeforeMs,
     }),
@@ -88,7 +90,8 @@ const unofficialArchives = (
     .flatMap(({ version }) => {
       const arch = archOfMachine(machine)
       const pinned = pinnedDigest(version, arch)
-      const source = givenDigest(release.archiveSha256, version, arch) ?? pinned ?? release.downloadBaseUrl
+      const source =
+        digestFromInput(release.archiveSha256, version, arch) ?? pinned ?? release.downloadBaseUrl
       return source === pinned ? [] : `${member} ${version} ${source}`
     })
 

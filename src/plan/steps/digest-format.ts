@@ -26,11 +26,11 @@ const NAMES = Object.keys(WIDTHS) as readonly (keyof DigestParts)[]
 export const MAX_SNAPSHOTS = 16 ** WIDTHS.snapshots - 1
 
 /** Shortens a hash, or pads a number, to the width of its part. */
-export const fitToWidth = (name: keyof DigestParts, hex: string): string =>
+export const toDigestPart = (name: keyof DigestParts, hex: string): string =>
   hex.slice(0, WIDTHS[name]).padStart(WIDTHS[name], '0')
 
 export const formatDigest = (parts: DigestParts): string => {
-  const text = NAMES.map((name) => fitToWidth(name, parts[name])).join('')
+  const text = NAMES.map((name) => toDigestPart(name, parts[name])).join('')
   return (text + sha256(text)).slice(0, LENGTH)
 }
 

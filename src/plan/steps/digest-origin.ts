@@ -31,9 +31,9 @@ const otherInputs = (given: Desired): object => {
     // A file on the runner may have another path in each job.
     restoreFrom: restore?.from.kind === 'file' ? 'file' : restore?.from,
     restore: [restore?.keys, restore?.overwrite, restore?.leases, given.cancelRestore],
-    layout: [given.layout, given.leftOut, given.ownLayout, given.moveData],
+    layout: [given.layout, given.unsetInputs, given.migrateLayout, given.moveData],
     access: [given.tls, given.users, given.authentication],
-    members: [given.prune, given.force?.member],
+    members: [given.prune, given.forceNewCluster?.member],
     removals: [given.removeOldDataMs, given.destroy?.removeData],
     reboot: given.reboot?.when,
     defrag: given.defrag,

@@ -8,12 +8,12 @@ import { STAGES } from '../stages/planners.js'
 import { canonicalJson, hashOf } from './canonical-json.js'
 import { actionsIn } from './compare.js'
 import { deletionsOf, oldDataHash } from './deletions.js'
-import { digestedContents, digestedSettings, type PlanInputs } from './digest-contents.js'
+import { digestedWrittenInputs, digestedRestoreInputs, type PlanInputs } from './digest-contents.js'
 import { formatDigest, MAX_SNAPSHOTS } from './digest-format.js'
 import type { DigestOrigin } from './digest-origin.js'
 
 /** The target of a plan's first step. A plan with one step needs no intermediate targets. */
-export type FirstTarget = TargetState & Partial<Target>
+export type FirstStepTarget = TargetState & Partial<Target>
 
 const NO_ORIGIN: DigestOrigin = { release: '', version: '', hosts: '', otherInputs: '' }
 
@@ -23,12 +23,17 @@ const NO_ORIGIN: DigestOrigin = { release: '', version: '', hosts: '', otherInpu
  * of the snapshot, and housekeeping. It also omits an unconfirmed change of an earlier run. The hosts roll
  * that back, so a plan that was approved before that run died stays approved.
  */
-export const planDigest = (plan: Plan, target: FirstTarget, from: PlanInputs, origin = NO_ORIGIN): string => {
+export const planDigest = (
+  plan: Plan,
+  target: FirstStepTarget,
+  from: PlanInputs,
+  origin = NO_ORIGIN,
+): string => {
   if (plan.kind === 'blocked') return ''
-  const { snapshots, oldData } = deletionsOf(plan)
+  const { snapshotCount, oldData } = deletionsOf(plan)
   return formatDigest({
-    work: workHash(digestedFacts(plan, target, from), from.request),
-    snapshots: Math.min(snapshots, MAX_SNAPSHOTS).toString(16),
+    work: workHash(digestedFacts(plan, target, from), from.runDesired),
+    snapshots: Math.min(snapshotCount, MAX_SNAPSHOTS).toString(16),
     oldData: oldDataHash(oldData),
     ...origin,
   })
@@ -41,7 +46,7 @@ export const workHash = (facts: object, { removeOldDataMs }: Desired): string =>
  * Returns the SHA-256 of the settings in the inputs. The plan of an interrupted restore changes as it makes
  * progress, so its approval is tied to this digest instead.
  */
-export const settingsDigest = (request: Desired): string => hashOf(digestedSettings(request))
+export const restoreInputsDigest = (request: Desired): string => hashOf(digestedRestoreInputs(request))
 
 /** Raising this voids every approval. */
 const DIGEST_SCHEMA = 2
@@ -49,26 +54,26 @@ const DIGEST_SCHEMA = 2
 /** A new fact must be absent by default, or the digests of earlier releases become invalid. */
 export const digestedFacts = (
   plan: ReadyPlan,
-  target: FirstTarget,
-  { request, hosts }: PlanInputs,
+  target: FirstStepTarget,
+  { runDesired, hosts }: PlanInputs,
 ): object => ({
   schema: DIGEST_SCHEMA,
   clusterId: plan.clusterId ?? '',
   // The target may have a generated token, which differs in each run.
-  clusterToken: request.etcd.clusterToken,
+  clusterToken: runDesired.etcd.clusterToken,
   version: target.release.version,
   versions: (plan.upgrade?.from ?? []).map(({ member, version }) => `${member} ${version}`).sort(),
   caCertificates: sha256(target.certificates.caPem),
   units: target.members.map((member) => [
     member.name,
-    sha256(wantedUnit({ ...target, etcd: request.etcd }, member)),
+    sha256(wantedUnit({ ...target, etcd: runDesired.etcd }, member)),
   ]),
   // A move of data is approved by its directories and by `units`.
   files: (membersIn(plan.stages, 'relocate').length > 0 ? [] : (plan.files ?? []))
     .map(({ member, path, before, after }) => [member, path, before, after])
     .sort(),
-  ...digestedLaterSteps(plan, target.waypoints ?? []),
-  ...digestedContents(plan, { request, hosts }),
+  ...digestedLaterSteps(plan, target.laterTargets ?? []),
+  ...digestedWrittenInputs(plan, { runDesired, hosts }),
   stages: workFingerprint(digestedStages(plan)),
 })
 
@@ -76,7 +81,7 @@ export const digestedStages = ({ stages }: ReadyPlan): readonly Stage[] => {
   // The released digests of `restart` and `reboot` cover `finish-turns`.
   const isRestart = membersIn(stages, 'forget-turns').length > 0
   return stages.filter(
-    ({ kind }) => STAGES[kind].digest !== 'nothing' || (isRestart && kind === 'finish-turns'),
+    ({ kind }) => STAGES[kind].digestCovers !== 'nothing' || (isRestart && kind === 'finish-turns'),
   )
 }
 
@@ -111,7 +116,7 @@ export const workFingerprint = (stages: readonly Stage[]): string =>
 
 /** Returns a stage's items as sorted JSON without short-lived fields; none if only its kind counts. */
 const digestedItems = ({ kind, items }: Stage): readonly string[] =>
-  STAGES[kind].digest === 'kind'
+  STAGES[kind].digestCovers === 'kind'
     ? []
     : items
         .map((item) =>

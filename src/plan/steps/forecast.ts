@@ -20,11 +20,11 @@ import type { MemberListed } from '../../cluster/status/answers.js'
 import { sameMembers } from '../../cluster/status/raft-members.js'
 import { minorOf } from '../../cluster/version.js'
 import { startAfterDropIn } from '../../etcd/drop-in/drop-in.js'
-import { SNAPSHOT_COUNT } from '../../etcd/releases/upgrade-flags.js'
+import { TEMPORARY_SNAPSHOT_COUNT } from '../../etcd/releases/upgrade-flags.js'
 import { hasV2DataInStore } from '../../etcd/releases/upgrade.js'
 import { parseExecStart } from '../../etcd/unit/parse-unit.js'
-import { withRenewedInPlace } from '../adopted/certificates.js'
-import { forecastCertificate } from '../certificates/forecast-certificate.js'
+import { withPredictedRenewal } from '../adopted/certificates.js'
+import { predictedCertificate } from '../certificates/forecast-certificate.js'
 import { joinUnits } from '../locate/adopted-layout.js'
 import type { ReadyPlan, PlannedUnit } from '../plan.js'
 import { membersRestartedFor } from '../release/staged-settings.js'
@@ -47,8 +47,8 @@ type ReachableCluster = Observed & { readonly cluster: ClusterObserved }
  * Returns what an observation of the hosts and the cluster will show once a step has succeeded. The function
  * is pure.
  */
-export const observedAfter = (observed: ReachableCluster, step: StepWork): Observed => {
-  const { cluster, upgrade = {}, silent = [], refused = [], users, usersUnread } = observed
+export const predictObservedAfter = (observed: ReachableCluster, step: StepWork): Observed => {
+  const { cluster, upgrade = {}, silentMembers = [], deniedAccess = [], users, usersUnread } = observed
   const members = memberListAfter(observed, step)
   const hosts = observed.hosts.map((host) => {
     const member = stayingAndLeavingMembers(step.target).find(({ name }) => name === host.member)
@@ -68,7 +68,7 @@ export const observedAfter = (observed: ReachableCluster, step: StepWork): Obser
   const isDowngradeUnfinished =
     hasDowngradeMarker(observed.hosts) && new Set(statuses?.map(({ version }) => minorOf(version))).size > 1
   const withMarkers = hosts.map((host) =>
-    isDowngradeUnfinished ? { ...host, downgradeNote: true as const } : host,
+    isDowngradeUnfinished ? { ...host, hasDowngradeMarker: true as const } : host,
   )
   const disablesAuthentication = step.stages.some(
     (stage) => stage.kind === 'revert-authentication' && stage.items.some(({ isOutdated }) => !isOutdated),
@@ -81,9 +81,9 @@ export const observedAfter = (observed: ReachableCluster, step: StepWork): Obser
       members,
       ...(statuses && { statuses }),
     },
-    silent: silent.filter(({ member }) => !serving.includes(member)),
+    silentMembers: silentMembers.filter(({ member }) => !serving.includes(member)),
     // A new certificate may have a name that etcd's authentication accepts.
-    refused: refused.filter(
+    deniedAccess: deniedAccess.filter(
       (refusal) => !disablesAuthentication && !refusal.members.some((name) => renewedMembers.includes(name)),
     ),
     upgrade: upgradeFactsAfter(upgrade, cluster, step),
@@ -158,7 +158,7 @@ const memberListAfter = (
   for (const { name, peerUrl, clientUrl } of target.members.filter(({ name }) => published.includes(name))) {
     const known = [
       findListedMember(cluster, peerUrl)?.id,
-      hosts.find(({ member }) => member === name)?.dataOf?.memberId,
+      hosts.find(({ member }) => member === name)?.dataIdentity?.memberId,
     ]
     // etcd derives a new member's ID from the time at which it is added, so this is a placeholder.
     const id = known.find((candidate) => candidate !== undefined && rows.has(candidate)) ?? `(new ${name})`
@@ -197,11 +197,14 @@ const withLivePeers = (
   if (serving.length === 0) return hosts
   const isUp = ({ id, name }: MemberListed): boolean =>
     hosts.some(
-      ({ member, process, peers = [] }) => peers.includes(id) || (member === name && process !== undefined),
+      ({ member, process, connectedPeerIds = [] }) =>
+        connectedPeerIds.includes(id) || (member === name && process !== undefined),
     )
   const up = listed.filter(isUp)
   return hosts.map((host) =>
-    host.peers ? { ...host, peers: up.filter(({ name }) => name !== host.member).map(({ id }) => id) } : host,
+    host.connectedPeerIds
+      ? { ...host, connectedPeerIds: up.filter(({ name }) => name !== host.member).map(({ id }) => id) }
+      : host,
   )
 }
 
@@ -213,7 +216,7 @@ const upgradeFactsAfter = (
   const { v2 = [], rows = [] } = facts
   const replaced = membersIn(stages, 'take-out', 'remove', 'join')
   const hasRestarts = membersIn(stages, 'roll').length > 0
-  const savesSnapshot = hasRestarts && target.etcd.args.includes(SNAPSHOT_COUNT)
+  const savesSnapshot = hasRestarts && target.etcd.args.includes(TEMPORARY_SNAPSHOT_COUNT)
   const completed = [...replaced, ...membersIn(stages, 'member-rows')]
   // A restart clears v2 data from the log, but never from the store. v2 requests that were found in the log
   // also need the raft snapshot that members write with the temporary `--snapshot-count`.
@@ -245,16 +248,16 @@ type Effect = (host: HostObserved, work: HostWork) => HostObserved
  * it has one. Always drops `unconfirmed`, `downgradeNote` and `raftMembers`.
  */
 const hostAfter = (
-  { unconfirmed, downgradeNote, raftMembers, ...host }: HostObserved,
+  { unconfirmed, hasDowngradeMarker, raftMembers, ...host }: HostObserved,
   work: HostWork,
 ): HostObserved => {
   const isIn = (...kinds: readonly StageKind[]): boolean =>
     membersIn(work.stages, ...kinds).includes(host.member)
   const items = work.stages.flatMap((stage) => stage.items.filter(({ member }) => member === host.member))
   const parts = items.flatMap((item) => ('parts' in item ? item.parts : []))
-  const setup = work.units.find(({ member }) => member === host.member)?.setup
+  const setup = work.units.find(({ member }) => member === host.member)?.adoptedSetup
   if (setup) {
-    const prepared = { ...(setup.copy ? withRelease(host, work) : host), ...setup.foreseen }
+    const prepared = { ...(setup.installation ? withRelease(host, work) : host), ...setup.predictedFacts }
     return withNewProcess(withDataAndEnabled(prepared, work), work)
   }
   const effects: readonly (readonly [applies: boolean, Effect])[] = [
@@ -270,7 +273,7 @@ const hostAfter = (
     [isIn('correct'), withPrivateKey],
     [isIn(...STARTING_STAGES), withNewProcess],
     [isIn('retire'), withoutMember],
-    [isIn('revert-authentication'), ({ unprovenSwitch, ...undone }) => undone],
+    [isIn('revert-authentication'), ({ unverifiedAuthClusterId, ...undone }) => undone],
     [isIn('confirm'), (confirmed) => ({ ...confirmed, bootstrapMarker: undefined })],
   ]
   return effects.reduce<HostObserved>(
@@ -296,10 +299,19 @@ const withoutRecordedDependents: Effect = ({ service: { notedDependents, ...serv
  */
 const withNewLayout: Effect = ({ adopted, destination, account, handshake, quotaBytes, ...host }, work) => {
   if (!adopted || !destination) return host
-  const { binDir, caDir, binaries, files, exposed = [] } = destination
+  const { binDir, caDir, binaries, files, exposedParents = [] } = destination
   const { layout } = work.target
   const { environment = { given: [] }, service } = withoutOldUnit({ ...host, adopted }, layout)
-  const moved: HostObserved = { ...host, environment, service, binDir, caDir, binaries, files, exposed }
+  const moved: HostObserved = {
+    ...host,
+    environment,
+    service,
+    binDir,
+    caDir,
+    binaries,
+    files,
+    exposedParents,
+  }
   return [withRelease, withCa, withPrivateKey, withUnit, withDataAndEnabled].reduce(
     (changed, effect) => effect(changed, work),
     moved,
@@ -322,9 +334,9 @@ const withCa: Effect = (host, { target: { layout, certificates } }) => ({
   },
 })
 
-const withNewCertificate: Effect = ({ handshake, pairRefused, rejectedFrom, ...host }, work) => {
-  if (host.adopted && work.target.layouts) return { ...host, files: withRenewedInPlace(host.files) }
-  const certificate = forecastCertificate(work.target, work.member, host.files.ca?.text ?? '')
+const withNewCertificate: Effect = ({ handshake, keyPairError, rejectedFrom, ...host }, work) => {
+  if (host.adopted && work.target.adoptedLayouts) return { ...host, files: withPredictedRenewal(host.files) }
+  const certificate = predictedCertificate(work.target, work.member, host.files.ca?.text ?? '')
   const files = { ...host.files, serverCertificate: certificate, peerCertificate: certificate }
   return withPrivateKey({ ...host, files }, work)
 }
@@ -337,7 +349,7 @@ const withPrivateKey: Effect = (host, { target: { layout } }) => {
 const withUnit: Effect = (host, { units }) => {
   const planned = units.find(({ member }) => member === host.member)
   if (planned?.flags && isAdopted(host)) return withDropIn(host, planned)
-  const text = planned?.settled ?? ''
+  const text = planned?.text ?? ''
   const unit = { mode: '644', owner: 'root', text }
   return { ...host, service: { ...host.service, loadState: 'loaded', needsReload: false, unit } }
 }
@@ -353,7 +365,7 @@ const withDataAndEnabled: Effect = (host, { target, member, cluster }) => {
   const row = findListedMember(cluster, member.peerUrl)
   return {
     ...host,
-    ...(row && { dataOf: { clusterId: cluster.clusterId, memberId: row.id } }),
+    ...(row && { dataIdentity: { clusterId: cluster.clusterId, memberId: row.id } }),
     hasMemberData: true,
     dataDir: filled(host.dataDir),
     walDir: target.layout.walDir === '' ? undefined : filled(host.walDir ?? host.dataDir),
@@ -363,7 +375,7 @@ const withDataAndEnabled: Effect = (host, { target, member, cluster }) => {
 
 /** Forecasts a host whose member has just started on the files that the host has by then. */
 const withNewProcess: Effect = (
-  { damaged, deleted, locked, addresses, unitHolds, raftSnapshot, ...host },
+  { damaged, deletedOpenFile, inaccessibleData, addresses, stoppedUnitDataDirs, raftSnapshot, ...host },
   { target },
 ) => ({
   ...host,
@@ -381,12 +393,12 @@ const withNewProcess: Effect = (
 
 /** Forecasts a host whose service is stopped and disabled, and whose data is moved aside. */
 const withoutMember: Effect = ({
-  dataOf,
+  dataIdentity,
   damaged,
-  deleted,
-  locked,
+  deletedOpenFile,
+  inaccessibleData,
   addresses,
-  peers,
+  connectedPeerIds,
   handshake,
   ...host
 }) => ({
@@ -398,7 +410,7 @@ const withoutMember: Effect = ({
 })
 
 /** Forecasts an adopted member after it was restarted with a new drop-in. */
-export const withDropIn = (host: AdoptedMember, { settled: unitText, config }: PlannedUnit): HostObserved => {
+export const withDropIn = (host: AdoptedMember, { text: unitText, config }: PlannedUnit): HostObserved => {
   const { adopted, service } = host
   const paths = overridePaths(adopted.layout)
   const files = { dropIn: unitText, ...(config !== undefined && { config }) }

@@ -4,13 +4,13 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { TargetState, TargetCertificates } from '../../cluster/target.js'
 import { compareMinors, isDowngrade, minorOf } from '../../cluster/version.js'
-import { SNAPSHOT_COUNT } from '../../etcd/releases/upgrade-flags.js'
-import { oldLogObstacle, HOPS } from '../../etcd/releases/upgrade-rules.js'
+import { TEMPORARY_SNAPSHOT_COUNT } from '../../etcd/releases/upgrade-flags.js'
+import { oldWalObstacle, MINOR_UPGRADES } from '../../etcd/releases/upgrade-rules.js'
 import { hasOnlyLoggedV2Data, checkUpgrade } from '../../etcd/releases/upgrade.js'
 import { otherCasInAll, isTrustedBy } from '../../pki/trust.js'
 import { hasTemporarySnapshotCount } from '../release/raft-snapshots.js'
-import { incompleteMemberListFindings, lowestServedVersion } from '../release/upgrade.js'
-import { servedVersion, servedVersions } from '../state/versions.js'
+import { incompleteMemberListFindings, lowestReportedVersion } from '../release/upgrade.js'
+import { currentVersionOf, currentVersionsOf } from '../state/versions.js'
 
 /**
  * Returns the steps of a CA rotation: members trust both CAs, get new certificates, and then trust only the
@@ -19,12 +19,12 @@ import { servedVersion, servedVersions } from '../state/versions.js'
  * is returned unless `ca-rotation` is `finish`. Returns undefined if no old CA has to be dropped.
  */
 export const caChangeSteps = (
-  { certificates, layouts }: TargetState,
+  { certificates, adoptedLayouts }: TargetState,
   hosts: readonly HostObserved[],
   now: Date,
 ): readonly [TargetCertificates, ...TargetCertificates[]] | undefined => {
   // The CA files of another tool are never changed (adopted/certificates.ts).
-  if (layouts !== undefined) return undefined
+  if (adoptedLayouts !== undefined) return undefined
   const oldPem = oldCas(certificates.caPem, hosts, now)
   if (oldPem === '') return undefined
   const both = { ...certificates, caPem: certificates.caPem + oldPem }
@@ -91,11 +91,11 @@ const upgradePath = (request: TargetState, observed: Observed): TargetPath => {
   const { version } = request.release
   const from = observed.hosts.map((host) => ({
     member: host.member,
-    version: servedVersion(host, observed.cluster),
+    version: currentVersionOf(host, observed.cluster),
   }))
   // A member that is down and cannot start on 3.6 is first started on the release of the others.
   const othersVersion =
-    incompleteMemberListFindings(request, observed).length > 0 ? lowestServedVersion(observed) : ''
+    incompleteMemberListFindings(request, observed).length > 0 ? lowestReportedVersion(observed) : ''
   if (othersVersion !== '')
     return [{ ...request, release: { ...request.release, version: othersVersion } }, request]
   const directCheck = checkUpgrade({ from, to: version, flags: [] })
@@ -119,7 +119,7 @@ const upgradePath = (request: TargetState, observed: Observed): TargetPath => {
  * repeated if it had no effect.
  */
 const withV2LogCleared = (path: TargetPath, request: TargetState, observed: Observed): TargetPath => {
-  const versions = observed.hosts.map((host) => servedVersion(host, observed.cluster))
+  const versions = observed.hosts.map((host) => currentVersionOf(host, observed.cluster))
   const version = versions.find((one) => !isDowngrade(versions, one)) ?? ''
   const isNeeded =
     hasOnlyLoggedV2Data(observed.upgrade?.v2 ?? []) &&
@@ -130,7 +130,7 @@ const withV2LogCleared = (path: TargetPath, request: TargetState, observed: Obse
   const release = {
     ...request.release,
     version,
-    ...(versions.every((one) => one === version) && { kept: true as const }),
+    ...(versions.every((one) => one === version) && { isRetained: true as const }),
   }
   return [{ ...request, release, etcd: withFrequentRaftSnapshots(request.etcd) }, ...path]
 }
@@ -147,9 +147,9 @@ const withTemporaryFlagRemoved = (path: TargetPath, request: TargetState, observ
     ...request,
     release: { ...request.release, version },
   })
-  if (previous?.etcd.args.includes(SNAPSHOT_COUNT))
+  if (previous?.etcd.args.includes(TEMPORARY_SNAPSHOT_COUNT))
     return [first, ...others.slice(0, -1), targetOn(previous.release.version), request]
-  const [version = '', ...mixed] = servedVersions(observed)
+  const [version = '', ...mixed] = currentVersionsOf(observed)
   const isLeftOver =
     previous === undefined &&
     mixed.length === 0 &&
@@ -164,12 +164,12 @@ const withTemporaryFlagRemoved = (path: TargetPath, request: TargetState, observ
  * fails to start on those that older releases may have left.
  */
 const needsFreshLog = (release: string, next: string): boolean =>
-  HOPS.some(
+  MINOR_UPGRADES.some(
     (hop) =>
-      hop.from === minorOf(release) && hop.to === minorOf(next) && oldLogObstacle(hop, next) !== undefined,
+      hop.from === minorOf(release) && hop.to === minorOf(next) && oldWalObstacle(hop, next) !== undefined,
   )
 
 const withFrequentRaftSnapshots = (etcd: TargetState['etcd']): TargetState['etcd'] => ({
   ...etcd,
-  args: [...etcd.args.filter(({ name }) => name !== SNAPSHOT_COUNT.name), SNAPSHOT_COUNT],
+  args: [...etcd.args.filter(({ name }) => name !== TEMPORARY_SNAPSHOT_COUNT.name), TEMPORARY_SNAPSHOT_COUNT],
 })

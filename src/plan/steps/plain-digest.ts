@@ -8,7 +8,7 @@ import { sha256 } from '../differences/text-diff.js'
 import type { ReadyPlan } from '../plan.js'
 import { membersIn, type Stage } from '../stage.js'
 import { canonicalJson } from './canonical-json.js'
-import { type Deletions, deletionsOf, earlierRemovals } from './deletions.js'
+import { type Deletions, deletionsOf, possibleEarlierRemovals } from './deletions.js'
 import { digestedStages, workFingerprint } from './digest.js'
 
 /** The most snapshots that a plan can delete from a host, given the maximum of `snapshot-keep`. */
@@ -18,7 +18,7 @@ const MAX_DELETIONS = 1000
 const USUAL_DELETIONS = 10
 
 /** Returns the deletions that `digest` approves; undefined if it is not that of `facts`. */
-export const deletionsInPlainDigest = (
+export const deletionsInLegacyDigest = (
   digest: string,
   plan: ReadyPlan,
   facts: object,
@@ -27,18 +27,18 @@ export const deletionsInPlainDigest = (
   const planned = deletionsOf(plan)
   const candidateCounts = (most: number): readonly number[] =>
     membersIn(plan.stages, 'snapshot').length > 0
-      ? [planned.snapshots, ...Array<undefined>(most + 1).keys()]
+      ? [planned.snapshotCount, ...Array<undefined>(most + 1).keys()]
       : [0]
   for (const [index, members] of memberRowsChoices(plan, observed).entries()) {
     // Only the first two choices are likely, so only they get the full search.
-    const counts = candidateCounts(index < 2 ? planned.snapshots + MAX_DELETIONS : USUAL_DELETIONS)
-    for (const oldData of earlierRemovals(planned.oldData, observed)) {
+    const counts = candidateCounts(index < 2 ? planned.snapshotCount + MAX_DELETIONS : USUAL_DELETIONS)
+    for (const oldData of possibleEarlierRemovals(planned.oldData, observed)) {
       const stages = workFingerprint(withHousekeeping(digestedStages(plan), members, oldData))
       const [head, tail] = canonicalJson({ ...facts, stages, deletions: 0 }).split('"deletions":0,')
       const snapshots = counts.find(
         (n) => sha256(`${head}${n > 0 ? `"deletions":${n},` : ''}${tail}`) === digest,
       )
-      if (snapshots !== undefined) return { snapshots, oldData }
+      if (snapshots !== undefined) return { snapshotCount: snapshots, oldData }
     }
   }
   return undefined

@@ -5,7 +5,7 @@
  * next.
  */
 import { isLoopbackAddress } from '../../cluster/addresses.js'
-import { type Desired, isGiven } from '../../cluster/desired.js'
+import { type Desired, isInputSet } from '../../cluster/desired.js'
 import { hasPeerAddress, isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { TargetState, TlsStep } from '../../cluster/target.js'
@@ -54,7 +54,7 @@ export const refusalOfTls = (desired: Desired, observed: Observed, now: Date): P
       ),
     ),
     ...when(
-      desired.givenLayout?.caDir !== undefined && pendingTlsSteps(desired, observed).includes('listen'),
+      desired.explicitLayout?.caDir !== undefined && pendingTlsSteps(desired, observed).includes('listen'),
       {
         kind: 'tls-with-ca-dir',
         about: aboutInput('ca-dir'),
@@ -82,7 +82,7 @@ const effectsOnClients = (desired: TargetState, host: AdoptedMember): readonly s
   return [
     'it advertises https, and no longer answers clients that use plain HTTP',
     ...when(
-      loopback !== undefined && !isGiven(desired, 'local-http-listener'),
+      loopback !== undefined && !isInputSet(desired, 'local-http-listener'),
       `tools on its host need TLS at port ${loopback?.port} of loopback too, unless local-http-listener is true`,
     ),
   ]
@@ -140,7 +140,7 @@ export const needsTlsBeforeLayout = (current: Desired, observed: Observed): bool
  */
 export const inputsAfterTlsStep = (requested: Desired, target: TargetState, forecast: Observed): Desired => {
   if (target.tlsStep === undefined) return requested
-  if (!requested.ownLayout) {
+  if (!requested.migrateLayout) {
     const after = (member: Member) => target.members.find(({ name }) => name === member.name) ?? member
     return { ...requested, members: requested.members.map(after) }
   }
@@ -155,7 +155,7 @@ export const tlsNotes = ({ operation, tls }: Desired, { hosts, cluster }: Observ
       tls === 'both' &&
       cluster !== undefined &&
       !hosts.some((host) => {
-        const settings = isAdopted(host) ? nextStartFlags(host) : serviceSettings(host)?.known
+        const settings = isAdopted(host) ? nextStartFlags(host) : serviceSettings(host)?.knownFlags
         return settings !== undefined && servesPlainClients(settings)
       }),
     'plain HTTP stays off: tls: both keeps it where it is served, and no input brings it back',

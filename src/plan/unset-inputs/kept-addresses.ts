@@ -4,10 +4,10 @@
  */
 import {
   type Addressing,
-  detoursTo,
+  localRoutesTo,
   EVERY_ADDRESS,
   LOOPBACK,
-  substituteAddress,
+  alternateBindAddress,
   withAddress,
 } from '../../cluster/addresses.js'
 import { type Desired, stayingAndLeavingMembers, withMembersReplaced } from '../../cluster/desired.js'
@@ -22,7 +22,7 @@ import type { PresentUnit } from '../state/present-members.js'
  * Returns the inputs with the addresses that each member keeps. `units` is in the order of `hosts`. If a host
  * was wiped, the member list has its peer address.
  */
-export const withKeptAddresses = (
+export const withRetainedAddresses = (
   inputs: Desired,
   units: readonly (PresentUnit | undefined)[],
   cluster?: ClusterObserved,
@@ -31,7 +31,7 @@ export const withKeptAddresses = (
     inputs,
     stayingAndLeavingMembers(inputs).map((member, index) => {
       const unit = units[index]
-      if (unit?.isOurs) return withAddressesOfUnit(member, unit)
+      if (unit?.hasOurUnit) return withAddressesOfUnit(member, unit)
       const listed = (cluster?.members ?? []).map(
         ({ clientUrls, peerUrls }) => [clientUrls, peerUrls] as const,
       )
@@ -39,7 +39,7 @@ export const withKeptAddresses = (
       const peer = (advertised ? [advertised] : listed)
         .map((urls) => separatePeerAddress(member, ...urls))
         .find(Boolean)
-      return withUsableDetours(withPeer(member, member.peer ?? peer), unit?.settings)
+      return withUsableLocalRoutes(withPeer(member, member.peer ?? peer), unit?.settings)
     }),
   )
 
@@ -47,11 +47,14 @@ export const withKeptAddresses = (
  * Removes a member's `detours` if `listen=` requests every address, but the current `settings` bind only its
  * own address. An adopted member may not listen at loopback until it has this action's unit.
  */
-export const withUsableDetours = (member: Member, settings: Pick<Settings, 'urls'> | undefined): Member => {
+export const withUsableLocalRoutes = (
+  member: Member,
+  settings: Pick<Settings, 'urls'> | undefined,
+): Member => {
   const { detours, ...direct } = member
   const bound = socketsIn(settings?.urls('listen-client-urls').join() ?? '')
   const bindsAddress = bound.some(({ address }) => address === member.address)
-  return bindsAddress && substituteAddress(member) === EVERY_ADDRESS ? direct : member
+  return bindsAddress && alternateBindAddress(member) === EVERY_ADDRESS ? direct : member
 }
 
 const [CLIENT_URLS, PEER_URLS] = ['advertise-client-urls', 'initial-advertise-peer-urls']
@@ -75,23 +78,24 @@ const withPeer = (member: Member, peer: string | undefined): Member =>
  * Fills in what a member's line in `hosts` omits from this action's unit on its host. A unit with another
  * address and another name is ignored, because it may be on a copy of another member's disk.
  */
-const withAddressesOfUnit = (given: Member, { address, name, words }: PresentUnit): Member => {
+const withAddressesOfUnit = (given: Member, { address, name, addressOptions }: PresentUnit): Member => {
   if (address === undefined || (address !== given.address && name !== given.name)) return given
   const { detours, ...member } = given
-  const listen = member.listen ?? words.listen?.map((one) => (one === address ? member.address : one))
-  const kept = withPeer({ ...member, ...(listen && { listen }) }, member.peer ?? words.peer)
-  return { ...kept, ...detoursDuringChange({ address, ...words }, kept) }
+  const listen =
+    member.listen ?? addressOptions.listen?.map((one) => (one === address ? member.address : one))
+  const kept = withPeer({ ...member, ...(listen && { listen }) }, member.peer ?? addressOptions.peer)
+  return { ...kept, ...detoursDuringChange({ address, ...addressOptions }, kept) }
 }
 
 /** Returns the `detours` that reach a member both before and after its restart with `next`. */
 const detoursDuringChange = (current: Addressing, next: Addressing): Pick<Member, 'detours'> => {
-  const [from, to] = [substituteAddress(current), substituteAddress(next)]
+  const [from, to] = [alternateBindAddress(current), alternateBindAddress(next)]
   const viaLoopback = { to: current.address, via: LOOPBACK }
   if (current.address !== next.address)
     return from === undefined
-      ? detoursTo(next)
-      : { detours: [viaLoopback, ...(detoursTo(next).detours ?? [])] }
-  if (from === undefined) return to === EVERY_ADDRESS ? {} : detoursTo(next)
+      ? localRoutesTo(next)
+      : { detours: [viaLoopback, ...(localRoutesTo(next).detours ?? [])] }
+  if (from === undefined) return to === EVERY_ADDRESS ? {} : localRoutesTo(next)
   return to === undefined ? {} : { detours: [viaLoopback] }
 }
 

@@ -5,9 +5,9 @@ import { bareHost } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { type CertificateFacts, readCertificate } from '../../pki/certificate.js'
 import { checkSubject, splitSansByKind } from '../../pki/der.js'
-import { isMarkedShared } from '../../pki/issue.js'
+import { isSharedModeCertificate } from '../../pki/issue.js'
 import { isTrustedBy, otherCasInAll } from '../../pki/trust.js'
-import { inputChooser, type PresentMember } from '../state/present-members.js'
+import { unsetInputResolver, type PresentMember } from '../state/present-members.js'
 
 const KEYS: readonly CertificateKey[] = ['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384']
 
@@ -33,12 +33,12 @@ const trustedCertificates = (
  * Returns the certificate settings with mode, subject, key type and extra names as the members' present
  * certificates have them, unless an input sets them.
  */
-export const keptCertificates = (
+export const retainedCertificateSettings = (
   inputs: Desired,
   observed: Observed,
   present: readonly PresentMember[],
 ): Desired['certificates'] => {
-  const keep = inputChooser(inputs)
+  const keep = unsetInputResolver(inputs)
   const { certificates } = inputs
   // etcd's authentication and `--peer-cert-allowed-cn` identify a member by its peer certificate.
   const certs = trustedCertificates(inputs, present, 'peerCertificate')
@@ -48,14 +48,14 @@ export const keptCertificates = (
     return leaf && sansIn(leaf).includes(canonicalSans([address])[0] ?? '') ? { pem: leaf.pem, address } : []
   })
   const isShared =
-    2 * certs.filter(isMarkedShared).length >= Math.max(certs.length, 1) ||
+    2 * certs.filter(isSharedModeCertificate).length >= Math.max(certs.length, 1) ||
     coveringOwnHost.some((one) =>
       coveringOwnHost.some(({ pem, address }) => pem === one.pem && address !== one.address),
     )
   const subjects = certs
     .map(({ subject }) => subject)
     .filter((subject) => subject.length > 0 && checkSubject(subject).length === 0)
-  const isTakenOver = present.some(({ isOurs }) => !isOurs)
+  const isTakenOver = present.some(({ hasOurUnit }) => !hasOurUnit)
   const mode = keep('certificate-mode', certificates.mode, isShared ? (['shared'] as const) : [])
   const coversOtherMembers =
     isTakenOver || isShared || mode === 'shared' || new Set(certs.map(({ pem }) => pem)).size < certs.length
@@ -72,7 +72,9 @@ export const keptCertificates = (
     'localhost',
     ...(coversOtherMembers ? memberAddresses(inputs, observed, present) : ownAddresses),
     // Hosts behind NAT may all have the same private address.
-    ...present.flatMap(({ address = '', words }) => allAddressesOf({ address, ...words }).slice(1)),
+    ...present.flatMap(({ address = '', addressOptions }) =>
+      allAddressesOf({ address, ...addressOptions }).slice(1),
+    ),
   ]
   const names = isTakenOver
     ? sansOfAny([...trustedCertificates(inputs, present, 'serverCertificate'), ...certs])

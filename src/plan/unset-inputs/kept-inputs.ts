@@ -5,7 +5,7 @@
 import {
   type Desired,
   stayingAndLeavingMembers,
-  isGiven,
+  isInputSet,
   type Layout,
   withMembersReplaced,
 } from '../../cluster/desired.js'
@@ -15,16 +15,16 @@ import { DEFAULT_PEER_PORT } from '../../cluster/paths.js'
 import { METRICS_PORT, metricsPorts } from '../../etcd/flags/flags.js'
 import { freePathsAndPorts } from '../other-etcds/neighbours.js'
 import {
-  inputChooser,
+  unsetInputResolver,
   mostCommon,
   type PresentMember,
   presentMembers,
   parseOurUnit,
   type PresentUnit,
 } from '../state/present-members.js'
-import { withKeptAddresses } from './kept-addresses.js'
-import { keptCertificates } from './kept-certificates.js'
-import { keptMembersOnly } from './members-only.js'
+import { withRetainedAddresses } from './kept-addresses.js'
+import { retainedCertificateSettings } from './kept-certificates.js'
+import { peerPortRestriction } from './members-only.js'
 
 /**
  * Fills in the inputs that are not set from what the cluster has: ports, names, layout, settings and
@@ -33,26 +33,30 @@ import { keptMembersOnly } from './members-only.js'
 export const fillUnsetInputs = (inputs: Desired, observed: Observed): Desired => {
   const present = presentMembers(inputs, observed.hosts)
   const units = observed.hosts.map((host) => present.find((one) => one.host === host))
-  const withAddresses = withKeptAddresses(inputs, units, present.length > 0 ? observed.cluster : undefined)
+  const withAddresses = withRetainedAddresses(
+    inputs,
+    units,
+    present.length > 0 ? observed.cluster : undefined,
+  )
   const resolved = withKeptPortsAndNames(
     withLeavingAsListed(withAddresses, observed, present),
     observed,
     present,
   )
-  const isTakenOver = present.some(({ isOurs }) => !isOurs)
+  const isTakenOver = present.some(({ hasOurUnit }) => !hasOurUnit)
   const free = freePathsAndPorts(
     resolved,
     observed.hosts,
     isTakenOver && resolved.etcd.peerPort !== DEFAULT_PEER_PORT,
   )
-  const certificates = keptCertificates(withAddresses, observed, present)
+  const certificates = retainedCertificateSettings(withAddresses, observed, present)
   return {
     ...resolved,
     layout: keptLayout(inputs, present, free),
     etcd: {
       ...keptSettings(resolved, present, free.metricsPort),
       ...keptInheritedSettings(resolved, observed, present),
-      ...keptMembersOnly(certificates, observed.hosts, present),
+      ...peerPortRestriction(certificates, observed.hosts, present),
     },
     certificates,
   }
@@ -63,11 +67,11 @@ export const fillUnsetInputs = (inputs: Desired, observed: Observed): Desired =>
  * first observation is made where the members probably are. `unitTexts` is in the order of `hosts`. A wrong
  * guess only costs another observation.
  */
-export const guessUnsetInputs = (inputs: Desired, unitTexts: readonly string[]): Desired => {
+export const fillUnsetInputsFromUnits = (inputs: Desired, unitTexts: readonly string[]): Desired => {
   const units = unitTexts.map(parseOurUnit)
   const known = units.filter((unit) => unit !== undefined)
   if (known.length === 0) return inputs
-  const atPorts = withKeptPorts(withKeptAddresses(inputs, units), known)
+  const atPorts = withKeptPorts(withRetainedAddresses(inputs, units), known)
   const resolved = withNamesIfDistinct(
     atPorts,
     stayingAndLeavingMembers(atPorts).map((member, index) => keptName(member, units[index])),
@@ -85,19 +89,19 @@ export const guessUnsetInputs = (inputs: Desired, unitTexts: readonly string[]):
  * replaced, mistake a removed member's address for an extra SAN, or miss a flag that an upgrade overrides
  * temporarily.
  */
-export const withPinnedInputs = (inputs: Desired, found: Desired): Desired => {
+export const withInputsFixedForRun = (inputs: Desired, found: Desired): Desired => {
   const { certificates, etcd } = found
   const names = stayingAndLeavingMembers(found).map(({ name }) => name)
   return {
-    ...withNames(inputs, names),
+    ...withMemberNames(inputs, names),
     certificates,
     etcd: { ...inputs.etcd, ...(etcd.inherited && { inherited: etcd.inherited }) },
-    leftOut: (inputs.leftOut ?? []).filter((input) => !input.startsWith('certificate-')),
+    unsetInputs: (inputs.unsetInputs ?? []).filter((input) => !input.startsWith('certificate-')),
   }
 }
 
 /** `names` is in the order of `hosts`. */
-export const withNames = (inputs: Desired, names: readonly string[]): Desired =>
+export const withMemberNames = (inputs: Desired, names: readonly string[]): Desired =>
   withMembersReplaced(
     inputs,
     stayingAndLeavingMembers(inputs).map((member, index) => ({ ...member, name: names[index]! })),
@@ -145,7 +149,7 @@ const withLeavingAsListed = (
 }
 
 const withKeptPorts = (inputs: Desired, present: readonly PresentUnit[]): Desired => {
-  const keep = inputChooser(inputs)
+  const keep = unsetInputResolver(inputs)
   const clientPort = keep(
     'client-port',
     inputs.etcd.clientPort,
@@ -185,7 +189,7 @@ const withKeptPortsAndNames = (
 
 /** `names` is in the order of `hosts`. */
 const withNamesIfDistinct = (inputs: Desired, names: readonly string[]): Desired =>
-  new Set(names).size < names.length ? inputs : withNames(inputs, names)
+  new Set(names).size < names.length ? inputs : withMemberNames(inputs, names)
 
 /**
  * Returns the name that `hosts` gives a member, or else a valid one from the member list or its unit, or else
@@ -202,9 +206,9 @@ const keptLayout = (
   present: readonly PresentUnit[],
   free: Pick<Layout, 'binDir' | 'caDir' | 'dataDir'>,
 ): Layout => {
-  const keep = inputChooser(inputs)
+  const keep = unsetInputResolver(inputs)
   const { layout } = inputs
-  const ours = present.filter(({ isOurs }) => isOurs)
+  const ours = present.filter(({ hasOurUnit }) => hasOurUnit)
   return {
     serviceName: layout.serviceName,
     binDir: keep(
@@ -224,7 +228,7 @@ const keptLayout = (
       layout.serviceUser,
       ours.map(({ serviceUser }) => serviceUser),
     ),
-    ...keptDirectories(inputs, present, free.dataDir),
+    ...retainedDirectories(inputs, present, free.dataDir),
   }
 }
 
@@ -232,23 +236,23 @@ const keptLayout = (
  * Returns the data and WAL directories as the inputs set them, or else as most members have them. Even
  * `layout: own` moves them only if an input asks for it. Directories from another tool are marked as such.
  */
-export const keptDirectories = (
+export const retainedDirectories = (
   inputs: Desired,
   present: readonly PresentUnit[],
   fallback = inputs.layout.dataDir,
 ) => {
-  const dataDir = inputChooser(inputs)(
+  const dataDir = unsetInputResolver(inputs)(
     'data-dir',
     inputs.layout.dataDir,
     present.map((one) => one.dataDir),
     fallback,
   )
   const logDir = mostCommon(
-    present.map((one) => one.log),
+    present.map((one) => one.walDirValue),
     '',
   )
   const inherits = present.some(({ inherited }) => inherited !== undefined)
-  const walDir = isGiven(inputs, 'wal-dir')
+  const walDir = isInputSet(inputs, 'wal-dir')
     ? inputs.layout.walDir
     : inherits
       ? logDir
@@ -267,9 +271,9 @@ const keptSettings = (
   present: readonly PresentUnit[],
   freePort: number,
 ): Desired['etcd'] => {
-  const keep = inputChooser(inputs)
+  const keep = unsetInputResolver(inputs)
   const { metricsUrls: requestedUrls = [], ...etcd } = inputs.etcd
-  const ours = present.filter(({ isOurs }) => isOurs)
+  const ours = present.filter(({ hasOurUnit }) => hasOurUnit)
   const metricsUrls = keep(
     'metrics-urls',
     requestedUrls,

@@ -5,7 +5,7 @@ import { flagForVariable, nextStartVariables } from '../../etcd/settings/environ
 import {
   ALLOWED_CN,
   ALLOWED_HOSTNAME,
-  canBeAllowed,
+  isValidAllowedCn,
   clientsNamed,
   commonNameIn,
 } from '../../etcd/settings/peer-names.js'
@@ -15,7 +15,7 @@ import { mostCommon, type PresentMember } from '../state/present-members.js'
  * Returns `{ membersOnly: true }` if most members have that flag, or for a new cluster whose subject has a
  * common name that no client certificate shares. Otherwise returns `{}`.
  */
-export const keptMembersOnly = (
+export const peerPortRestriction = (
   { subject, clients = [] }: Desired['certificates'],
   hosts: readonly HostObserved[],
   present: readonly PresentMember[],
@@ -23,7 +23,7 @@ export const keptMembersOnly = (
   const isNew = present.length === 0 && hosts.every(canRestrictPeerPort)
   const membersHaveFlag = present.map(({ settings }) => settings.value(ALLOWED_CN) !== '')
   const name = commonNameIn(subject)
-  const isNameExclusive = canBeAllowed(name) && clientsNamed(clients, [name]).length === 0
+  const isNameExclusive = isValidAllowedCn(name) && clientsNamed(clients, [name]).length === 0
   return mostCommon(membersHaveFlag, isNew && isNameExclusive) ? { membersOnly: true } : {}
 }
 
@@ -31,12 +31,12 @@ export const keptMembersOnly = (
 const canRestrictPeerPort = ({
   hasMemberData,
   process,
-  unitHolds = [],
+  stoppedUnitDataDirs = [],
   environment,
 }: HostObserved): boolean =>
   !hasMemberData &&
   process === undefined &&
-  unitHolds.length === 0 &&
+  stoppedUnitDataDirs.length === 0 &&
   !(environment ? nextStartVariables(environment) : []).some(({ name }) =>
     [ALLOWED_CN, ALLOWED_HOSTNAME].includes(flagForVariable(name) ?? ''),
   )

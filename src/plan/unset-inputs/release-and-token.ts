@@ -9,8 +9,8 @@ import { toolPath } from '../../cluster/paths.js'
 import type { TargetState, TargetRelease } from '../../cluster/target.js'
 import { compareMinors, lowestVersion } from '../../cluster/version.js'
 import { whyFlagUnknown, checkFlag } from '../../etcd/flags/check-flag.js'
-import { TUNING, type TuningFlag, flagsToKeep, TOKEN_FLAG } from '../../etcd/flags/flags.js'
-import { RECOMMENDED } from '../../etcd/releases/release.js'
+import { TUNING, type TuningFlag, flagsToRetain, TOKEN_FLAG } from '../../etcd/flags/flags.js'
+import { RECOMMENDED_VERSION } from '../../etcd/releases/release.js'
 import { runningSettings, serviceSettings, unitSettings } from '../../etcd/settings/settings.js'
 import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { blocked } from '../blocked.js'
@@ -22,7 +22,7 @@ import {
   sameMarker,
   unfinishedBootstrapToken,
 } from '../state/bootstrap-marker.js'
-import { isDowngradeEnabled, servedVersion, servedVersions } from '../state/versions.js'
+import { isDowngradeEnabled, currentVersionOf, currentVersionsOf } from '../state/versions.js'
 
 /** Reports flags in `etcd-args` that the release X.Y.Z does not know. `next` is the advice to give. */
 export const unknownFlagFindings = (
@@ -62,7 +62,7 @@ const newUnsafeFlagFindings = ({ etcd }: Desired, { hosts }: Observed): readonly
   return etcd.args.flatMap((flag) => {
     const check = checkFlag('', flag, etcd.args)
     // `kept` marks an unsafe flag: a cluster that has it may keep it, but no other may add it.
-    if (check?.verdict !== 'kept') return []
+    if (check?.verdict !== 'refused-if-new') return []
     const lacking = members.filter((host) => !hasUnsafeFlag(host, flag)).map(({ member }) => member)
     if (members.length > 0 && lacking.length === 0) return []
     const why =
@@ -86,7 +86,7 @@ const hasUnsafeFlag = (host: HostObserved, { name }: EtcdFlag): boolean =>
       settings !== undefined &&
       flagAliases(name).some((known) => {
         const { value } = settings.get(known)
-        return value !== undefined && checkFlag('', { name: known, value })?.verdict === 'kept'
+        return value !== undefined && checkFlag('', { name: known, value })?.verdict === 'refused-if-new'
       }),
   )
 
@@ -131,16 +131,16 @@ const SET_VERSION_OR_STAGE = `${SET_VERSION}, with stop-after if a staged upgrad
  */
 const releasesOfStagedUpgrade = (desired: Desired, observed: Observed): ResolvedRelease | undefined => {
   const { hosts, cluster } = observed
-  const versions = servedVersions(observed)
+  const versions = currentVersionsOf(observed)
   const isClear = (host: HostObserved): boolean => {
-    const running = servedVersion(host, cluster)
+    const running = currentVersionOf(host, cluster)
     const isRunning = cluster?.statuses?.some(({ version }) => version === running) === true
     return isRunning && whyReleaseNotKept(desired, host, running).length === 0
   }
   if (versions.length < 2 || isDowngradeEnabled(observed) || !hosts.every(isClear)) return undefined
   return {
     ok: true,
-    release: { ...desired.release, version: lowestVersion(versions), kept: true },
+    release: { ...desired.release, version: lowestVersion(versions), isRetained: true },
     logLine: 'version is not set: each member keeps the version that it runs',
   }
 }
@@ -150,7 +150,7 @@ const releasesOfStagedUpgrade = (desired: Desired, observed: Observed): Resolved
  * downgrade is undone, because `allow-downgrade` applied only to the run that began it.
  */
 export const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed): ResolvedRelease => {
-  const members = hosts.map((host) => ({ host, runs: servedVersion(host, cluster) }))
+  const members = hosts.map((host) => ({ host, runs: currentVersionOf(host, cluster) }))
   const versions = new Set(members.map(({ runs: running }) => running))
   const findings = members.flatMap(({ host, runs: running }) => {
     const problems = [
@@ -161,7 +161,7 @@ export const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed)
       kind: 'version-ambiguous',
       about: aboutMembers(host.member),
       problem: problems.join(', and '),
-      next: servedVersions({ hosts, cluster }).length > 1 ? SET_VERSION_OR_STAGE : SET_VERSION,
+      next: currentVersionsOf({ hosts, cluster }).length > 1 ? SET_VERSION_OR_STAGE : SET_VERSION,
     })
   })
   const newest = [...versions].sort(compareMinors).at(-1) ?? ''
@@ -173,7 +173,7 @@ export const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed)
   if (findings.length > 0 || version === '') return { ok: false, findings }
   return {
     ok: true,
-    release: { ...desired.release, version, kept: true },
+    release: { ...desired.release, version, isRetained: true },
     logLine: `version is not set: keeping etcd ${version}, which every member runs`,
   }
 }
@@ -231,8 +231,8 @@ const releaseOfBootstrap = (desired: Desired, { hosts }: Observed): ResolvedRele
   return version === undefined
     ? {
         ok: true,
-        release: { ...desired.release, version: RECOMMENDED },
-        logLine: `version is not set: using etcd ${RECOMMENDED}, the default for a new cluster`,
+        release: { ...desired.release, version: RECOMMENDED_VERSION },
+        logLine: `version is not set: using etcd ${RECOMMENDED_VERSION}, the default for a new cluster`,
       }
     : {
         ok: true,
@@ -271,7 +271,7 @@ export const withToken = (desired: Desired, clusterToken: string): Desired => ({
  * action once set. `TOKEN_PLACEHOLDER` becomes the first kept token, or empty, since etcd reads the token
  * only at bootstrap.
  */
-export const withKeptFlags = (
+export const withRetainedFlags = (
   desired: Desired,
   inputs: Pick<Desired, 'etcd'>,
   { hosts }: Observed,
@@ -280,13 +280,13 @@ export const withKeptFlags = (
   const kept = desired.members.flatMap(({ name }) => {
     const host = hosts.find(({ member }) => member === name)
     if (host === undefined) return []
-    const flags = flagsToKeep(inputs.etcd, flagReader(host), tuning)
+    const flags = flagsToRetain(inputs.etcd, flagReader(host), tuning)
     return when(flags.length > 0, { member: host.member, flags })
   })
   const tokens = kept.flatMap(({ flags }) => flags.filter(({ name }) => name === TOKEN_FLAG))
   const { etcd } = desired
   const clusterToken = etcd.clusterToken === TOKEN_PLACEHOLDER ? (tokens[0]?.value ?? '') : etcd.clusterToken
-  return { ...desired, etcd: { ...etcd, clusterToken, ...(kept.length > 0 && { kept }) } }
+  return { ...desired, etcd: { ...etcd, clusterToken, ...(kept.length > 0 && { retainedFlags: kept }) } }
 }
 
 const flagReader = (host: HostObserved): ((name: string) => string | undefined) => {

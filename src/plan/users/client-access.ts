@@ -17,16 +17,18 @@ export const checkClientAccess = (
 
 const missingUserWarnings = (
   desired: Desired,
-  { authConfigs, seen, willBeOn }: ClusterAuth,
+  { authConfigs, currentAuth, willAuthBeOn }: ClusterAuth,
 ): readonly string[] => {
   const { users = [], certificates } = desired
   const knownUsers = [
     ROOT,
     ...deployUserNames(desired, authConfigs),
     ...users.map(({ name }) => name),
-    ...seen.names,
+    ...currentAuth.names,
   ]
-  const missing = (certificates.clients ?? []).filter(({ name }) => willBeOn && !knownUsers.includes(name))
+  const missing = (certificates.clients ?? []).filter(
+    ({ name }) => willAuthBeOn && !knownUsers.includes(name),
+  )
   const acceptsCnLogin = authConfigs.some((authConfig) => authConfig.acceptsCnLogin)
   const byCertificate = missing.filter(({ usesPassword }) => acceptsCnLogin && !usesPassword)
   const byPassword = missing.filter((client) => !byCertificate.includes(client))

@@ -1,6 +1,6 @@
 /** Determines the user that etcd-deploy logs in as, and what would lock out that user or a declared one. */
 import { commonNameOf } from '../../cluster/auth/access.js'
-import { ROOT, type UsersSeen, showName } from '../../cluster/auth/users.js'
+import { ROOT, type AuthObserved, showName } from '../../cluster/auth/users.js'
 import { type Desired, desiredFor, type EtcdFlag, lastFlag } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -55,15 +55,15 @@ export const authConfigOfRunningMember = (
 /** A forecast process has no environment, so the variables of its unit are used instead. */
 const effectiveFlags = (host: HostObserved): readonly EtcdFlag[] =>
   host.environment?.process
-    ? (serviceSettings(host)?.known ?? [])
-    : [unitSettings(host), runningSettings(host)].flatMap((settings) => settings?.known ?? [])
+    ? (serviceSettings(host)?.knownFlags ?? [])
+    : [unitSettings(host), runningSettings(host)].flatMap((settings) => settings?.knownFlags ?? [])
 
 /** Returns each member's client authentication settings. The observed state may be a forecast. */
 export const authConfigsOf = (desired: Desired, observed: Observed): readonly ClientAuthConfig[] =>
   desired.members.map((member) => {
     const host = hostOf(observed, member)
     const { adopted, files } = host
-    const isForeign = adopted !== undefined || host.runBy !== undefined
+    const isForeign = adopted !== undefined || host.container !== undefined
     const flags = isForeign ? effectiveFlags(host) : memberFlags(desiredFor(desired, member), member)
     const checksCommonNames = !adopted || hasCertificateLogin(flags)
     const acceptsCnLogin = member.clientUrl.startsWith('https:') && checksCommonNames
@@ -120,15 +120,15 @@ export const neededUsers = (
 
 export interface ClusterAuth {
   readonly authConfigs: readonly ClientAuthConfig[]
-  readonly seen: UsersSeen
+  readonly currentAuth: AuthObserved
   /** Authentication is on at the end of the run. */
-  readonly willBeOn: boolean
+  readonly willAuthBeOn: boolean
   readonly changes: readonly UserChange[]
 }
 
 /** Reports whatever would lock out the action, or a declared user. */
 export const lockOutFindings = (desired: Desired, auth: ClusterAuth): readonly Finding[] => {
-  const { authConfigs, seen, willBeOn, changes } = auth
+  const { authConfigs, currentAuth, willAuthBeOn, changes } = auth
   const { users = [], etcdUser } = desired
   const deployUsers = deployUserNames(desired, authConfigs)
   const membersWith = (test: (authConfig: ClientAuthConfig) => boolean) =>
@@ -139,18 +139,18 @@ export const lockOutFindings = (desired: Desired, auth: ClusterAuth): readonly F
   ]
   const byCertificate = users.filter(({ usesPassword }) => !usesPassword).map(({ name }) => name)
   return [
-    ...when(willBeOn && !seen.isOn && etcdUser === undefined && withoutEtcdctlUser.length > 0, {
+    ...when(willAuthBeOn && !currentAuth.isOn && etcdUser === undefined && withoutEtcdctlUser.length > 0, {
       kind: 'no-login-of-action',
       about: aboutMembers(...withoutEtcdctlUser),
       problem: 'would not identify this action by a certificate, so authentication would lock it out',
       next: 'set etcd-user to root, and etcd-password to the password that you want root to have',
     }),
-    ...when(willBeOn && byCertificate.length > 0 && withoutCertificateLogin.length > 0, {
+    ...when(willAuthBeOn && byCertificate.length > 0 && withoutCertificateLogin.length > 0, {
       kind: 'certificates-name-nobody',
       about: aboutMembers(...withoutCertificateLogin),
       problem: `serves plain HTTP, or runs without --client-cert-auth, so no certificate can log in ${byCertificate.join(', ')}`,
       next: 'give each of them login: password in users, and a line in user-passwords; or, once the members serve only TLS, add --client-cert-auth=true to etcd-args',
-      setsFlags: ['client-cert-auth'],
+      advisedFlags: ['client-cert-auth'],
     }),
     ...users.flatMap(({ name, isRoot }) =>
       when(deployUsers.includes(name) && !isRoot, {
@@ -161,21 +161,21 @@ export const lockOutFindings = (desired: Desired, auth: ClusterAuth): readonly F
       }),
     ),
     ...changes.flatMap(({ user, account }) =>
-      when(seen.isOn && account === 'replace' && [ROOT, ...deployUsers].includes(user), {
+      when(currentAuth.isOn && account === 'replace' && [ROOT, ...deployUsers].includes(user), {
         kind: 'user-takes-no-password',
         about: aboutInput('users'),
         problem: `asks for a password for ${user}, which was added without one, and cannot be added again while authentication is on`,
         next: 'declare a user of another name with root: true and login: password',
       }),
     ),
-    ...(seen.isOn && etcdUser === undefined ? newNameFindings(authConfigs, seen) : []),
+    ...(currentAuth.isOn && etcdUser === undefined ? newNameFindings(authConfigs, currentAuth) : []),
   ]
 }
 
 /** Reports a new CN in the members' certificates that lacks the role root. Users are set up later. */
 const newNameFindings = (
   authConfigs: readonly ClientAuthConfig[],
-  { users }: UsersSeen,
+  { users }: AuthObserved,
 ): readonly Finding[] =>
   authConfigs.flatMap(({ member, etcdctlUser, isNew }) =>
     when(isNew && !users.some(({ name, roles }) => name === etcdctlUser && roles.includes(ROOT)), {

@@ -12,14 +12,14 @@ const CLOSE_WATCHES = 'to close them, run the restart operation after this deplo
  */
 export const openWatchWarnings = (
   { users = [] }: Desired,
-  { seen, willBeOn }: ClusterAuth,
+  { currentAuth, willAuthBeOn }: ClusterAuth,
 ): readonly string[] => {
-  if (!willBeOn) return []
-  if (!seen.isOn)
+  if (!willAuthBeOn) return []
+  if (!currentAuth.isOn)
     return [
       `watches that were opened before authentication is enabled keep receiving new values; ${CLOSE_WATCHES}`,
     ]
-  const names = users.filter((user) => losesReadAccess(user, seen)).map(({ name }) => name)
+  const names = users.filter((user) => losesReadAccess(user, currentAuth)).map(({ name }) => name)
   return when(
     names.length > 0,
     `read access is revoked from ${names.join(', ')}, but watches that are already open keep receiving new values; ${CLOSE_WATCHES}`,
@@ -30,8 +30,13 @@ export const openWatchWarnings = (
  * Describes the effect on JWT tokens. Each holds the revision of the auth store, which every change raises
  * (server/auth/store.go, isOpPermitted).
  */
-export const jwtEffects = ({ authConfigs, seen, willBeOn, changes }: ClusterAuth): readonly string[] =>
+export const jwtEffects = ({
+  authConfigs,
+  currentAuth,
+  willAuthBeOn,
+  changes,
+}: ClusterAuth): readonly string[] =>
   when(
-    seen.isOn && willBeOn && changes.length > 0 && authConfigs.some(({ usesJwt }) => usesJwt),
+    currentAuth.isOn && willAuthBeOn && changes.length > 0 && authConfigs.some(({ usesJwt }) => usesJwt),
     'the members issue JWT tokens, so changing any user invalidates the tokens of all users; restart clients that do not log in again after "revision of auth store is old"',
   )

@@ -7,8 +7,8 @@ import {
   permissionOf,
   roleOfUser,
   ROOT,
-  type UserSeen,
-  type UsersSeen,
+  type UserObserved,
+  type AuthObserved,
   showName,
 } from '../../cluster/auth/users.js'
 import { ALL_KEYS, type KeyRange, showKey } from '../../cluster/keys/keys.js'
@@ -22,7 +22,7 @@ export interface WantedUser extends DeclaredUser {
 }
 
 export interface UsersContext {
-  readonly seen: UsersSeen
+  readonly currentAuth: AuthObserved
   /** Authentication is disabled now, and is enabled after the changes. */
   readonly enablesAuth: boolean
   readonly etcdUser: string | undefined
@@ -48,7 +48,7 @@ const NO_PERMISSION_CHANGE: PermissionChange = { grants: [], revokes: [], gains:
 const permissionChange = (
   user: WantedUser,
   currentRoles: readonly string[],
-  seen: UsersSeen,
+  seen: AuthObserved,
 ): PermissionChange | undefined => {
   if (user.isRoot) return currentRoles.includes(ROOT) ? undefined : { ...NO_PERMISSION_CHANGE, gains: [ROOT] }
   const wanted = user.grants.map(permissionOf)
@@ -73,15 +73,15 @@ const permissionChange = (
 /** Returns the password change that an existing user needs, with its reason, or undefined. */
 const passwordChange = (
   { name, usesPassword }: WantedUser,
-  { password }: UserSeen,
-  { seen, enablesAuth, etcdUser }: UsersContext,
+  { password }: UserObserved,
+  { currentAuth, enablesAuth, etcdUser }: UsersContext,
 ): readonly ['password' | 'replace', string] | undefined => {
   if (!usesPassword) return undefined
   // etcd ignores a new password for a user that was added without one, and does not report which users were.
   // No client has a token yet, so it is safe to add the user again.
   if (enablesAuth)
     return ['replace', 'its password is set, because etcd cannot compare it while authentication is off']
-  if (!seen.isOn || password === 'same' || name === etcdUser) return undefined
+  if (!currentAuth.isOn || password === 'same' || name === etcdUser) return undefined
   if (password === 'none')
     return ['replace', 'it was added without a password, so it is added again, and denied for that moment']
   return password === 'different'
@@ -107,11 +107,11 @@ const uncoveredBy = (
     }),
   )
 
-const permissionsOfRoles = (names: readonly string[], { roles }: UsersSeen): readonly Permission[] =>
+const permissionsOfRoles = (names: readonly string[], { roles }: AuthObserved): readonly Permission[] =>
   roles.filter(({ name }) => names.includes(name)).flatMap(({ permissions }) => permissions)
 
 /** Checks whether a user can now read keys, through any of its roles, that it will not be able to read. */
-export const losesReadAccess = (user: DeclaredUser, seen: UsersSeen): boolean => {
+export const losesReadAccess = (user: DeclaredUser, seen: AuthObserved): boolean => {
   const currentRoles = seen.users.find(({ name }) => name === user.name)?.roles ?? []
   const held = currentRoles.includes(ROOT)
     ? [{ ...ALL_KEYS, right: 'read' } as const]
@@ -123,7 +123,7 @@ export const losesReadAccess = (user: DeclaredUser, seen: UsersSeen): boolean =>
 const describePermissionChange = (
   user: WantedUser,
   { revokes, loses }: PermissionChange,
-  seen: UsersSeen,
+  seen: AuthObserved,
 ): string => {
   // A grant replaces the permission on the same range, so that one is narrowed without being revoked.
   const remaining = permissionsOfRoles([roleOfUser(user.name)], seen).filter((one) => !revokes.includes(one))
@@ -142,9 +142,9 @@ export const userChange = (
   context: UsersContext,
 ): Omit<UserChange, 'member'> | undefined => {
   const { name, usesPassword, neededAs } = user
-  const existing = context.seen.users.find((candidate) => candidate.name === name)
+  const existing = context.currentAuth.users.find((candidate) => candidate.name === name)
   const currentRoles = existing?.roles ?? []
-  const permissions = permissionChange(user, currentRoles, context.seen)
+  const permissions = permissionChange(user, currentRoles, context.currentAuth)
   const [account, why] = existing
     ? (passwordChange(user, existing, context) ?? [])
     : usesPassword
@@ -159,7 +159,7 @@ export const userChange = (
     ...(account && { account }),
     ...roleChange,
     ...(account === 'replace' ? { gains: [...kept, ...gains], loses: [] } : { gains, loses }),
-    reason: [...reasons, permissions && describePermissionChange(user, permissions, context.seen)]
+    reason: [...reasons, permissions && describePermissionChange(user, permissions, context.currentAuth)]
       .filter(Boolean)
       .join('; '),
   }

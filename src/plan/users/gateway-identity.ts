@@ -13,7 +13,7 @@ import { type ClusterAuth, deployUserNames } from './client-auth.js'
 
 const adviceOnImpersonation = (
   { users = [], etcdUser }: Desired,
-  { seen }: ClusterAuth,
+  { currentAuth }: ClusterAuth,
   exposedUsers: readonly string[],
 ): string => {
   const names = exposedUsers.map(showName).join(', ')
@@ -22,7 +22,7 @@ const adviceOnImpersonation = (
   const steps = [
     ...when(
       etcdUser === undefined,
-      seen.isOn
+      currentAuth.isOn
         ? 'deploy only a further user with root: true and login: password, then make it etcd-user and etcd-password'
         : 'set etcd-user to root, and etcd-password to the password that you want root to have',
     ),
@@ -32,7 +32,7 @@ const adviceOnImpersonation = (
       `take ${names} out of users`,
     ),
     ...when(
-      exposedUsers.some((name) => seen.names.includes(name)),
+      exposedUsers.some((name) => currentAuth.names.includes(name)),
       `delete ${names} with etcdctl user delete`,
     ),
   ]
@@ -48,13 +48,13 @@ export const checkGatewayImpersonation = (
   desired: Desired,
   auth: ClusterAuth,
 ): { readonly findings: readonly Finding[]; readonly warnings: readonly string[] } => {
-  const { authConfigs, seen, willBeOn, changes } = auth
+  const { authConfigs, currentAuth, willAuthBeOn, changes } = auth
   const { users = [], certificates } = desired
   const isUser = (name: string): boolean =>
     deployUserNames(desired, authConfigs).includes(name) ||
     users.some((user) => user.name === name) ||
-    seen.users.some((user) => user.name === name && user.roles.length > 0)
-  const exposedConfigs = authConfigs.filter(({ gatewayUser }) => willBeOn && isUser(gatewayUser))
+    currentAuth.users.some((user) => user.name === name && user.roles.length > 0)
+  const exposedConfigs = authConfigs.filter(({ gatewayUser }) => willAuthBeOn && isUser(gatewayUser))
   const plainAddresses = exposedConfigs.flatMap((authConfig) => authConfig.plainAddresses)
   // A root user gains nothing by impersonation, and is needed to switch to `etcd-user` under authentication.
   const nonRootPasswordUsers = users
@@ -62,7 +62,7 @@ export const checkGatewayImpersonation = (
     .map(({ name }) => name)
   const hasRoot = (name: string): boolean =>
     users.find((user) => user.name === name)?.isRoot ??
-    seen.users.some((user) => user.name === name && user.roles.includes(ROOT))
+    currentAuth.users.some((user) => user.name === name && user.roles.includes(ROOT))
   const certsWithoutCn = (certificates.clients ?? []).filter(
     ({ name, usesPassword }) => usesPassword && !hasRoot(name),
   )
@@ -79,7 +79,7 @@ export const checkGatewayImpersonation = (
   const exposedUsers = [...new Set(exposedConfigs.map(({ gatewayUser }) => gatewayUser))]
   const problem = `whoever ${clientClauses.join(', or ')}, can act as the members' user ${exposedUsers.map(showName).join(', ')} without any password, because etcd's JSON gateway lends it that name`
   const next = adviceOnImpersonation(desired, auth, exposedUsers)
-  if (seen.isOn && certsWithoutCn.length > 0) {
+  if (currentAuth.isOn && certsWithoutCn.length > 0) {
     const names = certsWithoutCn.map(({ name }) => name).join(', ')
     const finding = {
       kind: 'members-name-lent' as const,
@@ -89,7 +89,7 @@ export const checkGatewayImpersonation = (
     }
     return { findings: [finding], warnings: [] }
   }
-  const isNewlyExposed = seen.isOn
+  const isNewlyExposed = currentAuth.isOn
     ? changes.some(
         ({ user, account }) =>
           nonRootPasswordUsers.includes(user) && (account === 'add-with-password' || account === 'replace'),
@@ -98,7 +98,7 @@ export const checkGatewayImpersonation = (
   return {
     findings: when(isNewlyExposed, {
       kind: 'members-name-lent',
-      about: aboutInput(seen.isOn ? 'users' : 'authentication'),
+      about: aboutInput(currentAuth.isOn ? 'users' : 'authentication'),
       problem: `after this run, ${problem}`,
       next,
     }),

@@ -1,5 +1,5 @@
 /** Plans `users` and `authentication`. They come last, when every member has its final settings. */
-import { hasClientsWithoutCn, managesUsers, ROOT, type UsersSeen } from '../../cluster/auth/users.js'
+import { hasClientsWithoutCn, managesUsers, ROOT, type AuthObserved } from '../../cluster/auth/users.js'
 import type { Desired } from '../../cluster/desired.js'
 import { listSample, NO_KEYS, prefixRange, sampleWithKey } from '../../cluster/keys/keys.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
@@ -25,7 +25,7 @@ import {
 import { NO_WORK } from '../stages/planned-work.js'
 import { planStages } from '../stages/planners.js'
 import type { UsersWork } from '../stages/users.js'
-import { observedAfter } from '../steps/forecast.js'
+import { predictObservedAfter } from '../steps/forecast.js'
 import { checkClientAccess } from './client-access.js'
 import {
   type ClientAuthConfig,
@@ -42,14 +42,15 @@ import { userChange } from './difference.js'
  * the inputs. Returns undefined if no run did that, or if the members must be started first.
  */
 export const planAuthenticationRollback = (observed: Observed): Plan | undefined => {
-  const { hosts, cluster, silent = [] } = observed
-  const unverified = hosts.flatMap(({ member, unprovenSwitch, dataOf }) => {
-    if (unprovenSwitch === undefined) return []
-    const isOutdated = unprovenSwitch !== (cluster ?? dataOf)?.clusterId
+  const { hosts, cluster, silentMembers = [] } = observed
+  const unverified = hosts.flatMap(({ member, unverifiedAuthClusterId, dataIdentity }) => {
+    if (unverifiedAuthClusterId === undefined) return []
+    const isOutdated = unverifiedAuthClusterId !== (cluster ?? dataIdentity)?.clusterId
     const what = isOutdated ? 'it was set for another cluster' : 'an earlier run enabled it'
     return { member, isOutdated, reason: `${what}, and ended before it had verified the logins` }
   })
-  const isAnswering = cluster !== undefined || silent.some(({ reason }) => authenticationRefusal(reason))
+  const isAnswering =
+    cluster !== undefined || silentMembers.some(({ reason }) => authenticationRefusal(reason))
   if (unverified.length === 0 || !isAnswering) return undefined
   return {
     kind: 'ready',
@@ -61,7 +62,7 @@ export const planAuthenticationRollback = (observed: Observed): Plan | undefined
 }
 
 /** A new cluster has no users. */
-const NO_USERS: UsersSeen = { isOn: false, names: [], users: [], roles: [], withOtherPair: [] }
+const NO_USERS: AuthObserved = { isOn: false, names: [], users: [], roles: [], withOtherPair: [] }
 
 /**
  * The checks apply whenever authentication is enabled, whichever inputs are set. If its state is unknown,
@@ -92,7 +93,7 @@ export const withUsersLast = <S extends { readonly plan: Plan; readonly target: 
   }
   const { cluster } = observed
   const forecastWork =
-    cluster && planUsers(target, observedAfter({ ...observed, cluster }, { ...plan, target }))
+    cluster && planUsers(target, predictObservedAfter({ ...observed, cluster }, { ...plan, target }))
   return forecastWork && !('kind' in forecastWork) && forecastWork.stages.length === 0
     ? { ...step, plan: withUsersWork(plan, forecastWork, observed) }
     : { ...step, target: { ...target, isFinal: false } }
@@ -116,8 +117,8 @@ const withUsersWork = (plan: ReadyPlan, work: UsersPlan, { cluster }: Observed):
     ...withRemarks,
     stages: [...plan.stages, ...work.stages.filter(isNew)],
     ...(plan.stages.length === 0
-      ? { summary: `change ${clusterNamed(cluster?.clusterId)}: ${work.summary}`, brief: work.summary }
-      : { followedBy: [...(plan.followedBy ?? []), work.summary] }),
+      ? { summary: `change ${clusterNamed(cluster?.clusterId)}: ${work.summary}`, shortSummary: work.summary }
+      : { laterSummaries: [...(plan.laterSummaries ?? []), work.summary] }),
   }
 }
 
@@ -130,13 +131,13 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
   if (seen === undefined) return refusalOfUnreadUsers(observed)
   const authConfigs = authConfigsOf(desired, observed)
   const willBeOn = desired.authentication ?? seen.isOn
-  const work = computeUsersWork(desired, observed, { seen, authConfigs })
-  const { changes, switches } = work
+  const work = computeUsersWork(desired, observed, { currentAuth: seen, authConfigs })
+  const { changes, authSwitches } = work
   // Between the stages of an upgrade, some members run an older release than the requested one.
   const versions = observed.cluster?.statuses?.map((status) => status.version) ?? []
   const version = lowestVersion([desired.release.version, ...versions])
-  const hasWork = changes.length + switches.length > 0
-  const auth = { authConfigs, seen, willBeOn, changes }
+  const hasWork = changes.length + authSwitches.length > 0
+  const auth = { authConfigs, currentAuth: seen, willAuthBeOn: willBeOn, changes }
   const access = checkClientAccess(desired, auth)
   const findings = [
     ...(hasWork ? containerFindings(observed) : []),
@@ -160,7 +161,7 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
   const stages = planStages({ ...NO_WORK, desired, observed, usersWork: work, skipsVerify: false }).filter(
     ({ kind }) => ['verify', 'users', 'authentication', 'logins'].includes(kind),
   )
-  const remarks = remarksOnUsers(desired, { seen, authConfigs })
+  const remarks = remarksOnUsers(desired, { currentAuth: seen, authConfigs })
   return {
     stages: hasWork || work.logins.length > 0 ? stages : [],
     summary: summariseUsersWork(work),
@@ -177,12 +178,12 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
 /** Reports a host that cannot run the rollback timer, or cannot test the logins on its member. */
 const missingBinaryFindings = (
   { hosts }: Observed,
-  { switches = [], logins = [] }: UsersWork,
+  { authSwitches = [], logins = [] }: UsersWork,
 ): readonly Finding[] =>
-  hosts.flatMap(({ member, offers, adopted, binaries }) => {
-    const hasTimer = switches.some((item) => item.member === member && item.isOn)
+  hosts.flatMap(({ member, capabilities, adopted, binaries }) => {
+    const hasTimer = authSwitches.some((item) => item.member === member && item.isOn)
     return withSubject(aboutMembers(member), [
-      ...when(hasTimer && offers?.lacks.includes('systemd-run'), {
+      ...when(hasTimer && capabilities?.lacks.includes('systemd-run'), {
         kind: 'program-missing',
         problem: 'it has no systemd-run, which is needed to roll back if enabling authentication fails',
         next: 'install the package systemd there',
@@ -209,7 +210,7 @@ const refusalOfUnreadUsers = (observed: Observed): BlockedPlan => {
 }
 
 interface CurrentUsers {
-  readonly seen: UsersSeen
+  readonly currentAuth: AuthObserved
   readonly authConfigs: readonly ClientAuthConfig[]
 }
 
@@ -217,21 +218,22 @@ interface CurrentUsers {
 const computeUsersWork = (
   desired: Desired,
   { hosts }: Observed,
-  { seen, authConfigs }: CurrentUsers,
+  { currentAuth, authConfigs }: CurrentUsers,
 ): Required<Omit<UsersWork, 'unverified'>> => {
-  const { users = [], authentication: willBeOn = seen.isOn, etcdUser, members } = desired
+  const { users = [], authentication: willBeOn = currentAuth.isOn, etcdUser, members } = desired
   const member = members[0]!.name
-  const enablesAuth = willBeOn && !seen.isOn
+  const enablesAuth = willBeOn && !currentAuth.isOn
   const changes = [...(enablesAuth ? neededUsers(desired, authConfigs) : []), ...users].flatMap((user) => {
-    const change = userChange(user, { seen, enablesAuth, etcdUser })
+    const change = userChange(user, { currentAuth, enablesAuth, etcdUser })
     return change ? { member, ...change } : []
   })
-  const hasUnverifiedLogins = managesUsers(desired) && hosts.some(({ unprovenUsers }) => unprovenUsers)
+  const hasUnverifiedLogins =
+    managesUsers(desired) && hosts.some(({ hasUnverifiedUsers }) => hasUnverifiedUsers)
   const who = [...users.map(({ name }) => name), 'this action'].join(', ')
   const reason = `${who}: each has its declared permissions, and no more`
   return {
     changes,
-    switches: when(willBeOn !== seen.isOn, {
+    authSwitches: when(willBeOn !== currentAuth.isOn, {
       member,
       isOn: willBeOn,
       reason: willBeOn
@@ -245,26 +247,26 @@ const computeUsersWork = (
   }
 }
 
-const summariseUsersWork = ({ changes = [], switches = [] }: UsersWork): string => {
+const summariseUsersWork = ({ changes = [], authSwitches = [] }: UsersWork): string => {
   const added = changes.filter(({ account }) => account?.startsWith('add')).length
   const parts = [
     ...when(added > 0, `add ${count(added, 'user')}`),
     ...when(changes.length > added, `change ${count(changes.length - added, 'user')}`),
-    ...switches.map(({ isOn }) => `${isOn ? 'enable' : 'disable'} authentication`),
+    ...authSwitches.map(({ isOn }) => `${isOn ? 'enable' : 'disable'} authentication`),
   ]
   return parts.join(', ') || 'test the logins, which an earlier run did not verify'
 }
 
 const remarksOnUsers = (
   desired: Desired,
-  { seen, authConfigs }: CurrentUsers,
+  { currentAuth, authConfigs }: CurrentUsers,
 ): Pick<UsersPlan, 'notes' | 'warnings' | 'clientEffects'> => {
-  const { users = [], authentication: willBeOn = seen.isOn } = desired
-  const enablesAuth = willBeOn && !seen.isOn
+  const { users = [], authentication: willBeOn = currentAuth.isOn } = desired
+  const enablesAuth = willBeOn && !currentAuth.isOn
   const knownUsers = [ROOT, ...deployUserNames(desired, authConfigs), ...users.map(({ name }) => name)]
-  const otherUsers = seen.names.filter((name) => !knownUsers.includes(name))
+  const otherUsers = currentAuth.names.filter((name) => !knownUsers.includes(name))
   const withPassword = users.filter(({ usesPassword }) => usesPassword).map(({ name }) => name)
-  const uncompared = withPassword.filter((name) => seen.names.includes(name))
+  const uncompared = withPassword.filter((name) => currentAuth.names.includes(name))
   const otherUsersText = listSample(
     otherUsers.map((name) => prefixRange(name).from).reduce(sampleWithKey, NO_KEYS),
   )
@@ -275,11 +277,11 @@ const remarksOnUsers = (
         `users that are not in the input users are left as they are: ${otherUsersText}`,
       ),
       ...when(
-        !willBeOn && !seen.isOn && users.length > 0,
+        !willBeOn && !currentAuth.isOn && users.length > 0,
         'authentication is off, so users restrict nobody until authentication is set to true',
       ),
       ...when(
-        !willBeOn && !seen.isOn && uncompared.length > 0,
+        !willBeOn && !currentAuth.isOn && uncompared.length > 0,
         `etcd compares no password while authentication is off; those of ${uncompared.join(', ')} are set again when it is enabled`,
       ),
     ],
@@ -303,7 +305,7 @@ const remarksOnUsers = (
         'Patroni from before April 2026 (4.1.1) does not log in for every call, so etcd from 3.5.28 and 3.6.9 on locks it out; if it is a client, update it first',
       ),
       ...when(
-        seen.isOn && !willBeOn,
+        currentAuth.isOn && !willBeOn,
         'without authentication, every client that can connect can read and write all keys',
       ),
     ],
@@ -318,7 +320,7 @@ const remarksOnUsers = (
  * Returns an observation as it would have been without `user-passwords`; undefined if that makes no
  * difference.
  */
-export const withoutComparedPasswords = (observed: Observed): Observed | undefined => {
+export const observedWithoutPasswordChecks = (observed: Observed): Observed | undefined => {
   const seen = observed.users
   if (!seen?.users.some(({ password }) => password !== undefined)) return undefined
   return { ...observed, users: { ...seen, users: seen.users.map(({ password, ...user }) => user) } }

@@ -4,12 +4,12 @@
  */
 import { type Desired, desiredFor, type EtcdFlag } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
-import { keepsOtherLayout } from '../../cluster/observed-host.js'
+import { staysInForeignLayout } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { matchingRules } from '../../etcd/flags/catalogue.js'
 import { checkFlag } from '../../etcd/flags/check-flag.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
-import { SNAPSHOT_COUNT } from '../../etcd/releases/upgrade-flags.js'
+import { TEMPORARY_SNAPSHOT_COUNT } from '../../etcd/releases/upgrade-flags.js'
 import { redactValue } from '../../etcd/settings/redact.js'
 import { ALLOWED_CN } from '../../etcd/settings/peer-names.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
@@ -17,7 +17,7 @@ import { settingsAfterRun } from '../adopted/differences.js'
 import type { ReadyPlan } from '../plan.js'
 import { isAdopted } from '../state/adopted.js'
 import { hostOf } from '../state/hosts.js'
-import { servedVersion } from '../state/versions.js'
+import { currentVersionOf } from '../state/versions.js'
 
 /** A flag that a member runs with, and its value after the run; undefined if it is gone then. */
 interface DroppedFlag extends EtcdFlag {
@@ -35,11 +35,11 @@ export const flagsDroppedFrom = (
 ): readonly DroppedFlag[] => {
   const [desired, host] = [desiredFor(request, member), hostOf(observed, member)]
   const running = runningSettings(host)?.all ?? []
-  const keepsOtherUnit = isAdopted(host) && keepsOtherLayout(desired, host)
-  if (running.length === 0 || host.runBy !== undefined || (desired.layout.adopted && !keepsOtherUnit))
+  const keepsOtherUnit = isAdopted(host) && staysInForeignLayout(desired, host)
+  if (running.length === 0 || host.container !== undefined || (desired.layout.adopted && !keepsOtherUnit))
     return []
   const flagsAfter = keepsOtherUnit
-    ? settingsAfterRun(desired, member, host, servedVersion(host, observed.cluster))
+    ? settingsAfterRun(desired, member, host, currentVersionOf(host, observed.cluster))
     : memberFlags(desired, member)
   return running.flatMap(({ name, value, from }) => {
     // Our unit has only flags, and leaves the variables around it as they are.
@@ -51,8 +51,8 @@ export const flagsDroppedFrom = (
       !desired.etcd.args.some((other) => other.name === name) &&
       // In our unit, this flag follows the members' common name, and only `etcd-args` can replace it.
       (keepsOtherUnit || name !== ALLOWED_CN) &&
-      !(name === SNAPSHOT_COUNT.name && value === SNAPSHOT_COUNT.value) &&
-      !matchingRules(flag).some(({ risk }) => risk === true) &&
+      !(name === TEMPORARY_SNAPSHOT_COUNT.name && value === TEMPORARY_SNAPSHOT_COUNT.value) &&
+      !matchingRules(flag).some(({ isRisky }) => isRisky === true) &&
       checkFlag(desired.release.version, flag)?.verdict !== 'refused'
     return isUnnoticed ? [{ ...flag, after }] : []
   })
@@ -67,7 +67,7 @@ export const withDroppedFlagWarnings = (plan: ReadyPlan, request: Desired, obser
       return {
         subject: member.name,
         text: `etcd runs with ${flag}, and this plan ${effect}; to keep it, add it to etcd-args`,
-        setsFlags: [name],
+        advisedFlags: [name],
       }
     }),
   )

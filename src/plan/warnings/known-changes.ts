@@ -53,4 +53,6 @@ const asVariable = ({ name, value = '', from }: Setting): readonly EtcdFlag[] =>
 const isAuthenticationOn = ({ users, usersUnread, upgrade, hosts }: Observed): boolean | undefined =>
   users?.isOn ??
   upgrade?.authentication ??
-  (usersUnread === undefined && hosts.some(({ peers }) => peers !== undefined) ? false : undefined)
+  (usersUnread === undefined && hosts.some(({ connectedPeerIds }) => connectedPeerIds !== undefined)
+    ? false
+    : undefined)

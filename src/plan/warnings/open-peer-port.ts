@@ -8,16 +8,16 @@ import { memberFlags } from '../../etcd/flags/flags.js'
 import {
   ALLOWED_CN,
   ALLOWED_HOSTNAME,
-  canBeAllowed,
+  isValidAllowedCn,
   commonNameIn,
-  takesNameList,
+  supportsAllowedCnList,
 } from '../../etcd/settings/peer-names.js'
 import { serviceSettings } from '../../etcd/settings/settings.js'
 import type { Message } from '../../message.js'
 import { peerNameOn } from '../certificates/common-name.js'
 import { when } from '../findings.js'
 import { needsTlsFiles, withAddedTlsFiles } from '../state/added-tls.js'
-import { canGetOurLayout, isAdopted } from '../state/adopted.js'
+import { canMigrateLayout, isAdopted } from '../state/adopted.js'
 
 const RESTRICTING_FLAGS = [ALLOWED_CN, ALLOWED_HOSTNAME]
 
@@ -30,9 +30,9 @@ export const openPeerPortWarnings = (desired: Desired, observed: Observed): read
   if (!hasUsers || desired.etcd.args.some(({ name }) => RESTRICTING_FLAGS.includes(name))) return []
   const name = nameToAllow(desired, observed)
   // `etcd-args` accepts no whitespace in a value.
-  return when(canBeAllowed(name) && !/\s/.test(name), {
+  return when(isValidAllowedCn(name) && !/\s/.test(name), {
     text: `a client's certificate is accepted as a member's at the peer port, where etcd's users and roles do not apply; add --${ALLOWED_CN}=${name} to etcd-args, which restarts the members one at a time`,
-    setsFlags: [ALLOWED_CN],
+    advisedFlags: [ALLOWED_CN],
   })
 }
 
@@ -46,8 +46,8 @@ const nameToAllow = (desired: Desired, { hosts }: Observed): string => {
     .map((host) =>
       desired.tls && isAdopted(host) && needsTlsFiles(host) ? withAddedTlsFiles(host, desired) : host,
     )
-  if (hosts.some(({ runBy }) => runBy !== undefined)) return ''
-  if (!desired.layouts) {
+  if (hosts.some(({ container }) => container !== undefined)) return ''
+  if (!desired.adoptedLayouts) {
     const [first] = desired.members
     const flags = memberFlags(desiredFor(desired, first!), first!)
     const isLimited = (limit: string): boolean =>
@@ -55,14 +55,14 @@ const nameToAllow = (desired: Desired, { hosts }: Observed): string => {
       members.some((host) => serviceSettings(host)?.get(limit).from === 'variable')
     return RESTRICTING_FLAGS.some(isLimited) ? '' : commonNameIn(desired.certificates.subject)
   }
-  const fitsConfigFile = takesNameList(desired.release.version)
+  const fitsConfigFile = supportsAllowedCnList(desired.release.version)
   // A separate peer client certificate may have another common name.
   const canBeLimited = members.every((host) => {
     const settings = serviceSettings(host)
     const hasNoSuchFlags = [...RESTRICTING_FLAGS, 'peer-client-cert-file'].every(
       (flag) => settings?.value(flag) === '',
     )
-    return hasNoSuchFlags && (fitsConfigFile || settings?.configFile === undefined) && canGetOurLayout(host)
+    return hasNoSuchFlags && (fitsConfigFile || settings?.configFile === undefined) && canMigrateLayout(host)
   })
   const [name = '', ...others] = new Set(members.map(peerNameOn))
   return canBeLimited && others.length === 0 ? name : ''

@@ -1,7 +1,7 @@
 /** Finds the inputs whose values make a deploy change something, and says where each was set. */
 import { nonDefaultAddresses } from '../../cluster/addresses.js'
-import { type Desired, isGiven, KEPT_INPUTS, type KeptInput } from '../../cluster/desired.js'
-import { keepsOtherLayout } from '../../cluster/observed-host.js'
+import { type Desired, isInputSet, RETAINED_INPUTS, type RetainedInput } from '../../cluster/desired.js'
+import { staysInForeignLayout } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
 import { sameCaBundle } from '../../pki/trust.js'
@@ -14,7 +14,7 @@ import { fillUnsetInputs } from '../unset-inputs/kept-inputs.js'
 import { flagsDroppedFrom } from './dropped-flags.js'
 
 /** The value of each input that a cluster keeps when it is left out. */
-const VALUE_OF: Readonly<Record<KeptInput, (desired: Desired) => unknown>> = {
+const VALUE_OF: Readonly<Record<RetainedInput, (desired: Desired) => unknown>> = {
   'bin-dir': ({ layout }) => layout.binDir,
   'ca-dir': ({ layout }) => layout.caDir,
   'data-dir': ({ layout }) => layout.dataDir,
@@ -33,15 +33,15 @@ const VALUE_OF: Readonly<Record<KeptInput, (desired: Desired) => unknown>> = {
 }
 
 /** An adopted member gets these inputs through our drop-in. It keeps its own paths and ports. */
-const SET_BY_DROP_IN: readonly string[] = ['local-http-listener', 'metrics-urls'] satisfies KeptInput[]
+const SET_BY_DROP_IN: readonly string[] = ['local-http-listener', 'metrics-urls'] satisfies RetainedInput[]
 
 /** Returns the inputs that are set, and that differ from the value that the cluster would otherwise keep. */
-const keptInputsThatDiffer = (request: Desired, observed: Observed): readonly KeptInput[] => {
-  const kept = fillUnsetInputs({ ...request, leftOut: KEPT_INPUTS, ownLayout: true }, observed)
-  const keepsOtherUnit = observed.hosts.some((host) => keepsOtherLayout(request, host))
-  return KEPT_INPUTS.filter(
+const keptInputsThatDiffer = (request: Desired, observed: Observed): readonly RetainedInput[] => {
+  const kept = fillUnsetInputs({ ...request, unsetInputs: RETAINED_INPUTS, migrateLayout: true }, observed)
+  const keepsOtherUnit = observed.hosts.some((host) => staysInForeignLayout(request, host))
+  return RETAINED_INPUTS.filter(
     (input) =>
-      isGiven(request, input) &&
+      isInputSet(request, input) &&
       (!keepsOtherUnit || SET_BY_DROP_IN.includes(input)) &&
       JSON.stringify(VALUE_OF[input](request)) !== JSON.stringify(VALUE_OF[input](kept)),
   )
@@ -63,7 +63,7 @@ const BOOTSTRAP_INPUTS = [
   'etcd-args',
   'keep-proxy',
   'cluster-token',
-  ...KEPT_INPUTS,
+  ...RETAINED_INPUTS,
 ]
 
 const inputsThatDiffer = (request: Desired, observed: Observed): readonly string[] => {
@@ -74,9 +74,10 @@ const inputsThatDiffer = (request: Desired, observed: Observed): readonly string
   const isOtherProxy = presentMembers(request, hosts).some(
     ({ keepProxy }) => keepProxy !== request.etcd.keepProxy,
   )
-  const isOtherListen = presentMembers(request, hosts).some(({ host, words }) =>
+  const isOtherListen = presentMembers(request, hosts).some(({ host, addressOptions }) =>
     request.members.some(
-      (one) => one.name === host.member && nonDefaultAddresses(one).listen?.join() !== words.listen?.join(),
+      (one) =>
+        one.name === host.member && nonDefaultAddresses(one).listen?.join() !== addressOptions.listen?.join(),
     ),
   )
   return [
@@ -86,7 +87,7 @@ const inputsThatDiffer = (request: Desired, observed: Observed): readonly string
     ),
     ...when(version !== '' && cluster?.statuses?.some((one) => one.version !== version) === true, 'version'),
     ...when(isOtherCa, 'ca-cert'),
-    ...when(request.ownLayout === true && hosts.some(({ adopted }) => adopted), 'layout'),
+    ...when(request.migrateLayout === true && hosts.some(({ adopted }) => adopted), 'layout'),
     ...when(argsDiffer(request, observed), 'etcd-args'),
     ...when(isOtherProxy, 'keep-proxy'),
     ...keptInputsThatDiffer(request, observed),

@@ -51,7 +51,8 @@ export const riskWarnings = (desired: Desired, host: HostSettings, keepsUnit = f
 
 /** Checks whether a flag gives a member its only certificate, so that it could not start without it. */
 const isNeededForTls = (host: HostSettings, name: string): boolean =>
-  (name === 'auto-tls' || name === 'peer-auto-tls') && usesAutoTls(runningSettings(host)?.known ?? [], name)
+  (name === 'auto-tls' || name === 'peer-auto-tls') &&
+  usesAutoTls(runningSettings(host)?.knownFlags ?? [], name)
 
 interface FlagRisk {
   readonly name: string
@@ -91,7 +92,7 @@ const variableRisks = (desired: Desired, host: HostSettings): readonly Risk[] =>
 const describeRisk = (flag: EtcdFlag, isInEtcdArgs = false): string | undefined => {
   if (flag.value === '') return undefined
   const rule = matchingRules(flag).find(
-    ({ risk, verdict }) => risk === true || (isInEtcdArgs && verdict === 'kept'),
+    ({ isRisky, verdict }) => isRisky === true || (isInEtcdArgs && verdict === 'refused-if-new'),
   )
   return rule && clauseWithFix(rule)
 }

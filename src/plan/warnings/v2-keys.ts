@@ -15,7 +15,7 @@ import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan, type ReadyPlan } 
 import { membersIn } from '../stage.js'
 import { isAdopted, startConfigOf } from '../state/adopted.js'
 import type { PlanWithTarget } from '../step.js'
-import { observedAfter } from '../steps/forecast.js'
+import { predictObservedAfter } from '../steps/forecast.js'
 
 const SEE_DOCS = 'see docs/backup.md#keys-of-the-v2-api'
 const SAVE_ADVICE = 'save them with a GET of /v2/keys/?recursive=true'
@@ -55,7 +55,7 @@ export const v2KeysNotInSnapshot = (observed: Observed): readonly MessageParts[]
     ? `${SAVE_ADVICE}, or move their clients to the v3 API`
     : `if they are needed, deploy with --${ENABLE_V2}=true in etcd-args and ${SAVE_ADVICE}`
   const text = `it lacks ${keys}, which no snapshot of etcd holds: ${next} (${SEE_DOCS})`
-  return [isEnabled ? { text } : { text, setsFlags: [ENABLE_V2] }]
+  return [isEnabled ? { text } : { text, advisedFlags: [ENABLE_V2] }]
 }
 
 export const v2RestoreFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
@@ -94,7 +94,7 @@ const membersLosingV2 = (plan: ReadyPlan, target: Desired, observed: Observed): 
   const started = membersIn(plan.stages, 'roll', 'relocate', 'join')
   const leaving = membersIn(plan.stages, 'remove', 'take-out')
   if (enabledOn.length === 0 || started.length + leaving.length === 0) return []
-  const serving = observedAfter({ ...observed, cluster }, { ...plan, target })
+  const serving = predictObservedAfter({ ...observed, cluster }, { ...plan, target })
     .hosts.filter((host) =>
       started.includes(host.member)
         ? startsWithV2(host)
@@ -118,7 +118,7 @@ const withV2DisablingChecked = (plan: ReadyPlan, target: Desired, observed: Obse
     about: aboutMembers(...members),
     problem: `would no longer serve ${keys}`,
     next: `keep --${ENABLE_V2}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${SEE_DOCS})`,
-    setsFlags: [ENABLE_V2],
+    advisedFlags: [ENABLE_V2],
   }
   return blocked('the v2 API would be disabled while it may be in use', { findings: [finding] })
 }

@@ -51,10 +51,10 @@ export const settingWarnings = (settings: readonly EtcdFlag[], isInContainer = f
         `anyone who can reach port ${port} can read the metrics, which name members and show what they do; let only your monitoring in${canUseTls ? ', or write https in metrics-urls, which requires a client certificate' : ''}`,
     ),
     ...settings.flatMap(({ name, value }) => {
-      const { clause, setsFlags } = weaknessOf({ name, value }) ?? {}
+      const { clause, advisedFlags } = weaknessOf({ name, value }) ?? {}
       return clause === undefined
         ? []
-        : { text: `--${name}=${redactValue(`--${name}`, value)} ${clause}`, setsFlags }
+        : { text: `--${name}=${redactValue(`--${name}`, value)} ${clause}`, advisedFlags }
     }),
   ]
 }

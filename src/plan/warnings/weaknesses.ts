@@ -16,7 +16,7 @@ import { nextStartOf } from '../checks/environment.js'
 import type { ReadyPlan } from '../plan.js'
 import { isAdopted } from '../state/adopted.js'
 import { hostOf } from '../state/hosts.js'
-import { servedVersion } from '../state/versions.js'
+import { currentVersionOf } from '../state/versions.js'
 import { openPeerPortWarnings } from './open-peer-port.js'
 import { settingWarnings, sandboxWarning } from './weak-settings.js'
 
@@ -29,19 +29,19 @@ const ourUnitWarnings = (desired: Desired, observed: Observed, member: Member): 
     : sandboxLines(desired).includes('ProtectHome=yes')
       ? []
       : ['its sandbox does not protect home directories, because one of its directories is among them']
-  return [...settingWarnings(resolveSettings({ argv, variables }).known), ...sandboxWarnings]
+  return [...settingWarnings(resolveSettings({ argv, variables }).knownFlags), ...sandboxWarnings]
 }
 
 /** Returns warnings on the weaknesses that a member has after a deploy. The texts do not name the member. */
 const weaknessesOfMember = (desired: Desired, observed: Observed, member: Member): readonly Message[] => {
   const host = hostOf(observed, member)
   // A member that another tool installed keeps that tool's unit, unless `layout: own` gives it ours.
-  if (isAdopted(host) && !desired.ownLayout)
-    return settingWarnings(settingsAfterRun(desired, member, host, servedVersion(host, observed.cluster)))
+  if (isAdopted(host) && !desired.migrateLayout)
+    return settingWarnings(settingsAfterRun(desired, member, host, currentVersionOf(host, observed.cluster)))
   const running = runningSettings(host)
   // Members in containers (`runBy`) are never changed. `true` omits advice on inputs.
-  if (observed.hosts.some(({ runBy }) => runBy !== undefined))
-    return running ? settingWarnings(running.known, true) : []
+  if (observed.hosts.some(({ container }) => container !== undefined))
+    return running ? settingWarnings(running.knownFlags, true) : []
   // A new member in another tool's layout copies the other members, which already get the warnings.
   return desired.layout.adopted ? [] : ourUnitWarnings(desired, observed, member)
 }

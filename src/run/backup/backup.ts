@@ -4,7 +4,7 @@ import { countVoters } from '../../cluster/status/answers.js'
 import { NOTHING_CHANGED } from '../../failure.js'
 import type { Site } from '../../host/site.js'
 import {
-  answeringFirst,
+  sortResponsiveFirst,
   compareSnapshotSource,
   memberQueries,
   queriesForUnreached,
@@ -14,7 +14,7 @@ import { makePlan } from '../../plan/make-plan.js'
 import { membersIn } from '../../plan/stage.js'
 import { createApplyContext } from '../context/context.js'
 import { decideNextStep } from '../deploy/decide.js'
-import { findOldData, withGivenDirectories } from '../locate/old-data.js'
+import { findOldData, withRequestedDirectories } from '../locate/old-data.js'
 import { observeHosts } from '../observation.js'
 import { type Run, withDesired } from '../run.js'
 import { withLocatedMembers } from '../sessions.js'
@@ -39,7 +39,7 @@ const decideBackup = async (initialRun: Run, run: Run, sites: readonly Site[]) =
       desired.removeOldDataMs === undefined
         ? undefined
         : findOldData(
-            withDesired(run, withGivenDirectories(run.inputs.desired, initialRun.inputs.desired)),
+            withDesired(run, withRequestedDirectories(run.inputs.desired, initialRun.inputs.desired)),
             sites,
           ),
     ])
@@ -79,7 +79,7 @@ const withSourceCompared = async (
   ].filter((other) => agreeing?.includes(other.name) ?? true)
   const compared = await compareSnapshotSource(
     memberQueries(source.member, source.site),
-    answeringFirst(others, cluster),
+    sortResponsiveFirst(others, cluster),
     { voters: countVoters(cluster.members) },
   )
   if (compared.kind !== 'differ') return { ...observed, source: compared }

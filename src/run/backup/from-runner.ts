@@ -4,7 +4,12 @@ import { mkdir, open, symlink, unlink } from 'node:fs/promises'
 import { machine } from 'node:os'
 import { join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
-import { DAMAGED_KIND, DAMAGED_ADVICE, checkSnapshotRevision, MIN_SAVE_RATE } from '../../apply/snapshot.js'
+import {
+  DAMAGED_KIND,
+  DAMAGED_ADVICE,
+  checkSnapshotRevision,
+  MIN_SAVE_BYTES_PER_S,
+} from '../../apply/snapshot.js'
 import { isDamagedSnapshotError, withoutQuotedRecord } from '../../cluster/data/snapshots.js'
 import { timeForBytes, timeForDatabase } from '../../cluster/sizes.js'
 import { type Answer, countVoters, stepOnAuthenticationError } from '../../cluster/status/answers.js'
@@ -67,7 +72,7 @@ const observeEndpoints = async (
   { inputs: { desired } }: Run,
   run: RunEtcdctl,
 ): Promise<BackupAtEndpoints> => {
-  const probe = { endpoints: desired.endpoints.map((endpoint) => ({ endpoint, name: '' })), runners: [run] }
+  const probe = { endpoints: desired.endpoints.map((endpoint) => ({ endpoint, name: '' })), etcdctls: [run] }
   const answers = await probeHealth(probe)
   const first = evaluateEndpoints(answers, desired.health.expectClusterId)
   const { endpoint } = sourceEndpoint(first) ?? {}
@@ -158,10 +163,10 @@ const streamSnapshot = async (
       ? failure.withFacts({ next: DAMAGED_ADVICE, kinds: [DAMAGED_KIND] })
       : failure
   }
-  run.live.set(
+  run.activity.set(
     `receiving the snapshot of ${name}, whose database has ${formatByteProgress(dbSize, undefined)}`,
   )
-  const save = snapshotSave({ endpoint, commandTimeoutMs: timeForBytes(dbSize, MIN_SAVE_RATE) }, path)
+  const save = snapshotSave({ endpoint, commandTimeoutMs: timeForBytes(dbSize, MIN_SAVE_BYTES_PER_S) }, path)
   await valueOrThrow(
     'cannot save a snapshot',
     runAndParse(etcdctl, save, (result) => toAnswer(result, String)),
@@ -173,7 +178,7 @@ const streamSnapshot = async (
       next: "list each member's own URL in endpoints",
     })
 
-  run.live.set('checking the snapshot')
+  run.activity.set('checking the snapshot')
   const { facts } = await openSnapshotFile({ path, identities: [], signal: run.signal })
   const problem = snapshotFileProblem(facts, false)
   if (problem !== undefined) throw fail('the snapshot download is incomplete', problem.why)
@@ -232,7 +237,7 @@ const NO_TEST_RESTORE = 'no test restore showed that etcd can read it (that need
 
 /** Returns the path of the copy in `snapshot-download`. */
 const storeSnapshot = async (
-  { inputs: { desired }, ci, live, signal }: Run,
+  { inputs: { desired }, ci, activity, signal }: Run,
   path: string,
   { name, sha256, size }: { readonly name: string; readonly sha256: string; readonly size: number },
 ): Promise<string> => {
@@ -248,7 +253,7 @@ const storeSnapshot = async (
         size,
         encrypt: isEncrypted ? (plain) => encryptStream(encryptTo, plain) : undefined,
         warn: (message) => ci.warning(message),
-        onProgress: (bytes) => live.set(`writing ${to}: ${formatByteProgress(bytes, size)}`),
+        onProgress: (bytes) => activity.set(`writing ${to}: ${formatByteProgress(bytes, size)}`),
       },
       // An error destroys the stream, which fails the copy.
       (content) => pipeline(createReadStream(path), content, { signal }).catch(() => undefined),

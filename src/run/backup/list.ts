@@ -1,7 +1,7 @@
 import { oldDataLines, snapshotLines } from '../../report/snapshots.js'
 import { findOldData } from '../locate/old-data.js'
 import type { Run } from '../run.js'
-import { withReachable } from '../sessions.js'
+import { withReachableHosts } from '../sessions.js'
 import { collectSnapshots, startSnapshotLists } from './snapshots.js'
 
 /**
@@ -9,7 +9,7 @@ import { collectSnapshots, startSnapshotLists } from './snapshots.js'
  * nothing.
  */
 export const listSnapshotsAndOldData = (run: Run): Promise<void> =>
-  withReachable(run, async (sessions) => {
+  withReachableHosts(run, async (sessions) => {
     const found = await run.group('List the snapshots', () =>
       collectSnapshots(run, startSnapshotLists(run, sessions)),
     )

@@ -22,20 +22,20 @@ import type { RunnerTools } from '../runner-tools.js'
 import { issueClientCertificates } from './client-files.js'
 
 /** The authentication of a cluster, or why it cannot be read. Undefined if it is disabled or not needed. */
-export type ClientAccess = ClusterAuth | { readonly unread: string } | undefined
+export type AuthReading = ClusterAuth | { readonly unread: string } | undefined
 
 const readClientAccess = async (
   { certificates: { clients = [] } }: Desired,
   runCalls: CallRunner,
   readAuthConfigs: () => Promise<readonly ClientAuthConfig[]>,
-): Promise<ClientAccess> => {
+): Promise<AuthReading> => {
   try {
     if (clients.length === 0 || !(await queryAuthEnabled(runCalls))) return undefined
     const authConfigs = await readAuthConfigs()
     const names = [...authConfigs.map(({ gatewayUser }) => gatewayUser), ...clients.map(({ name }) => name)]
     const accounts = await queryAccounts(runCalls, [...new Set(names)].filter(Boolean))
     const users = { ...accounts, isOn: true, roles: [], withOtherPair: [] }
-    return { authConfigs, seen: users, willBeOn: true, changes: [] }
+    return { authConfigs, currentAuth: users, willAuthBeOn: true, changes: [] }
   } catch (error) {
     return { unread: errorClause(error) }
   }
@@ -51,12 +51,12 @@ const readAuthConfig = async (site: Site): Promise<ClientAuthConfig> => {
  * Starts to read the authentication on the hosts, so that it overlaps the health check. Call the result once
  * the cluster is healthy: it retries if the first attempt came too early. Never rejects.
  */
-export const startClientAccess = (
+export const startReadingAuth = (
   { inputs: { desired } }: Run,
   sites: readonly Site[],
-): (() => Promise<ClientAccess>) => {
+): (() => Promise<AuthReading>) => {
   const [first] = memberSites(desired, sites.filter(canQuery))
-  const read = async (): Promise<ClientAccess> =>
+  const read = async (): Promise<AuthReading> =>
     first
       ? readClientAccess(desired, callRunnerOn(first), () => Promise.all(sites.map(readAuthConfig)))
       : { unread: 'no host has etcdctl' }
@@ -65,10 +65,10 @@ export const startClientAccess = (
 }
 
 /** Reads the authentication at `endpoints`. Never rejects. */
-export const clientAccessFromRunner = (
+export const readAuthFromRunner = (
   { inputs: { desired } }: Run,
-  { etcdctl, etcdctlAs, served }: RunnerTools,
-): Promise<ClientAccess> => {
+  { etcdctl, etcdctlAs, endpointCertificates }: RunnerTools,
+): Promise<AuthReading> => {
   const access = { endpoint: desired.endpoints.join() }
   const runCalls: CallRunner = (calls) =>
     Promise.all(
@@ -78,7 +78,7 @@ export const clientAccessFromRunner = (
       }),
     )
   return readClientAccess(desired, runCalls, async () =>
-    (await served).map(({ certificate }, at) =>
+    (await endpointCertificates).map(({ certificate }, at) =>
       authConfigOfRunningMember(desired.endpoints[at]!, commonNameOf(certificate)),
     ),
   )
@@ -88,13 +88,13 @@ export const clientAccessFromRunner = (
 export const issueCheckedCertificates = async (
   run: Run,
   sites: readonly Site[],
-  access: ClientAccess,
+  access: AuthReading,
 ): Promise<void> => {
   for (const warning of requireSafeAccess(run.inputs.desired, access)) run.ci.warning(warning)
   await issueClientCertificates(run, sites)
 }
 
-const requireSafeAccess = (desired: Desired, access: ClientAccess): readonly string[] => {
+const requireSafeAccess = (desired: Desired, access: AuthReading): readonly string[] => {
   if (access === undefined) return []
   if ('unread' in access) {
     return when(

@@ -17,14 +17,14 @@ const CERTIFICATE_HOURS = 1
  * empty if unknown: during a CA rotation, members may still trust or use only the old CA.
  */
 export const clientTls = async (
-  { inputs, startedAt, keepSecret }: Pick<Run, 'inputs' | 'startedAt' | 'keepSecret'>,
+  { inputs, startedAt, maskSecret }: Pick<Run, 'inputs' | 'startedAt' | 'maskSecret'>,
   memberCas: readonly string[],
   sites: readonly Site[],
 ): Promise<ForwardedTls | undefined> => {
   const { authority, secrets, desired } = inputs
   if (desired.members.some(({ clientUrl }) => isPlainUrl(clientUrl))) return undefined
   // Members with auto-tls have no certificate that `ca-cert` could verify.
-  if (sites.some(({ discovery }) => discovery?.pems.selfMadeIn)) return undefined
+  if (sites.some(({ discovery }) => discovery?.pems.autoTlsCertDir)) return undefined
   const { caPem } = desired.certificates
   const ca = [caPem, ...otherCasInAll(memberCas, caPem).map(({ pem }) => pem)].join('')
   const isAcceptedByAll = (certificate: string): boolean =>
@@ -35,7 +35,7 @@ export const clientTls = async (
       now: startedAt,
       usesPassword: desired.etcdUser !== undefined,
     })
-    keepSecret(privateKeyPem())
+    maskSecret(privateKeyPem())
     if (isAcceptedByAll(certificatePem)) return { ca, cert: certificatePem, key: privateKeyPem() }
   }
   return secrets.clientKey === '' || ca === '' || !isAcceptedByAll(secrets.clientCert)

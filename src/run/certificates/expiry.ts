@@ -1,6 +1,6 @@
 /** Reports when the members' certificates expire, from the files on their hosts. */
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { type Discovery, type MemberPems, tlsFilePaths } from '../../cluster/paths.js'
+import { type DiscoveredMember, type MemberPems, tlsFilePaths } from '../../cluster/paths.js'
 import { certificateDaysLeft, expiryProblem } from '../../health/certificate-expiry.js'
 import { readPublicFile } from '../../host/files.js'
 import { checkMemberFiles } from '../../host/find-etcds.js'
@@ -22,17 +22,20 @@ export const readMemberPems = (sites: readonly Site[]): Promise<readonly MemberP
   )
 
 /** Reads the certificates again where possible, because a deploy may have renewed them since the search. */
-const currentPems = async (site: Site, { pems, layout, toolkit }: Discovery): Promise<MemberPems> => {
-  if (!layout || typeof toolkit === 'string') return pems
+const currentPems = async (
+  site: Site,
+  { pems, layout, toolsOrReason }: DiscoveredMember,
+): Promise<MemberPems> => {
+  if (!layout || typeof toolsOrReason === 'string') return pems
   const { serverCertificate, peerCertificate } = tlsFilePaths(layout)
   const paths = [...new Set([serverCertificate, peerCertificate])].filter((path) => path !== '')
   if (paths.length === 0) return pems
   const files = await checkMemberFiles(
     site,
-    toolkit.process,
+    toolsOrReason.process,
     paths.map((path) => ({ kind: 'certificate', path })),
   )
-  const read = (path: string): string | undefined => files.find((file) => file.path === path)?.pem
+  const read = (path: string): string | undefined => files.find((file) => file.path === path)?.content
   return {
     ...pems,
     certificate: read(serverCertificate) ?? pems.certificate,
@@ -42,14 +45,14 @@ const currentPems = async (site: Site, { pems, layout, toolkit }: Discovery): Pr
 
 /** Returns a member's certificates and CA files as they were observed before the plan. */
 export const observedPems = (
-  { files, runBy }: HostObserved,
-  discovery: Discovery | undefined,
+  { files, container }: HostObserved,
+  discovery: DiscoveredMember | undefined,
 ): MemberPems => {
   // No setting refers to a certificate that etcd generated itself, so only the search has read it.
-  if (discovery?.pems.selfMadeIn) return discovery.pems
+  if (discovery?.pems.autoTlsCertDir) return discovery.pems
   const peer = discovery?.pems.peer
   return {
-    isInContainer: runBy !== undefined,
+    isInContainer: container !== undefined,
     certificate: files.serverCertificate?.text ?? '',
     ca: files.ca?.text ?? discovery?.pems.ca ?? '',
     ...(peer && { peer: { ...peer, certificate: files.peerCertificate?.text || peer.certificate } }),

@@ -26,7 +26,7 @@ export const signWithCommand = async (
   const { desired, commands } = run.inputs
   const { certificates } = desired
   const key = await generateKey(request.key)
-  run.keepSecret(key.privateKeyPem())
+  run.maskSecret(key.privateKeyPem())
   const printed = await runSigner(commands.caSign, {
     request: signingRequest(request, key),
     holder,
@@ -65,6 +65,6 @@ export const issuePair = async (run: Run, { holder, request }: PairRequest): Pro
     days: desired.certificates.days,
     now: run.startedAt,
   })
-  run.keepSecret(pair.privateKeyPem())
+  run.maskSecret(pair.privateKeyPem())
   return pair
 }

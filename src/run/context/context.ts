@@ -32,7 +32,7 @@ import { SHUTDOWN_MS } from '../ending/cancel.js'
 import { showLastStart } from '../ending/why-it-failed.js'
 import { type Run, withDesired } from '../run.js'
 import { hookStepOf, runRestoreHook, runTurnHook } from './hooks.js'
-import { makeMaterials } from './materials.js'
+import { createFileProvider } from './materials.js'
 import { preparationProbe, startRolloutProbe, type RolloutProbe } from './rollout-probe.js'
 
 interface TurnGap {
@@ -48,7 +48,7 @@ interface TurnGap {
 export const rolloutListener = (
   run: Run,
   writeProbe: WriteProbe | undefined,
-  task: Pick<RolloutTask, 'act' | 'members'>,
+  task: Pick<RolloutTask, 'kind' | 'members'>,
 ): { readonly listener: RolloutListener; readonly turns: () => readonly TurnGap[] } => {
   let activity = ''
   let currentMember = ''
@@ -61,9 +61,9 @@ export const rolloutListener = (
       member,
       spans,
       clockZero: Date.now() - performance.now(),
-      isRenewal: task.act === 'renew',
+      isRenewal: task.kind === 'renew',
       wasDown,
-      leaves: task.members.find(({ name }) => name === member)?.leaves,
+      leavingId: task.members.find(({ name }) => name === member)?.leavingId,
       sizes: run.progress.defragmented?.find((sizes) => sizes.member === member),
       gapMs,
     })
@@ -82,12 +82,12 @@ export const rolloutListener = (
       if (phase === 'restart')
         wasDown = run.progress.lastSeen?.find((seen) => seen.member === member)?.version === ''
       activity = describePhase({ member, phase })
-      run.live.clear()
-      run.live.set(activity)
+      run.activity.clear()
+      run.activity.set(activity)
     },
-    waiting: (reason) => run.live.set(reason === '' ? activity : `${activity}: ${reason}`),
+    waiting: (reason) => run.activity.set(reason === '' ? activity : `${activity}: ${reason}`),
     ended: (span) => {
-      run.live.clear()
+      run.activity.clear()
       spans.push(span)
       const rounded = { ...span, from: Math.round(span.from), to: Math.round(span.to) }
       run.progress.phases = [...(run.progress.phases ?? []), rounded]
@@ -104,9 +104,9 @@ export const rolloutListener = (
     defragmented: (sizes) => {
       run.progress.defragmented = [...(run.progress.defragmented ?? []), sizes]
     },
-    skipped: (text) => {
+    checkSkipped: (text) => {
       run.ci.warning(text)
-      run.progress.leftOut = [...(run.progress.leftOut ?? []), text]
+      run.progress.skippedChecks = [...(run.progress.skippedChecks ?? []), text]
     },
     decided: (what) => run.ci.notice(`${what} at ${formatTimeOfDay(new Date())}`),
   }
@@ -128,7 +128,7 @@ const CANCEL_DEADLINE_MS = SHUTDOWN_MS - REPORT_MS
 
 export interface EngineHosts {
   readonly observed: Observed
-  readonly turns: TurnMarkers
+  readonly turnMarkers: TurnMarkers
   /** Sites whose sessions survive a cancel, because work in progress must be finished or rolled back. */
   readonly cleanupSites: readonly Site[]
   /** Members that this run has already rolled back because an earlier run left them unconfirmed. */
@@ -140,9 +140,9 @@ export interface EngineHosts {
   /** Members at the old addresses where they respond until their restart. */
   readonly atOldAddresses?: readonly Member[]
   /** Members of the task that are down and are not queried. */
-  readonly gone?: readonly Member[] | undefined
+  readonly down?: readonly Member[] | undefined
   /** The write probe, if it has been running since the preparation. */
-  readonly earlyProbe?: RolloutProbe | undefined
+  readonly runningProbe?: RolloutProbe | undefined
 }
 
 /**
@@ -153,14 +153,14 @@ export const runEngineOverSsh = async <T>(
   run: Run,
   {
     observed,
-    turns,
+    turnMarkers,
     cleanupSites: allSites,
     rolledBack = [],
     memberCas,
     requestMs,
     atOldAddresses = [],
-    gone = [],
-    earlyProbe,
+    down = [],
+    runningProbe,
   }: EngineHosts,
   task: RolloutTask,
   engine: Engine<T>,
@@ -172,7 +172,7 @@ export const runEngineOverSsh = async <T>(
   const gateways = openGateways(desired, cleanupSites, tls)
   const loopbacks = new Map(cleanupSites.map((site) => [site.member, keepAliveClient(site)]))
   const probe =
-    earlyProbe ?? (await startRolloutProbe(run, task, { sites: cleanupSites, tls, atOldAddresses }))
+    runningProbe ?? (await startRolloutProbe(run, task, { sites: cleanupSites, tls, atOldAddresses }))
   const writeProbe = probe?.writeProbe
   const recorder = rolloutListener(run, writeProbe, task)
   // An open connection cannot verify a new certificate. The renewed member is therefore queried with etcdctl,
@@ -181,34 +181,34 @@ export const runEngineOverSsh = async <T>(
   try {
     const driver = sshDriver({
       members: desired.members,
-      gone,
+      down,
       atOldAddresses,
       requestMs,
       sites: cleanupSites,
       gatewayOf: (name) => (name === renewedMember ? undefined : gateways.readerFor(name)),
-      loopbackOf: (name) => loopbacks.get(name),
+      metricsClientOf: (name) => loopbacks.get(name),
       run: { url: run.environment.runUrl, actor: run.environment.actor },
-      turns,
-      hook: (when, member) =>
-        runTurnHook(run, when, member, { observed, task, unfinished: turns.unfinished }),
-      writeGap: () => writeProbe?.limitedGap(),
+      turnMarkers,
+      runHook: (when, member) =>
+        runTurnHook(run, when, member, { observed, task, unfinished: turnMarkers.unfinished }),
+      writeGap: () => writeProbe?.gapSincePreparation(),
       readExitReason: (site) => showLastStart(run, site),
       say: (line) => run.ci.info(line),
     })
     const swap = (member: string): Promise<void> => {
-      renewedMember = task.act === 'renew' ? member : ''
-      return driver.swap(member)
+      renewedMember = task.kind === 'renew' ? member : ''
+      return driver.swapFiles(member)
     }
     return await engine(
       { ...task, rolledBack },
       rolloutPolicy(run),
-      { ...driver, swap },
+      { ...driver, swapFiles: swap },
       run.signal,
       rules,
       recorder.listener,
     )
   } catch (error) {
-    if (error instanceof RolloutFailure && hookStepOf(task.act) === 'roll') run.progress.roll = error.result
+    if (error instanceof RolloutFailure && hookStepOf(task.kind) === 'roll') run.progress.roll = error.result
     throw error
   } finally {
     gateways.close()
@@ -254,12 +254,12 @@ const plannedUnit = ({ units }: ReadyPlan, { name }: Member): PlannedUnit => {
 }
 
 export const createStageContext = (
-  { ci, progress, environment, inputs, live, signal, startedAt, group }: Run,
+  { ci, progress, environment, inputs, activity, signal, startedAt, group }: Run,
   hosts: Pick<StageContext, 'observed' | 'hosts' | 'cleanupSites'>,
 ): StageContext => ({
   ...hosts,
   desired: inputs.desired,
-  live,
+  activity,
   signal,
   startedAt,
   group,
@@ -328,26 +328,26 @@ export const createApplyContext = (
     hosts,
     plan,
     unchangedState,
-    materials: makeMaterials(run),
+    fileProvider: createFileProvider(run),
     restoreHook: (when, member) => runRestoreHook(run, when, member, observed),
     encrypt: (plain) => encryptStream(inputs.desired.snapshot.encryptTo, plain),
-    runEngine: (task, engine, rules, { checked: members, gone } = { checked: inputs.desired.members }) => {
+    runEngine: (task, engine, rules, { checked: members, down } = { checked: inputs.desired.members }) => {
       const narrowed = withDesired(run, { ...inputs.desired, members })
       const atOldAddresses = locateMoving(members)
       const earlyProbe = preparation.handOver()
-      const turns = turnMarkersFor({ task, members: [...members, ...(gone ?? [])] })
+      const turns = turnMarkersFor({ task, members: [...members, ...(down ?? [])] })
       return runEngineOverSsh(
         narrowed,
         {
           observed,
-          turns,
+          turnMarkers: turns,
           cleanupSites,
           rolledBack,
           memberCas,
           requestMs,
           atOldAddresses,
-          gone,
-          earlyProbe,
+          down,
+          runningProbe: earlyProbe,
         },
         task,
         engine,

@@ -11,7 +11,7 @@ type When = 'before' | 'after'
 
 /** The value of `ETCD_DEPLOY_STEP`. */
 type HookStep = 'roll' | 'reboot' | 'defrag' | 'join' | 'remove' | 'move' | 'restore'
-const STEPS: Readonly<Record<NonNullable<RolloutTask['act']>, HookStep>> = {
+const STEPS: Readonly<Record<NonNullable<RolloutTask['kind']>, HookStep>> = {
   roll: 'roll',
   renew: 'roll',
   restart: 'roll',
@@ -24,7 +24,7 @@ const STEPS: Readonly<Record<NonNullable<RolloutTask['act']>, HookStep>> = {
 
 type HookVariables = Pick<Hook, 'version'> & { readonly step: HookStep }
 
-export const hookStepOf = (act: RolloutTask['act'] = 'roll'): HookStep => STEPS[act]
+export const hookStepOf = (act: RolloutTask['kind'] = 'roll'): HookStep => STEPS[act]
 
 /** Returns whether the hook is set. Throws Failure if it fails or runs for more than ten minutes. */
 const runMemberHook = async (
@@ -61,7 +61,7 @@ export interface HookTurn {
 export const turnVariables = (name: string, { observed, task, unfinished }: HookTurn): HookVariables => {
   const planned = task.members.find((member) => member.name === name && member.needsChange)
   // A member that this task does not change finishes an earlier turn, which may be another operation's.
-  const act = (planned ? undefined : unfinished.get(name)?.act) ?? task.act
+  const act = (planned ? undefined : unfinished.get(name)?.act) ?? task.kind
   const step = hookStepOf(act)
   if (act === 'remove') return { step, version: '' }
   const running = observed.cluster?.statuses?.find(({ member }) => member === name)?.version

@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises'
 import { type IssuingContext, issueNewPairs } from '../../apply/adopted-pairs.js'
-import type { ApplyContext, CertificatePair, Materials, ReleaseArchive } from '../../apply/context.js'
+import type { ApplyContext, CertificatePair, FileProvider, ReleaseArchive } from '../../apply/context.js'
 import { issuePairFiles } from '../../apply/member-setup.js'
 import { issueFirstPair } from '../../apply/stages/tls-files.js'
 import type { Member } from '../../cluster/member.js'
@@ -31,7 +31,8 @@ export const signCertificatesInAdvance = async (
     const outcomes = await Promise.allSettled(
       waiting.map((host) => {
         if (membersIn(stages, 'tls-files').includes(host.member.name)) return issueFirstPair(context, host)
-        const copy = membersIn(stages, 'join').includes(host.member.name) && host.unit().setup?.copy
+        const copy =
+          membersIn(stages, 'join').includes(host.member.name) && host.unit().adoptedSetup?.installation
         return copy ? issuePairFiles(context, host, copy) : issueNewPairs(context, host)
       }),
     )
@@ -47,7 +48,7 @@ export const signCertificatesInAdvance = async (
  * Returns the source of certificates and archives for the hosts. Each is made once, on first use, except the
  * certificate of a temporary etcd, which is new each time.
  */
-export const makeMaterials = (run: Run): Materials => {
+export const createFileProvider = (run: Run): FileProvider => {
   const { desired } = run.inputs
   return {
     // In shared mode every member asks for the same certificate.
@@ -63,7 +64,7 @@ export const makeMaterials = (run: Run): Materials => {
       (machine: string, version: string) => `${machine} ${version}`,
       (machine, version) => archiveFor(run, machine, version),
     ),
-    scratchPair: async () => {
+    createScratchKeyPair: async () => {
       // etcd takes the user from a client's certificate. If authentication is on, the user root exists and
       // may read everything (server/auth/store.go, AuthEnable). Only the temporary etcd trusts this one.
       const { certificatePem, privateKeyPem } = await createCa(new Date(), 'root', 'ecdsa-p256')

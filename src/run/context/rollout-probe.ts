@@ -51,14 +51,14 @@ interface ProbeAccess {
 /** Starts the probe, unless it is off or cannot write, there is no quorum, or a database is nearly full. */
 export const startRolloutProbe = async (
   run: Run,
-  { clusterId, nearQuota = [] }: Pick<RolloutTask, 'clusterId' | 'nearQuota'>,
+  { clusterId, membersNearQuota = [] }: Pick<RolloutTask, 'clusterId' | 'membersNearQuota'>,
   { sites, tls, atOldAddresses, isEarly }: ProbeAccess,
 ): Promise<RolloutProbe | undefined> => {
   if (!run.inputs.desired.roll.canary || clusterId === '') return undefined
   const probeOrReason =
-    nearQuota.length === 0
+    membersNearQuota.length === 0
       ? await connectWriteProbe(run, sites, tls, atOldAddresses)
-      : `No write probe, so the write gap is not measured: the database of ${nearQuota.join(', ')} is near its quota, so a write could raise the NOSPACE alarm`
+      : `No write probe, so the write gap is not measured: the database of ${membersNearQuota.join(', ')} is near its quota, so a write could raise the NOSPACE alarm`
   if (typeof probeOrReason === 'string') {
     // The rolling restart tries again, and logs the reason then.
     if (!isEarly) run.ci.info(probeOrReason)

@@ -24,7 +24,7 @@ const issueTestPair = async (run: Run, { name, usesPassword }: DeclaredUser): Pr
   }
   const pair =
     authority && (await issueClientCertificate(authority, { hours: 1, now: new Date(), name, usesPassword }))
-  if (pair) run.keepSecret(pair.privateKeyPem())
+  if (pair) run.maskSecret(pair.privateKeyPem())
   return pair
 }
 

@@ -26,9 +26,9 @@ export interface Decision {
   readonly plan: ReadyPlan
   readonly target: Target
   /** The steps that were shown and come after this one. */
-  readonly remaining: readonly RunStep[]
+  readonly laterSteps: readonly RunStep[]
   /** The whole plan was printed, because it is the first one or differs from the one that was shown. */
-  readonly isPublished?: true
+  readonly wasPlanPrinted?: true
 }
 
 export const planFrom = ({ inputs, startedAt }: Run, observed: Observed): PlanWithTarget =>
@@ -52,7 +52,7 @@ export const decideNextStep = (
     publishPlan(run, observed, planned)
     throw blockedFailure(plan, describeStateBeforeStep(previous?.plan))
   }
-  const decision = { plan, target, remaining: plan.steps?.slice(1) ?? [] }
+  const decision = { plan, target, laterSteps: plan.steps?.slice(1) ?? [] }
   const firstStages = stagesBeforeReplan(plan.stages)
   if (requested.mode === 'do' && firstStages.length < plan.stages.length) {
     // This needs no approval: it ends an earlier run's work, and the plan is known only afterwards. It cannot
@@ -62,26 +62,26 @@ export const decideNextStep = (
     return decision
   }
   // At a terminal, the CLI shows a refused plan itself, and asks again. It is not printed here then.
-  const isShownLater = run.inputs.asksAgain === true && run.progress.changed
+  const isShownLater = run.inputs.promptsOnNewPlan === true && run.progress.changed
   if (previous === undefined) {
     const approved = approvedPlan(run, observed, { plan, target })
     const digest =
       !approved && isShownLater ? '' : publishPlan(run, observed, { ...planned, plan: approved ?? plan })
     if (!approved) throw refusedDigestFailure(plan, digest, requested)
-    return { ...decision, plan: approved, remaining: approved.steps?.slice(1) ?? [], isPublished: true }
+    return { ...decision, plan: approved, laterSteps: approved.steps?.slice(1) ?? [], wasPlanPrinted: true }
   }
-  const comparison = compareWithShown(firstStep(plan, target), previous.remaining)
+  const comparison = compareWithShown(firstStep(plan, target), previous.laterSteps)
   if (comparison.kind === 'as-shown') {
     const limited = limitDeletionsToShown(plan, comparison.match)
     printNextStep(run, firstStep(limited, target))
-    return { plan: limited, target, remaining: comparison.remaining }
+    return { plan: limited, target, laterSteps: comparison.remaining }
   }
   if (previous.plan.openEnd === undefined)
     for (const difference of comparison.differences)
       run.ci.info(`not in the plan that was shown: ${difference}`)
   if (!isShownLater) publishPlan(run, observed, planned)
   if (requested.expectPlan !== '') throw unapprovedStepFailure(comparison.differences, previous.plan)
-  return { ...decision, isPublished: true }
+  return { ...decision, wasPlanPrinted: true }
 }
 
 const printNextStep = ({ ci }: Run, step: RunStep): void => {

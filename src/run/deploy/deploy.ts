@@ -5,7 +5,7 @@ import { type Observation, withCluster } from '../observation.js'
 import { type Run, withDesired } from '../run.js'
 import type { Decision } from './decide.js'
 import { requireDeployToPass } from './requirements.js'
-import { observeUntilSettled } from './settle.js'
+import { observeUntilUnblocked } from './settle.js'
 import { approveStep, hasAbandonedFiles, newStepApplier, planStep, verifyAndFinish } from './step.js'
 
 /** Brings the hosts to the state that the inputs describe, one step at a time. Throws Failure. */
@@ -13,7 +13,7 @@ export const deploy = (initialRun: Run, withObserver = withCluster): Promise<voi
   withObserver(initialRun, async (observe) => {
     const apply = newStepApplier()
     for (let previous: Decision | undefined; ;) {
-      const observation = await observeUntilSettled(observe)
+      const observation = await observeUntilUnblocked(observe)
       const { observed, decision } = await observation.run.group(
         previous ? 'Plan the rest' : 'Plan',
         async () => {

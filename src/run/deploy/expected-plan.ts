@@ -5,17 +5,21 @@ import type { ReadyPlan } from '../../plan/plan.js'
 import { approvedDeletions } from '../../plan/steps/approval.js'
 import { type Deletions, limitDeletions } from '../../plan/steps/deletions.js'
 import { digestOrigin } from '../../plan/steps/digest-origin.js'
-import { type FirstTarget, planDigest } from '../../plan/steps/digest.js'
-import { withoutComparedPasswords } from '../../plan/users/plan-users.js'
+import { type FirstStepTarget, planDigest } from '../../plan/steps/digest.js'
+import { observedWithoutPasswordChecks } from '../../plan/users/plan-users.js'
 import type { Run } from '../run.js'
 
 interface Planned {
   readonly plan: ReadyPlan
-  readonly target: FirstTarget
+  readonly target: FirstStepTarget
 }
 
-export const digestOfRun = ({ inputs, given }: Run, { hosts }: Observed, { plan, target }: Planned): string =>
-  planDigest(plan, target, { request: inputs.desired, hosts }, digestOrigin(given, version))
+export const digestOfRun = (
+  { inputs, inputDesired }: Run,
+  { hosts }: Observed,
+  { plan, target }: Planned,
+): string =>
+  planDigest(plan, target, { runDesired: inputs.desired, hosts }, digestOrigin(inputDesired, version))
 
 /**
  * Returns the plan without any deletions beyond those that `expect-plan` approves; undefined if it approves
@@ -35,7 +39,7 @@ const approvedWithoutPasswords = (
   { inputs: { desired }, startedAt }: Run,
   observed: Observed,
 ): Deletions | undefined => {
-  const withoutPasswords = withoutComparedPasswords(observed)
+  const withoutPasswords = observedWithoutPasswordChecks(observed)
   if (withoutPasswords === undefined) return undefined
   const { plan, target } = planRun(desired, withoutPasswords, { now: startedAt })
   return plan.kind === 'ready'

@@ -14,7 +14,7 @@ import { probeFromHosts, clientCollector } from '../health/client-collector.js'
 import { probeCommits } from '../health/commit-latency.js'
 import { readPeerLinks, requirePeerLinks } from '../health/peer-links.js'
 import { findRaftMismatches } from '../health/raft-members.js'
-import { readTimerOverSsh } from '../health/read-latency.js'
+import { latencyMeterOverSsh } from '../health/read-latency.js'
 import type { Run } from '../run.js'
 import { checkSettingsInEffect, requireSettingsInEffect } from './verify-settings.js'
 
@@ -71,12 +71,15 @@ export const finalChecks = (run: Run, { plan, observed, sites: all }: FinishedPl
     }
     const collector = clientCollector(run, probeFromHosts(run, sites), {
       compared: plan.stages.length === 0 ? observedComparison(observed) : comparisonAfterRestarts(run, plan),
-      details: async ({ verdict }) => {
+      readDetails: async ({ verdict }) => {
         startOtherReads(verdict)
         return findRaftMismatches(verdict, sites)
       },
     })
-    await requireHealthy(run, { ...collector, timeReads: readTimerOverSsh(run.inputs.desired, sites) })
+    await requireHealthy(run, {
+      ...collector,
+      measureLatency: latencyMeterOverSsh(run.inputs.desired, sites),
+    })
     // If no member was started or got a new certificate, the plan has already warned about missing links.
     if (touchesMembers(plan)) await requirePeerLinks(run, sites, peerLinks)
     requireSettingsInEffect(run, (await settingsChecks) ?? [])

@@ -4,7 +4,7 @@ import type { Observed } from '../../cluster/observed.js'
 import { describeMissingFixes, releaseWarning } from '../../inputs/etcd.js'
 import { allStages, type Plan } from '../../plan/plan.js'
 import type { PlanWithTarget } from '../../plan/step.js'
-import { servedVersions } from '../../plan/state/versions.js'
+import { currentVersionsOf } from '../../plan/state/versions.js'
 
 /**
  * Returns the warning about the plan's release, if any. If `version` is set, the inputs have already warned.
@@ -19,7 +19,7 @@ export const releaseAdvice = (
   const version = requested.release.version || target.release.version
   const warning = releaseWarning(version)
   if (warning !== undefined) return requested.release.version === '' ? warning : undefined
-  const isNew = installs(plan, version) && !servedVersions(observed).includes(version)
+  const isNew = installs(plan, version) && !currentVersionsOf(observed).includes(version)
   return isNew ? describeMissingFixes(version) : undefined
 }
 

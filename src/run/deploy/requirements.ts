@@ -1,6 +1,6 @@
 /** Checks what a plan needs beyond the planner's own checks: no alarm, a CA, its releases, and progress. */
 import { withState } from '../../apply/context.js'
-import { keepsOtherLayout } from '../../cluster/observed-host.js'
+import { staysInForeignLayout } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import {
   Failure,
@@ -32,7 +32,7 @@ export const requireDeployToPass = async (run: Run, observed: Observed, plan: Re
   requireNoAlarms(observed, plan)
   if (membersIn(plan.stages, ...UNBLOCKS_DEFRAG).length > 0)
     for (const warning of alarmsAfterRepair(observed.cluster)) run.ci.warning(warning)
-  await checkReleases(run, plan, { observed, next: [], state: NOTHING_CHANGED })
+  await prefetchReleases(run, plan, { observed, next: [], state: NOTHING_CHANGED })
 }
 
 /** Stages that finish work which blocks `defrag`, and which cannot be left to a rollback timer. */
@@ -61,7 +61,7 @@ export const requireNoAlarms = ({ cluster }: Observed, { stages }: Pick<ReadyPla
  * Fetches and checks, on the runner, the releases that any step of a plan needs. Leaves out those that the
  * stages in `next` fetch anyway. Throws Failure, with `state` as the state of the hosts.
  */
-export const checkReleases = async (
+export const prefetchReleases = async (
   run: Run,
   plan: ReadyPlan,
   { observed, next, state }: { observed: Observed; next: readonly Stage[]; state: StateFacts },
@@ -76,7 +76,7 @@ export const checkReleases = async (
       !fetched.some((other) => other.version === version && other.machine === machine),
   )
   if (archives.length === 0) return
-  const materials = (await loadExecutors()).makeMaterials(run)
+  const materials = (await loadExecutors()).createFileProvider(run)
   await run.group('Check the releases', () =>
     Promise.all(archives.map(({ machine, version }) => materials.archiveFor(machine, version))).catch(
       (error: unknown) => {
@@ -106,7 +106,7 @@ export const requireCaInputs = (
 }
 
 const needsSigner = (inputs: Run['inputs'], hosts: Observed['hosts'], stages: readonly Stage[]): boolean => {
-  const hasAdoptedMember = hosts.some((host) => keepsOtherLayout(inputs.desired, host))
+  const hasAdoptedMember = hosts.some((host) => staysInForeignLayout(inputs.desired, host))
   return (
     !hasAdoptedMember ||
     membersWithNewCertificate(stages).length > 0 ||
@@ -121,7 +121,7 @@ const MAX_ATTEMPTS = 3
  * Returns a check that is called with the stages of each step, and throws Failure when it gets the same ones
  * for the fourth time.
  */
-export const progressGuard = (): ((stages: readonly Stage[]) => void) => {
+export const createLoopGuard = (): ((stages: readonly Stage[]) => void) => {
   const attempts = new Map<string, number>()
   return (stages) => {
     const fingerprint = workFingerprint(stages)

@@ -7,7 +7,7 @@ import type { Observation } from '../observation.js'
 const MAX_OBSERVATIONS = 4
 const RETRY_MS = 2000
 
-export const observeUntilSettled = async (observe: () => Promise<Observation>): Promise<Observation> => {
+export const observeUntilUnblocked = async (observe: () => Promise<Observation>): Promise<Observation> => {
   const first = await observe()
   const { ci, signal, startedAt: now } = first.run
   return retryWhileBlocked(

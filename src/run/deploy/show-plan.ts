@@ -14,7 +14,7 @@ import { approvedPlan } from './expected-plan.js'
 export const showPlan = (run: Run, observed: Observed, plan: Plan): Promise<ReadyPlan> =>
   run.group('Plan', () => {
     const { desired } = run.inputs
-    const target = { ...desired, waypoints: [], isFinal: true }
+    const target = { ...desired, laterTargets: [], isFinal: true }
     const digest = publishPlan(run, observed, { plan, target, logLines: [] })
     run.progress.recorded = undefined
     if (plan.kind === 'blocked') throw blockedFailure(plan)

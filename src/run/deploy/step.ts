@@ -15,25 +15,25 @@ import { type Run, withDesired } from '../run.js'
 import { logConnectedClients, clientLockoutCaveat } from './connected-clients.js'
 import { type Decision, decideNextStep, planFrom } from './decide.js'
 import { finalChecks } from './final-checks.js'
-import { checkReleases, progressGuard, requireCaInputs } from './requirements.js'
-import { showUpgradeEvidence, withHistories } from './upgrade-evidence.js'
+import { prefetchReleases, createLoopGuard, requireCaInputs } from './requirements.js'
+import { showUpgradeEvidence, withMemberHistories } from './upgrade-evidence.js'
 import { requireRequestedTls } from './verify-tls.js'
 
 /** A plan that is not approved yet, and the facts that it was made from. */
-interface Proposal {
+interface ObservedPlan {
   readonly observed: Observed
   readonly planned: PlanWithTarget
 }
 
 /** Reads the facts that only some plans need, and plans the rest of the run. Throws Failure. */
-export const planStep = async (observation: Observation, previous?: Decision): Promise<Proposal> => {
+export const planStep = async (observation: Observation, previous?: Decision): Promise<ObservedPlan> => {
   const { run, sites } = observation
   const { operation, mode } = run.inputs.desired
   requireCaInputs(run, observation.observed)
   const draft = planFrom(run, observation.observed)
   const observed =
     operation === 'deploy'
-      ? await withHistories(observation.observed, sites, previous?.plan, draft.plan)
+      ? await withMemberHistories(observation.observed, sites, previous?.plan, draft.plan)
       : observation.observed
   if (mode === 'plan') await showUpgradeEvidence(run, sites, observed, draft.plan)
   const planned = observed === observation.observed ? draft : planFrom(run, observed)
@@ -47,7 +47,7 @@ export const planStep = async (observation: Observation, previous?: Decision): P
 /** Prints a plan and returns its next step. Throws Failure if it is blocked or `expect-plan` rejects it. */
 export const approveStep = async (
   { run, sites }: Observation,
-  { observed, planned }: Proposal,
+  { observed, planned }: ObservedPlan,
   previous?: Decision,
 ): Promise<Decision> => {
   const decision = decideNextStep(run, observed, previous, planned)
@@ -58,7 +58,7 @@ export const approveStep = async (
 
 /** Checks whether a killed run has left files, which a deploy removes without a stage. */
 export const hasAbandonedFiles = ({ hosts }: Observed): boolean =>
-  hosts.some(({ abandoned, hasNewData }) => abandoned || hasNewData)
+  hosts.some(({ hasLeftoverFiles, hasNewData }) => hasLeftoverFiles || hasNewData)
 
 interface AppliedStep {
   /** The run with the step's target as its inputs. */
@@ -75,16 +75,16 @@ type ApplyStep = (observation: Observation, decision: Decision, previous?: Decis
 
 /** Returns the function that applies each step of one run. That function throws Failure. */
 export const newStepApplier = (): ApplyStep => {
-  const requireProgress = progressGuard()
+  const requireProgress = createLoopGuard()
   const rolledBack: string[] = []
-  return async (observation, { plan, target, isPublished }, previous) => {
+  return async (observation, { plan, target, wasPlanPrinted }, previous) => {
     const { observed } = observation
     const stages = stagesBeforeReplan(plan.stages)
     const unchangedState = describeStateBeforeStep(previous?.plan)
     requireProgress(stages)
     requireCaInputs(observation.run, observed, allStages(plan))
-    if (isPublished)
-      await checkReleases(observation.run, plan, { observed, next: stages, state: unchangedState })
+    if (wasPlanPrinted)
+      await prefetchReleases(observation.run, plan, { observed, next: stages, state: unchangedState })
 
     const run = withDesired(observation.run, target)
     const sites = sitesForStep(observation.sites, { target, stages, observed })

@@ -12,9 +12,9 @@ import type { Site } from '../../host/site.js'
 import { type MemberHistories, readMemberHistory } from '../../host/start-history.js'
 import { allStages, type Plan, type ReadyPlan, stepsIn } from '../../plan/plan.js'
 import { completedUpgrades } from '../../plan/release/point-of-no-return.js'
-import { membersAhead, membersRestartedFor } from '../../plan/release/staged-settings.js'
+import { historiesOfUpdatedMembers, membersRestartedFor } from '../../plan/release/staged-settings.js'
 import { membersIn } from '../../plan/stage.js'
-import { servedVersion } from '../../plan/state/versions.js'
+import { currentVersionOf } from '../../plan/state/versions.js'
 import { evidenceLines } from '../../report/upgrade-evidence.js'
 import { assessHealth } from '../health/check.js'
 import { hostCollector } from '../health/host-collector.js'
@@ -24,7 +24,7 @@ import { type Run, withDesired } from '../run.js'
  * Returns `observed` with the members' histories if an upgrade is unfinished, or if the plan changes versions
  * or settings or removes a member. `next` is that plan, made without histories.
  */
-export const withHistories = async (
+export const withMemberHistories = async (
   observed: Observed,
   sites: readonly Site[],
   previous: ReadyPlan | undefined,
@@ -35,7 +35,9 @@ export const withHistories = async (
   const [completed] = next.kind === 'ready' ? completedUpgrades(stepsIn(next)) : []
   const isNewer = (version: string): boolean =>
     members.some((other) => isDowngrade([version], other.version)) ||
-    (completed !== undefined && !completed.isAssumed && compareMinors(version, `${completed.from}.0`) > 0)
+    (completed !== undefined &&
+      !completed.isMinorGuessed &&
+      compareMinors(version, `${completed.from}.0`) > 0)
   if (!members.some(({ version }) => isNewer(version)) && !dependsOnHistories(next)) return observed
   const replies = await Promise.all(
     members.flatMap(({ member, version }) =>
@@ -72,7 +74,7 @@ const readOrExplain = (site: Site, version: string): Promise<Pick<MemberHistorie
   })
 
 const memberVersions = ({ hosts, cluster }: Observed): readonly Pick<MemberHistory, 'member' | 'version'>[] =>
-  hosts.map((host) => ({ member: host.member, version: servedVersion(host, cluster) }))
+  hosts.map((host) => ({ member: host.member, version: currentVersionOf(host, cluster) }))
 
 /** Checks the health once, and shows it with the histories. None of this is part of the plan's digest. */
 export const showUpgradeEvidence = async (
@@ -83,7 +85,7 @@ export const showUpgradeEvidence = async (
 ): Promise<void> => {
   const unchanged =
     next.kind === 'ready' ? [...membersRestartedFor(allStages(next), 'unit'), ...(next.remaining ?? [])] : []
-  const histories = observed.histories ?? membersAhead(observed, unchanged)
+  const histories = observed.histories ?? historiesOfUpdatedMembers(observed, unchanged)
   if (histories.length === 0) return
   const { desired } = run.inputs
   const members = currentMembers(desired, observed)

@@ -1,5 +1,5 @@
 /** Checks at the end of a deploy that the members serve TLS as the input `tls` requests. */
-import { isLoopbackAddress, applyDetours } from '../../cluster/addresses.js'
+import { isLoopbackAddress, locallyReachableAddress } from '../../cluster/addresses.js'
 import type { Desired } from '../../cluster/desired.js'
 import { isPlainUrl, type Member, type Socket, withScheme } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -46,7 +46,10 @@ const socketsThatNeedTls = ({ etcd }: Desired, member: Member, host: HostObserve
 
 /** Tries plain HTTP at each of the sockets, from the member's own host. */
 const checkPlainHttpRefused = async (site: Site, sockets: readonly Socket[]): Promise<TlsCheck> => {
-  const targets = sockets.map(({ address, port }) => ({ address: applyDetours(site.detours, address), port }))
+  const targets = sockets.map(({ address, port }) => ({
+    address: locallyReachableAddress(site.detours, address),
+    port,
+  }))
   const answers = await probePlainHttp(site, targets)
   const where = (answer: string): readonly string[] =>
     sockets.filter((_, at) => answers[at] === answer).map(({ address, port }) => `port ${port} of ${address}`)

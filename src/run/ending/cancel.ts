@@ -8,7 +8,7 @@ import {
   nextStepOf,
   NOTHING_CHANGED,
 } from '../../failure.js'
-import type { PatientReason } from '../../time/abort.js'
+import type { AbortWithoutDeadline } from '../../time/abort.js'
 import type { Progress } from '../run.js'
 
 /**
@@ -37,8 +37,8 @@ export class Cancelled extends Failure {
   }
 }
 
-class CancelledAtTerminal extends Cancelled implements PatientReason {
-  readonly isPatient = true
+class CancelledAtTerminal extends Cancelled implements AbortWithoutDeadline {
+  readonly hasNoDeadline = true
 }
 
 /** The part of `process` that signal handling needs. */
@@ -63,7 +63,7 @@ export interface WatchOptions {
   readonly say: (line: string) => void
   /** Returns the work in progress as one clause; empty if unknown. */
   readonly doing: () => string
-  readonly windUpMs?: number
+  readonly shutdownMs?: number
   /** True if SIGINT is a person's Ctrl-C, and not the start of a runner's countdown. */
   readonly isAtTerminal?: boolean
   /** Called before a second signal ends the process. */
@@ -77,7 +77,7 @@ export interface WatchOptions {
  */
 export const watchSignals = (
   source: SignalSource,
-  { say, doing, windUpMs = SHUTDOWN_MS, isAtTerminal, beforeExit }: WatchOptions,
+  { say, doing, shutdownMs = SHUTDOWN_MS, isAtTerminal, beforeExit }: WatchOptions,
 ): Cancellation => {
   const controller = new AbortController()
   setMaxListeners(MAX_LISTENERS, controller.signal)
@@ -109,7 +109,7 @@ export const watchSignals = (
       `${name}: cancelling. Work in progress on a host has a few seconds to finish, nothing new is started, and locks and connections ` +
         'are released. A second signal stops it now.',
     )
-    timer = setTimeout(() => rejectOverdue(shutdownTimeoutFailure(windUpMs, doing())), windUpMs)
+    timer = setTimeout(() => rejectOverdue(shutdownTimeoutFailure(shutdownMs, doing())), shutdownMs)
     controller.abort(new Cancelled(`by ${name}`))
   }
   const names = ['SIGINT', 'SIGTERM'] as const
@@ -149,7 +149,7 @@ const shutdownTimeoutFailure = (windUpMs: number, doing: string): Failure =>
 export const abortedRunFailure = (
   signal: AbortSignal,
   error: unknown,
-  progress: Pick<Progress, 'changed' | 'at'> | undefined,
+  progress: Pick<Progress, 'changed' | 'position'> | undefined,
 ): Failure => {
   const { facts: abort } = abortReason(signal)
   const why = abort.why === undefined ? '' : `${abort.why}, `
@@ -158,7 +158,7 @@ export const abortedRunFailure = (
   // An unfinished restore has its own advice, because running it again is only one of the options.
   const isRestore = facts?.kinds?.includes('restore-unfinished')
   const unchangedState = progress?.changed ? undefined : NOTHING_CHANGED.state
-  const at = `${why}${progress?.at ?? 'before it began'}`
+  const at = `${why}${progress?.position ?? 'before it began'}`
   // If the run aborted itself and the work failed too, both become one message with one next step.
   if (!isOnlyTheAbort && !isCancelled(signal) && facts?.fixFirst !== undefined && !facts.each && !isRestore)
     return new Failure({

@@ -7,14 +7,14 @@ import { PARTIAL_PREFIX, removeUnfinishedCacheFiles } from '../../runner/archive
 import type { RunEnvironment } from '../run.js'
 
 /** The name prefix of temporary directories for certificates. They hold no secrets. */
-export const PUBLIC_DIR_PREFIX = 'etcd-deploy-public-'
+export const CERTIFICATE_DIR_PREFIX = 'etcd-deploy-public-'
 
 /** The state that the main step saved for the post step. */
 export interface MainStep {
   /** The last position, such as `during "Plan"`; empty if the run did not begin. */
-  readonly at: string
+  readonly position: string
   /** The name prefix of its unfinished files in the cache. */
-  readonly partial: string
+  readonly partialFilePrefix: string
   /** True if it reported its outcome. */
   readonly finished: boolean
 }
@@ -26,17 +26,17 @@ export interface MainStep {
 export const cleanUpAfterMainStep = async (
   ci: Pick<Ci, 'info' | 'warning'>,
   { cacheDir, tempDir }: Pick<RunEnvironment, 'cacheDir' | 'tempDir'>,
-  { at, partial, finished }: MainStep,
+  { position, partialFilePrefix, finished }: MainStep,
 ): Promise<void> => {
   if (!finished) {
     ci.warning(
-      `The run was killed ${at || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
+      `The run was killed ${position || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
         'connections, at most a minute after the network is lost, and a member whose change was not confirmed is rolled back by its ' +
         `own host, which also finishes or undoes a move of data. To complete the change, ${RUN_AGAIN}.`,
     )
   }
   const removed = [
-    ...(await removeUnfinishedCacheFiles(cacheDir, partial)),
+    ...(await removeUnfinishedCacheFiles(cacheDir, partialFilePrefix)),
     ...(await removePublicDirs(tempDir)),
   ]
   ci.info(removed.length === 0 ? 'Nothing was left on this machine.' : `Removed ${removed.join(', ')}.`)
@@ -44,7 +44,9 @@ export const cleanUpAfterMainStep = async (
 
 /** Returns the names of the removed directories. */
 const removePublicDirs = async (tempDir: string): Promise<readonly string[]> => {
-  const names = (await readdir(tempDir).catch(() => [])).filter((name) => name.startsWith(PUBLIC_DIR_PREFIX))
+  const names = (await readdir(tempDir).catch(() => [])).filter((name) =>
+    name.startsWith(CERTIFICATE_DIR_PREFIX),
+  )
   for (const name of names) await rm(join(tempDir, name), { recursive: true, force: true })
   return names
 }
@@ -62,7 +64,7 @@ export const removeStaleRunnerFiles = async (
 ): Promise<void> => {
   const kinds = [
     { folder: cacheDir, prefix: PARTIAL_PREFIX },
-    { folder: tempDir, prefix: PUBLIC_DIR_PREFIX },
+    { folder: tempDir, prefix: CERTIFICATE_DIR_PREFIX },
   ]
   for (const { folder, prefix } of kinds) {
     const names = (await readdir(folder).catch(() => [])).filter((name) => name.startsWith(prefix))

@@ -13,11 +13,11 @@ import { codeBlock, layOut } from '../../report/markdown.js'
 import type { Outcome } from '../../report/outcome.js'
 import { renderOutputs } from '../../report/outputs.js'
 import { redactAll } from '../../report/redact.js'
-import { visible } from '../../text.js'
+import { escapeInvisible } from '../../text.js'
 import { NEW_PULL_REQUEST } from './outdated-approval.js'
 
 /** The inputs, which need not be valid. */
-export type GivenInputs = Pick<Source, 'read' | 'cluster' | 'file'>
+export type GivenInputs = Pick<Source, 'read' | 'cluster' | 'clustersFile'>
 
 /** GitHub accepts 65,536 characters, and `layOut` gives a block half of this limit. */
 const MAX_ISSUE_BYTES = 60_000
@@ -29,10 +29,14 @@ const fingerprint = (value: unknown): string =>
  * Returns the names under which runs post about a cluster: its name or, without one, a hash of its inputs.
  * If only `config` is set, both are returned, because a run with a broken file can only post under the hash.
  */
-export const clusterNames = ({ read, cluster, file }: GivenInputs): readonly [string, ...string[]] => {
+export const clusterNames = ({
+  read,
+  cluster,
+  clustersFile,
+}: GivenInputs): readonly [string, ...string[]] => {
   const given = read('cluster')
   if (CLUSTER_NAME.test(given) && (cluster || !looksSecret(given))) return [given]
-  const inputs = file
+  const inputs = clustersFile
     ? (['config'] as const)
     : (['hosts', 'endpoints', 'service-name', 'client-port'] as const)
   const derived = `cluster-${fingerprint(inputs.map(read))}`
@@ -107,11 +111,12 @@ export const buildNotification = (
     // The job summary advises running `deploy`, but in a pull request the merge does that.
     const isAppliedByMerge =
       outcome.operation === 'plan' && digest !== '' && planKind(outcome.plan!) !== 'none'
-    const hint = inputs.file && !inputs.cluster ? UNREADABLE_FILE : isAppliedByMerge ? howToApply(digest) : ''
+    const hint =
+      inputs.clustersFile && !inputs.cluster ? UNREADABLE_FILE : isAppliedByMerge ? howToApply(digest) : ''
     // Labels for control characters take space, so they must be in place before the plan is shortened.
     const printable = redactAll(
       { ...outcome, operation: planOperation(outcome), ...(isAppliedByMerge && { planDigest: undefined }) },
-      { redact: visible, redactName: visible },
+      { redact: escapeInvisible, redactName: escapeInvisible },
     )
     const markdown = hint + renderOutputs(printable)['plan-markdown']
     return { kind: 'comment', ...about, digest, markdown }
@@ -163,7 +168,7 @@ const describeProblem = (outcome: Outcome, errorText: string): Problem => {
     fingerprint: fingerprint(labels.length > 0 ? labels : outputs['cluster-id']),
     // In a code block, text from hosts cannot mention anyone or add Markdown.
     markdown: layOut(
-      [codeBlock('text', visible(text.join('\n')).split('\n').flatMap(wrapLine))],
+      [codeBlock('text', escapeInvisible(text.join('\n')).split('\n').flatMap(wrapLine))],
       MAX_ISSUE_BYTES,
     ),
   }

@@ -3,7 +3,7 @@
 
 import { groupBy } from '../../cluster/group-by.js'
 import { hasPeerUrl, quorumOf } from '../../cluster/member.js'
-import { logDirectory, unitName } from '../../cluster/paths.js'
+import { effectiveWalDir, unitName } from '../../cluster/paths.js'
 import { countVoters } from '../../cluster/status/answers.js'
 import { exitReasonInJournal, type ExitReason } from '../../etcd/exit-reason.js'
 import { redactText } from '../../etcd/settings/redact.js'
@@ -66,7 +66,7 @@ const whyServiceIsDown = async (site: Site): Promise<DownMember | undefined> => 
   const unit = `${serviceName}.service on ${member}`
   const why = describeServiceDown(member, serviceName, state)
   if (['not-found', 'masked'].includes(state.loadState)) return { member, site, kind: 'other', why }
-  if (state.startRefused === 'assert' && !(await walDirectoryExists(site, logDirectory(layout)))) {
+  if (state.startRefused === 'assert' && !(await walDirectoryExists(site, effectiveWalDir(layout)))) {
     return { member, site, kind: 'refused', why: '' }
   }
   if (isStoppedCleanly(state)) return { member, site, kind: 'stopped', why }
@@ -162,7 +162,7 @@ const withCauses = (
   const refused = down.filter(({ kind }) => kind === 'refused').map(({ site }) => site)
   const lostWalClauses = groupBy(
     refused,
-    ({ layout }) => `${layout.serviceName} ${logDirectory(layout)}`,
+    ({ layout }) => `${layout.serviceName} ${effectiveWalDir(layout)}`,
   ).map(describeRefusedStart)
   const added = [...down.map((one) => one.why), ...lostWalClauses].filter(
     (cause) => cause !== '' && why?.includes(cause) !== true,
@@ -176,7 +176,7 @@ const withCauses = (
 
 /** All of these members must have the same service name and WAL directory. */
 const describeRefusedStart = (sites: readonly Site[]): string =>
-  `systemd refuses to start ${unitName(sites[0]!.layout)} on ${sites.map(({ member }) => member).join(', ')} without ${logDirectory(sites[0]!.layout)}, the member's write-ahead log: ${sites.length === 1 ? 'its disk is' : 'their disks are'} lost, or not mounted`
+  `systemd refuses to start ${unitName(sites[0]!.layout)} on ${sites.map(({ member }) => member).join(', ')} without ${effectiveWalDir(sites[0]!.layout)}, the member's write-ahead log: ${sites.length === 1 ? 'its disk is' : 'their disks are'} lost, or not mounted`
 
 const adviceForDown = (
   { inputs, progress: { verdict } }: Run,

@@ -9,9 +9,9 @@ import { toAttempt, withAttempts } from '../../health/attempts.js'
 import { withSkippedChecks, evaluateHealth } from '../../health/evaluate.js'
 import { findingMessage, type HealthFinding } from '../../health/finding.js'
 import type {
-  DetailSignals,
-  HealthSignals,
-  ProbeSignals,
+  DetailReadings,
+  HealthReadings,
+  ProbeReadings,
   RuleContext,
   SignalSource,
 } from '../../health/signals.js'
@@ -23,8 +23,8 @@ import { untilAborted, waitAtMost } from '../../time/abort.js'
 import { formatDuration } from '../../time/format.js'
 import type { Run } from '../run.js'
 import { unhealthyFailure } from './failure.js'
-import { membersToTime, type ReadTimer, type TimedReads } from './read-latency.js'
-import { repairLoginNotes } from './repair-login.js'
+import { membersToTime, type LatencyMeter, type PendingLatencies } from './read-latency.js'
+import { rootLoginHints } from './repair-login.js'
 
 /** The result of the wait for a healthy cluster. */
 export interface ProbeResult {
@@ -33,22 +33,22 @@ export interface ProbeResult {
   /** True if the first probe passed, so signals that were read alongside it are still current. */
   readonly passedFirstProbe: boolean
   /** The reads that are timed while the details are collected. */
-  readonly reads: TimedReads
+  readonly readLatencies: PendingLatencies
   /** The details from the start of the wait, if there are any. */
-  readonly earlier?: DetailSignals | undefined
+  readonly detailsBeforeWait?: DetailReadings | undefined
 }
 
 /** Reads the signals that the health rules evaluate. Health checks differ only in their collector. */
-export interface Collector {
+export interface HealthCollector {
   readonly from: SignalSource
   /** Queries every endpoint once. It is repeated until the cluster is healthy or the time is up. */
-  readonly probe: () => Promise<ProbeSignals>
+  readonly probe: () => Promise<ProbeReadings>
   /** The pause between two probes. */
   readonly everyMs: number
   /** Reads the other signals. One that cannot be read is a failed answer, not an exception. */
-  readonly details: (probeResult: ProbeResult) => Promise<DetailSignals>
+  readonly readDetails: (probeResult: ProbeResult) => Promise<DetailReadings>
   /** Absent: the latency of a member is the duration of its probe. */
-  readonly timeReads?: ReadTimer
+  readonly measureLatency?: LatencyMeter
   /** Checks whether the cluster is stopped, which ends the wait. Must not throw. */
   readonly isStopped?: () => Promise<boolean>
   /** Checks whether a host denies the check its access, which also ends the wait. */
@@ -56,13 +56,13 @@ export interface Collector {
 }
 
 export interface HealthResult {
-  readonly signals: HealthSignals
+  readonly readings: HealthReadings
   readonly verdict: HealthVerdict
   readonly isStopped: boolean
 }
 
 /** Waits up to `health-timeout` for the probe to pass, and then evaluates all rules and all attempts. */
-export const assessHealth = async (run: Run, collector: Collector): Promise<HealthResult> => {
+export const assessHealth = async (run: Run, collector: HealthCollector): Promise<HealthResult> => {
   const { desired } = run.inputs
   const { timeoutMs } = desired.health
   const context = ruleContext(run, collector.from)
@@ -88,7 +88,7 @@ export const assessHealth = async (run: Run, collector: Collector): Promise<Heal
     everyMs: collector.everyMs,
     signal: run.signal,
     onWaiting: (text) => {
-      run.live.set(`waiting up to ${formatDuration(timeoutMs)} for every endpoint: ${text}`)
+      run.activity.set(`waiting up to ${formatDuration(timeoutMs)} for every endpoint: ${text}`)
       run.ci.info(`waiting up to ${formatDuration(timeoutMs)}: ${text}`)
     },
   })
@@ -106,8 +106,8 @@ export const assessHealth = async (run: Run, collector: Collector): Promise<Heal
         collectDetails(collector, {
           verdict: probeVerdict,
           passedFirstProbe: false,
-          reads: timedReads,
-          earlier,
+          readLatencies: timedReads,
+          detailsBeforeWait: earlier,
         }),
     ]),
     run.signal,
@@ -120,29 +120,29 @@ export const assessHealth = async (run: Run, collector: Collector): Promise<Heal
       quota: memberSignals?.quota ?? (desired.members.length > 0 ? databaseQuota(desired, name) : undefined),
     }
   })
-  const signals = { ...context, ...lastProbe.probed, ...details, members, reads }
+  const signals = { ...context, ...lastProbe.probed, ...details, members, readLatencies: reads }
   // This is the final verdict. The earlier evaluations only decided whether to keep waiting or measuring.
   const verdict = withAttempts(evaluateHealth(signals), attempts, run.progress.changed)
-  return { signals, verdict: withSkippedChecks(verdict, run.progress.leftOut), isStopped }
+  return { readings: signals, verdict: withSkippedChecks(verdict, run.progress.skippedChecks), isStopped }
 }
 
 interface ProbeAttempt {
-  readonly probed: ProbeSignals
+  readonly probed: ProbeReadings
   /** The verdict on the probe and the reads. */
   readonly verdict: HealthVerdict
   /** Absent if the probe failed. */
-  readonly reads?: Awaited<TimedReads>
+  readonly reads?: Awaited<PendingLatencies>
   /** Set only for a first probe that passes. They are collected in the same round trip as its reads. */
-  readonly details?: Promise<DetailSignals> | undefined
+  readonly details?: Promise<DetailReadings> | undefined
 }
 
 const probeOnce = async (
-  collector: Collector,
+  collector: HealthCollector,
   context: RuleContext,
   isFirst: boolean,
 ): Promise<ProbeAttempt> => {
   const probed = await collector.probe()
-  const evaluate = (signals: DetailSignals): HealthVerdict =>
+  const evaluate = (signals: DetailReadings): HealthVerdict =>
     evaluateHealth({ ...context, ...probed, ...signals })
   // Latency is left out here, because it is checked against the timed reads below.
   const verdict = evaluateHealth({
@@ -153,14 +153,15 @@ const probeOnce = async (
   if (!verdict.healthy) return { probed, verdict }
   const timedReads = timeReads(collector, verdict)
   const details = isFirst
-    ? collectDetails(collector, { verdict, passedFirstProbe: true, reads: timedReads })
+    ? collectDetails(collector, { verdict, passedFirstProbe: true, readLatencies: timedReads })
     : undefined
   // After a cancel, nothing awaits the details.
   details?.catch(() => undefined)
   const measured = await timedReads
-  const hasTrouble = !isFirst || evaluate({ ...(await details), reads: measured }).findings.some(isAboutSpeed)
+  const hasTrouble =
+    !isFirst || evaluate({ ...(await details), readLatencies: measured }).findings.some(isAboutSpeed)
   const reads = hasTrouble ? await watchForStalls(collector, context, verdict, measured) : measured
-  return { probed, verdict: evaluate({ reads }), reads, details }
+  return { probed, verdict: evaluate({ readLatencies: reads }), reads, details }
 }
 
 /**
@@ -168,20 +169,20 @@ const probeOnce = async (
  * `max-latency` is therefore checked against several seconds of reads.
  */
 const watchForStalls = async (
-  collector: Collector,
+  collector: HealthCollector,
   { expected }: RuleContext,
   verdict: HealthVerdict,
-  measured: Awaited<TimedReads>,
-): TimedReads =>
-  expected.maxLatencyMs !== undefined && collector.timeReads
-    ? collector.timeReads(membersToTime(verdict), measured)
+  measured: Awaited<PendingLatencies>,
+): PendingLatencies =>
+  expected.maxLatencyMs !== undefined && collector.measureLatency
+    ? collector.measureLatency(membersToTime(verdict), measured)
     : measured
 
 const isAboutSpeed = ({ kind }: HealthFinding): boolean =>
   ['latency', 'slow-disk', 'slow-link', 'slow-requests'].includes(kind)
 
-const timeReads = (collector: Collector, verdict: HealthVerdict): TimedReads =>
-  collector.timeReads?.(membersToTime(verdict)) ?? Promise.resolve([])
+const timeReads = (collector: HealthCollector, verdict: HealthVerdict): PendingLatencies =>
+  collector.measureLatency?.(membersToTime(verdict)) ?? Promise.resolve([])
 
 const HEAD_START_MS = 60
 
@@ -189,8 +190,8 @@ const HEAD_START_MS = 60
  * Starts after the hosts have probably served the timed reads, so that its processes do not compete with
  * them. Waiting for the responses of a distant host would cost a round trip.
  */
-const collectDetails = (collector: Collector, probeResult: ProbeResult): Promise<DetailSignals> =>
-  waitAtMost(probeResult.reads, HEAD_START_MS).then(() => collector.details(probeResult))
+const collectDetails = (collector: HealthCollector, probeResult: ProbeResult): Promise<DetailReadings> =>
+  waitAtMost(probeResult.readLatencies, HEAD_START_MS).then(() => collector.readDetails(probeResult))
 
 /** Waiting cannot fix a denied login, missing permissions, or the wrong cluster. */
 const isWaitingPointless = (verdict: HealthVerdict, { expected }: RuleContext): boolean =>
@@ -209,16 +210,16 @@ const ruleContext = (
       maxLatencyMs: health.maxLatencyMs,
       clusterId: health.expectClusterId,
     },
-    renewal: { now: startedAt, inputs: certificates, clientCertificate: secrets.clientCert },
-    knowsListeners: members.length > 0 && ['deploy', 'health', 'status', 'diagnose'].includes(operation),
-    reportsPast: operation === 'diagnose',
+    certificateCheck: { now: startedAt, inputs: certificates, clientCertificate: secrets.clientCert },
+    hasListenerSettings: members.length > 0 && ['deploy', 'health', 'status', 'diagnose'].includes(operation),
+    isDiagnosis: operation === 'diagnose',
     clusterName,
-    changesRelease: OPERATIONS[operation].configuresMembers,
+    mayHaveChangedVersion: OPERATIONS[operation].configuresMembers,
   }
 }
 
 /** Checks the health, and logs and records the verdict. Throws Failure with every error. */
-export const requireHealthy = (run: Run, collector: Collector): Promise<void> =>
+export const requireHealthy = (run: Run, collector: HealthCollector): Promise<void> =>
   run.group(
     collector.from === 'metrics' ? 'Health of every member, by its metrics port' : 'Health of every endpoint',
     async () => {
@@ -226,8 +227,8 @@ export const requireHealthy = (run: Run, collector: Collector): Promise<void> =>
       const { verdict: assessed, isStopped } = await assessHealth(run, collector)
       const notes = [
         ...(assessed.notes ?? []),
-        ...releaseNotes(assessed, run.inputs.desired.operation),
-        ...repairLoginNotes(assessed, collector.from),
+        ...versionAdvisories(assessed, run.inputs.desired.operation),
+        ...rootLoginHints(assessed, collector.from),
       ]
       const verdict = { ...assessed, ...(notes.length > 0 && { notes }) }
       run.progress.verdict = verdict
@@ -247,7 +248,7 @@ export const verdictWarnings = (verdict: HealthVerdict): readonly string[] => [
 ]
 
 /** A deploy gives this advisory for the requested release instead, as a warning. */
-export const releaseNotes = ({ endpoints }: HealthVerdict, operation: Operation): readonly string[] => {
+export const versionAdvisories = ({ endpoints }: HealthVerdict, operation: Operation): readonly string[] => {
   const versions = new Set(endpoints.map(({ version }) => version).filter(Boolean))
   return OPERATIONS[operation].configuresMembers
     ? []

@@ -6,7 +6,7 @@ import type { Site } from '../../host/site.js'
 import { compareData } from '../../observe/data.js'
 import { dataQueries, comparableMembers, type HealthProbe, probeHealth } from '../../observe/health/probe.js'
 import type { Run } from '../run.js'
-import type { Collector } from './check.js'
+import type { HealthCollector } from './check.js'
 
 const POLL_INTERVAL_MS = 250
 
@@ -19,16 +19,21 @@ export const probeFromHosts = (
   return {
     endpoints: desired.members.map(({ name, clientUrl }) => {
       const ownRunner = usable.findIndex(({ member }) => member === name)
-      const isHostUp = sites.some(({ member }) => member === name) || progress.refusingHosts?.includes(name)
-      return { name, endpoint: clientUrl, ...(ownRunner >= 0 ? { ownRunner } : isHostUp && { isHostUp }) }
+      const isHostUp =
+        sites.some(({ member }) => member === name) || progress.hostsDenyingLogin?.includes(name)
+      return {
+        name,
+        endpoint: clientUrl,
+        ...(ownRunner >= 0 ? { localEtcdctlIndex: ownRunner } : isHostUp && { isHostUp }),
+      }
     }),
-    runners: usable.map(etcdctlOn),
+    etcdctls: usable.map(etcdctlOn),
     mayHaveOldEtcdctl: usable.some(({ discovery }) => discovery !== undefined),
     prefetch: (runner, commands) => prefetchingEtcdctl(usable[runner]!, commands),
   }
 }
 
-export interface ClientCollectorOptions extends Partial<Pick<Collector, 'details' | 'isStopped'>> {
+export interface ClientCollectorOptions extends Partial<Pick<HealthCollector, 'readDetails' | 'isStopped'>> {
   /** The result of a data comparison earlier in this run, if nothing has changed since. */
   readonly compared?: DataCompared | undefined
 }
@@ -37,8 +42,8 @@ export interface ClientCollectorOptions extends Partial<Pick<Collector, 'details
 export const clientCollector = (
   run: Run,
   probe: HealthProbe,
-  { compared, details, isStopped }: ClientCollectorOptions,
-): Collector => {
+  { compared, readDetails, isStopped }: ClientCollectorOptions,
+): HealthCollector => {
   let attempts = 0
   let answers: ClusterAnswers | undefined
   return {
@@ -48,12 +53,12 @@ export const clientCollector = (
       answers = await probeHealth(probe, attempts++)
       return { answers }
     },
-    details: async (probeResult) => {
+    readDetails: async (probeResult) => {
       const [others, data] = await Promise.all([
-        details?.(probeResult),
+        readDetails?.(probeResult),
         // Data is compared only once: waiting does not fix a difference, and hashing all keys is expensive.
         compared ??
-          probeResult.earlier?.data ??
+          probeResult.detailsBeforeWait?.data ??
           (answers && compareData(comparableMembers(answers), dataQueries(probe, answers))),
       ])
       return { ...others, data }

@@ -3,7 +3,7 @@ import { parseAlarms } from '../../cluster/status/alarms.js'
 import type { Examination, MemberExamined } from '../../cluster/status/diagnosis.js'
 import { Failure, advisedRun, listOfProblems } from '../../failure.js'
 import { allFindings, findCauses } from '../../health/causes.js'
-import type { HealthSignals } from '../../health/signals.js'
+import type { HealthReadings } from '../../health/signals.js'
 import { type HealthVerdict, uncheckedItems } from '../../health/verdict.js'
 import { withCommas } from '../../health/format.js'
 import { siteDataDir, type Site } from '../../host/site.js'
@@ -58,7 +58,7 @@ const checkOnce = (run: Run, sites: readonly Site[]): Promise<HealthResult> => {
 const examineMembers = async (
   run: Run,
   sites: readonly Site[],
-  signals: HealthSignals,
+  signals: HealthReadings,
 ): Promise<readonly MemberExamined[]> => {
   const examined = run.inputs.desired.members.map((member, index) =>
     sites.some((site) => site.member === member.name)
@@ -93,16 +93,16 @@ const uncheckedOnMembers = (
 }
 
 /** The list of alarms needs a leader, but a member's status does not. */
-const alarmsSeenByCheck = ({ verdict, signals }: HealthResult): readonly string[] =>
+const alarmsSeenByCheck = ({ verdict, readings }: HealthResult): readonly string[] =>
   [
     ...(verdict.alarms ?? []),
-    ...(signals.answers?.endpoints ?? []).flatMap(({ status }) =>
+    ...(readings.answers?.endpoints ?? []).flatMap(({ status }) =>
       status.ok ? parseAlarms(status.value.errors) : [],
     ),
   ].map(({ alarm }) => alarm)
 
 /** The window is longer than usual if the probe had to wait for a member. */
-const longestWindowMs = ({ members = [] }: HealthSignals): number =>
+const longestWindowMs = ({ members = [] }: HealthReadings): number =>
   Math.max(
     WINDOW_MS,
     ...members.map(({ metrics }) => (metrics?.ok ? 1000 * Math.floor(metrics.value.windowMs / 1000) : 0)),
@@ -134,7 +134,7 @@ const readOneDatabase = async (
     const site = sites.find((one) => one.member === member.name && siteDataDir(one) !== '')
     if (site === undefined) continue
     const answer = await measureDatabase(site, member, (rows) =>
-      run.live.set(`${member.name}: ${withCommas(rows)} revisions read`),
+      run.activity.set(`${member.name}: ${withCommas(rows)} revisions read`),
     )
     run.signal.throwIfAborted()
     if (!answer.ok) {
@@ -162,7 +162,7 @@ export const diagnose = (initialRun: Run): Promise<void> =>
     const health = await run.group(`Watch the members for ${formatAge(WINDOW_MS)}`, () =>
       checkOnce(run, sites),
     )
-    const members = await examineMembers(run, sites, health.signals)
+    const members = await examineMembers(run, sites, health.readings)
     const { database, unchecked } = await run.group('Measure the keys', () =>
       readOneDatabase(run, sites, members),
     )
@@ -181,7 +181,7 @@ export const diagnose = (initialRun: Run): Promise<void> =>
       })
     }
     const examination = {
-      windowMs: longestWindowMs(health.signals),
+      windowMs: longestWindowMs(health.readings),
       members,
       alarms: [...new Set([...alarmsSeenByCheck(health), ...(database?.alarms ?? [])])],
       ...(database && { database }),

@@ -1,24 +1,27 @@
 import { isPlainUrl } from '../../cluster/member.js'
 import type { MemberPems } from '../../cluster/paths.js'
-import type { MemberSignals } from '../../health/signals.js'
+import type { MemberReadings } from '../../health/signals.js'
 import type { Run } from '../run.js'
 import type { RunnerTools } from '../runner-tools.js'
-import type { Collector } from './check.js'
+import type { HealthCollector } from './check.js'
 import { clientCollector } from './client-collector.js'
 import { metricsFromEndpoints } from './metrics-sources.js'
 import { withMetrics } from './metrics.js'
-import { readTimerAtEndpoints } from './read-latency.js'
-import { withoutHostSignals } from './running-members.js'
+import { latencyMeterAtEndpoints } from './read-latency.js'
+import { withoutHostReadings } from './running-members.js'
 
 /** Returns the collector for `endpoints`, which logs in to no host. */
-export const endpointCollector = (run: Run, { etcdctl, clients, served }: RunnerTools): Collector => {
+export const endpointCollector = (
+  run: Run,
+  { etcdctl, clients, endpointCertificates }: RunnerTools,
+): HealthCollector => {
   const endpoints = run.inputs.desired.endpoints.map((endpoint) => ({
     endpoint,
     name: '',
     client: clients.get(endpoint),
   }))
-  const signalsOf = (value: MemberPems, index: number): MemberSignals => ({
-    ...withoutHostSignals('this needs a login to the hosts'),
+  const signalsOf = (value: MemberPems, index: number): MemberReadings => ({
+    ...withoutHostReadings('this needs a login to the hosts'),
     certificates:
       value.certificate !== '' || isPlainUrl(endpoints[index]!.endpoint)
         ? { ok: true, value }
@@ -26,13 +29,13 @@ export const endpointCollector = (run: Run, { etcdctl, clients, served }: Runner
   })
   const collector = clientCollector(
     run,
-    { endpoints, runners: [etcdctl], mayLackPermissions: true, mayHaveOldEtcdctl: true },
+    { endpoints, etcdctls: [etcdctl], mayLackPermissions: true, mayHaveOldEtcdctl: true },
     {
-      details: async () => ({ members: (await served).map(signalsOf) }),
+      readDetails: async () => ({ members: (await endpointCertificates).map(signalsOf) }),
     },
   )
   return {
     ...withMetrics(run, collector, { sources: metricsFromEndpoints(run) }),
-    timeReads: readTimerAtEndpoints(run),
+    measureLatency: latencyMeterAtEndpoints(run),
   }
 }

@@ -1,9 +1,9 @@
 import { certificateDaysLeft } from '../../health/certificate-expiry.js'
 import { checkSnapshotAge, findNewestSnapshot, startSnapshotLists } from '../backup/snapshots.js'
 import {
-  clientAccessFromRunner,
+  readAuthFromRunner,
   issueCheckedCertificates,
-  startClientAccess,
+  startReadingAuth,
 } from '../certificates/client-access.js'
 import { recordCertificateExpiry } from '../certificates/expiry.js'
 import { type Run, withDesired } from '../run.js'
@@ -19,7 +19,7 @@ import {
   type ReconnectingCollector,
   reconnectingCollector,
 } from './reconnecting-collector.js'
-import { withRepairLogin } from './repair-login.js'
+import { withRootLoginAdvice } from './repair-login.js'
 import { healthWithoutRoot } from './without-root.js'
 
 /**
@@ -28,16 +28,16 @@ import { healthWithoutRoot } from './without-root.js'
  */
 export const healthFromRunner = (run: Run): Promise<void> =>
   withRunnerTools(run, async (tools) => {
-    const { etcdctl, served } = tools
+    const { etcdctl, endpointCertificates } = tools
     await requireHealthy(run, endpointCollector(run, tools)).finally(async () => {
-      const members = (await served).map((pems, index) => ({
+      const members = (await endpointCertificates).map((pems, index) => ({
         of: run.inputs.desired.endpoints[index]!,
         certificateDaysLeft: certificateDaysLeft([pems], run.startedAt),
       }))
-      run.progress.readings = { from: 'endpoints', members }
+      run.progress.statusDetails = { from: 'endpoints', members }
     })
     await probeCommitsFromRunner(run, etcdctl)
-    await issueCheckedCertificates(run, [], await clientAccessFromRunner(run, tools))
+    await issueCheckedCertificates(run, [], await readAuthFromRunner(run, tools))
   })
 
 /**
@@ -47,7 +47,7 @@ export const healthFromRunner = (run: Run): Promise<void> =>
  */
 export const health = (run: Run): Promise<void> =>
   checkHealth(run).catch((error: unknown) => {
-    throw withRepairLogin(error, run.progress.readings?.from)
+    throw withRootLoginAdvice(error, run.progress.statusDetails?.from)
   })
 
 const checkHealth = async (run: Run): Promise<void> => {
@@ -77,15 +77,15 @@ const healthFromHosts = async (run: Run, connection: InitialConnection): Promise
 const checkWithRoot = async (run: Run, collector: ReconnectingCollector): Promise<void> => {
   const sites = collector.sites()
   const lists = startSnapshotLists(run, sites)
-  const clientAccess = startClientAccess(run, sites)
+  const clientAccess = startReadingAuth(run, sites)
   await withLostQuorumAdvice(run, sites, () =>
     requireHealthy(run, collector).finally(async () => {
-      const { certificates, readings: members } = await collector.inspection()
+      const { certificates, statusDetails: members } = await collector.latestInspection()
       recordCertificateExpiry(run, certificates)
-      run.progress.readings = { from: 'hosts', members, snapshots: await findNewestSnapshot(run, lists) }
+      run.progress.statusDetails = { from: 'hosts', members, snapshots: await findNewestSnapshot(run, lists) }
     }),
   )
-  await probeCommits(run, collector.sites(), (await collector.inspection()).requestMs)
+  await probeCommits(run, collector.sites(), (await collector.latestInspection()).requestMs)
   await checkSnapshotAge(run, lists)
   await issueCheckedCertificates(run, sites, await clientAccess())
 }

@@ -4,21 +4,21 @@ import { startPeerPortChecks } from '../../observe/health/peer-ports.js'
 import { waitAtMost } from '../../time/abort.js'
 import { findUnfinishedRestore } from '../restore/unfinished.js'
 import type { Run } from '../run.js'
-import type { Collector } from './check.js'
+import type { HealthCollector } from './check.js'
 import { clientCollector, probeFromHosts } from './client-collector.js'
 import { metricsFromHosts } from './metrics-sources.js'
 import { withMetrics } from './metrics.js'
 import { findRaftMismatches } from './raft-members.js'
-import { type ReadTimer, readTimerOverSsh } from './read-latency.js'
+import { type LatencyMeter, latencyMeterOverSsh } from './read-latency.js'
 import { inspectRunningMembers, type HostInspection } from './running-members.js'
 import { isClusterStopped } from './stopped.js'
 
 const INSPECTION_WAIT_MS = 1000
 
-export interface HostCollector extends Collector {
-  readonly timeReads: ReadTimer
+export interface HostCollector extends HealthCollector {
+  readonly measureLatency: LatencyMeter
   /** The latest reading of the hosts. */
-  readonly inspection: () => Promise<HostInspection>
+  readonly latestInspection: () => Promise<HostInspection>
 }
 
 /**
@@ -32,13 +32,13 @@ export const hostCollector = (run: Run, sites: readonly Site[], windowMs?: numbe
   const finishPeerPorts = startPeerPortChecks(run.inputs.desired.members, sites)
   const collector = clientCollector(run, probeFromHosts(run, sites), {
     isStopped: () => isClusterStopped(run, sites),
-    details: async ({ verdict, passedFirstProbe }) => {
+    readDetails: async ({ verdict, passedFirstProbe }) => {
       if (!passedFirstProbe) {
         inspection = inspectRunningMembers(run, sites)
         finishClientPorts = startClientPortChecks(run.inputs.desired.members, sites)
       }
       const serving = verdict.endpoints.flatMap(({ name, down }) => (down ? [] : name))
-      const [{ members, otherRun }, peerPorts, raft, unfinishedRestore] = await Promise.all([
+      const [{ members, lockHolder }, peerPorts, raft, unfinishedRestore] = await Promise.all([
         inspection,
         finishPeerPorts(verdict.endpoints),
         findRaftMismatches(verdict, sites),
@@ -47,15 +47,15 @@ export const hostCollector = (run: Run, sites: readonly Site[], windowMs?: numbe
       const ports = await finishClientPorts(serving)
       const withPorts = members.map((member, index) => ({ ...member, clientPort: ports[index] }))
       // A run that has ended since the start explains failed attempts, but no error that remains.
-      const endedRun = verdict.healthy ? (await atStart).otherRun : undefined
-      return { members: withPorts, peerPorts, ...raft, unfinishedRestore, otherRun: otherRun ?? endedRun }
+      const endedRun = verdict.healthy ? (await atStart).lockHolder : undefined
+      return { members: withPorts, peerPorts, ...raft, unfinishedRestore, lockHolder: lockHolder ?? endedRun }
     },
   })
   return {
     ...withMetrics(run, collector, { sources: metricsFromHosts(run, sites), sites, windowMs }),
     // Reads are timed after the probe, and the inspection of the hosts would compete with them.
     probe: () => collector.probe().finally(() => waitAtMost(inspection, INSPECTION_WAIT_MS)),
-    timeReads: readTimerOverSsh(run.inputs.desired, sites),
-    inspection: () => inspection,
+    measureLatency: latencyMeterOverSsh(run.inputs.desired, sites),
+    latestInspection: () => inspection,
   }
 }

@@ -4,12 +4,12 @@ import { querySelfReport } from '../../observe/health/self-report.js'
 import { keepAliveClient } from '../../observe/metrics-client.js'
 import { waitAtMost } from '../../time/abort.js'
 import type { Run } from '../run.js'
-import type { Collector } from './check.js'
+import type { HealthCollector } from './check.js'
 import type { HostRoute } from './host-routes.js'
 import { metricsFromProbe } from './metrics-sources.js'
 import { withMetrics } from './metrics.js'
-import { readTimerOverSsh } from './read-latency.js'
-import { withoutHostSignals } from './running-members.js'
+import { latencyMeterOverSsh } from './read-latency.js'
+import { withoutHostReadings } from './running-members.js'
 
 /** Each observation reads all metrics of every member, some hundred kilobytes. */
 const POLL_INTERVAL_MS = 1000
@@ -22,13 +22,13 @@ export const metricsPortCollector = (
   run: Run,
   hosts: readonly HostRoute[],
   metricsUrl: string,
-): Collector & { close(): void } => {
+): HealthCollector & { close(): void } => {
   const { members } = run.inputs.desired
   const routes = hosts.map((host) => ({ ...host, metricsUrl }))
   const clients = routes.map(keepAliveClient)
   const sources = clients.map(({ get }) => metricsFromProbe(get))
   let ports: readonly MetricsAnswers[] | undefined
-  const collector: Collector = {
+  const collector: HealthCollector = {
     from: 'metrics',
     everyMs: POLL_INTERVAL_MS,
     probe: async () => {
@@ -41,13 +41,14 @@ export const metricsPortCollector = (
           return { name, endpoint: `${metricsUrl} on ${address}`, ...answers }
         }),
       )
-      return { ports }
+      return { metricsAnswers: ports }
     },
     isRejected: () =>
       hosts.some((host) => host.isRejected()) ||
       ports?.some(({ report }) => !report.ok && report.reason === NO_FORWARDING) === true,
-    timeReads: readTimerOverSsh(run.inputs.desired, routes),
-    details: () => Promise.resolve({ members: members.map(() => withoutHostSignals('this needs root')) }),
+    measureLatency: latencyMeterOverSsh(run.inputs.desired, routes),
+    readDetails: () =>
+      Promise.resolve({ members: members.map(() => withoutHostReadings('this needs root')) }),
   }
   return {
     ...withMetrics(run, collector, { sources }),

@@ -1,7 +1,7 @@
 /** Where each kind of health check gets a member's metrics. */
 import { errorClause } from '../../failure.js'
 import { NO_SESSION } from '../../health/metrics-port.js'
-import { expectedGap, type Signal } from '../../health/signal.js'
+import { unavailable, type Reading } from '../../health/signal.js'
 import type { Site } from '../../host/site.js'
 import {
   ALL_METRICS,
@@ -16,13 +16,13 @@ import { endpointAgent } from '../../runner/endpoint-connection.js'
 import { endpointTls } from '../certificates/client-tls.js'
 import type { Run } from '../run.js'
 
-type ReadMetrics = () => Promise<Signal<MetricsReading>>
+type ReadMetrics = () => Promise<Reading<MetricsReading>>
 
 /** None of its functions rejects. */
 export interface MetricsSource {
   /** The reading from the start of the check, so that a window includes the time that the probes take. */
-  readonly first: ReadMetrics
-  readonly again: ReadMetrics
+  readonly initialReading: ReadMetrics
+  readonly readAgain: ReadMetrics
   /** The round-trip times to all members as the kernel measures them, in the order of the members. */
   readonly roundTrips?: () => Promise<readonly (number | undefined)[]>
   readonly close?: () => void
@@ -30,7 +30,7 @@ export interface MetricsSource {
 
 const startReading = (read: ReadMetrics): MetricsSource => {
   const first = read()
-  return { first: () => first, again: read }
+  return { initialReading: () => first, readAgain: read }
 }
 
 export const UNREACHED_SOURCE = startReading(() => Promise.resolve(noMetrics(NO_SESSION)))
@@ -61,8 +61,8 @@ export const metricsFromProbe = (ask: MetricsGetter): MetricsSource & { readonly
       if (request.path === ALL_METRICS.path) first ??= reply.then(toMetricsReading)
       return reply
     },
-    first: () => first ?? again(),
-    again,
+    initialReading: () => first ?? again(),
+    readAgain: again,
   }
 }
 
@@ -80,7 +80,7 @@ export const metricsFromEndpoints = ({ inputs }: Run): readonly MetricsSource[] 
           await startMetricsRequest(agent, { ...ALL_METRICS, path }, true).reply,
         )
         // A client URL need not serve HTTP, for example behind a proxy or with --listen-client-http-urls.
-        return reading.ok ? reading : expectedGap(reading.reason)
+        return reading.ok ? reading : unavailable(reading.reason)
       } catch (error) {
         // Node throws at once for a key that it cannot load.
         return noMetrics(errorClause(error))

@@ -9,18 +9,18 @@ import {
   type RaftTimeouts,
 } from '../../etcd/api/vital-signs.js'
 import type { ReadLatency } from '../../health/latency.js'
-import type { Signal } from '../../health/signal.js'
-import type { MemberSignals, MetricsSignal } from '../../health/signals.js'
+import type { Reading } from '../../health/signal.js'
+import type { MemberReadings, WindowedMetrics } from '../../health/signals.js'
 import { isSuspicious, mayHaveBecomeSlow, needsLongerWindow } from '../../health/suspicion.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
 import { type MetricsReading, noMetrics } from '../../observe/health/metrics.js'
-import { areAllLinked, withOpenStreams } from '../../observe/links.js'
+import { areAllLinked, withRaftStreamPeers } from '../../observe/links.js'
 import { parseActivePeers } from '../../observe/metrics-client.js'
 import { pause } from '../../time/abort.js'
 import { pollUntil } from '../../time/poll.js'
 import type { Run } from '../run.js'
-import type { Collector, ProbeResult } from './check.js'
+import type { HealthCollector, ProbeResult } from './check.js'
 import type { MetricsSource } from './metrics-sources.js'
 
 /** Longer than two default election timeouts, after which a member notices that its leader is gone. */
@@ -33,7 +33,7 @@ const LONG_WINDOW_MS = 10_000
 const LINK_WAIT_MS = 5000
 const LINK_POLL_MS = 250
 
-type Readings = readonly Signal<MetricsReading>[]
+type Readings = readonly Reading<MetricsReading>[]
 
 export interface MetricsRequest {
   /** In the order of the probed endpoints. */
@@ -45,16 +45,16 @@ export interface MetricsRequest {
 }
 
 /** Adds the members' metrics, and the peer connections that they show, to the signals of a collector. */
-export const withMetrics = <Base extends Collector>(
+export const withMetrics = <Base extends HealthCollector>(
   run: Run,
   collector: Base,
   request: MetricsRequest,
 ): Base => ({
   ...collector,
-  details: async (probeResult: ProbeResult) => {
+  readDetails: async (probeResult: ProbeResult) => {
     try {
       const [details, afterProbe] = await Promise.all([
-        collector.details(probeResult),
+        collector.readDetails(probeResult),
         readAfterProbe(probeResult, request),
       ])
       return {
@@ -75,12 +75,12 @@ const readAfterProbe = async (
   { passedFirstProbe }: ProbeResult,
   { sources }: MetricsRequest,
 ): Promise<Readings> => {
-  const first = await Promise.all(sources.map((source) => source.first()))
+  const first = await Promise.all(sources.map((source) => source.initialReading()))
   const readings = valuesOf(first)
   const isCheap = !readings.some(({ wasReadOnHost }) => wasReadOnHost)
   if (!passedFirstProbe || !isCheap || !readings.some(({ text }) => hasHadSlowSync(text))) return []
   return Promise.all(
-    sources.map(async (source, index) => (first[index]!.ok ? source.again() : first[index]!)),
+    sources.map(async (source, index) => (first[index]!.ok ? source.readAgain() : first[index]!)),
   )
 }
 
@@ -90,12 +90,12 @@ const readAfterProbe = async (
  */
 const collectMetrics = async (
   run: Run,
-  { verdict, passedFirstProbe, reads }: ProbeResult,
-  members: readonly MemberSignals[],
+  { verdict, passedFirstProbe, readLatencies }: ProbeResult,
+  members: readonly MemberReadings[],
   { sources, sites = [], windowMs }: MetricsRequest,
   afterProbe: Readings,
-): Promise<{ readonly members: readonly MemberSignals[]; readonly links: readonly PeerReport[] }> => {
-  let first: Readings = await Promise.all(sources.map((source) => source.first()))
+): Promise<{ readonly members: readonly MemberReadings[]; readonly links: readonly PeerReport[] }> => {
+  let first: Readings = await Promise.all(sources.map((source) => source.initialReading()))
   const signalsUpTo = (last: Readings, roundTrips: readonly (KernelTimes | undefined)[] = []) =>
     last.map((reading, index) => {
       const signal = metricsSignal(first[index]!, reading, members[index]?.timeouts)
@@ -105,12 +105,12 @@ const collectMetrics = async (
   const readAgain = (): Promise<Readings> =>
     Promise.all(
       sources.map((source, index) =>
-        !first[index]!.ok && verdict.endpoints[index]!.down ? source.first() : source.again(),
+        !first[index]!.ok && verdict.endpoints[index]!.down ? source.initialReading() : source.readAgain(),
       ),
     )
 
-  let [last, signals]: [Readings, readonly Signal<MetricsSignal>[]] = [first, signalsUpTo(first)]
-  const latencies = await reads
+  let [last, signals]: [Readings, readonly Reading<WindowedMetrics>[]] = [first, signalsUpTo(first)]
+  const latencies = await readLatencies
   // The counters of a member that has run for months hardly move when it becomes slow, but its reads do.
   const wasSlow = verdict.endpoints.some(({ tookMs = 0 }, index) => {
     const timeouts = members[index]?.timeouts ?? DEFAULT_TIMEOUTS
@@ -151,7 +151,8 @@ const collectMetrics = async (
   const unused = [last]
   const siteOf = (name: string) => sites.find(({ member }) => member === name)
   const links = await pollUntil(
-    async () => withOpenStreams(peersInReadings(run, verdict, unused.pop() ?? (await readAgain())), siteOf),
+    async () =>
+      withRaftStreamPeers(peersInReadings(run, verdict, unused.pop() ?? (await readAgain())), siteOf),
     areAllLinked,
     {
       // An unhealthy cluster has been waited for already.
@@ -163,7 +164,7 @@ const collectMetrics = async (
   return { members: signals.map((metrics, index) => ({ ...members[index], metrics })), links }
 }
 
-const valuesOf = <Value>(signals: readonly Signal<Value>[]): readonly Value[] =>
+const valuesOf = <Value>(signals: readonly Reading<Value>[]): readonly Value[] =>
   signals.flatMap((signal) => (signal.ok ? [signal.value] : []))
 
 /** Compares a member's probe with the fastest one, and its slowest timed read with the median. */
@@ -177,16 +178,19 @@ const readDelayMs = ({ endpoints }: HealthVerdict, index: number, timed: ReadLat
 }
 
 /** A check that fails anyway is not prolonged. */
-const isInconclusive = ({ healthy }: HealthVerdict, signals: readonly Signal<MetricsSignal>[]): boolean => {
+const isInconclusive = (
+  { healthy }: HealthVerdict,
+  signals: readonly Reading<WindowedMetrics>[],
+): boolean => {
   const read = valuesOf(signals)
   return healthy && read.some((signal) => needsLongerWindow(signal, read))
 }
 
 const metricsSignal = (
-  first: Signal<MetricsReading>,
-  last: Signal<MetricsReading>,
+  first: Reading<MetricsReading>,
+  last: Reading<MetricsReading>,
   knownTimeouts: RaftTimeouts | undefined,
-): Signal<MetricsSignal> => {
+): Reading<WindowedMetrics> => {
   if (!last.ok) return last
   const [before, after] = [first.ok ? first.value : last.value, last.value]
   const timeouts = knownTimeouts ?? DEFAULT_TIMEOUTS
@@ -201,10 +205,10 @@ type KernelTimes = readonly (number | undefined)[]
 
 /** Labels round-trip times with member names, and drops removed members, which etcd still reports. */
 const withNamedRoundTrips = (
-  signal: Signal<MetricsSignal>,
+  signal: Reading<WindowedMetrics>,
   peers: readonly PeerReport[],
   kernelTimes: KernelTimes = [],
-): Signal<MetricsSignal> => {
+): Reading<WindowedMetrics> => {
   if (!signal.ok) return signal
   const { id, speed } = signal.value
   const roundTrips = peers.flatMap(({ name, memberId }, index) => {

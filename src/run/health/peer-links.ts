@@ -8,7 +8,7 @@ import { metricsPorts } from '../../etcd/flags/flags.js'
 import { Failure } from '../../failure.js'
 import type { EndpointHealth } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
-import { withOpenStreams, areAllLinked } from '../../observe/links.js'
+import { withRaftStreamPeers, areAllLinked } from '../../observe/links.js'
 import { readMemberMetrics } from '../../observe/metrics-client.js'
 import { formatDuration } from '../../time/format.js'
 import { pollUntil } from '../../time/poll.js'
@@ -49,7 +49,8 @@ export const requirePeerLinks = async (
   const siteOf = (name: string) => sites.find(({ member }) => member === name)
   // The first poll reuses `first`.
   const unused = [first]
-  const observe = async () => withOpenStreams(await (unused.pop() ?? readPeerLinks(endpoints, sites)), siteOf)
+  const observe = async () =>
+    withRaftStreamPeers(await (unused.pop() ?? readPeerLinks(endpoints, sites)), siteOf)
   const replies = await pollUntil(observe, areAllLinked, {
     timeoutMs,
     everyMs: POLL_INTERVAL_MS,

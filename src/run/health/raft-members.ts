@@ -1,5 +1,5 @@
 import { hasStaleRaftBug, findRaftMismatch } from '../../cluster/status/raft-members.js'
-import type { DetailSignals } from '../../health/signals.js'
+import type { DetailReadings } from '../../health/signals.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
 import { fetchAndObserveRaft } from '../../observe/raft-members.js'
@@ -8,7 +8,7 @@ import { fetchAndObserveRaft } from '../../observe/raft-members.js'
 export const findRaftMismatches = async (
   { endpoints, members }: HealthVerdict,
   sites: readonly Site[],
-): Promise<Pick<DetailSignals, 'atOdds' | 'raftUnknown'>> => {
+): Promise<Pick<DetailReadings, 'raftMismatches' | 'membersWithUnreadRaft'>> => {
   const replies = await Promise.all(
     endpoints.map(async ({ name, version }) => {
       // Without a quorum there is no member list.
@@ -18,7 +18,9 @@ export const findRaftMismatches = async (
     }),
   )
   return {
-    atOdds: replies.flatMap(({ name, seen }) => findRaftMismatch(name, seen, members) ?? []),
-    raftUnknown: replies.flatMap(({ name, seen, mayDisagree }) => (mayDisagree && !seen ? name : [])),
+    raftMismatches: replies.flatMap(({ name, seen }) => findRaftMismatch(name, seen, members) ?? []),
+    membersWithUnreadRaft: replies.flatMap(({ name, seen, mayDisagree }) =>
+      mayDisagree && !seen ? name : [],
+    ),
   }
 }

@@ -14,16 +14,16 @@ import { connectToEndpoint } from '../../runner/endpoint-connection.js'
 import { endpointTls } from '../certificates/client-tls.js'
 import type { Run } from '../run.js'
 
-export type TimedReads = Promise<readonly (ReadLatency | undefined)[]>
+export type PendingLatencies = Promise<readonly (ReadLatency | undefined)[]>
 
 /**
  * Times reads through the given members, in the order of the endpoints. If `measured` has the result of an
  * earlier call, it watches the members for a few seconds and adds their stalls. Never rejects.
  */
-export type ReadTimer = (
+export type LatencyMeter = (
   members: readonly (ProbedMember | undefined)[],
-  measured?: Awaited<TimedReads>,
-) => TimedReads
+  measured?: Awaited<PendingLatencies>,
+) => PendingLatencies
 
 const OPEN_MS = 2000
 
@@ -31,7 +31,7 @@ export const membersToTime = ({ endpoints }: HealthVerdict): readonly (ProbedMem
   endpoints.map((endpoint) => (hasServedRead(endpoint) ? endpoint : undefined))
 
 const timerOnRoutes =
-  (routes: readonly (ReadRoute | undefined)[]): ReadTimer =>
+  (routes: readonly (ReadRoute | undefined)[]): LatencyMeter =>
   (members, measured) =>
     Promise.all(
       routes.map(async (route, index) => {
@@ -42,10 +42,10 @@ const timerOnRoutes =
     )
 
 /** Returns a timer that uses each member's metrics port. It connects now, which saves a round trip later. */
-export const readTimerOverSsh = (
+export const latencyMeterOverSsh = (
   { members }: Desired,
   sites: readonly Pick<Site, 'member' | 'openTcp' | 'metricsUrl'>[],
-): ReadTimer =>
+): LatencyMeter =>
   timerOnRoutes(
     members.map(({ name, clientUrl }) => {
       const site = sites.find(({ member }) => member === name)
@@ -55,7 +55,7 @@ export const readTimerOverSsh = (
     }),
   )
 
-export const readTimerAtEndpoints = ({ inputs }: Run): ReadTimer =>
+export const latencyMeterAtEndpoints = ({ inputs }: Run): LatencyMeter =>
   timerOnRoutes(
     inputs.desired.endpoints.map((url) => ({
       url,

@@ -48,11 +48,14 @@ export const reconnectingCollector = (run: Run, first: InitialConnection): Recon
 
   const sessionOf = ({ name }: Member) =>
     [...logins.sessions, ...lateSessions].find(({ member }) => member === name)
-  const connect = async (member: Member, { name, health, askedBy }: EndpointAnswers): Promise<void> => {
+  const connect = async (
+    member: Member,
+    { name, health, fallbackEtcdctlIndex }: EndpointAnswers,
+  ): Promise<void> => {
     const site = sites.find((one) => one.member === name)
     if (site) {
       // Only a failed command distinguishes a lost connection from a host that merely cannot query etcd.
-      if (canQuery(site) && (!health.ok || askedBy !== undefined))
+      if (canQuery(site) && (!health.ok || fallbackEtcdctlIndex !== undefined))
         await readServiceState(site).catch(() => site.reconnect?.())
     } else if (sessionOf(member) === undefined) {
       const session = await logins.logIn(member)
@@ -98,10 +101,10 @@ export const reconnectingCollector = (run: Run, first: InitialConnection): Recon
       await includeLateHosts()
       return collector.probe()
     },
-    details: (probeResult) => collector.details(probeResult),
-    timeReads: (...args) => collector.timeReads(...args),
+    readDetails: (probeResult) => collector.readDetails(probeResult),
+    measureLatency: (...args) => collector.measureLatency(...args),
     isStopped: () => isClusterStopped(run, sites),
-    inspection: () => collector.inspection(),
+    latestInspection: () => collector.latestInspection(),
     sites: () => sites,
     close: () => {
       isClosed = true

@@ -8,7 +8,7 @@ import type { Run } from '../run.js'
 
 /** Observes the members' data, and returns the ways to regain the quorum as facts for a failure. */
 export const lostQuorumAdvice = async (
-  { inputs: { desired }, startedAt, progress: { refusingHosts = [] } }: Run,
+  { inputs: { desired }, startedAt, progress: { hostsDenyingLogin = [] } }: Run,
   sites: readonly Site[],
   { each = [], kinds = [] }: FailureFacts,
 ): Promise<Partial<FailureFacts>> => {
@@ -24,7 +24,7 @@ export const lostQuorumAdvice = async (
   const options = recoveryOptions(desired, observed)
   if (options.length === 0) return {}
   // The options would treat these members as lost, and a rebuild without them risks a split brain.
-  const unread = refusingHosts.filter((name) => !members.some((member) => member.name === name))
+  const unread = hostsDenyingLogin.filter((name) => !members.some((member) => member.name === name))
   if (unread.length > 0) {
     return {
       next: `restore the SSH login on ${unread.join(', ')}, and run again: a host that answers may still have its data, so do not treat it as lost; see docs/lost-quorum.md`,

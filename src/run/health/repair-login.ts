@@ -9,13 +9,13 @@ const REPAIR_LOGIN = {
 }
 
 /** Returns a note on that login, for the advice of warnings and for advice that has no exact command. */
-export const repairLoginNotes = ({ findings }: HealthVerdict, from: SignalSource): readonly string[] =>
+export const rootLoginHints = ({ findings }: HealthVerdict, from: SignalSource): readonly string[] =>
   from === 'hosts' || findings.length === 0
     ? []
     : [`run any command or operation that repairs the cluster ${REPAIR_LOGIN[from]}`]
 
 /** Changes the login in each step of a failure that advises a run other than a check. */
-export const withRepairLogin = (error: unknown, from: SignalSource = 'hosts'): unknown => {
+export const withRootLoginAdvice = (error: unknown, from: SignalSource = 'hosts'): unknown => {
   if (from === 'hosts' || !(error instanceof Failure)) return error
   const withLogin = <Step extends Problem>(step: Step): Step => {
     const { next, nextRun } = step

@@ -3,7 +3,7 @@
 import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { LockHolder } from '../../cluster/lock-holder.js'
-import type { Discovery, MemberPems } from '../../cluster/paths.js'
+import type { DiscoveredMember, MemberPems } from '../../cluster/paths.js'
 import { waitsForHook } from '../../cluster/roll/turn.js'
 import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
 import { timeoutsInSettings } from '../../etcd/api/vital-signs.js'
@@ -13,9 +13,9 @@ import { knownSettings } from '../../etcd/settings/settings.js'
 import { isOurUnit } from '../../etcd/unit/unit.js'
 import { errorClause } from '../../failure.js'
 import { certificateDaysLeft, hasUnloadedCa } from '../../health/certificate-expiry.js'
-import { expectedGap, type Gap, knownSignal, unexpectedGap } from '../../health/signal.js'
-import type { MemberSignals } from '../../health/signals.js'
-import type { MemberReading } from '../../health/status.js'
+import { unavailable, type MissingReading, readingOf, failedReading } from '../../health/signal.js'
+import type { MemberReadings } from '../../health/signals.js'
+import type { MemberStatusDetails } from '../../health/status.js'
 import { lockFilePath } from '../../host/lock.js'
 import type { RunFiles } from '../../host/network.js'
 import type { Site } from '../../host/site.js'
@@ -35,15 +35,15 @@ import type { Run } from '../run.js'
 
 export interface HostInspection {
   /** In the order of `hosts`. */
-  readonly members: readonly MemberSignals[]
+  readonly members: readonly MemberReadings[]
   readonly certificates: readonly MemberPems[]
   /** etcd's own request timeout, in milliseconds. */
   readonly requestMs: number
-  readonly readings: readonly MemberReading[]
+  readonly statusDetails: readonly MemberStatusDetails[]
   /** False if every host has reported that it has no record of an unfinished restore. */
   readonly mayBeRestoring: boolean
   /** Another run, which holds the lock on one of the hosts. */
-  readonly otherRun: LockHolder | undefined
+  readonly lockHolder: LockHolder | undefined
 }
 
 /** The risky flags that lose data at the next restart or power loss. The others only expose a member. */
@@ -52,13 +52,13 @@ const LOSES_DATA = ['force-new-cluster', 'unsafe-no-fsync']
 const runningWarnings = (
   desired: Desired,
   host: InspectedHost,
-  discovery: Discovery | undefined,
+  discovery: DiscoveredMember | undefined,
 ): Readonly<Record<'warnings' | 'advice', readonly string[]>> => {
   const [config, isInContainer] = [discovery?.config, discovery?.pems.isInContainer]
   const isOurs = isOurUnit(host.unitHeading)
   const settings = knownSettings(host, config)
   const { mismatches } = compareWithSettings({ settings, sockets: host.sockets, quotaBytes: undefined })
-  const service = host.signals.service.ok ? host.signals.service.value : undefined
+  const service = host.readings.service.ok ? host.readings.service.value : undefined
   const risks = riskySettings(desired, { ...host, config }, !isOurs)
   const advice = [
     ...risks.flatMap(({ name, text }) => (LOSES_DATA.includes(name) ? [] : text)),
@@ -75,11 +75,11 @@ const runningWarnings = (
         `it advertises ${url}, but serves only TLS on that port, so clients that use the member list fail; ${isOurs ? 'the deploy operation corrects the unit' : 'correct --advertise-client-urls, then restart it'}`,
     ),
     ...(service?.forcesNewClusterIn ? [forcedStartWarning(service.forcesNewClusterIn)] : []),
-    ...(host.authTimer && desired.operation !== 'deploy'
-      ? [unverifiedAuthenticationWarning(host.authTimer)]
+    ...(host.authRollbackTimer && desired.operation !== 'deploy'
+      ? [unverifiedAuthenticationWarning(host.authRollbackTimer)]
       : []),
     // While a run holds the lock, the turn may be in progress.
-    ...(!host.lockHolder && host.turns.some(waitsForHook) ? [MAY_BE_DRAINED] : []),
+    ...(!host.lockHolder && host.turnMarkers.some(waitsForHook) ? [MAY_BE_DRAINED] : []),
   ]
   return { warnings, advice }
 }
@@ -90,7 +90,7 @@ const MAY_BE_DRAINED =
 const forcedStartWarning = (source: string): string =>
   `its service sets force-new-cluster in ${source}, so its next start removes all other members; delete that setting and run ${shell`systemctl daemon-reload`}; if members are already missing, the deploy operation then adds them again`
 
-const hostGaps = (gap: Gap): MemberSignals => ({
+const hostGaps = (gap: MissingReading): MemberReadings => ({
   certificates: gap,
   settingRisks: gap,
   host: gap,
@@ -98,7 +98,7 @@ const hostGaps = (gap: Gap): MemberSignals => ({
 })
 
 /** The signals of a member in a mode that does not read hosts. */
-export const withoutHostSignals = (reason: string): MemberSignals => hostGaps(expectedGap(reason))
+export const withoutHostReadings = (reason: string): MemberReadings => hostGaps(unavailable(reason))
 
 const filesOfOtherRuns = (desired: Desired, site: Site): RunFiles => ({
   lock: lockFilePath(locksToTake({ desired, sites: [site] })[0]!.serviceName),
@@ -130,19 +130,19 @@ export const inspectRunningMembers = async (
   )
   const hosts = replies.filter((host) => host !== undefined)
   return {
-    members: desired.members.map(({ name }): MemberSignals => {
+    members: desired.members.map(({ name }): MemberReadings => {
       const host = hosts.find(({ member }) => member === name)
       if (host === undefined)
-        return hostGaps(unexpectedGap(reasons.get(name) ?? 'there is no login as root to the host'))
+        return hostGaps(failedReading(reasons.get(name) ?? 'there is no login as root to the host'))
       return {
         certificates: { ok: true, value: host.pems },
         settings: host.settings,
         settingRisks:
           host.settings || host.warnings.length > 0
-            ? knownSignal(host.warnings)
-            : expectedGap('the settings of etcd could not be read'),
+            ? readingOf(host.warnings)
+            : unavailable('the settings of etcd could not be read'),
         settingAdvice: host.advice,
-        host: { ok: true, value: host.signals },
+        host: { ok: true, value: host.readings },
         journal: host.journal,
         quota: quotaInSettings(host.settings),
         timeouts: host.settings && timeoutsInSettings(host.settings),
@@ -151,8 +151,8 @@ export const inspectRunningMembers = async (
     certificates: hosts.map(({ pems }) => pems),
     requestMs: requestTimeoutMs(desired, hosts),
     mayBeRestoring: reasons.size > 0 || hosts.some(({ isRestoring }) => isRestoring),
-    otherRun: hosts.find(({ lockHolder }) => lockHolder)?.lockHolder,
-    readings: hosts.map(({ member, pems, settings }) => ({
+    lockHolder: hosts.find(({ lockHolder }) => lockHolder)?.lockHolder,
+    statusDetails: hosts.map(({ member, pems, settings }) => ({
       of: member,
       certificateDaysLeft: certificateDaysLeft([pems], startedAt),
       quota: quotaInSettings(settings),

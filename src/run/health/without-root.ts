@@ -45,7 +45,7 @@ export const healthWithoutRoot = async (run: Run, logins: Logins): Promise<void>
     run.ci.info(`${member}: ${whyNotRoot?.facts.what}, so only its metrics port is queried`)
   const hosts = desired.members.map((member) => hostRoute(member, logins))
   const collector = metricsPortCollector(run, hosts, metricsUrl)
-  run.progress.readings = { from: 'metrics', members: [] }
+  run.progress.statusDetails = { from: 'metrics', members: [] }
   try {
     await requireHealthy(run, collector)
   } catch (error) {

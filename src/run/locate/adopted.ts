@@ -3,7 +3,7 @@ import { type Desired, stayingAndLeavingMembers, withMembersReplaced } from '../
 import { isIpAddress, type Member } from '../../cluster/member.js'
 import type { AdoptedHost, EtcdCandidate, FileToCheck } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { GivenPaths, Discovery } from '../../cluster/paths.js'
+import type { GivenPaths, DiscoveredMember } from '../../cluster/paths.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
 import { startSettings, startsContainer } from '../../etcd/unit/found-start.js'
 import { describePaths } from '../../host/entries.js'
@@ -27,12 +27,12 @@ import {
 } from '../../plan/locate/choose-cluster.js'
 import { pathsToObserve } from '../../plan/members/model.js'
 import { keepsOurUnit } from '../../plan/state/old-unit.js'
-import { withUsableDetours } from '../../plan/unset-inputs/kept-addresses.js'
+import { withUsableLocalRoutes } from '../../plan/unset-inputs/kept-addresses.js'
 import type { HostSession } from '../../ssh/host-session.js'
 import type { DiscoveryContext } from '../run.js'
 import {
   searchHost,
-  withPortsOf,
+  withPortsAndServiceOf,
   failureBeforeAnyChange,
   discoverMember,
   requireClientTools,
@@ -48,7 +48,7 @@ interface ExaminedHost {
   readonly member: Member
   /** The name in its settings; empty if unknown. */
   readonly etcdName: string
-  readonly discovery?: Discovery
+  readonly discovery?: DiscoveredMember
   readonly facts?: AdoptedHost
 }
 
@@ -90,10 +90,10 @@ export const observeAdopted = async (
       ? chooseClusterAtOtherPorts(searched, given, request)
       : matching
   if (choice?.kind !== 'found') return undefined
-  const { etcds, model } = choice
+  const { etcds, sampleEtcd } = choice
   const hosts = await Promise.all(
     members.map((member, index) => {
-      const found = withAdvertisedUrls(member, etcds[index], model)
+      const found = withAdvertisedUrls(member, etcds[index], sampleEtcd)
       const needsPeers = operation === 'deploy' && members.length > 1 && etcds[index]?.running
       return examineMemberOnHost(
         run,
@@ -113,9 +113,14 @@ export const observeAdopted = async (
     const facts = hosts.map((host) => host.facts)
     return { desired, sites, firstPass: await startObservation(desired, sites, facts) }
   }
-  const first = await observeAs(desiredForAdoptedCluster(run, hosts, model, []))
+  const first = await observeAs(desiredForAdoptedCluster(run, hosts, sampleEtcd, []))
   // Only the member list has the name of a member whose host was wiped.
-  const renamed = desiredForAdoptedCluster(run, hosts, model, first.firstPass.observed.cluster?.members ?? [])
+  const renamed = desiredForAdoptedCluster(
+    run,
+    hosts,
+    sampleEtcd,
+    first.firstPass.observed.cluster?.members ?? [],
+  )
   const { firstPass, ...located } =
     joinedMemberNames(renamed) === joinedMemberNames(first.desired) ? first : await observeAs(renamed)
   requireClientTools(
@@ -161,7 +166,7 @@ const examineMemberOnHost = async (
 ): Promise<ExaminedHost> => {
   if (etcd === undefined) return { member, etcdName: '' }
   const memberAndName = (start: EtcdCandidate) => ({
-    member: withUsableDetours(member, startSettings(start)),
+    member: withUsableLocalRoutes(member, startSettings(start)),
     etcdName: startSettings(start)?.value('name') ?? '',
   })
   const { serviceName, ...container } = etcd
@@ -178,7 +183,7 @@ const examineMemberOnHost = async (
     return { ...before, files: [...before.files, ...files] }
   }
   // With `layout: own` the inputs say where the files must go, and not where they are.
-  const given = run.inputs.desired.ownLayout ? {} : run.inputs.givenPlaces
+  const given = run.inputs.desired.migrateLayout ? {} : run.inputs.explicitLayout
   const unread = { etcd, service, files: [] }
   const configured = await withFiles(unread, configFilesToCheck(unread))
   const examined = await withFiles(configured, filesToCheckForAdopted(configured, given))
@@ -191,7 +196,7 @@ const examineMemberOnHost = async (
  * is the etcd of one member, and `listed` is the member list, if it is known.
  */
 const desiredForAdoptedCluster = (
-  { inputs: { desired, givenPlaces } }: DiscoveryContext,
+  { inputs: { desired, explicitLayout } }: DiscoveryContext,
   hosts: readonly ExaminedHost[],
   model: EtcdCandidate,
   listed: readonly MemberListed[],
@@ -203,20 +208,20 @@ const desiredForAdoptedCluster = (
     hosts.map(({ member }) => member),
     [...listed.filter(({ name }) => name !== ''), ...rowsFromHosts],
   )
-  const atPorts = withPortsOf(withMembersReplaced(desired, everyone), model)
+  const atPorts = withPortsAndServiceOf(withMembersReplaced(desired, everyone), model)
   // A given name differs from the found one while the service is being renamed.
-  const { serviceName = atPorts.layout.serviceName } = givenPlaces
+  const { serviceName = atPorts.layout.serviceName } = explicitLayout
   const located = { ...atPorts, layout: { ...atPorts.layout, serviceName } }
   const layouts = hosts.flatMap(({ facts }, index) =>
     facts ? [[everyone[index]!.name, facts.adopted.layout] as const] : [],
   )
   const [first] = layouts
-  if (desired.ownLayout || first === undefined) return located
+  if (desired.migrateLayout || first === undefined) return located
   const hasOurMember = hosts.some(({ etcdName, discovery }) => etcdName !== '' && discovery === undefined)
   return {
     ...located,
     layout: hasOurMember ? located.layout : first[1],
-    layouts: Object.fromEntries(layouts),
-    givenLayout: givenPlaces,
+    adoptedLayouts: Object.fromEntries(layouts),
+    explicitLayout,
   }
 }

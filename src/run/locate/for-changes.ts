@@ -4,7 +4,7 @@
  * attempt is completed, because at the wrong paths or ports healthy members seem to have lost their quorum.
  * `ownLayout` means that the members must move to etcd-deploy's layout.
  */
-import { type Desired, isGiven } from '../../cluster/desired.js'
+import { type Desired, isInputSet } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { GivenPaths } from '../../cluster/paths.js'
@@ -23,9 +23,9 @@ import { presentMembers } from '../../plan/state/present-members.js'
 import {
   fillUnsetInputs,
   needsAnotherObservation,
-  withNames,
-  withPinnedInputs,
-  guessUnsetInputs,
+  withMemberNames,
+  withInputsFixedForRun,
+  fillUnsetInputsFromUnits,
 } from '../../plan/unset-inputs/kept-inputs.js'
 import type { HostSession } from '../../ssh/host-session.js'
 import { type DiscoveryContext, withDesired } from '../run.js'
@@ -37,7 +37,7 @@ import { readUnits } from './units.js'
  * Returns a function that finds and observes the members, in any tool's layout, and fills in the inputs that
  * are not set. Each call begins where the last one found the members.
  */
-export const newMemberFinder = (
+export const createMemberFinder = (
   run: DiscoveryContext,
   sessions: readonly HostSession[],
 ): (() => Promise<LocatedAndObserved>) => {
@@ -46,7 +46,7 @@ export const newMemberFinder = (
   let criteria: GivenPaths | undefined
   const findAdopted = async (desired: Desired) => {
     const found = criteria && (await observeAdopted(withDesired(run, desired), sessions, criteria))
-    if (!found?.desired.ownLayout || !found.observed.hosts.some((host) => host.adopted)) return found
+    if (!found?.desired.migrateLayout || !found.observed.hosts.some((host) => host.adopted)) return found
     const completed = await withNewLayoutFacts(requested, found)
     last = completed.desired
     return completed
@@ -56,12 +56,12 @@ export const newMemberFinder = (
     if (foundAgain) return foundAgain
     const { desired, firstPass } = await firstRoundTripInOurLayout(requested, last, sessions)
     const oldLayout = formerLayoutToSearch(desired, firstPass.observed)
-    last = oldLayout ? { ...desired, ownLayout: true } : desired
-    criteria = oldLayout ?? searchCriteria(desired, firstPass.observed, run.inputs.givenPlaces)
+    last = oldLayout ? { ...desired, migrateLayout: true } : desired
+    criteria = oldLayout ?? searchCriteria(desired, firstPass.observed, run.inputs.explicitLayout)
     const found = await findAdopted(last)
     if (found) return found
     criteria = undefined
-    requested = withPinnedInputs(requested, last)
+    requested = withInputsFixedForRun(requested, last)
     return { desired, sites: makeSites(sessions, desired), observed: await firstPass.complete() }
   }
 }
@@ -78,7 +78,7 @@ const withServiceName = (desired: Desired, serviceName: string): Desired => ({
 })
 
 const guessFromUnits = async (requested: Desired, sessions: readonly HostSession[]): Promise<Desired> =>
-  guessUnsetInputs(
+  fillUnsetInputsFromUnits(
     requested,
     (await readUnits(sessions, requested)).map((reply) => reply?.unit ?? ''),
   )
@@ -132,11 +132,11 @@ const withNewLayoutFacts = async (
 ): Promise<LocatedAndObserved> => {
   const { hosts } = found.observed
   const { serviceName } = found.desired.layout
-  const named = withNames(
+  const named = withMemberNames(
     withServiceName(requested, serviceName),
     hosts.map(({ member }) => member),
   )
-  const filled = fillUnsetInputs({ ...named, ownLayout: true }, found.observed)
+  const filled = fillUnsetInputs({ ...named, migrateLayout: true }, found.observed)
   const observe = async (desired: Desired): Promise<LocatedAndObserved> => ({
     desired,
     sites: found.sites.map((site) => makeSite(site, desired, site.discovery)),
@@ -149,12 +149,12 @@ const withNewLayoutFacts = async (
   })
   const first = await observe(filled)
   const isCaDirFixed =
-    isGiven(requested, 'ca-dir') || presentMembers(filled, hosts).some(({ isOurs }) => isOurs)
+    isInputSet(requested, 'ca-dir') || presentMembers(filled, hosts).some(({ hasOurUnit }) => hasOurUnit)
   // The default directory is often Kubernetes' own.
   const isTaken = ({ destination, ...host }: HostObserved): boolean =>
     destination !== undefined &&
     ((hasOtherCa(filled, destination) && !keepsTlsFiles(filled, host)) ||
-      (destination.exposed ?? []).some(({ of }) => of === 'ca'))
+      (destination.exposedParents ?? []).some(({ of }) => of === 'ca'))
   return isCaDirFixed || !first.observed.hosts.some(isTaken)
     ? first
     : observe({ ...filled, layout: { ...filled.layout, caDir: separateCaDir(serviceName) } })

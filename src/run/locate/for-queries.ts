@@ -6,14 +6,14 @@ import type { Desired, Layout } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import { isHealthCheck } from '../../cluster/operations.js'
-import { type Discovery, UNIT_DIR, overridePaths, DEFAULT_PEER_PORT } from '../../cluster/paths.js'
+import { type DiscoveredMember, UNIT_DIR, overridePaths, DEFAULT_PEER_PORT } from '../../cluster/paths.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
 import { memberList } from '../../etcd/api/etcdctl.js'
 import { parseMemberList, toAnswer } from '../../etcd/api/replies.js'
 import { advisedRun, listOfProblems } from '../../failure.js'
 import { canQuery } from '../../host/as-member.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
-import type { MissingFiles } from '../../host/files.js'
+import type { MissingFilesAndUnit } from '../../host/files.js'
 import type { Site } from '../../host/site.js'
 import { runAndParse } from '../../observe/query.js'
 import {
@@ -32,14 +32,14 @@ import {
   memberOn,
   searchHost,
   requireClientTools,
-  withPortsOf,
+  withPortsAndServiceOf,
   failureBeforeAnyChange,
   discoverMember,
 } from './search.js'
 import { type Located, locatedByInputs, makeSite } from './sites.js'
 import { NEEDED_FILES, readUnits } from './units.js'
 
-const filesMissingOnAllHosts = (layout: Layout, replies: readonly MissingFiles[]) =>
+const filesMissingOnAllHosts = (layout: Layout, replies: readonly MissingFilesAndUnit[]) =>
   NEEDED_FILES.filter(({ fileIn }) => replies.every(({ missing }) => missing.includes(fileIn(layout))))
 
 /**
@@ -52,7 +52,7 @@ export const findMembers = async (
   sessions: readonly HostSession[],
   unitDir = UNIT_DIR,
 ): Promise<Located> => {
-  const { desired: requested, givenPlaces: given } = initialRun.inputs
+  const { desired: requested, explicitLayout: given } = initialRun.inputs
   const { dropIn } = overridePaths(requested.layout, unitDir)
   const unitsIn = async (layout: Layout) =>
     (await readUnits(sessions, { layout }, unitDir)).flatMap((reply, index) =>
@@ -93,7 +93,7 @@ export const findMembers = async (
  * directory lacks etcdctl or the certificate on all hosts, and the units name another.
  */
 const mergeLayout = (
-  { ci, inputs: { desired, givenPlaces: given } }: Run,
+  { ci, inputs: { desired, explicitLayout: given } }: Run,
   inUnits: Layout,
   missing: ReturnType<typeof filesMissingOnAllHosts>,
 ): Layout => {
@@ -121,44 +121,51 @@ const searchHosts = async (
   sessions: readonly HostSession[],
   hasCopies: boolean,
 ): Promise<Located> => {
-  const { desired, givenPlaces } = run.inputs
+  const { desired, explicitLayout } = run.inputs
   const hosts = await Promise.all(sessions.map((session) => searchHost(session, memberOn(desired, session))))
   // A health check reports why each member has stopped.
   const state = isHealthCheck(desired.operation) ? 'running or stopped' : 'running'
-  const choice = chooseCluster(hosts, givenPlaces, state)
+  const choice = chooseCluster(hosts, explicitLayout, state)
   if (choice.kind === 'none' && hasCopies) return locatedByInputs(desired, sessions)
   if (choice.kind !== 'found') throw failureBeforeAnyChange(choice.facts)
-  const { etcds, model } = choice
+  const { etcds, sampleEtcd } = choice
   const etcdOf = (member: Member) => etcds[hosts.findIndex((host) => host.member === member)]
   const atUrls = {
     ...desired,
-    members: desired.members.map((one) => withAdvertisedUrls(one, etcdOf(one), model)),
+    members: desired.members.map((one) => withAdvertisedUrls(one, etcdOf(one), sampleEtcd)),
   }
   const unnamedSites = await Promise.all(
     sessions.map(async (session, index) =>
       makeSite(session, desired, await discoverMember(run, session, memberOn(atUrls, session), etcds[index])),
     ),
   )
-  if (hasCopies && model.running && !unnamedSites.some(canQuery)) return locatedByInputs(desired, sessions)
+  if (hasCopies && sampleEtcd.running && !unnamedSites.some(canQuery))
+    return locatedByInputs(desired, sessions)
   requireClientTools(run, unnamedSites)
   const members = withListedNames(
     atUrls.members,
     await requireMemberList(atUrls, unnamedSites.filter(canQuery)),
   )
-  const found = withDataOf(withPortsOf({ ...desired, members }, model), model, givenPlaces.dataDir)
+  const found = withDataOf(
+    withPortsAndServiceOf({ ...desired, members }, sampleEtcd),
+    sampleEtcd,
+    explicitLayout.dataDir,
+  )
   const sites = unnamedSites.map((site, index) => {
     const { name } = members[desired.members.indexOf(hosts[index]!.member)]!
     return makeSite({ ...site, member: name }, found, site.discovery)
   })
   for (const site of sites)
     run.ci.info(`${site.member}: ${describeQueryAccess(site.discovery!, memberOn(found, site))}`)
-  if ('serviceUser' in givenPlaces)
+  if ('serviceUser' in explicitLayout)
     run.ci.info('service-user is not used: the binaries run as the user of etcd')
   return { desired: found, sites }
 }
 
-const describeQueryAccess = ({ owner, toolkit }: Discovery, { clientUrl }: Member): string =>
-  typeof toolkit === 'string' ? toolkit : `${owner} at ${clientUrl}, queried with ${toolkit.programs.etcdctl}`
+const describeQueryAccess = ({ owner, toolsOrReason }: DiscoveredMember, { clientUrl }: Member): string =>
+  typeof toolsOrReason === 'string'
+    ? toolsOrReason
+    : `${owner} at ${clientUrl}, queried with ${toolsOrReason.programs.etcdctl}`
 
 const withDataOf = (
   desired: Desired,

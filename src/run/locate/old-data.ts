@@ -4,7 +4,7 @@ import { stayingAndLeavingMembers, type Desired } from '../../cluster/desired.js
 import { errorSentence } from '../../failure.js'
 import type { Site } from '../../host/site.js'
 import { listOldData } from '../../observe/old-data.js'
-import { withDestroyed } from '../../plan/data/destroy.js'
+import { withDestroyedEtcds } from '../../plan/data/destroy.js'
 import { oldDataLocations } from '../../plan/data/old-data-paths.js'
 import { chooseCluster } from '../../plan/locate/choose-cluster.js'
 import type { HostSession } from '../../ssh/host-session.js'
@@ -16,7 +16,7 @@ import { searchHost } from './search.js'
  * directories in `dataDirs`. Warns of hosts that cannot be read.
  */
 export const findOldData = async (
-  { ci, inputs: { desired, givenPlaces }, signal, startedAt }: Run,
+  { ci, inputs: { desired, explicitLayout }, signal, startedAt }: Run,
   sessions: readonly (HostSession & Pick<Site, 'discovery'>)[],
   dataDirs: readonly string[] = [],
 ): Promise<OldDataListing> => {
@@ -29,24 +29,25 @@ export const findOldData = async (
     const session = sessions.find((one) => one.member === member.name)
     if (session === undefined) return []
     const { etcds: present, destroyed } = await searchHost(session, member, { withDestroyed: true })
-    return { member, session, etcds: withDestroyed(present, destroyed), all: [...present, ...destroyed] }
+    return { member, session, etcds: withDestroyedEtcds(present, destroyed), all: [...present, ...destroyed] }
   })
   const hosts = (await Promise.all(searches.map((search) => search.catch(warn)))).flat()
-  const choice = chooseCluster(hosts, givenPlaces, 'running or stopped')
+  const choice = chooseCluster(hosts, explicitLayout, 'running or stopped')
   if (choice.kind === 'several')
     ci.warning(`no old data is listed: ${choice.facts.what}; ${choice.facts.next}`)
   const listings = hosts.map(async ({ session, etcds, all }, index) => {
     // A host may have got another address since its member was set up.
-    const isByName = choice.kind === 'none' && (givenPlaces.peerPort ?? givenPlaces.clientPort) === undefined
+    const isByName =
+      choice.kind === 'none' && (explicitLayout.peerPort ?? explicitLayout.clientPort) === undefined
     const named = etcds.find(({ serviceName }) => isByName && serviceName === desired.layout.serviceName)
     const selected = choice.kind === 'found' ? choice.etcds[index] : named
-    const { serviceName, foreign, ...locations } = oldDataLocations(desired.layout, selected, all)
+    const { serviceName, otherServiceDirs, ...locations } = oldDataLocations(desired.layout, selected, all)
     const listed = await listOldData(session, {
       serviceName,
-      directories: [...locations.folders, ...dataDirs],
+      directories: [...locations.dirs, ...dataDirs],
     })
     const found = listed.map((one) =>
-      foreign.includes(formerPath(one.path)) ? { ...one, isShared: true as const } : one,
+      otherServiceDirs.includes(formerPath(one.path)) ? { ...one, isShared: true as const } : one,
     )
     // Only old data of the service that the run has locked may be deleted.
     const isLocked = serviceName === (session.discovery?.serviceName ?? desired.layout.serviceName)
@@ -69,7 +70,7 @@ export const findOldData = async (
  * Returns `found` with the layout of `requested`, except for the service name. Old data may be next to the
  * requested directories, even if the cluster has moved away from them.
  */
-export const withGivenDirectories = (found: Desired, requested: Desired): Desired => ({
+export const withRequestedDirectories = (found: Desired, requested: Desired): Desired => ({
   ...found,
   layout: { ...requested.layout, serviceName: found.layout.serviceName },
 })

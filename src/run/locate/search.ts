@@ -3,7 +3,7 @@ import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js
 import { type Member, portOf } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import { isRestartOperation } from '../../cluster/operations.js'
-import { type Discovery, DEFAULT_PEER_PORT } from '../../cluster/paths.js'
+import { type DiscoveredMember, DEFAULT_PEER_PORT } from '../../cluster/paths.js'
 import {
   Failure,
   type FailureFacts,
@@ -61,7 +61,7 @@ export const searchHost = async (
  * Returns the inputs with the peer port of `model`, a member's etcd, and the service name for its lock. The
  * client port comes from the first member's URL in `desired`.
  */
-export const withPortsOf = (desired: Desired, model: EtcdCandidate): Desired => {
+export const withPortsAndServiceOf = (desired: Desired, model: EtcdCandidate): Desired => {
   const peerPort = peerPortOf(model)
   // The lock needs a stable name, and a container's own name changes when it is created again.
   const serviceName = model.serviceName ?? (peerPort === DEFAULT_PEER_PORT ? 'etcd' : `etcd-${peerPort}`)
@@ -77,29 +77,35 @@ export const withPortsOf = (desired: Desired, model: EtcdCandidate): Desired => 
  * backup, the client tools must include a binary that verifies snapshots. Throws Failure.
  */
 export const discoverMember = async (
-  { inputs: { desired, givenPlaces } }: DiscoveryContext,
+  { inputs: { desired, explicitLayout } }: DiscoveryContext,
   session: HostSession,
   member: Member,
   etcd: EtcdCandidate | undefined,
-): Promise<Discovery> => {
+): Promise<DiscoveredMember> => {
   const files = etcd?.running
-    ? await checkMemberFiles(session, etcd.running.process, filesToCheckForDiscovery(etcd, givenPlaces))
+    ? await checkMemberFiles(session, etcd.running.process, filesToCheckForDiscovery(etcd, explicitLayout))
     : []
-  const discovery = decideDiscovery(member, etcd, givenPlaces, files)
+  const discovery = decideDiscovery(member, etcd, explicitLayout, files)
   if (desired.operation !== 'backup') return discovery
-  return { ...discovery, toolkit: await withSnapshotTool(makeSite(session, desired, discovery), discovery) }
+  return {
+    ...discovery,
+    toolsOrReason: await withSnapshotTool(makeSite(session, desired, discovery), discovery),
+  }
 }
 
 /**
  * Returns a host's client tools for a backup, or the reason why it has none. Before 3.6, etcdctl can replace
  * a missing etcdutl.
  */
-const withSnapshotTool = async (site: Site, { toolkit }: Discovery): Promise<Discovery['toolkit']> => {
-  if (typeof toolkit === 'string' || toolkit.programs.etcdutl !== '') return toolkit
-  const { etcdctl } = toolkit.programs
+const withSnapshotTool = async (
+  site: Site,
+  { toolsOrReason }: DiscoveredMember,
+): Promise<DiscoveredMember['toolsOrReason']> => {
+  if (typeof toolsOrReason === 'string' || toolsOrReason.programs.etcdutl !== '') return toolsOrReason
+  const { etcdctl } = toolsOrReason.programs
   const { stdout } = await runEtcdctl(site, { argv: ['etcdctl', 'version'], timeoutMs: 10_000 })
   return /^etcdctl version: 3\.[45]\./.test(stdout)
-    ? { ...toolkit, programs: { ...toolkit.programs, etcdutl: etcdctl } }
+    ? { ...toolsOrReason, programs: { ...toolsOrReason.programs, etcdutl: etcdctl } }
     : `there is no etcdutl, which is needed to verify a snapshot (install it beside ${etcdctl})`
 }
 
@@ -113,8 +119,8 @@ export const requireClientTools = (
 ): void => {
   const { each, problems } = listOfProblems(
     sites.flatMap(({ member, discovery }) =>
-      discovery?.process && typeof discovery.toolkit === 'string'
-        ? { where: member, what: discovery.toolkit }
+      discovery?.process && typeof discovery.toolsOrReason === 'string'
+        ? { where: member, what: discovery.toolsOrReason }
         : [],
     ),
   )

@@ -2,10 +2,10 @@
  * Builds each member's `Site`: its SSH session with its layout. Outside this directory, only the planners use
  * a layout for the whole cluster.
  */
-import { applyDetours } from '../../cluster/addresses.js'
+import { locallyReachableAddress } from '../../cluster/addresses.js'
 import { type Desired, stayingAndLeavingMembers, type Layout, layoutOf } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { Discovery } from '../../cluster/paths.js'
+import type { DiscoveredMember } from '../../cluster/paths.js'
 import { metricsUrlAt } from '../../etcd/flags/flags.js'
 import { clientToolsOf } from '../../host/as-member.js'
 import type { EtcdSession, Site } from '../../host/site.js'
@@ -31,7 +31,7 @@ export const withEtcdLogin = (sessions: readonly HostSession[], inputs: Inputs):
 }
 
 /** Returns the site of a session's member. Without a discovery, the layout comes from `desired`. */
-export const makeSite = (session: EtcdSession, desired: Desired, discovery?: Discovery): Site => {
+export const makeSite = (session: EtcdSession, desired: Desired, discovery?: DiscoveredMember): Site => {
   const { member, target, run, hold, openTcp, close, ping, reconnect, login } = session
   const wanted = layoutOf(desired, { name: member })
   const { detours } = stayingAndLeavingMembers(desired).find(({ name }) => name === member) ?? {}
@@ -54,7 +54,7 @@ export const makeSite = (session: EtcdSession, desired: Desired, discovery?: Dis
 
 /** Returns `openTcp` for a host that reaches its own member at another address than the advertised one. */
 const takingDetours = (openTcp: Site['openTcp'], detours: Site['detours']): Site['openTcp'] =>
-  detours ? (address, ...rest) => openTcp(applyDetours(detours, address), ...rest) : openTcp
+  detours ? (address, ...rest) => openTcp(locallyReachableAddress(detours, address), ...rest) : openTcp
 
 /** A path that cannot exist or be created. */
 const NOWHERE = '/dev/null/none'
@@ -64,7 +64,7 @@ const NOWHERE = '/dev/null/none'
  * directories of binaries, TLS files and a container's data are set to a path that cannot exist. A container
  * gets the service name `pid:PID` (sh/lib/show-service.sh).
  */
-const layoutWithoutFiles = (layout: Layout, { serviceName, process, dataDir }: Discovery): Layout => ({
+const layoutWithoutFiles = (layout: Layout, { serviceName, process, dataDir }: DiscoveredMember): Layout => ({
   ...layout,
   serviceName: serviceName ?? `pid:${process?.pid ?? 0}`,
   binDir: NOWHERE,
@@ -79,7 +79,7 @@ const layoutWithoutFiles = (layout: Layout, { serviceName, process, dataDir }: D
 export const makeSites = (
   sessions: readonly HostSession[],
   desired: Desired,
-  discoveries: readonly (Discovery | undefined)[] = [],
+  discoveries: readonly (DiscoveredMember | undefined)[] = [],
 ): readonly Site[] =>
   stayingAndLeavingMembers(desired).map(({ name }, index) =>
     makeSite({ ...sessions[index]!, member: name }, desired, discoveries[index]),
@@ -114,7 +114,7 @@ export const sitesForStep = (
     const { unconfirmed, binaries, files } = hostOf(observed, { name }).destination ?? {}
     const wasInterrupted = unconfirmed && binaries?.etcdctl && files?.serverKey
     if (wasInterrupted || membersInNewLayout(stages).includes(name)) return makeSite(site, target)
-    const isSetUp = Object.hasOwn(target.layouts ?? {}, name) && clientToolsOf(site) === undefined
+    const isSetUp = Object.hasOwn(target.adoptedLayouts ?? {}, name) && clientToolsOf(site) === undefined
     return makeSite(
       site,
       target,
@@ -132,8 +132,11 @@ export interface ServiceLock {
  * Returns the locks to take on each host: that of the member's service and, if the service is being renamed,
  * that of the new name.
  */
-export const locksToTake = ({ desired: { layout, ownLayout }, sites }: Located): readonly ServiceLock[] =>
+export const locksToTake = ({ desired: { layout, migrateLayout }, sites }: Located): readonly ServiceLock[] =>
   sites.flatMap((session) => {
-    const names = [session.discovery?.serviceName ?? layout.serviceName, ownLayout ? layout.serviceName : []]
+    const names = [
+      session.discovery?.serviceName ?? layout.serviceName,
+      migrateLayout ? layout.serviceName : [],
+    ]
     return [...new Set(names.flat())].map((serviceName) => ({ session, serviceName }))
   })

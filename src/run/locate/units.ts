@@ -1,7 +1,7 @@
 /** Reads the unit of the service in the inputs, which is the first step of locating members. */
 import type { Desired, Layout } from '../../cluster/desired.js'
 import { tlsFilePaths, overridePaths, toolPath, UNIT_DIR, unitPath } from '../../cluster/paths.js'
-import { missingFilesCommand, type MissingFiles, findMissingFiles } from '../../host/files.js'
+import { missingFilesCommand, type MissingFilesAndUnit, findMissingFiles } from '../../host/files.js'
 import type { Command, HostSession } from '../../ssh/host-session.js'
 
 /** The inputs for directories, each with a file that is needed to query the members. */
@@ -28,7 +28,7 @@ export const readUnits = (
   sessions: readonly HostSession[],
   desired: Pick<Desired, 'layout'>,
   unitDir = UNIT_DIR,
-): Promise<readonly (MissingFiles | undefined)[]> =>
+): Promise<readonly (MissingFilesAndUnit | undefined)[]> =>
   Promise.all(
     sessions.map((session) => findMissingFiles(session, unitQuery(desired, unitDir)).catch(() => undefined)),
   )

@@ -97,7 +97,7 @@ const withOpenSnapshot = (
   if (snapshot.member === site.member && !snapshot.isOldData) return open(snapshot.path)
   return withScratchDir(site, async (folder) => {
     const path = `${folder}/snapshot.db`
-    await run.group('Send the snapshot', () => source.deliver([{ session: site, path }]))
+    await run.group('Send the snapshot', () => source.copyToHosts([{ session: site, path }]))
     return open(path)
   })
 }
@@ -112,9 +112,10 @@ const compareRequestedKeys = async (stores: KeyStores, request: RestoreRequest) 
   const candidates = candidatePrefixes(unclear)
   const totals = await countKeysInRanges(stores.snapshot, candidates.map(prefixRange))
   const withKeys = new Set(candidates.filter((_, at) => totals[at]! > 0))
-  const { prefixes, questions } = resolvePrefixes(keys, unclear, (prefix) => withKeys.has(prefix))
-  const surveys = questions.length > 0 ? [] : await surveyPrefixes(stores, widestPrefixes(prefixes), request)
-  return { questions, surveys }
+  const { prefixes, unresolvedLines } = resolvePrefixes(keys, unclear, (prefix) => withKeys.has(prefix))
+  const surveys =
+    unresolvedLines.length > 0 ? [] : await surveyPrefixes(stores, widestPrefixes(prefixes), request)
+  return { questions: unresolvedLines, surveys }
 }
 
 /**
@@ -144,7 +145,7 @@ const planAndWriteKeys = async (
     run.progress.restored = { snapshot, revision: contents.revision, differences, keysWritten }
   }
   onWritten(0)
-  const surveyed = { member: member.name, snapshot, contents, questions, surveys }
+  const surveyed = { member: member.name, snapshot, contents, unresolvedLines: questions, surveys }
   const plan = await showPlan(run, observed, planRestoreKeys(desired, observed, surveyed))
   if (desired.mode === 'plan') return
   const { verify, close } = finalChecks(run, { ...hosts, plan })

@@ -19,9 +19,9 @@ import {
 import { unitSettings } from '../../etcd/settings/settings.js'
 import { authenticationInDatabase } from '../../etcd/storage/database.js'
 import { Failure, nextStepOf, NOTHING_CHANGED, type StateFacts } from '../../failure.js'
-import { readMemberRows } from '../../host/data.js'
+import { readMemberPages } from '../../host/data.js'
 import { readTimeSinceRestore } from '../../host/history.js'
-import { readRestoreTraces } from '../../host/restore.js'
+import { readRestoreHostFacts } from '../../host/restore.js'
 import { withScratchDir } from '../../host/scratch-member.js'
 import type { Site } from '../../host/site.js'
 import { readPastRevision } from '../../observe/past-revision.js'
@@ -52,7 +52,7 @@ import { planResumedRestore } from '../../plan/restore/resume.js'
 import { membersIn } from '../../plan/stage.js'
 import { REVERSIBLE_STAGES } from '../../plan/stages/restore.js'
 import { hostOf } from '../../plan/state/hosts.js'
-import { settingsDigest } from '../../plan/steps/digest.js'
+import { restoreInputsDigest } from '../../plan/steps/digest.js'
 import { refusedDigestFailure } from '../../plan/steps/refused-digest.js'
 import type { HostSession } from '../../ssh/host-session.js'
 import { issueClientCertificates } from '../certificates/client-files.js'
@@ -70,7 +70,10 @@ import { type RestoreObservation, makeRestoreSource, testSnapshotBeforeRestore }
 export const restore = async (initialRun: Run): Promise<void> => {
   const chooseSource = await prepareSource(initialRun)
   await withCluster(initialRun, async (observe) => {
-    const situation = await readRestoreSituation(await observe(), settingsDigest(initialRun.inputs.desired))
+    const situation = await readRestoreSituation(
+      await observe(),
+      restoreInputsDigest(initialRun.inputs.desired),
+    )
     const record = committedRestore(situation) ?? repeatedRestore(situation)
     return record
       ? continueRestore(withRestoreTarget(situation, record), record)
@@ -93,13 +96,20 @@ const readRestoreSituation = async (
   const asked = desired.restore!
   // A file on the runner may have another path in the next run, or other content at the same path.
   const from = progress.restored?.snapshot.sha256 ?? JSON.stringify(asked.from)
-  const situation = { ...observation, desired, asked, from, settings, traces: [] }
+  const situation = {
+    ...observation,
+    desired,
+    restoreRequest: asked,
+    restoreFromKey: from,
+    inputsDigest: settings,
+    hostFacts: [],
+  }
   const refusal = refusalByGuards(desired, observation.observed)
   if (refusal) publishRestorePlan(situation, refusal)
   refuseRestoreOnFindings(situation, unchangeableFindings(situation))
   return {
     ...situation,
-    traces: await Promise.all(observation.sites.map((site) => readRestoreFactsOfHost(situation, site))),
+    hostFacts: await Promise.all(observation.sites.map((site) => readRestoreFactsOfHost(situation, site))),
   }
 }
 
@@ -109,7 +119,7 @@ const readRestoreFactsOfHost = async (
 ): Promise<RestoreHostFacts> => {
   const { destroyed, restored, hasMemberData } = hostOf(observed, { name: site.member })
   const [traces, since, destroyedRevision, access] = await Promise.all([
-    readRestoreTraces(site),
+    readRestoreHostFacts(site),
     restored &&
       readTimeSinceRestore(site, {
         ...restored,
@@ -118,20 +128,20 @@ const readRestoreFactsOfHost = async (
       }),
     destroyed && readPastRevision(site, destroyed),
     // A restore is the fix for a damaged database, so it must work even if this read fails.
-    hasMemberData ? readMemberRows(site).then(authenticationInDatabase, () => undefined) : undefined,
+    hasMemberData ? readMemberPages(site).then(authenticationInDatabase, () => undefined) : undefined,
   ])
   return {
     ...traces,
-    ...(since && { since }),
+    ...(since && { sinceRestore: since }),
     ...(destroyedRevision && { destroyedRevision }),
-    ...(access && { access }),
+    ...(access && { oldAuthState: access }),
   }
 }
 
-const unchangedStateOfRestore = ({ traces }: RestoreObservation): StateFacts => {
-  if (!traces.some(({ record }) => isRestoreUnfinished(record))) return NOTHING_CHANGED
+const unchangedStateOfRestore = ({ hostFacts }: RestoreObservation): StateFacts => {
+  if (!hostFacts.some(({ record }) => isRestoreUnfinished(record))) return NOTHING_CHANGED
   const state = 'this run changed nothing, and the earlier restore is still unfinished'
-  return traces.some(({ record }) => record?.phase === 'committed')
+  return hostFacts.some(({ record }) => record?.phase === 'committed')
     ? { state }
     : {
         state: `${state} (while no host has committed it, deploy with cancel-restore: true keeps the old cluster)`,
@@ -143,7 +153,7 @@ const publishRestorePlan = (
   situation: RestoreObservation,
   plan: Plan,
 ): { readonly plan: ReadyPlan; readonly digest: string } => {
-  const target = { ...situation.desired, waypoints: [], isFinal: true }
+  const target = { ...situation.desired, laterTargets: [], isFinal: true }
   const digest = publishPlan(situation.run, situation.observed, { plan, target, logLines: [] })
   // The plan depends on the snapshot too, so the facts of the hosts could not replay it.
   situation.run.progress.recorded = undefined
@@ -167,7 +177,7 @@ const publishAndCheckApproval = (situation: RestoreObservation, plan: Plan, cont
     const { expectPlan } = desired
     const published = publishRestorePlan(situation, plan)
     const isStillApproved =
-      expectPlan === continued?.digest && [undefined, situation.settings].includes(continued.settings)
+      expectPlan === continued?.digest && [undefined, situation.inputsDigest].includes(continued.settings)
     if (!isStillApproved && !approvedPlan(run, observed, { plan: published.plan, target: desired }))
       throw refusedDigestFailure(published.plan, published.digest, desired)
     return Promise.resolve({ ...published, digest: expectPlan || published.digest })
@@ -203,7 +213,7 @@ const beginRestore = async (seen: RestoreObservation, chooseSource: ChooseSource
   refuseRestoreOnFindings(seen, identityFindings(seen))
   const interrupted = uncommittedRestore(seen)
   const pinned = interrupted && asksForSameRestore(seen, interrupted) ? interrupted.snapshot : undefined
-  const source = await chooseSource(sites, { ...factsForSnapshotChoice(seen), pinned })
+  const source = await chooseSource(sites, { ...factsForSnapshotChoice(seen), earlierChoice: pinned })
   const token = randomBytes(16).toString('hex')
   const situation = withRestoreTarget(seen, { version: restoreVersion(seen, source.snapshot), token })
   refuseRestoreOnFindings(situation, preflightFindings(situation, source.snapshot, run.startedAt))
@@ -226,7 +236,7 @@ const beginRestore = async (seen: RestoreObservation, chooseSource: ChooseSource
     )
     if (mode === 'plan') return
     await applyRestore(situation, plan, {
-      record: { ...record, digest, settings: situation.settings },
+      record: { ...record, digest, settings: situation.inputsDigest },
       source: await makeRestoreSource(situation, { ...source, ...verified }, copies),
     })
   })
@@ -248,7 +258,7 @@ const factsForSnapshotChoice = (situation: RestoreObservation): SourceContext =>
     clusterId: oldClusterId(situation),
     machines: hosts.map(({ machine }) => machine),
     destroyedId: firstDestroyedMember(hosts)?.clusterId,
-    own: { peerUrls: members.map(({ peerUrl }) => peerUrl), addresses, inUnits },
+    restoredPeers: { peerUrls: members.map(({ peerUrl }) => peerUrl), addresses, unitPeerUrls: inUnits },
   }
 }
 
@@ -277,7 +287,7 @@ const applyRestore = async (
   const state: RestoreState = {
     ...given,
     hasBegun: uncommittedRestore(situation) !== undefined,
-    formerState: (name) => stateBeforeRestore(situation, name, { token, now: run.startedAt }),
+    stateBeforeRestore: (name) => stateBeforeRestore(situation, name, { token, now: run.startedAt }),
   }
   const checks = finalChecks(run, { plan, observed, sites })
   const base = createApplyContext(run, plan, {
@@ -298,8 +308,10 @@ const applyRestore = async (
     throw await undoRestore(context, error)
   })
   recordRestoreForReport(run, state.record)
-  const suffix = observed.hosts.map(({ member }) => state.formerState(member).suffix).find(suffixHasMemberId)
-  if (suffix) run.progress.wayBack = { name: `member.${suffix}`, confirm: expectClusterId }
+  const suffix = observed.hosts
+    .map(({ member }) => state.stateBeforeRestore(member).suffix)
+    .find(suffixHasMemberId)
+  if (suffix) run.progress.undoInputs = { name: `member.${suffix}`, confirm: expectClusterId }
   await applyStages('restore', plan.stages.slice(reversible.length), context).catch((error: unknown) => {
     throw withStateAfterCommit(error, run)
   })

@@ -13,12 +13,12 @@ import {
 } from '../../host/scratch-member.js'
 import type { Site } from '../../host/site.js'
 import { examineSnapshotEtcd, type SnapshotServer } from '../../observe/keys.js'
-import { makeMaterials } from '../context/materials.js'
+import { createFileProvider } from '../context/materials.js'
 import type { Run } from '../run.js'
 
 export type { SnapshotServer }
 
-export interface SnapshotToOpen extends Pick<ScratchRequest, 'bump' | 'skipHash'> {
+export interface SnapshotToOpen extends Pick<ScratchRequest, 'bumpRevisionBy' | 'skipHash'> {
   /** An unencrypted snapshot on the host, in a directory that only root can change. */
   readonly path: string
   /** The binaries to use: the member's own, those in a directory, or a release to upload for a `uname -m`. */
@@ -41,10 +41,10 @@ export const withScratchMember = async <T>(
   { binaries, ...snapshot }: SnapshotToOpen,
   work: (member: SnapshotServer & Pick<ScratchEtcd, 'tryLogin'>) => Promise<T>,
 ): Promise<T> => {
-  const materials = makeMaterials(run)
-  const pair = await materials.scratchPair()
+  const materials = createFileProvider(run)
+  const pair = await materials.createScratchKeyPair()
   const open = (toolkit: ClientTools): Promise<T> =>
-    withScratchEtcd(site, { ...snapshot, clientTools: toolkit, pair }, async (etcd) =>
+    withScratchEtcd(site, { ...snapshot, clientTools: toolkit, tlsPair: pair }, async (etcd) =>
       work({ ...(await examineSnapshotEtcd(site, etcd)), tryLogin: etcd.tryLogin }),
     )
   const { binDir } = site.layout
@@ -58,7 +58,7 @@ export const withScratchMember = async <T>(
 
 /** Returns the binaries of a host's member. Throws Failure if they were searched for and not found. */
 const installedClientTools = (site: Site): ClientTools => {
-  const toolkit = site.discovery?.toolkit ?? unprivilegedTools(site.layout.binDir)
+  const toolkit = site.discovery?.toolsOrReason ?? unprivilegedTools(site.layout.binDir)
   if (typeof toolkit !== 'string' && toolkit.programs.etcd !== '') return toolkit
   throw new Failure({
     what: 'cannot open the snapshot in a temporary etcd',

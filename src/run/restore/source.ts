@@ -11,7 +11,7 @@ import {
 } from '../../cluster/data/snapshots.js'
 import { parentOf } from '../../cluster/paths.js'
 import { byteOrderMismatch } from '../../etcd/storage/byte-order.js'
-import { knownMembers } from '../../etcd/storage/database.js'
+import { membersInDatabase } from '../../etcd/storage/database.js'
 import {
   ANOTHER_COPY,
   isBigEndianSnapshot,
@@ -50,9 +50,9 @@ export interface SourceContext {
   /** `uname -m` of each host. */
   readonly machines?: readonly string[]
   /** Only for a whole restore. */
-  readonly own?: RestoredPeers
+  readonly restoredPeers?: RestoredPeers
   /** The snapshot that an earlier run of the same restore chose. */
-  readonly pinned?: Pick<ChosenSnapshot, 'name' | 'sha256' | 'member' | 'path'> | undefined
+  readonly earlierChoice?: Pick<ChosenSnapshot, 'name' | 'sha256' | 'member' | 'path'> | undefined
 }
 
 /** Chooses and verifies the snapshot, and changes nothing. Throws Failure. */
@@ -108,11 +108,11 @@ const sourceOnRunner = async (run: Run, request: RestoreRequest, given: string):
   const file = { path, identities: run.inputs.secrets.snapshotIdentities, signal: run.signal }
   const { name, facts, read } = await openSnapshotFile(file)
   const snapshot = requireIntactSnapshot({ name, member: '', path, release: '', sha256: '' }, facts, request)
-  return makeSnapshotSource(snapshot, read, run.live)
+  return makeSnapshotSource(snapshot, read, run.activity)
 }
 
 const peerUrlsInSnapshot = ({ pages }: SnapshotFileFacts): readonly string[] =>
-  knownMembers(pages, '').rows.flatMap(({ peerUrls }) => peerUrls)
+  membersInDatabase(pages, '').rows.flatMap(({ peerUrls }) => peerUrls)
 
 /**
  * Chooses the wanted snapshot in `snapshot-dir` on all hosts, verifies it, and returns it as the source of a
@@ -124,24 +124,28 @@ const sourceInSnapshotDir = async (
   request: RestoreRequest,
   sessions: readonly HostSession[],
   wanted: SnapshotSelector,
-  { clusterId, destroyedId, own }: SourceContext,
+  { clusterId, destroyedId, restoredPeers }: SourceContext,
 ): Promise<SnapshotSource> => {
   const files = (await Promise.all(sessions.map((session) => storedSnapshotsOn(session, wanted.dir)))).flat()
   const holderOf = (file: StoredSnapshot) => sessions.find(({ member }) => member === file.member)!
   const stored = chooseSnapshot(files, wanted)
   const holder = holderOf(stored)
   const facts = await inspectSnapshot(holder, stored)
-  if (own && wanted.from.kind !== 'name') {
+  if (restoredPeers && wanted.from.kind !== 'name') {
     if (![clusterId, destroyedId].includes(stored.clusterId))
-      refuseSnapshotOfNeighbour(stored, peerUrlsInSnapshot(facts), own)
+      refuseSnapshotOfNeighbour(stored, peerUrlsInSnapshot(facts), restoredPeers)
     // The hosts keep their record of a destroy even after another cluster has run there and lost its data.
     for (const later of wanted.clusterId === ''
       ? newestSnapshotsOfLaterClusters(files, stored.clusterId)
       : [])
-      refuseSnapshotOfSuccessor(later, peerUrlsInSnapshot(await inspectSnapshot(holderOf(later), later)), own)
+      refuseSnapshotOfSuccessor(
+        later,
+        peerUrlsInSnapshot(await inspectSnapshot(holderOf(later), later)),
+        restoredPeers,
+      )
   }
   const snapshot = requireIntactSnapshot(stored, facts, request)
-  return makeSnapshotSource(snapshot, () => readStoredSnapshot(holder, snapshot), run.live, holder)
+  return makeSnapshotSource(snapshot, () => readStoredSnapshot(holder, snapshot), run.activity, holder)
 }
 
 /**
@@ -167,7 +171,7 @@ const sourceAtHostPath = async (
   }
   const mayBePruned = parentOf(snapshot.path) === run.inputs.desired.snapshot.dir
   const read = () => readStoredSnapshot(holder, snapshot)
-  return makeSnapshotSource(snapshot, read, run.live, mayBePruned ? holder : undefined)
+  return makeSnapshotSource(snapshot, read, run.activity, mayBePruned ? holder : undefined)
 }
 
 /**
@@ -244,13 +248,14 @@ export const prepareSource = async (run: Run): Promise<ChooseSource> => {
   }
   return (sessions, context) =>
     openAndLogSnapshotSource(run, NOTHING_CHANGED, async () => {
-      const { locatedRun = run, pinned, destroyedId } = context
+      const { locatedRun = run, earlierChoice, destroyedId } = context
       const clusterId = selectedClusterId(context)
       const open = (): Promise<SnapshotSource> => {
-        if (from.kind === 'path') return sourceAtHostPath(locatedRun, request, sessions, pinned ?? from)
+        if (from.kind === 'path')
+          return sourceAtHostPath(locatedRun, request, sessions, earlierChoice ?? from)
         if (from.kind === 'name' && parseOldDataDirectory(from.name) !== '')
-          return sourceAtHostPath(locatedRun, request, sessions, pinned ?? { path: from.name })
-        const wanted = pinned ? ({ kind: 'name', name: pinned.name } as const) : from
+          return sourceAtHostPath(locatedRun, request, sessions, earlierChoice ?? { path: from.name })
+        const wanted = earlierChoice ? ({ kind: 'name', name: earlierChoice.name } as const) : from
         return sourceInSnapshotDir(
           run,
           request,
@@ -259,14 +264,14 @@ export const prepareSource = async (run: Run): Promise<ChooseSource> => {
           context,
         )
       }
-      if (!pinned) warnOfUnreadHosts(locatedRun, request, sessions)
+      if (!earlierChoice) warnOfUnreadHosts(locatedRun, request, sessions)
       const source = await open()
-      if (pinned && pinned.sha256 !== source.snapshot.sha256) {
+      if (earlierChoice && earlierChoice.sha256 !== source.snapshot.sha256) {
         const why = 'it has changed since an earlier run of this restore used it'
         throw unusableSnapshotFailure(source.snapshot.path, { why, next: ANOTHER_COPY })
       }
       requireSameByteOrder(source.snapshot, context)
-      warnAboutChosenSnapshot(run, request, source.snapshot, pinned ? '' : clusterId)
+      warnAboutChosenSnapshot(run, request, source.snapshot, earlierChoice ? '' : clusterId)
       return source
     })
 }

@@ -26,7 +26,7 @@ import type { SnapshotSource } from './source.js'
 export type RestoreObservation = Observation &
   RestoreSituation & {
     /** The `settingsDigest` of the inputs, before any of them is filled in from the hosts. */
-    readonly settings: string
+    readonly inputsDigest: string
   }
 
 /** A temporary copy of the snapshot on a host. */
@@ -42,11 +42,11 @@ interface SnapshotCopy {
  */
 export const testSnapshotBeforeRestore = async (
   situation: RestoreObservation,
-  { snapshot, deliver }: SnapshotSource,
+  { snapshot, copyToHosts }: SnapshotSource,
   copy: SnapshotCopy,
 ): Promise<VerifiedSnapshot> => {
   const { run, desired } = situation
-  await deliver([copy])
+  await copyToHosts([copy])
   const firstHost = planRestoredHosts(situation, run.startedAt)[0]!
   const binaries = needsRelease(firstHost)
     ? { machine: firstHost.host.machine, version: desired.release.version }
@@ -56,15 +56,15 @@ export const testSnapshotBeforeRestore = async (
   return withScratchMember(
     run,
     copy.session,
-    { path: copy.path, binaries, bump, skipHash: !snapshot.hasHash },
+    { path: copy.path, binaries, bumpRevisionBy: bump, skipHash: !snapshot.hasHash },
     async (scratch) => {
       const { contents } = scratch
       const probes = oldMembersNotInHosts(situation, contents.members).map(async (row) => ({
         ...row,
-        answers: (await idIfReachable(copy.session, row)).length > 0,
+        isReachable: (await idIfReachable(copy.session, row)).length > 0,
       }))
       const { login } = copy.session
-      const loginResult = login && contents.access.isOn ? await scratch.tryLogin(login) : undefined
+      const loginResult = login && contents.authState.isOn ? await scratch.tryLogin(login) : undefined
       return {
         snapshot,
         contents,
@@ -83,12 +83,12 @@ export const testSnapshotBeforeRestore = async (
 const readClientsAndKeyLoss = async (
   situation: RestoreObservation,
   scratch: SnapshotServer,
-): Promise<Pick<VerifiedSnapshot, 'clients' | 'loss' | 'goneKeys'>> => {
+): Promise<Pick<VerifiedSnapshot, 'clients' | 'loss' | 'lostKeyCount'>> => {
   const counter = clientCounter()
   const [countError, compared] = await Promise.all([
     countSnapshotClients(scratch, situation.desired.release.version, counter).then(
       () => ({}),
-      (error: unknown) => ({ unread: errorClause(error) }),
+      (error: unknown) => ({ incompleteReason: errorClause(error) }),
     ),
     compareKeys(situation, scratch, counter),
   ])
@@ -103,7 +103,7 @@ const compareKeys = async (
   { run, desired, observed, sites }: RestoreObservation,
   scratch: SnapshotServer,
   counter: ClientCounter,
-): Promise<Pick<VerifiedSnapshot, 'loss' | 'goneKeys'>> => {
+): Promise<Pick<VerifiedSnapshot, 'loss' | 'lostKeyCount'>> => {
   const member = desired.members.find((one) => hostOf(observed, one).service.activeState === 'active')
   if (member === undefined) return { loss: [] }
   const { clientUrl } = atCurrentAddress(member, hostOf(observed, member))
@@ -121,30 +121,35 @@ const compareKeys = async (
     onlyInSnapshot: back,
   }))
   run.progress.restored &&= { ...run.progress.restored, differences }
-  return { loss: lossLines(loss.value), goneKeys: loss.value.gone }
+  return { loss: lossLines(loss.value), lostKeyCount: loss.value.gone }
 }
 
 export const makeRestoreSource = async (
   situation: RestoreObservation,
-  { snapshot, contents, deliver, protect }: SnapshotSource & VerifiedSnapshot,
+  { snapshot, contents, copyToHosts, protectFromDeletion }: SnapshotSource & VerifiedSnapshot,
   copies: readonly SnapshotCopy[],
 ): Promise<RestoreSource> => {
   const { run, desired } = situation
   const { session, path } = copies[0]!
   return {
     contents,
-    protect,
+    protectFromDeletion,
     quota: Math.min(...planRestoredHosts(situation, run.startedAt).map(({ quota }) => quota)),
-    pems: await createTrialCredentials(run, desired),
-    deliver: async () => {
-      if (copies.length > 1) await deliver(copies.slice(1))
+    trialPems: await createTrialCredentials(run, desired),
+    copyToHosts: async () => {
+      if (copies.length > 1) await copyToHosts(copies.slice(1))
       return copies.map((copy) => copy.path)
     },
-    examine: (bump, folder) =>
+    readBumpedContents: (bump, folder) =>
       withScratchMember(
         run,
         session,
-        { path, bump, binaries: session.discovery ? 'installed' : { folder }, skipHash: !snapshot.hasHash },
+        {
+          path,
+          bumpRevisionBy: bump,
+          binaries: session.discovery ? 'installed' : { folder },
+          skipHash: !snapshot.hasHash,
+        },
         (scratch) => Promise.resolve(scratch.contents),
       ),
   }
@@ -157,7 +162,7 @@ export const makeRestoreSource = async (
 const createTrialCredentials = async (
   run: Run,
   { members, certificates }: Desired,
-): Promise<RestoreSource['pems']> => {
+): Promise<RestoreSource['trialPems']> => {
   const [now, key] = [new Date(), 'ecdsa-p256'] as const
   const ca = await createCa(now, 'etcd-deploy restore', key)
   const { authority } = checkAuthority(ca.certificatePem, ca.privateKeyPem(), now)
@@ -171,6 +176,6 @@ const createTrialCredentials = async (
     { ...request, key, subject: [['CN', 'root']] },
     { days: 1, now },
   )
-  run.keepSecret(pair.privateKeyPem())
+  run.maskSecret(pair.privateKeyPem())
   return () => [ca.certificatePem, pair.certificatePem, pair.privateKeyPem()]
 }
