@@ -50,7 +50,9 @@ test('a deploy applies settings to an adopted member through a copy of its confi
   })
   const changed = await cluster.succeed('deploy', asked(3_000_000_000))
   expect(saying(changed, 'can read the metrics')).toBe(1)
-  expect(saying(await cluster.succeed('health'), 'can read the metrics')).toBe(1)
+  const health = await cluster.succeed('health')
+  expect(reportOf(health).verdict?.notes).toContainEqual(expect.stringContaining('can read the metrics'))
+  expect(saying(health, 'can read the metrics')).toBe(0)
 
   // Mount an old file over the copy, so that etcd never sees the new settings.
   const dir = '/etc/systemd/system/etcd-prod.service.d'
