@@ -73,7 +73,7 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 /***/ }),
 
-/***/ 29395:
+/***/ 82073:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -6123,10 +6123,10 @@ const deleteBaseline = async (site) => {
 
 // EXTERNAL MODULE: ./src/observe/health/client-port.ts
 var health_client_port = __webpack_require__(38578);
-// EXTERNAL MODULE: ./src/health/signal.ts
-var signal = __webpack_require__(34144);
-// EXTERNAL MODULE: ./src/observe/health/host-signals.ts
-var host_signals = __webpack_require__(90605);
+// EXTERNAL MODULE: ./src/health/reading.ts
+var reading = __webpack_require__(81490);
+// EXTERNAL MODULE: ./src/observe/health/host-readings.ts
+var host_readings = __webpack_require__(14219);
 ;// CONCATENATED MODULE: ./src/apply/health-hosts.ts
 
 
@@ -6140,7 +6140,7 @@ var host_signals = __webpack_require__(90605);
 const READ_MS = 6000;
 const readHostForGate = async (site) => {
 	try {
-		const host = await (0,abort/* rejectIfLate */.fF)((0,host_signals/* inspectMemberHost */.Z)(site), READ_MS);
+		const host = await (0,abort/* rejectIfLate */.fF)((0,host_readings/* inspectMemberHost */.Z)(site), READ_MS);
 		const settings = host.process && (0,settings_settings/* knownSettings */.Xd)(host, site.discovery?.config);
 		const sockets = settings &&
 			(0,in_force/* socketsOf */.mg)(settings, 'listen-client-urls').filter(({ address }) => !(0,cluster_addresses/* isLoopbackAddress */.Ow)(address));
@@ -6150,7 +6150,7 @@ const readHostForGate = async (site) => {
 		};
 	}
 	catch (error) {
-		return { readings: { host: (0,signal/* failedReading */.yK)((0,src_failure/* errorClause */.Y7)(error)) } };
+		return { readings: { host: (0,reading/* failedReading */.yK)((0,src_failure/* errorClause */.Y7)(error)) } };
 	}
 };
 const sshHealthHosts = (sites, memberOf) => {
@@ -9114,7 +9114,7 @@ var new_ca = __webpack_require__(9731);
 var certificates_issue = __webpack_require__(89201);
 // EXTERNAL MODULE: ./src/run/release-archive.ts
 var release_archive = __webpack_require__(79371);
-;// CONCATENATED MODULE: ./src/run/context/materials.ts
+;// CONCATENATED MODULE: ./src/run/context/file-provider.ts
 
 
 
@@ -11503,8 +11503,8 @@ const keySizesReader = (dbSize, roomForKeys = 1000 + dbSize / MIN_ROW_BYTES) => 
 	return { take, contents };
 };
 
-// EXTERNAL MODULE: ./src/health/host-signals.ts
-var health_host_signals = __webpack_require__(95518);
+// EXTERNAL MODULE: ./src/health/host-readings.ts
+var health_host_readings = __webpack_require__(85018);
 // EXTERNAL MODULE: ./src/host/diagnosis.ts
 var diagnosis = __webpack_require__(49795);
 ;// CONCATENATED MODULE: ./src/observe/health/examine.ts
@@ -11542,7 +11542,7 @@ const figuresFromStatus = (status) => {
 	return { role, version, dbSize, dbSizeInUse };
 };
 const examineMember = (member, status, { host, metrics, settings, quota } = {}) => {
-	const disks = (0,health_host_signals/* hostReading */.Z)({ host }, 'disks');
+	const disks = (0,health_host_readings/* hostReading */.Z)({ host }, 'disks');
 	const freeBytes = disks?.ok ? disks.value[0]?.freeBytes : undefined;
 	const setting = (name) => (0,cluster_desired/* lastFlag */.p3)(settings ?? [], name) ?? '';
 	const retention = setting('auto-compaction-retention');
@@ -13457,4 +13457,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f28fb04dded668f0a02f2565592710bb1fa2932fe3b58dbfe07839244ed803fe') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ffef94890e3df07f08a9ddbed1b7047488ebaa288812bcc3bd87d5b3f1068b9d') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -2332,7 +2332,7 @@ const withApprovedDigest = async ({ ci, inputs, signal }, given) => {
 };
 
 // EXTERNAL MODULE: ./src/run/operations.ts + 8 modules
-var run_operations = __webpack_require__(54236);
+var run_operations = __webpack_require__(20665);
 // EXTERNAL MODULE: ./src/run/run.ts
 var run_run = __webpack_require__(19240);
 ;// CONCATENATED MODULE: ./src/job-operation.ts
@@ -8923,8 +8923,8 @@ var failure = __webpack_require__(1633);
 var advice = __webpack_require__(16888);
 // EXTERNAL MODULE: ./src/health/rule.ts
 var rule = __webpack_require__(98330);
-// EXTERNAL MODULE: ./src/health/signal.ts
-var signal = __webpack_require__(34144);
+// EXTERNAL MODULE: ./src/health/reading.ts
+var reading = __webpack_require__(81490);
 // EXTERNAL MODULE: ./src/health/state.ts
 var health_state = __webpack_require__(70543);
 // EXTERNAL MODULE: ./src/health/verdict.ts
@@ -8946,7 +8946,7 @@ const ONE_CLUSTER = (0,rule/* clusterRule */.pR)({
 		if (input.metricsAnswers)
 			return rule/* UNAVAILABLE_AT_METRICS_PORT */.Z;
 		// The member list also has the ID.
-		return ((input.state.clusterId === '' && (0,rule/* unavailableIfNoneAnswers */.R9)(input)) || (0,signal/* readingOf */.MU)(input.state.clusterId));
+		return ((input.state.clusterId === '' && (0,rule/* unavailableIfNoneAnswers */.R9)(input)) || (0,reading/* readingOf */.MU)(input.state.clusterId));
 	},
 	evaluate: (actualId, input) => {
 		const expectedId = input.expected.clusterId;
@@ -8992,7 +8992,7 @@ const ONE_LEADER = (0,rule/* clusterRule */.pR)({
 	title: 'All agree on one leader',
 	titleBySource: { metrics: 'Exactly one member leads' },
 	subject: 'the leader',
-	reading: (input) => (0,rule/* unavailableIfNoneAnswers */.R9)(input) ?? (0,signal/* readingOf */.MU)(input.state),
+	reading: (input) => (0,rule/* unavailableIfNoneAnswers */.R9)(input) ?? (0,reading/* readingOf */.MU)(input.state),
 	evaluate: (state, input) => {
 		const { answers, members } = input;
 		if (!answers)
@@ -9023,7 +9023,7 @@ const ONE_LEADER = (0,rule/* clusterRule */.pR)({
 	},
 	uncheckedParts: (_, input) => isSplit(input)
 		? [
-			(0,rule/* uncheckedPart */._D)({ kind: 'leader', subject: 'the leader' }, (0,signal/* unavailable */.hU)('they belong to different clusters')),
+			(0,rule/* uncheckedPart */._D)({ kind: 'leader', subject: 'the leader' }, (0,reading/* unavailable */.hU)('they belong to different clusters')),
 		]
 		: (0,health_state/* describeStatusDenied */.Dj)(input.answers).map((names) => ({
 			kind: 'leader',
@@ -9065,10 +9065,10 @@ const alarmsSignal = (input) => {
 	if (answers?.alarms.ok)
 		return answers.alarms;
 	if (metricsAnswers.some(({ check }) => check?.alarm !== undefined && check.error === ''))
-		return (0,signal/* readingOf */.MU)(state.alarms ?? []);
+		return (0,reading/* readingOf */.MU)(state.alarms ?? []);
 	const isTooOld = !answers && metricsAnswers.every(({ check }) => check?.alarm === undefined);
 	const reason = isTooOld ? 'the metrics port shows them since etcd 3.5' : 'no member lists them';
-	return (0,rule/* unavailableIfNoneAnswers */.R9)(input) ?? (0,signal/* unavailable */.hU)(reason);
+	return (0,rule/* unavailableIfNoneAnswers */.R9)(input) ?? (0,reading/* unavailable */.hU)(reason);
 };
 const NO_ALARM = (0,rule/* clusterRule */.pR)({
 	kind: 'alarm',
@@ -9155,7 +9155,7 @@ const VALID_CERTIFICATES = (0,rule/* memberRule */.Rc)({
 	reading: ({ certificates, health }) => certificates?.ok &&
 		!(0,cluster_member/* isPlainUrl */.Aj)(health.endpoint) &&
 		(0,pki_certificate/* certificatesIn */.Yc)(certificates.value.certificate).length === 0
-		? (0,signal/* unavailable */.hU)('the certificate could not be read')
+		? (0,reading/* unavailable */.hU)('the certificate could not be read')
 		: certificates,
 	evaluate: (members, { certificateCheck, members: all }) => {
 		if (certificateCheck === undefined)
@@ -9182,7 +9182,7 @@ const VALID_CLIENT_CERTIFICATE = (0,rule/* clusterRule */.pR)({
 	subject: 'when client-cert expires',
 	reading: ({ certificateCheck }) => {
 		const [certificate] = (0,pki_certificate/* certificatesIn */.Yc)(certificateCheck?.clientCertificate ?? '');
-		return certificateCheck && certificate && (0,signal/* readingOf */.MU)({ ...certificateCheck, certificate });
+		return certificateCheck && certificate && (0,reading/* readingOf */.MU)({ ...certificateCheck, certificate });
 	},
 	evaluate: ({ certificate: { notBefore, notAfter }, inputs, now }) => {
 		const days = (0,expiry/* daysUntil */.AQ)(notAfter, now);
@@ -9246,7 +9246,7 @@ const PEERS_ACCEPT_CERTIFICATES = (0,rule/* memberRule */.Rc)({
 	subject: 'the peer certificates',
 	reading: (member, { members }) => {
 		const tls = members.length > 1 ? peerTlsOf(member) : undefined;
-		return tls && (0,signal/* readingOf */.MU)(tls);
+		return tls && (0,reading/* readingOf */.MU)(tls);
 	},
 	evaluate: (members, { certificateCheck, members: all }) => {
 		// A running member that verifies no certificates accepts all of them.
@@ -9300,8 +9300,8 @@ const REACHABLE_CLIENT_PORTS = (0,rule/* memberRule */.Rc)({
 
 // EXTERNAL MODULE: ./src/cluster/facts/clock.ts
 var clock = __webpack_require__(94196);
-// EXTERNAL MODULE: ./src/health/host-signals.ts
-var host_signals = __webpack_require__(95518);
+// EXTERNAL MODULE: ./src/health/host-readings.ts
+var host_readings = __webpack_require__(85018);
 ;// CONCATENATED MODULE: ./src/health/rules/clocks.ts
 
 
@@ -9310,7 +9310,7 @@ const CLOCKS_IN_SYNC = (0,rule/* memberRule */.Rc)({
 	kind: 'clock',
 	title: "The hosts' clocks agree",
 	subject: 'clocks',
-	reading: (member) => (0,host_signals/* hostReading */.Z)(member, 'clock'),
+	reading: (member) => (0,host_readings/* hostReading */.Z)(member, 'clock'),
 	evaluate: (members) => {
 		// The reference is the clock that most hosts agree with. The runner's clock only breaks a tie.
 		const [reference] = members
@@ -9346,7 +9346,7 @@ const DATA_FILES_IN_PLACE = (0,rule/* memberRule */.Rc)({
 	kind: 'data-missing',
 	title: 'The database and WAL files are in place',
 	subject: 'data files',
-	reading: (member) => (0,host_signals/* hostReading */.Z)(member, 'lostFiles'),
+	reading: (member) => (0,host_readings/* hostReading */.Z)(member, 'lostFiles'),
 	evaluate: (members, input) => members
 		.filter(({ reading }) => reading.length > 0)
 		.map((member) => {
@@ -9367,7 +9367,7 @@ const DATA_FILES_IN_PLACE = (0,rule/* memberRule */.Rc)({
 });
 const describeLostFile = ({ path, movedTo }) => movedTo === undefined ? `${path} was deleted or replaced` : `${path} was moved to ${movedTo}`;
 const knownLostFiles = (member) => {
-	const files = (0,host_signals/* hostReading */.Z)(member, 'lostFiles');
+	const files = (0,host_readings/* hostReading */.Z)(member, 'lostFiles');
 	return files?.ok ? files.value : [];
 };
 const lostFilesAdvice = (member, { members }) => {
@@ -9378,7 +9378,7 @@ const lostFilesAdvice = (member, { members }) => {
 		return { next: `${keepRunning} before you have moved the files back with mv`, nextRun: null };
 	const voters = members.filter(({ health }) => !health.isLearner);
 	const serving = voters.filter(({ health }) => !health.down);
-	const process = (0,host_signals/* hostReading */.Z)(member, 'process');
+	const process = (0,host_readings/* hostReading */.Z)(member, 'process');
 	const service = process?.ok ? process.value.serviceName : undefined;
 	// A defragmentation copies the open database to a new file (etcd server/storage/backend/backend.go).
 	if (lost.every(({ kind }) => kind === 'database')) {
@@ -9455,7 +9455,7 @@ const ROOM_ON_DISK = (0,rule/* memberRule */.Rc)({
 	kind: 'disk-full',
 	title: 'The disks are writable, and have free space and inodes',
 	subject: 'disk space',
-	reading: (member) => (0,host_signals/* hostReading */.Z)(member, 'disks'),
+	reading: (member) => (0,host_readings/* hostReading */.Z)(member, 'disks'),
 	evaluate: (members) => members.flatMap((member) => {
 		const problems = member.reading.flatMap((disk) => {
 			const problem = diskProblem(disk, member);
@@ -9543,7 +9543,7 @@ const FREE_DESCRIPTORS = (0,rule/* memberRule */.Rc)({
 	title: 'Every member has free file descriptors',
 	subject: 'file descriptors',
 	reading: ({ metrics }) => metrics?.ok && metrics.value.descriptors.limit === 0
-		? (0,signal/* unavailable */.hU)('the metrics lack the limit')
+		? (0,reading/* unavailable */.hU)('the metrics lack the limit')
 		: metrics,
 	evaluate: (members, { from }) => {
 		const limited = members.filter(({ reading }) => reading.descriptors.limit > RESERVED);
@@ -9577,7 +9577,7 @@ const NOT_FROZEN = (0,rule/* memberRule */.Rc)({
 	kind: 'frozen',
 	title: 'No etcd process is frozen',
 	subject: 'frozen processes',
-	reading: (member) => (0,host_signals/* hostReading */.Z)(member, 'process'),
+	reading: (member) => (0,host_readings/* hostReading */.Z)(member, 'process'),
 	evaluate: (members) => members.flatMap(({ name, health, reading }) => {
 		// Container runtimes freeze a cgroup for a moment while they update it.
 		if (reading.frozen === undefined || !health.down)
@@ -9630,8 +9630,8 @@ const WITHIN_MAX_LATENCY = (0,rule/* memberRule */.Rc)({
 		if (expected.maxLatencyMs === undefined)
 			return undefined;
 		return latencyMs === undefined || latencyMethod === 'timeout'
-			? (0,signal/* unavailable */.hU)('no read was timed')
-			: (0,signal/* readingOf */.MU)(latencyMs);
+			? (0,reading/* unavailable */.hU)('no read was timed')
+			: (0,reading/* readingOf */.MU)(latencyMs);
 	},
 	evaluate: (members, { expected: { maxLatencyMs = Infinity } }) => members
 		.filter(({ reading }) => reading > maxLatencyMs)
@@ -9665,9 +9665,9 @@ const MEMBERSHIP = (0,rule/* clusterRule */.pR)({
 	titleBySource: { endpoints: 'Every listed member is a voter that has started' },
 	subject: 'the member list',
 	reading: (input) => input.answers?.members.ok
-		? (0,signal/* readingOf */.MU)(input)
+		? (0,reading/* readingOf */.MU)(input)
 		: ((0,rule/* unavailableIfNoneAnswers */.R9)(input) ??
-			(input.metricsAnswers ? (0,signal/* readingOf */.MU)(input) : (0,signal/* unavailable */.hU)('no member returns it'))),
+			(input.metricsAnswers ? (0,reading/* readingOf */.MU)(input) : (0,reading/* unavailable */.hU)('no member returns it'))),
 	evaluate: ({ answers, metricsAnswers = [], expected, members }) => {
 		// A learner has a status, but rejects linearizable reads (etcd server/etcdserver/api/v3rpc/util.go).
 		const learners = members.filter(({ health }) => health.isLearner).map(({ name }) => name);
@@ -9698,7 +9698,7 @@ const RAFT_MEMBERS = (0,rule/* clusterRule */.pR)({
 	title: 'Raft uses the listed members',
 	reading: ({ raftMismatches, from }) => {
 		if (raftMismatches)
-			return (0,signal/* readingOf */.MU)(raftMismatches);
+			return (0,reading/* readingOf */.MU)(raftMismatches);
 		return from === 'hosts' ? undefined : (0,rule/* unavailableWithoutRoot */.Hi)(from);
 	},
 	evaluate: (atOdds) => atOdds.flatMap(({ member, works, says: description }) => {
@@ -9713,7 +9713,7 @@ const RAFT_MEMBERS = (0,rule/* clusterRule */.pR)({
 	uncheckedParts: (_, { membersWithUnreadRaft = [] }) => membersWithUnreadRaft.length === 0
 		? []
 		: [
-			(0,rule/* uncheckedPart */._D)(RAFT, (0,signal/* unavailable */.hU)(`the raft snapshot of ${membersWithUnreadRaft.join(', ')} could not be read`)),
+			(0,rule/* uncheckedPart */._D)(RAFT, (0,reading/* unavailable */.hU)(`the raft snapshot of ${membersWithUnreadRaft.join(', ')} could not be read`)),
 		],
 });
 const membershipProblems = (answers, expected) => {
@@ -9811,7 +9811,7 @@ const disconnectedMembers = (links, { state, members }) => {
 const PEER_LINKS = (0,rule/* clusterRule */.pR)({
 	...LINKS,
 	title: 'Every member is connected to every other one',
-	reading: ({ links }) => links && (0,signal/* readingOf */.MU)(links),
+	reading: ({ links }) => links && (0,reading/* readingOf */.MU)(links),
 	evaluate: (links, input) => {
 		const disconnected = disconnectedMembers(links, input);
 		const others = links.filter(({ memberId }) => !disconnected.some(({ id }) => id === memberId));
@@ -9839,7 +9839,7 @@ const PEER_LINKS = (0,rule/* clusterRule */.pR)({
 		return [
 			...(0,rule/* uncheckedMembers */.cm)(LINKS, members, members.map(({ metrics }) => metrics)),
 			...(uncheckedNames.length > 0
-				? [(0,rule/* uncheckedPart */._D)(LINKS, (0,signal/* unavailable */.hU)(`endpoints has no URL of ${uncheckedNames.join(', ')}`))]
+				? [(0,rule/* uncheckedPart */._D)(LINKS, (0,reading/* unavailable */.hU)(`endpoints has no URL of ${uncheckedNames.join(', ')}`))]
 				: []),
 		];
 	},
@@ -9866,8 +9866,8 @@ const NEW_PEER_CONNECTIONS = (0,rule/* clusterRule */.pR)({
 			return undefined;
 		// `PEER_LINKS` already reports that link, with the same kind and member.
 		if ((0,peer_links/* deadLinks */.GK)(links).length > 0)
-			return (0,signal/* unavailable */.hU)('a connection between members is already missing');
-		return peerPorts.length > 0 ? (0,signal/* readingOf */.MU)(peerPorts) : (0,signal/* unavailable */.hU)('there is no other host to connect from');
+			return (0,reading/* unavailable */.hU)('a connection between members is already missing');
+		return peerPorts.length > 0 ? (0,reading/* readingOf */.MU)(peerPorts) : (0,reading/* unavailable */.hU)('there is no other host to connect from');
 	},
 	evaluate: (attempts, input) => (0,group_by/* groupBy */.$)(attempts.filter(({ result }) => result === 'failed'), ({ from }) => from).map((failed) => ({
 		kind: 'peer-link',
@@ -9878,7 +9878,7 @@ const NEW_PEER_CONNECTIONS = (0,rule/* clusterRule */.pR)({
 		next: 'do not restart any member yet; check the firewalls and routes to the peer port, and that the names in the peer URLs resolve',
 		...explainLostLeader(failed, input),
 	})),
-	uncheckedParts: (attempts) => [...new Set(attempts.flatMap(({ result, reason }) => (result === 'untested' ? reason : [])))].map((reason) => (0,rule/* uncheckedPart */._D)(NEW_LINKS, (0,signal/* unavailable */.hU)(reason))),
+	uncheckedParts: (attempts) => [...new Set(attempts.flatMap(({ result, reason }) => (result === 'untested' ? reason : [])))].map((reason) => (0,rule/* uncheckedPart */._D)(NEW_LINKS, (0,reading/* unavailable */.hU)(reason))),
 });
 
 // EXTERNAL MODULE: ./src/health/rules/requests.ts
@@ -9894,7 +9894,7 @@ var status_divergence = __webpack_require__(78663);
 
 
 const DATA = { kind: 'data', subject: 'whether the members hold the same data' };
-const DENIED = (0,signal/* unavailable */.hU)('etcd denies their hashes to a user without the role root');
+const DENIED = (0,reading/* unavailable */.hU)('etcd denies their hashes to a user without the role root');
 const SAME_DATA = (0,rule/* clusterRule */.pR)({
 	...DATA,
 	title: 'The members hold the same data',
@@ -9904,7 +9904,7 @@ const SAME_DATA = (0,rule/* clusterRule */.pR)({
 		if (data === undefined)
 			return undefined;
 		if (data.unknown === undefined)
-			return (0,signal/* readingOf */.MU)(data);
+			return (0,reading/* readingOf */.MU)(data);
 		// A single voter has nothing to differ from.
 		if ((0,status_answers/* countVoters */.Tu)(state.members) === 1)
 			return undefined;
@@ -9913,7 +9913,7 @@ const SAME_DATA = (0,rule/* clusterRule */.pR)({
 		return { ok: false, reason: data.unknown, isUnexpected: data.isUnexpected === true };
 	},
 	evaluate: ({ divergence }) => (0,rule/* clusterErrors */.mT)('data', divergence ? [`${status_divergence/* DIVERGED */.TL}: ${(0,status_divergence/* describeDivergence */.SB)(divergence)}`] : [], status_divergence/* DIVERGED_STEP */.oJ),
-	uncheckedParts: ({ matching }, input) => (matching ? reasonsForPartialComparison(matching, input) : []).map((reason) => (0,rule/* uncheckedPart */._D)(DATA, (0,signal/* unavailable */.hU)(reason))),
+	uncheckedParts: ({ matching }, input) => (matching ? reasonsForPartialComparison(matching, input) : []).map((reason) => (0,rule/* uncheckedPart */._D)(DATA, (0,reading/* unavailable */.hU)(reason))),
 });
 const reasonsForPartialComparison = (matching, { state, from }) => {
 	const hashed = state.endpoints.filter(({ name, endpoint }) => matching.includes(name) || matching.includes(endpoint));
@@ -9941,7 +9941,7 @@ const SERVICE_RUNNING = (0,rule/* memberRule */.Rc)({
 	kind: 'stopped',
 	title: 'No member is down because its service has stopped',
 	subject: 'service states',
-	reading: (member) => (0,host_signals/* hostReading */.Z)(member, 'service'),
+	reading: (member) => (0,host_readings/* hostReading */.Z)(member, 'service'),
 	evaluate: (members, input) => [
 		...members
 			.filter(({ health, reading }) => health.down &&
@@ -10019,7 +10019,7 @@ const NO_RECENT_RESTARTS = (0,rule/* memberRule */.Rc)({
 	kind: 'restarts',
 	title: 'No member has crashed recently',
 	subject: 'automatic restarts',
-	reading: (member) => (0,host_signals/* hostReading */.Z)(member, 'restarts'),
+	reading: (member) => (0,host_readings/* hostReading */.Z)(member, 'restarts'),
 	evaluate: (members) => members
 		.filter(({ reading }) => reading.recent > 0)
 		.map(({ name, health, reading: { service, recent } }) => {
@@ -10028,9 +10028,9 @@ const NO_RECENT_RESTARTS = (0,rule/* memberRule */.Rc)({
 		return {
 			severity: 'warning',
 			members: [name],
-			cause: `systemd has restarted etcd on ${name} ${(0,src_text/* count */.U9)(recent, 'time')} in the last ${host_signals/* RECENT_RESTART_MINUTES */.O} minutes`,
+			cause: `systemd has restarted etcd on ${name} ${(0,src_text/* count */.U9)(recent, 'time')} in the last ${host_readings/* RECENT_RESTART_MINUTES */.O} minutes`,
 			...(lastExit.ended !== '' && { evidence: `the last process ${(0,service_state/* exitClause */.u_)(lastExit)}` }),
-			next: `check ${journals} on ${name}; this warning ends after ${host_signals/* RECENT_RESTART_MINUTES */.O} minutes without a crash, or after the restart operation`,
+			next: `check ${journals} on ${name}; this warning ends after ${host_readings/* RECENT_RESTART_MINUTES */.O} minutes without a crash, or after the restart operation`,
 			nextRun: (0,failure/* advisedRun */.oF)('restart'),
 			// The check may observe a crash loop between a start and the next crash.
 			...(health.down &&
@@ -10047,7 +10047,7 @@ const STARTS_AT_BOOT = (0,rule/* memberRule */.Rc)({
 	kind: 'boot',
 	title: 'Every unit is enabled, and has the files that it needs to start',
 	subject: 'start at boot',
-	reading: (member) => (0,host_signals/* hostReading */.Z)(member, 'boot'),
+	reading: (member) => (0,host_readings/* hostReading */.Z)(member, 'boot'),
 	evaluate: (members) => members.flatMap(({ name, health, reading: { service, missing, unwritable, unreadable, shadowed } }) => {
 		// The rule `stopped` already reports a missing or masked unit that is not running.
 		if (['not-found', 'masked'].includes(service.loadState) && service.mainPid === 0)
@@ -10150,7 +10150,7 @@ const SETTING_ADVICE = (0,rule/* memberRule */.Rc)({
 	kind: 'settings',
 	title: 'No setting weakens a member',
 	subject: 'weak settings',
-	reading: ({ settingAdvice }) => (settingAdvice?.length ? (0,signal/* readingOf */.MU)(settingAdvice) : undefined),
+	reading: ({ settingAdvice }) => (settingAdvice?.length ? (0,reading/* readingOf */.MU)(settingAdvice) : undefined),
 	evaluate: (members) => sharedWarnings(members).map((finding) => ({ ...finding, isAdvice: true })),
 });
 const isLoopbackUrl = (url) => (0,addresses/* isLoopbackAddress */.Ow)((0,cluster_member/* bareHost */.n0)((0,cluster_member/* urlHostname */.ry)(url)));
@@ -10162,8 +10162,8 @@ const ADVERTISES_OWN_ADDRESS = (0,rule/* clusterRule */.pR)({
 		if (metricsAnswers)
 			return rule/* UNAVAILABLE_AT_METRICS_PORT */.Z;
 		return state.members.length > 0
-			? (0,signal/* readingOf */.MU)(state.members)
-			: (0,signal/* unavailable */.hU)('no member returns the member list');
+			? (0,reading/* readingOf */.MU)(state.members)
+			: (0,reading/* unavailable */.hU)('no member returns the member list');
 	},
 	evaluate: (listed, { members }) => members.flatMap(({ name, health: { memberId, endpoint } }) => {
 		const urls = listed.find(({ id }) => id === memberId)?.clientUrls ?? [];
@@ -10182,7 +10182,7 @@ const ADVERTISES_TLS = (0,rule/* clusterRule */.pR)({
 	kind: 'no-tls',
 	title: 'Every advertised client URL uses TLS',
 	subject: 'the advertised client URLs',
-	reading: ({ hasListenerSettings, state }) => hasListenerSettings || state.members.length === 0 ? undefined : (0,signal/* readingOf */.MU)(state.members),
+	reading: ({ hasListenerSettings, state }) => hasListenerSettings || state.members.length === 0 ? undefined : (0,reading/* readingOf */.MU)(state.members),
 	evaluate: (listed, { state, members }) => listed.flatMap(({ id, name, clientUrls }) => {
 		const urls = clientUrls.filter((url) => url.startsWith('http://'));
 		if (urls.length === 0)
@@ -10220,12 +10220,12 @@ const CLUSTER_VERSION = (0,rule/* clusterRule */.pR)({
 		const minors = new Set(state.endpoints.flatMap(({ version }) => (version === '' ? [] : (0,cluster_version/* minorOf */.Hs)(version))));
 		const isSettled = minors.size === 1 && state.heldAt === undefined;
 		if (isSettled || state.downgradeTo !== undefined)
-			return (0,signal/* readingOf */.MU)(state);
+			return (0,reading/* readingOf */.MU)(state);
 		if (mayHaveChangedVersion)
 			return undefined;
 		if (state.heldAt !== undefined)
-			return (0,signal/* readingOf */.MU)(state);
-		return (0,signal/* unavailable */.hU)(minors.size === 0
+			return (0,reading/* readingOf */.MU)(state);
+		return (0,reading/* unavailable */.hU)(minors.size === 0
 			? 'no member reports its release'
 			: 'the members run different minor releases, and none reports that version');
 	},
@@ -10246,7 +10246,7 @@ const NO_UNFINISHED_RESTORE = (0,rule/* clusterRule */.pR)({
 	kind: 'restore-unfinished',
 	title: 'No restore is unfinished',
 	subject: 'unfinished restores',
-	reading: ({ unfinishedRestore }) => unfinishedRestore && (0,signal/* readingOf */.MU)(unfinishedRestore),
+	reading: ({ unfinishedRestore }) => unfinishedRestore && (0,reading/* readingOf */.MU)(unfinishedRestore),
 	evaluate: ({ why, next, nextRun }) => [
 		{ kind: 'restore-unfinished', severity: 'warning', members: [], cause: why, next, nextRun },
 	],
@@ -10471,7 +10471,7 @@ const cliCommand = ({ clusterName }, subcommand, args) => (0,_advised_command_js
 
 /***/ }),
 
-/***/ 95518:
+/***/ 85018:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -10682,6 +10682,21 @@ const asSymptomOf = ({ kind, next, nextRun, fixFirst, nextInDiagnosis }, symptom
 
 /***/ }),
 
+/***/ 81490:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   MU: function() { return /* binding */ readingOf; },
+/* harmony export */   hU: function() { return /* binding */ unavailable; },
+/* harmony export */   yK: function() { return /* binding */ failedReading; }
+/* harmony export */ });
+const readingOf = (value) => ({ ok: true, value });
+const unavailable = (reason) => ({ ok: false, reason });
+const failedReading = (reason) => ({ ok: false, reason, isUnexpected: true });
+
+
+/***/ }),
+
 /***/ 98330:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -10696,7 +10711,7 @@ const asSymptomOf = ({ kind, next, nextRun, fixFirst, nextInDiagnosis }, symptom
 /* harmony export */   pR: function() { return /* binding */ clusterRule; }
 /* harmony export */ });
 /* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47891);
-/* harmony import */ var _signal_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(34144);
+/* harmony import */ var _reading_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81490);
 
 
 const clusterRule = (rule) => ({
@@ -10753,10 +10768,10 @@ const clusterErrors = (kind, causes, step) => causes.map((cause) => ({
 	...(typeof cause === 'string' ? { cause } : cause),
 	...step,
 }));
-const unavailableWithoutRoot = (from) => (0,_signal_js__WEBPACK_IMPORTED_MODULE_1__/* .unavailable */ .hU)(from === 'metrics' ? 'this needs root' : 'this needs a login to the hosts');
-const UNAVAILABLE_AT_METRICS_PORT = (0,_signal_js__WEBPACK_IMPORTED_MODULE_1__/* .unavailable */ .hU)('this needs root or endpoints');
+const unavailableWithoutRoot = (from) => (0,_reading_js__WEBPACK_IMPORTED_MODULE_1__/* .unavailable */ .hU)(from === 'metrics' ? 'this needs root' : 'this needs a login to the hosts');
+const UNAVAILABLE_AT_METRICS_PORT = (0,_reading_js__WEBPACK_IMPORTED_MODULE_1__/* .unavailable */ .hU)('this needs root or endpoints');
 const unavailableIfNoneAnswers = ({ state }) => state.endpoints.every(({ memberId }) => memberId === '')
-	? (0,_signal_js__WEBPACK_IMPORTED_MODULE_1__/* .unavailable */ .hU)('no member reports its status')
+	? (0,_reading_js__WEBPACK_IMPORTED_MODULE_1__/* .unavailable */ .hU)('no member reports its status')
 	: undefined;
 
 
@@ -10776,7 +10791,7 @@ const unavailableIfNoneAnswers = ({ state }) => state.endpoints.every(({ memberI
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
 /* harmony import */ var _metrics_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62831);
 /* harmony import */ var _rule_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(98330);
-/* harmony import */ var _signal_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34144);
+/* harmony import */ var _reading_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81490);
 
 
 
@@ -10790,9 +10805,9 @@ const databaseSizes = (member, { members, answers }) => {
 	const measured = metrics?.ok ? metrics.value : undefined;
 	const { dbSize = health.dbSize, dbSizeInUse } = (status?.ok ? status.value : measured) ?? {};
 	if (dbSize === 0)
-		return metrics?.ok === false ? metrics : (0,_signal_js__WEBPACK_IMPORTED_MODULE_4__/* .unavailable */ .hU)('etcd does not report the size');
+		return metrics?.ok === false ? metrics : (0,_reading_js__WEBPACK_IMPORTED_MODULE_4__/* .unavailable */ .hU)('etcd does not report the size');
 	const quota = health.dbSizeQuota ?? measured?.quota ?? member.quota;
-	return (0,_signal_js__WEBPACK_IMPORTED_MODULE_4__/* .readingOf */ .MU)({ dbSize, quota, freeBytes: dbSize - (dbSizeInUse || dbSize) });
+	return (0,_reading_js__WEBPACK_IMPORTED_MODULE_4__/* .readingOf */ .MU)({ dbSize, quota, freeBytes: dbSize - (dbSizeInUse || dbSize) });
 };
 const sizeAndQuota = (member, input) => {
 	const sizes = databaseSizes(member, input);
@@ -10800,7 +10815,7 @@ const sizeAndQuota = (member, input) => {
 		return member.metrics || member.quota !== undefined ? sizes : undefined;
 	const { dbSize, quota } = sizes.value;
 	if (quota !== undefined)
-		return (0,_signal_js__WEBPACK_IMPORTED_MODULE_4__/* .readingOf */ .MU)({ dbSize, quota });
+		return (0,_reading_js__WEBPACK_IMPORTED_MODULE_4__/* .readingOf */ .MU)({ dbSize, quota });
 	return member.metrics?.ok === false ? member.metrics : undefined;
 };
 const findUndersizedQuotas = (input) => {
@@ -10875,7 +10890,7 @@ const FEW_FREE_PAGES = (0,_rule_js__WEBPACK_IMPORTED_MODULE_3__/* .memberRule */
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56622);
 /* harmony import */ var _metrics_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(62831);
 /* harmony import */ var _rule_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98330);
-/* harmony import */ var _signal_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(34144);
+/* harmony import */ var _reading_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(81490);
 /* harmony import */ var _timeline_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(23471);
 
 
@@ -10976,11 +10991,11 @@ const logGap = ({ journal, settings = [] }) => {
 	const { since, loggedSince } = journal.value;
 	const outputs = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)(settings, 'log-outputs') || 'default';
 	if (loggedSince === undefined || !/\b(?:default|stderr|stdout|systemd\/journal)\b/.test(outputs))
-		return (0,_signal_js__WEBPACK_IMPORTED_MODULE_6__/* .unavailable */ .hU)('etcd does not log to the journal');
+		return (0,_reading_js__WEBPACK_IMPORTED_MODULE_6__/* .unavailable */ .hU)('etcd does not log to the journal');
 	if (!['info', 'debug'].includes((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)(settings, 'log-level') || 'info'))
-		return (0,_signal_js__WEBPACK_IMPORTED_MODULE_6__/* .unavailable */ .hU)('etcd logs them only with --log-level=info');
+		return (0,_reading_js__WEBPACK_IMPORTED_MODULE_6__/* .unavailable */ .hU)('etcd logs them only with --log-level=info');
 	return loggedSince > since && !(0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .isNewMember */ .jo)(journal.value)
-		? (0,_signal_js__WEBPACK_IMPORTED_MODULE_6__/* .unavailable */ .hU)(`etcd's log was read only back to ${timeOfDay(loggedSince)}`)
+		? (0,_reading_js__WEBPACK_IMPORTED_MODULE_6__/* .unavailable */ .hU)(`etcd's log was read only back to ${timeOfDay(loggedSince)}`)
 		: undefined;
 };
 const SUBJECT = { kind: 'recent-outage', subject: 'outages and elections in the last hour' };
@@ -11100,7 +11115,7 @@ const isLeaderWithFewerChanges = ({ health, reading: { speed } }, { reading: { s
 /* harmony import */ var _cluster_lock_holder_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(44218);
 /* harmony import */ var _ranking_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(18936);
 /* harmony import */ var _rule_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98330);
-/* harmony import */ var _signal_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(34144);
+/* harmony import */ var _reading_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81490);
 
 
 
@@ -11126,7 +11141,7 @@ const NO_MAINTENANCE = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .clusterRule *
 	kind: 'maintenance',
 	title: 'No other run is working on the cluster',
 	subject: 'other runs',
-	reading: ({ lockHolder }) => lockHolder && (0,_signal_js__WEBPACK_IMPORTED_MODULE_2__/* .readingOf */ .MU)(lockHolder),
+	reading: ({ lockHolder }) => lockHolder && (0,_reading_js__WEBPACK_IMPORTED_MODULE_2__/* .readingOf */ .MU)(lockHolder),
 	evaluate: (lockHolder) => [
 		{
 			kind: 'maintenance',
@@ -11160,7 +11175,7 @@ const isDisruptedByRun = (verdict) => verdict?.findings.some(({ kind, isRootCaus
 /* harmony export */ });
 /* harmony import */ var _metrics_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(62831);
 /* harmony import */ var _rule_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98330);
-/* harmony import */ var _signal_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(34144);
+/* harmony import */ var _reading_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81490);
 /* harmony import */ var _format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69627);
 /* harmony import */ var _slow_disk_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77551);
 /* harmony import */ var _slow_link_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(91026);
@@ -11246,7 +11261,7 @@ const REQUESTS_SUCCEED = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .memberRule 
 	reading: ({ metrics, health }, input) => metrics?.ok &&
 		COUNTS_ONE_LISTENER.test(health.version) &&
 		!rateEvidence(failedCalls(metrics.value), input)
-		? (0,_signal_js__WEBPACK_IMPORTED_MODULE_5__/* .unavailable */ .hU)('etcd 3.6.0 to 3.6.5 counts the requests of only one client listener')
+		? (0,_reading_js__WEBPACK_IMPORTED_MODULE_5__/* .unavailable */ .hU)('etcd 3.6.0 to 3.6.5 counts the requests of only one client listener')
 		: metrics,
 	evaluate: (members, input) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .combinedFinding */ .XC)(
 	// An outage or an alarm already explains the failures, which then include this check's own requests.
@@ -11273,7 +11288,7 @@ const REQUESTS_SUCCEED = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .memberRule 
 /* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(91071);
 /* harmony import */ var _metrics_port_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(78059);
 /* harmony import */ var _rule_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98330);
-/* harmony import */ var _signal_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34144);
+/* harmony import */ var _reading_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81490);
 /* harmony import */ var _state_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(70543);
 /* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(10415);
 
@@ -11290,7 +11305,7 @@ const SERVING = (0,_rule_js__WEBPACK_IMPORTED_MODULE_2__/* .clusterRule */ .pR)(
 	titleBySource: { metrics: 'Every member reports at its metrics port that it is healthy' },
 	subject: 'the health of the endpoints',
 	// A missing answer is what this rule reports.
-	reading: ({ members }) => (0,_signal_js__WEBPACK_IMPORTED_MODULE_4__/* .readingOf */ .MU)(members),
+	reading: ({ members }) => (0,_reading_js__WEBPACK_IMPORTED_MODULE_4__/* .readingOf */ .MU)(members),
 	evaluate: (members, input) => {
 		const { answers, metricsAnswers, state } = input;
 		if (members.length === 0)
@@ -11312,7 +11327,7 @@ const READABLE = (0,_rule_js__WEBPACK_IMPORTED_MODULE_2__/* .clusterRule */ .pR)
 	title: 'The member list and the alarms are readable',
 	subject: 'the member list and the alarms',
 	reading: ({ answers }) => answers?.endpoints.some(({ health }) => health.ok && health.value.healthy)
-		? (0,_signal_js__WEBPACK_IMPORTED_MODULE_4__/* .readingOf */ .MU)(answers)
+		? (0,_reading_js__WEBPACK_IMPORTED_MODULE_4__/* .readingOf */ .MU)(answers)
 		: undefined,
 	evaluate: ({ members, alarms }, input) => Object.entries({ 'the member list': members, 'the alarms': alarms }).flatMap(([what, answer]) => {
 		if (answer.ok)
@@ -11455,7 +11470,7 @@ const problemKindOfError = (message, otherwise, isResetTlsError = true) => {
 /* harmony import */ var _metrics_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(62831);
 /* harmony import */ var _ranking_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(18936);
 /* harmony import */ var _rule_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98330);
-/* harmony import */ var _signal_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(34144);
+/* harmony import */ var _reading_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(81490);
 /* harmony import */ var _format_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69627);
 /* harmony import */ var _slow_link_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(91026);
 
@@ -11484,7 +11499,7 @@ const FAST_DISKS = (0,_rule_js__WEBPACK_IMPORTED_MODULE_5__/* .memberRule */ .Rc
 		const isInconclusive = slowSyncsSinceStart(metrics.value, false) &&
 			!slowDiskEvidence({ ...member, reading: metrics.value }, input);
 		return isInconclusive
-			? (0,_signal_js__WEBPACK_IMPORTED_MODULE_8__/* .unavailable */ .hU)('earlier syncs were slow, and nothing was written during the check; the diagnose operation shows them')
+			? (0,_reading_js__WEBPACK_IMPORTED_MODULE_8__/* .unavailable */ .hU)('earlier syncs were slow, and nothing was written during the check; the diagnose operation shows them')
 			: metrics;
 	},
 	evaluate: (members, input) => 
@@ -11648,21 +11663,6 @@ const describeServiceDown = (member, serviceName, state, exit) => {
 	return exit?.ended ? `etcd on ${member} ${exitClause(exit)}${since}` : '';
 };
 const isEnabledAtBoot = ({ unitFileState }) => ['enabled', 'generated'].includes(unitFileState);
-
-
-/***/ }),
-
-/***/ 34144:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   MU: function() { return /* binding */ readingOf; },
-/* harmony export */   hU: function() { return /* binding */ unavailable; },
-/* harmony export */   yK: function() { return /* binding */ failedReading; }
-/* harmony export */ });
-const readingOf = (value) => ({ ok: true, value });
-const unavailable = (reason) => ({ ok: false, reason });
-const failedReading = (reason) => ({ ok: false, reason, isUnexpected: true });
 
 
 /***/ }),
@@ -21729,7 +21729,7 @@ const writeFailure = (probe, cause) => new _failure_js__WEBPACK_IMPORTED_MODULE_
 
 /***/ }),
 
-/***/ 90605:
+/***/ 14219:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -21739,8 +21739,8 @@ const writeFailure = (probe, cause) => new _failure_js__WEBPACK_IMPORTED_MODULE_
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_exit_reason_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(6193);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-/* harmony import */ var _health_host_signals_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(95518);
-/* harmony import */ var _health_signal_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(34144);
+/* harmony import */ var _health_host_readings_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(85018);
+/* harmony import */ var _health_reading_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(81490);
 /* harmony import */ var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
 /* harmony import */ var _host_lock_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(62703);
 /* harmony import */ var _host_network_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(26256);
@@ -21761,7 +21761,7 @@ const writeFailure = (probe, cause) => new _failure_js__WEBPACK_IMPORTED_MODULE_
 const inspectMemberHost = async (site, files = {}) => {
 	const { layout, discovery } = site;
 	const sentMs = Date.now();
-	const { facts, stdout } = await (0,_host_network_js__WEBPACK_IMPORTED_MODULE_5__/* .queryHostSignals */ .OF)(site, _health_host_signals_js__WEBPACK_IMPORTED_MODULE_8__/* .RECENT_RESTART_MINUTES */ .O * 60, expectedPaths(site), files);
+	const { facts, stdout } = await (0,_host_network_js__WEBPACK_IMPORTED_MODULE_5__/* .queryHostSignals */ .OF)(site, _health_host_readings_js__WEBPACK_IMPORTED_MODULE_8__/* .RECENT_RESTART_MINUTES */ .O * 60, expectedPaths(site), files);
 	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .runningSettings */ .t)({ ...facts, config: discovery?.config });
 	const signals = parseHostReadings(stdout, {
 		// An etcd that no unit runs has `pid:\u2026` in place of a service name.
@@ -21791,11 +21791,11 @@ const signalRows = (text) => {
 	const lines = text.split('\n').map((line) => line.split('\t'));
 	return (key) => lines.filter(([first]) => first === key).map((row) => row.slice(1));
 };
-const DISK_TIMED_OUT = (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .failedReading */ .yK)('the disk did not respond in time');
+const DISK_TIMED_OUT = (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .failedReading */ .yK)('the disk did not respond in time');
 const parseHostReadings = (text, context) => {
 	const rows = signalRows(text);
 	const service = parseService(rows, context);
-	const unknownPaths = context.hasUnknownPaths && (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)("etcd's data-dir setting could not be read");
+	const unknownPaths = context.hasUnknownPaths && (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)("etcd's data-dir setting could not be read");
 	return {
 		service,
 		restarts: service.ok ? parseRestarts(rows, service.value) : service,
@@ -21812,12 +21812,12 @@ const unitProperty = (rows, name) => rows('unit')
 	.find(([key]) => key === name)?.[1];
 const parseService = (rows, { serviceName, isInContainer }) => {
 	if (serviceName === undefined)
-		return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)('etcd is not a systemd service');
+		return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)('etcd is not a systemd service');
 	if (!unitProperty(rows, 'ActiveState'))
-		return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .failedReading */ .yK)('systemd did not respond');
+		return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .failedReading */ .yK)('systemd did not respond');
 	// The unit may have started a process since its state was read.
 	const outside = rows('holder').find(([, cgroups]) => !cgroups?.includes(`/${serviceName}.service`));
-	return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)({
+	return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)({
 		...(outside && !isInContainer && { outsidePid: Number(outside[0]) }),
 		...(0,_host_service_js__WEBPACK_IMPORTED_MODULE_6__/* .parseServiceState */ .Et)(rows('unit').map(([line = '']) => line)),
 		name: serviceName,
@@ -21829,10 +21829,10 @@ const parseService = (rows, { serviceName, isInContainer }) => {
 	});
 };
 const parseRestarts = (rows, service) => unitProperty(rows, 'NRestarts') === undefined
-	? (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)('this needs systemd 235 or later')
-	: (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)({ service, recent: Number(rows('restarts')[0]?.[0]) || 0 });
+	? (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)('this needs systemd 235 or later')
+	: (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)({ service, recent: Number(rows('restarts')[0]?.[0]) || 0 });
 const parseBoot = (rows, service) => wasPartRead(rows, 'files')
-	? (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)({
+	? (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)({
 		service,
 		missing: [...new Set(rows('missing').map(([path = '']) => path))],
 		unwritable: inaccessiblePaths(rows('foreign')),
@@ -21843,13 +21843,13 @@ const parseBoot = (rows, service) => wasPartRead(rows, 'files')
 const inaccessiblePaths = (rows) => [
 	...new Map(rows.map(([path = '', uid]) => [path, { path, uid: Number(uid) }])).values(),
 ];
-const NOT_RUNNING = (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)('no etcd process was found');
+const NOT_RUNNING = (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)('no etcd process was found');
 const parseProcess = (rows, { serviceName, isInContainer }) => {
 	const pid = Number(rows('state')[0]?.[0]);
 	if (!(pid > 0))
 		return NOT_RUNNING;
 	const frozen = parseFrozen(rows);
-	return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)({
+	return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)({
 		pid,
 		...(serviceName && !isInContainer && { serviceName }),
 		...(frozen && { frozen }),
@@ -21868,8 +21868,8 @@ const parseLostFiles = (rows) => {
 	if (!wasPartRead(rows, 'all'))
 		return DISK_TIMED_OUT;
 	if (!wasPartRead(rows, 'data'))
-		return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)("etcd's open files could not be inspected");
-	return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)(rows('lost').map(([kind, path = '', target = '']) => ({
+		return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)("etcd's open files could not be inspected");
+	return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)(rows('lost').map(([kind, path = '', target = '']) => ({
 		kind: kind === 'wal' || kind === 'snap-directory' ? kind : 'database',
 		path,
 		...(!['', path].includes(target) && !target.endsWith(' (deleted)') && { movedTo: target }),
@@ -21892,16 +21892,16 @@ const parseDisks = (rows) => {
 		};
 	});
 	if (disks[0]?.usedFor !== 'data')
-		return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)('the data directory was not found');
+		return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)('the data directory was not found');
 	return disks.every(({ totalBytes }) => totalBytes > 0)
-		? (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)(disks)
-		: (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)('the file system does not report its size');
+		? (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)(disks)
+		: (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)('the file system does not report its size');
 };
 const parseClock = (rows, { sentMs, receivedMs }) => {
 	const hostMs = Number(rows('now')[0]?.[0]) * 1000;
 	if (!(hostMs > 0))
-		return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .failedReading */ .yK)('the host did not report its time');
-	return (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)({
+		return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .failedReading */ .yK)('the host did not report its time');
+	return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)({
 		clockSkewMs: hostMs + 500 - (sentMs + receivedMs) / 2,
 		clockErrorMs: 500 + Math.abs(receivedMs - sentMs) / 2,
 	});
@@ -30067,7 +30067,7 @@ const versionAtJoin = (host, release) => (host.adopted && host.binaries.etcd?.ve
 
 /***/ }),
 
-/***/ 1260:
+/***/ 4880:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -35331,7 +35331,7 @@ const hostCollector = (run, sites, windowMs) => {
 /* unused harmony export UNREACHED_SOURCE */
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
 /* harmony import */ var _health_metrics_port_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(78059);
-/* harmony import */ var _health_signal_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(34144);
+/* harmony import */ var _health_reading_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(81490);
 /* harmony import */ var _observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53874);
 /* harmony import */ var _observe_metrics_client_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51149);
 /* harmony import */ var _runner_endpoint_connection_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39174);
@@ -35380,7 +35380,7 @@ const metricsFromEndpoints = ({ inputs }) => inputs.desired.endpoints.map((endpo
 			const path = new URL(_observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .ALL_METRICS */ .qr.path, endpoint).href;
 			const reading = (0,_observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .toMetricsReading */ .jA)(await (0,_observe_metrics_client_js__WEBPACK_IMPORTED_MODULE_2__/* .startMetricsRequest */ .B0)(agent, { ..._observe_health_metrics_js__WEBPACK_IMPORTED_MODULE_1__/* .ALL_METRICS */ .qr, path }, true).reply);
 			// A client URL need not serve HTTP, for example behind a proxy or with --listen-client-http-urls.
-			return reading.ok ? reading : (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_6__/* .unavailable */ .hU)(reading.reason);
+			return reading.ok ? reading : (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_6__/* .unavailable */ .hU)(reading.reason);
 		}
 		catch (error) {
 			// Node throws at once for a key that it cannot load.
@@ -35829,16 +35829,16 @@ var unit = __webpack_require__(25427);
 var failure = __webpack_require__(1633);
 // EXTERNAL MODULE: ./src/health/certificate-expiry.ts
 var certificate_expiry = __webpack_require__(97621);
-// EXTERNAL MODULE: ./src/health/signal.ts
-var signal = __webpack_require__(34144);
+// EXTERNAL MODULE: ./src/health/reading.ts
+var reading = __webpack_require__(81490);
 // EXTERNAL MODULE: ./src/host/lock.ts
 var lock = __webpack_require__(62703);
 // EXTERNAL MODULE: ./src/host/turn-marker.ts
 var turn_marker = __webpack_require__(66538);
 // EXTERNAL MODULE: ./src/message.ts
 var message = __webpack_require__(9568);
-// EXTERNAL MODULE: ./src/observe/health/host-signals.ts
-var host_signals = __webpack_require__(90605);
+// EXTERNAL MODULE: ./src/observe/health/host-readings.ts
+var host_readings = __webpack_require__(14219);
 // EXTERNAL MODULE: ./src/cluster/roll/history.ts
 var roll_history = __webpack_require__(2544);
 // EXTERNAL MODULE: ./src/health/timeline.ts
@@ -35870,21 +35870,21 @@ const UNIT_EVENTS = new Map([
 const readMemberJournal = async (site) => {
 	const { serviceName } = site.layout;
 	if (serviceName.startsWith('pid:'))
-		return (0,signal/* unavailable */.hU)('etcd is not a systemd service');
+		return (0,reading/* unavailable */.hU)('etcd is not a systemd service');
 	return (0,run_script/* runScript */.j3)(site, {
 		label: 'read the last hour of the journal',
 		script: scripts.sh['last-hour'],
 		args: [serviceName, String(timeline/* RECENT_OUTAGE_MINUTES */.mx * 60), ...UNIT_EVENTS.keys()],
 		timeoutMs: 15_000,
 		what: 'cannot read the journal',
-	}).then(({ stdout }) => parseMemberJournal(stdout, serviceName), (error) => (0,signal/* failedReading */.yK)((0,failure/* errorClause */.Y7)(error)));
+	}).then(({ stdout }) => parseMemberJournal(stdout, serviceName), (error) => (0,reading/* failedReading */.yK)((0,failure/* errorClause */.Y7)(error)));
 };
 const parseMemberJournal = (output, serviceName) => {
 	const lines = output.split('\n').map((line) => line.split('\t'));
 	const rows = (key) => lines.flatMap(([first, ...fields]) => (first === key ? [fields] : []));
 	const since = Number(rows('since')[0]?.[0]) * 1000;
 	if (!(since > 0) || rows('read').length === 0)
-		return (0,signal/* unavailable */.hU)('journalctl failed or took too long');
+		return (0,reading/* unavailable */.hU)('journalctl failed or took too long');
 	const lastAlive = new Map(rows('alive').map(([boot, time]) => [boot, Number(time) / 1000]));
 	const entries = rows('entry').flatMap(([time, boot, id = '', result, message = ''], index, all) => {
 		const at = Number(time) / 1000;
@@ -35899,7 +35899,7 @@ const parseMemberJournal = (output, serviceName) => {
 	const logged = rows('line').flatMap((fields) => loggedEvents(fields.join('\t')));
 	const events = [...entries, ...logged.toReversed()].filter(({ at, aliveAt = at }) => isTime(at) && isTime(aliveAt));
 	const oldest = Number(rows('oldest')[0]?.[0]) * 1000;
-	return (0,signal/* readingOf */.MU)({
+	return (0,reading/* readingOf */.MU)({
 		since,
 		loggedSince: isTime(oldest) ? Math.max(since, oldest) : undefined,
 		events: events.toSorted((a, b) => a.at - b.at),
@@ -36007,7 +36007,7 @@ const hostGaps = (gap) => ({
 	host: gap,
 	journal: gap,
 });
-const withoutHostReadings = (reason) => hostGaps((0,signal/* unavailable */.hU)(reason));
+const withoutHostReadings = (reason) => hostGaps((0,reading/* unavailable */.hU)(reason));
 const filesOfOtherRuns = (desired, site) => ({
 	lock: (0,lock/* lockFilePath */.zq)((0,sites/* locksToTake */.Rw)({ desired, sites: [site] })[0].serviceName),
 	turn: (0,turn_marker/* turnMarkerPath */.$O)(site.layout.serviceName, {}),
@@ -36015,7 +36015,7 @@ const filesOfOtherRuns = (desired, site) => ({
 const inspectRunningMembers = async ({ inputs: { desired }, startedAt, locks }, sites) => {
 	const reasons = new Map();
 	const replies = await Promise.all(sites.map((site) => Promise.all([
-		(0,host_signals/* inspectMemberHost */.Z)(site, locks.size === 0 ? filesOfOtherRuns(desired, site) : {}),
+		(0,host_readings/* inspectMemberHost */.Z)(site, locks.size === 0 ? filesOfOtherRuns(desired, site) : {}),
 		readMemberJournal(site),
 	]).then(([host, journal]) => ({
 		...host,
@@ -36029,13 +36029,13 @@ const inspectRunningMembers = async ({ inputs: { desired }, startedAt, locks }, 
 		members: desired.members.map(({ name }) => {
 			const host = hosts.find(({ member }) => member === name);
 			if (host === undefined)
-				return hostGaps((0,signal/* failedReading */.yK)(reasons.get(name) ?? 'there is no login as root to the host'));
+				return hostGaps((0,reading/* failedReading */.yK)(reasons.get(name) ?? 'there is no login as root to the host'));
 			return {
 				certificates: { ok: true, value: host.pems },
 				settings: host.settings,
 				settingRisks: host.settings || host.warnings.length > 0
-					? (0,signal/* readingOf */.MU)(host.warnings)
-					: (0,signal/* unavailable */.hU)('the settings of etcd could not be read'),
+					? (0,reading/* readingOf */.MU)(host.warnings)
+					: (0,reading/* unavailable */.hU)('the settings of etcd could not be read'),
 				settingAdvice: host.advice,
 				host: { ok: true, value: host.readings },
 				journal: host.journal,
@@ -36107,7 +36107,7 @@ const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require_
 /* harmony export */ });
 // The bundler puts the executors into separate files, which neither a health check nor a deploy with nothing
 // to change loads. The deploy loop calls this loader, so it cannot be in lazy.ts, which loads that loop.
-const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(765), __webpack_require__.e(869), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 29395));
+const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(765), __webpack_require__.e(869), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 82073));
 
 
 /***/ }),
@@ -36128,7 +36128,7 @@ const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_req
 /* harmony import */ var _observe_query_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(79096);
 /* harmony import */ var _plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51394);
 /* harmony import */ var _plan_state_present_members_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(78332);
-/* harmony import */ var _plan_unset_inputs_kept_addresses_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(1260);
+/* harmony import */ var _plan_unset_inputs_retained_addresses_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(4880);
 /* harmony import */ var _run_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(19240);
 /* harmony import */ var _search_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(47434);
 /* harmony import */ var _sites_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(33680);
@@ -36154,7 +36154,7 @@ const findMembers = async (initialRun, sessions, unitDir = _cluster_paths_js__WE
 	const { dropIn } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(requested.layout, unitDir);
 	const unitsIn = async (layout) => (await (0,_units_js__WEBPACK_IMPORTED_MODULE_14__/* .readUnits */ .g9)(sessions, { layout }, unitDir)).flatMap((reply, index) => reply ? { member: (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOn */ .oA)(requested, sessions[index]), ...reply } : []);
 	const units = await unitsIn(requested.layout);
-	const desired = (0,_plan_unset_inputs_kept_addresses_js__WEBPACK_IMPORTED_MODULE_10__/* .withCurrentAddresses */ .oE)(requested, new Map(units.map(({ member, unit }) => [member.name, (0,_plan_state_present_members_js__WEBPACK_IMPORTED_MODULE_9__/* .parseOurUnit */ .QR)(unit)])));
+	const desired = (0,_plan_unset_inputs_retained_addresses_js__WEBPACK_IMPORTED_MODULE_10__/* .withCurrentAddresses */ .oE)(requested, new Map(units.map(({ member, unit }) => [member.name, (0,_plan_state_present_members_js__WEBPACK_IMPORTED_MODULE_9__/* .parseOurUnit */ .QR)(unit)])));
 	const run = (0,_run_js__WEBPACK_IMPORTED_MODULE_11__/* .withDesired */ .Be)(initialRun, desired);
 	if (units.length === 0)
 		return (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .locatedByInputs */ .r1)(desired, sessions);
@@ -36473,7 +36473,7 @@ const readUnits = (sessions, desired, unitDir = _cluster_paths_js__WEBPACK_IMPOR
 
 /***/ }),
 
-/***/ 54236:
+/***/ 20665:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -36514,7 +36514,7 @@ var client_access = __webpack_require__(70532);
 var client_auth = __webpack_require__(90128);
 // EXTERNAL MODULE: ./src/run/certificates/client-files.ts + 1 modules
 var client_files = __webpack_require__(85904);
-;// CONCATENATED MODULE: ./src/run/certificates/client-access.ts
+;// CONCATENATED MODULE: ./src/run/certificates/auth-reading.ts
 
 
 
@@ -42760,4 +42760,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f28fb04dded668f0a02f2565592710bb1fa2932fe3b58dbfe07839244ed803fe') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ffef94890e3df07f08a9ddbed1b7047488ebaa288812bcc3bd87d5b3f1068b9d') throw new Error('etcd-deploy was updated during this run; run it again');

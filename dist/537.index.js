@@ -831,4 +831,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { ho
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f28fb04dded668f0a02f2565592710bb1fa2932fe3b58dbfe07839244ed803fe') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ffef94890e3df07f08a9ddbed1b7047488ebaa288812bcc3bd87d5b3f1068b9d') throw new Error('etcd-deploy was updated during this run; run it again');

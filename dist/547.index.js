@@ -432,7 +432,7 @@ __webpack_require__.d(__webpack_exports__, {
 });
 
 // EXTERNAL MODULE: ./src/run/operations.ts + 8 modules
-var operations = __webpack_require__(54236);
+var operations = __webpack_require__(20665);
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var desired = __webpack_require__(90672);
 // EXTERNAL MODULE: ./src/cluster/operations.ts
@@ -1899,4 +1899,4 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f28fb04dded668f0a02f2565592710bb1fa2932fe3b58dbfe07839244ed803fe') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ffef94890e3df07f08a9ddbed1b7047488ebaa288812bcc3bd87d5b3f1068b9d') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1963,7 +1963,7 @@ const hasFormedCluster = (desired, observed) => observed.cluster !== undefined |
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(7234);
 /* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98872);
 /* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(78332);
-/* harmony import */ var _unset_inputs_kept_inputs_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(35171);
+/* harmony import */ var _unset_inputs_retained_inputs_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(47837);
 
 
 
@@ -1992,7 +1992,7 @@ const layoutInUnit = (desired, host) => {
 	if (present === undefined)
 		return desired.layout;
 	const { isLogInWalDir, ...layout } = desired.layout;
-	return { ...layout, ...(0,_unset_inputs_kept_inputs_js__WEBPACK_IMPORTED_MODULE_8__/* .retainedDirectories */ .qs)({ ...desired, unsetInputs: _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .RETAINED_INPUTS */ .$A }, [present]) };
+	return { ...layout, ...(0,_unset_inputs_retained_inputs_js__WEBPACK_IMPORTED_MODULE_8__/* .retainedDirectories */ .qs)({ ...desired, unsetInputs: _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .RETAINED_INPUTS */ .$A }, [present]) };
 };
 const classifyHost = (desired, observed, member) => {
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w4)(observed, member);
@@ -2136,7 +2136,7 @@ const usesRequestedDirectories = (desired, member, settings) => {
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
 /* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(78332);
 /* harmony import */ var _step_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(55409);
-/* harmony import */ var _forecast_certificate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(27117);
+/* harmony import */ var _predicted_certificate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(62218);
 /*
  * The peer port tells members from clients by the members' common name. A member reads the allowed names only
  * at startup, but reads its certificate at each handshake. A new name therefore takes three steps: the
@@ -2158,7 +2158,7 @@ const usesRequestedDirectories = (desired, member, settings) => {
 
 const hostsOfMembers = (hosts) => hosts.filter(({ hasMemberData, process }) => hasMemberData || process !== undefined);
 const peerNameOn = ({ files }) => {
-	const subject = (0,_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectOfCertificate */ .Xz)(files.peerCertificate);
+	const subject = (0,_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectOfCertificate */ .Xz)(files.peerCertificate);
 	return subject && (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject);
 };
 const allowedNamesOn = (host) => [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host)].flatMap((settings) => settings?.value(_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz) || []);
@@ -2206,7 +2206,7 @@ const admittedSubject = ({ certificates }, members, isAdmitted) => {
 	const subjects = members
 		.flatMap(({ files }) => files.peerCertificate ?? [])
 		.filter(({ text }) => members.every(({ files: { ca } }) => ca === undefined || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(text, ca.text)))
-		.map((file) => (0,_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectOfCertificate */ .Xz)(file) ?? [])
+		.map((file) => (0,_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectOfCertificate */ .Xz)(file) ?? [])
 		.filter((subject) => isAdmitted((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject)) && (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_2__/* .checkSubject */ .jj)(subject).length === 0);
 	if (subjects[0])
 		return (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_6__/* .mostCommon */ .fA)(subjects, subjects[0]);
@@ -2324,7 +2324,7 @@ const clientNameFindings = (desired, { hosts }) => {
 
 /***/ }),
 
-/***/ 27117:
+/***/ 62218:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -5201,7 +5201,7 @@ const planOldDataRemoval = ({ removeOldDataMs: maxAgeMs }, observed) => {
 /* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79863);
 /* harmony import */ var _pki_review_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57054);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
-/* harmony import */ var _certificates_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(27117);
+/* harmony import */ var _certificates_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(62218);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
 /* harmony import */ var _unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(6784);
 
@@ -5242,7 +5242,7 @@ const leafDifferences = ({ members, certificates, layout }, member, { files: { c
 	const path = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate;
 	if (certificate === undefined)
 		return [{ aspect: 'certificate', detail: `there is no ${path}` }];
-	const forecastReasons = (0,_certificates_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .whyReplacePredictedCertificate */ .IJ)(certificate, { members, certificates }, member);
+	const forecastReasons = (0,_certificates_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .whyReplacePredictedCertificate */ .IJ)(certificate, { members, certificates }, member);
 	if (forecastReasons)
 		return forecastReasons.map((reason) => ({ aspect: 'certificate', detail: `${path} ${reason}` }));
 	const trustedPem = certificates.caPem || (ca?.text ?? '');
@@ -6536,8 +6536,8 @@ var in_force = __webpack_require__(87357);
 var added_tls = __webpack_require__(38451);
 // EXTERNAL MODULE: ./src/plan/state/present-members.ts
 var present_members = __webpack_require__(78332);
-// EXTERNAL MODULE: ./src/plan/unset-inputs/kept-inputs.ts + 2 modules
-var kept_inputs = __webpack_require__(35171);
+// EXTERNAL MODULE: ./src/plan/unset-inputs/retained-inputs.ts + 2 modules
+var retained_inputs = __webpack_require__(47837);
 ;// CONCATENATED MODULE: ./src/plan/phases/parts.ts
 
 
@@ -6621,7 +6621,7 @@ const CURRENT_VALUES = {
 		};
 	},
 	directories: (request, { hosts }) => {
-		const directoriesIfUnset = (leftOut) => (0,kept_inputs/* retainedDirectories */.qs)({ ...request, unsetInputs: leftOut }, (0,present_members/* presentMembers */.P6)(request, hosts));
+		const directoriesIfUnset = (leftOut) => (0,retained_inputs/* retainedDirectories */.qs)({ ...request, unsetInputs: leftOut }, (0,present_members/* presentMembers */.P6)(request, hosts));
 		const current = directoriesIfUnset(cluster_desired/* RETAINED_INPUTS */.$A);
 		// If the WAL stays in place, a set `wal-dir` is kept. Unlike an inherited unit, it shows whether the
 		// WAL's parent directory is etcd's.
@@ -7685,8 +7685,8 @@ const refuseCompletionWithStopAfter = (plan, request, observed) => {
 
 // EXTERNAL MODULE: ./src/pki/issue.ts
 var issue = __webpack_require__(79863);
-// EXTERNAL MODULE: ./src/plan/certificates/forecast-certificate.ts
-var forecast_certificate = __webpack_require__(27117);
+// EXTERNAL MODULE: ./src/plan/certificates/predicted-certificate.ts
+var predicted_certificate = __webpack_require__(62218);
 // EXTERNAL MODULE: ./src/plan/change/summary.ts
 var summary = __webpack_require__(66844);
 // EXTERNAL MODULE: ./src/plan/steps/intermediate-targets.ts
@@ -7746,7 +7746,7 @@ const planCertificatesBeforeJoins = (requested, observed, now) => {
 	const desired = { ...inputs, members };
 	const plan = planOnlyRenewals(desired, observed, now, ({ member, host, renewalReasons }) => {
 		const { ips } = (0,issue/* memberCertificateRequest */.vK)({ ...desired, member }).sans;
-		const routes = (0,members_networks/* routesMissingFromSans */.u7)(observed, member, (0,forecast_certificate/* namesOfCertificate */.TF)(host.files.peerCertificate), joining);
+		const routes = (0,members_networks/* routesMissingFromSans */.u7)(observed, member, (0,predicted_certificate/* namesOfCertificate */.TF)(host.files.peerCertificate), joining);
 		return renewalReasons.length > 0 && routes.some(({ from }) => ips.includes(from));
 	});
 	return plan && { plan, desired };
@@ -9942,8 +9942,8 @@ var read_unit = __webpack_require__(39876);
 var issue = __webpack_require__(79863);
 // EXTERNAL MODULE: ./src/plan/bootstrap/bootstrap.ts
 var bootstrap = __webpack_require__(84688);
-// EXTERNAL MODULE: ./src/plan/certificates/forecast-certificate.ts
-var forecast_certificate = __webpack_require__(27117);
+// EXTERNAL MODULE: ./src/plan/certificates/predicted-certificate.ts
+var predicted_certificate = __webpack_require__(62218);
 // EXTERNAL MODULE: ./src/plan/checks/addresses.ts
 var checks_addresses = __webpack_require__(96881);
 // EXTERNAL MODULE: ./src/plan/findings.ts
@@ -10112,7 +10112,7 @@ const joinSourceFindings = (desired, observed, existing, joining) => {
 	const tlsJoiners = joining.filter(({ peerUrl }) => !(0,cluster_member/* isPlainUrl */.Aj)(peerUrl));
 	const checkExisting = (member) => {
 		const host = (0,hosts/* hostOf */.w4)(observed, member);
-		const names = (0,forecast_certificate/* namesOfCertificate */.TF)(host.files.peerCertificate);
+		const names = (0,predicted_certificate/* namesOfCertificate */.TF)(host.files.peerCertificate);
 		const route = rejectedRoute(observed, member, names, tlsJoiners);
 		// `layouts` is set in an adopted cluster, where new members get the settings of the old ones.
 		const settings = (0,settings_settings/* serviceSettings */.xw)(host);
@@ -10180,7 +10180,7 @@ const adoptedAddressFindings = (member, host) => {
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
 /* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(52787);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-/* harmony import */ var _certificates_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(27117);
+/* harmony import */ var _certificates_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62218);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(7234);
@@ -10279,7 +10279,7 @@ const atListedAddress = ({ member, listEntry, oldAddressing }) => {
 		sources: (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .allAddressesOf */ .dG)(member),
 	};
 };
-const isInPeerCertificate = (observed, member, address) => (0,_certificates_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .namesOfCertificate */ .TF)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member).files.peerCertificate).includes(address);
+const isInPeerCertificate = (observed, member, address) => (0,_certificates_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .namesOfCertificate */ .TF)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member).files.peerCertificate).includes(address);
 const movedWithoutCertificate = (observed, moved) => observed.cluster?.members.length === 1 || !moved.every(({ isServing }) => isServing)
 	? []
 	: moved.filter(({ member, oldAddressing }) => oldAddressing && !isInPeerCertificate(observed, member, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member)));
@@ -13439,7 +13439,7 @@ const digestedItems = ({ kind, items }) => planners/* STAGES */.an[kind].digestC
 /* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74593);
 /* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
 /* harmony import */ var _adopted_certificates_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39175);
-/* harmony import */ var _certificates_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(27117);
+/* harmony import */ var _certificates_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(62218);
 /* harmony import */ var _locate_adopted_layout_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(6048);
 /* harmony import */ var _release_staged_settings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(21745);
 /* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(74445);
@@ -13660,7 +13660,7 @@ const withCa = (host, { target: { layout, certificates } }) => ({
 const withNewCertificate = ({ handshake, keyPairError, rejectedFrom, ...host }, work) => {
 	if (host.adopted && work.target.adoptedLayouts)
 		return { ...host, files: (0,_adopted_certificates_js__WEBPACK_IMPORTED_MODULE_6__/* .withPredictedRenewal */ .x)(host.files) };
-	const certificate = (0,_certificates_forecast_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .predictedCertificate */ .kw)(work.target, work.member, host.files.ca?.text ?? '');
+	const certificate = (0,_certificates_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .predictedCertificate */ .kw)(work.target, work.member, host.files.ca?.text ?? '');
 	const files = { ...host.files, serverCertificate: certificate, peerCertificate: certificate };
 	return withPrivateKey({ ...host, files }, work);
 };
@@ -13922,8 +13922,8 @@ var current_member = __webpack_require__(68763);
 var hosts = __webpack_require__(7234);
 // EXTERNAL MODULE: ./src/plan/state/moved-members.ts
 var moved_members = __webpack_require__(65644);
-// EXTERNAL MODULE: ./src/plan/unset-inputs/kept-inputs.ts + 2 modules
-var kept_inputs = __webpack_require__(35171);
+// EXTERNAL MODULE: ./src/plan/unset-inputs/retained-inputs.ts + 2 modules
+var retained_inputs = __webpack_require__(47837);
 // EXTERNAL MODULE: ./src/plan/locate/choose-cluster.ts
 var choose_cluster = __webpack_require__(51394);
 // EXTERNAL MODULE: ./src/plan/members/copy-model.ts
@@ -14080,7 +14080,7 @@ const inputsAfterTlsStep = (requested, target, forecast) => {
 		return { ...requested, members: requested.members.map(after) };
 	}
 	const { inherited, ...etcd } = requested.etcd;
-	return { ...requested, etcd: (0,kept_inputs/* fillUnsetInputs */.uC)({ ...requested, etcd }, forecast).etcd };
+	return { ...requested, etcd: (0,retained_inputs/* fillUnsetInputs */.uC)({ ...requested, etcd }, forecast).etcd };
 };
 const tlsNotes = ({ operation, tls }, { hosts, cluster }) => (0,findings/* when */.z)(operation === 'deploy' &&
 	tls === 'both' &&
@@ -14089,324 +14089,6 @@ const tlsNotes = ({ operation, tls }, { hosts, cluster }) => (0,findings/* when 
 		const settings = (0,adopted/* isAdopted */.YP)(host) ? (0,added_tls/* nextStartFlags */.VP)(host) : (0,settings_settings/* serviceSettings */.xw)(host)?.knownFlags;
 		return settings !== undefined && (0,settings_tls/* servesPlainClients */.p_)(settings);
 	}), 'plain HTTP stays off: tls: both keeps it where it is served, and no input brings it back');
-
-
-/***/ }),
-
-/***/ 35171:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-
-// EXPORTS
-__webpack_require__.d(__webpack_exports__, {
-  uC: function() { return /* binding */ fillUnsetInputs; },
-  zW: function() { return /* binding */ fillUnsetInputsFromUnits; },
-  RU: function() { return /* binding */ needsAnotherObservation; },
-  qs: function() { return /* binding */ retainedDirectories; },
-  yr: function() { return /* binding */ withInputsFixedForRun; },
-  tY: function() { return /* binding */ withMemberNames; }
-});
-
-// EXTERNAL MODULE: ./src/cluster/desired.ts
-var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/cluster/member.ts
-var cluster_member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/cluster/paths.ts
-var paths = __webpack_require__(5778);
-// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
-var flags = __webpack_require__(25813);
-// EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
-var neighbours = __webpack_require__(54374);
-// EXTERNAL MODULE: ./src/plan/state/present-members.ts
-var present_members = __webpack_require__(78332);
-// EXTERNAL MODULE: ./src/plan/unset-inputs/kept-addresses.ts
-var kept_addresses = __webpack_require__(1260);
-// EXTERNAL MODULE: ./src/cluster/addresses.ts
-var addresses = __webpack_require__(52718);
-// EXTERNAL MODULE: ./src/pki/certificate.ts
-var certificate = __webpack_require__(14839);
-// EXTERNAL MODULE: ./src/pki/der.ts
-var der = __webpack_require__(52787);
-// EXTERNAL MODULE: ./src/pki/issue.ts
-var issue = __webpack_require__(79863);
-// EXTERNAL MODULE: ./src/pki/trust.ts
-var trust = __webpack_require__(69818);
-;// CONCATENATED MODULE: ./src/plan/unset-inputs/kept-certificates.ts
-
-
-
-
-
-
-
-
-const KEYS = ['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384'];
-const trustedCertificates = ({ certificates: { caPem } }, present, role) => {
-	const bundles = present.map(({ host }) => host.files.ca?.text ?? '');
-	const trusted = [caPem, ...(0,trust/* otherCasInAll */.o$)(bundles, caPem).map(({ pem }) => pem)].join('\n');
-	return present
-		.map(({ host }) => host.files[role]?.text ?? '')
-		.filter((pem) => (0,trust/* isTrustedBy */.Z8)(pem, trusted))
-		.flatMap((pem) => (0,certificate/* readCertificate */.w$)(pem) ?? []);
-};
-const retainedCertificateSettings = (inputs, observed, present) => {
-	const keep = (0,present_members/* unsetInputResolver */.cF)(inputs);
-	const { certificates } = inputs;
-	// etcd's authentication and `--peer-cert-allowed-cn` identify a member by its peer certificate.
-	const certs = trustedCertificates(inputs, present, 'peerCertificate');
-	// A copy of one member's certificate on another host is an error, and does not cover that host.
-	const coveringOwnHost = present.flatMap(({ host, address = '' }) => {
-		const leaf = (0,certificate/* readCertificate */.w$)(host.files.peerCertificate?.text ?? '');
-		return leaf && sansIn(leaf).includes(canonicalSans([address])[0] ?? '') ? { pem: leaf.pem, address } : [];
-	});
-	const isShared = 2 * certs.filter(issue/* isSharedModeCertificate */.c).length >= Math.max(certs.length, 1) ||
-		coveringOwnHost.some((one) => coveringOwnHost.some(({ pem, address }) => pem === one.pem && address !== one.address));
-	const subjects = certs
-		.map(({ subject }) => subject)
-		.filter((subject) => subject.length > 0 && (0,der/* checkSubject */.jj)(subject).length === 0);
-	const isTakenOver = present.some(({ hasOurUnit }) => !hasOurUnit);
-	const mode = keep('certificate-mode', certificates.mode, isShared ? ['shared'] : []);
-	const coversOtherMembers = isTakenOver || isShared || mode === 'shared' || new Set(certs.map(({ pem }) => pem)).size < certs.length;
-	// `sansOfMajority` drops a member's own addresses by itself, unless there is only one certificate.
-	const ownAddresses = certs.length < 2
-		? [
-			...present.flatMap(({ address }) => address ?? []),
-			...inputs.members.flatMap((member) => (0,addresses/* allAddressesOf */.dG)(member).slice(1)),
-		]
-		: [];
-	const automaticSans = [
-		'127.0.0.1',
-		'localhost',
-		...(coversOtherMembers ? memberAddresses(inputs, observed, present) : ownAddresses),
-		// Hosts behind NAT may all have the same private address.
-		...present.flatMap(({ address = '', addressOptions }) => (0,addresses/* allAddressesOf */.dG)({ address, ...addressOptions }).slice(1)),
-	];
-	const names = isTakenOver
-		? sansOfAny([...trustedCertificates(inputs, present, 'serverCertificate'), ...certs])
-		: sansOfMajority(certs);
-	return {
-		...certificates,
-		mode,
-		subject: keep('certificate-subject', certificates.subject, subjects),
-		key: keep('certificate-key', certificates.key, certs.map(({ key }) => KEYS.find((known) => known === key))),
-		sans: keep('certificate-sans', certificates.sans, [
-			names.filter((name) => !canonicalSans(automaticSans).includes(name)),
-		]),
-	};
-};
-const canonicalSans = (names) => {
-	const { dns, ips } = (0,der/* splitSansByKind */.DS)(names);
-	return [...dns, ...ips];
-};
-const sansIn = ({ sans }) => canonicalSans([...sans.dns, ...sans.ips]);
-const sansOfMajority = (certs) => {
-	const all = certs.flatMap(sansIn);
-	return canonicalSans(all).filter((name) => 2 * all.filter((other) => other === name).length > certs.length);
-};
-const sansOfAny = (certs) => canonicalSans(certs.flatMap(sansIn));
-const memberAddresses = (inputs, { cluster, hosts }, present) => {
-	const staying = present.filter(({ host }) => hosts.indexOf(host) < inputs.members.length);
-	const urls = [
-		...(cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls),
-		...present
-			.flatMap(({ settings }) => settings.value('initial-cluster').split(','))
-			.map((entry) => entry.split('='))
-			.flatMap(([name, url = '']) => (staying.some((one) => one.name === name) ? [] : url)),
-	];
-	return [
-		...(0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs).flatMap(addresses/* allAddressesOf */.dG),
-		...present.flatMap(({ address }) => address ?? []),
-		...urls
-			.filter((url) => url.startsWith('http') && URL.canParse(url))
-			.map((url) => (0,cluster_member/* bareHost */.n0)(new URL(url).hostname)),
-	];
-};
-
-// EXTERNAL MODULE: ./src/etcd/settings/environment.ts
-var settings_environment = __webpack_require__(53903);
-// EXTERNAL MODULE: ./src/etcd/settings/peer-names.ts
-var peer_names = __webpack_require__(729);
-;// CONCATENATED MODULE: ./src/plan/unset-inputs/members-only.ts
-
-
-
-const peerPortRestriction = ({ subject, clients = [] }, hosts, present) => {
-	const isNew = present.length === 0 && hosts.every(canRestrictPeerPort);
-	const membersHaveFlag = present.map(({ settings }) => settings.value(peer_names/* ALLOWED_CN */.Dz) !== '');
-	const name = (0,peer_names/* commonNameIn */.cp)(subject);
-	const isNameExclusive = (0,peer_names/* isValidAllowedCn */.Wl)(name) && (0,peer_names/* clientsNamed */.wV)(clients, [name]).length === 0;
-	return (0,present_members/* mostCommon */.fA)(membersHaveFlag, isNew && isNameExclusive) ? { membersOnly: true } : {};
-};
-const canRestrictPeerPort = ({ hasMemberData, process, stoppedUnitDataDirs = [], environment, }) => !hasMemberData &&
-	process === undefined &&
-	stoppedUnitDataDirs.length === 0 &&
-	!(environment ? (0,settings_environment/* nextStartVariables */.fZ)(environment) : []).some(({ name }) => [peer_names/* ALLOWED_CN */.Dz, peer_names/* ALLOWED_HOSTNAME */.H1].includes((0,settings_environment/* flagForVariable */.oE)(name) ?? ''));
-
-;// CONCATENATED MODULE: ./src/plan/unset-inputs/kept-inputs.ts
-/*
- * Fills in omitted inputs with the cluster's current values. If its members differ, the most common value is
- * used, so that a member which was edited by hand is corrected. A new cluster gets the defaults.
- */
-
-
-
-
-
-
-
-
-
-const fillUnsetInputs = (inputs, observed) => {
-	const present = (0,present_members/* presentMembers */.P6)(inputs, observed.hosts);
-	const units = observed.hosts.map((host) => present.find((one) => one.host === host));
-	const withAddresses = (0,kept_addresses/* withRetainedAddresses */.rA)(inputs, units, present.length > 0 ? observed.cluster : undefined);
-	const resolved = withKeptPortsAndNames(withLeavingAsListed(withAddresses, observed, present), observed, present);
-	const isTakenOver = present.some(({ hasOurUnit }) => !hasOurUnit);
-	const free = (0,neighbours/* freePathsAndPorts */.qF)(resolved, observed.hosts, isTakenOver && resolved.etcd.peerPort !== paths/* DEFAULT_PEER_PORT */.ll);
-	const certificates = retainedCertificateSettings(withAddresses, observed, present);
-	return {
-		...resolved,
-		layout: keptLayout(inputs, present, free),
-		etcd: {
-			...keptSettings(resolved, present, free.metricsPort),
-			...keptInheritedSettings(resolved, observed, present),
-			...peerPortRestriction(certificates, observed.hosts, present),
-		},
-		certificates,
-	};
-};
-const fillUnsetInputsFromUnits = (inputs, unitTexts) => {
-	const units = unitTexts.map(present_members/* parseOurUnit */.QR);
-	const known = units.filter((unit) => unit !== undefined);
-	if (known.length === 0)
-		return inputs;
-	const atPorts = withKeptPorts((0,kept_addresses/* withRetainedAddresses */.rA)(inputs, units), known);
-	const resolved = withNamesIfDistinct(atPorts, (0,cluster_desired/* stayingAndLeavingMembers */.KB)(atPorts).map((member, index) => keptName(member, units[index])));
-	return {
-		...resolved,
-		layout: keptLayout(inputs, known, inputs.layout),
-		etcd: keptSettings(resolved, known, flags/* METRICS_PORT */.Ip),
-	};
-};
-const withInputsFixedForRun = (inputs, found) => {
-	const { certificates, etcd } = found;
-	const names = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(found).map(({ name }) => name);
-	return {
-		...withMemberNames(inputs, names),
-		certificates,
-		etcd: { ...inputs.etcd, ...(etcd.inherited && { inherited: etcd.inherited }) },
-		unsetInputs: (inputs.unsetInputs ?? []).filter((input) => !input.startsWith('certificate-')),
-	};
-};
-const withMemberNames = (inputs, names) => (0,cluster_desired/* withMembersReplaced */.U7)(inputs, (0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs).map((member, index) => ({ ...member, name: names[index] })));
-const needsAnotherObservation = (observedWith, next) => {
-	const scope = (desired) => JSON.stringify([
-		Object.entries(desired.layout).sort(),
-		(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired),
-		(0,flags/* metricsPorts */.iV)(desired.etcd),
-	]);
-	return scope(observedWith) !== scope(next);
-};
-const withLeavingAsListed = (inputs, { cluster }, present) => {
-	const taken = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs).map(({ peerUrl }) => (0,cluster_member/* urlHostname */.ry)(peerUrl));
-	const asListed = (member) => {
-		const isOnHost = present.some(({ host, name }) => host.member === member.name && name === member.name);
-		const [url = ''] = cluster?.members.find(({ name }) => name === member.name)?.peerUrls ?? [];
-		const hostname = (0,cluster_member/* urlHostname */.ry)(url);
-		if (!isOnHost || !URL.canParse(url) || taken.includes(hostname))
-			return member;
-		if (member.peer !== undefined)
-			return { ...member, peer: (0,cluster_member/* bareHost */.n0)(hostname), peerUrl: `https://${hostname}:${inputs.etcd.peerPort}` };
-		return {
-			...member,
-			address: (0,cluster_member/* bareHost */.n0)(hostname),
-			clientUrl: `https://${hostname}:${inputs.etcd.clientPort}`,
-			peerUrl: `https://${hostname}:${inputs.etcd.peerPort}`,
-		};
-	};
-	return inputs.leaving ? { ...inputs, leaving: inputs.leaving.map(asListed) } : inputs;
-};
-const withKeptPorts = (inputs, present) => {
-	const keep = (0,present_members/* unsetInputResolver */.cF)(inputs);
-	const clientPort = keep('client-port', inputs.etcd.clientPort, present.map((one) => one.clientPort));
-	const peerPort = keep('peer-port', inputs.etcd.peerPort, present.map((one) => one.peerPort));
-	const atPorts = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs).map((member) => ({
-		...member,
-		clientUrl: member.clientUrl.replace(/:\d+$/, `:${clientPort}`),
-		peerUrl: member.peerUrl.replace(/:\d+$/, `:${peerPort}`),
-	}));
-	return (0,cluster_desired/* withMembersReplaced */.U7)({ ...inputs, etcd: { ...inputs.etcd, clientPort, peerPort } }, atPorts);
-};
-const withKeptPortsAndNames = (inputs, { hosts, cluster }, present) => {
-	const atPorts = withKeptPorts(inputs, present);
-	const names = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(atPorts).map((member, index) => {
-		// Only the member list has the name of a member whose host was wiped.
-		const listed = present.length > 0 ? cluster?.members.find((row) => (0,cluster_member/* hasPeerUrl */.Wc)(row, member.peerUrl)) : undefined;
-		return keptName(member, present.find(({ host }) => host === hosts[index]), listed?.name);
-	});
-	return withNamesIfDistinct(atPorts, names);
-};
-const withNamesIfDistinct = (inputs, names) => new Set(names).size < names.length ? inputs : withMemberNames(inputs, names);
-const keptName = ({ name, address }, unit, listed = '') => {
-	const found = listed || (unit?.address === address ? (unit.name ?? '') : '');
-	return name === (0,cluster_member/* defaultMemberName */.f6)(address) && /^[\w.:@-]{1,253}$/.test(found) ? found : name;
-};
-const keptLayout = (inputs, present, free) => {
-	const keep = (0,present_members/* unsetInputResolver */.cF)(inputs);
-	const { layout } = inputs;
-	const ours = present.filter(({ hasOurUnit }) => hasOurUnit);
-	return {
-		serviceName: layout.serviceName,
-		binDir: keep('bin-dir', layout.binDir, ours.map(({ binDir }) => binDir), free.binDir),
-		caDir: keep('ca-dir', layout.caDir, ours.map(({ caDir }) => caDir), free.caDir),
-		serviceUser: keep('service-user', layout.serviceUser, ours.map(({ serviceUser }) => serviceUser)),
-		...retainedDirectories(inputs, present, free.dataDir),
-	};
-};
-const retainedDirectories = (inputs, present, fallback = inputs.layout.dataDir) => {
-	const dataDir = (0,present_members/* unsetInputResolver */.cF)(inputs)('data-dir', inputs.layout.dataDir, present.map((one) => one.dataDir), fallback);
-	const logDir = (0,present_members/* mostCommon */.fA)(present.map((one) => one.walDirValue), '');
-	const inherits = present.some(({ inherited }) => inherited !== undefined);
-	const walDir = (0,cluster_desired/* isInputSet */.Zu)(inputs, 'wal-dir')
-		? inputs.layout.walDir
-		: inherits
-			? logDir
-			: logDir.replace(/\/wal$/, '');
-	return {
-		dataDir,
-		walDir,
-		...(inherits && { inheritsDirectories: true }),
-		...(inherits && logDir !== '' && walDir === logDir && { isLogInWalDir: true }),
-	};
-};
-const keptSettings = (inputs, present, freePort) => {
-	const keep = (0,present_members/* unsetInputResolver */.cF)(inputs);
-	const { metricsUrls: requestedUrls = [], ...etcd } = inputs.etcd;
-	const ours = present.filter(({ hasOurUnit }) => hasOurUnit);
-	const metricsUrls = keep('metrics-urls', requestedUrls, present.map((one) => one.metricsUrls));
-	const metricsPort = (0,present_members/* mostCommon */.fA)(present.map((one) => one.metricsPort), freePort);
-	return {
-		...etcd,
-		hardening: keep('hardening', etcd.hardening, ours.map(({ hardening }) => hardening)),
-		localHttpListener: keep('local-http-listener', etcd.localHttpListener, present.map((one) => one.localHttpListener)),
-		...(metricsUrls.length > 0 && { metricsUrls }),
-		...(metricsPort !== flags/* METRICS_PORT */.Ip && { metricsPort }),
-	};
-};
-const keptInheritedSettings = (desired, { hosts }, present) => {
-	const all = present.flatMap(({ inherited }) => inherited ?? []);
-	if (all[0] === undefined || desired.etcd.inherited)
-		return {};
-	const typical = (0,present_members/* mostCommon */.fA)(all, all[0]);
-	const isShared = ({ value }) => all.every(({ urls }) => urls.some((url) => url.value === value));
-	const newMemberSettings = { ...typical, urls: typical.urls.filter(isShared) };
-	return {
-		inherited: (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map(({ name }, index) => ({
-			member: name,
-			...(present.find(({ host }) => host === hosts[index])?.inherited ?? newMemberSettings),
-		})),
-	};
-};
 
 
 /***/ }),
@@ -14641,6 +14323,324 @@ const withRetainedFlags = (desired, inputs, { hosts }, tuning = _etcd_flags_flag
 const flagReader = (host) => {
 	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .unitSettings */ .Ys)(host) ?? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .runningSettings */ .t)(host);
 	return (name) => settings?.get(name).value;
+};
+
+
+/***/ }),
+
+/***/ 47837:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  uC: function() { return /* binding */ fillUnsetInputs; },
+  zW: function() { return /* binding */ fillUnsetInputsFromUnits; },
+  RU: function() { return /* binding */ needsAnotherObservation; },
+  qs: function() { return /* binding */ retainedDirectories; },
+  yr: function() { return /* binding */ withInputsFixedForRun; },
+  tY: function() { return /* binding */ withMemberNames; }
+});
+
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/cluster/member.ts
+var cluster_member = __webpack_require__(16918);
+// EXTERNAL MODULE: ./src/cluster/paths.ts
+var paths = __webpack_require__(5778);
+// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
+var flags = __webpack_require__(25813);
+// EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
+var neighbours = __webpack_require__(54374);
+// EXTERNAL MODULE: ./src/plan/state/present-members.ts
+var present_members = __webpack_require__(78332);
+// EXTERNAL MODULE: ./src/plan/unset-inputs/retained-addresses.ts
+var retained_addresses = __webpack_require__(4880);
+// EXTERNAL MODULE: ./src/cluster/addresses.ts
+var addresses = __webpack_require__(52718);
+// EXTERNAL MODULE: ./src/pki/certificate.ts
+var certificate = __webpack_require__(14839);
+// EXTERNAL MODULE: ./src/pki/der.ts
+var der = __webpack_require__(52787);
+// EXTERNAL MODULE: ./src/pki/issue.ts
+var issue = __webpack_require__(79863);
+// EXTERNAL MODULE: ./src/pki/trust.ts
+var trust = __webpack_require__(69818);
+;// CONCATENATED MODULE: ./src/plan/unset-inputs/retained-certificates.ts
+
+
+
+
+
+
+
+
+const KEYS = ['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384'];
+const trustedCertificates = ({ certificates: { caPem } }, present, role) => {
+	const bundles = present.map(({ host }) => host.files.ca?.text ?? '');
+	const trusted = [caPem, ...(0,trust/* otherCasInAll */.o$)(bundles, caPem).map(({ pem }) => pem)].join('\n');
+	return present
+		.map(({ host }) => host.files[role]?.text ?? '')
+		.filter((pem) => (0,trust/* isTrustedBy */.Z8)(pem, trusted))
+		.flatMap((pem) => (0,certificate/* readCertificate */.w$)(pem) ?? []);
+};
+const retainedCertificateSettings = (inputs, observed, present) => {
+	const keep = (0,present_members/* unsetInputResolver */.cF)(inputs);
+	const { certificates } = inputs;
+	// etcd's authentication and `--peer-cert-allowed-cn` identify a member by its peer certificate.
+	const certs = trustedCertificates(inputs, present, 'peerCertificate');
+	// A copy of one member's certificate on another host is an error, and does not cover that host.
+	const coveringOwnHost = present.flatMap(({ host, address = '' }) => {
+		const leaf = (0,certificate/* readCertificate */.w$)(host.files.peerCertificate?.text ?? '');
+		return leaf && sansIn(leaf).includes(canonicalSans([address])[0] ?? '') ? { pem: leaf.pem, address } : [];
+	});
+	const isShared = 2 * certs.filter(issue/* isSharedModeCertificate */.c).length >= Math.max(certs.length, 1) ||
+		coveringOwnHost.some((one) => coveringOwnHost.some(({ pem, address }) => pem === one.pem && address !== one.address));
+	const subjects = certs
+		.map(({ subject }) => subject)
+		.filter((subject) => subject.length > 0 && (0,der/* checkSubject */.jj)(subject).length === 0);
+	const isTakenOver = present.some(({ hasOurUnit }) => !hasOurUnit);
+	const mode = keep('certificate-mode', certificates.mode, isShared ? ['shared'] : []);
+	const coversOtherMembers = isTakenOver || isShared || mode === 'shared' || new Set(certs.map(({ pem }) => pem)).size < certs.length;
+	// `sansOfMajority` drops a member's own addresses by itself, unless there is only one certificate.
+	const ownAddresses = certs.length < 2
+		? [
+			...present.flatMap(({ address }) => address ?? []),
+			...inputs.members.flatMap((member) => (0,addresses/* allAddressesOf */.dG)(member).slice(1)),
+		]
+		: [];
+	const automaticSans = [
+		'127.0.0.1',
+		'localhost',
+		...(coversOtherMembers ? memberAddresses(inputs, observed, present) : ownAddresses),
+		// Hosts behind NAT may all have the same private address.
+		...present.flatMap(({ address = '', addressOptions }) => (0,addresses/* allAddressesOf */.dG)({ address, ...addressOptions }).slice(1)),
+	];
+	const names = isTakenOver
+		? sansOfAny([...trustedCertificates(inputs, present, 'serverCertificate'), ...certs])
+		: sansOfMajority(certs);
+	return {
+		...certificates,
+		mode,
+		subject: keep('certificate-subject', certificates.subject, subjects),
+		key: keep('certificate-key', certificates.key, certs.map(({ key }) => KEYS.find((known) => known === key))),
+		sans: keep('certificate-sans', certificates.sans, [
+			names.filter((name) => !canonicalSans(automaticSans).includes(name)),
+		]),
+	};
+};
+const canonicalSans = (names) => {
+	const { dns, ips } = (0,der/* splitSansByKind */.DS)(names);
+	return [...dns, ...ips];
+};
+const sansIn = ({ sans }) => canonicalSans([...sans.dns, ...sans.ips]);
+const sansOfMajority = (certs) => {
+	const all = certs.flatMap(sansIn);
+	return canonicalSans(all).filter((name) => 2 * all.filter((other) => other === name).length > certs.length);
+};
+const sansOfAny = (certs) => canonicalSans(certs.flatMap(sansIn));
+const memberAddresses = (inputs, { cluster, hosts }, present) => {
+	const staying = present.filter(({ host }) => hosts.indexOf(host) < inputs.members.length);
+	const urls = [
+		...(cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls),
+		...present
+			.flatMap(({ settings }) => settings.value('initial-cluster').split(','))
+			.map((entry) => entry.split('='))
+			.flatMap(([name, url = '']) => (staying.some((one) => one.name === name) ? [] : url)),
+	];
+	return [
+		...(0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs).flatMap(addresses/* allAddressesOf */.dG),
+		...present.flatMap(({ address }) => address ?? []),
+		...urls
+			.filter((url) => url.startsWith('http') && URL.canParse(url))
+			.map((url) => (0,cluster_member/* bareHost */.n0)(new URL(url).hostname)),
+	];
+};
+
+// EXTERNAL MODULE: ./src/etcd/settings/environment.ts
+var settings_environment = __webpack_require__(53903);
+// EXTERNAL MODULE: ./src/etcd/settings/peer-names.ts
+var peer_names = __webpack_require__(729);
+;// CONCATENATED MODULE: ./src/plan/unset-inputs/peer-port-restriction.ts
+
+
+
+const peerPortRestriction = ({ subject, clients = [] }, hosts, present) => {
+	const isNew = present.length === 0 && hosts.every(canRestrictPeerPort);
+	const membersHaveFlag = present.map(({ settings }) => settings.value(peer_names/* ALLOWED_CN */.Dz) !== '');
+	const name = (0,peer_names/* commonNameIn */.cp)(subject);
+	const isNameExclusive = (0,peer_names/* isValidAllowedCn */.Wl)(name) && (0,peer_names/* clientsNamed */.wV)(clients, [name]).length === 0;
+	return (0,present_members/* mostCommon */.fA)(membersHaveFlag, isNew && isNameExclusive) ? { membersOnly: true } : {};
+};
+const canRestrictPeerPort = ({ hasMemberData, process, stoppedUnitDataDirs = [], environment, }) => !hasMemberData &&
+	process === undefined &&
+	stoppedUnitDataDirs.length === 0 &&
+	!(environment ? (0,settings_environment/* nextStartVariables */.fZ)(environment) : []).some(({ name }) => [peer_names/* ALLOWED_CN */.Dz, peer_names/* ALLOWED_HOSTNAME */.H1].includes((0,settings_environment/* flagForVariable */.oE)(name) ?? ''));
+
+;// CONCATENATED MODULE: ./src/plan/unset-inputs/retained-inputs.ts
+/*
+ * Fills in omitted inputs with the cluster's current values. If its members differ, the most common value is
+ * used, so that a member which was edited by hand is corrected. A new cluster gets the defaults.
+ */
+
+
+
+
+
+
+
+
+
+const fillUnsetInputs = (inputs, observed) => {
+	const present = (0,present_members/* presentMembers */.P6)(inputs, observed.hosts);
+	const units = observed.hosts.map((host) => present.find((one) => one.host === host));
+	const withAddresses = (0,retained_addresses/* withRetainedAddresses */.rA)(inputs, units, present.length > 0 ? observed.cluster : undefined);
+	const resolved = withKeptPortsAndNames(withLeavingAsListed(withAddresses, observed, present), observed, present);
+	const isTakenOver = present.some(({ hasOurUnit }) => !hasOurUnit);
+	const free = (0,neighbours/* freePathsAndPorts */.qF)(resolved, observed.hosts, isTakenOver && resolved.etcd.peerPort !== paths/* DEFAULT_PEER_PORT */.ll);
+	const certificates = retainedCertificateSettings(withAddresses, observed, present);
+	return {
+		...resolved,
+		layout: keptLayout(inputs, present, free),
+		etcd: {
+			...keptSettings(resolved, present, free.metricsPort),
+			...keptInheritedSettings(resolved, observed, present),
+			...peerPortRestriction(certificates, observed.hosts, present),
+		},
+		certificates,
+	};
+};
+const fillUnsetInputsFromUnits = (inputs, unitTexts) => {
+	const units = unitTexts.map(present_members/* parseOurUnit */.QR);
+	const known = units.filter((unit) => unit !== undefined);
+	if (known.length === 0)
+		return inputs;
+	const atPorts = withKeptPorts((0,retained_addresses/* withRetainedAddresses */.rA)(inputs, units), known);
+	const resolved = withNamesIfDistinct(atPorts, (0,cluster_desired/* stayingAndLeavingMembers */.KB)(atPorts).map((member, index) => keptName(member, units[index])));
+	return {
+		...resolved,
+		layout: keptLayout(inputs, known, inputs.layout),
+		etcd: keptSettings(resolved, known, flags/* METRICS_PORT */.Ip),
+	};
+};
+const withInputsFixedForRun = (inputs, found) => {
+	const { certificates, etcd } = found;
+	const names = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(found).map(({ name }) => name);
+	return {
+		...withMemberNames(inputs, names),
+		certificates,
+		etcd: { ...inputs.etcd, ...(etcd.inherited && { inherited: etcd.inherited }) },
+		unsetInputs: (inputs.unsetInputs ?? []).filter((input) => !input.startsWith('certificate-')),
+	};
+};
+const withMemberNames = (inputs, names) => (0,cluster_desired/* withMembersReplaced */.U7)(inputs, (0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs).map((member, index) => ({ ...member, name: names[index] })));
+const needsAnotherObservation = (observedWith, next) => {
+	const scope = (desired) => JSON.stringify([
+		Object.entries(desired.layout).sort(),
+		(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired),
+		(0,flags/* metricsPorts */.iV)(desired.etcd),
+	]);
+	return scope(observedWith) !== scope(next);
+};
+const withLeavingAsListed = (inputs, { cluster }, present) => {
+	const taken = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs).map(({ peerUrl }) => (0,cluster_member/* urlHostname */.ry)(peerUrl));
+	const asListed = (member) => {
+		const isOnHost = present.some(({ host, name }) => host.member === member.name && name === member.name);
+		const [url = ''] = cluster?.members.find(({ name }) => name === member.name)?.peerUrls ?? [];
+		const hostname = (0,cluster_member/* urlHostname */.ry)(url);
+		if (!isOnHost || !URL.canParse(url) || taken.includes(hostname))
+			return member;
+		if (member.peer !== undefined)
+			return { ...member, peer: (0,cluster_member/* bareHost */.n0)(hostname), peerUrl: `https://${hostname}:${inputs.etcd.peerPort}` };
+		return {
+			...member,
+			address: (0,cluster_member/* bareHost */.n0)(hostname),
+			clientUrl: `https://${hostname}:${inputs.etcd.clientPort}`,
+			peerUrl: `https://${hostname}:${inputs.etcd.peerPort}`,
+		};
+	};
+	return inputs.leaving ? { ...inputs, leaving: inputs.leaving.map(asListed) } : inputs;
+};
+const withKeptPorts = (inputs, present) => {
+	const keep = (0,present_members/* unsetInputResolver */.cF)(inputs);
+	const clientPort = keep('client-port', inputs.etcd.clientPort, present.map((one) => one.clientPort));
+	const peerPort = keep('peer-port', inputs.etcd.peerPort, present.map((one) => one.peerPort));
+	const atPorts = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs).map((member) => ({
+		...member,
+		clientUrl: member.clientUrl.replace(/:\d+$/, `:${clientPort}`),
+		peerUrl: member.peerUrl.replace(/:\d+$/, `:${peerPort}`),
+	}));
+	return (0,cluster_desired/* withMembersReplaced */.U7)({ ...inputs, etcd: { ...inputs.etcd, clientPort, peerPort } }, atPorts);
+};
+const withKeptPortsAndNames = (inputs, { hosts, cluster }, present) => {
+	const atPorts = withKeptPorts(inputs, present);
+	const names = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(atPorts).map((member, index) => {
+		// Only the member list has the name of a member whose host was wiped.
+		const listed = present.length > 0 ? cluster?.members.find((row) => (0,cluster_member/* hasPeerUrl */.Wc)(row, member.peerUrl)) : undefined;
+		return keptName(member, present.find(({ host }) => host === hosts[index]), listed?.name);
+	});
+	return withNamesIfDistinct(atPorts, names);
+};
+const withNamesIfDistinct = (inputs, names) => new Set(names).size < names.length ? inputs : withMemberNames(inputs, names);
+const keptName = ({ name, address }, unit, listed = '') => {
+	const found = listed || (unit?.address === address ? (unit.name ?? '') : '');
+	return name === (0,cluster_member/* defaultMemberName */.f6)(address) && /^[\w.:@-]{1,253}$/.test(found) ? found : name;
+};
+const keptLayout = (inputs, present, free) => {
+	const keep = (0,present_members/* unsetInputResolver */.cF)(inputs);
+	const { layout } = inputs;
+	const ours = present.filter(({ hasOurUnit }) => hasOurUnit);
+	return {
+		serviceName: layout.serviceName,
+		binDir: keep('bin-dir', layout.binDir, ours.map(({ binDir }) => binDir), free.binDir),
+		caDir: keep('ca-dir', layout.caDir, ours.map(({ caDir }) => caDir), free.caDir),
+		serviceUser: keep('service-user', layout.serviceUser, ours.map(({ serviceUser }) => serviceUser)),
+		...retainedDirectories(inputs, present, free.dataDir),
+	};
+};
+const retainedDirectories = (inputs, present, fallback = inputs.layout.dataDir) => {
+	const dataDir = (0,present_members/* unsetInputResolver */.cF)(inputs)('data-dir', inputs.layout.dataDir, present.map((one) => one.dataDir), fallback);
+	const logDir = (0,present_members/* mostCommon */.fA)(present.map((one) => one.walDirValue), '');
+	const inherits = present.some(({ inherited }) => inherited !== undefined);
+	const walDir = (0,cluster_desired/* isInputSet */.Zu)(inputs, 'wal-dir')
+		? inputs.layout.walDir
+		: inherits
+			? logDir
+			: logDir.replace(/\/wal$/, '');
+	return {
+		dataDir,
+		walDir,
+		...(inherits && { inheritsDirectories: true }),
+		...(inherits && logDir !== '' && walDir === logDir && { isLogInWalDir: true }),
+	};
+};
+const keptSettings = (inputs, present, freePort) => {
+	const keep = (0,present_members/* unsetInputResolver */.cF)(inputs);
+	const { metricsUrls: requestedUrls = [], ...etcd } = inputs.etcd;
+	const ours = present.filter(({ hasOurUnit }) => hasOurUnit);
+	const metricsUrls = keep('metrics-urls', requestedUrls, present.map((one) => one.metricsUrls));
+	const metricsPort = (0,present_members/* mostCommon */.fA)(present.map((one) => one.metricsPort), freePort);
+	return {
+		...etcd,
+		hardening: keep('hardening', etcd.hardening, ours.map(({ hardening }) => hardening)),
+		localHttpListener: keep('local-http-listener', etcd.localHttpListener, present.map((one) => one.localHttpListener)),
+		...(metricsUrls.length > 0 && { metricsUrls }),
+		...(metricsPort !== flags/* METRICS_PORT */.Ip && { metricsPort }),
+	};
+};
+const keptInheritedSettings = (desired, { hosts }, present) => {
+	const all = present.flatMap(({ inherited }) => inherited ?? []);
+	if (all[0] === undefined || desired.etcd.inherited)
+		return {};
+	const typical = (0,present_members/* mostCommon */.fA)(all, all[0]);
+	const isShared = ({ value }) => all.every(({ urls }) => urls.some((url) => url.value === value));
+	const newMemberSettings = { ...typical, urls: typical.urls.filter(isShared) };
+	return {
+		inherited: (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map(({ name }, index) => ({
+			member: name,
+			...(present.find(({ host }) => host === hosts[index])?.inherited ?? newMemberSettings),
+		})),
+	};
 };
 
 
@@ -15342,8 +15342,8 @@ var neighbours = __webpack_require__(54374);
 var old_unit = __webpack_require__(28903);
 // EXTERNAL MODULE: ./src/plan/state/present-members.ts
 var present_members = __webpack_require__(78332);
-// EXTERNAL MODULE: ./src/plan/unset-inputs/kept-inputs.ts + 2 modules
-var kept_inputs = __webpack_require__(35171);
+// EXTERNAL MODULE: ./src/plan/unset-inputs/retained-inputs.ts + 2 modules
+var retained_inputs = __webpack_require__(47837);
 // EXTERNAL MODULE: ./src/run/run.ts
 var run_run = __webpack_require__(19240);
 // EXTERNAL MODULE: ./src/cluster/member.ts
@@ -15362,8 +15362,8 @@ var adopted_layout = __webpack_require__(6048);
 var choose_cluster = __webpack_require__(51394);
 // EXTERNAL MODULE: ./src/plan/members/model.ts
 var model = __webpack_require__(61114);
-// EXTERNAL MODULE: ./src/plan/unset-inputs/kept-addresses.ts
-var kept_addresses = __webpack_require__(1260);
+// EXTERNAL MODULE: ./src/plan/unset-inputs/retained-addresses.ts
+var retained_addresses = __webpack_require__(4880);
 // EXTERNAL MODULE: ./src/run/locate/search.ts
 var locate_search = __webpack_require__(47434);
 // EXTERNAL MODULE: ./src/run/locate/sites.ts
@@ -15444,7 +15444,7 @@ const examineMemberOnHost = async (run, session, member, etcd) => {
 	if (etcd === undefined)
 		return { member, etcdName: '' };
 	const memberAndName = (start) => ({
-		member: (0,kept_addresses/* withUsableLocalRoutes */.ar)(member, (0,found_start/* startSettings */.Y_)(start)),
+		member: (0,retained_addresses/* withUsableLocalRoutes */.ar)(member, (0,found_start/* startSettings */.Y_)(start)),
 		etcdName: (0,found_start/* startSettings */.Y_)(start)?.value('name') ?? '',
 	});
 	const { serviceName, ...container } = etcd;
@@ -15527,7 +15527,7 @@ const createMemberFinder = (run, sessions) => {
 		if (found)
 			return found;
 		criteria = undefined;
-		requested = (0,kept_inputs/* withInputsFixedForRun */.yr)(requested, last);
+		requested = (0,retained_inputs/* withInputsFixedForRun */.yr)(requested, last);
 		return { desired, sites: (0,locate_sites/* makeSites */.nl)(sessions, desired), observed: await firstPass.complete() };
 	};
 };
@@ -15536,7 +15536,7 @@ const withServiceName = (desired, serviceName) => ({
 	...desired,
 	layout: { ...desired.layout, serviceName },
 });
-const guessFromUnits = async (requested, sessions) => (0,kept_inputs/* fillUnsetInputsFromUnits */.zW)(requested, (await (0,units/* readUnits */.g9)(sessions, requested)).map((reply) => reply?.unit ?? ''));
+const guessFromUnits = async (requested, sessions) => (0,retained_inputs/* fillUnsetInputsFromUnits */.zW)(requested, (await (0,units/* readUnits */.g9)(sessions, requested)).map((reply) => reply?.unit ?? ''));
 const firstRoundTripInOurLayout = async (requested, last, sessions) => {
 	let desired = last ?? (await guessFromUnits(requested, sessions));
 	for (let attempts = 1;; attempts++) {
@@ -15544,8 +15544,8 @@ const firstRoundTripInOurLayout = async (requested, last, sessions) => {
 		const service = !last && attempts === 1 ? (0,neighbours/* findMatchingService */.ic)(requested, firstPass.observed.hosts) : undefined;
 		const next = service
 			? await guessFromUnits(withServiceName(requested, service), sessions)
-			: (0,kept_inputs/* fillUnsetInputs */.uC)(withServiceName(requested, desired.layout.serviceName), firstPass.observed);
-		if (!(0,kept_inputs/* needsAnotherObservation */.RU)(desired, next))
+			: (0,retained_inputs/* fillUnsetInputs */.uC)(withServiceName(requested, desired.layout.serviceName), firstPass.observed);
+		if (!(0,retained_inputs/* needsAnotherObservation */.RU)(desired, next))
 			return { desired: next, firstPass };
 		if (attempts === MAX_ATTEMPTS)
 			return { desired, firstPass };
@@ -15564,8 +15564,8 @@ const formerLayoutToSearch = (desired, { hosts }) => {
 const withNewLayoutFacts = async (requested, found) => {
 	const { hosts } = found.observed;
 	const { serviceName } = found.desired.layout;
-	const named = (0,kept_inputs/* withMemberNames */.tY)(withServiceName(requested, serviceName), hosts.map(({ member }) => member));
-	const filled = (0,kept_inputs/* fillUnsetInputs */.uC)({ ...named, migrateLayout: true }, found.observed);
+	const named = (0,retained_inputs/* withMemberNames */.tY)(withServiceName(requested, serviceName), hosts.map(({ member }) => member));
+	const filled = (0,retained_inputs/* fillUnsetInputs */.uC)({ ...named, migrateLayout: true }, found.observed);
 	const observe = async (desired) => ({
 		desired,
 		sites: found.sites.map((site) => (0,locate_sites/* makeSite */.KK)(site, desired, site.discovery)),
@@ -15601,4 +15601,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f28fb04dded668f0a02f2565592710bb1fa2932fe3b58dbfe07839244ed803fe') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ffef94890e3df07f08a9ddbed1b7047488ebaa288812bcc3bd87d5b3f1068b9d') throw new Error('etcd-deploy was updated during this run; run it again');

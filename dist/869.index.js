@@ -504,8 +504,8 @@ var plan_kind = __webpack_require__(93095);
 var member_list = __webpack_require__(98872);
 // EXTERNAL MODULE: ./src/plan/state/present-members.ts
 var present_members = __webpack_require__(78332);
-// EXTERNAL MODULE: ./src/plan/unset-inputs/kept-inputs.ts + 2 modules
-var kept_inputs = __webpack_require__(35171);
+// EXTERNAL MODULE: ./src/plan/unset-inputs/retained-inputs.ts + 2 modules
+var retained_inputs = __webpack_require__(47837);
 // EXTERNAL MODULE: ./src/plan/warnings/dropped-flags.ts
 var dropped_flags = __webpack_require__(92369);
 ;// CONCATENATED MODULE: ./src/plan/warnings/origins.ts
@@ -539,7 +539,7 @@ const VALUE_OF = {
 };
 const SET_BY_DROP_IN = ['local-http-listener', 'metrics-urls'];
 const keptInputsThatDiffer = (request, observed) => {
-	const kept = (0,kept_inputs/* fillUnsetInputs */.uC)({ ...request, unsetInputs: desired/* RETAINED_INPUTS */.$A, migrateLayout: true }, observed);
+	const kept = (0,retained_inputs/* fillUnsetInputs */.uC)({ ...request, unsetInputs: desired/* RETAINED_INPUTS */.$A, migrateLayout: true }, observed);
 	const keepsOtherUnit = observed.hosts.some((host) => (0,observed_host/* staysInForeignLayout */.m)(request, host));
 	return desired/* RETAINED_INPUTS */.$A.filter((input) => (0,desired/* isInputSet */.Zu)(request, input) &&
 		(!keepsOtherUnit || SET_BY_DROP_IN.includes(input)) &&
@@ -1234,4 +1234,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f28fb04dded668f0a02f2565592710bb1fa2932fe3b58dbfe07839244ed803fe') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ffef94890e3df07f08a9ddbed1b7047488ebaa288812bcc3bd87d5b3f1068b9d') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -7,7 +7,7 @@ import { HEALTH_RULES } from '../../src/health/rules.js'
 import { examined, holding, type Illness, MIB, QUICK } from '../cluster/examination.fixture.js'
 import { diagnosisOn } from './diagnosis.fixture.js'
 import { withAlarms } from '../cluster/answers.fixture.js'
-import { verdictOn } from './signals.fixture.js'
+import { verdictOn } from './readings.fixture.js'
 
 const syncs = (window: Partial<Latency>, sinceStart: Partial<Latency> = {}) => ({
   logSyncs: { window: { ...QUICK, ...window }, sinceStart: { ...QUICK, ...sinceStart } },

@@ -3,7 +3,7 @@ import { setImmediate } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { startClientPortChecks } from '../../src/observe/health/client-port.js'
 import { type HostSession, OpenFailure } from '../../src/ssh/host-session.js'
-import { verdictOn } from './signals.fixture.js'
+import { verdictOn } from './readings.fixture.js'
 
 /** Decides the outcome of a connection between two hosts, which are numbered from 1. */
 type Network = (from: number, to: number) => 'open' | 'drop' | OpenFailure

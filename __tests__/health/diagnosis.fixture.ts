@@ -13,7 +13,7 @@ import {
   withStatus,
 } from '../cluster/answers.fixture.js'
 import { vitalMetrics } from '../etcd/vital-signs.fixture.js'
-import { verdictOn } from './signals.fixture.js'
+import { verdictOn } from './readings.fixture.js'
 
 /** Diagnoses an examination, including the findings of the health rules for the same measurements. */
 export const diagnosisOn = (examination: Examination, naming: ClusterNaming = {}): Diagnosis => {

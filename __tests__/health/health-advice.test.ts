@@ -8,7 +8,7 @@ import {
 import type { HealthKind } from '../../src/health/kind.js'
 import { problemKindOfError } from '../../src/health/rules/serving.js'
 import type { EndpointHealth, HealthProblem, HealthVerdict } from '../../src/health/verdict.js'
-import { verdictOn } from './signals.fixture.js'
+import { verdictOn } from './readings.fixture.js'
 
 const well: EndpointHealth = {
   endpoint: 'https://10.0.0.1:2379',

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { healthAdvice } from '../../src/health/advice.js'
 import { findingMessage } from '../../src/health/finding.js'
-import { type HostSignalContext, parseHostReadings } from '../../src/observe/health/host-signals.js'
+import { type HostSignalContext, parseHostReadings } from '../../src/observe/health/host-readings.js'
 import { withoutHostReadings } from '../../src/run/health/running-members.js'
 import {
   good,
@@ -13,7 +13,7 @@ import {
   member,
   withStatus,
 } from '../cluster/answers.fixture.js'
-import { verdictOn } from './signals.fixture.js'
+import { verdictOn } from './readings.fixture.js'
 
 const KINDS = ['data-missing', 'frozen', 'disk-full', 'stopped', 'restarts', 'boot', 'clock']
 const DOWN = withEndpoint(1, (answers) => unhealthy(answers, 'context deadline exceeded'))

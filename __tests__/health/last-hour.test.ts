@@ -20,7 +20,7 @@ import {
   stop,
   wins,
 } from './journal.fixture.js'
-import { verdictOn } from './signals.fixture.js'
+import { verdictOn } from './readings.fixture.js'
 
 type Steps = readonly Step[]
 const onAll = (steps: (index: number) => Steps): readonly Steps[] => [0, 1, 2].map(steps)

@@ -3,7 +3,7 @@ import { hasQuorum } from '../../src/health/quorum.js'
 import { isOnlyMaintenance } from '../../src/health/rules/maintenance.js'
 import { reportedVerdict } from '../../src/health/verdict.js'
 import { good, IDS, unhealthy, withAlarms, withEndpoint } from '../cluster/answers.fixture.js'
-import { verdictOn } from './signals.fixture.js'
+import { verdictOn } from './readings.fixture.js'
 
 const DOWN = withEndpoint(1, (answers) => unhealthy(answers, 'context deadline exceeded'))
 const FULL = withAlarms({ memberId: IDS[0]!, alarm: 'NOSPACE' })

@@ -3,7 +3,7 @@ import { layOutError } from '../../src/report/error-layout.js'
 import { unhealthyFailure } from '../../src/run/health/failure.js'
 import type { Run } from '../../src/run/run.js'
 import { failed, withEndpoint } from '../cluster/answers.fixture.js'
-import { verdictOn } from './signals.fixture.js'
+import { verdictOn } from './readings.fixture.js'
 
 const run = { inputs: { desired: { health: { timeoutMs: 0 }, endpoints: [] } } } as unknown as Run
 

@@ -1,5 +1,5 @@
 import { DEFAULT_TIMEOUTS, parseVitalMetrics } from '../../src/etcd/api/vital-signs.js'
-import type { MemberReadings } from '../../src/health/signals.js'
+import type { MemberReadings } from '../../src/health/readings.js'
 import { IDS, ok } from '../cluster/answers.fixture.js'
 
 export const NOW = 1.8e9

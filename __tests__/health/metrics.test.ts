@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib'
 import { expect, it, onTestFinished } from 'vitest'
 import { type ClusterAnswers, ALARM_LIST_ERROR } from '../../src/cluster/status/answers.js'
 import { DEFAULT_TIMEOUTS } from '../../src/etcd/api/vital-signs.js'
-import type { SignalSource } from '../../src/health/signals.js'
+import type { SignalSource } from '../../src/health/readings.js'
 import { uncheckedItems } from '../../src/health/verdict.js'
 import type { HealthCollector } from '../../src/run/health/check.js'
 import {
@@ -17,7 +17,7 @@ import { withMetrics } from '../../src/run/health/metrics.js'
 import type { Run } from '../../src/run/run.js'
 import { failed, good, IDS, ok, unhealthy, withEndpoint, withStatus } from '../cluster/answers.fixture.js'
 import { type Figures, metricsText, NOW } from './metrics.fixture.js'
-import { verdictOn } from './signals.fixture.js'
+import { verdictOn } from './readings.fixture.js'
 
 /** The state of the third member. */
 interface Scene {

@@ -5,7 +5,7 @@ import { alarmWarnings, healthAdvice } from '../../src/health/advice.js'
 import { findingMessage } from '../../src/health/finding.js'
 import { clusterStatus } from '../../src/health/status.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
-import { parseHostReadings } from '../../src/observe/health/host-signals.js'
+import { parseHostReadings } from '../../src/observe/health/host-readings.js'
 import type { Outcome } from '../../src/report/outcome.js'
 import { renderMetrics } from '../../src/report/prometheus.js'
 import {
@@ -23,7 +23,7 @@ import {
   withStatus,
 } from '../cluster/answers.fixture.js'
 import { metricsAfter } from './metrics.fixture.js'
-import { verdictOn } from './signals.fixture.js'
+import { verdictOn } from './readings.fixture.js'
 
 const MIB = 1024 ** 2
 const TIMEOUT = 'context deadline exceeded'

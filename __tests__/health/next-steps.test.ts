@@ -12,7 +12,7 @@ import {
   withEndpoint,
   withStatus,
 } from '../cluster/answers.fixture.js'
-import { verdictOn } from './signals.fixture.js'
+import { verdictOn } from './readings.fixture.js'
 
 const TIMEOUT = 'context deadline exceeded'
 

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest'
 import type { MemberPems } from '../../src/cluster/paths.js'
 import type { TargetCertificates } from '../../src/cluster/target.js'
 import { findingMessage } from '../../src/health/finding.js'
-import type { MemberReadings } from '../../src/health/signals.js'
+import type { MemberReadings } from '../../src/health/readings.js'
 import { good, nameOf, unhealthy } from '../cluster/answers.fixture.js'
 import { makeCa } from '../pki/openssl.js'
-import { verdictOn } from './signals.fixture.js'
+import { verdictOn } from './readings.fixture.js'
 
 const [ca, otherCa] = [makeCa(), makeCa({ subject: '/CN=other' })]
 const ADDRESSES = good.endpoints.map(({ endpoint }) => `IP:${new URL(endpoint).hostname}`).join()

@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream'
 import { expect, it } from 'vitest'
 import { healthAdvice } from '../../src/health/advice.js'
-import type { SignalSource } from '../../src/health/signals.js'
+import type { SignalSource } from '../../src/health/readings.js'
 import type { Site } from '../../src/host/site.js'
 import { startPeerPortChecks } from '../../src/observe/health/peer-ports.js'
 import { type Command, OpenFailure } from '../../src/ssh/host-session.js'
@@ -15,7 +15,7 @@ import {
   withEndpoint,
   withStatus,
 } from '../cluster/answers.fixture.js'
-import { verdictOn } from './signals.fixture.js'
+import { verdictOn } from './readings.fixture.js'
 
 const NAMES = [0, 1, 2].map(nameOf)
 const LINKS = NAMES.map((name, index) => ({ name, memberId: IDS[index]!, peers: IDS }))

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { healthAdvice } from '../../src/health/advice.js'
 import { toAttempt, withAttempts } from '../../src/health/attempts.js'
 import { findCauses } from '../../src/health/causes.js'
-import type { HostReadings } from '../../src/health/host-signals.js'
-import type { MemberReadings } from '../../src/health/signals.js'
+import type { HostReadings } from '../../src/health/host-readings.js'
+import type { MemberReadings } from '../../src/health/readings.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
 import { enforceFailOn, unhealthyFailure } from '../../src/run/health/failure.js'
 import { withLostQuorumAdvice } from '../../src/run/health/lost-quorum.js'
@@ -25,7 +25,7 @@ import {
 import { examined } from '../cluster/examination.fixture.js'
 import { healthRun } from '../run/health-run.fixture.js'
 import { metricsAfter } from './metrics.fixture.js'
-import { verdictOn } from './signals.fixture.js'
+import { verdictOn } from './readings.fixture.js'
 
 const DOWN = withEndpoint(1, (answers) => unhealthy(answers, 'context deadline exceeded'))
 const ALL_DOWN = { ...good, endpoints: good.endpoints.map((one) => unhealthy(one, 'timeout')) }

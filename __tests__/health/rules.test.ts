@@ -19,7 +19,7 @@ import {
 } from '../cluster/answers.fixture.js'
 import { outcome } from '../report/samples.js'
 import { metricsText, NOW } from './metrics.fixture.js'
-import { SAME_HASHES, verdictOn } from './signals.fixture.js'
+import { SAME_HASHES, verdictOn } from './readings.fixture.js'
 
 const findingsOutput = (verdict: HealthVerdict) => JSON.parse(renderOutputs(outcome({ verdict })).findings)
 const oneDown = withEndpoint(1, (answers) => unhealthy(answers, 'context deadline exceeded'))

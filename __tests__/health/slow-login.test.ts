@@ -5,7 +5,7 @@ import { SLOW_LOGIN, SLOW_LOGIN_ADVICE } from '../../src/health/advice.js'
 import { unhealthyFailure } from '../../src/run/health/failure.js'
 import type { Run } from '../../src/run/run.js'
 import { failed, urlOf, withEndpoint, withStatus } from '../cluster/answers.fixture.js'
-import { verdictOn } from './signals.fixture.js'
+import { verdictOn } from './readings.fixture.js'
 
 const TIMEOUT = 'context deadline exceeded'
 const run = { inputs: { desired: { health: { timeoutMs: 0 }, endpoints: [] } } } as unknown as Run

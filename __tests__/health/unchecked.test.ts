@@ -22,7 +22,7 @@ import {
   withStatus,
 } from '../cluster/answers.fixture.js'
 import { memberAt } from '../pki/members.js'
-import { verdictOn } from './signals.fixture.js'
+import { verdictOn } from './readings.fixture.js'
 
 const resultOf = ({ rules }: HealthVerdict, kind: string) => rules.find((rule) => rule.kind === kind)?.result
 const gapOf = ({ unchecked = [] }: HealthVerdict, kind: string) =>

@@ -20,7 +20,7 @@ import {
   withAlarms,
   withEndpoint,
 } from '../cluster/answers.fixture.js'
-import { verdictOn } from './signals.fixture.js'
+import { verdictOn } from './readings.fixture.js'
 
 const expectUnhealthy = ({ endpoints, healthy, problems }: HealthVerdict): void => {
   expect(endpoints[1]?.healthy).toBe(false)

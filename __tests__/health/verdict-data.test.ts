@@ -3,7 +3,7 @@ import type { Divergence } from '../../src/cluster/status/divergence.js'
 import { healthAdvice } from '../../src/health/advice.js'
 import { evaluateAnswers } from '../../src/health/evaluate.js'
 import { expected, good, IDS, nameOf, withAlarms } from '../cluster/answers.fixture.js'
-import { SAME_HASHES, verdictOn } from './signals.fixture.js'
+import { SAME_HASHES, verdictOn } from './readings.fixture.js'
 
 const divergence: Divergence = {
   shownBy: 'revisions',

@@ -5,7 +5,7 @@ import { headline, verdictLines } from '../../src/report/lines.js'
 import { renderSummary } from '../../src/report/summary.js'
 import { CLUSTER, endpoint, expected, failed, good, IDS, nameOf, ok } from '../cluster/answers.fixture.js'
 import { outcome } from '../report/samples.js'
-import { verdictOn } from './signals.fixture.js'
+import { verdictOn } from './readings.fixture.js'
 
 const ANY = { ...expected, members: undefined }
 const DENIED = failed('Failed to get the status of endpoint (etcdserver: permission denied)')

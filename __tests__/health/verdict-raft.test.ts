@@ -12,7 +12,7 @@ import {
   withEndpoint,
   withStatus,
 } from '../cluster/answers.fixture.js'
-import { verdictOn } from './signals.fixture.js'
+import { verdictOn } from './readings.fixture.js'
 
 const [A, B, C] = IDS as [string, string, string]
 const LISTED = [0, 1, 2].map(member)

@@ -6,7 +6,7 @@ import { versionAdvisories, verdictWarnings } from '../../src/run/health/check.j
 import { good, IDS, member, withAlarms, withMembers, withStatus } from '../cluster/answers.fixture.js'
 import { endpoint, verdict } from '../report/samples.js'
 import { metricsAfter } from './metrics.fixture.js'
-import { verdictOn } from './signals.fixture.js'
+import { verdictOn } from './readings.fixture.js'
 
 const MIB = 2 ** 20
 const warnings = (...signals: Parameters<typeof verdictOn>) =>

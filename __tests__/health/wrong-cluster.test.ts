@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { unhealthyFailure } from '../../src/run/health/failure.js'
 import type { Run } from '../../src/run/run.js'
 import { CLUSTER, expected, good, withStatus } from '../cluster/answers.fixture.js'
-import { verdictOn } from './signals.fixture.js'
+import { verdictOn } from './readings.fixture.js'
 
 const failureOn = (clusterId: string, answers = good) => {
   const desired = { health: { timeoutMs: 0, expectClusterId: clusterId }, endpoints: [] }

@@ -4,7 +4,7 @@ import type { InputTexts } from '../../src/init/types.js'
 import { directoriesToOmit, NEW_CLUSTER } from '../../src/init/survey.js'
 import { wantedUnit } from '../../src/plan/differences/unit.js'
 import { makePlan } from '../../src/plan/make-plan.js'
-import { fillUnsetInputs } from '../../src/plan/unset-inputs/kept-inputs.js'
+import { fillUnsetInputs } from '../../src/plan/unset-inputs/retained-inputs.js'
 import { deploy, readWith } from '../inputs/setting.js'
 import * as w from '../plan/fixtures.js'
 

@@ -5,7 +5,7 @@ import { evaluateAnswers } from '../../src/health/evaluate.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
 import { comparableMembers, dataQueries, probeHealth, waitHealthy } from '../../src/observe/health/probe.js'
 import { unhealthy, withEndpoint, withStatus } from '../cluster/answers.fixture.js'
-import { verdictOn } from '../health/signals.fixture.js'
+import { verdictOn } from '../health/readings.fixture.js'
 
 const URLS = ['https://10.0.0.1:2379', 'https://10.0.0.2:2379', 'https://10.0.0.3:2379']
 const endpoints = URLS.map((endpoint, index) => ({ endpoint, name: `etcd-${index + 1}` }))

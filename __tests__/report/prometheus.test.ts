@@ -14,7 +14,7 @@ import {
   urlOf,
   withEndpoint,
 } from '../cluster/answers.fixture.js'
-import { verdictOn } from '../health/signals.fixture.js'
+import { verdictOn } from '../health/readings.fixture.js'
 import { outcome } from './samples.js'
 
 const targets = [0, 1, 2].map((index) => ({ name: nameOf(index), endpoint: urlOf(index) }))

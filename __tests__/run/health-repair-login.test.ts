@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 import { Failure } from '../../src/failure.js'
-import type { SignalSource } from '../../src/health/signals.js'
+import type { SignalSource } from '../../src/health/readings.js'
 import { layOutError } from '../../src/report/error-layout.js'
 import { enforceFailOn, unhealthyFailure } from '../../src/run/health/failure.js'
 import { rootLoginHints, withRootLoginAdvice } from '../../src/run/health/repair-login.js'
 import { good, IDS, withAlarms, withStatus } from '../cluster/answers.fixture.js'
-import { verdictOn } from '../health/signals.fixture.js'
+import { verdictOn } from '../health/readings.fixture.js'
 import { healthRun } from './health-run.fixture.js'
 
 const FULL = verdictOn({}, withAlarms({ memberId: IDS[0]!, alarm: 'NOSPACE' }))

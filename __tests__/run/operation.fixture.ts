@@ -28,7 +28,7 @@ import { newRun, type Run } from '../../src/run/run.js'
 import type { HostSession } from '../../src/ssh/host-session.js'
 import * as ssh from '../../src/ssh/session.js'
 import { good } from '../cluster/answers.fixture.js'
-import { SAME_HASHES } from '../health/signals.fixture.js'
+import { SAME_HASHES } from '../health/readings.fixture.js'
 import * as w from '../plan/fixtures.js'
 import { healthRun } from './health-run.fixture.js'
 

@@ -11,7 +11,7 @@ import { MIGRATE_LAYOUT_FIRST_ADVICE, type Plan } from '../../src/plan/plan.js'
 import { membersIn } from '../../src/plan/stage.js'
 import { isAdopted } from '../../src/plan/state/adopted.js'
 import { refusalOfTls } from '../../src/plan/tls/steps.js'
-import { fillUnsetInputs } from '../../src/plan/unset-inputs/kept-inputs.js'
+import { fillUnsetInputs } from '../../src/plan/unset-inputs/retained-inputs.js'
 import { memberAt } from '../pki/members.js'
 import { findingsOf, readyOf } from '../plan/acts.js'
 import {

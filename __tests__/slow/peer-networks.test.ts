@@ -16,7 +16,7 @@ import {
   fillUnsetInputs,
   fillUnsetInputsFromUnits,
   needsAnotherObservation,
-} from '../../src/plan/unset-inputs/kept-inputs.js'
+} from '../../src/plan/unset-inputs/retained-inputs.js'
 import { planJson } from '../../src/report/json.js'
 import { makeSite } from '../../src/run/locate/sites.js'
 import type { HostSession } from '../../src/ssh/host-session.js'

@@ -7,8 +7,8 @@ import { errorClause } from '../failure.js'
 import { baselinePath, deleteBaseline, loadBaseline, saveBaseline } from '../host/health-baseline.js'
 import type { Site } from '../host/site.js'
 import { clientPortProbe } from '../observe/health/client-port.js'
-import { failedReading } from '../health/signal.js'
-import { inspectMemberHost } from '../observe/health/host-signals.js'
+import { failedReading } from '../health/reading.js'
+import { inspectMemberHost } from '../observe/health/host-readings.js'
 import { rejectIfLate } from '../time/abort.js'
 
 /** Two reads fit into the reserve that the engine keeps before a rollback timer fires. */

@@ -15,7 +15,7 @@ import type { DataCompared, HashPace } from '../cluster/status/divergence.js'
 import type { LinksFixedByRestart } from '../cluster/status/peer-links.js'
 import type { ExitReason } from '../etcd/exit-reason.js'
 import type { NextStep } from '../failure.js'
-import type { MemberReadings } from '../health/signals.js'
+import type { MemberReadings } from '../health/readings.js'
 
 export interface MemberView {
   /** Name in `hosts`. */

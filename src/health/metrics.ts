@@ -4,7 +4,7 @@
  */
 import type { MemberMetrics } from '../etcd/api/vital-signs.js'
 import { type CheckedMember, type HealthRule, type MemberRule, memberRule } from './rule.js'
-import type { WindowedMetrics } from './signals.js'
+import type { WindowedMetrics } from './readings.js'
 
 export type MeasuredMember = CheckedMember & { readonly reading: WindowedMetrics }
 

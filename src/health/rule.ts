@@ -5,8 +5,8 @@
 import { groupBy } from '../cluster/group-by.js'
 import type { FindingCause, HealthFinding, HealthStep } from './finding.js'
 import type { HealthKind } from './kind.js'
-import { unavailable, type MissingReading, type Reading } from './signal.js'
-import type { HealthReadings, MemberReadings, SignalSource } from './signals.js'
+import { unavailable, type MissingReading, type Reading } from './reading.js'
+import type { HealthReadings, MemberReadings, SignalSource } from './readings.js'
 import type { ReportedState, EndpointHealth, Unchecked } from './verdict.js'
 
 export interface CheckedMember extends MemberReadings {

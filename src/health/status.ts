@@ -4,7 +4,7 @@ import { isPlainUrl } from '../cluster/member.js'
 import { isLockedOut, type MemberListed } from '../cluster/status/answers.js'
 import { hasServedRead, latencyOverhead } from './latency.js'
 import { isPortInaccessible } from './metrics-port.js'
-import type { SignalSource } from './signals.js'
+import type { SignalSource } from './readings.js'
 import { type EndpointHealth, type HealthVerdict, isInOtherCluster } from './verdict.js'
 
 /** The default of `renew-before`: with fewer days left on a certificate, a deploy is due. */

@@ -2,7 +2,7 @@
 import { hasFrequentFailures, hasUnconfirmedSlowness } from './rules/requests.js'
 import { hasSlowSyncsInWindow, slowSyncsNow, slowSyncsSinceStart } from './rules/slow-disk.js'
 import { slowRoundTrips } from './rules/slow-link.js'
-import type { WindowedMetrics } from './signals.js'
+import type { WindowedMetrics } from './readings.js'
 
 /** A disk that keeps up leaves only a few proposals waiting, even under load. */
 const MANY_PENDING = 10

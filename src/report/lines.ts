@@ -1,7 +1,7 @@
 import { operationAndMode, isPlanOnly, OPERATIONS } from '../cluster/operations.js'
 import { isLockedOut } from '../cluster/status/answers.js'
 import { isPortInaccessible } from '../health/metrics-port.js'
-import type { SignalSource } from '../health/signals.js'
+import type { SignalSource } from '../health/readings.js'
 import { type HealthVerdict, uncheckedItems } from '../health/verdict.js'
 import { when } from '../plan/findings.js'
 import { type BlockedPlan, describeRemaining, type ShownPlan } from '../plan/plan.js'

@@ -1,7 +1,7 @@
 /** Everything that load-executors.ts loads together with the executors of stages. */
 export { backup, showBackupPlan } from './backup/backup.js'
 export { listSnapshotsAndOldData } from './backup/list.js'
-export { createFileProvider } from './context/materials.js'
+export { createFileProvider } from './context/file-provider.js'
 export { applyStep } from './deploy/apply-step.js'
 export { destroy } from './destroy.js'
 export { diagnose } from './health/diagnose.js'

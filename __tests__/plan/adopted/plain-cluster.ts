@@ -17,7 +17,7 @@ import { nextStartFlags } from '../../../src/plan/state/added-tls.js'
 import { isAdopted } from '../../../src/plan/state/adopted.js'
 import { predictObservedAfter } from '../../../src/plan/steps/forecast.js'
 import { inputsAfterTlsStep } from '../../../src/plan/tls/steps.js'
-import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
+import { fillUnsetInputs } from '../../../src/plan/unset-inputs/retained-inputs.js'
 import { readyOf } from '../acts.js'
 import * as w from '../fixtures.js'
 

@@ -15,7 +15,7 @@ import { releaseFindings } from '../../../src/plan/restore/release.js'
 import { identityFindings, oldRevision, repeatedRestore } from '../../../src/plan/restore/old-cluster.js'
 import { planRestore, preflightFindings } from '../../../src/plan/restore/restore.js'
 import { planResumedRestore } from '../../../src/plan/restore/resume.js'
-import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
+import { fillUnsetInputs } from '../../../src/plan/unset-inputs/retained-inputs.js'
 import { readyOf } from '../acts.js'
 import * as w from '../fixtures.js'
 import {

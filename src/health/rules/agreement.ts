@@ -13,7 +13,7 @@ import {
   uncheckedPart,
   type RuleInput,
 } from '../rule.js'
-import { unavailable, readingOf } from '../signal.js'
+import { unavailable, readingOf } from '../reading.js'
 import { describeStatusDenied } from '../state.js'
 import { type ReportedState, describeEndpoint, responderIds } from '../verdict.js'
 

@@ -4,7 +4,7 @@ import { alarmAdvice, describeAlarm, alarmStep } from '../../cluster/status/alar
 import type { MemberListed, AlarmEntry } from '../../cluster/status/answers.js'
 import type { HealthFinding } from '../finding.js'
 import { clusterRule, unavailableIfNoneAnswers, type RuleInput } from '../rule.js'
-import { unavailable, readingOf, type Reading } from '../signal.js'
+import { unavailable, readingOf, type Reading } from '../reading.js'
 import { findUndersizedQuotas } from './database.js'
 
 const alarmsSignal = (input: RuleInput): Reading<readonly AlarmEntry[]> => {

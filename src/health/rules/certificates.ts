@@ -11,7 +11,7 @@ import { certificateDaysLeft, expiryProblem } from '../certificate-expiry.js'
 import { memberCause } from '../finding.js'
 import { OUTAGE_SYMPTOMS } from '../ranking.js'
 import { type CheckedMember, clusterRule, type HealthRule, memberRule } from '../rule.js'
-import { unavailable, readingOf } from '../signal.js'
+import { unavailable, readingOf } from '../reading.js'
 
 /** A one-day certificate is reissued for each job. The extra half day allows for backdating by the CA. */
 const SHORT_LIVED_MS = 1.5 * DAY_MS

@@ -1,5 +1,5 @@
 import { clocksAgree, describeSkew } from '../../cluster/facts/clock.js'
-import { hostReading } from '../host-signals.js'
+import { hostReading } from '../host-readings.js'
 import { memberRule } from '../rule.js'
 
 export const CLOCKS_IN_SYNC = memberRule({

@@ -2,7 +2,7 @@ import { shell } from '../../advised-command.js'
 import { faultTolerance, quorumOf } from '../../cluster/member.js'
 import { type NextStep, advisedRun } from '../../failure.js'
 import { memberCause } from '../finding.js'
-import { hostReading, type LostFile } from '../host-signals.js'
+import { hostReading, type LostFile } from '../host-readings.js'
 import { OUTAGE_SYMPTOMS } from '../ranking.js'
 import { type CheckedMember, memberRule, type RuleInput } from '../rule.js'
 

@@ -2,7 +2,7 @@ import { MIN_DEFRAG_THRESHOLD, isNearQuota, shortSize } from '../../cluster/size
 import { advisedRun } from '../../failure.js'
 import { combinedFinding } from '../metrics.js'
 import { type CheckedMember, memberRule, type RuleInput } from '../rule.js'
-import { unavailable, readingOf, type Reading } from '../signal.js'
+import { unavailable, readingOf, type Reading } from '../reading.js'
 
 const MIB = 1024 * 1024
 

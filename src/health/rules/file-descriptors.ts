@@ -2,7 +2,7 @@ import { shell } from '../../advised-command.js'
 import { combinedFinding, type MeasuredMember } from '../metrics.js'
 import { OUTAGE_SYMPTOMS } from '../ranking.js'
 import { type HealthRule, memberRule } from '../rule.js'
-import { unavailable } from '../signal.js'
+import { unavailable } from '../reading.js'
 import { withCommas } from '../format.js'
 
 /** etcd keeps this many descriptors for itself, and limits clients to the rest (server/embed/etcd.go). */

@@ -1,6 +1,6 @@
 import { shell } from '../../advised-command.js'
 import { advisedRun } from '../../failure.js'
-import { hostReading, type ProcessReading } from '../host-signals.js'
+import { hostReading, type ProcessReading } from '../host-readings.js'
 import { OUTAGE_SYMPTOMS } from '../ranking.js'
 import { memberRule } from '../rule.js'
 

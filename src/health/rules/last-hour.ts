@@ -9,7 +9,7 @@ import { formatDuration, formatTimeOfDay } from '../../time/format.js'
 import type { HealthFinding } from '../finding.js'
 import { combinedFinding, MINUTE_MS } from '../metrics.js'
 import { type CheckedMember, type HealthRule, uncheckedMembers, memberRule, type RuleInput } from '../rule.js'
-import { unavailable, type MissingReading } from '../signal.js'
+import { unavailable, type MissingReading } from '../reading.js'
 import {
   type Downtime,
   findDowntimes,

@@ -2,7 +2,7 @@ import { slownessAdvice } from '../advice.js'
 import { memberCause } from '../finding.js'
 import { latencyOverhead } from '../latency.js'
 import { memberRule } from '../rule.js'
-import { unavailable, readingOf } from '../signal.js'
+import { unavailable, readingOf } from '../reading.js'
 import { describeEndpoint, type EndpointHealth } from '../verdict.js'
 
 const describeLatency = ({ latencyMs, latencyMethod }: EndpointHealth): string => {

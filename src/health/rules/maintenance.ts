@@ -2,7 +2,7 @@ import { describeLockHolder } from '../../cluster/lock-holder.js'
 import type { HealthFinding, Symptoms } from '../finding.js'
 import { OUTAGE_SYMPTOMS } from '../ranking.js'
 import { clusterRule } from '../rule.js'
-import { readingOf } from '../signal.js'
+import { readingOf } from '../reading.js'
 import type { HealthVerdict } from '../verdict.js'
 
 /** The findings that a run can cause by stopping members. Damage, such as an alarm, is never among them. */

@@ -14,7 +14,7 @@ import {
   uncheckedPart,
   type UncheckedPart,
 } from '../rule.js'
-import { unavailable, readingOf } from '../signal.js'
+import { unavailable, readingOf } from '../reading.js'
 import { endpointStatuses } from '../state.js'
 import { describeEndpoint, responderIds } from '../verdict.js'
 

@@ -15,7 +15,7 @@ import {
   uncheckedPart,
   type RuleInput,
 } from '../rule.js'
-import { unavailable, readingOf } from '../signal.js'
+import { unavailable, readingOf } from '../reading.js'
 import { describeEndpoint } from '../verdict.js'
 
 const LINKS = { kind: 'peer-link', subject: 'peer connections' } as const

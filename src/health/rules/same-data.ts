@@ -7,7 +7,7 @@ import {
   uncheckedPart,
   type RuleInput,
 } from '../rule.js'
-import { unavailable, readingOf } from '../signal.js'
+import { unavailable, readingOf } from '../reading.js'
 import { describeStatusDenied } from '../state.js'
 
 const DATA = { kind: 'data', subject: 'whether the members hold the same data' } as const

@@ -8,7 +8,7 @@ import {
   RECENT_RESTART_MINUTES,
   type ServiceReading,
   type BootReading,
-} from '../host-signals.js'
+} from '../host-readings.js'
 import { OUTAGE_SYMPTOMS } from '../ranking.js'
 import { memberRule, type RuleInput } from '../rule.js'
 import { describeServiceDown, exitClause, hasCrashed, isEnabledAtBoot } from '../service-state.js'

@@ -22,7 +22,7 @@ import {
   NO_SESSION,
 } from '../metrics-port.js'
 import { clusterErrors, clusterRule, type RuleInput } from '../rule.js'
-import { readingOf } from '../signal.js'
+import { readingOf } from '../reading.js'
 import { ALARM_PREFIX, healthError, describeStatusDenied } from '../state.js'
 import { describeEndpoint, type EndpointHealth, type HealthProblem, type Unchecked } from '../verdict.js'
 

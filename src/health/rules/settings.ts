@@ -3,7 +3,7 @@ import { groupBy } from '../../cluster/group-by.js'
 import { bareHost, urlHostname } from '../../cluster/member.js'
 import type { HealthFinding } from '../finding.js'
 import { clusterRule, type HealthRule, memberRule, UNAVAILABLE_AT_METRICS_PORT } from '../rule.js'
-import { unavailable, readingOf } from '../signal.js'
+import { unavailable, readingOf } from '../reading.js'
 
 /** Returns one warning for each distinct risk, which lists all members that have that risk. */
 const sharedWarnings = (members: readonly { readonly name: string; readonly reading: readonly string[] }[]) =>

@@ -1,6 +1,6 @@
 import { roundTripLimitMs } from '../../cluster/status/diagnosis.js'
 import { type CheckedMember, type HealthRule, memberRule } from '../rule.js'
-import type { WindowedMetrics } from '../signals.js'
+import type { WindowedMetrics } from '../readings.js'
 import { shortMs } from '../format.js'
 
 /** Returns a member's slow round trips, as measured by the kernel or else by the median of etcd's probes. */

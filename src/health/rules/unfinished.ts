@@ -3,7 +3,7 @@
 import { shell } from '../../advised-command.js'
 import { minorOf } from '../../cluster/version.js'
 import { clusterRule } from '../rule.js'
-import { unavailable, readingOf } from '../signal.js'
+import { unavailable, readingOf } from '../reading.js'
 
 export const CLUSTER_VERSION = clusterRule({
   kind: 'cluster-version',

@@ -2,7 +2,7 @@
 import { ALARM_DISARMED_ENTRY, ENTRIES_AFTER_STOP, ROLLED_BACK_ENTRY } from '../../cluster/roll/history.js'
 import { errorClause } from '../../failure.js'
 import { type JournalEvent, type MemberJournal, RECENT_OUTAGE_MINUTES } from '../../health/timeline.js'
-import { unavailable, readingOf, type Reading, failedReading } from '../../health/signal.js'
+import { unavailable, readingOf, type Reading, failedReading } from '../../health/reading.js'
 import { runScript } from '../../host/run-script.js'
 import { sh } from '../../host/scripts.js'
 import { parseAuditLine } from '../../host/service.js'

@@ -2,7 +2,7 @@
 import { bareHost, canonicalAddress, type Member, urlHostname } from '../../cluster/member.js'
 import { memberIdIn, METRICS_PATTERN, parseSocketRoundTrips } from '../../etcd/api/vital-signs.js'
 import { errorClause } from '../../failure.js'
-import type { MissingReading, Reading } from '../../health/signal.js'
+import type { MissingReading, Reading } from '../../health/reading.js'
 import { downloadMetrics, readPeerSockets } from '../../host/diagnosis.js'
 import type { Site } from '../../host/site.js'
 import { visibleLine } from '../../text.js'

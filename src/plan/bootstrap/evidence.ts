@@ -20,7 +20,7 @@ import { managerOf, ourMemberHoldsData, currentMemberOn } from '../state/current
 import { hostOf } from '../state/hosts.js'
 import { findListedMember } from '../state/member-list.js'
 import { presentMemberOn } from '../state/present-members.js'
-import { retainedDirectories } from '../unset-inputs/kept-inputs.js'
+import { retainedDirectories } from '../unset-inputs/retained-inputs.js'
 
 /**
  * The traces of etcd on one host. The marker is a file in which a bootstrap records its inputs.

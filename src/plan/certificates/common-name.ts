@@ -29,7 +29,7 @@ import { aboutInput, type Finding, type Plan, type RunRemedy } from '../plan.js'
 import { peerCaOn } from '../state/hosts.js'
 import { mostCommon } from '../state/present-members.js'
 import { onlyCleansUp } from '../step.js'
-import { subjectOfCertificate } from './forecast-certificate.js'
+import { subjectOfCertificate } from './predicted-certificate.js'
 
 type Subject = DesiredCertificates['subject']
 

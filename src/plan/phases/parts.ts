@@ -19,7 +19,7 @@ import { findListedMember } from '../state/member-list.js'
 import { findMovedMembers } from '../state/moved-members.js'
 import { presentMembers } from '../state/present-members.js'
 import { currentVersionOf } from '../state/versions.js'
-import { retainedDirectories } from '../unset-inputs/kept-inputs.js'
+import { retainedDirectories } from '../unset-inputs/retained-inputs.js'
 
 /**
  * - `layout`: the unit, service user, and paths of binaries and certificates.

@@ -25,7 +25,7 @@ import { type AdoptedMember, isAdopted } from '../state/adopted.js'
 import { managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
 import { findMovedMembers } from '../state/moved-members.js'
-import { fillUnsetInputs } from '../unset-inputs/kept-inputs.js'
+import { fillUnsetInputs } from '../unset-inputs/retained-inputs.js'
 import { tlsObstacles } from './obstacles.js'
 
 /** Returns the hosts of the members that stay and have another tool's unit; none unless `tls` is set. */

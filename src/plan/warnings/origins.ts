@@ -10,7 +10,7 @@ import { planKind } from '../plan-kind.js'
 import type { Plan, ReadyPlan, StepPlan } from '../plan.js'
 import { membershipDifferences } from '../state/member-list.js'
 import { presentMembers } from '../state/present-members.js'
-import { fillUnsetInputs } from '../unset-inputs/kept-inputs.js'
+import { fillUnsetInputs } from '../unset-inputs/retained-inputs.js'
 import { flagsDroppedFrom } from './dropped-flags.js'
 
 /** The value of each input that a cluster keeps when it is left out. */

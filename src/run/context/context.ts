@@ -32,7 +32,7 @@ import { SHUTDOWN_MS } from '../ending/cancel.js'
 import { showLastStart } from '../ending/why-it-failed.js'
 import { type Run, withDesired } from '../run.js'
 import { hookStepOf, runRestoreHook, runTurnHook } from './hooks.js'
-import { createFileProvider } from './materials.js'
+import { createFileProvider } from './file-provider.js'
 import { preparationProbe, startRolloutProbe, type RolloutProbe } from './rollout-probe.js'
 
 interface TurnGap {

@@ -14,7 +14,7 @@ import type {
   ProbeReadings,
   RuleContext,
   SignalSource,
-} from '../../health/signals.js'
+} from '../../health/readings.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import { releaseWarning } from '../../inputs/etcd.js'
 import { waitHealthy } from '../../observe/health/probe.js'

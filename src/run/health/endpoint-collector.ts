@@ -1,6 +1,6 @@
 import { isPlainUrl } from '../../cluster/member.js'
 import type { MemberPems } from '../../cluster/paths.js'
-import type { MemberReadings } from '../../health/signals.js'
+import type { MemberReadings } from '../../health/readings.js'
 import type { Run } from '../run.js'
 import type { RunnerTools } from '../runner-tools.js'
 import type { HealthCollector } from './check.js'

@@ -4,7 +4,7 @@ import {
   readAuthFromRunner,
   issueCheckedCertificates,
   startReadingAuth,
-} from '../certificates/client-access.js'
+} from '../certificates/auth-reading.js'
 import { recordCertificateExpiry } from '../certificates/expiry.js'
 import { type Run, withDesired } from '../run.js'
 import { withRunnerTools } from '../runner-tools.js'

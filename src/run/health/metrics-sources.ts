@@ -1,7 +1,7 @@
 /** Where each kind of health check gets a member's metrics. */
 import { errorClause } from '../../failure.js'
 import { NO_SESSION } from '../../health/metrics-port.js'
-import { unavailable, type Reading } from '../../health/signal.js'
+import { unavailable, type Reading } from '../../health/reading.js'
 import type { Site } from '../../host/site.js'
 import {
   ALL_METRICS,

@@ -9,8 +9,8 @@ import {
   type RaftTimeouts,
 } from '../../etcd/api/vital-signs.js'
 import type { ReadLatency } from '../../health/latency.js'
-import type { Reading } from '../../health/signal.js'
-import type { MemberReadings, WindowedMetrics } from '../../health/signals.js'
+import type { Reading } from '../../health/reading.js'
+import type { MemberReadings, WindowedMetrics } from '../../health/readings.js'
 import { isSuspicious, mayHaveBecomeSlow, needsLongerWindow } from '../../health/suspicion.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'

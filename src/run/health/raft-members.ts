@@ -1,5 +1,5 @@
 import { hasStaleRaftBug, findRaftMismatch } from '../../cluster/status/raft-members.js'
-import type { DetailReadings } from '../../health/signals.js'
+import type { DetailReadings } from '../../health/readings.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
 import { fetchAndObserveRaft } from '../../observe/raft-members.js'

@@ -1,6 +1,6 @@
 /** A check without root or with `endpoints` can repair nothing, so its advice says which login to use. */
 import { Failure, type Problem } from '../../failure.js'
-import type { SignalSource } from '../../health/signals.js'
+import type { SignalSource } from '../../health/readings.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 
 const REPAIR_LOGIN = {

@@ -8,7 +8,7 @@ import { isPortInaccessible, NO_FORWARDING, NO_METRICS_PORTS } from '../../healt
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
 import { NoCommandsFailure } from '../../ssh/session.js'
-import { issueCheckedCertificates } from '../certificates/client-access.js'
+import { issueCheckedCertificates } from '../certificates/auth-reading.js'
 import { makeSite } from '../locate/sites.js'
 import type { Run } from '../run.js'
 import { requireHealthy } from './check.js'

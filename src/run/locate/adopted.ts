@@ -27,7 +27,7 @@ import {
 } from '../../plan/locate/choose-cluster.js'
 import { pathsToObserve } from '../../plan/members/model.js'
 import { keepsOurUnit } from '../../plan/state/old-unit.js'
-import { withUsableLocalRoutes } from '../../plan/unset-inputs/kept-addresses.js'
+import { withUsableLocalRoutes } from '../../plan/unset-inputs/retained-addresses.js'
 import type { HostSession } from '../../ssh/host-session.js'
 import type { DiscoveryContext } from '../run.js'
 import {

@@ -26,7 +26,7 @@ import {
   withMemberNames,
   withInputsFixedForRun,
   fillUnsetInputsFromUnits,
-} from '../../plan/unset-inputs/kept-inputs.js'
+} from '../../plan/unset-inputs/retained-inputs.js'
 import type { HostSession } from '../../ssh/host-session.js'
 import { type DiscoveryContext, withDesired } from '../run.js'
 import { observeAdopted, type LocatedAndObserved } from './adopted.js'

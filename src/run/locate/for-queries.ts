@@ -25,7 +25,7 @@ import {
   withListedNames,
 } from '../../plan/locate/choose-cluster.js'
 import { parseOurUnit } from '../../plan/state/present-members.js'
-import { withCurrentAddresses } from '../../plan/unset-inputs/kept-addresses.js'
+import { withCurrentAddresses } from '../../plan/unset-inputs/retained-addresses.js'
 import type { HostSession } from '../../ssh/host-session.js'
 import { type Run, withDesired } from '../run.js'
 import {

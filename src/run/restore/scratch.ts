@@ -13,7 +13,7 @@ import {
 } from '../../host/scratch-member.js'
 import type { Site } from '../../host/site.js'
 import { examineSnapshotEtcd, type SnapshotServer } from '../../observe/keys.js'
-import { createFileProvider } from '../context/materials.js'
+import { createFileProvider } from '../context/file-provider.js'
 import type { Run } from '../run.js'
 
 export type { SnapshotServer }

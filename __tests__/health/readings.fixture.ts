@@ -1,5 +1,5 @@
 import { evaluateHealth } from '../../src/health/evaluate.js'
-import type { DetailReadings, RuleContext } from '../../src/health/signals.js'
+import type { DetailReadings, RuleContext } from '../../src/health/readings.js'
 import { expected, good, nameOf } from '../cluster/answers.fixture.js'
 
 export const SAME_HASHES = { matching: [0, 1, 2].map(nameOf) }

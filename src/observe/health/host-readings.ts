@@ -13,8 +13,8 @@ import {
   type ProcessReading,
   RECENT_RESTART_MINUTES,
   type ServiceReading,
-} from '../../health/host-signals.js'
-import { unavailable, readingOf, failedReading } from '../../health/signal.js'
+} from '../../health/host-readings.js'
+import { unavailable, readingOf, failedReading } from '../../health/reading.js'
 import { fromBase64 } from '../../host/etcdctl.js'
 import { parseLockHolder } from '../../host/lock.js'
 import { queryHostSignals, type RunFiles, type RunningFacts } from '../../host/network.js'

@@ -14,7 +14,7 @@ import {
   needsAnotherObservation,
   withInputsFixedForRun,
   fillUnsetInputsFromUnits,
-} from '../../../src/plan/unset-inputs/kept-inputs.js'
+} from '../../../src/plan/unset-inputs/retained-inputs.js'
 import { deploy, readWith, type Texts } from '../../inputs/setting.js'
 import { authorityOf } from '../../pki/members.js'
 import * as w from '../fixtures.js'

@@ -22,9 +22,9 @@ import {
   parseOurUnit,
   type PresentUnit,
 } from '../state/present-members.js'
-import { withRetainedAddresses } from './kept-addresses.js'
-import { retainedCertificateSettings } from './kept-certificates.js'
-import { peerPortRestriction } from './members-only.js'
+import { withRetainedAddresses } from './retained-addresses.js'
+import { retainedCertificateSettings } from './retained-certificates.js'
+import { peerPortRestriction } from './peer-port-restriction.js'
 
 /**
  * Fills in the inputs that are not set from what the cluster has: ports, names, layout, settings and

@@ -2,7 +2,7 @@
 import type { ClockReading } from '../cluster/facts/clock.js'
 import type { ServiceFact } from '../cluster/facts/service.js'
 import type { ExitReason } from '../etcd/exit-reason.js'
-import type { Reading } from './signal.js'
+import type { Reading } from './reading.js'
 
 /** An automatic restart is reported for this long, so that an hourly check sees it. */
 export const RECENT_RESTART_MINUTES = 60

@@ -13,10 +13,10 @@ import type { RaftMismatch } from '../cluster/status/raft-members.js'
 import type { TargetCertificates } from '../cluster/target.js'
 import type { MemberMetrics, RaftTimeouts } from '../etcd/api/vital-signs.js'
 import type { NextStep } from '../failure.js'
-import type { HostReadings } from './host-signals.js'
+import type { HostReadings } from './host-readings.js'
 import type { ReadLatency } from './latency.js'
 import type { MetricsAnswers } from './metrics-port.js'
-import type { Reading } from './signal.js'
+import type { Reading } from './reading.js'
 import type { MemberJournal } from './timeline.js'
 
 /** Where the signals were read: on the hosts as root, only at their metrics ports, or at `endpoints`. */
