@@ -3073,4 +3073,4 @@ function trailingBytesSeen(data) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ffef94890e3df07f08a9ddbed1b7047488ebaa288812bcc3bd87d5b3f1068b9d') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd4de641a8e9aa85e89ec10113517ecc34e44acc28e26b0a37ba878e21220eaf7') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -3457,10 +3457,13 @@ const cannotPauseFindings = (desired, observed, wanted) => {
 		return [cannotPauseFinding('a migration to TLS')];
 	return [
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(wanted.some(({ restartCauses }) => restartCauses.has('ca')), 'a change of the CA certificates'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(wanted.some(({ restartCauses }) => restartCauses.has('address')), 'a change of addresses or ports'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(wanted.some(changesUrls), 'a change of addresses or ports'),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(wanted.some((change) => changesAuthToken(desired, change)), "a change of --auth-token, during which members reject each other's tokens"),
 	].map(cannotPauseFinding);
 };
+const changesUrls = ({ member, host, restartCauses }) => restartCauses.has('address') ||
+	(restartCauses.has('unit') &&
+		(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .atAddressIn */ .nK)((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)(host) ?? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host), member).clientUrl !== member.clientUrl);
 const changesAuthToken = (desired, { member, host, restartCauses, adoptedDropIn }) => {
 	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .knownSettings */ .Xd)(host);
 	if (!restartCauses.has('unit') || running === undefined)
@@ -15601,4 +15604,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ffef94890e3df07f08a9ddbed1b7047488ebaa288812bcc3bd87d5b3f1068b9d') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd4de641a8e9aa85e89ec10113517ecc34e44acc28e26b0a37ba878e21220eaf7') throw new Error('etcd-deploy was updated during this run; run it again');

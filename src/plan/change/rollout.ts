@@ -8,7 +8,7 @@ import type { Observed } from '../../cluster/observed.js'
 import type { TargetState } from '../../cluster/target.js'
 import { compareMinors, isDowngrade, minorOf } from '../../cluster/version.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
-import { knownSettings, unitSettings } from '../../etcd/settings/settings.js'
+import { atAddressIn, knownSettings, runningSettings, unitSettings } from '../../etcd/settings/settings.js'
 import { blockedIfAny } from '../blocked.js'
 import type { MemberChange } from '../changes.js'
 import { when } from '../findings.js'
@@ -149,16 +149,19 @@ const cannotPauseFindings = (
       wanted.some(({ restartCauses }) => restartCauses.has('ca')),
       'a change of the CA certificates',
     ),
-    ...when(
-      wanted.some(({ restartCauses }) => restartCauses.has('address')),
-      'a change of addresses or ports',
-    ),
+    ...when(wanted.some(changesUrls), 'a change of addresses or ports'),
     ...when(
       wanted.some((change) => changesAuthToken(desired, change)),
       "a change of --auth-token, during which members reject each other's tokens",
     ),
   ].map(cannotPauseFinding)
 }
+
+/** The health checks use the requested URLs, at which a member that is held back would not answer. */
+const changesUrls = ({ member, host, restartCauses }: MemberChange): boolean =>
+  restartCauses.has('address') ||
+  (restartCauses.has('unit') &&
+    atAddressIn(runningSettings(host) ?? unitSettings(host), member).clientUrl !== member.clientUrl)
 
 const changesAuthToken = (
   desired: TargetState,
