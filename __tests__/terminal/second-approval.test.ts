@@ -43,7 +43,7 @@ const deployInTwoParts = async () => {
   }
   const prompt = () => (lines.push('QUESTION'), Promise.resolve('y'))
   const inputs = { desired: w.desired } as Inputs
-  await performAfterApproval(inputs, { ci, clusterName: 'prod', given: [], prompt, start })
+  await performAfterApproval(inputs, { ci, clusterName: 'prod', setByInvocation: [], prompt, start })
   return { lines, reported: runs.at(-1)!.progress }
 }
 

@@ -62,7 +62,7 @@ export const plainLog = ({
 }: PlainLogOptions): ErrorLog => {
   const sanitize = (line: string): string => escapeForLog(redact(line))
   const info = (line: string): void => print(style.line(wrap(sanitize(line))))
-  const aside = (line: string): void => printError(wrapError(sanitize(line)))
+  const infoToStderr = (line: string): void => printError(wrapError(sanitize(line)))
   return {
     group: (title, work) => {
       print(style.title(wrap(sanitize(`== ${title}`))))
@@ -73,8 +73,8 @@ export const plainLog = ({
       print(
         pieces.map(({ text, tone }) => ((tone && style.tones?.[tone]) ?? unstyled)(sanitize(text))).join(''),
       ),
-    infoToStderr: aside,
-    progress: throttleLines(aside),
+    infoToStderr,
+    progress: throttleLines(infoToStderr),
     debugging,
     debug: (line) => {
       if (debugging) info(`debug: ${line}`)

@@ -79,7 +79,7 @@ export const openFleet = (
   return { file, clusters: choice && 'cluster' in choice ? [choice.cluster] : file.clusters }
 }
 
-/** Runs the operation `clusters`: validates the whole file, and lists its clusters by wave. */
+/** Runs the operation `clusters`: validates the file, and lists its clusters by wave (their deploy order). */
 export const listClusters = (job: FleetJob): FleetResult => {
   const options = {
     env: job.env,

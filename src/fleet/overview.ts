@@ -26,6 +26,7 @@ export interface ClusterRow {
   /** The warnings of its runs. They do not change its state. */
   readonly warnings: readonly string[]
   readonly versions: readonly string[] | null
+  // `well` is the number of healthy members, and `all` the number of members.
   readonly health: NonNullable<ReportSummary['health']> | null
   /** Whether the cluster differs from its inputs, according to the newest `plan` or `deploy`. */
   readonly drift: 'none' | 'changes' | 'refused' | null

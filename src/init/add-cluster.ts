@@ -12,7 +12,8 @@ const LISTS: readonly string[] = ['hosts', 'etcd-args', 'certificate-sans']
 
 /**
  * Appends a cluster to `clusters`. Returns the new text, and the cluster as parsed from that text. Throws
- * Failure if the file has problems, or if the insertion would change the meaning of any cluster.
+ * Failure if the file has problems, or if the insertion would change the meaning of any cluster. `wave` is
+ * the cluster's position in the order of `deploy --all`.
  */
 export const addCluster = (
   file: { readonly path: string; readonly text: string },

@@ -44,7 +44,7 @@ export const otherEtcdServices = (hosts: readonly HostObserved[]): readonly stri
 }
 
 /**
- * Returns the inputs that describe the existing members, and in `gaps` what no input can express. If members
+ * Returns the inputs that describe the existing members, and what no input can express. If members
  * differ, the most common value is used. `hosts` is in the order of `desired.members`. Certificates are only
  * read from the `ca-dir` in `desired`. `login` is the default SSH user and port.
  */
@@ -58,11 +58,9 @@ export const inputsForMembers = (
     const settings = host && serviceSettings(host)
     return settings ? [{ name: member.name, ...inputsForMember(desired, member, host, settings) }] : []
   })
-  const gaps = [...new Set(described.flatMap((member) => member.inexpressibleFacts))].map((gap) => {
-    const names = described
-      .filter((member) => member.inexpressibleFacts.includes(gap))
-      .map(({ name }) => name)
-    return `${names.join(', ')}: ${gap}`
+  const inexpressibleFacts = [...new Set(described.flatMap((one) => one.inexpressibleFacts))].map((fact) => {
+    const names = described.filter((one) => one.inexpressibleFacts.includes(fact)).map(({ name }) => name)
+    return `${names.join(', ')}: ${fact}`
   })
   const inputs: Partial<Record<InputName, string>> = {
     hosts: desired.members.map((member, index) => hostLine(member, hosts[index], login)).join('\n'),
@@ -78,9 +76,9 @@ export const inputsForMembers = (
       .filter((member) => (member.inputs[input] ?? common) !== common)
       .map(({ name }) => name)
     if (differing.length > 0)
-      gaps.push(`${differing.join(', ')}: ${input} differs from that of the other members`)
+      inexpressibleFacts.push(`${differing.join(', ')}: ${input} differs from that of the other members`)
   }
-  return { inputs, inexpressibleFacts: gaps }
+  return { inputs, inexpressibleFacts }
 }
 
 /**
@@ -145,7 +143,7 @@ const inputsForMember = (
 
 /**
  * Returns a member's `etcd-args`: the flags that no other input sets, and changed tuning values. A member
- * with a config file gets only `--config-file`. Flags that may hold a secret or are rejected go to `gaps`.
+ * with a config file gets only `--config-file`. A flag that is rejected or may be secret is inexpressible.
  */
 const etcdArgsInput = (desired: Desired, member: Member, settings: Settings): Description => {
   const withoutArgs = { ...desired, etcd: { ...desired.etcd, args: [], localHttpListener: false } }
@@ -159,16 +157,16 @@ const etcdArgsInput = (desired: Desired, member: Member, settings: Settings): De
       (!desired.etcd.inherited && TUNING.some((flag) => flag.name === name && flag.value !== value)),
   )
   const lines: string[] = []
-  const gaps: string[] = []
+  const inexpressibleFacts: string[] = []
   for (const flag of extraFlags) {
     const name = `--${flag.name}`
     const line = `${name}=${flag.value}`
-    if (redactValue(name, flag.value) !== flag.value) gaps.push(`${name} may contain a secret`)
+    if (redactValue(name, flag.value) !== flag.value) inexpressibleFacts.push(`${name} may contain a secret`)
     else if (/\p{Cc}/u.test(line) || checkFlag('', flag, extraFlags)?.verdict === 'refused')
-      gaps.push(`etcd-args does not accept ${name}`)
+      inexpressibleFacts.push(`etcd-args does not accept ${name}`)
     else lines.push(line)
   }
-  return { inputs: { 'etcd-args': lines.join('\n') }, inexpressibleFacts: gaps }
+  return { inputs: { 'etcd-args': lines.join('\n') }, inexpressibleFacts }
 }
 
 /**

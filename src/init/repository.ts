@@ -126,17 +126,17 @@ const PUBLIC_FILES: InputTexts = {
   'client-cert': 'client.pem',
 }
 
-/** Splits a `uses` that is not a local path. `server` is only set for a URL, and ends with a slash. */
-const splitUses = (uses: string) => {
-  const [, server, repository, ref] = /^(\w+:\/\/[^/]+\/)?([^/@]+\/[^/@]+)(?:\/[^@]*)?@(.+)$/.exec(uses) ?? []
+/** Splits a `uses:` that is not a local path. `server` is only set for a URL, and ends with a slash. */
+const splitActionRef = (text: string) => {
+  const [, server, repository, ref] = /^(\w+:\/\/[^/]+\/)?([^/@]+\/[^/@]+)(?:\/[^@]*)?@(.+)$/.exec(text) ?? []
   return { server, repository, ref }
 }
 
-/** Returns the URL or path of the cluster file's JSON schema, for the version of the action in `uses`. */
+/** Returns the URL or path of the cluster file's JSON schema, for the version of the action in use. */
 const schemaUrl = ({ actionRef, root, configPath }: InitRequest): string => {
   const schema = 'docs/clusters.schema.json'
   if (actionRef.startsWith('./')) return relative(dirname(configPath), join(root, actionRef, schema))
-  const { server, repository, ref } = splitUses(actionRef)
+  const { server, repository, ref } = splitActionRef(actionRef)
   return server
     ? `${server}${repository}/raw/${ref}/${schema}`
     : `https://raw.githubusercontent.com/${repository}/${ref}/${schema}`
@@ -145,7 +145,7 @@ const schemaUrl = ({ actionRef, root, configPath }: InitRequest): string => {
 /** Returns the URL of a page of the manual, which the installed CLI does not include. */
 export const manualPageUrl = ({ actionRef }: InitRequest, page: string): string => {
   if (actionRef.startsWith('./')) return join(actionRef, 'docs', page)
-  const { server, repository, ref } = splitUses(actionRef)
+  const { server, repository, ref } = splitActionRef(actionRef)
   return server
     ? `${server}${repository}/src/${ref}/docs/${page}`
     : `https://github.com/${repository}/blob/${ref}/docs/${page}`

@@ -1,4 +1,4 @@
-/** Builds the `InitRequest` from flags, variables and prompts. */
+/** Collects the settings of `etcd-deploy init` from flags, variables and prompts. */
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import { isWithin } from '../cluster/paths.js'
@@ -70,8 +70,8 @@ export const parseInputs = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =
   })
 
 /**
- * Parses inputs for the first observation, when the CA and the host keys may still be unknown. `health` and
- * `accept-new` only keep the parser from requiring them: the login still checks the host keys strictly.
+ * Parses inputs for the survey (the first inspection of the hosts), when the CA and the host keys may be
+ * unknown. `health` and `accept-new` only make them optional: the login still checks host keys strictly.
  */
 export const parseForSurvey = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =>
   parseInputs(
@@ -102,8 +102,9 @@ export const readInitRequest = async (
     })
   const location = await askCluster(commandLine, { name, config }, environment)
   const { inherited } = location
-  const hosts = await askHosts(flagInputs.hosts, { ...inherited, ...flagInputs }, environment)
-  const route = await environment.findRoute?.(inputReaderFor({ ...inherited, ...flagInputs, hosts }))
+  const presetInputs = { ...inherited, ...flagInputs }
+  const hosts = await askHosts(flagInputs.hosts, presetInputs, environment)
+  const route = await environment.findRoute?.(inputReaderFor({ ...presetInputs, hosts }))
   const memberHops = route?.hops.slice(-parseList(hosts, parseHostLine).count) ?? []
   const [firstUser, ...otherUsers] = new Set(memberHops.map(({ target }) => target.user))
   const user = await askQuestion(dialog, {
@@ -122,14 +123,13 @@ export const readInitRequest = async (
       : { isGiven: false, file: await askKeyFile(environment, memberHops.at(-1)?.identityFiles) }
   const withAnswers = { ...flagInputs, hosts, 'ssh-user': user }
   // `ssh-user` takes precedence over ~/.ssh/config, so the default must not replace each host's own user.
-  const keepsUsers =
-    otherUsers.length > 0 && user === defaultOf('ssh-user') && !{ ...inherited, ...flagInputs }['ssh-user']
+  const hasUserPerHost = otherUsers.length > 0 && user === defaultOf('ssh-user') && !presetInputs['ssh-user']
   // The host keys in `defaults` must not replace those of ~/.ssh/known_hosts.
   const read = inputReaderFor({
     ...inherited,
     'ssh-known-hosts': '',
     ...withAnswers,
-    ...(keepsUsers && { 'ssh-user': '' }),
+    ...(hasUserPerHost && { 'ssh-user': '' }),
   })
   const login = await environment.findLogin?.(read, key, { ...environment, prompt: dialog.prompt })
   for (const warning of login?.warnings ?? []) dialog.print(`Warning: ${warning}`)
@@ -138,9 +138,9 @@ export const readInitRequest = async (
     (name) => login?.texts[name],
   )
   if (routeInputs.length > 0) dialog.print(`${routeInputs.join(' and ')}: as in ~/.ssh/config.`)
-  const given: InputTexts = { ...withAnswers, ...login?.texts }
-  secretTexts((name) => given[name] ?? '').forEach(environment.maskSecret)
-  const [firstMember] = parseForSurvey(withInheritedLogin(given, inherited), env).desired.members
+  const givenInputs: InputTexts = { ...withAnswers, ...login?.texts }
+  secretTexts((name) => givenInputs[name] ?? '').forEach(environment.maskSecret)
+  const [firstMember] = parseForSurvey(withInheritedLogin(givenInputs, inherited), env).desired.members
   const flagFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) =>
     value.startsWith('@') && more.length === 0
       ? [[name, resolve(cwd, expandTilde(value.slice(1), env))] as const]
@@ -151,8 +151,9 @@ export const readInitRequest = async (
   const wave = await askWave(commandLine, otherClusters, dialog)
   const remotes = await readRemotes(location.root, dialog.print)
   const jobs = await askJobSettings(commandLine, { ...location, remotes, others: otherClusters }, dialog)
+  const address = firstMember?.address ?? ''
   return {
-    givenInputs: given,
+    givenInputs,
     login,
     inputFilePaths: Object.fromEntries(inputFiles.filter(([, path]) => isPlainFile(path))),
     ...location,
@@ -160,11 +161,7 @@ export const readInitRequest = async (
     branches: remotes.branches,
     wave,
     ...jobs,
-    ...(await askPaths(
-      commandLine,
-      { ...location, ...jobs, address: firstMember?.address ?? '' },
-      environment,
-    )),
+    ...(await askPaths(commandLine, { ...location, ...jobs, address }, environment)),
   }
 }
 
@@ -355,19 +352,15 @@ const checkKeyFile = (path: string): void => {
     throw new Failure({ what: 'cannot use that file', why: key.problem })
 }
 
+type PathContext = Pick<InitRequest, 'root' | 'cluster' | 'ci' | 'server'> & { readonly address: string }
+
 /**
  * Asks for the key directory, and for a workflow name if the default is taken. The suggested key directory is
  * named after `address`.
  */
 const askPaths = async (
   { flags }: CommandLine,
-  {
-    root,
-    cluster,
-    ci,
-    server,
-    address,
-  }: Pick<InitRequest, 'root' | 'cluster' | 'ci' | 'server'> & { readonly address: string },
+  { root, cluster, ci, server, address }: PathContext,
   environment: InitEnvironment,
 ) => {
   const { dialog, cwd, env } = environment

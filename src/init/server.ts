@@ -19,9 +19,10 @@ const hasFiles = (directory: string): boolean => {
 const giteaDirectory = (root: string): string | undefined =>
   ['.forgejo/workflows', '.gitea/workflows'].find((directory) => hasFiles(join(root, directory)))
 
-export const detectServer = (root: string, uses: string, { host }: Remotes): InitRequest['server'] => {
-  // GitHub does not accept a URL in `uses`.
-  if (uses.includes('://') || (host !== 'github.com' && giteaDirectory(root))) return 'gitea'
+/** `host` is where the Git remotes are. One that is not github.com is assumed to be GitHub Enterprise. */
+export const detectServer = (root: string, actionRef: string, { host }: Remotes): InitRequest['server'] => {
+  // GitHub does not accept a URL in a step's `uses:`.
+  if (actionRef.includes('://') || (host !== 'github.com' && giteaDirectory(root))) return 'gitea'
   return host === 'other' ? 'enterprise' : 'github.com'
 }
 

@@ -51,7 +51,10 @@ export const directoriesToOmit = (plan: Plan, userInputs: InputTexts): readonly 
     ? (['bin-dir', 'ca-dir'] as const).filter((name) => userInputs[name] === undefined)
     : []
 
-/** If inherited from `defaults`, these inputs could change a running cluster. Omitting them is safe. */
+/**
+ * The inputs that could change a running cluster if it inherited them from the section `defaults` of
+ * etcd-clusters.yml. Omitting them is safe, because the cluster then retains its own settings.
+ */
 const RECONFIGURING_INPUTS = [...RETAINED_INPUTS, 'etcd-args', 'layout'] as const
 
 /**
@@ -71,13 +74,10 @@ export const surveyHosts = async (
     const plan = makePlan(desired, observed, { now: new Date() })
     return { inputs, desired, plan, warnings: parsed.warnings, clusterId: observed.cluster?.clusterId ?? '' }
   }
-  const detected = await detectClusterInputs(
-    { ...withInheritedLogin(givenInputs, inherited), ...givenInputs },
-    sessions,
-    environment,
-  )
+  const givenWithLogin = { ...withInheritedLogin(givenInputs, inherited), ...givenInputs }
+  const detected = await detectClusterInputs(givenWithLogin, sessions, environment)
   const userInputs = { ...inherited, ...givenInputs }
-  const firstChoice = detected.isRunning
+  const initialInputs = detected.clusterExists
     ? { ...inherited, ...(detected.version && { version: detected.version }), ...detected.inputs }
     : {
         ...NEW_CLUSTER,
@@ -85,15 +85,15 @@ export const surveyHosts = async (
         ...(await caForNewCluster(userInputs, environment)),
         ...detected.inputs,
       }
-  let result = await planWith(firstChoice)
+  let result = await planWith(initialInputs)
   const planWithout = (names: readonly InputName[]) =>
     planWith({ ...result.inputs, ...Object.fromEntries(names.map((name) => [name, ''])) })
-  const takenDirs = detected.isRunning ? [] : directoriesToOmit(result.plan, userInputs)
+  const takenDirs = detected.clusterExists ? [] : directoriesToOmit(result.plan, userInputs)
   if (takenDirs.length > 0) result = await planWithout(takenDirs)
   // Drop inherited inputs, then the detected version (which may be a distribution's build), until the plan is
   // empty: `init` must not change a running cluster.
-  for (const names of detected.isRunning ? [RECONFIGURING_INPUTS, ['version'] as const] : []) {
-    const droppable = names.filter((name) => firstChoice[name] && !(name in detected.inputs))
+  for (const names of detected.clusterExists ? [RECONFIGURING_INPUTS, ['version'] as const] : []) {
+    const droppable = names.filter((name) => initialInputs[name] && !(name in detected.inputs))
     const isPlanEmpty = result.plan.kind === 'ready' && result.plan.stages.length === 0
     if (!isPlanEmpty && droppable.length > 0) result = await planWithout(droppable)
   }
@@ -102,10 +102,10 @@ export const surveyHosts = async (
   for (const warning of new Set([...warnings, ...(plan.warnings ?? []).map(renderMessage)]))
     dialog.print(`Warning: ${warning}`)
   return {
-    isNewCluster: !detected.isRunning,
+    isNewCluster: !detected.clusterExists,
     inputs: {
       'expect-cluster-id': clusterId,
-      ...(!detected.isRunning && { version: RECOMMENDED_VERSION }),
+      ...(!detected.clusterExists && { version: RECOMMENDED_VERSION }),
       ...inputs,
     },
     desired,
@@ -132,15 +132,15 @@ const caForNewCluster = async (given: InputTexts, { maskSecret }: InitEnvironmen
 }
 
 /**
- * Returns the inputs that describe the existing cluster, merged with `given`, or only `hosts` if there is no
- * etcd. `version` is set if all members run the same one. Asks if the hosts have several etcd services.
- * Throws Failure if the cluster uses a CA whose certificate is neither found nor given.
+ * Returns the inputs that describe the existing cluster, or only `hosts` if there is no etcd. `given`
+ * overrides what is found, except `hosts`. `version` is set if all members run the same one. Asks if the
+ * hosts have several etcd services. Throws Failure if the cluster's CA certificate is not found or given.
  */
 const detectClusterInputs = async (
   given: InputTexts,
   sessions: readonly HostSession[],
   environment: InitEnvironment,
-): Promise<{ readonly isRunning: boolean; readonly inputs: InputTexts; readonly version?: string }> => {
+): Promise<{ readonly clusterExists: boolean; readonly inputs: InputTexts; readonly version?: string }> => {
   const { env, dialog } = environment
   const login = {
     user: given['ssh-user'] ?? defaultOf('ssh-user'),
@@ -155,50 +155,49 @@ const detectClusterInputs = async (
         return (await readFacts(makeSite(session, { ...requested, layout }), factsRequest)).host
       }),
     )
-  // Observe the default service first, to learn which etcd services the hosts have.
+  // First observation: of the default service, to learn which etcd services the hosts have.
   const initialFacts = await observe(() => undefined)
-  const [services, servicesByHost] = [
-    etcdServicesOn(initialFacts),
-    initialFacts.map((host) => etcdServicesOn([host])),
-  ]
+  const services = etcdServicesOn(initialFacts)
+  const servicesByHost = initialFacts.map((host) => etcdServicesOn([host]))
   // Some tools name the service after its member. With one on each host, there is nothing to choose.
-  const isNamedByHost = services.length > 1 && servicesByHost.every((names) => names.length <= 1)
+  const isNamedPerHost = services.length > 1 && servicesByHost.every((names) => names.length <= 1)
   const service =
     given['service-name'] ??
-    (isNamedByHost ? undefined : await chooseService(withGivenPorts(services, given, initialFacts), dialog))
-  const serviceInputs = {
+    (isNamedPerHost ? undefined : await chooseService(filterByPorts(services, given, initialFacts), dialog))
+  const givenWithService = {
     ...(service &&
       (SERVICE_NAME.test(service) ? { 'service-name': service } : portInputs(service, initialFacts))),
     ...given,
   }
+  // Second observation: of the chosen service, to learn the members' names and addresses for `hosts`.
   const serviceFacts = await observe((index) => service ?? servicesByHost[index]?.[0])
   const hostsInput = (members: Desired['members']): string =>
     inputsForMembers({ ...requested, members }, serviceFacts, login).inputs.hosts ?? ''
-  const { desired, sites, observed } = await observeAsDeploy(
-    parseAfterLogin(() => parseForSurvey({ ...serviceInputs, hosts: hostsInput(requested.members) }, env)),
-    sessions,
-    environment,
+  // Third observation: of the whole cluster, from which the other inputs are derived.
+  const surveyInputs = parseAfterLogin(() =>
+    parseForSurvey({ ...givenWithService, hosts: hostsInput(requested.members) }, env),
   )
+  const { desired, sites, observed } = await observeAsDeploy(surveyInputs, sessions, environment)
   const hasEtcd = (host: HostObserved | undefined) => host && (host.container ?? serviceSettings(host))
-  const advertised = requested.members.map(async (one, index) =>
-    hasEtcd(observed.hosts[index]) ? one : withoutSshAlias(one, requested.members, environment),
+  const resolvedMembers = requested.members.map(async (member, index) =>
+    hasEtcd(observed.hosts[index]) ? member : withoutSshAlias(member, requested.members, environment),
   )
-  const hosts = hostsInput(await Promise.all(advertised))
+  const hosts = hostsInput(await Promise.all(resolvedMembers))
   const etcdHost = observed.hosts.find(hasEtcd)
-  if (etcdHost === undefined) return { isRunning: false, inputs: { hosts } }
-  const { inputs, inexpressibleFacts } = inputsForMembers(desired, observed.hosts, login)
+  if (etcdHost === undefined) return { clusterExists: false, inputs: { hosts } }
+  const { inputs: foundInputs, inexpressibleFacts } = inputsForMembers(desired, observed.hosts, login)
   dialog.print(
     `Found etcd as ${etcdHost.container ?? unitName(sites[observed.hosts.indexOf(etcdHost)]!.layout)}.`,
   )
   if (inexpressibleFacts.length > 0)
     dialog.print(['No input can describe this:', ...inexpressibleFacts].join('\n  - '))
-  const merged = { ...inputs, ...(services.length > 1 ? serviceInputs : given), hosts }
+  const inputs = { ...foundInputs, ...(services.length > 1 ? givenWithService : given), hosts }
   const [version = '', ...otherVersions] = new Set(
     observed.hosts.map((host) => currentVersionOf(host, observed.cluster)),
   )
   const isOneVersion = otherVersions.length === 0 && version !== '' && parseVersionInput(version).ok
-  if (merged['ca-cert'] || runsWithoutCa(observed.hosts))
-    return { isRunning: true, inputs: merged, ...(isOneVersion && { version }) }
+  if (inputs['ca-cert'] || runsWithoutCa(observed.hosts))
+    return { clusterExists: true, inputs, ...(isOneVersion && { version }) }
   throw new Failure({
     what: 'the inputs cannot describe this cluster',
     why: 'no member has a CA certificate',
@@ -220,14 +219,14 @@ const portInputs = (service: string, hosts: readonly HostObserved[]): InputTexts
     ...otherRunningEtcds.filter((etcd) => etcd.unit === unit),
     ...otherStoppedEtcds.filter(({ name }) => name === unit),
   ])
-  // The service that was observed is in neither list.
+  // A service that is not among the other etcds is the one that was observed.
   const settings = found ? startSettings(found) : hosts.map(serviceSettings).find(Boolean)
   const [client, peer] = settings ? presentPorts(locationsFromSettings(settings)) : []
   return { ...(client && { 'client-port': String(client) }), ...(peer && { 'peer-port': String(peer) }) }
 }
 
 /** Returns the services that use the ports in `given`, or all services if none does. */
-const withGivenPorts = (
+const filterByPorts = (
   services: readonly string[],
   given: InputTexts,
   hosts: readonly HostObserved[],

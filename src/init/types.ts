@@ -42,7 +42,7 @@ export interface InitRequest {
   /** The branches whose pushes deploy. */
   readonly branches: readonly string[]
   readonly configPath: string
-  /** Undefined leaves `wave` out of the cluster file. */
+  /** The cluster's position in the order of `deploy --all`. Undefined leaves it out of the cluster file. */
   readonly wave: number | undefined
   /** Which workflows to write: with approval by an environment, by a pull request review, or none. */
   readonly ci: 'github' | 'github-review' | 'none'
@@ -54,5 +54,6 @@ export interface InitRequest {
   /** On Gitea, which has no environments, this is the prefix of the secrets' names. */
   readonly environment: string
   readonly runsOn: string
+  /** The workflows' `uses:` for this action, such as OWNER/REPO@REF. */
   readonly actionRef: string
 }

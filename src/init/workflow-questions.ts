@@ -75,13 +75,13 @@ export const askJobSettings = async (
         if (!pattern.test(answer)) throw new Failure({ what: `${flag} must be ${expected}` })
       },
     })
-  const uses = await askFor(
+  const actionRef = await askFor(
     'uses',
     'Repository and version of this action',
     /^(?:[\w.:-]+\/[\w./:-]+@[\w./-]+|\.\/[\w./-]*)$/,
     'OWNER/REPO@REF',
   )
-  const server = detectServer(root, uses, remotes)
+  const server = detectServer(root, actionRef, remotes)
   if (server === 'enterprise' && ci !== 'none')
     dialog.print(
       'Warning: no remote is on github.com, so init assumes GitHub Enterprise Server. On Gitea or Forgejo, ' +
@@ -101,7 +101,7 @@ export const askJobSettings = async (
     'one word of letters, digits, dots and dashes',
   )
   if (server === 'gitea' && ci !== 'none') checkSecretPrefix(secretPrefix(environment), others)
-  return { ci, server, actionRef: uses, runsOn, environment }
+  return { ci, server, actionRef, runsOn, environment }
 }
 
 /** Throws Failure if Gitea would reject the secret names, or if another cluster has the same prefix. */

@@ -162,8 +162,8 @@ const withIssue = (settings: WorkflowSettings, job: JobSpec): JobSpec => {
 }
 
 /** A major version tag moves with each release. */
-const howToPin = (uses: string): string => {
-  const tag = /@(v\d+)$/.exec(uses)?.[1]
+const howToPin = (actionRef: string): string => {
+  const tag = /@(v\d+)$/.exec(actionRef)?.[1]
   return tag ? ` # to pin a release, replace ${tag} with its commit SHA` : ''
 }
 

@@ -1,3 +1,4 @@
+/** Reads the inputs for TLS: the CA, the members' certificates, and the certificates of clients. */
 import { resolve } from 'node:path'
 import { allAddressesOf } from '../cluster/addresses.js'
 import type { DeclaredUser } from '../cluster/auth/users.js'
@@ -38,27 +39,24 @@ export const readClientCertificateRequests = (
   const reject = (value: string, rule: string, example = ''): void =>
     form.reject('client-certificates', { value, rule, example })
   // In the cluster file, the input applies only to deploy. Otherwise every health check would issue new keys.
-  const isForDeploy = form.isFromFile('client-certificates') && requested?.operation !== 'deploy'
-  if (clients.length === 0 || isForDeploy) return []
+  const isIgnored = form.isFromFile('client-certificates') && requested?.operation !== 'deploy'
+  if (clients.length === 0 || isIgnored) return []
   const canIssue =
     requested === undefined || requested.operation === 'deploy' || requested.operation === 'health'
   if (!canIssue) reject('', `is for deploy and health; ${operationName(requested)} issues none`)
-  if (
-    requested?.mode === 'do' &&
-    form.text('ca-key').trim() === '' &&
-    form.text('ca-sign-command').trim() === ''
-  )
-    reject('', 'needs ca-key or ca-sign-command to sign with')
+  const canSign = form.text('ca-key').trim() !== '' || form.text('ca-sign-command').trim() !== ''
+  const isApplying = requested?.mode === 'do'
+  if (isApplying && !canSign) reject('', 'needs ca-key or ca-sign-command to sign with')
   if (form.text('ca-cert').trim() === '') reject('', 'needs ca-cert, the CA that signs')
   const exposedDirs = [
-    ...workspacesOf(env).map((folder) => ({ folder, is: "the CI system's workspace" })),
-    { folder: form.text('snapshot-download'), is: 'snapshot-download' },
-  ].filter(({ folder }) => folder !== '')
+    ...workspacesOf(env).map((path) => ({ path, label: "the CI system's workspace" })),
+    { path: form.text('snapshot-download'), label: 'snapshot-download' },
+  ].filter(({ path }) => path !== '')
   clients.forEach(({ name, folder }, index) => {
     rejectShellVariable(form, 'client-certificates', folder)
-    const exposedBy = exposedDirs.find((dir) => isWithin(folder, resolve(dir.folder)))
+    const exposedBy = exposedDirs.find((dir) => isWithin(folder, resolve(dir.path)))
     if (exposedBy !== undefined) {
-      const rule = `is inside ${exposedBy.is}, from which CI systems upload files and show them to others`
+      const rule = `is inside ${exposedBy.label}, from which CI systems upload files and show them to others`
       reject(`${name}=${folder}`, `${rule}; choose a directory outside it`, EXAMPLE)
     }
     const earlier = clients.slice(0, index)
@@ -89,19 +87,17 @@ const parseClientCertificateLine = (
       `${EXAMPLE} login=password`,
     )
   const equals = pair.indexOf('=')
-  const [name, folder] = [
-    pair.slice(0, Math.max(0, equals)).trim(),
-    withoutPaddingAndQuotes(pair.slice(equals + 1)),
-  ]
-  if (name === '' || folder === '') return bad(text, 'is not NAME=DIR', EXAMPLE)
-  if (/\s[^\s=/]+=/.test(folder))
+  const name = pair.slice(0, Math.max(0, equals)).trim()
+  const directory = withoutPaddingAndQuotes(pair.slice(equals + 1))
+  if (name === '' || directory === '') return bad(text, 'is not NAME=DIR', EXAMPLE)
+  if (/\s[^\s=/]+=/.test(directory))
     return bad(text, 'contains more than one NAME=DIR; put each on its own line', EXAMPLE)
   const usesPassword = users.find((user) => user.name === name)?.usesPassword ?? hasPasswordOption
   if (option !== '' && usesPassword !== hasPasswordOption)
     return bad(text, 'has a login that differs from that of the same user in users; remove it here', EXAMPLE)
   const [rule] = checkSubject([['CN', name]])
   return rule === undefined
-    ? good({ name, folder: resolve(expandTilde(folder)), ...(usesPassword && { usesPassword }) })
+    ? good({ name, folder: resolve(expandTilde(directory)), ...(usesPassword && { usesPassword }) })
     : bad(text, `has a NAME that cannot be the CN of a certificate: ${rule}`, EXAMPLE)
 }
 
@@ -254,12 +250,8 @@ export interface CaNamesContext {
  * forbid. etcd checks every name, so one forbidden name makes all members reject each other.
  */
 export const checkCaNames = (form: Form, { requested, members, certificates, now }: CaNamesContext): void => {
-  if (
-    operationNeeds(requested)?.configuresMembers === false ||
-    members === undefined ||
-    certificates === undefined
-  )
-    return
+  if (operationNeeds(requested)?.configuresMembers === false) return
+  if (members === undefined || certificates === undefined) return
   if (certificates.caPem === '' || members.length === 0) return
   const requests = members.map((member) => memberCertificateRequest({ member, members, certificates }).sans)
   const sans = splitSansByKind(requests.flatMap(({ dns, ips }) => [...dns, ...ips]))

@@ -32,6 +32,7 @@ export interface FileValue {
 export interface ClusterEntry {
   readonly name: string
   readonly line: number
+  /** The cluster's position in the order of `deploy --all`. The clusters of a wave change together. */
   readonly wave: number
   /** The cluster's own values, and those of `defaults` that it does not replace. */
   readonly values: ReadonlyMap<InputName, FileValue>

@@ -1,3 +1,4 @@
+/** Reads the inputs about etcd itself: ports, metrics URLs, extra flags, and the release to install. */
 import { statSync } from 'node:fs'
 import { isIP } from 'node:net'
 import { localAddress } from '../cluster/addresses.js'
@@ -107,26 +108,21 @@ export const readPorts = (form: Form): Ports => {
   const client = form.parse('client-port', portParser('2379'))
   const peer = form.parse('peer-port', portParser('2380'))
   if (client !== undefined && client === peer) {
-    form.reject('peer-port', {
-      value: String(peer),
-      rule: 'is also client-port; each needs its own',
-      example: '2380',
-    })
+    const rule = 'is also client-port; each needs its own'
+    form.reject('peer-port', { value: String(peer), rule, example: '2380' })
   }
-  for (const [input, port, example] of [
-    ['client-port', client, '2379'],
-    ['peer-port', peer, '2380'],
-  ] as const) {
-    if (port === METRICS_PORT) {
-      form.reject(input, {
-        value: String(port),
-        rule: 'is the port on which etcd serves its metrics',
-        example,
-      })
-    }
+  for (const { input, port, example } of portInputs({ client, peer })) {
+    const rule = 'is the port on which etcd serves its metrics'
+    if (port === METRICS_PORT) form.reject(input, { value: String(port), rule, example })
   }
   return { client, peer }
 }
+
+const portInputs = ({ client, peer }: Ports) =>
+  [
+    { input: 'client-port', port: client, example: '2379' },
+    { input: 'peer-port', port: peer, example: '2380' },
+  ] as const
 
 export interface EtcdInputContext {
   readonly ports: Ports
@@ -181,8 +177,8 @@ const readEtcdArgs = (
   version: string,
   { writesUnits, allowsDowngrade }: Pick<EtcdInputContext, 'writesUnits' | 'allowsDowngrade'>,
 ): readonly EtcdFlag[] | undefined => {
-  const { values: given, errors } = parseList(form.text('etcd-args'), parseEtcdFlag, BETWEEN_FLAGS)
-  const values = allowsDowngrade ? given.flatMap((flag) => argsForOlderMinor(form, version, flag)) : given
+  const { values: parsed, errors } = parseList(form.text('etcd-args'), parseEtcdFlag, BETWEEN_FLAGS)
+  const values = allowsDowngrade ? parsed.flatMap((flag) => argsForOlderMinor(form, version, flag)) : parsed
   for (const error of errors) form.reject('etcd-args', error)
   const names = new Set<string>()
   const refusedNames = new Set<string>()
@@ -196,6 +192,7 @@ const readEtcdArgs = (
       return [{ value: check.flag, rule: check.clause }]
     }
     if (check?.verdict === 'refused-if-new') {
+      // The error is waived if the members turn out to have the flag already.
       const rule = `${clauseWithFix(check)}; only a cluster that runs with it already keeps it`
       form.rejectTentatively('etcd-args', { value: check.flag, rule, example: FLAG_EXAMPLE })
     }
@@ -229,10 +226,7 @@ const argsForOlderMinor = (form: Form, version: string, flag: EtcdFlag): readonl
 
 /** Without `hardening`, the service user cannot bind a port below 1024. */
 const checkLowPorts = (form: Form, ports: Ports, user: string): void => {
-  for (const [input, port, example] of [
-    ['client-port', ports.client, '2379'],
-    ['peer-port', ports.peer, '2380'],
-  ] as const) {
+  for (const { input, port, example } of portInputs(ports)) {
     if (port === undefined || port >= 1024) continue
     const rule = `is below 1024, where ${user} (service-user) may listen only with hardening set to true`
     form.reject(input, { value: String(port), rule, example })
@@ -242,9 +236,9 @@ const checkLowPorts = (form: Form, ports: Ports, user: string): void => {
 const ETCD_CHANGELOGS = 'https://github.com/etcd-io/etcd/tree/main/CHANGELOG'
 
 /**
- * Returns a warning if a release is at its end of life, or if a later patch has important fixes. Advises a
- * release whose digests are known, if that has any of them. Returns none for the recommended release, or the
- * best known patch of a later minor.
+ * Returns a warning if a release is at its end of life, or if a later patch has important fixes. BEST_PATCH
+ * is the best patch of each minor whose checksums are built in. The warning advises that patch if it has any
+ * of the missing fixes, and otherwise a later one.
  */
 export const releaseWarning = (version: string): string | undefined => {
   const minor = minorOf(version)
@@ -252,9 +246,9 @@ export const releaseWarning = (version: string): string | undefined => {
     return 'etcd 3.4 is at its end of life and gets no more security fixes; 3.5 and later do'
   }
   const best = BEST_PATCH[minor]
-  // No better release has a pinned digest, so only the plan that installs this one warns (release-advice.ts).
-  if (best === undefined || (version === best && compareMinors(version, RECOMMENDED_VERSION) >= 0))
-    return undefined
+  // If no better release is built in, only the plan that installs this release warns (release-advice.ts).
+  const isBestBuiltIn = version === best && compareMinors(version, RECOMMENDED_VERSION) >= 0
+  if (best === undefined || isBestBuiltIn) return undefined
   return missingFixes(version).every((fix) => missingFixes(best).includes(fix))
     ? describeMissingFixes(version)
     : `etcd ${version} lacks fixes for security or data safety; use ${best} or later: ${ETCD_CHANGELOGS}`

@@ -15,7 +15,7 @@ const parseExpectedPlan: Parser<string> = (text) => {
     : parseSha256(text)
 }
 
-/** Returns `expect-plan`. Only validates `notify`, which must also work if other inputs are invalid. */
+/** Returns `expect-plan`, and validates `notify`. `notify` is read elsewhere, even if inputs are invalid. */
 export const readForgeInputs = (
   form: Form,
   requested: OperationAndMode | undefined,

@@ -37,7 +37,7 @@ export interface Form {
   parseOr<T, E>(input: InputName, parse: Parser<T>, empty: E): T | E | undefined
   /** Parses an input as a list, which may be empty. Returns undefined after recording a problem. */
   parseList<T>(input: InputName, parse: Parser<T>): readonly T[] | undefined
-  /** Records a problem with an input or a part of it. A secret in `value` is never kept. */
+  /** Records a problem with an input or a part of it. A secret in `value` is never stored. */
   reject(input: InputName, error: ParseError): void
   /** Records a problem that only the hosts can confirm. It is shown only if other problems stop the run. */
   rejectTentatively(input: InputName, error: ParseError): void
@@ -54,13 +54,13 @@ const MIN_SECRET_LENGTH = 4
 /** The Form reads each input at most once, and keeps secrets out of the problems that it records. */
 export const createForm = (
   read: ReadInput,
-  secrets: AdviceWording = GITHUB_WORDING,
-  givenEmpty: readonly InputName[] = [],
+  wording: AdviceWording = GITHUB_WORDING,
+  emptyInputs: readonly InputName[] = [],
   fromFile: readonly string[] = [],
 ): Form => {
   const texts = new Map<InputName, string>()
   const problems: InputProblem[] = []
-  const suspected: InputProblem[] = []
+  const tentativeProblems: InputProblem[] = []
   const recorded = new Set<string>()
   const warnings: string[] = []
 
@@ -116,26 +116,26 @@ export const createForm = (
   }
 
   return {
-    wording: secrets,
+    wording,
     text,
     isSet: (input) => givenText(input) !== '',
-    isSetEmpty: (input) => givenEmpty.includes(input),
+    isSetEmpty: (input) => emptyInputs.includes(input),
     isFromFile: (input) => fromFile.includes(input),
     warnUnused: (input, why) => {
       if (!fromFile.includes(input)) warnings.push(`${input} does nothing here: ${why}`)
     },
     parse: <T>(input: InputName, parse: Parser<T>): T | undefined => {
       if (text(input) === '')
-        reject(input, { value: '', rule: EMPTY, example: secrets.forwardingExample(input) })
+        reject(input, { value: '', rule: EMPTY, example: wording.forwardingExample(input) })
       return parseOr(input, parse, undefined)
     },
     parseOr,
     parseList: (input, parse) => parseOr(input, listParser(parse), []),
     reject,
-    rejectTentatively: (input, found) => record(suspected, input, found),
+    rejectTentatively: (input, error) => record(tentativeProblems, input, error),
     warn: (warning) => void warnings.push(warning),
     problems,
-    tentativeProblems: suspected,
+    tentativeProblems,
     warnings,
   }
 }

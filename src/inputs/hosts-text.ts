@@ -35,25 +35,25 @@ export const hostsAsList = (
   parts: readonly HostsPart[],
   { label, given, readFile }: HostsContext,
 ): HostsText => {
-  const rules: string[] = []
+  const errors: string[] = []
   const warnings: string[] = []
   const lists = parts.map(({ text, path }) => {
     // This comes first, because some of Terraform's forms resemble an inventory.
     const mistake = findTerraformMistake(text)
-    if (mistake) rules.push(mistake.rule)
+    if (mistake) errors.push(mistake.rule)
     if (mistake || !isAnsibleInventory(text)) return text
     const converted = convertInventory(text, given, path === undefined ? undefined : { path, readFile })
     const located = ({ line, rule }: LineError): string =>
       `(${path ?? 'Ansible inventory'}${line > 0 ? `, line ${line}` : ''}) ${rule}`
-    rules.push(...converted.errors.map(located))
+    errors.push(...converted.errors.map(located))
     warnings.push(...converted.warnings.map((warning) => `${label} ${located(warning)}`))
     return converted.text
   })
   const text = joinItems(lists)
-  if (hasTooManyItems(text)) rules.push(`has more than ${MAX_ITEMS} items, the limit for a list`)
+  if (hasTooManyItems(text)) errors.push(`has more than ${MAX_ITEMS} items, the limit for a list`)
   return {
-    text: rules.length > 0 ? REJECTED : text,
-    problems: rules.map((rule) => ({ input: label, value: '', rule, example: '' })),
+    text: errors.length > 0 ? REJECTED : text,
+    problems: errors.map((rule) => ({ input: label, value: '', rule, example: '' })),
     warnings,
   }
 }

@@ -127,12 +127,11 @@ export const readInputsLeftToCluster = (
   form: Form,
   requested: OperationAndMode | undefined,
 ): Pick<Desired, 'unsetInputs' | 'migrateLayout'> => {
-  const leftOut = RETAINED_INPUTS.filter((input) => !form.isSet(input))
-  if (form.parseOr('layout', choiceParser('layout'), '') !== 'own') return { unsetInputs: leftOut }
-  if (requested === undefined || requested.operation === 'deploy')
-    return { unsetInputs: leftOut, migrateLayout: true }
+  const unsetInputs = RETAINED_INPUTS.filter((input) => !form.isSet(input))
+  if (form.parseOr('layout', choiceParser('layout'), '') !== 'own') return { unsetInputs }
+  if (requested === undefined || requested.operation === 'deploy') return { unsetInputs, migrateLayout: true }
   form.warnUnused('layout', 'only the deploy operation changes the layout of members')
-  return { unsetInputs: leftOut }
+  return { unsetInputs }
 }
 
 export const readTlsRequest = (form: Form, requested: OperationAndMode | undefined): Pick<Desired, 'tls'> => {

@@ -162,7 +162,7 @@ const ALSO_A_NAME = /^(?:host|node|server|machine)$/
 export const findTitle = <T>(
   rows: readonly (readonly string[])[],
   parse: Parser<T>,
-): { readonly errors: readonly [ParseError]; readonly length: number } | undefined => {
+): { readonly errors: readonly [ParseError]; readonly cellCount: number } | undefined => {
   // On a single line, only the first item can be a title.
   const [titles = [], ...others] = rows.length > 1 ? rows : (rows[0] ?? []).map((item) => [item])
   const [first = ''] = titles
@@ -174,7 +174,7 @@ export const findTitle = <T>(
   return isColumn || isHeading
     ? {
         errors: [{ value: titles.join(), rule: 'looks like a title; delete that line', example: '' }],
-        length: titles.length,
+        cellCount: titles.length,
       }
     : undefined
 }
@@ -272,7 +272,7 @@ const parseItems = <T>(text: string, parse: Parser<T>, between: RegExp): ParsedL
   const wrongComments = lines.flatMap((line) => findWrongCommentSign(line) ?? [])
   if (wrongComments.length > 0) return { values: [], errors: wrongComments, count: 0 }
   const title = findTitle(rows, parse)
-  const parsed = items.slice(title?.length ?? 0).map(parse)
+  const parsed = items.slice(title?.cellCount ?? 0).map(parse)
   const values = parsed.flatMap((one) => (one.ok ? [one.value] : []))
   const errors = [
     ...commentErrors,

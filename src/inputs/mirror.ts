@@ -10,7 +10,8 @@ const MIRROR = 'https://mirror.example.com/etcd'
 export const parseBaseUrl = (text: string): Parsed<string> => {
   const refuse = (rule: string): Parsed<never> => (text.includes('@') ? badSecret : bad)(text, rule, MIRROR)
   const url = parseHttpUrl(text)
-  const hasBrokenLogin = url ? hasLogin(url) && text.split(/[/?#]/).slice(3).join().includes('@') : true
+  const afterHost = text.split(/[/?#]/).slice(3).join()
+  const hasBrokenLogin = url === undefined || (hasLogin(url) && afterHost.includes('@'))
   if (hasBrokenLogin && /^https?:\/\/.*@/i.test(text))
     return refuse('is not a valid URL; percent-encode special characters in the login, such as / as %2F')
   if (url === undefined) return refuse('is not a URL that begins with https:// or http://')

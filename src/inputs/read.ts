@@ -169,11 +169,8 @@ export const readSnapshotPolicy = (form: Form): SnapshotPolicy | undefined => {
     form.reject('snapshot-dir', { value: dir, rule, example: '/var/backups/etcd' })
   }
   const encryptTo = form.parseList('snapshot-encrypt-to', rejectingMissingPlaceholder(parseAgeRecipient))
-  if (
-    new Set(
-      encryptTo?.map((recipient) => ['age1pq1', 'age1tagpq1'].some((start) => recipient.startsWith(start))),
-    ).size > 1
-  ) {
+  const isPostQuantum = (key: string) => ['age1pq1', 'age1tagpq1'].some((start) => key.startsWith(start))
+  if (new Set(encryptTo?.map(isPostQuantum)).size > 1) {
     // age itself rejects such a mix.
     const rule =
       'mixes post-quantum keys with classic ones, which would make the copy only as safe as a classic key; use keys of one kind'
@@ -211,25 +208,26 @@ export const checkHostsOrEndpoints = (form: Form, requested: OperationAndMode | 
   const needs = operationNeeds(requested)
   if (requested === undefined || needs === undefined) return
   const operation = operationName(requested)
-  const hosts = listRows(form.text('hosts')).length > 0
-  const endpoints = listRows(form.text('endpoints')).length > 0
+  const hasHosts = listRows(form.text('hosts')).length > 0
+  const hasEndpoints = listRows(form.text('endpoints')).length > 0
   const rejectHosts = (rule: string): void =>
     form.reject('hosts', { value: '', rule, example: HOSTS_EXAMPLE })
   const rejectEndpoints = (rule: string): void =>
     form.reject('endpoints', { value: form.text('endpoints'), rule, example: '' })
   if (needs.endpoints) {
-    if (!hosts && !endpoints) rejectHosts(`is empty, and so is endpoints: ${operation} needs one of them`)
-    if (hosts && endpoints)
+    if (!hasHosts && !hasEndpoints)
+      rejectHosts(`is empty, and so is endpoints: ${operation} needs one of them`)
+    if (hasHosts && hasEndpoints)
       rejectEndpoints(
         'is set together with hosts; set either hosts (checked over SSH) or endpoints (checked from this machine)',
       )
     return
   }
-  if (!hosts) {
+  if (!hasHosts) {
     const problem = form.text('hosts').includes('#') ? 'contains only comments' : 'is empty'
     rejectHosts(`${problem}: ${operation} needs the hosts that become the members, one per line`)
   }
-  if (endpoints) rejectEndpoints(`is for health and backup without SSH; ${operation} works on hosts`)
+  if (hasEndpoints) rejectEndpoints(`is for health and backup without SSH; ${operation} works on hosts`)
 }
 
 /** The user's command lines for the runner. Each is empty if it is not set. */
@@ -244,6 +242,7 @@ export interface Commands {
 export interface Inputs {
   /** The requested state. It is frozen, and contains no secret. */
   readonly desired: Desired
+  /** The paths and ports that the inputs set, as opposed to defaults. */
   readonly explicitLayout: GivenPaths
   readonly secrets: Secrets
   /** The SSH keys that were found on the user's machine; absent if there was no search. */
@@ -286,7 +285,7 @@ export interface InputOrigins {
   readonly wording?: AdviceWording
   /** The fallback files that unset inputs were read from, by input name. */
   readonly fallbackFiles?: Readonly<Partial<Record<string, string>>>
-  /** The variables that inputs were taken from, by the inputs' names. */
+  /** The environment variables that inputs were taken from, by input name. */
   readonly variables?: Readonly<Partial<Record<string, string>>>
   /** The SSH keys that were found. The key search itself reports missing keys. */
   readonly keyring?: Keyring | undefined
@@ -307,12 +306,12 @@ const readOptionalSettings = (
   members: readonly Member[] | undefined,
 ): Pick<Desired, 'prune' | 'forceNewCluster' | 'maxFsyncMs' | 'moveData'> => {
   const prune = form.parse('prune', parseBoolean)
-  const force = readForceNewCluster(form, requested, members)
+  const forceNewCluster = readForceNewCluster(form, requested, members)
   const maxFsync = form.parseOr('max-fsync', durationUpTo(HOUR_MS, '20ms'), 'none' as const)
   const moveData = form.parse('move-data', parseBoolean)
   return {
     ...(prune === true && { prune }),
-    ...(force && { forceNewCluster: force }),
+    ...(forceNewCluster && { forceNewCluster }),
     ...(typeof maxFsync === 'number' && { maxFsyncMs: maxFsync }),
     ...(moveData === true && { moveData }),
   }
@@ -346,7 +345,7 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKe
   const { ssh, ...connection } = readSshAccess(form, sshDefaults, sshContext, now)
   const hasHttps = (endpoints ?? []).some((url) => url.startsWith('https:'))
   const tlsEndpoints = operationNeeds(requested)?.endpoints === true && !viaSsh && hasHttps
-  const { declared: users, request } = readUserInputs(form, requested)
+  const { declared: users, request: desiredAuth } = readUserInputs(form, requested)
   const certificateContext = { requested, tlsEndpoints, env, now, users }
   const { certificates, ...credentials } = readCertificateInputs(form, certificateContext)
   checkCaNames(form, { requested, members, certificates, now })
@@ -364,7 +363,7 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKe
     ...readTlsRequest(form, requested),
     endpoints,
     ...readEtcdUser(form),
-    ...request,
+    ...desiredAuth,
     ssh,
     release,
     layout,

@@ -11,38 +11,39 @@ interface InputSources {
   readonly clusterFileLines: Readonly<Partial<Record<string, string>>>
 }
 
-/** Returns the Failure that lists every input problem once, with where the input was set. */
+/**
+ * Returns the Failure that lists every input problem once, with where the input was set. `form` has the
+ * problems that parsing found. Its tentative problems, which only the hosts could confirm, are listed too.
+ */
 export const invalidInputsFailure = (
   form: Form,
-  { problems, fallbackFiles, clusterFileLines }: InputSources,
+  { problems: sourceProblems, fallbackFiles, clusterFileLines }: InputSources,
 ): Failure => {
   // A cluster without TLS needs no CA, so a missing CA is usually not reported. It is reported if the SSH key
   // is missing too, because the job then probably received none of its secrets.
   const lacksSshKey = [...form.problems, ...form.tentativeProblems].some(
     ({ input, value }) => input === 'ssh-private-key' && value === '',
   )
-  const mayHaveNoCa =
+  const isCaOptional =
     form.isSet('hosts') && !lacksSshKey && form.tentativeProblems.some(({ input }) => input === 'ca-cert')
-  const suspected = form.tentativeProblems.filter(
-    ({ input }) => !mayHaveNoCa || !['ca-cert', 'ca-key'].includes(input),
+  const tentativeProblems = form.tentativeProblems.filter(
+    ({ input }) => !isCaOptional || !['ca-cert', 'ca-key'].includes(input),
   )
   // An input whose flag or key has an error is empty only because of that error.
-  const formProblems = [...form.problems, ...suspected].filter(
-    ({ input, value }) =>
-      value !== '' ||
-      !problems.some(
-        (problem) => [input, `--${input}`].includes(problem.input) || problem.input.endsWith(`: ${input}`),
-      ),
+  const hasSourceProblem = (name: string): boolean =>
+    sourceProblems.some(({ input }) => [name, `--${name}`].includes(input) || input.endsWith(`: ${name}`))
+  const formProblems = [...form.problems, ...tentativeProblems].filter(
+    ({ input, value }) => value !== '' || !hasSourceProblem(input),
   )
-  const hasNoSource =
-    !form.isSet('hosts') && problems.length === 0 && Object.keys(clusterFileLines).length === 0
+  const isUnconfigured =
+    !form.isSet('hosts') && sourceProblems.length === 0 && Object.keys(clusterFileLines).length === 0
   return inputFailure(
-    [...problems, ...formProblems].map(({ input, rule, ...problem }) => {
+    [...sourceProblems, ...formProblems].map(({ input, rule, ...problem }) => {
       const located = clusterFileLines[input] === undefined ? input : `${clusterFileLines[input]}: ${input}`
       return {
         ...problem,
         input: fallbackFiles[input] === undefined ? located : `${input}, which is ${fallbackFiles[input]},`,
-        rule: input === 'hosts' && hasNoSource ? `${rule}${form.wording.noHostsAdvice}` : rule,
+        rule: input === 'hosts' && isUnconfigured ? `${rule}${form.wording.noHostsAdvice}` : rule,
       }
     }),
   )

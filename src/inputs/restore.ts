@@ -1,4 +1,4 @@
-/** Reads the inputs of `restore`, `reboot` and `destroy`, and `max-snapshot-age`. */
+/** Reads the inputs that are specific to an operation: mostly `restore`, but also `destroy` and others. */
 import { existsSync } from 'node:fs'
 import { bech32 } from '@scure/base'
 import type { DestroyRequest, RestoreRequest } from '../cluster/data/snapshots.js'

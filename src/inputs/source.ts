@@ -1,3 +1,4 @@
+/** Collects the unparsed text of each input from flags, variables, etcd-clusters.yml and fallback files. */
 import { closeSync, openSync, readSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join } from 'node:path'
 import { firstMinorWith } from '../etcd/flags/check-flag.js'
@@ -132,21 +133,22 @@ export const collectInputTexts = (options: SourceOptions): Source => {
   const { problems, blanks, hostsParts } = collector
   const { texts: given, variables } = readInvocationTexts(options, collector)
   const { clustersFile, cluster } = loadFileAndCluster(options, inputReaderFor(given), problems)
-  const { texts: fromFile, origins } = readClusterTexts({ clustersFile, cluster, given, env }, collector)
-  const explicit = { ...fromFile, ...given }
+  const fromFile = readClusterTexts({ clustersFile, cluster, given, env }, collector)
+  const { clusterFileLines } = fromFile
+  const explicit = { ...fromFile.texts, ...given }
   const flagOrInput = options.commandLine.flags.has('hosts') ? '--hosts' : 'hosts'
   const hosts = hostsAsList(hostsParts.length > 0 ? hostsParts : [{ text: explicit.hosts ?? '' }], {
-    label: origins.hosts === undefined ? flagOrInput : `${origins.hosts}: hosts`,
+    label: clusterFileLines.hosts === undefined ? flagOrInput : `${clusterFileLines.hosts}: hosts`,
     given: inputReaderFor(explicit),
     readFile: options.readFile,
   })
   problems.push(...hosts.problems)
   explicit.hosts = hosts.text
   const knownInputs = { read: inputReaderFor(explicit), cluster }
-  const from: Partial<Record<string, string>> = {}
+  const fallbackFiles: Partial<Record<string, string>> = {}
   const fallbackText = (name: InputName): string | undefined => {
     const found = fallbacks[name]?.(knownInputs)
-    if (found !== undefined) from[name] = found.path
+    if (found !== undefined) fallbackFiles[name] = found.path
     return found?.text
   }
   const texts = Object.fromEntries(
@@ -159,31 +161,31 @@ export const collectInputTexts = (options: SourceOptions): Source => {
   return {
     read,
     problems: [...problems, ...unknownFlagsAndSettings(options)],
-    fallbackFiles: from,
+    fallbackFiles,
     variables,
     empty: blanks.map(({ name }) => name).filter((name) => read(name) === ''),
     inventoryWarnings: hosts.warnings,
     warnings: [
       ...hosts.warnings,
       ...blanks.map(({ warning }) => warning),
-      ...singleRunWarnings(origins, read),
+      ...singleRunWarnings(clusterFileLines, read),
       ...unknownVariables(env, VARIABLE_PREFIX, variableOf)
         .filter((name) => !NON_INPUT_VARIABLE.test(name))
         .map((name) => `${name} matches no input and is ignored${suggestVariable(name) || '.'}`),
     ],
     clustersFile,
     cluster,
-    clusterFileLines: origins,
+    clusterFileLines,
     setByInvocation: INPUT_NAMES.filter((name) => name in given),
   }
 }
 
-const singleRunWarnings = (origins: Source['clusterFileLines'], read: ReadInput): readonly string[] =>
+const singleRunWarnings = (lines: Source['clusterFileLines'], read: ReadInput): readonly string[] =>
   [...DISCOURAGED_IN_FILE]
-    .filter(([name]) => name in origins && !['', 'false'].includes(read(name).toLowerCase()))
+    .filter(([name]) => name in lines && !['', 'false'].includes(read(name).toLowerCase()))
     .map(
       ([name, effect]) =>
-        `${origins[name]}: ${name} is meant for a single run, but in this file it ${effect}; remove it, and pass it to the run that needs it`,
+        `${lines[name]}: ${name} is meant for a single run, but in this file it ${effect}; remove it, and pass it to the run that needs it`,
     )
 
 const createCollector = ({ commandLine, readFile }: SourceOptions): Collector => {
@@ -262,11 +264,13 @@ const readInvocationTexts = ({ env, commandLine, plugin }: SourceOptions, collec
   return { texts, variables }
 }
 
+type ChosenCluster = Pick<Source, 'clustersFile' | 'cluster'>
+
 const loadFileAndCluster = (
   { env, readFile, where, ...preselected }: SourceOptions,
   read: ReadInput,
   problems: InputProblem[],
-): Pick<Source, 'clustersFile' | 'cluster'> => {
+): ChosenCluster => {
   if (preselected.cluster !== undefined)
     return { clustersFile: preselected.file, cluster: preselected.cluster }
   if (isFleetOperation(read('operation'))) return { clustersFile: undefined, cluster: undefined }
@@ -295,25 +299,20 @@ const ALTERNATIVE: Readonly<Partial<Record<InputName, InputName>>> = {
  * relative to the file, and `@path` is read. An empty value unsets the value from `defaults`.
  */
 const readClusterTexts = (
-  {
-    clustersFile,
-    cluster,
-    given,
-    env,
-  }: Pick<Source, 'clustersFile' | 'cluster'> & { given: Texts; env: NodeJS.ProcessEnv },
+  { clustersFile, cluster, given, env }: ChosenCluster & { given: Texts; env: NodeJS.ProcessEnv },
   { problems, readInputFile }: Collector,
 ) => {
   const texts: Partial<Record<InputName, string>> = {}
-  const origins: Partial<Record<InputName, string>> = {}
-  if (clustersFile === undefined || cluster === undefined) return { texts, origins }
+  const clusterFileLines: Partial<Record<InputName, string>> = {}
+  if (clustersFile === undefined || cluster === undefined) return { texts, clusterFileLines }
   const resolveFromFile = (written: string): string => {
     const path = expandTilde(written.trim(), env)
     return isAbsolute(path) ? path : join(dirname(clustersFile.path), path)
   }
   for (const [name, { text, line }] of cluster.values) {
     if (name in given || given[ALTERNATIVE[name] ?? name] || text.trim() === '') continue
-    origins[name] = `${clustersFile.path}:${line}`
-    const label = `${origins[name]}: ${name}`
+    clusterFileLines[name] = `${clustersFile.path}:${line}`
+    const label = `${clusterFileLines[name]}: ${name}`
     const paths = referencedFiles(text).map(resolveFromFile)
     if (isForPullRequest(env) && paths.some(leavesCheckout))
       problems.push(
@@ -327,7 +326,7 @@ const readClusterTexts = (
     else if (paths.length > 0) texts[name] = paths.map((path) => readInputFile(name, label, path)).join('\n')
     else texts[name] = RUNNER_PATHS.has(name) ? resolveFromFile(text) : text
   }
-  return { texts, origins }
+  return { texts, clusterFileLines }
 }
 
 const unknownFlagAdvice = (name: string): string =>

@@ -41,7 +41,7 @@ export interface InputSpec {
   readonly inClusterFile: boolean | { readonly warning: string }
   /** The operations whose help lists it under "Common options"; `true` for all of `usedBy`. */
   readonly commonOptionOf?: true | readonly Operation[]
-  /** If the input is omitted, an existing cluster keeps its setting and a new one gets `initial`. */
+  /** If the input is omitted, an existing cluster keeps its setting and a new one gets this default. */
   readonly retained?: { readonly newClusterDefault?: string }
   /** A value can be right for only one cluster, so `--all` refuses it. */
   readonly isClusterSpecific?: true
@@ -57,11 +57,11 @@ type NoSecretInFile =
   | { readonly inClusterFile: false }
   | { readonly type: Exclude<InputSpec['type'], SecretType> }
 
-/** The planner cannot import this layer and has its own `KeptInput`. This type keeps both lists equal. */
-type KeptIfPlannerKeeps<Name> = Name extends RetainedInput
+/** The planner cannot import this layer and has its own `RetainedInput`. This type keeps both equal. */
+type RetainedAsInPlanner<Name> = Name extends RetainedInput
   ? { readonly retained: object }
   : { readonly retained?: never }
 
 export type InputTable = {
-  readonly [Name in InputName]: InputSpec & NoSecretInFile & KeptIfPlannerKeeps<Name>
+  readonly [Name in InputName]: InputSpec & NoSecretInFile & RetainedAsInPlanner<Name>
 }

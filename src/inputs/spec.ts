@@ -1,6 +1,10 @@
 /**
  * One row for each input of action.yml, which holds the descriptions and defaults. Validation, masking, help,
- * completions and schemas derive from this table. spec-types.ts explains the columns.
+ * completions and schemas derive from this table. spec-types.ts explains all columns. The main ones:
+ * - `usedBy`: the operations that read the input.
+ * - `inClusterFile`: whether etcd-clusters.yml may set it. With a `warning`, it may, but should not.
+ * - `commonOptionOf`: the operations whose help lists it under "Common options"; `true` for all of `usedBy`.
+ * - `retained`: if the input is omitted, an existing cluster retains its setting.
  */
 import { type Operation, OPERATIONS } from '../cluster/operations.js'
 import type { InputTable } from './spec-types.js'

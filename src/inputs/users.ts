@@ -133,11 +133,9 @@ const parseGrantPrefixes = (
   const { keys, unclear, prefixesInComment } = parsed.value
   if (keys.length === 0) return refuse("an empty prefix or none; for all keys write '*'", LIST_EXAMPLE)
   // `restore-keys` resolves such an ambiguity with the snapshot's keys. Here, a guess could grant too much.
-  const isUnclear =
-    prefixesInComment.length > 0 ||
-    unclear.some(({ readings }) => readings.some(({ fit }) => fit === 'possible')) ||
-    (!text.startsWith('[') && keys.some((key) => /[^\s,;]\s\s?\//.test(key)))
-  if (isUnclear) {
+  const hasOtherMeaning = unclear.some(({ readings }) => readings.some(({ fit }) => fit === 'possible'))
+  const hasSpaceBeforeSlash = !text.startsWith('[') && keys.some((key) => /[^\s,;]\s\s?\//.test(key))
+  if (prefixesInComment.length > 0 || hasOtherMeaning || hasSpaceBeforeSlash) {
     const next = `make each an item of a list; if it is one, write it as '["PREFIX"]'`
     return refuse(`a value that may be one prefix or several: ${next}`, LIST_EXAMPLE)
   }

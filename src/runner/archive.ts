@@ -74,7 +74,7 @@ export const PROCESS_PARTIAL_PREFIX = `${PARTIAL_PREFIX}${randomUUID()}-`
 
 /**
  * Removes the unfinished files that an exited process left in the cache, and returns their names. `prefix` is
- * the `OWN_PARTIAL_PREFIX` of that process. A prefix of any other form removes nothing.
+ * the `PROCESS_PARTIAL_PREFIX` of that process. A prefix of any other form removes nothing.
  */
 export const removeUnfinishedCacheFiles = async (
   cacheDir: string,

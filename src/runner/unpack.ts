@@ -131,6 +131,9 @@ const SHOWN_NAMES = 5
 const tooManyEntriesError = (): Unsupported =>
   new Unsupported({ why: `it is an archive with more than ${MAX_ENTRIES} entries`, next: UNPACK })
 
+/** A snapshot consists of whole pages of its database, followed by a SHA-256. */
+const BOLT_PAGE_BYTES = 4096
+
 /** Hidden files, and those that a data directory has beside its database. */
 const NEVER_A_SNAPSHOT = /^(?:\.|[\da-f]{16}-[\da-f]{16}\.(?:snap|wal)$|[01]\.tmp$)/
 
@@ -141,7 +144,7 @@ const NEVER_A_SNAPSHOT = /^(?:\.|[\da-f]{16}-[\da-f]{16}\.(?:snap|wal)$|[01]\.tm
 const pickSnapshot = <File extends ArchivedFile>(all: readonly File[]): File => {
   const files = all.filter(({ name }) => !NEVER_A_SNAPSHOT.test(posix.basename(name)))
   const likely = files.filter(
-    ({ name, size }) => hasDigestBySize(size, 4096) || /\.(?:db|age|gz|zst|xz|zip)$/.test(name),
+    ({ name, size }) => hasDigestBySize(size, BOLT_PAGE_BYTES) || /\.(?:db|age|gz|zst|xz|zip)$/.test(name),
   )
   const candidates = likely.length > 0 ? likely : files
   if (candidates.length === 1) return candidates[0]!

@@ -120,9 +120,9 @@ export const ping = (connection: Connection): Promise<void> =>
  */
 export const connect = async (request: ConnectRequest): Promise<Connection> => {
   const deadline = Date.now() + request.timeoutMs
-  const hostIdentities = request.credentials.keyring?.(request.target)
+  const loginKeys = request.credentials.keyring?.(request.target)
   const { key, certificate } = request.credentials
-  const firstKey = hostIdentities ? hostIdentities.preferredKey : certificate ? undefined : key
+  const firstKey = loginKeys ? loginKeys.preferredKey : certificate ? undefined : key
   if (firstKey) {
     try {
       return await connectOnce(request, deadline, firstKey)
@@ -131,10 +131,7 @@ export const connect = async (request: ConnectRequest): Promise<Connection> => {
     }
   }
   try {
-    return await connectOnce(
-      hostIdentities ? { ...request, credentials: { loginKeys: hostIdentities } } : request,
-      deadline,
-    )
+    return await connectOnce(loginKeys ? { ...request, credentials: { loginKeys } } : request, deadline)
   } catch (error) {
     if (!(error instanceof KeyLocked)) throw error
     await error.unlock()

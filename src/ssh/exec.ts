@@ -80,7 +80,8 @@ const sendCommandLine = async (
 ): Promise<Execution> => {
   const { pool } = context
   const mark = newMark()
-  const limit = kind === 'lines' || kind === 'live' ? {} : { limitMs: command.timeoutMs }
+  const runsUntilReleased = kind === 'lines' || kind === 'live'
+  const limit = runsUntilReleased ? {} : { limitMs: command.timeoutMs }
   const line = commandLine(command, { sudo, mark, kind, ...limit })
   const notStarted = (why: string, step = CHECK_HOST): Failure =>
     new Failure({
@@ -258,6 +259,7 @@ export const tryRemoteCommand = async (context: ExecContext, command: Command): 
   }
 }
 
+/** Only an `answer` is collected on the host. The other kinds pass output on as it is printed. */
 const frameKindOf = ({ stdout, stderr, maxBytes = MAX_BYTES }: Command): FrameKind => {
   if (stderr) return 'live'
   if (stdout) return 'stream'

@@ -67,7 +67,7 @@ export interface LoginAttempt {
   readonly certificates: readonly SshCertificate[]
   /** The given certificate, if the agent does not have its key. */
   readonly certificateWithoutKey?: SshCertificate | undefined
-  /** True if the key was accepted, but the server also requires a method in `offered`. */
+  /** True if the key was accepted, but the server also requires one of `serverAuthMethods`. */
   readonly partial: boolean
   /** True if the server has no Ed25519 host key, which suggests that it forbids that type. */
   readonly lacksEd25519?: boolean

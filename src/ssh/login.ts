@@ -62,7 +62,7 @@ export const createLoginRecorder = (
 ): LoginRecorder => {
   const { key, certificate, agentSocket, loginKeys } = credentials
   let certificates: readonly SshCertificate[] = []
-  let serverMethods: readonly string[] = []
+  let serverAuthMethods: readonly string[] = []
   let allowsPublicKey = false
   let isPartialSuccess = false
   let hasOfferedKey = false
@@ -101,7 +101,7 @@ export const createLoginRecorder = (
       )
         isPartialSuccess = true
       allowsPublicKey ||= methodsLeft.includes('publickey')
-      serverMethods = methodsLeft
+      serverAuthMethods = methodsLeft
     }
     const method = methods.shift()
     hasOfferedKey ||= method !== undefined && methodsLeft !== null
@@ -115,7 +115,7 @@ export const createLoginRecorder = (
     attempt: async () => ({
       user,
       partial: isPartialSuccess,
-      serverAuthMethods: serverMethods,
+      serverAuthMethods,
       source: key ? 'key' : agentSocket ? 'agent' : 'nothing',
       keys: key ? [typeAndFingerprint(key)] : agentSocket ? await agentKeys(agentSocket) : [],
       certificates,
@@ -193,7 +193,8 @@ export const explainLogin = (
   if (banner !== '' && ending === 'closed') {
     return { why: refusal('the account may not log in now'), next: accountAdvice(banner, user) }
   }
-  if (source === 'keyring' && (serverAuthMethods.length === 0 || serverAuthMethods.includes('publickey'))) {
+  const mayAcceptKeys = serverAuthMethods.length === 0 || serverAuthMethods.includes('publickey')
+  if (source === 'keyring' && mayAcceptKeys) {
     const tooMany = ending === 'too-many' ? 'the server closed the connection after too many wrong keys' : ''
     return {
       why: refusal(attempt.keySummary ?? '', tooMany),
@@ -220,7 +221,7 @@ export const explainLogin = (
     : ''
   const otherType = isTypeSuspect ? `use an ECDSA key (${shell`ssh-keygen -t ecdsa`}) if so; otherwise ` : ''
   const certificateHint = explainCertificateLogin(attempt)
-  if (certificateHint && (serverAuthMethods.length === 0 || serverAuthMethods.includes('publickey'))) {
+  if (certificateHint && mayAcceptKeys) {
     const plainKeyClause = keys.length > 0 ? `nor was the key without it (${keyList})` : ''
     return {
       why: refusal(certificateHint.tried, plainKeyClause, acceptedMethods, suspicion),
@@ -233,7 +234,7 @@ export const explainLogin = (
       next: 'add the key to the agent with ssh-add, or set ssh-private-key',
     }
   }
-  if (serverAuthMethods.length > 0 && !serverAuthMethods.includes('publickey')) {
+  if (!mayAcceptKeys) {
     return {
       why: refusal(`the server does not accept public keys (tried ${keyList})`, acceptedMethods),
       next: 'set "PubkeyAuthentication yes" in the sshd_config of that host',

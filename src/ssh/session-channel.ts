@@ -212,9 +212,9 @@ export const commandStarter = (client: Client, lost: () => string | undefined) =
     try {
       return await new Promise<StartedCommand>((resolve, reject) => {
         execOnChannel(client, channel, line, (error) =>
-          error ? reject(error) : resolve({ ...recordExit(channel), wasInputSent: hasInput }),
+          error ? reject(error) : resolve({ ...recordExit(channel), wasInputSent }),
         )
-        const hasInput = input !== undefined && sendInputAhead(client, channel, input)
+        const wasInputSent = input !== undefined && sendInputAhead(client, channel, input)
       })
     } catch (error) {
       // A closed session may be the first sign of a lost connection.

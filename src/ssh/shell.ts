@@ -8,12 +8,17 @@ import type { Command } from './host-session.js'
  *
  * This code passes through the user's login shell as one single-quoted word. sh, bash, dash, zsh, ksh,
  * busybox, fish and csh agree on such a word only if it has no quote, backslash, exclamation mark or line
- * end. BSD's csh limits a word to 1023 characters.
+ * end. BSD's csh limits a word to 1023 characters, so the variables have short names:
+ *
+ *   _m  the mark, a random delimiter   _o  the script's stdout     _r  its exit status
+ *   _c  the script                     _e  the script's stderr     _p  its process ID
+ *   _s  the encoded arguments          _n  the length of stdout    _w  an encoded piece, or the watchdog's ID
+ *   _l  one line
  */
 
 /**
- * Decodes the arguments: the halves of the mark (a random delimiter), then the encoded pieces. Leaves the
- * mark in `_m`, the script in `_c` and its arguments in `$@`.
+ * Decodes the arguments: the two halves of the mark, then the encoded pieces. Leaves the script's arguments
+ * in `$@`. The mark is passed in halves so that a shell that echoes its commands never prints it.
  */
 const UNPACK =
   '_m=$1$2; shift 2; _s=; for _w; do _s=$_s$_w; done; eval "set -- $(printf %b "$_s")"; _c=$1; shift; exec 3>&1; '
@@ -45,37 +50,37 @@ const PRINT_STDERR = 'printf "%s %s %s%s%s" $_m ${#_e} $_m "$_e" $_m >&2'
  * `:STATUS` and stderr with a dot, because a shell strips final line ends. The script does not get descriptor
  * 3.
  */
-const ANSWER =
+const ANSWER_WRAPPER =
   `${SURVIVE_TERM}${UNPACK}${LIMIT_MEMORY}_e=$({ _o=$( ${SCRIPT} 3>&-; printf :%s $?); ` +
   `printf "%s %s %s%s%s" $_m \${#_o} $_m "$_o" $_m >&3; } 2>&1; printf .); ${PRINT_STDERR}`
 
 /** Passes on a large stdout as it is printed: MARK * MARK TEXT:STATUS MARK. stderr is still collected. */
-const STREAM =
+const STREAM_WRAPPER =
   `${SURVIVE_TERM}${UNPACK}${LIMIT_MEMORY}_e=$({ printf "%s * %s" $_m $_m >&3; ${SCRIPT} >&3 3>&-; ` +
   `printf ":%s%s" $? $_m >&3; } 2>&1; printf .); ${PRINT_STDERR}`
 
 /**
  * Passes on an answer that is too large to collect: MARK * MARK TEXT:STATUS:LENGTH MARK. `tee` makes a copy
- * for `wc`, so that foreign output is detected as in an ANSWER.
+ * for `wc`, so that foreign output is detected as in ANSWER_WRAPPER.
  */
-const COUNTED =
+const COUNTED_WRAPPER =
   `${SURVIVE_TERM}${UNPACK}${LIMIT_MEMORY}_e=$({ printf "%s * %s" $_m $_m >&3; _n=$(${LIFT_LIMIT}` +
   `{ ${SCRIPT} 3>&-; printf :%s $?; } | tee /proc/self/fd/4 4>&1 >&3 | wc -c); ` +
   `printf :%s%s $_n $_m >&3; } 2>&1; printf .); ${PRINT_STDERR}`
 
 /**
- * Frames each line of a held script, from stdout and stderr, as it is printed: MARK LENGTH MARK LINE MARK.
- * The last line is MARK=STATUS.
+ * Frames each line of a long-running script, from stdout and stderr, as it is printed:
+ * MARK LENGTH MARK LINE MARK. The last line is MARK=STATUS.
  */
-const LINES =
+const LINES_WRAPPER =
   `${UNPACK}{ ${SCRIPT} 2>&1 3>&-; printf "%s=%s" $_m $?; } | ` +
   'while IFS= read -r _l || [ "$_l" ]; do printf "%s %s %s%s%s" $_m ${#_l} $_m "$_l" $_m; done'
 
 /**
- * Passes on stdout and stderr as they are printed, each like a STREAM. sshd does not notify a command when
- * its client has left, so a watchdog process writes `:MARK` to stderr every second, and kills the script when
- * that fails. The script must `exec` its program. This code has characters that a login shell would
- * interpret, so it is packed like a script, and gets the real script as its first argument.
+ * Passes on stdout and stderr as they are printed, each framed as in STREAM_WRAPPER. sshd does not notify a
+ * command when its client has left, so a watchdog process writes `:MARK` to stderr every second, and kills
+ * the script when that fails. The script must `exec` its program. This code has characters that a login shell
+ * would interpret, so it is packed like a script, and gets the real script as its first argument.
  */
 const LIVE_WRAPPER = `_c=$1; shift
 printf "%s * %s" $_m $_m; printf "%s * %s" $_m $_m >&2
@@ -90,10 +95,10 @@ printf :%s%s $_r $_m; printf :%s%s $_r $_m >&2`
 export type FrameKind = 'answer' | 'counted' | 'stream' | 'lines' | 'live'
 
 export const WRAPPERS: Readonly<Record<FrameKind, string>> = {
-  answer: ANSWER,
-  counted: COUNTED,
-  stream: STREAM,
-  lines: LINES,
+  answer: ANSWER_WRAPPER,
+  counted: COUNTED_WRAPPER,
+  stream: STREAM_WRAPPER,
+  lines: LINES_WRAPPER,
   live: `${UNPACK}eval "$_c"`,
 }
 
@@ -105,8 +110,9 @@ export const WRAPPERS: Readonly<Record<FrameKind, string>> = {
  * prompt: pam_faillock counts that as a failure, and sudo-rs 0.2.5 spends all its remaining tries on an empty
  * password. `read` and `printf` are built in, so the password is in no argument list.
  *
- * Only this shell can know sudo's process ID in advance, by replacing itself with sudo. It therefore starts
- * with an empty pipe as stdin, which it reopens for writing, and with the channel as descriptor 3.
+ * The relay needs sudo's process ID, so this shell starts the relay in the background and then becomes sudo
+ * (`exec`), which makes that ID `$$`. The relay reads the SSH channel (descriptor 3), and writes to the empty
+ * pipe that is this shell's stdin, reopened for writing as descriptor 4.
  */
 const SUDO_RELAY =
   'exec 4>/proc/self/fd/0; ({ while IFS= read -r _l; do [ "$_l" ] || exec cat; printf %s "$_l"; echo; done; ' +
@@ -222,8 +228,8 @@ export interface LineOptions {
 }
 
 /**
- * Builds the login shell's command line: `env -i ... sh -c WRAPPER 'etcd-deploy: LABEL' MARK MARK WORDS...`.
- * WORDS are the encoded script and arguments. This is the only place that quotes them.
+ * Builds the login shell's command line: `env -i ... sh -c WRAPPER 'etcd-deploy: LABEL' HALF HALF WORDS...`.
+ * The two halves form the mark. WORDS are the encoded script and arguments, which are quoted only here.
  *
  * sudo comes first if the login is not root. `timeout` enforces the limit, so that a command cannot
  * act long after the run has given up or died: sshd delivers no signals to root's sessions. No program is

@@ -88,6 +88,7 @@ export const authenticateToSudo = async (
       const start = text.indexOf(started)
       if (start >= 0) {
         stderr.push(Buffer.from(text.slice(start + started.length), 'latin1'))
+        // An empty line tells the relay in front of sudo's stdin that the command's own input follows.
         channel.write('\n')
         return finish()
       }

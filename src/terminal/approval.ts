@@ -25,7 +25,7 @@ export interface Approval {
   readonly ci: Ci
   readonly clusterName: string
   /** The inputs that the invocation sets, as opposed to the cluster file. */
-  readonly given: readonly InputName[]
+  readonly setByInvocation: readonly InputName[]
   /** Undefined if there is no terminal. */
   readonly prompt: Prompt | undefined
   /** Starts a run. Only the last run that was started is reported. */
@@ -35,10 +35,11 @@ export interface Approval {
 type ShownPlan = Omit<ReadyPlan, 'units'>
 
 /** A backup needs approval only if `snapshot-keep` or `remove-old-data` could make it delete more. */
-export const mayNeedApproval = (desired: Desired, given: readonly InputName[]): boolean => {
+export const mayNeedApproval = (desired: Desired, setByInvocation: readonly InputName[]): boolean => {
   if (desired.mode === 'plan') return false
   if (desired.operation !== 'backup') return OPERATIONS[desired.operation].reportsChange
-  return desired.members.length > 0 && (!desired.snapshot.isKeepOmitted || given.includes('remove-old-data'))
+  const mayDeleteMore = !desired.snapshot.isKeepOmitted || setByInvocation.includes('remove-old-data')
+  return desired.members.length > 0 && mayDeleteMore
 }
 
 /**
@@ -47,8 +48,9 @@ export const mayNeedApproval = (desired: Desired, given: readonly InputName[]): 
  * or if the hosts have changed in the meantime.
  */
 export const performAfterApproval = async (inputs: Inputs, approval: Approval): Promise<void> => {
-  const { given, start } = approval
-  const requested = withConfirm(inputs.desired, given.includes('confirm') ? confirmValue(inputs.desired) : '')
+  const { setByInvocation, start } = approval
+  const givenConfirm = setByInvocation.includes('confirm') ? confirmValue(inputs.desired) : ''
+  const requested = withConfirm(inputs.desired, givenConfirm)
   const log = logWithoutRepeats(approval.ci)
   const planning = start({ ...inputs, desired: { ...requested, mode: 'plan' } }, log.first)
   if (requested.operation !== 'deploy') await performOperation(planning, planning.inputs.desired)
@@ -58,7 +60,7 @@ export const performAfterApproval = async (inputs: Inputs, approval: Approval): 
   if (plan?.kind !== 'ready' || planDigest === '') throw new Error(`${requested.operation} has shown no plan`)
   const hasWork =
     requested.operation === 'backup'
-      ? deletesMoreThanUsual(plan, planning.progress, given)
+      ? deletesMoreThanUsual(plan, planning.progress, setByInvocation)
       : plan.stages.some(({ kind }) => kind !== 'verify')
   if (hasWork) {
     await untilAborted(requireApproval(requested, plan, approval), planning.signal)
@@ -67,11 +69,12 @@ export const performAfterApproval = async (inputs: Inputs, approval: Approval): 
   }
   const confirm = confirmValue(requested) || plan.needsConfirm || (requested.destroy ? ANY_CLUSTER_ID : '')
   const approved = { ...withConfirm(requested, confirm), expectPlan: requested.expectPlan || planDigest }
-  const asksAgain = requested.expectPlan === '' && plan.openEnd !== undefined
-  const applying = start({ ...inputs, desired: approved, promptsOnNewPlan: asksAgain }, log.second)
+  // `openEnd` is set if the plan cannot show what follows its last step.
+  const promptsOnNewPlan = requested.expectPlan === '' && plan.openEnd !== undefined
+  const applying = start({ ...inputs, desired: approved, promptsOnNewPlan }, log.second)
   await performOperation(applying, requested).catch((error: unknown) => {
     if (requested.expectPlan !== '' || !isNotApproved(error)) throw error
-    if (!asksAgain || !applying.progress.changed) throw rewordForPrompt(error)
+    if (!promptsOnNewPlan || !applying.progress.changed) throw rewordForPrompt(error)
     return performRest(inputs, approval, applying.progress)
   })
 }
@@ -104,15 +107,16 @@ const withConfirm = (desired: Desired, confirm: string): Desired => ({
  */
 export const deletesMoreThanUsual = (
   { stages }: Pick<ShownPlan, 'stages'>,
-  { recorded }: Pick<Progress, 'recorded'>,
-  given: readonly InputName[],
+  { recorded: planFacts }: Pick<Progress, 'recorded'>,
+  setByInvocation: readonly InputName[],
 ): boolean => {
-  if (given.includes('remove-old-data') && membersIn(stages, 'remove-old-data').length > 0) return true
+  if (setByInvocation.includes('remove-old-data') && membersIn(stages, 'remove-old-data').length > 0)
+    return true
   const snapshots = stages.flatMap((stage) => (stage.kind === 'snapshot' ? stage.items : []))
   return snapshots.some(({ member, deletes = [] }) => {
-    if (recorded === undefined) return deletes.length > 0
-    const snapshot = { ...recorded.desired.snapshot, keep: DEFAULT_KEEP, isKeepOmitted: true } as const
-    const usual = planRetention({ operation: 'backup', snapshot }, recorded.observed, member).deletes ?? []
+    if (planFacts === undefined) return deletes.length > 0
+    const snapshot = { ...planFacts.desired.snapshot, keep: DEFAULT_KEEP, isKeepOmitted: true } as const
+    const usual = planRetention({ operation: 'backup', snapshot }, planFacts.observed, member).deletes ?? []
     return deletes.length > usual.length
   })
 }

@@ -21,5 +21,5 @@ export const performOnConfiguredCluster = async (job: ConfiguredJob): Promise<vo
   const { inputs, log } = await readWithFoundKeys({ ...job, source: { ...source, read } })
   if (isApproved || !mayNeedApproval(inputs.desired, setByInvocation))
     return performOperation(start(inputs, log), inputs.desired)
-  return performAfterApproval(inputs, { ...job, ci: log, given: setByInvocation, prompt: processPrompt() })
+  return performAfterApproval(inputs, { ...job, ci: log, setByInvocation, prompt: processPrompt() })
 }

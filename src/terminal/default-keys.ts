@@ -16,10 +16,8 @@ export const findDefaultKeys = async (
   // An empty --ssh-private-key is usually an unset variable, and must not select another key.
   const hasKeyInput = setByInvocation.includes('ssh-private-key') || source.empty.includes('ssh-private-key')
   if (read('hosts') === '' || hasKeyInput || env['SSH_AUTH_SOCK']) return noKeys
-  const { locations, keysToOffer } = await makeIdentityFinder({
-    ...context,
-    passphrase: read('ssh-passphrase'),
-  })({
+  const findIdentities = makeIdentityFinder({ ...context, passphrase: read('ssh-passphrase') })
+  const { locations, keysToOffer } = await findIdentities({
     configuredFiles: [],
     defaultFiles: DEFAULT_KEY_FILES.map((path) => expandTilde(path, env)),
     agentSocket: undefined,

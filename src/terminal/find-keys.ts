@@ -53,21 +53,22 @@ interface KeySearch extends Omit<KeyFinderOptions, 'passphrase'> {
   readonly readInput: ReadInput
   /** Also true for an input that is set to the empty string, which disables the search for it. */
   readonly isSet: (name: InputName) => boolean
+  /** The files in which `init` has recorded where it saved the keys for these hosts. */
   readonly records: readonly KeyRecord[]
   /** The first member's address, which is the name of the default key directory. */
   readonly address: string
   /** The values that were found. */
   readonly values: Partial<Record<InputName, string>>
   /** Where each value was found or searched for, for error messages. */
-  readonly from: Partial<Record<InputName, string>>
+  readonly fallbackFiles: Partial<Record<InputName, string>>
   readonly logLineParts: string[]
   readonly warnings: string[]
 }
 
-const newSearch = (fields: Omit<KeySearch, 'values' | 'from' | 'logLineParts'>): KeySearch => ({
+const newSearch = (fields: Omit<KeySearch, 'values' | 'fallbackFiles' | 'logLineParts'>): KeySearch => ({
   ...fields,
   values: {},
-  from: {},
+  fallbackFiles: {},
   logLineParts: [],
 })
 
@@ -88,23 +89,17 @@ export const findKeys = async (
   ]
   const { records, damaged } = findKeyRecords(addresses, readInput('ca-cert'), context.env)
   const warnings = damaged.map((path) => `${path} is not a note that init has written, and is ignored`)
-  const search = newSearch({
-    ...context,
-    readInput,
-    isSet,
-    records,
-    address: addresses[0] ?? 'ADDRESS',
-    warnings,
-  })
+  const address = addresses[0] ?? 'ADDRESS'
+  const search = newSearch({ ...context, readInput, isSet, records, address, warnings })
   const { keyring } = await findLogins(search)
-  const missingCaKeyHint = findCertificates(search, source)
+  const missingCaKeyHint = findCredentials(search, source)
   const read: ReadInput = (name) => search.values[name]?.trim() ?? source.read(name)
   secretTexts(read).forEach(context.maskSecret)
   return {
     source: {
       ...source,
       read,
-      fallbackFiles: { ...source.fallbackFiles, ...search.from },
+      fallbackFiles: { ...source.fallbackFiles, ...search.fallbackFiles },
       warnings: [...source.warnings, ...warnings],
     },
     keyring,
@@ -126,17 +121,19 @@ export const findLoginForInit = async (
   return { ...(await findLogins(search)), texts: search.values, warnings: search.warnings }
 }
 
+const PEM_INPUTS = ['ca-cert', 'ca-key', 'client-cert', 'client-key'] as const
+
 /**
  * Finds the CA, the client certificate and key, and the passwords. Reads the CA key only if the operation
  * signs certificates; `plan` only checks that its file exists. Returns a hint if the CA key is missing.
  */
-const findCertificates = (search: KeySearch, source: Source): string | undefined => {
+const findCredentials = (search: KeySearch, source: Source): string | undefined => {
   const { readInput, isSet, records, values, env } = search
   const standardPaths: string[] = []
   const useFile = (input: SavedInput, file: SavedFile | undefined): void => {
     if (file === undefined) return
     values[input] = file.text
-    search.from[input] = withTilde(file.path, env)
+    search.fallbackFiles[input] = withTilde(file.path, env)
     // A file name that the user chose does not show which input the file contains.
     if (basename(file.path) === KEY_FILE_NAMES[input]) standardPaths.push(file.path)
     else search.logLineParts.push(`${input} from ${withTilde(file.path, env)}`)
@@ -166,24 +163,17 @@ const findCertificates = (search: KeySearch, source: Source): string | undefined
   if (readInput('hosts') !== '') useFile('sudo-password', candidates('sudo-password')[0])
   if (readInput('etcd-user') !== '') useFile('etcd-password', candidates('etcd-password')[0])
   if (readInput('users') !== '') useFile('user-passwords', candidates('user-passwords')[0])
-  for (const folder of new Set(standardPaths.map(dirname))) {
-    const names = standardPaths.filter((path) => dirname(path) === folder).map((path) => basename(path))
-    search.logLineParts.push(`${names.join(', ')} in ${withTilde(folder, env)}`)
+  for (const directory of new Set(standardPaths.map(dirname))) {
+    const names = standardPaths.filter((path) => dirname(path) === directory).map((path) => basename(path))
+    search.logLineParts.push(`${names.join(', ')} in ${withTilde(directory, env)}`)
   }
   const defaultRecord = { hosts: [], folder: join(keyRecordsDirectory(env), search.address), files: {} }
   const searchedPaths = (input: SavedInput): string =>
     savedPathsOf(records.length > 0 ? records : [defaultRecord], input)
       .map((path) => withTilde(path, env))
       .join(', ')
-  for (const input of [
-    'ca-cert',
-    'ca-key',
-    'client-cert',
-    'client-key',
-    'etcd-password',
-    'user-passwords',
-  ] as const)
-    if (!isSet(input)) search.from[input] ??= `looked for in ${searchedPaths(input)}`
+  for (const input of [...PEM_INPUTS, 'etcd-password', 'user-passwords'] as const)
+    if (!isSet(input)) search.fallbackFiles[input] ??= `looked for in ${searchedPaths(input)}`
   const isKeyMissing =
     source.read('operation') === 'plan'
       ? lacksSigner && !savedPathsOf(records, 'ca-key').some(isPlainFile)
@@ -213,7 +203,7 @@ const findLogins = async (
     return { keyring: readInput('hosts') === '' ? undefined : () => undefined, hops: [] }
   Object.assign(search.values, route.overrides)
   if (route.overrides['ssh-proxy-command'])
-    search.from['ssh-proxy-command'] = `the ProxyCommand of ${SSH_CONFIG}`
+    search.fallbackFiles['ssh-proxy-command'] = `the ProxyCommand of ${SSH_CONFIG}`
   const keyring = await findSshKeys(search, route.hops)
   findHostKeys(search, route.hops)
   logRoute(search, route)
@@ -298,7 +288,7 @@ const findHostKeys = (search: KeySearch, hops: readonly Hop[]): void => {
   const given = cleanKnownHosts(readInput('ssh-known-hosts'))
   const [lines, searchedFiles, usedFiles] = [new Set<string>(), new Set<string>(), new Set<string>()]
   for (const hop of hops) {
-    const givenLines = hostKeyLines(hop, given, true)
+    const givenLines = hostKeyLines(hop, given, /* underAlias */ true)
     if (hop.alias !== hop.target.host) lines.add(givenLines)
     if (givenLines !== '' || (isSet('ssh-known-hosts') && !hop.isJumpFromConfig)) continue
     const savedPaths = savedPathsOf(records, 'ssh-known-hosts')
@@ -312,7 +302,7 @@ const findHostKeys = (search: KeySearch, hops: readonly Hop[]): void => {
   }
   search.values['ssh-known-hosts'] = [given, ...lines].filter((text) => text !== '').join('\n')
   if (searchedFiles.size > 0 && !isSet('ssh-known-hosts'))
-    search.from['ssh-known-hosts'] = `looked for in ${[...searchedFiles].join(', ')}`
+    search.fallbackFiles['ssh-known-hosts'] = `looked for in ${[...searchedFiles].join(', ')}`
   if (usedFiles.size > 0) search.logLineParts.push(`host keys of ${[...usedFiles].join(', ')}`)
 }
 

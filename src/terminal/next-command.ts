@@ -1,4 +1,4 @@
-/** Builds the command that an error suggests, from the user's command line and the advised run. */
+/** Builds the command that an error suggests: the user's command line, with the advised inputs changed. */
 import { shell } from '../advised-command.js'
 import { isOperationName, operationAndMode, type OperationName } from '../cluster/operations.js'
 import { inputsUsedBy } from '../command-line/inputs-used.js'
@@ -24,23 +24,28 @@ export interface Invocation {
   readonly redact: (text: string) => string
 }
 
-/** The commands never include `--yes`, so a pasted command does not skip the confirmation. */
+/**
+ * Returns a function that turns advice into a command, or into undefined if no command can express it. The
+ * commands never include `--yes`, so a pasted command does not skip the confirmation.
+ */
 export const commandBuilder =
   ({ flags, source, env, redact }: Invocation): CommandFor =>
   ({ set = {}, asBefore, onlyHosts }) => {
     const current = source.read('operation')
     const { operation = current, ...changes } = set
+    // Only the user can restore inputs of an earlier run (`asBefore`), or edit `hosts` (`onlyHosts`).
     if (asBefore || onlyHosts || !isOperationName(operation) || !isOperationName(current)) return undefined
-    const isKept = (name: string): boolean => carriesOver(name, current, operation)
-    if (source.read('endpoints') !== '' && !isKept('endpoints')) return undefined
-    const options = new Map([...flags].filter(([name]) => isKept(name)))
-    // `--all` has added this option, not the user.
+    const isCarriedOver = (name: string): boolean => carriesOver(name, current, operation)
+    if (source.read('endpoints') !== '' && !isCarriedOver('endpoints')) return undefined
+    const options = new Map([...flags].filter(([name]) => isCarriedOver(name)))
+    // In a child process of `--all`, the parent has added this option, not the user.
     if (env[PLANNED_OPERATION_VARIABLE]) options.delete('expect-plan')
     for (const [name, value] of Object.entries(changes)) {
       // A value from a host must not make the command read a local file, and a masked value is useless.
       if (!INPUT_FLAGS.includes(name) || value.startsWith('@') || value.includes('***')) return undefined
-      if (value !== '' || name in source.clusterFileLines || name in source.variables)
-        options.set(name, [value])
+      // Only an explicit empty option overrides a value from the cluster file or a variable.
+      const isSetElsewhere = name in source.clusterFileLines || name in source.variables
+      if (value !== '' || isSetElsewhere) options.set(name, [value])
       else options.delete(name)
     }
     // The key belongs to the login that the advice replaces.
@@ -77,6 +82,7 @@ const canShowValue = (name: string, value: string, redact: Invocation['redact'])
   if (value.length > MAX_VALUE_LENGTH || escapeForLog(redactText(redact(value))) !== value) return false
   // The pipe of `@<(command)` no longer exists.
   if (value.startsWith('@')) return !/^@\/(?:dev|proc)\/|\n/.test(value)
+  // The words that mark a variable as secret, such as TOKEN or PASS, also mark a flag of etcd.
   if (name === 'etcd-args' && isSecretVariable(value.toUpperCase())) return false
   const isDigest = isInputName(name) && specOf(name).type === 'digest'
   return !NEVER_SHOWN.includes(name) && !value.includes('\n@') && (isDigest || !looksSecret(value))

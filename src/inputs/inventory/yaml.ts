@@ -80,12 +80,9 @@ const yamlVariables = (entries: readonly TreeEntry[]): Variables =>
   )
 
 const addYamlGroup = (inventory: Inventory, entry: TreeEntry, parent?: Group): void => {
-  // Ansible skips these, and they often only hold an anchor.
-  if (
-    isOverLimit(inventory) ||
-    (!parent && entry.key !== 'etcd' && ['text', 'list'].includes(entry.value.kind))
-  )
-    return
+  // Ansible skips a top-level key whose value is not a mapping. Such a key often only holds a YAML anchor.
+  const isSkipped = !parent && entry.key !== 'etcd' && ['text', 'list'].includes(entry.value.kind)
+  if (isOverLimit(inventory) || isSkipped) return
   const group = ensureGroup(inventory, entry.key, entry.line)
   if (parent) addChildGroup(parent, group)
   for (const section of mappingEntries(inventory, entry)) {
