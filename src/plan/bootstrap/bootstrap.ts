@@ -1,3 +1,4 @@
+/** Checks the hosts of a new cluster, and plans its bootstrap. */
 import { firstDestroyedMember } from '../../cluster/data/history.js'
 import { type Desired, describeCluster } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
@@ -154,15 +155,11 @@ export const planBootstrap = (
   if (differences.length > 0) {
     return blocked(
       'the members of an unfinished bootstrap are already running, but do not match the inputs',
-      {
-        differences,
-      },
+      { differences },
     )
   }
   const findings = bootstrapFindings(desired, observed)
-  if (findings.length > 0) {
-    return blocked('the hosts are not ready for a bootstrap', { findings })
-  }
+  if (findings.length > 0) return blocked('the hosts are not ready for a bootstrap', { findings })
   const verb = kind === 'fresh' ? 'bootstrap' : 'finish the bootstrap of'
   const remarks = environmentNotesAndWarnings(desired, observed)
   const notes = [
@@ -174,13 +171,7 @@ export const planBootstrap = (
   const warnings = [...remarks.warnings, ...observed.hosts.flatMap((host) => riskWarnings(desired, host))]
   return {
     kind: 'ready',
-    stages: planStages({
-      ...NO_WORK,
-      desired,
-      observed,
-      firstStartHosts: hosts,
-      skipsVerify: false,
-    }),
+    stages: planStages({ ...NO_WORK, desired, observed, firstStartHosts: hosts, skipsVerify: false }),
     summary: `${verb} ${describeCluster(desired)}`,
     units: hosts.map(({ member, host }) => ({
       member: member.name,

@@ -74,6 +74,7 @@ export const hasRetiredUnit = (host: HostObserved): boolean =>
  * etcd-deploy did not write that unit.
  */
 export const layoutInUnit = (desired: Desired, host: HostObserved): Layout => {
+  // Without `migrateLayout`, only our own unit is read. With all inputs unset, the unit's values apply.
   const present = presentMemberOn({}, host)
   if (present === undefined) return desired.layout
   const { isLogInWalDir, ...layout } = desired.layout
@@ -125,10 +126,11 @@ export const classifyHost = (desired: Desired, observed: Observed, member: Membe
   const { cluster } = observed
   const wasRemoved =
     hasRetiredUnit(host) && cluster !== undefined && !findListedMember(cluster, member.peerUrl)
-  const lostLog = wasRemoved ? undefined : describeLostLog(desired, member, host)
-  if (lostLog !== undefined) return evidence('lost', lostLog)
+  const lostWal = wasRemoved ? undefined : describeLostWal(desired, member, host)
+  if (lostWal !== undefined) return evidence('lost', lostWal)
+  const running = runningOtherEtcds(desired, member, host, hasOurMarker ? 'outside-service' : 'all')
   const otherEtcd =
-    runningOtherEtcds(desired, member, host, hasOurMarker ? 'strangers' : 'all').find(conflictsWithMember) ??
+    running.find(conflictsWithMember) ??
     (wasRemoved ? undefined : serviceWithDataElsewhere(desired, member, host, hasOurMarker)) ??
     unexplainedListener(desired, observed, member, host, hasOurMarker)
   if (otherEtcd !== undefined)
@@ -141,7 +143,7 @@ export const classifyHost = (desired: Desired, observed: Observed, member: Membe
  * Describes a member that has lost its WAL: its unit uses the requested directories and requires a WAL, and
  * neither the member nor a conflicting etcd runs. Call this only for a host without data.
  */
-const describeLostLog = (desired: Desired, member: Member, host: HostObserved): string | undefined => {
+const describeLostWal = (desired: Desired, member: Member, host: HostObserved): string | undefined => {
   const { service, process } = host
   const text = service.unit?.text
   const settings = unitSettings(host)
@@ -196,14 +198,8 @@ export const stoppedEtcdEvidence = (
 ): Evidence | undefined => {
   const conflicts = findOthers(desired, member, hostOf(observed, member)).filter(conflictsWithMember)
   const [first] = conflicts
-  return first === undefined
-    ? undefined
-    : {
-        member: member.name,
-        kind: 'foreign',
-        next: first.next,
-        clause: conflicts.map(({ clause }) => clause).join('; and '),
-      }
+  const clause = conflicts.map((other) => other.clause).join('; and ')
+  return first && { member: member.name, kind: 'foreign', next: first.next, clause }
 }
 
 /**

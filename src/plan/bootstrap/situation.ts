@@ -1,3 +1,10 @@
+/**
+ * Decides from the evidence (each host's traces of etcd) whether a cluster exists, may be bootstrapped, or
+ * has lost data. A bootstrap keeps a marker file on each host until it finishes. The kinds of evidence:
+ * - No data: `bare` (no trace), `marked` (this bootstrap's marker), `lost` (the unit's WAL is gone),
+ *   `unlinked` (etcd runs, but its files were deleted), `foreign` (another etcd is there).
+ * - Data: `member` (no marker), `started` (this bootstrap's marker), `other-bootstrap` (another's marker).
+ */
 import { inSequence, shell } from '../../advised-command.js'
 import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { type Member, quorumOf } from '../../cluster/member.js'
@@ -16,7 +23,6 @@ import { hostOf } from '../state/hosts.js'
 import { findListedMember } from '../state/member-list.js'
 import { type Survivors, findSurvivors } from '../state/survivors.js'
 import { type Evidence, layoutInUnit, stoppedEtcdEvidence, classifyHost, FINDING_KINDS } from './evidence.js'
-/** Decides from the evidence of all hosts whether a cluster exists, may be bootstrapped, or has lost data. */
 
 /** The share of hosts that still have usable data. */
 type RemainingData = 'none' | 'minority' | 'quorum'
@@ -28,7 +34,7 @@ interface HostDataState {
   readonly isLost: boolean
   /** Why the host's data cannot count toward the quorum. Undefined if it counts, or if there is no data. */
   readonly unusable: UnusableData | undefined
-  /** True if its service has a process, which may be about to create its log. */
+  /** True if its service has a process, which may be about to create its WAL. */
   readonly isRunning: boolean
 }
 
@@ -61,16 +67,8 @@ export const reportLostMembers = (
     const unusable =
       whyDataIsUnusable(host, cluster?.clusterId ?? survivors?.clusterId, survivors) ??
       (deletedDb && { kind: deletedDb.kind, clause: 'runs without its database file', next: deletedDb.next })
-    return [
-      {
-        evidence: entry,
-        member,
-        listed,
-        isRunning: host.process !== undefined,
-        isLost: hadData || isEmpty,
-        unusable,
-      },
-    ]
+    const isRunning = host.process !== undefined
+    return [{ evidence: entry, member, listed, isRunning, isLost: hadData || isEmpty, unusable }]
   })
   const holdsData = ({ evidence: { kind } }: HostDataState): boolean =>
     kind === 'member' || kind === 'started'
@@ -192,7 +190,8 @@ export const classifySituation = (desired: Desired, observed: Observed): Situati
   const findOthers = observed.cluster === undefined ? otherEtcdsBeforeBootstrap : undefined
   const fullEvidence = withStoppedEtcds(desired, observed, evidence, ['bare', 'marked', 'lost'], findOthers)
 
-  if (observed.cluster?.elsewhere?.length) {
+  const hostsInOtherClusters = observed.cluster?.elsewhere ?? []
+  if (hostsInOtherClusters.length > 0) {
     return mixedSituation(
       'the hosts belong to several clusters',
       withMembership(desired, observed, fullEvidence),
@@ -213,10 +212,8 @@ export const classifySituation = (desired: Desired, observed: Observed): Situati
       ? { kind: 'fresh', evidence }
       : mixedSituation(OTHER_ETCD_SUMMARY, withOthers, OTHER_ETCD_ADVICE)
   }
-  if (every('started', 'marked')) {
-    const lostData = lostDataDespiteMarker(desired, observed, evidence)
-    return lostData ?? { kind: 'unfinished', evidence }
-  }
+  if (every('started', 'marked'))
+    return lostDataDespiteMarker(desired, observed, evidence) ?? { kind: 'unfinished', evidence }
   if (every('member', 'started')) return { kind: 'existing', evidence }
   // The members use another data directory than the requested one. That is planned as an ordinary difference.
   if (every('bare', 'marked', 'foreign') && observed.cluster) return { kind: 'existing', evidence }

@@ -44,8 +44,8 @@ export const authenticationFindings = (
 }
 
 /**
- * Checks whether a member is silent only because it refuses the action, and so is not down. Some releases
- * deny even their status to a user without the role root.
+ * Checks whether a member gives no status only because it refuses the action, and so is not down. Some
+ * releases deny even their status to a user without the role root.
  */
 export const deniesAccess = (
   { silentMembers = [] }: Pick<Observed, 'silentMembers'>,

@@ -41,18 +41,16 @@ export const pendingEdits = (desired: Desired, observed: Observed, member: Membe
     nextStartOf(desiredFor(desired, member), host)?.commandOverride?.argv ??
     parseExecStart(host.service.unit?.text ?? '') ??
     argv
-  const [running, atNextStart] = [
-    relevantFlags(argv, { isBootstrap: false }),
-    relevantFlags(next, { isBootstrap: false }),
-  ]
+  const running = relevantFlags(argv, { isBootstrap: false })
+  const atNextStart = relevantFlags(next, { isBootstrap: false })
   const flags = [...new Set([...running.keys(), ...atNextStart.keys()])].flatMap((flag) => {
     const only = (all: typeof running) => new Map([...all].filter(([name]) => name === flag))
-    return changesBetween(only(running), only(atNextStart)).map((shown): Edit => ({
+    return changesBetween(only(running), only(atNextStart)).map((description): Edit => ({
       kind: 'flag',
       name: isPositional(flag) ? '' : flag.slice(2),
       from: running.get(flag)?.at(-1) ?? '',
       to: atNextStart.get(flag)?.at(-1) ?? '',
-      description: shown,
+      description,
     }))
   })
   return [...flags, ...editedVariables(host)]

@@ -218,9 +218,9 @@ const dropInCommandFindings = (
 }
 
 const missingFileFindings = ({
-  missingEnvFiles: files,
+  missingEnvFiles,
 }: Pick<NextStart, 'missingEnvFiles'>): readonly HostFinding[] =>
-  files.map(({ path, source }) => ({
+  missingEnvFiles.map(({ path, source }) => ({
     kind: 'environment-file-missing',
     problem: `there is no ${path}, which ${source} names as EnvironmentFile=, and systemd does not start a service without it`,
     next: `create that file, or put a - before its path, ${RELOAD}`,
@@ -368,14 +368,11 @@ export const environmentNotesAndWarnings = (desired: Desired, observed: Observed
         .map((name) => ofMember(member, `its next start changes ${name}: ${describeVariable(next, name)}`)),
       ...next.flatMap((variable) => {
         const why = whyVariableIgnored(version, variable.name, variable.value ?? '')
-        return why === undefined
-          ? []
-          : [
-              ofMember(
-                member,
-                `etcd ${version} ignores ${formatVariable(variable)} in ${variable.source} (${why})`,
-              ),
-            ]
+        if (why === undefined) return []
+        return ofMember(
+          member,
+          `etcd ${version} ignores ${formatVariable(variable)} in ${variable.source} (${why})`,
+        )
       }),
     ]),
   }

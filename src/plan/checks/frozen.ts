@@ -1,6 +1,6 @@
 /**
  * Decides how `restart` revives frozen members, whose process is suspended or hung. A frozen member is
- * restarted before all others, unless it is suspended and the quorum needs it: then it is resumed (thawed).
+ * restarted before all others, unless it is suspended and the quorum needs it: then it is resumed.
  */
 import { shell } from '../../advised-command.js'
 import { type Desired, layoutOf } from '../../cluster/desired.js'

@@ -24,8 +24,8 @@ import { hostOf, peerCaOn } from '../state/hosts.js'
 /**
  * Checks whether a member's certificate files already cut it off from the cluster. Replacing them is then
  * safe, because etcd reads them at each handshake (client/pkg/transport/listener.go). A member is cut off if
- * its peer key or certificate is missing, broken, invalid on all clocks or accepted by no member, or if its
- * server certificate has expired. Returns false if in doubt.
+ * its peer key or certificate is missing, broken, invalid by the clocks of the runner and all hosts, or
+ * accepted by no member, or if its server certificate has expired. Returns false if in doubt.
  */
 export const hasUnusableCertificate = (
   host: HostObserved,
@@ -44,19 +44,21 @@ export const hasUnusableCertificate = (
   // An expired server certificate also takes the member out of service.
   const inUse = [...when(!isUnused('peer'), peerCert), ...when(!isUnused('client'), serverCert)]
   if (inUse.some((one) => one && clocks.every((clock) => one.notAfter <= clock))) return true
-  // Adopted members that use plain HTTP or auto-TLS for peers need no key pair.
-  if (host.adopted?.layout.adopted?.files.peerCertificate.path === '') return false
+  // Adopted members (set up by another tool) that use plain HTTP or auto-TLS for peers need no key pair.
+  const configuredFiles = host.adopted?.layout.adopted?.files
+  if (configuredFiles?.peerCertificate.path === '') return false
   // etcd does not start if a configured key pair is missing, even if no port uses it.
   if (peerCert === undefined || key === undefined) return true
   if (isUnused('peer')) return false
   if (isNameRejected(host, hosts) || clocks.every((clock) => peerCert.notBefore > clock)) return true
   const certificatePem = certificate?.text ?? ''
-  // If it is also from another CA, the member's own CA file may be wrong, and a new one would not help.
+  // A certificate for the wrong addresses counts only if every host trusts its CA. Otherwise the member's own
+  // CA file may be wrong, and a new certificate would not help.
   const isTrusted = (other: HostObserved): boolean => isTrustedBy(certificatePem, peerCaOn(other))
   if (coversNoOwnAddress(host, peerCert) && hosts.every((other) => !other.files.ca || isTrusted(other)))
     return true
-  // The CAs that a process trusts are unknown if it has no CA file, or that has changed since its start. It
-  // is then assumed to trust the certificate, which leaves the problems that no CA can make up for.
+  // The CAs that a process trusts are unknown if its CA file is missing or has changed since its start.
+  // Assume that it trusts the certificate, so that only problems unrelated to the CA count.
   const caPems = hosts.map((other) =>
     other.files.ca === undefined || other.adopted?.peerCaPem === '' || other.process?.caChangedSince
       ? peerCert.pem
@@ -66,7 +68,7 @@ export const hasUnusableCertificate = (
   return whyAllPeersReject({ certificatePem, usages }, caPems, clocks) !== undefined
 }
 
-/** What to report for a member that `isCutOff`. */
+/** What to report for a member that `hasUnusableCertificate`. */
 export const CERTIFICATE_UNUSABLE = {
   kind: 'certificate-unusable',
   problem: 'its certificate has expired, does not match its key, or is accepted by no member',
@@ -91,7 +93,7 @@ export const coversAddress = ({ x509 }: CertificateFacts, address: string): bool
 
 /** False for an adopted member, whose peers may dial a name that is only in the member list. */
 const coversNoOwnAddress = (host: HostObserved, certificate: CertificateFacts): boolean => {
-  // A forecast certificate has the text of its issuer.
+  // `names` marks a certificate that an earlier step has yet to issue, whose text is only a placeholder.
   if (isAdopted(host) || 'names' in (host.files.peerCertificate ?? {})) return false
   const urls = serviceSettings(host)?.urls(
     'initial-advertise-peer-urls',
@@ -156,8 +158,8 @@ export const proxyReasons = (desired: Desired, observed: Observed, member: Membe
 }
 
 /**
- * Returns which connections a restart of the member repairs: `all` if it still listens at an old address, its
- * `own` outgoing ones if a proxy blocks them, otherwise undefined.
+ * Returns which connections a restart of the member repairs: `both-ways` if it still listens at an old
+ * address, `outgoing` if a proxy blocks its own, otherwise undefined.
  */
 export const linksRepairedByRestart = (
   desired: Desired,
@@ -188,17 +190,17 @@ export const proxyWarnings = (desired: Desired, observed: Observed, member: Memb
 
 /**
  * Reports members without a connection to a running peer, which could lose the leader during a restart.
- * `repaired` lists the members whose restart repairs their connections. Such a member needs a connection in
- * only one direction, and none to another such member. Members in `rejected` get a new certificate first, and
- * are not checked.
+ * `fixedByRestart` lists the members whose restart will repair their connections. Such a member needs a
+ * connection in only one direction, and none to another such member. Members in `exempt` are not checked, for
+ * example because they get a new certificate first.
  */
 export const linkFindings = (
   desired: Desired,
   observed: Observed,
-  repaired: ReadonlyMap<string, LinksFixedByRestart>,
-  rejected: readonly string[] = [],
+  fixedByRestart: ReadonlyMap<string, LinksFixedByRestart>,
+  exempt: readonly string[] = [],
 ): readonly Finding[] => {
-  const withRejectedSource = desired.members.flatMap(({ name }) =>
+  const withUncoveredSource = desired.members.flatMap(({ name }) =>
     when(uncoveredSourceAddresses(hostOf(observed, { name })).length > 0, name),
   )
   const unreached = new Map(
@@ -208,17 +210,13 @@ export const linkFindings = (
     unreached.get(from)?.some(({ name }) => name === to) ?? false
   return desired.members.flatMap(({ name }) => {
     const others = (unreached.get(name) ?? []).filter((other) => {
-      if (rejected.includes(name) || rejected.includes(other.name)) return false
-      // The peer whose address is rejected gets the finding.
-      if (
-        withRejectedSource.includes(other.name) &&
-        !withRejectedSource.includes(name) &&
-        unreached.get(other.name)?.length
-      )
-        return false
-      const [isRepaired, isOtherRepaired] = [repaired.has(name), repaired.has(other.name)]
-      if (isRepaired && isOtherRepaired) return false
-      return isUnreached(other.name, name) || !(isRepaired || repaired.get(other.name) === 'both-ways')
+      if (exempt.includes(name) || exempt.includes(other.name)) return false
+      // The peer whose certificate lacks its source address gets the finding.
+      const isOtherAtFault = withUncoveredSource.includes(other.name) && !withUncoveredSource.includes(name)
+      if (isOtherAtFault && unreached.get(other.name)?.length) return false
+      const [isFixed, isOtherFixed] = [fixedByRestart.has(name), fixedByRestart.has(other.name)]
+      if (isFixed && isOtherFixed) return false
+      return isUnreached(other.name, name) || !(isFixed || fixedByRestart.get(other.name) === 'both-ways')
     })
     if (others.length === 0) return []
     return {

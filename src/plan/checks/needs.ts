@@ -1,14 +1,14 @@
 /*
  * The requirements that a host must meet for each task. sh/facts/prerequisites.sh reads them with the other
  * facts, and docs/hosts.md lists them. Only the requirements of the planned tasks are checked, so an old host
- * can keep running its cluster.
+ * can keep running its cluster. `layout.adopted` is set if a member keeps another tool's unit and paths.
  */
 import { inSequence, shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { parentOf } from '../../cluster/paths.js'
 import { nextStartVariables, variableForFlag } from '../../etcd/settings/environment.js'
-import { when } from '../findings.js'
+import { type HostFinding, when } from '../findings.js'
 import type { HostCheck, HostTask, WorkOnHost } from './space.js'
 
 /** A binary that some tasks run on a host. */
@@ -36,12 +36,13 @@ const hasServiceUser = ({ desired }: WorkOnHost): boolean => desired.layout.serv
  */
 const runsAsServiceUser = ({ desired: { layout, maxFsyncMs }, host, tasks }: WorkOnHost): boolean => {
   if (tasks.has('restore') || tasks.has('cancel-restore') || tasks.has('move-or-rewrite-data')) return true
-  // sh/inspect/sync-times.sh. Without a limit, the measurement is optional.
+  // sh/inspect/sync-times.sh measures fsync as that user, and must succeed only if there is a limit.
   if (tasks.has('bootstrap') && maxFsyncMs !== undefined) return true
   if (layout.adopted) return false
-  // sh/install/directories.sh, below a directory that root does not control.
-  const { exposedParents = [] } = host
-  return layout.inheritsDirectories === true && exposedParents.some(({ of }) => of === 'data' || of === 'wal')
+  // sh/install/directories.sh runs as that user in another tool's data directories, if non-root users can
+  // write to their parents.
+  const isDataExposed = (host.exposedParents ?? []).some(({ of }) => of === 'data' || of === 'wal')
+  return layout.inheritsDirectories === true && isDataExposed
 }
 
 export const REQUIRED_BINARIES: readonly RequiredBinary[] = [
@@ -107,6 +108,12 @@ const binariesCheck: HostCheck = {
     })),
 }
 
+const missingEtcdctlFinding = (etcdPath: string): HostFinding => ({
+  kind: 'program-missing',
+  problem: 'it has no etcdctl, which is needed to check its member before and after a restart',
+  next: `copy the etcdctl of another member to ${parentOf(etcdPath)} there`,
+})
+
 /**
  * Without etcdctl, a running member would appear to be down, and could not transfer its leadership. A restore
  * needs etcdctl on every host.
@@ -116,13 +123,7 @@ const etcdctlCheck: HostCheck = {
   blocks: ['restart', 'restore'],
   find: ({ host: { adopted, process, binaries }, tasks }) =>
     adopted && !binaries.etcdctl && (tasks.has('restore') || process)
-      ? [
-          {
-            kind: 'program-missing',
-            problem: 'it has no etcdctl, which is needed to check its member before and after a restart',
-            next: `copy the etcdctl of another member to ${parentOf(adopted.program.path)} there`,
-          },
-        ]
+      ? [missingEtcdctlFinding(adopted.program.path)]
       : [],
 }
 
@@ -134,7 +135,7 @@ export const SYSTEMD_NEEDS = {
   hardening: { line: 'SystemCallFilter=@system-service', since: 239 },
 } as const
 
-/** Checks that systemd can run this action's unit. A member that has run with a line may keep it. */
+/** Checks that systemd can run this action's unit. A line that a member's unit already has is accepted. */
 const systemdVersionCheck: HostCheck = {
   name: "systemd's version",
   blocks: ['bootstrap', 'restart'],
@@ -174,15 +175,13 @@ const unsetCheck: HostCheck = {
     const version = capabilities?.systemd ?? UNSET_SINCE
     if (!layout.adopted || environment === undefined || version >= UNSET_SINCE) return []
     const variables = nextStartVariables(environment)
+    const isVariable = (flag: string): boolean => variables.some(({ name }) => name === variableForFlag(flag))
     return etcd.args.flatMap(({ name }) =>
-      when(
-        variables.some((variable) => variable.name === variableForFlag(name)),
-        {
-          kind: 'systemd-too-old',
-          problem: `its systemd ${version} cannot unset ${variableForFlag(name)} for --${name}, which needs ${UNSET_SINCE}`,
-          next: `take --${name} out of etcd-args, and change that variable where the other tool sets it`,
-        },
-      ),
+      when(isVariable(name), {
+        kind: 'systemd-too-old',
+        problem: `its systemd ${version} cannot unset ${variableForFlag(name)} for --${name}, which needs ${UNSET_SINCE}`,
+        next: `take --${name} out of etcd-args, and change that variable where the other tool sets it`,
+      }),
     )
   },
 }
@@ -217,14 +216,14 @@ const directoryAccessCheck: HostCheck = {
     // An interrupted run may have left the WAL directory owned by root. The next run transfers it to the
     // service user.
     const walParent = layout.isLogInWalDir ? parentOf(layout.walDir) : ''
-    const closed = (capabilities?.closed ?? []).filter(({ of, path }) =>
-      layout.adopted ? of === 'bin' && tasks.has('install') : path !== walParent,
+    const inaccessible = (capabilities?.closed ?? []).filter(({ of: leadsTo, path }) =>
+      layout.adopted ? leadsTo === 'bin' && tasks.has('install') : path !== walParent,
     )
-    return [...new Map(closed.map(({ path, how }) => [path, how]))]
+    return [...new Map(inaccessible.map(({ path, how }) => [path, how]))]
       .sort(([a], [b]) => a.length - b.length)
-      .map(([path, how]) => ({
+      .map(([path, modeAndOwner]) => ({
         kind: 'folder-closed',
-        problem: `the service user ${layout.serviceUser} cannot reach its files: ${path} is ${how}`,
+        problem: `the service user ${layout.serviceUser} cannot reach its files: ${path} is ${modeAndOwner}`,
         next: `run ${shell`chmod o+x ${path}`} there, or choose a directory outside of it`,
       }))
   },

@@ -18,11 +18,11 @@ import { unmountedDataDiskFinding, unmountedDiskFinding } from './unmounted.js'
  * - `start`: start a stopped member with the files that it has.
  * - `install`: install a release.
  * - `renew`: replace key and certificate, without a restart.
- * - `correct`: fix modes, owners, the start at boot or the unit's text, without a restart.
+ * - `fix-files`: fix modes, owners, the start at boot or the unit's text, without a restart.
  * - `backup`: only take a snapshot.
  * - `restore`: build its member's data from a snapshot. The start that follows is a separate task.
  * - `cancel-restore`: delete the data of an unfinished restore, and rename the old data back.
- * - `rework`: move its member's data, or rewrite it for `force-new-cluster`.
+ * - `move-or-rewrite-data`: move its member's data, or rewrite it for `force-new-cluster`.
  */
 export type HostTask =
   | 'bootstrap'
@@ -71,15 +71,15 @@ const MIB = 1024 * 1024
 const RELEASE_BYTES = 200 * MIB
 /** An upgrade over several releases keeps only the last two (the stage `prune`). */
 const MAX_RELEASES = 2
-/** The minimum for a small cluster: two preallocated log segments of 64 MB, the database, and snapshots. */
+/** The minimum for a small cluster: two preallocated WAL segments of 64 MB, the database, and snapshots. */
 const NEW_DATA_BYTES = 512 * MIB
-/** The log keeps five segments of 64 MB by default. */
-const NEW_LOG_BYTES = 320 * MIB
+/** The WAL keeps five segments of 64 MB by default. */
+const NEW_WAL_BYTES = 320 * MIB
 /**
- * etcd extends the last log segment to 64 MB at each start, and preallocates the next. It exits if either
+ * etcd extends the last WAL segment to 64 MB at each start, and preallocates the next. It exits if either
  * fails (server/storage/wal/wal.go SegmentSizeBytes, ReadAll with fileutil.ZeroToEnd, file_pipeline.go).
  */
-const LOG_AT_START = 128 * MIB
+const WAL_AT_START = 128 * MIB
 /**
  * The database grows by 16 MiB at a time (bbolt db.go AllocSize). A snapshot of the store is written every
  * `snapshot-count` entries.
@@ -116,9 +116,9 @@ export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
     inodes = smallInodes,
     why = '',
   ): readonly SpaceNeed[] => (fact === undefined || !isUsed ? [] : [{ path, fact, bytes, inodes, why }])
-  const { data, log } = dataAndLogBytes(planned)
+  const { data, wal } = dataAndWalBytes(planned)
   const why = hasTask('restart', 'start') ? START_REASON : ''
-  const logIsInDataDir = host.walDir === undefined
+  const isWalInDataDir = host.walDir === undefined
   return [
     ...need(
       layout.binDir,
@@ -144,11 +144,11 @@ export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
       layout.dataDir,
       host.dataDir,
       usesData,
-      logIsInDataDir ? data + log : data,
+      isWalInDataDir ? data + wal : data,
       dataInodes,
-      logIsInDataDir ? why : '',
+      isWalInDataDir ? why : '',
     ),
-    ...need(layout.walDir, host.walDir, usesData, log, dataInodes, why),
+    ...need(layout.walDir, host.walDir, usesData, wal, dataInodes, why),
     ...need(
       snapshot.dir,
       host.snapshotDir,
@@ -166,13 +166,13 @@ const whySnapshotNeedsSpace = ({ tasks, desired: { snapshot }, rollingRestarts =
   return snapshot.verify === 'restore' ? `${reason}, and a test restore of it` : reason
 }
 
-const dataAndLogBytes = ({ host, tasks }: WorkOnHost): { readonly data: number; readonly log: number } => {
-  if (tasks.has('restart') || tasks.has('start')) return { data: DATA_AT_START, log: LOG_AT_START }
+const dataAndWalBytes = ({ host, tasks }: WorkOnHost): { readonly data: number; readonly wal: number } => {
+  if (tasks.has('restart') || tasks.has('start')) return { data: DATA_AT_START, wal: WAL_AT_START }
   if (!tasks.has('bootstrap') || (host.hasMemberData && host.process !== undefined))
-    return { data: 0, log: 0 }
-  if (host.hasMemberData) return { data: DATA_AT_START, log: LOG_AT_START }
-  // NEW_DATA_BYTES includes the log, unless that has its own directory.
-  return { data: NEW_DATA_BYTES, log: host.walDir === undefined ? 0 : NEW_LOG_BYTES }
+    return { data: 0, wal: 0 }
+  if (host.hasMemberData) return { data: DATA_AT_START, wal: WAL_AT_START }
+  // NEW_DATA_BYTES includes the WAL, unless that has its own directory.
+  return { data: NEW_DATA_BYTES, wal: host.walDir === undefined ? 0 : NEW_WAL_BYTES }
 }
 
 /** Checks that directories are writable, and that each file system has enough bytes and inodes. */
@@ -339,21 +339,15 @@ export const storageNotes = (host: HostObserved, { dataDir, walDir }: Paths): re
     { path: walDir, mount: host.walDir?.mount },
   ].flatMap(({ path, mount }) => {
     if (mount === undefined) return []
+    const note = (text: string) => ofMember(host.member, `${path} is on ${mount.type}${text}`)
     if (IN_MEMORY.test(mount.type))
-      return [
-        ofMember(
-          host.member,
-          `${path} is on ${mount.type}, in memory: the member's data is lost when the host restarts`,
-        ),
-      ]
-    return OVER_NETWORK.test(mount.type)
-      ? [
-          ofMember(
-            host.member,
-            `${path} is on ${mount.type}: etcd waits for its disk at every write, and storage over a network is slow and fails when the network does`,
-          ),
-        ]
-      : []
+      return [note(", in memory: the member's data is lost when the host restarts")]
+    return when(
+      OVER_NETWORK.test(mount.type),
+      note(
+        ': etcd waits for its disk at every write, and storage over a network is slow and fails when the network does',
+      ),
+    )
   })
 
 interface Paths {

@@ -14,7 +14,7 @@ import { alarmFindings } from '../checks/alarms.js'
 import type { KindWithoutAdvisedRun } from '../finding-kind.js'
 import { ABOUT_CLUSTER, type Finding, type Plan } from '../plan.js'
 import { preferFollower } from '../stages/change.js'
-import { agreeingMajority, divergenceWarnings, restoreReleaseWarnings } from './backup.js'
+import { agreeingMajority, comparisonNotes, divergenceWarnings, restoreReleaseWarnings } from './backup.js'
 
 /** The responses of a backup's endpoints. */
 export interface EndpointsObserved {
@@ -70,7 +70,7 @@ export interface BackupAtEndpoints extends EndpointsObserved, Pick<Observed, 'so
  * diverged data without a majority.
  */
 export const planBackupFromEndpoints = (observed: BackupAtEndpoints, directory: string): Plan => {
-  const { verdict, cluster, source: comparison } = observed
+  const { verdict, cluster } = observed
   const agreeing = agreeingMajority(cluster)
   const diverged = agreeing ? undefined : refusalOfDivergence({ hosts: [], links: [], cluster })
   if (diverged !== undefined) return diverged
@@ -93,10 +93,7 @@ export const planBackupFromEndpoints = (observed: BackupAtEndpoints, directory: 
     units: [],
     clusterId: cluster.clusterId,
     notes: [
-      ...(comparison?.kind === 'same' ? [`${comparison.members.join(', ')} hold the same data`] : []),
-      ...(comparison?.kind === 'unknown'
-        ? [`the data of ${source.name} cannot be compared: ${comparison.reason}`]
-        : []),
+      ...comparisonNotes(observed, source.name),
       'no copy stays on a host, and no older snapshot is deleted',
     ],
     ...(warnings.length > 0 && { warnings }),

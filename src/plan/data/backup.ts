@@ -1,3 +1,4 @@
+/** Plans the `backup` operation, and chooses the member from which the snapshot is taken. */
 import type { Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -83,14 +84,7 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
     ...restoreReleaseWarnings(source.status.version),
     ...outdated.map(({ member, says }) => `${member} ${says}; ${OUTDATED_LIST_ADVICE}`),
   ]
-  const comparison = observed.source
-  const notes = [
-    ...(comparison?.kind === 'same' ? [`${comparison.members.join(', ')} hold the same data`] : []),
-    ...(comparison?.kind === 'unknown'
-      ? [`the data of ${name} cannot be compared: ${comparison.reason}`]
-      : []),
-    ...otherClustersNotes(observed),
-  ]
+  const notes = [...comparisonNotes(observed, name), ...otherClustersNotes(observed)]
   return {
     kind: 'ready',
     stages: planStages({ ...NO_WORK, desired, observed, snapshotOn, removals, skipsVerify: false }),
@@ -102,6 +96,14 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
   }
 }
 
+/** Describes the result of comparing the data of the snapshot's member with that of the others. */
+export const comparisonNotes = ({ source: comparison }: Pick<Observed, 'source'>, member: string) => [
+  ...(comparison?.kind === 'same' ? [`${comparison.members.join(', ')} hold the same data`] : []),
+  ...(comparison?.kind === 'unknown'
+    ? [`the data of ${member} cannot be compared: ${comparison.reason}`]
+    : []),
+]
+
 /**
  * Returns the members that agree with each other in a diverged cluster, if they are more than half of its
  * voters. Returns undefined if another member may have writes that they lack, as when most members have lost
@@ -112,7 +114,8 @@ export const agreeingMajority = (cluster: ClusterObserved): readonly string[] | 
   const majority = divergence?.sides.find(
     ({ members }) => 2 * members.length > countVoters(cluster.members),
   )?.members
-  if (majority === undefined || divergence?.shownBy === 'log') return undefined
+  const hasEntriesUnknownToLeader = divergence?.shownBy === 'log'
+  if (majority === undefined || hasEntriesUnknownToLeader) return undefined
   if (divergence?.shownBy === 'hashes' && !divergence.historiesDiffer) return majority
   const topRevision = (inMajority: boolean): bigint => {
     const side = statuses.filter(({ member }) => majority.includes(member) === inMajority)
@@ -155,9 +158,9 @@ export const snapshotSources = (
     const status = cluster.statuses?.find((one) => one.member === member.name)
     const inOtherCluster = cluster.elsewhere?.some((one) => one.member === member.name) === true
     const isLearner = findListedMember(cluster, member.peerUrl)?.isLearner === true
-    return host === undefined || status?.raft === undefined || inOtherCluster || isLearner
-      ? []
-      : [{ member, host, status, isLeader: status.isLeader }]
+    const seesLeader = status?.raft !== undefined
+    if (host === undefined || !seesLeader || inOtherCluster || isLearner) return []
+    return { member, host, status, isLeader: status.isLeader }
   })
 
 /**
@@ -185,13 +188,8 @@ const downFinding = ({ hosts, silentMembers = [] }: Observed, name: string): Fin
       : state === 'active'
         ? `does not answer, or sees no leader${reason === undefined ? '' : `: ${reason}`}`
         : `its service is ${state}`
-  return {
-    kind: 'member-down',
-    about: aboutMembers(name),
-    problem,
-    next: 'bring it back first',
-    down: state !== undefined,
-  }
+  const next = 'bring it back first'
+  return { kind: 'member-down', about: aboutMembers(name), problem, next, down: state !== undefined }
 }
 
 /**
@@ -213,7 +211,7 @@ export const snapshotClusterFindings = (
   ...authenticationFindings(observed, purpose),
 ]
 
-/** Checks whether a release is known to send a snapshot of a deleted database file. */
+/** Checks whether a release can send a snapshot of a deleted database file, as 3.5.30+ and 3.6.15+ can. */
 const sendsDeletedDatabase = (version: string): boolean =>
   !isDowngrade([minorOf(version) === '3.6' ? '3.6.15' : '3.5.30'], version)
 
@@ -224,9 +222,11 @@ const snapshotHostFindings = (
 ): readonly Finding[] =>
   withSubject(aboutMembers(member.name), [
     ...checkHost({ desired, observed, host, tasks: new Set(['backup']), snapshotDbSize: dbSize }),
+    // `isRewritable`: the database file was deleted under the running etcd, but the WAL was not.
     ...(host.deletedOpenFile?.isRewritable && !sendsDeletedDatabase(version)
       ? deletedDataFindings(desired, observed, host)
       : []),
+    // A backup installs no release, so the host must already have the tool that verifies snapshots.
     ...snapshotToolFindings(
       { ...desired, release: { ...desired.release, isRetained: true } },
       { host, version },

@@ -1,3 +1,4 @@
+/** Plans the `defrag` operation, which defragments one member at a time. */
 import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { type Member, faultTolerance, quorumOf } from '../../cluster/member.js'
 import { type MemberStatus, type Observed, clusterNamed } from '../../cluster/observed.js'
@@ -89,7 +90,7 @@ export const wholeClusterFindings = (
 export const defragFindings = (
   desired: Desired,
   observed: Observed,
-  members: readonly string[],
+  toDefragment: readonly string[],
 ): readonly Finding[] => {
   const { cluster } = observed
   const clusterFindings = wholeClusterFindings(desired, observed, {
@@ -104,9 +105,9 @@ export const defragFindings = (
       ...cluster,
       alarms: (cluster.alarms ?? []).filter(({ alarm }) => alarm !== 'NOSPACE'),
     }),
-    ...desired.members.flatMap((member) => defragHostFindings(desired, observed, member, members)),
+    ...desired.members.flatMap((member) => defragHostFindings(desired, observed, member, toDefragment)),
     ...downtimeFindings(desired.roll, {
-      members,
+      members: toDefragment,
       voters: desired.members.length,
       cause: 'does not respond while it is defragmented',
       effect: 'may stop reads and writes',
@@ -168,12 +169,12 @@ const defragHostFindings = (
   desired: Desired,
   observed: Observed,
   { name }: Member,
-  members: readonly string[],
+  toDefragment: readonly string[],
 ): readonly Finding[] => {
   const layout = layoutOf(desired, { name })
   const host = observed.hosts.find(({ member }) => member === name)
   const about = aboutMembers(name)
-  if (host === undefined || !members.includes(name)) return []
+  if (host === undefined || !toDefragment.includes(name)) return []
   // etcd may exit if it cannot create the new database file.
   if (host.process && host.deletedOpenFile?.isRewritable === false)
     return withSubject(about, deletedDataFindings(desired, observed, host))
@@ -192,14 +193,8 @@ const defragHostFindings = (
     ? `at least ${inMebibytes(minBytes)}, and up to ${inMebibytes(maxBytes)},`
     : inMebibytes(maxBytes)
   const problem = `${layout.dataDir} has ${inMebibytes(free)} free, and ${needed} are needed: etcd writes the new database beside the old one`
-  return [
-    {
-      kind: 'no-space',
-      about,
-      problem,
-      next: `free up space there${oldDataAdvice(host, layout, host.dataDir)}`,
-    },
-  ]
+  const next = `free up space there${oldDataAdvice(host, layout, host.dataDir)}`
+  return [{ kind: 'no-space', about, problem, next }]
 }
 
 /** Returns the free bytes that a member needs to defragment all that its database has in use now. */
@@ -218,17 +213,19 @@ const tightDiskWarnings = (desired: Desired, observed: Observed): readonly Messa
     ),
   )
 
-/** Warns of databases that will still be near their quota after `members` are defragmented. */
+/** Warns of databases that will still be near their quota after the defragmentation. */
 const stillFullWarnings = (
   { defrag }: Desired,
   observed: Observed,
-  members: readonly string[],
+  toDefragment: readonly string[],
 ): readonly Message[] => {
   const nearNames = membersNearQuota(observed)
   const nearStatuses = (observed.cluster?.statuses ?? []).filter(({ member }) => nearNames.includes(member))
   const wouldShrink = ({ member, dbSize = 0, dbSizeInUse = dbSize }: MemberStatus): boolean =>
     !isNearQuota(dbSizeInUse, quotaOfMember(observed, member))
-  const stillFull = nearStatuses.filter((status) => !members.includes(status.member) || !wouldShrink(status))
+  const stillFull = nearStatuses.filter(
+    (status) => !toDefragment.includes(status.member) || !wouldShrink(status),
+  )
   const meetsMinThreshold = ({ dbSize = 0, dbSizeInUse = dbSize }: MemberStatus): boolean =>
     dbSizeInUse <= (1 - MIN_UNUSED_SHARE) * dbSize
   const { next, advisedFlags } = stillFull.every((status) => wouldShrink(status) && meetsMinThreshold(status))
@@ -255,30 +252,30 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
   const refusal = refusalOfDivergence(observed)
   if (refusal) return refusal
   const stages = planStages({ ...NO_WORK, desired, observed, skipsVerify: false })
-  const members = membersIn(stages, 'defragment')
-  const findings = defragFindings(desired, observed, members)
+  const toDefragment = membersIn(stages, 'defragment')
+  const findings = defragFindings(desired, observed, toDefragment)
   if (findings.length > 0) return blocked('no member can be defragmented now', { findings })
   const clusterName = clusterNamed(cluster?.clusterId ?? '')
   const notes = (cluster?.statuses ?? [])
-    .filter(({ member }) => !members.includes(member))
+    .filter(({ member }) => !toDefragment.includes(member))
     .map(
       (status) =>
         `${status.member} is skipped: ${estimateDefragGain(desired.defrag.threshold, status).clause}`,
     )
   const warnings = recoversFromNoSpace(desired, observed)
     ? tightDiskWarnings(desired, observed)
-    : stillFullWarnings(desired, observed, members)
+    : stillFullWarnings(desired, observed, toDefragment)
   const limit = `defrag-threshold: ${describeThreshold(desired.defrag.threshold)}`
   return {
     kind: 'ready',
     stages,
     summary:
-      members.length === 0
+      toDefragment.length === 0
         ? `${stages.length === 0 ? 'nothing to change' : summariseEarlierTurns(stages)}: no database of ${clusterName} has enough unused space to defragment (${limit})`
-        : `${recoversFromNoSpace(desired, observed) ? 'recover the full database: compact, disarm the alarm NOSPACE, and ' : ''}defragment ${members.length} of ${count(desired.members.length, 'member')} of ${clusterName}, one at a time`,
+        : `${recoversFromNoSpace(desired, observed) ? 'recover the full database: compact, disarm the alarm NOSPACE, and ' : ''}defragment ${toDefragment.length} of ${count(desired.members.length, 'member')} of ${clusterName}, one at a time`,
     units: hosts.map(({ member, service }) => ({ member, text: service.unit?.text ?? '' })),
     clusterId: cluster?.clusterId,
-    quorum: members.length > 0 ? defragQuorumPlan(desired.members.length) : undefined,
+    quorum: toDefragment.length > 0 ? defragQuorumPlan(desired.members.length) : undefined,
     ...(notes.length > 0 && { notes }),
     ...(warnings.length > 0 && { warnings }),
   }
@@ -286,7 +283,7 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
 
 /**
  * Returns the quorum for `voters`, with a note on what a defragmentation interrupts. A member that is being
- * defragmented keeps writing its log, but serves no client.
+ * defragmented keeps writing its WAL, but serves no client.
  */
 const defragQuorumPlan = (voters: number): QuorumPlan => {
   const [quorum, tolerance] = [quorumOf(voters), faultTolerance(voters)]

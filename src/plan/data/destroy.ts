@@ -1,4 +1,7 @@
-/** Plans `destroy`. The cluster ID is read from the WALs, so `confirm` also works for a stopped cluster. */
+/**
+ * Plans `destroy`. The cluster ID is read from the WALs, so `confirm` also works for a stopped cluster. A
+ * member's `home` is its service name, directories and URLs.
+ */
 import type { MemberPaths, MemberToDestroy } from '../../cluster/data/destroy.js'
 import type { Desired } from '../../cluster/desired.js'
 import { urlHostname } from '../../cluster/member.js'
@@ -57,15 +60,15 @@ export const serviceAndDirectoriesOf = (member: string, etcd: EtcdCandidate): Me
     }
   const { path, value } = settings
   const dataDir = running?.dataDir ?? settings.dataDir
-  const logDir = isWithin(path('wal-dir'), `${dataDir}/member`) ? '' : path('wal-dir')
-  if (!isPlainPath(dataDir) || (logDir !== '' && (!isPlainPath(logDir) || isWithin(dataDir, logDir))))
+  const walDir = isWithin(path('wal-dir'), `${dataDir}/member`) ? '' : path('wal-dir')
+  if (!isPlainPath(dataDir) || (walDir !== '' && (!isPlainPath(walDir) || isWithin(dataDir, walDir))))
     return {
       ...refusal,
       kind: 'destroy-unknown-data',
       problem: `the settings of ${owner} do not show which directories hold only its data`,
     }
   const [peerUrls, clientUrls] = [value('initial-advertise-peer-urls'), value('advertise-client-urls')]
-  return { serviceName, dataDir, logDir, peerUrls, clientUrls }
+  return { serviceName, dataDir, logDir: walDir, peerUrls, clientUrls }
 }
 
 /**
@@ -77,10 +80,9 @@ export const etcdsSharingDataDir = (
   etcds: readonly EtcdCandidate[],
 ): MemberToDestroy['dataDirSharers'] =>
   etcds
-    .filter(
-      ({ serviceName, running, enabled }) =>
-        serviceName !== memberPaths.serviceName && (running ?? enabled) !== undefined,
-    )
+    .filter(({ serviceName }) => serviceName !== memberPaths.serviceName)
+    // A destroyed etcd has neither a process nor a unit, so both fields are absent.
+    .filter(({ running, enabled }) => (running ?? enabled) !== undefined)
     // A path inside a container is not that of the host.
     .filter(({ running }) => !running?.process.container)
     .filter((etcd) => (etcd.running?.dataDir ?? startSettings(etcd)?.dataDir) === memberPaths.dataDir)
@@ -90,42 +92,37 @@ export const etcdsSharingDataDir = (
  * Plans `destroy` for the members that were found on the hosts, or refuses it. Members with nothing left to
  * stop or remove are skipped.
  */
-export const planDestroy = (desired: Desired, members: readonly MemberToDestroy[]): Plan => {
+export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[]): Plan => {
   const { confirm = '', removeData = false } = desired.destroy ?? {}
-  const clusterId = clusterIdToDestroy(members, confirm)
+  const clusterId = clusterIdToDestroy(found, confirm)
   const refusal = refusalByGuards(desired, {
     cluster: clusterId === '' ? undefined : { clusterId },
-    hosts: members.map(({ member, isMoving }) => ({ member, ...(isMoving && { isMovingData: true }) })),
+    hosts: found.map(({ member, isMoving }) => ({ member, ...(isMoving && { isMovingData: true }) })),
   })
   if (refusal) return refusal
   const findings = [
     ...(clusterId === '' ? [] : confirmFindings(confirm, clusterId)),
-    ...members.flatMap((one) => destroyFindings(one, clusterId)),
-    ...unlistedMemberFindings(desired, members, clusterId),
+    ...found.flatMap((one) => destroyFindings(one, clusterId)),
+    ...unlistedMemberFindings(desired, found, clusterId),
   ]
   if (findings.length > 0) return blocked(CANNOT_DESTROY, { findings })
   const isDeleted = (path: string): boolean =>
     removeData && path.includes(`.removed-${clusterId || confirm}-`)
   const act = removeData ? ('delete' as const) : ('set-aside' as const)
-  const destructions = members.flatMap(({ member, home, isOurUnit, ...state }) => {
+  const destructions = found.flatMap(({ member, home, isOurUnit, ...state }) => {
     const paths = [...state.data, ...state.oldData.filter(isDeleted)]
-    // Earlier releases only disabled the unit of another tool.
+    // An older etcd-deploy only disabled another tool's unit, so a destroyed member may still be startable.
     const canStart = state.unit !== '' && state.recordedClusterId !== '' && !state.isStartBlocked
     const hasWorkLeft =
       paths.length > 0 || isOurUnit || canStart || state.isActive || state.isEnabled || state.hasOurFiles
     return hasWorkLeft ? { member, home, act, isOurUnit, reason: listPaths(paths) || 'no data is left' } : []
   })
   const dataAction = removeData ? 'delete the data permanently' : 'rename and keep the data'
-  const stages = planStages({
-    ...NO_WORK,
-    desired,
-    observed: NOTHING_OBSERVED,
-    destructions,
-    skipsVerify: true,
-  })
+  const observed = NOTHING_OBSERVED
+  const stages = planStages({ ...NO_WORK, desired, observed, destructions, skipsVerify: true })
   const clientEffects = dependentEffects(
     stages,
-    members.map((one) => ({ member: one.member, service: one })),
+    found.map((one) => ({ member: one.member, service: one })),
   )
   return {
     kind: 'ready',
@@ -137,12 +134,12 @@ export const planDestroy = (desired: Desired, members: readonly MemberToDestroy[
         : `destroy ${clusterNamed(clusterId)}: stop ${count(destructions.length, 'member')}, and ${dataAction}`,
     units: [],
     ...(clusterId !== '' && { clusterId, needsConfirm: clusterId }),
-    warnings: destructions.length === 0 ? [] : members.flatMap(dependentWarnings),
+    warnings: destructions.length === 0 ? [] : found.flatMap(dependentWarnings),
     notes: [
       ...(destructions.length === 0 ? [] : generalDestroyNotes(clusterId, confirm)),
       ...desired.members.flatMap(({ name }) =>
         destroyNotesForHost(
-          members.find(({ member }) => member === name),
+          found.find(({ member }) => member === name),
           isDeleted,
         ).map((note) => ofMember(name, note)),
       ),
@@ -158,38 +155,38 @@ const listPaths = (paths: readonly string[]): string => visibleLine(paths.join('
  * runs. Returns an empty string if there is none. If there are several IDs, `confirm` takes precedence.
  */
 const clusterIdToDestroy = (found: readonly MemberToDestroy[], confirm: string): string => {
-  const inLogs = found.flatMap(({ clusterId }) => clusterId || [])
-  const ids = inLogs.length > 0 ? inLogs : found.flatMap(({ recordedClusterId }) => recordedClusterId || [])
+  const inWals = found.flatMap(({ clusterId }) => clusterId || [])
+  const ids = inWals.length > 0 ? inWals : found.flatMap(({ recordedClusterId }) => recordedClusterId || [])
   return ids.includes(confirm) ? confirm : (ids[0] ?? '')
 }
 
-const destroyFindings = (target: MemberToDestroy, clusterId: string): readonly Finding[] =>
-  withSubject(aboutMembers(target.member), [
-    ...target.unrenamable.map((path) => ({
+const destroyFindings = (toDestroy: MemberToDestroy, clusterId: string): readonly Finding[] =>
+  withSubject(aboutMembers(toDestroy.member), [
+    ...toDestroy.unrenamable.map((path) => ({
       kind: 'destroy-fixed-data' as const,
       problem: `${visibleLine(path)} cannot be renamed: it is a link or a mount point, is read-only, or another user controls the path to it`,
       next: 'correct that, or stop the member and remove its data manually',
     })),
-    ...sharedDataFindings(target),
-    ...when(target.clusterId !== '' && target.clusterId !== clusterId, {
+    ...sharedDataFindings(toDestroy),
+    ...when(toDestroy.clusterId !== '' && toDestroy.clusterId !== clusterId, {
       kind: 'destroy-mixed',
-      problem: `has data of cluster ${target.clusterId}, not of cluster ${clusterId}`,
+      problem: `has data of cluster ${toDestroy.clusterId}, not of cluster ${clusterId}`,
       next: 'destroy each cluster in a run of its own',
     }),
-    ...when(clusterId === '' && (target.isActive || target.data.length > 0), {
+    ...when(clusterId === '' && (toDestroy.isActive || toDestroy.data.length > 0), {
       kind: 'destroy-unknown-id',
       problem: "runs or has data, but no member has a readable log with the cluster's ID",
       next: 'stop the member and remove its data manually',
     }),
   ])
 
-const sharedDataFindings = (target: MemberToDestroy): readonly HostFinding[] => {
-  // A disabled unit is harmless, as a new layout leaves one behind, unless the member has no unit itself.
-  const sharer = target.dataDirSharers.find(({ isInUse }) => isInUse || target.unit === '')
+const sharedDataFindings = (toDestroy: MemberToDestroy): readonly HostFinding[] => {
+  // A migration to a new unit leaves the old one disabled. That is harmless unless the member has no unit.
+  const sharer = toDestroy.dataDirSharers.find(({ isInUse }) => isInUse || toDestroy.unit === '')
   if (sharer === undefined) return []
-  return when(target.data.length > 0, {
+  return when(toDestroy.data.length > 0, {
     kind: 'destroy-shared-data',
-    problem: `${visibleLine(target.home.dataDir)} is the data directory of ${visibleLine(sharer.owner)} too`,
+    problem: `${visibleLine(toDestroy.home.dataDir)} is the data directory of ${visibleLine(sharer.owner)} too`,
     next: 'if that is the cluster you mean, set service-name to its name; if both run the same member, stop and disable one of them',
   })
 }
@@ -203,15 +200,15 @@ const unlistedMemberFindings = (
   found: readonly MemberToDestroy[],
   clusterId: string,
 ): readonly Finding[] => {
-  // Matching by URL covers cases that `ranOnHost` misses: a named member, and data without a readable ID.
+  // Matching by URL covers cases that `ranOnHost` misses: a named entry, and data without a readable ID.
   const urls = [
     ...members.map(({ peerUrl }) => peerUrl),
     ...found.flatMap(({ home }) => home.peerUrls.split(',')),
   ]
   const hostnames = urls.map(urlHostname)
   // The list of a stopped member may be out of date.
-  const running = found.filter(({ isActive, members: rows }) => isActive && rows.length > 0)
-  const rows = (running.length > 0 ? running : found).flatMap((one) => one.members)
+  const running = found.filter((one) => one.isActive && one.members.length > 0)
+  const memberList = (running.length > 0 ? running : found).flatMap((one) => one.members)
   const emptyHosts = found
     .filter(({ data }) => data.length === 0)
     .map(({ member, recordedClusterId, addresses }) => ({
@@ -219,12 +216,13 @@ const unlistedMemberFindings = (
       hasRecordOfName: recordedClusterId === clusterId,
       addresses,
     }))
-  return [...new Map(rows.map((row) => [row.id, row])).values()]
+  return [...new Map(memberList.map((row) => [row.id, row])).values()]
     .filter(({ id }) => !found.some(({ memberId }) => memberId === id))
     .filter(({ peerUrls }) => !peerUrls.some((url) => hostnames.includes(urlHostname(url))))
     .filter(
       (row) =>
-        !isInGoneMembers(destroy?.gone ?? [], row) && !emptyHosts.some((host) => ranOnHost(host, row, rows)),
+        !isInGoneMembers(destroy?.gone ?? [], row) &&
+        !emptyHosts.some((host) => ranOnHost(host, row, memberList)),
     )
     .map((row) => ({
       kind: 'destroy-unlisted' as const,
@@ -250,26 +248,26 @@ const generalDestroyNotes = (clusterId: string, confirm: string): readonly strin
   ),
 ]
 
-/** `target` is undefined if the host has no service of the cluster. */
+/** `toDestroy` is undefined if the host has no service of the cluster. */
 const destroyNotesForHost = (
-  target: MemberToDestroy | undefined,
+  toDestroy: MemberToDestroy | undefined,
   isDeleted: (path: string) => boolean,
 ): readonly string[] => {
-  if (target === undefined) return ['no service of this cluster was found, so nothing is changed there']
-  const kept = target.oldData.filter((path) => !isDeleted(path))
+  if (toDestroy === undefined) return ['no service of this cluster was found, so nothing is changed there']
+  const remaining = toDestroy.oldData.filter((path) => !isDeleted(path))
   return [
     ...when(
-      kept.length > 0,
-      `old data from earlier runs stays, and only rm -r deletes it afterwards: ${listPaths(kept)}`,
+      remaining.length > 0,
+      `old data from earlier runs stays, and only rm -r deletes it afterwards: ${listPaths(remaining)}`,
     ),
-    ...(target.unit !== '' && !target.isOurUnit
+    ...(toDestroy.unit !== '' && !toDestroy.isOurUnit
       ? [
-          `${target.unit} belongs to another tool and stays; remove it before deploy bootstraps a new cluster there`,
-          `the drop-in etcd-deploy-destroyed.conf keeps ${target.home.serviceName}.service from starting; restore and deploy remove it, but another tool does not`,
+          `${toDestroy.unit} belongs to another tool and stays; remove it before deploy bootstraps a new cluster there`,
+          `the drop-in etcd-deploy-destroyed.conf keeps ${toDestroy.home.serviceName}.service from starting; restore and deploy remove it, but another tool does not`,
         ]
       : []),
     ...when(
-      target.keepsDropIn,
+      toDestroy.keepsDropIn,
       'the drop-in zz-etcd-deploy.conf stays, so that a restore finds the release and the TLS settings that this action gave it; remove it before a new cluster is set up there',
     ),
   ]

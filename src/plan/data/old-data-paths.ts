@@ -46,11 +46,11 @@ export const oldDataLocations = (
 ): OldDataLocations => {
   const serviceName = own?.serviceName ?? layout.serviceName
   const isOwn = (etcd: EtcdCandidate): boolean => own !== undefined && etcd.serviceName === serviceName
-  const folders = etcds.filter(isOwn).flatMap(directoriesOfEtcd)
-  // A new layout leaves the member's former unit disabled.
+  const ownDirs = etcds.filter(isOwn).flatMap(directoriesOfEtcd)
+  // A migration to a new unit leaves the member's former unit disabled.
   const isFormerUnit = (etcd: EtcdCandidate): boolean =>
-    etcd.enabled === false && !etcd.running && folders.includes(directoriesOfEtcd(etcd)[0] ?? '')
+    etcd.enabled === false && !etcd.running && ownDirs.includes(directoriesOfEtcd(etcd)[0] ?? '')
   const others = etcds.filter((etcd) => !isOwn(etcd) && startSettings(etcd) && !isFormerUnit(etcd))
   const inInputs = others.length > 0 ? [] : directoriesWithOldData({ ...layout, logDir: walDirFlag(layout) })
-  return { serviceName, dirs: [...folders, ...inInputs], otherServiceDirs: others.flatMap(directoriesOfEtcd) }
+  return { serviceName, dirs: [...ownDirs, ...inInputs], otherServiceDirs: others.flatMap(directoriesOfEtcd) }
 }

@@ -1,4 +1,7 @@
-/** Decides which copy of old data `restore-from` means, and which ones a backup deletes. */
+/**
+ * Old data is a data directory that a restore, removal or destroy has renamed instead of deleting it. Decides
+ * which copy `restore-from` means, and which ones a backup deletes.
+ */
 import type { OldData } from '../../cluster/data/old-data.js'
 import { ageAt } from '../../cluster/data/snapshots.js'
 import type { Desired } from '../../cluster/desired.js'
@@ -49,7 +52,8 @@ export const chooseOldData = (
  * Returns why no old data may be deleted now, such as a member that is down or an unfinished change. In such
  * a state, old data may be the only correct copy.
  */
-const whyOldDataMustStay = ({ hosts, cluster, source, oldData }: Observed): string | undefined => {
+const whyOldDataMustStay = (observed: Observed): string | undefined => {
+  const { hosts, cluster, source: comparison, oldData } = observed
   const unfinished = hosts.find(({ restoring, unconfirmed }) => restoring ?? unconfirmed)
   if (unfinished)
     return `${unfinished.restoring ? 'a restore' : 'a change'} is unfinished on ${unfinished.member}`
@@ -58,7 +62,7 @@ const whyOldDataMustStay = ({ hosts, cluster, source, oldData }: Observed): stri
   if (oldData?.unread.length) return `${oldData.unread.join(', ')} could not be inspected`
   if (cluster?.divergence) return 'the members hold different data'
   const isAlone = cluster?.members.length === 1
-  return isAlone || source?.kind === 'same' ? undefined : 'the data of the members could not be compared'
+  return isAlone || comparison?.kind === 'same' ? undefined : 'the data of the members could not be compared'
 }
 
 /** Plans `remove-old-data`: the deletions on each host, and warnings about expired data that is kept. */

@@ -35,8 +35,9 @@ const observedClusterId = (
   { forceNewCluster }: Desired,
   { cluster, hosts, offlineData = [] }: GuardedState,
 ): string | undefined => {
-  if (forceNewCluster && offlineData.some(({ of }) => of.clusterId === forceNewCluster.clusterId))
-    return forceNewCluster.clusterId
+  // `of` has the IDs in a member's WAL. `force-new-cluster` names its cluster, so that ID is preferred.
+  const confirmedId = forceNewCluster?.clusterId
+  if (offlineData.some(({ of }) => of.clusterId === confirmedId)) return confirmedId
   const onDisks = hosts.flatMap(({ member, unfinishedRestore, dataIdentity }) => {
     const data = dataIdentity ?? offlineData.find((entry) => entry.member === member)?.of
     return unfinishedRestore?.oldClusterId || data?.clusterId || []
@@ -45,34 +46,33 @@ const observedClusterId = (
 }
 
 /**
- * Refuses to finish the work on a host that belongs to another cluster. Unfinished work is planned before the
- * hosts are compared with the member list, so one wrongly listed host would otherwise be changed.
+ * Refuses to finish an interrupted run's work on a host that belongs to another cluster. Unfinished work is
+ * planned before the hosts are compared with the member list, so one wrongly listed host would otherwise be
+ * changed.
  */
 export const refusalOfForeignWork = (
   { health: { expectClusterId } }: Desired,
   { cluster, hosts }: GuardedState,
-  finishes: (work: UnfinishedWork) => boolean,
+  planFinishes: (work: UnfinishedWork) => boolean,
 ): BlockedPlan | undefined => {
   const ourId = expectClusterId || cluster?.clusterId
   // During and after a restore, hosts of one cluster have different IDs.
   if (!ourId || hosts.some(({ unfinishedRestore }) => unfinishedRestore)) return undefined
-  const findings = hosts.flatMap(
-    ({ member, dataIdentity, isMovingData, unconfirmed, unverifiedAuthClusterId }) => {
-      const idOnHost = dataIdentity?.clusterId
-      if (!idOnHost || idOnHost === ourId || isRestoredFrom(hosts, ourId, idOnHost)) return []
-      const wouldChange =
-        (isMovingData && finishes('data-move')) ||
-        (unconfirmed && finishes('member-change')) ||
-        (unverifiedAuthClusterId === idOnHost && finishes('authentication-switch'))
-      if (!wouldChange) return []
-      return {
-        kind: 'unexpected-cluster' as const,
-        about: aboutMembers(member),
-        problem: `has the data and an unfinished change of ${clusterNamed(idOnHost)}, not of ${clusterNamed(ourId)}`,
-        next: 'remove it from hosts, and finish that change with a deploy of its own cluster',
-      }
-    },
-  )
+  const findings = hosts.flatMap((host) => {
+    const idOnHost = host.dataIdentity?.clusterId
+    if (!idOnHost || idOnHost === ourId || isRestoredFrom(hosts, ourId, idOnHost)) return []
+    const wouldChange =
+      (host.isMovingData && planFinishes('data-move')) ||
+      (host.unconfirmed && planFinishes('member-change')) ||
+      (host.unverifiedAuthClusterId === idOnHost && planFinishes('authentication-switch'))
+    if (!wouldChange) return []
+    return {
+      kind: 'unexpected-cluster' as const,
+      about: aboutMembers(host.member),
+      problem: `has the data and an unfinished change of ${clusterNamed(idOnHost)}, not of ${clusterNamed(ourId)}`,
+      next: 'remove it from hosts, and finish that change with a deploy of its own cluster',
+    }
+  })
   return blockedIfAny('a host belongs to another cluster', findings)
 }
 

@@ -1,6 +1,8 @@
 /**
  * Derives the layout (paths, user and service name) and the facts of an adopted member, one that another tool
- * installed, from its service and its files. A `Discovery` says how to query that member from its host.
+ * installed, from its service and its files. Its "discovery" (`DiscoveredMember`) says how to query the
+ * member from its host. A `FileToCheck` asks the host about a file: for the kind `release` it returns an etcd
+ * binary's SHA-256 and version, and for `program` only whether the binary is usable.
  */
 import type { AdoptedFile, Layout } from '../../cluster/desired.js'
 import { CLOCK_GRAIN_S } from '../../cluster/facts/file-changes.js'
@@ -25,16 +27,12 @@ import {
   type DiscoveredMember,
   UNVERIFIED_TLS,
 } from '../../cluster/paths.js'
-import {
-  nextStartVariables,
-  processVariables,
-  specifiersIn,
-  type Variable,
-} from '../../etcd/settings/environment.js'
+import { nextStartVariables, processVariables, specifiersIn } from '../../etcd/settings/environment.js'
 import { etcdCommand, startSettings } from '../../etcd/unit/found-start.js'
 import { expandSpecifiers, parseExecStart, parseUnit } from '../../etcd/unit/parse-unit.js'
+import { variableValuesByName } from '../state/current-member.js'
 import { quotaOf } from './choose-cluster.js'
-import { decideDiscovery, binaryCandidates, filesToCheckForDiscovery } from './client-tools.js'
+import { decideDiscovery, binaryCandidates, filesToCheck, filesToCheckForDiscovery } from './client-tools.js'
 
 /** A service that runs the chosen etcd, with the files that were read so far. */
 export interface ExaminedService {
@@ -49,9 +47,6 @@ export const joinUnits = (units: readonly Pick<UnitFile, 'unitText'>[]): string 
 const unitFilesWithoutOurDropIn = (service: DiscoveredService): readonly UnitFile[] =>
   service.units.filter(({ path }) => path !== overridePaths(service).dropIn)
 
-const variableValuesByName = (variables: readonly Variable[] = []) =>
-  Object.fromEntries(variables.map(({ name, value = '' }) => [name, value]))
-
 /**
  * Returns the command line, variables and working directory of a service's next start. `all` uses all of its
  * unit files, and `theirs` only the other tool's, without our drop-in.
@@ -61,11 +56,11 @@ const nextStart = (service: DiscoveredService, files: 'all' | 'theirs'): EtcdSta
   const specifiers = specifiersIn(service.environment)
   const command = parseExecStart(unitText, specifiers) ?? []
   const without = files === 'all' ? {} : { without: overridePaths(service).dropIn }
-  const directory = parseUnit(unitText).findLast(({ key }) => key === 'WorkingDirectory')?.value ?? ''
+  const workingDir = parseUnit(unitText).findLast(({ key }) => key === 'WorkingDirectory')?.value ?? ''
   return {
     argv: etcdCommand(command) ?? command,
     variables: variableValuesByName(nextStartVariables(service.environment, without)),
-    folder: expandSpecifiers(directory.replace(/^-/, ''), specifiers),
+    folder: expandSpecifiers(workingDir.replace(/^-/, ''), specifiers),
   }
 }
 
@@ -98,9 +93,6 @@ export const configFilesToCheck = (examined: ExaminedService): readonly FileToCh
   return filesToCheck('text', starts.map(configPath))
 }
 
-const filesToCheck = (kind: FileToCheck['kind'], paths: readonly string[]): readonly FileToCheck[] =>
-  [...new Set(paths)].filter((path) => path.startsWith('/')).map((path) => ({ kind, path }))
-
 /**
  * Returns the checked file at a path, of this `kind` if one is given; undefined if it was not checked or is
  * not usable.
@@ -122,7 +114,7 @@ const SYSTEMD_PATH = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bi
 
 /** Returns the paths that a service's etcd may have if its unit names it without one; otherwise none. */
 const systemdPathCandidates = (service: DiscoveredService, files: 'all' | 'theirs'): readonly string[] =>
-  nextStart(service, files).argv[0] === 'etcd' ? SYSTEMD_PATH.map((directory) => `${directory}/etcd`) : []
+  nextStart(service, files).argv[0] === 'etcd' ? SYSTEMD_PATH.map((dir) => `${dir}/etcd`) : []
 
 /**
  * Returns the path of the etcd binary that a service starts, with our drop-in (`all`) or without it
@@ -134,7 +126,7 @@ const etcdBinaryOf = (examined: ExaminedService, files: 'all' | 'theirs'): strin
   const [program = ''] = nextStart(service, files).argv
   if (/^\/.*\/etcd(?:-?v?[\d.]+)?$/.test(program)) return program
   const running = etcd.running?.program ?? ''
-  // For a bare name, prefer the running process's binary, unless it is stopped or runs our release.
+  // Prefer the running binary, unless etcd-deploy installed it. Otherwise search where systemd would.
   const runsOtherToolBinary = running !== '' && !running.startsWith(`${adoptedBinDir(service.serviceName)}/`)
   const onSystemdPath = systemdPathCandidates(service, files).find((path) =>
     usableFileAt(examined, path, 'release'),
@@ -164,19 +156,19 @@ export const asRunningEtcd = (examined: ExaminedService) => {
 /** Returns the binaries and TLS files that must be checked before `describeAdopted`. */
 export const filesToCheckForAdopted = (
   examined: ExaminedService,
-  given: GivenPaths,
+  explicitPaths: GivenPaths,
 ): readonly FileToCheck[] => {
   const etcd = asRunningEtcd(examined)
   const { path } = startSettings(etcd)!
-  const releaseDir = adoptedBinDir(etcd.serviceName)
+  const binDir = adoptedBinDir(etcd.serviceName)
   const all = [
-    ...filesToCheckForDiscovery(etcd, given),
+    ...filesToCheckForDiscovery(etcd, explicitPaths),
     ...filesToCheck('release', [
       etcdBinaryOf(examined, 'all'),
       etcd.running.program,
       ...systemdPathCandidates(examined.service, 'theirs'),
     ]),
-    ...filesToCheck('program', [`${releaseDir}/etcdctl`, `${releaseDir}/etcdutl`]),
+    ...filesToCheck('program', [`${binDir}/etcdctl`, `${binDir}/etcdutl`]),
     ...filesToCheck(
       'certificate',
       ['cert-file', 'peer-cert-file', 'trusted-ca-file', 'peer-trusted-ca-file'].map(path),
@@ -247,13 +239,13 @@ const adoptedFactOf = (
   const path = etcdBinaryOf(examined, 'theirs')
   const dropIn = service.units.find((unit) => unit.path === ours.dropIn)
   const config = configTextAt(examined, configPath(nextStart(service, 'theirs')))
-  const copy = configTextAt(examined, ours.config)
+  const ourConfig = configTextAt(examined, ours.config)
   return {
     layout,
     units: unitFilesWithoutOurDropIn(service),
     program: { path, version: releaseAt(examined, path)?.version ?? '' },
     ...(config && { config }),
-    override: { ...(dropIn && { unitText: dropIn.unitText }), ...(copy && { config: copy }) },
+    override: { ...(dropIn && { unitText: dropIn.unitText }), ...(ourConfig && { config: ourConfig }) },
     ...(isNewerThanProcess(examined, configPath(currentStart(examined))) && { configChangedSince: true }),
     peerCaPem: usableFileAt(examined, layout.adopted?.files.peerCa.path ?? '')?.content ?? '',
     ...(metricsUrl !== undefined && { metricsUrl }),
@@ -262,32 +254,33 @@ const adoptedFactOf = (
 
 /**
  * Points the client tools at the etcd that the service starts, and prefers our etcdctl and etcdutl in
- * `store`. The other tool's stay as a fallback, because a rolling restart may install or remove ours at any
+ * `binDir`. The other tool's stay as a fallback, because a rolling restart may install or remove ours at any
  * time.
  */
 const preferInstalledBinaries = (
   examined: ExaminedService,
-  toolkit: DiscoveredMember['toolsOrReason'],
-  store: string,
+  toolsOrReason: DiscoveredMember['toolsOrReason'],
+  binDir: string,
 ): DiscoveredMember['toolsOrReason'] => {
-  if (typeof toolkit === 'string') return toolkit
+  if (typeof toolsOrReason === 'string') return toolsOrReason
   // Before 3.6, etcdctl can replace a missing etcdutl.
-  const theirs = { ...toolkit.programs, etcdutl: toolkit.programs.etcdutl || toolkit.programs.etcdctl }
+  const { programs: found } = toolsOrReason
+  const theirs = { ...found, etcdutl: found.etcdutl || found.etcdctl }
   const best = (tool: 'etcdctl' | 'etcdutl') =>
-    usableFileAt(examined, `${store}/${tool}`)?.path ?? theirs[tool]
+    usableFileAt(examined, `${binDir}/${tool}`)?.path ?? theirs[tool]
   const programs = { etcd: etcdBinaryOf(examined, 'all'), etcdctl: best('etcdctl'), etcdutl: best('etcdutl') }
-  return { ...toolkit, programs, preferredBinaries: { dir: store, fallback: theirs } }
+  return { ...toolsOrReason, programs, preferredBinaries: { dir: binDir, fallback: theirs } }
 }
 
 /**
  * Returns the digest and version of an adopted member's etcd. A usable etcdctl or etcdutl gets a placeholder
  * entry.
  */
-const binariesOf = (examined: ExaminedService, given: GivenPaths): HostObserved['binaries'] => {
+const binariesOf = (examined: ExaminedService, explicitPaths: GivenPaths): HostObserved['binaries'] => {
   const etcd = releaseAt(examined, etcdBinaryOf(examined, 'all'))
   const has = {
     // Without the other tool's etcdctl, the host has no client tools, whatever else is installed.
-    etcdctl: binaryCandidates(asRunningEtcd(examined), given, 'etcdctl').some((path) =>
+    etcdctl: binaryCandidates(asRunningEtcd(examined), explicitPaths, 'etcdctl').some((path) =>
       usableFileAt(examined, path),
     ),
     etcdutl: examined.files.some(({ path, state }) => state === 'ok' && path.endsWith('/etcdutl')),
@@ -307,9 +300,9 @@ const binariesOf = (examined: ExaminedService, given: GivenPaths): HostObserved[
 export const describeAdopted = (
   member: Member,
   examined: ExaminedService,
-  given: GivenPaths,
+  explicitPaths: GivenPaths,
 ): { readonly discovery: DiscoveredMember; readonly facts: AdoptedHost } => {
-  const discovery = decideDiscovery(member, asRunningEtcd(examined), given, examined.files)
+  const discovery = decideDiscovery(member, asRunningEtcd(examined), explicitPaths, examined.files)
   const layout = adoptedLayoutOf(examined, discovery)
   const { files } = layout.adopted
   const fileFact = ({ path, mode, owner }: AdoptedFile) => {
@@ -328,7 +321,7 @@ export const describeAdopted = (
       adopted: adoptedFactOf(examined, layout, discovery),
       unitText: joinUnits(examined.service.units),
       given: examined.service.environment.given,
-      binaries: binariesOf(examined, given),
+      binaries: binariesOf(examined, explicitPaths),
       files: {
         ca: fileFact(files.ca),
         serverCertificate: fileFact(files.serverCertificate),
@@ -350,10 +343,10 @@ export const discoveryFromLayout = (layout: Layout): DiscoveredMember | undefine
   const { adopted, binDir, serviceName, dataDir } = layout
   if (adopted === undefined) return undefined
   const { files, clientPair: pair, program, metricsUrl } = adopted
-  const directory = parentOf(program)
-  const programs = { etcd: program, etcdctl: `${directory}/etcdctl`, etcdutl: `${directory}/etcdutl` }
+  const dir = parentOf(program)
+  const programs = { etcd: program, etcdctl: `${dir}/etcdctl`, etcdutl: `${dir}/etcdutl` }
   const ca = files.ca.path || files.peerCa.path || files.serverCertificate.path
-  const toolkit = {
+  const toolsOrReason = {
     process: { pid: 0, uid: layout.serviceUser, gid: adopted.serviceGroup, groups: '', container: '' },
     programs,
     preferredBinaries: { dir: binDir, fallback: programs },
@@ -370,7 +363,7 @@ export const discoveryFromLayout = (layout: Layout): DiscoveredMember | undefine
     dataDir,
     layout,
     pems,
-    toolsOrReason: toolkit,
+    toolsOrReason,
     ...(metricsUrl && { metricsUrl }),
   }
 }

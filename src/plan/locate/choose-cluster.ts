@@ -44,8 +44,8 @@ const peerUrlsOfEtcd = (etcd: EtcdCandidate): readonly URL[] => {
   const advertised = urlsIn(etcd, 'initial-advertise-peer-urls')
   const settings =
     etcd.argv.length > 0 ? resolveSettings({ argv: etcd.argv }) : settingsFromUnit(etcd.unitText ?? '')
-  const { hasOurNames, metricsPort, peerPort } = inputsFromUnit('', settings)
-  const isOurs = etcd.serviceName !== undefined && hasOurNames && metricsPort !== undefined
+  const { hasOurNames: hasOurTlsPaths, metricsPort, peerPort } = inputsFromUnit('', settings)
+  const isOurs = etcd.serviceName !== undefined && hasOurTlsPaths && metricsPort !== undefined
   const movedUrl = `https://${clientUrls(etcd)[0]?.hostname}:${peerPort}`
   const hasMoved =
     isOurs && URL.canParse(movedUrl) && !advertised.some(({ href }) => listensAt(settings, href))
@@ -74,30 +74,26 @@ export const layoutInUnits = (
   units: readonly { readonly member: Member; readonly unit: string }[],
 ): Layout | 'other' | undefined => {
   const candidates = units.flatMap(({ member, unit }) => {
-    const { binDir, caDir, dataDir, walDir, hasOurNames, serviceUser, ...found } = inputsFromUnit(unit)
-    if (!hasOurNames || binDir === undefined || caDir === undefined) return []
+    const found = inputsFromUnit(unit)
+    const { binDir, caDir, dataDir, walDir, serviceUser, hasOurNames: hasOurTlsPaths } = found
+    if (!hasOurTlsPaths || binDir === undefined || caDir === undefined) return []
+    const paths = { binDir, caDir, dataDir: dataDir ?? layout.dataDir, walDir: walDir ?? '' }
     return {
-      layout: {
-        ...layout,
-        binDir,
-        caDir,
-        dataDir: dataDir ?? layout.dataDir,
-        walDir: walDir ?? '',
-        serviceUser,
-      },
-      hasName: hasCustomName(member) || found.name === member.name,
-      hasPorts:
+      layout: { ...layout, ...paths, serviceUser },
+      nameMatches: hasCustomName(member) || found.name === member.name,
+      portsMatch:
         found.peerPort === etcd.peerPort &&
         found.clientPort === etcd.clientPort &&
-        // On a second cluster, the default metrics port would collide with that of the host's first cluster.
+        // The metrics port must be the default. A unit without one would get the default, which is safe only
+        // at the default peer port: at another, the host may have a second cluster that uses it.
         (found.metricsPort === undefined
           ? etcd.peerPort === DEFAULT_PEER_PORT
           : found.metricsPort === METRICS_PORT),
     }
   })
   if (candidates.length === 0) return undefined
-  if (!candidates.every(({ hasName }) => hasName)) return 'other'
-  return candidates.find(({ hasPorts }) => hasPorts)?.layout ?? 'other'
+  if (!candidates.every(({ nameMatches }) => nameMatches)) return 'other'
+  return candidates.find(({ portsMatch }) => portsMatch)?.layout ?? 'other'
 }
 
 export interface HostEtcds {
@@ -108,7 +104,7 @@ export interface HostEtcds {
 }
 
 export type ClusterChoice =
-  /** `etcds` has each host's member, if any. `model` is one of them, preferably a running one. */
+  /** `etcds` has each host's member, if any. `sampleEtcd` is one of them, preferably a running one. */
   | {
       readonly kind: 'found'
       readonly etcds: readonly (EtcdCandidate | undefined)[]
@@ -153,17 +149,14 @@ export const chooseCluster = (
     const next = 'choose one with peer-port, client-port or service-name'
     return { kind: 'several', facts: { what, next, ...describeHosts(matching) } }
   }
-  const [model] = [...running, ...(state === 'running' ? [] : chosen)].flatMap(({ etcds }) => etcds)
-  if (model === undefined) {
+  const [sampleEtcd] = [...running, ...(state === 'running' ? [] : chosen)].flatMap(({ etcds }) => etcds)
+  if (sampleEtcd === undefined) {
     const areServices = chosen.every(({ etcds }) => etcds.every(({ serviceName }) => serviceName))
     const next = `start its members${areServices ? ' (the deploy operation does that)' : ''}, or check their logs if they do not stay up`
     return { kind: 'stopped', facts: { what: 'the cluster is stopped', next, ...describeHosts(chosen) } }
   }
-  return {
-    kind: 'found',
-    sampleEtcd: model,
-    etcds: chosen.map(({ etcds }, index) => running[index]?.etcds[0] ?? etcds[0]),
-  }
+  const etcds = chosen.map((host, index) => running[index]?.etcds[0] ?? host.etcds[0])
+  return { kind: 'found', sampleEtcd, etcds }
 }
 
 /**
@@ -259,14 +252,15 @@ const LOCAL_HOSTNAMES = ['0.0.0.0', '[::]', '127.0.0.1', 'localhost']
 
 /**
  * Returns a member with the client and peer URL that its etcd advertises. If there is no such URL, or the
- * client URL is local, it uses the member's address with the scheme and port of `model`, another etcd.
+ * client URL is local, it uses the member's address with the scheme and port of `sampleEtcd`, another etcd.
  */
 export const withAdvertisedUrls = (
   member: Member,
   etcd: EtcdCandidate | undefined,
-  model: EtcdCandidate,
+  sampleEtcd: EtcdCandidate,
 ): Member => {
   const hostname = hostnameOf(member)
+  // `member.peer` is a separate address for peers (`peer=` in `hosts`).
   const clientHost = member.peer === undefined ? hostname : urlHost(member.address)
   const atAddress = (url: URL | undefined, at = hostname) => url && originOf(url, at)
   const pickUrl = (urls: readonly URL[], at = hostname) => {
@@ -275,10 +269,10 @@ export const withAdvertisedUrls = (
   }
   const clients = (etcd ? clientUrls(etcd) : []).filter((url) => !LOCAL_HOSTNAMES.includes(url.hostname))
   const clientUrl =
-    pickUrl(clients, clientHost) ?? atAddress(clientUrls(model)[0], clientHost) ?? member.clientUrl
+    pickUrl(clients, clientHost) ?? atAddress(clientUrls(sampleEtcd)[0], clientHost) ?? member.clientUrl
   const peerUrl = etcd
-    ? (pickUrl(peerUrlsOfEtcd(etcd)) ?? atAddress(peerUrlsOfEtcd(model)[0]) ?? DEFAULT_PEER_URL)
-    : originOf(peerUrlsOfEtcd(model)[0] ?? new URL(DEFAULT_PEER_URL), hostname)
+    ? (pickUrl(peerUrlsOfEtcd(etcd)) ?? atAddress(peerUrlsOfEtcd(sampleEtcd)[0]) ?? DEFAULT_PEER_URL)
+    : originOf(peerUrlsOfEtcd(sampleEtcd)[0] ?? new URL(DEFAULT_PEER_URL), hostname)
   return { ...member, clientUrl, peerUrl }
 }
 
@@ -293,8 +287,8 @@ export const isLocalUrl = (url: string): boolean =>
  */
 export const withReachablePeerUrl = (member: Member, etcd: EtcdCandidate): Member => {
   const certificate = startSettings(etcd)?.value('peer-cert-file') ?? ''
-  const mayMove =
-    isPlainUrl(member.peerUrl) || parentOf(certificate) === adoptedTlsDir(etcd.serviceName ?? '')
+  const hasOurCertificate = parentOf(certificate) === adoptedTlsDir(etcd.serviceName ?? '')
+  const mayMove = isPlainUrl(member.peerUrl) || hasOurCertificate
   return mayMove && isLocalUrl(member.peerUrl) && !isLocalUrl(member.clientUrl)
     ? { ...member, peerUrl: originOf(new URL(member.peerUrl), new URL(member.clientUrl).hostname) }
     : member

@@ -72,11 +72,12 @@ const separatePeerFiles = (etcd: EtcdCandidate): Record<'certificate' | 'ca', st
   return certificate === '' || isShared ? undefined : { certificate, ca }
 }
 
+export const filesToCheck = (kind: FileToCheck['kind'], paths: readonly string[]): readonly FileToCheck[] =>
+  [...new Set(paths)].filter((path) => path.startsWith('/')).map((path) => ({ kind, path }))
+
 /** Returns the files that must be checked on the host before `decideDiscovery`. */
 export const filesToCheckForDiscovery = (etcd: EtcdCandidate, given: GivenPaths): readonly FileToCheck[] => {
   const { served, trusted, ca, pairs } = tlsFiles(etcd, given)
-  const wanted = (kind: FileToCheck['kind'], paths: readonly string[]) =>
-    [...new Set(paths)].filter((path) => path.startsWith('/')).map((path) => ({ kind, path }))
   const binaries = (['etcd', 'etcdctl', 'etcdutl'] as const).flatMap((tool) =>
     binaryCandidates(etcd, given, tool),
   )
@@ -88,7 +89,11 @@ export const filesToCheckForDiscovery = (etcd: EtcdCandidate, given: GivenPaths)
     ...Object.values(separatePeerFiles(etcd) ?? {}),
   ]
   const keys = pairs.map(({ key }) => key)
-  return [...wanted('program', binaries), ...wanted('certificate', certificates), ...wanted('key', keys)]
+  return [
+    ...filesToCheck('program', binaries),
+    ...filesToCheck('certificate', certificates),
+    ...filesToCheck('key', keys),
+  ]
 }
 
 type Files = readonly CheckedFile[]
@@ -109,14 +114,14 @@ export const decideDiscovery = (
   const { owner = '', serviceName, isPod } = etcd ?? {}
   const names = { owner, ...(serviceName !== undefined && { serviceName }), ...(isPod && { isPod }) }
   if (etcd?.running === undefined) {
-    const toolkit = etcd ? `${owner} is stopped` : 'its host has no etcd of this cluster'
-    return { ...names, dataDir: '', pems: { certificate: '', ca: '' }, toolsOrReason: toolkit }
+    const toolsOrReason = etcd ? `${owner} is stopped` : 'its host has no etcd of this cluster'
+    return { ...names, dataDir: '', pems: { certificate: '', ca: '' }, toolsOrReason }
   }
   const { process, dataDir } = etcd.running
   const { served, trusted, ca } = tlsFiles(etcd, given)
   const peer = separatePeerFiles(etcd)
   const metricsUrl = metricsUrlOf(member, etcd)
-  const selfMadeIn = autoTlsDirectory(etcd)
+  const autoTlsCertDir = autoTlsDirectory(etcd)
   const programs = chooseBinaries(etcd, given, files)
   const tls = isPlainUrl(member.clientUrl)
     ? tlsForPlainMember(etcd, given, files)
@@ -133,7 +138,7 @@ export const decideDiscovery = (
       ca: pemAt(files, trusted) || pemAt(files, ca),
       ...(peer && { peer: { certificate: pemAt(files, peer.certificate), ca: pemAt(files, peer.ca) } }),
       ...(process.container !== '' && { isInContainer: true }),
-      ...(selfMadeIn && { autoTlsCertDir: selfMadeIn }),
+      ...(autoTlsCertDir && { autoTlsCertDir }),
     },
     toolsOrReason:
       typeof programs === 'string'

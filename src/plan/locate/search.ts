@@ -1,6 +1,6 @@
 /**
- * Decides from a first observation whether the cluster may be another tool's, so that the hosts must be
- * searched.
+ * A run first observes only the service that the inputs name. This file decides whether the cluster may be in
+ * another service or at another tool's paths, so that the hosts must be searched for it.
  */
 import { type Desired, stayingAndLeavingMembers, isInputSet } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -18,23 +18,24 @@ const hasOtherUnit = (host: HostObserved): boolean =>
 
 /**
  * Checks whether the inputs imply that another tool's members get our unit, although `layout: own` is not
- * set. Their binary and certificate must be at our paths already. Also, one member must have our unit, or an
- * input such as `service-user` or `bin-dir` must be given.
+ * set. Their binary and certificate must be at our paths already, and they must not have our drop-in. Also,
+ * one member must have our unit, or `service-user` must be set, or our user must own their data while an
+ * input such as `bin-dir` is set. Never true for a layout that retains another tool's data directories.
  */
 export const inputsImplyLayoutMigration = (desired: Desired, hosts: readonly HostObserved[]): boolean => {
   const { layout, migrateLayout } = desired
   const withOtherUnit = hosts.filter(hasOtherUnit)
-  const isAnyGiven = (...inputs: Parameters<typeof isInputSet>[1][]) =>
+  const isAnySet = (...inputs: Parameters<typeof isInputSet>[1][]) =>
     inputs.some((input) => isInputSet(desired, input))
   const isAtOurPaths = ({ files, binaries, service: { dropIns = [] } }: HostObserved): boolean =>
     files.serverCertificate !== undefined &&
     binaries.etcd !== undefined &&
     !dropIns.includes(overridePaths(layout).dropIn)
-  const hasOurUser = withOtherUnit.every(({ dataDir }) => dataDir.owner === layout.serviceUser)
+  const ourUserOwnsData = withOtherUnit.every(({ dataDir }) => dataDir.owner === layout.serviceUser)
   const isRequested =
     hosts.some(hostHasOurUnit) ||
-    isAnyGiven('service-user') ||
-    (hasOurUser && isAnyGiven('bin-dir', 'ca-dir', 'hardening'))
+    isAnySet('service-user') ||
+    (ourUserOwnsData && isAnySet('bin-dir', 'ca-dir', 'hardening'))
   return (
     !migrateLayout &&
     !layout.inheritsDirectories &&
@@ -45,12 +46,12 @@ export const inputsImplyLayoutMigration = (desired: Desired, hosts: readonly Hos
 }
 
 /**
- * Checks whether a port but no `service-name` is given, and an etcd outside the observed service has a
- * member's address and port.
+ * Checks whether a port but no `service-name` is given, and an etcd in another service is a requested member:
+ * it has that member's address and port.
  */
-const portsMatchOtherService = (desired: Desired, observed: Observed, given: GivenPaths): boolean =>
-  given.serviceName === undefined &&
-  (given.peerPort ?? given.clientPort) !== undefined &&
+const portsMatchOtherService = (desired: Desired, observed: Observed, explicit: GivenPaths): boolean =>
+  explicit.serviceName === undefined &&
+  (explicit.peerPort ?? explicit.clientPort) !== undefined &&
   stayingAndLeavingMembers(desired).some((member) =>
     [runningOtherEtcds, dormantOtherEtcds].some((others) =>
       others(desired, member, hostOf(observed, member)).some(({ relation }) => relation === 'member'),
@@ -59,19 +60,21 @@ const portsMatchOtherService = (desired: Desired, observed: Observed, given: Giv
 
 /**
  * Returns the service name, ports and directories by which to search the hosts for the members; undefined if
- * the observation shows no need for a search.
+ * the observation shows no need for a search. `explicit` has those that the inputs set.
  */
 export const searchCriteria = (
   desired: Desired,
   observed: Observed,
-  given: GivenPaths,
+  explicit: GivenPaths,
 ): GivenPaths | undefined => {
   const { hosts } = observed
-  if (portsMatchOtherService(desired, observed, given)) return given
+  if (portsMatchOtherService(desired, observed, explicit)) return explicit
+  // Members that get our unit are at our paths already. A restart or reboot changes no unit, so it searches.
   if (!isRestartOperation(desired.operation) && inputsImplyLayoutMigration(desired, hosts)) return undefined
+  // Our unit identifies the service. Only hosts that still have another tool's unit need a search.
   if (hosts.some(hostHasOurUnit))
-    return hosts.some(hasOtherUnit) ? { ...given, serviceName: desired.layout.serviceName } : undefined
+    return hosts.some(hasOtherUnit) ? { ...explicit, serviceName: desired.layout.serviceName } : undefined
   const hasEtcd = (host: HostObserved): boolean =>
     hasOtherUnit(host) || host.otherRunningEtcds.length > 0 || (host.otherStoppedEtcds ?? []).length > 0
-  return hosts.some(hasEtcd) ? given : undefined
+  return hosts.some(hasEtcd) ? explicit : undefined
 }

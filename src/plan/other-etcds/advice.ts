@@ -10,26 +10,24 @@ import { when } from '../findings.js'
  * The situation of an etcd that was found on a member's host.
  * - `member ...`: the member itself, in another unit, in a container, with a config file, or started by hand.
  * - `... in use`: another etcd has the member's directory, ports or service name.
- * - `... at rest`: a stopped unit with data, static pod or container.
- * - `unit alone`: a stopped unit without data.
- * - `data alone`: data of an unknown owner.
+ * - `stopped ...`: a stopped unit with data, a static pod or a container.
  * - `moved`: our own service, with its data in another directory than requested.
  * - `beside`: an etcd that does not conflict.
  */
 export type OtherEtcdSituation =
-  | 'member elsewhere'
+  | 'member in another unit'
   | 'member in a container'
-  | 'member by a file'
-  | 'member by hand'
+  | 'member with a config file'
+  | 'member started by hand'
   | 'data in use'
   | 'ports in use'
   | 'name in use'
-  | 'member at rest'
-  | 'another at rest'
-  | 'static pod at rest'
-  | 'container at rest'
-  | 'unit alone'
-  | 'data alone'
+  | 'stopped member'
+  | 'stopped other etcd'
+  | 'stopped static pod'
+  | 'stopped container'
+  | 'unit without data'
+  | 'data of unknown owner'
   | 'moved'
   | 'beside'
 
@@ -57,31 +55,31 @@ const OMIT_LOCATING_INPUTS = 'leave service-name, client-port and peer-port out,
 const RUN_PLAN = 'and run the plan operation, which changes nothing and shows what would be changed'
 
 const ADVICE: Readonly<Record<OtherEtcdSituation, Advice>> = {
-  'member elsewhere': (desired, facts) =>
+  'member in another unit': (desired, facts) =>
     `${LEAVE_RUNNING}: it is the member itself; ${inputAdvice(desired, facts)} ${RUN_PLAN}`,
   'member in a container': () =>
     `${LEAVE_RUNNING}: it is the member itself, and this action cannot manage an etcd in a container; use other hosts`,
-  'member by a file': (_, { locations }) =>
+  'member with a config file': (_, { locations }) =>
     `${LEAVE_RUNNING}: it is the member itself, with its settings in ${locations.configFile}; ${OMIT_LOCATING_INPUTS} ${RUN_PLAN}`,
-  'member by hand': () =>
+  'member started by hand': () =>
     `${LEAVE_RUNNING}: it is the member itself, and this action only manages systemd services; use other hosts`,
   'data in use': () => `${LEAVE_RUNNING}; choose another data-dir and wal-dir, or another host`,
   'ports in use': () => `${LEAVE_RUNNING}; choose another host, or another client-port and peer-port`,
   'name in use': () => `${LEAVE_RUNNING}; choose another service-name, or another host`,
-  'member at rest': (desired, facts) =>
+  'stopped member': (desired, facts) =>
     `${KEEP_DATA}; if that is the cluster you mean, start it there (${shell`systemctl start ${facts.unit}`}) and ${
       facts.locations.configFile === ''
         ? `${inputAdvice(desired, facts)} ${RUN_PLAN}`
         : `${OMIT_LOCATING_INPUTS} ${RUN_PLAN}`
     }; otherwise use other hosts`,
-  'another at rest': () =>
+  'stopped other etcd': () =>
     `${KEEP_DATA}; choose another host, or another data-dir, client-port and peer-port`,
-  'static pod at rest': () => `${KEEP_DATA}: the kubelet starts it again; use other hosts`,
-  'container at rest': (_, { unit }) =>
+  'stopped static pod': () => `${KEEP_DATA}: the kubelet starts it again; use other hosts`,
+  'stopped container': (_, { unit }) =>
     `${KEEP_DATA}; if that is the cluster you mean, start its container again (${unit}), which this action cannot manage; otherwise use other hosts`,
-  'unit alone': () =>
+  'unit without data': () =>
     `first check whether its disk is mounted, because the unit suggests that a member ran here; if nobody needs the unit, ${SEE_DOCS}`,
-  'data alone': (_, { locations }) =>
+  'data of unknown owner': (_, { locations }) =>
     `${KEEP_DATA}; if it belongs to this cluster, set data-dir to ${locations.dataDir}; otherwise use another host, or ${SEE_DOCS}`,
   moved: (desired, facts) => {
     const inputs = inputChanges(desired, facts)
@@ -125,9 +123,9 @@ const inputAdvice = (desired: Desired, facts: OtherEtcdFacts): string =>
  * Returns the run that must come first if the inputs give a service another name and other ports at once.
  * Only its ports show which service is to be renamed.
  */
-export const renameFirstAdvice = (desired: Desired, places: EtcdLocations): AdvisedRun | undefined => {
+export const renameFirstAdvice = (desired: Desired, locations: EtcdLocations): AdvisedRun | undefined => {
   const { clientPort, peerPort } = desired.etcd
-  const [client, peer] = presentPorts(places)
+  const [client, peer] = presentPorts(locations)
   if (!isInputSet(desired, 'service-name') || !client || !peer) return undefined
   if (client === clientPort && peer === peerPort) return undefined
   return { set: { 'client-port': String(client), 'peer-port': String(peer) }, isFirst: true }

@@ -15,7 +15,8 @@ import { presentMembers } from '../state/present-members.js'
 export interface EtcdOnHost {
   /** Without `.service`; empty if systemd does not run it. */
   readonly service: string
-  readonly isOurs: boolean
+  /** etcd-deploy wrote its unit, for whichever cluster. */
+  readonly hasOurUnit: boolean
   readonly addresses: readonly string[]
   readonly clientPorts: readonly number[]
   readonly peerPorts: readonly number[]
@@ -29,14 +30,14 @@ export interface EtcdOnHost {
  * Reads the service, addresses, ports and directories of an etcd from its command line or unit. Returns a
  * list of one, or none if its settings cannot be read.
  */
-const readEtcd = (start: EtcdStart, unit: string, isOurs: boolean): readonly EtcdOnHost[] => {
+const readEtcd = (start: EtcdStart, unit: string, hasOurUnit: boolean): readonly EtcdOnHost[] => {
   const settings = startSettings(start)
   if (settings === undefined) return []
   const advertised = settings.urls('advertise-client-urls', 'initial-advertise-peer-urls')
   return [
     {
       service: /^(.+)\.service$/.exec(unit)?.[1] ?? '',
-      isOurs,
+      hasOurUnit,
       addresses: advertised.flatMap((url) => splitListenUrl(url) ?? []).map(({ host }) => bareHost(host)),
       clientPorts: settings.ports('listen-client-urls'),
       peerPorts: settings.ports('listen-peer-urls'),
@@ -93,37 +94,39 @@ const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }: HostObserved): re
 
 /**
  * If `service-name` is not set, finds the etcd-deploy service that the inputs' addresses and ports refer to.
- * Returns undefined to keep the default name: if that service is in use and no port is given, or if no single
- * service matches. Peer port 2380 is preferred. A restore may also find a destroyed service.
+ * Returns undefined, which keeps the default name, if the default service is in use and no port is set, or if
+ * there is no single match. Peer port 2380 is preferred. A restore may also find a destroyed service.
  */
 export const findMatchingService = (desired: Desired, hosts: readonly HostObserved[]): string | undefined => {
   const isPortGiven = isInputSet(desired, 'client-port') || isInputSet(desired, 'peer-port')
-  const isInUse = hosts.some(
+  const isDefaultInUse = hosts.some(
     ({ process, service, hasMemberData }) =>
       process !== undefined ||
       service.unitFileState === 'enabled' ||
       (service.unit !== undefined && (hasMemberData || isOurUnit(service.unit.text))),
   )
-  if (isInputSet(desired, 'service-name') || (isInUse && !isPortGiven)) return undefined
+  if (isInputSet(desired, 'service-name') || (isDefaultInUse && !isPortGiven)) return undefined
   // Kubernetes keeps events in a second cluster, which is chosen only if an input selects it.
   const matchingIn = (listEtcds: typeof etcdsOn) =>
     etcdsMatchingInputs(desired, hosts, listEtcds).filter(
       ({ service }) => isPortGiven || !/events/i.test(service),
     )
   const existing = matchingIn(etcdsOn)
-  const triesDestroyed = existing.length === 0 && !isInUse && desired.operation === 'restore'
+  const triesDestroyed = existing.length === 0 && !isDefaultInUse && desired.operation === 'restore'
   const matches = triesDestroyed ? matchingIn(destroyedEtcdsOn) : existing
   const atDefaultPort = matches.filter(({ peerPorts }) => peerPorts.includes(DEFAULT_PEER_PORT))
   const chosen = atDefaultPort.length > 0 ? atDefaultPort : matches
   const [service, ...others] = new Set(chosen.map((etcd) => etcd.service))
-  const isUnique = others.length === 0 && (!triesDestroyed || service !== desired.layout.serviceName)
-  return isUnique && chosen.some(({ isOurs }) => isOurs) ? service : undefined
+  const isDestroyedDefault = triesDestroyed && service === desired.layout.serviceName
+  const isMatch = others.length === 0 && !isDestroyedDefault && chosen.some(({ hasOurUnit }) => hasOurUnit)
+  return isMatch ? service : undefined
 }
 
 /**
  * A new `service-name` renames a cluster's service. Returns the peer port of the service that still runs
- * under the old name; undefined if there is none. That service has the requested ports, or those of members
- * already renamed. It must be etcd-deploy's, unless `layout: own` takes over another tool's.
+ * under the old name; undefined if there is none. The old service is recognized by its ports: those of
+ * members that are already renamed, or else the requested ones. That service must be etcd-deploy's, unless
+ * `layout: own` takes over another tool's.
  */
 export const peerPortOfServiceToRename = (
   desired: Desired,
@@ -135,11 +138,11 @@ export const peerPortOfServiceToRename = (
     .map((host) => ({ ...host, otherStoppedEtcds: [] }))
   // Members that are already renamed show the port, even if the inputs request other ports.
   const [renamedMember] = presentMembers(desired, hosts).filter(({ host }) => host.process)
-  const hasRenamedPort = ({ isOurs, peerPorts }: EtcdOnHost): boolean =>
-    isOurs && peerPorts.some((port) => port === renamedMember?.peerPort)
+  const hasRenamedPort = ({ hasOurUnit, peerPorts }: EtcdOnHost): boolean =>
+    hasOurUnit && peerPorts.some((port) => port === renamedMember?.peerPort)
   if (notRenamed.flatMap(etcdsOn).some(hasRenamedPort)) return renamedMember?.peerPort
-  const isToRename = ({ isOurs, service, peerPorts }: EtcdOnHost): boolean =>
-    (isOurs || (desired.migrateLayout === true && service !== '')) &&
+  const isToRename = ({ hasOurUnit, service, peerPorts }: EtcdOnHost): boolean =>
+    (hasOurUnit || (desired.migrateLayout === true && service !== '')) &&
     (isInputSet(desired, 'client-port') || peerPorts.includes(desired.etcd.peerPort))
   return etcdsMatchingInputs(desired, notRenamed).find(isToRename)?.peerPorts[0]
 }
@@ -151,22 +154,22 @@ type FreePathsAndPorts = Pick<Layout, 'binDir' | 'caDir' | 'dataDir'> & { readon
 
 /**
  * Chooses `bin-dir`, `ca-dir`, `data-dir` and a metrics port that no other cluster on the hosts uses. Each is
- * the default if that is free. With `avoidsAllDefaults`, any other cluster is assumed to use all defaults.
- * Another tool's cluster counts only next to adopted members, or for a new service with a custom name.
+ * the default if that is free. `assumesDefaultsTaken` avoids every default if there is any other cluster.
  */
 export const freePathsAndPorts = (
   desired: Desired,
   hosts: readonly HostObserved[],
-  avoidsAllDefaults: boolean,
+  assumesDefaultsTaken: boolean,
 ): FreePathsAndPorts => {
   const { layout, etcd } = desired
-  // A workflow that does not ask for a second cluster gets the defaults, or is refused.
+  // Another tool's cluster may be the one that the user means. So it is avoided only if this cluster is
+  // clearly a second one: it has members that another tool set up, or is new and has a custom service name.
   const isNew = hosts.every(({ service }) => service.loadState === 'not-found')
   const considersOtherTools = hosts.some(({ adopted }) => adopted) || (isNew && layout.serviceName !== 'etcd')
   const otherClusters = hosts
     .flatMap((host) => otherClustersOn(desired, host))
-    .filter(({ isOurs }) => isOurs || considersOtherTools)
-  const areDefaultsTaken = avoidsAllDefaults && otherClusters.length > 0
+    .filter(({ hasOurUnit }) => hasOurUnit || considersOtherTools)
+  const areDefaultsTaken = assumesDefaultsTaken && otherClusters.length > 0
   const freePath = (key: 'binDir' | 'caDir' | 'dataDir', instead: string): string =>
     areDefaultsTaken || otherClusters.some((other) => `${other[key]}/`.startsWith(`${layout[key]}/`))
       ? instead
@@ -190,6 +193,7 @@ export const freePathsAndPorts = (
   ]
   const candidatePorts = taken.map((_, index) => Math.min(etcd.peerPort, 65_000) + 1 + index)
   const name = layout.serviceName
+  // A name with the prefix `etcd-` is used as it is, except that /var/lib/etcd-deploy is our state directory.
   return {
     binDir: freePath('binDir', `${adoptedBinDir(name)}/bin`),
     caDir: freePath('caDir', separateCaDir(name)),
@@ -211,7 +215,7 @@ export const sharedDirectoryFindings = (
   whose: 'ours' | 'any',
 ): readonly HostFinding[] =>
   otherClustersOn(desired, host)
-    .filter(({ isOurs }) => isOurs || whose === 'any')
+    .filter(({ hasOurUnit }) => hasOurUnit || whose === 'any')
     .flatMap((other) =>
       (
         [

@@ -1,4 +1,4 @@
-/** Classifies and describes the other etcds on a member's host, whether they run or not. */
+/** Classifies and describes other etcds on a member's host, running ("foreign") or stopped ("dormant"). */
 
 import type { Desired } from '../../cluster/desired.js'
 import type { DormantEtcdFact, ForeignEtcdFact, UnexplainedData } from '../../cluster/facts/etcds.js'
@@ -25,30 +25,25 @@ export type Relation = 'member' | 'data' | 'ports' | 'beside'
 const DEFAULT_PORTS = { client: 2379, peer: 2380 }
 
 /** Classifies an etcd by its URLs and directories. Unknown addresses count as etcd's default ports. */
-export const relationOf = (desired: Desired, member: Member, places: EtcdLocations): Relation => {
+export const relationOf = (desired: Desired, member: Member, locations: EtcdLocations): Relation => {
   const { etcd, layout } = desired
-  const urls = [...places.peerUrls, ...places.clientUrls]
-  if (
-    urls.some((url) =>
-      [member.peerUrl, member.clientUrl].some((own) => hostWithPort(own) === hostWithPort(url)),
-    )
-  ) {
-    return 'member'
-  }
+  const urls = [...locations.peerUrls, ...locations.clientUrls]
+  const memberAddresses = [member.peerUrl, member.clientUrl].map(hostWithPort)
+  if (urls.some((url) => memberAddresses.includes(hostWithPort(url)))) return 'member'
   const mine = [layout.dataDir, layout.walDir].filter((path) => path !== '')
-  const theirs = [places.dataDir, places.walDir].filter((path) => path !== '')
+  const theirs = [locations.dataDir, locations.walDir].filter((path) => path !== '')
   if (mine.some((path) => theirs.some((other) => isWithin(path, other) || isWithin(other, path))))
     return 'data'
   const ourPorts = [etcd.clientPort, etcd.peerPort, ...metricsPorts(etcd)]
   const theirPorts = [
-    ...tcpPorts(places.peerUrls, DEFAULT_PORTS.peer),
-    ...tcpPorts(places.clientUrls, DEFAULT_PORTS.client),
+    ...tcpPorts(locations.peerUrls, DEFAULT_PORTS.peer),
+    ...tcpPorts(locations.clientUrls, DEFAULT_PORTS.client),
   ]
   return theirPorts.some((port) => ourPorts.includes(port)) ? 'ports' : 'beside'
 }
 
 /** A function that classifies an etcd. `owner` is the name of its unit or container. */
-export type Classify = (desired: Desired, member: Member, places: EtcdLocations, owner: string) => Relation
+export type Classify = (desired: Desired, member: Member, locations: EtcdLocations, owner: string) => Relation
 
 /** The values of inputs that are not set. */
 const INPUT_DEFAULTS = { clientPort: 2379, peerPort: 2380, serviceName: 'etcd' }
@@ -58,17 +53,17 @@ const INPUT_DEFAULTS = { clientPort: 2379, peerPort: 2380, serviceName: 'etcd' }
  * not apply if the inputs ask for a second cluster, with other ports or another service name than the
  * defaults. Nor does it apply to Kubernetes' events cluster, with "events" in its name or data directory.
  */
-export const relationBeforeBootstrap: Classify = (desired, member, places, owner) => {
-  const relation = relationOf(desired, member, places)
+export const relationBeforeBootstrap: Classify = (desired, member, locations, owner) => {
+  const relation = relationOf(desired, member, locations)
   const { clientPort, peerPort } = desired.etcd
   const hasCustomInputs =
     clientPort !== INPUT_DEFAULTS.clientPort ||
     peerPort !== INPUT_DEFAULTS.peerPort ||
     desired.layout.serviceName !== INPUT_DEFAULTS.serviceName
-  if (relation !== 'beside' || hasCustomInputs || /events/i.test(`${owner} ${places.dataDir}`))
+  if (relation !== 'beside' || hasCustomInputs || /events/i.test(`${owner} ${locations.dataDir}`))
     return relation
   const ourHostname = urlHostname(member.peerUrl)
-  return places.peerUrls.some((url) => urlHostname(url) === ourHostname) ? 'member' : relation
+  return locations.peerUrls.some((url) => urlHostname(url) === ourHostname) ? 'member' : relation
 }
 
 /** Returns `10.0.0.1:2380` for a URL of any scheme. */
@@ -90,6 +85,7 @@ export interface OtherEtcd {
   readonly clause: string
   /** Advice in one clause, from `adviceOnOtherEtcd`. */
   readonly next: string
+  /** The run that `next` advises, as inputs. */
   readonly advice?: AdvisedRun
   /** A short description: "etcd-events.service (pid 99), data in /var/lib/etcd-events". */
   readonly name: string
@@ -103,14 +99,14 @@ type EtcdFacts = Pick<HostObserved, 'otherRunningEtcds' | 'otherStoppedEtcds' | 
 const DEFAULT_DIRECTORY = 'its default directory'
 
 /**
- * Returns the etcds that run on the host outside the member's service (`strangers`), each classified and with
- * advice. `all` includes those inside it, for a host that this action has not set up.
+ * Returns the etcds that run on the host outside the member's service, each classified and with advice. `all`
+ * includes those inside it, for a host that this action has not set up.
  */
 export const runningOtherEtcds = (
   desired: Desired,
   member: Member,
   host: EtcdFacts,
-  which: 'all' | 'strangers' = 'strangers',
+  which: 'all' | 'outside-service' = 'outside-service',
 ): readonly OtherEtcd[] =>
   (which === 'all' ? host.otherRunningEtcds : outsideOwnService(desired, host)).map((fact) =>
     describeRunningEtcd(desired, member, fact),
@@ -137,24 +133,31 @@ export const dormantOtherEtcds = (
 ): readonly OtherEtcd[] => {
   const { otherRunningEtcds, otherStoppedEtcds = [], foundData = [] } = host
   const runningLocations = otherRunningEtcds.map((fact) => locationsOf(fact) ?? UNKNOWN_LOCATIONS)
-  // Our own running service is among these facts if its unit is not one that an administrator wrote.
+  // The host's search skips the member's unit only if it is in /etc/systemd/system. A package's unit is
+  // listed as stopped even while it runs the member.
   const isOwnService = (name: string): boolean =>
     host.process !== undefined && name === unitName(desired.layout)
-  const dormant = otherStoppedEtcds.flatMap((fact) => {
-    const places = isOwnService(fact.name) ? undefined : locationsOf(fact)
-    return places === undefined || isRunningStaticPod(fact, places, otherRunningEtcds, runningLocations)
+  const stopped = otherStoppedEtcds.flatMap((fact) => {
+    const locations = isOwnService(fact.name) ? undefined : locationsOf(fact)
+    return locations === undefined || isRunningStaticPod(fact, locations, otherRunningEtcds, runningLocations)
       ? []
-      : [{ fact, places }]
+      : [{ fact, places: locations }]
   })
   const knownDirs = new Set([
     ...runningLocations.flatMap(({ dataDir, walDir }) => [dataDir, walDir]),
-    ...dormant.flatMap(({ fact, places }) => [...fact.dataIn, places.dataDir, places.walDir]),
+    ...stopped.flatMap(({ fact, places: locations }) => [
+      ...fact.dataIn,
+      locations.dataDir,
+      locations.walDir,
+    ]),
   ])
   // Data has another path inside a container, so it is matched by the process that has it open.
   const isOpen = ({ holder }: UnexplainedData): boolean =>
     otherRunningEtcds.some(({ pid }) => pid === holder?.pid)
   return [
-    ...dormant.map(({ fact, places }) => describeDormantEtcd(desired, member, fact, places, classify)),
+    ...stopped.map(({ fact, places: locations }) =>
+      describeStoppedEtcd(desired, member, fact, locations, classify),
+    ),
     ...foundData
       .filter((fact) => !knownDirs.has(fact.dir) && !isOpen(fact))
       .map((fact) => describeOrphanData(desired, member, fact)),
@@ -165,13 +168,13 @@ const isRunningStaticPod = (
   { kind }: DormantEtcdFact,
   { dataDir, peerUrls }: EtcdLocations,
   facts: readonly ForeignEtcdFact[],
-  live: readonly EtcdLocations[],
+  runningLocations: readonly EtcdLocations[],
 ): boolean =>
   kind === 'manifest' &&
-  live.some(
-    (places, at) =>
+  runningLocations.some(
+    (locations, at) =>
       facts[at]?.container !== undefined &&
-      (places.dataDir === dataDir || places.peerUrls.some((url) => peerUrls.includes(url))),
+      (locations.dataDir === dataDir || locations.peerUrls.some((url) => peerUrls.includes(url))),
   )
 
 const describeRunningEtcd = (
@@ -180,9 +183,9 @@ const describeRunningEtcd = (
   fact: ForeignEtcdFact,
   classify: Classify = relationOf,
 ): OtherEtcd => {
-  const places = locationsOf(fact) ?? UNKNOWN_LOCATIONS
+  const locations = locationsOf(fact) ?? UNKNOWN_LOCATIONS
   const { pid, unit, container, byHand } = fact
-  const relation = classify(desired, member, places, container ?? unit)
+  const relation = classify(desired, member, locations, container ?? unit)
   const where =
     container !== undefined
       ? ` in the container ${container}`
@@ -191,20 +194,20 @@ const describeRunningEtcd = (
         : unit === ''
           ? ''
           : ` in ${unit}`
-  const data = `data in ${places.dataDir || DEFAULT_DIRECTORY}`
+  const data = `data in ${locations.dataDir || DEFAULT_DIRECTORY}`
   const what = relation === 'member' ? "an etcd at this member's address" : 'another etcd'
-  const advice = relation === 'member' && fact.hasOurUnit ? renameFirstAdvice(desired, places) : undefined
+  const advice = relation === 'member' && fact.hasOurUnit ? renameFirstAdvice(desired, locations) : undefined
   return {
     relation,
     inUse: true,
-    clause: `runs ${what} (pid ${pid}${where}) with ${data}${configFileClause(places)}`,
+    clause: `runs ${what} (pid ${pid}${where}) with ${data}${configFileClause(locations)}`,
     next:
       adviceOnOtherEtcd(desired, {
-        situation: runningSituation(relation, fact, places),
-        locations: places,
+        situation: runningSituation(relation, fact, locations),
+        locations,
         unit,
       }) +
-      secondClusterAdvice(desired, member, places, relation) +
+      secondClusterAdvice(desired, member, locations, relation) +
       (advice ? '; to rename it, first deploy the new service-name with its present ports' : ''),
     ...(advice && { advice }),
     name: `${container ?? (unit === '' || byHand === true ? 'an etcd' : unit)} (pid ${pid}), ${data}`,
@@ -214,10 +217,10 @@ const describeRunningEtcd = (
 const secondClusterAdvice = (
   desired: Desired,
   member: Member,
-  places: EtcdLocations,
+  locations: EtcdLocations,
   relation: Relation,
 ): string =>
-  relation === 'member' && relationOf(desired, member, places) === 'beside'
+  relation === 'member' && relationOf(desired, member, locations) === 'beside'
     ? '; for a new cluster beside it, give that one a service-name, client-port and peer-port of its own'
     : ''
 
@@ -230,38 +233,38 @@ const runningSituation = (
   if (relation === 'data') return 'data in use' as const
   if (relation === 'ports') return 'ports in use' as const
   if (container !== undefined) return 'member in a container' as const
-  if (configFile !== '') return 'member by a file' as const
+  if (configFile !== '') return 'member with a config file' as const
   return unit === '' || byHand === true || !unit.endsWith('.service')
-    ? ('member by hand' as const)
-    : ('member elsewhere' as const)
+    ? ('member started by hand' as const)
+    : ('member in another unit' as const)
 }
 
 /** The name and situation of a stopped etcd that is not a systemd unit. */
 const STOPPED_KINDS = {
-  manifest: { what: 'static pod', situation: 'static pod at rest' },
-  container: { what: 'container', situation: 'container at rest' },
+  manifest: { what: 'static pod', situation: 'stopped static pod' },
+  container: { what: 'container', situation: 'stopped container' },
 } as const
 
 /**
  * Classifies and describes a stopped unit, static pod or container, with advice. One that is disabled and has
  * no data may count as `beside` despite a conflict.
  */
-const describeDormantEtcd = (
+const describeStoppedEtcd = (
   desired: Desired,
   member: Member,
   fact: DormantEtcdFact,
-  places: EtcdLocations,
+  locations: EtcdLocations,
   classify: Classify,
 ): OtherEtcd => {
   const { kind, name, state, enabled, dataIn } = fact
-  const rawRelation = classify(desired, member, places, name)
-  // For example, a package that was installed only for its etcdctl, and whose service was never started.
-  const isUnused = rawRelation !== 'data' && (rawRelation !== 'member' || places.dataDir === '')
+  const rawRelation = classify(desired, member, locations, name)
+  // A unit that owns no data may be a package that was installed only for its etcdctl, and never started.
+  const mayOwnData = rawRelation === 'data' || (rawRelation === 'member' && locations.dataDir !== '')
   // A member that has left leaves our unit behind, and the service may have been renamed since.
-  const isHarmless = dataIn.length === 0 && !enabled && (isUnused || isOurUnit(fact.unitText ?? ''))
+  const isHarmless = dataIn.length === 0 && !enabled && (!mayOwnData || isOurUnit(fact.unitText ?? ''))
   const relation = isHarmless ? 'beside' : rawRelation
   const holds = dataIn.length > 0 ? `, which hold${dataIn.length === 1 ? 's' : ''} a member's data` : ''
-  const data = `data in ${dataIn.join(' and ') || places.dataDir || DEFAULT_DIRECTORY}${holds}`
+  const data = `data in ${dataIn.join(' and ') || locations.dataDir || DEFAULT_DIRECTORY}${holds}`
   const what =
     kind !== 'unit'
       ? `has the ${STOPPED_KINDS[kind].what} of an etcd (${name}), which is not running,`
@@ -273,20 +276,20 @@ const describeDormantEtcd = (
         ? STOPPED_KINDS[kind].situation
         : dataIn.length > 0
           ? relation === 'member'
-            ? ('member at rest' as const)
-            : ('another at rest' as const)
-          : ('unit alone' as const)
+            ? ('stopped member' as const)
+            : ('stopped other etcd' as const)
+          : ('unit without data' as const)
   return {
     relation,
     inUse: false,
-    clause: `${what} with ${data}${configFileClause(places)}`,
+    clause: `${what} with ${data}${configFileClause(locations)}`,
     next:
       adviceOnOtherEtcd(desired, {
         situation,
-        locations: { ...places, dataDir: dataIn[0] ?? places.dataDir },
+        locations: { ...locations, dataDir: dataIn[0] ?? locations.dataDir },
         unit: name,
-      }) + secondClusterAdvice(desired, member, places, relation),
-    name: `${name}${state === '' ? '' : ` (${state})`}, data in ${places.dataDir || DEFAULT_DIRECTORY}`,
+      }) + secondClusterAdvice(desired, member, locations, relation),
+    name: `${name}${state === '' ? '' : ` (${state})`}, data in ${locations.dataDir || DEFAULT_DIRECTORY}`,
   }
 }
 
@@ -295,8 +298,8 @@ const describeOrphanData = (
   member: Member,
   { dir, holder }: UnexplainedData,
 ): OtherEtcd => {
-  const places = { ...UNKNOWN_LOCATIONS, dataDir: dir }
-  const relation = relationOf(desired, member, places)
+  const locations = { ...UNKNOWN_LOCATIONS, dataDir: dir }
+  const relation = relationOf(desired, member, locations)
   const who =
     holder === undefined ? '' : `, which ${holder.command || 'a process'} (pid ${holder.pid}) has open`
   return {
@@ -304,8 +307,9 @@ const describeOrphanData = (
     inUse: holder !== undefined,
     clause: `holds the data of an etcd member in ${dir}${ownerSuffix(dir)}${who}`,
     next: adviceOnOtherEtcd(desired, {
-      situation: relation === 'beside' ? 'beside' : holder === undefined ? 'data alone' : 'data in use',
-      locations: places,
+      situation:
+        relation === 'beside' ? 'beside' : holder === undefined ? 'data of unknown owner' : 'data in use',
+      locations,
       unit: '',
     }),
     name: `a member's data in ${dir}${ownerSuffix(dir)}`,
@@ -347,15 +351,15 @@ export const adviceOnMovedData = (desired: Desired, host: HostObserved): string 
   })
 
 export const adviceOnSameServiceName = (desired: Desired, member: Member, host: HostObserved): string => {
-  const places = currentMemberOn(host) ?? UNKNOWN_LOCATIONS
-  const relation = relationOf(desired, member, places)
+  const locations = currentMemberOn(host) ?? UNKNOWN_LOCATIONS
+  const relation = relationOf(desired, member, locations)
   const isRunning = host.process !== undefined
   const unit = unitName(desired.layout)
   const SITUATIONS: Readonly<Record<typeof relation, OtherEtcdSituation>> = {
     member: 'moved',
-    data: isRunning ? 'data in use' : 'another at rest',
-    ports: isRunning ? 'ports in use' : 'another at rest',
+    data: isRunning ? 'data in use' : 'stopped other etcd',
+    ports: isRunning ? 'ports in use' : 'stopped other etcd',
     beside: 'name in use',
   }
-  return adviceOnOtherEtcd(desired, { situation: SITUATIONS[relation], locations: places, unit })
+  return adviceOnOtherEtcd(desired, { situation: SITUATIONS[relation], locations, unit })
 }

@@ -35,16 +35,15 @@ export const otherServiceFindings = (
   const keepsPorts = hasRequestedPorts(desired, host)
   const sharesData = (other: EtcdStart): boolean => locationsOf(other)?.dataDir === layout.dataDir
   // A path inside a container is not that of the host.
-  // `foreignEtcd` lists the etcds that run, and `dormantEtcd` the stopped ones.
-  const foreignEtcd = host.otherRunningEtcds.filter(
+  const running = host.otherRunningEtcds.filter(
     (other) => !keepsPorts || (!other.container && sharesData(other)),
   )
-  const dormantEtcd = (host.otherStoppedEtcds ?? []).filter(
+  const stopped = (host.otherStoppedEtcds ?? []).filter(
     (other) => other.name !== unitName(layout) && (!keepsPorts || (other.enabled && sharesData(other))),
   )
   return [
-    ...runningOtherEtcds(desired, member, { ...host, otherRunningEtcds: foreignEtcd }),
-    ...dormantOtherEtcds(desired, member, { ...host, otherStoppedEtcds: dormantEtcd, foundData: [] }),
+    ...runningOtherEtcds(desired, member, { ...host, otherRunningEtcds: running }),
+    ...dormantOtherEtcds(desired, member, { ...host, otherStoppedEtcds: stopped, foundData: [] }),
   ]
     .filter(conflictsWithMember)
     .map(({ clause }) => ({

@@ -1,6 +1,6 @@
 /*
- * Plans `force-new-cluster`, which rebuilds a cluster from one member, the "survivor". `holders` are voters
- * that still have their data, the most recent first.
+ * Plans `force-new-cluster`, which rebuilds a cluster from one member, the "survivor". `votersWithData` is
+ * sorted with the most recent data first.
  */
 
 import { type Desired, stayingAndLeavingMembers, type ForceNewCluster } from '../../cluster/desired.js'
@@ -166,11 +166,8 @@ export const otherMemberFindings = (
     next: 'leave its host out of hosts',
   })),
   ...stayingAndLeavingMembers(desired).flatMap((member) => {
-    const {
-      kind,
-      clause,
-      next = ADVICE[kind] ?? 'leave its host out of hosts',
-    } = classifyHost(desired, observed, member)
+    const { kind, clause, next: ownAdvice } = classifyHost(desired, observed, member)
+    const next = ownAdvice ?? ADVICE[kind] ?? 'leave its host out of hosts'
     if (hostOf(observed, member).hasMemberData) return []
     const about = aboutMembers(member.name)
     if (kind === 'foreign' || kind === 'unlinked')

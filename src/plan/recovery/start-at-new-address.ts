@@ -1,3 +1,4 @@
+/** Restores a lost quorum by starting a stopped member whose address has changed. */
 import type { Desired } from '../../cluster/desired.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { isAtAddressesOf, unitSettings } from '../../etcd/settings/settings.js'

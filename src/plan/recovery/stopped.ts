@@ -1,3 +1,7 @@
+/**
+ * Decides whether stopped members can safely be started before any other work, and plans their start. Without
+ * a quorum, each host's data is read from disk (`OfflineData`); its field `of` has the cluster and member ID.
+ */
 import { shell } from '../../advised-command.js'
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { type Member, quorumOf, hasPeerAddress } from '../../cluster/member.js'
@@ -23,7 +27,6 @@ import { planStages } from '../stages/planners.js'
 import { hostOf } from '../state/hosts.js'
 import { findListedMember, membershipDifferences } from '../state/member-list.js'
 import { type Survivors, hasDataForQuorum, findSurvivors } from '../state/survivors.js'
-/** Decides whether stopped members can safely be started before any other work, and plans their start. */
 
 /**
  * Reports why no member of a stopped cluster may be started: there are competing versions of its data, or a
@@ -68,7 +71,7 @@ export const unsafeStartFindings = (
 
 /**
  * Checks whether a host's data records that the member `memberId` has ever started. etcd 3.5.1 to 3.5.19
- * writes that only to the raft log, and 3.6 only to the database.
+ * writes that only to the WAL, and 3.6 only to the database.
  */
 const recordsStartOf = ({ members, published = [] }: OfflineData, memberId: string): boolean =>
   published.includes(memberId) ||
@@ -84,16 +87,14 @@ const membersUnknownToOthers = ({ votersWithData }: Survivors): readonly string[
       const { memberId } = candidate.of
       // A member publishes its client URLs once it is up. A peer that was down may have missed that, so the
       // peers are counted.
-      const recordsAs = (data: OfflineData, hasStarted: boolean): boolean =>
-        data.members.some(({ id }) => id === memberId) && recordsStartOf(data, memberId) === hasStarted
-      const count = (hasStarted: boolean): number =>
-        votersWithData.filter((entry) => recordsAs(entry, hasStarted)).length
+      const listing = votersWithData.filter(({ members }) => members.some(({ id }) => id === memberId))
+      const aware = listing.filter((data) => recordsStartOf(data, memberId))
+      const unaware = listing.filter((data) => !aware.includes(data))
       // Members of the second bootstrap have recorded each other's start.
-      const unawarePeers = votersWithData.filter((entry) => recordsAs(entry, false))
-      const knowEachOther = unawarePeers.every((one) =>
-        unawarePeers.every(({ of }) => recordsStartOf(one, of.memberId)),
+      const knowEachOther = unaware.every((one) =>
+        unaware.every(({ of }) => recordsStartOf(one, of.memberId)),
       )
-      return recordsAs(candidate, true) && knowEachOther && count(false) >= count(true)
+      return aware.includes(candidate) && knowEachOther && unaware.length >= aware.length
     })
     .map(({ member }) => member)
 
@@ -139,7 +140,7 @@ export const startFindings = (
     : [
         ...(host.adopted
           ? incompleteDataFindings(desired, host)
-          : memberIdentityFindings(desired, member, host, true)),
+          : memberIdentityFindings(desired, member, host, /* isListKnown */ true)),
         ...checkHost({ desired, observed, host, tasks: new Set(['start'] as const) }),
       ]
 }
@@ -148,7 +149,7 @@ export const startFindings = (
 const withPresentLayout = (desired: Desired, { adopted }: HostObserved): Desired =>
   adopted ? { ...desired, layout: adopted.layout } : desired
 
-/** Reports an adopted member without its log or database. Its unit would bootstrap a cluster then. */
+/** Reports an adopted member without its WAL or database. Its unit would bootstrap a cluster then. */
 const incompleteDataFindings = (
   { layout }: Desired,
   { dataIdentity, dataDir }: HostObserved,
@@ -242,12 +243,8 @@ export const withAdviceToDeploy = (plan: Plan, desired: Desired, observed: Obser
 /** Returns the names of the stopped members that a deploy would start; none if it would be blocked. */
 export const startedByDeploy = (desired: Desired, observed: Observed, now: Date): readonly string[] => {
   // A deploy needs every host in hosts.
-  if (
-    stayingAndLeavingMembers(desired).some(
-      ({ name }) => !observed.hosts.some(({ member }) => member === name),
-    )
-  )
-    return []
+  const isObserved = ({ name }: Member): boolean => observed.hosts.some(({ member }) => member === name)
+  if (!stayingAndLeavingMembers(desired).every(isObserved)) return []
   const decision = decideStart(desired, observed, now)
   if (decision?.kind === 'blocked') return []
   const restarted = blocksRestarts(desired, observed) ? [] : desired.members
@@ -317,7 +314,7 @@ const usableVoters = (
     .map((member) => ({ member, host: hostOf(observed, member) }))
     .filter(({ member, host }) => {
       const offlineData = votersWithData.find((entry) => entry.member === member.name)
-      // `holders` always includes the host with the newest data, even if its member was removed.
+      // `votersWithData` always includes the host with the newest data, even if its member was removed.
       const votes =
         offlineData !== undefined &&
         (offlineData.members.length === 0 ||
@@ -393,8 +390,9 @@ const blocksRestarts = (desired: Desired, observed: Observed): boolean =>
 
 /**
  * Chooses stopped members of a running cluster to start now. Normally a rolling restart starts a failed
- * member, because it may need new files. It does not start adopted members, and it cannot run while the
- * database is full. Defragmentation then needs all members, so all are started here.
+ * member, because it may need new files. Two cases are handled here instead: inactive adopted members (set up
+ * by another tool), which a rolling restart skips, and any stopped voter while restarts are blocked, as by a
+ * full database. Its defragmentation needs all members.
  */
 const decideStartWithoutRestart = (
   desired: Desired,
@@ -402,8 +400,9 @@ const decideStartWithoutRestart = (
   now: Date,
 ): StartDecision | undefined => {
   const { cluster, hosts } = observed
-  if (cluster === undefined || cluster.elsewhere || hosts.some(({ unconfirmed }) => unconfirmed))
-    return undefined
+  const hasUnconfirmedChange = hosts.some(({ unconfirmed }) => unconfirmed)
+  const spansSeveralClusters = cluster?.elsewhere !== undefined
+  if (cluster === undefined || spansSeveralClusters || hasUnconfirmedChange) return undefined
   const isBlocked = blocksRestarts(desired, observed)
   const stopped = desired.members.filter((member) => {
     const host = hostOf(observed, member)

@@ -1,7 +1,7 @@
 /**
  * Plans `restart` and `reboot`. A "turn" is the restart of one member, with its hooks and health checks. A
  * "frozen" member has a process that does not answer. If suspended processes cost the quorum, the run only
- * resumes ("thaws") them.
+ * resumes them (the stage `thaw`).
  */
 import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { faultTolerance, quorumOf } from '../../cluster/member.js'

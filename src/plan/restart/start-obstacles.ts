@@ -42,11 +42,9 @@ export const restartObstacleFindings = (
   now: Date,
 ): readonly HostFinding[] => {
   const member = requested.members.find((one) => one.name === name)!
-  const [desired, host, facts] = [
-    desiredFor(requested, member),
-    hostOf(observed, member),
-    bootFactsOf(observed, name),
-  ]
+  const desired = desiredFor(requested, member)
+  const host = hostOf(observed, member)
+  const facts = bootFactsOf(observed, name)
   const work: WorkOnHost = { desired, observed, host, tasks: new Set(['start']) }
   return [
     ...checkHost(work),
@@ -92,9 +90,7 @@ const missingPathFindings = (
     })),
 ]
 
-/**
- * Reports a binary that does not run, or whose release is neither the running one nor a later patch of it.
- */
+/** Reports a binary that does not run, or whose release is not the running one or a later patch of it. */
 const binaryFindings = (observed: Observed, host: HostObserved): readonly HostFinding[] => {
   const change = pendingRelease(observed, host)
   if (change && (minorOf(change.from) !== minorOf(change.to) || isDowngrade([change.from], change.to))) {
@@ -170,8 +166,8 @@ const NOT_PERSISTENT_MESSAGES: Readonly<
 }
 
 /** Reports the paths that a reboot would lose, grouped by cause. */
-const notPersistentFindings = ({ fleeting }: BootFacts): readonly HostFinding[] =>
-  groupBy(fleeting, ({ kind, place }) => `${kind} ${place}`).map((group) => {
+const notPersistentFindings = ({ fleeting: nonPersistentPaths }: BootFacts): readonly HostFinding[] =>
+  groupBy(nonPersistentPaths, ({ kind, place }) => `${kind} ${place}`).map((group) => {
     const [where, next] = NOT_PERSISTENT_MESSAGES[group[0].kind](group[0].place)
     const paths = [...new Set(group.map(({ path }) => path))].join(', ')
     return { kind: 'lost-at-boot' as const, problem: `needs ${paths} on ${where}`, next }
@@ -181,9 +177,9 @@ const notPersistentFindings = ({ fleeting }: BootFacts): readonly HostFinding[] 
 const routeFindings = (
   { ssh: { jumps } }: Desired,
   { ssh, address }: Member,
-  { route, runsAction }: BootFacts,
+  { route, runsAction: runsEtcdDeploy }: BootFacts,
 ): readonly HostFinding[] => {
-  if (runsAction) {
+  if (runsEtcdDeploy) {
     const problem = 'is the machine that runs etcd-deploy, so nothing would see it come back'
     return [{ kind: 'runs-the-action', problem, next: 'run this from another machine' }]
   }

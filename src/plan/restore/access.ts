@@ -73,9 +73,9 @@ const mayAcceptMemberCertificates = (
     const host = hostOf(observed, member)
     if (isPlainUrl(member.clientUrl) || (host.adopted && ignoresCertificateNames(host))) return false
     // In etcd-deploy's layout, the restore replaces a certificate that has another subject.
-    const kept = host.adopted ? [host.files.serverCertificate, host.files.peerCertificate] : []
+    const retained = host.adopted ? [host.files.serverCertificate, host.files.peerCertificate] : []
     const names = [
-      ...kept.map((file) => commonNameOf(file?.text ?? '')),
+      ...retained.map((file) => commonNameOf(file?.text ?? '')),
       ...desired.certificates.subject.flatMap(([type, value]) => when(type === 'CN', value)),
     ]
     return names.some((name) => users?.has(Buffer.from(name).toString('latin1')) ?? true)

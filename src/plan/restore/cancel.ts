@@ -99,10 +99,10 @@ const cancelRestoreFindingsOn = (host: HostObserved, hosts: readonly HostObserve
 }
 
 /**
- * Reports members of an unfinished restore whose hosts are not in `hosts`, as they may have committed it.
- * A blank listed host has lost any commit with its data. A commit is ruled out if a majority is listed
- * and one of them still has its old data in place: all hosts move that data aside before a commit, and a
- * minority cannot be restored alone.
+ * Reports members of an unfinished restore whose hosts are not in `hosts`, as they may have committed it. A
+ * listed host without data is not reported: if it had committed, that commit is lost with its data. A commit
+ * is ruled out if a majority is listed and one of them still has its old data in place: all hosts move that
+ * data aside before a commit, and a minority cannot be restored alone.
  */
 const unlistedRestoreHostFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
   const records = unfinishedRestoresOn(observed.hosts)

@@ -150,13 +150,8 @@ export const newestSnapshotsOfLaterClusters = (
   const newest = [...new Set(all.map((one) => one.clusterId))].map((id) =>
     all.find((one) => one.clusterId === id)!,
   )
-  return newest.slice(
-    0,
-    Math.max(
-      0,
-      newest.findIndex((one) => one.clusterId === clusterId),
-    ),
-  )
+  const position = newest.findIndex((one) => one.clusterId === clusterId)
+  return newest.slice(0, Math.max(0, position))
 }
 
 /**

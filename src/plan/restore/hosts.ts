@@ -1,4 +1,8 @@
-/** Decides which files the hosts of a restore get, and checks that they can take the data. */
+/**
+ * Decides which files the hosts of a restore get, and checks that they can take the data. `host.adopted` is
+ * set if another tool set up the host's member, and `layout.adopted` if the member is to keep that tool's
+ * unit and paths.
+ */
 import { shell } from '../../advised-command.js'
 import type { ChosenSnapshot } from '../../cluster/data/snapshots.js'
 import { type Desired, desiredFor, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
@@ -44,10 +48,10 @@ export const nextStartValue = (host: HostObserved, flag: string): string | undef
   unitSettings(host)?.get(flag).value
 
 /**
- * Checks whether a host's unit is left over from a removed member, and has other data directories than the
- * inputs. That happens if the other members' data was moved later.
+ * Checks whether a host's unit is retired (left over from a removed member), and has other data directories
+ * than the inputs. That happens if the other members' data was moved later.
  */
-const hasOnlyStaleUnit = ({ layout }: Desired, host: HostObserved): boolean =>
+const hasOutdatedRetiredUnit = ({ layout }: Desired, host: HostObserved): boolean =>
   hasRetiredUnit(host) &&
   (nextStartValue(host, 'data-dir') !== layout.dataDir ||
     (nextStartValue(host, 'wal-dir') ?? '') !== walDirFlag(layout))
@@ -55,7 +59,8 @@ const hasOnlyStaleUnit = ({ layout }: Desired, host: HostObserved): boolean =>
 /**
  * Returns the unit and quota with which a restored member starts, and the files that its host lacks. A
  * restore often has few inputs, so it changes no CA and no file of another tool. An etcd-deploy unit is
- * rewritten only if it is stale, if the name, address or a port changes, or if `etcd-args` is set.
+ * rewritten only if it is retired and outdated, if the name, address or a port changes, or if `etcd-args` is
+ * set.
  */
 export const planRestoredHost = (
   { desired, observed }: RestoreSituation,
@@ -69,11 +74,12 @@ export const planRestoredHost = (
   const keepsAddress =
     nextStartValue(host, 'advertise-client-urls') === member.clientUrl && hasAddressesOf(currentUnit, member)
   const keepsUnit =
-    !hasOnlyStaleUnit(desired, host) &&
+    !hasOutdatedRetiredUnit(desired, host) &&
     desired.etcd.args.length === 0 &&
     nextStartValue(host, 'name') === member.name &&
     keepsAddress &&
     nextStartValue(host, 'listen-peer-urls')?.endsWith(`:${desired.etcd.peerPort}`) === true
+  // Plan for the host as it will be when the member starts: it has the restored data, and no process.
   const unit = keepsUnit
     ? currentUnit
     : unitForExistingMember(desired, member, { ...host, hasMemberData: true }, undefined)
@@ -85,19 +91,17 @@ export const planRestoredHost = (
   )
   const hasOtherCa =
     currentUnit !== '' && host.files.ca !== undefined && allDifferences.some(({ aspect }) => aspect === 'ca')
-  const canRenew = !hasOtherCa && desired.certificates.caPem !== ''
-  const hadAddress = currentUnit === '' && hasAddressesOf(host.destroyed?.unitText ?? '', member)
+  const canIssueCertificates = !hasOtherCa && desired.certificates.caPem !== ''
+  const destroyedHadAddress = currentUnit === '' && hasAddressesOf(host.destroyed?.unitText ?? '', member)
+  // Without a CA to issue new ones, a complete and unexpired set of TLS files stays at the same address.
   const keepsTlsFiles =
-    !canRenew &&
-    (keepsAddress || hadAddress) &&
+    !canIssueCertificates &&
+    (keepsAddress || destroyedHadAddress) &&
     !hasExpiredCertificate(host, now) &&
     Object.values(host.files).every((file) => file !== undefined)
   return {
     ...unchanged,
-    ...(!keepsUnit && {
-      unit,
-      quota: settingsFromUnit(unit).quota,
-    }),
+    ...(!keepsUnit && { unit, quota: settingsFromUnit(unit).quota }),
     hasOtherCa,
     differences: allDifferences.filter(({ aspect }) => !(keepsTlsFiles && TLS_ASPECTS.includes(aspect))),
   }
@@ -138,7 +142,7 @@ export const certificateFindings = (
 
 /**
  * Reports members that a restore cannot change: they run in a container, or the inputs would change an
- * adopted layout. This check needs only the first observation.
+ * adopted layout. This check can run before the restore reads anything else from the hosts.
  */
 export const unchangeableFindings = ({
   desired,
@@ -171,10 +175,8 @@ export const ownershipFindings = ({ desired, observed }: RestoreSituation): read
     const host = hostOf(observed, member)
     // A leaving host starts nothing. Only its data is moved aside.
     if (!desired.members.includes(member) && !host.hasMemberData) return []
-    return withSubject(
-      aboutMembers(member.name),
-      otherServiceFindings(desiredFor(desired, member), member, host),
-    )
+    const findings = otherServiceFindings(desiredFor(desired, member), member, host)
+    return withSubject(aboutMembers(member.name), findings)
   })
 
 /** If a restored member keeps its unit, applies deploy's check for unsafe settings to that unit. */
@@ -221,7 +223,7 @@ const restoreDirectoryFindings = (
   member: Member,
 ): readonly HostFinding[] => {
   const [layout, host] = [layoutOf(desired, member), hostOf(observed, member)]
-  const { unrenamable = [], unwritable = [] } = hostFacts.find((trace) => trace.member === member.name) ?? {}
+  const { unrenamable = [], unwritable = [] } = hostFacts.find((facts) => facts.member === member.name) ?? {}
   const { serviceUser, adopted } = layout
   const settings = adopted ? undefined : unitSettings(host)
   const inUnit = settings && {
@@ -238,7 +240,7 @@ const restoreDirectoryFindings = (
     serviceUser: 'service-user',
   }
   const changed = (Object.keys(inputs) as (keyof typeof inputs)[]).filter(
-    (key) => inUnit && inUnit[key] !== wanted[key] && !hasOnlyStaleUnit(desired, host),
+    (key) => inUnit && inUnit[key] !== wanted[key] && !hasOutdatedRetiredUnit(desired, host),
   )
   return [
     ...when(changed.length > 0, {
@@ -253,7 +255,7 @@ const restoreDirectoryFindings = (
       problem: `${path} is a link or a mount point, so it cannot be renamed`,
       next: `mount or link that disk at ${parentOf(path)} instead, or restore to other hosts`,
     })),
-    // Unwritable directories matter only where a restore does not create and correct them itself.
+    // Unwritable directories matter only if another tool chose them. A restore creates and corrects ours.
     ...(host.adopted || (host.hasMemberData && layout.inheritsDirectories) ? unwritable : []).map((path) => ({
       kind: 'not-writable' as const,
       problem: `the user ${serviceUser} cannot write to ${path}`,
@@ -277,12 +279,13 @@ const ourLayoutRestoreFindings = (
 ): readonly HostFinding[] => {
   const { desired, observed } = situation
   const { service, hasMemberData } = hostOf(observed, member)
+  // An existing member or an earlier restore explains files in the data directories.
   const expectsFiles = service.unit !== undefined || restoreRecordOn(situation, member.name) !== undefined
   const asNewMember = newMemberFindings(desired, observed, member, { expectsFiles })
-  const forKeptUnit = existingUnitFindings(situation, planRestoredHost(situation, member, now))
+  const forExistingUnit = existingUnitFindings(situation, planRestoredHost(situation, member, now))
   const findings = [
     ...asNewMember,
-    ...forKeptUnit.filter(({ kind }) => !asNewMember.some((one) => one.kind === kind)),
+    ...forExistingUnit.filter(({ kind }) => !asNewMember.some((one) => one.kind === kind)),
   ]
   if (findings.length > 0 || hasMemberData || expectsFiles) return findings
   const evidence =
@@ -302,13 +305,9 @@ const adoptedRestoreFindings = (
 ): readonly HostFinding[] => {
   const host = hostOf(observed, member)
   if (host.adopted === undefined) {
-    return [
-      {
-        kind: 'restore-needs-service',
-        problem: 'has no etcd service, and the other members were set up by another tool',
-        next: 'restore without this host, then add it with deploy',
-      },
-    ]
+    const problem = 'has no etcd service, and the other members were set up by another tool'
+    const next = 'restore without this host, then add it with deploy'
+    return [{ kind: 'restore-needs-service', problem, next }]
   }
   const [installed, wanted] = [host.binaries.etcd?.version ?? '', desired.release.version]
   return [
@@ -347,9 +346,10 @@ const restoreSpaceFindings = (
 ): readonly HostFinding[] => {
   const [layout, host] = [layoutOf(desired, member), hostOf(observed, member)]
   const { dataDir, walDir, stateDir } = host
-  const leftoverBytes = hostFacts.find((trace) => trace.member === member.name)?.leftoverBytes ?? 0
+  // The new data of an interrupted restore is deleted first, so it counts as free.
+  const leftoverBytes = hostFacts.find((facts) => facts.member === member.name)?.leftoverBytes ?? 0
   const copyBytes = dataDir.mount?.device === stateDir?.mount?.device ? size : 0
-  // The old member needs space for its own WAL until it stops.
+  // `spaceForScratch(0)` is the space for one WAL. The old member needs its own until it stops.
   const walBytes = 2 * spaceForScratch(0)
   return [
     { path: layout.dataDir, free: dataDir.availableBytes + leftoverBytes, need: size + copyBytes + walBytes },

@@ -94,14 +94,14 @@ export const planRestoreKeys = (desired: Desired, observed: Observed, comparison
   const leaseNotes = leasedKeyNotes(surveys)
   const isLeftOutOnRequest = desired.restore?.leases === 'revoke'
   const total = surveys.reduce((sum, { writes }) => sum + writes.size, 0)
-  const skipsVerdict = !doAllMembersServe(desired, observed)
+  const skipsVerify = !doAllMembersServe(desired, observed)
   // A snapshot whose name has a cluster ID was already checked when it was chosen.
   const isForeign =
     snapshot.clusterId === '' &&
     !comparison.contents.members.some(({ id }) => listed.some((row) => row.id === id))
   const plan: Plan = {
     kind: 'ready',
-    stages: planStages({ ...NO_WORK, desired, observed, keysToWrite, skipsVerify: skipsVerdict }),
+    stages: planStages({ ...NO_WORK, desired, observed, keysToWrite, skipsVerify }),
     summary:
       total === 0
         ? `no key of ${snapshot.name} needs to be restored into ${clusterNamed(clusterId)}`
@@ -114,7 +114,7 @@ export const planRestoreKeys = (desired: Desired, observed: Observed, comparison
         isForeign,
         `${snapshot.name} is probably from another cluster: it has none of this one's members`,
       ),
-      ...when(skipsVerdict, 'not every member answers, so the run ends without a health check'),
+      ...when(skipsVerify, 'not every member answers, so the run ends without a health check'),
       ...noKeys.map(({ problem }) => problem),
       ...when(total === 0 && desired.restore?.from.kind === 'latest', NOTHING_IN_LATEST),
       ...(isLeftOutOnRequest ? [] : leaseNotes),

@@ -1,6 +1,7 @@
 /**
  * Determines which cluster a restore would replace, whether it may, and how far an earlier restore got. Each
- * host keeps a record of a restore. It can be rolled back while in the phase `begun`, and is committed after.
+ * host keeps a record of a restore. A restore can be rolled back in the phase `begun`, and is committed in
+ * later ones.
  */
 import { peerAddressOf } from '../../cluster/addresses.js'
 import { firstDestroyedMember, isRestoredFrom } from '../../cluster/data/history.js'
@@ -74,18 +75,16 @@ const REPEAT_WITHIN_MS = 24 * 3_600_000
  */
 const isRepeatOf = (situation: RestoreSituation, record: RestoreRecord): boolean => {
   const { restoreRequest, hostFacts } = situation
-  // Earlier releases did not record `confirm`, but required it to replace a cluster.
+  // Older etcd-deploy releases did not record `confirm`, but required it to replace a cluster.
   const hadConfirm = (record.confirm ?? record.oldClusterId) !== ''
-  const participants = hostFacts.filter((trace) => trace.record?.token === record.token)
+  const participants = hostFacts.filter((facts) => facts.record?.token === record.token)
   const hasLaterBackup = participants.some(
-    (trace) => trace.record?.phase === 'done' && trace.sinceRestore?.hasBackup,
+    (facts) => facts.record?.phase === 'done' && facts.sinceRestore?.hasBackup,
   )
-  return (
-    asksForSameRestore(situation, record) &&
-    participants.every(({ sinceRestore }) => (sinceRestore?.ms ?? 0) < REPEAT_WITHIN_MS) &&
-    (restoreRequest.confirm !== '' ||
-      !(hadConfirm || (restoreRequest.from.kind === 'latest' && hasLaterBackup)))
-  )
+  const isRecent = participants.every(({ sinceRestore }) => (sinceRestore?.ms ?? 0) < REPEAT_WITHIN_MS)
+  const selectsNewerSnapshot = restoreRequest.from.kind === 'latest' && hasLaterBackup
+  const isNewRequest = restoreRequest.confirm === '' && (hadConfirm || selectsNewerSnapshot)
+  return asksForSameRestore(situation, record) && isRecent && !isNewRequest
 }
 
 /** Returns the record of the restore that this run repeats, if the hosts still hold its cluster. */
@@ -212,10 +211,11 @@ export const recordedMembersWithHosts = (
       const isListedThere = [peerAddressOf(member), ...(isOtherMember ? [] : [member.address])].some(
         isRecordedAddress,
       )
-      // A matching name needs confirmation, because a leaving host may have had it. That has no new data.
+      // A matching name is not enough, because a leaving host may have had that name. Such a host gets no
+      // restored data, and lacks the recorded address.
       const { addresses = [], restoring, hasNewData } = hostOf(observed, member)
-      const confirmsName = restoring ? hasNewData === true : addresses.some(isRecordedAddress)
-      return isListedThere || (member.name === name && confirmsName)
+      const isSameHost = restoring ? hasNewData === true : addresses.some(isRecordedAddress)
+      return isListedThere || (member.name === name && isSameHost)
     })
     return { name, peerUrl, host: found && hostOf(observed, found) }
   })

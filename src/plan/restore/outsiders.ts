@@ -36,11 +36,11 @@ const hostsWithoutData = ({ desired, observed }: RestoreSituation): readonly Hos
     const { hasMemberData, service, destroyed, addresses = [] } = hostOf(observed, member)
     if (hasMemberData) return []
     const { name, settings } = inputsFromUnit(service.unit?.text ?? destroyed?.unitText ?? '')
-    const confirmsName = name === member.name
-    // After a move, a unit keeps its first peer URL, unless the member has `listen=` or `peer=`.
-    const firstUrls = confirmsName ? settings.urls('initial-advertise-peer-urls') : []
-    const oldAddresses = firstUrls.map((peerUrl) => peerAddressOf({ peerUrl }))
-    return { member, hasRecordOfName: confirmsName, addresses: [...addresses, ...oldAddresses] }
+    const hasRecordOfName = name === member.name
+    // After a change of address, this flag keeps the old URL, unless `hosts` sets `listen=` or `peer=`.
+    const initialUrls = hasRecordOfName ? settings.urls('initial-advertise-peer-urls') : []
+    const oldAddresses = initialUrls.map((peerUrl) => peerAddressOf({ peerUrl }))
+    return { member, hasRecordOfName, addresses: [...addresses, ...oldAddresses] }
   })
 
 /**

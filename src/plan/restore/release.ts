@@ -1,4 +1,4 @@
-/** Decides which release the members of a restore get, and checks that it can read the snapshot. */
+/** Decides which etcd release the members of a restore get, and checks that it can read the snapshot. */
 import type { ChosenSnapshot } from '../../cluster/data/snapshots.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { compareMinors, isDowngrade, lowestVersion, minorOf, parseVersion } from '../../cluster/version.js'
@@ -16,6 +16,7 @@ import {
 import { hostOf } from '../state/hosts.js'
 import { uncommittedRestore, type RestoreSituation } from './old-cluster.js'
 
+/** A retired unit is the disabled one that a removed member leaves behind. */
 const hasUnitInUse = (host: HostObserved): boolean => host.service.unit !== undefined && !hasRetiredUnit(host)
 
 /** Returns the oldest minor version that the old cluster accepts, or the snapshot's if no host shows it. */
@@ -27,7 +28,7 @@ const minorBeforeRestore = ({ desired, observed }: RestoreSituation, snapshot: C
 
 /** Returns the oldest installed release, preferring those that can read the snapshot; empty if none. */
 const installedRelease = ({ desired, observed }: RestoreSituation, snapshot: ChosenSnapshot): string => {
-  // A destroy removes the unit, but leaves the release on which the old data ran.
+  // A destroy removes the unit, but leaves the release that ran the renamed data directory ("old data").
   const ranOldData = (version: string): boolean =>
     snapshot.isOldData === true && minorOf(version) === snapshot.minor && canBumpRevision(version)
   const hosts = desired.members.map((member) => hostOf(observed, member))
@@ -51,12 +52,16 @@ const installedRelease = ({ desired, observed }: RestoreSituation, snapshot: Cho
 export const restoreVersion = (situation: RestoreSituation, snapshot: ChosenSnapshot): string => {
   const { release, minor } = snapshot
   const installed = installedRelease(situation, snapshot)
+  // An upgrade is paused if the cluster and the snapshot are still at one minor version, and the installed
+  // release is of a later one. Staying at the earlier one needs a known patch of it, and a cluster that
+  // another tool did not set up, because a restore cannot replace that tool's binaries.
   const wouldUpgrade =
     minor === minorBeforeRestore(situation, snapshot) &&
     minor in BEST_PATCH &&
     compareMinors(installed, `${minor}.0`) > 0 &&
     !situation.desired.layout.adopted
-  // In a paused upgrade, an upgraded member may have taken the snapshot.
+  // In a paused upgrade, the member that took the snapshot may run a later minor version than its data has.
+  // Its release would complete the upgrade.
   const isReleaseUsable = canBumpRevision(release) && ['', minorOf(release)].includes(minor)
   return (
     situation.desired.release.version ||
@@ -85,19 +90,18 @@ export const stopAfterFindings = (
   if (!holdsMembersBack(desired, observed)) return []
   const { version } = desired.release
   const withoutVersion = { ...desired, release: { ...desired.release, version: '' } }
-  const defaultVersion = restoreVersion({ ...situation, desired: withoutVersion }, snapshot)
-  const previous = canBumpRevision(defaultVersion)
-    ? defaultVersion
-    : (BEST_PATCH[minorOf(defaultVersion)] ?? defaultVersion)
-  const canDowngrade = isDowngrade([version], previous) && !desired.layout.adopted
-  const undoAdvice = canDowngrade ? `restore with version ${previous}` : undefined
+  const fallback = restoreVersion({ ...situation, desired: withoutVersion }, snapshot)
+  // To undo the upgrade, advise the release chosen without `version`, or a patch of it that can restore.
+  const undoVersion = canBumpRevision(fallback) ? fallback : (BEST_PATCH[minorOf(fallback)] ?? fallback)
+  const canDowngrade = isDowngrade([version], undoVersion) && !desired.layout.adopted
+  const undoAdvice = canDowngrade ? `restore with version ${undoVersion}` : undefined
   const upgrade = upgradeCompletedByRestore(situation, snapshot)
-  if (upgrade)
-    return [
-      stopAfterExceededFinding(upgrade, version, minorOf(previous) === upgrade.from ? undoAdvice : undefined),
-    ]
-  // Do not advise a patch release that cannot restore.
-  return when(canDowngrade && previous === installedRelease(situation, snapshot), {
+  if (upgrade) {
+    const advice = minorOf(undoVersion) === upgrade.from ? undoAdvice : undefined
+    return [stopAfterExceededFinding(upgrade, version, advice)]
+  }
+  // A patch upgrade is refused only if it can be undone by a restore with the installed release.
+  return when(canDowngrade && undoVersion === installedRelease(situation, snapshot), {
     kind: 'stage-cannot-pause',
     about: aboutInput('stop-after'),
     problem: `cannot pause a restore, which would upgrade every member to ${version}`,
@@ -114,7 +118,7 @@ export const releaseFindings = (
   { minor }: Pick<ChosenSnapshot, 'minor'>,
   isAdopted = false,
 ): readonly Finding[] => {
-  // A restore does not change an adopted release, and a deploy cannot while the cluster is down.
+  // A restore does not replace another tool's binaries, and a deploy cannot while the cluster is down.
   const advice = (release: string): string =>
     isAdopted
       ? `replace etcd and its tools on each host with those of ${release} and run again, or restore to blank hosts with version: ${release}`

@@ -1,4 +1,7 @@
-/** Plans a new restore. `resume.ts` plans the rest of a committed one. */
+/**
+ * Plans a new restore. Once a restore is committed, it can no longer be rolled back to the old data, and
+ * `resume.ts` plans the rest.
+ */
 import { firstDestroyedMember } from '../../cluster/data/history.js'
 import { isRestoreUnfinished, lostRevisions, type RestoreRecord } from '../../cluster/data/restore-record.js'
 import type { ChosenSnapshot } from '../../cluster/data/snapshots.js'
@@ -61,15 +64,10 @@ export const withRestoreTarget = <S extends RestoreSituation>(
   situation: S,
   { version, token }: Pick<RestoreRecord, 'version' | 'token'>,
 ): S => {
-  const [{ observed }, desired] = [
-    situation,
-    withRetainedSourceAddresses(situation.desired, situation.observed),
-  ]
-  const withFlags = withRetainedFlags(
-    withToken(desired, desired.etcd.clusterToken || token),
-    desired,
-    observed,
-  )
+  const { observed } = situation
+  const desired = withRetainedSourceAddresses(situation.desired, observed)
+  const withClusterToken = withToken(desired, desired.etcd.clusterToken || token)
+  const withFlags = withRetainedFlags(withClusterToken, desired, observed)
   return { ...situation, desired: { ...withFlags, release: { ...desired.release, version } } }
 }
 
@@ -89,16 +87,15 @@ export const preflightFindings = (
   now: Date,
 ): readonly Finding[] => {
   const { desired, observed } = situation
+  // Reuse deploy's check of `etcd-args`, which adds its findings to a plan: here an empty one.
   const flagCheck = blockNewUnsafeFlags(blocked('', {}), { ...desired, operation: 'deploy' }, observed)
+  const hasAdoptedMember = observed.hosts.some(({ adopted }) => adopted)
+  const keepsOtherToolUnits = desired.adoptedLayouts !== undefined
   return [
-    ...releaseFindings(
-      desired.release.version,
-      snapshot,
-      observed.hosts.some(({ adopted }) => adopted),
-    ),
+    ...releaseFindings(desired.release.version, snapshot, hasAdoptedMember),
     ...stopAfterFindings(situation, snapshot),
     ...unknownFlagFindings(desired, desired.release.version),
-    ...(desired.adoptedLayouts
+    ...(keepsOtherToolUnits
       ? []
       : [...peerNameFindings(desired, observed), ...multipleCnFindings(desired, desired)]),
     ...(flagCheck.kind === 'blocked' && !uncommittedRestore(situation) ? flagCheck.findings : []),
@@ -114,6 +111,7 @@ export interface VerifiedSnapshot {
   readonly snapshot: ChosenSnapshot
   readonly contents: SnapshotContents
   readonly clients: Clients
+  /** Old members whose hosts are not in `hosts`. */
   readonly outsiders: readonly Outsider[]
   /** Why the snapshot's authentication refuses `etcd-user`; absent if it does not, or that is not set. */
   readonly loginRefusal?: AuthenticationRefusal | undefined
@@ -146,6 +144,8 @@ export const planRestore = (situation: RestoreSituation, verified: VerifiedSnaps
     ...readyRestorePlan(situation, hosts, {
       sha256: snapshot.sha256,
       revokesLeases: situation.restoreRequest.leases === 'revoke',
+      // The members that need each stage, in order: install files, build the new data, stop the old member,
+      // commit (`closed`: the service cannot start before that), and start on the new data (`opening`).
       unprepared: hosts.filter(isUnprepared).map(({ member }) => member.name),
       building: desired.members.map(({ name }) => name),
       stopping: allNames,
@@ -168,7 +168,7 @@ export const planRestore = (situation: RestoreSituation, verified: VerifiedSnaps
  */
 export const readyRestorePlan = (
   { desired, observed }: RestoreSituation,
-  firstStarts: readonly RestoredHost[],
+  firstStartHosts: readonly RestoredHost[],
   restore: RestoreFacts,
   hasAllMembers = true,
 ): Omit<ReadyPlan, 'summary'> => {
@@ -176,18 +176,11 @@ export const readyRestorePlan = (
   const snapshotOn = backsUp
     ? { member: desired.members[0]!.name, reason: 'the first backup of the restored cluster' }
     : undefined
+  const skipsVerify = !hasAllMembers
   return {
     kind: 'ready',
-    stages: planStages({
-      ...NO_WORK,
-      desired,
-      observed,
-      firstStartHosts: firstStarts,
-      restore,
-      snapshotOn,
-      skipsVerify: !hasAllMembers,
-    }),
-    units: firstStarts.map(({ member, unit }) => ({ member: member.name, text: unit })),
+    stages: planStages({ ...NO_WORK, desired, observed, firstStartHosts, restore, snapshotOn, skipsVerify }),
+    units: firstStartHosts.map(({ member, unit }) => ({ member: member.name, text: unit })),
   }
 }
 

@@ -1,4 +1,4 @@
-/** Resumes a restore that was interrupted after its commit. */
+/** Resumes a restore that was interrupted after its commit, when it could no longer be rolled back. */
 import { isRestoreUnfinished, type RestoreRecord } from '../../cluster/data/restore-record.js'
 import { blocked } from '../blocked.js'
 import { when, withSubject } from '../findings.js'
@@ -18,11 +18,11 @@ export const planResumedRestore = (situation: RestoreSituation, record: RestoreR
   if (refusal) return refusal
   const { desired } = situation
   const { clusterId, snapshot } = record
-  const participants = situation.hostFacts.filter((trace) => trace.record?.token === record.token)
+  const participants = situation.hostFacts.filter((facts) => facts.record?.token === record.token)
   const pending = participants
-    .filter((trace) => isRestoreUnfinished(trace.record))
+    .filter((facts) => isRestoreUnfinished(facts.record))
     .map(({ member }) => member)
-  const isDone = pending.length === 0 && participants.some((trace) => trace.record?.phase === 'done')
+  const isDone = pending.length === 0 && participants.some((facts) => facts.record?.phase === 'done')
   const hosts = planRestoredHosts(situation, now).filter(({ member }) => pending.includes(member.name))
   const findings = isDone
     ? []
@@ -34,19 +34,14 @@ export const planResumedRestore = (situation: RestoreSituation, record: RestoreR
         ),
       ]
   if (findings.length > 0) return blocked('an earlier restore must be finished first', { findings })
-  const opening = isDone ? [] : participants.map(({ member }) => member)
-  const missing = isDone ? [] : Object.keys(record.members).filter((name) => !opening.includes(name))
-  // `closed` hosts cannot start their service yet, and `opening` hosts start it on the new data.
-  const restore = {
-    sha256: snapshot.sha256,
-    unprepared: [],
-    building: [],
-    stopping: [],
-    closed: pending,
-    opening,
-  }
+  const toStart = isDone ? [] : participants.map(({ member }) => member)
+  const missing = isDone ? [] : Object.keys(record.members).filter((name) => !toStart.includes(name))
+  // The hosts that still need each stage. Only the last two stages remain: to commit (`closed`, because the
+  // service cannot start before that), and to start etcd on the new data (`opening`).
+  const remaining = { unprepared: [], building: [], stopping: [], closed: pending, opening: toStart }
+  const hasAllMembers = missing.length === 0
   return {
-    ...readyRestorePlan(situation, hosts, restore, missing.length === 0),
+    ...readyRestorePlan(situation, hosts, { sha256: snapshot.sha256, ...remaining }, hasAllMembers),
     clusterId,
     summary: isDone
       ? `cluster ${clusterId} was already restored from ${snapshot.name}`

@@ -37,7 +37,8 @@ export const needsTlsFiles = (host: AdoptedMember): boolean =>
   !usesAddedTlsFiles(host) && portsWithoutCertificate(nextStartFlags(host)).length > 0
 
 /**
- * Returns what a member's drop-in must add for the step of `desired`; undefined without a step, or if the
+ * Returns what our systemd drop-in must add for a step of the migration: `listen` adds a TLS listener for
+ * clients, `peers` moves the peers to TLS, and `close` ends plain HTTP. Undefined without a step, or if the
  * member serves no plain HTTP. A port that has a certificate keeps it.
  */
 export const tlsRequestFor = (
@@ -68,11 +69,15 @@ export const tlsRequestFor = (
 
 /**
  * Returns a new member's flags for the other tool's own files. Each port whose certificate is set only in the
- * drop-in of `model` gets plain HTTP, so that the new member, like the others, can start without the drop-in.
+ * drop-in of `existing`, the member that the new one copies, gets plain HTTP, so that the new member, like
+ * the others, can start without the drop-in.
  */
-export const withoutDropInTls = (model: AdoptedMember, flags: readonly EtcdFlag[]): readonly EtcdFlag[] => {
-  if (!usesAddedTlsFiles(model)) return flags
-  const start = startConfigOf(model)
+export const withoutDropInTls = (
+  existing: AdoptedMember,
+  flags: readonly EtcdFlag[],
+): readonly EtcdFlag[] => {
+  if (!usesAddedTlsFiles(existing)) return flags
+  const start = startConfigOf(existing)
   const isOtherToolFile = ({ path }: TextFile): boolean => !isOurOverrideFile({ path })
   const files = {
     units: start.units.filter(isOtherToolFile),
@@ -117,8 +122,8 @@ export const firstCertificateRequest = (
 }
 
 /**
- * Forecasts a member after its ports without a certificate have got the added TLS files. The issuer's
- * certificate is a placeholder for the member's, and `names` marks it as a forecast.
+ * Predicts a member's facts once its ports without a certificate have the added TLS files. The issuer's
+ * certificate is a placeholder for the member's. Only a predicted certificate has the field `names`.
  */
 export const withAddedTlsFiles = (host: AdoptedMember, { certificates }: TargetState): HostObserved => {
   const { caPem, issuerPem = caPem, subject } = certificates

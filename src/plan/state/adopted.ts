@@ -1,4 +1,8 @@
-/** An adopted member was installed by another tool. A deploy changes it through a systemd drop-in. */
+/**
+ * An adopted member was installed by another tool. A deploy changes it through a systemd drop-in.
+ * `host.adopted` has the facts about its unit, and `layout.adopted` the binary and TLS paths that the tool
+ * chose.
+ */
 import type { AdoptedFact, HostObserved } from '../../cluster/observed-host.js'
 import { overridePaths } from '../../cluster/paths.js'
 import { nextStartVariables } from '../../etcd/settings/environment.js'
@@ -12,19 +16,21 @@ export const isAdopted = (host: HostObserved): host is AdoptedMember => host.ado
 /** Returns everything that decides how systemd starts an adopted member. */
 export const startConfigOf = ({ adopted, environment, process }: AdoptedMember): StartConfig => {
   const { dropIn } = overridePaths(adopted.layout)
-  const { unitText, config: copy } = adopted.override
+  // `override` has our drop-in, and our edited copy of the other tool's config file.
+  const { unitText, config: ourConfig } = adopted.override
   const units = [...adopted.units, ...(unitText === undefined ? [] : [{ path: dropIn, unitText }])]
+  const configs = [adopted.config, ourConfig]
   return {
     units: units.map(({ path, unitText: text }) => ({ path, text })),
     variables: environment ? nextStartVariables(environment, { without: dropIn }) : [],
     argv: process?.argv,
-    configs: [adopted.config, copy].flatMap((file) => (file ? { path: file.path, text: file.lines } : [])),
+    configs: configs.flatMap((file) => (file ? { path: file.path, text: file.lines } : [])),
   }
 }
 
 /**
- * Checks whether the hosts run another tool's cluster that uses no CA: it has plain HTTP, or self-signed
- * certificates (auto-TLS).
+ * Checks whether the hosts run another tool's cluster, adopted or in containers, that uses no CA: it has
+ * plain HTTP, or self-signed certificates (auto-TLS).
  */
 export const runsWithoutCa = (hosts: readonly HostObserved[]): boolean =>
   hosts.some(({ adopted, container }) => adopted ?? container) &&

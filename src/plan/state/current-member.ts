@@ -53,16 +53,16 @@ const pathsAndPortsOf = (host: HostObserved): EtcdLocations | undefined => {
   if (process)
     return locationsOf({
       argv: process.argv,
-      variables: byName(environment && processVariables(environment)),
+      variables: variableValuesByName(environment && processVariables(environment)),
     })
   const unitText = service.unit?.text
   if (unitText === undefined) return undefined
   return locationsOf({
     argv: [],
     unitText,
-    variables: byName(environment && nextStartVariables(environment)),
+    variables: variableValuesByName(environment && nextStartVariables(environment)),
   })
 }
 
-const byName = (variables: readonly Variable[] = []): Readonly<Record<string, string>> =>
+export const variableValuesByName = (variables: readonly Variable[] = []): Readonly<Record<string, string>> =>
   Object.fromEntries(variables.map(({ name, value = '' }) => [name, value]))

@@ -35,12 +35,8 @@ export const estimateDefragGain = (
   { member, isLeader, dbSize, dbSizeInUse }: MemberStatus,
 ): DefragGain => {
   if (dbSize === undefined || dbSizeInUse === undefined) {
-    return {
-      member,
-      isLeader,
-      isWorthwhile: false,
-      clause: 'it does not report how much of its database is in use',
-    }
+    const clause = 'it does not report how much of its database is in use'
+    return { member, isLeader, isWorthwhile: false, clause }
   }
   const unused = Math.max(0, dbSize - dbSizeInUse)
   return {

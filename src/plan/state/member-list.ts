@@ -42,13 +42,8 @@ export const membershipDifferences = (
       const detail = moved
         ? `is in the member list with the peer URL ${moved.peerUrls.join(', ')}, expected ${member.peerUrl}`
         : `is not a member of ${clusterNamed(cluster.clusterId)}`
-      return [
-        {
-          kind: moved ? 'peer-url-differs' : 'not-a-member',
-          about: { kind: 'requested-member', member },
-          detail,
-        },
-      ]
+      const kind = moved ? 'peer-url-differs' : 'not-a-member'
+      return [{ kind, about: { kind: 'requested-member', member }, detail }]
     }),
     ...extra
       .filter(({ name }) => name === '' || !members.some((member) => member.name === name))

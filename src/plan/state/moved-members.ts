@@ -74,22 +74,17 @@ export const findMovedMembers = (desired: Desired, observed: Observed): readonly
   if (cluster === undefined) return []
   return desired.members.flatMap((member) => {
     const host = hosts.find((candidate) => candidate.member === member.name)
-    const row = host && listEntryOfHost(desired, host, cluster)
-    if (row === undefined || row.isLearner) return []
+    const listEntry = host && listEntryOfHost(desired, host, cluster)
+    if (listEntry === undefined || listEntry.isLearner) return []
     if (findListedMember(cluster, member.peerUrl)) return []
     // The only member of a cluster has no peers that could show it to be up.
     const answers = cluster.statuses?.some((status) => status.member === member.name) === true
-    const up = answers || hosts.some(({ connectedPeerIds }) => connectedPeerIds?.includes(row.id) === true)
+    const isServing =
+      answers || hosts.some(({ connectedPeerIds }) => connectedPeerIds?.includes(listEntry.id) === true)
     const { address, addressOptions } = inputsFromUnit(host?.service.unit?.text ?? '')
-    const was = address === undefined || host?.adopted ? undefined : { address, ...addressOptions }
-    return [
-      {
-        member,
-        listEntry: row,
-        isServing: up,
-        ...(was && [was, member].some(hasAddressOptions) && { oldAddressing: was }),
-      },
-    ]
+    const oldAddressing = address === undefined || host?.adopted ? undefined : { address, ...addressOptions }
+    const usesOptions = oldAddressing && [oldAddressing, member].some(hasAddressOptions)
+    return { member, listEntry, isServing, ...(usesOptions && { oldAddressing }) }
   })
 }
 

@@ -1,4 +1,7 @@
-/** Decides what happens to a member's old unit and drop-ins when the member gets a new layout. */
+/**
+ * Decides what happens to a member's old unit and drop-ins when the member gets a new layout (unit, paths and
+ * user). In `units`, the main unit comes first, and then its drop-ins.
+ */
 import type { Desired, Layout } from '../../cluster/desired.js'
 import type { AdoptedFact, DiscoveredService, HostObserved, UnitFile } from '../../cluster/observed-host.js'
 import { overridePaths, STATE_DIR, unitPath } from '../../cluster/paths.js'
@@ -16,9 +19,9 @@ import { managerOf } from './current-member.js'
  * tool's unit, and for one that was damaged by hand.
  */
 export const hasOtherPathsOrUser = (unitText: string, layout: Layout): boolean => {
-  const { binDir, caDir, serviceUser, hasOurNames } = inputsFromUnit(unitText)
+  const { binDir, caDir, serviceUser, hasOurNames: hasOurTlsPaths } = inputsFromUnit(unitText)
   // A unit that was damaged by hand is rewritten by an ordinary restart.
-  const isIntact = isOurUnit(unitText) && hasOurNames && binDir !== undefined
+  const isIntact = isOurUnit(unitText) && hasOurTlsPaths && binDir !== undefined
   return (
     isIntact && (binDir !== layout.binDir || caDir !== layout.caDir || serviceUser !== layout.serviceUser)
   )
@@ -54,14 +57,14 @@ export const localDropIns = ({ units, layout }: AdoptedFact): readonly UnitFile[
 /** Returns the files that are removed when a member gets the unit of `to`. */
 export const obsoleteFiles = (host: AdoptedMember, to: Layout): readonly string[] => {
   const { adopted } = host
-  const { layout, override } = adopted
+  const { layout, override: ourFiles } = adopted
   if (managerOf(host) === 'etcd-deploy') return when(layout.serviceName !== to.serviceName, unitPath(layout))
   return [
     ...localDropIns(adopted)
       .filter(overridesStartSettings)
       .map(({ path }) => path),
-    ...when(override.unitText !== undefined, overridePaths(layout).dropIn),
-    ...(override.config === undefined ? [] : [override.config.path]),
+    ...when(ourFiles.unitText !== undefined, overridePaths(layout).dropIn),
+    ...(ourFiles.config === undefined ? [] : [ourFiles.config.path]),
   ]
 }
 
@@ -95,9 +98,9 @@ export const oldUnitWarnings = (host: AdoptedMember, to: Layout, unit: string): 
   const keysIn = (text: string) => parseUnit(text).map(({ key }) => key)
   const variablesOf = ({ environment = { given: [] } }: HostObserved) =>
     nextStartVariables(environment).map(({ name }) => name)
-  const keptNames = [...keysIn(unit), ...variablesOf(withoutOldUnit(host, to))]
+  const remainingNames = [...keysIn(unit), ...variablesOf(withoutOldUnit(host, to))]
   const lostNames = [...files.flatMap(({ unitText }) => keysIn(unitText)), ...variablesOf(host)].filter(
-    (name) => !keptNames.includes(name) && !REPLACED_UNIT_KEYS.test(name) && !name.startsWith('ETCD_'),
+    (name) => !remainingNames.includes(name) && !REPLACED_UNIT_KEYS.test(name) && !name.startsWith('ETCD_'),
   )
   return [
     ...when(

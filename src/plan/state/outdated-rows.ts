@@ -19,7 +19,7 @@ export interface HostWithoutData {
 const peerAddressesOf = ({ peerUrls }: MemberListed): readonly string[] =>
   peerUrls.map((peerUrl) => canonicalAddress(peerAddressOf({ peerUrl })))
 
-/** `knownMembers` puts the ID or the peer address in place of a missing name. */
+/** `membersInDatabase` puts the ID or the peer address in place of a missing name. */
 const isNameless = (row: MemberListed): boolean => ['', row.id, ...peerAddressesOf(row)].includes(row.name)
 
 /**

@@ -19,7 +19,7 @@ import { unitTextOf } from './current-member.js'
 /** The inputs that match a unit. The unit is ours, or is another tool's that `layout: own` will replace. */
 export interface PresentUnit extends UnitInputs {
   readonly hasOurUnit: boolean
-  /** Undefined if this action has set the member up. */
+  /** The settings taken over from another tool's unit. Undefined if the member never had such a unit. */
   readonly inherited: InheritedSettings | undefined
 }
 
@@ -126,6 +126,6 @@ export const mostCommon = <T>(values: readonly (T | undefined)[], fallback: T): 
  * the members, or else `fallback`.
  */
 export const unsetInputResolver =
-  (request: Desired) =>
+  (desired: Desired) =>
   <T>(input: RetainedInput, value: T, found: readonly (T | undefined)[], fallback = value): T =>
-    isInputSet(request, input) ? value : mostCommon(found, fallback)
+    isInputSet(desired, input) ? value : mostCommon(found, fallback)

@@ -1,4 +1,7 @@
-/** Works out which members still have their data after a loss of quorum. */
+/**
+ * Works out which members still have their data after a loss of quorum. In each host's `OfflineData`, `of`
+ * has the cluster and member ID, and `perhaps` the members that only its database lists.
+ */
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { quorumOf, hasPeerAddress } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -66,27 +69,29 @@ export const findSurvivors = (
   const voters = reference.members
     .filter(({ isLearner }) => !isLearner)
     .sort((one, other) => indexInHosts(one) - indexInHosts(other))
-  const holders = usable.filter((entry) => entry === newestVoter || isDataOfVoter(entry, reference.members))
-  const withoutData = voters.filter(({ id }) => !holders.some(({ of }) => of.memberId === id))
+  const votersWithData = usable.filter(
+    (entry) => entry === newestVoter || isDataOfVoter(entry, reference.members),
+  )
+  const withoutData = voters.filter(({ id }) => !votersWithData.some(({ of }) => of.memberId === id))
   const namesInHosts = everyone.map(({ name }) => name)
   const nameOf = (entry: MemberListed): string =>
     everyone[indexInHosts(entry)]?.name ?? (entry.name || entry.id)
   return {
     clusterId,
-    votersWithData: holders,
+    votersWithData,
     // If the database lists no members, assume those in `hosts`.
     missing:
       voters.length > 0
         ? withoutData.filter(({ name }) => name !== '').map(nameOf)
-        : namesInHosts.filter((name) => !holders.some(({ member }) => member === name)),
+        : namesInHosts.filter((name) => !votersWithData.some(({ member }) => member === name)),
     possibleMembers: (reference.perhaps ?? [])
       .filter(({ id }) => !clusterData.some(({ of }) => of.memberId === id))
       .map(nameOf),
     unstarted: withoutData.filter(({ name }) => name === '').map(nameOf),
     quorum: quorumOf(voters.length || namesInHosts.length),
-    majorities: usable.flatMap(({ members, perhaps = [] }) => [
+    majorities: usable.flatMap(({ members, perhaps: uncertain = [] }) => [
       ...majorityOf(members, usable),
-      ...(perhaps.length === 0 ? [] : majorityOf([...members, ...perhaps], usable)),
+      ...(uncertain.length === 0 ? [] : majorityOf([...members, ...uncertain], usable)),
     ]),
     otherClusters: offlineData.filter(({ of }) => of.clusterId !== clusterId),
     unreadableHosts: hosts
@@ -169,6 +174,6 @@ export const whyNotForceable = ({
   if (valuesInEffect(service.unit?.text ?? '', 'Type').at(-1) !== 'notify')
     return 'its unit does not report when etcd is ready'
   if (adopted.layout.walDir !== '') return 'its WAL is outside its data directory'
-  const shared = exposedParents.find(({ of }) => of === 'data')
-  return shared && `users other than root can write to ${shared.path}`
+  const exposed = exposedParents.find(({ of }) => of === 'data')
+  return exposed && `users other than root can write to ${exposed.path}`
 }

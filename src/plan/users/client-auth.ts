@@ -52,13 +52,13 @@ export const authConfigOfRunningMember = (
   return { member, acceptsCnLogin, etcdctlUser: '', gatewayUser, plainAddresses: [], isNew: false }
 }
 
-/** A forecast process has no environment, so the variables of its unit are used instead. */
+/** A process that is predicted for a later step has no environment, so its unit's variables are used. */
 const effectiveFlags = (host: HostObserved): readonly EtcdFlag[] =>
   host.environment?.process
     ? (serviceSettings(host)?.knownFlags ?? [])
     : [unitSettings(host), runningSettings(host)].flatMap((settings) => settings?.knownFlags ?? [])
 
-/** Returns each member's client authentication settings. The observed state may be a forecast. */
+/** Returns each member's client authentication settings. `observed` may be predicted for a later step. */
 export const authConfigsOf = (desired: Desired, observed: Observed): readonly ClientAuthConfig[] =>
   desired.members.map((member) => {
     const host = hostOf(observed, member)
@@ -67,19 +67,22 @@ export const authConfigsOf = (desired: Desired, observed: Observed): readonly Cl
     const flags = isForeign ? effectiveFlags(host) : memberFlags(desiredFor(desired, member), member)
     const checksCommonNames = !adopted || hasCertificateLogin(flags)
     const acceptsCnLogin = member.clientUrl.startsWith('https:') && checksCommonNames
-    const file = files[`${adopted?.layout.adopted?.clientPair ?? 'server'}Certificate`]
-    // A forecast certificate, which is yet to be issued, has the field `names`. An adopted member's first one
-    // also has `subject`; a renewed one keeps its old subject.
-    const isNew = !isForeign && (file === undefined || 'names' in file || !host.hasMemberData)
-    const isUserKnown = acceptsCnLogin && (isNew || !observed.users?.withOtherPair.includes(member.name))
-    const cnOf = (one: typeof file): string =>
-      isNew || (one && 'subject' in one)
+    // etcdctl uses the server certificate, or the one that `clientPair` selects for an adopted member.
+    const clientCertificate = files[`${adopted?.layout.adopted?.clientPair ?? 'server'}Certificate`]
+    // Only a certificate that this run has yet to issue has the field `names`. It also has `subject` if it is
+    // an adopted member's first, which gets the requested subject. A renewed one keeps its old subject.
+    const isNew =
+      !isForeign && (clientCertificate === undefined || 'names' in clientCertificate || !host.hasMemberData)
+    const usesUnknownCertificate = observed.users?.withOtherPair.includes(member.name)
+    const isUserKnown = acceptsCnLogin && (isNew || !usesUnknownCertificate)
+    const cnOf = (certificate: typeof clientCertificate): string =>
+      isNew || (certificate && 'subject' in certificate)
         ? commonNameIn(desired.certificates.subject)
-        : commonNameOf(one?.text ?? '')
+        : commonNameOf(certificate?.text ?? '')
     return {
       member: member.name,
       acceptsCnLogin,
-      etcdctlUser: isUserKnown ? cnOf(file) : '',
+      etcdctlUser: isUserKnown ? cnOf(clientCertificate) : '',
       gatewayUser: checksCommonNames && servesGateway(flags) ? cnOf(files.serverCertificate) : '',
       plainAddresses: socketsOf(flags, 'listen-client-urls').flatMap(({ isPlain, address }) =>
         when(isPlain, address),
@@ -133,10 +136,8 @@ export const lockOutFindings = (desired: Desired, auth: ClusterAuth): readonly F
   const deployUsers = deployUserNames(desired, authConfigs)
   const membersWith = (test: (authConfig: ClientAuthConfig) => boolean) =>
     authConfigs.filter(test).map(({ member }) => member)
-  const [withoutEtcdctlUser, withoutCertificateLogin] = [
-    membersWith(({ etcdctlUser }) => etcdctlUser === ''),
-    membersWith((authConfig) => !authConfig.acceptsCnLogin),
-  ]
+  const withoutEtcdctlUser = membersWith(({ etcdctlUser }) => etcdctlUser === '')
+  const withoutCertificateLogin = membersWith(({ acceptsCnLogin }) => !acceptsCnLogin)
   const byCertificate = users.filter(({ usesPassword }) => !usesPassword).map(({ name }) => name)
   return [
     ...when(willAuthBeOn && !currentAuth.isOn && etcdUser === undefined && withoutEtcdctlUser.length > 0, {

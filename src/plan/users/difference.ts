@@ -36,6 +36,7 @@ const canonicalPermissions = (permissions: readonly Permission[]): string =>
     .map((right) => [...new Set(permissions.filter((one) => grantsAccess(one, right)).map(rangeKey))].sort())
     .join('\n')
 
+/** `grants` and `revokes` are permissions, and `gains` and `loses` are roles. */
 type PermissionChange = Pick<UserChange, 'addsRole' | 'grants' | 'revokes' | 'gains' | 'loses'>
 
 const NO_PERMISSION_CHANGE: PermissionChange = { grants: [], revokes: [], gains: [], loses: [] }
@@ -48,15 +49,15 @@ const NO_PERMISSION_CHANGE: PermissionChange = { grants: [], revokes: [], gains:
 const permissionChange = (
   user: WantedUser,
   currentRoles: readonly string[],
-  seen: AuthObserved,
+  currentAuth: AuthObserved,
 ): PermissionChange | undefined => {
   if (user.isRoot) return currentRoles.includes(ROOT) ? undefined : { ...NO_PERMISSION_CHANGE, gains: [ROOT] }
   const wanted = user.grants.map(permissionOf)
-  const present = permissionsOfRoles(currentRoles, seen)
+  const present = permissionsOfRoles(currentRoles, currentAuth)
   if (!currentRoles.includes(ROOT) && canonicalPermissions(present) === canonicalPermissions(wanted))
     return undefined
   const userRole = roleOfUser(user.name)
-  const storedPermissions = seen.roles.find(({ name }) => name === userRole)?.permissions
+  const storedPermissions = currentAuth.roles.find(({ name }) => name === userRole)?.permissions
   const isStored = (one: Permission): boolean =>
     storedPermissions?.some((other) => rangeKey(other) === rangeKey(one) && other.right === one.right) ===
     true
@@ -100,10 +101,10 @@ const uncoveredBy = (
 ): readonly Permission[] =>
   permissions.flatMap((held) =>
     (['read', 'write'] as const).flatMap((right) => {
-      const isKept =
+      const isCovered =
         isRoot ||
         grants.some((grant) => grantsAccess(grant, right) && containsRange(permissionOf(grant), held))
-      return when(grantsAccess(held, right) && !isKept, { ...held, right })
+      return when(grantsAccess(held, right) && !isCovered, { ...held, right })
     }),
   )
 
@@ -111,11 +112,11 @@ const permissionsOfRoles = (names: readonly string[], { roles }: AuthObserved): 
   roles.filter(({ name }) => names.includes(name)).flatMap(({ permissions }) => permissions)
 
 /** Checks whether a user can now read keys, through any of its roles, that it will not be able to read. */
-export const losesReadAccess = (user: DeclaredUser, seen: AuthObserved): boolean => {
-  const currentRoles = seen.users.find(({ name }) => name === user.name)?.roles ?? []
+export const losesReadAccess = (user: DeclaredUser, currentAuth: AuthObserved): boolean => {
+  const currentRoles = currentAuth.users.find(({ name }) => name === user.name)?.roles ?? []
   const held = currentRoles.includes(ROOT)
     ? [{ ...ALL_KEYS, right: 'read' } as const]
-    : permissionsOfRoles(currentRoles, seen)
+    : permissionsOfRoles(currentRoles, currentAuth)
   return uncoveredBy(user, held).some(({ right }) => right === 'read')
 }
 
@@ -123,10 +124,12 @@ export const losesReadAccess = (user: DeclaredUser, seen: AuthObserved): boolean
 const describePermissionChange = (
   user: WantedUser,
   { revokes, loses }: PermissionChange,
-  seen: AuthObserved,
+  currentAuth: AuthObserved,
 ): string => {
   // A grant replaces the permission on the same range, so that one is narrowed without being revoked.
-  const remaining = permissionsOfRoles([roleOfUser(user.name)], seen).filter((one) => !revokes.includes(one))
+  const remaining = permissionsOfRoles([roleOfUser(user.name)], currentAuth).filter(
+    (one) => !revokes.includes(one),
+  )
   const lost = [
     ...[...revokes, ...uncoveredBy(user, remaining)].map(
       ({ right, from }) => `${right} on ${from === '\0' ? 'all keys' : showKey(from)}`,
@@ -152,13 +155,13 @@ export const userChange = (
       : (['add', 'it logs in with a certificate'] as const)
   if (account === undefined && permissions === undefined) return undefined
   const { gains, loses, ...roleChange } = permissions ?? NO_PERMISSION_CHANGE
-  const kept = currentRoles.filter((role) => !loses.includes(role))
+  const remainingRoles = currentRoles.filter((role) => !loses.includes(role))
   const reasons = [neededAs ?? why, ...when(neededAs !== undefined && account === 'replace', why)]
   return {
     user: name,
     ...(account && { account }),
     ...roleChange,
-    ...(account === 'replace' ? { gains: [...kept, ...gains], loses: [] } : { gains, loses }),
+    ...(account === 'replace' ? { gains: [...remainingRoles, ...gains], loses: [] } : { gains, loses }),
     reason: [...reasons, permissions && describePermissionChange(user, permissions, context.currentAuth)]
       .filter(Boolean)
       .join('; '),

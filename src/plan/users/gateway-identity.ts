@@ -1,8 +1,8 @@
 /*
- * etcd's JSON gateway connects to its member with the member's own certificate. etcd ignores that
- * certificate's CN only if the request has an Accept header (server/auth/store.go, AuthInfoFromTLS). Any
- * client that the gateway admits can therefore impersonate that user: a client whose certificate has no CN,
- * and every client of a listener without TLS.
+ * etcd's JSON gateway connects to its member with the member's own certificate, whose common name (CN) may be
+ * an etcd user (`gatewayUser`). A request that omits the Accept header runs as that user
+ * (server/auth/store.go, AuthInfoFromTLS). Any client that the gateway admits can therefore impersonate the
+ * user: a client whose certificate has no CN, and every client of a listener without TLS.
  */
 import { isLoopbackAddress } from '../../cluster/addresses.js'
 import { ROOT, showName } from '../../cluster/auth/users.js'
@@ -56,7 +56,7 @@ export const checkGatewayImpersonation = (
     currentAuth.users.some((user) => user.name === name && user.roles.length > 0)
   const exposedConfigs = authConfigs.filter(({ gatewayUser }) => willAuthBeOn && isUser(gatewayUser))
   const plainAddresses = exposedConfigs.flatMap((authConfig) => authConfig.plainAddresses)
-  // A root user gains nothing by impersonation, and is needed to switch to `etcd-user` under authentication.
+  // Root users are exempt: they gain nothing by impersonation, and the advised fix needs one as `etcd-user`.
   const nonRootPasswordUsers = users
     .filter(({ usesPassword, isRoot }) => usesPassword && !isRoot)
     .map(({ name }) => name)

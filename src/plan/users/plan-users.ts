@@ -65,8 +65,9 @@ export const planAuthenticationRollback = (observed: Observed): Plan | undefined
 const NO_USERS: AuthObserved = { isOn: false, names: [], users: [], roles: [], withOtherPair: [] }
 
 /**
- * The checks apply whenever authentication is enabled, whichever inputs are set. If its state is unknown,
- * they apply only to a request for a certificate without a CN, because issuing one cannot be rolled back.
+ * Users and logins are checked whenever authentication is enabled, whichever inputs are set. If its state is
+ * unknown, they are checked only for a request for a certificate without a CN, because issuing one cannot be
+ * rolled back.
  */
 const needsUserChecks = (desired: Desired, { cluster, users, usersUnread }: Observed): boolean =>
   managesUsers(desired) ||
@@ -74,9 +75,9 @@ const needsUserChecks = (desired: Desired, { cluster, users, usersUnread }: Obse
   (hasClientsWithoutCn(desired) && (cluster === undefined || usersUnread !== undefined))
 
 /**
- * Adds user changes to the last step of a run. A bootstrap, or a step that changes no member, includes
- * them directly. Any other step is marked as not final if users need work, so that the work is planned as a
- * separate step from a new observation.
+ * Adds user changes to the last step of a run; each step is planned from a new observation. A bootstrap, or a
+ * step that changes no member, includes the changes directly. For any other step, the state after it is
+ * predicted. If users need work then, the step is marked as not final, so that another step follows.
  */
 export const withUsersLast = <S extends { readonly plan: Plan; readonly target: Target }>(
   step: S,
@@ -92,10 +93,11 @@ export const withUsersLast = <S extends { readonly plan: Plan; readonly target: 
     return { ...step, plan: 'kind' in work ? work : withUsersWork(plan, work, observed) }
   }
   const { cluster } = observed
-  const forecastWork =
+  const predictedWork =
     cluster && planUsers(target, predictObservedAfter({ ...observed, cluster }, { ...plan, target }))
-  return forecastWork && !('kind' in forecastWork) && forecastWork.stages.length === 0
-    ? { ...step, plan: withUsersWork(plan, forecastWork, observed) }
+  const needsNoFurtherStep = predictedWork && !('kind' in predictedWork) && predictedWork.stages.length === 0
+  return needsNoFurtherStep
+    ? { ...step, plan: withUsersWork(plan, predictedWork, observed) }
     : { ...step, target: { ...target, isFinal: false } }
 }
 
@@ -127,21 +129,21 @@ const FIRST_SAFE_RELEASE = '3.5.6'
 
 /** Plans or refuses the changes to users. The members must already match `desired`. */
 const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPlan => {
-  const seen = observed.users
-  if (seen === undefined) return refusalOfUnreadUsers(observed)
+  const currentAuth = observed.users
+  if (currentAuth === undefined) return refusalOfUnreadUsers(observed)
   const authConfigs = authConfigsOf(desired, observed)
-  const willBeOn = desired.authentication ?? seen.isOn
-  const work = computeUsersWork(desired, observed, { currentAuth: seen, authConfigs })
+  const willAuthBeOn = desired.authentication ?? currentAuth.isOn
+  const work = computeUsersWork(desired, observed, { currentAuth, authConfigs })
   const { changes, authSwitches } = work
   // Between the stages of an upgrade, some members run an older release than the requested one.
   const versions = observed.cluster?.statuses?.map((status) => status.version) ?? []
   const version = lowestVersion([desired.release.version, ...versions])
   const hasWork = changes.length + authSwitches.length > 0
-  const auth = { authConfigs, currentAuth: seen, willAuthBeOn: willBeOn, changes }
+  const auth = { authConfigs, currentAuth, willAuthBeOn, changes }
   const access = checkClientAccess(desired, auth)
   const findings = [
     ...(hasWork ? containerFindings(observed) : []),
-    ...when(hasWork && (willBeOn || changes.length > 0) && isDowngrade([FIRST_SAFE_RELEASE], version), {
+    ...when(hasWork && (willAuthBeOn || changes.length > 0) && isDowngrade([FIRST_SAFE_RELEASE], version), {
       kind: 'release-before-users',
       about: aboutInput('version'),
       problem: `the members of etcd ${version} can end up with different data once authentication is on`,
@@ -161,7 +163,7 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
   const stages = planStages({ ...NO_WORK, desired, observed, usersWork: work, skipsVerify: false }).filter(
     ({ kind }) => ['verify', 'users', 'authentication', 'logins'].includes(kind),
   )
-  const remarks = remarksOnUsers(desired, { currentAuth: seen, authConfigs })
+  const remarks = remarksOnUsers(desired, { currentAuth, authConfigs })
   return {
     stages: hasWork || work.logins.length > 0 ? stages : [],
     summary: summariseUsersWork(work),
@@ -220,9 +222,9 @@ const computeUsersWork = (
   { hosts }: Observed,
   { currentAuth, authConfigs }: CurrentUsers,
 ): Required<Omit<UsersWork, 'unverified'>> => {
-  const { users = [], authentication: willBeOn = currentAuth.isOn, etcdUser, members } = desired
+  const { users = [], authentication: willAuthBeOn = currentAuth.isOn, etcdUser, members } = desired
   const member = members[0]!.name
-  const enablesAuth = willBeOn && !currentAuth.isOn
+  const enablesAuth = willAuthBeOn && !currentAuth.isOn
   const changes = [...(enablesAuth ? neededUsers(desired, authConfigs) : []), ...users].flatMap((user) => {
     const change = userChange(user, { currentAuth, enablesAuth, etcdUser })
     return change ? { member, ...change } : []
@@ -233,15 +235,15 @@ const computeUsersWork = (
   const reason = `${who}: each has its declared permissions, and no more`
   return {
     changes,
-    authSwitches: when(willBeOn !== currentAuth.isOn, {
+    authSwitches: when(willAuthBeOn !== currentAuth.isOn, {
       member,
-      isOn: willBeOn,
-      reason: willBeOn
+      isOn: willAuthBeOn,
+      reason: willAuthBeOn
         ? `a timer on ${member} disables it again, unless all logins work`
         : 'users and roles stay, and apply again when it is enabled',
     }),
     logins:
-      willBeOn && (enablesAuth || changes.length > 0 || hasUnverifiedLogins)
+      willAuthBeOn && (enablesAuth || changes.length > 0 || hasUnverifiedLogins)
         ? members.map(({ name }) => ({ member: name, reason }))
         : [],
   }
@@ -261,15 +263,15 @@ const remarksOnUsers = (
   desired: Desired,
   { currentAuth, authConfigs }: CurrentUsers,
 ): Pick<UsersPlan, 'notes' | 'warnings' | 'clientEffects'> => {
-  const { users = [], authentication: willBeOn = currentAuth.isOn } = desired
-  const enablesAuth = willBeOn && !currentAuth.isOn
+  const { users = [], authentication: willAuthBeOn = currentAuth.isOn } = desired
+  const enablesAuth = willAuthBeOn && !currentAuth.isOn
   const knownUsers = [ROOT, ...deployUserNames(desired, authConfigs), ...users.map(({ name }) => name)]
   const otherUsers = currentAuth.names.filter((name) => !knownUsers.includes(name))
   const withPassword = users.filter(({ usesPassword }) => usesPassword).map(({ name }) => name)
   const uncompared = withPassword.filter((name) => currentAuth.names.includes(name))
-  const otherUsersText = listSample(
-    otherUsers.map((name) => prefixRange(name).from).reduce(sampleWithKey, NO_KEYS),
-  )
+  // User names are listed like keys: as bytes, escaped, and only the first few.
+  const namesAsBytes = otherUsers.map((name) => prefixRange(name).from)
+  const otherUsersText = listSample(namesAsBytes.reduce(sampleWithKey, NO_KEYS))
   return {
     notes: [
       ...when(
@@ -277,11 +279,11 @@ const remarksOnUsers = (
         `users that are not in the input users are left as they are: ${otherUsersText}`,
       ),
       ...when(
-        !willBeOn && !currentAuth.isOn && users.length > 0,
+        !willAuthBeOn && !currentAuth.isOn && users.length > 0,
         'authentication is off, so users restrict nobody until authentication is set to true',
       ),
       ...when(
-        !willBeOn && !currentAuth.isOn && uncompared.length > 0,
+        !willAuthBeOn && !currentAuth.isOn && uncompared.length > 0,
         `etcd compares no password while authentication is off; those of ${uncompared.join(', ')} are set again when it is enabled`,
       ),
     ],
@@ -305,7 +307,7 @@ const remarksOnUsers = (
         'Patroni from before April 2026 (4.1.1) does not log in for every call, so etcd from 3.5.28 and 3.6.9 on locks it out; if it is a client, update it first',
       ),
       ...when(
-        currentAuth.isOn && !willBeOn,
+        currentAuth.isOn && !willAuthBeOn,
         'without authentication, every client that can connect can read and write all keys',
       ),
     ],
@@ -318,10 +320,11 @@ const remarksOnUsers = (
 
 /**
  * Returns an observation as it would have been without `user-passwords`; undefined if that makes no
- * difference.
+ * difference. It is used to match a plan that was approved in a job without the passwords.
  */
 export const observedWithoutPasswordChecks = (observed: Observed): Observed | undefined => {
-  const seen = observed.users
-  if (!seen?.users.some(({ password }) => password !== undefined)) return undefined
-  return { ...observed, users: { ...seen, users: seen.users.map(({ password, ...user }) => user) } }
+  const currentAuth = observed.users
+  if (!currentAuth?.users.some(({ password }) => password !== undefined)) return undefined
+  const users = currentAuth.users.map(({ password, ...user }) => user)
+  return { ...observed, users: { ...currentAuth, users } }
 }

@@ -29,11 +29,11 @@ interface DroppedFlag extends EtcdFlag {
  * back to a default. Leaves out risky ones, and those that `etcd-args` would not accept.
  */
 export const flagsDroppedFrom = (
-  request: Desired,
+  runDesired: Desired,
   observed: Observed,
   member: Member,
 ): readonly DroppedFlag[] => {
-  const [desired, host] = [desiredFor(request, member), hostOf(observed, member)]
+  const [desired, host] = [desiredFor(runDesired, member), hostOf(observed, member)]
   const running = runningSettings(host)?.all ?? []
   const keepsOtherUnit = isAdopted(host) && staysInForeignLayout(desired, host)
   if (running.length === 0 || host.container !== undefined || (desired.layout.adopted && !keepsOtherUnit))
@@ -51,6 +51,7 @@ export const flagsDroppedFrom = (
       !desired.etcd.args.some((other) => other.name === name) &&
       // In our unit, this flag follows the members' common name, and only `etcd-args` can replace it.
       (keepsOtherUnit || name !== ALLOWED_CN) &&
+      // An upgrade lowers this value only for one step.
       !(name === TEMPORARY_SNAPSHOT_COUNT.name && value === TEMPORARY_SNAPSHOT_COUNT.value) &&
       !matchingRules(flag).some(({ isRisky }) => isRisky === true) &&
       checkFlag(desired.release.version, flag)?.verdict !== 'refused'
@@ -58,10 +59,14 @@ export const flagsDroppedFrom = (
   })
 }
 
-export const withDroppedFlagWarnings = (plan: ReadyPlan, request: Desired, observed: Observed): ReadyPlan => {
-  if (request.operation !== 'deploy' || plan.stages.length === 0) return plan
-  const warnings = request.members.flatMap((member) =>
-    flagsDroppedFrom(request, observed, member).map(({ name, value, after }) => {
+export const withDroppedFlagWarnings = (
+  plan: ReadyPlan,
+  runDesired: Desired,
+  observed: Observed,
+): ReadyPlan => {
+  if (runDesired.operation !== 'deploy' || plan.stages.length === 0) return plan
+  const warnings = runDesired.members.flatMap((member) =>
+    flagsDroppedFrom(runDesired, observed, member).map(({ name, value, after }) => {
       const effect = after === undefined ? 'drops it' : `sets it back to ${redactValue(`--${name}`, after)}`
       const flag = `--${name}=${redactValue(`--${name}`, value)}`
       return {

@@ -1,4 +1,4 @@
-/** Adds to a finished plan of any operation the notices that are shown, but are not part of its digest. */
+/** Adds client effects and warnings to a finished plan. They are not in the digest that approves the plan. */
 import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -10,20 +10,22 @@ import { withDependentEffects } from './dependents.js'
 import { unfinishedTurnWarnings } from './unfinished-turns.js'
 
 /**
- * Warns of each health baseline file that can stop these stages. The plan cannot tell whether it will,
- * because only the run compares the member's health with that file.
+ * Warns of each health baseline file that can stop these stages. That marker file has a member's health
+ * before an earlier restart. Only the run compares the two, so the plan cannot tell whether it will stop.
  */
 export const healthBaselineWarnings = (
   stages: readonly Stage[],
   hosts: readonly HostObserved[],
 ): readonly Message[] => {
-  const firstGate = stages.findIndex(
+  const firstHealthCheck = stages.findIndex(
     (stage) => membersIn([stage], 'roll', 'relocate', 'restart', 'reboot', 'finish-turns').length > 0,
   )
-  if (firstGate < 0) return []
-  const discarded = membersIn(stages.slice(0, firstGate), 'remove', 'retire', 'join', 'restore-open')
+  if (firstHealthCheck < 0) return []
+  // These stages delete the file.
+  const earlierStages = stages.slice(0, firstHealthCheck)
+  const removedOrRebuilt = membersIn(earlierStages, 'remove', 'retire', 'join', 'restore-open')
   return hosts.flatMap(({ member, service: { healthBaselineFile } }) =>
-    healthBaselineFile && !discarded.includes(member)
+    healthBaselineFile && !removedOrRebuilt.includes(member)
       ? ofMember(
           member,
           `an earlier run did not confirm that this member is as healthy as before its restart; if it has a new problem, such as a closed client port, no other healthy member is restarted until you fix the problem, or accept it by running on that host as root: ${shell`rm ${healthBaselineFile}`}`,
@@ -32,10 +34,11 @@ export const healthBaselineWarnings = (
   )
 }
 
-const withMarkerWarnings = (plan: Plan, request: Desired, observed: Observed): Plan => {
+/** Warns of the marker files that earlier runs left on the hosts, in the plan's first step. */
+const withMarkerWarnings = (plan: Plan, runDesired: Desired, observed: Observed): Plan => {
   if (plan.kind === 'blocked') return plan
   const warnings = [
-    ...unfinishedTurnWarnings(request, observed),
+    ...unfinishedTurnWarnings(runDesired, observed),
     ...healthBaselineWarnings(allStages(plan), observed.hosts),
   ]
   if (warnings.length === 0) return plan
@@ -44,5 +47,5 @@ const withMarkerWarnings = (plan: Plan, request: Desired, observed: Observed): P
   return { ...warnInFirst(plan), ...(plan.steps && { steps: plan.steps.map(warnInFirst) }) }
 }
 
-export const withHostNotices = (plan: Plan, request: Desired, observed: Observed): Plan =>
-  withMarkerWarnings(withDependentEffects(plan, observed.hosts), request, observed)
+export const withHostNotices = (plan: Plan, runDesired: Desired, observed: Observed): Plan =>
+  withMarkerWarnings(withDependentEffects(plan, observed.hosts), runDesired, observed)

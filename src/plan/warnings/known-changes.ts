@@ -47,8 +47,8 @@ const asVariable = ({ name, value = '', from }: Setting): readonly EtcdFlag[] =>
   from === 'variable' ? [{ name, value }] : []
 
 /**
- * A deploy skips reading the users only if the metrics show that there never were any. `peers` comes from the
- * metrics too, so it shows that they were read.
+ * Returns whether authentication is on; undefined if unknown. It is off if the metrics were read, as
+ * `connectedPeerIds` shows, and the users were skipped: a deploy skips them only if there never were any.
  */
 const isAuthenticationOn = ({ users, usersUnread, upgrade, hosts }: Observed): boolean | undefined =>
   users?.isOn ??

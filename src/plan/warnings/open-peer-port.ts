@@ -47,23 +47,27 @@ const nameToAllow = (desired: Desired, { hosts }: Observed): string => {
       desired.tls && isAdopted(host) && needsTlsFiles(host) ? withAddedTlsFiles(host, desired) : host,
     )
   if (hosts.some(({ container }) => container !== undefined)) return ''
-  if (!desired.adoptedLayouts) {
+  const allGetOurUnit = !desired.adoptedLayouts
+  if (allGetOurUnit) {
     const [first] = desired.members
     const flags = memberFlags(desiredFor(desired, first!), first!)
-    const isLimited = (limit: string): boolean =>
-      lastFlag(flags, limit) !== undefined ||
-      members.some((host) => serviceSettings(host)?.get(limit).from === 'variable')
-    return RESTRICTING_FLAGS.some(isLimited) ? '' : commonNameIn(desired.certificates.subject)
+    const isFlagSet = (flag: string): boolean =>
+      lastFlag(flags, flag) !== undefined ||
+      members.some((host) => serviceSettings(host)?.get(flag).from === 'variable')
+    return RESTRICTING_FLAGS.some(isFlagSet) ? '' : commonNameIn(desired.certificates.subject)
   }
-  const fitsConfigFile = supportsAllowedCnList(desired.release.version)
+  // The releases that accept a list of names are also the first to read this setting from a config file.
+  const worksInConfigFile = supportsAllowedCnList(desired.release.version)
   // A separate peer client certificate may have another common name.
-  const canBeLimited = members.every((host) => {
+  const canBeRestricted = members.every((host) => {
     const settings = serviceSettings(host)
-    const hasNoSuchFlags = [...RESTRICTING_FLAGS, 'peer-client-cert-file'].every(
+    const hasNoConflictingFlag = [...RESTRICTING_FLAGS, 'peer-client-cert-file'].every(
       (flag) => settings?.value(flag) === '',
     )
-    return hasNoSuchFlags && (fitsConfigFile || settings?.configFile === undefined) && canMigrateLayout(host)
+    // A layout can be migrated if clients and peers share their CAs, which is also what exposes the port.
+    const sharesCa = canMigrateLayout(host)
+    return hasNoConflictingFlag && (worksInConfigFile || settings?.configFile === undefined) && sharesCa
   })
   const [name = '', ...others] = new Set(members.map(peerNameOn))
-  return canBeLimited && others.length === 0 ? name : ''
+  return canBeRestricted && others.length === 0 ? name : ''
 }

@@ -13,7 +13,7 @@ import { presentMembers } from '../state/present-members.js'
 import { fillUnsetInputs } from '../unset-inputs/retained-inputs.js'
 import { flagsDroppedFrom } from './dropped-flags.js'
 
-/** The value of each input that a cluster keeps when it is left out. */
+/** The value of each input that a cluster retains when it is left out. */
 const VALUE_OF: Readonly<Record<RetainedInput, (desired: Desired) => unknown>> = {
   'bin-dir': ({ layout }) => layout.binDir,
   'ca-dir': ({ layout }) => layout.caDir,
@@ -35,24 +35,25 @@ const VALUE_OF: Readonly<Record<RetainedInput, (desired: Desired) => unknown>> =
 /** An adopted member gets these inputs through our drop-in. It keeps its own paths and ports. */
 const SET_BY_DROP_IN: readonly string[] = ['local-http-listener', 'metrics-urls'] satisfies RetainedInput[]
 
-/** Returns the inputs that are set, and that differ from the value that the cluster would otherwise keep. */
-const keptInputsThatDiffer = (request: Desired, observed: Observed): readonly RetainedInput[] => {
-  const kept = fillUnsetInputs({ ...request, unsetInputs: RETAINED_INPUTS, migrateLayout: true }, observed)
-  const keepsOtherUnit = observed.hosts.some((host) => staysInForeignLayout(request, host))
+/** Returns the inputs that are set to another value than the cluster would otherwise retain. */
+const retainedInputsThatDiffer = (desired: Desired, observed: Observed): readonly RetainedInput[] => {
+  const withAllUnset: Desired = { ...desired, unsetInputs: RETAINED_INPUTS, migrateLayout: true }
+  const retained = fillUnsetInputs(withAllUnset, observed)
+  const keepsOtherUnit = observed.hosts.some((host) => staysInForeignLayout(desired, host))
   return RETAINED_INPUTS.filter(
     (input) =>
-      isInputSet(request, input) &&
+      isInputSet(desired, input) &&
       (!keepsOtherUnit || SET_BY_DROP_IN.includes(input)) &&
-      JSON.stringify(VALUE_OF[input](request)) !== JSON.stringify(VALUE_OF[input](kept)),
+      JSON.stringify(VALUE_OF[input](desired)) !== JSON.stringify(VALUE_OF[input](retained)),
   )
 }
 
 /** Checks whether a member runs without one of `etcd-args`, or with a flag that they no longer have. */
-const argsDiffer = (request: Desired, observed: Observed): boolean =>
-  request.members.some((member) => flagsDroppedFrom(request, observed, member).length > 0) ||
+const argsDiffer = (desired: Desired, observed: Observed): boolean =>
+  desired.members.some((member) => flagsDroppedFrom(desired, observed, member).length > 0) ||
   observed.hosts.some((host) => {
     const running = runningSettings(host)
-    return running !== undefined && request.etcd.args.some(({ name, value }) => running.value(name) !== value)
+    return running !== undefined && desired.etcd.args.some(({ name, value }) => running.value(name) !== value)
   })
 
 /** The inputs that configure a new cluster. */
@@ -66,31 +67,31 @@ const BOOTSTRAP_INPUTS = [
   ...RETAINED_INPUTS,
 ]
 
-const inputsThatDiffer = (request: Desired, observed: Observed): readonly string[] => {
+const inputsThatDiffer = (desired: Desired, observed: Observed): readonly string[] => {
   const { cluster, hosts } = observed
-  const { caPem } = request.certificates
-  const { version } = request.release
+  const { caPem } = desired.certificates
+  const { version } = desired.release
   const isOtherCa = hosts.some(({ files: { ca } }) => ca && caPem !== '' && !sameCaBundle(ca.text, caPem))
-  const isOtherProxy = presentMembers(request, hosts).some(
-    ({ keepProxy }) => keepProxy !== request.etcd.keepProxy,
+  const isOtherProxy = presentMembers(desired, hosts).some(
+    ({ keepProxy }) => keepProxy !== desired.etcd.keepProxy,
   )
-  const isOtherListen = presentMembers(request, hosts).some(({ host, addressOptions }) =>
-    request.members.some(
+  const isOtherListen = presentMembers(desired, hosts).some(({ host, addressOptions }) =>
+    desired.members.some(
       (one) =>
         one.name === host.member && nonDefaultAddresses(one).listen?.join() !== addressOptions.listen?.join(),
     ),
   )
   return [
     ...when(
-      isOtherListen || (cluster !== undefined && membershipDifferences(request, cluster).length > 0),
+      isOtherListen || (cluster !== undefined && membershipDifferences(desired, cluster).length > 0),
       'hosts',
     ),
     ...when(version !== '' && cluster?.statuses?.some((one) => one.version !== version) === true, 'version'),
     ...when(isOtherCa, 'ca-cert'),
-    ...when(request.migrateLayout === true && hosts.some(({ adopted }) => adopted), 'layout'),
-    ...when(argsDiffer(request, observed), 'etcd-args'),
+    ...when(desired.migrateLayout === true && hosts.some(({ adopted }) => adopted), 'layout'),
+    ...when(argsDiffer(desired, observed), 'etcd-args'),
     ...when(isOtherProxy, 'keep-proxy'),
-    ...keptInputsThatDiffer(request, observed),
+    ...retainedInputsThatDiffer(desired, observed),
   ]
 }
 
@@ -103,9 +104,9 @@ const bootstrapOriginNotes = (origins: Origins): readonly string[] => {
   return when(sources.size > 0, `the settings come from ${[...sources].join(' and ')}`)
 }
 
-const originNotes = (plan: ReadyPlan, request: Desired, observed: Observed, origins: Origins) => {
+const originNotes = (plan: ReadyPlan, desired: Desired, observed: Observed, origins: Origins) => {
   if (planKind(plan) === 'bootstrap') return bootstrapOriginNotes(origins)
-  return inputsThatDiffer(request, observed).flatMap((input) => {
+  return inputsThatDiffer(desired, observed).flatMap((input) => {
     if (origins[input] !== undefined) return `${input} comes from ${origins[input]}`
     return when(input === 'etcd-args', `${input} is not set`)
   })
@@ -117,11 +118,11 @@ const originNotes = (plan: ReadyPlan, request: Desired, observed: Observed, orig
  */
 export const withOriginNotes = (
   plan: Plan,
-  { asked: request, observed, origins }: { asked: Desired; observed: Observed; origins: Origins | undefined },
+  { asked: desired, observed, origins }: { asked: Desired; observed: Observed; origins: Origins | undefined },
 ): Plan => {
-  if (!origins || plan.kind === 'blocked' || plan.stages.length === 0 || request.operation !== 'deploy')
+  if (!origins || plan.kind === 'blocked' || plan.stages.length === 0 || desired.operation !== 'deploy')
     return plan
-  const notes = originNotes(plan, request, observed, origins)
+  const notes = originNotes(plan, desired, observed, origins)
   if (notes.length === 0) return plan
   const withNotes = <S extends StepPlan>(step: S): S => ({
     ...step,

@@ -122,9 +122,7 @@ export const membersNearQuota = (observed: Pick<Observed, 'hosts' | 'cluster'>):
     .filter(({ member, dbSize = 0 }) => isNearQuota(dbSize, quotaOfMember(observed, member)))
     .map(({ member }) => member)
 
-/**
- * Returns a member's quota in bytes: etcd's default if none is known, or Infinity if the quota is disabled.
- */
+/** Returns a member's quota in bytes: etcd's default if none is known, or Infinity if it is disabled. */
 export const quotaOfMember = ({ hosts }: Pick<Observed, 'hosts'>, member: string): number => {
   const host = hosts.find((one) => one.member === member)
   const settings = host?.quotaBytes ? undefined : host && runningSettings(host)

@@ -20,13 +20,13 @@ export const settingWarnings = (settings: readonly EtcdFlag[], isInContainer = f
     plainSockets(flag).filter(({ address }) => !isLoopbackAddress(address))
   const isOpen = onNetwork('listen-client-urls').length + onNetwork('listen-peer-urls').length > 0
   const [loopbackSocket] = plainSockets('listen-client-urls')
-  const canClose = !isInContainer && servesClientsWithTls(settings)
+  const canDisablePlainHttp = !isInContainer && servesClientsWithTls(settings)
   const canUseTls = !isInContainer && settings.some(({ name, value }) => name === 'cert-file' && value !== '')
   const hasAutoTls = servesWithAutoTls(settings)
   const advice =
     isInContainer || hasAutoTls
       ? `no input changes that ${isInContainer ? 'in a container' : 'beside auto-tls'}`
-      : !canClose
+      : !canDisablePlainHttp
         ? 'tls: both adds TLS without locking a client out, and tls: only then disables plain HTTP'
         : onNetwork('listen-peer-urls').length > 0
           ? 'other members still reach it by plain HTTP, and tls: both ends that'
@@ -39,7 +39,7 @@ export const settingWarnings = (settings: readonly EtcdFlag[], isInContainer = f
         ]
       : loopbackSocket
         ? [
-            `unless authentication is on, every user of the host can read and write all data without a certificate, at port ${loopbackSocket.port} of loopback${canClose ? '; local-http-listener: false closes it' : ''}`,
+            `unless authentication is on, every user of the host can read and write all data without a certificate, at port ${loopbackSocket.port} of loopback${canDisablePlainHttp ? '; local-http-listener: false closes it' : ''}`,
           ]
         : []),
     ...when(
@@ -60,14 +60,14 @@ export const settingWarnings = (settings: readonly EtcdFlag[], isInContainer = f
 }
 
 /**
- * Returns the warning about a member without a sandbox. `isOurs` is true if this action writes its unit.
- * Another tool's member can get that unit only if its `settings` have CAs for clients and peers.
+ * Returns the warning about a member without a sandbox. Another tool's member can get our unit only if its
+ * `settings` have CAs for clients and peers.
  */
-export const sandboxWarning = (isOurs: boolean, settings: readonly EtcdFlag[] = []): string => {
+export const sandboxWarning = (hasOurUnit: boolean, settings: readonly EtcdFlag[] = []): string => {
   const hasCas = ['trusted-ca-file', 'peer-trusted-ca-file'].every((flag) =>
     settings.some(({ name, value }) => name === flag && value !== ''),
   )
-  const advice = isOurs
+  const advice = hasOurUnit
     ? 'hardening: true gives it one'
     : hasCas
       ? 'layout: own gives it one'

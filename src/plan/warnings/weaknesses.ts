@@ -23,9 +23,8 @@ import { settingWarnings, sandboxWarning } from './weak-settings.js'
 const ourUnitWarnings = (desired: Desired, observed: Observed, member: Member): readonly Message[] => {
   const argv = ['etcd', ...memberFlags(desired, member).map(({ name, value }) => `--${name}=${value}`)]
   const { variables = [] } = nextStartOf(desired, hostOf(observed, member)) ?? {}
-  // `true`: the unit is ours, so the advice is `hardening`.
   const sandboxWarnings = !desired.etcd.hardening
-    ? [sandboxWarning(true)]
+    ? [sandboxWarning(/* hasOurUnit */ true)]
     : sandboxLines(desired).includes('ProtectHome=yes')
       ? []
       : ['its sandbox does not protect home directories, because one of its directories is among them']
@@ -39,9 +38,9 @@ const weaknessesOfMember = (desired: Desired, observed: Observed, member: Member
   if (isAdopted(host) && !desired.migrateLayout)
     return settingWarnings(settingsAfterRun(desired, member, host, currentVersionOf(host, observed.cluster)))
   const running = runningSettings(host)
-  // Members in containers (`runBy`) are never changed. `true` omits advice on inputs.
+  // Members in containers are never changed, so they get no advice on inputs.
   if (observed.hosts.some(({ container }) => container !== undefined))
-    return running ? settingWarnings(running.knownFlags, true) : []
+    return running ? settingWarnings(running.knownFlags, /* isInContainer */ true) : []
   // A new member in another tool's layout copies the other members, which already get the warnings.
   return desired.layout.adopted ? [] : ourUnitWarnings(desired, observed, member)
 }
