@@ -93,7 +93,7 @@ describe('the health requirements during a membership change', () => {
       version: at === 1 ? secondRuns : release.version,
     }))
     const input = { desired: w.desired, observed: { ...observed, cluster: { ...w.cluster, statuses } } }
-    const task = memberTask(input, act, { staying: members.slice(0, 2), moving: [{ member: members[2]! }] })
+    const task = memberTask(input, act, { staying: members.slice(0, 2), changing: [{ member: members[2]! }] })
     return task.members.map(({ version }) => version)
   }
 

@@ -8,7 +8,7 @@ import type { ApplyContext, CertificatePair, HostContext } from './context.js'
 
 export type IssuingContext = Pick<ApplyContext, 'desired' | 'observed' | 'fileProvider' | 'startedAt'>
 
-/** Equal requests get the same pair. */
+/** `fileProvider` caches the pairs, so a second call returns the same ones. */
 const issueAdoptedPairs = (
   { desired, observed, fileProvider, startedAt }: IssuingContext,
   member: Member,

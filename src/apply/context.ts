@@ -1,4 +1,5 @@
-// The context that stage executors receive, and their helpers for working on several hosts at once.
+// The context that the stages of a plan receive, and their helpers for working on several hosts at once. A
+// `Site` is an SSH session to a member's host, with the member's paths and ports there (its layout).
 
 import type { Member } from '../cluster/member.js'
 import type { Observed } from '../cluster/observed.js'
@@ -62,9 +63,9 @@ export interface HostContext extends MemberAtSite {
   readonly unit: () => PlannedUnit
 }
 
-/** The write probe during the stages that prepare a rolling restart. The next engine takes it over. */
+/** The write probe, which measures how long writes stall, while a rolling restart is being prepared. */
 export interface PreparationProbe {
-  /** Does nothing if the probe runs already. */
+  /** Does nothing if the probe runs already. The next engine takes the running probe over. */
   start(): Promise<void>
   /** Stops the probe and reports its measurements. Does nothing if it is not running. */
   stop(): Promise<void>

@@ -1,4 +1,4 @@
-/** Restarts the systemd units that were stopped along with etcd. Hosts without such units are not queried. */
+/** Starts again the systemd units that were stopped with etcd. Hosts without such units are not queried. */
 import { shell } from '../advised-command.js'
 import { STATE_DIR } from '../cluster/paths.js'
 import { DEPENDENTS_DOWN } from '../engine/end-of-turn.js'
@@ -14,7 +14,7 @@ import type { ApplyContext, StageContext } from './context.js'
 interface HostWithUnits {
   readonly site: Site
   readonly units: readonly string[]
-  /** Units that an earlier run failed to start. Only the turn of a healthy member waits for them. */
+  /** Units that an earlier run failed to start. */
   readonly leftDown: readonly string[]
 }
 
@@ -53,40 +53,42 @@ const startDependentUnits = async (
 }
 
 /**
- * Wraps an engine so that it starts the systemd units that depend on a member's etcd, and waits for them,
- * before it stops the next member. It also starts units that an earlier run left down. Such a unit does not
- * block the change of the member on its host, because that change may be what the unit needs.
+ * Wraps an engine (a procedure that changes members one at a time), and adds two methods to its driver:
+ * - `awaitDependents`, called after a member's change, starts the units that depend on that member's etcd.
+ * - `startLeftoverDependents`, called before a member's change if all members are healthy, starts the units
+ *   that an earlier run left down. On that member's own host they are started after the change instead,
+ *   because the change may be what they need.
  */
 export const withDependentUnitChecks =
   <T>(context: ApplyContext, engine: Engine<T>): Engine<T> =>
   (task, policy, driver, ...rest) => {
     const hosts = hostsWithDependentUnits(context)
-    const hostsToRetry = new Set(hosts.filter(({ leftDown }) => leftDown.length > 0))
-    const triedAfterTurn = new Set<HostWithUnits>()
+    const hostsWithLeftovers = new Set(hosts.filter(({ leftDown }) => leftDown.length > 0))
+    const postponedHosts = new Set<HostWithUnits>()
     const hostWith = (member: string) => hosts.find(({ site }) => site.member === member)
-    const dependentsDown = async (member: string): Promise<readonly string[]> => {
+    const awaitDependents = async (member: string): Promise<readonly string[]> => {
       const host = hostWith(member)
       // After a cancel the host starts them by itself, and no other member is stopped.
       if (!host || context.signal.aborted) return []
-      const units = [...new Set([...host.units, ...(triedAfterTurn.has(host) ? host.leftDown : [])])]
+      const units = [...new Set([...host.units, ...(postponedHosts.has(host) ? host.leftDown : [])])]
       return startDependentUnits(context, { site: host.site, units })
     }
-    const dependentsLeftDown = async (member: string) => {
+    const startLeftoverDependents = async (member: string) => {
       const memberHost = hostWith(member)
-      if (memberHost && hostsToRetry.delete(memberHost)) return void triedAfterTurn.add(memberHost)
-      for (const host of hostsToRetry) {
+      if (memberHost && hostsWithLeftovers.delete(memberHost)) {
+        postponedHosts.add(memberHost)
+        return undefined
+      }
+      for (const host of hostsWithLeftovers) {
         const { site, leftDown } = host
         const down = await startDependentUnits(context, { site, units: leftDown })
-        const step = thenRunAgain({ next: adviceOnUnitsLeftDown(site.layout.serviceName) })
-        if (down.length > 0) return { why: `on ${site.member}, ${down.join(', ')}`, ...step }
-        hostsToRetry.delete(host)
+        const advice = thenRunAgain({ next: adviceOnUnitsLeftDown(site.layout.serviceName) })
+        if (down.length > 0) return { why: `on ${site.member}, ${down.join(', ')}`, ...advice }
+        hostsWithLeftovers.delete(host)
       }
       return undefined
     }
-    const checks = {
-      awaitDependents: dependentsDown,
-      ...(hostsToRetry.size > 0 && { startLeftoverDependents: dependentsLeftDown }),
-    }
+    const checks = { awaitDependents, ...(hostsWithLeftovers.size > 0 && { startLeftoverDependents }) }
     return engine(task, policy, hosts.length === 0 ? driver : { ...driver, ...checks }, ...rest)
   }
 

@@ -11,10 +11,10 @@ import { failedReading } from '../health/reading.js'
 import { inspectMemberHost } from '../observe/health/host-readings.js'
 import { rejectIfLate } from '../time/abort.js'
 
-/** Two reads fit into the reserve that the engine keeps before a rollback timer fires. */
+/** Two reads fit into the margin that the engine keeps before a rollback timer fires. */
 const READ_MS = 6000
 
-/** Reads only the signals whose health rules can report an error for a serving member. Never rejects. */
+/** Takes only the readings whose health rules can report an error for a serving member. Never rejects. */
 const readHostForGate = async (site: Site): Promise<HostSample> => {
   try {
     const host = await rejectIfLate(inspectMemberHost(site), READ_MS)

@@ -24,19 +24,19 @@ import {
  * do not serve. Throws Failure if no host responds.
  */
 export const observeOverSsh = async (
-  hosts: ObservationTargets,
+  targets: ObservationTargets,
   queryHosts?: readonly string[],
 ): Promise<ClusterView> => {
-  const { members } = hosts
-  const pending = members.map((member) => startQueries(hosts, member))
+  const { members } = targets
+  const pending = members.map((member) => startQueries(targets, member))
   const observing = Promise.all(
     members.map((member, index) => {
-      const queriesHost = queryHosts?.includes(member.name) ?? true
-      return observeMember(hosts, member, pending[index]!, queriesHost)
+      const alwaysAskSystemd = queryHosts?.includes(member.name) ?? true
+      return observeMember(targets, member, pending[index]!, alwaysAskSystemd)
     }),
   )
   const readiness = pending.map(({ ready }) => ready)
-  const [observations, list] = await Promise.all([observing, readMemberList(hosts, readiness)])
+  const [observations, list] = await Promise.all([observing, readMemberList(targets, readiness)])
   if (observations.every(({ view }) => view.activeState === '' && view.status === undefined)) {
     throw new Failure({
       what: 'no host reports the state of its member',
@@ -51,14 +51,14 @@ export const observeOverSsh = async (
       memberId: status?.memberId ?? '',
       peers: status && connectedPeerIds,
     })),
-    hosts.siteOf,
+    targets.siteOf,
   )
   const views = observations.map(({ view }, index) => {
     const { peers } = reports[index]!
     return { ...view, ...(peers && { connectedPeerIds: peers }) }
   })
   const completed = views.map((view) =>
-    hosts.siteOf(view.name) || view.status ? view : inferFromPeers(view, views, list?.members),
+    targets.siteOf(view.name) || view.status ? view : inferFromPeers(view, views, list?.members),
   )
   return { members: completed, memberList: list?.members, alarms: reportedAlarms(completed), clusterVersion }
 }
@@ -106,9 +106,9 @@ interface PendingAnswers {
   readonly ready: Promise<boolean>
 }
 
-const startQueries = (hosts: ObservationTargets, member: Member): PendingAnswers => {
-  const status = readStatus(hosts, member)
-  return { status, ready: checkReady(hosts, member, status) }
+const startQueries = (targets: ObservationTargets, member: Member): PendingAnswers => {
+  const status = readStatus(targets, member)
+  return { status, ready: checkReady(targets, member, status) }
 }
 
 interface MemberObservation {
@@ -125,17 +125,17 @@ interface MemberObservation {
  * observed again, unless the first observation was slow.
  */
 const observeMember = async (
-  hosts: ObservationTargets,
+  targets: ObservationTargets,
   member: Member,
   pending: PendingAnswers,
-  queriesHost: boolean,
+  alwaysAskSystemd: boolean,
 ): Promise<MemberObservation> => {
   const began = performance.now()
-  const first = await observeMemberOnce(hosts, member, pending, queriesHost)
+  const first = await observeMemberOnce(targets, member, pending, alwaysAskSystemd)
   const { status, activeState, ready } = first.view
   const isOutdated = status !== undefined && (activeState === 'activating' || !(ready || status.isLearner))
   return isOutdated && performance.now() - began < SLOW_ANSWER_MS
-    ? observeMemberOnce(hosts, member, startQueries(hosts, member), queriesHost)
+    ? observeMemberOnce(targets, member, startQueries(targets, member), alwaysAskSystemd)
     : first
 }
 
@@ -153,33 +153,33 @@ const SERVING = { ...SERVING_STATE, unconfirmed: false } as const
  * no unconfirmed change. Otherwise systemd is queried.
  */
 const assumeOrReadServiceState = async (
-  hosts: ObservationTargets,
+  targets: ObservationTargets,
   member: Member,
   { ready, status }: PendingAnswers,
 ): Promise<Answer<Pick<MemberState, keyof typeof SERVING>>> => {
   const serving = Promise.all([ready, status]).then(([isReady, reported]) => isReady && reported.ok)
-  const isServing = hosts.siteOf(member.name) ? undefinedIfLate(serving, USUAL_ANSWER_MS) : serving
-  return (await isServing) === true ? { ok: true, value: SERVING } : readServiceState(hosts, member)
+  const isServing = targets.siteOf(member.name) ? undefinedIfLate(serving, USUAL_ANSWER_MS) : serving
+  return (await isServing) === true ? { ok: true, value: SERVING } : readServiceState(targets, member)
 }
 
 /**
- * Combines a member's service state, readiness, status and metrics. With `queriesHost` and a session, systemd
- * is queried even if the member serves.
+ * Combines a member's service state, readiness, status and metrics. With `alwaysAskSystemd` and a session,
+ * systemd is queried even if the member serves.
  */
 const observeMemberOnce = async (
-  hosts: ObservationTargets,
+  targets: ObservationTargets,
   member: Member,
   pending: PendingAnswers,
-  queriesHost: boolean,
+  alwaysAskSystemd: boolean,
 ): Promise<MemberObservation> => {
-  const [state, isUp, status, reported] = await Promise.all([
+  const [state, ready, status, reported] = await Promise.all([
     // Without a session to the host, an observation can only determine whether the member serves.
-    queriesHost && hosts.siteOf(member.name)
-      ? readServiceState(hosts, member)
-      : assumeOrReadServiceState(hosts, member, pending),
+    alwaysAskSystemd && targets.siteOf(member.name)
+      ? readServiceState(targets, member)
+      : assumeOrReadServiceState(targets, member, pending),
     pending.ready,
     pending.status,
-    readMetrics(hosts, member),
+    readMetrics(targets, member),
   ])
   const service = state.ok ? state.value : undefined
   const { peers, clusterVersion, startedAt } = reported ?? {}
@@ -193,7 +193,7 @@ const observeMemberOnce = async (
       restarts: service?.restarts ?? 0,
       mainPid: service?.mainPid ?? 0,
       hasRollbackTimer: service?.unconfirmed ?? false,
-      ready: isUp,
+      ready,
       status: status.ok ? status.value : undefined,
       reason: status.ok ? '' : status.reason,
       ...(peers === undefined ? {} : { connectedPeerIds: peers }),

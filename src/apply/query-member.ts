@@ -1,7 +1,4 @@
-/**
- * The individual queries that make up the engine's observation of a member. Each uses the fastest method that
- * works.
- */
+/** The queries that make up one observation of a member. Each uses the fastest method that works. */
 import { isIP } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Member, portOf } from '../cluster/member.js'
@@ -53,20 +50,16 @@ export const readServiceState = (
 ): Promise<Answer<MemberState>> => {
   const site = siteOf(name)
   return answerInTime(
-    site &&
-      readMemberState(site, ANSWER_MS).then((value) => ({
-        ok: true as const,
-        value,
-      })),
+    site && readMemberState(site, ANSWER_MS).then((value) => ({ ok: true as const, value })),
   )
 }
 
 /** Returns undefined if the metrics are not available. */
 export const readMetrics = async (
-  hosts: ObservationTargets,
+  targets: ObservationTargets,
   member: Member,
 ): Promise<MemberMetrics | undefined> => {
-  const metrics = metricsClientFor(hosts, member)
+  const metrics = metricsClientFor(targets, member)
   return metrics && readMetricsPort(metrics, COMMAND_MS, { withStart: true })
 }
 
@@ -85,12 +78,12 @@ const metricsClientFor = (
  * check at once.
  */
 export const checkReady = (
-  hosts: ObservationTargets,
+  targets: ObservationTargets,
   member: Member,
   status: Promise<Answer<StatusEntry>>,
 ): Promise<boolean> => {
   const isLearner = status.then((reported) => reported.ok && reported.value.isLearner)
-  const ready = servesReads(hosts, member, isLearner)
+  const ready = servesReads(targets, member, isLearner)
   return Promise.race([ready, isLearner.then((is) => (is ? false : ready))])
 }
 
@@ -99,21 +92,21 @@ export const checkReady = (
  * etcdctl, unless the member is a learner or its port is closed. Without a session, queries from other hosts.
  */
 const servesReads = async (
-  hosts: ObservationTargets,
+  targets: ObservationTargets,
   member: Member,
   isLearner: Promise<boolean>,
 ): Promise<boolean> => {
-  const site = hosts.siteOf(member.name)
-  const metrics = metricsClientFor(hosts, member)
+  const site = targets.siteOf(member.name)
+  const metrics = metricsClientFor(targets, member)
   if (!site || !metrics) {
-    const health = await queryFromOtherHosts(hosts, member, HEALTH)
+    const health = await queryFromOtherHosts(targets, member, HEALTH)
     return health.ok && readSucceeded(health.value)
   }
   const ready = await isReady(metrics, COMMAND_MS)
   if (ready !== undefined) return ready
   if (await Promise.race([isClientPortClosed(site, member), sleep(COMMAND_MS, false, UNREF)])) return false
   if (await Promise.race([isLearner, sleep(USUAL_ANSWER_MS, false, UNREF)])) return false
-  const health = await runEtcdctlFrom(hosts, member, member, HEALTH)
+  const health = await runEtcdctlFrom(targets, member, member, HEALTH)
   return health.ok && readSucceeded(health.value)
 }
 
@@ -127,21 +120,23 @@ export const readSucceeded = ({ healthy, error }: HealthEntry): boolean =>
 
 /** Runs etcdctl against a member that has no session, from one other host after another until it answers. */
 const queryFromOtherHosts = async <T>(
-  hosts: ObservationTargets,
+  targets: ObservationTargets,
   member: Member,
-  question: Query<T>,
+  query: Query<T>,
 ): Promise<Answer<T>> => {
-  const others = hosts.members.filter(({ name }) => name !== member.name && hosts.siteOf(name))
+  const others = targets.members.filter(({ name }) => name !== member.name && targets.siteOf(name))
   let answer: Answer<T> = { ok: false, reason: NO_SESSION }
   for (const other of others) {
-    answer = await runEtcdctlFrom(hosts, other, member, question)
+    answer = await runEtcdctlFrom(targets, other, member, query)
     if (answer.ok) return answer
   }
   return answer
 }
 
-export const readStatus = (hosts: ObservationTargets, member: Member): Promise<Answer<StatusEntry>> =>
-  gatewayOrEtcdctl(hosts.gatewayOf?.(member.name)?.status(COMMAND_MS), () => statusByEtcdctl(hosts, member))
+export const readStatus = (targets: ObservationTargets, member: Member): Promise<Answer<StatusEntry>> =>
+  gatewayOrEtcdctl(targets.gatewayOf?.(member.name)?.status(COMMAND_MS), () =>
+    statusByEtcdctl(targets, member),
+  )
 
 const gatewayOrEtcdctl = async <T>(
   byGateway: Promise<Answer<T>> | undefined,
@@ -155,17 +150,17 @@ const gatewayOrEtcdctl = async <T>(
  * Reads a member's status with etcdctl on its host, or on another host if that fails. A closed port fails at
  * once, because etcdctl would wait for its whole timeout.
  */
-const statusByEtcdctl = async (hosts: ObservationTargets, member: Member): Promise<Answer<StatusEntry>> => {
-  const site = hosts.siteOf(member.name)
-  if (!site) return queryFromOtherHosts(hosts, member, STATUS)
+const statusByEtcdctl = async (targets: ObservationTargets, member: Member): Promise<Answer<StatusEntry>> => {
+  const site = targets.siteOf(member.name)
+  if (!site) return queryFromOtherHosts(targets, member, STATUS)
   const isClosed = await Promise.race([isClientPortClosed(site, member), sleep(COMMAND_MS, undefined, UNREF)])
   if (isClosed) return { ok: false, reason: `nothing listens on ${member.clientUrl}` }
   const queryFrom = (from: Member): Promise<Answer<StatusEntry>> =>
-    runEtcdctlFrom(hosts, from, member, STATUS)
-  const { members } = hosts
+    runEtcdctlFrom(targets, from, member, STATUS)
+  const { members } = targets
   const index = members.indexOf(member)
   const other = [...members.slice(index + 1), ...members.slice(0, index)].find(({ name }) =>
-    hosts.siteOf(name),
+    targets.siteOf(name),
   )
   // A stalled host would cost a further timeout, and an observation must end well before a rollback timer
   // fires.
@@ -195,22 +190,22 @@ const isClientPortClosed = async (site: Site, { address, clientUrl }: Member): P
  * a member without client URLs, and in the end returns the most complete list, if any.
  */
 export const readMemberList = async (
-  hosts: ObservationTargets,
+  targets: ObservationTargets,
   readiness: readonly Promise<boolean>[],
 ): Promise<MemberListReply | undefined> => {
   const queried = new Set<Member>()
   const lists: MemberListReply[] = []
   for (;;) {
     const source = await Promise.any(
-      hosts.members.map(async (member, index) => {
+      targets.members.map(async (member, index) => {
         if (queried.has(member) || !(await readiness[index]!)) throw new Error('not that one')
         return member
       }),
     ).catch(() => undefined)
     if (!source) return mostCompleteList(lists)
     queried.add(source)
-    const listed = await gatewayOrEtcdctl(hosts.gatewayOf?.(source.name)?.members(COMMAND_MS), () =>
-      runEtcdctlFrom(hosts, source, source, MEMBERS),
+    const listed = await gatewayOrEtcdctl(targets.gatewayOf?.(source.name)?.members(COMMAND_MS), () =>
+      runEtcdctlFrom(targets, source, source, MEMBERS),
     )
     // If a member seems never to have started, another member's list may be more complete.
     if (listed.ok && listed.value.members.every(({ clientUrls }) => clientUrls.length > 0))

@@ -26,7 +26,7 @@ export interface RebootOptions {
 
 const POLL_INTERVAL_MS = 500
 /** sshd and fail2ban ban an address whose logins fail often, as they do while "System is booting up". */
-const PAUSES_AFTER_REFUSED_LOGIN = 10
+const REFUSED_LOGIN_BACKOFF_FACTOR = 10
 /** A competing run holds this host's lock for a few seconds, until it fails to lock the other hosts. */
 const RELOCK_MS = 10_000
 
@@ -53,7 +53,7 @@ export const rebootAndWait = async (site: Site, reboot: RebootOptions): Promise<
   const checkOrExplain = (): Promise<string | undefined> =>
     observe().catch(async (error: unknown) => {
       if (isPermanentFailure(error)) throw error
-      if (!isUnreachable(error)) await pause(PAUSES_AFTER_REFUSED_LOGIN * everyMs, signal)
+      if (!isUnreachable(error)) await pause(REFUSED_LOGIN_BACKOFF_FACTOR * everyMs, signal)
       return errorClause(error)
     })
   const wait = async (): Promise<string | undefined> => {

@@ -13,7 +13,7 @@ export const recordWhatMembersLoaded = async (
   stages: readonly Stage[],
   context: StageContext & Partial<Pick<ApplyContext, 'plan'>>,
 ): Promise<void> => {
-  // The command that removes a bootstrap marker also writes the record.
+  // The stage `confirm` has already written the record, with the command that removes the bootstrap marker.
   const recorded = membersIn(context.plan?.stages ?? [], 'confirm')
   const running = membersIn(stages, 'verify', 'join').filter((member) => !recorded.includes(member))
   await Promise.all(

@@ -20,8 +20,8 @@ export interface StoredRelease {
 export const etcdBinary = (layout: Pick<Layout, 'binDir' | 'adopted'>, release?: StoredRelease): string =>
   release ? `${releasePath({ binDir: layout.binDir, ...release })}/etcd` : toolPath(layout, 'etcd')
 
-/** An upload slower than this many bytes a second counts as stalled. */
-const MIN_UPLOAD_RATE = 50_000
+/** An upload slower than this counts as stalled. */
+const MIN_UPLOAD_BYTES_PER_S = 50_000
 
 /**
  * Uploads, checks and unpacks the desired release on a host, unless it is there already, and does not
@@ -39,13 +39,14 @@ export const sendRelease = async (
   if (!isMissing && (await isReleaseInstalled(site, location)))
     debug(`${member.name}: etcd ${release.version} is already installed`)
   else {
-    const timeoutMs = timeForBytes(size, MIN_UPLOAD_RATE)
+    const timeoutMs = timeForBytes(size, MIN_UPLOAD_BYTES_PER_S)
     const onBytes = (bytes: number): void =>
       activity.set(
         `sending etcd ${release.version} to ${member.name}: ${formatByteProgress(bytes, size)}`,
         member.name,
       )
     onBytes(0)
+    // Another tool's unit may run a copy of the binary, which only its digest identifies.
     const recordsDigest = layout.adopted !== undefined
     await uploadArchive(site, {
       ...location,

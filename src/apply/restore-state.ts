@@ -8,20 +8,25 @@ export interface RestoreContext extends VerifyingContext {
   readonly restore: RestoreState
 }
 
-/** The state that the stages of a restore share. */
+/**
+ * The state that the stages of a restore share. In order, they build new data from the snapshot, run the
+ * user's `before-member` hook, stop the members, and verify the new data in a trial start that no client can
+ * reach. Then they commit, after which the restore cannot be cancelled, and start the members.
+ */
 export interface RestoreState {
-  /** Replaced once the revision of the stopped data is known. */
+  /** The record to store on the hosts. It gets the old data's revision once the members are stopped. */
   record: SharedRecord
   /** Set once members may have been stopped, by this run or by an interrupted one. */
   hasBegun: boolean
-  /** The members whose `before-member` has passed; absent until the snapshot is protected and hooks begin. */
+  /** The members for which `before-member` has succeeded; absent until the first hook is about to run. */
   membersPastBeforeHook?: Member[]
   /** The moment at which this run began to stop a cluster that served, by `performance.now()`. */
   stoppedAt?: number
+  /** Returns the suffix for the member's renamed old data directories, and whether its etcd was running. */
   readonly stateBeforeRestore: (member: string) => Pick<RestoreRecord, 'suffix' | 'wasRunning'>
   /** Absent if the restore is committed already. */
   readonly source?: RestoreSource
-  /** The snapshot's contents after the new data's revision bump; absent until that data is built. */
+  /** What the trial start must find in the new data; absent until that data is built. */
   expectedContents?: SnapshotContents
 }
 
@@ -34,7 +39,7 @@ export interface RestoreSource {
   readonly protectFromDeletion: () => Promise<void>
   /** Copies the snapshot to the host of each member, and returns the paths in their order. */
   readonly copyToHosts: () => Promise<readonly string[]>
-  /** Opens the snapshot in a temporary etcd, with its revision bumped. `binDir` is on the first host. */
+  /** Reads the snapshot with its revision raised by `bump`, using etcd in `binDir` on the first host. */
   readonly readBumpedContents: (bump: string, binDir: string) => Promise<SnapshotContents>
   /** Returns a CA, a certificate and a key as PEM, which only the trial start and this run use. */
   readonly trialPems: () => readonly string[]

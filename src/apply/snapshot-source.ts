@@ -13,19 +13,19 @@ import type { ActivityReporter } from '../time/live.js'
 export const makeSnapshotSource = (
   snapshot: ChosenSnapshot,
   read: () => AsyncIterable<Uint8Array>,
-  live: ActivityReporter,
+  activity: ActivityReporter,
   holder?: HostSession,
 ): SnapshotSource => {
   async function* readWithProgress() {
     let bytes = 0
     for await (const chunk of read()) {
-      live.set(`copying the snapshot: ${formatByteProgress((bytes += chunk.length), snapshot.size)}`)
+      activity.set(`copying the snapshot: ${formatByteProgress((bytes += chunk.length), snapshot.size)}`)
       yield chunk
     }
   }
   return {
     snapshot,
-    copyToHosts: (to) => deliverSnapshot(snapshot, to, readWithProgress).finally(() => live.clear()),
+    copyToHosts: (to) => deliverSnapshot(snapshot, to, readWithProgress).finally(() => activity.clear()),
     protectFromDeletion: async () =>
       holder && protectSnapshot(holder, parentOf(snapshot.path), snapshot.name),
   }

@@ -52,8 +52,8 @@ export interface RevisionsAround {
 }
 
 /**
- * The result of checking a snapshot's revision. `unsure` means that an older snapshot would look the same, so
- * the data must be compared. `wrong` holds the reason as one clause.
+ * Whether a snapshot's revision shows that it has its member's latest data (`right`). `unsure` means that an
+ * older snapshot would look the same, so the data must be compared. `wrong` holds the reason as one clause.
  */
 export type Freshness = 'right' | 'unsure' | { readonly wrong: string }
 
@@ -74,9 +74,7 @@ export const checkSnapshotRevision = async (
 ): Promise<Freshness> => {
   const [actual, minimum] = [BigInt(revision), BigInt(before)]
   if (actual > BigInt(after)) {
-    return {
-      wrong: `the snapshot has revision ${revision}, but its member is only at ${after}`,
-    }
+    return { wrong: `the snapshot has revision ${revision}, but its member is only at ${after}` }
   }
   if (actual >= minimum || minimum <= INITIAL_REVISION) return 'right'
   if (BigInt(await compacted()) >= minimum) return 'unsure'
@@ -91,17 +89,18 @@ export interface SnapshotToVerify {
   readonly access: EtcdctlAccess
   /** Makes the certificate and key of the temporary etcd. */
   readonly createScratchKeyPair: () => Promise<() => string>
-  /** The temporary path of the snapshot. */
   readonly temporaryPath: string
   /** The newest revision in the snapshot, in decimal. */
   readonly revision: string
   /** With `unsure`, only the member's current data can show whether the snapshot lacks something. */
-  readonly freshness: Exclude<Freshness, object>
-  /** The input `snapshot-verify`. With `digest`, the test restore runs only if `age` is `unsure`. */
+  readonly freshness: 'right' | 'unsure'
+  /** The input `snapshot-verify`. With `digest`, the test restore runs only if `freshness` is `unsure`. */
   readonly verify: SnapshotPolicy['verify']
   /** Time limit for each step that reads the whole snapshot. */
   readonly stepMs: number
 }
+
+const UNTOUCHED = 'no member was touched'
 
 class TestRestoreFailure extends Failure {}
 
@@ -121,27 +120,30 @@ type KeyHash = Pick<HashKvEntry, 'hash' | 'compactRevision' | 'revision'>
  */
 export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Promise<string> => {
   const { site, access, createScratchKeyPair, temporaryPath, revision, freshness, verify, stepMs } = snapshot
-  const fail = (why: string, step: NextStep, kinds?: readonly string[]): Failure =>
+  const fail = (why: string, advice: NextStep, kinds?: readonly string[]): Failure =>
     new TestRestoreFailure({
       kinds,
       what: 'the test restore of the snapshot failed',
       where: site.member,
       why,
-      ...step,
-      state: 'no member was touched',
+      ...advice,
+      state: UNTOUCHED,
     })
-  const hashAt = async (at: string): Promise<Answer<HashKvEntry>> =>
+  const hashAt = async (hashRevision: string): Promise<Answer<HashKvEntry>> =>
     hashKvAnswer(
-      await runEtcdctl(site, endpointHashKv({ ...access, commandTimeoutMs: stepMs }, at)),
+      await runEtcdctl(site, endpointHashKv({ ...access, commandTimeoutMs: stepMs }, hashRevision)),
       access.endpoint,
     )
   // The member is queried before the restore, because it keeps compacting. It cannot hash the revision that
-  // it has compacted to (observe/data.ts), but it can always hash its newest one.
-  const atRevision = freshness === 'right' ? await hashAt(revision) : undefined
-  const newest =
-    atRevision?.ok && atRevision.value.revision !== revision ? atRevision : await hashAt(LATEST_REVISION)
-  const isNewest = !atRevision?.ok || (newest.ok && newest.value.revision === revision)
-  const [memberHash, at] = isNewest ? [newest, LATEST_REVISION] : [atRevision, revision]
+  // it has compacted to (observe/data.ts), but it can always hash its latest one. So both sides are hashed at
+  // their latest revision, unless the member has hashed the snapshot's revision and has had writes since.
+  const snapshotRevisionHash = freshness === 'right' ? await hashAt(revision) : undefined
+  const hasNewerWrites = snapshotRevisionHash?.ok && snapshotRevisionHash.value.revision !== revision
+  const latestHash = hasNewerWrites ? snapshotRevisionHash : await hashAt(LATEST_REVISION)
+  const usesLatest = !snapshotRevisionHash?.ok || (latestHash.ok && latestHash.value.revision === revision)
+  const [memberHash, hashRevision] = usesLatest
+    ? [latestHash, LATEST_REVISION]
+    : [snapshotRevisionHash, revision]
   if (!memberHash.ok) throw fail(`its member returned no hash of its keys: ${memberHash.reason}`, RETRY)
   const { compactRevision } = memberHash.value
   const explain = ({ why, isRejected, nextStep }: ScratchStartError): Failure => {
@@ -154,37 +156,37 @@ export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Pro
       ? fail(`etcd does not start on it: ${why}`, { next: DAMAGED_ADVICE }, [DAMAGED_KIND])
       : fail(`etcd does not start on it: ${why}`, retryAfter('check the disk there (dmesg)'))
   }
-  const request = {
-    path: temporaryPath,
-    tlsPair: await createScratchKeyPair(),
-    readTimeoutMs: stepMs,
-    explain,
-  }
+  const tlsPair = await createScratchKeyPair()
+  const request = { path: temporaryPath, tlsPair, readTimeoutMs: stepMs, explain }
   const restored = await withNewSnapshotRestored(site, request, async (etcdctl) => {
     // A hash covers what the last compaction left. The command fails harmlessly if that was already done.
     if (BigInt(compactRevision) > 0n) await etcdctl(['compact', compactRevision])
-    return toAnswer(await etcdctl(['endpoint', 'hashkv', `--rev=${at}`]), parseEndpointHashKv)
+    return toAnswer(await etcdctl(['endpoint', 'hashkv', `--rev=${hashRevision}`]), parseEndpointHashKv)
   })
   const scratch = restored.ok ? restored.value[0] : undefined
   if (scratch === undefined) {
     const why = restored.ok ? 'the temporary etcd returned no hash' : restored.reason
     throw explain({ why, isRejected: false, nextStep: undefined })
   }
-  const difference = restoreDifference(memberHash.value, scratch, at)
+  const difference = restoreDifference(memberHash.value, scratch, hashRevision)
   if (difference !== undefined)
     throw fail(difference, {
       next: 'run again, and run health, which compares all members',
       nextRun: advisedRun('health'),
     })
-  return at === LATEST_REVISION ? scratch.revision : revision
+  return hashRevision === LATEST_REVISION ? scratch.revision : revision
 }
 
 /**
  * Returns how the data of a test restore differs from its member's as one clause, or undefined if it is the
- * same. If `at` is "0", each was hashed at its newest revision.
+ * same. With `LATEST_REVISION`, each was hashed at its own latest revision.
  */
-export const restoreDifference = (member: KeyHash, scratch: KeyHash, at: string): string | undefined => {
-  if (at === LATEST_REVISION && member.revision !== scratch.revision) {
+export const restoreDifference = (
+  member: KeyHash,
+  scratch: KeyHash,
+  hashRevision: string,
+): string | undefined => {
+  if (hashRevision === LATEST_REVISION && member.revision !== scratch.revision) {
     return `the restored data ends at revision ${scratch.revision}, but its member is at ${member.revision} and has compacted the revisions in between`
   }
   if (member.compactRevision !== scratch.compactRevision) {
@@ -195,7 +197,7 @@ export const restoreDifference = (member: KeyHash, scratch: KeyHash, at: string)
     : `the restored keys hash to ${scratch.hash}, and those of its member to ${member.hash}, at the same revision`
 }
 
-/** The member's answers before and after its snapshot was saved. */
+/** The member's revision before its snapshot was saved, and its status afterwards. */
 export interface AnswersAround {
   readonly before: string
   readonly after: Answer<Pick<StatusEntry, 'revision'>>
@@ -210,18 +212,15 @@ export const requireSnapshotMatchesMember = async (
   { before, after }: AnswersAround,
 ): Promise<string | undefined> => {
   const { site, access, temporaryPath, revision, verify, stepMs } = snapshot
-  const fail = (what: string, why: string, step: NextStep): Failure =>
-    new Failure({ what, where: site.member, why, state: 'no member was touched', ...step })
+  const fail = (what: string, why: string, advice: NextStep): Failure =>
+    new Failure({ what, where: site.member, why, state: UNTOUCHED, ...advice })
   const valueOrThrow = <T>(answer: Answer<T>): T => {
     if (answer.ok) return answer.value
     throw fail('cannot check the snapshot against the data of its member', answer.reason, RETRY)
   }
   const compacted = async (): Promise<string> => {
-    const result = await runEtcdctl(
-      site,
-      endpointHashKv({ ...access, commandTimeoutMs: stepMs }, LATEST_REVISION),
-    )
-    return valueOrThrow(hashKvAnswer(result, access.endpoint)).compactRevision
+    const command = endpointHashKv({ ...access, commandTimeoutMs: stepMs }, LATEST_REVISION)
+    return valueOrThrow(hashKvAnswer(await runEtcdctl(site, command), access.endpoint)).compactRevision
   }
   const freshness = await checkSnapshotRevision(revision, {
     before,
@@ -251,7 +250,6 @@ export interface SnapshotSource {
   readonly site: Site
   /** A session to the same host that keeps working after a cancel, to remove a partial file. */
   readonly cleanupSite: Site
-
   readonly access: EtcdctlAccess
   /** Makes the certificate and key of the temporary etcd. */
   readonly createScratchKeyPair: () => Promise<() => string>
@@ -288,10 +286,8 @@ export interface Snapshot {
 /** A disk slower than this many bytes a second counts as stalled. */
 export const MIN_SAVE_BYTES_PER_S = 1_000_000
 
-/** One sync of a smaller file does not hold up etcd noticeably. */
-const PACED_FROM_BYTES = 32 * 1024 ** 2
-
-const UNTOUCHED = 'no member was touched'
+/** A larger file is synced in pieces while it is saved, because one big sync would hold up etcd's writes. */
+const SYNC_IN_PIECES_FROM_BYTES = 32 * 1024 ** 2
 
 /**
  * Throws Failure unless the member serves a linearizable read. The read verifies that the member has applied
@@ -322,9 +318,9 @@ const ONLY_NOSPACE = /^Active Alarm\(s\): (?:NOSPACE ?){1,9}$/
  */
 const searchForDamage = (
   snapshot: Omit<SnapshotToVerify, 'freshness'>,
-): Promise<{ readonly proven?: string; readonly unchecked?: string }> =>
+): Promise<{ readonly verifiedRevision?: string; readonly unchecked?: string }> =>
   requireTestRestoreMatches({ ...snapshot, freshness: 'right' }).then(
-    (proven) => ({ proven }),
+    (verifiedRevision) => ({ verifiedRevision }),
     (error: unknown) => {
       if (!(error instanceof TestRestoreFailure) || error.facts.kinds?.includes(DAMAGED_KIND)) throw error
       return { unchecked: `no test restore showed that etcd can read it (${error.facts.why})` }
@@ -339,7 +335,7 @@ export interface SnapshotRequest
 
 /**
  * Saves a snapshot of a healthy member on its host, checks it there, if needed by a test restore, and keeps
- * it with a record. Then deletes those in `deletes`. Throws Failure, after removing the partial file.
+ * it with a record. Then deletes `pathsToDelete`. Throws Failure, after removing the partial file.
  */
 export const takeSnapshot = async (
   { site, cleanupSite, access, createScratchKeyPair, status }: SnapshotSource,
@@ -347,7 +343,7 @@ export const takeSnapshot = async (
   now: Date,
 ): Promise<Snapshot> => {
   await requireHealthySource(site, access)
-  const saved = await prepareSnapshot(site, dir, spaceForSnapshot(status.dbSize, verify), MARKER_DIR)
+  const temporaryPath = await prepareSnapshot(site, dir, spaceForSnapshot(status.dbSize, verify), MARKER_DIR)
 
   const valueOrThrow = <T>(what: string, answer: Answer<T>): T => {
     if (answer.ok) return answer.value
@@ -363,17 +359,22 @@ export const takeSnapshot = async (
   }
   try {
     const stepMs = timeForBytes(status.dbSize, MIN_SAVE_BYTES_PER_S)
-    const save = snapshotSave({ ...access, commandTimeoutMs: stepMs }, saved)
+    const save = snapshotSave({ ...access, commandTimeoutMs: stepMs }, temporaryPath)
     const saving =
-      status.dbSize < PACED_FROM_BYTES ? runEtcdctl(site, save) : saveSnapshotPaced(site, saved, save)
+      status.dbSize < SYNC_IN_PIECES_FROM_BYTES
+        ? runEtcdctl(site, save)
+        : saveSnapshotPaced(site, temporaryPath, save)
     valueOrThrow('cannot save a snapshot', toAnswer(await saving, String))
-    const [checked, statusAfter] = await Promise.all([checkSnapshot(site, saved), readStatusOn(site, access)])
+    const [checked, statusAfter] = await Promise.all([
+      checkSnapshot(site, temporaryPath),
+      readStatusOn(site, access),
+    ])
     const { revision, hash, totalKeys } = valueOrThrow(
       'the snapshot cannot be read back',
-      toAnswer(await runEtcdctl(site, snapshotStatus(status.version, saved)), parseSnapshotStatus),
+      toAnswer(await runEtcdctl(site, snapshotStatus(status.version, temporaryPath)), parseSnapshotStatus),
     )
     const { version } = status
-    const snapshot = { site, access, createScratchKeyPair, temporaryPath: saved, revision, verify, stepMs }
+    const snapshot = { site, access, createScratchKeyPair, temporaryPath, revision, verify, stepMs }
     const restoredRevision = await requireSnapshotMatchesMember(snapshot, {
       before: status.revision,
       after: statusAfter,
@@ -381,18 +382,19 @@ export const takeSnapshot = async (
     const isCompared = compared.kind === 'same'
     const isKnownReadable =
       restoredRevision !== undefined || isCompared || compareMinors(version, '3.6.0') >= 0
-    const { proven = restoredRevision, unchecked } = isKnownReadable ? {} : await searchForDamage(snapshot)
+    const damageTest = isKnownReadable ? {} : await searchForDamage(snapshot)
+    const { verifiedRevision = restoredRevision, unchecked } = damageTest
     const name = snapshotName(status.clusterId, now, revision)
     const record = {
       ...checked,
       ...requestedRecord,
       release: version,
-      proven: proven !== undefined,
+      proven: verifiedRevision !== undefined,
       compared: isCompared,
     }
     const { path, deleted } = await storeSnapshot(
       site,
-      { dir, temporaryPath: saved, name, pathsToDelete, record },
+      { dir, temporaryPath, name, pathsToDelete, record },
       MARKER_DIR,
     )
     return {
@@ -403,7 +405,7 @@ export const takeSnapshot = async (
       hash,
       totalKeys,
       deleted,
-      proven,
+      proven: verifiedRevision,
       comparedWith: isCompared ? compared.members.filter((member) => member !== site.member) : [],
       unchecked: [
         ...(isCompared ? [] : [`its data was not compared with another member (${compared.reason})`]),
@@ -411,7 +413,7 @@ export const takeSnapshot = async (
       ],
     }
   } catch (error) {
-    const isDiscarded = await discardSnapshot(cleanupSite, saved, MARKER_DIR)
+    const isDiscarded = await discardSnapshot(cleanupSite, temporaryPath, MARKER_DIR)
     throw isDiscarded && error instanceof Failure ? error.withState('no partial file was left behind') : error
   }
 }

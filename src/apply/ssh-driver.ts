@@ -1,5 +1,5 @@
-// The engine's `ClusterDriver` for real hosts. `sshDriver`, at the end, maps each call to a host script or to
-// etcdctl.
+// The `ClusterDriver` through which a rollout acts on real hosts. `sshDriver`, at the end, maps each call to
+// a host script or to etcdctl. A `Site` is an SSH session to a member's host, with the member's paths there.
 
 import { setTimeout as pause } from 'node:timers/promises'
 import { hasPeerUrl, type Member, portOf } from '../cluster/member.js'
@@ -335,8 +335,8 @@ export const sshDriver = ({
     remove: (id, coordinator) => editorVia(coordinator).remove(id),
     compareMembership: async (name, version, listed) => {
       const raftMembers = await fetchAndObserveRaft(siteOf(name), version)
-      const mismatch = findRaftMismatch(name, raftMembers, listed)
-      return mismatch?.works === 'no' ? mismatch.says : undefined
+      const { works: raftWorks, says: difference } = findRaftMismatch(name, raftMembers, listed) ?? {}
+      return raftWorks === 'no' ? difference : undefined
     },
     hasCrashed: async (name, version) =>
       (await readMemberHistory(siteOf(name), version)).hasCrashedSinceRestart,

@@ -1,5 +1,5 @@
-// Turns the stages of a plan into tasks for the engine, which changes members one at a time. In a task,
-// `roll` marks the members to change, and an empty `clusterId` means that the cluster has no quorum.
+// Turns the stages of a plan into tasks for the engine, which changes members one at a time. A task lists all
+// members, and `needsChange` marks those to change. An empty `clusterId` means that there is no quorum.
 import { hasPeerUrl, type Member } from '../cluster/member.js'
 import type { Observed } from '../cluster/observed.js'
 import type { RolloutTask } from '../engine/driver.js'
@@ -24,6 +24,7 @@ import { membersNearQuota } from '../plan/warnings/risks.js'
 import type { ApplyContext } from './context.js'
 
 type TaskInput = Pick<ApplyContext, 'desired' | 'observed' | 'plan'>
+type TaskMember = RolloutTask['members'][number]
 
 /** Checks whether a member has an unconfirmed change, and its latest TLS step was for the peer port. */
 const hasUnconfirmedPeerTls = ({ hosts }: Observed, name: string): boolean =>
@@ -32,14 +33,17 @@ const hasUnconfirmedPeerTls = ({ hosts }: Observed, name: string): boolean =>
       member === name && unconfirmed && readDropIn(adopted?.override.unitText ?? '').tls?.step === 'peers',
   )
 
+/** Checks whether the input `stop-after` leaves the member's change to a later run. */
 const isHeldBack = ({ rollout }: TaskInput['plan'], name: string): boolean =>
   rollout?.remaining.includes(name) === true
 
+/** Returns the version that a member must serve afterwards. If the input is omitted, it keeps its own. */
 const versionAfter = ({ desired: { release }, observed, plan }: TaskInput, member: Member): string =>
   release.isRetained || isHeldBack(plan, member.name)
     ? currentVersionOf(hostOf(observed, member), observed.cluster)
     : release.version
 
+/** Returns the IDs in etcd's member list that belong to none of `members`. */
 const otherListedIds = (members: readonly Member[], { cluster }: Observed): readonly string[] =>
   (cluster?.members ?? [])
     .filter((row) => !members.some(({ name, peerUrl }) => name === row.name || hasPeerUrl(row, peerUrl)))
@@ -50,10 +54,10 @@ export const rollingRestartTask = ({ desired, observed, plan }: TaskInput): Roll
   const restarting = membersIn(plan.stages, 'roll')
   const { cluster } = observed
   // Without a quorum a member's listed address is uncertain, so the list is corrected in any case.
-  const addressMoves =
+  const newAddresses =
     cluster === undefined ? stoppedMembersToMove(desired, observed) : findMovedMembers(desired, observed)
-  const addressChange = ({ name }: Member): Pick<RolloutTask['members'][number], 'peerUrlChange'> => {
-    const move = addressMoves.find(({ member }) => member.name === name)
+  const addressChange = ({ name }: Member): Pick<TaskMember, 'peerUrlChange'> => {
+    const move = newAddresses.find(({ member }) => member.name === name)
     if (move === undefined || !restarting.includes(name)) return {}
     const to = peerUrlsAfterMove(move)
     return { peerUrlChange: { id: move.listEntry.id, from: move.listEntry.peerUrls.join() || to, to } }
@@ -79,14 +83,13 @@ export const rollingRestartTask = ({ desired, observed, plan }: TaskInput): Roll
       ...outdatedListField(observed, member.name),
       ...(restarting.includes(member.name)
         ? { changes: changesToRecord(plan, observed, member.name) }
-        : changedEarlier.includes(member.name) && processField(observed, member.name)),
+        : changedEarlier.includes(member.name) && processAtPlanField(observed, member.name)),
     })),
     hasStagedSettings: hasStagedSettings(plan, observed),
     upgradesFrom,
     // A rollback can begin while lost members are still listed (plan/change/first-rollback.ts).
     ...(plan.rollout && { ignoredMemberIds: otherListedIds(desired.members, observed) }),
-    clusterId: cluster?.clusterId ?? '',
-    membersNearQuota: membersNearQuota(observed),
+    ...clusterFields(observed),
     // `plan.rollout` is set only if members are held back, and this step then cannot complete the upgrade.
     minorUpgrade: plan.upgrade?.minor === true && plan.rollout === undefined,
   }
@@ -94,14 +97,14 @@ export const rollingRestartTask = ({ desired, observed, plan }: TaskInput): Roll
 
 /**
  * Builds the engine's task for confirming or rolling back an earlier run's unconfirmed changes. If the plan
- * only brings back members that are stopped or whose certificates are rejected, the task is of the kind
- * `renew`: there may be no quorum to read the member list.
+ * only brings back members that are stopped or whose certificates are rejected, there may be no quorum to
+ * read the member list. The task then has the kind of a certificate renewal, which needs none.
  */
 export const unconfirmedChangesTask = (input: TaskInput): RolloutTask => {
   const task = rollingRestartTask(input)
   return {
     ...task,
-    // The engine rolls back members with `roll`. A held-back member must not keep new files either.
+    // The engine rolls back members that need a change. A held-back member must not keep new files either.
     members: task.members.map((member) => ({
       ...member,
       needsChange: member.needsChange || isHeldBack(input.plan, member.name),
@@ -137,9 +140,7 @@ export const renewalTask = (
   }),
   kind: 'renew',
   ignoredMemberIds: otherListedIds(members, observed),
-  clusterId: observed.cluster?.clusterId ?? '',
-  membersNearQuota: membersNearQuota(observed),
-  minorUpgrade: false,
+  ...clusterFields(observed),
 })
 
 /** Builds the engine's task for a defragmentation. It lists all members, and marks those in `items`. */
@@ -155,27 +156,22 @@ export const defragmentTask = (
     ...outdatedListField(observed, member.name),
   })),
   kind: 'defragment',
-  clusterId: observed.cluster?.clusterId ?? '',
-  membersNearQuota: membersNearQuota(observed),
-  minorUpgrade: false,
+  ...clusterFields(observed),
 })
 
 /** Members that join (with their peer URL), leave (with their ID), or have their data moved. */
-export type ChangingMembers = readonly (Pick<
-  RolloutTask['members'][number],
-  'joiningPeerUrl' | 'leavingId'
-> & {
+export type ChangingMembers = readonly (Pick<TaskMember, 'joiningPeerUrl' | 'leavingId'> & {
   readonly member: Member
 })[]
 
 /**
- * Builds the engine's task for adding or removing members, or moving their data. `moving` are the members
- * that change, and `staying` are all others.
+ * Builds the engine's task for adding or removing members, or moving their data. `staying` are the members
+ * that do not change.
  */
 export const memberTask = (
   { desired, observed }: Pick<TaskInput, 'desired' | 'observed'>,
-  act: 'join' | 'remove' | 'move',
-  { staying, moving }: { readonly staying: readonly Member[]; readonly moving: ChangingMembers },
+  kind: 'join' | 'remove' | 'move',
+  { staying, changing }: { readonly staying: readonly Member[]; readonly changing: ChangingMembers },
 ): RolloutTask => {
   const { version } = desired.release
   // During a version change, new members get the oldest version, and the others keep the one that they run.
@@ -191,43 +187,41 @@ export const memberTask = (
         needsChange: false,
         ...outdatedListField(observed, member.name),
       })),
-      ...moving.map(({ member, ...joinOrLeave }) => ({
+      ...changing.map(({ member, ...joinOrLeave }) => ({
         name: member.name,
         ...joinOrLeave,
-        isVoter: act !== 'join' && isVoter(observed, member),
-        version: act === 'join' ? versionAtJoin(hostOf(observed, member), version) : stayingVersion,
+        isVoter: kind !== 'join' && isVoter(observed, member),
+        version: kind === 'join' ? versionAtJoin(hostOf(observed, member), version) : stayingVersion,
         needsChange: true,
         // A joining member starts with empty data, so its member list cannot be outdated.
-        ...(act === 'join' ? {} : outdatedListField(observed, member.name)),
+        ...(kind === 'join' ? {} : outdatedListField(observed, member.name)),
       })),
     ],
-    kind: act,
-    clusterId: observed.cluster?.clusterId ?? '',
-    membersNearQuota: membersNearQuota(observed),
-    minorUpgrade: false,
+    kind,
+    ...clusterFields(observed),
   }
 }
 
-/** The plan has checked a changed member's restarts up to now, and the engine watches for more. */
-const processField = (
-  observed: Observed,
-  name: string,
-): Pick<RolloutTask['members'][number], 'processAtPlan'> => {
+const clusterFields = (observed: Observed) => ({
+  clusterId: observed.cluster?.clusterId ?? '',
+  membersNearQuota: membersNearQuota(observed),
+  minorUpgrade: false,
+})
+
+/** Returns the PID and restart count that the plan has checked for crashes. The engine watches for more. */
+const processAtPlanField = (observed: Observed, name: string): Pick<TaskMember, 'processAtPlan'> => {
   const { mainPid: pid, restarts } = hostOf(observed, { name }).service
   return { processAtPlan: { pid, restarts } }
 }
 
 /** A member whose raft uses an outdated member list must not lead. */
-const outdatedListField = (
-  observed: Observed,
-  name: string,
-): Pick<RolloutTask['members'][number], 'hasOutdatedMembership'> =>
+const outdatedListField = (observed: Observed, name: string): Pick<TaskMember, 'hasOutdatedMembership'> =>
   membersWithOutdatedList(observed).some(({ member }) => member === name)
     ? { hasOutdatedMembership: true }
     : {}
 
-const isVoter = ({ cluster }: ApplyContext['observed'], { peerUrl }: Member): boolean =>
+const isVoter = ({ cluster }: Observed, { peerUrl }: Member): boolean =>
   (cluster && findListedMember(cluster, peerUrl))?.isLearner !== true
 
-const hasUnconfirmedChangeOn = ({ hosts }: ApplyContext['observed'], name: string): boolean =>
+const hasUnconfirmedChangeOn = ({ hosts }: Observed, name: string): boolean =>
   hosts.some(({ member, unconfirmed }) => member === name && unconfirmed === true)

@@ -21,8 +21,8 @@ export interface TurnMembers {
 }
 
 /**
- * Returns a function that gives each engine of a step access to the marker files of unfinished turns. The
- * engines share one record of those files, because the hosts are not observed again in between.
+ * Returns a function that gives an engine (a procedure that changes members one at a time) access to the
+ * marker files. The engines of one plan share a record of those files, as the hosts are not read again.
  */
 export const sshTurnMarkers = ({ desired, observed, sites }: TurnHosts) => {
   const unfinished = new Map(recordedTurns(observed).map((turn) => [turn.member, turn]))

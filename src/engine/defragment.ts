@@ -79,11 +79,11 @@ export const checkBeforeOutage = async (
 ): Promise<ClusterView> => {
   const { driver, policy, task } = engine
   const checkOthers = clusterCheckExcept(engine, except)
-  const check = (view: ClusterView, index: string | undefined): Verdict => {
+  const check = (view: ClusterView, leaderIndex: string | undefined): Verdict => {
     const isLeader = voterNames(task).length > 1 && findLeader(view)?.name === member
     return isLeader
       ? { ok: false, reason: 'it has become the leader again', member, isPermanent: true }
-      : checkOthers(view, index)
+      : checkOthers(view, leaderIndex)
   }
   const wait = { until: driver.now() + policy.timeoutMs, queryHosts: [member] }
   const { verdict, view, cancelled } = await waitFor(engine, check, wait)
@@ -175,7 +175,7 @@ export const DEFRAGMENT_RULES: RolloutRules = {
 }
 
 /**
- * Defragments members one at a time between gates, never while they lead, and the leader last. Needs
+ * Defragments members one at a time between health checks, never while they lead, and the leader last. Needs
  * `DEFRAGMENT_RULES`. Throws RolloutFailure; a new run continues from there.
  */
 export const defragmentEngine = defineEngine<RolloutResult>(async (engine) => {

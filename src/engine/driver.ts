@@ -3,7 +3,7 @@
 // __tests__/simulation.
 //
 // An observation is one query of all members. A gate is a health check that must pass before the engine
-// continues.
+// continues. A turn is one member's part of a rollout, including the user's hooks before and after it.
 
 import type { RolloutChange } from '../cluster/roll/history.js'
 import type { ClusterCondition, MemberCondition, PhaseSpan, RolloutPhase } from '../cluster/roll/phase.js'
@@ -83,7 +83,7 @@ export interface WriteGap {
   readonly failed: number
 }
 
-/** The health signals of one member that an observation does not include. */
+/** The health readings from a member's host, which an observation does not include. */
 export interface HostSample {
   readonly readings: MemberReadings
   /** The `ADDRESS:PORT` of each client listener in its settings, except on loopback; undefined if unknown. */
@@ -92,7 +92,7 @@ export interface HostSample {
 
 /** Access to the hosts for comparing a member's health before and after its restart. */
 export interface HealthHosts {
-  /** Never rejects: a signal that cannot be read is returned as a failed `Answer`. */
+  /** Never rejects: a reading that fails is returned as a failed `Answer`. */
   read(member: string): Promise<HostSample>
   /** Returns the baselines that earlier runs have left, by member. Call it while all members serve. */
   load(): Promise<ReadonlyMap<string, HealthBaseline>>
@@ -107,7 +107,7 @@ export interface TurnMarkers {
   /** By member: the turns that the plan found, and those that this run has recorded since. */
   readonly unfinished: ReadonlyMap<string, UnfinishedTurn>
   save(turn: UnfinishedTurn): Promise<void>
-  /** Records in `unfinished` that `ClusterDriver.disarm` has saved the turn. */
+  /** Records in `unfinished` that `ClusterDriver.confirmChange` has saved the turn. */
   rememberSaved(turn: UnfinishedTurn): void
   delete(member: string): Promise<void>
 }
@@ -140,8 +140,8 @@ export interface ClusterDriver {
   /** Transfers the leadership to another voter, and resolves when etcd reports success. */
   moveLeader(from: string, to: Successor): Promise<void>
   /**
-   * Starts the rollback timer on the host: unless `disarm` follows within `seconds`, the host rolls the
-   * member back. Clears the record of an earlier rollback. Records and returns the current PID, or 0.
+   * Starts the rollback timer on the host: unless `confirmChange` follows within `seconds`, the host rolls
+   * the member back. Clears the record of an earlier rollback. Records and returns the current PID, or 0.
    */
   startRollbackTimer(member: string, seconds: number): Promise<number>
   /** Moves the staged files into place and keeps the old ones. A repeated call preserves the originals. */
@@ -155,9 +155,8 @@ export interface ClusterDriver {
   rememberRestart(member: string): void
   /**
    * Confirms the change: stops the timer, makes the swap final and writes `journalEntry` to the host's
-   * journal. Returns `reverted` if the host has rolled the member back since `arm`. Otherwise returns
-   * `confirmed`, even if no timer was running. Before it confirms a change, it saves the marker file of
-   * `turn`.
+   * journal. Returns `reverted` if the host has rolled the member back since the timer started. Otherwise
+   * saves the marker file of `turn` first, and returns `confirmed`, even if no timer was running.
    */
   confirmChange(
     member: string,
@@ -166,7 +165,7 @@ export interface ClusterDriver {
   ): Promise<'confirmed' | 'reverted'>
   /**
    * Restores the files of an unconfirmed change now, as the timer would; the call is harmless if the timer
-   * already has. Restarts the service only if files were restored and the process recorded by `arm` has
+   * already has. Restarts the service only if files were restored and the process recorded with the timer has
    * ended, so a change that never started causes no restart. Afterwards the timer is stopped, and no
    * observation shows an earlier state.
    */
@@ -174,7 +173,8 @@ export interface ClusterDriver {
   /**
    * Reports how an unconfirmed change relates to the member's process.
    * - `same-process`: nothing was swapped, or the process is older, so `rollBack` restarts nothing.
-   * - `started`: no process ran before, and one was started with only a new key and certificate.
+   * - `started`: no process ran before, and one was started with only a new key and certificate. Without a
+   *   quorum, such a change is confirmed although the member cannot be healthy.
    * - undefined: anything else.
    */
   inspectUnconfirmed?(member: string): Promise<'same-process' | 'started' | undefined>
@@ -185,18 +185,18 @@ export interface ClusterDriver {
   defragment(member: string, timeoutMs: number, wake: AbortSignal): Promise<void>
   /** Rejects unless the member's disk has room for a second copy of its database. Changes nothing. */
   requireRoomToDefragment(member: string): Promise<void>
-  /** Asks the member `through` to add a learner, unless it is listed already. Returns its ID. */
-  addLearner(member: string, through: string): Promise<string>
+  /** Asks the member `coordinator` to add a learner, unless it is listed already. Returns its ID. */
+  addLearner(member: string, coordinator: string): Promise<string>
   /** Starts a prepared member for the first time, without waiting for it to serve. */
   startNewMember(member: string): Promise<void>
   /** Promotes a learner, unless it votes already. etcd refuses until it has caught up. */
-  promote(member: string, id: string, through: string): Promise<void>
+  promote(member: string, id: string, coordinator: string): Promise<void>
   /** Sets a member's comma-separated peer URLs in the member list, unless they are set already. */
-  updatePeerUrls(id: string, peerUrl: string, through: string): Promise<void>
+  updatePeerUrls(id: string, peerUrl: string, coordinator: string): Promise<void>
   /** Counts the hosts that keep a connection to the member's peer port open. It needs no metrics. */
   connectedPeers(member: string): Promise<number>
   /** Removes a member from the member list, if it is still there. */
-  remove(id: string, through: string): Promise<void>
+  remove(id: string, coordinator: string): Promise<void>
   /**
    * Describes how the membership in the member's raft differs from the member list, as a clause that follows
    * its name. Returns undefined if they match or if that is unknown.
@@ -207,8 +207,8 @@ export interface ClusterDriver {
     listed: readonly MemberListed[],
   ): Promise<string | undefined>
   /**
-   * Waits for the units that were stopped with the member's etcd, and returns a clause for each that does not
-   * run again. Absent if no host has such units.
+   * Starts the systemd units that were stopped with the member's etcd, waits for them, and returns a clause
+   * for each that does not run. Absent if no host has such units.
    */
   awaitDependents?(member: string): Promise<readonly string[]>
   /**
@@ -244,9 +244,7 @@ export interface RolloutPolicy {
   readonly maxWriteGapMs: number | undefined
   /** The time between two observations, in milliseconds. */
   readonly pollMs: number
-  /**
-   * The time the current member still gets after a cancel. It is shorter than the CI system's grace period.
-   */
+  /** The time that the current member still gets after a cancel; less than the CI system's grace period. */
   readonly cancelGraceMs: number
   /** The time after a cancel at which all waits end, so that the run can report. Absent at a terminal. */
   readonly cancelDeadlineMs?: number | undefined
@@ -266,7 +264,6 @@ export interface RolloutPolicy {
 export interface RolloutTask {
   readonly members: readonly {
     readonly name: string
-    /** True for a voter, false for a learner. */
     readonly isVoter: boolean
     /** The version that it must serve afterwards; empty means any. */
     readonly version: string
@@ -281,7 +278,7 @@ export interface RolloutTask {
     readonly unconfirmed?: boolean
     /** What its restart changes, for the journal. */
     readonly changes?: readonly RolloutChange[]
-    /** Set if an earlier run has changed it. The plan has already checked for crashes before this process. */
+    /** Its process at planning time, if an earlier run changed it. Restarts since then may be crashes. */
     readonly processAtPlan?: { readonly pid: number; readonly restarts: number }
     /** True if all others reject its certificate. It is down already, so a new one risks nothing. */
     readonly isCertRejected?: boolean
@@ -310,11 +307,11 @@ export interface RolloutTask {
   readonly rolledBack?: readonly string[]
   /** The cluster ID; empty if the cluster had no quorum when the plan was made. */
   readonly clusterId: string
-  /** Members whose database is so near its quota that the action must not write. */
+  /** Members whose database is so near its quota that etcd-deploy must not write any key. */
   readonly membersNearQuota?: readonly string[]
   /** The version that a rollback of the whole upgrade returns to; absent unless the rollout is an upgrade. */
   readonly upgradesFrom?: string | undefined
-  /** True if settings are rolled out in stages. After a crash, the next plan is then refused too. */
+  /** True if `stop-after` spreads new settings over several runs. A crash then also blocks the next run. */
   readonly hasStagedSettings?: boolean
   /** True if the rollout changes the minor version. The last member is then the point of no return. */
   readonly minorUpgrade: boolean
@@ -341,13 +338,13 @@ export interface FailedCheck {
   readonly member?: string | undefined
   /** True if waiting will not help. */
   readonly isPermanent: boolean
-  /** The condition that failed. Those before it in its list have passed. */
+  /** The condition that failed. Conditions are checked in the order of their lists in phase.ts. */
   readonly condition?: MemberCondition | ClusterCondition
 }
 
 export const PASSED: Verdict = { ok: true }
 
-/** Returns a refusal that waiting may resolve and that blames no member. */
+/** Returns a failed check that waiting may resolve and that blames no member. */
 export const notYet = (reason: string): FailedCheck => ({ ok: false, reason, isPermanent: false })
 
 /** Returns the reason, prefixed with the member's name unless that is `currentMember`. */
@@ -356,10 +353,7 @@ export const describeFailedCheck = (
   currentMember?: string,
 ): string => (member === undefined || member === currentMember ? reason : `${member}: ${reason}`)
 
-/**
- * Returns the member and the reason of a failed check, as fields for `rolloutFailure`; no fields if the check
- * passed.
- */
+/** Returns the member and the reason of a failed check, as fields for `rolloutFailure`; `{}` if it passed. */
 export const failedCheckFacts = (
   verdict: Verdict,
 ): { readonly member?: string | undefined; readonly why?: string } =>

@@ -83,12 +83,11 @@ const requireDependents = async (engine: EngineState, member: string): Promise<v
  * that it does change repeats its whole turn instead, because its `after-member` may depend on the change.
  */
 export const earlierTurnsToFinish = (engine: EngineState): readonly string[] => {
-  const done = upToDateMembers(engine)
+  const upToDate = upToDateMembers(engine)
   return engine.task.members.flatMap(({ name, isVoter }) => {
     const turn = engine.driver.turnMarkers.unfinished.get(name)
-    return turn && isVoter && done.includes(name) && canAdvanceTurn(turn, engine.policy.hasAfterHook ?? false)
-      ? name
-      : []
+    const canAdvance = turn && canAdvanceTurn(turn, engine.policy.hasAfterHook ?? false)
+    return canAdvance && isVoter && upToDate.includes(name) ? name : []
   })
 }
 
@@ -101,7 +100,7 @@ export const finishEarlierTurns = async (
   members: readonly string[],
   afterEach?: (member: string) => Promise<void>,
 ): Promise<void> => {
-  for (const member of members) await requireHealthyBeforeHook(engine, member)
+  for (const member of members) await finishEarlierSoak(engine, member)
   await requireNoEarlierRegression(engine, { unfinished: members })
   for (const member of members) {
     await finishTurn(engine, member)
@@ -109,7 +108,7 @@ export const finishEarlierTurns = async (
   }
 }
 
-const requireHealthyBeforeHook = async (engine: EngineState, member: string): Promise<void> => {
+const finishEarlierSoak = async (engine: EngineState, member: string): Promise<void> => {
   const turn = engine.driver.turnMarkers.unfinished.get(member)
   engine.driver.say(`${member}: finishing the turn that an earlier run began`)
   if (turn?.act === 'remove') return

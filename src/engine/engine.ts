@@ -1,3 +1,4 @@
+// What all engines share. An engine is a procedure that changes members one at a time, between health checks.
 import { describeDivergence, DIVERGED, DIVERGED_STEP, hashPaceFor } from '../cluster/status/divergence.js'
 import { errorClause, type NextStep } from '../failure.js'
 import { checkCluster, checkMember } from './gates.js'
@@ -33,7 +34,7 @@ import {
 
 export const DEFAULT_RULES: RolloutRules = { checkMember, checkCluster, nextMember }
 
-/** A procedure that changes members one at a time, such as `rollingRestartEngine`. */
+/** An engine, such as `rollingRestartEngine`. Parameters named `engine` hold its `EngineState`. */
 export type Engine<T> = (
   task: RolloutTask,
   policy: RolloutPolicy,
@@ -43,9 +44,7 @@ export type Engine<T> = (
   listener?: RolloutListener,
 ) => Promise<T>
 
-/**
- * Wraps a procedure as an `Engine`: creates the state, makes the first observation, and ends the last phase.
- */
+/** Wraps a procedure as an `Engine`: creates the state, observes the cluster, and ends the last phase. */
 export const defineEngine =
   <T>(procedure: (engine: EngineState) => Promise<T>): Engine<T> =>
   async (task, policy, driver, signal, rules = DEFAULT_RULES, listener = {}) => {
@@ -155,8 +154,8 @@ export const requireSameData = async (
 }
 
 /**
- * Like `oneByOne`, but first compares the members' data, or does so as soon as all are healthy. Only a repair
- * goes ahead without the comparison, and the listener is notified. Throws RolloutFailure.
+ * Like `takeTurns`, but first compares the members' data, or does so as soon as all are healthy. Only a
+ * repair goes ahead without the comparison, and the listener is notified. Throws RolloutFailure.
  */
 export const compareDataThenTakeTurns = async (
   engine: EngineState,

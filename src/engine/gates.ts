@@ -1,4 +1,4 @@
-// The health checks that gate a rollout: pure functions from a view of the cluster to a verdict.
+// The health checks that must pass before a rollout continues. They are pure functions of a cluster view.
 
 import { hasPeerUrl, quorumOf } from '../cluster/member.js'
 import { clusterNamed } from '../cluster/observed.js'
@@ -35,41 +35,40 @@ export interface MemberRequirements {
 }
 
 /**
- * Returns a refusal for the first condition that the member fails, or a pass. For a member that is only
- * `vouchedFor`, checks just the service and the process. For any other, an active service is not sufficient:
- * etcd also sends READY=1 when it stops before it has joined (server/etcdmain/etcd.go).
+ * Returns the first condition that the member fails, or a pass. If only its peers can reach the member, etcd
+ * cannot be queried, so only the service and the process are checked. Otherwise an active service is not
+ * sufficient: etcd also sends READY=1 when it stops before it has joined (server/etcdmain/etcd.go).
  */
 export const checkMember = (view: ClusterView, required: MemberRequirements): Verdict => {
-  const refusal = (condition: MemberCondition, reason: string, final: boolean): Verdict => {
-    return { ok: false, reason, member: required.name, isPermanent: final, condition }
+  const waiting = (condition: MemberCondition, reason: string): FailedCheck => {
+    return { ok: false, reason, member: required.name, isPermanent: false, condition }
   }
-  const waiting = (condition: MemberCondition, reason: string): Verdict => refusal(condition, reason, false)
-  const finalRefusal = (condition: MemberCondition, reason: string): Verdict =>
-    refusal(condition, reason, true)
+  const failed = (condition: MemberCondition, reason: string): FailedCheck => {
+    return { ...waiting(condition, reason), isPermanent: true }
+  }
   const member = findMember(view, required.name)
   if (!member || member.activeState === '')
     return waiting('host answers', member?.reason || 'its host does not answer')
   const { activeState, subState, mainPid, restarts, status } = member
   const isOldProcess = required.oldPid !== undefined && required.oldPid !== 0 && mainPid === required.oldPid
   if (isOldProcess) return waiting('restarted', 'its service has not been restarted yet')
-  if (activeState === 'failed')
-    return finalRefusal('service runs', `systemd reports ${activeState}/${subState}`)
+  if (activeState === 'failed') return failed('service runs', `systemd reports ${activeState}/${subState}`)
   if (subState.startsWith('auto-restart'))
-    return finalRefusal('service runs', `etcd exited; systemd reports ${activeState}/${subState}`)
+    return failed('service runs', `etcd exited; systemd reports ${activeState}/${subState}`)
   if (required.process && (mainPid !== required.process.pid || restarts !== required.process.restarts)) {
-    return finalRefusal('same process', 'etcd has restarted since it was first seen healthy')
+    return failed('same process', 'etcd has restarted since it was first seen healthy')
   }
   if (activeState !== 'active') return waiting('service runs', `systemd reports ${activeState}/${subState}`)
   if (member.isReachedOnlyByPeers) return PASSED
   if (!status) return waiting('answers', member.reason || 'etcd does not answer')
   if (required.clusterId !== '' && status.clusterId !== required.clusterId) {
-    return finalRefusal(
+    return failed(
       'same cluster and id',
       `it is in ${clusterNamed(status.clusterId)}, expected ${clusterNamed(required.clusterId)}`,
     )
   }
   if (required.memberId !== undefined && status.memberId !== required.memberId) {
-    return finalRefusal(
+    return failed(
       'same cluster and id',
       `its member id is ${status.memberId}, it was ${required.memberId} before`,
     )
@@ -78,10 +77,10 @@ export const checkMember = (view: ClusterView, required: MemberRequirements): Ve
   // becomes a learner again.
   if (status.isLearner) return waiting('voter', 'it is a learner, not a voter')
   if (required.version !== undefined && required.version !== '' && status.version !== required.version) {
-    return finalRefusal('version', `it serves version ${status.version}, expected ${required.version}`)
+    return failed('version', `it serves version ${status.version}, expected ${required.version}`)
   }
   const alarm = view.alarms?.find(({ memberId }) => memberId === status.memberId)
-  if (alarm) return finalRefusal('no alarm', `it raised the alarm ${alarm.alarm}`)
+  if (alarm) return failed('no alarm', `it raised the alarm ${alarm.alarm}`)
   if (status.leader === '') return waiting('sees a leader', 'it sees no leader')
   if (!member.ready) return waiting('ready', 'it is not ready: it serves no linearizable reads')
   if (required.leaderIndex !== undefined && BigInt(status.raftAppliedIndex) < BigInt(required.leaderIndex)) {
@@ -116,13 +115,9 @@ export const checkLinks = (view: ClusterView, required: LinkRequirements): Verdi
   )
   for (const from of responding) {
     for (const to of responding) {
-      if (
-        from === to ||
-        (required.onlyMember !== undefined &&
-          required.onlyMember !== from.name &&
-          required.onlyMember !== to.name)
-      )
-        continue
+      const isInScope =
+        required.onlyMember === undefined || [from.name, to.name].includes(required.onlyMember)
+      if (from === to || !isInScope) continue
       if (isLinked(from, to, required) || isMissingLinkExcused(from, to, responding, required)) continue
       return {
         ok: false,
@@ -161,8 +156,8 @@ const isMissingLinkExcused = (
 }
 
 /**
- * Returns which missing peer connections the member's coming restart will repair. Undefined if there are
- * none, or if the member is in `done`.
+ * Returns which of the member's missing peer connections its coming restart will repair: the `outgoing` ones,
+ * or those `both-ways`. Undefined if there are none, or if the member must be connected by now.
  */
 const pendingLinkRepair = (
   { name: member }: MemberView,
@@ -190,7 +185,7 @@ const someoneReachesQuorum = (responding: readonly MemberView[], required: LinkR
 
 export interface ClusterRequirements {
   readonly task: RolloutTask
-  /** Member ids by name, as before the rollout. */
+  /** Member IDs by name, from before the rollout. */
   readonly ids: ReadonlyMap<string, string>
   /** Members that are up to date, and so must serve their target version. */
   readonly upToDate: readonly string[]
@@ -201,8 +196,8 @@ export interface ClusterRequirements {
 }
 
 /**
- * Checks the cluster's health with `CLUSTER_CHECKS`, and returns the first refusal. A cluster that has lost
- * its quorum passes, so that a repair can proceed.
+ * Runs `CLUSTER_CHECKS`, and returns the first failure. A cluster that has lost its quorum passes, so that a
+ * repair can proceed.
  */
 export const checkCluster = (view: ClusterView, requirements: ClusterRequirements): Verdict => {
   const required = forCurrentMembers(requirements)
@@ -239,12 +234,9 @@ const isQuorumLost = ({ memberList }: ClusterView, { task, except }: ClusterRequ
   return memberList === undefined && remaining.length < quorumOf(voters.length)
 }
 
-const finalRefusal = (reason: string, member?: string): FailedCheck => ({
-  ok: false,
-  reason,
-  member,
-  isPermanent: true,
-})
+const failPermanently = (reason: string, member?: string): FailedCheck => {
+  return { ok: false, reason, member, isPermanent: true }
+}
 
 /**
  * Checks that the member list has exactly the expected members, all of them started voters. Members that are
@@ -263,24 +255,22 @@ const checkMemberList = (
     task.members.some((member) => member.name === name) && (ids.get(name) ?? id) === id
   for (const row of memberList) {
     const { name, id, isLearner, peerUrls, clientUrls } = row
-    if (
-      changing.some(
-        ({ leavingId, joiningPeerUrl = '' }) => leavingId === id || hasPeerUrl({ peerUrls }, joiningPeerUrl),
-      )
+    const isJoiningOrLeaving = changing.some(
+      ({ leavingId, joiningPeerUrl = '' }) => leavingId === id || hasPeerUrl({ peerUrls }, joiningPeerUrl),
     )
-      continue
+    if (isJoiningOrLeaving) continue
     if (task.ignoredMemberIds?.includes(id) === true || except.some((excepted) => isUnnamed(excepted, row)))
       continue
     if (name === '')
-      return finalRefusal(`the member ${id} at ${peerUrls.join(', ')} was added but has never started`)
-    if (isLearner) return finalRefusal(`member ${name} is a learner, not a voter`)
+      return failPermanently(`the member ${id} at ${peerUrls.join(', ')} was added but has never started`)
+    if (isLearner) return failPermanently(`member ${name} is a learner, not a voter`)
     if (!isKnown(name, id))
-      return finalRefusal(`member ${name} (${id}) was not in the member list before this change`)
+      return failPermanently(`member ${name} (${id}) was not in the member list before this change`)
     // A member publishes its client URLs once it is up (etcd server/etcdserver/server.go, publishV3). Members
     // that lost their disks may have bootstrapped the cluster again, with the same IDs. A member with data
     // from before that must not be started.
     if (clientUrls.length === 0) {
-      return finalRefusal(
+      return failPermanently(
         'it has never been up in the current cluster (no client URL in the member list), so its data is from before the cluster was re-created',
         name,
       )
@@ -290,23 +280,17 @@ const checkMemberList = (
     ({ name, leavingId }) =>
       leavingId === undefined && !memberList.some((row) => row.name === name || isUnnamed(name, row)),
   )
-  return missing ? finalRefusal('it is no longer in the member list', missing.name) : PASSED
+  return missing ? failPermanently('it is no longer in the member list', missing.name) : PASSED
 }
 
 const checkEachMember = (
   view: ClusterView,
   { task, ids, upToDate, except, leaderIndex }: ClusterRequirements,
 ): Verdict => {
-  for (const { name, version } of task.members) {
+  for (const { name, version: targetVersion } of task.members) {
     if (except.includes(name)) continue
-    const target = upToDate.includes(name) ? version : undefined
-    const required = {
-      name,
-      clusterId: task.clusterId,
-      memberId: ids.get(name),
-      version: target,
-      leaderIndex,
-    }
+    const version = upToDate.includes(name) ? targetVersion : undefined
+    const required = { name, clusterId: task.clusterId, memberId: ids.get(name), version, leaderIndex }
     const verdict = checkMember(view, required)
     if (!verdict.ok) return verdict
   }
@@ -329,7 +313,7 @@ const checkAlarms = ({ alarms, members }: ClusterView): Verdict => {
   const alarm = alarms[0]
   if (!alarm) return PASSED
   const alarmed = members.find(({ status }) => status?.memberId === alarm.memberId)
-  return finalRefusal(`the alarm ${alarm.alarm} is raised`, alarmed?.name)
+  return failPermanently(`the alarm ${alarm.alarm} is raised`, alarmed?.name)
 }
 
 const checkQuota = ({ members }: ClusterView, { task }: ClusterRequirements): Verdict => {
@@ -337,7 +321,7 @@ const checkQuota = ({ members }: ClusterView, { task }: ClusterRequirements): Ve
     // The requested quota takes precedence: the rollout may be raising one that is nearly reached.
     const quota = task.members.find((member) => member.name === name)?.quotaBytes ?? status?.dbSizeQuota
     if (status && quota !== undefined && quota > 0 && isNearQuota(status.dbSize, quota)) {
-      return finalRefusal(
+      return failPermanently(
         `its database holds ${shortSize(status.dbSize)}, 80 % or more of the quota of ${shortSize(quota)}`,
         name,
       )
@@ -347,9 +331,9 @@ const checkQuota = ({ members }: ClusterView, { task }: ClusterRequirements): Ve
 }
 
 const checkNoRollbackTimer = ({ members }: ClusterView, { except }: ClusterRequirements): Verdict => {
-  const armed = members.find((member) => member.hasRollbackTimer && !except.includes(member.name))
-  return armed
-    ? finalRefusal('its host is about to roll it back automatically: the timer is armed', armed.name)
+  const withTimer = members.find((member) => member.hasRollbackTimer && !except.includes(member.name))
+  return withTimer
+    ? failPermanently('its host is about to roll it back automatically: the timer is armed', withTimer.name)
     : PASSED
 }
 

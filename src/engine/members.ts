@@ -151,12 +151,12 @@ const hasExited = ({ verdict }: WaitResult): boolean =>
 
 const learnerCheck =
   (engine: EngineState, member: string) =>
-  (view: ClusterView, index: string | undefined): Verdict =>
+  (view: ClusterView, leaderIndex: string | undefined): Verdict =>
     isLearnerRejectingAuth(findMember(view, member))
       ? { ok: true }
       : engine.rules.checkMember(asVoter(view, member), {
           ...memberRequirements(engine, member),
-          leaderIndex: index,
+          leaderIndex,
         })
 
 /**
@@ -247,7 +247,7 @@ const soakNewVoter = async (engine: EngineState, member: string): Promise<void> 
   })
 }
 
-/** Moves a follower. `coordinator` returns the member that changes to the member list are sent to. */
+/** Moves a follower's data. `coordinator` returns the member that changes to the member list are sent to. */
 export type MoveMember = (member: string, coordinator: () => Promise<string>) => Promise<void>
 
 /**
@@ -298,7 +298,7 @@ const removeMember: MemberChange = async (engine, { member, unhealthy }) => {
     what: `${member} could not be removed from the member list`,
     state: 'unless the answer was lost, it is still a member',
     send: async () => {
-      // Another member may have gone down since the gate, especially before a retry.
+      // Another member may have gone down since the last health check, especially before a retry.
       const { view, leaderIndex } = await observe(engine)
       const others = clusterCheckExcept(engine, [...unhealthy, member])(view, leaderIndex)
       if (!others.ok) throw new Error(others.reason)

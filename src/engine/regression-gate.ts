@@ -1,6 +1,9 @@
 // Stops a rolling operation at the first member that is less healthy after its restart than before. The
 // member's health before the restart is its baseline, which stays in a marker file on its host until the
 // member passes. Otherwise each rerun would accept the damage as normal, and repeat it on one more host.
+//
+// A turn is one member's part of the operation, and ends with the user's `after-member` hook. A repair is a
+// turn that begins while members are unhealthy.
 
 import { shell } from '../advised-command.js'
 import { groupBy } from '../cluster/group-by.js'
@@ -35,17 +38,15 @@ export const sampleHostBeforeRestart = async (
 ): Promise<HostSample | undefined> => {
   if (!hasRegressionGate(engine)) return undefined
   enterPhase(engine, member, 'gate')
-  return readGateSignals(engine, member)
+  return sampleHost(engine, member)
 }
 
-const readGateSignals = (engine: EngineState, member: string): Promise<HostSample> =>
+const sampleHost = (engine: EngineState, member: string): Promise<HostSample> =>
   callKeepingCachedView(engine, async () => {
-    const reading = await engine.driver.health!.read(member)
+    const sample = await engine.driver.health!.read(member)
     // One lost response must not disable the comparison.
-    const isIncomplete = [reading.readings.clientPort, reading.readings.host].some(
-      (answer) => answer?.ok === false,
-    )
-    return isIncomplete && !engine.signal.aborted ? engine.driver.health!.read(member) : reading
+    const isIncomplete = sample.readings.clientPort?.ok === false || sample.readings.host?.ok === false
+    return isIncomplete && !engine.signal.aborted ? engine.driver.health!.read(member) : sample
   })
 
 /** Sets the baseline for a member's turn. A baseline that an earlier run saved takes precedence. */
@@ -57,31 +58,31 @@ export const recordBaseline = async (
 ): Promise<void> => {
   const sample = { ...host, member, view }
   const earlier = engine.savedBaselines.get(member)
-  const watch = { member, baseline: earlier ?? createBaseline(sample), unchecked: uncheckedRules(sample) }
-  engine.baselineCheck = watch
+  const check = { member, baseline: earlier ?? createBaseline(sample), unchecked: uncheckedRules(sample) }
+  engine.baselineCheck = check
   // Without a rollback, the baseline must also survive if this run is killed or stops at another gate.
   const isIrreversible = engine.task.kind === 'restart' || engine.task.kind === 'reboot'
-  // During a repair the marker files have not been loaded, and an existing one must not be overwritten.
-  if (isIrreversible && engine.hasLoadedBaselines) await persistBaseline(engine, watch)
+  // Earlier runs' marker files are loaded only once all members serve, and must not be overwritten before.
+  if (isIrreversible && engine.hasLoadedBaselines) await persistBaseline(engine, check)
 }
 
 /** Rolls back an unconfirmed member that has a new error of its own, and throws RolloutFailure. */
 export const rollBackIfRegressed = async (engine: EngineState, pending: PendingChange): Promise<void> => {
-  const { baselineCheck: watch, driver, policy } = engine
-  if (!watch) return
-  const isAboutMember = concernsMember(watch.member)
+  const { baselineCheck: check, driver, policy } = engine
+  if (!check) return
+  const isAboutMember = concernsMember(check.member)
   const until = Math.min(driver.now() + policy.timeoutMs, pending.rollbackAt - ROLLBACK_MARGIN_MS)
-  const regressions = await waitForBaseline(engine, watch, isAboutMember, until)
+  const regressions = await waitForRecovery(engine, check, isAboutMember, until)
   // A member without data files would not survive a rollback's restart. The run stops at the end of its turn.
   if (regressions.length === 0 || regressions.some(({ kind }) => kind === 'data-missing')) return
-  await persistBaseline(engine, watch)
-  const { what, why, kinds, next, nextRun } = regressionFacts(engine, watch, regressions)
+  await persistBaseline(engine, check)
+  const { what, why, kinds, next, nextRun } = regressionFacts(engine, check, regressions)
   const failure = await rollBackAndExplain(engine, pending, { what, why })
   if (engine.signal.aborted || failure.result.reverted === undefined)
     throw failure.withFacts({ kinds, next, nextRun })
-  if (remainingRegressions(regressions, await compareHealthNow(engine, watch), isAboutMember).length > 0)
+  if (remainingRegressions(regressions, await compareHealthNow(engine, check), isAboutMember).length > 0)
     throw failure.withFacts({ kinds, next, nextRun, why: `${why}; the rollback did not fix that` })
-  await dropBaseline(engine, watch.member)
+  await dropBaseline(engine, check.member)
   throw failure.withFacts({
     kinds,
     ...thenRunAgain({ next: 'the rollback fixed the problem, so correct the change that caused it' }),
@@ -93,57 +94,57 @@ export const requireNoRegression = async (
   engine: EngineState,
   unhealthy: readonly string[],
 ): Promise<void> => {
-  const { baselineCheck: watch } = engine
-  if (!watch) return
+  const check = engine.baselineCheck
+  if (!check) return
   // During a repair, errors of the other members only become visible as the quorum returns.
-  const isRelevant = unhealthy.length > 0 ? concernsMember(watch.member) : () => true
-  await requireBaseline(engine, watch, exceptPortIfHookFollows(engine, isRelevant))
+  const isRelevant = unhealthy.length > 0 ? concernsMember(check.member) : () => true
+  await requireRecovery(engine, check, exceptPortIfHookFollows(engine, isRelevant))
 }
 
 /** Throws RolloutFailure if `after-member` has not reopened a client port that closed during the turn. */
 export const requireReopenedPort = async (engine: EngineState, member: string): Promise<void> => {
-  const watch = engine.checksAfterHook.get(member)
-  if (!watch) return
+  const check = engine.checksAfterHook.get(member)
+  if (!check) return
   engine.checksAfterHook.delete(member)
-  await requireBaseline(engine, { ...watch, sampleAfterRestart: undefined }, concernsMember(member))
+  await requireRecovery(engine, { ...check, sampleAfterRestart: undefined }, concernsMember(member))
 }
 
-const requireBaseline = async (
+const requireRecovery = async (
   engine: EngineState,
-  watch: BaselineCheck,
+  check: BaselineCheck,
   isRelevant: FindingFilter,
 ): Promise<void> => {
-  const regressions = await waitForBaseline(engine, watch, isRelevant)
-  if (regressions.length === 0) return acceptOrDefer(engine, watch)
-  await persistBaseline(engine, watch)
+  const regressions = await waitForRecovery(engine, check, isRelevant)
+  if (regressions.length === 0) return acceptOrDefer(engine, check)
+  await persistBaseline(engine, check)
   const state = 'it is running, and no other member is restarted until this is fixed'
-  throw rolloutFailure(engine, { ...regressionFacts(engine, watch, regressions), state })
+  throw rolloutFailure(engine, { ...regressionFacts(engine, check, regressions), state })
 }
 
 /**
- * Throws RolloutFailure if a member that an earlier run restarted is still less healthy than before. The
- * member `next` is exempt, because its own turn may fix it. `unfinished` lists the members whose
+ * Throws RolloutFailure if a member that an earlier run restarted is still less healthy than before.
+ * `nextMember` is exempt, because its own turn may fix it. `unfinished` lists the members whose
  * `after-member` is about to run.
  */
 export const requireNoEarlierRegression = async (
   engine: EngineState,
-  { next, unfinished = [] }: { readonly next?: string; readonly unfinished?: readonly string[] },
+  { nextMember, unfinished = [] }: { readonly nextMember?: string; readonly unfinished?: readonly string[] },
 ): Promise<void> => {
   if (!hasRegressionGate(engine)) return
   if (!engine.hasLoadedBaselines) await loadSavedBaselines(engine)
   for (const [member, baseline] of engine.savedBaselines) {
-    if (member === next) continue
-    const watch = { member, baseline, unchecked: [] }
+    if (member === nextMember) continue
+    const check = { member, baseline, unchecked: [] }
     const isAboutMember = concernsMember(member)
     const isRelevant = unfinished.includes(member)
       ? exceptPortIfHookFollows(engine, isAboutMember)
       : isAboutMember
-    const regressions = await waitForBaseline(engine, watch, isRelevant)
+    const regressions = await waitForRecovery(engine, check, isRelevant)
     if (regressions.length > 0) {
       const what = `${member} still has a problem that began when an earlier run restarted it`
-      throw rolloutFailure(engine, { ...regressionFacts(engine, watch, regressions), what })
+      throw rolloutFailure(engine, { ...regressionFacts(engine, check, regressions), what })
     }
-    await acceptOrDefer(engine, watch)
+    await acceptOrDefer(engine, check)
   }
   if (engine.signal.aborted) throw cancelledBefore(engine, 'the next member was touched')
 }
@@ -170,33 +171,37 @@ const isClosedPort: FindingFilter = ({ kind }) => kind === 'client-port'
 const exceptPortIfHookFollows = ({ policy }: EngineState, isRelevant: FindingFilter): FindingFilter =>
   policy.hasAfterHook ? (finding) => isRelevant(finding) && !isClosedPort(finding) : isRelevant
 
-/** Returns the relevant regressions that remain at the deadline, or after a cancel. */
-const waitForBaseline = async (
+/**
+ * Waits until the member is as healthy as its baseline, and then stores in `check` the rules that were
+ * skipped and any closed client port. Returns the relevant regressions left at the deadline or a cancel.
+ */
+const waitForRecovery = async (
   engine: EngineState,
-  watch: BaselineCheck,
+  check: BaselineCheck,
   isRelevant: FindingFilter,
   until = engine.driver.now() + engine.policy.timeoutMs,
 ): Promise<readonly HealthFinding[]> => {
   const { driver, signal } = engine
-  enterPhase(engine, watch.member, 'compare health')
-  let regressions: readonly HealthFinding[] = watch.closedPortFinding ? [watch.closedPortFinding] : []
+  enterPhase(engine, check.member, 'compare health')
+  let regressions: readonly HealthFinding[] = check.closedPortFinding ? [check.closedPortFinding] : []
   for (;;) {
-    const comparison = await compareHealthNow(engine, watch)
+    const comparison = await compareHealthNow(engine, check)
     regressions = remainingRegressions(regressions, comparison, isRelevant)
     recordVerdict(engine, regressions[0] ? notYet(causeWithEvidence(regressions[0])) : PASSED)
     if (regressions.length === 0) {
-      watch.unchecked = [...watch.unchecked, ...comparison.unchecked]
-      watch.closedPortFinding = comparison.regressions.find(isClosedPort)
+      check.unchecked = [...check.unchecked, ...comparison.unchecked]
+      check.closedPortFinding = comparison.regressions.find(isClosedPort)
       return []
     }
-    watch.sampleAfterRestart = undefined
+    // The next comparison must read the host again.
+    check.sampleAfterRestart = undefined
     if (driver.now() + RETRY_MS > until) return regressions
     await driver.sleep(RETRY_MS, signal)
     if (signal.aborted) return regressions
   }
 }
 
-/** An earlier problem is not over just because its signal can no longer be read. */
+/** Returns the current regressions, or else the earlier ones whose rules can no longer be evaluated. */
 const remainingRegressions = (
   earlier: readonly HealthFinding[],
   { regressions, unchecked }: HealthComparison,
@@ -206,36 +211,33 @@ const remainingRegressions = (
     ? regressions.filter(isRelevant)
     : earlier.filter(({ kind }) => unchecked.some((gap) => gap.kind === kind))
 
-const compareHealthNow = async (engine: EngineState, watch: BaselineCheck): Promise<HealthComparison> => {
-  const { member, baseline } = watch
-  watch.sampleAfterRestart ??= await readGateSignals(engine, member)
+const compareHealthNow = async (engine: EngineState, check: BaselineCheck): Promise<HealthComparison> => {
+  const { member, baseline } = check
+  check.sampleAfterRestart ??= await sampleHost(engine, member)
   try {
     const { view } = await observe(engine, [])
-    return compareWithBaseline(baseline, { ...watch.sampleAfterRestart, member, view })
+    return compareWithBaseline(baseline, { ...check.sampleAfterRestart, member, view })
   } catch (error) {
     const next = 'check the network between this machine and the hosts'
-    return {
-      regressions: [
-        { kind: 'unread', severity: 'error', members: [member], cause: errorClause(error), next },
-      ],
-      unchecked: [],
-    }
+    const cause = errorClause(error)
+    const finding: HealthFinding = { kind: 'unread', severity: 'error', members: [member], cause, next }
+    return { regressions: [finding], unchecked: [] }
   }
 }
 
 /** Accepts the member's health or, if its client port is closed, compares again after `after-member`. */
-const acceptOrDefer = async (engine: EngineState, watch: BaselineCheck): Promise<void> => {
-  if (!watch.closedPortFinding) return acceptHealth(engine, watch)
+const acceptOrDefer = async (engine: EngineState, check: BaselineCheck): Promise<void> => {
+  if (!check.closedPortFinding) return acceptHealth(engine, check)
   // The hook may fail, or the run may be killed during it.
-  await persistBaseline(engine, watch)
-  engine.checksAfterHook.set(watch.member, watch)
+  await persistBaseline(engine, check)
+  engine.checksAfterHook.set(check.member, check)
 }
 
 const acceptHealth = async (engine: EngineState, { member, unchecked }: BaselineCheck): Promise<void> => {
   for (const gaps of groupBy(unchecked, ({ reason, text }) => reason ?? text)) {
     const kinds = [...new Set(gaps.map(({ kind }) => kind))]
     const text = `health rules skipped for the ${wordingFor(engine.task).noun} of ${member} (${kinds.join(', ')}): ${gaps[0].reason ?? gaps[0].text}`
-    // Other gaps in the host signals are normal during a repair and on older hosts, so they get no warning.
+    // Other missing readings are normal during a repair and on older hosts, so they get no warning.
     if (gaps[0].isUnexpected || kinds.includes('client-port')) engine.listener.checkSkipped?.(text)
     else engine.driver.say(text)
   }

@@ -1,4 +1,4 @@
-/** Compares the results of the health rules before and after a member's restart. */
+/** Finds regressions: errors that the health rules report after a member's restart, and did not before. */
 import type { HealthBaseline } from '../cluster/roll/restarts.js'
 import type { Answer, EndpointAnswers } from '../cluster/status/answers.js'
 import { openClientPortAdvice } from '../cluster/status/client-port.js'
@@ -7,7 +7,7 @@ import type { HealthFinding } from '../health/finding.js'
 import type { HealthVerdict, Unchecked } from '../health/verdict.js'
 import type { ClusterView, HostSample, MemberView } from './driver.js'
 
-/** The cluster, and the host of the member whose turn it is. */
+/** The state of the cluster, and the readings from the host of the member that is restarted. */
 export interface HealthSample extends HostSample {
   readonly member: string
   readonly view: ClusterView
@@ -29,10 +29,12 @@ const toEndpointAnswers = ({ name, ready, status, reason }: MemberView): Endpoin
 }
 
 const evaluateSample = ({ member, view, readings }: HealthSample): HealthVerdict => {
+  // A member that only its peers can reach gives no answers, which the rules would report as an error.
   const queried = view.members.filter(({ isReachedOnlyByPeers }) => !isReachedOnlyByPeers)
   const unanswered = 'no healthy member answered'
   return evaluateHealth({
     from: 'hosts',
+    // Any restart may be part of an upgrade, and the cluster version follows only some seconds later.
     mayHaveChangedVersion: true,
     // The engine checks identities itself, because it knows which of them the run changes.
     expected: { members: undefined, maxLatencyMs: undefined, clusterId: '' },
@@ -54,11 +56,16 @@ const errorFindings = ({ findings = [] }: HealthVerdict): readonly HealthFinding
 const errorKeys = ({ kind, members }: HealthFinding): readonly string[] =>
   (members.length > 0 ? members : ['*']).map((name) => `${kind} ${name}`)
 
+/**
+ * Records the state before a restart. `knownErrors` has `KIND MEMBER` for each error, and a bare `KIND` for
+ * each rule that cannot be evaluated, which excuses all errors of that kind. `openEndpoints` has the address
+ * at which other hosts reach the client port, followed by the member's listeners.
+ */
 export const createBaseline = (sample: HealthSample): HealthBaseline => {
   const verdict = evaluateSample(sample)
   const { clientPort } = sample.readings
-  // A failed read is no evidence that an error existed, so it excuses none.
-  const unchecked = (verdict.unchecked ?? []).filter((gap) => !gap.isUnexpected).map(({ kind }) => kind)
+  // A rule that was skipped unexpectedly, because a read failed, excuses no later error.
+  const unchecked = (verdict.unchecked ?? []).filter((rule) => !rule.isUnexpected).map(({ kind }) => kind)
   return {
     knownErrors: [...errorFindings(verdict).flatMap(errorKeys), ...unchecked],
     openEndpoints:
@@ -90,15 +97,10 @@ const compareClientPort = (
 ): Partial<HealthComparison> => {
   if (oldAddress === undefined || !clientPort?.ok || clientPort.value.isOpen) return {}
   const { address, evidence } = clientPort.value
-  if (address !== oldAddress || oldListeners.some((listener) => !listeners.includes(listener)))
-    return {
-      unchecked: [
-        {
-          kind: 'client-port',
-          text: `its address or port was changed, and other hosts do not reach ${address}`,
-        },
-      ],
-    }
+  if (address !== oldAddress || oldListeners.some((listener) => !listeners.includes(listener))) {
+    const text = `its address or port was changed, and other hosts do not reach ${address}`
+    return { unchecked: [{ kind: 'client-port', text }] }
+  }
   const cause = `other hosts could connect to its client port ${address} before, and now cannot`
   const next = openClientPortAdvice(address)
   return {

@@ -40,7 +40,7 @@ import {
 
 /**
  * Chooses the next member to get a new certificate, in this order:
- * 1. Members that are cut off (their peers reject their certificate), because they are down already.
+ * 1. Members whose certificate their peers reject, because they are down already.
  * 2. The only unhealthy member. From here on, any other unhealthy voter blocks the renewal.
  * 3. Members that the plan saw down.
  * 4. Followers in the order of `hosts`, and then the leader.
@@ -53,10 +53,10 @@ const nextRenewal = (
 ): NextMember => {
   const waiting = task.members.filter(({ name, needsChange }) => needsChange && !done.includes(name))
   if (waiting.length === 0) return { kind: 'finished' }
-  const cutOff = waiting.find(
+  const rejected = waiting.find(
     ({ name, isCertRejected }) => isCertRejected === true && !isHostUnreachable(view, name),
   )
-  if (cutOff) return { kind: 'next', member: cutOff.name }
+  if (rejected) return { kind: 'next', member: rejected.name }
   const blocker = unhealthy.find(
     ({ member }) => unhealthy.length > 1 || !waiting.some(({ name }) => name === member),
   )
@@ -101,16 +101,15 @@ const renewMember = async (engine: EngineState, turn: Turn, verify: VerifyCertif
     throw await rollBackAndExplain(engine, pending, { what, wasRestarted: false })
   }
   await verifyOrRollBack(engine, turn, pending, verify)
-  if (!wasCutOff(engine, member)) await soakOrRollBack(engine, turn, pending, view)
-  await confirmSwap(engine, pending, {
-    journalEntry: 'certificate renewed, without a restart',
-    isSoaked: true,
-  })
+  if (!wasCertRejected(engine, member)) await soakOrRollBack(engine, turn, pending, view)
+  const journalEntry = 'certificate renewed, without a restart'
+  // A member whose old certificate was rejected needs no soak, so none is left to the next run either.
+  await confirmSwap(engine, pending, { journalEntry, isSoaked: true })
   engine.finishedMembers.push(member)
   endPhase(engine, true)
 }
 
-const wasCutOff = ({ task }: EngineState, member: string): boolean =>
+const wasCertRejected = ({ task }: EngineState, member: string): boolean =>
   task.members.some(({ name, isCertRejected }) => name === member && isCertRejected === true)
 
 /**
@@ -121,9 +120,7 @@ const wasCutOff = ({ task }: EngineState, member: string): boolean =>
 const gateBeforeRenewal = async (engine: EngineState, { member, unhealthy }: Turn): Promise<ClusterView> => {
   enterPhase(engine, member, 'gate')
   const until = engine.driver.now() + engine.policy.timeoutMs
-  const check = wasCutOff(engine, member)
-    ? () => ({ ok: true }) as const
-    : preChangeCheck(engine, member, unhealthy)
+  const check = wasCertRejected(engine, member) ? () => PASSED : preChangeCheck(engine, member, unhealthy)
   const { verdict, view, cancelled } = await waitFor(engine, check, { until, queryHosts: [member] })
   if (cancelled) throw cancelledBefore(engine, `${member} was touched`)
   if (verdict.ok && view) return view
@@ -168,7 +165,7 @@ const verifyWithRetries = async (
   verify: VerifyCertificate,
 ): Promise<{ readonly error: unknown } | undefined> => {
   const { driver, policy, task } = engine
-  const timeoutMs = wasCutOff(engine, member) ? policy.timeoutMs : Math.min(VERIFY_MS, policy.timeoutMs)
+  const timeoutMs = wasCertRejected(engine, member) ? policy.timeoutMs : Math.min(VERIFY_MS, policy.timeoutMs)
   const until = Math.min(driver.now() + timeoutMs, pending.rollbackAt - ROLLBACK_MARGIN_MS)
   const peers = task.members
     .map(({ name }) => name)
@@ -188,7 +185,7 @@ const verifyWithRetries = async (
 
 /** A member cannot verify another's certificate if it is unhealthy, or if its peers reject it. */
 const isUnfitAsPeer = (engine: EngineState, unhealthy: readonly string[], name: string): boolean =>
-  wasCutOff(engine, name) || unhealthy.includes(name)
+  wasCertRejected(engine, name) || unhealthy.includes(name)
 
 /**
  * Waits until the renewed member and all others outside `unhealthy` have stayed healthy for the soak time.
@@ -213,9 +210,9 @@ const soakOrRollBack = async (
   )
   const { verdict, view, cancelled } = await waitFor(
     engine,
-    (latest, index) => {
-      const verdict = checkItself(latest, index)
-      return verdict.ok ? checkOthers(latest, index) : verdict
+    (latest, leaderIndex) => {
+      const verdict = checkItself(latest, leaderIndex)
+      return verdict.ok ? checkOthers(latest, leaderIndex) : verdict
     },
     { until, soakMs: policy.soakMs, queryHosts: [member], onCancel: 'finish' },
   )
@@ -265,9 +262,8 @@ const verifyAfterRenewal = async (engine: EngineState): Promise<void> => {
   const { driver, policy, task } = engine
   if (engine.finishedMembers.length === 0) return
   enterPhase(engine, '', 'whole cluster')
-  const { verdict, cancelled } = await waitFor(engine, (view, index) => checkRenewed(engine, view, index), {
-    until: driver.now() + policy.timeoutMs,
-  })
+  const check = (view: ClusterView, leaderIndex?: string) => checkRenewed(engine, view, leaderIndex)
+  const { verdict, cancelled } = await waitFor(engine, check, { until: driver.now() + policy.timeoutMs })
   if (cancelled) throw cancelledBefore(engine, 'the health check of the whole cluster had finished')
   if (verdict.ok) return
   if (task.clusterId === '')

@@ -1,5 +1,6 @@
-// Restarts members, or reboots their hosts, one at a time. One member's part is called its turn. No file
-// changes, so there is nothing to roll back. In a failure, `shown: true` leaves out the member's journal.
+// Restarts members, or reboots their hosts, one at a time. No file changes, so there is nothing to roll back.
+// A turn is one member's part: the user's `before-member` hook, the restart, a soak (a time for which the
+// member must stay healthy), and the `after-member` hook.
 import { REBOOTED_ENTRY, RESTARTED_ENTRY } from '../cluster/roll/history.js'
 import { errorClause, Failure } from '../failure.js'
 import { describeAbort } from '../time/abort.js'
@@ -50,12 +51,12 @@ export interface RestartDriver {
   markTurnEnded(member: string): Promise<{ readonly why: string; readonly next: string } | undefined>
 }
 
-/** The rules of a rolling restart, except that no member is repaired: any unhealthy member blocks. */
+/** The rules of a rolling restart, except that any unhealthy member blocks, as in a defragmentation. */
 export const RESTART_RULES: RolloutRules = { ...DEFAULT_RULES, nextMember: DEFRAGMENT_RULES.nextMember }
 
 /**
- * Returns `RESTART_RULES`, except that the members in `frozen` go first for as long as they do not respond.
- * Any other unhealthy member blocks their restart, because a frozen member may still vote.
+ * Returns `RESTART_RULES`, except that `frozen` members, whose process runs but does not answer, go first
+ * while they stay so. Any other unhealthy member blocks their restart, because a frozen one may still vote.
  */
 export const rulesForFrozenMembers = (frozen: readonly string[]): RolloutRules => ({
   ...RESTART_RULES,
@@ -116,19 +117,18 @@ const restartOrReboot =
 const requireHealthyAgain = async (engine: EngineState, member: string, oldPid?: number): Promise<void> => {
   const { policy, task } = engine
   const checkSteady = steadyMemberCheck(engine, { ...memberRequirements(engine, member), oldPid })
-  const check = (view: ClusterView, index: string | undefined): Verdict => {
-    const verdict = checkSteady(view, index)
+  const check = (view: ClusterView, leaderIndex: string | undefined): Verdict => {
+    const verdict = checkSteady(view, leaderIndex)
     // At a boot, etcd may exit until the host has its address. systemd tries again, so the wait goes on.
     const isRetried = task.kind === 'reboot' && findMember(view, member)?.subState.startsWith('auto-restart')
     return !verdict.ok && isRetried ? { ...verdict, isPermanent: false } : verdict
   }
   const { verdict, view, cancelled } = await soakMember(engine, member, { check })
   const facts = { member, wasTouched: true, skipJournal: true, cancelled }
-  if (cancelled)
-    throw rolloutFailure(engine, {
-      ...facts,
-      what: `${describeAbort(engine.signal)} before it was seen to be healthy again`,
-    })
+  if (cancelled) {
+    const what = `${describeAbort(engine.signal)} before it was seen to be healthy again`
+    throw rolloutFailure(engine, { ...facts, what })
+  }
   if (verdict.ok) return
   const timeLimit = verdict.isPermanent ? '' : ` within ${formatDuration(policy.timeoutMs)} (health-timeout)`
   throw rolloutFailure(engine, {
@@ -164,9 +164,9 @@ export const requireServicesBack = async (
 }
 
 /**
- * Returns the engine that restarts members or, for a `reboot` task, their hosts: one at a time between gates,
- * never while they lead, and the leader last. Needs `RESTART_RULES`. The result also lists the members that
- * no longer needed a restart after `before-member`. The engine throws RolloutFailure.
+ * Returns the engine that restarts members or, for a `reboot` task, their hosts: one at a time between health
+ * checks, never while they lead, and the leader last. Needs `RESTART_RULES`. The result also lists the
+ * members that no longer needed a restart after `before-member`. The engine throws RolloutFailure.
  */
 export const restartEngine = (hosts: RestartDriver): Engine<RolloutResult> =>
   defineEngine(async (engine) => {

@@ -1,7 +1,7 @@
 // Every change of a member is either confirmed or rolled back. Before a member is stopped, its host saves the
 // old files and starts a systemd timer that restores them. Confirming stops the timer. The timer, the
 // engine's own rollback and the next boot all run the same script, which retries until it succeeds and never
-// touches data.
+// touches data. A change is confirmed after its soak, a time for which the member must stay healthy.
 
 import { ROLLED_BACK_ENTRY, ROLLOUT_ENTRY } from '../cluster/roll/history.js'
 import { minorOf } from '../cluster/version.js'
@@ -39,9 +39,9 @@ export interface Confirmation {
 
 /**
  * Confirms a member's change: stops the host's rollback timer and writes `journalEntry` to its journal.
- * Returns `reverted` if the timer has fired already. Retries until the host responds, and returns `unknown`
- * once the timer is due or the grace period of a cancel ends. Unless the member `isSoaked`, the host also
- * records that its soak is unfinished.
+ * Returns `reverted` if the timer has rolled the member back already. Retries until the host responds, and
+ * returns `unknown` once the timer is due or the grace period of a cancel ends. Unless the member `isSoaked`,
+ * the host also saves a marker file that makes the next run finish the soak.
  */
 export const sendConfirmation = async (
   engine: EngineState,
@@ -49,16 +49,16 @@ export const sendConfirmation = async (
   { journalEntry, isSoaked = false }: Confirmation = {},
 ): Promise<'confirmed' | 'reverted' | 'unknown'> => {
   const { driver } = engine
-  const turn = isSoaked ? undefined : pendingSoakMarker(engine, member)
+  const marker = isSoaked ? undefined : pendingSoakMarker(engine, member)
   const began = driver.now()
-  const outcome = await retry(engine, () => driver.confirmChange(member, journalEntry, turn), {
+  const outcome = await retry(engine, () => driver.confirmChange(member, journalEntry, marker), {
     shouldStop: () => driver.now() > Math.min(rollbackAt, cancelDeadline(engine, began)),
     onRetry: (error) =>
       driver.say(
         `${member}: the confirmation may not have arrived, sending it again: ${errorSentence(error)}`,
       ),
   }).catch(() => 'unknown' as const)
-  if (turn && outcome === 'confirmed') driver.turnMarkers.rememberSaved(turn)
+  if (marker && outcome === 'confirmed') driver.turnMarkers.rememberSaved(marker)
   return outcome
 }
 
@@ -106,26 +106,19 @@ export const rollBackAndExplain = async (
   const cancelled = engine.cancelledAt !== undefined
   const isUnreachable = view !== undefined && isHostUnreachable(view, member)
   // A cancelled run has no time to read the journal, and before the restart there is nothing new in it.
-  const skipJournal = wasRestarted && !cancelled && !isUnreachable && reason !== undefined
-  const why = skipJournal ? await whyUnhealthy(engine, member, reason, view) : reason
-  const stop = {
-    what,
-    why,
-    blamedMember,
-    cause,
-    member,
-    wasTouched: true,
-    skipJournal,
-    cancelled: cancelled && reason === undefined,
-  }
+  const readsJournal = wasRestarted && !cancelled && !isUnreachable && reason !== undefined
+  const why = readsJournal ? await whyUnhealthy(engine, member, reason, view) : reason
+  const facts = { what, why, blamedMember, cause, member, wasTouched: true }
+  // `whyUnhealthy` has logged the journal, so the failure need not show it again.
+  const stop = { ...facts, skipJournal: readsJournal, cancelled: cancelled && reason === undefined }
   if (isPastPointOfNoReturn(engine, pending, view)) {
-    const kept = (await sendConfirmation(engine, pending)) === 'confirmed'
+    const isConfirmed = (await sendConfirmation(engine, pending)) === 'confirmed'
     return rolloutFailure(engine, {
       ...stop,
-      state: `it was not rolled back because the cluster has moved to ${view?.clusterVersion} and rejects the previous version${kept ? '' : '; the rollback timer on its host could not be stopped and may still roll it back'}`,
+      state: `it was not rolled back because the cluster has moved to ${view?.clusterVersion} and rejects the previous version${isConfirmed ? '' : '; the rollback timer on its host could not be stopped and may still roll it back'}`,
     })
   }
-  // Once the timer is armed, a rollback restarts any new process, whether this run or systemd started it.
+  // Once the timer runs, a rollback restarts any new process, whether this run or systemd started it.
   const mayRestart = wasRestarted || pending.pid !== undefined
   const obstacle = mayRestart ? await findRollbackObstacle(engine, pending) : undefined
   if (obstacle?.isUnreachable)
@@ -134,11 +127,11 @@ export const rollBackAndExplain = async (
       state: `its host does not answer; ${describeTimer(engine, pending)}`,
     })
   if (obstacle) {
-    const kept = (await sendConfirmation(engine, pending)) === 'confirmed'
+    const isConfirmed = (await sendConfirmation(engine, pending)) === 'confirmed'
     return rolloutFailure(engine, {
       ...stop,
       blamedMember: obstacle.member,
-      state: `it is running and was not rolled back, because that would take a second member down while another one is unhealthy (${obstacle.reason})${kept ? '' : '; the rollback timer on its host could not be stopped and may still roll it back'}`,
+      state: `it is running and was not rolled back, because that would take a second member down while another one is unhealthy (${obstacle.reason})${isConfirmed ? '' : '; the rollback timer on its host could not be stopped and may still roll it back'}`,
     })
   }
   enterPhase(engine, member, 'revert')
@@ -176,9 +169,9 @@ const findRollbackObstacle = async (
   engine: EngineState,
   { member, rollbackAt, pid }: PendingChange,
 ): Promise<RollbackObstacle | undefined> => {
-  const check = (view: ClusterView, index: string | undefined): Verdict => {
+  const check = (view: ClusterView, leaderIndex: string | undefined): Verdict => {
     if (pid && pid === findMember(view, member)?.mainPid) return PASSED
-    const unhealthy = unhealthyMembers(engine, view, index)
+    const unhealthy = unhealthyMembers(engine, view, leaderIndex)
     const other = unhealthy.find((each) => each.member !== member)
     const isUnhealthy = unhealthy.some((each) => each.member === member) && !isHostUnreachable(view, member)
     return other === undefined || isUnhealthy ? PASSED : { ok: false, ...other, isPermanent: false }
@@ -241,13 +234,17 @@ const isPastPointOfNoReturn = (
   return minorOf(version) !== targetMinor && minorOf(view?.clusterVersion ?? '') === targetMinor
 }
 
-const STILL_UNCONFIRMED = 'an earlier run left it unconfirmed, and this run could not confirm it either'
+const STILL_UNCONFIRMED = {
+  what: 'an earlier run left it unconfirmed, and this run could not confirm it either',
+  wasTouched: true,
+}
 
 /**
  * Confirms or rolls back each member that an earlier run left with a rollback timer, which could otherwise
  * fire while another member is down.
  * - If this run changes the member anyway, it is rolled back: a later rollback then restores working files.
- * - If its certificate is newer than its process, it is rolled back: open connections do not verify it.
+ * - If its certificate is newer than its process, it is rolled back: the member's health says nothing about
+ *   the new certificate, because its open connections still use the old one.
  * - Otherwise the member is checked and confirmed.
  *
  * Rolling back an up-to-date member makes the plan outdated, so this function then throws RolloutFailure
@@ -267,16 +264,16 @@ export const resolveUnconfirmedMembers = async (
   }
   for (const memberView of view?.members ?? []) {
     const { name, hasRollbackTimer } = memberView
-    // The timer may have fired since the task was built. The host reports that when it is disarmed.
+    // The timer may have fired since the task was built. The host reports that at the confirmation.
     const unconfirmed = engine.task.members.some((member) => member.name === name && member.unconfirmed)
     if (!hasRollbackTimer && !unconfirmed) continue
     if (engine.signal.aborted)
       throw cancelledBefore(engine, `an earlier run's change of ${name} was confirmed or rolled back`)
     enterPhase(engine, name, 'earlier run')
     driver.say(`${name} was left unconfirmed by an earlier run`)
-    // The timer's real deadline is unknown here. The host's response to `disarm` decides.
+    // The timer's real deadline is unknown here. The host's response to the confirmation decides.
     const rollbackAt = driver.now() + policy.timeoutMs + policy.soakMs
-    const pending: PendingChange = { member: name, version: undefined, rollbackAt: rollbackAt }
+    const pending: PendingChange = { member: name, version: undefined, rollbackAt }
     if (!upToDateMembers(engine).includes(name)) {
       await rollBackWhenSafe(engine, pending)
       continue
@@ -288,58 +285,46 @@ export const resolveUnconfirmedMembers = async (
         ? 'its host has rolled it back since'
         : 'it was rolled back because its process is older than the change, so the change cannot be checked'
     if (afterwards === 'continue')
-      throw rolloutFailure(engine, {
-        what: STILL_UNCONFIRMED,
-        why,
-        member: name,
-        wasTouched: true,
-        reverted: true,
-      })
+      throw rolloutFailure(engine, { ...STILL_UNCONFIRMED, why, member: name, reverted: true })
     if (outcome === 'reverted') await recordRollback(engine, pending)
     else await recordCertificateRollback(engine, name)
   }
 }
 
 const checkHostsRespond = ({ members }: ClusterView): Verdict => {
-  const unreachable = members.find(({ activeState }) => activeState === '')
+  const unreachable = members.find(({ activeState }) => activeState === '') // No state means no response.
   if (!unreachable) return PASSED
   const { name, reason } = unreachable
   return { ok: false, reason: reason || 'its host does not answer', member: name, isPermanent: false }
 }
 
 /**
- * Confirms or rolls back an earlier run's change of a member whose files are up to date. Returns `taken back`
- * if it rolled back a change that cannot be verified, and `reverted` if the timer fired first. Without a
- * quorum, a member that was down and now runs with its new certificate is confirmed without a health check.
- * Throws RolloutFailure.
+ * Confirms or rolls back an earlier run's change of a member whose files are up to date. Returns
+ * `unverifiable` after rolling back a change that cannot be verified, and `reverted` if the timer fired
+ * first. Without a quorum, a member that was down and now runs with its new certificate is confirmed without
+ * a health check. Throws RolloutFailure.
  */
 const resolveEarlierChange = async (
   engine: EngineState,
   pending: PendingChange,
   { mainPid, subState }: MemberView,
-): Promise<'confirmed' | 'reverted' | 'taken back'> => {
+): Promise<'confirmed' | 'reverted' | 'unverifiable'> => {
   const { driver, task } = engine
   const { member } = pending
   // Without this answer, the health of an old process could confirm a certificate that it has never used.
   const change = await callWithRetries(engine, async () => driver.inspectUnconfirmed?.(member)).catch(
     (cause: unknown) => {
       const state = 'its host rolls it back automatically when its timer fires'
-      throw rolloutFailure(engine, {
-        what: STILL_UNCONFIRMED,
-        why: errorClause(cause),
-        member,
-        wasTouched: true,
-        state,
-        cause,
-      })
+      throw rolloutFailure(engine, { ...STILL_UNCONFIRMED, why: errorClause(cause), member, state, cause })
     },
   )
-  const startedWithoutQuorum = change === 'started' && task.clusterId === ''
+  const hadQuorum = task.clusterId !== ''
+  const startedWithoutQuorum = change === 'started' && !hadQuorum
   const isRunning = mainPid !== 0 && !subState.startsWith('auto-restart')
   if (startedWithoutQuorum && isRunning) return confirmEarlierChange(engine, pending)
   if (!startedWithoutQuorum && change !== 'same-process') return soakAndConfirm(engine, pending)
   await rollBackEarlierChange(engine, member)
-  return 'taken back'
+  return 'unverifiable'
 }
 
 /**
@@ -389,7 +374,7 @@ const confirmEarlierChange = async (
   const outcome = await sendConfirmation(engine, pending, { journalEntry, isSoaked: true })
   if (outcome !== 'unknown') return outcome
   const why = 'its host did not answer'
-  throw rolloutFailure(engine, { what: STILL_UNCONFIRMED, why, member: pending.member, wasTouched: true })
+  throw rolloutFailure(engine, { ...STILL_UNCONFIRMED, why, member: pending.member })
 }
 
 /** A rollback restarts the member, so if the member is serving, all other members must be healthy first. */
@@ -399,10 +384,10 @@ const rollBackWhenSafe = async (engine: EngineState, pending: PendingChange): Pr
   const until = driver.now() + policy.timeoutMs
   const checkOthers = clusterCheckExcept(engine, [member])
   // A member in a crash loop may serve again at any time, so this is decided at every observation.
-  const check = (view: ClusterView, index: string | undefined): Verdict =>
+  const check = (view: ClusterView, leaderIndex: string | undefined): Verdict =>
     !isHostUnreachable(view, member) && findMember(view, member)?.status === undefined
       ? PASSED
-      : checkOthers(view, index)
+      : checkOthers(view, leaderIndex)
   const { verdict, cancelled } = await waitFor(engine, check, { until })
   if (cancelled) throw cancelledBefore(engine, `an earlier run's change of ${member} was rolled back`)
   if (!verdict.ok) {

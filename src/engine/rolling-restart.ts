@@ -1,5 +1,6 @@
 // The rolling restart that applies an upgrade or new settings. `rollingRestartEngine`, at the end of this
-// file, takes the members in turn (turns.ts), and `swapAndRestart` changes one member.
+// file, takes the members in turn (turns.ts), and `swapAndRestart` changes one member. The soak is the time
+// for which a restarted member must stay healthy.
 
 import { isPlainUrl } from '../cluster/member.js'
 import { rolloutEntry } from '../cluster/roll/history.js'
@@ -63,11 +64,11 @@ const swapAndRestart: MemberChange = async (engine, turn, view) => {
       next,
     })
   }
-  const moves = engine.task.members.find(({ name }) => name === member)?.peerUrlChange
+  const peerUrlChange = engine.task.members.find(({ name }) => name === member)?.peerUrlChange
   // Changing the member list needs a quorum, which may only return with this restart.
   const hasQuorum = servingVoters(engine, view).length > 0
-  const pending = await startTimerAndSwap(engine, member, view, async (armed) => {
-    if (moves && hasQuorum) await updatePeerUrlBeforeRestart(engine, armed, moves)
+  const pending = await startTimerAndSwap(engine, member, view, async (change) => {
+    if (peerUrlChange && hasQuorum) await updatePeerUrlBeforeRestart(engine, change, peerUrlChange)
   })
   await checkBeforeRestart(engine, turn, pending)
   await stepOrRollBack(engine, pending, {
@@ -78,11 +79,11 @@ const swapAndRestart: MemberChange = async (engine, turn, view) => {
   })
   const required: MemberRequirements = { ...memberRequirements(engine, member), oldPid: pending.pid }
   await gateAndConfirm(engine, turn, pending, required)
-  if (moves && !hasQuorum) await updatePeerUrlAfterRestart(engine, member, moves)
+  if (peerUrlChange && !hasQuorum) await updatePeerUrlAfterRestart(engine, member, peerUrlChange)
   engine.finishedMembers.push(member)
 }
 
-type AddressChange = NonNullable<RolloutTask['members'][number]['peerUrlChange']>
+type PeerUrlChange = NonNullable<RolloutTask['members'][number]['peerUrlChange']>
 
 /**
  * Writes the member's new peer URL to the member list before its restart, because one or two voters have no
@@ -92,7 +93,7 @@ type AddressChange = NonNullable<RolloutTask['members'][number]['peerUrlChange']
 const updatePeerUrlBeforeRestart = async (
   engine: EngineState,
   pending: PendingChange,
-  { id, from, to }: AddressChange,
+  { id, from, to }: PeerUrlChange,
 ): Promise<void> => {
   const { member, version } = pending
   // The old address is only worth restoring if the member served there.
@@ -108,7 +109,7 @@ const updatePeerUrlBeforeRestart = async (
 const updatePeerUrlAfterRestart = async (
   engine: EngineState,
   member: string,
-  { id, to }: AddressChange,
+  { id, to }: PeerUrlChange,
 ): Promise<void> =>
   retryRequest(engine, member, {
     phase: 'move',
@@ -124,7 +125,7 @@ const updatePeerUrlAfterRestart = async (
 const restoreOldAddress = async (
   engine: EngineState,
   member: string,
-  { id, from, to }: AddressChange,
+  { id, from, to }: PeerUrlChange,
 ): Promise<void> => {
   const { driver, policy } = engine
   const began = driver.now()
@@ -150,9 +151,10 @@ const checkBeforeRestart = async (engine: EngineState, turn: Turn, pending: Pend
   const until = Math.min(driver.now() + policy.timeoutMs, restartBy)
   const wait = { until, queryHosts: [turn.member] }
   // A member that was down at the start of its turn may serve again. All others must then be healthy.
-  const check = (view: ClusterView, index: string | undefined): Verdict => {
+  const check = (view: ClusterView, leaderIndex: string | undefined): Verdict => {
     const serves = findMember(view, turn.member)?.status !== undefined
-    return clusterCheckExcept(engine, serves ? [turn.member] : [turn.member, ...turn.unhealthy])(view, index)
+    const except = serves ? [turn.member] : [turn.member, ...turn.unhealthy]
+    return clusterCheckExcept(engine, except)(view, leaderIndex)
   }
   const waited = await waitFor(engine, check, wait)
   const { verdict, view } = waited
@@ -174,22 +176,14 @@ const checkBeforeRestart = async (engine: EngineState, turn: Turn, pending: Pend
     const failure = await rollBackAndExplain(engine, pending, { ...notRestarted, why, blamedMember })
     throw failure.withFacts({ kinds, next, nextRun })
   }
-  if (
-    voterNames(task).length > 1 &&
-    view &&
-    findLeader(view)?.name === turn.member &&
-    turn.unhealthy.length === 0
-  ) {
-    throw await rollBackAndExplain(engine, pending, {
-      ...notRestarted,
-      why: 'it has become the leader again',
-    })
+  const isLeader = view && findLeader(view)?.name === turn.member
+  if (isLeader && voterNames(task).length > 1 && turn.unhealthy.length === 0) {
+    const why = 'it has become the leader again'
+    throw await rollBackAndExplain(engine, pending, { ...notRestarted, why })
   }
   if (driver.now() > restartBy) {
-    throw await rollBackAndExplain(engine, pending, {
-      ...notRestarted,
-      why: 'its host was too slow, so not enough time was left to restart it safely',
-    })
+    const why = 'its host was too slow, so not enough time was left to restart it safely'
+    throw await rollBackAndExplain(engine, pending, { ...notRestarted, why })
   }
 }
 
@@ -287,8 +281,8 @@ const rollbackReason = ({ policy, signal }: EngineState, member: string, waited:
 }
 
 /**
- * Restarts members one at a time between gates, the leader last, and confirms or rolls back each. It never
- * takes down two members, nor one while another is unhealthy.
+ * Restarts members one at a time between health checks, the leader last, and confirms or rolls back each. It
+ * never takes down two members, nor one while another is unhealthy.
  *
  * Throws RolloutFailure with the state of every member; a new run continues from there. After a cancel, the
  * current member is finished or rolled back and no other is touched.

@@ -1,4 +1,5 @@
 // Builds the error of a rollout that stops early: what failed, the state of every member, and the next step.
+// A change is unconfirmed while a timer on the member's host may still roll it back.
 
 import { describeUnfinishedTurn } from '../cluster/roll/turn.js'
 import {
@@ -173,6 +174,7 @@ export interface StopReason extends Omit<NextStep, 'next'> {
   readonly cause?: unknown
 }
 
+// `nextRun: {}` advises repeating this run with the same inputs, and `nextRun: null` advises no command.
 const FIX_AND_RESUME: NextStep = { next: `fix this problem and ${RUN_AGAIN}`, nextRun: {}, fixFirst: '' }
 
 /** Builds the failure to throw, which also lists the members that are done, rolled back and not touched. */

@@ -1,5 +1,5 @@
 // The state that all steps of a rollout share, and the helpers that read and update it: the choice of the
-// next member, cached observations, health checks and phases.
+// next member, cached observations, health checks, and phases (the named steps that progress reports show).
 
 import type { RolloutPhase } from '../cluster/roll/phase.js'
 import type { HealthBaseline } from '../cluster/roll/restarts.js'
@@ -99,8 +99,9 @@ export interface RolloutRules {
 export interface BaselineCheck {
   readonly member: string
   readonly baseline: HealthBaseline
+  /** The health rules that could not be evaluated, before or after the restart. */
   unchecked: readonly Unchecked[]
-  /** The reading after the restart. It is reused for as long as it shows no new error. */
+  /** The host readings after the restart. They are reused for as long as they show no new error. */
   sampleAfterRestart?: HostSample | undefined
   /** The finding of a closed client port that the last comparison tolerated. */
   closedPortFinding?: HealthFinding | undefined
@@ -253,10 +254,10 @@ export const observe = async (
 ): Promise<ViewWithIndex> => {
   if (engine.cachedView && coversHosts(engine.cachedView, queryHosts)) return engine.cachedView
   const view = await engine.crashWatch.observe(engine.driver, queryHosts)
-  const index = engine.leaderIndex
-  engine.leaderIndex = findLeader(view)?.status?.raftIndex ?? index
+  const previousIndex = engine.leaderIndex
+  engine.leaderIndex = findLeader(view)?.status?.raftIndex ?? previousIndex
   engine.listener.observed?.(view)
-  engine.cachedView = { view, leaderIndex: index, queryHosts }
+  engine.cachedView = { view, leaderIndex: previousIndex, queryHosts }
   return engine.cachedView
 }
 
@@ -280,8 +281,8 @@ export const callKeepingCachedView = async <T>(engine: EngineState, call: () => 
 export const markConfirmedInCache = (engine: EngineState, member: string): void => {
   if (!engine.cachedView) return
   const { view } = engine.cachedView
-  const members = view.members.map((seen) =>
-    seen.name === member ? { ...seen, hasRollbackTimer: false } : seen,
+  const members = view.members.map((each) =>
+    each.name === member ? { ...each, hasRollbackTimer: false } : each,
   )
   engine.cachedView = { ...engine.cachedView, view: { ...view, members } }
 }
@@ -329,13 +330,13 @@ export const memberRequirements = ({ task, ids }: EngineState, member: string): 
 
 export const clusterCheckExcept =
   (engine: EngineState, except: readonly string[]) =>
-  (view: ClusterView, index: string | undefined): Verdict =>
+  (view: ClusterView, leaderIndex: string | undefined): Verdict =>
     engine.rules.checkCluster(view, {
       task: engine.task,
       ids: engine.ids,
       upToDate: upToDateMembers(engine),
       except,
-      leaderIndex: index,
+      leaderIndex,
     })
 
 /** Returns the health check before a member's change. A member's own problems do not block its repair. */
@@ -356,8 +357,8 @@ export const steadyMemberCheck = (
   unhealthy: readonly string[] = [],
 ) => {
   let process = unhealthy.includes(required.name) ? undefined : required.process
-  return (view: ClusterView, index: string | undefined): Verdict => {
-    const verdict = engine.rules.checkMember(view, { ...required, process, leaderIndex: index })
+  return (view: ClusterView, leaderIndex: string | undefined): Verdict => {
+    const verdict = engine.rules.checkMember(view, { ...required, process, leaderIndex })
     const current = findMember(view, required.name)
     if (!verdict.ok || !current) return verdict
     process ??= { pid: current.mainPid, restarts: current.restarts }
@@ -368,14 +369,9 @@ export const steadyMemberCheck = (
 /** Checks the connections from and to a member, and blames that member whichever end reports a failure. */
 const checkMemberLinks = (engine: EngineState, member: string, view: ClusterView): Verdict => {
   const { task, ids } = engine
-  const done = [...upToDateMembers(engine), member]
-  const verdict = checkLinks(view, {
-    members: task.members,
-    ids,
-    mustBeConnected: done,
-    except: [],
-    onlyMember: member,
-  })
+  const mustBeConnected = [...upToDateMembers(engine), member]
+  const required = { members: task.members, ids, mustBeConnected, except: [], onlyMember: member }
+  const verdict = checkLinks(view, required)
   if (verdict.ok) return verdict
   return { ...verdict, reason: describeFailedCheck(verdict, member), member, condition: 'links up' }
 }
@@ -384,15 +380,10 @@ const checkMemberLinks = (engine: EngineState, member: string, view: ClusterView
 export const unhealthyMembers = (
   engine: EngineState,
   view: ClusterView,
-  index: string | undefined,
+  leaderIndex: string | undefined,
 ): Unhealthy[] =>
   engine.task.members.flatMap(({ name }) => {
-    const required = {
-      name,
-      clusterId: engine.task.clusterId,
-      memberId: engine.ids.get(name),
-      leaderIndex: index,
-    }
+    const required = { name, clusterId: engine.task.clusterId, memberId: engine.ids.get(name), leaderIndex }
     const verdict = engine.rules.checkMember(view, required)
     return verdict.ok ? [] : [{ member: name, reason: verdict.reason }]
   })

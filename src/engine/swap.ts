@@ -16,10 +16,7 @@ import { causeFacts, rolloutFailure } from './rollout-failure.js'
 import { findMember } from './view.js'
 import { type EngineState, enterPhase } from './state.js'
 
-/**
- * Extra time on the rollback timer beyond the health timeout and the soak time, for slow connections and
- * observations.
- */
+/** Time on the rollback timer beyond the health timeout and the soak, for slow connections and queries. */
 const SLACK_MS = 60_000
 
 const FILES_WORDING = {
@@ -106,7 +103,7 @@ export const stepOrRollBack = async <T>(
 }
 
 /**
- * Makes a member's new files final: stops the rollback timer and writes `journalEntry` to the host's journal.
+ * Makes a member's new files final: stops the rollback timer and records the change in the host's journal.
  * Throws RolloutFailure if the timer has fired already or the host does not respond.
  */
 export const confirmSwap = async (

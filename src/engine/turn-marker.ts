@@ -1,6 +1,7 @@
 // Records a member's turn (its part of a rollout) in a marker file, so that the next run can finish it. The
-// installed files do not show whether the soak and `after-member` have followed the change. With that hook,
-// the marker exists for the whole turn. Without it, the marker is written only if a soak would be lost.
+// installed files do not show whether the change was followed by the soak (a time for which the member must
+// stay healthy) and the user's `after-member` hook. With that hook, the marker exists for the whole turn.
+// Without it, the marker is written only if a soak would be lost.
 
 import { type UnfinishedTurn, waitsForHook } from '../cluster/roll/turn.js'
 import { errorClause } from '../failure.js'
@@ -74,7 +75,7 @@ export const recordTurnEnded = async (engine: EngineState, member: string): Prom
 }
 
 export interface SoakOptions {
-  readonly check: (view: ClusterView, index: string | undefined) => Verdict
+  readonly check: (view: ClusterView, leaderIndex: string | undefined) => Verdict
   /** Time for the member to become healthy beyond the health timeout, in milliseconds. */
   readonly busyMs?: number
   /** Default: the policy's. */

@@ -1,5 +1,5 @@
 // A turn is one member's part of a rollout. Restarts, defragmentation and membership changes all go through
-// `changeMemberWithChecks`. Certificate renewal uses only `oneByOne`, because it needs no change of leader.
+// `changeMemberWithChecks`. Certificate renewal uses only `takeTurns`, because it needs no change of leader.
 
 import { lowestVersion } from '../cluster/version.js'
 import { errorClause, advisedRun } from '../failure.js'
@@ -56,11 +56,11 @@ const ATTEMPTS = 3
 export const transferLeadership = async (
   engine: EngineState,
   member: string,
-  seen: ClusterView,
+  before: ClusterView,
 ): Promise<ClusterView> => {
   const { driver, policy, task } = engine
   const voters = voterNames(task)
-  let view = seen
+  let view = before
   let why = ''
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     if (voters.length === 1 || findLeader(view)?.name !== member) return view
@@ -115,7 +115,7 @@ export const moveLeadershipIfOutdated = async (engine: EngineState, view: Cluste
  * Voters with an outdated raft membership are left out.
  */
 const rankSuccessors = (engine: EngineState, member: string, view: ClusterView): Successor[] => {
-  const done = upToDateMembers(engine)
+  const upToDate = upToDateMembers(engine)
   const leaving = engine.task.members
     .filter(({ leavingId }) => leavingId !== undefined)
     .map(({ name }) => name)
@@ -126,15 +126,15 @@ const rankSuccessors = (engine: EngineState, member: string, view: ClusterView):
   return candidates
     .map(({ name, status }) => ({
       successor: { name, id: status!.memberId },
-      rank: leaving.includes(name) ? 2 : done.includes(name) ? 0 : 1,
-      isOnTrial: engine.task.upgradesFrom === undefined && status!.version !== oldest,
+      rank: leaving.includes(name) ? 2 : upToDate.includes(name) ? 0 : 1,
+      runsNewerVersion: engine.task.upgradesFrom === undefined && status!.version !== oldest,
       isHeldBack: engine.task.members.some((other) => other.name === name && other.heldBack),
       applied: BigInt(status!.raftAppliedIndex),
     }))
     .sort(
       (a, b) =>
         a.rank - b.rank ||
-        Number(a.isOnTrial) - Number(b.isOnTrial) ||
+        Number(a.runsNewerVersion) - Number(b.runsNewerVersion) ||
         Number(a.isHeldBack) - Number(b.isHeldBack) ||
         (a.applied === b.applied ? 0 : a.applied > b.applied ? -1 : 1),
     )
@@ -142,20 +142,20 @@ const rankSuccessors = (engine: EngineState, member: string, view: ClusterView):
 }
 
 /**
- * Checks that at least two members see a leader, and that all of those see the same new leader. The refusal
- * is final if all still report `member`, so that the transfer is retried at once.
+ * Checks that at least two members see a leader, and that all of those see the same new leader. The failure
+ * is permanent if all still report `member`, so that the transfer is retried at once.
  */
 const checkNewLeader = ({ members }: ClusterView, member: string): Verdict => {
   const statuses = members.flatMap(({ status }) => (status && status.leader !== '' ? [status] : []))
   const leaders = new Set(statuses.map(({ leader }) => leader))
   const oldLeaderId = members.find(({ name }) => name === member)?.status?.memberId
-  const refusal: Verdict = {
+  const failure: Verdict = {
     ok: false,
     reason: 'the members do not agree on a new leader',
     member,
     isPermanent: leaders.size === 1 && oldLeaderId !== undefined && leaders.has(oldLeaderId),
   }
-  return leaders.size === 1 && statuses.length >= 2 && !refusal.isPermanent ? PASSED : refusal
+  return leaders.size === 1 && statuses.length >= 2 && !failure.isPermanent ? PASSED : failure
 }
 
 /**
@@ -188,9 +188,7 @@ export const stopIfCancelledOrWritesStalled = (engine: EngineState): void => {
   })
 }
 
-/**
- * The member to change, and the members that are unhealthy at that moment (including itself, in a repair).
- */
+/** The member to change, and the members that are unhealthy at that moment (in a repair, itself too). */
 export interface Turn {
   readonly member: string
   readonly unhealthy: readonly string[]
@@ -220,8 +218,8 @@ export const takeTurns = async (
     requireNoCrash(engine, turn)
     // A repair stops no healthy member, so it must not wait for other services.
     if (turn.unhealthy.length === 0) {
-      await requireNoEarlierRegression(engine, { next: turn.member })
-      await requireEarlierDependents(engine, turn.member)
+      await requireNoEarlierRegression(engine, { nextMember: turn.member })
+      await requireLeftoverDependentsRun(engine, turn.member)
     }
     await takeTurn(turn)
     engine.slowMember = undefined
@@ -240,8 +238,8 @@ const chooseNext = async (engine: EngineState): Promise<Turn | undefined> => {
   enterPhase(engine, '', 'choose')
   let next: NextMember = { kind: 'finished' }
   let unhealthy: readonly Unhealthy[] = []
-  const check = (view: ClusterView, index: string | undefined): Verdict => {
-    unhealthy = unhealthyMembers(engine, view, index)
+  const check = (view: ClusterView, leaderIndex: string | undefined): Verdict => {
+    unhealthy = unhealthyMembers(engine, view, leaderIndex)
     next = rules.nextMember(view, task, engine.finishedMembers, unhealthy)
     return next.kind === 'blocked'
       ? { ok: false, reason: next.reason, member: next.member, isPermanent: false }
@@ -264,7 +262,7 @@ const chooseNext = async (engine: EngineState): Promise<Turn | undefined> => {
 
 /**
  * Changes one member while it does not lead and all others are healthy. `view` is the last observation. The
- * function must add the member to `engine.changed` or throw RolloutFailure.
+ * function must add the member to `engine.finishedMembers` or throw RolloutFailure.
  */
 export type MemberChange = (engine: EngineState, turn: Turn, view: ClusterView) => Promise<void>
 
@@ -307,7 +305,7 @@ export const changeBetweenHooks = async (
  * Throws RolloutFailure if a unit that an earlier run has stopped on another host still does not start.
  * Otherwise each new run would take that unit down on one more host.
  */
-const requireEarlierDependents = async (engine: EngineState, member: string): Promise<void> => {
+const requireLeftoverDependentsRun = async (engine: EngineState, member: string): Promise<void> => {
   if (!engine.driver.startLeftoverDependents) return
   enterPhase(engine, member, 'gate')
   const down = await engine.driver

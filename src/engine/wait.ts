@@ -1,3 +1,4 @@
+// Polls the cluster until a health check passes, retries calls, and explains why a member is unhealthy.
 import { MEMBER_CONDITIONS } from '../cluster/roll/phase.js'
 import { NO_EXIT_REASON, type ExitReason } from '../etcd/exit-reason.js'
 import { errorClause, errorSentence } from '../failure.js'
@@ -9,16 +10,16 @@ import { recordVerdict, observe, type EngineState } from './state.js'
 export interface WaitOptions {
   /** The deadline, on the driver's clock. */
   readonly until: number
-  /** The time for which the check must keep passing. If set, it must pass at least twice. */
+  /** The soak: the time for which the check must keep passing. If set, it must pass at least twice. */
   readonly soakMs?: number
   /** The members whose hosts are queried too; default all. See `ClusterDriver.observe`. */
   readonly queryHosts?: readonly string[]
   /**
-   * The effect of a cancel.
-   * - `stop` (default): stops observing.
-   * - `finish`: continues while the check can still pass within `cancelGraceMs`, unless the cancel came
-   *   during the soak. Whoever cancels then may have seen something that the check does not.
-   * - `shorten`: continues for at most `cancelGraceMs`.
+   * What the wait does if the user cancels the run.
+   * - `stop` (default): ends at once.
+   * - `finish`: continues if the check can still pass within `policy.cancelGraceMs`. A cancel during the soak
+   *   ends the wait at once, because the user may have noticed a problem that the check misses.
+   * - `shorten`: always continues, but for at most `policy.cancelGraceMs`.
    */
   readonly onCancel?: 'stop' | 'finish' | 'shorten'
   /** Called whenever the check starts to pass, with the start time of that observation. */
@@ -26,7 +27,7 @@ export interface WaitOptions {
 }
 
 export interface WaitResult {
-  /** Passes only if the check has passed for the whole `steadyMs`. */
+  /** Passes only if the check has passed for the whole `soakMs`. */
   readonly verdict: Verdict
   /** The last observation that succeeded, if any. */
   readonly view: ClusterView | undefined
@@ -39,7 +40,7 @@ const CONDITIONS_WITHOUT_STATUS: ReadonlySet<string | undefined> = new Set([
   'members healthy',
   ...MEMBER_CONDITIONS.slice(0, MEMBER_CONDITIONS.indexOf('answers') + 1),
 ])
-/** Checks whether a refusal comes from etcd's own status, rather than from systemd or a missing response. */
+/** Checks whether a failure comes from etcd's own status, rather than from systemd or a missing response. */
 const isBasedOnStatus = ({ condition }: FailedCheck): boolean => !CONDITIONS_WITHOUT_STATUS.has(condition)
 
 /** Keeps the earlier reason so that one missed response does not hide the real cause. */
@@ -48,18 +49,18 @@ const withEarlierReason = (last: FailedCheck, earlier: FailedCheck | undefined):
     ? last
     : { ...last, reason: `${last.reason}; until then: ${describeFailedCheck(earlier, last.member)}` }
 
-/** Returns the member that a refusal blames, if it answers and sees a leader, but does not keep up. */
+/** Returns the member that a failed check blames, if it answers and sees a leader, but does not keep up. */
 const findSlowMember = (
   view: ClusterView,
-  index: string | undefined,
+  leaderIndex: string | undefined,
   { member }: FailedCheck,
 ): string | undefined => {
   if (member === undefined) return undefined
-  const health = checkMember(view, { name: member, clusterId: '', memberId: undefined, leaderIndex: index })
+  const health = checkMember(view, { name: member, clusterId: '', memberId: undefined, leaderIndex })
   return !health.ok && (health.condition === 'ready' || health.condition === 'caught up') ? member : undefined
 }
 
-/** Returns the member that a refusal blames, if its service is still in its first attempt to start. */
+/** Returns the member that a failed check blames, if its service is still in its first attempt to start. */
 const findStartingMember = (view: ClusterView | undefined, verdict: Verdict): string | undefined => {
   const member = view?.members.find(({ name }) => !verdict.ok && name === verdict.member)
   const hasExited = member?.restarts !== 0 || member.subState.startsWith('auto-restart')
@@ -67,8 +68,9 @@ const findStartingMember = (view: ClusterView | undefined, verdict: Verdict): st
 }
 
 /**
- * Returns the time at which a cancel ends a wait, or Infinity without a cancel. A wait that `began` after the
- * cancel gets its own grace period, but never the time that the report needs.
+ * Returns the time at which a cancel ends a wait, or Infinity without a cancel. The grace period starts at
+ * the cancel, or when the wait `began` if that is later. `cancelDeadlineMs` caps the result, so that the run
+ * can still write its report before the CI system kills it.
  */
 export const cancelDeadline = ({ cancelledAt, policy }: EngineState, began = -Infinity): number =>
   cancelledAt === undefined
@@ -79,24 +81,24 @@ export const cancelDeadline = ({ cancelledAt, policy }: EngineState, began = -In
       )
 
 /**
- * Polls the cluster until `check` has passed for `steadyMs`, its refusal is final, the deadline is reached,
- * or a cancel ends the wait. Returns the last result and view. An observation that throws counts as a failed
- * check. Never throws.
+ * Polls the cluster until `check` has passed for `soakMs` or fails permanently, the deadline is reached, or a
+ * cancel ends the wait. `check` also gets the leader's raft index at the previous observation, which members
+ * must have applied by now. An observation that throws counts as a failed check. Never throws.
  */
 export const waitFor = async (
   engine: EngineState,
-  check: (view: ClusterView, index: string | undefined) => Verdict,
+  check: (view: ClusterView, leaderIndex: string | undefined) => Verdict,
   { until, soakMs, queryHosts, onCancel = 'stop', onPass }: WaitOptions,
 ): Promise<WaitResult> => {
   const { driver, policy } = engine
-  // Even without a soak, the two observations are one poll interval apart: a member that cannot dial a peer
-  // seems connected to it until its next dial fails.
-  const samples = soakMs === undefined ? 1 : 2
+  // Even a `soakMs` of 0 needs two passes, one poll interval apart: a member that cannot dial a peer seems
+  // connected to it until its next dial fails.
+  const requiredPasses = soakMs === undefined ? 1 : 2
   let passes = 0
   let view: ClusterView | undefined
   let verdict: Verdict = notYet('not checked yet')
-  /** The latest refusal that is based on a status, since the check last passed. */
-  let lastStatusRefusal: FailedCheck | undefined
+  /** The latest failure that is based on a status, since the check last passed. */
+  let lastStatusFailure: FailedCheck | undefined
   let passingSince: number | undefined
   let slowMember: string | undefined
   const began = driver.now()
@@ -122,29 +124,25 @@ export const waitFor = async (
     }
     recordVerdict(engine, verdict)
     if (verdict.ok) {
-      lastStatusRefusal = undefined
+      lastStatusFailure = undefined
       if (passingSince === undefined) onPass?.(started)
       passingSince ??= started
       passes += 1
-      // Only the time between the start of the first observation and the start of this one is known to be
-      // healthy.
-      if (passes >= samples && started - passingSince >= (soakMs ?? 0))
+      // The cluster is only known to be healthy from the start of the first pass to the start of this one.
+      if (passes >= requiredPasses && started - passingSince >= (soakMs ?? 0))
         return { verdict, view, cancelled: false }
     } else {
       passingSince = undefined
       passes = 0
-      if (isBasedOnStatus(verdict)) lastStatusRefusal = verdict
+      if (isBasedOnStatus(verdict)) lastStatusFailure = verdict
       if (verdict.isPermanent) return { verdict, view, cancelled: false }
     }
     if (driver.now() + policy.pollMs > deadline()) {
       engine.slowMember ??= slowMember
       engine.startingMember ??= findStartingMember(view, verdict)
       const unsteady = notYet('it was healthy, but not long enough before the deadline')
-      return {
-        verdict: verdict.ok ? unsteady : withEarlierReason(verdict, lastStatusRefusal),
-        view,
-        cancelled,
-      }
+      const timedOut = verdict.ok ? unsteady : withEarlierReason(verdict, lastStatusFailure)
+      return { verdict: timedOut, view, cancelled }
     }
     await driver.sleep(policy.pollMs, engine.signal.aborted ? undefined : engine.signal)
   }

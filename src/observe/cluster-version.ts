@@ -7,9 +7,8 @@ import { isHostOf, type ObservedMember } from './links.js'
 import type { MemberMetrics } from './metrics-client.js'
 
 /**
- * Returns the cluster version (X.Y.0), or undefined if all members answer. It shows whether a silent member
- * was the last on an older minor version. The version comes from the metrics, or else from the databases.
- * Those are read only if a member's data is lost, since its host shows its version otherwise. Never throws.
+ * Reads etcd's cluster version (X.Y.0) while some member does not answer, so that the plan can tell whether
+ * that member was the last on an older minor version. Returns undefined if all members answer. Never throws.
  */
 export const observeClusterVersion = async (
   hosts: readonly ObservedMember[],
@@ -23,13 +22,18 @@ export const observeClusterVersion = async (
       () => '',
     )
   const withData = hosts.filter(({ host, site }) => host.hasMemberData && isLayoutKnown(site))
-  const reported = newestAgreed(metrics.map((one) => one?.clusterVersion ?? ''))
+  const fromMetrics = newestNegotiated(metrics.map((one) => one?.clusterVersion ?? ''))
   const doAllHaveData = cluster?.members.every(
     (row) => row.name === '' || withData.some((observed) => isHostOf(observed, row)),
   )
-  return reported ?? (doAllHaveData ? undefined : newestAgreed(await Promise.all(withData.map(fromDatabase))))
+  // A member that still has its data shows its version on its host, so no database has to be read then.
+  if (fromMetrics !== undefined || doAllHaveData) return fromMetrics
+  return newestNegotiated(await Promise.all(withData.map(fromDatabase)))
 }
 
-/** A member that was down may not have learned of the latest change. */
-const newestAgreed = (versions: readonly string[]): string | undefined =>
+/**
+ * Returns the newest version, because a member that was down may have missed a change. Ignores 3.0, which a
+ * new cluster has until its members have negotiated a version.
+ */
+const newestNegotiated = (versions: readonly string[]): string | undefined =>
   versions.filter(isNegotiatedVersion).sort(compareMinors).at(-1)

@@ -38,11 +38,11 @@ export const memberCommands = ({ clientUrl }: Pick<Member, 'clientUrl'>): readon
  * Returns the results of `memberCommands`, and retries while the member has no leader and an election may be
  * in progress. The first attempt has already outlasted an election, unless the election timeout is long.
  */
-export const resultsAfterElection = async (seen: HostWithResults): Promise<readonly CommandResult[]> => {
-  const timeoutMs = 2 * electionTimeoutMs(seen.host) - COMMAND_TIMEOUT_MS
-  if (timeoutMs <= 0 || !isWithoutLeader(seen.results)) return seen.results
+export const resultsAfterElection = async (observed: HostWithResults): Promise<readonly CommandResult[]> => {
+  const timeoutMs = 2 * electionTimeoutMs(observed.host) - COMMAND_TIMEOUT_MS
+  if (timeoutMs <= 0 || !isWithoutLeader(observed.results)) return observed.results
   const query = () =>
-    Promise.all(memberCommands(seen.member).map((command) => runEtcdctl(seen.site, command)))
+    Promise.all(memberCommands(observed.member).map((command) => runEtcdctl(observed.site, command)))
   const last = await pollUntil(query, (results) => !isWithoutLeader(results), { timeoutMs, everyMs: 200 })
   // Query once more, because a status taken while the list request was waiting still has the old leader.
   return isWithoutLeader(last) ? last : query()
@@ -54,6 +54,7 @@ const isWithoutLeader = ([list, status]: readonly CommandResult[]): boolean =>
 export interface ClusterObservation {
   /** Undefined if no member runs or none answers. */
   readonly cluster: ClusterObserved | undefined
+  /** The members whose service is active, but whose etcd did not answer. */
   readonly silent: readonly SilentMember[]
   /** The members that returned a member list, each with its status. */
   readonly serving: readonly ServingMember[]
@@ -79,12 +80,12 @@ export interface DataObservation {
  * of other clusters are listed in `elsewhere`.
  */
 export const observeCluster = (hosts: readonly HostWithResults[]): ClusterObservation => {
-  const replies = hosts.flatMap((seen) => {
-    const [list, status] = seen.results
+  const replies = hosts.flatMap((observed) => {
+    const [list, status] = observed.results
     if (!list || !status) return []
-    const { name: member, clientUrl } = seen.member
+    const { name: member, clientUrl } = observed.member
     return [
-      { seen, member, answer: toAnswer(list, parseMemberList), status: STATUS.parse(status, clientUrl) },
+      { observed, member, answer: toAnswer(list, parseMemberList), status: STATUS.parse(status, clientUrl) },
     ]
   })
   const silent = replies.flatMap(({ member, answer, status }) => {
@@ -105,8 +106,8 @@ export const observeCluster = (hosts: readonly HostWithResults[]): ClusterObserv
   const elsewhere = lists
     .filter((candidate) => candidate.clusterId !== clusterId)
     .map(({ member, clusterId: other }) => ({ member, clusterId: other }))
-  const withStatus = replies.flatMap(({ seen, answer, status }) =>
-    status.ok ? [{ observed: seen, answer, status: status.value }] : [],
+  const withStatus = replies.flatMap(({ observed, answer, status }) =>
+    status.ok ? [{ observed, answer, status: status.value }] : [],
   )
   const statuses = withStatus.map(({ observed, status }) => toMemberStatus(observed.member.name, status))
   const alarms = parseAlarms(withStatus.flatMap(({ status }) => status.errors))
@@ -138,7 +139,7 @@ export const observeMembersOutsideHosts = async (
     return results.some((result) => result !== undefined && STATUS.parse(result, clientUrl).ok)
   }
   const others = (cluster?.members ?? []).filter(
-    (row) => row.clientUrls.length > 0 && !hosts.some((seen) => isHostOf(seen, row)),
+    (row) => row.clientUrls.length > 0 && !hosts.some((observed) => isHostOf(observed, row)),
   )
   const respondingIds = await Promise.all(others.map(async (row) => ((await responds(row)) ? [row.id] : [])))
   return respondingIds.flat()
@@ -151,7 +152,7 @@ export const observeMembersOutsideHosts = async (
  */
 export const observeData = async (members: readonly ServingMember[]): Promise<DataObservation> => {
   const hostsByName = new Map(members.map(({ observed }) => [observed.member.name, observed]))
-  const granted = new Set<string>()
+  const membersWithRootRole = new Set<string>()
   const queryAll = <T>(group: readonly DataMember[], query: Query<T>): Promise<readonly Answer<T>[]> =>
     Promise.all(group.map(({ name }) => queryEndpoint(routeFromOwnHost(hostsByName.get(name)!), query)))
   const dataCompared = await compareData(
@@ -160,7 +161,7 @@ export const observeData = async (members: readonly ServingMember[]): Promise<Da
       statuses: (group) => queryAll(group, STATUS),
       hashes: async (group, revision) => {
         const answers = await queryAll(group, hashAt(revision))
-        for (const [index, { name }] of group.entries()) if (answers[index]!.ok) granted.add(name)
+        for (const [index, { name }] of group.entries()) if (answers[index]!.ok) membersWithRootRole.add(name)
         return answers
       },
     },
@@ -172,7 +173,7 @@ export const observeData = async (members: readonly ServingMember[]): Promise<Da
       ...(divergence === undefined ? {} : { divergence }),
       ...(unknown === undefined ? {} : { dataUnknown: unknown }),
     },
-    membersWithRootRole: [...granted],
+    membersWithRootRole: [...membersWithRootRole],
   }
 }
 
@@ -195,20 +196,21 @@ const routeFromOwnHost = ({ member, site }: ObservedMember): EndpointRoute => ({
 
 /**
  * Finds the active members on which etcd-deploy lacks etcd's root role. Tests one member for each user name,
- * unless `granted` shows that the user has the role. A member that does not answer is not reported.
+ * unless `membersWithRootRole` shows that the user has the role. A member that does not answer is not
+ * reported.
  */
 export const observeAccess = async (
   hosts: readonly ObservedMember[],
-  granted: readonly string[] = [],
+  membersWithRootRole: readonly string[] = [],
 ): Promise<readonly AccessRefused[]> => {
   const byName = new Map<string, ObservedMember[]>()
-  for (const seen of hosts.filter(({ host }) => host.service.activeState === 'active')) {
-    const user = seen.site.login?.user ?? commonNameOf(seen.host.files.serverCertificate?.text ?? '')
-    byName.set(user, [...(byName.get(user) ?? []), seen])
+  for (const observed of hosts.filter(({ host }) => host.service.activeState === 'active')) {
+    const user = observed.site.login?.user ?? commonNameOf(observed.host.files.serverCertificate?.text ?? '')
+    byName.set(user, [...(byName.get(user) ?? []), observed])
   }
   const refusals = await Promise.all(
     [...byName].map(async ([user, group]): Promise<readonly AccessRefused[]> => {
-      if (group.some(({ member }) => granted.includes(member.name))) return []
+      if (group.some(({ member }) => membersWithRootRole.includes(member.name))) return []
       const { member: first, site } = group[0]!
       const reason = await probeRootAccess(etcdctlOn(site), first.clientUrl)
       return reason === undefined ? [] : [{ members: group.map(({ member }) => member.name), user, reason }]

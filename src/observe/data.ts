@@ -51,9 +51,9 @@ const REQUIRED_MISMATCHES = 3
 const TOO_LARGE = `a database is larger than ${FAST_HASH_BYTES / 1024 ** 2} MiB, and a member applies no writes while it hashes; at a quiet time, compare them with ${shell`etcdctl endpoint hashkv --cluster`}`
 
 /**
- * Compares the voters' data by statuses and key hashes. A member applies no writes while it hashes (but see
- * snapshot-source.ts), so large databases are hashed only if the statuses suggest a difference and cannot
- * confirm it. Rejects only if `queries` reject.
+ * Compares the voters' data by statuses and key hashes. A member applies no writes while it hashes
+ * (snapshot-source.ts accepts that before a snapshot), so large databases are hashed only if the statuses
+ * suggest a difference and cannot confirm it. Rejects only if `queries` reject.
  */
 export const compareData = async (
   members: readonly DataMember[],
@@ -68,12 +68,12 @@ export const compareData = async (
   const isSuspect = suggestsDivergence(voters.map(toSample))
   const recheck = isSuspect ? await recheckStatuses(voters, queries, pauseMs) : NOT_SUSPECT
   const pace = hashPaceFor(voters.map(({ status }) => status))
-  const isSmall = pace === 'together'
-  if (!isSmall && !recheck.isSuspect) return { unknown: TOO_LARGE }
+  const areDatabasesSmall = pace === 'together'
+  if (!areDatabasesSmall && !recheck.isSuspect) return { unknown: TOO_LARGE }
   const revision = lowestRevision(voters.map(({ status }) => status.revision)) ?? LATEST_REVISION
   const hash = () => compareHashes(voters, queries, { revision, pace, pauseMs })
   if (recheck.divergence === undefined) return hash()
-  const hashResult = isSmall ? await hash() : undefined
+  const hashResult = areDatabasesSmall ? await hash() : undefined
   return {
     divergence: hashResult?.divergence
       ? { ...hashResult.divergence, historiesDiffer: true }

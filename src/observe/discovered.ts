@@ -12,25 +12,31 @@ import { queryFreeSpace } from '../host/snapshot.js'
 export const isLayoutKnown = ({ discovery }: Site): boolean =>
   discovery === undefined || discovery.layout !== undefined
 
-/** Prefers recorded checksums over modification times to decide whether an adopted member's files changed. */
-export const withChecksumChanges = (host: AdoptedHost, record: ChecksumChanges): AdoptedHost => {
+/**
+ * Updates whether an adopted member's config file and CA files have changed since its process started. The
+ * checksums that an earlier run recorded take precedence over modification times.
+ */
+export const withChecksumChanges = (host: AdoptedHost, checksumChanges: ChecksumChanges): AdoptedHost => {
   const { configChangedSince, ...adopted } = host.adopted
+  // `layout.adopted` has the paths that the other tool chose.
   const { ca, peerCa } = adopted.layout.adopted?.files ?? {}
-  const isConfigChanged = record.get(host.configInUse) ?? configChangedSince
+  const isConfigChanged = checksumChanges.get(host.configInUse) ?? configChangedSince
   return {
     ...host,
     adopted: { ...adopted, ...(isConfigChanged && { configChangedSince: true }) },
-    caChangedSince: changedByChecksum(record, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
+    caChangedSince:
+      changedByChecksum(checksumChanges, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
   }
 }
 
 /**
- * Puts the unit, settings, quota, binaries and TLS files of an adopted member into its host's facts. The unit
- * is now the member's, so the facts that describe it as another etcd (`unitHolds`, `dormantEtcd`) go.
+ * Puts the unit, settings, quota, binaries and TLS files of an adopted member into its host's facts. Drops
+ * the facts that describe the member's unit as another etcd: `stoppedUnitDataDirs` and its entry in
+ * `otherStoppedEtcds`.
  */
 export const withAdoptedFacts = (
   { stoppedUnitDataDirs, ...host }: HostObserved,
-  { unitText, given, caChangedSince, configInUse, ...facts }: AdoptedHost,
+  { unitText, given: serviceVariables, caChangedSince, configInUse, ...facts }: AdoptedHost,
 ): HostObserved => {
   const { layout } = facts.adopted
   const quotaBytes = layout.adopted?.quotaBytes
@@ -40,14 +46,15 @@ export const withAdoptedFacts = (
     ...(quotaBytes && { quotaBytes }),
     service: { ...host.service, unit: { mode: '644', owner: 'root', text: unitText } },
     process: host.process && { ...host.process, caChangedSince },
-    environment: { ...host.environment, given },
+    environment: { ...host.environment, given: serviceVariables },
     otherStoppedEtcds: (host.otherStoppedEtcds ?? []).filter(({ name }) => name !== unitName(layout)),
   }
 }
 
 /**
- * Adds what the search found about a member whose layout is unknown: what runs it (`runBy`), unless a service
- * does, and its binaries, certificates, quota and free space, if the host has client tools. Throws Failure.
+ * Adds what the search found about a member whose layout is unknown. Throws Failure.
+ * - If no systemd service runs the member: the container or pod that does.
+ * - If the host has client tools, such as etcdctl: the binaries, certificates, quota and free space.
  */
 export const withDiscoveredFacts = async (site: Site, facts: HostObserved): Promise<HostObserved> => {
   const { discovery } = site
@@ -57,6 +64,7 @@ export const withDiscoveredFacts = async (site: Site, facts: HostObserved): Prom
       : facts
   if (typeof discovery?.toolsOrReason !== 'object') return host
   const { programs, tls } = discovery.toolsOrReason
+  const { ca, certificate } = discovery.pems
   const unversioned = { sha256: '-', version: '' }
   const file = (text: string) => tls && { path: '', mode: '', owner: '', text }
   return {
@@ -65,10 +73,6 @@ export const withDiscoveredFacts = async (site: Site, facts: HostObserved): Prom
     ...(discovery.quotaBytes ? { quotaBytes: discovery.quotaBytes } : {}),
     dataDir: { ...host.dataDir, availableBytes: await queryFreeSpace(site, dataDirOnHost(discovery)) },
     binaries: { etcdctl: unversioned, ...(programs.etcdutl !== '' && { etcdutl: unversioned }) },
-    files: {
-      ...host.files,
-      ca: file(discovery.pems.ca),
-      serverCertificate: file(discovery.pems.certificate),
-    },
+    files: { ...host.files, ca: file(ca), serverCertificate: file(certificate) },
   }
 }

@@ -229,7 +229,7 @@ const AFTER_ACTIVE_PEERS = /^# HELP etcd_network_(?!active_peers )\w+ /m
  * Reads a member's metrics, with the members to which it has a live connection (`etcd_network_active_peers`).
  * They are undefined if SSH forwarding is off, or nothing listens (as in clusters of other tools).
  *
- * Each row shows one direction. It is 1 once a connection is open, whichever side opened it. It is 0 after
+ * Each sample shows one direction. It is 1 once a connection is open, whichever side opened it. It is 0 after
  * the member's next failed dial, and it dials ten times a second while it has no connection (etcd
  * server/etcdserver/api/rafthttp/peer_status.go, stream.go). So a member that cannot connect to a peer shows
  * 0 at once, even if the peer reaches it. Silent packet loss takes 2 to 5 s to show. A missing row means that

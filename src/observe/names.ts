@@ -9,10 +9,11 @@ import { findUnresolvedNames } from '../host/resolve-names.js'
 import type { ObservedMember } from './links.js'
 
 const isNewOrMoving = ({ member, host }: ObservedMember, cluster: ClusterObserved | undefined): boolean => {
+  // etcd-deploy never changes a member that runs in a container.
   if (host.container !== undefined) return false
   if (!host.hasMemberData) return true
   if (cluster?.members.some((row) => hasPeerUrl(row, member.peerUrl)) === false) return true
-  // An adopted member keeps its client URLs, whatever its address in `hosts` is.
+  // An adopted member keeps its client URLs, whatever its address in the inputs is.
   const advertised = host.adopted ? undefined : serviceSettings(host)?.urls('advertise-client-urls')
   return advertised?.every((url) => urlHostname(url) !== urlHostname(member.clientUrl)) ?? false
 }
@@ -27,20 +28,18 @@ export const observeUnresolvedNames = async (
   cluster: ClusterObserved | undefined,
 ): Promise<readonly UnresolvedName[]> => {
   if (operationNeeds(desired)?.configuresMembers === false) return []
-  // `hosts` has the URLs at which members answer now, instead of the requested ones.
+  // An observed member has the URLs at which it answers now, so it is replaced with the desired member.
   const staying = desired.members.flatMap((member) =>
-    hosts.filter((seen) => seen.member.name === member.name).map((seen) => ({ ...seen, member })),
+    hosts.filter((each) => each.member.name === member.name).map((each) => ({ ...each, member })),
   )
-  const changing = staying.filter((seen) => isNewOrMoving(seen, cluster))
+  const changing = staying.filter((each) => isNewOrMoving(each, cluster))
   const peerAddresses = changing.map(({ member }) => peerAddressOf(member))
-  const lookups = staying.map((seen) => {
-    const ownAddress = changing.includes(seen)
-      ? [locallyReachableAddress(seen.site.detours, seen.member.address)]
-      : []
-    return findUnresolvedNames(
-      seen.site,
-      [...new Set([...peerAddresses, ...ownAddress])].filter((name) => !isIpAddress(name)),
-    )
+  const lookups = staying.map((each) => {
+    const { site, member } = each
+    // Behind NAT, a host reaches its own member at another address (a detour) than the advertised one.
+    const ownAddress = changing.includes(each) ? [locallyReachableAddress(site.detours, member.address)] : []
+    const names = [...new Set([...peerAddresses, ...ownAddress])].filter((name) => !isIpAddress(name))
+    return findUnresolvedNames(site, names)
   })
   return (await Promise.all(lookups)).flat()
 }

@@ -1,4 +1,9 @@
-/** Builds `Observed` from the hosts and the cluster. Start at `observe` or `startObservation`. */
+/**
+ * Builds `Observed`, the state of the hosts and the cluster. Start at `observe` or `startObservation`.
+ *
+ * An `ObservedMember` bundles a `member` of the inputs, its `site` (an SSH session with the member's paths)
+ * and the facts of its `host`. The paths (the layout) may be unknown if another tool installed the member.
+ */
 
 import { peerAddressOf } from '../cluster/addresses.js'
 import { type Desired, stayingAndLeavingMembers } from '../cluster/desired.js'
@@ -62,11 +67,13 @@ export const observeUpgrade = async (
   // Without `version`, a deploy undoes a partial downgrade: the target is what the remaining members run.
   const versionsWithMarker = hosts
     .filter(({ host }) => host.hasDowngradeMarker)
-    .map((seen) => memberVersion(seen, cluster))
+    .map((observed) => memberVersion(observed, cluster))
   const targets = desired.release.version === '' ? versionsWithMarker : [desired.release.version]
   const targetIsAbove = (minor: string): boolean => targets.some((to) => compareMinors(to, `${minor}.0`) > 0)
   const hostsOn = (minor: string): readonly HostWithRaftSnapshot[] =>
-    hosts.filter((seen) => seen.host.hasMemberData && minorOf(memberVersion(seen, cluster)) === minor)
+    hosts.filter(
+      (observed) => observed.host.hasMemberData && minorOf(memberVersion(observed, cluster)) === minor,
+    )
   const [on34, on35] = [
     targetIsAbove('3.4') ? hostsOn('3.4') : [],
     targetIsAbove('3.5') ? hostsOn('3.5') : [],
@@ -75,24 +82,25 @@ export const observeUpgrade = async (
     cluster?.statuses?.some((status) => status.member === member.name) === false
   // A member that failed to start on 3.6 has the new binary, but still the database of 3.5.
   const withDatabaseOf35 = hosts.filter(
-    (seen) => seen.host.hasMemberData && on35.length > 0 && (on35.includes(seen) || isDown(seen)),
+    (observed) =>
+      observed.host.hasMemberData && on35.length > 0 && (on35.includes(observed) || isDown(observed)),
   )
-  const [authentications, keys, v2Checks, memberLists] = await Promise.all([
-    Promise.all(on34.map((seen) => isAuthenticationOn(seen))),
+  const [authentications, keys, v2Checks, storedMemberLists] = await Promise.all([
+    Promise.all(on34.map(isAuthenticationOn)),
     v2Keys,
-    Promise.all(on35.map((seen) => runV2Check(seen))),
-    Promise.all(withDatabaseOf35.map((seen) => observeMemberRows(seen.site))),
+    Promise.all(on35.map(runV2Check)),
+    Promise.all(withDatabaseOf35.map(({ site }) => observeMemberRows(site))),
   ])
   const authentication = authentications.find((answer) => answer !== undefined)
   const v2 = [
-    ...(targetIsAbove('3.5') ? on34.flatMap((seen) => v2DataEvidence(seen, true, keys) ?? []) : []),
-    ...on35.map((seen, index) => v2DataEvidence(seen, false, keys) ?? v2Checks[index]!),
+    ...(targetIsAbove('3.5') ? on34.flatMap((observed) => v2DataEvidence(observed, true, keys) ?? []) : []),
+    ...on35.map((observed, index) => v2DataEvidence(observed, false, keys) ?? v2Checks[index]!),
   ]
   if (authentication === undefined && v2.length === 0) return undefined
   return {
     ...(authentication === undefined ? {} : { authentication }),
     ...(v2.length === 0 ? {} : { v2 }),
-    ...(memberLists.length === 0 ? {} : { rows: memberLists }),
+    ...(storedMemberLists.length === 0 ? {} : { rows: storedMemberLists }),
   }
 }
 
@@ -171,14 +179,14 @@ export const observeExitReason = async (
     raftSnapshot,
   }: Pick<HostObserved, 'service' | 'process' | 'deletedOpenFile' | 'raftSnapshot'>,
 ): Promise<Pick<HostObserved, 'keyPairError' | 'damaged'>> => {
-  // Until its first raft snapshot, etcd rebuilds a missing database from the WAL.
+  // Until its first raft snapshot, etcd rebuilds a missing database (`isRewritable`) from the WAL.
   if (process === undefined && deletedOpenFile && (raftSnapshot || !deletedOpenFile.isRewritable))
     return { damaged: `${deletedOpenFile.path} is missing` }
   const hasExited = service.activeState === 'failed' || service.subState.startsWith('auto-restart')
   if (process !== undefined || !hasExited) return {}
   const { fatalMessage } = exitReasonInJournal(await lastStartJournal(site))
-  const pairRefused = whyKeyPairRejected(fatalMessage)
-  if (pairRefused !== '') return { keyPairError: pairRefused }
+  const keyPairError = whyKeyPairRejected(fatalMessage)
+  if (keyPairError !== '') return { keyPairError }
   return showsDamagedData(fatalMessage) ? { damaged: fatalMessage } : {}
 }
 
@@ -225,10 +233,10 @@ export const startObservation = async (
       observeHost(desired, member, sites, adopted[index]),
     ),
   )
-  const reported = observeCluster(hosts)
+  const answers = observeCluster(hosts)
   return {
-    observed: { hosts: hosts.map(({ host }) => host), cluster: reported.cluster, links: [] },
-    complete: () => completeObservation(desired, hosts, reported),
+    observed: { hosts: hosts.map(({ host }) => host), cluster: answers.cluster, links: [] },
+    complete: () => completeObservation(desired, hosts, answers),
   }
 }
 
@@ -244,21 +252,22 @@ export const observe = async (desired: Desired, sites: readonly Site[]): Promise
 const completeObservation = async (
   desired: Desired,
   hosts: readonly Awaited<ReturnType<typeof observeHost>>[],
-  { cluster: reported, silent, serving }: ClusterObservation,
+  { cluster, silent: silentMembers, serving }: ClusterObservation,
 ): Promise<Observed> => {
   const pendingData = observeData(serving)
-  const pendingV2Keys = observeV2Keys(desired, hosts, reported)
-  const metrics = Promise.all(hosts.map((seen) => (isActive(seen) ? seen.metrics : undefined)))
-  const pendingVersion = metrics.then((read) => observeClusterVersion(hosts, reported, read))
+  const pendingV2Keys = observeV2Keys(desired, hosts, cluster)
+  const metrics = Promise.all(hosts.map((observed) => (isActive(observed) ? observed.metrics : undefined)))
+  const pendingVersion = metrics.then((read) => observeClusterVersion(hosts, cluster, read))
   const pendingUsers = Promise.all([metrics, pendingVersion]).then(([read, clusterVersion]) =>
-    observeUnmanagedUsers(desired, { hosts, serving, metrics: read, cluster: reported, clusterVersion }),
+    observeUnmanagedUsers(desired, { hosts, serving, metrics: read, cluster, clusterVersion }),
   )
+  const hostsWithLayout = hosts.filter(({ site }) => isLayoutKnown(site))
   const [
     networks,
     unresolvedNames,
     { data },
-    answering,
-    accessRefusals,
+    idsOutsideHosts,
+    deniedAccess,
     upgrade,
     links,
     handshakes,
@@ -266,18 +275,13 @@ const completeObservation = async (
     reportedPeers,
     raftMembers,
   ] = await Promise.all([
-    observeNetworks(desired, hosts, reported),
-    observeUnresolvedNames(desired, hosts, reported),
+    observeNetworks(desired, hosts, cluster),
+    observeUnresolvedNames(desired, hosts, cluster),
     pendingData,
-    observeMembersOutsideHosts(hosts, { cluster: reported, serving }),
+    observeMembersOutsideHosts(hosts, { cluster, serving }),
     pendingData.then(({ membersWithRootRole }) => observeAccess(hosts, membersWithRootRole)),
-    observeUpgrade(
-      desired,
-      hosts.filter(({ site }) => isLayoutKnown(site)),
-      reported,
-      pendingV2Keys,
-    ),
-    hosts.some((seen) => mayGetNewMember(desired, seen)) || movesToNewAddress(hosts, reported)
+    observeUpgrade(desired, hostsWithLayout, cluster, pendingV2Keys),
+    hosts.some((observed) => mayGetNewMember(desired, observed)) || movesToNewAddress(hosts, cluster)
       ? observeLinks(desired, hosts)
       : [],
     Promise.all(hosts.map(servedCertificate)),
@@ -285,26 +289,30 @@ const completeObservation = async (
     metrics.then((first) =>
       waitForPeerLinks(
         hosts,
-        reported,
+        cluster,
         first.map((one) => one?.peers),
       ),
     ),
     Promise.all(
       hosts.map(({ site, host, raftSnapshot }) => {
         const { version = host.binaries.etcd?.version ?? '' } =
-          reported?.statuses?.find(({ member }) => member === host.member) ?? {}
+          cluster?.statuses?.find(({ member }) => member === host.member) ?? {}
         const source = { version, isRunning: host.process !== undefined, snapshotFile: raftSnapshot }
         return observeRaftMembers(site, source)
       }),
     ),
   ])
-  const cluster = reported && { ...reported, ...data, ...(answering.length > 0 ? { answering } : {}) }
+  const fullCluster = cluster && {
+    ...cluster,
+    ...data,
+    ...(idsOutsideHosts.length > 0 ? { answering: idsOutsideHosts } : {}),
+  }
   // This must follow the link tests, because their temporary listeners would be mistaken for peers.
-  const peers = await withoutDeadPeers(hosts, cluster, reportedPeers)
+  const peers = await withoutDeadPeers(hosts, fullCluster, reportedPeers)
   const v2Keys = await pendingV2Keys
-  const offlineData = await observeOfflineData(hosts, reported)
+  const offlineData = await observeOfflineData(hosts, cluster)
   const clusterVersion = await pendingVersion
-  const rejected = mayBePartitioned(hosts, reported, peers) ? await observeRejectedAddresses(hosts) : []
+  const rejected = mayBePartitioned(hosts, cluster, peers) ? await observeRejectedAddresses(hosts) : []
   return {
     hosts: hosts.map(({ host }, index) => ({
       ...host,
@@ -315,10 +323,10 @@ const completeObservation = async (
       ...(rejected[index]?.length ? { rejectedFrom: rejected[index] } : {}),
     })),
     links,
-    cluster,
+    cluster: fullCluster,
     ...(clusterVersion && { clusterVersion }),
-    ...(silent.length > 0 ? { silentMembers: silent } : {}),
-    ...(accessRefusals.length > 0 ? { deniedAccess: accessRefusals } : {}),
+    ...(silentMembers.length > 0 ? { silentMembers } : {}),
+    ...(deniedAccess.length > 0 ? { deniedAccess } : {}),
     ...((await metrics).some((one) => one?.hasUsers) && { hasUsers: true as const }),
     ...(await pendingUsers),
     ...(networks && { networks }),
@@ -353,7 +361,7 @@ const observeHost = async (
   const [handshake, metrics] = [observeServedCertificate(site, member), metricsForObservation(site)]
   const commands = memberCommands(member)
   const facts = withIdentity(await readFacts(site, { ports, snapshotDir, commands }))
-  const seen = {
+  const observed = {
     member,
     site,
     handshake,
@@ -364,7 +372,7 @@ const observeHost = async (
       : await withDiscoveredFacts(site, facts.host),
     ...(await retryAtCurrentAddress(member, site, facts)),
   }
-  return { ...seen, results: await resultsAfterElection(seen) }
+  return { ...observed, results: await resultsAfterElection(observed) }
 }
 
 interface HostWithTlsCheck extends ObservedMember {
@@ -379,14 +387,14 @@ const isActive = ({ host }: Pick<ObservedMember, 'host'>): boolean => host.servi
  * because the client port opens only once it has joined (etcd server/embed/etcd.go). An active member is
  * checked again if the first attempt failed, because it may have joined since.
  */
-const servedCertificate = async (seen: HostWithTlsCheck): Promise<HandshakeFact | undefined> => {
-  const { host, member, site } = seen
+const servedCertificate = async (observed: HostWithTlsCheck): Promise<HandshakeFact | undefined> => {
+  const { host, member, site } = observed
   if (host.process === undefined) return undefined
-  if (isActive(seen)) return (await seen.handshake) ?? observeServedCertificate(site, member)
+  if (isActive(observed)) return (await observed.handshake) ?? observeServedCertificate(site, member)
   return observeServedCertificate(site, { address: peerAddressOf(member), clientUrl: member.peerUrl })
 }
 
 const withIdentity = (facts: FactsReply): FactsReply => {
-  const dataOf = walIdentity(facts.walHead)
-  return dataOf === undefined ? facts : { ...facts, host: { ...facts.host, dataIdentity: dataOf } }
+  const dataIdentity = walIdentity(facts.walHead)
+  return dataIdentity === undefined ? facts : { ...facts, host: { ...facts.host, dataIdentity } }
 }

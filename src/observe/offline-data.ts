@@ -1,4 +1,7 @@
-/** Reads what is left on the hosts of a cluster that has no quorum. */
+/**
+ * Reads the members' state from the WAL and database files on their hosts, if the cluster has no quorum. A
+ * `site` is the SSH session to a member's host, and `host` has the facts that were already read there.
+ */
 import { bareHost, hasPeerUrl, portOf, urlHostname } from '../cluster/member.js'
 import type { ClusterObserved, OfflineData } from '../cluster/observed.js'
 import type { MemberListed } from '../cluster/status/answers.js'
@@ -32,7 +35,7 @@ export const observeOfflineData = async (
   const withData = hosts.filter(({ host, site }) => host.hasMemberData && isLayoutKnown(site))
   const isBootstrapping = hosts.some(({ host }) => host.bootstrapMarker !== undefined)
   if (isBootstrapping || withData.length === 0 || !hasNoLeader(cluster)) return undefined
-  return (await Promise.all(withData.map((seen) => readOfflineData(seen, hosts)))).flat()
+  return (await Promise.all(withData.map((observed) => readOfflineData(observed, hosts)))).flat()
 }
 
 /** etcd 3.4 lists members even without a quorum, so the statuses are checked for a leader too. */
@@ -40,58 +43,57 @@ const hasNoLeader = (cluster: ClusterObserved | undefined): boolean =>
   cluster === undefined || cluster.statuses?.every(({ raft }) => raft === undefined) === true
 
 /**
- * Reads identity, log position, revision and known members from one host's data, and tries to connect to
+ * Reads identity, WAL position, revision and known members from one host's data, and tries to connect to
  * those members outside `hosts`. Empty if the WAL is unreadable.
  */
 const readOfflineData = async (
-  seen: HostWithRaftSnapshot,
+  observed: HostWithRaftSnapshot,
   hosts: readonly ObservedMember[],
 ): Promise<readonly OfflineData[]> => {
-  const { site, host } = seen
+  const { site, host } = observed
   const [excerpts, revision] = await Promise.all([
     readDataExcerpts(site).catch(() => undefined),
-    readRevision(seen).catch(() => undefined),
+    readRevision(observed).catch(() => undefined),
   ])
   const identity = excerpts && walIdentity(excerpts.walHead)
   if (identity === undefined) return []
-  const lastEntry = lastWalEntry(excerpts!.walTail)
+  const { walTail, databasePages, startedMemberIds } = excerpts!
+  const lastEntry = lastWalEntry(walTail)
   const lastPosition = lastEntry ?? host.raftSnapshot
-  const applied = appliedIndex(excerpts!.databasePages)
-  // A snapshot from the leader advances the log without adding an entry.
-  const isAppliedBeyondLog =
+  const applied = appliedIndex(databasePages)
+  // A snapshot from the leader advances the WAL position without adding an entry.
+  const isAppliedBeyondWal =
     lastEntry && applied > BigInt(lastEntry.index) && applied > BigInt(host.raftSnapshot?.index ?? 0)
-  // `perhaps` lists the members whose membership the database leaves uncertain.
-  const { members, uncertainMembers } = membersInDatabase(
-    excerpts!.databasePages,
-    identity.memberId,
-    newerPeerUrls(seen, excerpts!),
-  )
+  // Uncertain members are those that the database lists, but raft's configuration does not.
+  const peerUrlUpdates = newerPeerUrls(observed, excerpts!)
+  const { members, uncertainMembers } = membersInDatabase(databasePages, identity.memberId, peerUrlUpdates)
   // The ID identifies a member on one of our hosts even if its address or port is about to change.
-  const outsideHosts = [...members, ...uncertainMembers].filter(
+  const membersOutsideHosts = [...members, ...uncertainMembers].filter(
     ({ id, peerUrls }) =>
       !hosts.some(
         ({ host, member }) => host.dataIdentity?.memberId === id || hasPeerUrl({ peerUrls }, member.peerUrl),
       ),
   )
-  const answering = (await Promise.all(outsideHosts.map((row) => idIfReachable(site, row)))).flat()
+  const reachableIds = (await Promise.all(membersOutsideHosts.map((row) => idIfReachable(site, row)))).flat()
   return [
     {
       member: host.member,
       of: identity,
       members,
-      ...(excerpts!.startedMemberIds.length === 0 ? {} : { published: excerpts!.startedMemberIds }),
+      ...(startedMemberIds.length === 0 ? {} : { published: startedMemberIds }),
       ...(uncertainMembers.length === 0 ? {} : { perhaps: uncertainMembers }),
       ...(lastPosition === undefined ? {} : { last: lastPosition }),
-      ...(isAppliedBeyondLog && { appliedBeyondLog: String(applied) }),
+      ...(isAppliedBeyondWal && { appliedBeyondLog: String(applied) }),
       ...(revision === undefined ? {} : { revision }),
-      ...(answering.length === 0 ? {} : { answering }),
+      ...(reachableIds.length === 0 ? {} : { answering: reachableIds }),
     },
   ]
 }
 
 /**
- * Returns the peer URLs in a member's raft snapshot and then in its log, if its database may have older ones.
- * etcd 3.5.1 to 3.5.19 never updates a member's row there (etcd issue 19557), and later patches keep it.
+ * Returns the peer URLs in a member's raft snapshot and then in its WAL, if its database may have older ones.
+ * etcd 3.5.1 to 3.5.19 never updates a member's row there (etcd issue 19557), and later patches keep the
+ * stale row.
  */
 const newerPeerUrls = (
   { host, raftSnapshot }: HostWithRaftSnapshot,
@@ -123,9 +125,9 @@ const METRICS_TIMEOUT_MS = 3000
  * A running member without a quorum answers no client and locks its database, so only its metrics have the
  * revision. The metrics also cover a stopped member whose database is open in another service's etcd.
  */
-const readRevision = async (seen: ObservedMember): Promise<string | undefined> =>
-  (seen.host.process === undefined ? await revisionFromDatabase(seen) : undefined) ??
-  revisionFromMetrics(seen.site, METRICS_TIMEOUT_MS)
+const readRevision = async (observed: ObservedMember): Promise<string | undefined> =>
+  (observed.host.process === undefined ? await revisionFromDatabase(observed) : undefined) ??
+  revisionFromMetrics(observed.site, METRICS_TIMEOUT_MS)
 
 /** Reads the revision in a stopped member's database, which may lack the last commits of the WAL. */
 const revisionFromDatabase = async ({ site, host }: ObservedMember): Promise<string | undefined> => {

@@ -103,7 +103,7 @@ export const queryEndpoint = async <T>(
     const reply = client && call(client, commandTimeoutMs, endpoint)
     if (reply) return { ok: true, value: await reply }
   } catch (error) {
-    // Without a login (no `health`), a connection timeout also falls back to etcdctl.
+    // Only a client with a login has `health`. Without one, a connection timeout also falls back to etcdctl.
     if (error instanceof RpcError && (client?.health || error.failedAt !== 'connection'))
       return { ok: false, reason: error.message }
     // etcdctl decides whether a connection is possible, because Go and Node.js differ in the TLS they accept.

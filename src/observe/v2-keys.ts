@@ -43,11 +43,11 @@ export const observeV2Keys = async (
   cluster: ClusterObserved | undefined,
 ): Promise<V2Keys | undefined> => {
   if (!AFFECTED_OPERATIONS.includes(desired.operation)) return undefined
-  const members = hosts.flatMap((seen) => {
-    const status = cluster?.statuses?.find(({ member }) => member === seen.member.name)
-    const version = status?.version ?? seen.host.binaries.etcd?.version ?? ''
-    const hasStore = seen.host.hasMemberData && hasV2Store(version)
-    return hasStore ? { ...seen, ...v2SettingsOf(seen, version), status } : []
+  const members = hosts.flatMap((observed) => {
+    const status = cluster?.statuses?.find(({ member }) => member === observed.member.name)
+    const version = status?.version ?? observed.host.binaries.etcd?.version ?? ''
+    const hasStore = observed.host.hasMemberData && hasV2Store(version)
+    return hasStore ? { ...observed, ...v2SettingsOf(observed, version), status } : []
   })
   const candidates = members.filter(
     ({ status, isEnabled, isUncertain }) => status && (isEnabled || isUncertain),

@@ -16,9 +16,9 @@ import { type ApplyContext, awaitAll, type HostContext, itemsWithHosts, namesOfH
 import { newStartQueue, timeToJoin } from '../start-queue.js'
 import { servingHosts } from './start.js'
 
-/** A host whose site points to its old data. `former` comes from its restore record. */
+/** A host whose site points to its old data. `beforeRestore` comes from its restore record. */
 interface Host extends HostContext {
-  readonly former: { readonly suffix: string; readonly wasRunning: boolean }
+  readonly beforeRestore: { readonly suffix: string; readonly wasRunning: boolean }
 }
 
 /**
@@ -31,14 +31,14 @@ export const cancelRestore = async (
 ): Promise<void> => {
   const hosts = itemsWithHosts(context, items).map(({ host }): Host => {
     const observed = hostOf(context.observed, host.member)
-    const former = observed.unfinishedRestore ?? { suffix: '', wasRunning: false }
+    const beforeRestore = observed.unfinishedRestore ?? { suffix: '', wasRunning: false }
     return {
       ...host,
       site: {
         ...host.site,
         layout: layoutOfRestore(context.desired, context.observed, observed) ?? host.site.layout,
       },
-      former,
+      beforeRestore,
     }
   })
   await Promise.all(hosts.map((host) => requireNotCommitted(context, host)))
@@ -82,14 +82,14 @@ const rollBackToOldCluster = async (context: ApplyContext, hosts: readonly Host[
   const enqueue = newStartQueue(context)
   await awaitAll(
     hosts.map(async (host) => {
-      await enqueue(host.site, () => rollBackRestore(host.site, host.former, { keepsRecord: true }))
+      await enqueue(host.site, () => rollBackRestore(host.site, host.beforeRestore, { keepsRecord: true }))
       void context.audit(host, RESTORE_CANCELLED_ENTRY)
     }),
     { signal },
   )
   await waitForOldMembers(
     context,
-    hosts.filter(({ former }) => former.wasRunning),
+    hosts.filter(({ beforeRestore }) => beforeRestore.wasRunning),
   )
   for (const { member, site } of context.hosts) {
     await unprotectSnapshots(site, desired.snapshot.dir)
@@ -98,10 +98,10 @@ const rollBackToOldCluster = async (context: ApplyContext, hosts: readonly Host[
       warn(`after-member did not complete for ${member.name}: ${errorSentence(reason)}`)
     })
   }
-  await awaitAll(
-    hosts.map(async (host) => void (await rollBackRestore(host.site, { ...host.former, wasRunning: false }))),
-    { signal },
-  )
+  // Without `keepsRecord`, a second rollback removes the record.
+  const removeRecord = async ({ site, beforeRestore }: Host): Promise<void> =>
+    void (await rollBackRestore(site, { ...beforeRestore, wasRunning: false }))
+  await awaitAll(hosts.map(removeRecord), { signal })
 }
 
 const POLL_INTERVAL_MS = 200

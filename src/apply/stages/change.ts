@@ -1,5 +1,5 @@
 // The stages that change a running cluster: certificate renewal, host corrections, and the rolling restart
-// (`stageRestarts` uploads the new files, and `applyRollingRestart` swaps them in).
+// (`stageFilesForRestarts` uploads the new files, and `applyRollingRestart` swaps them in).
 
 import { X509Certificate } from 'node:crypto'
 import { peerAddressOf } from '../../cluster/addresses.js'
@@ -48,7 +48,7 @@ export interface CertificateCheckOptions {
 }
 
 /** A path that the peer port serves in 3.4 to 3.7 (etcd server/etcdserver/api/etcdhttp/peer.go). */
-const PATH = '/version'
+const PEER_TEST_PATH = '/version'
 
 /**
  * Returns a check that a member serves its new certificate, and that connections to and from its peers work.
@@ -69,7 +69,7 @@ export const newCertificateCheck =
     const targetOf = (peer: Member) => ({
       address: peerAddressOf(peer),
       port: portOf(peer.peerUrl),
-      path: PATH,
+      path: PEER_TEST_PATH,
     })
     // While TLS is being enabled, a member has its certificate before its peer port serves it.
     const hasTls = ({ peerUrl }: Member): boolean => !isPlainUrl(peerUrl)
@@ -271,6 +271,7 @@ export const applyRollingRestart = async (_: unknown, context: ApplyContext): Pr
       throw withDowngradeState(error, context)
     })
   context.record.rollout(result)
+  // The journal entry tells later runs that a rollout of settings in parts (`stop-after`) is over.
   if (endsStagedSettings(context.plan, context.observed))
     await Promise.all(context.hosts.map((host) => context.audit(host, SETTINGS_ENDED_ENTRY)))
   if (result.rolled.length === 0) context.say('no member needed a restart')

@@ -39,7 +39,7 @@ export const lowerStorageVersion = async (items: readonly Item[], context: Apply
   const minor = minorOf(desired.release.version)
   const isByHand = downgradeTarget(observed.cluster) !== undefined && !hasDowngradeMarker(observed.hosts)
   const began = performance.now()
-  const whyNotReady = async (member: QueriedMember): Promise<string | undefined> => {
+  const enableOrExplainWait = async (member: QueriedMember): Promise<string | undefined> => {
     const status = await readStatusOn(member.site, member.access)
     if (!status.ok) return `it does not return its status (${status.reason})`
     const { downgradeTo, storageVersion } = status.value
@@ -55,7 +55,7 @@ export const lowerStorageVersion = async (items: readonly Item[], context: Apply
     await waitForEachMember(context, members, {
       what: `not every member has prepared its data for etcd ${minor}`,
       doing: `waiting for the storage version ${minor} on`,
-      check: whyNotReady,
+      check: enableOrExplainWait,
     })
   } catch (error) {
     if (isByHand) throw withState(error, 'no member was restarted')
@@ -123,9 +123,10 @@ const ensureDowngradeEnded = async (
   // etcd rejects new members until the cluster version has risen.
   if (isEnabled && isUniform) await waitForClusterVersion(context, members, previousMinor(statuses))
   const isOn35 = minors.size === 1 && minors.has('3.5')
-  const isOver = isOn35 ? await awaitEndByLeader(context, members, isUniform) : minors.size > 0
-  if (minors.size === 1 && (isOver || isUniform)) await removeDowngradeMarkers(context, context.hosts)
-  return isEnabled ? 'cancelled' : isOver ? 'none' : 'unknown'
+  const isKnownToBeOver = isOn35 ? await awaitEndByLeader(context, members, isUniform) : minors.size > 0
+  if (minors.size === 1 && (isKnownToBeOver || isUniform))
+    await removeDowngradeMarkers(context, context.hosts)
+  return isEnabled ? 'cancelled' : isKnownToBeOver ? 'none' : 'unknown'
 }
 
 /**

@@ -1,4 +1,6 @@
-// The stages that change the membership: add, remove and retire members, and rebuild a cluster from one.
+// The stages that change the membership: add and remove members, retire removed ones (disable the service and
+// rename the data), and rebuild a cluster from one member. A host's planned unit has an `adoptedSetup` if the
+// member follows the layout (unit, paths and user) of another tool, which installed the cluster.
 
 import { stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { firstStartPaths } from '../../cluster/facts/paths.js'
@@ -82,21 +84,16 @@ const removeFromMemberList = async (
   context: ApplyContext,
   { staying, watched }: RemovalScope,
 ): Promise<void> => {
-  const moving = leavingMembers(context, items).map((member, index) => ({
-    member,
-    leavingId: items[index]!.id,
-  }))
-  await context.runEngine(
-    memberTask(context, 'remove', { staying, moving }),
-    removeEngine,
-    MEMBER_RULES,
-    watched,
-  )
+  const leaving = leavingMembers(context, items)
+  const changing = leaving.map((member, index) => ({ member, leavingId: items[index]!.id }))
+  const task = memberTask(context, 'remove', { staying, changing })
+  await context.runEngine(task, removeEngine, MEMBER_RULES, watched)
 }
 
 /**
- * Adds new members one at a time: each starts as a learner, and is promoted once it has caught up. Also
- * removes its first-start drop-in or, in our layout, makes its unit require the WAL. Throws Failure.
+ * Adds new members one at a time: each starts as a learner, and is promoted once it has caught up. In another
+ * tool's layout, also removes the systemd drop-in with the flags for its first start. In ours, makes its unit
+ * require the WAL. Throws Failure.
  */
 export const joinMembers = async (
   items: readonly StageItems['join'][],
@@ -105,10 +102,11 @@ export const joinMembers = async (
   const { runEngine } = context
   const joining = hostsOfItems(context, items)
   context.record.joining(items.map(({ member }) => member))
+  // This journal entry tells later runs that the member belongs to a partial rollout, so its crashes count.
   if (context.desired.stopAfter !== undefined)
     await Promise.all(joining.map((host) => context.audit(host, JOINS_ROLLOUT_ENTRY)))
   const staying = membersBeforeJoin(context)
-  const moving = joining.map(({ member }) => ({ member, joiningPeerUrl: member.peerUrl }))
+  const changing = joining.map(({ member }) => ({ member, joiningPeerUrl: member.peerUrl }))
   const afterPromotion = async (name: string): Promise<void> => {
     const { site, unit } = joining.find(({ member }) => member.name === name)!
     // From now on the unit does not start the member without its WAL.
@@ -120,12 +118,10 @@ export const joinMembers = async (
     if (adoptedSetup?.firstStart) await removeJoinDropIn(site, firstStartPaths(adoptedSetup.layout))
   }
   await runEngine(
-    memberTask(context, 'join', { staying, moving }),
+    memberTask(context, 'join', { staying, changing }),
     createJoinEngine(afterPromotion, beforePromotion),
     MEMBER_RULES,
-    {
-      checked: [...staying, ...joining.map(({ member }) => member)],
-    },
+    { checked: [...staying, ...joining.map(({ member }) => member)] },
   )
 }
 
@@ -134,12 +130,12 @@ export const retireRemovedMembers = async (
   items: readonly StageItems['retire'][],
   context: ApplyContext,
 ): Promise<void> => {
-  const clear = (host: HostContext): Promise<void> => {
+  const retire = (host: HostContext): Promise<void> => {
     const { id } = items.find(({ member }) => member === host.member.name)!
     return logDuration(context, host, 'stopped and disabled', () => retireMemberOnHost(context, host, id))
   }
   const hosts = hostsOfItems(context, items)
-  await onAllHosts(hosts, 'the removed members are no longer in the member list', clear, context.signal)
+  await onAllHosts(hosts, 'the removed members are no longer in the member list', retire, context.signal)
 }
 
 const retireMemberOnHost = async (context: ApplyContext, host: HostContext, id: string): Promise<void> => {
@@ -213,10 +209,7 @@ export const retireOtherMembers = async (
     (host) =>
       logDuration(context, host, 'stopped and disabled', async () => {
         const { id } = retiring.find((each) => each.host === host)!.item
-        const paths = await retireRemovedMember(host.site, {
-          id,
-          at: startedAt,
-        })
+        const paths = await retireRemovedMember(host.site, { id, at: startedAt })
         for (const path of paths) say(`${host.member.name}: its data is kept in ${path}`)
         await context.audit(
           host,
@@ -237,18 +230,19 @@ export const rebuildFromOneMember = async (
 ): Promise<void> => {
   const { desired, startedAt, say, notice } = context
   for (const { item, host } of itemsWithHosts(context, items)) {
-    const raftState = checkRaftSnapshotMembers(context, item)
-    const mark = await findMissingCommitMark(context, host.site)
+    const raftSnapshotState = checkRaftSnapshotMembers(context, item)
+    const commitRecord = await findMissingCommitRecord(context, host.site)
     const copies = await forceNewCluster(host.site, {
       id: item.id,
       at: startedAt,
       timeoutMs: desired.health.timeoutMs,
-      raftSnapshotState: raftState,
-      commitRecord: mark,
+      raftSnapshotState,
+      commitRecord,
     })
-    if (mark) say(`${host.member.name}: the last log entries that it had applied were marked as committed`)
+    if (commitRecord)
+      say(`${host.member.name}: the last log entries that it had applied were marked as committed`)
     for (const path of copies) say(`${host.member.name}: a copy of its original data is in ${path}`)
-    if (raftState !== undefined) {
+    if (raftSnapshotState !== undefined) {
       // Without a new raft snapshot, the next start would bring back the old members and wait for them.
       await saveRaftSnapshots([item], context)
       await restartService(host.site)
@@ -264,14 +258,14 @@ export const rebuildFromOneMember = async (
  * entries. If one is needed, stops the member first, because only then is the end of the WAL certain. Throws
  * Failure.
  */
-const findMissingCommitMark = async (
+const findMissingCommitRecord = async (
   { observed }: ApplyContext,
   site: Site,
 ): Promise<CommitRecord | undefined> => {
   const read = async (): Promise<CommitRecord | undefined> => {
     const { walTail, walTailOffset, databasePages } = await readDataExcerpts(site)
-    const mark = missingCommitRecord(walTail, appliedIndex(databasePages))
-    return mark && { ...mark, offset: walTailOffset + mark.offset }
+    const commitRecord = missingCommitRecord(walTail, appliedIndex(databasePages))
+    return commitRecord && { ...commitRecord, offset: walTailOffset + commitRecord.offset }
   }
   const { binaries } = observed.hosts.find(({ member }) => member === site.member)!
   if (!dropsAppliedEntries(binaries.etcd?.version ?? '') || (await read()) === undefined) return undefined
@@ -295,8 +289,8 @@ const checkRaftSnapshotMembers = (
 }
 
 /**
- * Prepares the hosts of new members, in our layout or another tool's. First stops and disables any removed
- * member there, and keeps its data as old data. Throws Failure.
+ * Prepares the hosts of new members, in our layout or another tool's. First retires any removed member there
+ * (the items with `act: 'clear'`). Throws Failure.
  */
 export const prepareJoiningHosts = async (
   items: readonly StageItems['make-ready'][],

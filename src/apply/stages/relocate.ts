@@ -23,7 +23,7 @@ export const relocate = async (
   const { cleanupSites, runEngine } = context
   const relocating = itemsWithHosts(context, items)
   const staying = otherListedMembers(context, items)
-  const moving = relocating.map(({ host: { member } }) => ({ member }))
+  const changing = relocating.map(({ host: { member } }) => ({ member }))
   const move = (name: string): Promise<void> => {
     const { item, host } = relocating.find(({ host }) => host.member.name === name)!
     // A cancelled run still waits for the move that has begun, as long as it can.
@@ -31,8 +31,8 @@ export const relocate = async (
     return relocateMemberData(context, { ...host, site }, item.moves)
   }
   const engine = withDependentUnitChecks(context, createDataMoveEngine(move))
-  await runEngine(memberTask(context, 'move', { staying, moving }), engine, MEMBER_RULES, {
-    checked: [...staying, ...moving.map(({ member }) => member)],
+  await runEngine(memberTask(context, 'move', { staying, changing }), engine, MEMBER_RULES, {
+    checked: [...staying, ...changing.map(({ member }) => member)],
   })
 }
 

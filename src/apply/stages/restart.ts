@@ -1,4 +1,5 @@
-// The stages of `restart` and `reboot`. A turn is one member's part of the operation.
+// The stages of `restart` and `reboot`. A turn is one member's part of the operation. A frozen member has a
+// process that does not answer, and is restarted first. A process that is only suspended can be resumed.
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { RestartOperation } from '../../cluster/operations.js'
@@ -47,8 +48,8 @@ export interface RestartContext extends VerifyingContext {
 
 type RestartItem = StageItems['reboot']
 
-/** Enough for a hung leader to try a leadership transfer, which times out after 7 s by default. */
-const HUNG_STOP_SECONDS = 10
+/** Enough for a frozen leader to try a leadership transfer, which times out after 7 s by default. */
+const FROZEN_STOP_SECONDS = 10
 
 const restartTask = (context: RestartContext, items: readonly Item[]): RolloutTask => {
   // A restart needs the same task as a defragmentation, but in the plan's order.
@@ -61,42 +62,40 @@ const restartTask = (context: RestartContext, items: readonly Item[]): RolloutTa
  * Checks whether a member still needs its restart after `before-member`. The hook may have patched the host,
  * so the plan's checks of that host are repeated. Throws Failure if the member would not come back.
  */
-const isDueAfterHook = async (
+const needsRestartAfterHook = async (
   context: RestartContext,
-  { member, ifNeeded, edits = [] }: RestartItem,
+  { member, ifNeeded, edits: plannedEdits = [] }: RestartItem,
 ): Promise<boolean> => {
   if (context.desired.roll.beforeMember === '') return true
   const { desired, observed } = await context.observeAgain()
   const facts = bootFactsOf(observed, member)
-  if (ifNeeded && facts.need?.answer === 'unknown') context.warn(unknownRebootNeedWarning(facts))
-  else if (ifNeeded)
-    context.say(`${member}: needs ${facts.need?.answer === 'yes' ? 'a' : 'no'} reboot: ${facts.need?.reason}`)
-  if (ifNeeded && facts.need?.answer !== 'yes') return false
-  const findings = [
+  const { answer: needsReboot, reason } = facts.need ?? {}
+  if (ifNeeded && needsReboot === 'unknown') context.warn(unknownRebootNeedWarning(facts))
+  else if (ifNeeded) context.say(`${member}: needs ${needsReboot === 'yes' ? 'a' : 'no'} reboot: ${reason}`)
+  if (ifNeeded && needsReboot !== 'yes') return false
+  const obstacles = [
     ...restartObstacleFindings(desired, observed, member, new Date()),
     ...disabledServiceFindings(desired, hostOf(observed, { name: member }), facts),
   ]
-  const newEdits = pendingEdits(
-    desired,
-    observed,
-    desired.members.find(({ name }) => name === member)!,
-  )
+  const desiredMember = desired.members.find(({ name }) => name === member)!
+  // The restart also applies manual edits of etcd's settings, which the hook may have made since the plan.
+  const newEdits = pendingEdits(desired, observed, desiredMember)
     .map(({ description }) => description)
-    .filter((shown) => !edits.includes(shown))
-  if (findings.length === 0 && newEdits.length > 0)
+    .filter((description) => !plannedEdits.includes(description))
+  if (obstacles.length === 0 && newEdits.length > 0)
     context.say(renderMessage(describeEdits(member, newEdits)))
-  if (findings.length === 0) return true
+  if (obstacles.length === 0) return true
   throw new Failure({
     what: 'it would not come back',
-    why: findings.map(({ problem }) => problem).join('; '),
+    why: obstacles.map(({ problem }) => problem).join('; '),
     state: 'it runs as before, and after-member has not run for it',
-    next: findings.map(({ next }) => next).join('; '),
-    kinds: kindsOf(findings),
+    next: obstacles.map(({ next }) => next).join('; '),
+    kinds: kindsOf(obstacles),
   })
 }
 
 /** Returns the engine's access to the hosts. Adds members that no longer need a restart to `skipped`. */
-const restartHosts = (
+const createRestartDriver = (
   context: RestartContext,
   items: readonly RestartItem[],
   skipped: Set<string>,
@@ -106,15 +105,13 @@ const restartHosts = (
   let bootId = ''
   return {
     needsRestart: async (member) => {
-      const isDue = await isDueAfterHook(
-        context,
-        items.find((item) => item.member === member)!,
-      )
-      if (!isDue) skipped.add(member)
-      return isDue
+      const item = items.find((each) => each.member === member)!
+      const isNeeded = await needsRestartAfterHook(context, item)
+      if (!isNeeded) skipped.add(member)
+      return isNeeded
     },
     markTurnBegun: async (member) => void (bootId = await beginRestart(siteOf(member), operation)),
-    restartFrozen: (member) => restartService(siteOf(member), HUNG_STOP_SECONDS),
+    restartFrozen: (member) => restartService(siteOf(member), FROZEN_STOP_SECONDS),
     reboot: (member, signal) =>
       rebootAndWait(siteOf(member), {
         bootId,
@@ -128,6 +125,7 @@ const restartHosts = (
       // After a cancel there is no time to wait for services, so the next run ends the turn.
       if (skipped.has(member) || context.signal.aborted) return undefined
       const units = await finishRestart(siteOf(member), operation, desired.health.timeoutMs)
+      // `ended` is the state of a unit that is not expected to run again after the reboot.
       const ended = units.flatMap(({ unit, state }) => (state === 'ended' ? unit : []))
       if (ended.length > 0)
         context.warn(ofMember(member, `no longer running after the reboot: ${listUnits(ended)}`))
@@ -142,7 +140,7 @@ const restartHosts = (
 export const finishRestartTurns = (items: readonly Item[], context: RestartContext): Promise<void> =>
   finishTurns(items, context, async (engine, member) => {
     if (hasOpenRestartTurn(context.observed, member))
-      await requireServicesBack(engine, restartHosts(context, [], new Set()), member)
+      await requireServicesBack(engine, createRestartDriver(context, [], new Set()), member)
   })
 
 /** Restarts members, or reboots their hosts, one at a time between health checks. Throws Failure. */
@@ -151,17 +149,12 @@ export const restartInTurn = async (
   context: RestartContext,
 ): Promise<void> => {
   const skipped = new Set<string>()
-  const engine = withDependentUnitChecks(context, restartEngine(restartHosts(context, items, skipped)))
+  const engine = withDependentUnitChecks(context, restartEngine(createRestartDriver(context, items, skipped)))
   const record = (result: RolloutResult): void =>
     context.record.rollout({ ...result, rolled: result.rolled.filter((member) => !skipped.has(member)) })
+  const rules = rulesForFrozenMembers(frozenMembersIn(items))
   try {
-    record(
-      await context.runEngine(
-        restartTask(context, items),
-        engine,
-        rulesForFrozenMembers(frozenMembersIn(items)),
-      ),
-    )
+    record(await context.runEngine(restartTask(context, items), engine, rules))
   } catch (error) {
     if (error instanceof RolloutFailure) record(error.result)
     throw error

@@ -98,9 +98,9 @@ const restoreBinDirOn = async (context: RestoreContext, host: HostContext): Prom
 
 /** `tool` is the path of the binary that works on snapshot files. */
 const restoreBinariesOn = async (context: RestoreContext, host: HostContext) => {
-  const toolkit = clientToolsOf(host.site)
-  if (toolkit) {
-    const { etcd, etcdctl, etcdutl } = toolkit.programs
+  const clientTools = clientToolsOf(host.site)
+  if (clientTools) {
+    const { etcd, etcdctl, etcdutl } = clientTools.programs
     return { etcd, etcdctl, tool: etcdutl || etcdctl }
   }
   const binDir = await restoreBinDirOn(context, host)
@@ -144,12 +144,10 @@ export const prepareRestoreHosts: Executor = (items, context) =>
 export const buildRestoreData: Executor = (items, context) =>
   buildRestoreDataOn(context, hostsOfItems(context, items))
 
-/** Also stores the hash of the snapshot in `context.restore.reference`. */
+/** Also stores the hash of the snapshot in `context.restore.expectedContents`. */
 const buildRestoreDataOn = async (context: RestoreContext, hosts: readonly HostContext[]): Promise<void> => {
-  const [restore, { copyToHosts, readBumpedContents, trialPems }] = [
-    context.restore,
-    restoreSourceOf(context),
-  ]
+  const { restore } = context
+  const { copyToHosts, readBumpedContents, trialPems } = restoreSourceOf(context)
   const { token, snapshot, members } = restore.record
   const bump = revisionBump(restore.record)
   const files = await copyToHosts()
@@ -173,7 +171,7 @@ const buildRestoreDataOn = async (context: RestoreContext, hosts: readonly HostC
       workMs: timeForDatabase(snapshot.size),
     })
   }
-  const readReference = async (): Promise<void> => {
+  const readExpectedContents = async (): Promise<void> => {
     restore.expectedContents = await readBumpedContents(bump, await restoreBinDirOn(context, hosts[0]!))
   }
   await awaitAllThenThrowFirst([
@@ -182,7 +180,7 @@ const buildRestoreDataOn = async (context: RestoreContext, hosts: readonly HostC
         buildOne(host, files[index]!),
       ),
     ),
-    readReference(),
+    readExpectedContents(),
   ])
 }
 

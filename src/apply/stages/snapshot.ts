@@ -43,22 +43,23 @@ const requireSameDataAsOthers = async (
   { desired, observed, hosts, plan }: ApplyContext,
   { member: { name }, site: sourceSite }: HostContext,
 ): Promise<SourceCompared> => {
-  if (observed.source) return observed.source
+  const { source: earlierComparison } = observed
+  if (earlierComparison) return earlierComparison
   const joining = membersIn(plan.stages, 'join')
   // After a restore, `observed` is about the cluster that is gone.
   const cluster = desired.operation === 'restore' ? undefined : observed.cluster
   const reached = hosts.map(({ currentMember }) => currentMember)
-  const witnesses = [
+  const voters = [
     ...hosts
       .filter(({ member }) => !joining.includes(member.name))
       .map(({ currentMember, site }) => memberQueries(currentMember, site)),
     ...(cluster ? queriesForUnreached(cluster, reached, sourceSite) : []),
   ]
-  const others = witnesses.filter((witness) => witness.name !== name)
+  const others = voters.filter((voter) => voter.name !== name)
   const compared = await compareSnapshotSource(
-    witnesses.find((witness) => witness.name === name)!,
+    voters.find((voter) => voter.name === name)!,
     sortResponsiveFirst(others, observed.cluster),
-    { voters: witnesses.length },
+    { voters: voters.length },
   )
   if (compared.kind !== 'differ') return compared
   throw new Failure({
@@ -73,7 +74,7 @@ const requireSameDataAsOthers = async (
 const takeAndLogSnapshot = async (
   context: ApplyContext,
   host: HostContext,
-  { deletes = [], keeps }: StageItems['snapshot'],
+  { deletes = [], keeps: earlierRetention }: StageItems['snapshot'],
 ): Promise<Snapshot> => {
   const { desired, say, activity, startedAt } = context
   const { member, currentMember, site } = host
@@ -91,19 +92,15 @@ const takeAndLogSnapshot = async (
     })
   }
   const cleanupSite = context.cleanupSites.find((candidate) => candidate.member === member.name) ?? site
-  const source = {
-    site,
-    cleanupSite,
-    access,
-    createScratchKeyPair: context.fileProvider.createScratchKeyPair,
-    status: answer.value,
-  }
+  const { createScratchKeyPair } = context.fileProvider
+  const source = { site, cleanupSite, access, createScratchKeyPair, status: answer.value }
   activity.set(
     `taking a snapshot of ${member.name}, whose database has ${formatByteProgress(answer.value.dbSize, undefined)}`,
     PROGRESS_KEY,
   )
   const { dir, verify, keep: count, isKeepOmitted } = desired.snapshot
-  const keep = isKeepOmitted ? keeps : { count, time: startedAt.toISOString() }
+  // The snapshot's record stores `snapshot-keep`, so that a run that omits the input retains its value.
+  const keep = isKeepOmitted ? earlierRetention : { count, time: startedAt.toISOString() }
   const record = { takenBy: desired.operation, ...(keep && { keep }) }
   const request = { dir, verify, compared, record, pathsToDelete: deletes.map(({ path }) => path) }
   const taken = await takeSnapshot(source, request, startedAt)
@@ -116,18 +113,17 @@ const takeAndLogSnapshot = async (
     )
   if (taken.comparedWith.length > 0)
     say(`${taken.member} had the same data as ${taken.comparedWith.join(', ')}`)
-  // A single member has nothing to be compared with, so it gets no warning. The run's last line reports this.
-  const report =
-    context.hosts.length > 1 || (context.observed.cluster?.members.length ?? 0) > 1
-      ? context.warn
-      : context.debug
+  // A single member has no other to compare with, so its skipped checks appear only in the final message.
+  const hasOtherMembers = context.hosts.length > 1 || (context.observed.cluster?.members.length ?? 0) > 1
+  const report = hasOtherMembers ? context.warn : context.debug
   for (const clause of taken.unchecked) report(`snapshot of ${taken.member}: ${clause}`)
-  if (taken.proven !== undefined) {
-    say(`the test restore had the same data as ${taken.member} at revision ${taken.proven}`)
-  }
+  const { proven: verifiedRevision } = taken
+  if (verifiedRevision !== undefined)
+    say(`the test restore had the same data as ${taken.member} at revision ${verifiedRevision}`)
   for (const { path, reason } of deletes)
     if (taken.deleted.includes(path)) say(`${taken.member}: deleted ${path}, because ${reason}`)
-  // The plan has warned of these. After a restore, `observed` is about the cluster that is gone.
+  // A snapshot lacks v2 keys. The plan has already warned of that, so it is only added to the result. After a
+  // restore, `observed` is about the cluster that is gone.
   const v2Warnings = desired.operation === 'restore' ? [] : v2KeysNotInSnapshot(context.observed)
   return { ...taken, unchecked: [...taken.unchecked, ...v2Warnings.map(renderMessage)] }
 }

@@ -184,6 +184,7 @@ export const rollBackUnverifiedAuthentication = async (
   context: UsersContext,
 ): Promise<void> => {
   for (const { item, host } of itemsWithHosts(context, items)) {
+    // An outdated item belongs to another cluster than the host has now, so only its timer is removed.
     await (item.isOutdated ? endAuthTimer(host.site, 'forget') : rollBackAuthentication(context, host))
     if (!item.isOutdated)
       context.notice('authentication is off again: an earlier run did not verify the logins')

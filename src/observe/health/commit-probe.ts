@@ -43,7 +43,7 @@ export interface CommitProbe {
   readonly fallback: {
     readonly run: RunEtcdctl
     readonly access: EtcdctlAccess
-    /** `timeWriteOnHost`; absent on the runner. */
+    /** Times one write on the member's host, in milliseconds; absent if etcdctl runs on the CI machine. */
     readonly timeWrite?: (key: string, lease: string) => Promise<number | undefined>
   }
   /** etcd's own request timeout in milliseconds; absent for the default. */
@@ -136,6 +136,7 @@ const timeGatewayWrites = async (
   const keys = probeKeys(probe)
   // Some releases grant a lease without a login, so only a write is sure to get the token.
   if (probe.login) await writer.put(keys[0]!, 'x', lease)
+  // The response to the first request of a batch only starts the clock, so that request must be cheap.
   const clockStartRequest = { url: new URL('/version', probe.endpoint) }
   const timeoutMs = consensusTimeoutMs(probe.requestMs ?? DEFAULT_REQUEST_MS)
   const timings: Timings[] = []

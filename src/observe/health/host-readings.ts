@@ -30,7 +30,7 @@ export interface InspectedHost extends RunningFacts {
   readonly turnMarkers: readonly TurnMarker[]
 }
 
-/** Reads a member's running facts and host signals with one command. Throws Failure. */
+/** Reads a member's running facts and host readings with one command. Throws Failure. */
 export const inspectMemberHost = async (site: Site, files: RunFiles = {}): Promise<InspectedHost> => {
   const { layout, discovery } = site
   const sentMs = Date.now()
@@ -41,7 +41,7 @@ export const inspectMemberHost = async (site: Site, files: RunFiles = {}): Promi
     files,
   )
   const settings = runningSettings({ ...facts, config: discovery?.config })
-  const signals = parseHostReadings(stdout, {
+  const readings = parseHostReadings(stdout, {
     // An etcd that no unit runs has `pid:…` in place of a service name.
     serviceName: layout.serviceName.startsWith('pid:') ? undefined : layout.serviceName,
     isInContainer: Boolean(discovery?.process?.container),
@@ -52,13 +52,8 @@ export const inspectMemberHost = async (site: Site, files: RunFiles = {}): Promi
   })
   const rows = signalRows(stdout)
   const [holder] = rows('locked')
-  const turns = parseTurnMarkers(site.member, rows('turn'))
-  return {
-    ...facts,
-    readings: signals,
-    turnMarkers: turns,
-    ...(holder && { lockHolder: parseLockHolder(holder[0] ?? '') }),
-  }
+  const turnMarkers = parseTurnMarkers(site.member, rows('turn'))
+  return { ...facts, readings, turnMarkers, ...(holder && { lockHolder: parseLockHolder(holder[0] ?? '') }) }
 }
 
 /** Only paths are taken from a config file, because its other settings may be secret. */

@@ -1,7 +1,4 @@
-/**
- * Queries the endpoints for a health check, and waits for the cluster to become healthy. Here, a runner is a
- * function that runs etcdctl on one machine.
- */
+/** Queries the endpoints for a health check, and waits for the cluster to become healthy. */
 
 import { parseAlarms } from '../../cluster/status/alarms.js'
 import {
@@ -34,9 +31,9 @@ import { connectionError, type TokenClient } from '../token-client.js'
 interface ProbedEndpoint {
   readonly endpoint: string
   readonly name: string
-  /** The index in `runners` of the runner on the member's own host. If absent, another runner is used. */
+  /** The index in `etcdctls` for the member's own host. If absent, another host runs the queries. */
   readonly localEtcdctlIndex?: number
-  /** Set if the member's host has no runner, although it has answered over SSH. */
+  /** Set if the member's host cannot run etcdctl, although it has answered over SSH. */
   readonly isHostUp?: boolean
   readonly client?: TokenClient | undefined
 }
@@ -46,8 +43,8 @@ export interface HealthProbe {
   readonly endpoints: readonly ProbedEndpoint[]
   /** Functions that run etcdctl: one for each host of the cluster, or a single one on the CI machine. */
   readonly etcdctls: readonly RunEtcdctl[]
-  /** Returns a variant of the runner with this index that fetches all `commands` in one round trip. */
-  readonly prefetch?: (runner: number, commands: readonly EtcdctlCommand[]) => RunEtcdctl
+  /** Returns a variant of `etcdctls[etcdctlIndex]` that fetches all `commands` in one round trip. */
+  readonly prefetch?: (etcdctlIndex: number, commands: readonly EtcdctlCommand[]) => RunEtcdctl
   /** The timeout of each query, which also limits the wait for a dead endpoint. Defaults to etcdctl's. */
   readonly commandTimeoutMs?: number | undefined
   /** True if etcd may deny the status request. The member list and the alarm list are then used instead. */
@@ -73,19 +70,19 @@ export const probeHealth = async (probe: HealthProbe, attempt = 0): Promise<Clus
     index: number,
   ): Promise<EndpointAnswers> => {
     const check = await checks[index]!
-    const { runner } = check
+    const { etcdctlIndex } = check
     const status = await queryIfReached(check, STATUS)
     const mayLackWriteTest = probe.mayHaveOldEtcdctl || (status.ok && status.value.version.startsWith('3.4.'))
     const health = mayLackWriteTest ? await withWriteTested(check) : check.health
     const isDenied = !status.ok && authenticationRefusal(status.reason)?.cause === 'no-role'
-    const identity = isDenied && probe.mayLackPermissions && (await queryIfReached(check, MEMBERS))
+    const listInsteadOfStatus = isDenied && probe.mayLackPermissions && (await queryIfReached(check, MEMBERS))
     return {
       endpoint,
       name,
       health,
       status,
-      ...(identity && { listInsteadOfStatus: identity }),
-      ...(runner !== localEtcdctlIndex && { fallbackEtcdctlIndex: runner }),
+      ...(listInsteadOfStatus && { listInsteadOfStatus }),
+      ...(etcdctlIndex !== localEtcdctlIndex && { fallbackEtcdctlIndex: etcdctlIndex }),
     }
   }
   const pendingChecks = Promise.all(checks)
@@ -99,7 +96,7 @@ export const probeHealth = async (probe: HealthProbe, attempt = 0): Promise<Clus
   const statusAlarms = alarmsFromStatuses(rows)
   const deniedCheck = (await pendingChecks).find((_, index) => rows[index]!.listInsteadOfStatus?.ok)
   const alarms = statusAlarms.ok || !deniedCheck ? statusAlarms : await queryIfReached(deniedCheck, ALARMS)
-  return { endpoints: await withOwnLists(rows, await pendingChecks), members, alarms }
+  return { endpoints: await withListsOfDuplicateIds(rows, await pendingChecks), members, alarms }
 }
 
 /** The result if no host can run etcdctl. An adopted member's TLS files are known only while etcd runs. */
@@ -115,9 +112,10 @@ const noAnswers = (endpoints: readonly ProbedEndpoint[]): ClusterAnswers => {
 /** `endpoint health` commits a request only since etcdctl 3.5.0 (etcdctl/ctlv3/command/ep_command.go). */
 const withWriteTested = async ({ health, route }: EndpointCheck): Promise<Answer<HealthEntry>> => {
   if (!health.ok || !health.value.healthy) return health
-  const commit = await queryEndpoint(route, WRITE_TEST)
-  if (commit.ok) return health
-  const error = authenticationRefusal(commit.reason) ? commit.reason : ALARM_LIST_ERROR
+  // The test lists the alarms, which etcd commits through raft, as a newer `endpoint health` does.
+  const writeTest = await queryEndpoint(route, WRITE_TEST)
+  if (writeTest.ok) return health
+  const error = authenticationRefusal(writeTest.reason) ? writeTest.reason : ALARM_LIST_ERROR
   return { ok: true, value: { ...health.value, healthy: false, error } }
 }
 
@@ -126,7 +124,7 @@ const withWriteTested = async ({ health, route }: EndpointCheck): Promise<Answer
  * URLs and the token, so separate clusters have the same IDs if they were started with the defaults
  * (server/etcdserver/api/membership/member.go).
  */
-const withOwnLists = (
+const withListsOfDuplicateIds = (
   rows: readonly EndpointAnswers[],
   checks: readonly EndpointCheck[],
 ): Promise<readonly EndpointAnswers[]> =>
@@ -141,14 +139,14 @@ const withOwnLists = (
 interface EndpointCheck {
   readonly health: Answer<HealthEntry>
   readonly route: EndpointRoute
-  readonly runner: number
+  readonly etcdctlIndex: number
 }
 
 const routeVia = (
   { etcdctls, commandTimeoutMs }: HealthProbe,
   { endpoint, client }: ProbedEndpoint,
-  runner: number,
-): EndpointRoute => ({ run: etcdctls[runner]!, access: { endpoint, commandTimeoutMs }, client })
+  etcdctlIndex: number,
+): EndpointRoute => ({ run: etcdctls[etcdctlIndex]!, access: { endpoint, commandTimeoutMs }, client })
 
 /** A member that its own host cannot reach is almost always down, so a second host waits only briefly. */
 const SECOND_HOST_MS = 2000
@@ -163,23 +161,25 @@ const checkEndpoint = async (
   attempt: number,
 ): Promise<EndpointCheck> => {
   const checkFrom = async (
-    runner: number,
+    etcdctlIndex: number,
     commandTimeoutMs = probe.commandTimeoutMs,
   ): Promise<EndpointCheck> => {
-    const route = routeVia({ ...probe, commandTimeoutMs }, target, runner)
-    return { health: await withCause(await queryEndpoint(route, HEALTH), route), route, runner }
+    const route = routeVia({ ...probe, commandTimeoutMs }, target, etcdctlIndex)
+    const health = await withConnectionError(await queryEndpoint(route, HEALTH), route)
+    return { health, route, etcdctlIndex }
   }
   const ownCheck =
     target.localEtcdctlIndex === undefined ? undefined : await checkFrom(target.localEtcdctlIndex)
   if (ownCheck && isReached(ownCheck.health)) return ownCheck
-  const others = [...probe.etcdctls.keys()].filter((runner) => runner !== target.localEtcdctlIndex)
+  const others = [...probe.etcdctls.keys()].filter((index) => index !== target.localEtcdctlIndex)
   let firstFailure = ownCheck
   for (const offset of others.keys()) {
-    const runner = others[(attempt + offset) % others.length]!
-    const other = await checkFrom(runner, ownCheck?.health.ok ? SECOND_HOST_MS : undefined)
+    const etcdctlIndex = others[(attempt + offset) % others.length]!
+    const other = await checkFrom(etcdctlIndex, ownCheck?.health.ok ? SECOND_HOST_MS : undefined)
     firstFailure ??= other
+    // `ok` only means that etcdctl gave a result. `value.healthy` is that result.
     if (!other.health.ok) continue
-    // An endpoint without a name is queried from the CI runner.
+    // An endpoint without a name is queried from the CI machine.
     if (other.health.value.healthy || target.name === '') return other
     const ownHealth = ownCheck?.health
     if (ownHealth?.ok) break
@@ -189,7 +189,7 @@ const checkEndpoint = async (
 }
 
 /** Some builds of etcdctl 3.4 do not log why they could not connect, which hides a TLS error. */
-const withCause = async (
+const withConnectionError = async (
   health: Answer<HealthEntry>,
   { client }: EndpointRoute,
 ): Promise<Answer<HealthEntry>> =>
@@ -229,14 +229,14 @@ const withFirewallHint = (
 }
 
 /**
- * Returns the etcdctl commands of one runner in a health check in which every endpoint is healthy, in order:
+ * Returns the etcdctl commands of one host in a health check in which every endpoint is healthy, in order:
  * health, status, the member list for the first endpoint, and the write test that etcdctl may lack.
  */
 const commandsIfHealthy = (
   { endpoints, commandTimeoutMs, mayHaveOldEtcdctl }: HealthProbe,
-  runner: number,
+  etcdctlIndex: number,
 ): readonly EtcdctlCommand[] => {
-  const target = endpoints.find(({ localEtcdctlIndex }) => localEtcdctlIndex === runner)
+  const target = endpoints.find(({ localEtcdctlIndex }) => localEtcdctlIndex === etcdctlIndex)
   if (target === undefined) return []
   const reads = target === endpoints[0] ? [HEALTH, STATUS, MEMBERS] : [HEALTH, STATUS]
   const queries = mayHaveOldEtcdctl ? [...reads, WRITE_TEST] : reads
@@ -263,14 +263,8 @@ export const dataQueries = (probe: HealthProbe, answers: ClusterAnswers): DataQu
       members.map(({ status }) => {
         const index = probe.endpoints.findIndex(({ endpoint }) => endpoint === status.endpoint)
         const target = probe.endpoints[index]!
-        return queryEndpoint(
-          routeVia(
-            probe,
-            target,
-            answers.endpoints[index]!.fallbackEtcdctlIndex ?? target.localEtcdctlIndex!,
-          ),
-          query,
-        )
+        const etcdctlIndex = answers.endpoints[index]!.fallbackEtcdctlIndex ?? target.localEtcdctlIndex!
+        return queryEndpoint(routeVia(probe, target, etcdctlIndex), query)
       }),
     )
   return {
@@ -348,7 +342,8 @@ const checksToRuleOutElection = ({ endpoints, problems }: HealthVerdict): number
   const isRunning = ({ healthy, memberId }: EndpointHealth): boolean => healthy || memberId !== ''
   if (endpoints.length < 2 || !endpoints.every(isRunning)) return 1
   const kinds = problems.map(({ kind }) => kind)
-  // A dropped write shows as `latency` of an unhealthy endpoint.
+  // A dropped read shows as `down`, or as `status` or `unread` (something could not be read). A dropped write
+  // shows as `latency` of an unhealthy endpoint.
   const droppedRequestKinds = [
     'down',
     'status',
