@@ -1,6 +1,7 @@
 /**
- * The kinds of refusal, each with its remedy. Reports list them, and users match on them, so a released kind
- * is never renamed or given another meaning.
+ * The kinds of finding (a reason to refuse a run), each with its remedy. Reports list them, and users match
+ * on them, so a released kind is never renamed or given another meaning. In these names, "log" is the WAL,
+ * "stage" is a rollout that `stop-after` limits, and "layout" is a migration to other units and paths.
  */
 import type { AdvisedRun } from '../failure.js'
 import type { HealthKind } from '../health/kind.js'
@@ -16,15 +17,15 @@ export type RemedyKind = 'run' | 'wait' | 'manual'
 const REMEDIES = {
   // The cluster and its members
   alarm: 'manual',
-  'change-unconfirmed': 'run',
+  'change-unconfirmed': 'run', // The same as `unconfirmed-change`, for `restore` and `destroy`.
   'confirm-mismatch': 'manual',
   'confirm-missing': 'manual',
   'crashed-since-change': 'run',
-  'crashes-unknown': 'wait',
+  'crashes-unknown': 'wait', // A member's crash history could not be read.
   'database-full': 'manual',
   'downtime-not-allowed': 'run',
   learner: 'manual',
-  'leave-without-cluster': 'manual',
+  'leave-without-cluster': 'manual', // A member is marked to leave, but there is no cluster.
   'member-down': 'manual',
   'name-differs': 'manual',
   'near-quota': 'manual',
@@ -33,19 +34,19 @@ const REMEDIES = {
   'no-quorum': 'manual',
   'not-a-member': 'manual',
   'not-in-hosts': 'manual',
-  'old-members': 'manual',
-  'only-old-members': 'manual',
+  'old-members': 'manual', // A member's raft uses an outdated member list.
+  'only-old-members': 'manual', // No member with the correct member list answers.
   'peer-link-missing': 'manual',
   'peer-url-differs': 'manual',
   'prune-without-cluster': 'manual',
   'renewal-while-member-down': 'manual',
   'restart-while-member-down': 'manual',
   'restore-unfinished': 'manual',
-  'ruled-out-by-inputs': 'manual',
+  'ruled-out-by-inputs': 'manual', // An input, such as `cluster-state`, forbids what the run would do.
   'several-clusters': 'manual',
   'several-peer-urls': 'manual',
   'split-cluster': 'manual',
-  'unconfirmed-change': 'run',
+  'unconfirmed-change': 'run', // An earlier run neither confirmed nor rolled back its change.
   'unexpected-cluster': 'manual',
   // Hosts
   'address-not-on-host': 'manual',
@@ -54,7 +55,7 @@ const REMEDIES = {
   'clock-skew-between-hosts': 'manual',
   'disk-not-mounted': 'manual',
   'fapolicyd-denies': 'manual',
-  'folder-closed': 'manual',
+  'folder-closed': 'manual', // The service user cannot enter a directory.
   'group-missing': 'manual',
   'name-unresolved': 'manual',
   'no-inodes': 'manual',
@@ -70,7 +71,7 @@ const REMEDIES = {
   'runner-clock-skew': 'manual',
   'selinux-type': 'manual',
   'systemd-too-old': 'manual',
-  'uid-shared': 'manual',
+  'uid-shared': 'manual', // Another user has the service user's UID.
   'unit-masked': 'manual',
   'unsafe-directory': 'manual',
   'unsupported-architecture': 'manual',
@@ -93,34 +94,34 @@ const REMEDIES = {
   'data-owner-unsafe': 'run',
   'data-unreadable': 'wait',
   'directory-not-empty': 'manual',
-  'has-data': 'manual',
+  'has-data': 'manual', // Reported per host if the hosts' states do not fit together.
   'log-deleted-while-running': 'manual',
   'log-missing': 'manual',
-  'no-data': 'manual',
-  'place-of-other-cluster': 'manual',
-  'prepared-without-data': 'manual',
+  'no-data': 'manual', // Like `has-data`, for a host without etcd data.
+  'place-of-other-cluster': 'manual', // Another etcd uses the same directory.
+  'prepared-without-data': 'manual', // The host has a bootstrap marker, but no data.
   // Settings
-  'changed-below-drop-in': 'manual',
+  'changed-below-drop-in': 'manual', // A setting was edited in a file that our drop-in overrides.
   'config-file': 'manual',
   'config-file-unreadable': 'manual',
   'config-file-variable': 'manual',
   'drop-in-overridden': 'manual',
   'drop-in-replaces-command': 'manual',
   'drop-in-sets-flags': 'manual',
-  'edit-refused': 'manual',
+  'edit-refused': 'manual', // A manual edit gave a setting an invalid value.
   'edited-since-start': 'manual',
   'environment-file-missing': 'manual',
   'flag-from-variable': 'manual',
-  'flag-has-no-key': 'manual',
+  'flag-has-no-key': 'manual', // The flag cannot be written in a config file.
   'flag-unknown-to-release': 'manual',
   'flag-unsafe': 'manual',
   'flag-value-rejected': 'manual',
-  'force-flag-left': 'manual',
+  'force-flag-left': 'manual', // A member still starts with `--force-new-cluster`.
   'identity-flag-differs': 'manual',
   'listener-taken': 'manual',
   'service-user-differs': 'run',
   'setting-dropped': 'manual',
-  'start-wrapped': 'manual',
+  'start-wrapped': 'manual', // The unit starts etcd through another program.
   'variable-conflicts-with-flag': 'manual',
   'variable-dropped': 'manual',
   // Certificates and TLS
@@ -130,7 +131,7 @@ const REMEDIES = {
   'client-named-like-members': 'manual',
   'different-ca': 'manual',
   'issuer-not-trusted': 'manual',
-  'peer-name-list': 'run',
+  'peer-name-list': 'run', // The release accepts only one name in `--peer-cert-allowed-cn`.
   'peer-name-missing': 'run',
   'peer-name-not-allowed': 'manual',
   'peer-name-set-elsewhere': 'manual',
@@ -141,39 +142,39 @@ const REMEDIES = {
   'tls-with-http-port': 'manual',
   'tls-with-unused-setting': 'manual',
   // Releases
-  'archive-has-one-release': 'manual',
+  'archive-has-one-release': 'manual', // The upgrade needs several releases.
   'bootstrap-versions-differ': 'manual',
   'downgrade-enabled': 'manual',
   'downgrade-tool-missing': 'manual',
-  'member-rows-incomplete': 'run',
+  'member-rows-incomplete': 'run', // The member list in a member's database is incomplete.
   'mixed-minors': 'manual',
   'raft-snapshots-needed': 'manual',
-  'release-unreachable': 'manual',
+  'release-unreachable': 'manual', // The cluster cannot get from its version to the requested one.
   'snapshot-tool-missing': 'manual',
   'v2-keys-dropped': 'manual',
   'v2-switched-off': 'manual',
-  'stage-cannot-pause': 'run',
+  'stage-cannot-pause': 'run', // `stop-after` cannot limit this kind of change.
   'stage-crosses-minor': 'run',
   'stage-removes-old-member': 'run',
   'version-ambiguous': 'manual',
   // Changes of members and addresses
   'address-not-served': 'manual',
-  'address-takes-loopback': 'manual',
+  'address-takes-loopback': 'manual', // The bind address conflicts with `local-http-listener`.
   'archive-of-other-release': 'manual',
   'file-in-the-way': 'manual',
   'learner-during-move': 'run',
   'leaving-host-has-other-data': 'manual',
   'leaving-member-moves': 'run',
-  'member-not-proven': 'manual',
-  'model-not-copyable': 'manual',
+  'member-not-proven': 'manual', // The host's data does not show that it is this member's.
+  'model-not-copyable': 'manual', // A new member cannot be set up like the existing one.
   'move-target-exists': 'manual',
   'moved-under-other-name': 'manual',
   'name-in-use': 'manual',
   'new-address-not-in-certificate': 'run',
   'new-ca-not-trusted': 'run',
-  'new-pair-not-issuable': 'manual',
+  'new-pair-not-issuable': 'manual', // A new member's key and certificate cannot be issued.
   'no-data-to-move': 'run',
-  'no-model': 'manual',
+  'no-model': 'manual', // No existing member can serve as the template for a new one.
   'old-address-during-move': 'run',
   'old-address-not-in-certificate': 'run',
   'peer-url-is-local': 'manual',
@@ -181,7 +182,7 @@ const REMEDIES = {
   'source-address-not-in-certificate': 'manual',
   'too-few-voters-to-replace': 'manual',
   'unit-unfit-to-join': 'manual',
-  'unreached-during-move': 'manual',
+  'unreached-during-move': 'manual', // Data must move, but a listed member is not in `hosts`.
   // Adopted clusters and new layouts
   'adopted-addresses-differ': 'manual',
   'adopted-at-other-urls': 'manual',
@@ -192,11 +193,11 @@ const REMEDIES = {
   'adopted-without-data': 'manual',
   'adopted-without-unit': 'manual',
   'ca-dir-in-use': 'manual',
-  'changes-container': 'manual',
+  'changes-container': 'manual', // The run would change a member that runs in a container.
   'container-stopped': 'manual',
   'dependent-of-former-service': 'manual',
   'drop-in-left-behind': 'manual',
-  'edit-hidden': 'manual',
+  'edit-hidden': 'manual', // Our drop-in hides later edits of the member's settings.
   'layout-locks-clients-out': 'run',
   'layout-while-down': 'run',
   'layout-with-directories': 'manual',
@@ -213,19 +214,19 @@ const REMEDIES = {
   'listener-not-kept': 'manual',
   'log-file-in-sandbox': 'manual',
   'metrics-port-in-use': 'manual',
-  'needs-own-layout': 'run',
+  'needs-own-layout': 'run', // The change needs etcd-deploy's unit (`layout: own`).
   'runs-in-container': 'manual',
   'service-name-in-use': 'manual',
   'setting-not-copied': 'manual',
-  'unit-would-come-back': 'run',
+  'unit-would-come-back': 'run', // Without the member's unit, a unit that it hides could start etcd.
   // Recovery
-  'address-lost': 'manual',
+  'address-lost': 'manual', // The host no longer has the member's address.
   'binary-missing': 'manual',
   'database-ahead-of-log': 'manual',
   'force-not-needed': 'run',
   'member-list-unknown': 'manual',
-  'member-may-return': 'manual',
-  'option-bring-members-back': 'manual',
+  'member-may-return': 'manual', // A member that is left out could come back with the old data.
+  'option-bring-members-back': 'manual', // Each `option-*` offers one way to recover a lost quorum.
   'option-force-new-cluster': 'manual',
   'option-restore-database': 'manual',
   'option-restore-snapshot': 'manual',
@@ -240,13 +241,13 @@ const REMEDIES = {
   'file-missing': 'manual',
   'host-shutting-down': 'wait',
   'is-jump-host': 'manual',
-  'lost-at-boot': 'manual',
+  'lost-at-boot': 'manual', // The member needs a path that would not survive a reboot.
   'members-share-host': 'manual',
   'no-service': 'manual',
   'other-cluster-member-down': 'manual',
   'program-broken': 'manual',
-  'program-changed': 'manual',
-  'runs-the-action': 'manual',
+  'program-changed': 'manual', // The member would start with another etcd version.
+  'runs-the-action': 'manual', // etcd-deploy itself runs on the host to reboot.
   'service-down': 'manual',
   'service-not-enabled': 'manual',
   'unit-not-enabled': 'manual',
@@ -255,13 +256,13 @@ const REMEDIES = {
   'certificate-needed': 'manual',
   'keys-exceed-quota': 'manual',
   'no-such-keys': 'manual',
-  'not-ours-to-change': 'manual',
-  'release-cannot-bump': 'manual',
+  'not-ours-to-change': 'manual', // etcd-deploy cannot stop and start the member, as in a container.
+  'release-cannot-bump': 'manual', // The release cannot raise a snapshot's revision.
   'restore-committed': 'run',
   'restore-has-other-inputs': 'manual',
-  'restore-host-unseen': 'manual',
+  'restore-host-unseen': 'manual', // A host that takes part in the restore is not in `hosts`.
   'restore-keeps-layout': 'run',
-  'restore-keeps-places': 'manual',
+  'restore-keeps-places': 'manual', // The inputs have other paths than the unit. A restore changes none.
   'restore-keeps-release': 'run',
   'restore-needs-service': 'manual',
   'restore-record-unreadable': 'manual',
@@ -269,24 +270,24 @@ const REMEDIES = {
   'snapshot-empty': 'manual',
   'snapshot-too-new': 'manual',
   'snapshot-too-old': 'manual',
-  'unclear-prefix': 'manual',
+  'unclear-prefix': 'manual', // A line of key prefixes can be read in several ways.
   // Destroy
   'destroy-container': 'manual',
-  'destroy-fixed-data': 'manual',
-  'destroy-mixed': 'manual',
+  'destroy-fixed-data': 'manual', // The data directory cannot be renamed.
+  'destroy-mixed': 'manual', // The hosts have data of different clusters.
   'destroy-shared-data': 'manual',
   'destroy-unknown-data': 'manual',
   'destroy-unknown-id': 'manual',
   'destroy-unlisted': 'manual',
   // Users
   authentication: 'manual',
-  'certificates-name-nobody': 'manual',
-  'members-name-lent': 'manual',
+  'certificates-name-nobody': 'manual', // A member does not identify clients by their certificates.
+  'members-name-lent': 'manual', // etcd's JSON gateway would let a client act as the members' user.
   'new-name-without-root': 'manual',
-  'no-login-of-action': 'manual',
-  'release-before-users': 'manual',
-  'switch-unproven': 'run',
-  'user-is-the-action': 'manual',
+  'no-login-of-action': 'manual', // Enabling authentication would lock etcd-deploy out.
+  'release-before-users': 'manual', // With authentication, members of this release can diverge.
+  'switch-unproven': 'run', // An earlier run enabled authentication without verifying the logins.
+  'user-is-the-action': 'manual', // The change takes the root role from etcd-deploy's own user.
   'user-takes-no-password': 'manual',
   'users-unread': 'manual',
 } as const satisfies Record<string, RemedyKind>

@@ -1,7 +1,7 @@
 /*
- * Plans a whole run as a list of steps. A step is the work between two observations of the hosts. The planner
- * plans a step (phases.ts), forecasts the state after it (steps/forecast.ts), and repeats until no work is
- * left.
+ * Plans a whole run as a list of steps. A step is the work between two observations of the hosts, and its
+ * target is the state that it must reach. The planner plans a step (phases.ts), predicts the state after it
+ * (steps/forecast.ts), and repeats until no work is left.
  */
 import { type Desired, lastFlag, stayingAndLeavingMembers } from '../cluster/desired.js'
 import type { ClusterObserved, Observed } from '../cluster/observed.js'
@@ -42,26 +42,29 @@ import { withDroppedFlagWarnings } from './warnings/dropped-flags.js'
 import { withWeaknessWarnings } from './warnings/weaknesses.js'
 
 /** Returns the plan of a whole run. Pure. Throws Failure if the inputs contradict each other. */
-export const makePlan = (request: Desired, observed: Observed, options: PlanOptions): Plan =>
-  planRun(request, observed, options).plan
+export const makePlan = (runDesired: Desired, observed: Observed, options: PlanOptions): Plan =>
+  planRun(runDesired, observed, options).plan
 
 /** Returns the plan of a whole run, with the target and the log lines of its first step. */
-export const planRun = (request: Desired, unsorted: Observed, options: PlanOptions): PlanWithTarget => {
-  const observed = withLeftoverDowngradeCancelled(sortObserved(request, unsorted))
+export const planRun = (runDesired: Desired, unsorted: Observed, options: PlanOptions): PlanWithTarget => {
+  const observed = withLeftoverDowngradeCancelled(sortObserved(runDesired, unsorted))
   const earlyPlan =
-    refusalByGuards(request, observed) ??
-    (request.operation === 'deploy' &&
-      (refusalOfUnknownSurvivor(request) ?? planUnfinishedRestore(request, observed)))
+    refusalByGuards(runDesired, observed) ??
+    (runDesired.operation === 'deploy' &&
+      (refusalOfUnknownSurvivor(runDesired) ?? planUnfinishedRestore(runDesired, observed)))
   if (earlyPlan)
-    return { plan: earlyPlan, target: { ...request, laterTargets: [], isFinal: false }, logLines: [] }
-  const first = planNextStep(request, observed, options)
+    return { plan: earlyPlan, target: { ...runDesired, laterTargets: [], isFinal: false }, logLines: [] }
+  const first = planNextStep(runDesired, observed, options)
   const context = { target: first.target, options }
-  return { ...first, plan: PASSES.reduce((plan, pass) => pass(plan, request, observed, context), first.plan) }
+  return {
+    ...first,
+    plan: PASSES.reduce((plan, pass) => pass(plan, runDesired, observed, context), first.plan),
+  }
 }
 
 type Pass<P extends Plan = Plan> = (
   plan: P,
-  request: Desired,
+  runDesired: Desired,
   observed: Observed,
   first: { readonly target: Target; readonly options: PlanOptions },
 ) => Plan
@@ -71,31 +74,31 @@ const ifReady =
   (plan, ...rest) =>
     plan.kind === 'ready' ? pass(plan, ...rest) : plan
 
-const withClientNotes = (plan: ReadyPlan, request: Desired, observed: Observed): ReadyPlan => {
-  const { clients = [] } = request.certificates
+const withClientNotes = (plan: ReadyPlan, runDesired: Desired, observed: Observed): ReadyPlan => {
+  const { clients = [] } = runDesired.certificates
   const notes = [
     ...clients.map(({ name, folder }) => `${name} gets a client certificate at the end, in ${folder}`),
-    ...tlsNotes(request, observed),
+    ...tlsNotes(runDesired, observed),
   ]
   return notes.length === 0 ? plan : { ...plan, notes: [...(plan.notes ?? []), ...notes] }
 }
 
 /** Turns the first step's plan into the run's plan. Each pass receives the result of the previous pass. */
 const PASSES: readonly Pass[] = [
-  // Refusals of the first step. They check the hosts as they are, so they never see a forecast. The first
-  // refusal provides the summary, and a lost quorum matters more than a flag.
+  // Refusals of the first step. They check the hosts as they are, so they never see a predicted state. The
+  // first refusal provides the summary, and a lost quorum matters more than a flag.
   withRecoveryOptions,
   blockNewUnsafeFlags,
   // These explain or replace the findings above. A restore is last, because it also explains stuck members.
-  (plan, request, observed, { options }) => withStuckMembers(plan, request, observed, options.now),
+  (plan, runDesired, observed, { options }) => withStuckMembers(plan, runDesired, observed, options.now),
   (plan, _, observed) => withUnfinishedRestore(plan, observed),
   // Warnings and notes, in the order in which they are printed. They must be on the first step before it is
   // copied into `steps`.
   ifReady(withDroppedFlagWarnings),
   ifReady(withWeaknessWarnings),
   ifReady(withClientNotes),
-  ifReady((plan, request, observed, { target, options }) =>
-    planRemainingSteps(request, { plan, target, observed }, options),
+  ifReady((plan, runDesired, observed, { target, options }) =>
+    planRemainingSteps(runDesired, { plan, target, observed }, options),
   ),
   // Any step may complete an upgrade, create a cluster or remove a member, so these passes need all steps.
   ifReady(refuseCompletionWithStopAfter),
@@ -115,14 +118,14 @@ interface PlannedStep {
 type Steps = readonly [PlannedStep, ...PlannedStep[]]
 
 /**
- * Plans further steps from forecasts, and returns the plan of the whole run. It stops when nothing is left,
- * no forecast is possible, or a step repeats. If a later step is refused, so is the whole run. A forecast
- * must not block a repair, so the refusal is then only a warning, unless the run would complete an upgrade.
+ * Plans further steps from predicted states, and returns the plan of the whole run. It stops when nothing is
+ * left, no prediction is possible, or a step repeats. If a later step is refused, so is the whole run. But a
+ * prediction must not block a repair, so a run with a repair only warns, unless it would complete an upgrade.
  */
-const planRemainingSteps = (inputs: Desired, first: PlannedStep, options: PlanOptions): Plan => {
+const planRemainingSteps = (runDesired: Desired, first: PlannedStep, options: PlanOptions): Plan => {
   const steps: [PlannedStep, ...PlannedStep[]] = [first]
-  const withOpenEnd = (openEnd: string): ReadyPlan => ({ ...joinSteps(steps), openEnd })
-  for (let request = inputs; ;) {
+  const withOpenEnd = (reason: string): ReadyPlan => ({ ...joinSteps(steps), openEnd: reason })
+  for (let desired = runDesired; ;) {
     const { plan, target, observed } = steps.at(-1)!
     const { cluster } = observed
     if (target.isFinal) return withHeldBackMembers(joinSteps(steps), plan)
@@ -132,19 +135,17 @@ const planRemainingSteps = (inputs: Desired, first: PlannedStep, options: PlanOp
       return withOpenEnd('the data of a member is being moved')
     if (membersWithOutdatedList(observed).length > 0)
       return withOpenEnd('the members must agree on the member list first')
-    const forecast = sortObserved(
-      request,
-      predictObservedAfter({ ...observed, cluster }, { ...plan, target }),
-    )
-    request = inputsAfterTlsStep(request, target, forecast)
-    const next = planNextStep(request, forecast, options)
+    const unsorted = predictObservedAfter({ ...observed, cluster }, { ...plan, target })
+    const predicted = sortObserved(desired, unsorted)
+    desired = inputsAfterTlsStep(desired, target, predicted)
+    const next = planNextStep(desired, predicted, options)
     if (next.plan.kind === 'blocked') {
       return steps.some(isRepair) && !steps.some(({ plan }) => plan.completesUpgrade)
         ? withExpectedRefusal(joinSteps(steps), next.plan)
         : refusalOfLaterStep(next.plan, steps)
     }
     if (next.plan.stages.length === 0) return withHeldBackMembers(joinSteps(steps), next.plan)
-    const step = { plan: next.plan, target: next.target, observed: forecast }
+    const step = { plan: next.plan, target: next.target, observed: predicted }
     if (steps.some((earlier) => isSameWork(earlier, step)))
       return withOpenEnd('only the hosts can show whether these changes are enough')
     steps.push(step)
@@ -160,6 +161,7 @@ const withHeldBackMembers = (plan: ReadyPlan, { rollout }: ReadyPlan): ReadyPlan
         summary: `${plan.summary}; ${describeRemaining(rollout.remaining)}`,
       }
 
+/** Two flags are compared too, because consecutive steps may differ only in their temporary values. */
 const isSameWork = (a: PlannedStep, b: PlannedStep): boolean =>
   workFingerprint(a.plan.stages) === workFingerprint(b.plan.stages) &&
   isSameTarget(a.target, b.target) &&
@@ -167,20 +169,29 @@ const isSameWork = (a: PlannedStep, b: PlannedStep): boolean =>
     (flag) => lastFlag(a.target.etcd.args, flag) === lastFlag(b.target.etcd.args, flag),
   )
 
+const REPAIR_STAGES = [
+  'revert-leftovers', // Confirms or rolls back an earlier run's change.
+  'revert-authentication',
+  'cancel-downgrade',
+  'take-out', // Removes members that are down.
+  'readdress', // Corrects a peer URL in the member list.
+] as const
+
 /** Checks whether a step restores or replaces a member that is down, or completes an interrupted change. */
-const isRepair = ({ plan: { stages }, observed: { hosts, cluster } }: PlannedStep): boolean =>
-  membersIn(stages, 'revert-leftovers', 'revert-authentication', 'cancel-downgrade', 'take-out', 'readdress')
-    .length > 0 ||
-  cluster?.members.some(({ isLearner }) => isLearner) === true ||
-  stages.some(({ items }) =>
+const isRepair = ({ plan: { stages }, observed: { hosts, cluster } }: PlannedStep): boolean => {
+  const hasRepairStage = membersIn(stages, ...REPAIR_STAGES).length > 0
+  const hasLearner = cluster?.members.some(({ isLearner }) => isLearner) === true
+  // `cutOff`: its peers reject the member's certificate. A member has the first turn if it is down.
+  const worksOnDownMember = stages.some(({ items }) =>
     items.some((item) => 'cutOff' in item || ('turn' in item && item.turn === 'first')),
-  ) ||
-  hosts.some(
-    ({ member, process, service }) =>
-      process === undefined &&
-      service.unit !== undefined &&
-      membersIn(stages, 'relocate', 'join').includes(member),
   )
+  const movedOrJoining = membersIn(stages, 'relocate', 'join')
+  const startsStoppedMember = hosts.some(
+    ({ member, process, service }) =>
+      process === undefined && service.unit !== undefined && movedOrJoining.includes(member),
+  )
+  return hasRepairStage || hasLearner || worksOnDownMember || startsStoppedMember
+}
 
 const withExpectedRefusal = (plan: ReadyPlan, { summary, findings }: BlockedPlan): ReadyPlan => ({
   ...plan,
@@ -202,9 +213,10 @@ const refusalOfLaterStep = (refusal: BlockedPlan, before: Steps): BlockedPlan =>
 /** Returns the first step's plan. If more follow, it gets all `steps` and a joint summary. */
 const joinSteps = ([first, ...laterSteps]: Steps): ReadyPlan => {
   const { shortSummary, laterSummaries = [], ...plan } = first.plan
-  // A step's summary covers its later targets too, which is wrong if `stop-after` holds members back.
-  const isLimited = laterSteps.some((step) => step.plan.rollout)
-  const summaries = [plan.summary, ...(isLimited ? [] : laterSummaries)]
+  // `laterSummaries` describes a step's `laterTargets`, such as the next releases of an upgrade. It assumes
+  // that all members get there, so each step is described by itself if `stop-after` holds members back.
+  const holdsMembersBack = laterSteps.some((step) => step.plan.rollout)
+  const summaries = [plan.summary, ...(holdsMembersBack ? [] : laterSummaries)]
   const steps = laterSteps.map(({ plan, target }, index) => {
     const previous = (laterSteps[index - 1] ?? first).target
     const isAlreadyDescribed = previous.laterTargets.some((later) => isSameTarget(later, target))
@@ -212,14 +224,14 @@ const joinSteps = ([first, ...laterSteps]: Steps): ReadyPlan => {
       isAlreadyDescribed && !plan.rollout
         ? describeIntermediateStep(previous, target)
         : (plan.shortSummary ?? plan.summary)
-    if (isLimited) summaries.push(summary)
+    if (holdsMembersBack) summaries.push(summary)
     else if (!isAlreadyDescribed) summaries.push(summary, ...(plan.laterSummaries ?? []))
-    return { ...firstStep(plan, target), summary }
+    return { ...toRunStep(plan, target), summary }
   })
   return {
     ...plan,
     summary: summaries.join('; then '),
-    ...(steps.length > 0 && { steps: [firstStep(plan, first.target), ...steps] }),
+    ...(steps.length > 0 && { steps: [toRunStep(plan, first.target), ...steps] }),
   }
 }
 
@@ -228,19 +240,19 @@ const isSameTarget = (a: TargetState, b: TargetState): boolean =>
   a.tlsStep === b.tlsStep &&
   a.certificates.caChange?.step === b.certificates.caChange?.step
 
-/**
- * Returns a plan's first step as it is shown and compared: `steps[0]` if it has steps, else the plan itself
- * without unit texts and with the release and members of `target`.
- */
-export const firstStep = (
+/** Returns a run's first step as it is shown and compared. A plan without `steps` is its own only step. */
+export const firstStep = (plan: ReadyPlan, target: Target): RunStep =>
+  plan.steps?.[0] ?? toRunStep(plan, target)
+
+/** Drops the unit texts and the fields about the whole run, and adds the release and members of `target`. */
+const toRunStep = (
   { kind, units, steps, openEnd, remaining, shortSummary, laterSummaries, ...step }: ReadyPlan,
   target: Target,
-): RunStep =>
-  steps?.[0] ?? {
-    ...step,
-    version: target.release.version,
-    members: target.members.map(({ name, peerUrl }) => `${name}=${peerUrl}`),
-  }
+): RunStep => ({
+  ...step,
+  version: target.release.version,
+  members: target.members.map(({ name, peerUrl }) => `${name}=${peerUrl}`),
+})
 
 /** Sorts an observation, so that the order of replies does not matter. Hosts get the order of the inputs. */
 export const sortObserved = (desired: Pick<Desired, 'members' | 'leaving'>, observed: Observed): Observed => {

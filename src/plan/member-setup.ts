@@ -40,6 +40,6 @@ export interface MemberSetup {
   readonly installation?: CopiedInstallation
   /** Set for a host that has the other tool's unit. */
   readonly firstStart?: FirstStartFiles
-  /** The forecast values of the host facts that this work changes. */
+  /** The predicted values of the host facts that this work changes. */
   readonly predictedFacts: Partial<HostObserved>
 }

@@ -1,4 +1,7 @@
-/** The order of a deploy. Each step of a run comes from the first phase that has work to do or refuses. */
+/**
+ * The order of a deploy. A phase looks for one kind of work or problem. The first phase that finds any plans
+ * the next step or refuses it. After that step, the run observes the hosts again and starts from the top.
+ */
 import type { Desired } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
 import { nextCnChangeStep } from './certificates/common-name.js'
@@ -17,12 +20,16 @@ import type { PlanWithTarget } from './step.js'
 import { withUsersLast } from './users/plan-users.js'
 import { withV2KeyChecks } from './warnings/v2-keys.js'
 
-/** A row with `owns` applies those parts of the request. The other rows only check or repair. */
+/**
+ * `applies` lists the parts of the desired state that a phase plans with. It sees the current values of all
+ * other parts, so a phase without 'addresses' leaves members at their old addresses. Several phases may list
+ * the same part. A phase without `applies` only checks or repairs.
+ */
 const PHASES: readonly Phase[] = [
   // Interrupted work comes first, because it makes members look lost, or locks this run out.
   { plan: repairs.finishDataMoves },
   { plan: repairs.rollBackAuthenticationSwitch },
-  // Refusals that also block recovery, because members may only look stopped.
+  // Refusals that also block recovery, because a member that seems stopped may in fact be running.
   { plan: checks.addressesAreUsable },
   { plan: checks.containersStayUnchanged },
   { plan: checks.caIsValid },
@@ -55,25 +62,23 @@ const PHASES: readonly Phase[] = [
 
 /** Plans or refuses the next step of a run. Users and authentication change last, in the final step. */
 export const planNextStep = (inputs: Desired, observed: Observed, options: PlanOptions): PlanWithTarget => {
-  const request = withRetainedSourceAddresses(withoutIneffectiveStopAfter(inputs), observed)
-  const markUpgrade = (step: PlanWithTarget): PlanWithTarget =>
-    withPointOfNoReturn(step, request, observed, options.now)
-  const otherOperation = planOtherOperation(request, observed, options.now)
-  const step = otherOperation
-    ? markUpgrade(otherOperation)
-    : refuseRolloutAfterCrash(markUpgrade(planDeployStep(request, observed, options)), request, observed)
+  const runDesired = withRetainedSourceAddresses(withoutIneffectiveStopAfter(inputs), observed)
+  const otherOperation = planOtherOperation(runDesired, observed, options.now)
+  const planned = otherOperation ?? planDeployStep(runDesired, observed, options)
+  const marked = withPointOfNoReturn(planned, runDesired, observed, options.now)
+  const step = otherOperation ? marked : refuseRolloutAfterCrash(marked, runDesired, observed)
   return withUsersLast(withV2KeyChecks(checks.withLoginChecked(step, observed), observed), observed)
 }
 
-const planDeployStep = (request: Desired, observed: Observed, options: PlanOptions): PlanWithTarget => {
-  // While the members' common name changes, every phase plans for the next step of that change.
-  const nameStep = nextCnChangeStep(request, observed)
-  const state = runState(nameStep?.desired ?? request, observed, options)
+const planDeployStep = (runDesired: Desired, observed: Observed, options: PlanOptions): PlanWithTarget => {
+  // A new common name (CN) in the members' certificates takes several steps. All phases plan the next one.
+  const cnChangeStep = nextCnChangeStep(runDesired, observed)
+  const state = runState(cnChangeStep?.desired ?? runDesired, observed, options)
   for (const phase of PHASES) {
     const step = planPhase(phase, state)
     if (!step) continue
-    const checked = checks.withPeerNamesChecked(step, request, observed, nameStep)
-    return checks.withStopAfterChecked(checked, request, observed, nameStep)
+    const checked = checks.withPeerNamesChecked(step, runDesired, observed, cnChangeStep)
+    return checks.withStopAfterChecked(checked, runDesired, observed, cnChangeStep)
   }
   throw new Error('bootstrapOrRestart or enableTls must return a step, even an empty one')
 }

@@ -8,7 +8,7 @@ export const planKind = (plan: ShownPlan): PlanKind => {
   return startsBootstrap(plan.stages) || finishesBootstrap(plan.stages) ? 'bootstrap' : 'change'
 }
 
-/** Every bootstrap has the stage `guard`. */
+/** Every bootstrap has the stage `guard`, which makes the units require the WAL directory. */
 const startsBootstrap = (stages: readonly Stage[]): boolean => stages.some(({ kind }) => kind === 'guard')
 
 /** Checks whether the stages only remove the markers of a bootstrap whose members all run. */

@@ -54,8 +54,8 @@ export type Finding = HostFinding & { readonly about: FindingSubject }
 
 /** Advises a first run that leaves every member at its address and ports. */
 export const KEEP_URLS_FIRST_ADVICE: AdvisedRun = {
-  asBefore: ['hosts', 'client-port', 'peer-port'],
-  isFirst: true,
+  asBefore: ['hosts', 'client-port', 'peer-port'], // These inputs get their earlier values back.
+  isFirst: true, // The refused run is repeated afterwards.
 }
 
 /** Only a member in this action's layout can get another address or port. */
@@ -82,7 +82,7 @@ export type Aspect =
   | 'flags'
   | 'process'
 
-/** The action that removes a difference. `start` is the first start in a bootstrap. */
+/** The fix of a difference. `live-change` needs no restart. `start` is the first start in a bootstrap. */
 export type FixedBy = 'live-change' | 'start' | 'restart' | 'impossible'
 
 /** One difference between a member and the inputs. */

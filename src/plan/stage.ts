@@ -1,4 +1,7 @@
-/** A stage is one kind of work within a step, such as a rolling restart. Its items list the members. */
+/**
+ * A run consists of steps, between which the hosts are observed. A stage is one kind of work within a step,
+ * such as a rolling restart. It has one item for each piece of work on a member.
+ */
 
 /** The parts of a member that a restart can change. `address` is its peer URL in the member list. */
 export type RestartCause = 'address' | 'release' | 'unit' | 'ca' | 'certificate' | 'process' | 'layout'
@@ -20,7 +23,7 @@ export interface RollingItem extends Item {
 export type Preparation =
   | 'create-user'
   | 'make-directories'
-  | 'note-bootstrap'
+  | 'note-bootstrap' // Writes the marker file that lets a later run resume the bootstrap.
   | 'clear-failed-start'
   | 'install-release'
   | 'place-certificates'
@@ -35,6 +38,7 @@ export interface Renewal extends Item {
 
 /** One step that prepares the host of a joining member. `clear` retires the former member with that ID. */
 export type PreparationItem = Item &
+  // `act` is the action on the host. `clear` renames the former member's data directory.
   ({ readonly act: Preparation } | { readonly act: 'clear'; readonly id: string })
 
 /**
@@ -64,8 +68,8 @@ export type ReportedStage = {
 }[StageKind]
 
 /**
- * Renames the stage `bootstrap` to `found`, its name in reports and digests, which must never change. Other
- * stages stay as they are.
+ * Renames the stage `bootstrap` to `found` (as in "to found a cluster"). That is its name in reports and
+ * digests, which must never change.
  */
 export const toReportedStage = (stage: Stage): ReportedStage =>
   stage.kind === 'bootstrap' ? { ...stage, kind: 'found' } : stage
@@ -77,6 +81,7 @@ export const membersIn = <K extends string>(
 ): readonly string[] =>
   stages.flatMap(({ kind, items }) => (kinds.includes(kind) ? items.map(({ member }) => member) : []))
 
+/** `roll` is the rolling restart, and `parts` lists what it changes. */
 export const membersInNewLayout = (stages: readonly Stage[]): readonly string[] =>
   stages.flatMap((stage) =>
     stage.kind === 'roll'
@@ -85,8 +90,9 @@ export const membersInNewLayout = (stages: readonly Stage[]): readonly string[] 
   )
 
 /**
- * Returns the stages to run before the hosts are read again: all of them, or only the first if that is
- * `revert-leftovers` or `resume`. No stage may build on files that may be rolled back.
+ * Returns the stages to run before the hosts are observed again: all of them, or only the first if it cleans
+ * up after an earlier run. `revert-leftovers` confirms or rolls back that run's change, and `resume` starts
+ * the dependent units that it left stopped. No stage may build on files that may be rolled back.
  */
 export const stagesBeforeReplan = (stages: readonly Stage[]): readonly Stage[] =>
   stages[0]?.kind === 'revert-leftovers' || stages[0]?.kind === 'resume' ? stages.slice(0, 1) : stages

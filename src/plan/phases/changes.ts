@@ -1,4 +1,8 @@
-/** The phases that change the layout, the data directories or the member list. None changes the release. */
+/**
+ * The phases of a deploy that change the layout (unit, user and paths), the data directories or the member
+ * list. Each plans one step toward `target`, which is its share of the whole run's `runDesired`, or returns
+ * undefined if it has no work. None changes the release.
+ */
 import type { Desired } from '../../cluster/desired.js'
 import { refusalOfClusterState } from '../bootstrap/cluster-state.js'
 import { classifyHost } from '../bootstrap/evidence.js'
@@ -32,7 +36,10 @@ const withRequestedRelease = ({ target, runDesired }: ChangeInput): Desired => (
   release: runDesired.release,
 })
 
-/** The health checks of an address change or a data move need every listed member to vote and serve. */
+/**
+ * Promotes or removes learners, and replaces or removes lost members, before serving members get new
+ * addresses or data is moved. The health checks of that work need every listed member to vote and serve.
+ */
 export const settleLearnersAndLostMembers: ChangePhase = (input) => {
   const { target, observed, addressChanges, now } = input
   const needsAllVoters =
@@ -43,7 +50,7 @@ export const settleLearnersAndLostMembers: ChangePhase = (input) => {
     : undefined
 }
 
-/** The step adds and removes no member, but its checks and its digest cover all requested members. */
+/** Adds and removes no member. `target` has all requested members, so that checks and approval cover them. */
 export const moveData: ChangePhase = (input) => {
   const { observed } = input
   const dataMoves = findDataMoves(input.target, observed)

@@ -1,4 +1,8 @@
-/** The phases that only refuse, and the checks of the step that another phase has planned. */
+/**
+ * The phases of a deploy that only refuse, and the checks of a step that another phase has planned. A phase
+ * checks `runDesired`, the state at the end of the run, if the problem would stop any step. Otherwise it
+ * checks `currentLayoutDesired`, which lacks the changes that wait for a migration to other units and paths.
+ */
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import { planContainers, refusalOfIncompleteAdopted } from '../adopted/unmanaged.js'
@@ -22,10 +26,10 @@ import { refusalIfCannotStart } from '../recovery/cannot-start.js'
 import { membersWithNewCertificate } from '../stages/planners.js'
 import { asInterim, finalStep, isReadyWithWork, type PlanWithTarget } from '../step.js'
 import { refusalOfTls } from '../tls/steps.js'
-import { type CheckOrRepairPhase, stepIfPlanned } from './phase.js'
+import { type CheckOrRepairPhase, stepIfPlanned as stepIfRefused, unlessLayoutComesFirst } from './phase.js'
 
 export const addressesAreUsable: CheckOrRepairPhase = ({ runDesired, observed }) =>
-  stepIfPlanned(
+  stepIfRefused(
     blockedIfAny('the members cannot have these addresses', networkFindings(runDesired, observed)),
     runDesired,
   )
@@ -37,76 +41,75 @@ export const containersStayUnchanged: CheckOrRepairPhase = ({ runDesired, observ
 }
 
 export const caIsValid: CheckOrRepairPhase = ({ runDesired, observed, now }) =>
-  stepIfPlanned(refusalOfExpiredCa(runDesired, observed, now), runDesired)
+  stepIfRefused(refusalOfExpiredCa(runDesired, observed, now), runDesired)
 
 export const tlsIsPossible: CheckOrRepairPhase = ({ runDesired, observed, now }) =>
-  stepIfPlanned(refusalOfTls(runDesired, observed, now), runDesired)
+  stepIfRefused(refusalOfTls(runDesired, observed, now), runDesired)
 
-export const adoptedClusterIsComplete: CheckOrRepairPhase = ({
-  currentLayoutDesired,
-  needsLayoutFirst,
-  observed,
-}) =>
-  needsLayoutFirst
-    ? undefined
-    : stepIfPlanned(refusalOfIncompleteAdopted(currentLayoutDesired, observed), currentLayoutDesired)
+export const adoptedClusterIsComplete = unlessLayoutComesFirst(({ currentLayoutDesired, observed }) =>
+  stepIfRefused(refusalOfIncompleteAdopted(currentLayoutDesired, observed), currentLayoutDesired),
+)
 
 export const membersCanStart: CheckOrRepairPhase = ({ currentLayoutDesired, observed }) =>
-  stepIfPlanned(refusalIfCannotStart(currentLayoutDesired, observed), currentLayoutDesired)
+  stepIfRefused(refusalIfCannotStart(currentLayoutDesired, observed), currentLayoutDesired)
 
-export const layoutAllowsRequest: CheckOrRepairPhase = ({ runDesired, needsLayoutFirst, observed }) =>
-  needsLayoutFirst ? undefined : stepIfPlanned(refusalOfAdoptedChange(runDesired, observed), runDesired)
+export const layoutAllowsRequest = unlessLayoutComesFirst(({ runDesired, observed }) =>
+  stepIfRefused(refusalOfAdoptedChange(runDesired, observed), runDesired),
+)
 
 export const dataIsConsistent: CheckOrRepairPhase = ({ currentLayoutDesired, observed }) =>
-  stepIfPlanned(
+  stepIfRefused(
     refusalOfDivergence(observed) ?? refusalOfClonedData(currentLayoutDesired, observed),
     currentLayoutDesired,
   )
 
 export const addressesCanChange: CheckOrRepairPhase = ({ currentLayoutDesired, observed, addressChanges }) =>
-  stepIfPlanned(refusalOfAddressChange(currentLayoutDesired, observed, addressChanges), currentLayoutDesired)
+  stepIfRefused(refusalOfAddressChange(currentLayoutDesired, observed, addressChanges), currentLayoutDesired)
 
 export const dataIsInPlace: CheckOrRepairPhase = ({ currentLayoutDesired, observed, addressChanges }) =>
-  stepIfPlanned(
+  stepIfRefused(
     refusalWithoutMoveData(currentLayoutDesired, withNewAddresses(observed, addressChanges)),
     currentLayoutDesired,
   )
 
-/** Refuses a step after which members would reject each other's common name at their peer ports. */
+/**
+ * Refuses a step after which members would reject each other's common name (CN) at their peer ports. A step
+ * that is part of a CN change (`cnChangeStep`) gets an explanation, and does not end the run if it has work.
+ */
 export const withPeerNamesChecked = (
   step: PlanWithTarget,
-  request: Desired,
+  runDesired: Desired,
   observed: Observed,
-  nameStep: CnChangeStep | undefined,
+  cnChangeStep: CnChangeStep | undefined,
 ): PlanWithTarget => {
-  if (request.operation !== 'deploy' || step.plan.kind === 'blocked') return step
-  const isBeforeNewLayout = request.migrateLayout && step.target.adoptedLayouts
+  if (runDesired.operation !== 'deploy' || step.plan.kind === 'blocked') return step
+  const precedesMigration = runDesired.migrateLayout && step.target.adoptedLayouts
   const findings = [
-    ...peerNameFindings(request, observed),
-    ...(isBeforeNewLayout ? peerNameFindings(step.target, observed) : []),
-    ...clientNameFindings(request, observed),
+    ...peerNameFindings(runDesired, observed),
+    ...(precedesMigration ? peerNameFindings(step.target, observed) : []),
+    ...clientNameFindings(runDesired, observed),
   ]
   const refusal = blockedIfAny(
     COMMON_NAMES_REFUSED,
-    findings.length === 0 && isReadyWithWork(step) ? multipleCnFindings(request, step.target) : findings,
+    findings.length === 0 && isReadyWithWork(step) ? multipleCnFindings(runDesired, step.target) : findings,
   )
-  if (refusal) return finalStep(refusal, request)
-  if (nameStep === undefined) return step
-  const explained = { ...step, plan: explainCnChangeStep(step.plan, nameStep, request) }
+  if (refusal) return finalStep(refusal, runDesired)
+  if (cnChangeStep === undefined) return step
+  const explained = { ...step, plan: explainCnChangeStep(step.plan, cnChangeStep, runDesired) }
   return isReadyWithWork(step) ? asInterim(explained) : explained
 }
 
 /** Refuses a step that `stop-after` cannot limit. */
 export const withStopAfterChecked = (
   step: PlanWithTarget,
-  request: Desired,
+  runDesired: Desired,
   observed: Observed,
-  nameStep: CnChangeStep | undefined,
+  cnChangeStep: CnChangeStep | undefined,
 ): PlanWithTarget => {
   if (step.plan.kind === 'blocked') return step
-  const work = { stages: step.plan.stages, changesCommonName: nameStep !== undefined }
-  const refusal = refusalIfStepCannotPause(request, observed, work)
-  return refusal ? finalStep(refusal, request) : step
+  const work = { stages: step.plan.stages, changesCommonName: cnChangeStep !== undefined }
+  const refusal = refusalIfStepCannotPause(runDesired, observed, work)
+  return refusal ? finalStep(refusal, runDesired) : step
 }
 
 /** Refuses a run if the members would still reject its etcd login when it ends. */

@@ -28,10 +28,10 @@ const OPERATION_PLANNERS: Readonly<
 
 /** Plans one of these operations as the only step of a run. Returns undefined for any other operation. */
 export const planOtherOperation = (
-  request: Desired,
+  runDesired: Desired,
   observed: Observed,
   now: Date,
 ): PlanWithTarget | undefined => {
-  const plan = OPERATION_PLANNERS[request.operation]?.(request, observed, now)
-  return plan && finalStep(withAdviceToDeploy(plan, request, observed, now), request)
+  const plan = OPERATION_PLANNERS[runDesired.operation]?.(runDesired, observed, now)
+  return plan && finalStep(withAdviceToDeploy(plan, runDesired, observed, now), runDesired)
 }

@@ -1,6 +1,7 @@
 /**
- * Builds the target of a phase, so that each phase changes only the parts of the request that it owns. The
- * target has the requested value for those parts, and the cluster's current value for all others.
+ * A deploy changes a cluster in phases, each of which applies only some parts of the desired state. For
+ * example, one phase adds a member on the running release, and a later one upgrades. This file builds a
+ * phase's target: the requested values of the parts that it applies, and the current values of all others.
  */
 import { alternateBindAddress } from '../../cluster/addresses.js'
 import { type Desired, isInputSet, RETAINED_INPUTS, type RetainedInput } from '../../cluster/desired.js'
@@ -31,9 +32,8 @@ import { retainedDirectories } from '../unset-inputs/retained-inputs.js'
 export type DesiredPart = 'layout' | 'addresses' | 'members' | 'directories' | 'release'
 
 /**
- * The part that each field of a request belongs to. A phase's target has the requested value only if the
- * phase owns that part. `every` marks fields that all phases get: the settings of the run, and the contents
- * of certificates. A new field of `Desired` is a compile error until it is listed here.
+ * The part that each field of `Desired` belongs to. `every` marks fields that all phases get: the settings of
+ * the run, and the contents of certificates. A new field is a compile error until it is listed here.
  */
 const PART_OF_FIELD = {
   layout: 'layout',
@@ -41,7 +41,7 @@ const PART_OF_FIELD = {
   explicitLayout: 'layout',
   migrateLayout: 'layout',
   unsetInputs: 'layout',
-  // While a new layout is pending, flags wait for its unit. Otherwise every phase gets them.
+  // During a migration, new flags are first written into the new unit. Otherwise every phase gets them.
   etcd: 'layout',
   members: 'members',
   leaving: 'members',
@@ -85,27 +85,27 @@ type CurrentValues<P extends DesiredPart> = Pick<Desired, FieldOf<P>> & Partial<
 
 const withCurrent = <P extends DesiredPart>(
   part: P,
-  request: Desired,
+  desired: Desired,
   current: CurrentValues<P>,
 ): Desired => {
-  const others = Object.entries(request).filter(([field]) => PART_OF_FIELD[field as keyof Desired] !== part)
+  const others = Object.entries(desired).filter(([field]) => PART_OF_FIELD[field as keyof Desired] !== part)
   return { ...(Object.fromEntries(others) as Desired), ...current }
 }
 
 const CURRENT_VALUES: {
-  readonly [P in Exclude<DesiredPart, 'layout'>]: (request: Desired, observed: Observed) => CurrentValues<P>
+  readonly [P in Exclude<DesiredPart, 'layout'>]: (desired: Desired, observed: Observed) => CurrentValues<P>
 } = {
-  addresses: (request, observed) => {
-    const moved = findMovedMembers(request, observed)
-    return moved.length === 0 ? {} : withRetainedSourceAddresses(withOldAddresses(request, moved), observed)
+  addresses: (desired, observed) => {
+    const moved = findMovedMembers(desired, observed)
+    return moved.length === 0 ? {} : withRetainedSourceAddresses(withOldAddresses(desired, moved), observed)
   },
 
   members: ({ members, leaving = [] }, observed) => {
     const { cluster } = observed
     if (cluster === undefined) return { members }
     const serves = ({ peerUrl }: Member): boolean => {
-      const row = findListedMember(cluster, peerUrl)
-      return row !== undefined && isUp(observed, row)
+      const listed = findListedMember(cluster, peerUrl)
+      return listed !== undefined && isUp(observed, listed)
     }
     return {
       members: [
@@ -115,15 +115,17 @@ const CURRENT_VALUES: {
     }
   },
 
-  directories: (request, { hosts }) => {
-    const directoriesIfUnset = (leftOut: readonly RetainedInput[]) =>
-      retainedDirectories({ ...request, unsetInputs: leftOut }, presentMembers(request, hosts))
-    const current = directoriesIfUnset(RETAINED_INPUTS)
-    // If the WAL stays in place, a set `wal-dir` is kept. Unlike an inherited unit, it shows whether the
-    // WAL's parent directory is etcd's.
-    const directories =
-      walDirFlag(current) === walDirFlag(request.layout) ? directoriesIfUnset(['data-dir']) : current
-    return { layout: { ...request.layout, ...directories } }
+  directories: (desired, { hosts }) => {
+    const units = presentMembers(desired, hosts)
+    // An input that counts as unset gets the value that the members have now.
+    const withCurrentValuesOf = (unsetInputs: readonly RetainedInput[]) =>
+      retainedDirectories({ ...desired, unsetInputs }, units)
+    const current = withCurrentValuesOf(RETAINED_INPUTS)
+    // If the WAL does not move, use `wal-dir` as it is set. That input shows whether the WAL's parent
+    // directory belongs to etcd, which settings inherited from another tool's unit do not.
+    const walStays = walDirFlag(current) === walDirFlag(desired.layout)
+    const directories = walStays ? withCurrentValuesOf(['data-dir']) : current
+    return { layout: { ...desired.layout, ...directories } }
   },
 
   // An empty version keeps whatever each member runs.
@@ -135,44 +137,44 @@ const CURRENT_VALUES: {
 }
 
 /**
- * Returns `request` with the current value for each part that is not owned. The layout is left as it is,
- * because it differs from the current one only while a new one is pending (see `inCurrentLayout`).
+ * Returns `desired` with the current value for each part that is not applied. The layout is left as it is,
+ * because it differs from the current one only during a migration (see `inCurrentLayout`).
  */
 export const targetFor = (
-  isOwned: (part: DesiredPart) => boolean,
-  request: Desired,
+  isApplied: (part: DesiredPart) => boolean,
+  desired: Desired,
   observed: Observed,
 ): Desired => {
   const reset = <P extends keyof typeof CURRENT_VALUES>(target: Desired, part: P): Desired =>
-    isOwned(part) ? target : withCurrent(part, target, CURRENT_VALUES[part](target, observed))
+    isApplied(part) ? target : withCurrent(part, target, CURRENT_VALUES[part](target, observed))
   // Addresses come first, because a member is found in the member list by its address.
-  return (['addresses', 'members', 'directories', 'release'] as const).reduce(reset, request)
+  return (['addresses', 'members', 'directories', 'release'] as const).reduce(reset, desired)
 }
 
 /**
- * Returns the request for work that precedes a new layout: it has the members' current layout, release and
- * flags. Returns undefined if any member has this action's unit. While such a member waits for new paths,
- * it is observed through its process, so its files can be read but not rewritten.
+ * Returns the desired state for work on adopted members (installed by another tool) before they migrate to a
+ * new layout: it has their current layout, release and flags. Returns undefined if any member already has
+ * etcd-deploy's unit. Its old paths are then known only from its process, so its files cannot be rewritten.
  */
-export const inCurrentLayout = (request: Desired, { hosts }: Observed): Desired | undefined => {
+export const inCurrentLayout = (desired: Desired, { hosts }: Observed): Desired | undefined => {
   const adopted = hosts.filter(isAdopted)
-  const [model] = adopted
-  if (model === undefined || hosts.some((host) => managerOf(host) === 'etcd-deploy')) return undefined
-  const { inherited, ...etcd } = request.etcd
+  const [template] = adopted
+  if (template === undefined || hosts.some((host) => managerOf(host) === 'etcd-deploy')) return undefined
+  const { inherited, ...etcd } = desired.etcd
   const withRunningUrls = (members: readonly Member[]): readonly Member[] =>
     members.map((member) =>
-      withCurrentListeners(member, adopted.find((host) => host.member === member.name) ?? model),
+      withCurrentListeners(member, adopted.find((host) => host.member === member.name) ?? template),
     )
   const appliesNow = (input: RetainedInput): boolean =>
-    isInputSet(request, input) && (input.startsWith('certificate-') || input === 'local-http-listener')
-  return withCurrent('layout', request, {
-    layout: model.adopted.layout,
+    isInputSet(desired, input) && (input.startsWith('certificate-') || input === 'local-http-listener')
+  return withCurrent('layout', desired, {
+    layout: template.adopted.layout,
     adoptedLayouts: Object.fromEntries(adopted.map((host) => [host.member, host.adopted.layout])),
     unsetInputs: RETAINED_INPUTS.filter((input) => !appliesNow(input)),
     etcd: { ...etcd, args: [] },
-    release: { ...request.release, version: '' },
-    members: withRunningUrls(request.members),
-    ...(request.leaving && { leaving: withRunningUrls(request.leaving) }),
+    release: { ...desired.release, version: '' },
+    members: withRunningUrls(desired.members),
+    ...(desired.leaving && { leaving: withRunningUrls(desired.leaving) }),
   })
 }
 

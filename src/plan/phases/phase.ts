@@ -1,4 +1,7 @@
-/** A phase looks for one kind of work in a deploy, and plans a step for it. ../phases.ts has the order. */
+/**
+ * A phase looks for one kind of work in a deploy, and plans a step for it: the work until the hosts are
+ * observed again. A step's target is the state that it must reach. ../phases.ts has the order of the phases.
+ */
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { TargetState } from '../../cluster/target.js'
@@ -16,19 +19,19 @@ export type Phase =
 
 /**
  * A phase that applies no requested change. It returns a step or a refusal, or undefined to continue with the
- * next phase. Its step still carries the request, because the digest is computed from a step's target.
+ * next phase. Its step still has the desired state as its target, from which the approval digest is computed.
  */
 export type CheckOrRepairPhase = (state: RunState) => PlanWithTarget | undefined
 
-/** A phase that applies the parts of the request that it owns. It returns the same as `CheckOrRepair`. */
+/** A phase that changes the parts listed in its `applies`. It returns the same as `CheckOrRepairPhase`. */
 export type ChangePhase = (input: ChangeInput) => PlanWithTarget | undefined
 
 export interface RunState extends PlanOptions {
-  /** The whole request, with a cluster token. Use it for problems that would stop any step of the run. */
+  /** The state at the end of the run, with a cluster token. Use it for problems that would stop any step. */
   readonly runDesired: Desired
-  /** The request minus the changes that wait for a new layout. Use it for work on the current members. */
+  /** `runDesired` without the changes that wait for a new layout (another unit, service user or paths). */
   readonly currentLayoutDesired: Desired
-  /** True if no phase may write to the members before their new layout (see `inCurrentLayout`). */
+  /** True if the members' files cannot be rewritten until they have their new layout. */
   readonly needsLayoutFirst: boolean
   /** The input `cluster-token`; empty if it is not set. */
   readonly inputToken: string
@@ -38,26 +41,28 @@ export interface RunState extends PlanOptions {
 }
 
 export interface ChangeInput extends RunState {
-  /** The current state, with the requested values for the parts that the phase owns. */
+  /** The current state, with the requested values for the parts that the phase applies. */
   readonly target: TargetState
   /** The address changes that this phase makes: all or none. */
   readonly addressChangesNow: readonly MovedMember[]
-  /** The observed state, with the new addresses of `moving` already in the member list. */
+  /** The observed state, with the new addresses of `addressChangesNow` already in the member list. */
   readonly observed: Observed
 }
 
 export const runState = (inputs: Desired, observed: Observed, options: PlanOptions): RunState => {
-  const request = withResolvedToken(inputs, observed)
-  const inLayout = isLayoutPending(request, observed) ? inCurrentLayout(request, observed) : request
-  const applicable = inLayout ?? request
+  const runDesired = withResolvedToken(inputs, observed)
+  const beforeMigration = isLayoutPending(runDesired, observed)
+    ? inCurrentLayout(runDesired, observed)
+    : runDesired
+  const currentLayoutDesired = beforeMigration ?? runDesired
   return {
     ...options,
-    runDesired: request,
-    currentLayoutDesired: applicable,
-    needsLayoutFirst: inLayout === undefined,
+    runDesired,
+    currentLayoutDesired,
+    needsLayoutFirst: beforeMigration === undefined,
     inputToken: inputs.etcd.clusterToken,
     observed,
-    addressChanges: findMovedMembers(applicable, observed),
+    addressChanges: findMovedMembers(currentLayoutDesired, observed),
   }
 }
 
@@ -65,29 +70,30 @@ export const planPhase = (phase: Phase, state: RunState): PlanWithTarget | undef
   if (phase.applies === undefined) return phase.plan(state)
   const { applies } = phase
   const movesNow = appliesAddresses(applies, state)
-  const moving = movesNow ? state.addressChanges : []
-  const observed = withNewAddresses(state.observed, moving)
-  const request = applies.includes('layout') ? state.runDesired : state.currentLayoutDesired
-  const isOwned = (part: DesiredPart): boolean => (part === 'addresses' ? movesNow : applies.includes(part))
-  return phase.plan({
-    ...state,
-    observed,
-    addressChangesNow: moving,
-    target: targetFor(isOwned, request, observed),
-  })
+  const addressChangesNow = movesNow ? state.addressChanges : []
+  const observed = withNewAddresses(state.observed, addressChangesNow)
+  const desired = applies.includes('layout') ? state.runDesired : state.currentLayoutDesired
+  const isApplied = (part: DesiredPart): boolean => (part === 'addresses' ? movesNow : applies.includes(part))
+  const target = targetFor(isApplied, desired, observed)
+  return phase.plan({ ...state, observed, addressChangesNow, target })
 }
 
-/** Checks whether a phase applies the address changes. `owns` decides, with two exceptions. */
-const appliesAddresses = (owns: readonly DesiredPart[], { observed, addressChanges }: RunState): boolean => {
+/** Checks whether a phase changes addresses now. Normally it does if its `parts` include 'addresses'. */
+const appliesAddresses = (parts: readonly DesiredPart[], { observed, addressChanges }: RunState): boolean => {
   // No member moves before all have a certificate for their new address.
-  if (owns.includes('addresses')) return movedWithoutCertificate(observed, addressChanges).length === 0
+  if (parts.includes('addresses')) return movedWithoutCertificate(observed, addressChanges).length === 0
   // A member whose host has lost its old address can start only at the new one.
   return addressChanges.some((change) => !hasOldAddress(observed, change))
 }
 
-/** Returns a target with the token and tuning flags that members keep when their units are written. */
+/** Adds the members' current cluster token and tuning flags, so that rewriting a unit does not lose them. */
 export const targetWithRetainedFlags = (target: Desired, { inputToken, observed }: RunState): TargetState =>
   withRetainedFlags(target, { etcd: { ...target.etcd, clusterToken: inputToken } }, observed)
+
+export const unlessLayoutComesFirst =
+  (phase: CheckOrRepairPhase): CheckOrRepairPhase =>
+  (state) =>
+    state.needsLayoutFirst ? undefined : phase(state)
 
 /** Pairs a plan or a refusal with its target, as a step that does not end the run. */
 export const stepIfPlanned = (plan: Plan | undefined, target: TargetState): PlanWithTarget | undefined =>

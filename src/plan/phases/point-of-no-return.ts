@@ -33,7 +33,7 @@ import { type ChangePhase, planPhase, runState, targetWithRetainedFlags } from '
  */
 export const withPointOfNoReturn = (
   step: PlanWithTarget,
-  request: Desired,
+  runDesired: Desired,
   observed: Observed,
   now: Date,
 ): PlanWithTarget => {
@@ -41,35 +41,40 @@ export const withPointOfNoReturn = (
   const upgrade = plan.kind === 'ready' && upgradeCompletedBy({ ...plan, target }, observed)
   if (!upgrade) return step
   const markedStep = { ...step, plan: { ...plan, completesUpgrade: upgrade } }
-  const { version } = request.release
-  if (request.operation !== 'deploy' || mayBeRolledBackFirst(observed)) return markedStep
+  const { version } = runDesired.release
+  if (runDesired.operation !== 'deploy' || mayBeRolledBackFirst(observed)) return markedStep
   if (version === '')
     return canRollBack(upgrade, observed)
-      ? finalStep(refusalWithoutVersion(upgrade, observed), request)
+      ? finalStep(refusalWithoutVersion(upgrade, observed), runDesired)
       : markedStep
   if (compareMinors(version, upgrade.to) >= 0) return markedStep
+  // Plan the rollback with the requested release, but the current members, addresses and directories.
   const rollback =
     canRollBack(upgrade, observed) &&
     minorOf(version) === upgrade.from &&
-    planPhase({ plan: rollBackFirst, applies: ['release'] }, runState(request, observed, { now }))
-  return rollback || finalStep(refusalOfOldVersion(upgrade, version), request)
+    planPhase({ plan: rollBackFirst, applies: ['release'] }, runState(runDesired, observed, { now }))
+  return rollback || finalStep(refusalOfOldVersion(upgrade, version), runDesired)
 }
 
 /** A host may still roll back an earlier run's change. The checks then apply to the plan after that. */
 const mayBeRolledBackFirst = ({ hosts }: Observed): boolean => hosts.some(({ unconfirmed }) => unconfirmed)
 
-/** A rollback restarts members, so it needs a quorum, and members that agree on the member list. */
+/**
+ * A rollback is possible only if a removal, not a restart, would complete the upgrade, and the old minor is
+ * known. It restarts members, so it also needs a quorum, and members that agree on the member list.
+ */
 const canRollBack = ({ removed, isMinorGuessed }: CompletedUpgrade, observed: Observed): boolean =>
   removed.length > 0 &&
   !isMinorGuessed &&
   observed.cluster?.statuses?.some(({ isLeader }) => isLeader) === true &&
   membersWithOutdatedList(observed).length === 0
 
+/** Plans a step that rolls back a serving voter, after which the run observes the hosts and plans again. */
 const rollBackFirst: ChangePhase = (input) => {
   const { target, observed, now } = input
   const members = target.members.filter(({ name }) => servingVoters(observed).includes(name))
-  const desired = targetWithRetainedFlags({ ...target, members }, input)
-  return interimStep(planFirstRollback(desired, observed, now), desired)
+  const rollbackTarget = targetWithRetainedFlags({ ...target, members }, input)
+  return interimStep(planFirstRollback(rollbackTarget, observed, now), rollbackTarget)
 }
 
 const undoAdvice = ({ from }: CompletedUpgrade, observed: Observed): string =>
@@ -104,14 +109,14 @@ const refusalOfOldVersion = (upgrade: CompletedUpgrade, version: string): Plan =
 /** Refuses a run that would complete a minor upgrade in spite of `stop-after`. */
 export const refuseCompletionWithStopAfter = (
   plan: ReadyPlan,
-  request: Desired,
+  runDesired: Desired,
   observed: Observed,
 ): Plan => {
   const [upgrade] = completedUpgrades(stepsIn(plan))
-  if (upgrade === undefined || !holdsMembersBack(request, observed) || mayBeRolledBackFirst(observed))
+  if (upgrade === undefined || !holdsMembersBack(runDesired, observed) || mayBeRolledBackFirst(observed))
     return plan
   const undo = canRollBack(upgrade, observed) ? undoAdvice(upgrade, observed) : undefined
   return blocked('this change cannot be rolled out in stages', {
-    findings: [stopAfterExceededFinding(upgrade, request.release.version, undo)],
+    findings: [stopAfterExceededFinding(upgrade, runDesired.release.version, undo)],
   })
 }

@@ -1,6 +1,8 @@
 /**
- * The phases that bring a cluster back into a state in which it can be changed. Those that write to members
- * are skipped if `isReadOnly`. `changeLayout` then refuses, and advises a run without the new layout.
+ * The phases of a deploy that make a cluster fit to be changed. Each returns a step, or undefined if it has
+ * no work. `runDesired` is the state at the end of the run. `currentLayoutDesired` lacks the changes that
+ * wait for a migration to a new layout (unit, user and paths). If members' files cannot be rewritten before
+ * that migration, the repairs that write them are skipped, and changes.ts advises a run without it.
  */
 import { planCertificatesBeforeJoins, planRejectedCertificatesFirst } from '../members/certificates-first.js'
 import { planAddressCorrection } from '../members/move-data.js'
@@ -17,6 +19,7 @@ import {
   stepIfPlanned,
   stepFromPlannerResult,
   targetWithRetainedFlags,
+  unlessLayoutComesFirst,
 } from './phase.js'
 
 export const finishDataMoves: CheckOrRepairPhase = ({ runDesired, observed }) =>
@@ -32,56 +35,33 @@ export const forceNewCluster: CheckOrRepairPhase = ({ runDesired, observed }) =>
     : stepFromPlannerResult(planForceNewCluster(runDesired, observed))
 
 /** The quorum may need a stopped member whose old address is gone. */
-export const startAtNewAddress: CheckOrRepairPhase = (input) => {
-  const { currentLayoutDesired, needsLayoutFirst, observed, now } = input
-  if (needsLayoutFirst) return undefined
-  return stepIfPlanned(
-    planStartAtNewAddress(targetWithRetainedFlags(currentLayoutDesired, input), observed, now),
-    currentLayoutDesired,
-  )
+export const startAtNewAddress = unlessLayoutComesFirst((state) => {
+  const { currentLayoutDesired, observed, now } = state
+  const target = targetWithRetainedFlags(currentLayoutDesired, state)
+  return stepIfPlanned(planStartAtNewAddress(target, observed, now), currentLayoutDesired)
+})
+
+/** Starts members on their existing files. One whose address is about to change still counts as a voter. */
+export const startStoppedMembers: CheckOrRepairPhase = (state) => {
+  const { currentLayoutDesired, observed, addressChanges, now } = state
+  const plan = planStart(currentLayoutDesired, withNewAddresses(observed, addressChanges), now)
+  return stepIfPlanned(plan, currentLayoutDesired)
 }
 
-/** A member whose address is about to change still counts as a voter. */
-export const startStoppedMembers: CheckOrRepairPhase = ({
-  currentLayoutDesired,
-  observed,
-  addressChanges,
-  now,
-}) =>
-  stepIfPlanned(
-    planStart(currentLayoutDesired, withNewAddresses(observed, addressChanges), now),
-    currentLayoutDesired,
-  )
+export const renewRejectedCertificates = unlessLayoutComesFirst(({ currentLayoutDesired, observed, now }) =>
+  stepIfPlanned(planRejectedCertificatesFirst(currentLayoutDesired, observed, now), currentLayoutDesired),
+)
 
-export const renewRejectedCertificates: CheckOrRepairPhase = ({
-  currentLayoutDesired,
-  needsLayoutFirst,
-  observed,
-  now,
-}) =>
-  needsLayoutFirst
-    ? undefined
-    : stepIfPlanned(planRejectedCertificatesFirst(currentLayoutDesired, observed, now), currentLayoutDesired)
+export const renewCertificatesBeforeJoins = unlessLayoutComesFirst(
+  ({ currentLayoutDesired, observed, now }) =>
+    stepFromPlannerResult(planCertificatesBeforeJoins(currentLayoutDesired, observed, now)),
+)
 
-export const renewCertificatesBeforeJoins: CheckOrRepairPhase = ({
-  currentLayoutDesired,
-  needsLayoutFirst,
-  observed,
-  now,
-}) =>
-  needsLayoutFirst
-    ? undefined
-    : stepFromPlannerResult(planCertificatesBeforeJoins(currentLayoutDesired, observed, now))
+/** Replaces a member whose raft uses an outdated member list. */
+export const replaceMemberWithStaleRaft = unlessLayoutComesFirst(({ currentLayoutDesired, observed, now }) =>
+  stepFromPlannerResult(planOutdatedListRepair(currentLayoutDesired, observed, now)),
+)
 
-export const replaceMemberWithStaleRaft: CheckOrRepairPhase = ({
-  currentLayoutDesired,
-  needsLayoutFirst,
-  observed,
-  now,
-}) =>
-  needsLayoutFirst
-    ? undefined
-    : stepFromPlannerResult(planOutdatedListRepair(currentLayoutDesired, observed, now))
-
+/** Updates the peer URLs of members that already serve at their new address. */
 export const correctMemberList: CheckOrRepairPhase = ({ currentLayoutDesired, observed, addressChanges }) =>
   stepIfPlanned(planAddressCorrection(currentLayoutDesired, observed, addressChanges), currentLayoutDesired)

@@ -1,4 +1,8 @@
-/** The phases that bootstrap a cluster, upgrade it, or restart members with a new CA, address or flags. */
+/**
+ * The phases of a deploy that bootstrap a cluster, upgrade it, or restart members with a new CA, address or
+ * flags. Each plans one step toward `target`, its share of the whole run's `runDesired`, or returns undefined
+ * if it has no work. After an interim step, the run observes the hosts and plans again.
+ */
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import { isLoneMemberUnreachable } from '../adopted/lone-member.js'
@@ -51,7 +55,8 @@ export const restartBeforeMembersChange: ChangePhase = (input) => {
   if (networkFindings(target, observed).length > 0) return undefined
   const step = planCluster(input)
   if (isReadyWithWork(step)) return asInterim(step)
-  return !isReadyWithoutWork(step) && isLoneMemberUnreachable(change.staying, observed) ? step : undefined
+  const isRefused = step.plan.kind === 'blocked'
+  return isRefused && isLoneMemberUnreachable(change.staying, observed) ? step : undefined
 }
 
 /** Certificates come first, because members connect from their new addresses once the first one has moved. */
@@ -70,18 +75,19 @@ export const bootstrapOrRestart: ChangePhase = (input) => {
   const step = planCluster(input)
   const needsTls = step.target.isFinal && pendingTlsSteps(target, observed).length > 0
   if (needsTls && isReadyWithoutWork(step)) return undefined
-  // Once all members have moved, a further step may drop the old source addresses from the certificates.
+  // `sources` are further addresses in a certificate, from which the member's host connects to its peers.
+  // Once all members have moved, another step may drop the old ones.
   const hasSourceAddresses = addressChangesNow.length > 0 && target.members.some(({ sources }) => sources)
   return needsTls || hasSourceAddresses ? asInterim(step) : step
 }
 
 export const enableTls: ChangePhase = (input) => {
   const { target, observed, now } = input
-  const [step] = pendingTlsSteps(target, observed)
-  if (step === undefined) return undefined
+  const [tlsStep] = pendingTlsSteps(target, observed)
+  if (tlsStep === undefined) return undefined
   // The previous phase had nothing to do, but only its target has the release and flags that members keep.
   const { target: currentTarget, logLines } = planCluster(input)
-  const { plan, desired } = planTlsStep(currentTarget, withoutLeavingHosts(target, observed), step, now)
+  const { plan, desired } = planTlsStep(currentTarget, withoutLeavingHosts(target, observed), tlsStep, now)
   return { ...interimStep(plan, desired), logLines }
 }
 
@@ -135,10 +141,10 @@ const planNextTarget = (targets: TargetPath, observed: Observed, options: Change
     const stages = plan.stages.filter(({ kind }) => kind !== 'fetch')
     if (onlyCleansUp({ stages }) && laterTargets.length > 0) continue
     if (bringsMembersBack(plan)) return interimStep(plan, desired)
-    // Plan again after the rolling restart, which may unblock pending raft snapshots.
-    const savesSnapshotsNext =
+    // If members must save raft snapshots but cannot yet, plan again: they may be able to after the restarts.
+    const retriesRaftSnapshots =
       membersIn(plan.stages, 'roll').length > 0 && snapshotsMustWait(desired, observed)
-    const isFinal = laterTargets.length === 0 && !savesSnapshotsNext
+    const isFinal = laterTargets.length === 0 && !retriesRaftSnapshots
     return { plan, target: { ...desired, laterTargets, isFinal }, logLines: [] }
   }
 }

@@ -1,5 +1,7 @@
-/** The stages that create a cluster: prepare the hosts, start all members at once, and finish up. */
-
+/**
+ * The stages that create a cluster: prepare the hosts, start all members at once, and finish up. A stage's
+ * `kind` appears in reports and cannot change, so it may differ from the name of its definition.
+ */
 import type { Layout } from '../../cluster/desired.js'
 import { bootstrapMarkerPath } from '../../cluster/paths.js'
 import { when } from '../findings.js'
@@ -76,7 +78,7 @@ export const prepare: StageDefinition<'prepare'> = {
   description:
     'Creates the user, directories, bootstrap marker, release, certificates and unit on each host.',
   label: { mark: '+', action: ({ act }) => PREPARATION_LABELS[act], noun: 'host' },
-  writes: ({ act }) => act !== 'note-bootstrap',
+  writes: ({ act }) => act !== 'note-bootstrap', // A marker does not count as a change of the host.
   certifies: ({ act }) => act === 'place-certificates',
   plan: ({ desired: { layout }, firstStartHosts }) =>
     firstStartHosts.flatMap((host) => {
@@ -90,7 +92,7 @@ export const prepare: StageDefinition<'prepare'> = {
 }
 
 /**
- * On a full disk, a failed first start leaves a truncated database and no log, which would make each later
+ * On a full disk, a failed first start leaves a truncated database and no WAL, which would make each later
  * start fail.
  */
 const failedStartCleanup = ({
@@ -155,12 +157,9 @@ export const startAll: StageDefinition<'bootstrap'> = {
   label: { mark: '+', action: 'start', noun: 'member' },
   writes: true,
   plan: ({ firstStartHosts }) => {
-    const reasons = [...new Set(firstStartHosts.map(startReason).filter((reason) => reason !== ''))].join(
-      ', ',
-    )
-    return firstStartHosts
-      .filter((host) => startReason(host) !== '')
-      .map(({ member }) => ({ member: member.name, reason: reasons }))
+    const toStart = firstStartHosts.filter((host) => startReason(host) !== '')
+    const reason = [...new Set(toStart.map(startReason))].join(', ')
+    return toStart.map(({ member }) => ({ member: member.name, reason }))
   },
 }
 
@@ -181,7 +180,7 @@ export const requireWal: StageDefinition<'guard'> = {
   kind: 'guard',
   description: 'Waits until each member is active, then makes its unit require the WAL directory.',
   label: { mark: ' ', action: 'wait for', noun: 'member', housekeeping: true },
-  writes: false,
+  writes: false, // Adding this guard does not count as a change of the host.
   plan: ({ firstStartHosts }) =>
     firstStartHosts.map(({ member }) => ({
       member: member.name,

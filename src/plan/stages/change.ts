@@ -55,9 +55,9 @@ export const correct: StageDefinition<'correct'> = {
   plan: ({ changes }) =>
     changes
       .filter((change) => change.fileFixReasons.length > 0)
-      .map(({ member, fileFixReasons: reasons, rewritesUnit, restartCauses }) => ({
+      .map(({ member, fileFixReasons, rewritesUnit, restartCauses }) => ({
         member: member.name,
-        reason: reasons.join('; '),
+        reason: fileFixReasons.join('; '),
         ...(rewritesUnit && !restartCauses.has('unit') && { unit: true }),
       })),
 }
@@ -124,7 +124,7 @@ const orderedRenewals = (changes: readonly MemberChange[]): readonly Renewal[] =
   ].map(({ member, renewalReasons, isCertRejected }) => ({
     member: member.name,
     reason: renewalReasons.join('; '),
-    ...(isCertRejected && { cutOff: isCertRejected }),
+    ...(isCertRejected && { cutOff: true }), // The name of this field in reports.
   }))
 }
 
@@ -210,17 +210,7 @@ export const rollingRestart: StageDefinition<'roll'> = {
   leavesStagedFiles: true,
   affectsMember: true,
   plan: (facts) => {
-    const restarting = changesWithRestart(facts)
-    const inOrder = [
-      ...restarting.filter(({ down }) => down),
-      ...restarting.filter(
-        ({ down, isLeader, linksFixedByRestart }) => !down && !isLeader && linksFixedByRestart !== undefined,
-      ),
-      ...restarting.filter(
-        ({ down, isLeader, linksFixedByRestart }) => !down && !isLeader && linksFixedByRestart === undefined,
-      ),
-      ...restarting.filter(({ down, isLeader }) => !down && isLeader),
-    ]
+    const inOrder = changesWithRestart(facts).toSorted((a, b) => restartRank(a) - restartRank(b))
     return inOrder.map((change) => ({
       member: change.member.name,
       parts: [...change.restartCauses.keys()],
@@ -228,6 +218,12 @@ export const rollingRestart: StageDefinition<'roll'> = {
       ...firstOrLastTurn(change),
     }))
   },
+}
+
+const restartRank = ({ down, isLeader, linksFixedByRestart }: MemberChange): number => {
+  if (down) return 0
+  if (isLeader) return 3
+  return linksFixedByRestart === undefined ? 2 : 1
 }
 
 const firstOrLastTurn = ({ down, isLeader }: MemberChange): Pick<RollingItem, 'turn'> =>

@@ -23,7 +23,7 @@ export interface StageDefinition<K extends StageKind> {
   readonly affectsMember?: true
   /** Set if the stage only finishes earlier work, and is not a change of its own. */
   readonly finishesEarlierWork?: true
-  /** The part of the stage that counts for the plan's digest. By default, its kind and its items do. */
+  /** What the digest, by which a plan is approved, covers of the stage. By default: its kind and items. */
   readonly digestCovers?: 'kind' | 'nothing'
   /**
    * Set if a later step of a run may have this stage although the printed plan lacked it. Such a stage only

@@ -26,7 +26,7 @@ export const compact: StageDefinition<'compact'> = {
   },
 }
 
-/** Selects every database after a compaction, and otherwise those at the threshold and deleted ones. */
+/** Selects all members after a compaction, else those at the threshold or whose database file was deleted. */
 export const defragment: StageDefinition<'defragment'> = {
   kind: 'defragment',
   description: 'Rewrites the database of one member at a time without its unused space, the leader last.',

@@ -1,3 +1,7 @@
+/**
+ * The stages that call etcd's downgrade API. A marker file on the hosts records that a run has enabled a
+ * downgrade. Cancelling and ending one need no approval, so the plan's digest covers nothing of them.
+ */
 import { hasDowngradeMarker } from '../../cluster/observed.js'
 import { minorOf } from '../../cluster/version.js'
 import { downgradeTarget, isMinorDowngrade } from '../release/downgrade.js'
@@ -33,14 +37,14 @@ export const cancelDowngrade: StageDefinition<'cancel-downgrade'> = {
           })),
 }
 
-/** This stage follows the snapshot and the staging, so that a failure there leaves the cluster unchanged. */
+/** This runs after the snapshot and the upload of files, so a failure there leaves the cluster unchanged. */
 export const enableDowngrade: StageDefinition<'enable-downgrade'> = {
   kind: 'enable-downgrade',
   description:
     "Enables etcd's downgrade, and waits until every member has its data in the format of the older minor.",
   label: { mark: '~', action: 'enable the downgrade on', noun: 'member' },
   writes: true,
-  leavesStagedFiles: true,
+  leavesStagedFiles: true, // If it fails, the uploaded files must be removed.
   plan: ({ desired: { members, release }, enablesDowngrade }) =>
     (enablesDowngrade ? members : []).map(({ name }) => ({
       member: name,
@@ -49,8 +53,8 @@ export const enableDowngrade: StageDefinition<'enable-downgrade'> = {
 }
 
 /**
- * A step that undoes a partial downgrade also has this stage, because the hosts keep their marker files until
- * all members run the same minor release.
+ * Runs after the restarts that change the minor version, in either direction: if a partial downgrade is
+ * undone instead of finished, the hosts' marker files must be removed too.
  */
 export const endDowngrade: StageDefinition<'end-downgrade'> = {
   kind: 'end-downgrade',

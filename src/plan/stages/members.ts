@@ -1,5 +1,7 @@
-/** The stages that add, remove, replace and move members, or rebuild a cluster from one member. */
-
+/**
+ * The stages that add, remove, replace and move members, or rebuild a cluster from one member. A stage's
+ * `kind` appears in reports and cannot change, so it may differ from the name of its definition.
+ */
 import type { DirectoryMove } from '../../cluster/paths.js'
 import { UNKNOWN_MEMBER_ID } from '../changes.js'
 import { when } from '../findings.js'
@@ -60,8 +62,8 @@ export const force: StageDefinition<'force'> = {
 }
 
 /**
- * Completes the member list in each member's database. This needs no approval: it changes no membership, and
- * a busy database alone can trigger it.
+ * Completes the member list in each member's database. The plan's approval digest leaves this stage out: it
+ * changes no membership, and a busy database alone can trigger it.
  */
 export const completeStoredMemberList: StageDefinition<'member-rows'> = {
   kind: 'member-rows',

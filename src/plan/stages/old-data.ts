@@ -19,7 +19,10 @@ declare module './planned-work.js' {
   }
 }
 
-/** These deletions are not part of the approved work. An approval only limits them (steps/deletions.ts). */
+/**
+ * Runs in a backup, after its new snapshot is verified. More directories may expire while a plan awaits
+ * approval, so they are not hashed with its work. The approved list is an upper limit (steps/deletions.ts).
+ */
 export const removeOldData: StageDefinition<'remove-old-data'> = {
   kind: 'remove-old-data',
   description: 'Deletes old data directories that have been kept for longer than `remove-old-data`.',

@@ -8,7 +8,7 @@ import type { Difference, Rollout, UpgradePlan } from '../plan.js'
 import type { Item } from '../stage.js'
 import type { MovedMember } from '../state/moved-members.js'
 
-/** A member whose data or log must move to other directories. */
+/** A member whose data or WAL must move to other directories. */
 export interface MemberDataMove {
   readonly member: Member
   /** Empty if the data was moved already, and the member only has to be started. */

@@ -1,3 +1,4 @@
+/** Lists the stages (kinds of work) of each operation in order, and plans them for one step of a run. */
 import type { Operation } from '../../cluster/operations.js'
 import { count } from '../../text.js'
 import type { Stage, StageKind, StageOf } from '../stage.js'
@@ -33,6 +34,7 @@ export interface StageGroup {
 
 const raftSnapshotTitle = (n: number): string => `Save a raft snapshot of ${count(n, 'member')}`
 
+/** A turn is one member's part of a rolling operation, including its hooks. */
 const FINISH_TURNS = {
   title: (n) => `Finish ${count(n, 'turn')} of an earlier run`,
   stages: [finishTurns],

@@ -1,6 +1,7 @@
 /**
- * Decides which members `restart` and `reboot` work on, and in which order. Each member's part is its turn.
- * Marker files on the hosts show which turns an interrupted run has already done.
+ * Decides which members `restart` and `reboot` work on, and in which order. A member's turn consists of
+ * the hook `before-member`, its restart or reboot, and the hook `after-member`. Marker files on the hosts
+ * show how far an interrupted run got. A frozen member has a process that is suspended or hangs.
  */
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -15,7 +16,7 @@ import { hostOf } from '../state/hosts.js'
 
 export interface RestartTurn extends RollingItem {
   /** Set if the host is asked after `before-member` whether it needs a reboot, and is spared otherwise. */
-  readonly ifNeeded?: true
+  readonly ifNeeded?: true // Reboot only if the host reports that it needs a reboot.
   /** The settings that were edited since the member started, and that it gets now. */
   readonly edits?: readonly string[]
 }
@@ -31,12 +32,15 @@ export const bootFactsOf = ({ boots = [] }: Pick<Observed, 'boots'>, name: strin
 const MAX_MARKER_AGE_MS = 20 * 3_600_000
 
 /** Returns the marker file of an unfinished run, unless it is too old or the host's clock was set back. */
-export const recentRestartMarker = ({ note }: BootFacts): RestartMarker | undefined =>
-  note && note.ageMs > -60_000 && note.ageMs < MAX_MARKER_AGE_MS ? note : undefined
+export const recentRestartMarker = ({ note: marker }: BootFacts): RestartMarker | undefined =>
+  marker && marker.ageMs > -60_000 && marker.ageMs < MAX_MARKER_AGE_MS ? marker : undefined
+
+const wasRestarted = (facts: BootFacts): boolean => recentRestartMarker(facts)?.hadEffect === true
+const hasUnfinishedTurn = (facts: BootFacts): boolean => recentRestartMarker(facts)?.isOpen === true
 
 /** Checks whether an unfinished run of this operation has restarted the member, and not ended its turn. */
 export const hasOpenRestartTurn = ({ boots = [] }: Pick<Observed, 'boots'>, name: string): boolean =>
-  boots.some((facts) => facts.member === name && recentRestartMarker(facts)?.hadEffect && facts.note?.isOpen)
+  boots.some((facts) => facts.member === name && wasRestarted(facts) && hasUnfinishedTurn(facts))
 
 export const unknownRebootNeedWarning = ({ member, need }: BootFacts): Message =>
   ofMember(
@@ -72,23 +76,21 @@ const planTurn = (
 ): Omit<RestartTurn, 'member'> | undefined => {
   const { reboot, roll } = desired
   const facts = bootFactsOf(observed, member.name)
-  const { need } = facts
+  const { need: rebootNeed } = facts
   const host = hostOf(observed, member)
   if (!reboot && frozenHostsToRestart(desired, observed).includes(host))
     return { turn: 'first', reason: describeFrozen(host) }
   // After a failed restart, people may edit the files of all members, including those already restarted.
-  const isDone =
-    recentRestartMarker(facts)?.hadEffect === true &&
-    (reboot !== undefined || !hasNewerFiles(desired, observed, member))
+  const isDone = wasRestarted(facts) && (reboot !== undefined || !hasNewerFiles(desired, observed, member))
   if (reboot?.when !== 'needed')
     return isDone
       ? undefined
       : { reason: reboot ? 'reboot-when is always' : 'with its current configuration' }
-  if (isDone && need?.answer !== 'yes') return undefined
+  if (isDone && rebootNeed?.answer !== 'yes') return undefined
   // The hook may install updates that require a reboot.
   if (roll.beforeMember !== '')
     return { ifNeeded: true, reason: 'if it needs that after before-member, which runs in any case' }
-  return need?.answer === 'yes' ? { reason: need.reason } : undefined
+  return rebootNeed?.answer === 'yes' ? { reason: rebootNeed.reason } : undefined
 }
 
 /**
@@ -97,30 +99,26 @@ const planTurn = (
  */
 export const restartTurns = (desired: TargetState, observed: Observed): readonly RestartTurn[] => {
   const leader = observed.cluster?.statuses?.find(({ isLeader }) => isLeader)?.member
-  const rank = ({ member, turn }: RestartTurn): number =>
-    turn === 'first'
-      ? -1
-      : member === leader
-        ? 2
-        : recentRestartMarker(bootFactsOf(observed, member))?.isOpen
-          ? 0
-          : 1
+  const rank = ({ member, turn: position }: RestartTurn): number => {
+    if (position === 'first') return -1
+    if (member === leader) return 2
+    return hasUnfinishedTurn(bootFactsOf(observed, member)) ? 0 : 1
+  }
   return desired.members
-    .flatMap((one): readonly RestartTurn[] => {
-      const [member, turn] = [one.name, planTurn(desired, observed, one)]
-      if (turn === undefined) return []
-      const edits = pendingEdits(desired, observed, one).map(({ description }) => description)
-      return [
-        {
-          member,
-          ...turn,
-          ...(edits.length > 0 && { edits }),
-          ...(member === leader && { turn: 'last' as const }),
-        },
-      ]
+    .flatMap((member): RestartTurn | [] => {
+      const planned = planTurn(desired, observed, member)
+      if (planned === undefined) return []
+      const edits = pendingEdits(desired, observed, member).map(({ description }) => description)
+      return {
+        member: member.name,
+        ...planned,
+        ...(edits.length > 0 && { edits }),
+        ...(member.name === leader && { turn: 'last' as const }),
+      }
     })
     .sort((a, b) => rank(a) - rank(b))
 }
 
+/** Only frozen members are marked to go first. */
 export const frozenMembersIn = (turns: readonly RestartTurn[]): readonly string[] =>
   turns.filter(({ turn }) => turn === 'first').map(({ member }) => member)

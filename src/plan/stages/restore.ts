@@ -1,3 +1,4 @@
+/** The stages of a restore, in order. Each `kind` appears in reports, so its name cannot change. */
 import type { Item, StageKind } from '../stage.js'
 import { PREPARATION_LABELS, preparationItems } from './bootstrap.js'
 import type { PlannedWork, RestoreFacts } from './planned-work.js'
@@ -28,6 +29,7 @@ export const REVERSIBLE_STAGES: readonly StageKind[] = [
   'restore-prove',
 ]
 
+/** Returns a planner with one item for each member in `group`, the members that still need the stage. */
 const itemsForGroup =
   (group: Exclude<keyof RestoreFacts, 'sha256' | 'revokesLeases'>, reason: string) =>
   ({ restore }: PlannedWork): readonly Item[] =>

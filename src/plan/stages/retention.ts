@@ -1,6 +1,8 @@
 /**
  * Decides which older snapshots to delete after a new one. Only this cluster's snapshots on the host of the
- * new one are deleted. The number to keep applies to the whole cluster, whichever host has recorded it.
+ * new one are counted and deleted. Each snapshot has a record, a metadata file beside it, which stores the
+ * input `snapshot-keep`. If that input is not set, its latest value on any host applies. All lists of
+ * snapshots here are sorted newest first.
  */
 import type { KeepSetting, StoredSnapshot } from '../../cluster/data/snapshots.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -19,7 +21,7 @@ export interface Retention {
   /** Absent if none is deleted. */
   readonly deletes?: readonly Deletion[]
   /** The value of an earlier run, which is recorded again with the new snapshot; absent if none counts. */
-  readonly keeps?: KeepSetting
+  readonly keeps?: KeepSetting // The last `snapshot-keep`, if that input is not set now.
 }
 
 /**
@@ -33,27 +35,28 @@ export const planRetention = (
 ): Retention => {
   if (snapshots === undefined || cluster === undefined) return {}
   const ofCluster = snapshots.found.filter(({ clusterId }) => clusterId === cluster.clusterId)
-  const keeps = snapshot.isKeepOmitted ? lastGivenSnapshotKeep(ofCluster) : undefined
-  const rule = !snapshot.isKeepOmitted
-    ? { keep: snapshot.keep, among: ofCluster, reason: `snapshot-keep is ${snapshot.keep}` }
-    : keeps
-      ? { keep: keeps.count, among: ofCluster, reason: `snapshot-keep was last set to ${keeps.count}` }
-      : operation === 'backup'
-        ? { among: ofCluster, ...defaultKeepForBackup(snapshots.found, ofCluster, snapshot.keep) }
-        : {
-            keep: snapshot.keep,
-            among: ofCluster.filter(({ takenBy }) => takenBy === 'deploy'),
-            reason: `snapshot-keep was never set, so ${snapshot.keep} of those that deploys took are kept`,
-          }
+  const lastSetting = snapshot.isKeepOmitted ? lastKeepSetting(ofCluster) : undefined
+  const configuredRule = snapshot.isKeepOmitted
+    ? lastSetting && { keep: lastSetting.count, reason: `snapshot-keep was last set to ${lastSetting.count}` }
+    : { keep: snapshot.keep, reason: `snapshot-keep is ${snapshot.keep}` }
+  const countsAll = configuredRule !== undefined || operation === 'backup'
+  const rule =
+    configuredRule ??
+    (operation === 'backup'
+      ? defaultKeepForBackup(snapshots.found, ofCluster, snapshot.keep)
+      : {
+          keep: snapshot.keep,
+          reason: `snapshot-keep was never set, so ${snapshot.keep} of those that deploys took are kept`,
+        })
   // The new snapshot always stays, even if the clock of another runner was ahead.
-  const surplus = rule.among
-    .filter((stored) => stored.member === member)
+  const surplus = ofCluster
+    .filter((stored) => stored.member === member && (countsAll || stored.takenBy === 'deploy'))
     .slice(rule.keep - 1)
     .filter(({ inUse }) => !inUse)
     .reverse()
   // While members have diverged, an older snapshot may be the only correct one, so none is deleted. An unread
   // host or a lost record may hide a larger `snapshot-keep`, so at most one is deleted then.
-  const unrecorded = snapshot.isKeepOmitted ? snapshotWithLostRecord(ofCluster, keeps) : undefined
+  const unrecorded = snapshot.isKeepOmitted ? snapshotWithLostRecord(ofCluster, lastSetting) : undefined
   const isUnsure =
     unrecorded !== undefined || (snapshot.isKeepOmitted && snapshots.hostsRead < snapshots.hosts)
   const reason = unrecorded
@@ -62,24 +65,26 @@ export const planRetention = (
   const toDelete = cluster.divergence ? [] : isUnsure ? surplus.slice(0, 1) : surplus
   return {
     ...(toDelete.length > 0 && { deletes: toDelete.map(({ path }) => ({ path, reason })) }),
-    ...(keeps && { keeps }),
+    ...(lastSetting && { keeps: lastSetting }),
   }
 }
 
 /**
- * Returns a snapshot whose record is missing or empty, and may have held a newer `snapshot-keep`. Earlier
- * releases did not sync the record. Snapshots from before the first record never had one.
+ * Returns a snapshot whose record is missing or empty, and may have held a newer `snapshot-keep`. Older
+ * versions of etcd-deploy did not fsync the record. Snapshots from before the first record never had one.
  */
 const snapshotWithLostRecord = (
   ofCluster: readonly StoredSnapshot[],
-  keeps: KeepSetting | undefined,
+  lastSetting: KeepSetting | undefined,
 ): StoredSnapshot | undefined => {
-  const since = keeps?.time ?? ofCluster.findLast(({ release }) => release !== '')?.time
+  // A snapshot's etcd release is known only from its record.
+  const hasRecord = ({ release }: StoredSnapshot): boolean => release !== ''
+  const since = lastSetting?.time ?? ofCluster.findLast(hasRecord)?.time
   if (since === undefined) return undefined
-  return ofCluster.find(({ release, time }) => release === '' && Date.parse(time) > Date.parse(since))
+  return ofCluster.find((stored) => !hasRecord(stored) && Date.parse(stored.time) > Date.parse(since))
 }
 
-const lastGivenSnapshotKeep = (snapshots: readonly StoredSnapshot[]): KeepSetting | undefined =>
+const lastKeepSetting = (snapshots: readonly StoredSnapshot[]): KeepSetting | undefined =>
   snapshots.flatMap(({ keep }) => keep ?? []).sort((a, b) => Date.parse(b.time) - Date.parse(a.time))[0]
 
 /**
@@ -94,7 +99,7 @@ const defaultKeepForBackup = (
 ) => {
   const since = ofCluster.at(-1)?.time ?? ''
   const currentIds = new Set(all.filter(({ time }) => time > since).map(({ clusterId }) => clusterId))
-  const former = lastGivenSnapshotKeep(all.filter(({ clusterId }) => !currentIds.has(clusterId)))
+  const former = lastKeepSetting(all.filter(({ clusterId }) => !currentIds.has(clusterId)))
   return former !== undefined && former.count > defaultKeep
     ? {
         keep: former.count,

@@ -17,9 +17,8 @@ declare module '../stage.js' {
 }
 
 /**
- * Raft snapshots are saved before any restart, but after members are added or removed. They need no approval:
- * they restart nothing, and etcd may have saved them by itself since the plan was made. A downgrade saves
- * them too.
+ * Saves raft snapshots before any restart. The plan's approval digest leaves this stage out: it restarts
+ * nothing, and etcd may have saved them by itself since the plan was made.
  */
 export const saveSnapshots: StageDefinition<'save-snapshots'> = {
   kind: 'save-snapshots',
@@ -30,20 +29,18 @@ export const saveSnapshots: StageDefinition<'save-snapshots'> = {
   digestCovers: 'nothing',
   plan: (facts) => {
     const { desired, observed, membership, listedAtOldAddress } = facts
+    // Enabling a downgrade makes the members save raft snapshots anyway.
     const need = facts.enablesDowngrade ? undefined : raftSnapshotsNeeded(observed)
     const reason =
       need?.reason ?? (oldWalPrecaution(desired, observed, facts.upgrade) === 'save' && BEFORE_37)
+    // If this step changes the member list, the snapshots must be saved after that change.
     if (!reason || listedAtOldAddress || changesMemberList(membership) || snapshotObstacle(desired, observed))
       return []
     return desired.members.map(({ name }) => ({ member: name, reason }))
   },
 }
 
-/**
- * A later restart could undo a membership change, including one from before the upgrade to 3.6. If the run
- * has further steps, the next observation of the hosts shows whether snapshots are needed first. A staged
- * upgrade saves them in its last stage, because all members must run 3.6.
- */
+/** Otherwise a later restart could undo a membership change, even one from before the upgrade to 3.6. */
 export const lateSaveSnapshots: StageDefinition<'late-save-snapshots'> = {
   kind: 'late-save-snapshots',
   description: 'Saves raft snapshots after a change of members or an upgrade to 3.6.',
@@ -53,13 +50,15 @@ export const lateSaveSnapshots: StageDefinition<'late-save-snapshots'> = {
   plan: (facts) => {
     const { desired, laterReleases, observed, membership, upgrade } = facts
     const { version } = desired.release
+    // If further releases follow, the next observation shows whether snapshots are needed. If `stop-after`
+    // holds members back (`rollout`), the run that upgrades the last member saves them: all must run 3.6.
     if (!hasStaleRaftBug(version) || laterReleases.length > 0 || facts.rollout) return []
     if (upgrade?.from.some(({ version: from }) => minorOf(from) !== minorOf(version))) {
       return desired.members.map(({ name }) => ({ member: name, reason: AFTER_UPGRADE }))
     }
     const { cluster } = observed
     if (membership === undefined || cluster === undefined || !changesMemberList(membership)) return []
-    // Between the stages of an upgrade to 3.7, the members run different minor versions.
+    // During a paused upgrade to 3.7, the members run different minor versions.
     if (cluster.statuses?.some((status) => !hasStaleRaftBug(status.version))) return []
     const joining = membership.joining.map(({ member }) => member.name)
     return desired.members

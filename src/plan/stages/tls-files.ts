@@ -9,7 +9,7 @@ declare module '../stage.js' {
   }
 }
 
-/** No member uses these files before its restart, so nothing has to be rolled back. */
+/** Runs in `listen`, the first step to TLS. The files are unused until a restart, and need no rollback. */
 export const tlsFiles: StageDefinition<'tls-files'> = {
   kind: 'tls-files',
   description: 'Gives members that serve plain HTTP their first CA file, key and certificate.',

@@ -1,27 +1,34 @@
+/*
+ * `expect-plan` approves a plan by its digest. The digest's part `work` hashes the plan without its
+ * deletions, and must match. Two other parts only limit the deletions: `snapshots` is the number of snapshots
+ * in hexadecimal, and `oldData` is a hash of the old data directories.
+ */
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { ReadyPlan } from '../plan.js'
 import { type Deletions, deletionsOf, possibleEarlierRemovals, oldDataHash } from './deletions.js'
 import { toDigestPart, parseDigest } from './digest-format.js'
 import { digestedFacts, type FirstStepTarget, workHash } from './digest.js'
-import { deletionsInLegacyDigest } from './plain-digest.js'
+import { deletionsInLegacyDigest } from './legacy-digest.js'
 
 /** Returns what a plan may delete if `digest` (from `expect-plan`) approves it; undefined if it does not. */
 export const approvedDeletions = (
   digest: string,
   { plan, target }: { readonly plan: ReadyPlan; readonly target: FirstStepTarget },
-  request: Desired,
+  runDesired: Desired,
   observed: Observed,
 ): Deletions | undefined => {
-  const facts = digestedFacts(plan, target, { runDesired: request, hosts: observed.hosts })
-  const hashOfWork = workHash(facts, request)
-  // A legacy digest (plain-digest.ts) has a valid checksum by chance once in 65,536 times.
-  const parts = digest === hashOfWork ? undefined : parseDigest(digest)
-  if (parts?.work !== toDigestPart('work', hashOfWork))
+  const facts = digestedFacts(plan, target, { runDesired, hosts: observed.hosts })
+  const expectedHash = workHash(facts, runDesired)
+  // A digest from 1.1.0 or earlier may be just this hash. Do not parse it: its last digits may form a valid
+  // checksum by chance, once in 65,536 times.
+  const parts = digest === expectedHash ? undefined : parseDigest(digest)
+  if (parts?.work !== toDigestPart('work', expectedHash))
     return deletionsInLegacyDigest(digest, plan, facts, observed)
+  // More directories may have expired since the approval, so look for the subset that was approved.
   const oldData = possibleEarlierRemovals(deletionsOf(plan).oldData, observed).find(
     (removals) => toDigestPart('oldData', oldDataHash(removals)) === parts.oldData,
   )
-  // Nothing matches if another backup has deleted some of the approved directories.
+  // No subset matches if another run has deleted some of those directories. Then none is deleted.
   return { snapshotCount: parseInt(parts.snapshots, 16), oldData: oldData ?? [] }
 }

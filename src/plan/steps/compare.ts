@@ -6,7 +6,7 @@ import { STAGES } from '../stages/planners.js'
 
 /**
  * Checks whether a stage in a later step of a run may be applied only if the printed plan has shown it. That
- * holds for every stage that restarts a member.
+ * holds for every stage that restarts a member, and for none that the approval digest leaves out.
  */
 const needsApproval = ({ kind }: Stage): boolean =>
   STAGES[kind].digestCovers !== 'nothing' && !STAGES[kind].needsNoApproval
@@ -60,6 +60,7 @@ const actionsInStage = (stage: Stage): readonly Action[] => {
   return stage.items.map(({ reason, ...item }) => ({
     key: JSON.stringify([
       kind === stage.kind ? toReportedStage(stage).kind : kind,
+      // `cutOff` (peers reject the member's certificate) is a reason, and does not change the action.
       Object.entries(item)
         .filter(([name]) => name !== 'cutOff')
         .sort(([a], [b]) => (a < b ? -1 : 1)),

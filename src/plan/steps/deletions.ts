@@ -65,34 +65,29 @@ export const limitDeletions = (plan: ReadyPlan, approved: Deletions): ReadyPlan 
 export const limitDeletionsToShown = (plan: ReadyPlan, shown: RunStep | undefined): ReadyPlan => {
   const listed = deletionsIn(shown?.stages ?? [])
   const first = plan.stages.flatMap((stage) => limitedStage(stage, listed))
-  return withStages(
-    plan,
-    stepsIn(plan)
-      .map(({ stages }) => stages)
-      .with(0, first),
-    'its plan',
-  )
+  const stagesOfSteps = stepsIn(plan).map(({ stages }) => stages)
+  return withStages(plan, stagesOfSteps.with(0, first), 'its plan')
 }
 
 /** Replaces the stages of each step, and adds a note about what they no longer delete. */
 const withStages = (
   plan: ReadyPlan,
   stagesOfSteps: readonly (readonly Stage[])[],
-  limit: string,
+  planName: string,
 ): ReadyPlan => {
   const [before, after] = [deletionsOf(plan), deletionsIn(stagesOfSteps.flat())]
   const snapshots = before.snapshotCount - after.snapshotCount
   const directories = countDirectories(before) - countDirectories(after)
-  const kept = [
+  const spared = [
     ...(snapshots > 0 ? [count(snapshots, 'older snapshot')] : []),
     ...(directories > 0 ? [`${count(directories, 'folder')} of old data`] : []),
   ]
-  if (kept.length === 0) return plan
-  const note = `this run keeps ${kept.join(' and ')} that ${limit} does not delete`
+  if (spared.length === 0) return plan
+  const note = `this run keeps ${spared.join(' and ')} that ${planName} does not delete`
   const first = { stages: stagesOfSteps[0]!, notes: [...(plan.notes ?? []), note] }
-  const steps = plan.steps?.map((step, at) => ({
+  const steps = plan.steps?.map((step, index) => ({
     ...step,
-    ...(at === 0 ? first : { stages: stagesOfSteps[at]! }),
+    ...(index === 0 ? first : { stages: stagesOfSteps[index]! }),
   }))
   return { ...plan, ...first, ...(steps && { steps }) }
 }

@@ -1,7 +1,7 @@
 /*
- * The digest is the hash by which `expect-plan` approves a plan. Besides stages and units, it covers what
- * executors take from the inputs. Each part is present only if the plan writes such contents, so that an
- * unused input cannot void an approval.
+ * Selects the inputs that go into a digest, the hash by which `expect-plan` approves a plan. These inputs
+ * decide what a run writes (certificates, binaries, snapshots), but do not show in its stages and units.
+ * The keys of the returned objects are hashed, so they must never be renamed.
  *
  * Certificate and snapshot fields are excluded by name, so a new one is covered by default.
  * docs/develop/digest-inputs.md lists the inputs that are excluded on purpose.
@@ -21,8 +21,8 @@ export interface PlanInputs extends Pick<Observed, 'hosts'> {
 }
 
 /**
- * Returns those contents for a whole run. They come from `request`, because the target of the first step may
- * still have the old CA, subject or members.
+ * Returns the inputs for the files that this plan writes, and no others, so that an unused input cannot void
+ * an approval. They come from `runDesired`, because the first step may keep the old CA, subject or members.
  */
 export const digestedWrittenInputs = (plan: ReadyPlan, { runDesired, hosts }: PlanInputs): object => {
   const stages = allStages(plan)
@@ -45,30 +45,31 @@ export const digestedWrittenInputs = (plan: ReadyPlan, { runDesired, hosts }: Pl
   }
 }
 
-/** Returns the inputs that decide what members and snapshots contain, whichever stages a plan has. */
-export const digestedRestoreInputs = (request: Desired): object => ({
-  etcd: request.etcd,
-  layout: request.layout,
-  leftOut: request.unsetInputs,
+/** Returns the inputs that an interrupted restore must be resumed with, whichever stages are left. */
+export const digestedRestoreInputs = (desired: Desired): object => ({
+  etcd: desired.etcd,
+  layout: desired.layout,
+  leftOut: desired.unsetInputs,
   // A restore may be finished without a lost host, and compares its members by itself.
-  certificates: certificateContents({ ...request, members: [] }),
-  listen: [...new Set(request.members.flatMap(({ listen = [] }) => listen))].sort(),
-  snapshot: request.snapshot.when,
-  archives: [request.release.archiveSha256, request.release.downloadBaseUrl],
-  ...snapshotSettings(request, false),
+  certificates: certificateContents({ ...desired, members: [] }),
+  listen: [...new Set(desired.members.flatMap(({ listen = [] }) => listen))].sort(),
+  snapshot: desired.snapshot.when,
+  archives: [desired.release.archiveSha256, desired.release.downloadBaseUrl],
+  ...snapshotSettings(desired, false),
 })
 
-const certificateContents = (request: Desired): object => {
+const certificateContents = (desired: Desired): object => {
   // `rotation` and `renewBeforeMs` only select stages. The issuer needs `ca-key`, which a plan may lack.
-  const { rotation, renewBeforeMs, issuerPem, clients, ...contents } = request.certificates
+  const { rotation, renewBeforeMs, issuerPem, clients, ...contents } = desired.certificates
   return {
     ...contents,
     sans: contents.sans.toSorted(),
-    members: request.members.map(({ ssh, detours, ...addresses }) => addresses),
-    // An adopted member's certificate is copied, except for the inputs that are set.
-    ...(request.adoptedLayouts && {
+    // `ssh` and `detours` (local routes behind NAT) only say how to reach a member.
+    members: desired.members.map(({ ssh, detours, ...addresses }) => addresses),
+    // A certificate that another tool installed is copied, except for the inputs that are set.
+    ...(desired.adoptedLayouts && {
       given: RETAINED_INPUTS.filter(
-        (input) => input.startsWith('certificate-') && isInputSet(request, input),
+        (input) => input.startsWith('certificate-') && isInputSet(desired, input),
       ),
       // Its client and peer certificates may be due at different times, which the stages do not show.
       renewBeforeMs,

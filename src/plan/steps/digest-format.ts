@@ -6,12 +6,12 @@ import { sha256 } from '../differences/text-diff.js'
 
 /** The parts in order, with their numbers of digits. A checksum fills the remaining four. */
 const WIDTHS = {
-  work: 40,
+  work: 40, // The plan without its deletions.
   /** The number of snapshots that the plan deletes. Every other part is the start of a hash. */
   snapshots: 3,
-  oldData: 5,
-  release: 3,
-  version: 3,
+  oldData: 5, // The old data directories that the plan deletes.
+  release: 3, // The version of etcd-deploy.
+  version: 3, // The input `version`, which is etcd's.
   hosts: 3,
   otherInputs: 3,
 } as const
@@ -34,7 +34,7 @@ export const formatDigest = (parts: DigestParts): string => {
   return (text + sha256(text)).slice(0, LENGTH)
 }
 
-/** Returns undefined for a digest that was mistyped, or is a plain SHA-256 of 1.1.0 or earlier. */
+/** Returns undefined for a mistyped digest, or a single SHA-256 from etcd-deploy 1.1.0 or earlier. */
 export const parseDigest = (digest: string): DigestParts | undefined => {
   let end = 0
   const parts = Object.fromEntries(

@@ -1,8 +1,9 @@
+/** Computes the digest by which `expect-plan` approves a plan. Hashed keys must never be renamed. */
 import type { Desired } from '../../cluster/desired.js'
 import type { TargetState, Target } from '../../cluster/target.js'
 import { sha256 } from '../differences/text-diff.js'
 import { wantedUnit } from '../differences/unit.js'
-import type { Plan, ReadyPlan } from '../plan.js'
+import type { Plan, ReadyPlan, RunStep } from '../plan.js'
 import { toReportedStage, membersIn, type Stage } from '../stage.js'
 import { STAGES } from '../stages/planners.js'
 import { canonicalJson, hashOf } from './canonical-json.js'
@@ -15,6 +16,7 @@ import type { DigestOrigin } from './digest-origin.js'
 /** The target of a plan's first step. A plan with one step needs no intermediate targets. */
 export type FirstStepTarget = TargetState & Partial<Target>
 
+/** The origin hashes the inputs and etcd-deploy's version, only to explain why a digest differs. */
 const NO_ORIGIN: DigestOrigin = { release: '', version: '', hosts: '', otherInputs: '' }
 
 /**
@@ -26,19 +28,20 @@ const NO_ORIGIN: DigestOrigin = { release: '', version: '', hosts: '', otherInpu
 export const planDigest = (
   plan: Plan,
   target: FirstStepTarget,
-  from: PlanInputs,
+  inputs: PlanInputs,
   origin = NO_ORIGIN,
 ): string => {
   if (plan.kind === 'blocked') return ''
   const { snapshotCount, oldData } = deletionsOf(plan)
   return formatDigest({
-    work: workHash(digestedFacts(plan, target, from), from.runDesired),
+    work: workHash(digestedFacts(plan, target, inputs), inputs.runDesired),
     snapshots: Math.min(snapshotCount, MAX_SNAPSHOTS).toString(16),
     oldData: oldDataHash(oldData),
     ...origin,
   })
 }
 
+/** Returns the `work` part of a digest, from the result of `digestedFacts`. */
 export const workHash = (facts: object, { removeOldDataMs }: Desired): string =>
   hashOf({ ...facts, removeOldDataMs })
 
@@ -46,12 +49,12 @@ export const workHash = (facts: object, { removeOldDataMs }: Desired): string =>
  * Returns the SHA-256 of the settings in the inputs. The plan of an interrupted restore changes as it makes
  * progress, so its approval is tied to this digest instead.
  */
-export const restoreInputsDigest = (request: Desired): string => hashOf(digestedRestoreInputs(request))
+export const restoreInputsDigest = (desired: Desired): string => hashOf(digestedRestoreInputs(desired))
 
 /** Raising this voids every approval. */
 const DIGEST_SCHEMA = 2
 
-/** A new fact must be absent by default, or the digests of earlier releases become invalid. */
+/** A new fact must be absent by default, or digests from earlier versions of etcd-deploy become invalid. */
 export const digestedFacts = (
   plan: ReadyPlan,
   target: FirstStepTarget,
@@ -78,7 +81,8 @@ export const digestedFacts = (
 })
 
 export const digestedStages = ({ stages }: ReadyPlan): readonly Stage[] => {
-  // The released digests of `restart` and `reboot` cover `finish-turns`.
+  // Published versions of etcd-deploy hash `finish-turns` (finishing an interrupted member) in `restart` and
+  // `reboot`. Only those operations have the stage `forget-turns`, which deletes their progress markers.
   const isRestart = membersIn(stages, 'forget-turns').length > 0
   return stages.filter(
     ({ kind }) => STAGES[kind].digestCovers !== 'nothing' || (isRestart && kind === 'finish-turns'),
@@ -87,11 +91,12 @@ export const digestedStages = ({ stages }: ReadyPlan): readonly Stage[] => {
 
 /**
  * Returns what the digest covers of the steps after the first. For steps that only follow an upgrade path or
- * a CA rotation, that is their release and phase. For any other run it is also every action.
+ * a CA rotation, that is their etcd version and CA step. For any other run it is also every action.
  */
 const digestedLaterSteps = ({ steps = [] }: ReadyPlan, laterTargets: readonly TargetState[]): object => {
   const laterSteps = steps.slice(1)
-  const followsOnlyTargets =
+  // A step of an upgrade or rotation has its own target, ends with a health check, and changes no user.
+  const isUpgradeOrRotation =
     laterSteps.length <= laterTargets.length &&
     laterSteps.every(({ stages }) => membersIn(stages, 'verify').length > 0) &&
     laterSteps.every(({ stages }) => membersIn(stages, 'users', 'authentication').length === 0)
@@ -100,26 +105,24 @@ const digestedLaterSteps = ({ steps = [] }: ReadyPlan, laterTargets: readonly Ta
   )
   return {
     ...(later.length > 0 && { later }),
-    ...(!followsOnlyTargets && {
-      steps: laterSteps.map((step) =>
-        actionsIn(step)
-          .map(({ key }) => key)
-          .sort(),
-      ),
-    }),
+    ...(!isUpgradeOrRotation && { steps: laterSteps.map(sortedActionKeys) }),
   }
 }
 
-/** Returns what stages do and where, without reasons. The same work gives the same text. */
+const sortedActionKeys = (step: RunStep): readonly string[] =>
+  actionsIn(step)
+    .map(({ key }) => key)
+    .sort()
+
+/** Returns what stages do and where, as JSON without reasons. The same work gives the same text. */
 export const workFingerprint = (stages: readonly Stage[]): string =>
   canonicalJson(stages.map((stage) => [toReportedStage(stage).kind, ...digestedItems(stage)]))
 
-/** Returns a stage's items as sorted JSON without short-lived fields; none if only its kind counts. */
+/** Fields of items that only explain, order or group the work, and may differ between two equal plans. */
+const UNHASHED_FIELDS = { reason: undefined, turn: undefined, cutOff: undefined, among: undefined }
+
+/** Returns a stage's items as sorted JSON; none if the digest covers only the stage's kind. */
 const digestedItems = ({ kind, items }: Stage): readonly string[] =>
   STAGES[kind].digestCovers === 'kind'
     ? []
-    : items
-        .map((item) =>
-          canonicalJson({ ...item, reason: undefined, turn: undefined, cutOff: undefined, among: undefined }),
-        )
-        .sort()
+    : items.map((item) => canonicalJson({ ...item, ...UNHASHED_FIELDS })).sort()

@@ -1,7 +1,8 @@
 /*
- * The forecast is what an observation of the hosts will show once a step has succeeded. Facts that no stage
- * changes are carried over. Facts that cannot be known, such as raft snapshots, are left out, which the
- * planner reads as "no objection". Every step is checked again against the real hosts before it begins.
+ * Predicts what an observation of the hosts will show once a step of a run has succeeded, so that the next
+ * step can be planned in advance. Facts that no stage changes are carried over. Facts that become outdated or
+ * cannot be known, such as raft snapshots, are dropped by destructuring, and the planner reads their absence
+ * as "no objection". Every step is checked again against the real hosts before it begins.
  */
 import type { SnapshotListing, StoredSnapshot } from '../../cluster/data/snapshots.js'
 import { type Desired, stayingAndLeavingMembers, desiredFor } from '../../cluster/desired.js'
@@ -40,26 +41,17 @@ export interface StepWork extends Pick<ReadyPlan, 'stages' | 'units'> {
   readonly target: Desired
 }
 
-/** An observed state in which a cluster answers. No other state can be forecast. */
+/** An observed state in which a cluster answers. Nothing can be predicted from any other state. */
 type ReachableCluster = Observed & { readonly cluster: ClusterObserved }
 
-/**
- * Returns what an observation of the hosts and the cluster will show once a step has succeeded. The function
- * is pure.
- */
 export const predictObservedAfter = (observed: ReachableCluster, step: StepWork): Observed => {
   const { cluster, upgrade = {}, silentMembers = [], deniedAccess = [], users, usersUnread } = observed
   const members = memberListAfter(observed, step)
   const hosts = observed.hosts.map((host) => {
     const member = stayingAndLeavingMembers(step.target).find(({ name }) => name === host.member)
-    return member
-      ? hostAfter(host, {
-          ...step,
-          target: desiredFor(step.target, member),
-          member,
-          cluster: { ...cluster, members },
-        })
-      : host
+    if (!member) return host
+    const target = desiredFor(step.target, member)
+    return hostAfter(host, { ...step, target, member, cluster: { ...cluster, members } })
   })
   const serving = servingAfter(step)
   const renewedMembers = membersWithNewCertificate(step.stages)
@@ -76,11 +68,7 @@ export const predictObservedAfter = (observed: ReachableCluster, step: StepWork)
   return {
     hosts: withLivePeers(withMarkers, members, serving),
     links: observed.links.filter(({ to }) => !serving.includes(to)),
-    cluster: {
-      ...cluster,
-      members,
-      ...(statuses && { statuses }),
-    },
+    cluster: { ...cluster, members, ...(statuses && { statuses }) },
     silentMembers: silentMembers.filter(({ member }) => !serving.includes(member)),
     // A new certificate may have a name that etcd's authentication accepts.
     deniedAccess: deniedAccess.filter(
@@ -136,7 +124,10 @@ const snapshotsAfter = (
   return { ...listing, found: [...added, ...found.filter((stored) => !isDeleted(stored))] }
 }
 
-/** Stages that end with a new process of the member. */
+/** Stages that remove members from the member list: those that are down, and those that serve. */
+const REMOVING_STAGES: readonly StageKind[] = ['take-out', 'remove']
+
+/** Stages that end with a new process of the member: a join, a move of its data, a rolling restart. */
 const STARTING_STAGES: readonly StageKind[] = ['join', 'relocate', 'roll']
 
 /**
@@ -153,7 +144,7 @@ const memberListAfter = (
   const removed = stages.flatMap((stage) =>
     stage.kind === 'take-out' || stage.kind === 'remove' ? stage.items.map(({ id }) => id) : [],
   )
-  const rows = new Map(cluster.members.filter(({ id }) => !removed.includes(id)).map((row) => [row.id, row]))
+  const byId = new Map(cluster.members.filter(({ id }) => !removed.includes(id)).map((row) => [row.id, row]))
   const published = membersIn(stages, 'join', 'roll', 'readdress')
   for (const { name, peerUrl, clientUrl } of target.members.filter(({ name }) => published.includes(name))) {
     const known = [
@@ -161,10 +152,10 @@ const memberListAfter = (
       hosts.find(({ member }) => member === name)?.dataIdentity?.memberId,
     ]
     // etcd derives a new member's ID from the time at which it is added, so this is a placeholder.
-    const id = known.find((candidate) => candidate !== undefined && rows.has(candidate)) ?? `(new ${name})`
-    rows.set(id, { id, name, peerUrls: [peerUrl], clientUrls: [clientUrl], isLearner: false })
+    const id = known.find((candidate) => candidate !== undefined && byId.has(candidate)) ?? `(new ${name})`
+    byId.set(id, { id, name, peerUrls: [peerUrl], clientUrls: [clientUrl], isLearner: false })
   }
-  return [...rows.values()]
+  return [...byId.values()]
 }
 
 /** The leader is assumed to stay the same. */
@@ -173,7 +164,7 @@ const statusesAfter = (
   hosts: readonly HostObserved[],
   step: StepWork,
 ): readonly MemberStatus[] => {
-  const removed = membersIn(step.stages, 'take-out', 'remove')
+  const removed = membersIn(step.stages, ...REMOVING_STAGES)
   const started = membersIn(step.stages, ...STARTING_STAGES)
   const serving = servingAfter(step)
   return hosts.flatMap(({ member, binaries }) => {
@@ -186,7 +177,7 @@ const statusesAfter = (
 }
 
 /**
- * Forecasts that each host is connected to all other members that are up, as the step's health checks ensure.
+ * Predicts that each host is connected to all other members that are up, as the step's health checks ensure.
  * The hosts are unchanged if `serving` is empty, because the step then checks no member.
  */
 const withLivePeers = (
@@ -213,12 +204,12 @@ const upgradeFactsAfter = (
   cluster: ClusterObserved,
   { stages, target }: StepWork,
 ): UpgradeFacts => {
-  const { v2 = [], rows = [] } = facts
-  const replaced = membersIn(stages, 'take-out', 'remove', 'join')
+  const { v2 = [], rows: storedMemberLists = [] } = facts
+  const replaced = membersIn(stages, ...REMOVING_STAGES, 'join')
   const hasRestarts = membersIn(stages, 'roll').length > 0
   const savesSnapshot = hasRestarts && target.etcd.args.includes(TEMPORARY_SNAPSHOT_COUNT)
-  const completed = [...replaced, ...membersIn(stages, 'member-rows')]
-  // A restart clears v2 data from the log, but never from the store. v2 requests that were found in the log
+  const withCompleteList = [...replaced, ...membersIn(stages, 'member-rows')]
+  // A restart clears v2 data from the WAL, but never from the store. v2 requests that were found in the WAL
   // also need the raft snapshot that members write with the temporary `--snapshot-count`.
   const remaining = v2.filter(
     (fact) =>
@@ -229,8 +220,8 @@ const upgradeFactsAfter = (
   return {
     ...facts,
     v2: [...remaining, ...others.map(({ name }) => ({ member: name, kind: 'none', reason: '' }) as const)],
-    rows: rows.filter(
-      (stored) => !completed.includes(stored.member) && !sameMembers(stored.rows, cluster.members),
+    rows: storedMemberLists.filter(
+      (stored) => !withCompleteList.includes(stored.member) && !sameMembers(stored.rows, cluster.members),
     ),
   }
 }
@@ -243,10 +234,7 @@ interface HostWork extends StepWork {
 
 type Effect = (host: HostObserved, work: HostWork) => HostObserved
 
-/**
- * Forecasts a host's facts after a step, from the stages that work on it, or from the `setup` of its unit if
- * it has one. Always drops `unconfirmed`, `downgradeNote` and `raftMembers`.
- */
+/** Predicts a host's facts after a step, from the stages that work on it. */
 const hostAfter = (
   { unconfirmed, hasDowngradeMarker, raftMembers, ...host }: HostObserved,
   work: HostWork,
@@ -254,7 +242,9 @@ const hostAfter = (
   const isIn = (...kinds: readonly StageKind[]): boolean =>
     membersIn(work.stages, ...kinds).includes(host.member)
   const items = work.stages.flatMap((stage) => stage.items.filter(({ member }) => member === host.member))
-  const parts = items.flatMap((item) => ('parts' in item ? item.parts : []))
+  const restartCauses = items.flatMap((item) => ('parts' in item ? item.parts : []))
+  const rewritesUnit = restartCauses.includes('unit') || items.some((item) => 'unit' in item)
+  // A new member of a cluster that another tool installed is set up like the others, by a plan of its own.
   const setup = work.units.find(({ member }) => member === host.member)?.adoptedSetup
   if (setup) {
     const prepared = { ...(setup.installation ? withRelease(host, work) : host), ...setup.predictedFacts }
@@ -263,16 +253,16 @@ const hostAfter = (
   const effects: readonly (readonly [applies: boolean, Effect])[] = [
     [isIn('resume', 'revert-leftovers', ...STARTING_STAGES), withoutRecordedDependents],
     [host.unfinishedTurns !== undefined, withoutEndedTurns],
-    [parts.includes('layout'), withNewLayout],
-    [isIn('join', 'tools') || parts.includes('release'), withRelease],
-    [isIn('join') || parts.includes('ca'), withCa],
+    [restartCauses.includes('layout'), withNewLayout],
+    [isIn('join', 'tools') || restartCauses.includes('release'), withRelease],
+    [isIn('join') || restartCauses.includes('ca'), withCa],
     [membersWithNewCertificate(work.stages).includes(host.member), withNewCertificate],
     [isIn('tls-files'), (plain, { target }) => (isAdopted(plain) ? withAddedTlsFiles(plain, target) : plain)],
-    [isIn('join', 'relocate') || parts.includes('unit') || items.some((item) => 'unit' in item), withUnit],
+    [isIn('join', 'relocate') || rewritesUnit, withUnit],
     [isIn('join', 'relocate', 'correct'), withDataAndEnabled],
-    [isIn('correct'), withPrivateKey],
+    [isIn('correct'), withProtectedKey], // This stage fixes file modes and owners, including the key's.
     [isIn(...STARTING_STAGES), withNewProcess],
-    [isIn('retire'), withoutMember],
+    [isIn('retire'), withoutMember], // This stage stops a removed member's service.
     [isIn('revert-authentication'), ({ unverifiedAuthClusterId, ...undone }) => undone],
     [isIn('confirm'), (confirmed) => ({ ...confirmed, bootstrapMarker: undefined })],
   ]
@@ -282,8 +272,9 @@ const hostAfter = (
   )
 }
 
+/** A turn is one member's part of a rolling operation. An interrupted run may leave it unfinished. */
 const withoutEndedTurns: Effect = ({ unfinishedTurns = [], ...host }, { stages }) => {
-  const ended = membersIn(stages, 'finish-turns', 'take-out', 'remove', ...STARTING_STAGES)
+  const ended = membersIn(stages, 'finish-turns', ...REMOVING_STAGES, ...STARTING_STAGES)
   return { ...host, unfinishedTurns: unfinishedTurns.filter(({ member }) => !ended.includes(member)) }
 }
 
@@ -293,7 +284,7 @@ const withoutRecordedDependents: Effect = ({ service: { notedDependents, ...serv
 })
 
 /**
- * Forecasts a host in its new layout: the old unit is gone, the new paths have the release, CA file, key,
+ * Predicts a host in its new layout: the old unit is gone, the new paths have the release, CA file, key,
  * unit and data, and the service is enabled. `destination` has the facts at the new paths. If it or `adopted`
  * is missing, only outdated facts are dropped.
  */
@@ -302,20 +293,9 @@ const withNewLayout: Effect = ({ adopted, destination, account, handshake, quota
   const { binDir, caDir, binaries, files, exposedParents = [] } = destination
   const { layout } = work.target
   const { environment = { given: [] }, service } = withoutOldUnit({ ...host, adopted }, layout)
-  const moved: HostObserved = {
-    ...host,
-    environment,
-    service,
-    binDir,
-    caDir,
-    binaries,
-    files,
-    exposedParents,
-  }
-  return [withRelease, withCa, withPrivateKey, withUnit, withDataAndEnabled].reduce(
-    (changed, effect) => effect(changed, work),
-    moved,
-  )
+  const moved = { ...host, environment, service, binDir, caDir, binaries, files, exposedParents }
+  const effects = [withRelease, withCa, withProtectedKey, withUnit, withDataAndEnabled]
+  return effects.reduce<HostObserved>((changed, effect) => effect(changed, work), moved)
 }
 
 /** The checksum of a new binary is a placeholder. */
@@ -338,10 +318,10 @@ const withNewCertificate: Effect = ({ handshake, keyPairError, rejectedFrom, ...
   if (host.adopted && work.target.adoptedLayouts) return { ...host, files: withPredictedRenewal(host.files) }
   const certificate = predictedCertificate(work.target, work.member, host.files.ca?.text ?? '')
   const files = { ...host.files, serverCertificate: certificate, peerCertificate: certificate }
-  return withPrivateKey({ ...host, files }, work)
+  return withProtectedKey({ ...host, files }, work)
 }
 
-const withPrivateKey: Effect = (host, { target: { layout } }) => {
+const withProtectedKey: Effect = (host, { target: { layout } }) => {
   const key = { path: tlsFilePaths(layout).serverKey, mode: '600', owner: layout.serviceUser, text: '' }
   return { ...host, files: { ...host.files, serverKey: key, peerKey: key } }
 }
@@ -373,7 +353,7 @@ const withDataAndEnabled: Effect = (host, { target, member, cluster }) => {
   }
 }
 
-/** Forecasts a host whose member has just started on the files that the host has by then. */
+/** Predicts a host whose member has just started on the files that the host has by then. */
 const withNewProcess: Effect = (
   { damaged, deletedOpenFile, inaccessibleData, addresses, stoppedUnitDataDirs, raftSnapshot, ...host },
   { target },
@@ -391,7 +371,7 @@ const withNewProcess: Effect = (
   },
 })
 
-/** Forecasts a host whose service is stopped and disabled, and whose data is moved aside. */
+/** Predicts a host whose service is stopped and disabled, and whose data is moved aside. */
 const withoutMember: Effect = ({
   dataIdentity,
   damaged,
@@ -409,7 +389,7 @@ const withoutMember: Effect = ({
   service: { ...host.service, activeState: 'inactive', subState: 'dead', unitFileState: 'disabled' },
 })
 
-/** Forecasts an adopted member after it was restarted with a new drop-in. */
+/** Predicts an adopted member after it was restarted with a new drop-in. */
 export const withDropIn = (host: AdoptedMember, { text: unitText, config }: PlannedUnit): HostObserved => {
   const { adopted, service } = host
   const paths = overridePaths(adopted.layout)

@@ -1,5 +1,7 @@
-/** Lists the targets that a cluster passes through: intermediate releases, and the steps of a CA rotation. */
-
+/**
+ * Lists the states (targets) that a cluster passes through: intermediate releases, and the steps of a CA
+ * rotation. Some targets set a temporary, low `--snapshot-count`, so that members save a raft snapshot.
+ */
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { TargetState, TargetCertificates } from '../../cluster/target.js'
@@ -62,63 +64,62 @@ export type TargetPath = readonly [TargetState, ...TargetState[]]
  * changes too, members trust both CAs from the first rolling restart on. The old CA is dropped last, on the
  * final release.
  */
-export const targetPathTo = (request: TargetState, observed: Observed, now: Date): TargetPath => {
+export const targetPathTo = (desired: TargetState, observed: Observed, now: Date): TargetPath => {
+  // `stop-after` limits how many members get the new release.
   const upgradesNone =
-    request.stopAfter === 0 || (request.stopAfter === 'all-but-one' && request.members.length === 1)
-  const releases: TargetPath = upgradesNone
-    ? [request]
-    : withTemporaryFlagRemoved(
-        withV2LogCleared(upgradePath(request, observed), request, observed),
-        request,
-        observed,
-      )
-  const caSteps = caChangeSteps(request, observed.hosts, now)
+    desired.stopAfter === 0 || (desired.stopAfter === 'all-but-one' && desired.members.length === 1)
+  const releases: TargetPath = upgradesNone ? [desired] : releasePath(desired, observed)
+  const caSteps = caChangeSteps(desired, observed.hosts, now)
   if (caSteps === undefined) return releases
   const [certificates, ...others] = caSteps
   const [first, ...between] = releases
   return [
     { ...first, certificates },
     ...between.map((target) => ({ ...target, certificates })),
-    ...others.map((step) => ({ ...request, certificates: step })),
+    ...others.map((step) => ({ ...desired, certificates: step })),
   ]
+}
+
+const releasePath = (desired: TargetState, observed: Observed): TargetPath => {
+  const path = addV2CleanupTarget(upgradePath(desired, observed), desired, observed)
+  return addFlagRemovalTarget(path, desired, observed)
 }
 
 /**
  * Returns the intermediate releases that etcd's rules require (etcd/releases/upgrade-rules.ts), followed by
- * `request`. Returns only `request` if none is needed, or if no upgrade path is possible.
+ * `desired`. Returns only `desired` if none is needed, or if no upgrade path is possible.
  */
-const upgradePath = (request: TargetState, observed: Observed): TargetPath => {
-  const { version } = request.release
+const upgradePath = (desired: TargetState, observed: Observed): TargetPath => {
+  const { version } = desired.release
   const from = observed.hosts.map((host) => ({
     member: host.member,
     version: currentVersionOf(host, observed.cluster),
   }))
-  // A member that is down and cannot start on 3.6 is first started on the release of the others.
-  const othersVersion =
-    incompleteMemberListFindings(request, observed).length > 0 ? lowestReportedVersion(observed) : ''
-  if (othersVersion !== '')
-    return [{ ...request, release: { ...request.release, version: othersVersion } }, request]
+  // 3.6 cannot start on an incomplete member list in the database, and only a running member's list can be
+  // completed. So a member that is down with such a list is first started on the release of the others.
+  const hasDownMemberToRepair = incompleteMemberListFindings(desired, observed).length > 0
+  const othersVersion = hasDownMemberToRepair ? lowestReportedVersion(observed) : ''
+  if (othersVersion !== '') return [onVersion(desired, othersVersion), desired]
   const directCheck = checkUpgrade({ from, to: version, flags: [] })
   const [, next = version] = directCheck.ok ? [] : directCheck.path
   // A member that is past the next release would need a downgrade, which a person must decide on.
   const isAhead = from.some((member) => compareMinors(member.version, next) > 0)
-  if (directCheck.ok || isAhead || directCheck.path.at(-1) !== version) return [request]
+  if (directCheck.ok || isAhead || directCheck.path.at(-1) !== version) return [desired]
   const [first, ...others] = directCheck.path.slice(1, -1).map((release, index, between) => ({
-    ...request,
-    release: { ...request.release, version: release },
-    ...(needsFreshLog(release, between[index + 1] ?? version) && {
-      etcd: withFrequentRaftSnapshots(request.etcd),
+    ...onVersion(desired, release),
+    ...(needsFreshWal(release, between[index + 1] ?? version) && {
+      etcd: withFrequentRaftSnapshots(desired.etcd),
     }),
   }))
-  return first === undefined ? [request] : [first, ...others, request]
+  return first === undefined ? [desired] : [first, ...others, desired]
 }
 
 /**
  * Adds a first target on the running 3.5 release if the next one is 3.6 and the members have v2 requests in
- * their log. Its restarts make them save a raft snapshot, which 3.6 then starts from. The target is not
- * repeated if it had no effect.
+ * their WAL. Its restarts make them save a raft snapshot, which 3.6 then starts from. If all members already
+ * have the temporary `--snapshot-count`, that has been tried, so no target is added.
  */
-const withV2LogCleared = (path: TargetPath, request: TargetState, observed: Observed): TargetPath => {
+const addV2CleanupTarget = (path: TargetPath, desired: TargetState, observed: Observed): TargetPath => {
   const versions = observed.hosts.map((host) => currentVersionOf(host, observed.cluster))
   const version = versions.find((one) => !isDowngrade(versions, one)) ?? ''
   const isNeeded =
@@ -128,46 +129,49 @@ const withV2LogCleared = (path: TargetPath, request: TargetState, observed: Obse
     !observed.hosts.every(hasTemporarySnapshotCount)
   if (!isNeeded) return path
   const release = {
-    ...request.release,
+    ...desired.release,
     version,
     ...(versions.every((one) => one === version) && { isRetained: true as const }),
   }
-  return [{ ...request, release, etcd: withFrequentRaftSnapshots(request.etcd) }, ...path]
+  return [{ ...desired, release, etcd: withFrequentRaftSnapshots(desired.etcd) }, ...path]
 }
 
 /**
- * Adds a target that removes the temporary `--snapshot-count` before a staged upgrade. Otherwise each member
- * loses that flag with its upgrade, so those that `stop-after` holds back would keep it for days.
+ * Adds a target that removes the temporary `--snapshot-count` if `stop-after` upgrades only some members.
+ * A member normally loses that flag with its upgrade, so those that are held back would keep it for days.
  */
-const withTemporaryFlagRemoved = (path: TargetPath, request: TargetState, observed: Observed): TargetPath => {
-  if (request.stopAfter === undefined) return path
+const addFlagRemovalTarget = (path: TargetPath, desired: TargetState, observed: Observed): TargetPath => {
+  if (desired.stopAfter === undefined) return path
   const [first, ...others] = path
   const previous = path.at(-2)
-  const targetOn = (version: string): TargetState => ({
-    ...request,
-    release: { ...request.release, version },
-  })
   if (previous?.etcd.args.includes(TEMPORARY_SNAPSHOT_COUNT))
-    return [first, ...others.slice(0, -1), targetOn(previous.release.version), request]
-  const [version = '', ...mixed] = currentVersionsOf(observed)
-  const isLeftOver =
+    return [first, ...others.slice(0, -1), onVersion(desired, previous.release.version), desired]
+  const [version = '', ...otherVersions] = currentVersionsOf(observed)
+  const hasFlagFromEarlierRun =
     previous === undefined &&
-    mixed.length === 0 &&
-    compareMinors(version, request.release.version) < 0 &&
+    otherVersions.length === 0 &&
+    compareMinors(version, desired.release.version) < 0 &&
     observed.hosts.some(hasTemporarySnapshotCount) &&
     !hasOnlyLoggedV2Data(observed.upgrade?.v2 ?? [])
-  return isLeftOver ? [targetOn(version), request] : path
+  return hasFlagFromEarlierRun ? [onVersion(desired, version), desired] : path
 }
 
 /**
- * Checks whether the upgrade from `release` to `next` needs a raft log without old entries, because `next`
+ * Checks whether the upgrade from `release` to `next` needs a WAL without old entries, because `next`
  * fails to start on those that older releases may have left.
  */
-const needsFreshLog = (release: string, next: string): boolean =>
+const needsFreshWal = (release: string, next: string): boolean =>
   MINOR_UPGRADES.some(
-    (hop) =>
-      hop.from === minorOf(release) && hop.to === minorOf(next) && oldWalObstacle(hop, next) !== undefined,
+    (upgrade) =>
+      upgrade.from === minorOf(release) &&
+      upgrade.to === minorOf(next) &&
+      oldWalObstacle(upgrade, next) !== undefined,
   )
+
+const onVersion = (target: TargetState, version: string): TargetState => ({
+  ...target,
+  release: { ...target.release, version },
+})
 
 const withFrequentRaftSnapshots = (etcd: TargetState['etcd']): TargetState['etcd'] => ({
   ...etcd,

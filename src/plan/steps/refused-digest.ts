@@ -5,15 +5,15 @@ import { allStages, type ReadyPlan } from '../plan.js'
 import { type DigestParts, parseDigest } from './digest-format.js'
 
 /** Explains why `expect-plan` does not approve a plan whose own digest is `digest`. */
-export const refusedDigestFailure = (plan: ReadyPlan, digest: string, request: Desired): Failure => {
-  const [approved, present] = [parseDigest(request.expectPlan), parseDigest(digest)]
+export const refusedDigestFailure = (plan: ReadyPlan, digest: string, desired: Desired): Failure => {
+  const [approved, present] = [parseDigest(desired.expectPlan), parseDigest(digest)]
   const isDone = allStages(plan).every(({ kind }) => kind === 'verify')
   const inputs = approved && present ? changedInputs(approved, present) : []
   const cause =
     approved === undefined || present === undefined
       ? UNKNOWN_CAUSE
-      : describeCause(inputs, approved.release !== present.release, request)
-  const advice = planAgainAdvice(request.operation)
+      : describeCause(inputs, approved.release !== present.release, desired)
+  const advice = planAgainAdvice(desired.operation)
   const condition =
     inputs.length > 0 ? "use the approved plan's inputs, or " : isDone ? 'if you expected changes, ' : ''
   return new Failure({
@@ -21,7 +21,7 @@ export const refusedDigestFailure = (plan: ReadyPlan, digest: string, request: D
     why: [
       ...(isDone ? ['nothing is left to do with these inputs'] : []),
       cause,
-      `this plan has the digest ${digest}, expect-plan is ${request.expectPlan}`,
+      `this plan has the digest ${digest}, expect-plan is ${desired.expectPlan}`,
     ].join('; '),
     ...NOTHING_CHANGED,
     ...advice,
@@ -42,14 +42,14 @@ const INPUT_PARTS = [
 const changedInputs = (approved: DigestParts, present: DigestParts): readonly string[] =>
   INPUT_PARTS.filter(([part]) => approved[part] !== present[part]).map(([, name]) => name)
 
-const describeCause = (inputs: readonly string[], isOtherRelease: boolean, request: Desired): string => {
+const describeCause = (inputs: readonly string[], isOtherRelease: boolean, desired: Desired): string => {
   const release = 'another release of etcd-deploy made the approved plan'
   if (inputs.length > 0)
     return `the inputs differ from those of the approved plan (${inputs.join(', ')})${isOtherRelease ? `, and ${release}` : ''}`
   // The digest has no hash of these, although they affect the plan.
-  const changed = request.restore
+  const changed = desired.restore
     ? 'the cluster or the snapshot'
-    : request.users?.some(({ usesPassword }) => usesPassword)
+    : desired.users?.some(({ usesPassword }) => usesPassword)
       ? 'the cluster or user-passwords'
       : 'the cluster'
   return isOtherRelease

@@ -1,4 +1,7 @@
-/** Decides whether `--peer-cert-allowed-cn` restricts the peer port, unless `etcd-args` sets that flag. */
+/**
+ * Decides whether the peer port accepts only the members' common name (`--peer-cert-allowed-cn`). A value in
+ * `etcd-args` takes precedence later, when the flags are rendered (etcd/flags/flags.ts).
+ */
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { flagForVariable, nextStartVariables } from '../../etcd/settings/environment.js'
@@ -18,25 +21,20 @@ import { mostCommon, type PresentMember } from '../state/present-members.js'
 export const peerPortRestriction = (
   { subject, clients = [] }: Desired['certificates'],
   hosts: readonly HostObserved[],
-  present: readonly PresentMember[],
+  members: readonly PresentMember[],
 ): Pick<Desired['etcd'], 'membersOnly'> => {
-  const isNew = present.length === 0 && hosts.every(canRestrictPeerPort)
-  const membersHaveFlag = present.map(({ settings }) => settings.value(ALLOWED_CN) !== '')
+  const isNewCluster = members.length === 0 && hosts.every(canRestrictPeerPort)
+  const membersHaveFlag = members.map(({ settings }) => settings.value(ALLOWED_CN) !== '')
   const name = commonNameIn(subject)
   const isNameExclusive = isValidAllowedCn(name) && clientsNamed(clients, [name]).length === 0
-  return mostCommon(membersHaveFlag, isNew && isNameExclusive) ? { membersOnly: true } : {}
+  return mostCommon(membersHaveFlag, isNewCluster && isNameExclusive) ? { membersOnly: true } : {}
 }
 
 /** Checks that a host has no member, and no variable with which etcd would refuse the flag. */
-const canRestrictPeerPort = ({
-  hasMemberData,
-  process,
-  stoppedUnitDataDirs = [],
-  environment,
-}: HostObserved): boolean =>
-  !hasMemberData &&
-  process === undefined &&
-  stoppedUnitDataDirs.length === 0 &&
-  !(environment ? nextStartVariables(environment) : []).some(({ name }) =>
+const canRestrictPeerPort = (host: HostObserved): boolean =>
+  !host.hasMemberData &&
+  host.process === undefined &&
+  !host.stoppedUnitDataDirs?.length &&
+  !(host.environment ? nextStartVariables(host.environment) : []).some(({ name }) =>
     [ALLOWED_CN, ALLOWED_HOSTNAME].includes(flagForVariable(name) ?? ''),
   )

@@ -1,6 +1,7 @@
 /*
  * Resolves `version`, `cluster-token` and tuning flags that are not set. A default applies only to a new
  * cluster and never changes a running one, so these inputs are resolved after the hosts were observed.
+ * Also holds the checks of `etcd-args` that need the resolved release or the members' current flags.
  */
 import type { Desired, EtcdFlag } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -24,6 +25,9 @@ import {
 } from '../state/bootstrap-marker.js'
 import { isDowngradeEnabled, currentVersionOf, currentVersionsOf } from '../state/versions.js'
 
+/** With this version, `checkFlag` does not check whether the release knows the flag. */
+const ANY_VERSION = ''
+
 /** Reports flags in `etcd-args` that the release X.Y.Z does not know. `next` is the advice to give. */
 export const unknownFlagFindings = (
   { etcd }: Pick<Desired, 'etcd'>,
@@ -33,14 +37,8 @@ export const unknownFlagFindings = (
   etcd.args.flatMap((flag) => {
     const why = whyFlagUnknown(version, flag)
     if (why === undefined) return []
-    return [
-      {
-        kind: 'flag-unknown-to-release',
-        about: aboutInput('etcd-args'),
-        problem: `--${flag.name} ${why}`,
-        next,
-      },
-    ]
+    const problem = `--${flag.name} ${why}`
+    return [{ kind: 'flag-unknown-to-release', about: aboutInput('etcd-args'), problem, next }]
   })
 
 /**
@@ -60,8 +58,7 @@ const newUnsafeFlagFindings = ({ etcd }: Desired, { hosts }: Observed): readonly
   // A unit on a host without data belongs to no cluster.
   const members = hosts.filter((host) => host.hasMemberData && serviceSettings(host) !== undefined)
   return etcd.args.flatMap((flag) => {
-    const check = checkFlag('', flag, etcd.args)
-    // `kept` marks an unsafe flag: a cluster that has it may keep it, but no other may add it.
+    const check = checkFlag(ANY_VERSION, flag, etcd.args)
     if (check?.verdict !== 'refused-if-new') return []
     const lacking = members.filter((host) => !hasUnsafeFlag(host, flag)).map(({ member }) => member)
     if (members.length > 0 && lacking.length === 0) return []
@@ -84,9 +81,10 @@ const hasUnsafeFlag = (host: HostObserved, { name }: EtcdFlag): boolean =>
   [runningSettings(host), unitSettings(host)].some(
     (settings) =>
       settings !== undefined &&
-      flagAliases(name).some((known) => {
-        const { value } = settings.get(known)
-        return value !== undefined && checkFlag('', { name: known, value })?.verdict === 'refused-if-new'
+      flagAliases(name).some((alias) => {
+        const { value } = settings.get(alias)
+        if (value === undefined) return false
+        return checkFlag(ANY_VERSION, { name: alias, value })?.verdict === 'refused-if-new'
       }),
   )
 
@@ -126,18 +124,18 @@ const SET_VERSION = 'set version to the release that every member should run'
 const SET_VERSION_OR_STAGE = `${SET_VERSION}, with stop-after if a staged upgrade is to stay where it is`
 
 /**
- * Keeps the different releases that the members run between the stages of an upgrade. Undefined if they run
+ * Lets each member keep its release while `stop-after` has paused an upgrade. Returns undefined if all run
  * one release, during a downgrade, or if a member would start a release that no other member is running.
  */
 const releasesOfStagedUpgrade = (desired: Desired, observed: Observed): ResolvedRelease | undefined => {
   const { hosts, cluster } = observed
   const versions = currentVersionsOf(observed)
-  const isClear = (host: HostObserved): boolean => {
-    const running = currentVersionOf(host, cluster)
-    const isRunning = cluster?.statuses?.some(({ version }) => version === running) === true
-    return isRunning && whyReleaseNotKept(desired, host, running).length === 0
+  const canKeepVersion = (host: HostObserved): boolean => {
+    const current = currentVersionOf(host, cluster)
+    const isRunning = cluster?.statuses?.some(({ version }) => version === current) === true
+    return isRunning && whyVersionIsUnclear(desired, host, current).length === 0
   }
-  if (versions.length < 2 || isDowngradeEnabled(observed) || !hosts.every(isClear)) return undefined
+  if (versions.length < 2 || isDowngradeEnabled(observed) || !hosts.every(canKeepVersion)) return undefined
   return {
     ok: true,
     release: { ...desired.release, version: lowestVersion(versions), isRetained: true },
@@ -150,12 +148,12 @@ const releasesOfStagedUpgrade = (desired: Desired, observed: Observed): Resolved
  * downgrade is undone, because `allow-downgrade` applied only to the run that began it.
  */
 export const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed): ResolvedRelease => {
-  const members = hosts.map((host) => ({ host, runs: currentVersionOf(host, cluster) }))
-  const versions = new Set(members.map(({ runs: running }) => running))
-  const findings = members.flatMap(({ host, runs: running }) => {
+  const members = hosts.map((host) => ({ host, current: currentVersionOf(host, cluster) }))
+  const versions = new Set(members.map(({ current }) => current))
+  const findings = members.flatMap(({ host, current }) => {
     const problems = [
-      ...when(versions.size > 1 && running !== '', describeVersion(host, running)),
-      ...whyReleaseNotKept(desired, host, running),
+      ...when(versions.size > 1 && current !== '', describeVersion(host, current)),
+      ...whyVersionIsUnclear(desired, host, current),
     ]
     return when(problems.length > 0, {
       kind: 'version-ambiguous',
@@ -181,7 +179,7 @@ export const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed)
 const describeVersion = ({ process }: HostObserved, version: string): string =>
   process === undefined ? `is down and would start ${version}` : `runs ${version}`
 
-const whyReleaseNotKept = ({ layout }: Desired, host: HostObserved, running: string): readonly string[] => {
+const whyVersionIsUnclear = ({ layout }: Desired, host: HostObserved, current: string): readonly string[] => {
   const { etcd, etcdctl } = host.binaries
   const path = toolPath(layout, 'etcd')
   const startedBinary =
@@ -194,10 +192,10 @@ const whyReleaseNotKept = ({ layout }: Desired, host: HostObserved, running: str
     return [`there is no ${path}${where}`]
   }
   if (etcd.version === '') return [`${path} does not run`]
-  if (running === '')
+  if (current === '')
     return [`does not report its version, and runs a different binary than ${path} (${etcd.version})`]
   return [
-    ...when(etcd.version !== running, `${path} is ${etcd.version}, which it would run after a restart`),
+    ...when(etcd.version !== current, `${path} is ${etcd.version}, which it would run after a restart`),
     ...when(etcdctl === undefined, `there is no ${path}ctl to query it with`),
   ]
 }
@@ -228,17 +226,10 @@ const releaseOfBootstrap = (desired: Desired, { hosts }: Observed): ResolvedRele
       })),
     }
   }
-  return version === undefined
-    ? {
-        ok: true,
-        release: { ...desired.release, version: RECOMMENDED_VERSION },
-        logLine: `version is not set: using etcd ${RECOMMENDED_VERSION}, the default for a new cluster`,
-      }
-    : {
-        ok: true,
-        release: { ...desired.release, version },
-        logLine: `version is not set: using etcd ${version}, which this bootstrap was started with`,
-      }
+  const origin =
+    version === undefined ? 'the default for a new cluster' : 'which this bootstrap was started with'
+  const release = { ...desired.release, version: version ?? RECOMMENDED_VERSION }
+  return { ok: true, release, logLine: `version is not set: using etcd ${release.version}, ${origin}` }
 }
 
 const installedVersionIfHasData = ({ member, hasMemberData, binaries }: HostObserved) =>
@@ -268,7 +259,7 @@ export const withToken = (desired: Desired, clusterToken: string): Desired => ({
 
 /**
  * Returns `desired` with the flags that each member keeps: its cluster token, and tuning values that this
- * action once set. `TOKEN_PLACEHOLDER` becomes the first kept token, or empty, since etcd reads the token
+ * action once set. `TOKEN_PLACEHOLDER` becomes the first retained token, or empty, since etcd reads the token
  * only at bootstrap.
  */
 export const withRetainedFlags = (
@@ -277,16 +268,16 @@ export const withRetainedFlags = (
   { hosts }: Observed,
   tuning: readonly TuningFlag[] = TUNING,
 ): TargetState => {
-  const kept = desired.members.flatMap(({ name }) => {
+  const retainedFlags = desired.members.flatMap(({ name }) => {
     const host = hosts.find(({ member }) => member === name)
     if (host === undefined) return []
     const flags = flagsToRetain(inputs.etcd, flagReader(host), tuning)
     return when(flags.length > 0, { member: host.member, flags })
   })
-  const tokens = kept.flatMap(({ flags }) => flags.filter(({ name }) => name === TOKEN_FLAG))
+  const tokens = retainedFlags.flatMap(({ flags }) => flags.filter(({ name }) => name === TOKEN_FLAG))
   const { etcd } = desired
   const clusterToken = etcd.clusterToken === TOKEN_PLACEHOLDER ? (tokens[0]?.value ?? '') : etcd.clusterToken
-  return { ...desired, etcd: { ...etcd, clusterToken, ...(kept.length > 0 && { retainedFlags: kept }) } }
+  return { ...desired, etcd: { ...etcd, clusterToken, ...(retainedFlags.length > 0 && { retainedFlags }) } }
 }
 
 const flagReader = (host: HostObserved): ((name: string) => string | undefined) => {

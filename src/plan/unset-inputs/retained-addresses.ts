@@ -1,6 +1,7 @@
 /**
- * Fills in `listen=` and `peer=` where a line of `hosts` leaves them out. It also sets each member's
- * `detours`: the addresses that its host must use instead of an advertised one, as behind NAT.
+ * Fills in the options `listen=` (bind addresses) and `peer=` (peer address) where a line of `hosts` omits
+ * them. It also sets each member's `detours`: if the member does not bind its advertised address (`to`), as
+ * behind NAT, its own host must connect to a local address (`via`) instead.
  */
 import {
   type Addressing,
@@ -44,17 +45,17 @@ export const withRetainedAddresses = (
   )
 
 /**
- * Removes a member's `detours` if `listen=` requests every address, but the current `settings` bind only its
- * own address. An adopted member may not listen at loopback until it has this action's unit.
+ * Removes a member's detour via loopback if that would not work yet: `listen=` requests every address, but
+ * the current `settings` still bind the advertised one. That happens with a unit that another tool wrote.
  */
 export const withUsableLocalRoutes = (
   member: Member,
   settings: Pick<Settings, 'urls'> | undefined,
 ): Member => {
-  const { detours, ...direct } = member
+  const { detours, ...withoutDetours } = member
   const bound = socketsIn(settings?.urls('listen-client-urls').join() ?? '')
   const bindsAddress = bound.some(({ address }) => address === member.address)
-  return bindsAddress && alternateBindAddress(member) === EVERY_ADDRESS ? direct : member
+  return bindsAddress && alternateBindAddress(member) === EVERY_ADDRESS ? withoutDetours : member
 }
 
 const [CLIENT_URLS, PEER_URLS] = ['advertise-client-urls', 'initial-advertise-peer-urls']
@@ -78,25 +79,28 @@ const withPeer = (member: Member, peer: string | undefined): Member =>
  * Fills in what a member's line in `hosts` omits from this action's unit on its host. A unit with another
  * address and another name is ignored, because it may be on a copy of another member's disk.
  */
-const withAddressesOfUnit = (given: Member, { address, name, addressOptions }: PresentUnit): Member => {
-  if (address === undefined || (address !== given.address && name !== given.name)) return given
-  const { detours, ...member } = given
+const withAddressesOfUnit = (requested: Member, { address, name, addressOptions }: PresentUnit): Member => {
+  if (address === undefined || (address !== requested.address && name !== requested.name)) return requested
+  const { detours, ...member } = requested
   const listen =
     member.listen ?? addressOptions.listen?.map((one) => (one === address ? member.address : one))
-  const kept = withPeer({ ...member, ...(listen && { listen }) }, member.peer ?? addressOptions.peer)
-  return { ...kept, ...detoursDuringChange({ address, ...addressOptions }, kept) }
+  const retained = withPeer({ ...member, ...(listen && { listen }) }, member.peer ?? addressOptions.peer)
+  return { ...retained, ...detoursDuringChange({ address, ...addressOptions }, retained) }
 }
 
 /** Returns the `detours` that reach a member both before and after its restart with `next`. */
 const detoursDuringChange = (current: Addressing, next: Addressing): Pick<Member, 'detours'> => {
-  const [from, to] = [alternateBindAddress(current), alternateBindAddress(next)]
+  // Each is undefined if the member binds its advertised address, and so needs no detour.
+  const [oldBind, newBind] = [alternateBindAddress(current), alternateBindAddress(next)]
+  // Any member that has an alternate bind address also listens on loopback.
   const viaLoopback = { to: current.address, via: LOOPBACK }
   if (current.address !== next.address)
-    return from === undefined
+    return oldBind === undefined
       ? localRoutesTo(next)
       : { detours: [viaLoopback, ...(localRoutesTo(next).detours ?? [])] }
-  if (from === undefined) return to === EVERY_ADDRESS ? {} : localRoutesTo(next)
-  return to === undefined ? {} : { detours: [viaLoopback] }
+  // Binding every address includes the advertised one, which then works before and after.
+  if (oldBind === undefined) return newBind === EVERY_ADDRESS ? {} : localRoutesTo(next)
+  return newBind === undefined ? {} : { detours: [viaLoopback] }
 }
 
 /**
@@ -108,9 +112,9 @@ export const withCurrentAddresses = (
   units: ReadonlyMap<string, PresentUnit | undefined>,
 ): Desired => ({
   ...inputs,
-  members: inputs.members.map((given) => {
-    const unit = units.get(given.name)
-    const { listen, ...member } = given
-    return unit?.address === given.address ? withAddressesOfUnit(member, unit) : given
+  members: inputs.members.map((requested) => {
+    const unit = units.get(requested.name)
+    const { listen, ...member } = requested
+    return unit?.address === requested.address ? withAddressesOfUnit(member, unit) : requested
   }),
 })

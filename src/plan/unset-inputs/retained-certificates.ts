@@ -1,5 +1,5 @@
-/** Fills in the inputs for certificates that are left out, from the certificates that the members have. */
-import { allAddressesOf } from '../../cluster/addresses.js'
+/** Fills in unset certificate inputs with the most common values in the members' current certificates. */
+import { type Addressing, allAddressesOf } from '../../cluster/addresses.js'
 import { type CertificateKey, type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { bareHost } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -38,11 +38,11 @@ export const retainedCertificateSettings = (
   observed: Observed,
   present: readonly PresentMember[],
 ): Desired['certificates'] => {
-  const keep = unsetInputResolver(inputs)
+  const setOrMostCommon = unsetInputResolver(inputs)
   const { certificates } = inputs
   // etcd's authentication and `--peer-cert-allowed-cn` identify a member by its peer certificate.
   const certs = trustedCertificates(inputs, present, 'peerCertificate')
-  // A copy of one member's certificate on another host is an error, and does not cover that host.
+  // Equal certificates mean the mode `shared` only if they cover both hosts. Otherwise one is a stray copy.
   const coveringOwnHost = present.flatMap(({ host, address = '' }) => {
     const leaf = readCertificate(host.files.peerCertificate?.text ?? '')
     return leaf && sansIn(leaf).includes(canonicalSans([address])[0] ?? '') ? { pem: leaf.pem, address } : []
@@ -55,44 +55,44 @@ export const retainedCertificateSettings = (
   const subjects = certs
     .map(({ subject }) => subject)
     .filter((subject) => subject.length > 0 && checkSubject(subject).length === 0)
-  const isTakenOver = present.some(({ hasOurUnit }) => !hasOurUnit)
-  const mode = keep('certificate-mode', certificates.mode, isShared ? (['shared'] as const) : [])
-  const coversOtherMembers =
-    isTakenOver || isShared || mode === 'shared' || new Set(certs.map(({ pem }) => pem)).size < certs.length
+  const hasForeignUnit = present.some(({ hasOurUnit }) => !hasOurUnit)
+  const mode = setOrMostCommon('certificate-mode', certificates.mode, isShared ? (['shared'] as const) : [])
+  const mayNameOtherMembers =
+    hasForeignUnit ||
+    isShared ||
+    mode === 'shared' ||
+    new Set(certs.map(({ pem }) => pem)).size < certs.length
   // `sansOfMajority` drops a member's own addresses by itself, unless there is only one certificate.
   const ownAddresses =
     certs.length < 2
-      ? [
-          ...present.flatMap(({ address }) => address ?? []),
-          ...inputs.members.flatMap((member) => allAddressesOf(member).slice(1)),
-        ]
+      ? [...present.flatMap(({ address }) => address ?? []), ...inputs.members.flatMap(otherAddressesOf)]
       : []
-  const automaticSans = [
+  // New certificates get these names anyway if they need them.
+  const sansNotToRetain = [
     '127.0.0.1',
     'localhost',
-    ...(coversOtherMembers ? memberAddresses(inputs, observed, present) : ownAddresses),
+    ...(mayNameOtherMembers ? memberAddresses(inputs, observed, present) : ownAddresses),
     // Hosts behind NAT may all have the same private address.
     ...present.flatMap(({ address = '', addressOptions }) =>
-      allAddressesOf({ address, ...addressOptions }).slice(1),
+      otherAddressesOf({ address, ...addressOptions }),
     ),
   ]
-  const names = isTakenOver
+  const names = hasForeignUnit
     ? sansOfAny([...trustedCertificates(inputs, present, 'serverCertificate'), ...certs])
     : sansOfMajority(certs)
+  const extraSans = names.filter((name) => !canonicalSans(sansNotToRetain).includes(name))
+  const keyTypes = certs.map(({ key }) => KEYS.find((known) => known === key))
   return {
     ...certificates,
     mode,
-    subject: keep('certificate-subject', certificates.subject, subjects),
-    key: keep(
-      'certificate-key',
-      certificates.key,
-      certs.map(({ key }) => KEYS.find((known) => known === key)),
-    ),
-    sans: keep('certificate-sans', certificates.sans, [
-      names.filter((name) => !canonicalSans(automaticSans).includes(name)),
-    ]),
+    subject: setOrMostCommon('certificate-subject', certificates.subject, subjects),
+    key: setOrMostCommon('certificate-key', certificates.key, keyTypes),
+    sans: setOrMostCommon('certificate-sans', certificates.sans, [extraSans]),
   }
 }
+
+/** Returns a member's bind, peer and source addresses, without the one that it advertises to clients. */
+const otherAddressesOf = (member: Addressing): readonly string[] => allAddressesOf(member).slice(1)
 
 /**
  * Returns DNS names (lower case, no final dot) and then IP addresses, each once and in the form in which they
@@ -115,7 +115,7 @@ const sansOfAny = (certs: readonly CertificateFacts[]): readonly string[] =>
   canonicalSans(certs.flatMap(sansIn))
 
 /**
- * Returns the addresses of present and removed members, which are not to be kept as extra names in new
+ * Returns the addresses of present and removed members, which are not retained as extra names in new
  * certificates. The old address of a member that has moved and stays is not returned: its host still
  * connects from there, so certificates must keep it.
  */
@@ -124,6 +124,7 @@ const memberAddresses = (
   { cluster, hosts }: Observed,
   present: readonly PresentMember[],
 ): readonly string[] => {
+  // `hosts` has the staying members first, then the leaving ones.
   const staying = present.filter(({ host }) => hosts.indexOf(host) < inputs.members.length)
   const urls = [
     ...(cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls),

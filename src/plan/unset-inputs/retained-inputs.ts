@@ -1,6 +1,7 @@
 /*
  * Fills in omitted inputs with the cluster's current values. If its members differ, the most common value is
  * used, so that a member which was edited by hand is corrected. A new cluster gets the defaults.
+ * `present` is always the existing members, with the input values that were read from their systemd units.
  */
 import {
   type Desired,
@@ -38,24 +39,24 @@ export const fillUnsetInputs = (inputs: Desired, observed: Observed): Desired =>
     units,
     present.length > 0 ? observed.cluster : undefined,
   )
-  const resolved = withKeptPortsAndNames(
+  const resolved = withRetainedPortsAndNames(
     withLeavingAsListed(withAddresses, observed, present),
     observed,
     present,
   )
-  const isTakenOver = present.some(({ hasOurUnit }) => !hasOurUnit)
-  const free = freePathsAndPorts(
+  const hasForeignUnit = present.some(({ hasOurUnit }) => !hasOurUnit)
+  const unused = freePathsAndPorts(
     resolved,
     observed.hosts,
-    isTakenOver && resolved.etcd.peerPort !== DEFAULT_PEER_PORT,
+    hasForeignUnit && resolved.etcd.peerPort !== DEFAULT_PEER_PORT,
   )
   const certificates = retainedCertificateSettings(withAddresses, observed, present)
   return {
     ...resolved,
-    layout: keptLayout(inputs, present, free),
+    layout: retainedLayout(inputs, present, unused),
     etcd: {
-      ...keptSettings(resolved, present, free.metricsPort),
-      ...keptInheritedSettings(resolved, observed, present),
+      ...retainedSettings(resolved, present, unused.metricsPort),
+      ...inheritedSettings(resolved, observed, present),
       ...peerPortRestriction(certificates, observed.hosts, present),
     },
     certificates,
@@ -71,15 +72,15 @@ export const fillUnsetInputsFromUnits = (inputs: Desired, unitTexts: readonly st
   const units = unitTexts.map(parseOurUnit)
   const known = units.filter((unit) => unit !== undefined)
   if (known.length === 0) return inputs
-  const atPorts = withKeptPorts(withRetainedAddresses(inputs, units), known)
+  const atPorts = withRetainedPorts(withRetainedAddresses(inputs, units), known)
   const resolved = withNamesIfDistinct(
     atPorts,
-    stayingAndLeavingMembers(atPorts).map((member, index) => keptName(member, units[index])),
+    stayingAndLeavingMembers(atPorts).map((member, index) => retainedName(member, units[index])),
   )
   return {
     ...resolved,
-    layout: keptLayout(inputs, known, inputs.layout),
-    etcd: keptSettings(resolved, known, METRICS_PORT),
+    layout: retainedLayout(inputs, known, inputs.layout),
+    etcd: retainedSettings(resolved, known, METRICS_PORT),
   }
 }
 
@@ -148,18 +149,13 @@ const withLeavingAsListed = (
   return inputs.leaving ? { ...inputs, leaving: inputs.leaving.map(asListed) } : inputs
 }
 
-const withKeptPorts = (inputs: Desired, present: readonly PresentUnit[]): Desired => {
-  const keep = unsetInputResolver(inputs)
-  const clientPort = keep(
-    'client-port',
-    inputs.etcd.clientPort,
-    present.map((one) => one.clientPort),
-  )
-  const peerPort = keep(
-    'peer-port',
-    inputs.etcd.peerPort,
-    present.map((one) => one.peerPort),
-  )
+const valuesOf = <K extends keyof PresentUnit>(units: readonly PresentUnit[], key: K): PresentUnit[K][] =>
+  units.map((unit) => unit[key])
+
+const withRetainedPorts = (inputs: Desired, present: readonly PresentUnit[]): Desired => {
+  const setOrMostCommon = unsetInputResolver(inputs)
+  const clientPort = setOrMostCommon('client-port', inputs.etcd.clientPort, valuesOf(present, 'clientPort'))
+  const peerPort = setOrMostCommon('peer-port', inputs.etcd.peerPort, valuesOf(present, 'peerPort'))
   const atPorts = stayingAndLeavingMembers(inputs).map((member) => ({
     ...member,
     clientUrl: member.clientUrl.replace(/:\d+$/, `:${clientPort}`),
@@ -168,17 +164,17 @@ const withKeptPorts = (inputs: Desired, present: readonly PresentUnit[]): Desire
   return withMembersReplaced({ ...inputs, etcd: { ...inputs.etcd, clientPort, peerPort } }, atPorts)
 }
 
-const withKeptPortsAndNames = (
+const withRetainedPortsAndNames = (
   inputs: Desired,
   { hosts, cluster }: Observed,
   present: readonly PresentMember[],
 ): Desired => {
-  const atPorts = withKeptPorts(inputs, present)
+  const atPorts = withRetainedPorts(inputs, present)
   const names = stayingAndLeavingMembers(atPorts).map((member, index) => {
     // Only the member list has the name of a member whose host was wiped.
     const listed =
       present.length > 0 ? cluster?.members.find((row) => hasPeerUrl(row, member.peerUrl)) : undefined
-    return keptName(
+    return retainedName(
       member,
       present.find(({ host }) => host === hosts[index]),
       listed?.name,
@@ -196,39 +192,25 @@ const withNamesIfDistinct = (inputs: Desired, names: readonly string[]): Desired
  * its default name. A unit with another address does not count, because it may be on a copy of another
  * member's disk.
  */
-const keptName = ({ name, address }: Member, unit: PresentUnit | undefined, listed = ''): string => {
+const retainedName = ({ name, address }: Member, unit: PresentUnit | undefined, listed = ''): string => {
   const found = listed || (unit?.address === address ? (unit.name ?? '') : '')
   return name === defaultMemberName(address) && /^[\w.:@-]{1,253}$/.test(found) ? found : name
 }
 
-const keptLayout = (
+const retainedLayout = (
   inputs: Desired,
   present: readonly PresentUnit[],
-  free: Pick<Layout, 'binDir' | 'caDir' | 'dataDir'>,
+  unused: Pick<Layout, 'binDir' | 'caDir' | 'dataDir'>,
 ): Layout => {
-  const keep = unsetInputResolver(inputs)
+  const setOrMostCommon = unsetInputResolver(inputs)
   const { layout } = inputs
-  const ours = present.filter(({ hasOurUnit }) => hasOurUnit)
+  const ourUnits = present.filter(({ hasOurUnit }) => hasOurUnit)
   return {
     serviceName: layout.serviceName,
-    binDir: keep(
-      'bin-dir',
-      layout.binDir,
-      ours.map(({ binDir }) => binDir),
-      free.binDir,
-    ),
-    caDir: keep(
-      'ca-dir',
-      layout.caDir,
-      ours.map(({ caDir }) => caDir),
-      free.caDir,
-    ),
-    serviceUser: keep(
-      'service-user',
-      layout.serviceUser,
-      ours.map(({ serviceUser }) => serviceUser),
-    ),
-    ...retainedDirectories(inputs, present, free.dataDir),
+    binDir: setOrMostCommon('bin-dir', layout.binDir, valuesOf(ourUnits, 'binDir'), unused.binDir),
+    caDir: setOrMostCommon('ca-dir', layout.caDir, valuesOf(ourUnits, 'caDir'), unused.caDir),
+    serviceUser: setOrMostCommon('service-user', layout.serviceUser, valuesOf(ourUnits, 'serviceUser')),
+    ...retainedDirectories(inputs, present, unused.dataDir),
   }
 }
 
@@ -244,56 +226,41 @@ export const retainedDirectories = (
   const dataDir = unsetInputResolver(inputs)(
     'data-dir',
     inputs.layout.dataDir,
-    present.map((one) => one.dataDir),
+    valuesOf(present, 'dataDir'),
     fallback,
   )
-  const logDir = mostCommon(
-    present.map((one) => one.walDirValue),
-    '',
-  )
-  const inherits = present.some(({ inherited }) => inherited !== undefined)
-  const walDir = isInputSet(inputs, 'wal-dir')
-    ? inputs.layout.walDir
-    : inherits
-      ? logDir
-      : logDir.replace(/\/wal$/, '')
+  const currentWalFlag = mostCommon(valuesOf(present, 'walDirValue'), '')
+  const isFromOtherTool = present.some(({ inherited }) => inherited !== undefined)
+  // Our `--wal-dir` is the subdirectory `wal` of the input `wal-dir`. Another tool's is used as it is.
+  const currentWalDir = isFromOtherTool ? currentWalFlag : currentWalFlag.replace(/\/wal$/, '')
+  const walDir = isInputSet(inputs, 'wal-dir') ? inputs.layout.walDir : currentWalDir
+  const isWalDirItself = isFromOtherTool && currentWalFlag !== '' && walDir === currentWalFlag
   return {
     dataDir,
     walDir,
-    ...(inherits && { inheritsDirectories: true as const }),
-    ...(inherits && logDir !== '' && walDir === logDir && { isLogInWalDir: true as const }),
+    ...(isFromOtherTool && { inheritsDirectories: true as const }),
+    ...(isWalDirItself && { isLogInWalDir: true as const }),
   }
 }
 
-/** `freePort` is the metrics port if no member has one. */
-const keptSettings = (
+/** `unusedPort` is the metrics port if no member has one. */
+const retainedSettings = (
   inputs: Desired,
   present: readonly PresentUnit[],
-  freePort: number,
+  unusedPort: number,
 ): Desired['etcd'] => {
-  const keep = unsetInputResolver(inputs)
+  const setOrMostCommon = unsetInputResolver(inputs)
   const { metricsUrls: requestedUrls = [], ...etcd } = inputs.etcd
-  const ours = present.filter(({ hasOurUnit }) => hasOurUnit)
-  const metricsUrls = keep(
-    'metrics-urls',
-    requestedUrls,
-    present.map((one) => one.metricsUrls),
-  )
-  const metricsPort = mostCommon(
-    present.map((one) => one.metricsPort),
-    freePort,
-  )
+  const ourUnits = present.filter(({ hasOurUnit }) => hasOurUnit)
+  const metricsUrls = setOrMostCommon('metrics-urls', requestedUrls, valuesOf(present, 'metricsUrls'))
+  const metricsPort = mostCommon(valuesOf(present, 'metricsPort'), unusedPort)
   return {
     ...etcd,
-    hardening: keep(
-      'hardening',
-      etcd.hardening,
-      ours.map(({ hardening }) => hardening),
-    ),
-    localHttpListener: keep(
+    hardening: setOrMostCommon('hardening', etcd.hardening, valuesOf(ourUnits, 'hardening')),
+    localHttpListener: setOrMostCommon(
       'local-http-listener',
       etcd.localHttpListener,
-      present.map((one) => one.localHttpListener),
+      valuesOf(present, 'localHttpListener'),
     ),
     ...(metricsUrls.length > 0 && { metricsUrls }),
     ...(metricsPort !== METRICS_PORT && { metricsPort }),
@@ -301,10 +268,10 @@ const keptSettings = (
 }
 
 /**
- * Returns the settings that each member keeps from the unit of the tool that set it up; a new member gets
- * what most others have. Returns nothing if no member has any, or `desired` has them already.
+ * Returns the flags and URLs that each member inherits from another tool's unit; a new member gets what
+ * most others have. Returns nothing if no member has any, or `desired` has them already.
  */
-const keptInheritedSettings = (
+const inheritedSettings = (
   desired: Desired,
   { hosts }: Observed,
   present: readonly PresentMember[],

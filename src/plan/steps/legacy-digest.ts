@@ -1,7 +1,7 @@
 /*
- * Reads the digests of etcd-deploy 1.1.0 and earlier. Such a digest is one SHA-256 over the work and the
- * housekeeping (deletions, and the stage `member-rows`). The approved housekeeping can therefore be found
- * only by hashing each candidate.
+ * Reads the plan digests of etcd-deploy 1.1.0 and earlier. Such a digest is one SHA-256 over the work and the
+ * housekeeping: deletions, and the stage `member-rows`, which completes the member list in a member's
+ * database. Housekeeping may have changed since the approval, so it is found by hashing each candidate.
  */
 import type { Observed } from '../../cluster/observed.js'
 import { sha256 } from '../differences/text-diff.js'
@@ -14,14 +14,14 @@ import { digestedStages, workFingerprint } from './digest.js'
 /** The most snapshots that a plan can delete from a host, given the maximum of `snapshot-keep`. */
 const MAX_DELETIONS = 1000
 
-/** Trying more than this for every subset of the members would delay a refusal by seconds. */
+/** The most snapshot deletions to try for an unlikely candidate. More would delay a refusal by seconds. */
 const USUAL_DELETIONS = 10
 
-/** Returns the deletions that `digest` approves; undefined if it is not that of `facts`. */
+/** Returns the deletions that `digest` approves; undefined if it is the digest of another plan. */
 export const deletionsInLegacyDigest = (
   digest: string,
   plan: ReadyPlan,
-  facts: object,
+  digestedFacts: object,
   observed: Observed,
 ): Deletions | undefined => {
   const planned = deletionsOf(plan)
@@ -34,11 +34,12 @@ export const deletionsInLegacyDigest = (
     const counts = candidateCounts(index < 2 ? planned.snapshotCount + MAX_DELETIONS : USUAL_DELETIONS)
     for (const oldData of possibleEarlierRemovals(planned.oldData, observed)) {
       const stages = workFingerprint(withHousekeeping(digestedStages(plan), members, oldData))
-      const [head, tail] = canonicalJson({ ...facts, stages, deletions: 0 }).split('"deletions":0,')
-      const snapshots = counts.find(
+      // Serialize once, and insert each count. A count of 0 was hashed without its key.
+      const [head, tail] = canonicalJson({ ...digestedFacts, stages, deletions: 0 }).split('"deletions":0,')
+      const snapshotCount = counts.find(
         (n) => sha256(`${head}${n > 0 ? `"deletions":${n},` : ''}${tail}`) === digest,
       )
-      if (snapshots !== undefined) return { snapshotCount: snapshots, oldData }
+      if (snapshotCount !== undefined) return { snapshotCount, oldData }
     }
   }
   return undefined
@@ -63,13 +64,11 @@ const withHousekeeping = (
   members: readonly string[],
   oldData: Deletions['oldData'],
 ): readonly Stage[] => {
-  const at = work.findIndex(({ kind }) => kind === 'snapshot' || kind === 'staging')
+  const position = work.findIndex(({ kind }) => kind === 'snapshot' || kind === 'staging')
+  const items = members.map((member) => ({ member, reason: '' }))
   const stages: readonly Stage[] = [
-    ...work.toSpliced(at, 0, {
-      kind: 'member-rows',
-      items: members.map((member) => ({ member, reason: '' })),
-    }),
+    ...work.toSpliced(position, 0, { kind: 'member-rows', items }),
     { kind: 'remove-old-data', items: oldData },
   ]
-  return stages.filter(({ items }) => items.length > 0)
+  return stages.filter((stage) => stage.items.length > 0)
 }
