@@ -42,8 +42,8 @@ export interface AdoptedRenewal {
 }
 
 /**
- * Forecasts an adopted member's TLS files after a renewal: an empty `names` field marks both certificates as
- * newly issued. Their old text stays, because the CA is the same.
+ * Predicts an adopted member's TLS files after a renewal. Only a predicted certificate has the field `names`,
+ * so adding it marks both as newly issued. Their old text stays, because the CA is the same.
  */
 export const withPredictedRenewal = (files: HostObserved['files']): HostObserved['files'] => {
   const asRenewed = (file: FileAtPath | undefined) => file && { ...file, names: '' }
@@ -60,9 +60,8 @@ const keyPairsOf = ({ files, adopted }: HostObserved): readonly FoundKeyPair[] =
     const [certificate, key] = [files[`${role}Certificate`], files[`${role}Key`]]
     const leaf = readCertificate(certificate?.text ?? '')
     const caPem = (role === 'peer' ? adopted?.peerCaPem : files.ca?.text) ?? ''
-    return certificate && key && leaf && !('names' in certificate)
-      ? [{ role, certificate, key, leaf, caPem }]
-      : []
+    const isPredicted = certificate !== undefined && 'names' in certificate
+    return certificate && key && leaf && !isPredicted ? [{ role, certificate, key, leaf, caPem }] : []
   })
 
 const renewalRequestFor = (desired: Desired, { leaf }: FoundKeyPair): CertificateRequest => {

@@ -13,6 +13,7 @@ import { runningSettings } from '../../etcd/settings/settings.js'
 import { snapshotTool } from '../../etcd/storage/data.js'
 import { foreignSettings } from '../../etcd/unit/foreign-start.js'
 import { type Message, ofMember } from '../../message.js'
+import type { MemberChange } from '../changes.js'
 import { forceFlagFindings } from '../checks/environment.js'
 import { foreignDataFindings } from '../checks/identity.js'
 import { hasUnusableCertificate } from '../checks/links.js'
@@ -69,7 +70,8 @@ const inputsAskForNewDropIn = (
   { requested, baseline }: ReturnType<typeof planDropIns>,
 ): boolean =>
   dropInFingerprint(requested) !== dropInFingerprint(baseline) ||
-  // An upgrade that stopped after an intermediate release is undone by setting that release.
+  // An upgrade across several releases lowers `--snapshot-count` for a while. If it stopped at an
+  // intermediate release, setting `version` to that release must remove the flag.
   (requested.removesSnapshotCount === true &&
     desired.release.version !== '' &&
     !desired.release.isRetained) ||
@@ -87,33 +89,24 @@ export const settingsAfterRun = (
   host: AdoptedMember,
   runningVersion: string,
 ): readonly EtcdFlag[] => {
-  const finalTlsStep = desired.tls && {
-    tlsStep: desired.tls === 'only' ? ('close' as const) : ('peers' as const),
-  }
-  const plans = planDropIns(
-    { ...desired, ...finalTlsStep, release: { ...desired.release, version: runningVersion } },
-    member,
-    host,
-    runningVersion,
-  )
+  // The last step of a migration to TLS: `peers` moves the peers to TLS, and `close` also ends plain HTTP.
+  const finalTlsStep = desired.tls && ({ tlsStep: desired.tls === 'only' ? 'close' : 'peers' } as const)
+  const target = { ...desired, ...finalTlsStep, release: { ...desired.release, version: runningVersion } }
+  const plans = planDropIns(target, member, host, runningVersion)
   const files = inputsAskForNewDropIn(desired, plans) ? plans.requested.files : undefined
   const running = runningSettings(host)
   if (files === undefined && running !== undefined) return running.knownFlags
   const start = startConfigOf(host)
-  const folder = parentOf(overridePaths(desired.layout).dropIn)
-  return foreignSettings(files ? startAfterDropIn(start, folder, files) : start).all.map(
-    ({ name, value = '' }) => ({
-      name,
-      value,
-    }),
-  )
+  const dropInDir = parentOf(overridePaths(desired.layout).dropIn)
+  const settings = foreignSettings(files ? startAfterDropIn(start, dropInDir, files) : start)
+  return settings.all.map(({ name, value = '' }) => ({ name, value }))
 }
 
 /**
  * Returns the reasons to restart an adopted member, keyed by what the restart changes: release, unit or
  * process. `dropIn` is undefined if our drop-in stays as it is.
  */
-const restartParts = (
+const restartCausesOf = (
   { layout, release: { version } }: TargetState,
   host: AdoptedMember,
   runningVersion: string,
@@ -121,17 +114,17 @@ const restartParts = (
 ) => {
   const installed = host.binaries.etcd?.version
   const { activeState, subState } = host.service
-  const parts = new Map<RestartCause, readonly string[]>()
+  const causes = new Map<RestartCause, readonly string[]>()
   if (installed !== version)
-    parts.set('release', [`${runningVersion || 'etcd'} -> ${version}, in ${layout.binDir}`])
+    causes.set('release', [`${runningVersion || 'etcd'} -> ${version}, in ${layout.binDir}`])
   if (dropIn?.files) {
     const changes = dropIn.changes.join(', ') || `it starts ${dropIn.program}`
-    parts.set('unit', [`${overridePaths(layout).dropIn}: ${changes}`])
+    causes.set('unit', [`${overridePaths(layout).dropIn}: ${changes}`])
   }
-  if (activeState !== 'active') parts.set('process', [`${unitName(layout)} is ${activeState} (${subState})`])
+  if (activeState !== 'active') causes.set('process', [`${unitName(layout)} is ${activeState} (${subState})`])
   else if (installed === version && runningVersion !== version)
-    parts.set('process', [`its binary is ${version}, which it does not run yet`])
-  return parts
+    causes.set('process', [`its binary is ${version}, which it does not run yet`])
+  return causes
 }
 
 const adoptedDataFindings = (
@@ -145,8 +138,8 @@ const adoptedDataFindings = (
   })
 
 /**
- * Compares an adopted member with the inputs. Returns its `MemberChange`: reasons to restart or renew,
- * drop-in, findings, warnings and notes. `desired` must have that member's layout.
+ * Compares an adopted member with `desired`, which must have that member's layout. In the result, `unit` is
+ * the text of our drop-in, which hosts report as `override.unitText`.
  */
 export const adoptedChange = (
   desired: TargetState,
@@ -154,7 +147,7 @@ export const adoptedChange = (
   member: Member,
   host: AdoptedMember,
   { now, moved = [] }: { readonly now: Date; readonly moved?: readonly MovedMember[] },
-) => {
+): MemberChange => {
   const { release } = desired
   const status = cluster?.statuses?.find((one) => one.member === member.name)
   const version = currentVersionOf(host, cluster)
@@ -162,53 +155,52 @@ export const adoptedChange = (
   const keepsRelease = version === release.version && host.binaries.etcd?.version === version
   const dropIn =
     keepsRelease && !inputsAskForNewDropIn(desired, { requested, baseline }) ? undefined : requested
-  const parts = restartParts(desired, host, version, dropIn)
+  const restartCauses = restartCausesOf(desired, host, version, dropIn)
   const addressReasons = moved.filter((one) => one.member.name === member.name).flatMap(movedReason)
-  if (addressReasons.length > 0) parts.set('address', addressReasons)
+  if (addressReasons.length > 0) restartCauses.set('address', addressReasons)
   const restartBlockers = [...pendingEditFindings(host), ...forceFlagFindings(desired, host)]
   const remarks = dropInRemarks(host, version, dropIn ? undefined : baseline)
   const renewal = adoptedRenewal(desired, host, hosts, now)
   const isActive = host.service.activeState === 'active'
-  // As in our own layout, a new certificate revives a member that waits for its peers, or has no quorum.
-  const cutOff =
+  // A member whose peers reject its certificate needs only a new one, and no restart, if its process is still
+  // waiting for them. Without a quorum, the renewal also starts a member that has exited.
+  const isCertRejected =
     renewal.renewalReasons.length > 0 &&
     hasUnusableCertificate(host, hosts, now) &&
     (host.process !== undefined || cluster === undefined)
-  if (!isActive && cutOff) parts.delete('process')
-  if (!isActive && !cutOff && renewal.renewalReasons.length > 0)
-    parts.set('certificate', renewal.renewalReasons)
+  if (!isActive && isCertRejected) restartCauses.delete('process')
+  if (!isActive && !isCertRejected && renewal.renewalReasons.length > 0)
+    restartCauses.set('certificate', renewal.renewalReasons)
   const tool = snapshotTool(release.version)
+  const lacksTool = keepsRelease && !release.isRetained && !host.binaries[tool]
   const withMember = (message: Message): Message => ofMember(member.name, message)
   return {
     member,
     host,
     down: !isActive || status === undefined,
-    isCertRejected: cutOff,
+    isCertRejected,
     isLeader: status?.isLeader ?? false,
     linksFixedByRestart: undefined,
     version,
-    restartCauses: parts,
+    restartCauses,
     fileFixReasons: [],
-    toolInstallReasons: when(
-      keepsRelease && !release.isRetained && !host.binaries[tool],
-      `there is no ${tool}`,
-    ),
-    renewalReasons: parts.has('certificate') ? [] : renewal.renewalReasons,
+    toolInstallReasons: when(lacksTool, `there is no ${tool}`),
+    renewalReasons: restartCauses.has('certificate') ? [] : renewal.renewalReasons,
     findings: [
       ...adoptedDataFindings(desired, host),
       ...foreignDataFindings(desired, member, host, cluster),
       ...layoutFindings(desired, host),
       ...renewal.findings,
       ...(dropIn?.findings ?? []),
-      ...(parts.size > 0 ? restartBlockers : []),
+      ...(restartCauses.size > 0 ? restartBlockers : []),
     ],
     unit: dropIn?.files?.dropIn ?? host.adopted.override.unitText ?? '',
     adoptedDropIn: { flags: requested.flags, config: dropIn?.files?.config },
-    rewritesUnit: parts.has('unit'),
+    rewritesUnit: restartCauses.has('unit'),
     warnings: [
       ...restartBlockers.map(({ problem, next, advisedFlags }) => ({
         text: `${problem}; ${next}`,
-        advisedFlags: advisedFlags,
+        advisedFlags,
       })),
       ...remarks.warnings,
       ...renewal.warnings,

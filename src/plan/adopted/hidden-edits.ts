@@ -27,7 +27,7 @@ const hiddenEditFindings = (host: AdoptedMember, { cluster }: Observed): readonl
     runningVersion: version,
     version,
   })
-  // With findings, the edits must not be applied. Unmet inputs mean that our own files were edited.
+  // With findings, the edits must not be applied. Unapplied inputs mean that our own files were edited.
   if (changes.length === 0 || findings.length + unappliedInputs.length > 0) return []
   return [
     {

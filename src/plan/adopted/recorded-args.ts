@@ -12,8 +12,8 @@ import type { Plan, StepPlan } from '../plan.js'
 import { isAdopted, startConfigOf } from '../state/adopted.js'
 
 /** Adds the recorded flags to every finding and warning that has `advisedFlags`. */
-export const withRecordedArgs = (plan: Plan, request: Desired, { hosts }: Observed): Plan => {
-  if (request.etcd.args.length > 0 || request.migrateLayout) return plan
+export const withRecordedArgs = (plan: Plan, runDesired: Desired, { hosts }: Observed): Plan => {
+  if (runDesired.etcd.args.length > 0 || runDesired.migrateLayout) return plan
   const recorded = hosts
     .filter(isAdopted)
     .flatMap((host) => readDropIn(startConfigOf(host).units.find(isOurOverrideFile)?.text ?? '').args ?? [])

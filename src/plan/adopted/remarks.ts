@@ -40,7 +40,7 @@ export const unsafeDataDirectoryFindings = ({
   if (adopted?.layout.serviceUser !== 'root') return []
   const ownedByOthers = when(dataDir.exists && dataDir.owner !== 'root', adopted.layout.dataDir)
   const writableByOthers = exposedParents
-    .filter(({ of }) => of === 'data' || of === 'wal')
+    .filter(({ of: leadsTo }) => leadsTo === 'data' || leadsTo === 'wal')
     .map(({ path }) => path)
   return [...new Set([...writableByOthers, ...ownedByOthers])].map((path) => ({
     kind: 'unsafe-directory',
@@ -54,23 +54,17 @@ export const MANUAL_SANDBOX_ADVICE = 'ProtectSystem=full in its unit is a start'
 
 /** Reports a `data-dir`, `wal-dir`, `service-user` or `hardening` that no drop-in can give the member. */
 export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly HostFinding[] => {
-  const { explicitLayout: given = {}, etcd } = desired
+  const { explicitLayout: explicit = {}, etcd } = desired
   const { layout } = host.adopted
-  const rows = [
-    ['data-dir', given.dataDir, layout.dataDir],
-    [
-      'wal-dir',
-      given.walDir === layout.walDir ? undefined : given.walDir,
-      layout.walDir.replace(/\/wal$/, ''),
-    ],
-    ['service-user', given.serviceUser, layout.serviceUser],
-    [
-      'hardening',
-      isInputSet(desired, 'hardening') ? String(etcd.hardening) : undefined,
-      String(hasSandbox(host)),
-    ],
+  const requestedWalDir = explicit.walDir === layout.walDir ? undefined : explicit.walDir
+  const requestedHardening = isInputSet(desired, 'hardening') ? String(etcd.hardening) : undefined
+  const comparisons = [
+    ['data-dir', explicit.dataDir, layout.dataDir],
+    ['wal-dir', requestedWalDir, layout.walDir.replace(/\/wal$/, '')],
+    ['service-user', explicit.serviceUser, layout.serviceUser],
+    ['hardening', requestedHardening, String(hasSandbox(host))],
   ] as const
-  return rows
+  return comparisons
     .filter(([, requested, found]) => requested !== undefined && requested !== found)
     .map(([input, requested, found]) => ({
       kind: 'needs-own-layout',
@@ -137,21 +131,23 @@ const managingToolNote = (host: AdoptedMember): string => {
 
 /**
  * Returns notes and warnings on an adopted member's unit. They name the tool that manages it, and report if
- * our drop-in overrides that tool's binary or later edits. `baseline` is the drop-in planned without inputs,
- * so its changes are settings that are not in effect. It is undefined if this run replaces the drop-in.
+ * our drop-in overrides that tool's binary or later edits. `baseline` is the drop-in as it would be written
+ * again now, without new inputs. If it differs from the present one, some setting is not in effect.
+ * `baseline` is undefined if this run replaces the drop-in anyway.
  */
 export const dropInRemarks = (host: AdoptedMember, version: string, baseline: DropInPlan | undefined) => {
-  const { program, layout } = host.adopted
+  const { program: theirBinary, layout } = host.adopted
+  const startedPath = layout.adopted?.program
   const { dropIn } = overridePaths(layout)
-  const isUnused = layout.adopted?.program !== program.path && program.version !== ''
-  const isNewer = isUnused && version !== '' && isDowngrade([program.version], version)
-  const unusedNote = `${program.path} is ${program.version}, and is not used: ${dropIn} starts ${version || 'another etcd'}`
+  const isUnused = startedPath !== theirBinary.path && theirBinary.version !== ''
+  const isNewer = isUnused && version !== '' && isDowngrade([theirBinary.version], version)
+  const unusedNote = `${theirBinary.path} is ${theirBinary.version}, and is not used: ${dropIn} starts ${version || 'another etcd'}`
   const { changes = [], findings = [], unappliedInputs = [] } = baseline ?? {}
   const inputs = unappliedInputs.join(' and ')
   return {
     notes: [managingToolNote(host), ...when(isUnused && !isNewer, unusedNote)],
     warnings: [
-      ...when(isNewer, `${unusedNote}; set version to ${program.version} to follow it`),
+      ...when(isNewer, `${unusedNote}; set version to ${theirBinary.version} to follow it`),
       ...findings.map(({ problem, next, advisedFlags }) => ({ text: `${problem}; ${next}`, advisedFlags })),
       ...when(
         changes.length > 0 && findings.length === 0,

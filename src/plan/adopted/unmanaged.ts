@@ -27,9 +27,7 @@ const describeContainerKind = (isPod = false): string =>
     ? 'a static pod, which the kubelet starts from its manifest'
     : 'a container, which its engine starts from an image'
 
-/**
- * This action neither stops nor starts members in containers, so both running and stopped ones are reported.
- */
+/** Reports the members in containers, running or stopped. This action neither stops nor starts them. */
 export const containerFindings = ({ hosts }: Pick<Observed, 'hosts'>): readonly Finding[] =>
   hosts.flatMap(({ member, container, isPod, process }) =>
     container === undefined
@@ -77,24 +75,27 @@ const inputsAskingForChange = (desired: Desired, { hosts, cluster }: Observed): 
  * or the members' data differs. Undefined if no member is in a container.
  */
 export const planContainers = (
-  request: Desired,
+  runDesired: Desired,
   observed: Observed,
 ): { readonly plan: Plan; readonly desired: TargetState } | undefined => {
   const { hosts, cluster } = observed
-  const members = containerFindings(observed)
-  if (members.length === 0) return undefined
+  const memberFindings = containerFindings(observed)
+  if (memberFindings.length === 0) return undefined
   const versions = cluster?.statuses?.map(({ version }) => version) ?? []
-  const inputs = inputsAskingForChange(request, observed).map((input) => ({
+  const inputFindings = inputsAskingForChange(runDesired, observed).map((input) => ({
     kind: 'changes-container' as const,
     about: aboutInput(input),
     problem: 'asks for a change of the members',
     next: 'make it match the cluster, or leave it out',
   }))
   const refusal = refusalOfDivergence(observed)
-  if (refusal) return { plan: refusal, desired: request }
-  if (cluster === undefined || inputs.length > 0 || versions.length < hosts.length) {
+  if (refusal) return { plan: refusal, desired: runDesired }
+  if (cluster === undefined || inputFindings.length > 0 || versions.length < hosts.length) {
     const summary = 'this action neither changes nor starts members in containers'
-    return { plan: blocked(summary, { findings: [...inputs, ...members] }), desired: request }
+    return {
+      plan: blocked(summary, { findings: [...inputFindings, ...memberFindings] }),
+      desired: runDesired,
+    }
   }
   const { clusterId } = cluster
   const summary = `nothing to change: ${clusterNamed(clusterId)} has ${count(hosts.length, 'member')} with etcd ${[...new Set(versions)].join(' and ')}`
@@ -106,12 +107,10 @@ export const planContainers = (
         )
       : [],
   )
+  const release = { ...runDesired.release, version: lowestVersion(versions), isRetained: true as const }
   return {
     plan: { kind: 'ready', stages: [], units: [], clusterId, summary, warnings },
-    desired: {
-      ...request,
-      release: { ...request.release, version: lowestVersion(versions), isRetained: true },
-    },
+    desired: { ...runDesired, release },
   }
 }
 

@@ -61,11 +61,11 @@ export const caWarnings = (
 
 /** CAs are told apart by their keys, because both may have the same name. */
 const describeIssuers = (hosts: readonly HostObserved[], oldPem: string): string => {
-  const ahead = hosts.filter(({ files }) => !isTrustedBy(files.serverCertificate?.text ?? '', oldPem))
-  if (ahead.length === 0) return 'the old one'
-  return ahead.length === hosts.length
+  const renewed = hosts.filter(({ files }) => !isTrustedBy(files.serverCertificate?.text ?? '', oldPem))
+  if (renewed.length === 0) return 'the old one'
+  return renewed.length === hosts.length
     ? 'the new one'
-    : `the old one, except for ${ahead.map(({ member }) => member).join(' and ')}`
+    : `the old one, except for ${renewed.map(({ member }) => member).join(' and ')}`
 }
 
 const describeOldCa = ({ certificates: { caChange } }: TargetState): string =>

@@ -33,6 +33,9 @@ import { subjectOfCertificate } from './predicted-certificate.js'
 
 type Subject = DesiredCertificates['subject']
 
+/** In an adopted cluster, the members keep the units and flags of the tool that installed them. */
+const isAdoptedCluster = ({ adoptedLayouts }: Desired): boolean => adoptedLayouts !== undefined
+
 const hostsOfMembers = (hosts: readonly HostObserved[]): readonly HostObserved[] =>
   hosts.filter(({ hasMemberData, process }) => hasMemberData || process !== undefined)
 
@@ -82,45 +85,47 @@ export interface CnChangeStep {
 
 /**
  * Returns the inputs for the next step of a name change, so that no member rejects another; undefined if the
- * request can be applied directly. An allowed name of '' means that the peer port accepts every name.
+ * inputs can be applied directly. An allowed name of '' means that the peer port accepts every name.
  */
 export const nextCnChangeStep = (
-  request: Desired,
+  runDesired: Desired,
   { hosts, cluster }: Observed,
 ): CnChangeStep | undefined => {
-  // A bootstrap restarts all its members at once, and other tools' members keep their flags.
+  // A bootstrap restarts all its members at once, so it needs no intermediate step.
   const isBootstrap = cluster === undefined && hosts.some(({ bootstrapMarker }) => bootstrapMarker)
-  if (request.operation !== 'deploy' || request.adoptedLayouts || isBootstrap) return undefined
+  if (runDesired.operation !== 'deploy' || isAdoptedCluster(runDesired) || isBootstrap) return undefined
   const members = hostsOfMembers(hosts)
-  const [allowedNow, allowedAtEnd] = [members.flatMap(allowedNamesOn), requestedAllowedNames(request)]
+  const [allowedNow, allowedAtEnd] = [members.flatMap(allowedNamesOn), requestedAllowedNames(runDesired)]
   if (allowedNow.length === 0 && allowedAtEnd === '') return undefined
-  const isAdmitted = (name: string): boolean => allowedNow.every((allowed) => admitsName(allowed, name))
+  const isAllowedNow = (name: string): boolean => allowedNow.every((allowed) => admitsName(allowed, name))
   // An intermediate step never allows a name that is rejected now.
-  const inUse = members.flatMap((host) => peerNameOn(host) ?? []).filter(isAdmitted)
+  const namesInUse = members.flatMap((host) => peerNameOn(host) ?? []).filter(isAllowedNow)
   const allowedMeanwhile = (...names: readonly string[]): string =>
     allowedAtEnd === '' || allowedNow.length === 0
       ? ''
-      : allowedCnValue([...allowedAtEnd.split(','), ...inUse, ...names])
-  if (isAdmitted(commonNameIn(request.certificates.subject))) {
-    const isReached = inUse.every((name) => admitsName(allowedAtEnd, name))
-    return isReached ? undefined : { kind: 'renew', desired: withAllowedNames(request, allowedMeanwhile()) }
+      : allowedCnValue([...allowedAtEnd.split(','), ...namesInUse, ...names])
+  if (isAllowedNow(commonNameIn(runDesired.certificates.subject))) {
+    const areAllAllowedAtEnd = namesInUse.every((name) => admitsName(allowedAtEnd, name))
+    return areAllAllowedAtEnd
+      ? undefined
+      : { kind: 'renew', desired: withAllowedNames(runDesired, allowedMeanwhile()) }
   }
-  const subject = admittedSubject(request, members, isAdmitted)
+  const subject = interimSubject(runDesired, members, isAllowedNow)
   if (subject === undefined) return undefined
-  const withOldSubject = { ...request, certificates: { ...request.certificates, subject } }
+  const withOldSubject = { ...runDesired, certificates: { ...runDesired.certificates, subject } }
   return { kind: 'admit', desired: withAllowedNames(withOldSubject, allowedMeanwhile(commonNameIn(subject))) }
 }
 
 /**
- * Returns the subject that members keep until all allow the new name: the most common one that all allow and
- * trust. There may be none, because older releases of this action could issue a name that the flag rejects.
- * The new subject with the allowed name is used then. Returns undefined if the members allow no common name
- * alike, as after an edit of one unit.
+ * Returns the subject that members keep until all allow the new name: the most frequent one that all allow
+ * and trust. There may be none, because older releases of this action could issue a name that the flag
+ * rejects. The new subject with the allowed name is used then. Returns undefined if no name is allowed by
+ * every member, as after an edit of one unit.
  */
-const admittedSubject = (
+const interimSubject = (
   { certificates }: Desired,
   members: readonly HostObserved[],
-  isAdmitted: (name: string) => boolean,
+  isAllowedNow: (name: string) => boolean,
 ): Subject | undefined => {
   const subjects = members
     .flatMap(({ files }) => files.peerCertificate ?? [])
@@ -128,21 +133,21 @@ const admittedSubject = (
       members.every(({ files: { ca } }) => ca === undefined || isTrustedBy(text, ca.text)),
     )
     .map((file) => subjectOfCertificate(file) ?? [])
-    .filter((subject) => isAdmitted(commonNameIn(subject)) && checkSubject(subject).length === 0)
+    .filter((subject) => isAllowedNow(commonNameIn(subject)) && checkSubject(subject).length === 0)
   if (subjects[0]) return mostCommon(subjects, subjects[0])
-  const areAllLimited = members.length > 1 && members.every((host) => allowedNamesOn(host).length > 0)
-  const name = areAllLimited ? allowedNamesOn(members[0]!)[0]?.split(',').find(isAdmitted) : undefined
+  const allRestrictNames = members.length > 1 && members.every((host) => allowedNamesOn(host).length > 0)
+  const name = allRestrictNames ? allowedNamesOn(members[0]!)[0]?.split(',').find(isAllowedNow) : undefined
   const others = certificates.subject.filter(([attribute]) => attribute !== 'CN')
   return name === undefined ? undefined : [...others, ['CN', name]]
 }
 
 /**
- * Adds a note on what follows to the plan of a `NameStep`. Refuses if the members must allow the new name,
- * but the plan changes nothing, because the flag is set outside their units.
+ * Adds a note on what follows to the plan of a `CnChangeStep`. Refuses if the members must allow the new
+ * name, but the plan changes nothing, because the flag is set outside their units.
  */
-export const explainCnChangeStep = (plan: Plan, { kind }: CnChangeStep, request: Desired): Plan => {
+export const explainCnChangeStep = (plan: Plan, { kind }: CnChangeStep, runDesired: Desired): Plan => {
   if (plan.kind === 'blocked') return plan
-  const name = describeName(commonNameIn(request.certificates.subject))
+  const name = describeName(commonNameIn(runDesired.certificates.subject))
   if (kind === 'admit' && onlyCleansUp(plan)) {
     const problem = `has ${name}, which members reject because of a --${ALLOWED_CN} that is not in their units`
     const next = 'remove that setting (see systemctl cat of the service), or keep the present common name'
@@ -155,7 +160,7 @@ export const explainCnChangeStep = (plan: Plan, { kind }: CnChangeStep, request:
   const note =
     kind === 'admit'
       ? `members get certificates with ${name} once all of them allow those at their peer port`
-      : `the peer port is limited to ${requestedAllowedNames(request)} once all members have certificates with ${name}`
+      : `the peer port is limited to ${requestedAllowedNames(runDesired)} once all members have certificates with ${name}`
   return { ...plan, notes: [...(plan.notes ?? []), note] }
 }
 
@@ -163,27 +168,21 @@ const describeName = (name: string): string => (name === '' ? 'no common name' :
 
 export const COMMON_NAMES_REFUSED = 'the names in certificates do not match those that the peer port allows'
 
+const asInputText = (flags: Desired['etcd']['args']): string =>
+  flags.map(({ name, value }) => `--${name}=${value}`).join('\n')
+
 const adviceToAllow = (desired: Desired, value: string, purpose = ''): RunRemedy => ({
   next: `set --${ALLOWED_CN}=${value} in etcd-args${purpose}`,
   advisedFlags: [ALLOWED_CN],
-  advice: {
-    set: {
-      'etcd-args': withAllowedNames(desired, value)
-        .etcd.args.map((flag) => `--${flag.name}=${flag.value}`)
-        .join('\n'),
-    },
-  },
+  advice: { set: { 'etcd-args': asInputText(withAllowedNames(desired, value).etcd.args) } },
 })
 
 const EMPTY_VALUE_CAVEAT =
   ', with nothing after the =, which lets every certificate of the CA impersonate a member'
 
-/**
- * Reports inputs with which the members would reject each other, or their peer port would silently open to
- * clients.
- */
+/** Reports inputs with which members would reject each other, or their peer port silently open to clients. */
 export const peerNameFindings = (desired: Desired, { hosts }: Observed): readonly Finding[] => {
-  if (desired.adoptedLayouts) return adoptedPeerNameFindings(desired, hostsOfMembers(hosts))
+  if (isAdoptedCluster(desired)) return adoptedPeerNameFindings(desired, hostsOfMembers(hosts))
   const [allowed, name] = [requestedAllowedNames(desired), commonNameIn(desired.certificates.subject)]
   const isFlagUnset = !desired.etcd.args.some((flag) => flag.name.startsWith('peer-cert-allowed-'))
   const canBeWritten = isValidAllowedCn(name) && !/\s/.test(name)
@@ -205,25 +204,27 @@ export const peerNameFindings = (desired: Desired, { hosts }: Observed): readonl
 
 /** Like `peerNameFindings`, for adopted members, whose flags and names change in one step. */
 const adoptedPeerNameFindings = (desired: Desired, members: readonly HostObserved[]): readonly Finding[] => {
-  const given = lastFlag(desired.etcd.args, ALLOWED_CN)
+  const requestedValue = lastFlag(desired.etcd.args, ALLOWED_CN)
   const names = [...new Set(members.flatMap((host) => peerNameOn(host) ?? []))]
-  const refused = names.filter((name) => given !== undefined && !admitsName(given, name))
+  const rejectedNames = names.filter(
+    (name) => requestedValue !== undefined && !admitsName(requestedValue, name),
+  )
   const newName = commonNameIn(desired.certificates.subject)
   const isRenamed = isInputSet(desired, 'certificate-subject') && names.some((name) => name !== newName)
-  const limit = [...members.flatMap(allowedNamesOn), given ?? ''].find(
+  const rejectingValue = [...members.flatMap(allowedNamesOn), requestedValue ?? ''].find(
     (allowed) => !admitsName(allowed, newName),
   )
   return [
-    ...when(refused.length > 0, {
+    ...when(rejectedNames.length > 0, {
       kind: 'peer-name-not-allowed',
       about: aboutInput('etcd-args'),
-      problem: `with --${ALLOWED_CN}=${given} the members would reject each other, because their certificates have ${refused.map(describeName).join(' and ')}`,
+      problem: `with --${ALLOWED_CN}=${requestedValue} the members would reject each other, because their certificates have ${rejectedNames.map(describeName).join(' and ')}`,
       next: `name every member's common name there, with commas between them (etcd ${NAME_LISTS_SINCE} or later), or leave the flag out`,
     }),
-    ...when(isRenamed && limit !== undefined, {
+    ...when(isRenamed && rejectingValue !== undefined, {
       kind: 'peer-name-not-allowed',
       about: aboutInput('certificate-subject'),
-      problem: `has ${describeName(newName)}, which members with --${ALLOWED_CN}=${limit} reject`,
+      problem: `has ${describeName(newName)}, which members with --${ALLOWED_CN}=${rejectingValue} reject`,
       next: `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${NAME_LISTS_SINCE} or later)`,
       advisedFlags: [ALLOWED_CN],
     }),
@@ -231,16 +232,16 @@ const adoptedPeerNameFindings = (desired: Desired, members: readonly HostObserve
 }
 
 /** Reports a step whose members would get several names in `ALLOWED_CN`, on a release that takes only one. */
-export const multipleCnFindings = (request: Desired, target: Desired): readonly Finding[] => {
+export const multipleCnFindings = (runDesired: Desired, target: Desired): readonly Finding[] => {
   const { version } = target.release
-  const allowed = target.adoptedLayouts ? '' : requestedAllowedNames(target)
+  const allowed = isAdoptedCluster(target) ? '' : requestedAllowedNames(target)
   const isList = allowed.includes(',') && allowed !== commonNameIn(target.certificates.subject)
   return when(isList && !supportsAllowedCnList(version), {
     kind: 'peer-name-list',
     about: aboutInput('version'),
     problem: `the peer port must allow several common names (${allowed}), and etcd ${version} takes only one`,
     ...adviceToAllow(
-      request,
+      runDesired,
       '',
       `${EMPTY_VALUE_CAVEAT}, and set it to the members' name in a deploy after that; or first upgrade to ${NAME_LISTS_SINCE} or later with the present certificate-subject`,
     ),
@@ -255,14 +256,15 @@ export const clientNameFindings = (desired: Desired, { hosts }: Observed): reado
   const { clients = [], subject } = desired.certificates
   if (clients.length === 0) return []
   const members = hostsOfMembers(hosts)
-  const requested = desired.adoptedLayouts
+  const requested = isAdoptedCluster(desired)
     ? lastFlag(desired.etcd.args, ALLOWED_CN)
     : requestedAllowedNames(desired)
-  const limits = requested === '' ? [] : [requested ?? '', ...members.flatMap(allowedNamesOn)]
-  const taken = [...members.map(peerNameOn), ...when(!desired.adoptedLayouts, commonNameIn(subject))].filter(
-    (name = '') => limits.some((allowed) => admitsNameExplicitly(allowed, name)),
+  const allowedValues = requested === '' ? [] : [requested ?? '', ...members.flatMap(allowedNamesOn)]
+  const memberNames = [...members.map(peerNameOn), ...when(!isAdoptedCluster(desired), commonNameIn(subject))]
+  const reservedNames = memberNames.filter((name = '') =>
+    allowedValues.some((allowed) => admitsNameExplicitly(allowed, name)),
   )
-  return clientsNamed(clients, taken).map(({ name }) => ({
+  return clientsNamed(clients, reservedNames).map(({ name }) => ({
     kind: 'client-named-like-members',
     about: aboutInput('client-certificates'),
     problem: `${name} ${IMPERSONATES_MEMBER}`,

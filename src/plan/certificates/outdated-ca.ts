@@ -39,7 +39,7 @@ const casInUse = (host: HostObserved): readonly CaInUse[] => {
     const ca = chainExpiry(certificate.text, caPem)?.ca
     if (ca === undefined) return []
     if (bundleContains(caPem, ca.pem)) return { ca, path: caPath, isInCaFile: true }
-    // The forecast of a renewed certificate still has the old text.
+    // Only a predicted renewal has the field `names`. Its text is still that of the old certificate.
     return when(!('names' in certificate), { ca, path: certificate.path, isInCaFile: false })
   })
   return [...new Map(found.map((one) => [one.path + one.ca.pem, one])).values()]
@@ -81,9 +81,9 @@ export const expiredCaAdvice = (serviceName: string, caPath: string): string =>
   `stop ${serviceName} on all hosts, replace ${caPath} on each with ca-cert, and run again`
 
 /**
- * Reports the CAs of an adopted member that `ca-cert` has with a later expiry. They block the plan only
- * within `renew-before`, so that a cluster in no danger can still be deployed. `renewed` lists the
- * certificate files that this run replaces.
+ * Reports each CA of an adopted member for which `ca-cert` has a reissued certificate that expires later. It
+ * blocks the plan only within `renew-before`, so that a cluster in no danger can still be deployed. `renewed`
+ * lists the certificate files that this run replaces.
  */
 export const reviewReissuedCas = (
   { certificates: { caPem, renewBeforeMs } }: Desired,

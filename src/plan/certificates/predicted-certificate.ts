@@ -11,7 +11,7 @@ import { when } from '../findings.js'
  * A certificate that an earlier step of the run will issue. The planner has no key to sign one. So its text
  * is the certificate of its issuer, which gives the same results in trust checks.
  */
-interface ForecastCertificate extends FileAtPath {
+interface PredictedCertificate extends FileAtPath {
   /** Its names and addresses. Only these and the subject can differ between the steps of one run. */
   readonly names: string
   readonly subject: Subject
@@ -19,16 +19,14 @@ interface ForecastCertificate extends FileAtPath {
 
 type Subject = Desired['certificates']['subject']
 type Request = Pick<Desired, 'members' | 'certificates'>
+type AnyCertificate = FileFact | PredictedCertificate
 
-/**
- * Returns a placeholder for the certificate that a step will issue to a member. It has the requested DNS
- * names and addresses, and the issuer's PEM as its text.
- */
+/** Returns a placeholder for the certificate that a step will issue to a member. */
 export const predictedCertificate = (
   target: Desired,
   member: Member,
   trustedPem: string,
-): ForecastCertificate => ({
+): PredictedCertificate => ({
   path: tlsFilePaths(target.layout).serverCertificate,
   mode: '644',
   owner: 'root',
@@ -37,12 +35,12 @@ export const predictedCertificate = (
   subject: target.certificates.subject,
 })
 
-/** Returns the subject of a real or forecast certificate; undefined if it is missing or cannot be read. */
-export const subjectOfCertificate = (file: FileFact | ForecastCertificate | undefined): Subject | undefined =>
+/** Returns the subject of a real or predicted certificate; undefined if it is missing or cannot be read. */
+export const subjectOfCertificate = (file: AnyCertificate | undefined): Subject | undefined =>
   file && ('names' in file ? file.subject : readCertificate(file.text)?.subject)
 
-/** Returns the DNS names and addresses of a real or forecast certificate; none if it cannot be read. */
-export const namesOfCertificate = (file: FileFact | ForecastCertificate | undefined): readonly string[] => {
+/** Returns the DNS names and addresses of a real or predicted certificate; none if it cannot be read. */
+export const namesOfCertificate = (file: AnyCertificate | undefined): readonly string[] => {
   if (file && 'names' in file) return file.names.split(', ').map(canonicalAddress)
   const { dns = [], ips = [] } = readCertificate(file?.text ?? '')?.sans ?? {}
   return [...dns, ...ips].map(canonicalAddress)
@@ -53,7 +51,7 @@ export const namesOfCertificate = (file: FileFact | ForecastCertificate | undefi
  * names or its subject are not the requested ones. Returns undefined for a real certificate.
  */
 export const whyReplacePredictedCertificate = (
-  file: FileFact | ForecastCertificate,
+  file: AnyCertificate,
   request: Request,
   member: Member,
 ): readonly string[] | undefined => {

@@ -1,3 +1,4 @@
+/** Checks that a change of CAs or certificates leaves the members trusting each other at every moment. */
 import { layoutOf } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { tlsFilePaths } from '../../cluster/paths.js'
@@ -97,10 +98,10 @@ const removedButAccepted = (
   now: Date,
 ): readonly AcceptedCa[] => {
   // Until the last step of a rotation, `caPem` includes the old CAs.
-  const kept = writeBundle(casMissingFrom(caPem, caChange?.oldPem ?? ''))
+  const remainingCas = writeBundle(casMissingFrom(caPem, caChange?.oldPem ?? ''))
   return hosts.flatMap(({ files: { ca: file } }) =>
-    casMissingFrom(file?.text ?? '', kept)
-      .map((ca) => ({ ca, above: trustedCasAbove(ca, file?.text ?? '', kept) }))
+    casMissingFrom(file?.text ?? '', remainingCas)
+      .map((ca) => ({ ca, above: trustedCasAbove(ca, file?.text ?? '', remainingCas) }))
       .filter(({ ca, above }) => above.length > 0 && ca.notAfter > now),
   )
 }

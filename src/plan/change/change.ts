@@ -1,4 +1,4 @@
-/** Plans the rolling restart and the other changes that bring an existing cluster to one target. */
+/** Plans the rolling restart and other changes that bring an existing cluster to one desired state. */
 
 import { shell } from '../../advised-command.js'
 import { describeCluster } from '../../cluster/desired.js'
@@ -20,15 +20,12 @@ import { unitChange } from '../differences/text-diff.js'
 import { withSubject } from '../findings.js'
 import { onlyFinishesEarlierWork } from '../plan-kind.js'
 import {
-  type BlockedPlan,
   type Plan,
   type PlannedUnit,
   type ReadyPlan,
   aboutMembers,
   subjectName,
   type Finding,
-  type PlanOptions,
-  type Rollout,
   type UpgradePlan,
 } from '../plan.js'
 import {
@@ -61,11 +58,10 @@ import { NO_WORK } from '../stages/planned-work.js'
 import { planStages } from '../stages/planners.js'
 import { isAdopted } from '../state/adopted.js'
 import { membershipDifferences } from '../state/member-list.js'
-import type { MovedMember } from '../state/moved-members.js'
 import { currentVersionsOf } from '../state/versions.js'
 import { knownChangesFor } from '../warnings/known-changes.js'
 import { otherEtcdNotes, riskWarnings } from '../warnings/risks.js'
-import { memberChange } from './member.js'
+import { type ChangeContext, memberChange } from './member.js'
 import { checkReadiness, checkQuorum, type QuorumCheck, type Readiness } from './quorum.js'
 import { type LimitedChanges, limitRollout, refusalOfPause } from './rollout.js'
 import { summariseChange } from './summary.js'
@@ -81,11 +77,7 @@ const limitWithoutQuorum = (change: MemberChange): MemberChange => ({
   renewalReasons: change.isCertRejected ? change.renewalReasons : [],
 })
 
-const describeCurrentCluster = (
-  desired: TargetState,
-  observed: Observed,
-  rollout: Rollout | undefined,
-): string => {
+const describeCurrentCluster = ({ desired, observed, limit: { rollout } }: Assessment): string => {
   const { members, release } = desired
   if (rollout)
     return `${rollout.updated.length} of ${count(members.length, 'member')} with the requested version and settings`
@@ -98,11 +90,11 @@ const describeCurrentCluster = (
  * earlier runs.
  */
 const planWithoutChanges = (
-  { desired, observed, limit }: Assessment,
+  assessment: Assessment,
   { stages, units }: { readonly stages: readonly Stage[]; readonly units: readonly PlannedUnit[] },
 ): ReadyPlan => {
-  const { hosts, cluster } = observed
-  const what = describeCurrentCluster(desired, observed, limit.rollout)
+  const { hosts, cluster } = assessment.observed
+  const what = describeCurrentCluster(assessment)
   const alreadyMatches = `${cluster ? `${clusterNamed(cluster.clusterId)} already has` : 'the hosts already have'} ${what}`
   // Markers that an interrupted run has left would later be mistaken for an unfinished bootstrap.
   const summary = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined)
@@ -119,10 +111,7 @@ const planWithoutChanges = (
   return { kind: 'ready', stages, units, summary }
 }
 
-export interface ChangeOptions extends Pick<PlanOptions, 'now'> {
-  /** Members whose restart also moves them to another address or peer port. Defaults to none. */
-  readonly moved?: readonly MovedMember[]
-}
+export type ChangeOptions = Omit<ChangeContext, 'trust'>
 
 /**
  * Plans the fewest changes that bring an existing cluster to `desired`, one restart at a time; blocked if
@@ -151,8 +140,9 @@ export const planChange = (
 interface Assessment {
   readonly desired: TargetState
   readonly observed: Observed
+  /** The desired states of the run's later steps. */
   readonly laterTargets: readonly TargetState[]
-  /** The later targets that have another release. */
+  /** Those of `laterTargets` that install another release. */
   readonly releases: readonly TargetState[]
   readonly changes: readonly MemberChange[]
   /** The changes that need a restart. */
@@ -161,14 +151,14 @@ interface Assessment {
   /** The effect of `stop-after`, which may hold members back for a later run. */
   readonly limit: Omit<LimitedChanges, 'changes'>
   readonly raftSnapshots: Omit<SnapshotLimitedChanges, 'changes'>
-  readonly voters: QuorumCheck
+  readonly quorumCheck: QuorumCheck
   /** There is no quorum, and new certificates or tools may bring it back. */
   readonly repairsQuorum: boolean
   /** The member on whose host a snapshot is taken first. */
   readonly snapshotOn: MemberChange | undefined
   readonly readiness: Readiness
   /** Undefined if no member is restarted, or if members on different versions all keep theirs. */
-  readonly release: UpgradeCheck | undefined
+  readonly releaseCheck: UpgradeCheck | undefined
   /** Advice for a `version` that is older than what all members run; undefined if it is not. */
   readonly staleAdvice: string | undefined
   readonly deadLinks: readonly Finding[]
@@ -192,14 +182,15 @@ const assessChange = (
   const { changes: withinLimit, ...limit } = limitRollout(desired, observed, allChanges, releases)
   const { changes, ...raftSnapshots } = limitChangesUntilRaftSnapshots(desired, observed, withinLimit)
   const restarting = changes.filter(({ restartCauses }) => restartCauses.size > 0)
-  const voters = checkQuorum(desired, observed, changes, restarting)
-  const repairsQuorum = !voters.hasQuorum && mayRestoreQuorum(changes)
+  const quorumCheck = checkQuorum(desired, observed, changes, restarting)
+  const repairsQuorum = !quorumCheck.hasQuorum && mayRestoreQuorum(changes)
   const hasRestarts = !repairsQuorum && restarting.length > 0
   const versionChanges = changesVersion(desired, restarting)
   const staysMixed =
     !versionChanges &&
     changes.some(({ keepsVersion, version }) => keepsVersion && version !== desired.release.version)
   const snapshotOn = hasRestarts ? snapshotMember(desired, changes, versionChanges) : undefined
+  const runningVersions = changes.map(({ version }) => version)
   const possibleChanges = repairsQuorum ? changes.map(limitWithoutQuorum) : changes
   return {
     desired,
@@ -211,18 +202,15 @@ const assessChange = (
     trust,
     limit,
     raftSnapshots,
-    voters,
+    quorumCheck,
     repairsQuorum,
     snapshotOn,
     readiness: checkReadiness(desired, observed, possibleChanges, {
       snapshotOn,
       rollingRestarts: 1 + releases.length,
     }),
-    release: hasRestarts && !staysMixed ? checkRelease(desired, observed, changes, releases) : undefined,
-    staleAdvice: staleVersionAdvice(
-      desired.release.version,
-      changes.map(({ version }) => version),
-    ),
+    releaseCheck: hasRestarts && !staysMixed ? checkRelease(desired, observed, changes, releases) : undefined,
+    staleAdvice: staleVersionAdvice(desired.release.version, runningVersions),
     deadLinks: deadLinkFindings(desired, observed, changes),
   }
 }
@@ -236,7 +224,6 @@ const deadLinkFindings = (
   const repairs = changes.flatMap(
     ({ member, linksFixedByRestart, isCertRejected, down, restartCauses, renewalReasons }) => {
       const comesBack = isCertRejected || (down && restartCauses.size + renewalReasons.length > 0)
-      // `own`: the member's outgoing connections are restored.
       const links = linksFixedByRestart ?? (comesBack ? 'outgoing' : undefined)
       return links === undefined ? [] : [[member.name, links] as const]
     },
@@ -245,12 +232,7 @@ const deadLinkFindings = (
   return linkFindings(desired, observed, new Map(repairs), rejected)
 }
 
-const refusalOfImpossibleChange = ({
-  desired,
-  observed,
-  changes,
-  trust,
-}: Assessment): BlockedPlan | undefined =>
+const refusalOfImpossibleChange = ({ desired, observed, changes, trust }: Assessment): Plan | undefined =>
   blockedIfAny('the cluster differs from the inputs in ways that restarting its members cannot change', [
     ...membershipFindings(desired, observed),
     ...changes.flatMap(({ member, findings }) => withSubject(aboutMembers(member.name), findings)),
@@ -265,6 +247,7 @@ const planQuorumRepair = (assessment: Assessment): ReadyPlan | undefined => {
   if (!assessment.repairsQuorum) return undefined
   const { desired, observed, releases, trust, readiness } = assessment
   const changes = assessment.changes.map(limitWithoutQuorum)
+  const clusterId = observed.cluster?.clusterId
   return {
     kind: 'ready',
     stages: planStages({
@@ -275,12 +258,7 @@ const planQuorumRepair = (assessment: Assessment): ReadyPlan | undefined => {
       changes,
       skipsVerify: true,
     }),
-    ...summariseChange({
-      clusterId: observed.cluster?.clusterId,
-      changes,
-      restarting: [],
-      upgrade: undefined,
-    }),
+    ...summariseChange({ clusterId, changes, restarting: [], upgrade: undefined }),
     notes: [...trust.notes, ...changes.flatMap(({ notes }) => notes), ...readiness.notes, NO_QUORUM],
     units: plannedUnits(changes),
   }
@@ -288,12 +266,13 @@ const planQuorumRepair = (assessment: Assessment): ReadyPlan | undefined => {
 
 const NO_QUORUM = 'the cluster has no quorum until these members are back'
 
-const refusalOfRelease = (assessment: Assessment): BlockedPlan | undefined => {
-  const { desired, observed, releases, changes, restarting, release, staleAdvice } = assessment
+const refusalOfRelease = (assessment: Assessment): Plan | undefined => {
+  const { desired, observed, releases, changes, restarting, releaseCheck, staleAdvice } = assessment
+  const failed = releaseCheck?.ok === false ? releaseCheck : undefined
   const advice =
     staleAdvice === undefined || desired.allowDowngrade ? '' : `${staleAdvice}; to downgrade anyway: `
   return blockedIfAny('the members cannot be restarted with these inputs', [
-    ...(release?.ok === false ? [releaseFinding({ ...release, next: `${advice}${release.next}` })] : []),
+    ...(failed ? [releaseFinding({ ...failed, next: `${advice}${failed.next}` })] : []),
     ...(enablesDowngrade(assessment) ? downgradeEnableFindings(changes) : []),
     ...(isMinorDowngradeStep(assessment) ? untranslatedFlagFindings(desired, changes) : []),
     ...laterReleaseFindings(desired, releases, observed),
@@ -301,30 +280,25 @@ const refusalOfRelease = (assessment: Assessment): BlockedPlan | undefined => {
   ])
 }
 
-const enablesDowngrade = ({ release }: Assessment): boolean =>
-  release?.ok === true && release.enablesDowngrade === true
+const enablesDowngrade = ({ releaseCheck }: Assessment): boolean =>
+  releaseCheck?.ok === true && releaseCheck.enablesDowngrade === true
 
-const isMinorDowngradeStep = ({ desired, restarting, changes, release }: Assessment): boolean =>
-  release?.ok === true && isMinorDowngrade(versionChangeOf(desired, restarting, changes, false))
+const isMinorDowngradeStep = ({ desired, restarting, changes, releaseCheck }: Assessment): boolean =>
+  releaseCheck?.ok === true && isMinorDowngrade(versionChangeOf(desired, restarting, changes, false))
 
-const refusalOfUnsafeChange = ({
-  changes,
-  restarting,
-  voters,
-  deadLinks,
-  raftSnapshots,
-}: Assessment): BlockedPlan | undefined => {
+const refusalOfUnsafeChange = (assessment: Assessment): Plan | undefined => {
+  const { changes, restarting, quorumCheck, deadLinks, raftSnapshots } = assessment
   if (restarting.length === 0 && changes.every(({ renewalReasons }) => renewalReasons.length === 0))
     return undefined
   const what = restarting.length > 0 ? 'restarting members' : 'replacing certificates'
   return blockedIfAny(`${what} now is not safe`, [
-    ...voters.findings,
+    ...quorumCheck.findings,
     ...deadLinks,
     ...raftSnapshots.findings,
   ])
 }
 
-const refusalOfSnapshot = ({ desired, snapshotOn }: Assessment): BlockedPlan | undefined =>
+const refusalOfSnapshot = ({ desired, snapshotOn }: Assessment): Plan | undefined =>
   snapshotOn &&
   blockedIfAny(
     'the snapshot could not be verified',
@@ -332,14 +306,11 @@ const refusalOfSnapshot = ({ desired, snapshotOn }: Assessment): BlockedPlan | u
   )
 
 const planAllowedChange = (assessment: Assessment): ReadyPlan => {
-  const { desired, observed, laterTargets, releases, changes, restarting, release } = assessment
+  const { desired, observed, laterTargets, releases, changes, restarting, releaseCheck } = assessment
   const clusterId = observed.cluster?.clusterId
-  const upgrade = versionChangeOf(
-    desired,
-    restarting,
-    changes,
-    release?.ok === true && release.isMinorUpgrade,
-  )
+  const isMinorUpgrade = releaseCheck?.ok === true && releaseCheck.isMinorUpgrade
+  const upgrade = versionChangeOf(desired, restarting, changes, isMinorUpgrade)
+  // `rollout` is set only if `stop-after` leaves members for a later run.
   const { rollout } = assessment.limit
   const snapshotOn = snapshotBeforeRestarts(assessment.snapshotOn)
   // Each stage picks its own work. stages/change.ts turns the restarts in `changes` into the stage `roll`.
@@ -385,7 +356,7 @@ const planAllowedChange = (assessment: Assessment): ReadyPlan => {
     }),
     ...common,
     units,
-    quorum: restarting.length > 0 ? assessment.voters.quorum : undefined,
+    quorum: restarting.length > 0 ? assessment.quorumCheck.quorum : undefined,
     upgrade,
     ...(files.length > 0 && { files }),
   }
@@ -396,14 +367,14 @@ const notesAndWarnings = (
   stages: readonly Stage[],
   upgrade: UpgradePlan | undefined,
 ): Pick<ReadyPlan, 'notes' | 'warnings' | 'clientEffects'> => {
-  const { desired, observed, laterTargets, changes, release, raftSnapshots, staleAdvice } = assessment
+  const { desired, observed, laterTargets, changes, releaseCheck, raftSnapshots, staleAdvice } = assessment
   const inOurLayout = changes.flatMap(({ member, adoptedDropIn }) => (adoptedDropIn ? [] : member))
   const environment = environmentNotesAndWarnings({ ...desired, members: inOurLayout }, observed)
   const { clientEffects, ...knownChanges } = knownChangesFor(desired, observed, assessment.restarting)
-  const oldLog = oldWalPrecaution(desired, observed, upgrade)
+  const oldWal = oldWalPrecaution(desired, observed, upgrade)
   const notes = [
-    ...(release?.ok === true ? release.notes : []),
-    ...(typeof oldLog === 'object' ? [oldLog.note] : []),
+    ...(releaseCheck?.ok === true ? releaseCheck.notes : []),
+    ...(typeof oldWal === 'object' ? [oldWal.note] : []),
     ...knownChanges.notes,
     ...snapshotCountNotes(desired, assessment.releases, observed),
     ...caNotes(desired, laterTargets, assessment.trust),
@@ -443,7 +414,7 @@ const notesAndWarnings = (
 
 /**
  * Checks whether changes without a restart may bring the quorum back: a rejected certificate is replaced, or
- * certificates are renewed while the tools that query a member need installing.
+ * a renewal is pending while tools such as etcdctl are missing, without which members may only seem down.
  */
 const mayRestoreQuorum = (changes: readonly MemberChange[]): boolean =>
   changes.some(({ isCertRejected }) => isCertRejected) ||

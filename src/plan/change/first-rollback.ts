@@ -1,7 +1,8 @@
 /*
- * Starts the rollback of a paused minor upgrade whose last old members are lost or leave. Removing them would
- * complete the upgrade, and etcd adds no member while a voter is down (server/etcdserver/server.go,
- * mayAddMember). So one upgraded member returns to the old version first, which holds the cluster version.
+ * Starts the rollback of a paused minor upgrade if the last members on the old version are lost or leave.
+ * Removing them would complete the upgrade, and etcd adds no member while a voter is down
+ * (server/etcdserver/server.go, mayAddMember). So one upgraded member first returns to the old version, which
+ * keeps the cluster version from rising.
  */
 import { quorumOf } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -38,38 +39,35 @@ export const restartStopsWrites = (observed: Observed): boolean => {
   return up <= quorum
 }
 
-/** Plans or refuses to roll back the first member of `desired`, which has only the members that serve. */
+/** Plans or refuses to roll back the first member in `desired`, which must list only serving members. */
 export const planFirstRollback = (desired: TargetState, observed: Observed, now: Date): Plan => {
   const trust = checkTrust(desired, observed.hosts, now)
   const changes = desired.members.map((member) => memberChange(desired, observed, member, { trust, now }))
   const [first, ...others] = changes
-  // Everything else waits until all members are up.
-  const parts = new Map([...first!.restartCauses].filter(([part]) => part === 'release' || part === 'unit'))
-  const change = {
-    ...first!,
-    restartCauses: parts,
-    renewalReasons: [],
-    fileFixReasons: [],
-    toolInstallReasons: [],
-  }
+  // Only its binary and unit change now. Everything else waits until all members are up.
+  const causes = [...first!.restartCauses].filter(([cause]) => cause === 'release' || cause === 'unit')
+  const noOtherWork = { renewalReasons: [], fileFixReasons: [], toolInstallReasons: [] }
+  const change = { ...first!, ...noOtherWork, restartCauses: new Map(causes) }
   const { name } = change.member
   const to = desired.release.version
   const from = changes.map(({ member, version }) => ({ member: member.name, version }))
   // The nameless entry stands for the old member that is about to be removed, which etcd still counts.
-  const release = checkUpgrade({ from: [...from, { member: '', version: to }], to, flags: [] })
-  const snapshotOn = snapshotMember(desired, [change], true)
+  const releaseCheck = checkUpgrade({ from: [...from, { member: '', version: to }], to, flags: [] })
+  const changesVersion = true
+  const snapshotOn = snapshotMember(desired, [change], changesVersion)
   const readiness = checkReadiness(desired, observed, [change], { snapshotOn, rollingRestarts: 1 })
   const { voters, quorum, up } = votersOf(observed)
   const stopsWrites = restartStopsWrites(observed)
   const refusal = blockedIfAny(`${name} must return to ${to} before any member is removed, and cannot now`, [
     ...withSubject(aboutMembers(name), change.findings),
-    ...(release.ok ? [] : [releaseFinding(release)]),
+    ...(releaseCheck.ok ? [] : [releaseFinding(releaseCheck)]),
     ...untranslatedFlagFindings(desired, [change]),
     ...readiness.findings,
     ...downtimeFindings(desired.roll, { members: [name], voters, up, cause: 'must be restarted' }),
   ])
   if (refusal) return refusal
   const work = {
+    // `minor` marks an upgrade to a newer minor version, which a rollback is not.
     upgrade: { from, to, minor: false },
     rollout: { updated: [], remaining: others.map(({ member }) => member.name) },
   }

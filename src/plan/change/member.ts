@@ -26,7 +26,7 @@ import { giveToRootAdvice } from '../checks/ownership-advice.js'
 import { differencesOf } from '../differences/differences.js'
 import { unitForExistingMember } from '../differences/unit.js'
 import { type HostFinding, when } from '../findings.js'
-import type { Aspect, Difference, FixedBy } from '../plan.js'
+import type { Aspect, FixedBy } from '../plan.js'
 import type { RestartCause } from '../stage.js'
 import { isAdopted } from '../state/adopted.js'
 import { hostOf, isMemberDown } from '../state/hosts.js'
@@ -40,6 +40,7 @@ export interface ChangeContext {
   readonly moved?: readonly MovedMember[]
 }
 
+/** Without the input `version`, the release is "retained": each member keeps the version that it has. */
 export const memberChange = (
   desired: TargetState,
   observed: Observed,
@@ -57,6 +58,7 @@ export const memberChange = (
   return release.isRetained ? { ...change, keepsVersion: true } : change
 }
 
+/** Compares a member that has etcd-deploy's unit and paths, unlike one that was adopted from another tool. */
 const changeInOurLayout = (
   desired: TargetState,
   observed: Observed,
@@ -74,28 +76,29 @@ const changeInOurLayout = (
     now,
     reportedVersion: status?.version,
   })
-  const restartReasons = (...aspects: readonly Aspect[]): readonly string[] =>
-    matchingDetails(differences, 'restart', aspects)
-  const liveReasons = (...aspects: readonly Aspect[]): readonly string[] =>
-    matchingDetails(differences, 'live-change', aspects)
+  const reasonsFixedBy = (fix: FixedBy, aspects: readonly Aspect[]): readonly string[] =>
+    differences.filter((one) => one.fixedBy === fix && aspects.includes(one.aspect)).map((one) => one.detail)
+  const restartReasons = (...aspects: readonly Aspect[]) => reasonsFixedBy('restart', aspects)
+  const liveReasons = (...aspects: readonly Aspect[]) => reasonsFixedBy('live-change', aspects)
   const certificateReasons = liveReasons('certificate')
   const isRejected =
     certificateReasons.length > 0 &&
     (hasUnusableCertificate(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host))
-  const renewal = decideRenewal(desired, host, certificateReasons, { trust, isRefused: isRejected })
-  const cutOff = renewal.renewalReasons.length > 0 && isRejected
+  const renewal = decideRenewal(desired, host, certificateReasons, { trust, isRejected })
+  const replacesRejected = renewal.renewalReasons.length > 0 && isRejected
   // A process that waits for its peers needs no restart once they accept its certificate.
-  const waitsForPeers = cutOff && host.process !== undefined
+  const waitsForPeers = replacesRejected && host.process !== undefined
   // Without a quorum, a member that has exited is started with its new certificate, because nothing else can
   // be done first. A member that moves gets the certificate together with its new address.
-  const hasExited =
-    cutOff && host.process === undefined && observed.cluster === undefined && moves.length === 0
-  const atOldAddress = atCurrentAddress(member, host)
+  const startsWithNewCertificate =
+    replacesRejected && host.process === undefined && observed.cluster === undefined && moves.length === 0
+  // `atCurrentAddress` returns the same object if the member already has the requested addresses.
+  const keepsAddress = atCurrentAddress(member, host) === member
   // A certificate for a new address cannot be verified at the old one, and may not cover it. So address and
   // certificate change in one restart.
-  const canSwapWhileRunning = (isActive && atOldAddress === member) || waitsForPeers || hasExited
+  const renewsWithoutRestart = (isActive && keepsAddress) || waitsForPeers || startsWithNewCertificate
   const linkReasons = proxyReasons(desired, observed, member)
-  const parts = new Map<RestartCause, readonly string[]>(
+  const restartCauses = new Map<RestartCause, readonly string[]>(
     (
       [
         ['address', moves.flatMap(movedReason)],
@@ -103,28 +106,28 @@ const changeInOurLayout = (
         ['unit', restartReasons('unit')],
         ['ca', restartReasons('ca')],
         // Without a process there is no connection to verify the certificate on, so the start does that.
-        ['certificate', canSwapWhileRunning ? [] : renewal.renewalReasons],
+        ['certificate', renewsWithoutRestart ? [] : renewal.renewalReasons],
         [
           'process',
-          !isActive && canSwapWhileRunning ? [] : [...restartReasons('process', 'flags'), ...linkReasons],
+          !isActive && renewsWithoutRestart ? [] : [...restartReasons('process', 'flags'), ...linkReasons],
         ],
       ] as const
     ).filter(([, reasons]) => reasons.length > 0),
   )
   const envFindings = environmentFindings(desired, member, host)
-  const needsRestart = parts.size > 0
+  const needsRestart = restartCauses.size > 0
   return {
     member,
     host,
     down: isMemberDown(observed, member),
-    isCertRejected: cutOff && canSwapWhileRunning,
+    isCertRejected: replacesRejected && renewsWithoutRestart,
     isLeader: status?.isLeader ?? false,
     linksFixedByRestart: needsRestart ? linksRepairedByRestart(desired, observed, member) : undefined,
     version: currentVersionOf(host, observed.cluster),
-    restartCauses: parts,
+    restartCauses,
     fileFixReasons: liveReasons('modes', 'directories', 'boot', 'unit'),
     toolInstallReasons: liveReasons('tools'),
-    renewalReasons: canSwapWhileRunning ? renewal.renewalReasons : [],
+    renewalReasons: renewsWithoutRestart ? renewal.renewalReasons : [],
     findings: [
       ...memberIdentityFindings(desired, member, host, observed.cluster !== undefined || moves.length > 0),
       ...foreignDataFindings(desired, member, host, observed.cluster),
@@ -166,16 +169,7 @@ const renewalCoversRejectedSources = (
   return uncovered.length > 0 && uncovered.every((address) => ips.includes(address))
 }
 
-const matchingDetails = (
-  differences: readonly Difference[],
-  removedBy: FixedBy,
-  aspects: readonly Aspect[],
-): readonly string[] =>
-  differences.flatMap((entry) =>
-    when(entry.fixedBy === removedBy && aspects.includes(entry.aspect), entry.detail),
-  )
-
-/** A drop-in may set these flags and is never edited, so a restart would not help. */
+/** Reports differing `flags` if a drop-in may set them. It is never edited, so a restart would not help. */
 const dropInFindings = (
   { service: { dropIns = [], needsReload } }: HostObserved,
   flags: readonly string[],
@@ -199,38 +193,25 @@ interface RenewalDecision {
 }
 
 /**
- * Decides whether a certificate that is due is renewed now, kept for later, or blocks the plan. Renewal waits
- * until every member trusts the signing CA. Unless the certificate is already rejected, it also waits until
- * clients have had time to trust a new CA. A rejected or untrusted certificate that must wait blocks the
- * plan.
+ * Decides whether a certificate that is due is renewed now or later, or blocks the plan. Renewal waits until
+ * every member trusts the signing CA. Unless the certificate is already rejected, it also waits until clients
+ * have had time to trust a new CA. A rejected or untrusted certificate that must wait blocks the plan.
  */
 const decideRenewal = (
   { certificates }: TargetState,
   { files: { serverCertificate: certificate } }: HostObserved,
   reasons: readonly string[],
-  {
-    trust: { mayRenew, remedy },
-    isRefused: isRejected,
-  }: { readonly trust: TrustCheck; readonly isRefused: boolean },
+  { trust, isRejected }: { readonly trust: TrustCheck; readonly isRejected: boolean },
 ): RenewalDecision => {
-  if (reasons.length === 0) return { renewalReasons: [], notes: [], findings: [] }
+  const noRenewal = { renewalReasons: [], notes: [], findings: [] }
+  if (reasons.length === 0) return noRenewal
   const waitsForClients = certificates.caChange?.step === 'trust' && !isRejected
-  if (mayRenew && !waitsForClients) return { renewalReasons: reasons, notes: [], findings: [] }
+  if (trust.mayRenew && !waitsForClients) return { ...noRenewal, renewalReasons: reasons }
   const isStillUsable = !isRejected && isTrustedBy(certificate?.text ?? '', certificates.caPem)
   const until = waitsForClients
     ? 'until members get certificates from the new CA'
     : 'in this run, and is renewed by the next'
-  return isStillUsable
-    ? { renewalReasons: [], notes: [`its certificate stays ${until}: ${reasons.join('; ')}`], findings: [] }
-    : {
-        renewalReasons: [],
-        notes: [],
-        findings: [
-          {
-            kind: 'issuer-not-trusted',
-            problem: `${reasons.join('; ')}, and not every member trusts the CA that would sign a new certificate`,
-            next: remedy,
-          },
-        ],
-      }
+  if (isStillUsable) return { ...noRenewal, notes: [`its certificate stays ${until}: ${reasons.join('; ')}`] }
+  const problem = `${reasons.join('; ')}, and not every member trusts the CA that would sign a new certificate`
+  return { ...noRenewal, findings: [{ kind: 'issuer-not-trusted', problem, next: trust.remedy }] }
 }

@@ -50,8 +50,9 @@ const listedWithOtherScheme = (
   { member, host }: MemberChange,
 ): string | undefined => {
   const settings = knownSettings(host)
-  const rows = cluster?.members ?? offlineData.find((one) => one.member === member.name)?.members ?? []
-  const listed = rows.find((row) => hasPeerAddress(row, member.peerUrl))?.peerUrls ?? []
+  // Without a quorum, the member list comes from the member's data on disk.
+  const list = cluster?.members ?? offlineData.find((one) => one.member === member.name)?.members ?? []
+  const listed = list.find((entry) => hasPeerAddress(entry, member.peerUrl))?.peerUrls ?? []
   const isServed = (url: string): boolean =>
     urlsInEffect(settings ?? [], 'listen-peer-urls').some((own) => isPlainUrl(own) === isPlainUrl(url))
   return settings === undefined || listed.some(isServed) ? undefined : listed[0]
@@ -114,15 +115,24 @@ export const checkQuorum = (
     ({ renewalReasons, isCertRejected }) => renewalReasons.length > 0 && !isCertRejected,
   )
   const activeToRestart = restarting.filter(({ host }) => host.service.activeState === 'active')
-  const held = voters - down.length >= quorum
+  const hasQuorum = voters - down.length >= quorum
   const downClause = ({ member, host: { service } }: MemberChange): string => {
     if (service.activeState !== 'active') return `its service is ${service.activeState}`
     const why = silentMembers.find((one) => one.member === member.name)?.reason
     return `does not answer at its client URL${why === undefined ? '' : ` (${why})`}`
   }
+  // A restart or a replacement of its rejected certificate brings a member back.
   const stayingDown = down.filter((change) => !restarting.includes(change) && !change.isCertRejected)
+  // The only member that is down blocks no renewal if its own certificate is renewed too.
+  const blockingRenewals = stayingDown.filter((one) => one.renewalReasons.length === 0 || down.length > 1)
+  const downFinding = (change: MemberChange, consequence: string) => ({
+    about: aboutMembers(change.member.name),
+    problem: `${downClause(change)}, and ${consequence}`,
+    next: 'check its journal and bring it back first',
+    down: true,
+  })
   return {
-    hasQuorum: held,
+    hasQuorum,
     quorum: {
       voters,
       quorum,
@@ -130,7 +140,7 @@ export const checkQuorum = (
       note: describeDowntime({ voters, quorum, tolerance }, activeToRestart.length, health),
     },
     findings: [
-      ...(!held
+      ...(!hasQuorum
         ? down.map((change) => ({
             kind: 'no-quorum' as const,
             about: aboutMembers(change.member.name),
@@ -142,25 +152,17 @@ export const checkQuorum = (
             ...peerSchemeCause(observed, change, changes),
           }))
         : []),
-      ...(tolerance > 0 && held && activeToRestart.some((change) => !change.down)
+      ...(tolerance > 0 && hasQuorum && activeToRestart.some((change) => !change.down)
         ? stayingDown.map((change) => ({
             kind: 'restart-while-member-down' as const,
-            about: aboutMembers(change.member.name),
-            problem: `${downClause(change)}, and no member is restarted while another one is down`,
-            next: 'check its journal and bring it back first',
-            down: true,
+            ...downFinding(change, 'no member is restarted while another one is down'),
           }))
         : []),
-      ...(held && restarting.length === 0 && renewing.some((change) => !change.down)
-        ? stayingDown
-            .filter((change) => change.renewalReasons.length === 0 || down.length > 1)
-            .map((change) => ({
-              kind: 'renewal-while-member-down' as const,
-              about: aboutMembers(change.member.name),
-              problem: `${downClause(change)}, and no certificate is replaced while another member is down`,
-              next: 'check its journal and bring it back first',
-              down: true,
-            }))
+      ...(hasQuorum && restarting.length === 0 && renewing.some((change) => !change.down)
+        ? blockingRenewals.map((change) => ({
+            kind: 'renewal-while-member-down' as const,
+            ...downFinding(change, 'no certificate is replaced while another member is down'),
+          }))
         : []),
       ...downtimeFindings(roll, {
         members: activeToRestart.map(({ member }) => member.name),
@@ -171,10 +173,8 @@ export const checkQuorum = (
   }
 }
 
-type Voters = Omit<QuorumPlan, 'note'>
-
 const describeDowntime = (
-  { voters, quorum, tolerance }: Voters,
+  { voters, quorum, tolerance }: Omit<QuorumPlan, 'note'>,
   restarts: number,
   { timeoutMs }: TargetState['health'],
 ): string => {
@@ -210,7 +210,7 @@ export const checkReadiness = (
   changes: readonly MemberChange[],
   { snapshotOn, rollingRestarts }: UpcomingWork,
 ): Readiness => {
-  const restarts = changes.some(({ restartCauses }) => restartCauses.size > 0)
+  const hasRestarts = changes.some(({ restartCauses }) => restartCauses.size > 0)
   const hosts = changes.map((change) => ({
     change,
     planned: { ...plannedWork(desired, observed, change, change === snapshotOn), rollingRestarts },
@@ -221,10 +221,10 @@ export const checkReadiness = (
       ...hosts.flatMap(({ change: { member }, planned }) =>
         withSubject(aboutMembers(member.name), checkHost(planned)),
       ),
-      ...(restarts ? clusterFindings : []),
+      ...(hasRestarts ? clusterFindings : []),
     ],
     notes: [
-      ...(restarts
+      ...(hasRestarts
         ? []
         : clusterFindings.map(
             (finding) => `no member can be restarted until this is fixed: ${describeFinding(finding)}`,

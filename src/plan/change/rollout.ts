@@ -17,9 +17,9 @@ import { membersIn, membersInNewLayout, type Stage } from '../stage.js'
 import { isDowngradeEnabled } from '../state/versions.js'
 
 /** Removes a `stop-after` that includes every member. Any other limit holds at least one member back. */
-export const withoutIneffectiveStopAfter = (request: Desired): Desired => {
-  const { stopAfter, ...unlimited } = request
-  return typeof stopAfter === 'number' && stopAfter >= request.members.length ? unlimited : request
+export const withoutIneffectiveStopAfter = (runDesired: Desired): Desired => {
+  const { stopAfter, ...unlimited } = runDesired
+  return typeof stopAfter === 'number' && stopAfter >= runDesired.members.length ? unlimited : runDesired
 }
 
 export interface LimitedChanges {
@@ -96,17 +96,18 @@ const inRolloutOrder = (
 /** Removes a member's restart. A stopped member is still started, with the files that it has. */
 const holdBack = (change: MemberChange): MemberChange => {
   const { host, restartCauses, adoptedDropIn } = change
-  const start = [...restartCauses].filter(
-    ([part]) => isStopped(change) && ['process', 'certificate'].includes(part),
+  const startCauses = [...restartCauses].filter(
+    ([cause]) => isStopped(change) && ['process', 'certificate'].includes(cause),
   )
   return {
     ...change,
-    restartCauses: new Map(start),
+    restartCauses: new Map(startCauses),
     keepsVersion: true,
     linksFixedByRestart: undefined,
     ...(adoptedDropIn && { adoptedDropIn: { flags: [] } }),
     ...(restartCauses.has('unit') && {
       rewritesUnit: false,
+      // For a member that another tool installed, `unit` is our drop-in.
       unit: (adoptedDropIn ? host.adopted?.override.unitText : host.service.unit?.text) ?? '',
     }),
   }
@@ -198,11 +199,11 @@ export const refusalOfPause = (findings: readonly Finding[]): BlockedPlan | unde
 
 /** Refuses `stop-after` for a step that it cannot limit: a new layout, a data move or a new common name. */
 export const refusalIfStepCannotPause = (
-  request: Desired,
+  runDesired: Desired,
   observed: Observed,
   { stages, changesCommonName }: { readonly stages: readonly Stage[]; readonly changesCommonName: boolean },
 ): BlockedPlan | undefined => {
-  if (request.stopAfter === undefined) return undefined
+  if (runDesired.stopAfter === undefined) return undefined
   // An interrupted move is finished whatever the inputs are.
   const beginsMove =
     membersIn(stages, 'relocate').length > 0 && !observed.hosts.some(({ isMovingData }) => isMovingData)

@@ -28,30 +28,24 @@ export const summariseChange = ({
   laterCaSteps = [],
 }: SummaryFacts): Pick<ReadyPlan, 'summary' | 'shortSummary' | 'laterSummaries'> => {
   const cluster = clusterId === undefined || clusterId === '' ? 'the cluster' : `cluster ${clusterId}`
-  const old = [...new Set(upgrade?.from.map(({ version }) => version || 'an unknown version'))]
-  const from = old.filter((version) => version !== upgrade?.to).join(', ')
-  const countMembersWith = (reasons: (change: MemberChange) => readonly string[]): number =>
-    changes.filter((change) => reasons(change).length > 0).length
+  const oldVersions = [...new Set(upgrade?.from.map(({ version }) => version || 'an unknown version'))]
+  const from = oldVersions.filter((version) => version !== upgrade?.to).join(', ')
+  const describeWork = (verb: string, number: number, noun: string): readonly string[] =>
+    when(number > 0, `${verb} ${count(number, noun)}`)
+  const membersWith = (reasons: 'renewalReasons' | 'fileFixReasons' | 'toolInstallReasons'): number =>
+    changes.filter((change) => change[reasons].length > 0).length
   const withoutRestart = [
-    {
-      verb: 'renew the certificate of',
-      number: countMembersWith(({ renewalReasons }) => renewalReasons),
-      noun: 'member',
-    },
-    { verb: 'correct', number: countMembersWith(({ fileFixReasons }) => fileFixReasons), noun: 'host' },
-    {
-      verb: 'install the tools on',
-      number: countMembersWith(({ toolInstallReasons }) => toolInstallReasons),
-      noun: 'host',
-    },
-    { verb: 'save a raft snapshot of', number: raftSnapshots, noun: 'member' },
-  ].flatMap(({ verb, number, noun }) => when(number > 0, `${verb} ${count(number, noun)}`))
+    ...describeWork('renew the certificate of', membersWith('renewalReasons'), 'member'),
+    ...describeWork('correct', membersWith('fileFixReasons'), 'host'),
+    ...describeWork('install the tools on', membersWith('toolInstallReasons'), 'host'),
+    ...describeWork('save a raft snapshot of', raftSnapshots, 'member'),
+  ]
   const restarts = when(
     restarting.length > 0,
     `restart ${restarting.length} of ${count(changes.length, 'member')}${restarting.length === 1 ? '' : ', one at a time'}`,
   )
   const work = `${[...restarts, ...withoutRestart].join(', ')}${restarts.length === 0 ? ', without a restart' : ''}`
-  const followedBy = [
+  const laterSummaries = [
     ...when(
       laterVersions.length > 0,
       `${upgrade === undefined ? 'upgrade ' : ''}to ${laterVersions.join(' and ')} in the same way`,
@@ -59,12 +53,8 @@ export const summariseChange = ({
     ...laterCaSteps,
   ]
   if (upgrade === undefined)
-    return { summary: `change ${cluster}: ${work}`, shortSummary: work, laterSummaries: followedBy }
-  const verb = isDowngrade(old, upgrade.to) ? 'downgrade' : 'upgrade'
+    return { summary: `change ${cluster}: ${work}`, shortSummary: work, laterSummaries }
+  const verb = isDowngrade(oldVersions, upgrade.to) ? 'downgrade' : 'upgrade'
   const rest = `from ${from} to ${upgrade.to}: ${work}`
-  return {
-    summary: `${verb} ${cluster} ${rest}`,
-    shortSummary: `${verb} ${rest}`,
-    laterSummaries: followedBy,
-  }
+  return { summary: `${verb} ${cluster} ${rest}`, shortSummary: `${verb} ${rest}`, laterSummaries }
 }

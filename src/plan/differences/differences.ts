@@ -1,6 +1,6 @@
 /*
  * Compares a member's files and process with the inputs, for both a bootstrap and a change. Each difference
- * has an aspect (the part that differs), and the action that removes it (see `REMOVED_BY`).
+ * has an aspect (the part that differs), and the action that fixes it (see `FIXED_BY`).
  */
 import type { FileFact, DirectoryFact } from '../../cluster/facts/files.js'
 import type { Member } from '../../cluster/member.js'
@@ -60,9 +60,9 @@ const leafDifferences = (
 ): readonly HostDifference[] => {
   const path = tlsFilePaths(layout).serverCertificate
   if (certificate === undefined) return [{ aspect: 'certificate', detail: `there is no ${path}` }]
-  const forecastReasons = whyReplacePredictedCertificate(certificate, { members, certificates }, member)
-  if (forecastReasons)
-    return forecastReasons.map((reason) => ({ aspect: 'certificate', detail: `${path} ${reason}` }))
+  const predictedReasons = whyReplacePredictedCertificate(certificate, { members, certificates }, member)
+  if (predictedReasons)
+    return predictedReasons.map((reason) => ({ aspect: 'certificate', detail: `${path} ${reason}` }))
   const trustedPem = certificates.caPem || (ca?.text ?? '')
   return reviewCertificate({
     pem: certificate.text,
@@ -84,23 +84,20 @@ const servedCertificateDifferences = (
   { clientUrl, peerUrl }: Member,
   { files, handshake, service, keyPairError }: HostObserved,
 ): readonly HostDifference[] => {
+  const path = tlsFilePaths(layout).serverCertificate
   if (keyPairError !== undefined) {
-    return [
-      {
-        aspect: 'certificate',
-        detail: `etcd exited because it cannot use its key with ${tlsFilePaths(layout).serverCertificate}: ${keyPairError}`,
-      },
-    ]
+    const detail = `etcd exited because it cannot use its key with ${path}: ${keyPairError}`
+    return [{ aspect: 'certificate', detail }]
   }
   if (handshake === undefined) return []
   const url = service.activeState === 'active' ? clientUrl : peerUrl
   if (handshake.kind === 'broken') {
-    const detail = `${url} aborts every TLS handshake: its key and ${tlsFilePaths(layout).serverCertificate} may not match`
+    const detail = `${url} aborts every TLS handshake: its key and ${path} may not match`
     return [{ aspect: 'certificate', detail }]
   }
   const serial = readCertificate(files.serverCertificate?.text ?? '')?.serial.replace(/^0+/, '')
   if (serial === undefined || serial === handshake.serial) return []
-  const detail = `${url} serves a certificate with serial ${handshake.serial}, and ${tlsFilePaths(layout).serverCertificate} has ${serial}`
+  const detail = `${url} serves a certificate with serial ${handshake.serial}, and ${path} has ${serial}`
   return [{ aspect: 'certificate', detail }]
 }
 
@@ -210,9 +207,8 @@ const unitNeedsRestart = ({ unit }: Pick<ProcessOptions, 'unit'>): boolean =>
 const FIRST_WITH_ETCDUTL = { major: 3, minor: 5, patch: 0 }
 
 /**
- * Compares the binaries in `bin-dir` with the requested release, unless the present one is kept. The
- * differences have the aspect `tools` or, if etcd itself differs, `release`: the binaries are switched
- * together.
+ * Compares the binaries in `bin-dir` with the requested release, if one is set. The differences have the
+ * aspect `tools` or, if etcd itself differs, `release`: the binaries are switched together.
  */
 export const releaseDifferences = (
   { release, layout }: TargetState,
@@ -237,11 +233,8 @@ export const releaseDifferences = (
   })
 }
 
-/**
- * The action that removes a difference in each aspect, by the member's phase. `nothing` means that it is
- * fixed without a restart. Aspects that are not listed are ignored.
- */
-const REMOVED_BY: Readonly<Record<MemberPhase, Readonly<Partial<Record<Aspect, FixedBy>>>>> = {
+/** The action that fixes a difference, by the member's phase and the aspect. Other aspects are ignored. */
+const FIXED_BY: Readonly<Record<MemberPhase, Readonly<Partial<Record<Aspect, FixedBy>>>>> = {
   starting: {
     user: 'start',
     release: 'start',
@@ -293,7 +286,7 @@ export interface DifferenceOptions {
 
 /**
  * Returns the differences between a member's files and process and the inputs that matter in `phase`, each
- * with what removes it, such as a restart.
+ * with what fixes it, such as a restart.
  */
 export const differencesOf = (
   desired: TargetState,
@@ -316,16 +309,10 @@ export const differencesOf = (
     ...processDifferences(desired, host, { wanted, unit, phase, reportedVersion }),
   ]
   return all.flatMap(({ aspect, detail, needsNoRestart }) => {
-    const removedBy = REMOVED_BY[phase][aspect]
-    if (removedBy === undefined) return []
-    return [
-      {
-        member: member.name,
-        aspect,
-        fixedBy: needsNoRestart !== undefined && removedBy === 'restart' ? 'live-change' : removedBy,
-        detail,
-      },
-    ]
+    const action = FIXED_BY[phase][aspect]
+    if (action === undefined) return []
+    const fixedBy = needsNoRestart !== undefined && action === 'restart' ? 'live-change' : action
+    return [{ member: member.name, aspect, fixedBy, detail }]
   })
 }
 

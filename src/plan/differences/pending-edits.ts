@@ -71,11 +71,11 @@ const editedFlags = (host: AdoptedMember): readonly Edit[] => {
 
 export const pendingEditsOfAdopted = (host: AdoptedMember): readonly Edit[] => {
   const { configChangedSince, config, override } = host.adopted
-  const shown = (override.config ?? config)?.path ?? 'its config file'
+  const description = (override.config ?? config)?.path ?? 'its config file'
   return [
     ...editedFlags(host),
     ...editedVariables(host),
-    ...when(configChangedSince, { kind: 'config file', name: '', from: '', to: '', description: shown }),
+    ...when(configChangedSince, { kind: 'config file', name: '', from: '', to: '', description }),
   ]
 }
 
@@ -96,9 +96,9 @@ export const pendingEditFindings = (host: AdoptedMember): readonly HostFinding[]
       problem: `its settings were edited after it started, and a restart would apply them: ${edited.join(', ')}`,
       next: 'undo those edits, or check them and first run the restart operation, which applies them one member at a time',
     }),
-    ...missing.map(({ file, by }) => ({
+    ...missing.map(({ file, by: unit }) => ({
       kind: 'environment-file-missing' as const,
-      problem: `there is no ${file}, which ${by} needs to start it`,
+      problem: `there is no ${file}, which ${unit} needs to start it`,
       next: 'restore that file',
     })),
   ]

@@ -1,3 +1,4 @@
+/** Describes the change of a unit file for a plan: the checksums before and after, and a line diff. */
 import { createHash } from 'node:crypto'
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'

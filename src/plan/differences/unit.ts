@@ -1,3 +1,4 @@
+/** Renders the systemd unit that a member should have, and compares it with the one on its host. */
 import { hasAddressOptions } from '../../cluster/addresses.js'
 import type { Layout, Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
@@ -21,7 +22,7 @@ import { findListedMember } from '../state/member-list.js'
  */
 export type MemberPhase = 'starting' | 'formed' | 'cluster'
 
-/** A difference on a host, without `member` and `removedBy`. */
+/** A difference on a host, without `member` and `fixedBy`. */
 export type HostDifference = Pick<Difference, 'aspect' | 'detail'> & {
   /** Set if the change applies only from the `next-start`, or affects only the `text` of the unit. */
   readonly needsNoRestart?: 'next-start' | 'text'
@@ -208,7 +209,7 @@ export const unitForExistingMember = (
 ): string => {
   const text = host.hasMemberData ? host.service.unit?.text : undefined
   const settings = text === undefined ? undefined : unitSettings(host)
-  const kept = new Map(
+  const retainedFlags = new Map(
     ONLY_AT_BOOTSTRAP.flatMap((dashed) => {
       const flag = dashed.slice(2)
       const value = settings?.get(flag).value
@@ -216,11 +217,12 @@ export const unitForExistingMember = (
     }),
   )
   // Discovery finds the peer address only through this flag, so it must be current.
-  if (hasAddressOptions(member)) kept.delete('initial-advertise-peer-urls')
+  if (hasAddressOptions(member)) retainedFlags.delete('initial-advertise-peer-urls')
   const token =
-    kept.get('initial-cluster-token') ?? (text === undefined ? desired.etcd.clusterToken : DEFAULT_TOKEN)
-  if (joinedAfterBootstrap(member, token, cluster)) kept.set('initial-cluster-state', 'existing')
-  return renderUnit(desired, member, { flagOverrides: kept, requiresWal: true })
+    retainedFlags.get('initial-cluster-token') ??
+    (text === undefined ? desired.etcd.clusterToken : DEFAULT_TOKEN)
+  if (joinedAfterBootstrap(member, token, cluster)) retainedFlags.set('initial-cluster-state', 'existing')
+  return renderUnit(desired, member, { flagOverrides: retainedFlags, requiresWal: true })
 }
 
 /** Checks by its ID whether a member was added after the bootstrap; false if it is not listed. */

@@ -1,4 +1,7 @@
-/** Refuses changes that are impossible for adopted members, which keep the unit of another tool. */
+/**
+ * Refuses changes that are impossible for a member with another tool's unit. Such a member is "adopted" if
+ * the run has recognized it and read its files. `layout: own` migrates it to etcd-deploy's unit and paths.
+ */
 import { shell } from '../../advised-command.js'
 import { type Desired, isInputSet, layoutOf } from '../../cluster/desired.js'
 import { hasUrlWithPort, isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
@@ -16,7 +19,7 @@ import { hostOf } from '../state/hosts.js'
 import { changesOnlyScheme, findMovedMembers } from '../state/moved-members.js'
 import { whyNotForceable } from '../state/survivors.js'
 
-const MIGRATE_FIRST_ADVICE =
+const MIGRATE_FIRST_TEXT =
   'deploy with the old address and ports and with layout set to own, then change them'
 const ADOPTED_LAYOUT_SUMMARY = 'this cannot be done in the layout of an adopted cluster'
 
@@ -35,10 +38,10 @@ const describePortMismatch = (
     : `at ${member.peerUrl} and ${member.clientUrl}`
 
 /**
- * Describes the URLs of another tool's etcd on a member's host, if they differ from the requested URLs. Such
- * an etcd was not adopted, so its config file was not read, and only that file's path can be reported.
+ * Like `describePortMismatch`, for another tool's etcd that was not adopted. Compares whole URLs. If they are
+ * in a config file, which is read only for adopted members, reports the path of that file instead.
  */
-const describeAddressMismatch = (
+const describeUnadoptedMismatch = (
   desired: Desired,
   observed: Observed,
   member: Member,
@@ -53,15 +56,15 @@ const describeAddressMismatch = (
   const urls = [current.peerUrl, current.clientUrl]
   const differsFromRequested = (url: string, index: number): boolean =>
     withScheme(url, 'https') !== [member.peerUrl, member.clientUrl][index]
-  // With any of these inputs, members with TLS get etcd-deploy's unit, and with it the new URLs.
-  const getsOurUnit = (['service-user', 'bin-dir', 'ca-dir', 'hardening'] as const).some((input) =>
+  // With any of these inputs, members with TLS migrate to etcd-deploy's unit, which has the new URLs.
+  const isMigratedByInputs = (['service-user', 'bin-dir', 'ca-dir', 'hardening'] as const).some((input) =>
     isInputSet(desired, input),
   )
   // An etcd with plain HTTP on loopback was started by a package, and is not a member.
-  const isElsewhere = urls.every((url) => url.startsWith('https:'))
-    ? !getsOurUnit && urls.some(differsFromRequested)
+  const hasOtherUrls = urls.every((url) => url.startsWith('https:'))
+    ? !isMigratedByInputs && urls.some(differsFromRequested)
     : urls.some((url, at) => isPlainUrl(url) && !isLocalUrl(url) && differsFromRequested(url, at))
-  return isElsewhere ? `at ${urls.join(' and ')}` : undefined
+  return hasOtherUrls ? `at ${urls.join(' and ')}` : undefined
 }
 
 /** Reports another tool's member that runs at another address or port than requested. */
@@ -71,16 +74,16 @@ const otherUrlFindings = (desired: Desired, observed: Observed, member: Member):
   if (current?.managedBy !== 'other-tool') return []
   const mismatch = isAdopted(host)
     ? describePortMismatch(desired, member, current)
-    : describeAddressMismatch(desired, observed, member)
+    : describeUnadoptedMismatch(desired, observed, member)
   // Closing plain HTTP locks clients out, so no advice does that unless the inputs ask for it.
   const isPlain = [current.clientUrls[0], current.peerUrls[0]].some((url = '') => isPlainUrl(url))
-  const canGetOurUnit = isPlain ? desired.tls === 'only' : !isAdopted(host) || canMigrateLayout(host)
+  const canMigrate = isPlain ? desired.tls === 'only' : !isAdopted(host) || canMigrateLayout(host)
   return when(mismatch !== undefined, {
     kind: 'adopted-at-other-urls',
     about: aboutMembers(member.name),
     problem: `another tool has set up its ${unitName(host.adopted?.layout ?? desired.layout)} ${mismatch}`,
     next: 'list the address and ports that it advertises; to change them, first deploy with those and with layout set to own, and with tls: only if it has plain HTTP; for a second cluster, set another service-name, client-port and peer-port',
-    ...(canGetOurUnit && { advice: MIGRATE_LAYOUT_FIRST_ADVICE }),
+    ...(canMigrate && { advice: MIGRATE_LAYOUT_FIRST_ADVICE }),
   })
 }
 
@@ -104,6 +107,7 @@ export const refusalOfAdoptedChange = (desired: Desired, observed: Observed): Pl
       !changesOnlyScheme({ member, listEntry }) &&
       !(listEntry.peerUrls.every(isLocalUrl) && !isLocalUrl(member.peerUrl)),
   )
+  // `offlineData` is read only if the cluster has no quorum.
   const survivor =
     observed.offlineData && observed.hosts.find(({ member }) => member === desired.forceNewCluster?.member)
   const forceBlocker = survivor && whyNotForceable(survivor)
@@ -113,7 +117,7 @@ export const refusalOfAdoptedChange = (desired: Desired, observed: Observed): Pl
       about: aboutMembers(member.name),
       problem: `holds the data of ${listEntry.name}, which is listed at ${listEntry.peerUrls.join(', ')}; its address is in the files and certificates of another tool`,
       ...(canAllMigrateLayout(observed.hosts)
-        ? { next: MIGRATE_FIRST_ADVICE, advice: MIGRATE_LAYOUT_FIRST_ADVICE }
+        ? { next: MIGRATE_FIRST_TEXT, advice: MIGRATE_LAYOUT_FIRST_ADVICE }
         : {
             next: `put the listed address back into its settings and into hosts; or, to finish the move, run ${shell`etcdctl member update ${listEntry.id} --peer-urls=${member.peerUrl}`}`,
           }),

@@ -85,19 +85,14 @@ export const planSetup = (desired: Desired, observed: Observed, joiner: Joiner):
     now,
     flags: [...flagsDifferingFromModel(model, member, host, layout), ...joinFlags],
   }
-  const directories = directoriesForNewMember(model, layout, fileDirectories(model.host))
-  const copy = planFilesOfBlankHost(request, directories)
+  const dirs = directoriesForNewMember(model, layout, fileDirectories(model.host))
+  const installation = planFilesOfBlankHost(request, dirs)
   return {
-    setup: {
-      layout,
-      dirs: directories,
-      installation: copy,
-      predictedFacts: predictNewHostFacts(request, copy),
-    },
+    setup: { layout, dirs, installation, predictedFacts: predictNewHostFacts(request, installation) },
     findings: [
       ...blankHostFindings(request),
       ...unbindableFindings(member, host, request.flags),
-      ...missingUserFindings(desired, observed, copy),
+      ...missingUserFindings(desired, observed, installation),
     ],
   }
 }
@@ -129,6 +124,7 @@ const directoriesForNewMember = (
   const { serviceUser, adopted } = layout
   const data = dataDirectories(layout)
   return withParents([...data, ...otherPaths.filter((path) => pathFactAt(model?.host, path))]).map((path) => {
+    // `fact.isUnsafe`: the path leads through a symlink that a user other than root controls.
     const fact = pathFactAt(model?.host, path)
     const defaults = data.includes(path)
       ? { path, mode: '700', owner: serviceUser, group: adopted?.serviceGroup ?? '' }
@@ -175,8 +171,8 @@ const planJoinUnderExistingUnit = (
     problem: `cannot join under ${units[0]?.path}, because ${why}`,
     next: 'correct that with the tool that set it up, or uninstall etcd there to have the host set up like the others',
   }))
-  const folders = host.hasMemberData ? [] : directoriesForNewMember(model, layout, [])
-  return { findings, setup: firstStart && { layout, dirs: folders, firstStart, predictedFacts: { adopted } } }
+  const dirs = host.hasMemberData ? [] : directoriesForNewMember(model, layout, [])
+  return { findings, setup: firstStart && { layout, dirs, firstStart, predictedFacts: { adopted } } }
 }
 
 const whyFilesCannotJoin = (
@@ -300,11 +296,9 @@ export const unverifiedMemberFindings = (
     const { adopted, dataIdentity } = hostOf(observed, member)
     const { cluster } = observed
     const row = cluster && findListedMember(cluster, member.peerUrl)
-    if (
-      !adopted ||
-      (row && dataIdentity?.memberId === row.id && dataIdentity.clusterId === cluster.clusterId)
-    )
-      return []
+    const isVerified =
+      row && dataIdentity?.memberId === row.id && dataIdentity.clusterId === cluster.clusterId
+    if (!adopted || isVerified) return []
     return {
       kind: 'member-not-proven' as const,
       about: aboutMembers(member.name),
@@ -329,8 +323,9 @@ const wildcardWarnings = ({ hosts }: Observed, { joining }: MembershipChange): r
   })
 
 export const membershipWarnings = (observed: Observed, change: MembershipChange): readonly string[] => {
-  const [{ hosts }, { joining, leaving }] = [observed, change]
-  const isBlank = ({ name }: Member): boolean =>
+  const { hosts } = observed
+  const { joining, leaving } = change
+  const lacksAdoptedUnit = ({ name }: Member): boolean =>
     !hosts.some(({ member, adopted }) => member === name && adopted)
   const wildcards = wildcardWarnings(observed, change)
   if (!hosts.some(isAdopted)) return wildcards
@@ -342,11 +337,11 @@ export const membershipWarnings = (observed: Observed, change: MembershipChange)
   return [
     ...wildcards,
     ...when(
-      isNamedAfterMember && joining.some(({ member }) => isBlank(member)),
+      isNamedAfterMember && joining.some(({ member }) => lacksAdoptedUnit(member)),
       "a new member gets the service name and data directory of another one, which have that member's name in them: have the tool that set up this cluster use the same there, or it would start a second etcd",
     ),
     ...joining
-      .filter(({ member }) => isBlank(member))
+      .filter(({ member }) => lacksAdoptedUnit(member))
       .map(({ member: { name, peerUrl }, replaces }) =>
         replaces
           ? `${name} gets only etcd's own files: packages, scripts and client certificates of the tool that set up this cluster are missing there`

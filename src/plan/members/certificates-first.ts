@@ -35,7 +35,8 @@ export const planRejectedCertificatesFirst = (
 ): Plan | undefined => {
   const members = requested.members.filter((member) => isVoterWithData(observed, member))
   const listed = observed.cluster?.members ?? members
-  if (members.length === requested.members.length && members.length === listed.length) return undefined
+  const changesMembership = members.length !== requested.members.length || members.length !== listed.length
+  if (!changesMembership) return undefined
   // New certificates help only if enough members have data for a quorum.
   const survivors = observed.cluster === undefined ? findSurvivors(requested, observed) : undefined
   if (observed.cluster === undefined && (survivors === undefined || !hasDataForQuorum(survivors)))
@@ -51,9 +52,9 @@ const isVoterWithData = (observed: Observed, member: Member): boolean => {
 }
 
 /**
- * Plans a step that only renews the certificates that a joining member would reject, including those of
- * members that are removed later. Returns undefined if there are none, or if a renewal would not help; in
- * that case `joinSourceFindings` refuses the join.
+ * Plans a step that only renews the certificates that a joining member would reject, because their SANs lack
+ * the IP address from which their host connects to it. This includes members that are removed later. Returns
+ * undefined if there are none, or if a renewal would not help; `joinSourceFindings` then refuses the join.
  */
 export const planCertificatesBeforeJoins = (
   requested: Desired,
@@ -61,7 +62,9 @@ export const planCertificatesBeforeJoins = (
   now: Date,
 ): PlannerResult | undefined => {
   const { cluster, networks } = observed
-  if (cluster === undefined || networks === undefined || requested.adoptedLayouts) return undefined
+  const isAdoptedCluster = requested.adoptedLayouts !== undefined
+  if (cluster === undefined || networks === undefined || isAdoptedCluster) return undefined
+  // This step removes no member, so it drops the two inputs that ask for removals.
   const { leaving, prune, ...inputs } = requested
   const withLeaving = { ...inputs, members: stayingAndLeavingMembers(requested) }
   const joining = requested.members.filter(
@@ -82,12 +85,8 @@ export const planCertificatesBeforeJoins = (
   const desired = { ...inputs, members }
   const plan = planOnlyRenewals(desired, observed, now, ({ member, host, renewalReasons }) => {
     const { ips } = memberCertificateRequest({ ...desired, member }).sans
-    const routes = routesMissingFromSans(
-      observed,
-      member,
-      namesOfCertificate(host.files.peerCertificate),
-      joining,
-    )
+    const presentSans = namesOfCertificate(host.files.peerCertificate)
+    const routes = routesMissingFromSans(observed, member, presentSans, joining)
     return renewalReasons.length > 0 && routes.some(({ from }) => ips.includes(from))
   })
   return plan && { plan, desired }
@@ -102,16 +101,11 @@ const planOnlyRenewals = (
 ): Plan | undefined => {
   const hosts = desired.members.map((member) => hostOf(observed, member))
   const trust = checkTrust(desired, hosts, now)
+  const noOtherWork = { rewritesUnit: false, fileFixReasons: [], toolInstallReasons: [] }
   const changes = desired.members
     .map((member) => memberChange(desired, { ...observed, hosts }, member, { trust, now }))
     .filter((change) => isUrgent(change) && change.findings.length === 0)
-    .map((change) => ({
-      ...change,
-      restartCauses: new Map(),
-      rewritesUnit: false,
-      fileFixReasons: [],
-      toolInstallReasons: [],
-    }))
+    .map((change) => ({ ...change, ...noOtherWork, restartCauses: new Map() }))
   if (changes.length === 0 || trust.findings.length > 0) return undefined
   const { findings, notes } = checkReadiness(desired, observed, changes, {
     snapshotOn: undefined,

@@ -1,4 +1,7 @@
-/** Plans the files of a blank host by copying those of a running adopted member, the "model". */
+/**
+ * Plans the files of a new member's blank host by copying those of the "model": a running member that another
+ * tool installed. `host.adopted` has that tool's unit and binary, and `layout.adopted` the paths in use.
+ */
 import type { AdoptedFile, Desired, EtcdFlag } from '../../cluster/desired.js'
 import type { PathFact } from '../../cluster/facts/paths.js'
 import type { Member } from '../../cluster/member.js'
@@ -66,18 +69,13 @@ export const isCertificateValidFor = (member: Member, pem: string, caPem: string
  * Returns a new member's TLS file paths for the client port and the peer port. A port without a certificate
  * is omitted. `pem` and `caPem` are the contents of the model's files.
  */
-const tlsFilesByPort = ({
-  model: { host },
-  layout: {
-    adopted: { files },
-  },
-}: CopyRequest) =>
+const tlsFilesByPort = ({ model: { host }, layout: { adopted } }: CopyRequest) =>
   (['server', 'peer'] as const)
     .map((port) => ({
       role: `${port}Certificate` as const,
-      certificate: files[`${port}Certificate`],
-      key: files[`${port}Key`],
-      ca: port === 'peer' ? files.peerCa : files.ca,
+      certificate: adopted.files[`${port}Certificate`],
+      key: adopted.files[`${port}Key`],
+      ca: port === 'peer' ? adopted.files.peerCa : adopted.files.ca,
       caPem: port === 'peer' ? host.adopted.peerCaPem : (host.files.ca?.text ?? ''),
       pem: host.files[`${port}Certificate`]?.text ?? '',
     }))
@@ -95,18 +93,14 @@ const hasCertificateAndKey = (host: HostObserved, { certificate, key }: TlsPort)
   [certificate, key].every(({ path }) => pathFactAt(host, path) !== undefined)
 
 /** Returns the certificates and keys that a new member's host lacks, with request, owner and mode. */
-const certificatesToIssue = (request: CopyRequest): readonly NewKeyPair[] =>
-  uniqueBy(tlsFilesByPort(request), ({ certificate }) => certificate.path).flatMap((port) => {
-    const certRequest = certificateRequestForNewMember(request.desired, request.model, request, port.role)
-    if (certRequest === undefined || hasCertificateAndKey(request.host, port)) return []
+const certificatesToIssue = (copy: CopyRequest): readonly NewKeyPair[] =>
+  uniqueBy(tlsFilesByPort(copy), ({ certificate }) => certificate.path).flatMap((port) => {
+    const request = certificateRequestForNewMember(copy.desired, copy.model, copy, port.role)
+    if (request === undefined || hasCertificateAndKey(copy.host, port)) return []
     // A new key is never world-readable. If the model's is, etcd may rely on that, so etcd owns the new key.
     const isPublic = /[4-7]$/.test(port.key.mode)
-    const key = isPublic ? { ...port.key, mode: '600', owner: request.layout.serviceUser } : port.key
-    return {
-      certificate: withPortableOwner(port.certificate),
-      key: withPortableOwner(key),
-      request: certRequest,
-    }
+    const key = isPublic ? { ...port.key, mode: '600', owner: copy.layout.serviceUser } : port.key
+    return { certificate: withPortableOwner(port.certificate), key: withPortableOwner(key), request }
   })
 
 /** Adapts the model's unit and config files. A config file that cannot be edited gets empty content. */
@@ -115,6 +109,7 @@ const rewrittenStartFiles = ({ model: { host }, flags }: CopyRequest): readonly 
   const settings = nextStartSettings(host)
   const addedFlags = configs.length > 0 ? [] : flags.filter(({ name }) => !settings.has(name))
   const metricsUrls = flags.find(({ name }) => name === 'listen-metrics-urls')?.value
+  // Only our drop-in enables the TLS that etcd-deploy added. The other tool's files must work without it.
   const flagsFor = (path: string) => (isOurOverrideFile({ path }) ? flags : withoutDropInTls(host, flags))
   const file = (path: string, content: string): NewFile => ({
     ...withPortableOwner(pathFactAt(host, path) ?? { path, mode: '644', owner: 'root', group: 'root' }),
@@ -123,6 +118,7 @@ const rewrittenStartFiles = ({ model: { host }, flags }: CopyRequest): readonly 
   return [
     ...configs.map(({ path, text }) => file(path, editConfigText(text, flagsFor(path)) ?? '')),
     ...units.map(({ path, text }, index) => {
+      // A unit that asserts that the member's data exists could not start on a blank host.
       const changed = withVariables(
         replaceFlagValues(withoutDataPathChecks(text, host.adopted.layout), flagsFor(path)),
         index === units.length - 1 ? addedFlags : [],
@@ -142,18 +138,18 @@ const rewrittenStartFiles = ({ model: { host }, flags }: CopyRequest): readonly 
  * the owners of `directories`, which are created on the blank host.
  */
 export const planFilesOfBlankHost = (
-  request: CopyRequest,
+  copy: CopyRequest,
   directories: readonly AdoptedFile[],
 ): CopiedInstallation => {
-  const { model, host, layout, flags } = request
-  const pairs = certificatesToIssue(request)
-  const caFiles = uniqueBy(tlsFilesByPort(request), ({ ca }) => ca.path)
+  const { model, host, layout, flags } = copy
+  const pairs = certificatesToIssue(copy)
+  const caFiles = uniqueBy(tlsFilesByPort(copy), ({ ca }) => ca.path)
     .filter(({ ca }) => ca.path !== '' && pathFactAt(host, ca.path) === undefined)
     .map(({ ca, caPem }) => ({ ...withPortableOwner(ca), content: caPem }))
   const environmentFiles = environmentPaths(model.host)
     .flatMap((path) => pathFactAt(model.host, path) ?? [])
     .map(withPortableOwner)
-  const files = rewrittenStartFiles(request)
+  const files = rewrittenStartFiles(copy)
   const ownedFiles = [
     ...directories,
     ...pairs.flatMap(({ certificate, key }) => [certificate, key]),
@@ -164,7 +160,7 @@ export const planFilesOfBlankHost = (
   const users = [...new Set([layout.serviceUser, ...ownedFiles.map(({ owner }) => owner)])].filter(
     (user) => user !== 'root',
   )
-  const { clientPair: pair, files: tls } = layout.adopted
+  const { clientPair: etcdctlRole, files: tls } = layout.adopted
   return {
     model: model.member.name,
     etcdPath: model.host.adopted.program.path,
@@ -173,7 +169,9 @@ export const planFilesOfBlankHost = (
     caFiles,
     environmentFiles,
     flags: withoutDropInTls(model.host, flags),
-    ...(pair && { etcdctlPair: { CERT: tls[`${pair}Certificate`].path, KEY: tls[`${pair}Key`].path } }),
+    ...(etcdctlRole && {
+      etcdctlPair: { CERT: tls[`${etcdctlRole}Certificate`].path, KEY: tls[`${etcdctlRole}Key`].path },
+    }),
     files,
   }
 }
@@ -196,26 +194,26 @@ const whyNotCopyable = ({ model: { host }, flags }: CopyRequest): readonly strin
 
 /** Returns the reason as a clause, or undefined if this run can issue the certificate. */
 const whyCertificateNotIssuable = (
-  request: CopyRequest,
+  copy: CopyRequest,
   { pem, caPem, certificate, key, ca }: TlsPort,
 ): string | undefined => {
-  const { issuerPem, caPem: inputCaPem } = request.desired.certificates
+  const { issuerPem, caPem: inputCaPem } = copy.desired.certificates
   const leaf = readCertificate(pem)
   const why = leaf ? whyNotReissuable(leaf) : 'cannot be read'
-  if (why !== undefined) return `the certificate of ${request.model.member.name} ${why}`
-  const sharesKey = tlsFilesByPort(request).some(
+  if (why !== undefined) return `the certificate of ${copy.model.member.name} ${why}`
+  const sharesKey = tlsFilesByPort(copy).some(
     (other) => other.key.path === key.path && other.certificate.path !== certificate.path,
   )
   if (sharesKey || [key.path, ca.path].includes(certificate.path))
     return 'one of its TLS files has several purposes'
   // A plan is often made in a job that does not have the key.
-  if (issuerPem === undefined && request.desired.mode === 'do')
+  if (issuerPem === undefined && copy.desired.mode === 'do')
     return 'neither ca-key nor ca-sign-command is set'
   if (caPem !== '' && !isTrustedBy((issuerPem ?? '') + inputCaPem, caPem))
     return `${ca.path} does not trust the CA in ca-cert`
-  return isTrustedBy(pem, inputCaPem) || isFromSameAuthority(pem, request.desired.certificates, caPem)
+  return isTrustedBy(pem, inputCaPem) || isFromSameAuthority(pem, copy.desired.certificates, caPem)
     ? undefined
-    : `the certificate of ${request.model.member.name}, which is its model, does not come from the CA in ca-cert`
+    : `the certificate of ${copy.model.member.name}, which is its model, does not come from the CA in ca-cert`
 }
 
 const fileInTheWayFinding = (path: string, why: string): HostFinding => ({
@@ -224,10 +222,10 @@ const fileInTheWayFinding = (path: string, why: string): HostFinding => ({
   next: 'move it elsewhere if nothing uses it, or choose another host',
 })
 
-const newMemberTlsFindings = (request: CopyRequest, port: TlsPort): readonly HostFinding[] => {
-  const { host, member, now } = request
+const newMemberTlsFindings = (copy: CopyRequest, port: TlsPort): readonly HostFinding[] => {
+  const { host, member, now } = copy
   const [ca, certificate] = [pathFactAt(host, port.ca.path), pathFactAt(host, port.certificate.path)]
-  const why = hasCertificateAndKey(host, port) ? undefined : whyCertificateNotIssuable(request, port)
+  const why = hasCertificateAndKey(host, port) ? undefined : whyCertificateNotIssuable(copy, port)
   const isWrongCa = ca && ca.content !== port.caPem && !isTrustedBy(port.pem, ca.content)
   const isInvalid =
     certificate &&
@@ -249,12 +247,13 @@ const newMemberTlsFindings = (request: CopyRequest, port: TlsPort): readonly Hos
   ]
 }
 
-export const blankHostFindings = (request: CopyRequest): readonly HostFinding[] => {
-  const { desired, model, member, host, layout } = request
+export const blankHostFindings = (copy: CopyRequest): readonly HostFinding[] => {
+  const { desired, model, member, host, layout } = copy
   const { version } = desired.release
+  // For a binary, `content` is its version.
   const binary = pathFactAt(host, layout.adopted.program)
   const findings = [
-    ...whyNotCopyable(request).map((why) => ({
+    ...whyNotCopyable(copy).map((why) => ({
       kind: 'model-not-copyable' as const,
       problem: `cannot be set up like ${model.member.name}, because ${why}`,
       next: `add it with the tool that set up the others${canMigrateLayout(model.host) ? ', or first deploy with layout set to own' : ''}`,
@@ -266,7 +265,7 @@ export const blankHostFindings = (request: CopyRequest): readonly HostFinding[] 
     ...(binary && binary.content.trim() !== version
       ? [fileInTheWayFinding(binary.path, `is not etcd ${version}`)]
       : []),
-    ...tlsFilesByPort(request).flatMap((port) => newMemberTlsFindings(request, port)),
+    ...tlsFilesByPort(copy).flatMap((port) => newMemberTlsFindings(copy, port)),
     ...prerequisitePaths(model.host)
       .filter((path) => pathFactAt(host, path) === undefined)
       .map((path) => ({
@@ -278,42 +277,39 @@ export const blankHostFindings = (request: CopyRequest): readonly HostFinding[] 
   return uniqueBy(findings, ({ problem }) => problem)
 }
 
-/** Returns the facts that a blank host will have once its member runs. Later steps are planned from them. */
+/**
+ * Predicts what will be observed on a blank host once its member runs, so that later steps can be planned:
+ * the model's facts, with the copied files' contents and the new member's flags.
+ */
 export const predictNewHostFacts = (
   { desired, model, host, layout, flags }: CopyRequest,
-  { files, flags: inEnvironment }: CopiedInstallation,
+  { files, flags: environmentFileFlags }: CopiedInstallation,
 ): Partial<HostObserved> => {
-  const {
-    adopted: { configChangedSince, ...adopted },
-    environment,
-    process,
-  } = model.host
-  const { version } = desired.release
-  const textAt = (path: string) => files.find((file) => file.path === path)?.content
-  const configOf = ({ config }: Pick<typeof adopted, 'config'>) =>
-    config && { config: { ...config, lines: textAt(config.path) ?? '' } }
-  const units = adopted.units.map(({ path, unitText }) => ({ path, unitText: textAt(path) ?? unitText }))
-  const dropIn = textAt(overridePaths(layout).dropIn)
-  const override = { ...(dropIn !== undefined && { unitText: dropIn }), ...configOf(adopted.override) }
+  const { environment, process } = model.host
+  const { configChangedSince, ...adopted } = model.host.adopted
+  const program = { ...adopted.program, version: desired.release.version }
+  const copiedText = (path: string) => files.find((file) => file.path === path)?.content
+  const withCopiedConfig = ({ config }: Pick<typeof adopted, 'config'>) =>
+    config && { config: { ...config, lines: copiedText(config.path) ?? '' } }
+  const units = adopted.units.map(({ path, unitText }) => ({ path, unitText: copiedText(path) ?? unitText }))
+  const dropIn = copiedText(overridePaths(layout).dropIn)
+  const override = {
+    ...(dropIn !== undefined && { unitText: dropIn }),
+    ...withCopiedConfig(adopted.override),
+  }
   const text = [...units.map(({ unitText }) => unitText), dropIn ?? ''].join('\n')
   const argv = replaceFlagValues(process?.argv.join('\t') ?? '', flags).split('\t')
   return {
-    adopted: {
-      ...adopted,
-      layout,
-      units,
-      override,
-      program: { ...adopted.program, version },
-      ...configOf(adopted),
-    },
+    adopted: { ...adopted, layout, units, override, program, ...withCopiedConfig(adopted) },
     service: { ...host.service, loadState: 'loaded', unit: { mode: '644', owner: 'root', text } },
     environment: {
       given: (environment?.given ?? []).map((row) => ({
         ...row,
-        text: replaceFlagValues(row.text, inEnvironment),
+        text: replaceFlagValues(row.text, environmentFileFlags),
       })),
     },
     process: { pid: 0, exeSha256: '', argv },
+    // The new certificates do not exist yet, so they are predicted like renewed ones.
     files: withPredictedRenewal(model.host.files),
   }
 }

@@ -1,3 +1,4 @@
+/** Compares `hosts` with etcd's member list, to work out which members stay, join, are replaced or leave. */
 import { shell } from '../../advised-command.js'
 import {
   type Desired,
@@ -31,12 +32,12 @@ import { hostOf } from '../state/hosts.js'
 import { findListedMember } from '../state/member-list.js'
 import { memberOfListEntry, type MovedMember } from '../state/moved-members.js'
 
-/** `taken`: the host has its member. `unclear`: other checks must decide. Otherwise a member joins there. */
+/** Whether a host has its member, other checks must decide, or a member must join there. */
 export type HostRole = 'already-member' | 'undetermined' | JoiningMember
 
 /**
  * Decides whether a host has its member in the running cluster, or needs a member added or replaced. Returns
- * `unclear` if the host has data or an etcd that the member list does not explain.
+ * `undetermined` if the host has data or an etcd that the member list does not explain.
  */
 export const hostRole = (
   desired: Desired,
@@ -45,31 +46,30 @@ export const hostRole = (
   member: Member,
 ): HostRole => {
   const host = hostOf(observed, member)
-  const listed = findListedMember(cluster, member.peerUrl)
-  if (host.hasMemberData) return roleOfHostWithData(host, cluster, member, listed)
+  const entryAtUrl = findListedMember(cluster, member.peerUrl)
+  if (host.hasMemberData) return roleOfHostWithData(host, cluster, member, entryAtUrl)
   // During a migration to TLS, a lost voter may be listed with another scheme than its replacement gets.
-  const row = listed ?? cluster.members.find((one) => !one.isLearner && hasPeerAddress(one, member.peerUrl))
+  const entry =
+    entryAtUrl ?? cluster.members.find((one) => !one.isLearner && hasPeerAddress(one, member.peerUrl))
   const memberDesired = desiredFor(desired, member)
   const { kind } = classifyHost(memberDesired, observed, member)
+  // `bare`: the host has no etcd. `lost`: its unit requires a WAL that is gone.
   const isEmpty = kind === 'bare' || kind === 'lost'
-  if (
-    !isEmpty ||
-    host.process !== undefined ||
-    stoppedEtcdEvidence(memberDesired, observed, member) !== undefined
-  )
-    return 'undetermined'
+  if (!isEmpty || host.process !== undefined) return 'undetermined'
+  if (stoppedEtcdEvidence(memberDesired, observed, member) !== undefined) return 'undetermined'
   // A start that fails before the WAL exists leaves a database, which a full disk may have truncated.
   const isDamaged = host.damaged !== undefined
-  const leftover = (host.adopted !== undefined || isDamaged) &&
-    !host.dataDir.empty && { replaces: { id: UNKNOWN_MEMBER_ID, isListed: false, isVoter: false } }
-  if (row === undefined) return { member, reason: 'it is not a member yet', ...leftover }
-  if (row.isLearner && row.name === '' && !isDamaged)
-    return { member, reason: UNFINISHED_JOIN, addedId: row.id }
-  const history = row.name === '' ? 'was added and has never started' : 'ran there before'
+  const hasLeftovers = (host.adopted !== undefined || isDamaged) && !host.dataDir.empty
+  // Leftover files are moved aside like the data of a removed member.
+  const replacement = hasLeftovers && { replaces: removedMember(UNKNOWN_MEMBER_ID) }
+  if (entry === undefined) return { member, reason: 'it is not a member yet', ...replacement }
+  if (entry.isLearner && entry.name === '' && !isDamaged)
+    return { member, reason: UNFINISHED_JOIN, addedId: entry.id }
+  const history = entry.name === '' ? 'was added and has never started' : 'ran there before'
   return {
     member,
-    reason: `it holds no data of member ${row.id}, which ${history}`,
-    replaces: replacedMember(row),
+    reason: `it holds no data of member ${entry.id}, which ${history}`,
+    replaces: listedMember(entry),
   }
 }
 
@@ -80,12 +80,14 @@ export const isUnitOfCluster = (
 ): boolean => {
   const initialCluster = unitSettings(host)?.value('initial-cluster') ?? ''
   const urls = initialCluster.split(',').map((pair) => pair.slice(pair.indexOf('=') + 1))
-  return members.some((row) => urls.some((url) => hasPeerAddress(row, url)))
+  return members.some((entry) => urls.some((url) => hasPeerAddress(entry, url)))
 }
 
 const UNFINISHED_JOIN = 'an earlier run added it and did not finish'
 
-const replacedMember = ({ id, isLearner }: MemberListed): ReplacedMember => ({
+const removedMember = (id: string): ReplacedMember => ({ id, isListed: false, isVoter: false })
+
+const listedMember = ({ id, isLearner }: MemberListed): ReplacedMember => ({
   id,
   isListed: true,
   isVoter: !isLearner,
@@ -93,52 +95,51 @@ const replacedMember = ({ id, isLearner }: MemberListed): ReplacedMember => ({
 
 /**
  * A host with data rejoins if that data is damaged, or belongs to a learner or a removed member. Any other
- * host is `taken` if a voter is listed at its peer URL, even with foreign data, and `unclear` if not.
+ * host is `already-member` if a voter is listed at its peer URL, even with foreign data, and else
+ * `undetermined`.
  */
 const roleOfHostWithData = (
   host: HostObserved,
   cluster: ClusterObserved,
   member: Member,
-  row: MemberListed | undefined,
+  entry: MemberListed | undefined,
 ): HostRole => {
   const { dataIdentity, damaged } = host
   // Data of another cluster is never replaced, because somebody may need it.
   if (dataIdentity !== undefined && dataIdentity.clusterId !== cluster.clusterId) {
-    return row === undefined || row.isLearner ? 'undetermined' : 'already-member'
+    return entry === undefined || entry.isLearner ? 'undetermined' : 'already-member'
   }
   const owner = cluster.members.find(({ id }) => id === dataIdentity?.memberId)
-  if (row === undefined && owner?.isLearner === true) {
+  if (entry === undefined && owner?.isLearner === true) {
     const reason = `it is a learner that is listed at ${owner.peerUrls.join(', ')}, and is added again at ${member.peerUrl}`
-    return { member, reason, replaces: replacedMember(owner) }
+    return { member, reason, replaces: listedMember(owner) }
   }
-  if (row !== undefined && damaged !== undefined) {
-    return { member, reason: `its data is damaged (${damaged})`, replaces: replacedMember(row) }
+  if (entry !== undefined && damaged !== undefined) {
+    return { member, reason: `its data is damaged (${damaged})`, replaces: listedMember(entry) }
   }
-  // A damaged log may not even show which member it belongs to.
+  // A damaged WAL may not even show which member it belongs to.
   const unreadableId = damaged !== undefined && isUnitOfCluster(host, cluster) ? UNKNOWN_MEMBER_ID : undefined
-  const removedId = dataIdentity === undefined ? unreadableId : owner ? undefined : dataIdentity.memberId
-  if (row?.isLearner === true) {
-    const added = { member, reason: UNFINISHED_JOIN, addedId: row.id }
-    return removedId === undefined
-      ? added
-      : { ...added, replaces: { id: removedId, isListed: false, isVoter: false } }
+  // The ID in the data counts as removed if no listed member has it.
+  const removedId = owner ? undefined : (dataIdentity?.memberId ?? unreadableId)
+  if (entry?.isLearner === true) {
+    const joiner = { member, reason: UNFINISHED_JOIN, addedId: entry.id }
+    return removedId === undefined ? joiner : { ...joiner, replaces: removedMember(removedId) }
   }
   const oldDataReason = `it holds the data of member ${removedId}, which was removed`
-  // An entry that never started may belong to a cluster that was bootstrapped again, without this data.
-  const isReplaceable =
-    host.service.activeState !== 'active' && (row === undefined || row.clientUrls.length > 0)
+  // A listed member gets client URLs at its first start. Until then, the cluster may be one that was
+  // bootstrapped again without this data, which must stay.
+  const hasNeverStarted = entry?.clientUrls.length === 0
+  const isReplaceable = host.service.activeState !== 'active' && !hasNeverStarted
   if (removedId === undefined || !isReplaceable || isAheadOfCluster(host, cluster))
-    return row === undefined ? 'undetermined' : 'already-member'
-  return row === undefined
-    ? { member, reason: oldDataReason, replaces: { id: removedId, isListed: false, isVoter: false } }
-    : { member, reason: `${oldDataReason}, and none of member ${row.id}`, replaces: replacedMember(row) }
+    return entry === undefined ? 'undetermined' : 'already-member'
+  return entry === undefined
+    ? { member, reason: oldDataReason, replaces: removedMember(removedId) }
+    : { member, reason: `${oldDataReason}, and none of member ${entry.id}`, replaces: listedMember(entry) }
 }
 
 type RemovedFirst = Pick<LeavingMember, 'member' | 'isVoter'> & { readonly isServing?: boolean }
 
-/**
- * Returns the members that are removed before any is added: those that are replaced, or leave and are down.
- */
+/** Returns the members that are removed before any is added: those that are replaced, or leave while down. */
 export const removedFirst = ({
   joining,
   leaving,
@@ -149,7 +150,7 @@ export const removedFirst = ({
 
 /**
  * Works out which members stay, join and leave. Returns undefined if none joins or leaves, no single cluster
- * answers, a bootstrap is unfinished, or `hostRole` finds a host `unclear`.
+ * answers, a bootstrap is unfinished, or `hostRole` returns `undetermined`.
  */
 export const membershipChange = (desired: Desired, observed: Observed): MembershipChange | undefined => {
   const { cluster, hosts } = observed
@@ -170,7 +171,7 @@ export const membershipChange = (desired: Desired, observed: Observed): Membersh
   const surplus = cluster.members.filter(({ id }) => !knownIds.includes(id) && !replacedIds.includes(id))
   const leaving = [
     ...(desired.leaving ?? []).flatMap((member) => removalByLeave(observed, cluster, member)),
-    ...(desired.prune === true ? surplus.map((row) => removalByPrune(observed, row)) : []),
+    ...(desired.prune === true ? surplus.map((entry) => removalByPrune(observed, entry)) : []),
   ]
   if (joining.length + leaving.length === 0) return undefined
   return {
@@ -178,29 +179,31 @@ export const membershipChange = (desired: Desired, observed: Observed): Membersh
     joining,
     leaving,
     findings: [
-      ...(desired.prune === true ? [] : surplus.map((row) => surplusMemberFinding(desired, observed, row))),
+      ...(desired.prune === true
+        ? []
+        : surplus.map((entry) => surplusMemberFinding(desired, observed, entry))),
       ...(desired.leaving ?? []).flatMap((member) => wrongHostFindings(observed, cluster, member)),
     ],
   }
 }
 
-/** A wrong `ssh=` would stop the wrong etcd. */
+/** Reports a leaving member whose host has other data, because a wrong `ssh=` would stop the wrong etcd. */
 const wrongHostFindings = (
   observed: Observed,
   cluster: ClusterObserved,
   member: Member,
 ): readonly Finding[] => {
   const { dataIdentity } = hostOf(observed, member)
-  const row = findListedMember(cluster, member.peerUrl)
-  if (row === undefined || dataIdentity === undefined || dataIdentity.memberId === row.id) return []
+  const entry = findListedMember(cluster, member.peerUrl)
+  if (entry === undefined || dataIdentity === undefined || dataIdentity.memberId === entry.id) return []
   const owner = cluster.members.find(({ id }) => id === dataIdentity.memberId)
-  const isOurs = dataIdentity.clusterId === cluster.clusterId
-  if (isOurs && owner === undefined) return []
+  const isOfThisCluster = dataIdentity.clusterId === cluster.clusterId
+  if (isOfThisCluster && owner === undefined) return []
   return [
     {
       kind: 'leaving-host-has-other-data',
       about: aboutMembers(member.name),
-      problem: `is marked to leave, but its host holds the data of ${isOurs ? `${owner?.name} (${dataIdentity.memberId})` : clusterNamed(dataIdentity.clusterId)}`,
+      problem: `is marked to leave, but its host holds the data of ${isOfThisCluster ? `${owner?.name} (${dataIdentity.memberId})` : clusterNamed(dataIdentity.clusterId)}`,
       next: 'check its line in hosts, especially ssh=',
     },
   ]
@@ -212,34 +215,36 @@ const removalByLeave = (
   cluster: ClusterObserved,
   member: Member,
 ): readonly LeavingMember[] => {
-  const row = findListedMember(cluster, member.peerUrl)
-  if (row !== undefined) {
+  const entry = findListedMember(cluster, member.peerUrl)
+  if (entry !== undefined) {
     return [
-      { ...listedState(observed, row), member, reason: 'its line in hosts says leave', isInHosts: true },
+      { ...listedState(observed, entry), member, reason: 'its line in hosts says leave', isInHosts: true },
     ]
   }
   const host = hostOf(observed, member)
   const { hasMemberData, dataIdentity, service } = host
-  const isOurs = dataIdentity ? dataIdentity.clusterId === cluster.clusterId : isUnitOfCluster(host, cluster)
-  if (!isOurs || !(hasMemberData || service.unitFileState === 'enabled')) return []
+  const isOfThisCluster = dataIdentity
+    ? dataIdentity.clusterId === cluster.clusterId
+    : isUnitOfCluster(host, cluster)
+  if (!isOfThisCluster || !(hasMemberData || service.unitFileState === 'enabled')) return []
   const reason = `it was already removed from the member list, but its service ${hasMemberData ? 'and data are' : 'is'} still there`
   const id = dataIdentity?.memberId ?? UNKNOWN_MEMBER_ID
   return [{ member, reason, id, isListed: false, isVoter: false, isServing: false, isInHosts: true }]
 }
 
 /** The host of a pruned member is not touched. */
-const removalByPrune = (observed: Observed, row: MemberListed): LeavingMember => ({
-  ...listedState(observed, row),
-  member: memberOfListEntry(row),
+const removalByPrune = (observed: Observed, entry: MemberListed): LeavingMember => ({
+  ...listedState(observed, entry),
+  member: memberOfListEntry(entry),
   reason: 'it is not listed in hosts, and prune is true',
   isInHosts: false,
 })
 
-const listedState = (observed: Observed, row: MemberListed) => ({
-  id: row.id,
+const listedState = (observed: Observed, entry: MemberListed) => ({
+  id: entry.id,
   isListed: true,
-  isVoter: !row.isLearner,
-  isServing: isUp(observed, row),
+  isVoter: !entry.isLearner,
+  isServing: isUp(observed, entry),
 })
 
 /**
@@ -268,6 +273,7 @@ const leavingHostFindings = (desired: Desired, observed: Observed): readonly Fin
   (desired.leaving ?? []).flatMap((member) => {
     const evidence = classifyHost(desired, observed, member)
     const traces = evidence.kind === 'bare' ? stoppedEtcdEvidence(desired, observed, member) : evidence
+    // `marked`: the host has only the marker file of an unfinished bootstrap, and no data.
     if (traces === undefined || traces.kind === 'marked') return []
     return [
       {
@@ -281,7 +287,7 @@ const leavingHostFindings = (desired: Desired, observed: Observed): readonly Fin
 
 /** Returns the summary of a change of members, and the quorum when the voters are fewest. */
 export const describeMembershipChange = (
-  listed: readonly MemberListed[],
+  memberList: readonly MemberListed[],
   change: MembershipChange,
 ): { readonly summary: string; readonly quorum: QuorumPlan } => {
   const { joining, leaving } = change
@@ -293,27 +299,21 @@ export const describeMembershipChange = (
   ]
   const voterCounts = voterChanges.reduce<readonly number[]>(
     (counts, step) => [...counts, counts.at(-1)! + step],
-    [countVoters(listed)],
+    [countVoters(memberList)],
   )
   const fewest = Math.min(...voterCounts)
-  const [replaced, added] = [
-    joining.filter(({ replaces }) => replaces?.isListed),
-    joining.filter(({ replaces }) => !replaces?.isListed),
-  ]
-  const parts = [
+  const replaced = joining.filter(({ replaces }) => replaces?.isListed)
+  const added = joining.filter(({ replaces }) => !replaces?.isListed)
+  const removed = leaving.filter(({ isListed }) => isListed)
+  const removedEarlier = leaving.filter(({ isListed }) => !isListed)
+  const actions = [
     ...describeAction('replace', replaced),
     ...describeAction('add', added),
-    ...describeAction(
-      'remove',
-      leaving.filter((entry) => entry.isListed),
-    ),
-    ...describeAction(
-      'clean up the host of',
-      leaving.filter((entry) => !entry.isListed),
-    ),
+    ...describeAction('remove', removed),
+    ...describeAction('clean up the host of', removedEarlier),
   ]
   return {
-    summary: `${parts.join(', ')}${joining.length + leaving.length > 1 ? ', one at a time' : ''}`,
+    summary: `${actions.join(', ')}${joining.length + leaving.length > 1 ? ', one at a time' : ''}`,
     quorum: {
       voters: fewest,
       quorum: quorumOf(fewest),

@@ -118,13 +118,8 @@ export const layoutForNewMember = (
     const secondPath = model.second?.adopted.layout.adopted?.files[role].path ?? ''
     const directory = `${parentOf(file.path)}/`
     if (file.path === '' || !secondPath.startsWith(directory)) return file
-    const name = renamedForMember(
-      file.path.slice(directory.length),
-      secondPath.slice(directory.length),
-      model.member,
-      member,
-    )
-    return { ...file, path: directory + name }
+    const [name, secondName] = [file.path.slice(directory.length), secondPath.slice(directory.length)]
+    return { ...file, path: directory + renamedForMember(name, secondName, model.member, member) }
   }
   const files = Object.fromEntries(ROLES.map((role) => [role, fileFor(role)])) as typeof installation.files
   const countPaths = (all: typeof files): number => new Set(ROLES.map((role) => all[role].path)).size
@@ -156,12 +151,12 @@ const addressOfSameFamily = (modelAddress: string, addresses: readonly string[])
   addresses.find((address) => address.includes(':') === modelAddress.includes(':')) ?? addresses[0]
 
 /** Returns the addresses that `listen=` and `peer=` in `hosts` set for a URL flag, if any. */
-const givenAddressesFor = (member: Member, flag: string): readonly string[] | undefined => {
-  const substitute = alternateBindAddress(member)
+const explicitAddressesFor = (member: Member, flag: string): readonly string[] | undefined => {
+  const bindAddress = alternateBindAddress(member)
   if (!flag.startsWith('listen-')) return member.peer === undefined ? undefined : [member.address]
   if (flag.startsWith('listen-client-')) return member.listen
   if (flag === 'listen-peer-urls' && member.peer !== undefined) return bindAddresses(member).peer.slice(0, 1)
-  return substitute === undefined ? undefined : [substitute]
+  return bindAddress === undefined ? undefined : [bindAddress]
 }
 
 /**
@@ -187,9 +182,9 @@ const urlsForNewMember = (
   addresses: readonly string[],
   { name, value }: EtcdFlag,
 ): string => {
-  const given = givenAddressesFor(member, name)
-  if (given)
-    return [...new Set(value.split(',').flatMap((url) => urlsAtAddresses(url.trim(), given)))].join(',')
+  const explicit = explicitAddressesFor(member, name)
+  if (explicit)
+    return [...new Set(value.split(',').flatMap((url) => urlsAtAddresses(url.trim(), explicit)))].join(',')
   const replaceHost = (modelAddress: string): string => {
     if (!name.startsWith('listen-')) return new URL(member.peerUrl).hostname
     // etcd listens only at IP addresses.
@@ -271,13 +266,10 @@ export const certificateRequestForNewMember = (
     ...sans,
   ]
   const request = requestLike(modelCert, { replace: new Map(droppedSans.map((name) => [name, ''])), add })
+  const secondName = secondCert?.subject.find(([type]) => type === 'CN')?.[1]
+  // X.509 limits a common name to 64 characters.
   const commonName = (text: string): string =>
-    renamedForMember(
-      text,
-      secondCert?.subject.find(([type]) => type === 'CN')?.[1] ?? text,
-      from,
-      member,
-    ).slice(0, 64)
+    renamedForMember(text, secondName ?? text, from, member).slice(0, 64)
   return {
     ...request,
     subject: isInputSet(desired, 'certificate-subject')
@@ -329,9 +321,7 @@ export const prerequisitePaths = (host: AdoptedMember): readonly string[] => {
   )
 }
 
-/**
- * Includes the parent of a separate WAL directory, because etcd creates the WAL directory there by a rename.
- */
+/** Includes the parent of a separate WAL directory, where etcd creates that directory by a rename. */
 export const dataDirectories = ({ dataDir, walDir }: Layout): readonly string[] =>
   walDir === '' ? [dataDir] : [dataDir, parentOf(walDir)]
 
@@ -347,12 +337,13 @@ const copiedPaths = (host: AdoptedMember): readonly string[] => {
   return [...[...configs, ...units].map(({ path }) => path), ...environmentPaths(host)]
 }
 
+/** Returns the directories of a member's binary, TLS files, logs and settings, and its working directory. */
 export const fileDirectories = (host: AdoptedMember): readonly string[] => {
   const { program, layout } = host.adopted
   const tls = ROLES.map((role) => layout.adopted?.files[role].path ?? '')
-  const logs = nextStartSettings(host).get('log-outputs')?.split(',') ?? []
+  const logOutputs = nextStartSettings(host).get('log-outputs')?.split(',') ?? []
   return [
-    ...[program.path, ...tls, ...logs, ...copiedPaths(host)].map(parentOf),
+    ...[program.path, ...tls, ...logOutputs, ...copiedPaths(host)].map(parentOf),
     ...unitPaths(host, 'WorkingDirectory'),
   ]
 }

@@ -1,3 +1,7 @@
+/**
+ * Plans two kinds of move: of members' data and WAL directories to the requested paths (`move-data`), and of
+ * an entry in etcd's member list to the address at which its member already serves.
+ */
 import { shell } from '../../advised-command.js'
 import { type Desired, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
 import { type Member, hasPeerUrl, isPlainUrl } from '../../cluster/member.js'
@@ -33,8 +37,8 @@ import { membershipChange } from './membership-change.js'
 /** A member's `--data-dir` and `--wal-dir`. */
 interface Directories {
   readonly data: string
-  /** Empty if the log is inside the data directory. */
-  readonly log: string
+  /** Empty if the WAL is inside the data directory. */
+  readonly wal: string
 }
 
 /**
@@ -45,7 +49,7 @@ interface Directories {
 export const findDataMoves = (desired: Desired, observed: Observed): readonly MemberDataMove[] => {
   const { cluster } = observed
   if (cluster === undefined || desired.moveData !== true) return []
-  const to: Directories = { data: desired.layout.dataDir, log: walDirFlag(desired.layout) }
+  const to: Directories = { data: desired.layout.dataDir, wal: walDirFlag(desired.layout) }
   const candidates = desired.members.flatMap((member) => {
     const host = hostOf(observed, member)
     // A move would replace an adopted member's unit. The refusal for such a member advises `layout: own`.
@@ -60,9 +64,9 @@ export const findDataMoves = (desired: Desired, observed: Observed): readonly Me
 }
 
 /**
- * Refuses a run that needs `move-data`; call this only if that input is not set. It is needed if running
- * members use other directories than requested, and either these differ between members or members
- * are added or removed. Returns undefined if `membershipChange` can still plan a change.
+ * Refuses a run that lacks `move-data` although running members use other directories than requested. It does
+ * so only if their data directories also differ from each other, or the inputs add or remove members, and
+ * never if `membershipChange` can still plan a change. Call this only if `move-data` is not set.
  */
 export const refusalWithoutMoveData = (desired: Desired, observed: Observed): Plan | undefined => {
   const { cluster } = observed
@@ -77,6 +81,7 @@ export const refusalWithoutMoveData = (desired: Desired, observed: Observed): Pl
   const dataDirs = members
     .filter(({ peerUrl }) => findListedMember(cluster, peerUrl))
     .flatMap((member) => currentDirectories(hostOf(observed, member))?.data ?? [])
+  // `hasMemberData` refers to the requested directory.
   const hasMixedDirs =
     new Set(dataDirs).size > 1 && neededMoves.some(({ member }) => !hostOf(observed, member).hasMemberData)
   if (!changesMembers && !hasMixedDirs) return undefined
@@ -107,13 +112,13 @@ const hasOwnData = (
 const currentDirectories = (host: HostObserved): Directories | undefined => {
   const settings = serviceSettings(host)
   if (settings?.get('data-dir').from !== 'flag') return undefined
-  return { data: settings.value('data-dir'), log: settings.value('wal-dir') }
+  return { data: settings.value('data-dir'), wal: settings.value('wal-dir') }
 }
 
 /** A WAL inside the data directory moves with the data. */
 const movesBetween = (from: Directories, to: Directories): readonly DirectoryMove[] => {
   const defaultWal = `${to.data}/member/wal`
-  const [oldWal, newWal] = [from.log || defaultWal, to.log || defaultWal]
+  const [oldWal, newWal] = [from.wal || defaultWal, to.wal || defaultWal]
   return [
     ...(from.data === to.data ? [] : [[`${from.data}/member`, `${to.data}/member`] as const]),
     ...(oldWal === newWal ? [] : [[oldWal, newWal] as const]),
@@ -124,29 +129,29 @@ const movesBetween = (from: Directories, to: Directories): readonly DirectoryMov
 export const planDataMoves = (
   desired: Desired,
   observed: Observed,
-  relocated: readonly MemberDataMove[],
+  dataMoves: readonly MemberDataMove[],
 ): Plan => {
-  const names = relocated.map(({ member }) => member.name)
-  const movingNames = relocated.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []))
+  const cluster = observed.cluster!
+  const stoppedNames = dataMoves.map(({ member }) => member.name)
+  const namesWithMoves = dataMoves.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []))
   const staying = stayingAndLeavingMembers(desired).filter(
-    ({ name, peerUrl }) =>
-      !names.includes(name) && findListedMember(observed.cluster!, peerUrl) !== undefined,
+    ({ name, peerUrl }) => !stoppedNames.includes(name) && findListedMember(cluster, peerUrl) !== undefined,
   )
-  const hosts = relocated.map(({ member }) => hostOf(observed, member))
+  const hosts = dataMoves.map(({ member }) => hostOf(observed, member))
   const runningVersion = lowestVersion(hosts.map((host) => currentVersionOf(host, observed.cluster)))
   const findings = [
     ...hosts.flatMap((host) => missingDataFindings(desired, host)),
-    ...relocated.flatMap(({ member, moves }) =>
+    ...dataMoves.flatMap(({ member, moves }) =>
       moves.length > 0 ? dataChangeFindings(desired, observed, member) : [],
     ),
-    ...relocated.flatMap((one) => moveTargetExistsFindings(one, hostOf(observed, one.member))),
-    ...learnerDuringMoveFindings(observed.cluster!),
+    ...dataMoves.flatMap((one) => moveTargetExistsFindings(one, hostOf(observed, one.member))),
+    ...learnerDuringMoveFindings(cluster),
     ...listedElsewhereFindings(desired, observed),
     // The members are started again on the release that they had.
     ...(runningVersion === ''
       ? []
       : unknownFlagFindings(desired, runningVersion, 'move the data first, and set it in a run after that')),
-    ...relocated.flatMap(({ member }) =>
+    ...dataMoves.flatMap(({ member }) =>
       withSubject(aboutMembers(member.name), flagValueFindings(desired, member, hostOf(observed, member))),
     ),
     ...memberChangeFindings(desired, observed, {
@@ -156,16 +161,16 @@ export const planDataMoves = (
       findings: [],
       requestedVersion: '',
     }),
-    ...notInHostsDuringMoveFindings(desired, observed, observed.cluster!),
+    ...notInHostsDuringMoveFindings(desired, observed, cluster),
     ...downtimeFindings(desired.roll, {
-      members: names,
-      voters: countVoters(observed.cluster!.members),
+      members: stoppedNames,
+      voters: countVoters(cluster.members),
       cause: 'must be stopped',
     }),
   ]
   if (findings.length > 0) return blocked('the data of members cannot be moved now', { findings })
-  const { clusterId } = observed.cluster!
-  const units = relocated.map(({ member }) => {
+  const { clusterId } = cluster
+  const units = dataMoves.map(({ member }) => {
     const host = { ...hostOf(observed, member), hasMemberData: true }
     return { member: member.name, text: unitForExistingMember(desired, member, host, observed.cluster) }
   })
@@ -176,16 +181,10 @@ export const planDataMoves = (
     files: units
       .map(({ member, text }) => unitChange(desired, hostOf(observed, { name: member }), text))
       .filter(({ before, after }) => before !== after),
-    stages: planStages({
-      ...NO_WORK,
-      desired,
-      observed,
-      skipsVerify: true,
-      dataMoves: relocated,
-    }),
+    stages: planStages({ ...NO_WORK, desired, observed, skipsVerify: true, dataMoves }),
     ...clusterSummary(
       clusterId,
-      `move the data of ${movingNames.join(' and ')}${movingNames.length > 1 ? ', one at a time' : ''}`,
+      `move the data of ${namesWithMoves.join(' and ')}${namesWithMoves.length > 1 ? ', one at a time' : ''}`,
     ),
     notes: [
       'each member is stopped while its data is moved; if it then fails to start, its host moves the data back',
@@ -193,6 +192,7 @@ export const planDataMoves = (
   }
 }
 
+/** Advises a run before this one, with these two inputs set as they were before. */
 const DEPLOY_WITH_OLD_DIRECTORIES: AdvisedRun = { asBefore: ['data-dir', 'wal-dir'], isFirst: true }
 
 const CHANGE_ADDRESS_FIRST: Remedy = {
@@ -200,7 +200,7 @@ const CHANGE_ADDRESS_FIRST: Remedy = {
   advice: DEPLOY_WITH_OLD_DIRECTORIES,
 }
 
-/** The health checks of a data move would stop at a listed member that is not in `hosts`. */
+/** Reports listed members that are not in `hosts`, which would fail the health checks of a data move. */
 const notInHostsDuringMoveFindings = (
   desired: Desired,
   observed: Observed,
@@ -239,10 +239,7 @@ const listedElsewhereFindings = (desired: Desired, observed: Observed): readonly
       advice: DEPLOY_WITH_OLD_DIRECTORIES,
     }))
 
-/**
- * A learner remains if an earlier step could not promote or remove it. The health checks of a data move would
- * stop at it.
- */
+/** Reports learners that no earlier step could promote or remove. They would fail a move's health checks. */
 const learnerDuringMoveFindings = ({ members }: ClusterObserved): readonly Finding[] =>
   members
     .filter(({ isLearner }) => isLearner)
@@ -296,7 +293,7 @@ export const planAddressCorrection = (
   observed: Observed,
   moved: readonly MovedMember[],
 ): Plan | undefined => {
-  const unlisted = moved.filter(({ member, listEntry, isServing }) => {
+  const listedAtOldAddress = moved.filter(({ member, listEntry, isServing }) => {
     const settings = runningSettings(hostOf(observed, member))
     if (!isServing || settings === undefined) return false
     // The host may have rolled back the restart with TLS, or the run may have ended before that restart.
@@ -310,16 +307,16 @@ export const planAddressCorrection = (
     const isPlain = isPlainUrl(member.peerUrl) && flagHasPeerUrl('initial-advertise-peer-urls')
     return isPlain ? listensAt(settings, member.peerUrl) : flagHasPeerUrl('listen-peer-urls')
   })
-  if (unlisted.length === 0) return undefined
+  if (listedAtOldAddress.length === 0) return undefined
   const { clusterId } = observed.cluster!
   return {
     kind: 'ready',
     clusterId,
     units: [],
-    stages: planStages({ ...NO_WORK, desired, observed, listedAtOldAddress: unlisted, skipsVerify: true }),
+    stages: planStages({ ...NO_WORK, desired, observed, listedAtOldAddress, skipsVerify: true }),
     ...clusterSummary(
       clusterId,
-      `correct the address of ${unlisted.map(({ member }) => member.name).join(' and ')} in the member list`,
+      `correct the address of ${listedAtOldAddress.map(({ member }) => member.name).join(' and ')} in the member list`,
     ),
     notes: ['no member is restarted for that'],
   }

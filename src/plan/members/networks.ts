@@ -33,7 +33,7 @@ import { unresolvedNameFindings } from '../checks/names.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
 import { nextStartFlags } from '../state/added-tls.js'
-import { isAdopted, migrationAdviceSuffix } from '../state/adopted.js'
+import { canMigrateLayout, isAdopted } from '../state/adopted.js'
 import { unitTextOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
 import { isInPeerCertificate } from './new-address.js'
@@ -48,32 +48,35 @@ const routesFrom = ({ networks }: Observed, { name }: Member) =>
 export const withRetainedSourceAddresses = (requested: Desired, observed: Observed): Desired => {
   if (observed.networks === undefined) return requested
   const everyone = stayingAndLeavingMembers(requested)
-  const listed = (observed.cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls)
-  const peers = [...everyone.map(({ peerUrl }) => peerUrl), ...listed].map((peerUrl) =>
+  const listedUrls = (observed.cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls)
+  const peers = [...everyone.map(({ peerUrl }) => peerUrl), ...listedUrls].map((peerUrl) =>
     peerAddressOf({ peerUrl }),
   )
   const withSourceAddresses = (member: Member): Member => {
-    const kept = routesFrom(observed, member)
+    const retained = routesFrom(observed, member)
       .filter(({ to, from }) => peers.includes(to) && isInPeerCertificate(observed, member, from))
       .flatMap(({ from }) => when(!allAddressesOf(member).includes(from), from))
-    return kept.length === 0
+    return retained.length === 0
       ? member
-      : { ...member, sources: [...new Set([...(member.sources ?? []), ...kept])] }
+      : { ...member, sources: [...new Set([...(member.sources ?? []), ...retained])] }
   }
   return withMembersReplaced(requested, everyone.map(withSourceAddresses))
 }
+
+const isAdoptedCluster = ({ adoptedLayouts }: Desired): boolean => adoptedLayouts !== undefined
 
 const getsNewAddresses = (member: Member, host: HostObserved): boolean =>
   !host.hasMemberData || !hasAddressesOf(unitTextOf(host), member)
 
 /**
- * Reports problems with the members' addresses: a host lacks an address, an adopted member does not match
- * `listen=` or `peer=`, or members could not connect. Call `withSourceAddressesKept` first.
+ * Reports problems with the members' addresses: a host lacks an address, members could not connect, or an
+ * adopted member (one with another tool's unit) does not match the options `listen=` or `peer=` in `hosts`.
+ * Call `withRetainedSourceAddresses` first.
  */
 export const networkFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
   const staysAdopted = (member: Member): boolean => staysInForeignLayout(desired, hostOf(observed, member))
-  const managed = desired.members.filter((member) => !staysAdopted(member))
-  const changing = managed.filter((member) => getsNewAddresses(member, hostOf(observed, member)))
+  const inOurLayout = desired.members.filter((member) => !staysAdopted(member))
+  const changing = inOurLayout.filter((member) => getsNewAddresses(member, hostOf(observed, member)))
   const findingsFor = (members: readonly Member[], find: (member: Member) => readonly HostFinding[]) =>
     members.flatMap((member) => withSubject(aboutMembers(member.name), find(member)))
   const hostFindings = [
@@ -81,31 +84,31 @@ export const networkFindings = (desired: Desired, observed: Observed): readonly 
     ...findingsFor(desired.members.filter(staysAdopted), (member) =>
       adoptedAddressFindings(member, hostOf(observed, member)),
     ),
-    ...findingsFor(managed, (member) => localListenerFindings(desired, member)),
+    ...findingsFor(inOurLayout, (member) => localListenerFindings(desired, member)),
     ...findingsFor(desired.members, (member) =>
-      firstStartFindings(desired, member, hostOf(observed, member), staysAdopted(member)),
+      bindFindings(desired, member, hostOf(observed, member), staysAdopted(member)),
     ),
     ...findingsFor(changing, (member) => listenFindings(member, hostOf(observed, member))),
   ]
   if (hostFindings.length > 0 || changing.length === 0 || observed.networks === undefined) return hostFindings
-  // New members are checked separately, by code that knows which members are lost.
+  // `memberChangeFindings` checks new members, because it knows which peers remain for them to reach.
   const moving = changing.filter((member) => hostOf(observed, member).hasMemberData)
   const links = observed.links.filter(({ to }) => moving.some(({ name }) => name === to))
   return [
     ...reachabilityFindings(desired.members, { ...observed, links }),
-    ...(desired.adoptedLayouts
+    ...(isAdoptedCluster(desired)
       ? []
-      : findingsFor(managed, (member) =>
+      : findingsFor(inOurLayout, (member) =>
           sourceAddressFindings(desired, observed, member, desired.members, { mayMove: true }),
         )),
   ]
 }
 
 /**
- * Reports the addresses that a member could not bind, if it is new, restored, or gets other addresses. A
- * blank host in an adopted cluster is checked by `planSetup`, which computes its flags.
+ * Reports the addresses that a member could not bind, if it is new, restored, or gets other addresses.
+ * Containers are never changed, and `planSetup` checks the empty hosts that join an adopted cluster.
  */
-const firstStartFindings = (
+const bindFindings = (
   desired: Desired,
   member: Member,
   host: HostObserved,
@@ -119,20 +122,17 @@ const firstStartFindings = (
       ? unbindableFindings(member, host, nextStartFlags(host)).map((one) => ({ ...one, next }))
       : []
   }
-  if (layoutOf(desired, member).adopted || !(startsAnew || getsNewAddresses(member, host))) return []
+  const getsAdoptedLayout = layoutOf(desired, member).adopted !== undefined
+  if (getsAdoptedLayout || !(startsAnew || getsNewAddresses(member, host))) return []
   return unbindableFindings(member, host, memberFlags(desired, member))
 }
 
-const listenFindings = (member: Member, host: HostObserved): readonly HostFinding[] => {
-  const { addresses: hostAddresses = [] } = host
-  return [
-    ...when(localAddress(member) !== member.address && hostAddresses.includes(member.address), {
-      kind: 'address-not-served',
-      problem: `advertises ${member.address}, which its host has, and would not listen there`,
-      next: `write listen=${[member.address, ...(member.listen ?? [])].join('+')} in its line of hosts`,
-    }),
-  ]
-}
+const listenFindings = (member: Member, { addresses = [] }: HostObserved): readonly HostFinding[] =>
+  when(localAddress(member) !== member.address && addresses.includes(member.address), {
+    kind: 'address-not-served',
+    problem: `advertises ${member.address}, which its host has, and would not listen there`,
+    next: `write listen=${[member.address, ...(member.listen ?? [])].join('+')} in its line of hosts`,
+  })
 
 /**
  * Reports a member in etcd-deploy's layout whose other listeners take the socket of `local-http-listener`.
@@ -226,14 +226,14 @@ export const joinSourceFindings = (
     const host = hostOf(observed, member)
     const names = namesOfCertificate(host.files.peerCertificate)
     const route = rejectedRoute(observed, member, names, tlsJoiners)
-    // `layouts` is set in an adopted cluster, where new members get the settings of the old ones.
+    // In an adopted cluster, new members get the settings of the old ones.
     const settings = serviceSettings(host)
-    const checksSource = desired.adoptedLayouts
+    const checksSource = isAdoptedCluster(desired)
       ? Boolean(settings?.value('peer-trusted-ca-file')) && !skipsSourceCheck(settings?.knownFlags ?? [])
       : !skipsSourceCheck(desired.etcd.args)
     if (route === undefined || names.length === 0 || !checksSource) return []
     const finding = { kind: 'source-address-not-in-certificate' as const, problem: describeRejection(route) }
-    if (desired.adoptedLayouts)
+    if (isAdoptedCluster(desired))
       return [{ ...finding, next: `first have the tool that set it up add ${route.from} to its certificate` }]
     const [missingFromInputs] = sourceAddressFindings(desired, observed, member, joining)
     return [
@@ -250,7 +250,7 @@ export const joinSourceFindings = (
   }
   return [
     ...existing.flatMap((member) => withSubject(aboutMembers(member.name), checkExisting(member))),
-    ...(desired.adoptedLayouts ? [] : joining).flatMap((member) =>
+    ...(isAdoptedCluster(desired) ? [] : joining).flatMap((member) =>
       withSubject(aboutMembers(member.name), sourceAddressFindings(desired, observed, member, existing)),
     ),
   ]
@@ -275,6 +275,6 @@ const adoptedAddressFindings = (member: Member, host: HostObserved): readonly Ho
   return when(clauses.length > 0, {
     kind: 'adopted-addresses-differ',
     problem: `${clauses.join(', and ')}; its addresses are in the files and certificates of another tool`,
-    next: `write listen= and peer= as it runs now${host.adopted && migrationAdviceSuffix(host) ? ', and to change them, first deploy with layout set to own' : ''}`,
+    next: `write listen= and peer= as it runs now${host.adopted && canMigrateLayout(host) ? ', and to change them, first deploy with layout set to own' : ''}`,
   })
 }

@@ -1,6 +1,7 @@
 /*
- * Checks "moved" members, which get a new address or port. In a `MovedMember`, `member` is the request,
- * `row` is the entry in the member list, and `was` has the old addresses if `listen=` or `peer=` is involved.
+ * Checks "moved" members, whose address or port in `hosts` differs from their entry in etcd's member list. A
+ * line of `hosts` may have the options `listen=` (bind addresses) and `peer=` (a separate address for peers).
+ * A `MovedMember` has `oldAddressing` only if these options are used before or after the move.
  */
 
 import { allAddressesOf, peerAddressOf, alternateBindAddress } from '../../cluster/addresses.js'
@@ -60,34 +61,31 @@ const oldAddressFindings = (
 ): readonly Finding[] => {
   if (cluster === undefined || cluster.members.length === 1) return []
   const uncovered = moved.flatMap(({ member, listEntry, isServing, oldAddressing }) => {
-    // networks.ts derives the needed addresses from the routes, unless NAT changes the source address.
+    // networks.ts derives the source addresses to cover from the routes, unless NAT changes them.
     const hasRoutes = networks?.some((one) => one.member === member.name && one.routes.length > 0)
-    if (
-      oldAddressing &&
-      hasRoutes &&
-      (oldAddressing.peer !== undefined || alternateBindAddress(oldAddressing) === undefined)
-    )
-      return []
-    const [old] = splitSansByKind([memberOfListEntry(listEntry).address]).ips
+    const isBehindNat =
+      oldAddressing && oldAddressing.peer === undefined && alternateBindAddress(oldAddressing) !== undefined
+    if (oldAddressing && hasRoutes && !isBehindNat) return []
+    const [oldIp] = splitSansByKind([memberOfListEntry(listEntry).address]).ips
     const isCovered =
-      old === undefined || splitSansByKind([...allAddressesOf(member), ...sans]).ips.includes(old)
-    return isServing && !isCovered ? { member, old } : []
+      oldIp === undefined || splitSansByKind([...allAddressesOf(member), ...sans]).ips.includes(oldIp)
+    return isServing && !isCovered ? { member, oldIp } : []
   })
-  return uncovered.map(({ member, old }) => ({
+  return uncovered.map(({ member, oldIp }) => ({
     kind: 'old-address-not-in-certificate',
     about: { kind: 'requested-member', member },
-    problem: `its host still has ${old}, and will connect to the others from there; they would reject a certificate without that address`,
-    next: `add ${old} to certificate-sans, and remove it once the host no longer has that address`,
-    advice: { set: { 'certificate-sans': [...sans, ...uncovered.map((one) => one.old)].join() } },
+    problem: `its host still has ${oldIp}, and will connect to the others from there; they would reject a certificate without that address`,
+    next: `add ${oldIp} to certificate-sans, and remove it once the host no longer has that address`,
+    advice: { set: { 'certificate-sans': [...sans, ...uncovered.map((one) => one.oldIp)].join() } },
   }))
 }
 
 const leavingAtOtherUrlFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
   const { cluster } = observed
   if (cluster === undefined || desired.prune) return []
-  const listed = stayingAndLeavingMembers(desired).filter(
+  const presentMembers = stayingAndLeavingMembers(desired).filter(
     (member) =>
-      cluster.members.some((row) => matchesNameOrAddress(member, row)) ||
+      cluster.members.some((entry) => matchesNameOrAddress(member, entry)) ||
       listEntryOfHost(desired, hostOf(observed, member), cluster),
   )
   return findMovedMembers({ ...desired, members: desired.leaving ?? [] }, observed).map(
@@ -96,7 +94,7 @@ const leavingAtOtherUrlFindings = (desired: Desired, observed: Observed): readon
       about: aboutMembers(member.name),
       problem: `is marked to leave, but is listed at ${listEntry.peerUrls.join(', ')}, not at ${member.peerUrl}`,
       next: 'remove it first, with its old address and peer-port, or first deploy with only the present members and without leave',
-      advice: { onlyHosts: listed.map(({ address }) => address), isFirst: true },
+      advice: { onlyHosts: presentMembers.map(({ address }) => address), isFirst: true },
     }),
   )
 }
@@ -118,17 +116,18 @@ export const withOldAddresses = (desired: Desired, moved: readonly MovedMember[]
 })
 
 /**
- * Returns a moved member at its old addresses. With `listen=` or `peer=`, its certificate covers the new ones
- * too, because its host connects from them to members that have already moved.
+ * Returns a moved member at its old addresses. With `listen=` or `peer=`, the new addresses become `sources`,
+ * which its certificate must cover too: its host connects from them to members that have already moved.
  */
 const atListedAddress = ({ member, listEntry, oldAddressing }: MovedMember): Member => {
-  const listed = { ...memberOfListEntry(listEntry), name: member.name, ssh: member.ssh }
-  if (oldAddressing === undefined) return listed
+  const fromList = { ...memberOfListEntry(listEntry), name: member.name, ssh: member.ssh }
+  if (oldAddressing === undefined) return fromList
+  // `detours` are the local addresses through which a host behind NAT reaches its own advertised ones.
   const { detours } = member
-  const peer = listed.address === oldAddressing.address ? {} : { peer: listed.address }
+  const peer = fromList.address === oldAddressing.address ? {} : { peer: fromList.address }
   const listen = oldAddressing.listen ? { listen: oldAddressing.listen } : {}
   return {
-    ...listed,
+    ...fromList,
     address: oldAddressing.address,
     ...listen,
     ...peer,
@@ -163,23 +162,16 @@ export const refusalWithoutCertificate = (moved: readonly MovedMember[]): Plan =
     })),
   })
 
-/**
- * Returns `observed` with the moved members listed at their new peer URLs, as they will be after their
- * restart.
- */
-export const withNewAddresses = (observed: Observed, moved: readonly MovedMember[]): Observed =>
-  observed.cluster === undefined || moved.length === 0
-    ? observed
-    : {
-        ...observed,
-        cluster: {
-          ...observed.cluster,
-          members: observed.cluster.members.map((row) => {
-            const to = moved.find((one) => one.listEntry.id === row.id)
-            return to ? { ...row, peerUrls: [to.member.peerUrl] } : row
-          }),
-        },
-      }
+/** Returns `observed` with the moved members listed at their new peer URLs, as after their restart. */
+export const withNewAddresses = (observed: Observed, moved: readonly MovedMember[]): Observed => {
+  const { cluster } = observed
+  if (cluster === undefined || moved.length === 0) return observed
+  const members = cluster.members.map((entry) => {
+    const move = moved.find(({ listEntry }) => listEntry.id === entry.id)
+    return move ? { ...entry, peerUrls: [move.member.peerUrl] } : entry
+  })
+  return { ...observed, cluster: { ...cluster, members } }
+}
 
 /**
  * Refuses the run if a stopped host has a copy of another member's data, for example from a cloned disk. etcd
@@ -221,14 +213,11 @@ const describeClonedData = (
   )
   if (cluster === undefined) return twin && `holds the data of the same member as ${twin.member}`
   const owner = cluster.members.find(({ id }) => id === dataIdentity.memberId)
-  const ownRow = findListedMember(cluster, member.peerUrl)
-  if (owner === undefined || owner === ownRow || dataIdentity.clusterId !== cluster.clusterId)
+  const entryAtUrl = findListedMember(cluster, member.peerUrl)
+  if (owner === undefined || owner === entryAtUrl || dataIdentity.clusterId !== cluster.clusterId)
     return undefined
-  // A member may have moved to an unlisted host, but not while it serves at its old one.
-  const signOfOriginal =
-    ownRow ?? twin ?? hosts.find(({ connectedPeerIds }) => connectedPeerIds?.includes(owner.id))
-  return (
-    signOfOriginal &&
-    `holds a copy of the data of ${owner.name || owner.id}, which is at ${owner.peerUrls.join(', ')}`
-  )
+  // The data's owner may have moved here, unless this address is another member's or the owner is elsewhere.
+  const isOwnerConnected = hosts.some(({ connectedPeerIds }) => connectedPeerIds?.includes(owner.id))
+  if (entryAtUrl === undefined && twin === undefined && !isOwnerConnected) return undefined
+  return `holds a copy of the data of ${owner.name || owner.id}, which is at ${owner.peerUrls.join(', ')}`
 }

@@ -1,3 +1,4 @@
+/** Repairs members whose raft configuration is outdated, by replacing them one at a time. */
 import { shell } from '../../advised-command.js'
 import { type Desired, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
@@ -10,6 +11,7 @@ import type { JoiningMember, MembershipChange } from '../changes.js'
 import { clusterSummary, aboutMembers, type Finding, type Plan } from '../plan.js'
 import { findListedMember, oldPortAdvice } from '../state/member-list.js'
 import { findMovedMembers } from '../state/moved-members.js'
+import type { PlannerResult } from '../step.js'
 import { withOldAddresses } from './new-address.js'
 import { planMembers } from './plan-members.js'
 import { hostRole } from './membership-change.js'
@@ -25,6 +27,7 @@ export const membersWithOutdatedList = ({ cluster, hosts }: Observed): readonly 
     : hosts.flatMap((host) => {
         const mismatch =
           isStillListed(host, cluster) && findRaftMismatch(host.member, host.raftMembers, cluster.members)
+        // `works` is `until-restart` if the member's raft would differ only after its next restart.
         return mismatch && mismatch.works === 'no' ? [mismatch] : []
       })
 
@@ -44,23 +47,21 @@ export const planOutdatedListRepair = (
   requested: Desired,
   observed: Observed,
   now: Date,
-): { readonly plan: Plan; readonly desired: Desired } | undefined => {
+): PlannerResult | undefined => {
   const outdated = membersWithOutdatedList(observed)
   const { cluster, hosts } = observed
-  const isUnfinished = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined)
-  if (cluster === undefined || outdated.length === 0 || cluster.elsewhere !== undefined || isUnfinished)
+  const refuse = (plan: Plan): PlannerResult => ({ plan, desired: requested })
+  // `cluster.elsewhere` lists the hosts whose etcd reports another cluster ID.
+  const isBootstrapping = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined)
+  if (cluster === undefined || outdated.length === 0 || cluster.elsewhere !== undefined || isBootstrapping)
     return undefined
   const { leaving, prune, ...desired } = withOldAddresses(requested, findMovedMembers(requested, observed))
   const allMembers = stayingAndLeavingMembers({ ...desired, ...(leaving && { leaving }) })
   const listed = allMembers.filter(({ peerUrl }) => findListedMember(cluster, peerUrl) !== undefined)
   const isOutdated = ({ name }: Member): boolean => outdated.some(({ member }) => member === name)
   const upToDate = listed.filter((member) => !isOutdated(member) && hasStatus(cluster, member))
-  if (upToDate.length === 0) {
-    return {
-      plan: blocked(ALL_AFFECTED, { findings: manualRepairFindings(desired, outdated) }),
-      desired: requested,
-    }
-  }
+  if (upToDate.length === 0)
+    return refuse(blocked(ALL_AFFECTED, { findings: manualRepairFindings(desired, outdated) }))
   const resumedJoin = unfinishedRepair(desired, observed, allMembers)
   const knownIds = allMembers.map(({ peerUrl }) => findListedMember(cluster, peerUrl)?.id)
   const nonMembers = allMembers.filter((member) => !listed.includes(member))
@@ -70,10 +71,7 @@ export const planOutdatedListRepair = (
   const nextToReplace = listed.find(isOutdated)
   const joining = resumedJoin ?? (nextToReplace && replacementFor(cluster, nextToReplace, outdated))
   if (joining === undefined)
-    return {
-      plan: blocked(CANNOT_REPAIR, { findings: [...notInHosts, ...outdated.map(waitingFinding)] }),
-      desired: requested,
-    }
+    return refuse(blocked(CANNOT_REPAIR, { findings: [...notInHosts, ...outdated.map(waitingFinding)] }))
   const staying = listed
     .filter(({ name }) => name !== joining.member.name)
     // The snapshot is taken from the first member.
@@ -85,7 +83,7 @@ export const planOutdatedListRepair = (
   const planned = planMembers({ ...desired, members }, observed, change, now)
   if (planned.plan.kind === 'blocked') {
     const findings = [...(planned.plan.findings ?? []), ...outdated.map(waitingFinding)]
-    return { plan: { ...planned.plan, summary: CANNOT_REPAIR, findings }, desired: requested }
+    return refuse({ ...planned.plan, summary: CANNOT_REPAIR, findings })
   }
   const othersClause = outdated.length > 1 || resumedJoin ? '; other affected members are repaired next' : ''
   return {
@@ -106,10 +104,11 @@ export const planOutdatedListRepair = (
 const CANNOT_REPAIR = 'a member uses an outdated member list, and cannot be repaired now'
 const ALL_AFFECTED = 'no member uses the current member list, so none can repair the others'
 
-const waitingFinding = ({ member, says }: RaftMismatch): Finding => ({
+/** The released finding kinds call an outdated member list `old-members`. */
+const waitingFinding = ({ member, says: problem }: RaftMismatch): Finding => ({
   kind: 'old-members',
   about: aboutMembers(member),
-  problem: says,
+  problem,
   next: 'deploy repairs it once the other problems are fixed; until then do not restart, add or remove any member',
 })
 
@@ -123,9 +122,9 @@ const unfinishedRepair = (
   allMembers: readonly Member[],
 ): JoiningMember | undefined => {
   const roles = allMembers.map((member) => hostRole(desired, observed, observed.cluster!, member))
-  return roles.find(
-    (role) => typeof role === 'object' && (role.addedId !== undefined || role.replaces?.isListed === false),
-  ) as JoiningMember | undefined
+  // A role is a string unless a member must join on that host.
+  const joiners = roles.filter((role) => typeof role === 'object')
+  return joiners.find(({ addedId, replaces }) => addedId !== undefined || replaces?.isListed === false)
 }
 
 const replacementFor = (
@@ -134,9 +133,10 @@ const replacementFor = (
   outdated: readonly RaftMismatch[],
 ): JoiningMember => {
   const { id, isLearner } = findListedMember(cluster, member.peerUrl)!
+  const { says: mismatch } = outdated.find((entry) => entry.member === member.name)!
   return {
     member,
-    reason: `it ${outdated.find((entry) => entry.member === member.name)!.says}`,
+    reason: `it ${mismatch}`,
     replaces: { id, isListed: true, isVoter: !isLearner, isServing: true },
   }
 }
@@ -150,12 +150,12 @@ const notInHostsFinding = (row: MemberListed): Finding => ({
 
 /** The manual steps are for a cluster in which no correct member answers. */
 const manualRepairFindings = (desired: Desired, outdated: readonly RaftMismatch[]): readonly Finding[] =>
-  outdated.map(({ member, says }) => {
+  outdated.map(({ member, says: problem }) => {
     const { dataDir, serviceName } = layoutOf(desired, { name: member })
     return {
       kind: 'only-old-members',
       about: aboutMembers(member),
-      problem: says,
+      problem,
       next:
         `run ${shell`systemctl stop ${serviceName}`} on one of them, move the newest file in ${dataDir}/member/snap that ends in .snap elsewhere, and start it again ` +
         '(if it does not start, put that file back); once it uses the current member list, deploy repairs the others',

@@ -1,3 +1,4 @@
+/** Checks and plans the step that adds, replaces and removes members, so that the list matches `hosts`. */
 import { shell } from '../../advised-command.js'
 import { type Desired, desiredFor, type EtcdFlag, layoutOf } from '../../cluster/desired.js'
 import { type Member, quorumOf } from '../../cluster/member.js'
@@ -131,17 +132,15 @@ const localPeerFindings = (
   })
 }
 
-/** etcd itself adds no member while one is down. */
+/** Reports a staying member that has foreign data, or is down: etcd adds no member while one is down. */
 const stayingMemberFindings = (desired: Desired, observed: Observed, member: Member): readonly Finding[] => {
   const about = aboutMembers(member.name)
   const host = hostOf(observed, member)
   const { activeState } = host.service
-  const answers = observed.cluster?.statuses?.some((status) => status.member === member.name) ?? true
-  const foreignData = withSubject(
-    about,
-    foreignDataFindings(desiredFor(desired, member), member, host, observed.cluster),
-  )
-  if (activeState === 'active' && answers) return foreignData
+  const isAnswering = observed.cluster?.statuses?.some((status) => status.member === member.name) ?? true
+  const memberDesired = desiredFor(desired, member)
+  const foreignData = withSubject(about, foreignDataFindings(memberDesired, member, host, observed.cluster))
+  if (activeState === 'active' && isAnswering) return foreignData
   return [
     ...foreignData,
     {
@@ -149,7 +148,7 @@ const stayingMemberFindings = (desired: Desired, observed: Observed, member: Mem
       about,
       problem: `${activeState === 'active' ? 'does not answer at its client URL' : `its service is ${activeState}`}, and members are changed only while all that stay are healthy`,
       next: `check its journal and start it (${shell`systemctl start ${layoutOf(desired, member).serviceName}`}); if its disk is permanently lost, empty its data directory to have the member replaced`,
-      ...differentCaCause(desiredFor(desired, member), host, observed.hosts),
+      ...differentCaCause(memberDesired, host, observed.hosts),
       down: true,
     },
   ]
@@ -194,6 +193,7 @@ const adviceOnNewCa = (existing: readonly Member[], joining: readonly JoiningMem
   const next =
     `deploy once with the previous ca-cert and its key, which brings ${names} into the cluster, and rotate the CA after that; ` +
     `if that key is gone, deploy the new CA with only ${existing.map(({ name }) => name).join(' and ')} in hosts and with ${requiredInputs.join(', ')} set to true, then add ${names} again`
+  // `advice` is `next` as data: a run that comes before this one, with these inputs set as they were before.
   return { next, advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }
 }
 
@@ -230,7 +230,8 @@ const joinReleaseFindings = (desired: Desired, requestedVersion: string): readon
 /**
  * Plans or refuses the step that makes the member list match `hosts`, after an optional snapshot. Members
  * that are down are removed first, which costs no fault tolerance. New members then join as learners, and
- * members that still serve are removed last. The returned `desired` is the step's target.
+ * members that still serve are removed last. Also returns the state that this step reaches: `requested` with
+ * the release, certificates and paths that new members start with.
  */
 export const planMembers = (
   requested: Desired,
@@ -240,7 +241,7 @@ export const planMembers = (
 ): PlannerResult => {
   const { staying, joining, leaving } = change
   const refuse = (plan: Plan): PlannerResult => ({ plan, desired: requested })
-  // Leaving members serve until the new ones have joined. `reached` means that the member is in `hosts`.
+  // Leaving members serve until the new ones have joined.
   const serving = leaving.flatMap(({ member, isServing, isInHosts }) =>
     isServing && isInHosts ? [member] : [],
   )
@@ -249,16 +250,15 @@ export const planMembers = (
   const oldRelease = runningRelease(requested, { ...observed, hosts: oldHosts })
   if (!oldRelease.ok)
     return refuse(blocked('version is not set, and the members run different releases', oldRelease))
-  const target = targetForNewMembers(
-    requested,
-    versionForNewMembers(requested, observed, change, oldRelease.release.version),
-    oldHosts,
-    now,
-  )
+  const version = versionForNewMembers(requested, observed, change, oldRelease.release.version)
+  // During a CA rotation, new members get the certificate settings of its next step.
+  const [certificates = requested.certificates] = caChangeSteps(requested, oldHosts, now) ?? []
+  const target: TargetState = { ...requested, certificates, release: { ...requested.release, version } }
   const joiners = planJoiners(target, observed, change, now)
   const layouts = joiners.flatMap(({ member, setup }) =>
     setup ? [[member.name, setup.layout] as const] : [],
   )
+  // New members of an adopted cluster (one that another tool installed) each have their own paths.
   const desired =
     layouts.length === 0
       ? target
@@ -275,13 +275,13 @@ export const planMembers = (
   if (findings.length > 0) return refuse(blocked('the members cannot be changed now', { findings }))
 
   const cluster = observed.cluster!
-  const firstStarts = joiners.map((joiner) => planJoinerHost(desired, observed, joiner, now))
+  const firstStartHosts = joiners.map((joiner) => planJoinerHost(desired, observed, joiner, now))
   const files = joiners.flatMap(({ member, setup }) => copiedFileChanges(member, setup))
   const warnings = [
     ...membershipWarnings(observed, change),
     ...when(
       requested.stopAfter !== undefined && joining.length > 0,
-      `stop-after does not limit new members, which get the requested settings and etcd ${target.release.version}: ${joining.map(({ member }) => member.name).join(', ')}`,
+      `stop-after does not limit new members, which get the requested settings and etcd ${version}: ${joining.map(({ member }) => member.name).join(', ')}`,
     ),
     ...staying
       .map((member) => hostOf(observed, member))
@@ -300,7 +300,7 @@ export const planMembers = (
     plan: {
       kind: 'ready',
       clusterId: cluster.clusterId,
-      units: firstStarts.map(({ unit }) => unit),
+      units: firstStartHosts.map(({ unit }) => unit),
       ...(files.length > 0 && { files }),
       ...(warnings.length > 0 && { warnings }),
       stages: planStages({
@@ -312,7 +312,7 @@ export const planMembers = (
           member: snapshotSource.member,
           reason: 'before the first member is added or removed',
         },
-        membership: { ...change, firstStartHosts: firstStarts },
+        membership: { ...change, firstStartHosts },
       }),
       ...clusterSummary(cluster.clusterId, description.summary),
       quorum: description.quorum,
@@ -329,7 +329,7 @@ export const planMembers = (
   }
 }
 
-/** A joining member with its settings and, in another tool's layout, its setup. */
+/** A joining member with its `--initial-cluster` flags and, in an adopted cluster, the setup of its host. */
 type PlannedJoiner = JoiningMember & Partial<PlannedSetup> & { readonly joinFlags: readonly EtcdFlag[] }
 
 const planJoiners = (
@@ -362,9 +362,8 @@ const planJoinerHost = (
     const unit = { member: member.name, text: '', adoptedSetup: setup }
     return { member, host, unit, differences: setupDifferences(desired, member, setup) }
   }
-  const kept = new Map(joinFlags.map(({ name, value }) => [name, value]))
-  const render = (requiresWal: boolean): string =>
-    renderUnit(desired, member, { flagOverrides: kept, requiresWal })
+  const flagOverrides = new Map(joinFlags.map(({ name, value }) => [name, value]))
+  const render = (requiresWal: boolean): string => renderUnit(desired, member, { flagOverrides, requiresWal })
   const unit = { member: member.name, firstStartText: render(false), text: render(true) }
   const differences = differencesOf(desired, member, host, {
     phase: 'starting',
@@ -405,6 +404,7 @@ const versionForNewMembers = (
     .filter(({ replaces }) => stopAfter !== undefined && replaces?.isListed)
     .map(({ member }) => installedVersion(hostOf(observed, member)))
     .filter((version) => minorOf(version) === minorOf(runningVersion))
+  // The `.0` release stands for a cluster version that is still at the minor version of `to`.
   const isSafe = (to: string): boolean =>
     checkUpgrade({
       from: [runningVersion, `${minorOf(to)}.0`].map((version) => ({ member: '', version })),
@@ -412,14 +412,4 @@ const versionForNewMembers = (
       flags: [],
     }).ok
   return lowestVersion([runningVersion, ...[...when(isAccepted, release.version), ...patches].filter(isSafe)])
-}
-
-const targetForNewMembers = (
-  requested: Desired,
-  version: string,
-  oldHosts: Observed['hosts'],
-  now: Date,
-): TargetState => {
-  const [certificates = requested.certificates] = caChangeSteps(requested, oldHosts, now) ?? []
-  return { ...requested, certificates, release: { ...requested.release, version } }
 }

@@ -35,47 +35,47 @@ export const planUnfinishedMoves = (desired: Desired, observed: Observed): Plan 
 /**
  * Plans to promote or remove learners, and to replace or remove lost members, because a restart's health
  * checks need every listed member to vote and serve. Other members join and leave later. Returns undefined if
- * there is nothing to do, or if a running voter is to be pruned.
+ * there is nothing to do, or if `prune` would remove a serving voter that is not in `hosts`.
  */
 export const planLearnersAndLostMembers = (
   requested: Desired,
-  actual: Observed,
+  rawObserved: Observed,
   now: Date,
 ): PlannerResult | undefined => {
-  const { cluster } = actual
+  const { cluster } = rawObserved
   if (cluster === undefined) return undefined
-  const learner = learnerOf(requested, actual)
-  const observed = withDataInUnitDirectories(actual)
+  const learner = learnerOf(requested, rawObserved)
+  const observed = withDataInUnitDirectories(rawObserved)
   const { leaving = [], ...inputs } = requested
-  const desired: Desired = {
+  // Members that are not in the member list yet are left out, because they join in a later step.
+  const listedOnly: Desired = {
     ...inputs,
-    layout: learner ? layoutInUnit(requested, hostOf(actual, learner)) : requested.layout,
+    layout: learner ? layoutInUnit(requested, hostOf(rawObserved, learner)) : requested.layout,
     members: requested.members.filter((member) => {
-      const memberId = hostOf(actual, member).dataIdentity?.memberId
+      const memberId = hostOf(rawObserved, member).dataIdentity?.memberId
       return findListedMember(cluster, member.peerUrl) ?? cluster.members.some(({ id }) => id === memberId)
     }),
   }
-  const change = membershipChange({ ...desired, leaving }, observed)
-  if (change === undefined) return undefined
-  const removeLater = change.leaving.filter(({ isServing, isVoter }) => isServing && isVoter)
-  const removeNow = change.leaving.filter((entry) => entry.isListed && !removeLater.includes(entry))
-  if (change.joining.length + removeNow.length === 0 || removeLater.some(({ isInHosts }) => !isInHosts))
-    return undefined
-  const leavingLater = removeLater.map(({ member }) => member)
+  const fullChange = membershipChange({ ...listedOnly, leaving }, observed)
+  if (fullChange === undefined) return undefined
+  // Serving voters that are to leave stay during this step.
+  const removeLater = fullChange.leaving.filter(({ isServing, isVoter }) => isServing && isVoter)
+  const removeNow = fullChange.leaving.filter((entry) => entry.isListed && !removeLater.includes(entry))
+  const prunesServingVoter = removeLater.some(({ isInHosts }) => !isInHosts)
+  if (fullChange.joining.length + removeNow.length === 0 || prunesServingVoter) return undefined
+  const stayingForNow = removeLater.map(({ member }) => member)
   const target = {
-    ...desired,
-    members: [...desired.members, ...leavingLater],
+    ...listedOnly,
+    members: [...listedOnly.members, ...stayingForNow],
     leaving: removeNow.flatMap(({ member, isInHosts }) => (isInHosts ? [member] : [])),
   }
-  const changeNow = { ...change, staying: [...change.staying, ...leavingLater], leaving: removeNow }
-  const planned = planMembers(target, observed, changeNow, now)
-  return (
-    (learner && hasUntrustedCa(planned) && planWithCasOfLearner(learner, target, observed, changeNow, now)) ||
-    planned
-  )
+  const change = { ...fullChange, staying: [...fullChange.staying, ...stayingForNow], leaving: removeNow }
+  const planned = planMembers(target, observed, change, now)
+  if (learner === undefined || !hasUntrustedCa(planned)) return planned
+  return planWithCasOfLearner(learner, target, observed, change, now) ?? planned
 }
 
-/** etcd has one learner at a time. */
+/** Returns the requested member that is listed as a learner, if any. etcd has one learner at a time. */
 export const learnerOf = ({ members }: Desired, { cluster }: Observed): Member | undefined =>
   members.find(({ peerUrl }) => cluster && findListedMember(cluster, peerUrl)?.isLearner)
 
@@ -99,7 +99,7 @@ const planWithCasOfLearner = (
     : undefined
 }
 
-/** An observation sets `hasMemberData` only for the directories of the inputs. */
+/** Sets `hasMemberData` also for members whose data is in their unit's directory, not the requested one. */
 const withDataInUnitDirectories = (observed: Observed): Observed => ({
   ...observed,
   hosts: observed.hosts.map((host) => (ourMemberHoldsData(host) ? { ...host, hasMemberData: true } : host)),

@@ -1,4 +1,7 @@
-/** Advises how to split a new layout and another change into separate runs. */
+/**
+ * Advises how to split a new layout (the members' service name, user and directories) and another change into
+ * separate runs. In an `advice`, `isFirst` means that the refused run is repeated after the advised one.
+ */
 import { type Desired, isInputSet, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -48,15 +51,17 @@ export const adviseSeparateRuns = (
   const serving = stayingAndLeavingMembers(desired).filter(({ name }) =>
     statuses.some(({ member }) => member === name),
   )
-  const isRenamed = (member: Member): boolean =>
+  // `adopted` is a member's present layout. It is absent once the member has the requested one.
+  const hasRequestedName = (member: Member): boolean =>
     [undefined, desired.layout.serviceName].includes(hostOf(observed, member).adopted?.layout.serviceName)
-  if (serving.every(isRenamed) || !serving.some(isRenamed)) {
+  if (serving.every(hasRequestedName) || !serving.some(hasRequestedName)) {
     const isAdoptedCluster = observed.hosts.some((host) => managerOf(host) === 'other-tool')
+    // The caller puts this after a clause about addresses and ports.
     const next = 'first deploy with the earlier ones, then change them in another run'
-    const layoutLast = adviseChangingLayoutLater(desired, observed)
+    const changeLayoutLater = adviseChangingLayoutLater(desired, observed)
     return {
-      members: layoutLast,
-      urls: isAdoptedCluster ? { next, advice: KEEP_URLS_FIRST_ADVICE } : layoutLast,
+      members: changeLayoutLater,
+      urls: isAdoptedCluster ? { next, advice: KEEP_URLS_FIRST_ADVICE } : changeLayoutLater,
     }
   }
   return {

@@ -1,7 +1,9 @@
 /*
- * Plans a new layout for the members: etcd-deploy's layout instead of another tool's, or other binaries,
- * certificates, user or service name. The new paths are populated first. An ordinary rolling restart then
- * switches each member to them. Changes to the release, members, CA and data are left to later steps.
+ * Plans a new layout (unit, service name, user and paths) for the members: etcd-deploy's instead of another
+ * tool's, or a variation of etcd-deploy's. The new paths are populated first. An ordinary rolling restart
+ * then switches each member to them. Changes to the release, members, CA and data are left to later steps.
+ * For a member that must change, `host.adopted` has its present layout, and `host.destination` is the same
+ * host observed at the new paths.
  */
 import type { Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
@@ -35,29 +37,29 @@ import { unknownFlagFindings } from '../unset-inputs/release-and-token.js'
 import { clusterObstacles, keepsTlsFiles, memberObstacles } from './obstacles.js'
 import { inconsistentMemberFindings } from './inconsistent-members.js'
 
-/** `destination` has a host's facts for the new layout. Members that are marked to leave keep their units. */
+/** Checks whether a staying member still needs the new layout. Leaving members keep their units. */
 export const isLayoutPending = ({ members }: Desired, observed: Observed): boolean =>
   members.some((member) => hostOf(observed, member).destination)
 
 /**
- * Plans or refuses the rolling restart into a new layout. `current` is the running cluster, but with the
- * new layout. The step is refused unless `request` has the same members and addresses. If it is refused while
- * an earlier change is unconfirmed, plans to confirm or roll back that change instead.
+ * Plans or refuses the rolling restart into a new layout. `withNewLayout` describes the running cluster with
+ * only its layout changed. The step is refused unless `runDesired` has the same members and addresses. If it
+ * is refused while an earlier change is unconfirmed, plans to confirm or roll back that change instead.
  */
 export const planNewLayout = (
-  current: Desired,
-  request: Desired,
+  withNewLayout: Desired,
+  runDesired: Desired,
   observed: Observed,
   now: Date,
 ): { readonly plan: Plan; readonly desired: Desired } => {
   const version = observed.cluster?.statuses?.[0]?.version ?? ''
-  const target = { ...current, release: { ...current.release, version } }
+  const target = { ...withNewLayout, release: { ...withNewLayout.release, version } }
   const plan =
-    blockedIfAny(REFUSED, inconsistentMemberFindings(request, observed)) ??
-    blockedIfAny(REFUSED, clusterObstacles(request, observed)) ??
+    blockedIfAny(REFUSED, inconsistentMemberFindings(runDesired, observed)) ??
+    blockedIfAny(REFUSED, clusterObstacles(runDesired, observed)) ??
     planLayoutRestarts(target, observed, now)
   if (plan.kind === 'ready') return { plan, desired: target }
-  const { members, leaving } = request
+  const { members, leaving } = runDesired
   const desired = { ...target, members, ...(leaving && { leaving }) }
   // A member that an interrupted run left half-changed is an obstacle only until it is rolled back.
   const isInterrupted = observed.hosts.some(({ unconfirmed }) => unconfirmed)
@@ -76,7 +78,7 @@ const planUnconfirmedChanges = (desired: Desired, observed: Observed): Plan => (
 /** The change of one member, and the files that its new layout still lacks. */
 interface LayoutChange {
   readonly change: MemberChange
-  readonly destination: FirstStartHost
+  readonly newFiles: FirstStartHost
 }
 
 /**
@@ -90,15 +92,12 @@ const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Pla
   const changes = layoutChanges.map(({ change }) => change)
   const quorumCheck = checkQuorum(target, observed, changes, changes)
   const evidence = target.members.map((member) => classifyHost(target, observed, member))
+  const flagAdvice = 'change the layout first, and set it in a run after that'
   const refusal =
     refusalOfClusterState(target, observed, { kind: 'existing', evidence }) ??
     blockedIfAny(REFUSED, [
       ...changes.flatMap(({ member, findings }) => withSubject(aboutMembers(member.name), findings)),
-      ...unknownFlagFindings(
-        target,
-        target.release.version,
-        'change the layout first, and set it in a run after that',
-      ),
+      ...unknownFlagFindings(target, target.release.version, flagAdvice),
       ...restartFindings(target, observed),
       ...linkFindings(target, observed, new Map(), []),
       ...limitChangesUntilRaftSnapshots(target, observed, changes).findings,
@@ -106,7 +105,6 @@ const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Pla
     ])
   if (refusal) return refusal
   const { clusterId } = observed.cluster!
-  const destinations = layoutChanges.map(({ destination }) => destination)
   const snapshotOn = snapshotBeforeRestarts(snapshotMember(target, changes, false))
   return {
     kind: 'ready',
@@ -116,7 +114,7 @@ const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Pla
       desired: target,
       observed,
       changes,
-      newLayoutHosts: destinations,
+      newLayoutHosts: layoutChanges.map(({ newFiles }) => newFiles),
       snapshotOn,
       skipsVerify: true,
     }),
@@ -129,7 +127,7 @@ const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Pla
   }
 }
 
-/** The stage `new-places` creates a missing user, and completes an unfinished one. */
+/** Returns the host as it will be once this step has created the service user, or completed its group. */
 const withServiceUser = ({ account, ...host }: HostObserved): HostObserved => ({
   ...host,
   userExists: true,
@@ -158,7 +156,7 @@ const planLayoutChange = (
   const differences = differencesOf(target, member, destination, { phase: 'starting', unit, now }).filter(
     ({ aspect }) => aspects.includes(aspect),
   )
-  const hostTasks = new Set(['restart', 'install'] as const)
+  const tasks = new Set(['restart', 'install'] as const)
   const change: MemberChange = {
     member,
     host,
@@ -174,7 +172,7 @@ const planLayoutChange = (
     renewalReasons: [],
     findings: [
       ...memberObstacles(target, observed, host, destination),
-      ...checkHost({ desired: target, observed, host: withServiceUser(destination), tasks: hostTasks }),
+      ...checkHost({ desired: target, observed, host: withServiceUser(destination), tasks }),
       ...environmentFindings(target, member, withoutOldUnit(host, target.layout)),
     ],
     unit,
@@ -182,12 +180,11 @@ const planLayoutChange = (
     notes: when(!keepsTlsFiles(target, host), describeCertificates(target)),
     warnings: oldUnitWarnings(host, target.layout, unit),
   }
-  return { change, destination: { member, host: destination, differences } }
+  return { change, newFiles: { member, host: destination, differences } }
 }
 
 const describeLayoutChange = ({ layout: to }: Desired, host: AdoptedMember): readonly string[] => {
-  const { adopted } = host
-  const { layout: from } = adopted
+  const { layout: from, units } = host.adopted
   const comparisons = [
     ['service', unitName(from), unitName(to)],
     ['user', from.serviceUser, to.serviceUser],
@@ -195,7 +192,7 @@ const describeLayoutChange = ({ layout: to }: Desired, host: AdoptedMember): rea
     ['certificates', from.caDir, to.caDir],
   ]
   return [
-    ...when(managerOf(host) === 'other-tool', `this action's unit replaces ${adopted.units[0]?.path}`),
+    ...when(managerOf(host) === 'other-tool', `this action's unit replaces ${units[0]?.path}`),
     ...comparisons.flatMap(([what, before, after]) =>
       before === after ? [] : `${what}: ${before} -> ${after}`,
     ),

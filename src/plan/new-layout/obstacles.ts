@@ -1,4 +1,8 @@
-/** Reports what prevents a new layout: etcd-deploy's unit, or another service name, user or directory. */
+/**
+ * Reports what prevents a new layout: etcd-deploy's unit, or another service name, user or directory. Here,
+ * `host.adopted` is a member's present layout, even if etcd-deploy installed it, and `target` has the new
+ * one. The finding kinds `layout-with-X` mean that the layout cannot change together with X.
+ */
 import { shell } from '../../advised-command.js'
 import { peerAddressOf, withAddress } from '../../cluster/addresses.js'
 import type { Desired } from '../../cluster/desired.js'
@@ -29,34 +33,34 @@ import { adviseChangingLayoutLater, adviseSeparateRuns } from './advice.js'
 export const clusterObstacles = (desired: Desired, observed: Observed): readonly Finding[] => {
   const { members } = desired
   const { members: listed = [], statuses = [] } = observed.cluster ?? {}
-  const fixes = adviseSeparateRuns(desired, observed)
-  const layoutLast = adviseChangingLayoutLater(desired, observed)
+  const separateRuns = adviseSeparateRuns(desired, observed)
+  const changeLayoutLater = adviseChangingLayoutLater(desired, observed)
   const hasLearner = listed.some(({ isLearner }) => isLearner)
   const clusterFindings = [
     ...when(membersWithOutdatedList(observed).length > 0, {
       kind: 'layout-with-old-members',
       problem: 'its members do not agree on the member list',
-      ...layoutLast,
+      ...changeLayoutLater,
     }),
     ...when(listed.length > members.length, {
       kind: 'layout-with-members',
       problem: 'it has members that are not in hosts, or are marked to leave',
-      ...fixes.members,
+      ...separateRuns.members,
     }),
     ...when(hasLearner, {
       kind: 'layout-with-learner',
       problem: 'one of its members is still a learner',
-      ...layoutLast,
+      ...changeLayoutLater,
     }),
     ...when(new Set(statuses.map(({ version }) => version)).size > 1, {
       kind: 'layout-with-releases',
       problem: 'its members run different releases',
-      ...layoutLast,
+      ...changeLayoutLater,
     }),
   ]
   const findingsAbout = (subset: readonly Member[]): readonly Finding[] => [
     ...subset.flatMap((member) =>
-      withSubject(aboutMembers(member.name), membershipObstacles(desired, member, observed, fixes)),
+      withSubject(aboutMembers(member.name), membershipObstacles(desired, member, observed, separateRuns)),
     ),
     ...withSubject(ABOUT_CLUSTER, clusterFindings),
   ]
@@ -65,6 +69,7 @@ export const clusterObstacles = (desired: Desired, observed: Observed): readonly
   return otherFindings.length > 0 ? otherFindings : findingsAbout(members)
 }
 
+/** Checks whether a serving member is listed at its requested URLs, except that one still has plain HTTP. */
 const lacksOnlyTls = (
   { tls }: Desired,
   { cluster }: Observed,
@@ -73,26 +78,28 @@ const lacksOnlyTls = (
   tls === 'only' &&
   cluster?.statuses?.some(({ member }) => member === name) === true &&
   cluster.members.some(
-    (row) =>
-      row.name === name &&
-      hasPeerAddress(row, peerUrl) &&
-      row.clientUrls.some((url) => withScheme(url, 'https') === clientUrl) &&
-      !(hasPeerUrl(row, peerUrl) && row.clientUrls.includes(clientUrl)),
+    (entry) =>
+      entry.name === name &&
+      hasPeerAddress(entry, peerUrl) &&
+      entry.clientUrls.some((url) => withScheme(url, 'https') === clientUrl) &&
+      !(hasPeerUrl(entry, peerUrl) && entry.clientUrls.includes(clientUrl)),
   )
 
-const lacksCaFile = ({ adopted: { layout } }: AdoptedMember): boolean =>
-  [layout.adopted?.files.ca.path, layout.adopted?.files.peerCa.path].includes('')
+const lacksCaFile = ({ adopted }: AdoptedMember): boolean => {
+  const otherToolFiles = adopted.layout.adopted?.files
+  return [otherToolFiles?.ca.path, otherToolFiles?.peerCa.path].includes('')
+}
 
 const membershipObstacles = (
   desired: Desired,
   member: Member,
   observed: Observed,
-  fixes: ReturnType<typeof adviseSeparateRuns>,
+  separateRuns: ReturnType<typeof adviseSeparateRuns>,
 ): readonly HostFinding[] => {
   const { cluster } = observed
-  const row = cluster && findListedMember(cluster, member.peerUrl)
+  const entry = cluster && findListedMember(cluster, member.peerUrl)
   if (!cluster?.statuses?.some((status) => status.member === member.name)) {
-    const fix = row ? adviseChangingLayoutLater(desired, observed) : fixes.members
+    const fix = entry ? adviseChangingLayoutLater(desired, observed) : separateRuns.members
     return [{ kind: 'layout-while-down', problem: 'does not serve as a member of the cluster', ...fix }]
   }
   const { peerUrls = [], clientUrls = [] } = cluster.members.find(({ name }) => name === member.name) ?? {}
@@ -111,21 +118,22 @@ const membershipObstacles = (
     return [{ kind: 'layout-with-plain-http', problem, next, advice }]
   }
   const [peerUrl = ''] = peerUrls
-  const peer = peerAddressOf({ peerUrl })
-  const differsOnlyForPeers =
-    row === undefined &&
+  const peerAddress = peerAddressOf({ peerUrl })
+  // The member is listed as requested, except that its peers use another address than its clients.
+  const hasSeparatePeerAddress =
+    entry === undefined &&
     clientUrls.includes(member.clientUrl) &&
-    hasPeerUrl({ peerUrls }, withAddress(member.peerUrl, peer))
-  if (differsOnlyForPeers && member.peer === undefined) {
+    hasPeerUrl({ peerUrls }, withAddress(member.peerUrl, peerAddress))
+  if (hasSeparatePeerAddress && member.peer === undefined) {
     const problem = `has the peer URL ${peerUrl}, and a new layout changes no address`
-    const next = `write peer=${peer} in its line of hosts; a later deploy can give it another`
+    const next = `write peer=${peerAddress} in its line of hosts; a later deploy can give it another`
     return [{ kind: 'layout-with-urls', problem, next }]
   }
-  return when(row?.clientUrls.includes(member.clientUrl) !== true || row.name !== member.name, {
+  return when(entry?.clientUrls.includes(member.clientUrl) !== true || entry.name !== member.name, {
     kind: 'layout-with-urls',
     problem: `is not in the member list with this name, ${member.peerUrl} and ${member.clientUrl}`,
-    ...fixes.urls,
-    next: `this action's layout needs TLS, and in hosts the address that the member has for clients; to change an address or a port, ${fixes.urls.next}`,
+    ...separateRuns.urls,
+    next: `this action's layout needs TLS, and in hosts the address that the member has for clients; to change an address or a port, ${separateRuns.urls.next}`,
   })
 }
 
@@ -157,7 +165,7 @@ export const memberObstacles = (
   ...(managerOf(host) === 'etcd-deploy'
     ? renameObstacles(target, host, destination)
     : [
-        ...takeOverObstacles(target, host),
+        ...foreignRenameObstacles(target, host),
         ...pendingEditFindings(host),
         ...flagObstacles(target, host),
         ...listenerObstacles(host),
@@ -213,12 +221,12 @@ const trustObstacles = (
   )
   const trustedCas = [host.files.ca?.text ?? '', host.adopted.peerCaPem]
   const trustsCaCert = trustedCas.every((pem) => sameCaBundle(pem, certificates.caPem))
-  const isOurs = managerOf(host) === 'etcd-deploy'
+  const hasOurUnit = managerOf(host) === 'etcd-deploy'
   return [
     ...when(!trustsCaCert && !lacksCaFile(host), {
       kind: 'layout-with-other-ca',
       problem: 'does not trust exactly the CAs in ca-cert, for both clients and peers',
-      ...(isOurs
+      ...(hasOurUnit
         ? adviseChangingLayoutLater(target, observed)
         : {
             next: 'set ca-cert to the CA file of the members, and rotate the CA in another run; separate CAs for clients and peers need the present layout',
@@ -228,7 +236,7 @@ const trustObstacles = (
     ...when(!keepsTlsFiles(target, host) && (wouldOverwrite || hasOtherCa(target, destination)), {
       kind: 'ca-dir-in-use',
       problem: `${layout.caDir} holds TLS files that would be overwritten`,
-      ...(isOurs
+      ...(hasOurUnit
         ? {
             next: `set ca-dir to ${caDir} as before, or to a directory of its own`,
             advice: { set: { 'ca-dir': caDir } },
@@ -244,7 +252,7 @@ const dataObstacles = (
 ): readonly HostFinding[] => {
   // A WAL in a directory below `wal-dir` changes owner together with `wal-dir`, which belongs to etcd.
   const unsafePath = exposedParents.find(
-    ({ of }) => of === 'data' || (of === 'wal' && current.walDir === layout.walDir),
+    ({ of: leadsTo }) => leadsTo === 'data' || (leadsTo === 'wal' && current.walDir === layout.walDir),
   )
   return [
     ...when(current.dataDir !== layout.dataDir || current.walDir !== walDirFlag(layout), {
@@ -288,7 +296,7 @@ const renameObstacles = (
 }
 
 /** Reports a new name for another tool's service, whose unit would stay and could start on the same data. */
-const takeOverObstacles = ({ layout }: Desired, { adopted }: AdoptedMember): readonly HostFinding[] => {
+const foreignRenameObstacles = ({ layout }: Desired, { adopted }: AdoptedMember): readonly HostFinding[] => {
   const { serviceName } = adopted.layout
   return when(serviceName !== layout.serviceName, {
     kind: 'layout-with-other-name',

@@ -37,20 +37,20 @@ interface ChangedMember {
  */
 export const refuseRolloutAfterCrash = (
   step: PlanWithTarget,
-  request: Desired,
+  runDesired: Desired,
   observed: Observed,
 ): PlanWithTarget => {
   const { plan } = step
   if (plan.kind === 'blocked' || stagesBeforeReplan(plan.stages).length < plan.stages.length) return step
   // A rollback is never refused. A leaving member that is down is ignored, because it cannot be restarted.
   const isRelevant = ({ member, version }: MemberHistory): boolean =>
-    !isDowngrade([version], request.release.version) &&
-    (request.members.some(({ name }) => name === member) ||
+    !isDowngrade([version], runDesired.release.version) &&
+    (runDesired.members.some(({ name }) => name === member) ||
       observed.cluster?.statuses?.some((status) => status.member === member) === true)
   const upgraded = (observed.histories ?? [])
     .filter(isRelevant)
     .flatMap((history) => asUpgradedMember(history, plan, observed) ?? [])
-  const reconfigured = reconfiguredMembers(plan, request, observed).filter(({ history }) =>
+  const reconfigured = reconfiguredMembers(plan, runDesired, observed).filter(({ history }) =>
     isRelevant(history),
   )
   const findingsOf = (members: readonly ChangedMember[]): readonly Finding[] =>
@@ -66,7 +66,10 @@ export const refuseRolloutAfterCrash = (
   return partialHistories.length === 0 ? step : { ...step, plan: { ...plan, warnings } }
 }
 
-/** Returns the member if it has a new version that this step spreads or makes final; otherwise undefined. */
+/**
+ * Returns the member if its crashes must block this step; otherwise undefined. They do if the step gives its
+ * new version to other members, makes a minor upgrade final, or removes a member during an upgrade.
+ */
 const asUpgradedMember = (
   history: MemberHistory,
   plan: ReadyPlan,
@@ -81,26 +84,30 @@ const asUpgradedMember = (
   })
   const previous = upgrade && versionBeforeUpgrade(upgrade)
   if (upgrade && previous !== undefined) {
-    // A staged rollout may give a replaced member the version again. Its crashes still block other members.
-    if (rollout && membersRestartedFor(stages, 'release').every((name) => name === member)) return undefined
+    // A crashed member that was replaced with the old version may be upgraded again, if `stop-after` spares
+    // all others.
+    const upgradesNoOther = membersRestartedFor(stages, 'release').every((name) => name === member)
+    if (rollout && upgradesNoOther) return undefined
     if (version === upgrade.to) return changedMember(previous)
-    // In a cluster with mixed versions, a later release for the crashed member may be the fix.
+    // The requested version may be the fix, so the crashes block only if all members run the crashed one.
     return upgrade.from.every((other) => other.version === version) ? changedMember() : undefined
   }
   const { statuses = [] } = observed.cluster ?? {}
   const oldest = lowestVersion(statuses.map((status) => status.version))
-  // Without a leader, or if the upgrade may be complete already, there is no rollback to advise.
-  const preventsRollback =
+  // The step may remove the last old member. Without a leader, or if the upgrade may be complete already,
+  // there is no rollback to protect.
+  const makesUpgradeFinal =
     completesUpgrade !== undefined &&
     !completesUpgrade.isMinorGuessed &&
     statuses.some(({ isLeader }) => isLeader)
-  if (preventsRollback)
+  if (makesUpgradeFinal)
     return changedMember(version === oldest ? `the previous ${completesUpgrade.from} release` : oldest)
+  // A removal must neither discard an upgraded member's history, nor complete a patch upgrade.
   const removed = voluntaryRemovals(plan, observed)
-  const completesPatchUpgrade =
+  const leavesNoOldMember =
     membersIn(stages, 'join').length === 0 &&
     statuses.every((status) => status.version !== oldest || removed.includes(status.member))
-  return version !== oldest && removed.length > 0 && (removed.includes(member) || completesPatchUpgrade)
+  return version !== oldest && removed.length > 0 && (removed.includes(member) || leavesNoOldMember)
     ? changedMember(oldest)
     : undefined
 }
@@ -115,26 +122,23 @@ const voluntaryRemovals = ({ stages }: ReadyPlan, observed: Observed): readonly 
 const isAnyStatusMissing = ({ cluster }: Observed): boolean =>
   cluster?.statuses === undefined || cluster.statuses.length < cluster.members.length
 
+/** Returns the members with settings from an unfinished rollout, if the step continues it or removes them. */
 const reconfiguredMembers = (
   plan: ReadyPlan,
-  request: Desired,
+  runDesired: Desired,
   observed: Observed,
 ): readonly ChangedMember[] => {
-  const spreading = membersWithSettingsToRollOut(plan, observed, request.etcd.args)
+  const updated = membersWithSettingsToRollOut(plan, observed, runDesired.etcd.args)
   const removed = voluntaryRemovals(plan, observed)
+  const staying = runDesired.members.map(({ name }) => name)
   // A removal counts only if the member has a requested flag that others lack. Otherwise it is a rollback.
-  const dropped = (observed.settingsHistories ?? []).filter(
+  const updatedAndRemoved = (observed.settingsHistories ?? []).filter(
     ({ member, state }) =>
       state === 'staged' &&
       removed.includes(member) &&
-      hasFlagThatOthersLack(
-        observed,
-        member,
-        request.members.map(({ name }) => name),
-        request.etcd.args,
-      ),
+      hasFlagThatOthersLack(observed, member, staying, runDesired.etcd.args),
   )
-  return [...new Set([...spreading, ...dropped])].map((history) => ({
+  return [...new Set([...updated, ...updatedAndRemoved])].map((history) => ({
     history,
     change: 'its settings changed',
     rollBack: ROLL_BACK_SETTINGS,
@@ -146,16 +150,19 @@ const crashFindings = (
   plan: ReadyPlan,
   observed: Observed,
 ): Finding[] => {
-  const { member, version, crashes = 0, unread } = history
+  const { member, version, crashes = 0, unread: readError } = history
   const about = aboutMembers(member)
-  if (unread !== undefined)
-    return [{ kind: 'crashes-unknown', about, problem: unread, next: 'run again once its host responds' }]
+  if (readError !== undefined)
+    return [{ kind: 'crashes-unknown', about, problem: readError, next: 'run again once its host responds' }]
   if (crashes === 0) return []
   const problem = `etcd ${version} has crashed since ${change}: ${describeCrashes(history)}`
   return [{ kind: 'crashed-since-change', about, problem, ...crashRemedy(member, rollBack, plan, observed) }]
 }
 
-/** The restart operation needs every member to be up, and every host to have a member. */
+/**
+ * Advises how to accept or undo a crash. `advice` is a run that comes first (`isFirst`), with the inputs in
+ * `asBefore` set back. The restart operation needs every member to be up, and every host to have a member.
+ */
 const crashRemedy = (member: string, rollBack: string, plan: ReadyPlan, observed: Observed): RunRemedy => {
   const next = crashAdvice(member, rollBack)
   if (!isAnyStatusMissing(observed))

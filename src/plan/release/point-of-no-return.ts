@@ -2,7 +2,7 @@
  * etcd raises the cluster version as soon as every listed member answers with the newer minor version
  * (server/etcdserver/version/monitor.go), and then rejects the older one. So restarting, replacing or
  * removing the last old member all complete an upgrade. This file finds that point in any plan, by comparing
- * the members' versions before and after each stage.
+ * the members' versions before and after each stage (one kind of work in a step of the plan).
  */
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { hasPeerAddress } from '../../cluster/member.js'
@@ -21,12 +21,12 @@ type Versions = ReadonlyMap<string, string>
 
 /** Returns the version of each listed member, or of each host's member if no cluster answers. */
 const memberVersions = (desired: Desired, { hosts, cluster, clusterVersion }: Observed): Versions => {
-  const names = cluster?.members.flatMap((row) => {
-    const nameByData = hosts.find(({ dataIdentity }) => dataIdentity?.memberId === row.id)?.member
+  const names = cluster?.members.flatMap((entry) => {
+    const nameByData = hosts.find(({ dataIdentity }) => dataIdentity?.memberId === entry.id)?.member
     // A member that has never started is no sign of an older version.
-    if (nameByData === undefined && row.name === '' && clusterVersion === undefined) return []
-    const declared = stayingAndLeavingMembers(desired).find(({ peerUrl }) => hasPeerAddress(row, peerUrl))
-    return nameByData ?? declared?.name ?? (row.name || row.id)
+    if (nameByData === undefined && entry.name === '' && clusterVersion === undefined) return []
+    const declared = stayingAndLeavingMembers(desired).find(({ peerUrl }) => hasPeerAddress(entry, peerUrl))
+    return nameByData ?? declared?.name ?? (entry.name || entry.id)
   }) ?? [...hosts.map(({ member }) => member), ...(desired.forceNewCluster?.gone ?? [])]
   const versions = new Map(hosts.map((host) => [host.member, currentVersionOf(host, cluster)]))
   return new Map(names.map((name) => [name, versions.get(name) ?? '']))
@@ -42,12 +42,15 @@ export const oldestAcceptedMinor = (
 ): { readonly minor: string; readonly isMinorGuessed?: true } => {
   const { statuses = [] } = observed.cluster ?? {}
   const versions = [...memberVersions(desired, observed).values()]
-  const servedNow = statuses.map(({ version }) => version)
-  const reported = [observed.clusterVersion ?? '', ...statuses.map(({ storageVersion }) => storageVersion)]
-  const clusterVersion = reported.find(isNegotiatedVersion)
+  const reportedVersions = statuses.map(({ version }) => version)
+  const clusterVersions = [
+    observed.clusterVersion ?? '',
+    ...statuses.map(({ storageVersion }) => storageVersion),
+  ]
+  const clusterVersion = clusterVersions.find(isNegotiatedVersion)
   // Once all members answer, the cluster version follows them within seconds.
-  if (clusterVersion !== undefined && servedNow.length < versions.length)
-    return { minor: minorOf(lowestVersion([clusterVersion, ...servedNow])) }
+  if (clusterVersion !== undefined && reportedVersions.length < versions.length)
+    return { minor: minorOf(lowestVersion([clusterVersion, ...reportedVersions])) }
   const minor = minorOf(lowestVersion(versions))
   const isMixed = versions.some((version) => compareMinors(version, `${minor}.0`) > 0)
   const previous = MINOR_UPGRADES.find(({ to }) => to === minor)?.from
@@ -70,16 +73,15 @@ const versionsAfter = (
   const withVersions = (members: readonly string[], versionOf: (name: string) => string): Versions =>
     new Map([...before, ...members.map((name) => [name, versionOf(name)] as const)])
   const { kind } = stage
+  // `take-out` removes members that are down, and `remove` serving ones. `force` is force-new-cluster.
   if (kind === 'take-out' || kind === 'remove')
     return new Map([...before].filter(([name]) => !names.includes(name)))
   if (kind === 'force') return new Map([...before].filter(([name]) => names.includes(name)))
   if (kind === 'join')
     return withVersions(names, (name) => versionAtJoin(hostOf(observed, { name }), version))
-  if (kind === 'roll' && version !== '' && !isRetained)
-    return withVersions(
-      names.filter((name) => !rollout?.remaining.includes(name)),
-      () => version,
-    )
+  // `roll` is a rolling restart. Members that `stop-after` leaves for a later run keep their version.
+  const upgraded = names.filter((name) => !rollout?.remaining.includes(name))
+  if (kind === 'roll' && version !== '' && !isRetained) return withVersions(upgraded, () => version)
   return STARTING_STAGES.includes(kind) ? before : undefined
 }
 
@@ -88,8 +90,9 @@ const STARTING_STAGES: readonly StageKind[] = ['roll', 'start', 'restart', 'rebo
 
 /** Returns the minor upgrade that a step makes final, if any. */
 export const upgradeCompletedBy = (step: Step, observed: Observed): CompletedUpgrade | undefined => {
-  // An enabled downgrade lowers the cluster version after a completed upgrade, and can be enabled again.
-  if (isDowngradeEnabled(observed) && step.upgrade?.minor !== true) return undefined
+  // Nothing is final while a downgrade is enabled: it lowers the cluster version, and can be enabled again.
+  const isMinorUpgrade = step.upgrade?.minor === true
+  if (isDowngradeEnabled(observed) && !isMinorUpgrade) return undefined
   const { minor: from, ...certainty } = oldestAcceptedMinor(step.target, observed)
   const before = memberVersions(step.target, observed)
   let versions = before
@@ -134,7 +137,7 @@ export const holdsMembersBack = (
 
 /**
  * Returns the finding for a run that must not complete an upgrade, because it has `stop-after`. `undo` is the
- * advice for rolling back instead.
+ * advice for rolling back instead. In these messages and kinds, "stage" means a partial rollout.
  */
 export const stopAfterExceededFinding = (
   upgrade: CompletedUpgrade,

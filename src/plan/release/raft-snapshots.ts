@@ -23,8 +23,8 @@ export { hasStaleRaftBug }
 
 /*
  * After restarts, an etcd 3.6 member can return to the member list from before a membership change, and
- * acknowledged writes can then be lost. At startup, the member replays its log from its newest raft snapshot.
- * If that log sets an older cluster version, the member saves a snapshot in the middle of the replay
+ * acknowledged writes can then be lost. At startup, the member replays its WAL from its newest raft snapshot.
+ * If the WAL sets an older cluster version, the member saves a snapshot in the middle of the replay
  * (server/etcdserver/apply/apply.go, ClusterVersionSet). That snapshot has the raft configuration of that
  * point, but the current member list. The next start begins from it, and rejects the later membership changes
  * as already applied. A raft snapshot of each member, taken after the last change, prevents this.
@@ -68,13 +68,13 @@ export const raftSnapshotsNeeded = ({ hosts, cluster }: Observed): RaftSnapshotN
 }
 
 /**
- * Checks whether a member has the current member list, but would replay its log at a restart from before the
+ * Checks whether a member has the current member list, but would replay its WAL at a restart from before the
  * last change of members.
  */
 const replaysMembershipChange = ({ raftMembers }: HostObserved, cluster: ClusterObserved): boolean => {
   if (judgeRaftAgreement(raftMembers, cluster.members) !== 'yes') return false
   const listed = raftMembersOf(cluster.members)
-  // Without a snapshot the log begins with the members of the bootstrap.
+  // Without a snapshot the WAL begins with the members of the bootstrap.
   return raftMembers?.snapshot === undefined
     ? listed.learners.length > 0 || computeClusterId(listed.voters) !== cluster.clusterId
     : !sameRaftMembers(raftMembers.snapshot.raft, listed)
@@ -86,17 +86,17 @@ export const snapshotObstacle = (desired: Desired, observed: Observed): Finding 
   const [authFinding] = authenticationFindings(observed, 'make members save raft snapshots')
   if (authFinding) return authFinding
   const { statuses = [], members = [] } = cluster ?? {}
-  const silent = members.flatMap((row) => {
+  const silentMembers = members.flatMap((entry) => {
     const member = desired.members.find(
-      ({ peerUrl }) => cluster && findListedMember(cluster, peerUrl) === row,
+      ({ peerUrl }) => cluster && findListedMember(cluster, peerUrl) === entry,
     )
-    const name = member?.name ?? (row.name || row.id)
+    const name = member?.name ?? (entry.name || entry.id)
     return when(!statuses.some((status) => status.member === name), name)
   })
-  if (silent.length > 0) {
+  if (silentMembers.length > 0) {
     return {
       kind: 'member-down',
-      about: aboutMembers(...silent),
+      about: aboutMembers(...silentMembers),
       problem: 'does not answer, and members can save raft snapshots only while all of them are up',
       next: 'bring it back, then run deploy again',
     }
@@ -127,7 +127,7 @@ export const hasTemporarySnapshotCount = (host: HostObserved): boolean =>
   runningSettings(host)?.value(TEMPORARY_SNAPSHOT_COUNT.name) === TEMPORARY_SNAPSHOT_COUNT.value
 
 /**
- * Decides what to do about log entries of 3.5, which the first 3.7 releases cannot read. No host shows
+ * Decides what to do about WAL entries of 3.5, which the first 3.7 releases cannot read. No host shows
  * whether any remain. Returns `save` if members can save a raft snapshot before the upgrade, or else a note
  * for the plan. Returns undefined if nothing is needed, as after a step with a low `--snapshot-count`.
  */
@@ -136,10 +136,10 @@ export const oldWalPrecaution = (
   observed: Observed,
   upgrade: UpgradePlan | undefined,
 ): 'save' | { readonly note: string } | undefined => {
-  const hop = MINOR_UPGRADES.find(({ from }) =>
+  const minorUpgrade = MINOR_UPGRADES.find(({ from }) =>
     upgrade?.from.every(({ version }) => minorOf(version) === from),
   )
-  const note = hop && upgrade?.minor && oldWalObstacle(hop, upgrade.to)?.warning
+  const note = minorUpgrade && upgrade?.minor && oldWalObstacle(minorUpgrade, upgrade.to)?.warning
   if (!note || observed.hosts.every(hasTemporarySnapshotCount)) return undefined
   // Before 3.6, etcdctl cannot enable the downgrade that triggers the snapshots. The version of another
   // tool's etcdctl is unknown, and is taken to match its etcd.

@@ -5,21 +5,22 @@
  * every host.
  */
 import { type EtcdFlag, lastFlag } from '../../cluster/desired.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { RolloutChange, SettingsHistory } from '../../cluster/roll/history.js'
 import { knownSettings, unitSettings } from '../../etcd/settings/settings.js'
 import type { ReadyPlan } from '../plan.js'
 import type { RestartCause, Stage } from '../stage.js'
 
-/** Returns the members whose restart changes `part`. */
-export const membersRestartedFor = (stages: readonly Stage[], part: RestartCause): readonly string[] =>
+/** Returns the members that a rolling restart (the stage `roll`) restarts for this cause. */
+export const membersRestartedFor = (stages: readonly Stage[], cause: RestartCause): readonly string[] =>
   stages.flatMap((stage) =>
     stage.kind === 'roll'
-      ? stage.items.filter(({ parts }) => parts.includes(part)).map(({ member }) => member)
+      ? stage.items.filter(({ parts: causes }) => causes.includes(cause)).map(({ member }) => member)
       : [],
   )
 
-/** The new release of an adopted member also changes its unit. The history of the upgrade covers that. */
+/** Omits members that also get a new release, which may change their unit too and counts as an upgrade. */
 const membersRestartedForSettings = (stages: readonly Stage[]): readonly string[] =>
   membersRestartedFor(stages, 'unit').filter(
     (member) => !membersRestartedFor(stages, 'release').includes(member),
@@ -30,9 +31,9 @@ type Step = Pick<ReadyPlan, 'stages' | 'rollout'>
 const isStaged = ({ state }: SettingsHistory): boolean => state === 'staged'
 
 /**
- * Returns the histories of the members that are ahead in a rollout: they already have the settings that the
- * members in `next` get in this step. `later` lists the other members that lack those settings. A rollback
- * changes only members that the rollout has reached, so none is ahead then.
+ * Returns the histories of the members that an unfinished rollout has already updated, if this step continues
+ * that rollout. `next` names the members that get new settings in this step, and `later` the other members
+ * that lack them. A rollback does not continue a rollout: it changes only members whose settings are staged.
  */
 export const historiesOfUpdatedMembers = (
   { hosts, settingsHistories: histories = [] }: Observed,
@@ -40,21 +41,25 @@ export const historiesOfUpdatedMembers = (
   later: readonly string[] = [],
 ): readonly SettingsHistory[] => {
   const nextHistories = histories.filter(({ member }) => next.includes(member))
-  const behind = nextHistories.filter((history) => !isStaged(history))
-  return histories.filter((history) => {
-    const { member, state, upgradedAgoMs = 0 } = history
-    const isUpdated = !next.includes(member) && !later.includes(member)
-    // If all members are staged, a run was interrupted before it recorded the end of an earlier rollout.
-    if (state === 'staged')
-      return (isUpdated && histories.every(isStaged) ? nextHistories : behind).length > 0
-    // Without our drop-in, an adopted member has only the settings that it came with.
+  const notReached = nextHistories.filter((history) => !isStaged(history))
+  // If every member is staged, an earlier rollout reached them all, but its run was interrupted before it
+  // recorded the end. A change of staged members is then a new rollout, not a rollback.
+  const followsUnrecordedEnd = nextHistories.length > 0 && histories.every(isStaged)
+  return histories.filter(({ member, state, upgradedAgoMs: settingsAgeMs = 0 }) => {
+    const isUpToDate = !next.includes(member) && !later.includes(member)
+    if (state === 'staged') return notReached.length > 0 || (isUpToDate && followsUnrecordedEnd)
+    // Without our drop-in, a member that another tool installed has only the settings that it came with.
     const isUntouched = hosts.some(
       (host) => host.member === member && host.adopted && !host.adopted.override.unitText,
     )
-    const isEarlier = (other: SettingsHistory): boolean => (other.upgradedAgoMs ?? Infinity) > upgradedAgoMs
-    return state === 'unknown' && isUpdated && !isUntouched && behind.some(isEarlier)
+    // If the journal does not show whether a member's settings are staged, their age decides: a rollout has
+    // given it newer settings than a member that is still waiting.
+    const wasChangedLater = notReached.some((other) => (other.upgradedAgoMs ?? Infinity) > settingsAgeMs)
+    return state === 'unknown' && isUpToDate && !isUntouched && wasChangedLater
   })
 }
+
+const flagsOn = (host: HostObserved) => knownSettings(host) ?? unitSettings(host)?.knownFlags ?? []
 
 /** Checks whether `member` has one of the requested flags, and one of the `others` does not. */
 export const hasFlagThatOthersLack = (
@@ -64,12 +69,7 @@ export const hasFlagThatOthersLack = (
   requested: readonly EtcdFlag[],
 ): boolean => {
   const has = (name: string, flag: EtcdFlag): boolean =>
-    hosts
-      .filter((host) => host.member === name)
-      .some(
-        (host) =>
-          lastFlag(knownSettings(host) ?? unitSettings(host)?.knownFlags ?? [], flag.name) === flag.value,
-      )
+    hosts.some((host) => host.member === name && lastFlag(flagsOn(host), flag.name) === flag.value)
   return requested.some((flag) => has(member, flag) && others.some((other) => !has(other, flag)))
 }
 
@@ -81,10 +81,11 @@ export const membersWithSettingsToRollOut = (
 ): readonly SettingsHistory[] => {
   const changing = membersRestartedFor(stages, 'unit')
   const outdated = [...changing, ...(rollout?.remaining ?? [])]
-  const ahead = historiesOfUpdatedMembers(observed, membersRestartedForSettings(stages), outdated)
+  const updated = historiesOfUpdatedMembers(observed, membersRestartedForSettings(stages), outdated)
   return (observed.settingsHistories ?? []).filter((history) => {
-    if (ahead.includes(history) && !outdated.includes(history.member)) return true
-    // Other settings for this member may be the rollback or the fix, unless they keep its staged flag.
+    if (updated.includes(history) && !outdated.includes(history.member)) return true
+    // A staged member that changes again is being rolled back or fixed. It still counts if it already has a
+    // requested flag that this step gives to another member.
     return isStaged(history) && hasFlagThatOthersLack(observed, history.member, changing, requested)
   })
 }

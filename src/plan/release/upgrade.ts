@@ -1,3 +1,4 @@
+/** Checks a change of the etcd release, including the intermediate releases of a longer upgrade. */
 import type { Observed, UpgradeFacts, MemberRows } from '../../cluster/observed.js'
 import { toolPath } from '../../cluster/paths.js'
 import { sameMembers } from '../../cluster/status/raft-members.js'
@@ -116,7 +117,7 @@ export const laterReleaseFindings = (
     ...archiveFindings(desired, later),
     ...intermediateFlagFindings([desired, ...later]),
     ...later.flatMap((target, index) =>
-      upgradeHopFindings(previousTargets[index] ?? desired, target, upgrade),
+      upgradeStepFindings(previousTargets[index] ?? desired, target, upgrade),
     ),
   ]
 }
@@ -160,7 +161,7 @@ const intermediateFlagFindings = (path: readonly TargetState[]): readonly Findin
   })
 }
 
-const upgradeHopFindings = (
+const upgradeStepFindings = (
   before: TargetState,
   target: TargetState,
   { authentication, v2 = [] }: UpgradeFacts = {},
@@ -169,7 +170,7 @@ const upgradeHopFindings = (
     from: target.members.map(({ name }) => ({ member: name, version: before.release.version })),
     to: target.release.version,
     flags: [],
-    // v2 data that is only in the log is gone by then, because each step writes a new raft snapshot.
+    // v2 data that is only in the WAL is gone by then, because each step writes a new raft snapshot.
     facts: { ...(authentication !== undefined && { authentication }), v2: v2.filter(hasV2DataInStore) },
   })
   return check.ok ? [] : [releaseFinding(check)]
@@ -177,7 +178,7 @@ const upgradeHopFindings = (
 
 /**
  * Returns a note if this step of an upgrade uses another `--snapshot-count` than the next. The value is
- * lowered to clear the log of entries that the next release rejects.
+ * lowered to clear the WAL of entries that the next release rejects.
  */
 export const snapshotCountNotes = (
   desired: TargetState,
@@ -233,10 +234,7 @@ export const incompleteMemberListFindings = (
       advice: { set: { version: lowestReportedVersion(observed) }, isFirst: true },
     }))
 
-/**
- * Reports a host without the tool that verifies snapshots, if the run keeps the present release
- * (`release.kept`) and so installs no tools.
- */
+/** Reports a host without the tool that verifies snapshots, if the run installs no release that has it. */
 export const snapshotToolFindings = (
   { release, layout }: Pick<TargetState, 'release' | 'layout'>,
   { host, version }: Pick<MemberChange, 'host' | 'version'>,

@@ -24,7 +24,7 @@ const unusedSettingFindings = (member: Member, host: AdoptedMember, now: Date): 
     !['', addedTlsFiles(host).serverCertificate].includes(lastFlag(settings, flag) ?? '')
   // A single member on loopback will serve peers at its host's address.
   const asPeer = isLocalUrl(member.peerUrl) ? member : { ...member, address: peerAddressOf(member) }
-  // Only a forecast certificate, which an earlier step of the run will issue, has the field `names`.
+  // Only a predicted certificate, which an earlier step of the run will issue, has the field `names`.
   const isValid = (file: FileAtPath | undefined, subject: Member, caPem: string): boolean =>
     file !== undefined && ('names' in file || isCertificateValidFor(subject, file.text, caPem, now))
   const isValidForPeers =

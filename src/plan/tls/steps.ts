@@ -1,8 +1,8 @@
 /*
- * Plans the migration from plain HTTP to TLS, as up to three ordinary rolling restarts in the other tool's
- * layout. No member takes a step before all members have taken the previous one, because a member needs its
- * certificate before another member demands it. In each observation, the members' settings show which step is
- * next.
+ * Plans the migration from plain HTTP to TLS for adopted members, which keep the unit and paths (the
+ * "layout") of the tool that installed them. It takes up to three ordinary rolling restarts (see `PURPOSES`).
+ * No member takes a step before all members have taken the previous one, because a member needs its
+ * certificate before another member demands it. The members' present settings show which step is next.
  */
 import { isLoopbackAddress } from '../../cluster/addresses.js'
 import { type Desired, isInputSet } from '../../cluster/desired.js'
@@ -95,15 +95,15 @@ const memberAfter = (step: TlsStep, member: Member): Member => ({
   ...(step === 'close' && { clientUrl: withScheme(member.clientUrl, 'https') }),
 })
 
-/** Plans or refuses one TLS step. Apart from TLS, the cluster must already match `current`. */
+/** Plans or refuses one TLS step. Apart from TLS, the cluster must already match `beforeStep`. */
 export const planTlsStep = (
-  current: TargetState,
+  beforeStep: TargetState,
   observed: Observed,
   step: TlsStep,
   now: Date,
 ): { readonly plan: Plan; readonly desired: TargetState } => {
-  const members = current.members.map((member) => memberAfter(step, member))
-  const desired = { ...current, members, tlsStep: step }
+  const members = beforeStep.members.map((member) => memberAfter(step, member))
+  const desired = { ...beforeStep, members, tlsStep: step }
   const moved = findMovedMembers(desired, observed)
   const plan = planChange(desired, withNewAddresses(observed, moved), { now, moved })
   if (plan.kind === 'blocked') return { plan, desired }
@@ -119,33 +119,39 @@ export const planTlsStep = (
 }
 
 /**
- * Checks whether members must get TLS in their present layout (`current`) before they get etcd-deploy's.
- * Returns false if the new layout would be refused afterwards anyway.
+ * Checks whether members must get TLS in their present layout, which `desired` has, before they migrate to
+ * etcd-deploy's. Returns false if that migration would be refused afterwards anyway.
  */
-export const needsTlsBeforeLayout = (current: Desired, observed: Observed): boolean => {
-  const { members, tls } = current
+export const needsTlsBeforeLayout = (desired: Desired, observed: Observed): boolean => {
+  const { members, tls } = desired
   const { members: listed = [], statuses = [] } = observed.cluster ?? {}
-  return (
-    pendingTlsSteps(current, observed).length > 0 &&
+  const matchesMemberList =
     listed.length === members.length &&
-    members.every(({ peerUrl }) => listed.some((row) => hasPeerAddress(row, peerUrl))) &&
-    new Set(statuses.map(({ version }) => version)).size === 1 &&
-    (tls === 'only' || !members.some(({ clientUrl }) => isPlainUrl(clientUrl)))
+    members.every(({ peerUrl }) => listed.some((entry) => hasPeerAddress(entry, peerUrl)))
+  const hasOneVersion = new Set(statuses.map(({ version }) => version)).size === 1
+  const endsWithOnlyTls = tls === 'only' || !members.some(({ clientUrl }) => isPlainUrl(clientUrl))
+  return (
+    pendingTlsSteps(desired, observed).length > 0 && matchesMemberList && hasOneVersion && endsWithOnlyTls
   )
 }
 
 /**
- * Predicts the inputs as the next observation will complete them after a TLS step: with the members' new URLs
- * or, for `layout: own`, with their new inherited settings. Other steps leave the inputs unchanged.
+ * Predicts the run's desired state after a TLS step, which changes because unset inputs are filled in from
+ * the hosts. Members get their new URLs. With `layout: own` (a migration to etcd-deploy's unit), the settings
+ * that are `inherited` from the other tool's unit are read again instead. Other steps change nothing.
  */
-export const inputsAfterTlsStep = (requested: Desired, target: TargetState, forecast: Observed): Desired => {
-  if (target.tlsStep === undefined) return requested
-  if (!requested.migrateLayout) {
+export const inputsAfterTlsStep = (
+  runDesired: Desired,
+  target: TargetState,
+  predicted: Observed,
+): Desired => {
+  if (target.tlsStep === undefined) return runDesired
+  if (!runDesired.migrateLayout) {
     const after = (member: Member) => target.members.find(({ name }) => name === member.name) ?? member
-    return { ...requested, members: requested.members.map(after) }
+    return { ...runDesired, members: runDesired.members.map(after) }
   }
-  const { inherited, ...etcd } = requested.etcd
-  return { ...requested, etcd: fillUnsetInputs({ ...requested, etcd }, forecast).etcd }
+  const { inherited, ...etcd } = runDesired.etcd
+  return { ...runDesired, etcd: fillUnsetInputs({ ...runDesired, etcd }, predicted).etcd }
 }
 
 /** Returns a note if `tls: both` is set for a TLS-only cluster, where the user may expect plain HTTP back. */
