@@ -1,19 +1,21 @@
 /** `Failure`, the error type for expected failures, and the structured advice that it carries. */
 import { endsWithCommand, punctuate } from './advised-command.js'
 
+// A run is one invocation of etcd-deploy. An `AdvisedRun` is the next one that a failure recommends, in
+// machine-readable form: the inputs of the failed run, with the changes that these fields describe.
 /** A run that a refusal advises, for programs. Its inputs are those of the refused run, but for these. */
 export interface AdvisedRun {
   /** Inputs with their new values. An empty one is left out. */
   readonly set?: Readonly<Record<string, string>>
   /** Inputs that get the values of an earlier run, which only its workflow knows. */
-  readonly asBefore?: readonly string[]
+  readonly asBefore?: readonly string[] // Only their names, because this run does not know the old values.
   /** The addresses whose lines stay in `hosts`, without `leave`. */
   readonly onlyHosts?: readonly string[]
   /** True if it only clears the way, so that the refused run is repeated after it. */
   readonly isFirst?: true
 }
 
-/** The advice of a failure, as text and as data. Only `next` appears in reports. */
+/** What the user should do after a failure. Only `next`, the advice as a sentence, appears in reports. */
 export interface NextStep {
   readonly next: string
   /**
@@ -25,7 +27,10 @@ export interface NextStep {
   readonly fixFirst?: string | undefined
 }
 
-/** The facts that a reader of the job log needs. Every field is a clause without a full stop. */
+/**
+ * The parts of an error message. Every text is a clause without a full stop. The fields up to `member` are
+ * reported, except `stateClauses`. The later ones are internal, and help to lay out the message in the log.
+ */
 export interface FailureFacts extends Omit<NextStep, 'next'> {
   /** The thing that failed: "cannot connect over SSH". */
   readonly what: string
@@ -51,15 +56,15 @@ export interface FailureFacts extends Omit<NextStep, 'next'> {
   readonly isDiagnosed?: boolean
   /** The independent reasons that `why` joins with semicolons. The log gives each its own line. */
   readonly causes?: readonly Cause[] | undefined
-  /** The facts behind the texts in `each`, by text. The log lays them out and merges them. */
+  /** The structured form of the items in `each`, keyed by their text. */
   readonly problems?: ReadonlyMap<string, Problem> | undefined
   /** The hosts in `where` or in the subjects of `causes`. The log merges problems that they share. */
   readonly hosts?: readonly NamedHost[] | undefined
-  /** The parts of `what`, if it combines a headline, the state and a list, as released reports require. */
+  /** Set if `what` is one sentence, as reports have it, made of a headline, the state and a list. */
   readonly whatInParts?:
     | { readonly what: string; readonly state: string; readonly items: readonly string[] }
     | undefined
-  readonly cause?: unknown
+  readonly cause?: unknown // The underlying error, which becomes `Error.cause`.
 }
 
 export interface StateClause {
@@ -124,7 +129,7 @@ export const retryAfter = (fix: string): NextStep => ({
   fixFirst: fix,
 })
 
-/** Has no command, because only the user can choose the new values. */
+/** Advises another run without suggesting a command, because only the user can choose the new values. */
 export const retryWithOtherInputs = (change: string): NextStep => ({ ...retryAfter(change), nextRun: null })
 
 export const advisedRun = (operation: string, inputs?: AdvisedRun['set']): AdvisedRun => ({
@@ -179,14 +184,11 @@ export class Failure extends Error {
 /** A request timed out without a reply. */
 export class NoAnswer extends Error {}
 
-export const kindsOf = (causes: readonly { readonly kind: string }[]): readonly string[] => [
-  ...new Set(causes.map(({ kind }) => kind)),
+export const kindsOf = (findings: readonly { readonly kind: string }[]): readonly string[] => [
+  ...new Set(findings.map(({ kind }) => kind)),
 ]
 
-/**
- * Returns the `kinds` and `advice` for a failure that these findings cause, each entry once. `advice` is
- * absent if no finding has any.
- */
+/** Returns the distinct `kinds` and, if there is any, `advice` for a failure that these findings cause. */
 export const kindsAndAdviceOf = (
   findings: readonly { readonly kind: string; readonly advice?: AdvisedRun }[],
 ): Pick<FailureFacts, 'kinds' | 'advice'> => {
@@ -199,7 +201,7 @@ export interface ProblemList {
   readonly problems: ReadonlyMap<string, Problem>
 }
 
-/** Returns the `each` and `problems` for one problem of each of several members or hosts. */
+/** Lists the problems of several members or hosts, as the fields `each` and `problems` of a failure. */
 export const listOfProblems = (
   items: readonly { readonly where: string; readonly what: string }[],
 ): ProblemList => {

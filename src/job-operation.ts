@@ -56,10 +56,10 @@ export const runOperation = async (job: Job, { yes }: CommandLine): Promise<Oper
     const parse = (found: Job['source'], keyring?: Keyring) =>
       readJobInputs({ ...job, source: found }, keyring)
     if (clusterName !== undefined) {
-      const { performOnConfiguredCluster: performConfigured } = await import(
+      const { performOnConfiguredCluster } = await import(
         /* webpackChunkName: "terminal" */ './terminal/configured-run.js'
       )
-      return performConfigured({ ...job, clusterName, isApproved: yes, signal, start, parse })
+      return performOnConfiguredCluster({ ...job, clusterName, isApproved: yes, signal, start, parse })
     }
     const { readWithFoundKeys } = await import(
       /* webpackChunkName: "terminal" */ './terminal/found-inputs.js'

@@ -29,7 +29,7 @@ export const reportResult = async (
   const { system, environment, source, startedAt, annotations, ci } = job
   const { run, signal } = result
   const { redact } = job.secrets
-  const { failure, commandFor } = withNextRun(job, commandLine, result)
+  const { failure, commandFor } = finalizeAdvice(job, commandLine, result)
   const outcome = buildOutcome({
     run,
     startedAt,
@@ -43,7 +43,7 @@ export const reportResult = async (
   const redacted = redactAll(outcome, job.secrets)
   const errorText = failure === undefined ? undefined : layOutError(failure, redact, commandFor)
   const outputs = await publishOutcome(ci, redacted, {
-    folder: environment.resultsDir,
+    directory: environment.resultsDir,
     withSummary: wantsSummary(source.read),
     errorText,
     commandFor,
@@ -59,8 +59,12 @@ export const reportResult = async (
   return redacted
 }
 
-/** Returns the failure with its final advice, and the builder of the commands that the CLI suggests. */
-const withNextRun = (
+/**
+ * Returns the failure with its final advice and, in the CLI, `commandFor`, which turns advice into a command.
+ * `expect-plan` holds the digest of an approved plan. A run that fails halfway can make that digest outdated,
+ * so the advice may have to ask for a new plan.
+ */
+const finalizeAdvice = (
   { system, source, secrets }: Job,
   { flags }: CommandLine,
   { run, failure }: OperationResult,
@@ -68,17 +72,13 @@ const withNextRun = (
   const invocation = { flags, source, env: process.env, redact: secrets.redact }
   // Without a run, the arguments were not validated, and one of them may be a misplaced secret.
   const commandFor = system === 'command-line' && run ? commandBuilder(invocation) : undefined
-  const expectPlan = source.read('expect-plan')
-  // A confirmation prompt and `--all` set the digest themselves, and plan again in the next run.
-  const hasUserDigest = expectPlan !== '' && !process.env[PLANNED_OPERATION_VARIABLE]
-  // A refusal of the approval itself has its own advice.
-  if (!run || !hasUserDigest || run.inputs.desired.expectPlan === FROM_PULL_REQUEST)
-    return { failure, commandFor }
-  const isFromPullRequest = expectPlan === FROM_PULL_REQUEST
-  return adviseAfterApprovedRun(
-    run.inputDesired.operation,
-    run.progress,
-    { failure, commandFor },
-    isFromPullRequest,
-  )
+  const expectPlanInput = source.read('expect-plan')
+  // After a confirmation prompt or with `--all`, the CLI sets the digest itself, and the next run plans anew.
+  const isDigestFromUser = expectPlanInput !== '' && !process.env[PLANNED_OPERATION_VARIABLE]
+  // An approval replaces `pull-request` with its digest. If there was none, that failure has its own advice.
+  const lacksApproval = run?.inputs.desired.expectPlan === FROM_PULL_REQUEST
+  const ending = { failure, commandFor }
+  if (!run || !isDigestFromUser || lacksApproval) return ending
+  const isFromPullRequest = expectPlanInput === FROM_PULL_REQUEST
+  return adviseAfterApprovedRun(run.inputDesired.operation, run.progress, ending, isFromPullRequest)
 }

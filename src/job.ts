@@ -20,10 +20,7 @@ import type { Keyring } from './ssh/keyring.js'
 
 export type Job = Awaited<ReturnType<typeof openJob>> & { readonly onlyPlans?: true }
 
-/**
- * Opens the log, collects the input texts, and masks every secret before anything is printed. Tells the post
- * step the prefix of this run's unfinished cache files.
- */
+/** Opens the log, collects the input texts, and masks every secret before anything is printed. */
 export const openJob = async (commandLine: CommandLine) => {
   const startedAt = new Date()
   const { env, stdout, stderr } = process
@@ -40,6 +37,7 @@ export const openJob = async (commandLine: CommandLine) => {
     }),
   )
   const { ci } = annotations
+  // The action's post step deletes this process's unfinished downloads, which it finds by this prefix.
   ci.saveState(POST_STEP_STATE.partialFilePrefix, PROCESS_PARTIAL_PREFIX)
   const maskSecret = (secret: string): void => {
     secrets.add(secret)
@@ -70,12 +68,13 @@ export const withDeployValidation = (job: Job): Job => {
   return { ...job, source: { ...source, read }, onlyPlans: true }
 }
 
+/** Validates the job's inputs, and logs their warnings. Throws Failure. */
 export const readJobInputs = (
   { system, source, startedAt, ci, onlyPlans }: Job,
   keyring?: Keyring,
 ): Inputs => {
   for (const warning of system === 'github' ? source.inventoryWarnings : source.warnings) ci.warning(warning)
-  // Without its cluster, every input that the file was to give would be reported as missing.
+  // If no entry of etcd-clusters.yml was selected, all the inputs that it sets would be reported as missing.
   if (source.clustersFile && !source.cluster) throw inputFailure(source.problems)
   const inputs = readInputs(source.read, process.env, startedAt, {
     ...source,
@@ -83,6 +82,7 @@ export const readJobInputs = (
     wording: system === 'github' ? GITHUB_WORDING : system === 'gitlab' ? GITLAB_WORDING : GENERIC_WORDING,
   })
   const knownHosts = source.fallbackFiles['ssh-known-hosts']
+  // For a cluster in etcd-clusters.yml, the search for SSH keys has already logged the source of host keys.
   if (knownHosts && !(keyring && source.cluster) && source.read('hosts') !== '')
     (ci.infoToStderr ?? ci.info)(`Host keys are checked against ${knownHosts}.`)
   for (const warning of inputs.warnings) ci.warning(warning)

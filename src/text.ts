@@ -36,8 +36,8 @@ export const visibleLine = (text: string, maxLength = 300): string => {
 }
 
 /**
- * Makes text safe for a CI log: applies `visible`, and replaces one character of each log command with a
- * label like `{U+003A}`. Runners of GitHub, Gitea and Forgejo obey `::` after leading blanks and `##[`
+ * Makes text safe for a CI log: applies `escapeInvisible`, and replaces one character of each log command
+ * with a label like `{U+003A}`. Runners of GitHub, Gitea and Forgejo obey `::` after leading blanks and `##[`
  * anywhere (actions/runner src/Runner.Common/ActionCommand.cs). Other systems obey `##vso[` and
  * `##teamcity[`.
  */
@@ -51,10 +51,7 @@ export const escapeForLog = (text: string): string =>
 const codePointLabel = (character: string): string =>
   `{U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}}`
 
-/**
- * Trims the characters that match `noise` from both ends. Takes linear time, unlike a pattern such as
- * `[x]+$`.
- */
+/** Trims the characters that match `noise` from both ends, in linear time, unlike a pattern like `[x]+$`. */
 export const trimMatching = (text: string, noise: RegExp): string =>
   trimEndMatching(trimStartMatching(text, noise), noise)
 

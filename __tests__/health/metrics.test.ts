@@ -267,7 +267,7 @@ it('a health check reuses the metrics that its probe has downloaded', async () =
     status: 200,
     body: metricsText({ leaders: ++downloads }),
   }))
-  await source.ask({ path: '/metrics', timeoutMs: 1000 })
+  await source.get({ path: '/metrics', timeoutMs: 1000 })
   expect([await source.initialReading(), downloads]).toMatchObject([ok({ text: metricsText() }), 1])
 })
 

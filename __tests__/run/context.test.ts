@@ -67,19 +67,19 @@ describe('progress reporting during a rolling change', () => {
   })
 
   it("measures the write gap of each member's change, excluding the time between members", () => {
-    const { listener, turns } = setUp([1, 20, 3, 40])
+    const { listener, finish } = setUp([1, 20, 3, 40])
     listener.began?.('etcd-2', 'gate')
     listener.began?.('etcd-2', 'restart')
     listener.began?.('', 'choose')
     listener.began?.('etcd-3', 'gate')
-    expect(turns()).toEqual([
+    expect(finish()).toEqual([
       { name: 'etcd-2', ms: 20 },
       { name: 'etcd-3', ms: 40 },
     ])
   })
 
   it("logs each member's change once, when it ends, with its write gap", () => {
-    const { listener, turns, lines } = setUp([1, 20, 3, 40])
+    const { listener, finish, lines } = setUp([1, 20, 3, 40])
     for (const member of ['etcd-2', 'etcd-3']) {
       for (const phase of ['restart', 'join', 'soak'] as const) {
         listener.began?.(member, phase)
@@ -88,7 +88,7 @@ describe('progress reporting during a rolling change', () => {
       if (member === 'etcd-2') listener.began?.('', 'choose')
       expect(lines).toHaveLength(1)
     }
-    turns()
+    finish()
     expect(lines).toEqual([
       expect.stringMatching(/^etcd-2: stopped at .* 20 ms$/),
       expect.stringMatching(/^etcd-3: stopped at .* 40 ms$/),

@@ -25,7 +25,7 @@ describe('a run whose output and summary files cannot be written', () => {
     await publishOutcome(
       githubCi((text) => text),
       ended,
-      { folder: undefined, withSummary: true, errorText: ended.failure?.what },
+      { directory: undefined, withSummary: true, errorText: ended.failure?.what },
     )
     return log
   }

@@ -8,6 +8,7 @@ import type { Outcome } from './outcome.js'
 const appliedStages = ({ applied, plan }: Outcome): readonly Stage[] =>
   applied ?? (plan?.kind === 'ready' ? allStages(plan) : [])
 
+/** Only the bootstrap of a cluster has the stage `guard`, which makes each unit require its WAL directory. */
 export const hasCreatedCluster = (outcome: Outcome): boolean =>
   outcome.changed && membersIn(appliedStages(outcome), 'guard').length > 0
 
@@ -65,7 +66,7 @@ const creationClauses = (outcome: Outcome): readonly string[] => {
   return [`created cluster ${clusterId} with ${count(endpoints.length, 'member')} on etcd ${version}`]
 }
 
-/** A restart is described by the first of these parts that it changed. */
+/** A restart is described by the first of these causes that applies. */
 const RESTART_PURPOSES: readonly (readonly [RestartCause, string])[] = [
   ['layout', ' in the new layout'],
   ['address', ' with new URLs'],
@@ -87,8 +88,8 @@ const rollingChangeClauses = (outcome: Outcome, stages: readonly Stage[]): reado
   if (items.length === 0) return []
   const countMembers = (some: typeof items): string =>
     count(new Set(some.map(({ member }) => member)).size, 'member')
-  const itemsChanging = (part: RestartCause): typeof items =>
-    items.filter(({ parts }) => parts.includes(part))
+  const itemsChanging = (cause: RestartCause): typeof items =>
+    items.filter(({ parts }) => parts.includes(cause))
   // The verdict reports the lowest version, which is still the old one while an upgrade is paused.
   const to = pausedStep?.upgrade?.to ?? verdict?.version ?? ''
   const from = before.map(({ version }) => version).filter((version) => version !== '' && version !== to)
@@ -96,7 +97,7 @@ const rollingChangeClauses = (outcome: Outcome, stages: readonly Stage[]): reado
     return [
       `${isDowngrade(from, to) ? 'downgraded' : 'upgraded'} ${countMembers(itemsChanging('release'))} to ${to}`,
     ]
-  const [, purpose = ''] = RESTART_PURPOSES.find(([part]) => itemsChanging(part).length > 0) ?? []
+  const [, purpose = ''] = RESTART_PURPOSES.find(([cause]) => itemsChanging(cause).length > 0) ?? []
   return [`restarted ${countMembers(items)}${purpose}`]
 }
 

@@ -1,3 +1,8 @@
+/**
+ * The types of the JSON report, and the conversion of a run's outcome to it. A run has steps, each planned
+ * from a new observation of the hosts, and a step has stages. Field names are released and cannot change, so
+ * a "leg" is a step, and a "look" is an observation.
+ */
 import type { CaStep } from '../cluster/target.js'
 import { type ReportedFailure, failureText } from '../failure.js'
 import type { ClusterStatus } from '../health/status.js'
@@ -127,22 +132,28 @@ const reportedStep = <S extends StepPlan>(step: S) =>
     ...(step.warnings && { warnings: step.warnings.map(renderMessage) }),
   }) as Omit<S, keyof StepPlan> & StepPlan<ReportedStage, string>
 
-/** Derives the fields `later`, `first` and `anew`, which say how a run goes on after its first step. */
+/**
+ * Returns how a run goes on after its first step. `later` summarizes the other steps. `first` means that the
+ * first step only restores members to service, and `anew` that the rest is planned again after it.
+ */
 const continuationFields = (
   plan: Omit<ReadyPlan, 'units'>,
 ): Pick<PlanDocument, 'later' | 'first' | 'anew'> => {
   if (bringsMembersBack(plan)) return { first: true }
-  const [first, ...laterSteps] = plan.steps ?? []
+  const [firstStep, ...laterSteps] = plan.steps ?? []
   const later = laterSteps.map(({ version, caStep, summary }) => ({
     version,
     ...(caStep && { caStep }),
     summary,
   }))
-  const anew =
+  const changesTopology =
     membersIn(allStages(plan), 'force', 'take-out', 'join', 'remove', 'retire', 'readdress', 'relocate')
-      .length > 0 ||
-    later.some(({ version, caStep }) => version === first?.version && caStep === first.caStep)
-  return { ...(later.length > 0 && { later }), ...(anew && { anew }) }
+      .length > 0
+  // If a later step has the same version and CA as the first, the first only prepares for it.
+  const isPreparation = later.some(
+    (step) => step.version === firstStep?.version && step.caStep === firstStep.caStep,
+  )
+  return { ...(later.length > 0 && { later }), ...((changesTopology || isPreparation) && { anew: true }) }
 }
 
 /** Version of the report's shape; goes up when a field changes its meaning or goes away. */

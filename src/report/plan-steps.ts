@@ -1,3 +1,4 @@
+/** Turns a plan's stages, file changes and obstacles into lines that the log and the summary page share. */
 import { groupBy } from '../cluster/group-by.js'
 import { type Message, ofMember, partsOf, renderMessage } from '../message.js'
 import { aspectTitle } from '../plan/blocked.js'
@@ -6,7 +7,6 @@ import { type FileChange, subjectName, type BlockedPlan, type ShownPlan } from '
 import { membersIn, type Stage, type StageKind, type StageOf, type RollingItem } from '../plan/stage.js'
 import { STAGES } from '../plan/stages/planners.js'
 import type { Mark, StageLabel } from '../plan/stages/definition.js'
-/** Turns a plan's stages, file changes and obstacles into lines that the log and the summary page share. */
 
 /** Merges the messages that differ only in their subject, and drops repeated messages. */
 export const mergeMessages = (messages: readonly Message[]): readonly Message[] =>
@@ -18,10 +18,7 @@ export const mergeMessages = (messages: readonly Message[]): readonly Message[] 
 export const mergeSentences = (messages: readonly Message[]): readonly string[] =>
   mergeMessages(messages).map(renderMessage)
 
-/**
- * Returns the members' names for a message, or "all 3 members" if they are all of several. `noun` replaces
- * the word "member".
- */
+/** Returns the members' names or, if they are all of several, a count with `noun`: "all 3 members". */
 export const nameMembers = (
   members: readonly string[],
   allMembers: readonly string[],

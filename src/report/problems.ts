@@ -1,6 +1,6 @@
 /**
- * Splits an error into its problems, and merges those that several hosts share. An error's `each` is its list
- * of items, as texts.
+ * Splits an error into the parts that the log prints: a headline, its reasons, the state, the advice, and a
+ * list of individual problems. Reasons and problems that several hosts share are merged.
  */
 import { editProse } from '../advised-command.js'
 import { groupBy } from '../cluster/group-by.js'
@@ -15,31 +15,32 @@ import {
 } from '../failure.js'
 import { redactAll } from './redact.js'
 
+/** The advice comes as text (`next`), and as runs that the CLI prints as a command (`nextRun`, `advice`). */
 export interface ErrorParts extends Problem {
   /** `why`, split into independent reasons. */
   readonly causes: readonly string[]
+  /** The individual problems, if several things failed. */
   readonly items: readonly Problem[]
 }
 
 /** Masks secrets first, because they would no longer match once their text is split or indented. */
 export const errorParts = (error: unknown, redact: (text: string) => string): ErrorParts => {
   const mask = <T>(data: T): T => redactAll(data, { redact, redactName: redact })
-  const { what, where, why = '', state, next, nextRun, advice, each = [] } = mask(shownFacts(error))
-  const parts = error instanceof Failure ? mask(error.facts.whatInParts) : undefined
-  const problemByText = new Map(mask(problemsByText(error)))
+  const { what, where, why = '', state, next, nextRun, advice, ...others } = mask(shownFacts(error))
+  // Some failures have their state and list inside the headline, and provide them separately here.
+  const splitHeadline = error instanceof Failure ? mask(error.facts.whatInParts) : undefined
+  const problemByText = new Map(mask(problemEntries(error)))
   const hosts = mask(errorChain(error).flatMap((one) => (one instanceof Failure && one.facts.hosts) || []))
   const causes = (error instanceof Failure && mask(error.facts.causes)) || [{ text: why }]
-  const items = [...(parts?.items ?? []), ...each].map(
+  const nonEmptyCauses = causes.filter(({ text }) => text !== '')
+  const items = [...(splitHeadline?.items ?? []), ...(others.each ?? [])].map(
     (text) => problemByText.get(text) ?? { what: withoutPeriod(text) },
   )
   return {
-    what: parts?.what ?? what,
+    what: splitHeadline?.what ?? what,
     where,
-    causes: mergeCauses(
-      causes.filter(({ text }) => text !== ''),
-      hosts,
-    ),
-    state: state ?? parts?.state,
+    causes: mergeCauses(nonEmptyCauses, hosts),
+    state: state ?? splitHeadline?.state,
     next,
     nextRun,
     advice,
@@ -52,13 +53,13 @@ const shownFacts = (error: unknown) => ({
   nextRun: error instanceof Failure ? error.facts.nextRun : undefined,
 })
 
-/** Finds the facts behind the texts in `each`, which are findings or the messages of other failures. */
-const problemsByText = (error: unknown): readonly (readonly [string, Problem])[] => {
-  if (error instanceof AggregateError) return error.errors.flatMap(problemsByText)
+/** Pairs each text that an error may list with its structured form, from the error and its nested errors. */
+const problemEntries = (error: unknown): readonly (readonly [string, Problem])[] => {
+  if (error instanceof AggregateError) return error.errors.flatMap(problemEntries)
   if (!(error instanceof Failure)) return []
-  const { each = [], problems = [], cause } = error.facts
-  const itself = each.length === 0 ? [[error.message, shownFacts(error)] as const] : []
-  return [...itself, ...problems, ...problemsByText(cause)]
+  const { each: itemTexts = [], problems = [], cause: innerError } = error.facts
+  const ownEntry = itemTexts.length === 0 ? [[error.message, shownFacts(error)] as const] : []
+  return [...ownEntry, ...problems, ...problemEntries(innerError)]
 }
 
 /** Merges problems that are equal, or that differ only in the name and address of their host. */
@@ -70,13 +71,11 @@ const mergeProblems = (problems: readonly Problem[], hosts: readonly NamedHost[]
       const locations = new Set(group.map(({ where }) => where))
       return locations.size === 1 ? group[0] : { ...generalize(group[0]), where: [...locations].join(', ') }
     })
-  return mergeBy(
-    mergeBy(problems, (problem) => problem),
-    (problem) => withHostPlaceholders(problem, hosts),
-  )
+  const withoutEqualOnes = mergeBy(problems, (problem) => problem)
+  return mergeBy(withoutEqualOnes, (problem) => withHostPlaceholders(problem, hosts))
 }
 
-/** Commands keep their real values, so problems with different commands stay apart. */
+/** Replaces the host's address and name with placeholders, except in commands, which must stay exact. */
 const withHostPlaceholders = (problem: Problem, hosts: readonly NamedHost[]): Problem => {
   const { name = problem.where, address } = hosts.find(({ where }) => where === problem.where) ?? {}
   const generalize = (text: string): string =>
@@ -95,8 +94,8 @@ const mergeCauses = (causes: readonly Cause[], hosts: readonly NamedHost[]): rea
     const host = hosts.find(({ where }) => where === subject)
     return host ? { where: host.where, what: `each${text.slice(host.where.length)}` } : { what: text }
   }
-  const textByProblem = new Map(causes.map((cause) => [asProblem(cause), cause.text]))
-  return mergeProblems([...textByProblem.keys()], hosts).map(
-    (one) => textByProblem.get(one) ?? `${one.where}: ${one.what}`,
+  const originalTexts = new Map(causes.map((cause) => [asProblem(cause), cause.text]))
+  return mergeProblems([...originalTexts.keys()], hosts).map(
+    (one) => originalTexts.get(one) ?? `${one.where}: ${one.what}`,
   )
 }

@@ -1,6 +1,10 @@
 /**
- * The fields of the report's `recorded`, in the notation of published-fields.ts. Do not add to this list: any
- * other field of `Desired` or `Observed` goes into `replayData`, where a later release can still change it.
+ * An allow-list for the JSON report's section `recorded`: the desired and observed state from which a plan
+ * was made, saved so that `etcd-deploy replay` can make the plan again. Each key is a type, and its value
+ * lists the fields to publish. `field:Type` holds objects of another type here or in published-fields.ts, and
+ * `*` is any key of a map. The names are released data, and docs/report.schema.json describes them.
+ *
+ * Do not add to this list: any other field goes into `replayData`, where a later release can still change it.
  */
 export const RECORDED_FIELDS = {
   Recorded: 'now desired:Desired observed:Observed hides replayData',

@@ -1,3 +1,4 @@
+/** Makes a plan again from the facts that a JSON report has recorded, and compares it with the report's. */
 import type { Desired } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
 import { errorClause, Failure } from '../failure.js'
@@ -38,22 +39,19 @@ export const replay = (text: string): Replayed => {
 
 const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Replayed => {
   const facts = parseRecorded(recorded)
-  const { now, hides } = facts
-  const [requested, observed] = [recordedInputs(facts), fromRecordedObservation(facts.observed)]
-  const replanned = planRun(requested, observed, { now: new Date(now) })
+  const { now, hides: isPartial } = facts
+  const [runDesired, observed] = [recordedInputs(facts), fromRecordedObservation(facts.observed)]
+  const replanned = planRun(runDesired, observed, { now: new Date(now) })
   // With `expect-plan`, the run made only the deletions that the digest approved, so the replay does too.
-  const approvedPlan = digest ? limitedByDigest(digest, replanned, requested, observed) : undefined
-  const shown = shownPlan(withHostNotices(approvedPlan ?? replanned.plan, requested, observed))
-  const newDigest = planDigest(replanned.plan, replanned.target, {
-    runDesired: requested,
-    hosts: observed.hosts,
-  })
+  const approvedPlan = digest ? limitedByDigest(digest, replanned, runDesired, observed) : undefined
+  const shown = shownPlan(withHostNotices(approvedPlan ?? replanned.plan, runDesired, observed))
+  const newDigest = planDigest(replanned.plan, replanned.target, { runDesired, hosts: observed.hosts })
   const { differences, unreported } = comparePlans(plan, planJson(shown))
   const same = differences.length === 0
   return {
     same,
     lines: [
-      ...planLines(shown, requested),
+      ...planLines(shown, runDesired),
       ...(same
         ? ['The plan is the same as in the report.']
         : ['The plan differs from the one in the report:', ...differences.map((line) => `  ${line}`)]),
@@ -63,7 +61,9 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
         : [
             `The digest of the report is ${digest}, this one is ${newDigest}. Digests can differ between releases.`,
           ]),
-      ...(hides ? ['The report leaves out values that may be secret: plans that need them may differ.'] : []),
+      ...(isPartial
+        ? ['The report leaves out values that may be secret: plans that need them may differ.']
+        : []),
     ],
   }
 }
@@ -71,11 +71,11 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
 const limitedByDigest = (
   digest: string,
   { plan, target }: PlanWithTarget,
-  requested: Desired,
+  runDesired: Desired,
   observed: Observed,
 ): ReadyPlan | undefined => {
   if (plan.kind === 'blocked') return undefined
-  const deletions = approvedDeletions(digest, { plan, target }, requested, observed)
+  const deletions = approvedDeletions(digest, { plan, target }, runDesired, observed)
   return deletions && limitDeletions(plan, deletions)
 }
 

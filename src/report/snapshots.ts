@@ -80,10 +80,7 @@ export const snapshotListingLine = ({ snapshots, startedAt, oldData = [] }: Outc
   return `${read}, ${count(found.length, 'snapshot')} found${age}${oldData.length > 0 ? `; ${count(oldData.length, 'directory', 'directories')} of old data` : ''}`
 }
 
-/**
- * Returns two lines on the snapshot that a restore uses: its file, and its cluster and age. `now` is ISO
- * 8601.
- */
+/** Describes the snapshot of a restore in two lines: its file, and its cluster and age. `now` is ISO 8601. */
 export const describeChosenSnapshot = (snapshot: ChosenSnapshot, now: string): readonly string[] => {
   const { path, member, size, sha256, time, clusterId } = snapshot
   const version = snapshot.release || snapshot.minor

@@ -5,7 +5,7 @@ import { block, type Piece, table } from './markdown.js'
 import type { Outcome } from './outcome.js'
 
 const labelsFor = (evidence: readonly MemberEvidence[]) =>
-  evidence.some(({ ofSettings }) => ofSettings)
+  evidence.some(({ ofSettings: changesOnlySettings }) => changesOnlySettings)
     ? { title: 'The rollout so far', done: 'reconfigured', column: 'Reconfigured' }
     : { title: 'The upgrade so far', done: 'upgraded', column: 'Upgraded' }
 
@@ -47,13 +47,6 @@ export const evidenceSection = ({ upgradeEvidence }: Pick<Outcome, 'upgradeEvide
           ['Member', 'Version', labelsFor(upgradeEvidence).column, 'Since then', 'Health', 'Read latency'],
           upgradeEvidence
             .map(describeMember)
-            .map(({ member, version, time, crashes = '', health, latency }) => [
-              member,
-              version,
-              time,
-              crashes,
-              health,
-              latency,
-            ]),
+            .map((row) => [row.member, row.version, row.time, row.crashes ?? '', row.health, row.latency]),
         ),
       ]

@@ -1,4 +1,8 @@
-/** Connects a run to `notify` and `expect-plan: pull-request`. Without those, no API code is loaded. */
+/**
+ * Implements the inputs that use the API of the forge (GitHub or a compatible server). `notify` posts a plan
+ * as a pull request comment, or a failure as an issue. `expect-plan: pull-request` deploys only a plan that a
+ * reviewer approved there. The API code is loaded only when it is needed.
+ */
 import { relative, resolve } from 'node:path'
 import { type Ci, POST_STEP_STATE } from '../ci/port.js'
 import { isPlanOnly, operationName } from '../cluster/operations.js'
@@ -35,7 +39,7 @@ export const prepareNotification = (ci: Ci, inputs: GivenInputs): void => {
   if (notification) ci.saveState(POST_STEP_STATE.notification, JSON.stringify(notification))
 }
 
-/** Never rejects, because a notification must not change the result of the run. */
+/** Posts the comment or issue. Never rejects, because that must not change the result of the run. */
 export const sendNotification = async (
   ci: Ci,
   inputs: GivenInputs,
@@ -52,32 +56,34 @@ export const sendNotification = async (
     // After a cancel, the runner kills this step within seconds, whereas the post step has minutes.
     if (notification === undefined || cancel.aborted) return
     const { notify } = await import(/* webpackChunkName: "forge" */ '../forge/notify.js')
-    if (await notify(notification, accessFor(ci, inputs, cancel)))
-      ci.saveState(POST_STEP_STATE.notification, '{}')
+    const wasSent = await notify(notification, accessFor(ci, inputs, cancel))
+    // An empty notification keeps the post step from sending it again.
+    if (wasSent) ci.saveState(POST_STEP_STATE.notification, '{}')
   } catch (error) {
     ci.warning(`The notification could not be sent: ${errorSentence(error)}`)
   }
 }
 
 /**
- * Fails a plan with `expect-plan: pull-request` if the pull request could be merged with approvals that the
- * deploy would reject. Call it after the comment is posted, because the comment's time decides.
+ * Fails the plan job of a pull request whose reviews allow a merge, but would not satisfy the deploy after
+ * it. Call it after the plan is posted as a comment, because only reviews newer than that comment count.
  */
 export const failIfApprovalIsInvalid = async (
   ci: Ci,
-  given: GivenInputs,
+  source: GivenInputs,
   { operation, plan, planDigest: digest, failure }: Outcome,
   { signal, redact }: { readonly signal: AbortSignal; readonly redact: (text: string) => string },
 ): Promise<void> => {
-  if (given.read('expect-plan') !== FROM_PULL_REQUEST || !isPlanOnly(operation) || failure !== undefined)
+  if (source.read('expect-plan') !== FROM_PULL_REQUEST || !isPlanOnly(operation) || failure !== undefined)
     return
   if (plan === undefined || digest === undefined || planKind(plan) === 'none') return
   const { checkBeforeMerge } = await import(/* webpackChunkName: "forge" */ '../forge/approval.js')
-  const subject = `${clusterNames(given)[0]} ${operation}`
-  const refusal = await checkBeforeMerge({ subject, digest }, accessFor(ci, given, signal)).catch(
+  const subject = `${clusterNames(source)[0]} ${operation}`
+  const refusal = await checkBeforeMerge({ subject, digest }, accessFor(ci, source, signal)).catch(
     (error: unknown) => ({ unverified: { what: `the approval was not checked: ${errorSentence(error)}` } }),
   )
   if (refusal === undefined) return
+  // `unmet`: the plan is not approved. `unverified`: the approval could not be checked.
   const error = new Failure('unmet' in refusal ? refusal.unmet : refusal.unverified)
   ci.output('failure', redact(error.message))
   ci.fail(layOutError(error, redact))
@@ -102,12 +108,12 @@ const clusterFiles = ({ clustersFile, cluster }: GivenInputs): readonly string[]
 /** Returns the inputs with the approved digest in `expect-plan`. Rejects if the approval is not verified. */
 export const withApprovedDigest = async (
   { ci, inputs, signal }: Run,
-  given: GivenInputs,
+  source: GivenInputs,
 ): Promise<Inputs> => {
   const { desired } = inputs
-  const subject = `${clusterNames(given)[0]} ${operationName({ operation: desired.operation, mode: 'plan' })}`
+  const subject = `${clusterNames(source)[0]} ${operationName({ operation: desired.operation, mode: 'plan' })}`
   const { findApproval } = await import(/* webpackChunkName: "forge" */ '../forge/approval.js')
-  const result = await findApproval({ subject, files: clusterFiles(given) }, accessFor(ci, given, signal))
+  const result = await findApproval({ subject, files: clusterFiles(source) }, accessFor(ci, source, signal))
   if ('unmet' in result) {
     const next = [result.unmet.next, NEW_PULL_REQUEST].filter(Boolean).join('; otherwise, ')
     throw new Failure({ ...result.unmet, ...NOTHING_CHANGED, next, kinds: [PLAN_NOT_APPROVED] })

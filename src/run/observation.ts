@@ -89,9 +89,9 @@ const runWithLocks = async (
     const first = await observeCluster()
     if (lockNames(first) !== lockNames(guess)) return first
     // `work` gets this observation on its first call, and a new one on each later call.
-    const unused = [first]
+    const reusable = [first]
     await withFailureExplained(first.run, first.sites, () =>
-      work(async () => unused.pop() ?? observeCluster()),
+      work(async () => reusable.pop() ?? observeCluster()),
     )
     return undefined
   }).catch(async (error: unknown) => {

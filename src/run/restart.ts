@@ -1,4 +1,4 @@
-/** The operations `restart` and `reboot`, and their plans. Each has one step. */
+/** The operations `restart` and `reboot`, and their plans. Each observes the hosts once to plan its work. */
 import { readFile } from 'node:fs/promises'
 import { applyStages } from '../apply/apply-stages.js'
 import type { Observed } from '../cluster/observed.js'
@@ -85,7 +85,7 @@ const restartOrReboot =
       }
       const otherLocks = membersIn(plan.stages, 'reboot').length > 0 ? locksOfOtherEtcds(observation) : []
       await withLocks(run, otherLocks, () => applyStages(operation, plan.stages, context))
-      await checks.close()
+      await checks.finish()
     })
 
 export const restart = restartOrReboot('restart')

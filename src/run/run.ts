@@ -1,3 +1,4 @@
+/** A run is one invocation of an operation: its inputs, its log, and the results that it has so far. */
 import { type Ci, POST_STEP_STATE } from '../ci/port.js'
 import type { Desired } from '../cluster/desired.js'
 import { isOperationName } from '../cluster/operations.js'
@@ -44,11 +45,10 @@ export type Progress = { -readonly [K in keyof RunResults]: RunResults[K] } & {
   position: string
 }
 
-/** One run of the action, as all operations see it. */
 export interface Run {
   readonly ci: Ci
   readonly inputs: Inputs
-  /** The request as the inputs gave it. Discovery and each step replace `inputs.desired`. */
+  /** The desired state as the inputs gave it. Locating the members and each step replace `inputs.desired`. */
   readonly inputDesired: Desired
   readonly environment: RunEnvironment
   readonly phases: Phases
@@ -74,12 +74,7 @@ export interface Run {
 /** The part of a run that finding the members needs. */
 export type DiscoveryContext = Pick<Run, 'inputs'> & { readonly ci: Pick<Ci, 'warning'> }
 
-export interface RunOptions {
-  readonly ci: Ci
-  readonly inputs: Inputs
-  readonly environment: RunEnvironment
-  readonly startedAt: Date
-  readonly signal: AbortSignal
+export interface RunOptions extends Pick<Run, 'ci' | 'inputs' | 'environment' | 'startedAt' | 'signal'> {
   readonly abort: (reason: Failure) => void
   readonly maskSecret: (secret: string) => void
 }
@@ -90,23 +85,18 @@ const NO_RESULTS: RunResults = { changed: false, commitLatencies: [] }
 const withoutRoutineLines = (ci: Ci): Ci =>
   ci.debugging ? ci : { ...ci, info: () => undefined, group: (_, work) => work() }
 
-export const newRun = ({
-  ci: log,
-  inputs,
-  environment,
-  startedAt,
-  signal,
-  abort,
-  maskSecret,
-}: RunOptions): Run => {
+export const newRun = (options: RunOptions): Run => {
+  const { inputs, environment, startedAt, signal, abort, maskSecret } = options
   // `status` prints only its table.
-  const ci = inputs.desired.operation === 'status' ? withoutRoutineLines(log) : log
+  const ci = inputs.desired.operation === 'status' ? withoutRoutineLines(options.ci) : options.ci
   const phases = new Phases()
   const progress: Progress = { ...NO_RESULTS, position: 'before its first part' }
-  const live = makeActivityReporter((text, ms) => ci.progress(`${text} (${formatDuration(ms)} so far)`, ms))
-  const setPosition = (at: string): void => {
-    progress.position = at
-    ci.saveState(POST_STEP_STATE.position, at)
+  const activity = makeActivityReporter((text, ms) =>
+    ci.progress(`${text} (${formatDuration(ms)} so far)`, ms),
+  )
+  const setPosition = (position: string): void => {
+    progress.position = position
+    ci.saveState(POST_STEP_STATE.position, position)
   }
   return {
     ci,
@@ -114,7 +104,7 @@ export const newRun = ({
     inputDesired: inputs.desired,
     environment,
     phases,
-    activity: live,
+    activity,
     startedAt,
     maskSecret,
     signal,
@@ -128,7 +118,7 @@ export const newRun = ({
         if (changesHosts) ci.showHeading?.()
         return phases.time(
           title,
-          () => live.during(title, work),
+          () => activity.during(title, work),
           (ms) => ci.debug(`took ${formatDuration(ms)}`),
         )
       })

@@ -37,7 +37,7 @@ export interface RunnerTools {
   readonly clients: ReadonlyMap<string, TokenClient>
   /** A private temporary directory, which is removed after the work. */
   readonly tempDir: string
-  /** The chain that each endpoint serves, with `ca-cert` in place of its unknown CA file. Never rejects. */
+  /** The certificate chain that each endpoint presents, with `ca-cert` assumed as its CA. Never rejects. */
   readonly endpointCertificates: Promise<readonly MemberPems[]>
 }
 
@@ -58,7 +58,7 @@ export const withRunnerTools = async <T>(run: Run, work: (tools: RunnerTools) =>
     warnOfClientCertificate(run)
     const ca = desired.certificates.caPem
     const client = endpointTls(run.inputs)
-    const served = Promise.all(
+    const endpointCertificates = Promise.all(
       desired.endpoints.map(async (endpoint) => ({
         certificate: await certificateAtEndpoint(endpoint, { ...client, ca }),
         ca,
@@ -74,15 +74,8 @@ export const withRunnerTools = async <T>(run: Run, work: (tools: RunnerTools) =>
           runLocalEtcdctl(withClientFiles([binary, ...args], files), timeoutMs, login)
       const attach: RunnerTools['attach'] = (args) =>
         attachLocalEtcdctl(withClientFiles([binary, ...args], files), user, run.signal)
-      return work({
-        etcdctl: etcdctlAs(user),
-        etcdctlAs,
-        attach,
-        clients,
-        tempDir,
-        endpointCertificates: served,
-      })
-    }).finally(async () => recordCertificateExpiry(run, await served))
+      return work({ etcdctl: etcdctlAs(user), etcdctlAs, attach, clients, tempDir, endpointCertificates })
+    }).finally(async () => recordCertificateExpiry(run, await endpointCertificates))
   } finally {
     await rm(tempDir, { recursive: true, force: true })
   }
@@ -94,10 +87,7 @@ export const findSnapshotReader = async (run: Run): Promise<RunEtcdctl> => {
   return ([, ...args], timeoutMs) => runLocalEtcdctl([binary, ...args], timeoutMs)
 }
 
-/**
- * Returns a usable binary of etcd: from PATH, or otherwise from a release that this function fetches. Throws
- * Failure.
- */
+/** Returns the path of a usable etcd tool: from PATH, or else from a fetched release. Throws Failure. */
 const findTool = (run: Run, tool: EtcdTool): Promise<string> =>
   run.group(`Find ${tool}`, async () => {
     const path = process.env['PATH']

@@ -1,3 +1,4 @@
+/** Opens SSH sessions to the hosts, takes the cluster's locks, and releases both after an operation. */
 import { stayingAndLeavingMembers } from '../cluster/desired.js'
 import { groupBy } from '../cluster/group-by.js'
 import { isHealthCheck, type Operation, OPERATIONS } from '../cluster/operations.js'
@@ -37,10 +38,7 @@ type WorkOnReachable<T> = (...args: [...Parameters<SessionWork<T>>, logins?: Log
 
 type WorkWithoutRoot<T> = (logins: Logins) => Promise<T>
 
-/**
- * Opens a session to every host, does `work` with them and closes them whatever happens. Throws Failure if a
- * host cannot be reached.
- */
+/** Runs `work` with a session to every host, and then closes them. Throws Failure if one fails to open. */
 export const withSessions = async <T>(run: Run, work: SessionWork<T>): Promise<T> => {
   const members = stayingAndLeavingMembers(run.inputs.desired)
   const sessions = await connectToHosts(run, async (options) => {
@@ -128,14 +126,8 @@ const warnOfSudoLogs = ({ ci, inputs }: Run, sessions: readonly HostSession[]): 
   })
   for (const hosts of groupBy(loggingHosts, ({ user, streams }) => [user, ...streams].join())) {
     const { user, streams } = hosts[0]!
-    ci.warning(
-      sudoLogWarning(
-        hosts.map(({ name }) => name),
-        user,
-        streams,
-        inputs.secrets.sudoPassword !== '',
-      ),
-    )
+    const names = hosts.map(({ name }) => name)
+    ci.warning(sudoLogWarning(names, user, streams, inputs.secrets.sudoPassword !== ''))
   }
 }
 
@@ -192,8 +184,7 @@ const useAndClose = async <T>(run: Run, opened: readonly HostSession[], work: Se
   } finally {
     run.activity.set('closing the connections')
     const closing = closeSessions(sessions)
-    // Reporting need not wait for connections to close. Only the user's proxy command must end before the
-    // run.
+    // Reporting need not wait for connections to close, but the user's proxy command must end before the run.
     if (run.inputs.commands.sshProxy !== '') await closing
   }
 }
@@ -265,21 +256,21 @@ const newRunLock = (run: Run, wanted: ServiceLock): RunLock & { release(): void 
     operation: run.inputDesired.operation,
   }
   let held: HeldLock | undefined
-  let abortsIfLost = false
+  let isHeld = false
   return {
     target: session.target,
     serviceName,
-    expectLoss: () => void (abortsIfLost = false),
+    expectLoss: () => void (isHeld = false),
     take: async () => {
-      if (abortsIfLost) return
+      if (isHeld) return
       const taken = (held = await holdLock(session, { serviceName, info }))
-      abortsIfLost = true
+      isHeld = true
       void taken.ended.then(() => {
-        if (abortsIfLost && held === taken) run.abort(lostLockFailure(wanted))
+        if (isHeld && held === taken) run.abort(lostLockFailure(wanted))
       })
     },
     release: () => {
-      abortsIfLost = false
+      isHeld = false
       // The release is not awaited. Locks end with the connections at the latest, and the next run waits a
       // moment for them (host/sh/service/lock.sh).
       void held?.release()

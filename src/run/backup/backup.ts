@@ -1,3 +1,4 @@
+/** The operation `backup`, and its plan. */
 import { applyStages } from '../../apply/apply-stages.js'
 import type { Observed } from '../../cluster/observed.js'
 import { countVoters } from '../../cluster/status/answers.js'
@@ -31,10 +32,11 @@ const decideBackup = async (initialRun: Run, run: Run, sites: readonly Site[]) =
   const reached = members.filter(({ name }) => sites.some(({ member }) => member === name))
   // The input `snapshot` only applies to changes. A backup always takes one.
   const always = { ...snapshot, when: 'always' } as const
-  const seen = await observeHosts(withDesired(run, { ...desired, members: reached, snapshot: always }), sites)
+  const reachedRun = withDesired(run, { ...desired, members: reached, snapshot: always })
+  const facts = await observeHosts(reachedRun, sites)
   return run.group('Plan', async () => {
     const [compared, listing, oldData] = await Promise.all([
-      withSourceCompared(run, sites, seen),
+      withSourceCompared(run, sites, facts),
       snapshotsForPlan(run, sites),
       desired.removeOldDataMs === undefined
         ? undefined

@@ -50,19 +50,19 @@ export const backupFromRunner = (run: Run): Promise<void> =>
   withRunnerTools(run, async (tools) => {
     const { mode, snapshot } = run.inputs.desired
     const readSnapshot = await findSnapshotReader(run)
-    const seen = await run.group('Inspect the endpoints', () =>
+    const inspected = await run.group('Inspect the endpoints', () =>
       untilAborted(observeEndpoints(run, tools.etcdctl), run.signal),
     )
-    const observed = { hosts: [], links: [], cluster: seen.cluster }
-    await showPlan(run, observed, planBackupFromEndpoints(seen, snapshot.download))
-    const source = sourceEndpoint(seen)!
+    const observed = { hosts: [], links: [], cluster: inspected.cluster }
+    await showPlan(run, observed, planBackupFromEndpoints(inspected, snapshot.download))
+    const source = sourceEndpoint(inspected)!
     await run.group('Check the space on this machine', () =>
       requireSpaceFor(run, tools.tempDir, source.dbSize),
     )
     if (mode === 'plan') return
     await run.group('Take the snapshot', () =>
       withUnlinkedFile(tools.tempDir, (path) =>
-        streamSnapshot(run, { ...tools, readSnapshot, path }, seen, source),
+        streamSnapshot(run, { ...tools, readSnapshot, path }, inspected, source),
       ),
     )
   })
@@ -70,39 +70,40 @@ export const backupFromRunner = (run: Run): Promise<void> =>
 /** Queries the endpoints, tests the client's role, and compares the source member's data with the others'. */
 const observeEndpoints = async (
   { inputs: { desired } }: Run,
-  run: RunEtcdctl,
+  etcdctl: RunEtcdctl,
 ): Promise<BackupAtEndpoints> => {
-  const probe = { endpoints: desired.endpoints.map((endpoint) => ({ endpoint, name: '' })), etcdctls: [run] }
+  const endpoints = desired.endpoints.map((endpoint) => ({ endpoint, name: '' }))
+  const probe = { endpoints, etcdctls: [etcdctl] }
   const answers = await probeHealth(probe)
   const first = evaluateEndpoints(answers, desired.health.expectClusterId)
   const { endpoint } = sourceEndpoint(first) ?? {}
   if (endpoint === undefined || first.cluster.clusterId === '') return first
-  const denial = await probeRootAccess(run, endpoint)
+  const denial = await probeRootAccess(etcdctl, endpoint)
   if (denial !== undefined) return { ...first, denial }
 
   const { divergence } = await compareData(comparableMembers(answers), dataQueries(probe, answers))
-  const seen = { ...first, cluster: { ...first.cluster, ...(divergence && { divergence }) } }
-  if (divergence !== undefined && agreeingMajority(seen.cluster) === undefined) return seen
-  const source = sourceEndpoint(seen)
-  if (source === undefined) return seen
-  const others = endpointsWithData(seen).filter(({ memberId }) => memberId !== source.memberId)
-  const compared = await compareSnapshotSource(
-    dataSourceAt(run, source),
-    others.map((other) => dataSourceAt(run, other)),
-    { voters: countVoters(seen.cluster.members) },
+  const inspected = { ...first, cluster: { ...first.cluster, ...(divergence && { divergence }) } }
+  if (divergence !== undefined && agreeingMajority(inspected.cluster) === undefined) return inspected
+  const source = sourceEndpoint(inspected)
+  if (source === undefined) return inspected
+  const others = endpointsWithData(inspected).filter(({ memberId }) => memberId !== source.memberId)
+  const comparison = await compareSnapshotSource(
+    dataSourceAt(etcdctl, source),
+    others.map((other) => dataSourceAt(etcdctl, other)),
+    { voters: countVoters(inspected.cluster.members) },
   )
-  if (compared.kind !== 'differ') return { ...seen, source: compared }
-  const cluster = { ...seen.cluster, divergence: compared.divergence }
+  if (comparison.kind !== 'differ') return { ...inspected, source: comparison }
+  const cluster = { ...inspected.cluster, divergence: comparison.divergence }
   const members = agreeingMajority(cluster)
-  return { ...seen, cluster, ...(members && { source: { kind: 'same', members } }) }
+  return { ...inspected, cluster, ...(members && { source: { kind: 'same', members } }) }
 }
 
-const dataSourceAt = (run: RunEtcdctl, { name, endpoint }: EndpointHealth): MemberQueries => ({
+const dataSourceAt = (etcdctl: RunEtcdctl, { name, endpoint }: EndpointHealth): MemberQueries => ({
   name,
-  status: () => queryEndpoint({ run, access: { endpoint } }, STATUS),
+  status: () => queryEndpoint({ run: etcdctl, access: { endpoint } }, STATUS),
   hash: (revision, { dbSize }) =>
     runAndParse(
-      run,
+      etcdctl,
       endpointHashKv({ endpoint, commandTimeoutMs: timeForDatabase(dbSize) }, revision),
       (result) => hashKvAnswer(result, endpoint),
     ),
@@ -149,7 +150,7 @@ interface StreamingTools extends RunnerTools {
 const streamSnapshot = async (
   run: Run,
   { etcdctl, readSnapshot, path }: StreamingTools,
-  { cluster, source: compared }: BackupAtEndpoints,
+  { cluster, source: comparison }: BackupAtEndpoints,
   source: EndpointHealth,
 ): Promise<void> => {
   const { name, endpoint, dbSize, version } = source
@@ -206,10 +207,10 @@ const streamSnapshot = async (
     ...facts,
     name: snapshotName(cluster.clusterId, run.startedAt, revision),
   })
-  const comparedWith = compared?.kind === 'same' ? compared.members.filter((other) => other !== name) : []
+  const comparedWith = comparison?.kind === 'same' ? comparison.members.filter((other) => other !== name) : []
   const unchecked = [
-    ...(compared?.kind === 'unknown'
-      ? [`its data was not compared with another member (${compared.reason})`]
+    ...(comparison?.kind === 'unknown'
+      ? [`its data was not compared with another member (${comparison.reason})`]
       : []),
     ...(comparedWith.length === 0 && compareMinors(version, '3.6.0') < 0 ? [NO_TEST_RESTORE] : []),
     ...(freshness === 'unsure'

@@ -4,10 +4,7 @@ import type { Run } from '../run.js'
 import { withReachableHosts } from '../sessions.js'
 import { collectSnapshots, startSnapshotLists } from './snapshots.js'
 
-/**
- * Runs the operation `snapshots`: logs and reports the snapshots and old data on all reachable hosts. Changes
- * nothing.
- */
+/** The operation `snapshots`: lists the snapshots and renamed data directories on all reachable hosts. */
 export const listSnapshotsAndOldData = (run: Run): Promise<void> =>
   withReachableHosts(run, async (sessions) => {
     const found = await run.group('List the snapshots', () =>

@@ -1,4 +1,7 @@
-/** `health` issues client certificates without a plan, so it runs the plan's authentication checks here. */
+/**
+ * Reads whether etcd's authentication is enabled and which users exist, to check that a new client
+ * certificate cannot bypass it. A deploy checks this in its plan, but `health` has no plan.
+ */
 import { commonNameOf } from '../../cluster/auth/access.js'
 import { hasClientsWithoutCn } from '../../cluster/auth/users.js'
 import type { Desired } from '../../cluster/desired.js'
@@ -24,7 +27,7 @@ import { issueClientCertificates } from './client-files.js'
 /** The authentication of a cluster, or why it cannot be read. Undefined if it is disabled or not needed. */
 export type AuthReading = ClusterAuth | { readonly unread: string } | undefined
 
-const readClientAccess = async (
+const readAuth = async (
   { certificates: { clients = [] } }: Desired,
   runCalls: CallRunner,
   readAuthConfigs: () => Promise<readonly ClientAuthConfig[]>,
@@ -34,8 +37,9 @@ const readClientAccess = async (
     const authConfigs = await readAuthConfigs()
     const names = [...authConfigs.map(({ gatewayUser }) => gatewayUser), ...clients.map(({ name }) => name)]
     const accounts = await queryAccounts(runCalls, [...new Set(names)].filter(Boolean))
-    const users = { ...accounts, isOn: true, roles: [], withOtherPair: [] }
-    return { authConfigs, currentAuth: users, willAuthBeOn: true, changes: [] }
+    // This check needs neither the roles, nor which members are queried with another key pair.
+    const currentAuth = { ...accounts, isOn: true, roles: [], withOtherPair: [] }
+    return { authConfigs, currentAuth, willAuthBeOn: true, changes: [] }
   } catch (error) {
     return { unread: errorClause(error) }
   }
@@ -55,13 +59,13 @@ export const startReadingAuth = (
   { inputs: { desired } }: Run,
   sites: readonly Site[],
 ): (() => Promise<AuthReading>) => {
-  const [first] = memberSites(desired, sites.filter(canQuery))
+  const [queryHost] = memberSites(desired, sites.filter(canQuery))
   const read = async (): Promise<AuthReading> =>
-    first
-      ? readClientAccess(desired, callRunnerOn(first), () => Promise.all(sites.map(readAuthConfig)))
+    queryHost
+      ? readAuth(desired, callRunnerOn(queryHost), () => Promise.all(sites.map(readAuthConfig)))
       : { unread: 'no host has etcdctl' }
-  const early = read()
-  return () => early.then((access) => (access && 'unread' in access ? read() : access))
+  const firstAttempt = read()
+  return () => firstAttempt.then((auth) => (auth && 'unread' in auth ? read() : auth))
 }
 
 /** Reads the authentication at `endpoints`. Never rejects. */
@@ -69,15 +73,15 @@ export const readAuthFromRunner = (
   { inputs: { desired } }: Run,
   { etcdctl, etcdctlAs, endpointCertificates }: RunnerTools,
 ): Promise<AuthReading> => {
-  const access = { endpoint: desired.endpoints.join() }
+  const target = { endpoint: desired.endpoints.join() }
   const runCalls: CallRunner = (calls) =>
     Promise.all(
       calls.map(({ args, login }) => {
-        const { argv, timeoutMs } = etcdctlCall(access, args)
+        const { argv, timeoutMs } = etcdctlCall(target, args)
         return (login ? etcdctlAs(login) : etcdctl)(argv, timeoutMs)
       }),
     )
-  return readClientAccess(desired, runCalls, async () =>
+  return readAuth(desired, runCalls, async () =>
     (await endpointCertificates).map(({ certificate }, at) =>
       authConfigOfRunningMember(desired.endpoints[at]!, commonNameOf(certificate)),
     ),
@@ -88,21 +92,21 @@ export const readAuthFromRunner = (
 export const issueCheckedCertificates = async (
   run: Run,
   sites: readonly Site[],
-  access: AuthReading,
+  auth: AuthReading,
 ): Promise<void> => {
-  for (const warning of requireSafeAccess(run.inputs.desired, access)) run.ci.warning(warning)
+  for (const warning of requireNoAuthBypass(run.inputs.desired, auth)) run.ci.warning(warning)
   await issueClientCertificates(run, sites)
 }
 
-const requireSafeAccess = (desired: Desired, access: AuthReading): readonly string[] => {
-  if (access === undefined) return []
-  if ('unread' in access) {
+const requireNoAuthBypass = (desired: Desired, auth: AuthReading): readonly string[] => {
+  if (auth === undefined) return []
+  if ('unread' in auth) {
     return when(
       hasClientsWithoutCn(desired),
-      `could not check whether a certificate without a CN bypasses authentication, because etcd's users cannot be read: ${access.unread}; before you hand the certificate out, run plan with the same client-certificates`,
+      `could not check whether a certificate without a CN bypasses authentication, because etcd's users cannot be read: ${auth.unread}; before you hand the certificate out, run plan with the same client-certificates`,
     )
   }
-  const { findings, warnings } = checkClientAccess(desired, access)
+  const { findings, warnings } = checkClientAccess(desired, auth)
   const [refusal] = findings
   if (!refusal) return warnings
   throw new Failure({

@@ -36,7 +36,7 @@ interface TrustedCas {
 /** Issues and writes one client's files. Throws Failure and writes nothing if a member would reject them. */
 const issueClientFiles = async (
   run: Run,
-  { name, folder, usesPassword }: RequestedClient,
+  { name, folder: directory, usesPassword }: RequestedClient,
   { memberCas, trusted }: TrustedCas,
 ): Promise<void> => {
   const { key } = run.inputs.desired.certificates
@@ -59,6 +59,6 @@ const issueClientFiles = async (
     })
   }
   const files = { 'ca.crt': trusted, 'client.crt': certificatePem, 'client.key': privateKeyPem() }
-  await writePrivately(folder, files, (message) => run.ci.warning(message))
-  run.ci.info(`${name}: ca.crt, client.crt and client.key are in ${folder}`)
+  await writePrivately(directory, files, (message) => run.ci.warning(message))
+  run.ci.info(`${name}: ca.crt, client.crt and client.key are in ${directory}`)
 }

@@ -1,4 +1,7 @@
-/** Reports when the members' certificates expire, from the files on their hosts. */
+/**
+ * Reports when the members' certificates expire, from the files on their hosts. A member that is not at
+ * etcd-deploy's own paths has a `discovery`: what a search of its host found, including its TLS files.
+ */
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { type DiscoveredMember, type MemberPems, tlsFilePaths } from '../../cluster/paths.js'
 import { certificateDaysLeft, expiryProblem } from '../../health/certificate-expiry.js'
@@ -8,7 +11,7 @@ import type { Site } from '../../host/site.js'
 import { daysLeft, expiresSoon } from '../../pki/trust.js'
 import type { Run } from '../run.js'
 
-/** Reads each member's certificates and CA files. After a search, reuses the CAs that the search read. */
+/** Reads each member's certificates and CA files. For a discovered member, reuses the CAs already read. */
 export const readMemberPems = (sites: readonly Site[]): Promise<readonly MemberPems[]> =>
   Promise.all(
     sites.map(async (site) => {
@@ -26,6 +29,7 @@ const currentPems = async (
   site: Site,
   { pems, layout, toolsOrReason }: DiscoveredMember,
 ): Promise<MemberPems> => {
+  // A string is the reason why the host has no client tools, whose privileges are needed to read the files.
   if (!layout || typeof toolsOrReason === 'string') return pems
   const { serverCertificate, peerCertificate } = tlsFilePaths(layout)
   const paths = [...new Set([serverCertificate, peerCertificate])].filter((path) => path !== '')

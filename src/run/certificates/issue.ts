@@ -36,13 +36,8 @@ export const signWithCommand = async (
   })
   const { publicKey, privateKeyPem } = key
   const { renewBeforeMs } = certificates
-  const signed = readSignedCertificate(printed, {
-    issuer,
-    request,
-    publicKey,
-    renewBeforeMs,
-    now: new Date(),
-  })
+  const expected = { issuer, request, publicKey, renewBeforeMs, now: new Date() }
+  const signed = readSignedCertificate(printed, expected)
   if ('certificatePem' in signed) return { certificatePem: signed.certificatePem, privateKeyPem }
   const next =
     'make it sign the request unchanged, or adjust certificate-subject, certificate-sans and renew-before; ' +

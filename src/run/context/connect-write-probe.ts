@@ -51,10 +51,7 @@ const startGatewayProbe = async (
   everyMs: number,
 ): Promise<WriteProbeStart> => {
   if (!tls)
-    return {
-      kind: 'unusable',
-      reason: 'this machine has no client certificate that every member accepts',
-    }
+    return { kind: 'unusable', reason: 'this machine has no client certificate that every member accepts' }
   const endpoints = members.map(({ member, site }): ProbeEndpoint => {
     const agent = memberAgent(site, member, tls)
     return {

@@ -1,5 +1,7 @@
-// Connects a run to the stages of a plan, and to the engine, which changes members one at a time. Builds
-// their contexts, the SSH driver, the policy and the listener. A turn is one member's part of a rollout.
+// Builds what the code that changes hosts needs from a run. A run has steps, each planned from one
+// observation of the hosts, and a step has stages, such as a snapshot or a rolling restart. Rolling stages
+// use the engine, which changes one member at a time, in that member's "turn". Meanwhile, the write probe
+// keeps writing a key to measure write gaps: the times in which the cluster accepts no write.
 
 import type { WriteProbe } from '../../apply/write-probe.js'
 import type { ApplyContext, StageContext } from '../../apply/context.js'
@@ -42,21 +44,20 @@ interface TurnGap {
 
 /**
  * Returns a listener that shows the engine's progress in the log and records it for the report. It logs one
- * line when a member's turn is over. `turns` ends the last turn, and returns the longest write gap of each
- * turn.
+ * line after each turn. `finish` ends the last turn, and returns the longest write gap of each turn.
  */
 export const rolloutListener = (
   run: Run,
   writeProbe: WriteProbe | undefined,
   task: Pick<RolloutTask, 'kind' | 'members'>,
-): { readonly listener: RolloutListener; readonly turns: () => readonly TurnGap[] } => {
+): { readonly listener: RolloutListener; readonly finish: () => readonly TurnGap[] } => {
   let activity = ''
   let currentMember = ''
   let spans: PhaseSpan[] = []
   let wasDown = false
-  const turns: TurnGap[] = []
+  const turnGaps: TurnGap[] = []
   const endTurn = (member: string, gapMs: number | undefined): void => {
-    if (gapMs !== undefined) turns.push({ name: member, ms: gapMs })
+    if (gapMs !== undefined) turnGaps.push({ name: member, ms: gapMs })
     const line = turnLine({
       member,
       spans,
@@ -112,9 +113,9 @@ export const rolloutListener = (
   }
   return {
     listener,
-    turns: () => {
+    finish: () => {
       switchTurn('')
-      return turns
+      return turnGaps
     },
   }
 }
@@ -123,11 +124,13 @@ export const rolloutListener = (
 const POLL_MS = 100
 /** The time after a cancel that the current member gets before it is rolled back. */
 const CANCEL_GRACE_MS = SHUTDOWN_MS / 2
+/** The part of the shutdown time that is reserved for writing the reports. */
 const REPORT_MS = 1500
 const CANCEL_DEADLINE_MS = SHUTDOWN_MS - REPORT_MS
 
 export interface EngineHosts {
   readonly observed: Observed
+  /** Files on the hosts that record unfinished turns, so that a later run can finish them. */
   readonly turnMarkers: TurnMarkers
   /** Sites whose sessions survive a cancel, because work in progress must be finished or rolled back. */
   readonly cleanupSites: readonly Site[]
@@ -141,14 +144,11 @@ export interface EngineHosts {
   readonly atOldAddresses?: readonly Member[]
   /** Members of the task that are down and are not queried. */
   readonly down?: readonly Member[] | undefined
-  /** The write probe, if it has been running since the preparation. */
+  /** The write probe, if it was started earlier, for the snapshot and uploads that precede the restarts. */
   readonly runningProbe?: RolloutProbe | undefined
 }
 
-/**
- * Runs an engine on the real hosts, with the user's member hooks, and records its progress. Throws
- * RolloutFailure.
- */
+/** Runs an engine over SSH, with the user's member hooks, and records its progress. Throws RolloutFailure. */
 export const runEngineOverSsh = async <T>(
   run: Run,
   {
@@ -170,11 +170,11 @@ export const runEngineOverSsh = async <T>(
   const cleanupSites = allSites.filter(({ member }) => desired.members.some(({ name }) => name === member))
   const tls = await clientTls(run, memberCas, allSites)
   const gateways = openGateways(desired, cleanupSites, tls)
-  const loopbacks = new Map(cleanupSites.map((site) => [site.member, keepAliveClient(site)]))
-  const probe =
+  const metricsClients = new Map(cleanupSites.map((site) => [site.member, keepAliveClient(site)]))
+  const rolloutProbe =
     runningProbe ?? (await startRolloutProbe(run, task, { sites: cleanupSites, tls, atOldAddresses }))
-  const writeProbe = probe?.writeProbe
-  const recorder = rolloutListener(run, writeProbe, task)
+  const writeProbe = rolloutProbe?.writeProbe
+  const { listener, finish } = rolloutListener(run, writeProbe, task)
   // An open connection cannot verify a new certificate. The renewed member is therefore queried with etcdctl,
   // which connects for each call.
   let renewedMember = ''
@@ -186,7 +186,7 @@ export const runEngineOverSsh = async <T>(
       requestMs,
       sites: cleanupSites,
       gatewayOf: (name) => (name === renewedMember ? undefined : gateways.readerFor(name)),
-      metricsClientOf: (name) => loopbacks.get(name),
+      metricsClientOf: (name) => metricsClients.get(name),
       run: { url: run.environment.runUrl, actor: run.environment.actor },
       turnMarkers,
       runHook: (when, member) =>
@@ -195,26 +195,28 @@ export const runEngineOverSsh = async <T>(
       readExitReason: (site) => showLastStart(run, site),
       say: (line) => run.ci.info(line),
     })
-    const swap = (member: string): Promise<void> => {
+    const swapFiles = (member: string): Promise<void> => {
       renewedMember = task.kind === 'renew' ? member : ''
       return driver.swapFiles(member)
     }
+    const trackingDriver = { ...driver, swapFiles }
     return await engine(
       { ...task, rolledBack },
       rolloutPolicy(run),
-      { ...driver, swapFiles: swap },
+      trackingDriver,
       run.signal,
       rules,
-      recorder.listener,
+      listener,
     )
   } catch (error) {
-    if (error instanceof RolloutFailure && hookStepOf(task.kind) === 'roll') run.progress.roll = error.result
+    const isRestartOrRenewal = hookStepOf(task.kind) === 'roll'
+    if (error instanceof RolloutFailure && isRestartOrRenewal) run.progress.roll = error.result
     throw error
   } finally {
     gateways.close()
-    for (const loopback of loopbacks.values()) loopback.close()
-    const turnGaps = recorder.turns()
-    await probe?.stop(turnGaps)
+    for (const client of metricsClients.values()) client.close()
+    const turnGaps = finish()
+    await rolloutProbe?.stop(turnGaps)
   }
 }
 
@@ -223,7 +225,7 @@ export const rolloutPolicy = ({ inputs: { desired }, signal }: Run): RolloutPoli
   soakMs: desired.roll.soakMs,
   maxWriteGapMs: desired.roll.maxWriteGapMs,
   pollMs: POLL_MS,
-  // The kind of cancel is known only once it arrives.
+  // These are getters, because a CI runner's cancel has a deadline, whereas Ctrl-C at a terminal has none.
   get cancelGraceMs() {
     return mustHurry(signal) ? CANCEL_GRACE_MS : Math.max(CANCEL_GRACE_MS, desired.health.timeoutMs)
   },
@@ -235,6 +237,7 @@ export const rolloutPolicy = ({ inputs: { desired }, signal }: Run): RolloutPoli
   hasAfterHook: desired.roll.afterMember !== '',
 })
 
+/** What all stages of one step share. */
 export interface StepContext {
   readonly observed: Observed
   readonly sites: readonly Site[]
@@ -246,13 +249,14 @@ export interface StepContext {
   readonly unchangedState: StateFacts
 }
 
-/** Throws Error for a plan that writes no units. */
+/** Returns the systemd unit that the plan writes for a member. Throws Error if there is none. */
 const plannedUnit = ({ units }: ReadyPlan, { name }: Member): PlannedUnit => {
   const unit = units.find(({ member }) => member === name)
   if (unit === undefined) throw new Error(`no unit was planned for ${name}`)
   return unit
 }
 
+/** Builds the basic context that every stage needs: its hosts, the log and the audit trail. */
 export const createStageContext = (
   { ci, progress, environment, inputs, activity, signal, startedAt, group }: Run,
   hosts: Pick<StageContext, 'observed' | 'hosts' | 'cleanupSites'>,
@@ -278,7 +282,7 @@ export const createStageContext = (
   },
 })
 
-/** Builds the context for the stages of a plan that was made from an observation of the hosts. */
+/** Extends the basic context with the plan, the files for the hosts, the hooks and the engine. */
 export const createApplyContext = (
   run: Run,
   plan: ReadyPlan,
@@ -307,24 +311,20 @@ export const createApplyContext = (
       },
     }
   })
-  const locateMoving = (members: readonly Member[]): readonly Member[] =>
+  const stillAtOldAddresses = (members: readonly Member[]): readonly Member[] =>
     members.filter((member) => withCurrentAddress(member) !== member).map(withCurrentAddress)
-  const preparation = preparationProbe(async () => {
+  const probeBeforeRestarts = preparationProbe(async () => {
     const { members } = inputs.desired
     const joining = membersIn(plan.stages, 'join')
     const serving = cleanupSites.filter(({ member }) => !joining.includes(member))
     const tls = await clientTls(run, memberCas, cleanupSites)
     const task = rollingRestartTask({ desired: inputs.desired, observed, plan })
-    return startRolloutProbe(run, task, {
-      sites: serving,
-      tls,
-      atOldAddresses: locateMoving(members),
-      isEarly: true,
-    })
+    const atOldAddresses = stillAtOldAddresses(members)
+    return startRolloutProbe(run, task, { sites: serving, tls, atOldAddresses, isEarly: true })
   })
   return {
     ...createStageContext(run, { observed, hosts, cleanupSites }),
-    preparationProbe: preparation,
+    preparationProbe: probeBeforeRestarts,
     hosts,
     plan,
     unchangedState,
@@ -332,27 +332,19 @@ export const createApplyContext = (
     restoreHook: (when, member) => runRestoreHook(run, when, member, observed),
     encrypt: (plain) => encryptStream(inputs.desired.snapshot.encryptTo, plain),
     runEngine: (task, engine, rules, { checked: members, down } = { checked: inputs.desired.members }) => {
-      const narrowed = withDesired(run, { ...inputs.desired, members })
-      const atOldAddresses = locateMoving(members)
-      const earlyProbe = preparation.handOver()
-      const turns = turnMarkersFor({ task, members: [...members, ...(down ?? [])] })
-      return runEngineOverSsh(
-        narrowed,
-        {
-          observed,
-          turnMarkers: turns,
-          cleanupSites,
-          rolledBack,
-          memberCas,
-          requestMs,
-          atOldAddresses,
-          down,
-          runningProbe: earlyProbe,
-        },
-        task,
-        engine,
-        rules,
-      )
+      const engineHosts = {
+        observed,
+        cleanupSites,
+        rolledBack,
+        memberCas,
+        requestMs,
+        down,
+        atOldAddresses: stillAtOldAddresses(members),
+        runningProbe: probeBeforeRestarts.handOver(),
+        turnMarkers: turnMarkersFor({ task, members: [...members, ...(down ?? [])] }),
+      }
+      const narrowedRun = withDesired(run, { ...inputs.desired, members })
+      return runEngineOverSsh(narrowedRun, engineHosts, task, engine, rules)
     },
     record: {
       snapshot: (taken) => {

@@ -1,3 +1,4 @@
+/** Provides the certificates and release archives that the stages of a plan install on the hosts. */
 import { stat } from 'node:fs/promises'
 import { type IssuingContext, issueNewPairs } from '../../apply/adopted-pairs.js'
 import type { ApplyContext, CertificatePair, FileProvider, ReleaseArchive } from '../../apply/context.js'
@@ -31,9 +32,9 @@ export const signCertificatesInAdvance = async (
     const outcomes = await Promise.allSettled(
       waiting.map((host) => {
         if (membersIn(stages, 'tls-files').includes(host.member.name)) return issueFirstPair(context, host)
-        const copy =
+        const installation =
           membersIn(stages, 'join').includes(host.member.name) && host.unit().adoptedSetup?.installation
-        return copy ? issuePairFiles(context, host, copy) : issueNewPairs(context, host)
+        return installation ? issuePairFiles(context, host, installation) : issueNewPairs(context, host)
       }),
     )
     const failed = outcomes.find((outcome) => outcome.status === 'rejected')
@@ -44,10 +45,7 @@ export const signCertificatesInAdvance = async (
   })
 }
 
-/**
- * Returns the source of certificates and archives for the hosts. Each is made once, on first use, except the
- * certificate of a temporary etcd, which is new each time.
- */
+/** Makes each certificate and archive once, on first use. Only a temporary etcd's key pair is always new. */
 export const createFileProvider = (run: Run): FileProvider => {
   const { desired } = run.inputs
   return {

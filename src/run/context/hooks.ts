@@ -24,7 +24,7 @@ const STEPS: Readonly<Record<NonNullable<RolloutTask['kind']>, HookStep>> = {
 
 type HookVariables = Pick<Hook, 'version'> & { readonly step: HookStep }
 
-export const hookStepOf = (act: RolloutTask['kind'] = 'roll'): HookStep => STEPS[act]
+export const hookStepOf = (kind: RolloutTask['kind'] = 'roll'): HookStep => STEPS[kind]
 
 /** Returns whether the hook is set. Throws Failure if it fails or runs for more than ten minutes. */
 const runMemberHook = async (
@@ -61,13 +61,13 @@ export interface HookTurn {
 export const turnVariables = (name: string, { observed, task, unfinished }: HookTurn): HookVariables => {
   const planned = task.members.find((member) => member.name === name && member.needsChange)
   // A member that this task does not change finishes an earlier turn, which may be another operation's.
-  const act = (planned ? undefined : unfinished.get(name)?.act) ?? task.kind
-  const step = hookStepOf(act)
-  if (act === 'remove') return { step, version: '' }
+  const kind = (planned ? undefined : unfinished.get(name)?.act) ?? task.kind
+  const step = hookStepOf(kind)
+  if (kind === 'remove') return { step, version: '' }
   const running = observed.cluster?.statuses?.find(({ member }) => member === name)?.version
   const installed = installedVersion(observed, name)
   // A member that is started again gets the installed binary, which may be newer than its process.
-  const isStarted = planned !== undefined && act !== 'defragment'
+  const isStarted = planned !== undefined && kind !== 'defragment'
   return {
     step,
     version: planned?.version || (isStarted ? installed || running : running || installed) || '',

@@ -40,14 +40,14 @@ export const logConnectedClients = async (
   const replies = await Promise.all(
     memberSites({ members: stayingAndLeavingMembers(desired) }, sites).map(({ member, site }) =>
       readConnectedClients(site, portOf(member.clientUrl)).then(
-        (seen) => ({ member: site.member, seen, why: 'ss is not installed' }),
-        (error: unknown) => ({ member: site.member, seen: undefined, why: errorClause(error) }),
+        (found) => ({ member: site.member, found, why: 'ss is not installed' }),
+        (error: unknown) => ({ member: site.member, found: undefined, why: errorClause(error) }),
       ),
     ),
   )
   run.ci.info(`Clients connected now (${caveat}):`)
-  for (const { member, seen, why } of replies) {
-    run.ci.info(`  ${member}: ${seen === undefined ? `not known: ${why}` : describeClients(seen, members)}`)
+  for (const { member, found, why } of replies) {
+    run.ci.info(`  ${member}: ${found === undefined ? `not known: ${why}` : describeClients(found, members)}`)
   }
 }
 

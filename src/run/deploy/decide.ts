@@ -1,4 +1,8 @@
-/** Plans the next step of a run, shows it, and checks it against what was approved. */
+/**
+ * Plans the next step of a run, shows it, and checks it against what was approved. A step is the work between
+ * two observations of the hosts, and its `target` is the desired state after it. The input `expect-plan`
+ * approves a plan by its digest (a hash).
+ */
 import { randomBytes } from 'node:crypto'
 import type { Observed } from '../../cluster/observed.js'
 import type { Target } from '../../cluster/target.js'
@@ -36,38 +40,39 @@ export const planFrom = ({ inputs, startedAt }: Run, observed: Observed): PlanWi
   planRun(inputs.desired, observed, { now: startedAt, newToken: randomBytes(16).toString('hex') })
 
 /**
- * Plans the next step (the work until the next observation) and prints it. Prints the whole plan if it is the
- * first, is blocked, or differs from what was shown at the `previous` step. Throws Failure if it is blocked
- * or `expect-plan` does not approve it. Cleaning up after an earlier run needs no approval.
+ * Plans the next step and prints it. Prints the whole plan if it is the first, is blocked, or differs from
+ * what was shown at the `previous` step. Throws Failure if it is blocked or not approved.
  */
 export const decideNextStep = (
   run: Run,
   observed: Observed,
   previous?: Decision,
-  planned = planFrom(run, observed),
+  proposal = planFrom(run, observed),
 ): Decision => {
-  const requested = run.inputs.desired
-  const { plan, target } = planned
+  const runDesired = run.inputs.desired
+  const { plan, target } = proposal
   if (plan.kind === 'blocked') {
-    publishPlan(run, observed, planned)
+    publishPlan(run, observed, proposal)
     throw blockedFailure(plan, describeStateBeforeStep(previous?.plan))
   }
   const decision = { plan, target, laterSteps: plan.steps?.slice(1) ?? [] }
-  const firstStages = stagesBeforeReplan(plan.stages)
-  if (requested.mode === 'do' && firstStages.length < plan.stages.length) {
-    // This needs no approval: it ends an earlier run's work, and the plan is known only afterwards. It cannot
-    // be left to a host's timer, because the last member of a minor upgrade cannot be rolled back.
-    for (const { title, reason } of stageLines(firstStages)) run.ci.info(`${title}: ${reason}`)
+  const stagesToApply = stagesBeforeReplan(plan.stages)
+  const startsWithCleanup = stagesToApply.length < plan.stages.length
+  if (runDesired.mode === 'do' && startsWithCleanup) {
+    // Cleaning up after an earlier run needs no approval, because the plan is known only afterwards. Waiting
+    // for the host's automatic rollback is no option: the last member of a minor upgrade cannot be rolled
+    // back.
+    for (const { title, reason } of stageLines(stagesToApply)) run.ci.info(`${title}: ${reason}`)
     run.ci.info('the rest is planned after that')
     return decision
   }
-  // At a terminal, the CLI shows a refused plan itself, and asks again. It is not printed here then.
-  const isShownLater = run.inputs.promptsOnNewPlan === true && run.progress.changed
+  // If a plan is refused after a change, the CLI may show that plan itself and ask for approval again.
+  const isShownByCli = run.inputs.promptsOnNewPlan === true && run.progress.changed
   if (previous === undefined) {
     const approved = approvedPlan(run, observed, { plan, target })
     const digest =
-      !approved && isShownLater ? '' : publishPlan(run, observed, { ...planned, plan: approved ?? plan })
-    if (!approved) throw refusedDigestFailure(plan, digest, requested)
+      !approved && isShownByCli ? '' : publishPlan(run, observed, { ...proposal, plan: approved ?? plan })
+    if (!approved) throw refusedDigestFailure(plan, digest, runDesired)
     return { ...decision, plan: approved, laterSteps: approved.steps?.slice(1) ?? [], wasPlanPrinted: true }
   }
   const comparison = compareWithShown(firstStep(plan, target), previous.laterSteps)
@@ -76,11 +81,12 @@ export const decideNextStep = (
     printNextStep(run, firstStep(limited, target))
     return { plan: limited, target, laterSteps: comparison.remaining }
   }
-  if (previous.plan.openEnd === undefined)
+  const claimedToBeComplete = previous.plan.openEnd === undefined
+  if (claimedToBeComplete)
     for (const difference of comparison.differences)
       run.ci.info(`not in the plan that was shown: ${difference}`)
-  if (!isShownLater) publishPlan(run, observed, planned)
-  if (requested.expectPlan !== '') throw unapprovedStepFailure(comparison.differences, previous.plan)
+  if (!isShownByCli) publishPlan(run, observed, proposal)
+  if (runDesired.expectPlan !== '') throw unapprovedStepFailure(comparison.differences, previous.plan)
   return { ...decision, wasPlanPrinted: true }
 }
 
@@ -96,35 +102,31 @@ const printNextStep = ({ ci }: Run, step: RunStep): void => {
  * Omits what the run's last message prints: the findings of a blocked plan, and the summary if the run only
  * plans. The plan of a backup is debug output, because the backup logs each thing that it does.
  */
-export const publishPlan = (run: Run, observed: Observed, planned: PlanWithTarget): string => {
+export const publishPlan = (run: Run, observed: Observed, proposal: PlanWithTarget): string => {
   const { ci, inputs, progress, startedAt } = run
-  const [{ target }, { desired: requested, origins }] = [planned, inputs]
-  const plan = withOriginNotes(withHostNotices(planned.plan, requested, observed), {
-    asked: requested,
-    observed,
-    origins,
-  })
+  const { target } = proposal
+  // `origins` says where each input was set, such as a line of etcd-clusters.yml.
+  const { desired: runDesired, origins } = inputs
+  const withNotices = withHostNotices(proposal.plan, runDesired, observed)
+  const plan = withOriginNotes(withNotices, { asked: runDesired, observed, origins })
   progress.plan = shownPlan(plan)
-  progress.recorded = recordFacts(requested, observed, startedAt)
-  for (const line of planned.logLines) ci.info(line)
+  progress.recorded = recordFacts(runDesired, observed, startedAt) // For `etcd-deploy replay`.
+  for (const line of proposal.logLines) ci.info(line)
   const running = observed.cluster?.statuses?.map(({ version }) => version) ?? []
-  if (
-    plan.kind === 'blocked' &&
-    origins?.['version'] &&
-    staleVersionAdvice(requested.release.version, running)
-  )
-    ci.info(`version comes from ${origins['version']}`)
-  const advice = releaseAdvice(requested, observed, planned)
+  const versionOrigin = origins?.['version']
+  if (plan.kind === 'blocked' && versionOrigin && staleVersionAdvice(runDesired.release.version, running))
+    ci.info(`version comes from ${versionOrigin}`)
+  const advice = releaseAdvice(runDesired, observed, proposal)
   if (advice !== undefined) ci.warning(advice)
   if (plan.kind === 'blocked') {
-    for (const warning of unfinishedTurnWarnings(requested, observed)) ci.warning(warning)
+    for (const warning of unfinishedTurnWarnings(runDesired, observed)) ci.warning(warning)
     return ''
   }
-  const print = requested.operation === 'backup' && requested.mode === 'do' ? ci.debug : ci.info
-  if (requested.mode !== 'plan') print(plan.summary)
-  for (const line of overviewLines(plan, requested)) print(line)
+  const print = runDesired.operation === 'backup' && runDesired.mode === 'do' ? ci.debug : ci.info
+  if (runDesired.mode !== 'plan') print(plan.summary)
+  for (const line of overviewLines(plan, runDesired)) print(line)
   // A deploy prints the warnings of a later step when it reaches that step.
-  const steps = requested.mode === 'plan' ? [plan, ...stepsIn(plan)] : [plan]
+  const steps = runDesired.mode === 'plan' ? [plan, ...stepsIn(plan)] : [plan]
   for (const warning of mergeMessages(steps.flatMap(({ warnings = [] }) => warnings))) ci.warning(warning)
   for (const line of planDetailLines(plan)) print(line)
   const digest = digestOfRun(run, observed, { plan, target })

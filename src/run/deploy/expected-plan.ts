@@ -1,3 +1,7 @@
+/**
+ * The input `expect-plan` holds the digest (a hash) of a plan that someone approved. A run applies its own
+ * plan only if that digest matches, and deletes no more snapshots or old data than the approved plan did.
+ */
 import { version } from '../../../package.json'
 import type { Observed } from '../../cluster/observed.js'
 import { planRun } from '../../plan/make-plan.js'
@@ -28,14 +32,18 @@ export const digestOfRun = (
 export const approvedPlan = (run: Run, observed: Observed, planned: Planned): ReadyPlan | undefined => {
   const { desired } = run.inputs
   if (desired.mode === 'plan' || desired.expectPlan === '') return planned.plan
-  const deletions =
+  const allowedDeletions =
     approvedDeletions(desired.expectPlan, planned, desired, observed) ??
-    approvedWithoutPasswords(run, observed)
-  return deletions && limitDeletions(planned.plan, deletions)
+    deletionsApprovedWithoutPasswords(run, observed)
+  // Undefined means that the digest does not match at all.
+  return allowedDeletions && limitDeletions(planned.plan, allowedDeletions)
 }
 
-/** Checks the digest against the plan of a job without `user-passwords`, which sets every password. */
-const approvedWithoutPasswords = (
+/**
+ * The approved plan may come from a job that lacked the secret `user-passwords`. Such a job cannot compare
+ * passwords, so it plans to set them all. This makes that plan again, and checks the digest against it.
+ */
+const deletionsApprovedWithoutPasswords = (
   { inputs: { desired }, startedAt }: Run,
   observed: Observed,
 ): Deletions | undefined => {

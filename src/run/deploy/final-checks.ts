@@ -1,3 +1,4 @@
+/** The checks after a plan was applied. A plan is a list of stages, of which `verify` checks the health. */
 import type { Observed } from '../../cluster/observed.js'
 import type { DataCompared } from '../../cluster/status/divergence.js'
 import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
@@ -19,17 +20,16 @@ import type { Run } from '../run.js'
 import { checkSettingsInEffect, requireSettingsInEffect } from './verify-settings.js'
 
 /**
- * Returns the result "no differences" if this step's rolling restart ended with a successful comparison of
- * the members' data, so that the final check can skip its own. Otherwise returns undefined.
+ * Returns "no differences" if the plan's rolling restart ended with a successful comparison of the members'
+ * data, so that the health check need not compare again. Otherwise returns undefined.
  */
 const comparisonAfterRestarts = (
   { progress, inputs }: Run,
   { stages }: ReadyPlan,
 ): DataCompared | undefined => {
-  const last = progress.phases?.at(-1)
-  return membersIn(stages, 'roll', 'restart', 'reboot').length > 0 &&
-    last?.phase === 'compare data' &&
-    last.ok
+  const lastAction = progress.phases?.at(-1)
+  const hasRestarts = membersIn(stages, 'roll', 'restart', 'reboot').length > 0
+  return hasRestarts && lastAction?.phase === 'compare data' && lastAction.ok
     ? { matching: inputs.desired.members.map(({ name }) => name) }
     : undefined
 }
@@ -44,47 +44,47 @@ export interface FinishedPlan {
 }
 
 /**
- * Returns the two functions that end a change. `verify`, a stage of the plan, checks the health and, after a
- * change to members, their connections and settings. `close` calls `verify` if the plan is empty, then
- * records certificate expiry and commit latency.
+ * Returns the two functions that end a change. `verify` is the work of that stage: it checks the health and,
+ * after a change to members, their connections and settings. `finish` comes after all stages: it calls
+ * `verify` if the plan is empty, then records certificate expiry and commit latency.
  */
 export const finalChecks = (run: Run, { plan, observed, sites: all }: FinishedPlan) => {
   const isMember = ({ member }: { readonly member: string }): boolean =>
     run.inputs.desired.members.some(({ name }) => name === member)
   const sites = all.filter(isMember)
-  // These are slow and independent of the verdict, so they are read while the data is compared.
+  // These reads are slow, so they start while the health check still compares the members' data.
   let peerLinks: ReturnType<typeof readPeerLinks> | undefined
   let certificates: ReturnType<typeof readMemberPems> | undefined
   let settingsChecks: ReturnType<typeof checkSettingsInEffect> | undefined
   /** Throws Failure if the cluster is unhealthy, members cannot reach each other, or a setting is ignored. */
   const verify = async (): Promise<void> => {
     const startOtherReads = ({ endpoints }: HealthVerdict): void => {
-      // A plan with nothing before its verdict may end a run whose earlier steps have started members.
-      if (touchesMembers(plan) || ((plan.stages[0]?.kind ?? 'verify') === 'verify' && run.progress.changed))
+      // A run can apply several plans. Its last one may only verify the changes of the earlier ones.
+      const onlyVerifies = (plan.stages[0]?.kind ?? 'verify') === 'verify'
+      if (touchesMembers(plan) || (onlyVerifies && run.progress.changed))
         settingsChecks = checkSettingsInEffect(run, { plan, observed, sites }, endpoints)
       if (plan.stages.length === 0) return
       peerLinks = readPeerLinks(endpoints, sites)
       if (!changesTlsFiles(plan)) return
       certificates = readMemberPems(sites)
-      // `close` gets the error. If the verdict fails, nothing awaits this promise.
+      // `finish` gets the error. If the health check fails, nothing awaits this promise.
       certificates.catch(() => undefined)
     }
     const collector = clientCollector(run, probeFromHosts(run, sites), {
-      compared: plan.stages.length === 0 ? observedComparison(observed) : comparisonAfterRestarts(run, plan),
+      earlierComparison:
+        plan.stages.length === 0 ? observedComparison(observed) : comparisonAfterRestarts(run, plan),
       readDetails: async ({ verdict }) => {
         startOtherReads(verdict)
         return findRaftMismatches(verdict, sites)
       },
     })
-    await requireHealthy(run, {
-      ...collector,
-      measureLatency: latencyMeterOverSsh(run.inputs.desired, sites),
-    })
+    const measureLatency = latencyMeterOverSsh(run.inputs.desired, sites)
+    await requireHealthy(run, { ...collector, measureLatency })
     // If no member was started or got a new certificate, the plan has already warned about missing links.
     if (touchesMembers(plan)) await requirePeerLinks(run, sites, peerLinks)
     requireSettingsInEffect(run, (await settingsChecks) ?? [])
   }
-  const close = async (): Promise<void> => {
+  const finish = async (): Promise<void> => {
     if (plan.stages.length === 0) await verify()
     recordCertificateExpiry(
       run,
@@ -95,5 +95,5 @@ export const finalChecks = (run: Run, { plan, observed, sites: all }: FinishedPl
     )
     await probeCommits(run, sites, requestTimeoutMs(run.inputs.desired, observed.hosts))
   }
-  return { verify, close }
+  return { verify, finish }
 }

@@ -7,18 +7,20 @@ import type { PlanWithTarget } from '../../plan/step.js'
 import { currentVersionsOf } from '../../plan/state/versions.js'
 
 /**
- * Returns the warning about the plan's release, if any. If `version` is set, the inputs have already warned.
- * A release that this action chooses by itself is exempt from `releaseWarning`, and gets a warning only in
- * the plan that installs it.
+ * Returns the warning about the plan's etcd release, if any. An outdated release gets a warning in every run.
+ * The releases that etcd-deploy recommends never count as outdated, so the fixes that they lack are listed
+ * only by the plan that installs them.
  */
 export const releaseAdvice = (
-  requested: Desired,
+  runDesired: Desired,
   observed: Observed,
   { plan, target }: PlanWithTarget,
 ): string | undefined => {
-  const version = requested.release.version || target.release.version
-  const warning = releaseWarning(version)
-  if (warning !== undefined) return requested.release.version === '' ? warning : undefined
+  const versionInput = runDesired.release.version
+  const version = versionInput || target.release.version
+  const outdatedWarning = releaseWarning(version)
+  // If the input `version` is set, its validation has already printed this warning.
+  if (outdatedWarning !== undefined) return versionInput === '' ? outdatedWarning : undefined
   const isNew = installs(plan, version) && !currentVersionsOf(observed).includes(version)
   return isNew ? describeMissingFixes(version) : undefined
 }

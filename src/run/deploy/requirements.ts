@@ -76,9 +76,9 @@ export const prefetchReleases = async (
       !fetched.some((other) => other.version === version && other.machine === machine),
   )
   if (archives.length === 0) return
-  const materials = (await loadExecutors()).createFileProvider(run)
+  const fileProvider = (await loadExecutors()).createFileProvider(run)
   await run.group('Check the releases', () =>
-    Promise.all(archives.map(({ machine, version }) => materials.archiveFor(machine, version))).catch(
+    Promise.all(archives.map(({ machine, version }) => fileProvider.archiveFor(machine, version))).catch(
       (error: unknown) => {
         throw withState(error, state)
       },

@@ -1,5 +1,6 @@
-// One iteration of the loop in deploy.ts. A step is the work between two observations of the hosts, and
-// `previous` is the step that the run applied last.
+// One iteration of the loop in deploy.ts: plan a step, check its approval, and apply its stages. A step is
+// the work between two observations of the hosts, and its `target` is the desired state after it. An
+// `Observation` has the hosts' state (`observed`) and connections (`sites`). `previous` is the last step.
 import type { Observed } from '../../cluster/observed.js'
 import type { Site } from '../../host/site.js'
 import { describeStateBeforeStep } from '../../plan/blocked.js'
@@ -25,7 +26,10 @@ interface ObservedPlan {
   readonly planned: PlanWithTarget
 }
 
-/** Reads the facts that only some plans need, and plans the rest of the run. Throws Failure. */
+/**
+ * Plans the rest of the run. A draft shows whether the plan also needs the members' crash histories or the
+ * list of snapshots. If so, this reads them and plans again. Throws Failure.
+ */
 export const planStep = async (observation: Observation, previous?: Decision): Promise<ObservedPlan> => {
   const { run, sites } = observation
   const { operation, mode } = run.inputs.desired
@@ -56,7 +60,7 @@ export const approveStep = async (
   return decision
 }
 
-/** Checks whether a killed run has left files, which a deploy removes without a stage. */
+/** Checks whether a killed run left temporary files or half-restored data, which any deploy removes. */
 export const hasAbandonedFiles = ({ hosts }: Observed): boolean =>
   hosts.some(({ hasLeftoverFiles, hasNewData }) => hasLeftoverFiles || hasNewData)
 
@@ -83,6 +87,7 @@ export const newStepApplier = (): ApplyStep => {
     const unchangedState = describeStateBeforeStep(previous?.plan)
     requireProgress(stages)
     requireCaInputs(observation.run, observed, allStages(plan))
+    // A printed plan is a new one, so the etcd releases that it needs have not been downloaded yet.
     if (wasPlanPrinted)
       await prefetchReleases(observation.run, plan, { observed, next: stages, state: unchangedState })
 
@@ -92,15 +97,8 @@ export const newStepApplier = (): ApplyStep => {
     if (stages.length > 0 || hasAbandonedFiles(observed)) {
       const { applyStep } = await loadExecutors()
       const cleanupSites = sitesForStep(observation.cleanupSites, { target, stages, observed })
-      const hosts = {
-        observed,
-        sitesBefore: observation.sites,
-        sites,
-        cleanupSites,
-        rolledBack,
-        unchangedState,
-      }
-      await applyStep(run, { ...hosts, plan, stages, verify: checks.verify })
+      const hosts = { observed, sitesBefore: observation.sites, sites, cleanupSites, rolledBack }
+      await applyStep(run, { ...hosts, unchangedState, plan, stages, verify: checks.verify })
     }
     run.progress.rolledBack = rolledBack
     run.progress.applied = [...(run.progress.applied ?? []), ...stages]
@@ -110,7 +108,7 @@ export const newStepApplier = (): ApplyStep => {
 
 /** Checks the cluster after the last step, and then issues any client certificates. Throws Failure. */
 export const verifyAndFinish = async ({ run, sites, observed, checks }: AppliedStep): Promise<void> => {
-  await checks.close()
+  await checks.finish()
   await requireRequestedTls(run, sites, observed)
   await issueClientCertificates(run, sites)
 }

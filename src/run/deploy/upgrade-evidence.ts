@@ -1,4 +1,5 @@
-// During an unfinished rollout, gathers the history (such as crashes) and health of the changed members.
+// A rollout of a new version or new settings can pause after some members (the input `stop-after`). This file
+// gathers the evidence for continuing it: whether the updated members have crashed, and their health.
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -21,35 +22,33 @@ import { hostCollector } from '../health/host-collector.js'
 import { type Run, withDesired } from '../run.js'
 
 /**
- * Returns `observed` with the members' histories if an upgrade is unfinished, or if the plan changes versions
- * or settings or removes a member. `next` is that plan, made without histories.
+ * Returns `observed` with each member's history of starts and crashes, if an upgrade is unfinished or
+ * `draft`, the plan made without histories, changes versions or settings or removes a member.
  */
 export const withMemberHistories = async (
   observed: Observed,
   sites: readonly Site[],
   previous: ReadyPlan | undefined,
-  next: Plan,
+  draft: Plan,
 ): Promise<Observed> => {
-  const members = memberVersions(observed)
-  // If the last old member is lost, only the plan shows that the others are ahead.
-  const [completed] = next.kind === 'ready' ? completedUpgrades(stepsIn(next)) : []
-  const isNewer = (version: string): boolean =>
-    members.some((other) => isDowngrade([version], other.version)) ||
-    (completed !== undefined &&
-      !completed.isMinorGuessed &&
-      compareMinors(version, `${completed.from}.0`) > 0)
-  if (!members.some(({ version }) => isNewer(version)) && !dependsOnHistories(next)) return observed
+  const versions = memberVersions(observed)
+  // If the last member on the old version is lost, only the plan shows that the others have been upgraded.
+  const [upgrade] = draft.kind === 'ready' ? completedUpgrades(stepsIn(draft)) : []
+  const isUpgraded = (version: string): boolean =>
+    versions.some((other) => isDowngrade([version], other.version)) ||
+    (upgrade !== undefined && !upgrade.isMinorGuessed && compareMinors(version, `${upgrade.from}.0`) > 0)
+  if (!versions.some(({ version }) => isUpgraded(version)) && !dependsOnHistories(draft)) return observed
   const replies = await Promise.all(
-    members.flatMap(({ member, version }) =>
-      sites.filter((site) => site.member === member).map((site) => readOrExplain(site, version)),
+    versions.flatMap(({ member, version }) =>
+      sites.filter((site) => site.member === member).map((site) => readHistory(site, version)),
     ),
   )
   // Keeps the history of an upgraded member, and that of a version that crashed and no longer runs.
   const histories = replies
     .map(({ release }) => release)
     .filter(({ member, version, crashes = 0 }) =>
-      members.some((current) => current.member === member && current.version === version)
-        ? isNewer(version) || version === previous?.upgrade?.to
+      versions.some((current) => current.member === member && current.version === version)
+        ? isUpgraded(version) || version === previous?.upgrade?.to
         : crashes > 0,
     )
   const hasData = ({ member }: MemberHistory): boolean =>
@@ -67,7 +66,8 @@ const dependsOnHistories = (plan: Plan): boolean =>
     ...membersIn(allStages(plan), 'remove'),
   ].length > 0
 
-const readOrExplain = (site: Site, version: string): Promise<Pick<MemberHistories, 'release' | 'settings'>> =>
+/** Never rejects: a history that cannot be read has the reason in `unread`. */
+const readHistory = (site: Site, version: string): Promise<Pick<MemberHistories, 'release' | 'settings'>> =>
   readMemberHistory(site, version).catch((error: unknown) => {
     const release = { member: site.member, version, unread: errorClause(error) }
     return { release, settings: { ...release, state: 'unknown' } }
@@ -81,11 +81,13 @@ export const showUpgradeEvidence = async (
   run: Run,
   sites: readonly Site[],
   observed: Observed,
-  next: Plan,
+  draft: Plan,
 ): Promise<void> => {
-  const unchanged =
-    next.kind === 'ready' ? [...membersRestartedFor(allStages(next), 'unit'), ...(next.remaining ?? [])] : []
-  const histories = observed.histories ?? historiesOfUpdatedMembers(observed, unchanged)
+  const pending =
+    draft.kind === 'ready'
+      ? [...membersRestartedFor(allStages(draft), 'unit'), ...(draft.remaining ?? [])]
+      : []
+  const histories = observed.histories ?? historiesOfUpdatedMembers(observed, pending)
   if (histories.length === 0) return
   const { desired } = run.inputs
   const members = currentMembers(desired, observed)
@@ -96,13 +98,8 @@ export const showUpgradeEvidence = async (
     mode: 'do',
     health: { ...desired.health, timeoutMs: 0 },
   })
-  const health = await assessHealth(
-    singleCheck,
-    hostCollector(
-      singleCheck,
-      sites.filter(({ member }) => members.some(({ name }) => name === member)),
-    ),
-  ).then(
+  const memberSites = sites.filter(({ member }) => members.some(({ name }) => name === member))
+  const verdictOrError = await assessHealth(singleCheck, hostCollector(singleCheck, memberSites)).then(
     ({ verdict }) => verdict,
     (error: unknown) => errorClause(error),
   )
@@ -110,15 +107,16 @@ export const showUpgradeEvidence = async (
   const evidence = memberVersions(observed).map(({ member, version }): MemberEvidence => ({
     member,
     version,
+    // Without histories of a version change, the rollout is one of settings.
     ...(observed.histories === undefined && { ofSettings: true }),
     history: histories.find((history) => history.member === member),
-    ...(typeof health === 'string' ? { findings: [`not checked: ${health}`] } : healthOf(member, health)),
+    ...healthOf(member, verdictOrError),
   }))
   run.progress.upgradeEvidence = evidence
   for (const line of evidenceLines(evidence)) run.ci.info(line)
 }
 
-/** The check covers the cluster as it is, even if the inputs request other members, addresses or ports. */
+/** Returns the members as they are now, even if the inputs request other members, addresses or ports. */
 const currentMembers = (desired: Desired, { hosts, cluster }: Observed): readonly Member[] =>
   stayingAndLeavingMembers(desired).flatMap((member) => {
     const host = hosts.find((candidate) => candidate.member === member.name)
@@ -128,8 +126,10 @@ const currentMembers = (desired: Desired, { hosts, cluster }: Observed): readonl
 
 const healthOf = (
   member: string,
-  { findings, endpoints }: HealthVerdict,
+  verdictOrError: HealthVerdict | string,
 ): Pick<MemberEvidence, 'findings' | 'latencyMs'> => {
+  if (typeof verdictOrError === 'string') return { findings: [`not checked: ${verdictOrError}`] }
+  const { findings, endpoints } = verdictOrError
   const endpoint = endpoints.find(({ name }) => name === member)
   if (endpoint === undefined) return { findings: ['not checked: it is not in the member list'] }
   return {

@@ -33,15 +33,15 @@ interface Step {
 }
 
 /**
- * Returns an adopted member's facts after a step, with the new config file if the step restarted it with one.
- * Undefined if the member is not adopted, or may have read a different config file.
+ * Returns the unit and config files of an adopted member (one that another tool installed) after a step,
+ * including any new config file. Undefined if it is not adopted, or may have read a different config file.
  */
 export const adoptedFilesAfterStep = (
   { operation, roll }: Desired,
   { plan, observed }: Omit<Step, 'sites'>,
   name: string,
 ): HostObserved['adopted'] => {
-  // The hook may have edited the file.
+  // The user's `before-member` hook may have edited the config file.
   if (isRestartOperation(operation) && roll.beforeMember !== '') return undefined
   const adopted = observed.hosts.find(({ member }) => member === name)?.adopted
   if (membersIn(plan.stages, 'restart', 'reboot').includes(name)) return adopted

@@ -1,3 +1,4 @@
+/** Handles SIGINT and SIGTERM, and builds the failure of a run that was cancelled or aborted itself. */
 import { setMaxListeners } from 'node:events'
 import {
   Failure,
@@ -53,7 +54,7 @@ export interface Cancellation {
   readonly signal: AbortSignal
   /** Aborts the run as a signal would, with another reason. Has no effect after the first abort. */
   abort(reason: Failure): void
-  /** Rejects with a Failure if the run has not ended `windUpMs` after the first signal. Never resolves. */
+  /** Rejects with a Failure if the run has not ended `shutdownMs` after the first signal. Never resolves. */
   readonly overdue: Promise<never>
   /** Restores the default handling of signals. */
   stop(): void
@@ -72,7 +73,7 @@ export interface WatchOptions {
 
 /**
  * Turns the first SIGINT or SIGTERM, or a call of `abort`, into an abort. Rejects `overdue` if the run
- * outlasts `windUpMs` (`SELF_ABORT_SHUTDOWN_MS` after `abort`); Ctrl-C at a terminal has no deadline. A
+ * outlasts `shutdownMs` (`SELF_ABORT_SHUTDOWN_MS` after `abort`); Ctrl-C at a terminal has no deadline. A
  * second signal exits with status 130.
  */
 export const watchSignals = (
@@ -133,9 +134,9 @@ export const watchSignals = (
   }
 }
 
-const shutdownTimeoutFailure = (windUpMs: number, doing: string): Failure =>
+const shutdownTimeoutFailure = (shutdownMs: number, doing: string): Failure =>
   new Failure({
-    what: `not everything could be stopped and released within ${windUpMs / 1000} s`,
+    what: `not everything could be stopped and released within ${shutdownMs / 1000} s`,
     why: doing === '' ? undefined : `still in progress: ${doing}`,
     state:
       'host locks are released with the connections, at most a minute after the network is lost, and a member whose change was not ' +
@@ -151,31 +152,35 @@ export const abortedRunFailure = (
   error: unknown,
   progress: Pick<Progress, 'changed' | 'position'> | undefined,
 ): Failure => {
-  const { facts: abort } = abortReason(signal)
-  const why = abort.why === undefined ? '' : `${abort.why}, `
-  const facts = error instanceof Failure ? error.facts : undefined
-  const isOnlyTheAbort = facts?.what === abort.what || (error instanceof Error && error.name === 'AbortError')
+  const abortFacts = abortReason(signal).facts
+  const workFacts = error instanceof Failure ? error.facts : undefined
+  const { each: listedProblems, kinds, advice } = workFacts ?? {}
+  const workFailedToo =
+    workFacts?.what !== abortFacts.what && !(error instanceof Error && error.name === 'AbortError')
   // An unfinished restore has its own advice, because running it again is only one of the options.
-  const isRestore = facts?.kinds?.includes('restore-unfinished')
-  const unchangedState = progress?.changed ? undefined : NOTHING_CHANGED.state
-  const at = `${why}${progress?.position ?? 'before it began'}`
-  // If the run aborted itself and the work failed too, both become one message with one next step.
-  if (!isOnlyTheAbort && !isCancelled(signal) && facts?.fixFirst !== undefined && !facts.each && !isRestore)
-    return new Failure({
-      ...mergeAbortAndFailure({ ...abort, why: at, state: unchangedState }, facts),
-      cause: error,
-    })
-  const each = isOnlyTheAbort ? [] : (facts?.each ?? [error instanceof Error ? error.message : String(error)])
-  const knownState = isOnlyTheAbort || facts?.each ? facts?.state : undefined
+  const isRestore = kinds?.includes('restore-unfinished')
+  const defaultState = progress?.changed ? undefined : NOTHING_CHANGED.state
+  const position = progress?.position ?? 'before it began'
+  const why = abortFacts.why === undefined ? position : `${abortFacts.why}, ${position}`
+  // If the run aborted itself, and the work failed with one problem whose advice is "fix it, then run again"
+  // (`fixFirst`), both become one message.
+  const canMerge = workFailedToo && !isCancelled(signal) && !listedProblems && !isRestore
+  if (canMerge && workFacts?.fixFirst !== undefined) {
+    const merged = mergeAbortAndFailure({ ...abortFacts, why, state: defaultState }, workFacts)
+    return new Failure({ ...merged, cause: error })
+  }
+  const message = error instanceof Error ? error.message : String(error)
+  // If the work's whole message becomes a list item, that item already includes the state.
+  const workState = workFailedToo && !listedProblems ? undefined : workFacts?.state
   return new Failure({
-    what: abort.what,
-    where: abort.where,
-    why: at,
-    state: knownState ?? unchangedState,
-    ...(nextStepOf(facts && isRestore ? facts : abort) ?? RESUME),
-    each,
-    kinds: facts?.kinds,
-    advice: facts?.advice,
+    what: abortFacts.what,
+    where: abortFacts.where,
+    why,
+    state: workState ?? defaultState,
+    ...(nextStepOf(workFacts && isRestore ? workFacts : abortFacts) ?? RESUME),
+    each: workFailedToo ? (listedProblems ?? [message]) : [],
+    kinds,
+    advice,
     cause: error,
   })
 }

@@ -37,13 +37,13 @@ export const cleanUpAfterMainStep = async (
   }
   const removed = [
     ...(await removeUnfinishedCacheFiles(cacheDir, partialFilePrefix)),
-    ...(await removePublicDirs(tempDir)),
+    ...(await removeCertificateDirs(tempDir)),
   ]
   ci.info(removed.length === 0 ? 'Nothing was left on this machine.' : `Removed ${removed.join(', ')}.`)
 }
 
 /** Returns the names of the removed directories. */
-const removePublicDirs = async (tempDir: string): Promise<readonly string[]> => {
+const removeCertificateDirs = async (tempDir: string): Promise<readonly string[]> => {
   const names = (await readdir(tempDir).catch(() => [])).filter((name) =>
     name.startsWith(CERTIFICATE_DIR_PREFIX),
   )
@@ -63,12 +63,12 @@ export const removeStaleRunnerFiles = async (
   now: Date,
 ): Promise<void> => {
   const kinds = [
-    { folder: cacheDir, prefix: PARTIAL_PREFIX },
-    { folder: tempDir, prefix: CERTIFICATE_DIR_PREFIX },
+    { dir: cacheDir, prefix: PARTIAL_PREFIX },
+    { dir: tempDir, prefix: CERTIFICATE_DIR_PREFIX },
   ]
-  for (const { folder, prefix } of kinds) {
-    const names = (await readdir(folder).catch(() => [])).filter((name) => name.startsWith(prefix))
-    for (const path of names.map((name) => join(folder, name))) {
+  for (const { dir, prefix } of kinds) {
+    const names = (await readdir(dir).catch(() => [])).filter((name) => name.startsWith(prefix))
+    for (const path of names.map((name) => join(dir, name))) {
       const facts = await stat(path).catch(() => undefined)
       if (facts === undefined || now.getTime() - facts.mtimeMs < STALE_MS) continue
       await rm(path, { recursive: true, force: true }).catch(() => {})

@@ -1,3 +1,4 @@
+/** Ends a run: writes its reports, outputs, summary page and last log lines. */
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { reportName } from '../../ci/files.js'
@@ -17,7 +18,7 @@ import { renderSummary } from '../../report/summary.js'
 
 export interface PublishOptions {
   /** The directory for the JSON report. If it is undefined, no JSON report is written. */
-  readonly folder: string | undefined
+  readonly directory: string | undefined
   readonly withSummary: boolean
   /** The failure as the log shows it; undefined if the run succeeded. */
   readonly errorText: string | undefined
@@ -32,12 +33,12 @@ export interface PublishOptions {
 export const publishOutcome = async (
   ci: Ci,
   outcome: Outcome,
-  { folder, withSummary, errorText, commandFor }: PublishOptions,
+  { directory, withSummary, errorText, commandFor }: PublishOptions,
 ): Promise<Readonly<Record<string, string>>> => {
   const reportPath = await writeOrWarn(ci, 'the JSON report', async () => {
-    if (folder === undefined) return undefined
-    await mkdir(folder, { recursive: true })
-    const path = join(folder, reportName(outcome.startedAt))
+    if (directory === undefined) return undefined
+    await mkdir(directory, { recursive: true })
+    const path = join(directory, reportName(outcome.startedAt))
     await writeFile(path, renderReportJson(outcome))
     return path
   })
@@ -66,7 +67,6 @@ const writeOrWarn = async <T>(ci: Ci, what: string, write: () => T | Promise<T>)
   }
 }
 
-/** Wraps a CI system so that it gets no more annotations of a level than it shows. */
 export interface LimitedCi {
   readonly ci: Ci
   /** All warnings, whether or not they got their own annotation. */

@@ -1,4 +1,8 @@
-/** Turns the outcome of a run into the comment or issue that `notify` asks for. */
+/**
+ * Turns the outcome of a run into the pull request comment or the issue that the input `notify` asks for. Its
+ * `subjects`, such as "production plan", identify the posts of earlier runs. An issue notification without a
+ * `problem` closes the open issue, and a problem's `fingerprint` shows whether it has changed.
+ */
 import { createHash } from 'node:crypto'
 import { isOperationName, isPlanOnly, operationAndMode, operationName } from '../../cluster/operations.js'
 import type { Notification } from '../../forge/notify.js'
@@ -19,7 +23,7 @@ import { NEW_PULL_REQUEST } from './outdated-approval.js'
 /** The inputs, which need not be valid. */
 export type GivenInputs = Pick<Source, 'read' | 'cluster' | 'clustersFile'>
 
-/** GitHub accepts 65,536 characters, and `layOut` gives a block half of this limit. */
+/** GitHub accepts 65,536 characters. The error's code block gets at most half of this limit. */
 const MAX_ISSUE_BYTES = 60_000
 
 const fingerprint = (value: unknown): string =>
@@ -27,7 +31,7 @@ const fingerprint = (value: unknown): string =>
 
 /**
  * Returns the names under which runs post about a cluster: its name or, without one, a hash of its inputs.
- * If only `config` is set, both are returned, because a run with a broken file can only post under the hash.
+ * If only the cluster file has the name, returns both: a run that cannot read the file knows only the hash.
  */
 export const clusterNames = ({
   read,
@@ -43,8 +47,8 @@ export const clusterNames = ({
   return cluster ? [cluster.name, derived] : [derived]
 }
 
-/** Returns undefined if `notify` does not apply to this run. */
-const describeTarget = (inputs: GivenInputs) => {
+/** Returns whether to post a comment or an issue, and about what; undefined if `notify` does not apply. */
+const choosePost = (inputs: GivenInputs) => {
   const { read } = inputs
   const [kind, given] = [read('notify'), read('operation')]
   const operation = isOperationName(given)
@@ -60,13 +64,13 @@ const describeTarget = (inputs: GivenInputs) => {
 
 /** Returns what the post step reports if the main step is killed before it has an outcome. */
 export const notificationIfKilled = (inputs: GivenInputs): Notification | undefined => {
-  const target = describeTarget(inputs)
-  if (target === undefined) return undefined
+  const post = choosePost(inputs)
+  if (post === undefined) return undefined
   const why = 'run was cancelled, timed out or crashed before it had a result.'
   const unfinished = { fingerprint: 'unfinished', markdown: `The ${why}` }
-  return target.isComment
-    ? { kind: 'comment', ...target.about, digest: '', markdown: `**No plan:** the ${why}` }
-    : { kind: 'issue', ...target.about, problem: withRetryAdvice(inputs, unfinished) }
+  return post.isComment
+    ? { kind: 'comment', ...post.about, digest: '', markdown: `**No plan:** the ${why}` }
+    : { kind: 'issue', ...post.about, problem: withRetryAdvice(inputs, unfinished) }
 }
 
 type Problem = Readonly<Record<'fingerprint' | 'markdown', string>>
@@ -102,18 +106,19 @@ export const buildNotification = (
   outcome: Outcome,
   errorText = '',
 ): Notification | undefined => {
-  const target = describeTarget(inputs)
-  if (target === undefined) return undefined
-  const { about } = target
+  const post = choosePost(inputs)
+  if (post === undefined) return undefined
+  const { about } = post
   const { failure, planDigest } = outcome
-  if (target.isComment) {
+  if (post.isComment) {
     const digest = (failure === undefined && planDigest) || ''
     // The job summary advises running `deploy`, but in a pull request the merge does that.
     const isAppliedByMerge =
       outcome.operation === 'plan' && digest !== '' && planKind(outcome.plan!) !== 'none'
     const hint =
       inputs.clustersFile && !inputs.cluster ? UNREADABLE_FILE : isAppliedByMerge ? howToApply(digest) : ''
-    // Labels for control characters take space, so they must be in place before the plan is shortened.
+    // Escaping invisible characters lengthens the text, so it must happen before the plan is shortened.
+    // `redactAll` only serves to apply the escaping to every string.
     const printable = redactAll(
       { ...outcome, operation: planOperation(outcome), ...(isAppliedByMerge && { planDigest: undefined }) },
       { redact: escapeInvisible, redactName: escapeInvisible },
@@ -159,12 +164,13 @@ const describeProblem = (outcome: Outcome, errorText: string): Problem => {
     `${severity} ${kind} ${member}`.trim()
   // Messages contain measurements, and other runs come and go, so neither is compared.
   const labels = [...new Set(findings.filter(({ kind }) => kind !== 'maintenance').map(labelOf))].sort()
-  const isInError = ({ severity, kind }: ListedFinding): boolean =>
+  // The error text already has the messages of these findings.
+  const isInErrorText = ({ severity, kind }: ListedFinding): boolean =>
     severity === 'error' || outcome.failure?.kinds?.includes(kind) === true
-  const listed = findings.map((one) => `  - ${labelOf(one)}${isInError(one) ? '' : `: ${one.message}`}`)
+  const listed = findings.map((one) => `  - ${labelOf(one)}${isInErrorText(one) ? '' : `: ${one.message}`}`)
   const text = [`Error: ${errorText}`, ...(listed.length > 0 ? ['', 'Findings:', ...new Set(listed)] : [])]
   return {
-    // Without findings, the cluster ID distinguishes a missed backup from an unreachable cluster.
+    // Without findings, only a reachable cluster has an ID, which tells a missed backup from an outage.
     fingerprint: fingerprint(labels.length > 0 ? labels : outputs['cluster-id']),
     // In a code block, text from hosts cannot mention anyone or add Markdown.
     markdown: layOut(

@@ -1,4 +1,7 @@
-/** Advises a new plan after a failed run whose changes have made its `expect-plan` digest outdated. */
+/**
+ * `expect-plan` holds the digest (a hash) of an approved plan. If a run fails after changing the cluster, the
+ * remaining work has another digest, and a retry would be refused. This file advises a new plan then.
+ */
 import { type Operation, operationName } from '../../cluster/operations.js'
 import { type AdvisedRun, Failure } from '../../failure.js'
 import { PLAN_NOT_APPROVED, planAgainAdvice } from '../../plan/blocked.js'
@@ -6,10 +9,10 @@ import type { StageKind } from '../../plan/stage.js'
 import type { CommandFor } from '../../report/next-run.js'
 import type { Progress } from '../run.js'
 
-/** The next plan has the same digest after these stages. */
+/** These stages keep the digest: cleaning up after an earlier run, taking a snapshot, and uploading files. */
 const KEEPS_DIGEST: readonly StageKind[] = ['revert-leftovers', 'snapshot', 'staging']
 
-/** Returns true when in doubt, because a new plan is never refused. */
+/** Returns true when in doubt: planning again is harmless, whereas an outdated digest fails the next run. */
 const isDigestOutdated = (
   operation: Operation,
   { begunStages = [], roll }: Pick<Progress, 'begunStages' | 'roll'>,
@@ -18,11 +21,14 @@ const isDigestOutdated = (
   if (operation === 'restore') return false
   const [first, ...later] = begunStages.filter(({ kind }) => !KEEPS_DIGEST.includes(kind))
   if (first === undefined) return false
-  if (first.kind !== 'roll' || later.length > 0 || roll === undefined || roll.rolled.length > 0) return true
+  if (first.kind !== 'roll' || later.length > 0 || roll === undefined) return true
+  // The only change was a rolling restart. The digest holds if it touched no member, or rolled back the
+  // first.
+  if (roll.rolled.length > 0) return true
   return roll.reverted === undefined && roll.untouched.length < first.items.length
 }
 
-/** Replaces a run of `operation`, which would repeat the digest, with its plan. */
+/** If the advice is to repeat `operation`, which would reuse the old digest, advises its plan instead. */
 const planInstead = (operation: Operation, advised: AdvisedRun): AdvisedRun =>
   (advised.set?.['operation'] ?? operation) === operation
     ? { ...advised, set: { ...advised.set, operation: operationName({ operation, mode: 'plan' }) } }
@@ -31,7 +37,7 @@ const planInstead = (operation: Operation, advised: AdvisedRun): AdvisedRun =>
 export const NEW_PULL_REQUEST =
   'open a pull request that edits the cluster file, wait for its plan comment, have a second person approve it, and merge it'
 
-/** Adds to the advice of a failure that the next run needs a new digest. */
+/** Adds the need for a new digest to a failure's advice: as text (`next`) and as data (`advice`). */
 const withNewPlanAdvised = (operation: Operation, error: unknown, how: string): unknown => {
   if (!(error instanceof Failure) || error.facts.kinds?.includes(PLAN_NOT_APPROVED)) return error
   const { next, nextRun = {}, advice } = error.facts
@@ -45,6 +51,7 @@ const withNewPlanAdvised = (operation: Operation, error: unknown, how: string): 
 
 interface Ending {
   readonly failure: unknown
+  /** Turns an advised run into a command that the CLI prints. */
   readonly commandFor: CommandFor | undefined
 }
 
@@ -62,7 +69,7 @@ export const adviseAfterApprovedRun = (
   const how = isFromPullRequest ? NEW_PULL_REQUEST : planAgainAdvice(operation).next
   return {
     failure: withNewPlanAdvised(operation, failure, how),
-    // The problems that a failure lists have their own commands.
+    // The command for each problem that the failure lists must also plan first.
     commandFor: commandFor && ((advised) => commandFor(planInstead(operation, advised))),
   }
 }

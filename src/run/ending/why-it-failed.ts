@@ -38,10 +38,7 @@ export interface DownMember {
   readonly journal?: string
 }
 
-/**
- * Returns the members whose service is not active. Unreachable hosts are skipped: they are reported
- * elsewhere.
- */
+/** Returns the members whose service is not active. Skips unreachable hosts, which are reported elsewhere. */
 export const downMembers = async (sites: readonly Site[]): Promise<readonly DownMember[]> => {
   const found = await Promise.allSettled(sites.map(whyServiceIsDown))
   return found.flatMap((one) => (one.status === 'fulfilled' && one.value !== undefined ? [one.value] : []))
@@ -72,7 +69,7 @@ const whyServiceIsDown = async (site: Site): Promise<DownMember | undefined> => 
   if (isStoppedCleanly(state)) return { member, site, kind: 'stopped', why }
   const journal = await lastStartJournal(site)
   const exit = exitReasonInJournal(journal)
-  if (exit.ended !== '') {
+  if (exit.ended !== '')
     return {
       member,
       site,
@@ -80,15 +77,9 @@ const whyServiceIsDown = async (site: Site): Promise<DownMember | undefined> => 
       why: describeServiceDown(member, serviceName, state, exit),
       journal,
     }
-  }
   const logged = exit.lastWarning ?? exit.fatalMessage
-  return {
-    member,
-    site,
-    kind: 'other',
-    journal,
-    why: logged === '' ? '' : `${unit} is ${state.activeState}, and etcd logged: ${logged}`,
-  }
+  const whyLogged = logged === '' ? '' : `${unit} is ${state.activeState}, and etcd logged: ${logged}`
+  return { member, site, kind: 'other', journal, why: whyLogged }
 }
 
 /**
@@ -110,7 +101,7 @@ const JOURNAL_LINES = 50
 
 /**
  * Runs `work`. If it fails because of a member, adds to the failure why members are down, and may replace its
- * advice. Also shows the likely culprit's status and journal, in the log and on the page.
+ * advice. Also shows the likely culprit's status and journal, in the log and the job summary.
  */
 export const withFailureExplained = async <T>(
   run: Run,
@@ -136,6 +127,7 @@ export const withFailureExplained = async <T>(
       await run.group(`Status and journal of ${site.member}`, () =>
         wasRestarted ? showCrash(run, site) : showService(run, site, journal),
       )
+    // A failure that already describes the whole cluster (`isDiagnosed`) needs only its own member's reason.
     const relevant = error.facts.isDiagnosed ? down.filter((one) => one.member === member) : down
     throw error.withFacts(withCauses(run, error.facts, relevant))
   }
@@ -213,11 +205,10 @@ const adviceForDown = (
     : { next: `run ${start}: deploy starts no member while an alarm is raised or the members' data differs` }
 }
 
-/** Shows a member's service status and journal, with the lines of `lastStart`, in the log and page. */
+/** Shows a member's service status and journal, with the lines of `lastStart`, in the log and the summary. */
 const showService = async (run: Run, site: Site, lastStart = ''): Promise<void> => {
   const [status, journal] = await Promise.all([serviceStatus(site), serviceJournal(site, JOURNAL_LINES)])
-  // journald cannot always attribute a short-lived process to its unit. Its lines are then only in
-  // `lastStart`.
+  // journald cannot always attribute a short-lived process to its unit. Only `lastStart` has its lines then.
   const journalLines = journal.split('\n')
   const lines = [...journalLines, ...lastStart.split('\n').filter((line) => !journalLines.includes(line))]
   logService(run, site, [status, lines.join('\n')])
@@ -229,9 +220,7 @@ const showCrash = async (run: Run, site: Site): Promise<void> => {
   logService(run, site, [status, journal], true)
 }
 
-/**
- * Shows the service status and the journal of the member's last start. Returns whether and why etcd exited.
- */
+/** Shows the service status and the journal of a member's last start. Returns whether and why etcd exited. */
 export const showLastStart = async (run: Run, site: Site): Promise<ExitReason> => {
   const [status, journal] = await Promise.all([serviceStatus(site), lastStartJournal(site)])
   logService(run, site, [status, journal])

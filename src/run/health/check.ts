@@ -1,6 +1,7 @@
 /**
- * The steps of every health check: wait until a probe of the endpoints passes, collect the other signals (the
- * details), evaluate the rules, and report the verdict. `requireHealthy` is the entry point.
+ * The steps of every health check: probe the endpoints until they pass, measure the latency of reads, collect
+ * the details (all other readings, such as metrics and certificates), evaluate the health rules, and report
+ * their result, the verdict. `requireHealthy` is the entry point.
  */
 import { OPERATIONS, type Operation } from '../../cluster/operations.js'
 import { databaseQuota } from '../../etcd/flags/flags.js'
@@ -30,22 +31,22 @@ import { rootLoginHints } from './repair-login.js'
 export interface ProbeResult {
   /** The verdict on the last probe alone. */
   readonly verdict: HealthVerdict
-  /** True if the first probe passed, so signals that were read alongside it are still current. */
+  /** True if the first probe passed, so readings that were taken alongside it are still current. */
   readonly passedFirstProbe: boolean
-  /** The reads that are timed while the details are collected. */
+  /** The latency measurement, which runs while the details are collected. */
   readonly readLatencies: PendingLatencies
   /** The details from the start of the wait, if there are any. */
   readonly detailsBeforeWait?: DetailReadings | undefined
 }
 
-/** Reads the signals that the health rules evaluate. Health checks differ only in their collector. */
+/** Takes the readings that the health rules evaluate. Health checks differ only in their collector. */
 export interface HealthCollector {
   readonly from: SignalSource
   /** Queries every endpoint once. It is repeated until the cluster is healthy or the time is up. */
   readonly probe: () => Promise<ProbeReadings>
   /** The pause between two probes. */
   readonly everyMs: number
-  /** Reads the other signals. One that cannot be read is a failed answer, not an exception. */
+  /** Takes all other readings. One that fails is returned with its reason, and does not throw. */
   readonly readDetails: (probeResult: ProbeResult) => Promise<DetailReadings>
   /** Absent: the latency of a member is the duration of its probe. */
   readonly measureLatency?: LatencyMeter
@@ -92,47 +93,47 @@ export const assessHealth = async (run: Run, collector: HealthCollector): Promis
       run.ci.info(`waiting up to ${formatDuration(timeoutMs)}: ${text}`)
     },
   })
-  // After a wait, the details are read again, so that their metrics cover all of it.
-  const earlier = lastProbe.details ? undefined : await firstProbe?.details
-  const timedReads = lastProbe.reads
-    ? Promise.resolve(lastProbe.reads)
-    : timeReads(collector, probeVerdict).then((reads) =>
-        watchForStalls(collector, context, probeVerdict, reads),
+  // After a wait, the details are collected again, so that their metrics cover the whole wait.
+  const detailsBeforeWait = lastProbe.details ? undefined : await firstProbe?.details
+  const pendingLatencies = lastProbe.latencies
+    ? Promise.resolve(lastProbe.latencies)
+    : measureLatencies(collector, probeVerdict).then((sample) =>
+        watchForStalls(collector, context, probeVerdict, sample),
       )
-  const [reads, details] = await untilAborted(
+  const [readLatencies, details] = await untilAborted(
     Promise.all([
-      timedReads,
+      pendingLatencies,
       lastProbe.details ??
         collectDetails(collector, {
           verdict: probeVerdict,
           passedFirstProbe: false,
-          readLatencies: timedReads,
-          detailsBeforeWait: earlier,
+          readLatencies: pendingLatencies,
+          detailsBeforeWait,
         }),
     ]),
     run.signal,
   )
   const members = probeVerdict.endpoints.map(({ name }, index) => {
-    const memberSignals = details.members?.[index]
+    const memberReadings = details.members?.[index]
     // The flags of a cluster that is checked through `endpoints` are unknown.
     return {
-      ...memberSignals,
-      quota: memberSignals?.quota ?? (desired.members.length > 0 ? databaseQuota(desired, name) : undefined),
+      ...memberReadings,
+      quota: memberReadings?.quota ?? (desired.members.length > 0 ? databaseQuota(desired, name) : undefined),
     }
   })
-  const signals = { ...context, ...lastProbe.probed, ...details, members, readLatencies: reads }
+  const readings = { ...context, ...lastProbe.probed, ...details, members, readLatencies }
   // This is the final verdict. The earlier evaluations only decided whether to keep waiting or measuring.
-  const verdict = withAttempts(evaluateHealth(signals), attempts, run.progress.changed)
-  return { readings: signals, verdict: withSkippedChecks(verdict, run.progress.skippedChecks), isStopped }
+  const verdict = withAttempts(evaluateHealth(readings), attempts, run.progress.changed)
+  return { readings, verdict: withSkippedChecks(verdict, run.progress.skippedChecks), isStopped }
 }
 
 interface ProbeAttempt {
   readonly probed: ProbeReadings
-  /** The verdict on the probe and the reads. */
+  /** The verdict on the probe and the latencies. */
   readonly verdict: HealthVerdict
   /** Absent if the probe failed. */
-  readonly reads?: Awaited<PendingLatencies>
-  /** Set only for a first probe that passes. They are collected in the same round trip as its reads. */
+  readonly latencies?: Awaited<PendingLatencies>
+  /** Set only for a first probe that passes. They are collected while the latencies are measured. */
   readonly details?: Promise<DetailReadings> | undefined
 }
 
@@ -142,53 +143,50 @@ const probeOnce = async (
   isFirst: boolean,
 ): Promise<ProbeAttempt> => {
   const probed = await collector.probe()
-  const evaluate = (signals: DetailReadings): HealthVerdict =>
-    evaluateHealth({ ...context, ...probed, ...signals })
-  // Latency is left out here, because it is checked against the timed reads below.
-  const verdict = evaluateHealth({
-    ...context,
-    ...probed,
-    expected: { ...context.expected, maxLatencyMs: undefined },
-  })
+  const evaluate = (readings: DetailReadings): HealthVerdict =>
+    evaluateHealth({ ...context, ...probed, ...readings })
+  // The latency limit is left out here, because it is checked against the more exact measurement below.
+  const expected = { ...context.expected, maxLatencyMs: undefined }
+  const verdict = evaluateHealth({ ...context, ...probed, expected })
   if (!verdict.healthy) return { probed, verdict }
-  const timedReads = timeReads(collector, verdict)
+  const pendingLatencies = measureLatencies(collector, verdict)
   const details = isFirst
-    ? collectDetails(collector, { verdict, passedFirstProbe: true, readLatencies: timedReads })
+    ? collectDetails(collector, { verdict, passedFirstProbe: true, readLatencies: pendingLatencies })
     : undefined
   // After a cancel, nothing awaits the details.
   details?.catch(() => undefined)
-  const measured = await timedReads
+  const sample = await pendingLatencies
   const hasTrouble =
-    !isFirst || evaluate({ ...(await details), readLatencies: measured }).findings.some(isAboutSpeed)
-  const reads = hasTrouble ? await watchForStalls(collector, context, verdict, measured) : measured
-  return { probed, verdict: evaluate({ readLatencies: reads }), reads, details }
+    !isFirst || evaluate({ ...(await details), readLatencies: sample }).findings.some(isAboutSpeed)
+  const latencies = hasTrouble ? await watchForStalls(collector, context, verdict, sample) : sample
+  return { probed, verdict: evaluate({ readLatencies: latencies }), latencies, details }
 }
 
 /**
- * Timed reads take only milliseconds, so they can easily miss a stall. After any sign of trouble,
- * `max-latency` is therefore checked against several seconds of reads.
+ * Extends a latency sample by several seconds of reads, if `max-latency` is set. A sample takes only
+ * milliseconds, so it can easily miss a stall.
  */
 const watchForStalls = async (
   collector: HealthCollector,
   { expected }: RuleContext,
   verdict: HealthVerdict,
-  measured: Awaited<PendingLatencies>,
+  sample: Awaited<PendingLatencies>,
 ): PendingLatencies =>
   expected.maxLatencyMs !== undefined && collector.measureLatency
-    ? collector.measureLatency(membersToTime(verdict), measured)
-    : measured
+    ? collector.measureLatency(membersToTime(verdict), sample)
+    : sample
 
 const isAboutSpeed = ({ kind }: HealthFinding): boolean =>
   ['latency', 'slow-disk', 'slow-link', 'slow-requests'].includes(kind)
 
-const timeReads = (collector: HealthCollector, verdict: HealthVerdict): PendingLatencies =>
+const measureLatencies = (collector: HealthCollector, verdict: HealthVerdict): PendingLatencies =>
   collector.measureLatency?.(membersToTime(verdict)) ?? Promise.resolve([])
 
 const HEAD_START_MS = 60
 
 /**
- * Starts after the hosts have probably served the timed reads, so that its processes do not compete with
- * them. Waiting for the responses of a distant host would cost a round trip.
+ * Collects the details after a short head start for the latency measurement, which their processes would
+ * disturb. Waiting for the whole measurement would cost a round trip to a distant host.
  */
 const collectDetails = (collector: HealthCollector, probeResult: ProbeResult): Promise<DetailReadings> =>
   waitAtMost(probeResult.readLatencies, HEAD_START_MS).then(() => collector.readDetails(probeResult))
@@ -247,7 +245,7 @@ export const verdictWarnings = (verdict: HealthVerdict): readonly string[] => [
   ...verdict.findings.filter(({ severity }) => severity === 'warning').map(findingMessage),
 ]
 
-/** A deploy gives this advisory for the requested release instead, as a warning. */
+/** Returns notes on outdated etcd versions that members run. A deploy warns of its own release instead. */
 export const versionAdvisories = ({ endpoints }: HealthVerdict, operation: Operation): readonly string[] => {
   const versions = new Set(endpoints.map(({ version }) => version).filter(Boolean))
   return OPERATIONS[operation].configuresMembers

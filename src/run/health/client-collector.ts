@@ -1,3 +1,4 @@
+/** Gathers the readings for a health check from the members' client URLs, with etcdctl. */
 import type { ClusterAnswers } from '../../cluster/status/answers.js'
 import type { DataCompared } from '../../cluster/status/divergence.js'
 import { canQuery } from '../../host/as-member.js'
@@ -15,34 +16,38 @@ export const probeFromHosts = (
   { inputs: { desired }, progress }: Run,
   sites: readonly Site[],
 ): HealthProbe => {
-  const usable = sites.filter(canQuery)
+  const hostsWithEtcdctl = sites.filter(canQuery)
   return {
     endpoints: desired.members.map(({ name, clientUrl }) => {
-      const ownRunner = usable.findIndex(({ member }) => member === name)
+      const localEtcdctlIndex = hostsWithEtcdctl.findIndex(({ member }) => member === name)
       const isHostUp =
         sites.some(({ member }) => member === name) || progress.hostsDenyingLogin?.includes(name)
       return {
         name,
         endpoint: clientUrl,
-        ...(ownRunner >= 0 ? { localEtcdctlIndex: ownRunner } : isHostUp && { isHostUp }),
+        ...(localEtcdctlIndex >= 0 ? { localEtcdctlIndex } : isHostUp && { isHostUp }),
       }
     }),
-    etcdctls: usable.map(etcdctlOn),
-    mayHaveOldEtcdctl: usable.some(({ discovery }) => discovery !== undefined),
-    prefetch: (runner, commands) => prefetchingEtcdctl(usable[runner]!, commands),
+    etcdctls: hostsWithEtcdctl.map(etcdctlOn),
+    // A discovered member may have been installed by another tool, with any release of etcdctl.
+    mayHaveOldEtcdctl: hostsWithEtcdctl.some(({ discovery }) => discovery !== undefined),
+    prefetch: (index, commands) => prefetchingEtcdctl(hostsWithEtcdctl[index]!, commands),
   }
 }
 
 export interface ClientCollectorOptions extends Partial<Pick<HealthCollector, 'readDetails' | 'isStopped'>> {
   /** The result of a data comparison earlier in this run, if nothing has changed since. */
-  readonly compared?: DataCompared | undefined
+  readonly earlierComparison?: DataCompared | undefined
 }
 
-/** Returns a collector that queries the client URLs. It compares the members' data while `details` runs. */
+/**
+ * Returns a collector whose `probe` queries every endpoint once. After the last probe, the check calls
+ * `readDetails`, which compares the members' data, and adds the readings of the option with that name.
+ */
 export const clientCollector = (
   run: Run,
-  probe: HealthProbe,
-  { compared, readDetails, isStopped }: ClientCollectorOptions,
+  healthProbe: HealthProbe,
+  { earlierComparison, readDetails: readOtherDetails, isStopped }: ClientCollectorOptions,
 ): HealthCollector => {
   let attempts = 0
   let answers: ClusterAnswers | undefined
@@ -50,16 +55,16 @@ export const clientCollector = (
     from: run.inputs.desired.endpoints.length > 0 ? 'endpoints' : 'hosts',
     everyMs: POLL_INTERVAL_MS,
     probe: async () => {
-      answers = await probeHealth(probe, attempts++)
+      answers = await probeHealth(healthProbe, attempts++)
       return { answers }
     },
     readDetails: async (probeResult) => {
       const [others, data] = await Promise.all([
-        readDetails?.(probeResult),
+        readOtherDetails?.(probeResult),
         // Data is compared only once: waiting does not fix a difference, and hashing all keys is expensive.
-        compared ??
+        earlierComparison ??
           probeResult.detailsBeforeWait?.data ??
-          (answers && compareData(comparableMembers(answers), dataQueries(probe, answers))),
+          (answers && compareData(comparableMembers(answers), dataQueries(healthProbe, answers))),
       ])
       return { ...others, data }
     },

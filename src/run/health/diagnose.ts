@@ -58,11 +58,11 @@ const checkOnce = (run: Run, sites: readonly Site[]): Promise<HealthResult> => {
 const examineMembers = async (
   run: Run,
   sites: readonly Site[],
-  signals: HealthReadings,
+  readings: HealthReadings,
 ): Promise<readonly MemberExamined[]> => {
   const examined = run.inputs.desired.members.map((member, index) =>
     sites.some((site) => site.member === member.name)
-      ? examineMember(member, signals.answers!.endpoints[index]!.status, signals.members?.[index])
+      ? examineMember(member, readings.answers!.endpoints[index]!.status, readings.members?.[index])
       : unknownMember(member, 'this run could not log in to its host'),
   )
   const silent = examined.filter(({ role }) => role === 'unknown').map(({ name }) => name)

@@ -10,7 +10,10 @@ import { withMetrics } from './metrics.js'
 import { latencyMeterAtEndpoints } from './read-latency.js'
 import { withoutHostReadings } from './running-members.js'
 
-/** Returns the collector for `endpoints`, which logs in to no host. */
+/**
+ * Returns the source of a health check's readings if the input `endpoints` is set: etcd's answers, and the
+ * certificates, metrics and read latency at those URLs. It logs in to no host.
+ */
 export const endpointCollector = (
   run: Run,
   { etcdctl, clients, endpointCertificates }: RunnerTools,
@@ -20,20 +23,17 @@ export const endpointCollector = (
     name: '',
     client: clients.get(endpoint),
   }))
-  const signalsOf = (value: MemberPems, index: number): MemberReadings => ({
+  const readingsFromCertificate = (pems: MemberPems, index: number): MemberReadings => ({
     ...withoutHostReadings('this needs a login to the hosts'),
     certificates:
-      value.certificate !== '' || isPlainUrl(endpoints[index]!.endpoint)
-        ? { ok: true, value }
+      pems.certificate !== '' || isPlainUrl(endpoints[index]!.endpoint)
+        ? { ok: true, value: pems }
         : { ok: false, reason: 'the TLS handshake failed' },
   })
-  const collector = clientCollector(
-    run,
-    { endpoints, etcdctls: [etcdctl], mayLackPermissions: true, mayHaveOldEtcdctl: true },
-    {
-      readDetails: async () => ({ members: (await endpointCertificates).map(signalsOf) }),
-    },
-  )
+  const probe = { endpoints, etcdctls: [etcdctl], mayLackPermissions: true, mayHaveOldEtcdctl: true }
+  const collector = clientCollector(run, probe, {
+    readDetails: async () => ({ members: (await endpointCertificates).map(readingsFromCertificate) }),
+  })
   return {
     ...withMetrics(run, collector, { sources: metricsFromEndpoints(run) }),
     measureLatency: latencyMeterAtEndpoints(run),

@@ -1,3 +1,4 @@
+/** The operations `health` and `status`: over SSH with or without root, or directly at `endpoints`. */
 import { certificateDaysLeft } from '../../health/certificate-expiry.js'
 import { checkSnapshotAge, findNewestSnapshot, startSnapshotLists } from '../backup/snapshots.js'
 import {
@@ -77,15 +78,19 @@ const healthFromHosts = async (run: Run, connection: InitialConnection): Promise
 const checkWithRoot = async (run: Run, collector: ReconnectingCollector): Promise<void> => {
   const sites = collector.sites()
   const lists = startSnapshotLists(run, sites)
-  const clientAccess = startReadingAuth(run, sites)
+  const finishReadingAuth = startReadingAuth(run, sites)
   await withLostQuorumAdvice(run, sites, () =>
     requireHealthy(run, collector).finally(async () => {
       const { certificates, statusDetails: members } = await collector.latestInspection()
       recordCertificateExpiry(run, certificates)
-      run.progress.statusDetails = { from: 'hosts', members, snapshots: await findNewestSnapshot(run, lists) }
+      run.progress.statusDetails = {
+        from: 'hosts',
+        members,
+        snapshots: await findNewestSnapshot(run, lists),
+      }
     }),
   )
   await probeCommits(run, collector.sites(), (await collector.latestInspection()).requestMs)
   await checkSnapshotAge(run, lists)
-  await issueCheckedCertificates(run, sites, await clientAccess())
+  await issueCheckedCertificates(run, sites, await finishReadingAuth())
 }

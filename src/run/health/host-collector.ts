@@ -1,3 +1,4 @@
+/** Gathers the readings for a health check over SSH as root: from etcd, its ports, and its hosts. */
 import type { Site } from '../../host/site.js'
 import { startClientPortChecks } from '../../observe/health/client-port.js'
 import { startPeerPortChecks } from '../../observe/health/peer-ports.js'
@@ -17,17 +18,17 @@ const INSPECTION_WAIT_MS = 1000
 
 export interface HostCollector extends HealthCollector {
   readonly measureLatency: LatencyMeter
-  /** The latest reading of the hosts. */
+  /** The latest inspection of the members' settings, certificates, journals and services. */
   readonly latestInspection: () => Promise<HostInspection>
 }
 
 /**
- * Returns the collector for a login that can become root, which gets every signal. It starts reading at once.
- * With `windowMs`, it watches the metrics for that long even if the cluster looks healthy.
+ * Starts to inspect the hosts at once, and again if the check has to wait for the cluster. With `windowMs`,
+ * the collector watches the metrics for that long even if the cluster looks healthy.
  */
 export const hostCollector = (run: Run, sites: readonly Site[], windowMs?: number): HostCollector => {
-  const atStart = inspectRunningMembers(run, sites)
-  let inspection = atStart
+  const firstInspection = inspectRunningMembers(run, sites)
+  let inspection = firstInspection
   let finishClientPorts = startClientPortChecks(run.inputs.desired.members, sites)
   const finishPeerPorts = startPeerPortChecks(run.inputs.desired.members, sites)
   const collector = clientCollector(run, probeFromHosts(run, sites), {
@@ -38,7 +39,7 @@ export const hostCollector = (run: Run, sites: readonly Site[], windowMs?: numbe
         finishClientPorts = startClientPortChecks(run.inputs.desired.members, sites)
       }
       const serving = verdict.endpoints.flatMap(({ name, down }) => (down ? [] : name))
-      const [{ members, lockHolder }, peerPorts, raft, unfinishedRestore] = await Promise.all([
+      const [{ members, lockHolder: currentHolder }, peerPorts, raft, unfinishedRestore] = await Promise.all([
         inspection,
         finishPeerPorts(verdict.endpoints),
         findRaftMismatches(verdict, sites),
@@ -46,9 +47,11 @@ export const hostCollector = (run: Run, sites: readonly Site[], windowMs?: numbe
       ])
       const ports = await finishClientPorts(serving)
       const withPorts = members.map((member, index) => ({ ...member, clientPort: ports[index] }))
-      // A run that has ended since the start explains failed attempts, but no error that remains.
-      const endedRun = verdict.healthy ? (await atStart).lockHolder : undefined
-      return { members: withPorts, peerPorts, ...raft, unfinishedRestore, lockHolder: lockHolder ?? endedRun }
+      // Another etcd-deploy run may have held the cluster's lock when this check began. If that run has
+      // ended, it explains why earlier probes failed, but not why the cluster is still unhealthy.
+      const formerHolder = verdict.healthy ? (await firstInspection).lockHolder : undefined
+      const lockHolder = currentHolder ?? formerHolder
+      return { members: withPorts, peerPorts, ...raft, unfinishedRestore, lockHolder }
     },
   })
   return {

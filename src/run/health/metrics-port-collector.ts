@@ -11,7 +11,7 @@ import { withMetrics } from './metrics.js'
 import { latencyMeterOverSsh } from './read-latency.js'
 import { withoutHostReadings } from './running-members.js'
 
-/** Each observation reads all metrics of every member, some hundred kilobytes. */
+/** Each probe reads all metrics of every member, some hundred kilobytes. */
 const POLL_INTERVAL_MS = 1000
 
 /**
@@ -27,25 +27,25 @@ export const metricsPortCollector = (
   const routes = hosts.map((host) => ({ ...host, metricsUrl }))
   const clients = routes.map(keepAliveClient)
   const sources = clients.map(({ get }) => metricsFromProbe(get))
-  let ports: readonly MetricsAnswers[] | undefined
+  let metricsAnswers: readonly MetricsAnswers[] | undefined
   const collector: HealthCollector = {
     from: 'metrics',
     everyMs: POLL_INTERVAL_MS,
     probe: async () => {
-      const isRetry = ports !== undefined
-      ports = await Promise.all(
+      const isRetry = metricsAnswers !== undefined
+      metricsAnswers = await Promise.all(
         members.map(async ({ name, address }, index) => {
           // A slower login continues in the background, for a later probe.
           if (isRetry) await waitAtMost(hosts[index]!.reconnect(), COMMAND_TIMEOUT_MS)
-          const answers = await querySelfReport(sources[index]!.ask, COMMAND_TIMEOUT_MS)
+          const answers = await querySelfReport(sources[index]!.get, COMMAND_TIMEOUT_MS)
           return { name, endpoint: `${metricsUrl} on ${address}`, ...answers }
         }),
       )
-      return { metricsAnswers: ports }
+      return { metricsAnswers }
     },
     isRejected: () =>
       hosts.some((host) => host.isRejected()) ||
-      ports?.some(({ report }) => !report.ok && report.reason === NO_FORWARDING) === true,
+      metricsAnswers?.some(({ report }) => !report.ok && report.reason === NO_FORWARDING) === true,
     measureLatency: latencyMeterOverSsh(run.inputs.desired, routes),
     readDetails: () =>
       Promise.resolve({ members: members.map(() => withoutHostReadings('this needs root')) }),

@@ -1,4 +1,7 @@
-/** Where each kind of health check gets a member's metrics. */
+/**
+ * Where each kind of health check gets a member's metrics. A check compares two downloads of them, to see
+ * what happened in between. A `Reading` is a value, or the reason why it is missing.
+ */
 import { errorClause } from '../../failure.js'
 import { NO_SESSION } from '../../health/metrics-port.js'
 import { unavailable, type Reading } from '../../health/reading.js'
@@ -20,7 +23,7 @@ type ReadMetrics = () => Promise<Reading<MetricsReading>>
 
 /** None of its functions rejects. */
 export interface MetricsSource {
-  /** The reading from the start of the check, so that a window includes the time that the probes take. */
+  /** The cached download from the start of the check, so that the comparison covers the whole check. */
   readonly initialReading: ReadMetrics
   readonly readAgain: ReadMetrics
   /** The round-trip times to all members as the kernel measures them, in the order of the members. */
@@ -51,18 +54,21 @@ export const metricsFromHosts = (
     }
   })
 
-/** Returns a source that reuses the probe's first download, through its `ask`, as the first reading. */
-export const metricsFromProbe = (ask: MetricsGetter): MetricsSource & { readonly ask: MetricsGetter } => {
+/**
+ * Returns a source for a check whose health probe downloads the metrics anyway. The probe must send its
+ * requests through the returned `get`, which keeps the first download as the initial reading.
+ */
+export const metricsFromProbe = (send: MetricsGetter): MetricsSource & { readonly get: MetricsGetter } => {
   let first: ReturnType<ReadMetrics> | undefined
-  const again: ReadMetrics = () => ask(ALL_METRICS).then(toMetricsReading)
+  const readAgain: ReadMetrics = () => send(ALL_METRICS).then(toMetricsReading)
   return {
-    ask: (request) => {
-      const reply = ask(request)
+    get: (request) => {
+      const reply = send(request)
       if (request.path === ALL_METRICS.path) first ??= reply.then(toMetricsReading)
       return reply
     },
-    initialReading: () => first ?? again(),
-    readAgain: again,
+    initialReading: () => first ?? readAgain(),
+    readAgain,
   }
 }
 
@@ -76,9 +82,9 @@ export const metricsFromEndpoints = ({ inputs }: Run): readonly MetricsSource[] 
     const read: ReadMetrics = async () => {
       try {
         const path = new URL(ALL_METRICS.path, endpoint).href
-        const reading = toMetricsReading(
-          await startMetricsRequest(agent, { ...ALL_METRICS, path }, true).reply,
-        )
+        const keepAlive = true
+        const { reply } = startMetricsRequest(agent, { ...ALL_METRICS, path }, keepAlive)
+        const reading = toMetricsReading(await reply)
         // A client URL need not serve HTTP, for example behind a proxy or with --listen-client-http-urls.
         return reading.ok ? reading : unavailable(reading.reason)
       } catch (error) {

@@ -1,4 +1,7 @@
-/** Turns the members' metrics into health signals. They are watched over time only if trouble shows. */
+/**
+ * Adds the members' metrics to a health check. They are downloaded once when the check starts. After a sign
+ * of trouble they are downloaded again, and the difference shows what happened in that "window".
+ */
 import { roundTripLimitMs } from '../../cluster/status/diagnosis.js'
 import type { PeerReport } from '../../cluster/status/peer-links.js'
 import {
@@ -26,14 +29,15 @@ import type { MetricsSource } from './metrics-sources.js'
 /** Longer than two default election timeouts, after which a member notices that its leader is gone. */
 const SHORT_WINDOW_MS = 2500
 
-/** Covers a whole disk sync of 8 s. A longer sync also fails the reads on its member. */
+/** Long enough to contain a disk sync of up to 8 s. A slower sync shows anyway, because reads then fail. */
 const LONG_WINDOW_MS = 10_000
 
 /** A member that just started needs time to connect, and a silently dropped connection takes time to show. */
 const LINK_WAIT_MS = 5000
 const LINK_POLL_MS = 250
 
-type Readings = readonly Reading<MetricsReading>[]
+/** One download of the metrics from each member. */
+type Downloads = readonly Reading<MetricsReading>[]
 
 export interface MetricsRequest {
   /** In the order of the probed endpoints. */
@@ -44,7 +48,7 @@ export interface MetricsRequest {
   readonly windowMs?: number | undefined
 }
 
-/** Adds the members' metrics, and the peer connections that they show, to the signals of a collector. */
+/** Adds the members' metrics, and the peer connections that they show, to the readings of a collector. */
 export const withMetrics = <Base extends HealthCollector>(
   run: Run,
   collector: Base,
@@ -68,48 +72,47 @@ export const withMetrics = <Base extends HealthCollector>(
 })
 
 /**
- * Reads the metrics again if a member has ever had a slow sync. This uses the open connections while the
- * other details are read, so it costs neither a round trip nor a process.
+ * Downloads the metrics again right after the health probe if a member has ever had a slow sync; otherwise
+ * returns none. This uses the open connections, so it costs neither an extra round trip nor a process.
  */
 const readAfterProbe = async (
   { passedFirstProbe }: ProbeResult,
   { sources }: MetricsRequest,
-): Promise<Readings> => {
+): Promise<Downloads> => {
   const first = await Promise.all(sources.map((source) => source.initialReading()))
-  const readings = valuesOf(first)
-  const isCheap = !readings.some(({ wasReadOnHost }) => wasReadOnHost)
-  if (!passedFirstProbe || !isCheap || !readings.some(({ text }) => hasHadSlowSync(text))) return []
+  const downloads = valuesOf(first)
+  const isCheap = !downloads.some(({ wasReadOnHost }) => wasReadOnHost)
+  if (!passedFirstProbe || !isCheap || !downloads.some(({ text }) => hasHadSlowSync(text))) return []
   return Promise.all(
     sources.map(async (source, index) => (first[index]!.ok ? source.readAgain() : first[index]!)),
   )
 }
 
-/**
- * Returns the members' signals with their metrics, and their peer connections. If there is a sign of trouble,
- * reads the metrics again for a few seconds (the window), and compares them with the first reading.
- */
+/** Returns the members' readings with their metrics added, and their peer connections. */
 const collectMetrics = async (
   run: Run,
   { verdict, passedFirstProbe, readLatencies }: ProbeResult,
   members: readonly MemberReadings[],
   { sources, sites = [], windowMs }: MetricsRequest,
-  afterProbe: Readings,
+  afterProbe: Downloads,
 ): Promise<{ readonly members: readonly MemberReadings[]; readonly links: readonly PeerReport[] }> => {
-  let first: Readings = await Promise.all(sources.map((source) => source.initialReading()))
-  const signalsUpTo = (last: Readings, roundTrips: readonly (KernelTimes | undefined)[] = []) =>
-    last.map((reading, index) => {
-      const signal = metricsSignal(first[index]!, reading, members[index]?.timeouts)
-      return withNamedRoundTrips(signal, peersInReadings(run, verdict, last), roundTrips[index])
+  let first: Downloads = await Promise.all(sources.map((source) => source.initialReading()))
+  // Returns each member's metrics for the window from `first` to `last`.
+  const windowUpTo = (last: Downloads, roundTrips: readonly (TcpRoundTripsMs | undefined)[] = []) =>
+    last.map((download, index) => {
+      const metrics = metricsBetween(first[index]!, download, members[index]?.timeouts)
+      return withNamedRoundTrips(metrics, peersInReadings(run, verdict, last), roundTrips[index])
     })
   // A member that did not respond and is still down would only cost another timeout.
-  const readAgain = (): Promise<Readings> =>
+  const readAgain = (): Promise<Downloads> =>
     Promise.all(
       sources.map((source, index) =>
         !first[index]!.ok && verdict.endpoints[index]!.down ? source.initialReading() : source.readAgain(),
       ),
     )
 
-  let [last, signals]: [Readings, readonly Reading<WindowedMetrics>[]] = [first, signalsUpTo(first)]
+  let last = first
+  let windows = windowUpTo(first)
   const latencies = await readLatencies
   // The counters of a member that has run for months hardly move when it becomes slow, but its reads do.
   const wasSlow = verdict.endpoints.some(({ tookMs = 0 }, index) => {
@@ -122,12 +125,12 @@ const collectMetrics = async (
     windowMs !== undefined ||
     !passedFirstProbe ||
     wasSlow ||
-    signals.some((one) => (one.ok ? isSuspicious(one.value) : one.isUnexpected))
-  const duringProbe = signalsUpTo(afterProbe)
-  const mayHaveSlowDisk = duringProbe.some(
+    windows.some((one) => (one.ok ? isSuspicious(one.value) : one.isUnexpected))
+  const probeWindows = windowUpTo(afterProbe)
+  const mayHaveSlowDisk = probeWindows.some(
     (one, index) =>
       one.ok &&
-      mayHaveBecomeSlow(one.value, valuesOf(duringProbe), readDelayMs(verdict, index, latencies?.[index])),
+      mayHaveBecomeSlow(one.value, valuesOf(probeWindows), readDelayMs(verdict, index, latencies?.[index])),
   )
   if (hasTrouble || mayHaveSlowDisk) {
     const elapsedMs = () =>
@@ -139,20 +142,20 @@ const collectMetrics = async (
       // A member's window begins with its first reading that succeeds.
       first = first.map((reading, index) => (reading.ok ? reading : last[index]!))
       lengthMs = Math.max(lengthMs, elapsedMs()) + SHORT_WINDOW_MS
-    } while (lengthMs < LONG_WINDOW_MS + SHORT_WINDOW_MS && isInconclusive(verdict, signalsUpTo(last)))
+    } while (lengthMs < LONG_WINDOW_MS + SHORT_WINDOW_MS && isInconclusive(verdict, windowUpTo(last)))
     // Measuring round trips starts a process on each host, and is useless if only a disk is suspected.
     const roundTrips = sources.map(async (source, index) =>
       hasTrouble && last[index]!.ok ? source.roundTrips?.() : undefined,
     )
-    signals = signalsUpTo(last, await Promise.all(roundTrips))
+    windows = windowUpTo(last, await Promise.all(roundTrips))
   }
 
-  // The first poll reuses the last reading.
-  const unused = [last]
+  // The first poll reuses the last download, and later polls download again.
+  const reusable = [last]
   const siteOf = (name: string) => sites.find(({ member }) => member === name)
   const links = await pollUntil(
     async () =>
-      withRaftStreamPeers(peersInReadings(run, verdict, unused.pop() ?? (await readAgain())), siteOf),
+      withRaftStreamPeers(peersInReadings(run, verdict, reusable.pop() ?? (await readAgain())), siteOf),
     areAllLinked,
     {
       // An unhealthy cluster has been waited for already.
@@ -161,13 +164,13 @@ const collectMetrics = async (
       signal: run.signal,
     },
   )
-  return { members: signals.map((metrics, index) => ({ ...members[index], metrics })), links }
+  return { members: windows.map((metrics, index) => ({ ...members[index], metrics })), links }
 }
 
-const valuesOf = <Value>(signals: readonly Reading<Value>[]): readonly Value[] =>
-  signals.flatMap((signal) => (signal.ok ? [signal.value] : []))
+const valuesOf = <Value>(readings: readonly Reading<Value>[]): readonly Value[] =>
+  readings.flatMap((reading) => (reading.ok ? [reading.value] : []))
 
-/** Compares a member's probe with the fastest one, and its slowest timed read with the median. */
+/** Returns the larger lag: a member's probe behind the fastest, or its slowest read behind its median. */
 const readDelayMs = ({ endpoints }: HealthVerdict, index: number, timed: ReadLatency | undefined): number => {
   const { tookMs = 0 } = endpoints[index]!
   const fastestMs = Math.min(...endpoints.map((one) => one.tookMs ?? Infinity))
@@ -177,16 +180,16 @@ const readDelayMs = ({ endpoints }: HealthVerdict, index: number, timed: ReadLat
   )
 }
 
-/** A check that fails anyway is not prolonged. */
+/** Checks whether a longer window is needed. A check that fails anyway is not prolonged. */
 const isInconclusive = (
   { healthy }: HealthVerdict,
-  signals: readonly Reading<WindowedMetrics>[],
+  windows: readonly Reading<WindowedMetrics>[],
 ): boolean => {
-  const read = valuesOf(signals)
-  return healthy && read.some((signal) => needsLongerWindow(signal, read))
+  const all = valuesOf(windows)
+  return healthy && all.some((metrics) => needsLongerWindow(metrics, all))
 }
 
-const metricsSignal = (
+const metricsBetween = (
   first: Reading<MetricsReading>,
   last: Reading<MetricsReading>,
   knownTimeouts: RaftTimeouts | undefined,
@@ -195,41 +198,40 @@ const metricsSignal = (
   const [before, after] = [first.ok ? first.value : last.value, last.value]
   const timeouts = knownTimeouts ?? DEFAULT_TIMEOUTS
   const texts = before === after ? [after.text] : [before.text, after.text]
-  const read = parseVitalMetrics(texts, { now: after.now, ...timeouts })
-  if (read === undefined) return noMetrics('they lack the start time of the process')
+  const vitals = parseVitalMetrics(texts, { now: after.now, ...timeouts })
+  if (vitals === undefined) return noMetrics('they lack the start time of the process')
   const windowMs = after.receivedAt - before.receivedAt
-  return { ok: true, value: { ...read, ...timeouts, knowsTimeouts: knownTimeouts !== undefined, windowMs } }
+  return { ok: true, value: { ...vitals, ...timeouts, knowsTimeouts: knownTimeouts !== undefined, windowMs } }
 }
 
-type KernelTimes = readonly (number | undefined)[]
+/** The current TCP round-trip time from one member to each member, as its kernel measures it. */
+type TcpRoundTripsMs = readonly (number | undefined)[]
 
 /** Labels round-trip times with member names, and drops removed members, which etcd still reports. */
 const withNamedRoundTrips = (
-  signal: Reading<WindowedMetrics>,
+  metrics: Reading<WindowedMetrics>,
   peers: readonly PeerReport[],
-  kernelTimes: KernelTimes = [],
+  tcpRoundTripsMs: TcpRoundTripsMs = [],
 ): Reading<WindowedMetrics> => {
-  if (!signal.ok) return signal
-  const { id, speed } = signal.value
+  if (!metrics.ok) return metrics
+  const { id, speed } = metrics.value
   const roundTrips = peers.flatMap(({ name, memberId }, index) => {
-    const nowMs = kernelTimes[index]
-    const sinceStart = speed.roundTrips.find(({ to }) => to === memberId)?.sinceStart ?? {
-      samples: 0,
-      overHeartbeat: 0,
-    }
+    const nowMs = tcpRoundTripsMs[index]
+    const noSamples = { samples: 0, overHeartbeat: 0 }
+    const sinceStart = speed.roundTrips.find(({ to }) => to === memberId)?.sinceStart ?? noSamples
     return memberId === id ? [] : { to: name, ...(nowMs !== undefined && { nowMs }), sinceStart }
   })
-  return { ok: true, value: { ...signal.value, speed: { ...speed, roundTrips } } }
+  return { ok: true, value: { ...metrics.value, speed: { ...speed, roundTrips } } }
 }
 
 /**
- * Behind a load balancer, the metrics and the status at one URL can come from different members, and several
- * URLs can lead to one member. So the ID in the metrics takes precedence.
+ * Returns the peers that each member is connected to. The ID in the metrics takes precedence: behind a load
+ * balancer, metrics and status can come from different members, and several URLs can lead to one member.
  */
 const peersInReadings = (
   run: Run,
   { endpoints, members, healthy }: HealthVerdict,
-  readings: Readings,
+  readings: Downloads,
 ): readonly PeerReport[] => {
   const isByUrl = run.inputs.desired.endpoints.length > 0
   const reports = endpoints.map(({ name, endpoint, memberId }, index) => {

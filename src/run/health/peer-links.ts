@@ -26,11 +26,7 @@ export const readPeerLinks = (
   Promise.all(
     endpoints.map(async ({ name, memberId }) => {
       const site = sites.find(({ member }) => member === name)
-      return {
-        name,
-        memberId,
-        peers: site && (await readMemberMetrics(site, METRICS_MS)).peers,
-      }
+      return { name, memberId, peers: site && (await readMemberMetrics(site, METRICS_MS)).peers }
     }),
   )
 
@@ -48,9 +44,9 @@ export const requirePeerLinks = async (
   if (endpoints.length < 2) return
   const siteOf = (name: string) => sites.find(({ member }) => member === name)
   // The first poll reuses `first`.
-  const unused = [first]
+  const reusable = [first]
   const observe = async () =>
-    withRaftStreamPeers(await (unused.pop() ?? readPeerLinks(endpoints, sites)), siteOf)
+    withRaftStreamPeers(await (reusable.pop() ?? readPeerLinks(endpoints, sites)), siteOf)
   const replies = await pollUntil(observe, areAllLinked, {
     timeoutMs,
     everyMs: POLL_INTERVAL_MS,

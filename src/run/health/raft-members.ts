@@ -13,14 +13,14 @@ export const findRaftMismatches = async (
     endpoints.map(async ({ name, version }) => {
       // Without a quorum there is no member list.
       const site = members.length > 0 ? sites.find(({ member }) => member === name) : undefined
-      const seen = site && (await fetchAndObserveRaft(site, version).catch(() => undefined))
-      return { name, seen, mayDisagree: version === '' || hasStaleRaftBug(version) }
+      const raft = site && (await fetchAndObserveRaft(site, version).catch(() => undefined))
+      return { name, raft, mayDisagree: version === '' || hasStaleRaftBug(version) }
     }),
   )
   return {
-    raftMismatches: replies.flatMap(({ name, seen }) => findRaftMismatch(name, seen, members) ?? []),
-    membersWithUnreadRaft: replies.flatMap(({ name, seen, mayDisagree }) =>
-      mayDisagree && !seen ? name : [],
+    raftMismatches: replies.flatMap(({ name, raft }) => findRaftMismatch(name, raft, members) ?? []),
+    membersWithUnreadRaft: replies.flatMap(({ name, raft, mayDisagree }) =>
+      mayDisagree && !raft ? name : [],
     ),
   }
 }

@@ -1,3 +1,4 @@
+/** Measures the latency of reads on each member, for a health check. */
 import type { Desired } from '../../cluster/desired.js'
 import { portOf } from '../../cluster/member.js'
 import { hasServedRead, type ReadLatency } from '../../health/latency.js'
@@ -25,12 +26,12 @@ export type LatencyMeter = (
   measured?: Awaited<PendingLatencies>,
 ) => PendingLatencies
 
-const OPEN_MS = 2000
+const CONNECT_MS = 2000
 
 export const membersToTime = ({ endpoints }: HealthVerdict): readonly (ProbedMember | undefined)[] =>
   endpoints.map((endpoint) => (hasServedRead(endpoint) ? endpoint : undefined))
 
-const timerOnRoutes =
+const meterOnRoutes =
   (routes: readonly (ReadRoute | undefined)[]): LatencyMeter =>
   (members, measured) =>
     Promise.all(
@@ -41,22 +42,22 @@ const timerOnRoutes =
       }),
     )
 
-/** Returns a timer that uses each member's metrics port. It connects now, which saves a round trip later. */
+/** Returns a meter that uses each member's metrics port. It connects now, which saves a round trip later. */
 export const latencyMeterOverSsh = (
   { members }: Desired,
   sites: readonly Pick<Site, 'member' | 'openTcp' | 'metricsUrl'>[],
 ): LatencyMeter =>
-  timerOnRoutes(
+  meterOnRoutes(
     members.map(({ name, clientUrl }) => {
       const site = sites.find(({ member }) => member === name)
       if (site?.metricsUrl === undefined) return undefined
       const url = site.metricsUrl
-      return { url, isClientPort: portOf(url) === portOf(clientUrl), connect: preconnect(site, OPEN_MS) }
+      return { url, isClientPort: portOf(url) === portOf(clientUrl), connect: preconnect(site, CONNECT_MS) }
     }),
   )
 
 export const latencyMeterAtEndpoints = ({ inputs }: Run): LatencyMeter =>
-  timerOnRoutes(
+  meterOnRoutes(
     inputs.desired.endpoints.map((url) => ({
       url,
       isClientPort: true,

@@ -1,4 +1,4 @@
-/** Keeps a check with root connected to the hosts, which may refuse SSH for a while or reboot. */
+/** Keeps a health check connected as root to the hosts, which may refuse SSH for a while or reboot. */
 import type { Member } from '../../cluster/member.js'
 import type { EndpointAnswers } from '../../cluster/status/answers.js'
 import { canQuery } from '../../host/as-member.js'
@@ -37,6 +37,7 @@ export interface InitialConnection {
 export const reconnectingCollector = (run: Run, first: InitialConnection): ReconnectingCollector => {
   const { initialRun, logins } = first
   const { members } = initialRun.inputs.desired
+  // The sessions to hosts that were unreachable when the check began.
   const lateSessions: HostSession[] = []
   const pending = new Map<Member, Promise<unknown>>()
   const rejected = new Set(
@@ -44,7 +45,7 @@ export const reconnectingCollector = (run: Run, first: InitialConnection): Recon
   )
   let { sites } = first
   let collector = hostCollector(run, sites)
-  let [locatedCount, isClosed] = [0, false]
+  let [includedLateCount, isClosed] = [0, false]
 
   const sessionOf = ({ name }: Member) =>
     [...logins.sessions, ...lateSessions].find(({ member }) => member === name)
@@ -54,8 +55,9 @@ export const reconnectingCollector = (run: Run, first: InitialConnection): Recon
   ): Promise<void> => {
     const site = sites.find((one) => one.member === name)
     if (site) {
+      const wasQueriedFromOtherHost = fallbackEtcdctlIndex !== undefined
       // Only a failed command distinguishes a lost connection from a host that merely cannot query etcd.
-      if (canQuery(site) && (!health.ok || fallbackEtcdctlIndex !== undefined))
+      if (canQuery(site) && (!health.ok || wasQueriedFromOtherHost))
         await readServiceState(site).catch(() => site.reconnect?.())
     } else if (sessionOf(member) === undefined) {
       const session = await logins.logIn(member)
@@ -63,19 +65,17 @@ export const reconnectingCollector = (run: Run, first: InitialConnection): Recon
       else lateSessions.push(...withEtcdLogin([withCancellation(session, run.signal)], run.inputs))
     }
   }
-  const connectOnce = (answer: EndpointAnswers, index: number): Promise<unknown> | undefined => {
+  const connectUnlessPending = (answer: EndpointAnswers, index: number): Promise<unknown> | undefined => {
     const member = members[index]!
     if (!pending.has(member) && !rejected.has(member)) {
       const attempt = connect(member, answer).catch((error) => isTransient(error) || rejected.add(member))
-      pending.set(
-        member,
-        attempt.finally(() => pending.delete(member)),
-      )
+      const tracked = attempt.finally(() => pending.delete(member))
+      pending.set(member, tracked)
     }
     return pending.get(member)
   }
   const includeLateHosts = async (): Promise<void> => {
-    locatedCount = lateSessions.length
+    includedLateCount = lateSessions.length
     const sessions = members.flatMap((member) => sessionOf(member) ?? []).filter((one) => !one.whyNotRoot)
     // The check goes on with the hosts that it has if the new ones cannot be used.
     const found = await findMembers(initialRun, sessions).catch(() => undefined)
@@ -88,16 +88,18 @@ export const reconnectingCollector = (run: Run, first: InitialConnection): Recon
     from: collector.from,
     everyMs: collector.everyMs,
     probe: async () => {
-      if (lateSessions.length > locatedCount) await includeLateHosts()
+      if (lateSessions.length > includedLateCount) await includeLateHosts()
       const probed = await collector.probe()
       const answers = run.inputs.desired.health.timeoutMs > 0 ? (probed.answers?.endpoints ?? []) : []
-      const hasOlderAttempt = pending.size > 0
-      const connectAll = () => Promise.all(answers.map(async (answer, index) => connectOnce(answer, index)))
+      const wasLoginPending = pending.size > 0
+      const connectAll = () =>
+        Promise.all(answers.map(async (answer, index) => connectUnlessPending(answer, index)))
       const connecting = connectAll()
       if (!answers.every(({ health }) => health.ok && health.value.healthy)) return probed
-      // This may be the last probe, and a host may have booted during it. An older attempt can still fail.
-      await waitAtMost(hasOlderAttempt ? connecting.then(connectAll) : connecting, LOGIN_WAIT_MS)
-      if (lateSessions.length === locatedCount) return probed
+      // All endpoints are healthy, so this may be the last probe: wait briefly for the missing logins. A
+      // login that was already pending may have begun before its host booted, so it gets a second attempt.
+      await waitAtMost(wasLoginPending ? connecting.then(connectAll) : connecting, LOGIN_WAIT_MS)
+      if (lateSessions.length === includedLateCount) return probed
       await includeLateHosts()
       return collector.probe()
     },

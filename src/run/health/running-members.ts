@@ -1,4 +1,5 @@
-// Reads the health signals that need root on each member's host: settings, certificates, journal and service.
+// Takes the health readings that need root on each member's host: settings, certificates, journal and
+// service.
 
 import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
@@ -34,11 +35,12 @@ import { locksToTake } from '../locate/sites.js'
 import type { Run } from '../run.js'
 
 export interface HostInspection {
-  /** In the order of `hosts`. */
+  /** The readings for the health rules, in the order of the input `hosts`. */
   readonly members: readonly MemberReadings[]
   readonly certificates: readonly MemberPems[]
   /** etcd's own request timeout, in milliseconds. */
   readonly requestMs: number
+  /** The extra columns of the `status` table, for the hosts that could be read. */
   readonly statusDetails: readonly MemberStatusDetails[]
   /** False if every host has reported that it has no record of an unfinished restore. */
   readonly mayBeRestoring: boolean
@@ -78,7 +80,8 @@ const runningWarnings = (
     ...(host.authRollbackTimer && desired.operation !== 'deploy'
       ? [unverifiedAuthenticationWarning(host.authRollbackTimer)]
       : []),
-    // While a run holds the lock, the turn may be in progress.
+    // A marker file records that a run began a member's turn, such as its restart, and that the user's
+    // `after-member` hook is still due. That is normal while the run holds the lock.
     ...(!host.lockHolder && host.turnMarkers.some(waitsForHook) ? [MAY_BE_DRAINED] : []),
   ]
   return { warnings, advice }
@@ -90,27 +93,27 @@ const MAY_BE_DRAINED =
 const forcedStartWarning = (source: string): string =>
   `its service sets force-new-cluster in ${source}, so its next start removes all other members; delete that setting and run ${shell`systemctl daemon-reload`}; if members are already missing, the deploy operation then adds them again`
 
-const hostGaps = (gap: MissingReading): MemberReadings => ({
-  certificates: gap,
-  settingRisks: gap,
-  host: gap,
-  journal: gap,
+const allMissing = (missing: MissingReading): MemberReadings => ({
+  certificates: missing,
+  settingRisks: missing,
+  host: missing,
+  journal: missing,
 })
 
-/** The signals of a member in a mode that does not read hosts. */
-export const withoutHostReadings = (reason: string): MemberReadings => hostGaps(unavailable(reason))
+/** Returns the readings of a member for a check that does not inspect hosts. */
+export const withoutHostReadings = (reason: string): MemberReadings => allMissing(unavailable(reason))
 
 const filesOfOtherRuns = (desired: Desired, site: Site): RunFiles => ({
   lock: lockFilePath(locksToTake({ desired, sites: [site] })[0]!.serviceName),
   turn: turnMarkerPath(site.layout.serviceName, {}),
 })
 
-/** Reads the signals that need root on a member's host. Never rejects. */
+/** Inspects every member's host. Never rejects. */
 export const inspectRunningMembers = async (
   { inputs: { desired }, startedAt, locks }: Run,
   sites: readonly Site[],
 ): Promise<HostInspection> => {
-  const reasons = new Map<string, string>()
+  const errors = new Map<string, string>()
   const replies = await Promise.all(
     sites.map((site) =>
       Promise.all([
@@ -124,7 +127,7 @@ export const inspectRunningMembers = async (
           ...runningWarnings(desired, host, site.discovery),
           settings: knownSettings(host, site.discovery?.config),
         }),
-        (error: unknown) => void reasons.set(site.member, errorClause(error)),
+        (error: unknown) => void errors.set(site.member, errorClause(error)),
       ),
     ),
   )
@@ -133,7 +136,7 @@ export const inspectRunningMembers = async (
     members: desired.members.map(({ name }): MemberReadings => {
       const host = hosts.find(({ member }) => member === name)
       if (host === undefined)
-        return hostGaps(failedReading(reasons.get(name) ?? 'there is no login as root to the host'))
+        return allMissing(failedReading(errors.get(name) ?? 'there is no login as root to the host'))
       return {
         certificates: { ok: true, value: host.pems },
         settings: host.settings,
@@ -150,7 +153,7 @@ export const inspectRunningMembers = async (
     }),
     certificates: hosts.map(({ pems }) => pems),
     requestMs: requestTimeoutMs(desired, hosts),
-    mayBeRestoring: reasons.size > 0 || hosts.some(({ isRestoring }) => isRestoring),
+    mayBeRestoring: errors.size > 0 || hosts.some(({ isRestoring }) => isRestoring),
     lockHolder: hosts.find(({ lockHolder }) => lockHolder)?.lockHolder,
     statusDetails: hosts.map(({ member, pems, settings }) => ({
       of: member,

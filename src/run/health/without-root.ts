@@ -30,7 +30,7 @@ export const healthWithoutRoot = async (run: Run, logins: Logins): Promise<void>
       whyNotRoot
         ? {
             where: whyNotRoot.facts.where ?? member,
-            // A login that runs no commands is the recommended one here, so it must not be given a shell.
+            // A login without commands is recommended here, so omit the advice to give it a shell.
             what: failureText({
               ...whyNotRoot.facts,
               where: undefined,

@@ -1,4 +1,5 @@
 // Observes an adopted cluster (one that another tool has set up), for the operations that configure members.
+// A member's layout is its service name, user and directories. `migrateLayout` moves it to etcd-deploy's.
 import { type Desired, stayingAndLeavingMembers, withMembersReplaced } from '../../cluster/desired.js'
 import { isIpAddress, type Member } from '../../cluster/member.js'
 import type { AdoptedHost, EtcdCandidate, FileToCheck } from '../../cluster/observed-host.js'
@@ -48,7 +49,9 @@ interface ExaminedHost {
   readonly member: Member
   /** The name in its settings; empty if unknown. */
   readonly etcdName: string
+  /** How the member runs, and how to query it. */
   readonly discovery?: DiscoveredMember
+  /** Its unit, binaries and TLS files, which a plan needs in order to change it. */
   readonly facts?: AdoptedHost
 }
 
@@ -62,32 +65,32 @@ const isUnchosenEventsEtcd = (
 ): boolean => (serviceName ?? peerPort ?? clientPort) === undefined && /events/i.test(etcd.owner)
 
 /**
- * Searches the hosts for the cluster that `given` describes, and observes it at the paths and ports found.
- * Returns undefined if no member is adopted or must leave its layout. Changes nothing. Throws Failure.
+ * Searches the hosts for the cluster that matches `criteria`, and observes it at the paths and ports found.
+ * Returns undefined if no member is adopted or has to migrate. Changes nothing. Throws Failure.
  */
 export const observeAdopted = async (
   run: DiscoveryContext,
   sessions: readonly HostSession[],
-  given: GivenPaths,
+  criteria: GivenPaths,
 ): Promise<LocatedAndObserved | undefined> => {
   const members = stayingAndLeavingMembers(run.inputs.desired)
   const searched = await Promise.all(
     members.map(async (member, index) => {
       const host = await searchHost(sessions[index]!, member)
-      return { ...host, etcds: host.etcds.filter((etcd) => !isUnchosenEventsEtcd(etcd, given)) }
+      return { ...host, etcds: host.etcds.filter((etcd) => !isUnchosenEventsEtcd(etcd, criteria)) }
     }),
   )
-  const { desired: request } = run.inputs
-  const { operation, etcd } = request
-  const matching = chooseCluster(searched, given, 'running or stopped')
+  const runDesired = run.inputs.desired
+  const { operation, etcd } = runDesired
+  const matching = chooseCluster(searched, criteria, 'running or stopped')
   if (
     matching.kind === 'several' ||
-    (matching.kind === 'none' && seemsMisaddressed(searched, given, etcd.peerPort))
+    (matching.kind === 'none' && seemsMisaddressed(searched, criteria, etcd.peerPort))
   )
     throw failureBeforeAnyChange(matching.facts)
   const choice =
     matching.kind === 'none' && operation === 'deploy'
-      ? chooseClusterAtOtherPorts(searched, given, request)
+      ? chooseClusterAtOtherPorts(searched, criteria, runDesired)
       : matching
   if (choice?.kind !== 'found') return undefined
   const { etcds, sampleEtcd } = choice
@@ -105,28 +108,19 @@ export const observeAdopted = async (
   )
   if (hosts.every(({ discovery }) => discovery === undefined)) return undefined
   const observeAs = async (desired: Desired) => {
-    const sites = makeSites(
-      sessions,
-      desired,
-      hosts.map(({ discovery }) => discovery),
-    )
+    const discoveries = hosts.map(({ discovery }) => discovery)
+    const sites = makeSites(sessions, desired, discoveries)
     const facts = hosts.map((host) => host.facts)
     return { desired, sites, firstPass: await startObservation(desired, sites, facts) }
   }
   const first = await observeAs(desiredForAdoptedCluster(run, hosts, sampleEtcd, []))
   // Only the member list has the name of a member whose host was wiped.
-  const renamed = desiredForAdoptedCluster(
-    run,
-    hosts,
-    sampleEtcd,
-    first.firstPass.observed.cluster?.members ?? [],
-  )
+  const memberList = first.firstPass.observed.cluster?.members ?? []
+  const renamed = desiredForAdoptedCluster(run, hosts, sampleEtcd, memberList)
   const { firstPass, ...located } =
     joinedMemberNames(renamed) === joinedMemberNames(first.desired) ? first : await observeAs(renamed)
-  requireClientTools(
-    run,
-    located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running),
-  )
+  const runningSites = located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running)
+  requireClientTools(run, runningSites)
   return withPathFacts({ ...located, observed: await firstPass.complete() })
 }
 
@@ -141,12 +135,12 @@ const joinedMemberNames = (desired: Desired): string =>
  */
 const withPathFacts = async (found: LocatedAndObserved): Promise<LocatedAndObserved> => {
   const { desired, sites, observed } = found
-  const hosts = pathsToObserve(desired, observed.hosts).map(async (questions, index) => {
+  const hosts = pathsToObserve(desired, observed.hosts).map(async (wantedPaths, index) => {
     const [host, session] = [observed.hosts[index]!, sites[index]!]
-    if (questions.length === 0) return host
+    if (wantedPaths.length === 0) return host
     const { address } = stayingAndLeavingMembers(desired)[index]!
     const [paths, addresses] = await Promise.all([
-      describePaths(session, questions),
+      describePaths(session, wantedPaths),
       host.hasMemberData || isIpAddress(address) ? undefined : resolveOwnAddresses(session, address),
     ])
     return { ...host, paths, ...(addresses && { addressesOfName: addresses }) }
@@ -165,9 +159,9 @@ const examineMemberOnHost = async (
   etcd: EtcdCandidate | undefined,
 ): Promise<ExaminedHost> => {
   if (etcd === undefined) return { member, etcdName: '' }
-  const memberAndName = (start: EtcdCandidate) => ({
-    member: withUsableLocalRoutes(member, startSettings(start)),
-    etcdName: startSettings(start)?.value('name') ?? '',
+  const memberAndName = (candidate: EtcdCandidate) => ({
+    member: withUsableLocalRoutes(member, startSettings(candidate)),
+    etcdName: startSettings(candidate)?.value('name') ?? '',
   })
   const { serviceName, ...container } = etcd
   if (serviceName === undefined || startsContainer(etcd))
@@ -183,45 +177,46 @@ const examineMemberOnHost = async (
     return { ...before, files: [...before.files, ...files] }
   }
   // With `layout: own` the inputs say where the files must go, and not where they are.
-  const given = run.inputs.desired.migrateLayout ? {} : run.inputs.explicitLayout
-  const unread = { etcd, service, files: [] }
-  const configured = await withFiles(unread, configFilesToCheck(unread))
-  const examined = await withFiles(configured, filesToCheckForAdopted(configured, given))
-  const { discovery, facts } = describeAdopted(member, examined, given)
+  const knownPaths = run.inputs.desired.migrateLayout ? {} : run.inputs.explicitLayout
+  // The config file is read first, because it names the other files.
+  const withoutFiles = { etcd, service, files: [] }
+  const withConfig = await withFiles(withoutFiles, configFilesToCheck(withoutFiles))
+  const examined = await withFiles(withConfig, filesToCheckForAdopted(withConfig, knownPaths))
+  const { discovery, facts } = describeAdopted(member, examined, knownPaths)
   return { ...memberAndName(asRunningEtcd(examined)), discovery, facts }
 }
 
 /**
- * Returns the inputs with the names, URLs, ports and layouts that the search of the hosts has shown. `model`
- * is the etcd of one member, and `listed` is the member list, if it is known.
+ * Returns the inputs with the names, URLs, ports and layouts that the search of the hosts has shown.
+ * `sampleEtcd` is one member's etcd, whose peer port and service name stand for the whole cluster.
  */
 const desiredForAdoptedCluster = (
   { inputs: { desired, explicitLayout } }: DiscoveryContext,
   hosts: readonly ExaminedHost[],
-  model: EtcdCandidate,
-  listed: readonly MemberListed[],
+  sampleEtcd: EtcdCandidate,
+  memberList: readonly MemberListed[],
 ): Desired => {
   const rowsFromHosts = hosts.flatMap(({ member, etcdName: name }) =>
     name === '' ? [] : { id: '', name, peerUrls: [member.peerUrl], clientUrls: [], isLearner: false },
   )
   const everyone = withListedNames(
     hosts.map(({ member }) => member),
-    [...listed.filter(({ name }) => name !== ''), ...rowsFromHosts],
+    [...memberList.filter(({ name }) => name !== ''), ...rowsFromHosts],
   )
-  const atPorts = withPortsAndServiceOf(withMembersReplaced(desired, everyone), model)
-  // A given name differs from the found one while the service is being renamed.
+  const atPorts = withPortsAndServiceOf(withMembersReplaced(desired, everyone), sampleEtcd)
+  // The name in the inputs differs from the found one while the service is being renamed.
   const { serviceName = atPorts.layout.serviceName } = explicitLayout
   const located = { ...atPorts, layout: { ...atPorts.layout, serviceName } }
-  const layouts = hosts.flatMap(({ facts }, index) =>
+  const layoutByMember = hosts.flatMap(({ facts }, index) =>
     facts ? [[everyone[index]!.name, facts.adopted.layout] as const] : [],
   )
-  const [first] = layouts
+  const [first] = layoutByMember
   if (desired.migrateLayout || first === undefined) return located
   const hasOurMember = hosts.some(({ etcdName, discovery }) => etcdName !== '' && discovery === undefined)
   return {
     ...located,
     layout: hasOurMember ? located.layout : first[1],
-    adoptedLayouts: Object.fromEntries(layouts),
+    adoptedLayouts: Object.fromEntries(layoutByMember),
     explicitLayout,
   }
 }

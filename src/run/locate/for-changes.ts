@@ -1,8 +1,9 @@
 /**
- * Locates and observes the members for the operations that configure them. The first round trip to the hosts
- * uses the paths and ports from the inputs and the units, and is repeated if it reveals others. Only the last
- * attempt is completed, because at the wrong paths or ports healthy members seem to have lost their quorum.
- * `ownLayout` means that the members must move to etcd-deploy's layout.
+ * Locates and observes the members for the operations that configure them. An observation has two parts. Its
+ * first pass is one round trip to the hosts, and is repeated if it reveals other paths or ports than were
+ * assumed. Only the last attempt is completed, because at the wrong paths or ports healthy members seem to
+ * have lost their quorum. A layout is a member's service name, user and directories. `migrateLayout` means
+ * that the members must move to the layout in the inputs.
  */
 import { type Desired, isInputSet } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -41,33 +42,34 @@ export const createMemberFinder = (
   run: DiscoveryContext,
   sessions: readonly HostSession[],
 ): (() => Promise<LocatedAndObserved>) => {
-  let requested = run.inputs.desired
-  let last: Desired | undefined
+  let runDesired = run.inputs.desired
+  let lastFound: Desired | undefined
+  // What to search the hosts for, if the members are in another tool's layout or in an earlier one of ours.
   let criteria: GivenPaths | undefined
-  const findAdopted = async (desired: Desired) => {
+  const findInOtherLayout = async (desired: Desired) => {
     const found = criteria && (await observeAdopted(withDesired(run, desired), sessions, criteria))
     if (!found?.desired.migrateLayout || !found.observed.hosts.some((host) => host.adopted)) return found
-    const completed = await withNewLayoutFacts(requested, found)
-    last = completed.desired
+    const completed = await withNewLayoutFacts(runDesired, found)
+    lastFound = completed.desired
     return completed
   }
   return async () => {
-    const foundAgain = last && (await findAdopted(last))
+    const foundAgain = lastFound && (await findInOtherLayout(lastFound))
     if (foundAgain) return foundAgain
-    const { desired, firstPass } = await firstRoundTripInOurLayout(requested, last, sessions)
+    const { desired, firstPass } = await firstPassInOurLayout(runDesired, lastFound, sessions)
     const oldLayout = formerLayoutToSearch(desired, firstPass.observed)
-    last = oldLayout ? { ...desired, migrateLayout: true } : desired
+    lastFound = oldLayout ? { ...desired, migrateLayout: true } : desired
     criteria = oldLayout ?? searchCriteria(desired, firstPass.observed, run.inputs.explicitLayout)
-    const found = await findAdopted(last)
+    const found = await findInOtherLayout(lastFound)
     if (found) return found
     criteria = undefined
-    requested = withInputsFixedForRun(requested, last)
+    runDesired = withInputsFixedForRun(runDesired, lastFound)
     return { desired, sites: makeSites(sessions, desired), observed: await firstPass.complete() }
   }
 }
 
 /**
- * Each repetition of the first round trip may reveal one more thing: the service, its paths and ports, and
+ * Each repetition of the first pass may reveal one more thing: the service, its paths and ports, and
  * the name of a member without a unit.
  */
 const MAX_ATTEMPTS = 4
@@ -77,33 +79,32 @@ const withServiceName = (desired: Desired, serviceName: string): Desired => ({
   layout: { ...desired.layout, serviceName },
 })
 
-const guessFromUnits = async (requested: Desired, sessions: readonly HostSession[]): Promise<Desired> =>
+const guessFromUnits = async (runDesired: Desired, sessions: readonly HostSession[]): Promise<Desired> =>
   fillUnsetInputsFromUnits(
-    requested,
-    (await readUnits(sessions, requested)).map((reply) => reply?.unit ?? ''),
+    runDesired,
+    (await readUnits(sessions, runDesired)).map((reply) => reply?.unit ?? ''),
   )
 
 /**
- * Makes the first round trip of an observation in this action's layout, and fills in the unset inputs,
- * including the service name. Repeats it a few times while it reveals other paths or ports. Returns the
- * inputs with the last result. `last` has the inputs of the previous observation. Throws Failure.
+ * Makes the first pass of an observation in etcd-deploy's layout, and fills in the unset inputs, including
+ * the service name. `lastFound` has the inputs of the previous observation, if any. Throws Failure.
  */
-const firstRoundTripInOurLayout = async (
-  requested: Desired,
-  last: Desired | undefined,
+const firstPassInOurLayout = async (
+  runDesired: Desired,
+  lastFound: Desired | undefined,
   sessions: readonly HostSession[],
 ): Promise<{ readonly desired: Desired; readonly firstPass: InitialObservation }> => {
-  let desired = last ?? (await guessFromUnits(requested, sessions))
+  let desired = lastFound ?? (await guessFromUnits(runDesired, sessions))
   for (let attempts = 1; ; attempts++) {
     const firstPass = await startObservation(desired, makeSites(sessions, desired))
     const service =
-      !last && attempts === 1 ? findMatchingService(requested, firstPass.observed.hosts) : undefined
-    const next = service
-      ? await guessFromUnits(withServiceName(requested, service), sessions)
-      : fillUnsetInputs(withServiceName(requested, desired.layout.serviceName), firstPass.observed)
-    if (!needsAnotherObservation(desired, next)) return { desired: next, firstPass }
+      !lastFound && attempts === 1 ? findMatchingService(runDesired, firstPass.observed.hosts) : undefined
+    const refined = service
+      ? await guessFromUnits(withServiceName(runDesired, service), sessions)
+      : fillUnsetInputs(withServiceName(runDesired, desired.layout.serviceName), firstPass.observed)
+    if (!needsAnotherObservation(desired, refined)) return { desired: refined, firstPass }
     if (attempts === MAX_ATTEMPTS) return { desired, firstPass }
-    desired = next
+    desired = refined
   }
 }
 
@@ -127,16 +128,14 @@ const formerLayoutToSearch = (desired: Desired, { hosts }: Observed): GivenPaths
  * or this action already manages a member.
  */
 const withNewLayoutFacts = async (
-  requested: Desired,
+  runDesired: Desired,
   found: LocatedAndObserved,
 ): Promise<LocatedAndObserved> => {
   const { hosts } = found.observed
   const { serviceName } = found.desired.layout
-  const named = withMemberNames(
-    withServiceName(requested, serviceName),
-    hosts.map(({ member }) => member),
-  )
-  const filled = fillUnsetInputs({ ...named, migrateLayout: true }, found.observed)
+  const names = hosts.map(({ member }) => member)
+  const withNames = withMemberNames(withServiceName(runDesired, serviceName), names)
+  const migrated = fillUnsetInputs({ ...withNames, migrateLayout: true }, found.observed)
   const observe = async (desired: Desired): Promise<LocatedAndObserved> => ({
     desired,
     sites: found.sites.map((site) => makeSite(site, desired, site.discovery)),
@@ -147,17 +146,17 @@ const withNewLayoutFacts = async (
       ),
     },
   })
-  const first = await observe(filled)
+  const first = await observe(migrated)
   const isCaDirFixed =
-    isInputSet(requested, 'ca-dir') || presentMembers(filled, hosts).some(({ hasOurUnit }) => hasOurUnit)
+    isInputSet(runDesired, 'ca-dir') || presentMembers(migrated, hosts).some(({ hasOurUnit }) => hasOurUnit)
   // The default directory is often Kubernetes' own.
   const isTaken = ({ destination, ...host }: HostObserved): boolean =>
     destination !== undefined &&
-    ((hasOtherCa(filled, destination) && !keepsTlsFiles(filled, host)) ||
+    ((hasOtherCa(migrated, destination) && !keepsTlsFiles(migrated, host)) ||
       (destination.exposedParents ?? []).some(({ of }) => of === 'ca'))
   return isCaDirFixed || !first.observed.hosts.some(isTaken)
     ? first
-    : observe({ ...filled, layout: { ...filled.layout, caDir: separateCaDir(serviceName) } })
+    : observe({ ...migrated, layout: { ...migrated.layout, caDir: separateCaDir(serviceName) } })
 }
 
 /**

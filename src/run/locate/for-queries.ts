@@ -1,6 +1,7 @@
 /**
- * Locates the members for the operations that change no configuration, before any lock is taken. If a unit
- * follows etcd-deploy's conventions, one round trip is enough. Otherwise the hosts are searched.
+ * Locates the members for the operations that change no configuration, before any lock is taken. If a systemd
+ * unit follows etcd-deploy's conventions, it shows the layout (service name, user and directories) in one
+ * round trip. Otherwise the hosts are searched.
  */
 import type { Desired, Layout } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
@@ -52,40 +53,41 @@ export const findMembers = async (
   sessions: readonly HostSession[],
   unitDir = UNIT_DIR,
 ): Promise<Located> => {
-  const { desired: requested, explicitLayout: given } = initialRun.inputs
-  const { dropIn } = overridePaths(requested.layout, unitDir)
+  const { desired: runDesired, explicitLayout } = initialRun.inputs
+  const { dropIn } = overridePaths(runDesired.layout, unitDir)
   const unitsIn = async (layout: Layout) =>
     (await readUnits(sessions, { layout }, unitDir)).flatMap((reply, index) =>
-      reply ? { member: memberOn(requested, sessions[index]!), ...reply } : [],
+      reply ? { member: memberOn(runDesired, sessions[index]!), ...reply } : [],
     )
-  const units = await unitsIn(requested.layout)
+  const units = await unitsIn(runDesired.layout)
   const desired = withCurrentAddresses(
-    requested,
+    runDesired,
     new Map(units.map(({ member, unit }) => [member.name, parseOurUnit(unit)])),
   )
   const run = withDesired(initialRun, desired)
   if (units.length === 0) return locatedByInputs(desired, sessions)
   const missing = filesMissingOnAllHosts(desired.layout, units)
-  // Our drop-in may start a different release from the one in the unit. `other` leads to a search below.
-  const inUnits = units.some((reply) => !reply.missing.includes(dropIn))
-    ? 'other'
-    : layoutInUnits(desired, units)
-  if (typeof inUnits === 'object') {
-    const layout = mergeLayout(run, inUnits, missing)
+  // The result is a layout, undefined if no unit follows our conventions, or 'other' if only a search can
+  // tell. Our drop-in also needs a search, because it may start a different release from the one in the unit.
+  const hasDropIn = units.some((reply) => !reply.missing.includes(dropIn))
+  const unitLayout = hasDropIn ? 'other' : layoutInUnits(desired, units)
+  if (typeof unitLayout === 'object') {
+    const layout = mergeLayout(run, unitLayout, missing)
     // The default `bin-dir` comes last: it may have an older release, from before the binaries were moved.
     for (const binDir of new Set([layout.binDir, desired.layout.binDir])) {
       const tried = { ...layout, binDir }
-      const isChecked = missing.length === 0 && binDir === desired.layout.binDir
-      if (isChecked || filesMissingOnAllHosts(tried, await unitsIn(tried)).length === 0)
+      const hasFoundFiles = missing.length === 0 && binDir === desired.layout.binDir
+      if (hasFoundFiles || filesMissingOnAllHosts(tried, await unitsIn(tried)).length === 0)
         return locatedByInputs({ ...desired, layout: tried }, sessions)
     }
   }
   // Some users copy etcdctl and the certificate of an adopted cluster to our file names, and set the inputs.
-  const hasCopies = inUnits === undefined && missing.length === 0
-  const isSpelledOut = NEEDED_FILES.every(({ key }) => key in given) && units.every(({ unit }) => unit !== '')
-  if (hasCopies && isSpelledOut && desired.etcd.peerPort === DEFAULT_PEER_PORT)
+  const hasCopiedTools = unitLayout === undefined && missing.length === 0
+  const areDirsExplicit =
+    NEEDED_FILES.every(({ key }) => key in explicitLayout) && units.every(({ unit }) => unit !== '')
+  if (hasCopiedTools && areDirsExplicit && desired.etcd.peerPort === DEFAULT_PEER_PORT)
     return locatedByInputs(desired, sessions)
-  return run.group('Find the members', () => searchHosts(run, sessions, hasCopies))
+  return run.group('Find the members', () => searchHosts(run, sessions, hasCopiedTools))
 }
 
 /**
@@ -93,65 +95,66 @@ export const findMembers = async (
  * directory lacks etcdctl or the certificate on all hosts, and the units name another.
  */
 const mergeLayout = (
-  { ci, inputs: { desired, explicitLayout: given } }: Run,
-  inUnits: Layout,
+  { ci, inputs: { desired, explicitLayout } }: Run,
+  unitLayout: Layout,
   missing: ReturnType<typeof filesMissingOnAllHosts>,
 ): Layout => {
-  const misplaced = missing.filter(({ key }) => inUnits[key] !== desired.layout[key])
-  const wrong = misplaced.filter(({ key }) => key in given)
+  const misplaced = missing.filter(({ key }) => unitLayout[key] !== desired.layout[key])
+  const wrong = misplaced.filter(({ key }) => key in explicitLayout)
   if (wrong.length > 0) {
     throw failureBeforeAnyChange({
       what: 'the members cannot be queried with these inputs',
       why: wrong.map(({ fileIn }) => `no host has ${fileIn(desired.layout)}`).join(', and '),
-      next: `set ${wrong.map(({ input, key }) => `${input} to ${inUnits[key]}`).join(' and ')}, to match the members' units`,
+      next: `set ${wrong.map(({ input, key }) => `${input} to ${unitLayout[key]}`).join(' and ')}, to match the members' units`,
     })
   }
-  if (misplaced.length > 0)
-    ci.info(`the members have ${misplaced.map(({ input, key }) => `${input} ${inUnits[key]}`).join(' and ')}`)
-  return { ...inUnits, ...Object.fromEntries(Object.entries(given).filter(([key]) => key in inUnits)) }
+  const foundDirs = misplaced.map(({ input, key }) => `${input} ${unitLayout[key]}`)
+  if (foundDirs.length > 0) ci.info(`the members have ${foundDirs.join(' and ')}`)
+  const overrides = Object.entries(explicitLayout).filter(([key]) => key in unitLayout)
+  return { ...unitLayout, ...Object.fromEntries(overrides) }
 }
 
 /**
  * Searches for the cluster, and logs how it is queried. Returns its sites, and the inputs with its names,
- * ports, data directory and quota. With `hasCopies` (etcdctl and a certificate are at the paths in the
- * inputs), falls back to the inputs if no member can be queried. Throws Failure.
+ * ports, data directory and quota. If no member can be queried, but etcdctl and a certificate are at the
+ * paths in the inputs (`hasCopiedTools`), falls back to the inputs. Throws Failure.
  */
 const searchHosts = async (
   run: Run,
   sessions: readonly HostSession[],
-  hasCopies: boolean,
+  hasCopiedTools: boolean,
 ): Promise<Located> => {
   const { desired, explicitLayout } = run.inputs
   const hosts = await Promise.all(sessions.map((session) => searchHost(session, memberOn(desired, session))))
   // A health check reports why each member has stopped.
   const state = isHealthCheck(desired.operation) ? 'running or stopped' : 'running'
   const choice = chooseCluster(hosts, explicitLayout, state)
-  if (choice.kind === 'none' && hasCopies) return locatedByInputs(desired, sessions)
+  if (choice.kind === 'none' && hasCopiedTools) return locatedByInputs(desired, sessions)
   if (choice.kind !== 'found') throw failureBeforeAnyChange(choice.facts)
   const { etcds, sampleEtcd } = choice
   const etcdOf = (member: Member) => etcds[hosts.findIndex((host) => host.member === member)]
-  const atUrls = {
+  const withUrls = {
     ...desired,
     members: desired.members.map((one) => withAdvertisedUrls(one, etcdOf(one), sampleEtcd)),
   }
-  const unnamedSites = await Promise.all(
+  const foundSites = await Promise.all(
     sessions.map(async (session, index) =>
-      makeSite(session, desired, await discoverMember(run, session, memberOn(atUrls, session), etcds[index])),
+      makeSite(
+        session,
+        desired,
+        await discoverMember(run, session, memberOn(withUrls, session), etcds[index]),
+      ),
     ),
   )
-  if (hasCopies && sampleEtcd.running && !unnamedSites.some(canQuery))
+  if (hasCopiedTools && sampleEtcd.running && !foundSites.some(canQuery))
     return locatedByInputs(desired, sessions)
-  requireClientTools(run, unnamedSites)
-  const members = withListedNames(
-    atUrls.members,
-    await requireMemberList(atUrls, unnamedSites.filter(canQuery)),
-  )
-  const found = withDataOf(
-    withPortsAndServiceOf({ ...desired, members }, sampleEtcd),
-    sampleEtcd,
-    explicitLayout.dataDir,
-  )
-  const sites = unnamedSites.map((site, index) => {
+  requireClientTools(run, foundSites)
+  const memberRows = await requireMemberList(withUrls, foundSites.filter(canQuery))
+  const members = withListedNames(withUrls.members, memberRows)
+  // The settings of one member's etcd, `sampleEtcd`, stand for the whole cluster.
+  const withPorts = withPortsAndServiceOf({ ...desired, members }, sampleEtcd)
+  const found = withDataDirAndQuotaOf(withPorts, sampleEtcd, explicitLayout.dataDir)
+  const sites = foundSites.map((site, index) => {
     const { name } = members[desired.members.indexOf(hosts[index]!.member)]!
     return makeSite({ ...site, member: name }, found, site.discovery)
   })
@@ -167,12 +170,12 @@ const describeQueryAccess = ({ owner, toolsOrReason }: DiscoveredMember, { clien
     ? toolsOrReason
     : `${owner} at ${clientUrl}, queried with ${toolsOrReason.programs.etcdctl}`
 
-const withDataOf = (
+const withDataDirAndQuotaOf = (
   desired: Desired,
-  model: EtcdCandidate,
-  dataDir = model.running?.dataDir ?? '',
+  sampleEtcd: EtcdCandidate,
+  dataDir = sampleEtcd.running?.dataDir ?? '',
 ): Desired => {
-  const quota = { name: 'quota-backend-bytes', value: String(quotaOf(model)) }
+  const quota = { name: 'quota-backend-bytes', value: String(quotaOf(sampleEtcd)) }
   return {
     ...desired,
     layout: { ...desired.layout, dataDir },
@@ -196,12 +199,12 @@ const requireMemberList = async (
     }),
   )
   const lists = answers.flatMap((answer) => (answer.ok ? [answer.value.members] : []))
-  const each = [...new Set(lists.flatMap((list) => listMismatches(desired.members, list)))]
-  if (each.length > 0) {
+  const mismatches = [...new Set(lists.flatMap((list) => listMismatches(desired.members, list)))]
+  if (mismatches.length > 0) {
     throw failureBeforeAnyChange({
       what: 'the member list does not match hosts',
       next: 'list exactly the members of the cluster in hosts',
-      each,
+      each: mismatches,
     })
   }
   if (lists.length > 0 || isHealthCheck(desired.operation) || desired.operation === 'diagnose')

@@ -1,4 +1,4 @@
-/** Finds old data: the data directories that this action has renamed and kept. It needs no running etcd. */
+/** Finds old data: the data directories that a restore, removal or destroy renamed instead of deleting. */
 import { formerPath, type OldDataListing } from '../../cluster/data/old-data.js'
 import { stayingAndLeavingMembers, type Desired } from '../../cluster/desired.js'
 import { errorSentence } from '../../failure.js'
@@ -29,23 +29,23 @@ export const findOldData = async (
     const session = sessions.find((one) => one.member === member.name)
     if (session === undefined) return []
     const { etcds: present, destroyed } = await searchHost(session, member, { withDestroyed: true })
-    return { member, session, etcds: withDestroyedEtcds(present, destroyed), all: [...present, ...destroyed] }
+    // `etcds` are the candidates for the cluster. They omit a destroyed etcd whose service name is reused.
+    const etcds = withDestroyedEtcds(present, destroyed)
+    return { member, session, etcds, allEtcds: [...present, ...destroyed] }
   })
   const hosts = (await Promise.all(searches.map((search) => search.catch(warn)))).flat()
   const choice = chooseCluster(hosts, explicitLayout, 'running or stopped')
   if (choice.kind === 'several')
     ci.warning(`no old data is listed: ${choice.facts.what}; ${choice.facts.next}`)
-  const listings = hosts.map(async ({ session, etcds, all }, index) => {
-    // A host may have got another address since its member was set up.
-    const isByName =
+  const listings = hosts.map(async ({ session, etcds, allEtcds }, index) => {
+    // If no etcd matches, the host's address may have changed. Unless a port is set, its service name
+    // decides.
+    const matchesByName =
       choice.kind === 'none' && (explicitLayout.peerPort ?? explicitLayout.clientPort) === undefined
-    const named = etcds.find(({ serviceName }) => isByName && serviceName === desired.layout.serviceName)
+    const named = etcds.find(({ serviceName }) => matchesByName && serviceName === desired.layout.serviceName)
     const selected = choice.kind === 'found' ? choice.etcds[index] : named
-    const { serviceName, otherServiceDirs, ...locations } = oldDataLocations(desired.layout, selected, all)
-    const listed = await listOldData(session, {
-      serviceName,
-      directories: [...locations.dirs, ...dataDirs],
-    })
+    const { serviceName, otherServiceDirs, dirs } = oldDataLocations(desired.layout, selected, allEtcds)
+    const listed = await listOldData(session, { serviceName, directories: [...dirs, ...dataDirs] })
     const found = listed.map((one) =>
       otherServiceDirs.includes(formerPath(one.path)) ? { ...one, isShared: true as const } : one,
     )
@@ -67,10 +67,10 @@ export const findOldData = async (
 }
 
 /**
- * Returns `found` with the layout of `requested`, except for the service name. Old data may be next to the
- * requested directories, even if the cluster has moved away from them.
+ * Returns `located`, the inputs as adjusted to the running cluster, with the directories of the original
+ * inputs. Old data may be next to those directories, even if the cluster has moved away from them.
  */
-export const withRequestedDirectories = (found: Desired, requested: Desired): Desired => ({
-  ...found,
-  layout: { ...requested.layout, serviceName: found.layout.serviceName },
+export const withRequestedDirectories = (located: Desired, original: Desired): Desired => ({
+  ...located,
+  layout: { ...original.layout, serviceName: located.layout.serviceName },
 })

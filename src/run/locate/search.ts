@@ -58,13 +58,13 @@ export const searchHost = async (
 }
 
 /**
- * Returns the inputs with the peer port of `model`, a member's etcd, and the service name for its lock. The
- * client port comes from the first member's URL in `desired`.
+ * Returns the inputs with the peer port and service name of `sampleEtcd`, one member's etcd that stands for
+ * the whole cluster. The client port comes from the first member's URL in `desired`.
  */
-export const withPortsAndServiceOf = (desired: Desired, model: EtcdCandidate): Desired => {
-  const peerPort = peerPortOf(model)
-  // The lock needs a stable name, and a container's own name changes when it is created again.
-  const serviceName = model.serviceName ?? (peerPort === DEFAULT_PEER_PORT ? 'etcd' : `etcd-${peerPort}`)
+export const withPortsAndServiceOf = (desired: Desired, sampleEtcd: EtcdCandidate): Desired => {
+  const peerPort = peerPortOf(sampleEtcd)
+  // The cluster's lock is named after the service. A container has none, and its own name is not stable.
+  const serviceName = sampleEtcd.serviceName ?? (peerPort === DEFAULT_PEER_PORT ? 'etcd' : `etcd-${peerPort}`)
   return {
     ...desired,
     layout: { ...desired.layout, serviceName },
@@ -73,8 +73,8 @@ export const withPortsAndServiceOf = (desired: Desired, model: EtcdCandidate): D
 }
 
 /**
- * Returns the discovery of a host's member, after checking the files of `etcd` if it is running. For a
- * backup, the client tools must include a binary that verifies snapshots. Throws Failure.
+ * Returns how a host's member runs, and the client tools (binaries and TLS files) that can query it, or the
+ * reason why there are none. For a backup, they must be able to verify snapshots. Throws Failure.
  */
 export const discoverMember = async (
   { inputs: { desired, explicitLayout } }: DiscoveryContext,
@@ -87,10 +87,8 @@ export const discoverMember = async (
     : []
   const discovery = decideDiscovery(member, etcd, explicitLayout, files)
   if (desired.operation !== 'backup') return discovery
-  return {
-    ...discovery,
-    toolsOrReason: await withSnapshotTool(makeSite(session, desired, discovery), discovery),
-  }
+  const toolsOrReason = await withSnapshotTool(makeSite(session, desired, discovery), discovery)
+  return { ...discovery, toolsOrReason }
 }
 
 /**
@@ -117,7 +115,7 @@ export const requireClientTools = (
   { ci, inputs: { desired } }: DiscoveryContext,
   sites: readonly Site[],
 ): void => {
-  const { each, problems } = listOfProblems(
+  const toolProblems = listOfProblems(
     sites.flatMap(({ member, discovery }) =>
       discovery?.process && typeof discovery.toolsOrReason === 'string'
         ? { where: member, what: discovery.toolsOrReason }
@@ -125,9 +123,9 @@ export const requireClientTools = (
     ),
   )
   const needsAll = desired.operation === 'defrag' || isRestartOperation(desired.operation)
-  if (each.length > 0 && (needsAll || !sites.some(canQuery))) {
+  if (toolProblems.each.length > 0 && (needsAll || !sites.some(canQuery))) {
     const what = 'etcd is running, but a binary or certificate to query it is missing'
-    throw failureBeforeAnyChange({ what, next: FIX_LISTED_PROBLEMS, each, problems })
+    throw failureBeforeAnyChange({ what, next: FIX_LISTED_PROBLEMS, ...toolProblems })
   }
-  for (const line of each) ci.warning(`${line}; the other hosts are used`)
+  for (const line of toolProblems.each) ci.warning(`${line}; the other hosts are used`)
 }

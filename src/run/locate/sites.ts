@@ -1,6 +1,6 @@
 /**
- * Builds each member's `Site`: its SSH session with its layout. Outside this directory, only the planners use
- * a layout for the whole cluster.
+ * Builds each member's `Site`: its SSH session with its layout (service name, user and directories). A member
+ * that a search of its host has found also has a `discovery`, which says how it runs and how to query it.
  */
 import { locallyReachableAddress } from '../../cluster/addresses.js'
 import { type Desired, stayingAndLeavingMembers, type Layout, layoutOf } from '../../cluster/desired.js'
@@ -32,29 +32,29 @@ export const withEtcdLogin = (sessions: readonly HostSession[], inputs: Inputs):
 
 /** Returns the site of a session's member. Without a discovery, the layout comes from `desired`. */
 export const makeSite = (session: EtcdSession, desired: Desired, discovery?: DiscoveredMember): Site => {
-  const { member, target, run, hold, openTcp, close, ping, reconnect, login } = session
-  const wanted = layoutOf(desired, { name: member })
+  const { member, target: sshTarget, run, hold, openTcp, close, ping, reconnect, login } = session
+  const inputLayout = layoutOf(desired, { name: member })
   const { detours } = stayingAndLeavingMembers(desired).find(({ name }) => name === member) ?? {}
   return {
     member,
-    target,
+    target: sshTarget,
     run,
     hold,
-    openTcp: takingDetours(openTcp, detours),
+    openTcp: withLocalRoutes(openTcp, detours),
     close,
     ping,
     ...(reconnect && { reconnect }),
     ...(detours && { detours }),
     ...(login && { login }),
-    layout: discovery ? (discovery.layout ?? layoutWithoutFiles(wanted, discovery)) : wanted,
+    layout: discovery ? (discovery.layout ?? layoutWithoutFiles(inputLayout, discovery)) : inputLayout,
     metricsUrl: discovery ? discovery.metricsUrl : metricsUrlAt(desired.etcd.metricsPort),
     ...(discovery && { discovery }),
   }
 }
 
 /** Returns `openTcp` for a host that reaches its own member at another address than the advertised one. */
-const takingDetours = (openTcp: Site['openTcp'], detours: Site['detours']): Site['openTcp'] =>
-  detours ? (address, ...rest) => openTcp(locallyReachableAddress(detours, address), ...rest) : openTcp
+const withLocalRoutes = (openTcp: Site['openTcp'], routes: Site['detours']): Site['openTcp'] =>
+  routes ? (address, ...rest) => openTcp(locallyReachableAddress(routes, address), ...rest) : openTcp
 
 /** A path that cannot exist or be created. */
 const NOWHERE = '/dev/null/none'
@@ -85,10 +85,7 @@ export const makeSites = (
     makeSite({ ...sessions[index]!, member: name }, desired, discoveries[index]),
   )
 
-/**
- * Returns the cluster with a site for each session, trusting the layout in the inputs. Some hosts may lack a
- * session.
- */
+/** Returns a site for each session, trusting the layout in the inputs. Some hosts may lack a session. */
 export const locatedByInputs = (desired: Desired, sessions: readonly HostSession[]): Located => ({
   desired,
   sites: sessions.map((session) => makeSite(session, desired)),
@@ -98,12 +95,12 @@ export const locatedByInputs = (desired: Desired, sessions: readonly HostSession
 export const overSessions = (sites: readonly Site[], sessions: readonly HostSession[]): readonly Site[] =>
   sites.map((site, index) => {
     const { run, hold, openTcp } = sessions[index]!
-    return { ...site, run, hold, openTcp: takingDetours(openTcp, site.detours) }
+    return { ...site, run, hold, openTcp: withLocalRoutes(openTcp, site.detours) }
   })
 
 /**
- * Returns the sites on which a step works. A member gets its new layout if the step sets it up or moves it to
- * that layout, or if such a move was interrupted. Any other member keeps the layout in which it was found.
+ * Returns the sites for one step of a deploy, whose desired state is `target`. A member gets its new layout
+ * if the step sets it up or moves it there, or if such a move was interrupted. Others keep their layout.
  */
 export const sitesForStep = (
   sites: readonly Site[],
@@ -111,15 +108,14 @@ export const sitesForStep = (
 ): readonly Site[] =>
   sites.map((site) => {
     const { member: name } = site
+    // `destination` is what the host has at the paths of the new layout.
     const { unconfirmed, binaries, files } = hostOf(observed, { name }).destination ?? {}
-    const wasInterrupted = unconfirmed && binaries?.etcdctl && files?.serverKey
-    if (wasInterrupted || membersInNewLayout(stages).includes(name)) return makeSite(site, target)
-    const isSetUp = Object.hasOwn(target.adoptedLayouts ?? {}, name) && clientToolsOf(site) === undefined
-    return makeSite(
-      site,
-      target,
-      (isSetUp && discoveryFromLayout(layoutOf(target, { name }))) || site.discovery,
-    )
+    const wasMoveInterrupted = unconfirmed && binaries?.etcdctl && files?.serverKey
+    if (wasMoveInterrupted || membersInNewLayout(stages).includes(name)) return makeSite(site, target)
+    // A host that joins in another tool's layout has no client tools yet, so that layout predicts them.
+    const joinsAdopted = Object.hasOwn(target.adoptedLayouts ?? {}, name) && clientToolsOf(site) === undefined
+    const predicted = joinsAdopted ? discoveryFromLayout(layoutOf(target, { name })) : undefined
+    return makeSite(site, target, predicted ?? site.discovery)
   })
 
 /** A lock that a run takes: that of a service on a host. */
@@ -134,9 +130,7 @@ export interface ServiceLock {
  */
 export const locksToTake = ({ desired: { layout, migrateLayout }, sites }: Located): readonly ServiceLock[] =>
   sites.flatMap((session) => {
-    const names = [
-      session.discovery?.serviceName ?? layout.serviceName,
-      migrateLayout ? layout.serviceName : [],
-    ]
-    return [...new Set(names.flat())].map((serviceName) => ({ session, serviceName }))
+    const currentName = session.discovery?.serviceName ?? layout.serviceName
+    const names = migrateLayout ? [currentName, layout.serviceName] : [currentName]
+    return [...new Set(names)].map((serviceName) => ({ session, serviceName }))
   })

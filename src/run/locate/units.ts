@@ -1,4 +1,4 @@
-/** Reads the unit of the service in the inputs, which is the first step of locating members. */
+/** Reads the systemd unit that the inputs name, which is the first step of locating the members. */
 import type { Desired, Layout } from '../../cluster/desired.js'
 import { tlsFilePaths, overridePaths, toolPath, UNIT_DIR, unitPath } from '../../cluster/paths.js'
 import { missingFilesCommand, type MissingFilesAndUnit, findMissingFiles } from '../../host/files.js'

@@ -93,10 +93,11 @@ const withOpenSnapshot = (
     run.ci.info(`${site.member}: opening the snapshot in a temporary etcd`)
     return withScratchMember(run, site, { path, binaries, skipHash: !snapshot.hasHash }, work)
   }
-  // The user of etcd controls the path to old data, so that is copied first.
+  // Old data (a renamed data directory) is copied too, because etcd's Unix user could swap it for another
+  // file.
   if (snapshot.member === site.member && !snapshot.isOldData) return open(snapshot.path)
-  return withScratchDir(site, async (folder) => {
-    const path = `${folder}/snapshot.db`
+  return withScratchDir(site, async (dir) => {
+    const path = `${dir}/snapshot.db`
     await run.group('Send the snapshot', () => source.copyToHosts([{ session: site, path }]))
     return open(path)
   })
@@ -104,8 +105,7 @@ const withOpenSnapshot = (
 
 /**
  * Compares the snapshot's keys with the cluster's under the prefixes in `restore-keys`. If a line of that
- * input is ambiguous and the snapshot's keys do not decide it, compares nothing and returns questions for the
- * user.
+ * input is ambiguous and the snapshot's keys do not decide it, compares nothing and returns that line.
  */
 const compareRequestedKeys = async (stores: KeyStores, request: RestoreRequest) => {
   const { keys, unclear = [] } = request
@@ -115,7 +115,7 @@ const compareRequestedKeys = async (stores: KeyStores, request: RestoreRequest) 
   const { prefixes, unresolvedLines } = resolvePrefixes(keys, unclear, (prefix) => withKeys.has(prefix))
   const surveys =
     unresolvedLines.length > 0 ? [] : await surveyPrefixes(stores, widestPrefixes(prefixes), request)
-  return { questions: unresolvedLines, surveys }
+  return { unresolvedLines, surveys }
 }
 
 /**
@@ -132,7 +132,7 @@ const planAndWriteKeys = async (
   const { observed } = hosts
   run.ci.info(`${snapshot.name}: ${describeSnapshotContents(contents)}`)
   const stores = { snapshot: keys, cluster: clusterKeys(site, { endpoint: member.clientUrl }) }
-  const { questions, surveys } = await run.group('Compare the keys', () =>
+  const { unresolvedLines, surveys } = await run.group('Compare the keys', () =>
     compareRequestedKeys(stores, desired.restore!),
   )
   const differences = surveys.map(({ prefix, added, missing, different }) => ({
@@ -145,15 +145,11 @@ const planAndWriteKeys = async (
     run.progress.restored = { snapshot, revision: contents.revision, differences, keysWritten }
   }
   onWritten(0)
-  const surveyed = { member: member.name, snapshot, contents, unresolvedLines: questions, surveys }
+  const surveyed = { member: member.name, snapshot, contents, unresolvedLines, surveys }
   const plan = await showPlan(run, observed, planRestoreKeys(desired, observed, surveyed))
   if (desired.mode === 'plan') return
-  const { verify, close } = finalChecks(run, { ...hosts, plan })
-  const context = createApplyContext(run, plan, {
-    ...hosts,
-    rolledBack: [],
-    unchangedState: NOTHING_CHANGED,
-  })
+  const { verify, finish } = finalChecks(run, { ...hosts, plan })
+  const context = createApplyContext(run, plan, { ...hosts, rolledBack: [], unchangedState: NOTHING_CHANGED })
   await applyStages('restore-keys', plan.stages, { ...context, verify, stores, surveys, onWritten })
-  if (doAllMembersServe(desired, observed)) await close()
+  if (doAllMembersServe(desired, observed)) await finish()
 }

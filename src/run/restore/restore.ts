@@ -1,6 +1,7 @@
 /**
  * `restore` and `plan-restore`: observe the hosts, choose the snapshot, verify it in a temporary etcd, make
- * the plan, and apply it.
+ * the plan, and apply it. Each host keeps a record of the restore, so that a later run can continue it. Until
+ * the restore is committed, a failure rolls back to the old cluster. Afterwards it can only be finished.
  */
 import { randomBytes } from 'node:crypto'
 import { applyStages, removeAbandonedFiles } from '../../apply/apply-stages.js'
@@ -70,10 +71,9 @@ import { type RestoreObservation, makeRestoreSource, testSnapshotBeforeRestore }
 export const restore = async (initialRun: Run): Promise<void> => {
   const chooseSource = await prepareSource(initialRun)
   await withCluster(initialRun, async (observe) => {
-    const situation = await readRestoreSituation(
-      await observe(),
-      restoreInputsDigest(initialRun.inputs.desired),
-    )
+    const observation = await observe()
+    const inputsDigest = restoreInputsDigest(initialRun.inputs.desired)
+    const situation = await readRestoreSituation(observation, inputsDigest)
     const record = committedRestore(situation) ?? repeatedRestore(situation)
     return record
       ? continueRestore(withRestoreTarget(situation, record), record)
@@ -87,23 +87,14 @@ export const restore = async (initialRun: Run): Promise<void> => {
  */
 const readRestoreSituation = async (
   observation: Observation,
-  settings: string,
+  inputsDigest: string,
 ): Promise<RestoreObservation> => {
-  const {
-    inputs: { desired },
-    progress,
-  } = observation.run
-  const asked = desired.restore!
-  // A file on the runner may have another path in the next run, or other content at the same path.
-  const from = progress.restored?.snapshot.sha256 ?? JSON.stringify(asked.from)
-  const situation = {
-    ...observation,
-    desired,
-    restoreRequest: asked,
-    restoreFromKey: from,
-    inputsDigest: settings,
-    hostFacts: [],
-  }
+  const { inputs, progress } = observation.run
+  const { desired } = inputs
+  const restoreRequest = desired.restore!
+  // A file on the runner is identified by its hash, because its path or content may differ in the next run.
+  const restoreFromKey = progress.restored?.snapshot.sha256 ?? JSON.stringify(restoreRequest.from)
+  const situation = { ...observation, desired, restoreRequest, restoreFromKey, inputsDigest, hostFacts: [] }
   const refusal = refusalByGuards(desired, observation.observed)
   if (refusal) publishRestorePlan(situation, refusal)
   refuseRestoreOnFindings(situation, unchangeableFindings(situation))
@@ -118,7 +109,7 @@ const readRestoreFactsOfHost = async (
   site: Site,
 ): Promise<RestoreHostFacts> => {
   const { destroyed, restored, hasMemberData } = hostOf(observed, { name: site.member })
-  const [traces, since, destroyedRevision, access] = await Promise.all([
+  const [hostFacts, sinceRestore, destroyedRevision, oldAuthState] = await Promise.all([
     readRestoreHostFacts(site),
     restored &&
       readTimeSinceRestore(site, {
@@ -131,10 +122,10 @@ const readRestoreFactsOfHost = async (
     hasMemberData ? readMemberPages(site).then(authenticationInDatabase, () => undefined) : undefined,
   ])
   return {
-    ...traces,
-    ...(since && { sinceRestore: since }),
+    ...hostFacts,
+    ...(sinceRestore && { sinceRestore }),
     ...(destroyedRevision && { destroyedRevision }),
-    ...(access && { oldAuthState: access }),
+    ...(oldAuthState && { oldAuthState }),
   }
 }
 
@@ -148,14 +139,15 @@ const unchangedStateOfRestore = ({ hostFacts }: RestoreObservation): StateFacts 
       }
 }
 
-/** Prints and returns a plan with its digest, and drops the facts for a replay. Throws if blocked. */
+/** Prints a plan, and returns it with its digest (the hash for `expect-plan`). Throws if it is blocked. */
 const publishRestorePlan = (
   situation: RestoreObservation,
   plan: Plan,
 ): { readonly plan: ReadyPlan; readonly digest: string } => {
+  // Unlike a deploy, a restore reaches its desired state in a single step.
   const target = { ...situation.desired, laterTargets: [], isFinal: true }
   const digest = publishPlan(situation.run, situation.observed, { plan, target, logLines: [] })
-  // The plan depends on the snapshot too, so the facts of the hosts could not replay it.
+  // `etcd-deploy replay` cannot make this plan again without the snapshot, so no facts are recorded for it.
   situation.run.progress.recorded = undefined
   if (plan.kind === 'blocked') throw blockedFailure(plan, unchangedStateOfRestore(situation))
   return { plan, digest }
@@ -168,16 +160,16 @@ const refuseRestoreOnFindings = (situation: RestoreObservation, findings: readon
 
 /**
  * Prints the plan of a restore, and returns it with the digest to record on the hosts. Throws Failure if the
- * plan is blocked, or if `expect-plan` does not approve it. The digest of the interrupted restore `continued`
- * stays valid as long as the settings are the same.
+ * plan is blocked, or if `expect-plan` does not approve it. If this run continues an interrupted restore,
+ * whose record is `resumed`, that restore's digest stays valid as long as the inputs are the same.
  */
-const publishAndCheckApproval = (situation: RestoreObservation, plan: Plan, continued?: SharedRecord) =>
+const publishAndCheckApproval = (situation: RestoreObservation, plan: Plan, resumed?: SharedRecord) =>
   situation.run.group('Plan', () => {
     const { run, observed, desired } = situation
     const { expectPlan } = desired
     const published = publishRestorePlan(situation, plan)
     const isStillApproved =
-      expectPlan === continued?.digest && [undefined, situation.inputsDigest].includes(continued.settings)
+      expectPlan === resumed?.digest && [undefined, situation.inputsDigest].includes(resumed.settings)
     if (!isStillApproved && !approvedPlan(run, observed, { plan: published.plan, target: desired }))
       throw refusedDigestFailure(published.plan, published.digest, desired)
     return Promise.resolve({ ...published, digest: expectPlan || published.digest })
@@ -207,15 +199,16 @@ const continueRestore = async (situation: RestoreObservation, record: RestoreRec
  * Chooses and tests the snapshot, shows the plan and, unless the run only plans, applies the restore from its
  * start. It also takes over from a restore that was interrupted before its commit. Throws Failure.
  */
-const beginRestore = async (seen: RestoreObservation, chooseSource: ChooseSource): Promise<void> => {
-  const { run, sites } = seen
-  refuseRestoreOnFindings(seen, ownershipFindings(seen))
-  refuseRestoreOnFindings(seen, identityFindings(seen))
-  const interrupted = uncommittedRestore(seen)
-  const pinned = interrupted && asksForSameRestore(seen, interrupted) ? interrupted.snapshot : undefined
-  const source = await chooseSource(sites, { ...factsForSnapshotChoice(seen), earlierChoice: pinned })
+const beginRestore = async (initial: RestoreObservation, chooseSource: ChooseSource): Promise<void> => {
+  const { run, sites } = initial
+  refuseRestoreOnFindings(initial, ownershipFindings(initial))
+  refuseRestoreOnFindings(initial, identityFindings(initial))
+  const interrupted = uncommittedRestore(initial)
+  const earlierChoice =
+    interrupted && asksForSameRestore(initial, interrupted) ? interrupted.snapshot : undefined
+  const source = await chooseSource(sites, { ...factsForSnapshotChoice(initial), earlierChoice })
   const token = randomBytes(16).toString('hex')
-  const situation = withRestoreTarget(seen, { version: restoreVersion(seen, source.snapshot), token })
+  const situation = withRestoreTarget(initial, { version: restoreVersion(initial, source.snapshot), token })
   refuseRestoreOnFindings(situation, preflightFindings(situation, source.snapshot, run.startedAt))
   const { members, mode } = situation.desired
   const receivers = sites.slice(0, mode === 'plan' ? 1 : members.length)
@@ -228,11 +221,11 @@ const beginRestore = async (seen: RestoreObservation, chooseSource: ChooseSource
     )
     const record = newRestoreRecord(situation, verified, token)
     recordRestoreForReport(run, record)
-    const continued = interrupted && isSameRestore(interrupted, record) ? interrupted : undefined
+    const resumed = interrupted && isSameRestore(interrupted, record) ? interrupted : undefined
     const { plan, digest } = await publishAndCheckApproval(
       situation,
       planRestore(situation, verified, run.startedAt),
-      continued,
+      resumed,
     )
     if (mode === 'plan') return
     await applyRestore(situation, plan, {
@@ -248,7 +241,7 @@ const factsForSnapshotChoice = (situation: RestoreObservation): SourceContext =>
     ...members.flatMap((member) => [member.address, peerAddressOf(member)]),
     ...hosts.flatMap(etcdsOn).flatMap((etcd) => etcd.addresses),
   ]
-  const inUnits = hosts.flatMap((host) =>
+  const unitPeerUrls = hosts.flatMap((host) =>
     ['initial-advertise-peer-urls', 'listen-peer-urls'].flatMap(
       (flag) => unitSettings(host)?.urls(flag) ?? [],
     ),
@@ -258,7 +251,7 @@ const factsForSnapshotChoice = (situation: RestoreObservation): SourceContext =>
     clusterId: oldClusterId(situation),
     machines: hosts.map(({ machine }) => machine),
     destroyedId: firstDestroyedMember(hosts)?.clusterId,
-    restoredPeers: { peerUrls: members.map(({ peerUrl }) => peerUrl), addresses, unitPeerUrls: inUnits },
+    restoredPeers: { peerUrls: members.map(({ peerUrl }) => peerUrl), addresses, unitPeerUrls },
   }
 }
 
@@ -273,28 +266,25 @@ const isSameRestore = (...records: readonly SharedRecord[]): boolean =>
 const suffixHasMemberId = (suffix: string): boolean => !suffix.startsWith('removed-unknown-')
 
 /**
- * Applies the stages of a restore. A failure before the commit rolls back to the old cluster. Ends with the
- * final checks and any client certificates, unless there are stages but no `verify`. Throws Failure.
+ * Applies the stages of a restore, then runs the final checks and issues any client certificates. Skips both
+ * if the plan has no health check, because it covers only some of the members. Throws Failure.
  */
 const applyRestore = async (
   situation: RestoreObservation,
   plan: ReadyPlan,
-  given: Pick<RestoreState, 'record' | 'source'>,
+  prepared: Pick<RestoreState, 'record' | 'source'>,
 ): Promise<void> => {
   const { desired, observed, sites } = situation
-  const { clusterId: expectClusterId, token } = given.record
+  const { clusterId: expectClusterId, token } = prepared.record
   const run = withDesired(situation.run, { ...desired, health: { ...desired.health, expectClusterId } })
   const state: RestoreState = {
-    ...given,
+    ...prepared,
     hasBegun: uncommittedRestore(situation) !== undefined,
     stateBeforeRestore: (name) => stateBeforeRestore(situation, name, { token, now: run.startedAt }),
   }
   const checks = finalChecks(run, { plan, observed, sites })
-  const base = createApplyContext(run, plan, {
-    ...situation,
-    rolledBack: [],
-    unchangedState: unchangedStateOfRestore(situation),
-  })
+  const unchangedState = unchangedStateOfRestore(situation)
+  const base = createApplyContext(run, plan, { ...situation, rolledBack: [], unchangedState })
   // The restored members have the addresses in `hosts`, whatever the old ones had.
   const context = {
     ...base,
@@ -303,7 +293,7 @@ const applyRestore = async (
     hosts: base.hosts.map((host) => ({ ...host, currentMember: host.member })),
   }
   await signCertificatesInAdvance(run, plan.stages, context)
-  const reversible = plan.stages.filter(({ kind }) => given.source && REVERSIBLE_STAGES.includes(kind))
+  const reversible = plan.stages.filter(({ kind }) => prepared.source && REVERSIBLE_STAGES.includes(kind))
   await applyStages('restore', reversible, context).catch(async (error: unknown) => {
     throw await undoRestore(context, error)
   })
@@ -318,7 +308,7 @@ const applyRestore = async (
   // An interrupted restore leaves its copy of the snapshot behind.
   await removeAbandonedFiles(context)
   if (plan.stages.length > 0 && membersIn(plan.stages, 'verify').length === 0) return
-  await checks.close()
+  await checks.finish()
   await issueClientCertificates(run, sites)
 }
 

@@ -28,8 +28,8 @@ export interface SnapshotToOpen extends Pick<ScratchRequest, 'bumpRevisionBy' | 
     | { readonly machine: string; readonly version: string }
 }
 
-/** An upload slower than this many bytes a second counts as stalled. */
-const MIN_UPLOAD_RATE = 50_000
+/** An upload slower than this counts as stalled. */
+const MIN_BYTES_PER_S = 50_000
 
 /**
  * Runs `work` with a temporary etcd that has the data of a snapshot. Nothing stays on the host, even if the
@@ -41,29 +41,29 @@ export const withScratchMember = async <T>(
   { binaries, ...snapshot }: SnapshotToOpen,
   work: (member: SnapshotServer & Pick<ScratchEtcd, 'tryLogin'>) => Promise<T>,
 ): Promise<T> => {
-  const materials = createFileProvider(run)
-  const pair = await materials.createScratchKeyPair()
-  const open = (toolkit: ClientTools): Promise<T> =>
-    withScratchEtcd(site, { ...snapshot, clientTools: toolkit, tlsPair: pair }, async (etcd) =>
+  const fileProvider = createFileProvider(run)
+  const tlsPair = await fileProvider.createScratchKeyPair()
+  const open = (clientTools: ClientTools): Promise<T> =>
+    withScratchEtcd(site, { ...snapshot, clientTools, tlsPair }, async (etcd) =>
       work({ ...(await examineSnapshotEtcd(site, etcd)), tryLogin: etcd.tryLogin }),
     )
   const { binDir } = site.layout
   if (binaries === 'installed') return open(installedClientTools(site))
   if ('folder' in binaries) return open(unprivilegedTools(binaries.folder))
   const { machine, version } = binaries
-  const { path: archive, ...facts } = await materials.archiveFor(machine, version)
-  const release = { ...facts, archive, binDir, version, timeoutMs: timeForBytes(facts.size, MIN_UPLOAD_RATE) }
-  return withScratchRelease(site, release, (folder) => open(unprivilegedTools(folder)))
+  const { path: archive, ...facts } = await fileProvider.archiveFor(machine, version)
+  const release = { ...facts, archive, binDir, version, timeoutMs: timeForBytes(facts.size, MIN_BYTES_PER_S) }
+  return withScratchRelease(site, release, (dir) => open(unprivilegedTools(dir)))
 }
 
 /** Returns the binaries of a host's member. Throws Failure if they were searched for and not found. */
 const installedClientTools = (site: Site): ClientTools => {
-  const toolkit = site.discovery?.toolsOrReason ?? unprivilegedTools(site.layout.binDir)
-  if (typeof toolkit !== 'string' && toolkit.programs.etcd !== '') return toolkit
+  const toolsOrReason = site.discovery?.toolsOrReason ?? unprivilegedTools(site.layout.binDir)
+  if (typeof toolsOrReason !== 'string' && toolsOrReason.programs.etcd !== '') return toolsOrReason
   throw new Failure({
     what: 'cannot open the snapshot in a temporary etcd',
     where: describeHost(site),
-    why: typeof toolkit === 'string' ? toolkit : 'the etcd binary was not found',
+    why: typeof toolsOrReason === 'string' ? toolsOrReason : 'the etcd binary was not found',
     next: 'set bin-dir to the directory with etcd, etcdctl and etcdutl',
   })
 }

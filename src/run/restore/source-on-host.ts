@@ -1,4 +1,4 @@
-/** Finds the sources of a restore that are on a host, but not in `snapshot-dir`: old data, and any file. */
+/** Finds a restore's source outside `snapshot-dir`: a host's file, or old data (a renamed data directory). */
 import { basename } from 'node:path'
 import { databaseIn, formerPath } from '../../cluster/data/old-data.js'
 import type { ChosenSnapshot, SnapshotFileFacts } from '../../cluster/data/snapshots.js'
@@ -78,15 +78,12 @@ export const findByPath = async (
     })
   }
   if (copies.every(({ facts }) => facts.sha256 === first.facts.sha256)) return first
+  const descriptions = copies.map(({ holder, facts }) => ({
+    where: holder.member,
+    what: `${facts.size} bytes, SHA-256 ${facts.sha256}`,
+  }))
   throw unusableSnapshotFailure(path, {
     why: `${copies.length} hosts have a file there, and these differ`,
     next: `choose one, as in restore-from: ${first.holder.member}:${path}`,
-  }).withFacts({
-    ...listOfProblems(
-      copies.map(({ holder, facts }) => ({
-        where: holder.member,
-        what: `${facts.size} bytes, SHA-256 ${facts.sha256}`,
-      })),
-    ),
-  })
+  }).withFacts(listOfProblems(descriptions))
 }

@@ -1,4 +1,7 @@
-/** Turns `restore-from` into one verified snapshot that can be copied to any host. */
+/**
+ * Turns the input `restore-from` into one verified snapshot that can be copied to any host. It selects a file
+ * on the runner or on a host, a snapshot in `snapshot-dir`, or old data (a renamed data directory).
+ */
 import { withState } from '../../apply/context.js'
 import { makeSnapshotSource } from '../../apply/snapshot-source.js'
 import { parseOldDataDirectory } from '../../cluster/data/old-data.js'
@@ -49,7 +52,7 @@ export interface SourceContext {
   readonly destroyedId?: string | undefined
   /** `uname -m` of each host. */
   readonly machines?: readonly string[]
-  /** Only for a whole restore. */
+  /** The peer URLs and addresses of the cluster to restore. Absent if only some keys are restored. */
   readonly restoredPeers?: RestoredPeers
   /** The snapshot that an earlier run of the same restore chose. */
   readonly earlierChoice?: Pick<ChosenSnapshot, 'name' | 'sha256' | 'member' | 'path'> | undefined
@@ -80,18 +83,8 @@ const requireIntactSnapshot = (
     (isReplaced && { why: 'it is not the file that was saved under this name', next: ANOTHER_COPY })
   if (problem) throw unusableSnapshotFailure(path, problem).withFacts({ where: member || undefined })
   const minor = minorOfDatabase(facts.pages)
-  return {
-    name,
-    member,
-    path,
-    sha256,
-    size,
-    hasHash,
-    minor,
-    release,
-    ...parseSnapshotName(name),
-    ...(isBigEndianSnapshot(facts) && { isBigEndian: true }),
-  }
+  const snapshot = { name, member, path, sha256, size, hasHash, minor, release, ...parseSnapshotName(name) }
+  return { ...snapshot, ...(isBigEndianSnapshot(facts) && { isBigEndian: true }) }
 }
 
 /** etcd reports a database with the other byte order as invalid, which would look like damage. */
@@ -115,9 +108,8 @@ const peerUrlsInSnapshot = ({ pages }: SnapshotFileFacts): readonly string[] =>
   membersInDatabase(pages, '').rows.flatMap(({ peerUrls }) => peerUrls)
 
 /**
- * Chooses the wanted snapshot in `snapshot-dir` on all hosts, verifies it, and returns it as the source of a
- * restore. Throws Failure. A whole restore (`own` has its peer URLs) also refuses a snapshot that may be of
- * the wrong cluster, unless `restore-from` names it.
+ * Chooses the wanted snapshot in `snapshot-dir` on all hosts, and verifies it. Throws Failure, also if the
+ * snapshot for a cluster's restore may be from the wrong cluster and was not selected by its name.
  */
 const sourceInSnapshotDir = async (
   run: Run,
@@ -132,17 +124,16 @@ const sourceInSnapshotDir = async (
   const holder = holderOf(stored)
   const facts = await inspectSnapshot(holder, stored)
   if (restoredPeers && wanted.from.kind !== 'name') {
+    // A snapshot with an unknown cluster ID may belong to a second cluster on the same hosts.
     if (![clusterId, destroyedId].includes(stored.clusterId))
       refuseSnapshotOfNeighbour(stored, peerUrlsInSnapshot(facts), restoredPeers)
-    // The hosts keep their record of a destroy even after another cluster has run there and lost its data.
-    for (const later of wanted.clusterId === ''
-      ? newestSnapshotsOfLaterClusters(files, stored.clusterId)
-      : [])
-      refuseSnapshotOfSuccessor(
-        later,
-        peerUrlsInSnapshot(await inspectSnapshot(holderOf(later), later)),
-        restoredPeers,
-      )
+    // Without a cluster ID, the destroyed cluster's snapshot is chosen. But a successor may have run on these
+    // hosts since, and lost its data. Then the user must choose between the two clusters.
+    const newer = wanted.clusterId === '' ? newestSnapshotsOfLaterClusters(files, stored.clusterId) : []
+    for (const file of newer) {
+      const peerUrls = peerUrlsInSnapshot(await inspectSnapshot(holderOf(file), file))
+      refuseSnapshotOfSuccessor(file, peerUrls, restoredPeers)
+    }
   }
   const snapshot = requireIntactSnapshot(stored, facts, request)
   return makeSnapshotSource(snapshot, () => readStoredSnapshot(holder, snapshot), run.activity, holder)
@@ -169,9 +160,9 @@ const sourceAtHostPath = async (
     ...requireIntactSnapshot({ ...found, release: '', sha256: '' }, facts, { ...request, allowUnhashed }),
     ...found,
   }
-  const mayBePruned = parentOf(snapshot.path) === run.inputs.desired.snapshot.dir
-  const read = () => readStoredSnapshot(holder, snapshot)
-  return makeSnapshotSource(snapshot, read, run.activity, mayBePruned ? holder : undefined)
+  // A backup may delete files in `snapshot-dir`, so such a file must be protected on its host.
+  const protectOn = parentOf(snapshot.path) === run.inputs.desired.snapshot.dir ? holder : undefined
+  return makeSnapshotSource(snapshot, () => readStoredSnapshot(holder, snapshot), run.activity, protectOn)
 }
 
 /**
@@ -217,11 +208,11 @@ const warnAboutChosenSnapshot = (
  */
 const warnOfUnreadHosts = (
   run: Run,
-  { from, gone }: RestoreRequest,
+  { from, gone: lostMembers }: RestoreRequest,
   sessions: readonly HostSession[],
 ): void => {
   const names = run.inputs.desired.members.map(({ name }) => name)
-  const unread = [...names.filter((name) => !sessions.some(({ member }) => member === name)), ...gone]
+  const unread = [...names.filter((name) => !sessions.some(({ member }) => member === name)), ...lostMembers]
   if (['latest', 'time'].includes(from.kind) && unread.length > 0)
     run.ci.warning(`newer snapshots may be on hosts that cannot be read: ${unread.join(', ')}`)
 }
@@ -234,7 +225,8 @@ export const prepareSource = async (run: Run): Promise<ChooseSource> => {
   const { restore: request, health, snapshot: policy } = run.inputs.desired
   if (request === undefined) throw new Error('only a restore has a source')
   const { from } = request
-  // After a restore the hosts have another cluster, whereas the inputs still have the old one's ID.
+  // The inputs `confirm` and `expect-cluster-id` come first: after a restore, the hosts have a new cluster
+  // ID.
   const selectedClusterId = ({ clusterId }: SourceContext) =>
     request.confirm || health.expectClusterId || clusterId
   if (from.kind === 'file') {
@@ -255,14 +247,9 @@ export const prepareSource = async (run: Run): Promise<ChooseSource> => {
           return sourceAtHostPath(locatedRun, request, sessions, earlierChoice ?? from)
         if (from.kind === 'name' && parseOldDataDirectory(from.name) !== '')
           return sourceAtHostPath(locatedRun, request, sessions, earlierChoice ?? { path: from.name })
-        const wanted = earlierChoice ? ({ kind: 'name', name: earlierChoice.name } as const) : from
-        return sourceInSnapshotDir(
-          run,
-          request,
-          sessions,
-          { from: wanted, clusterId, destroyedId, dir: policy.dir },
-          context,
-        )
+        const choice = earlierChoice ? ({ kind: 'name', name: earlierChoice.name } as const) : from
+        const wanted = { from: choice, clusterId, destroyedId, dir: policy.dir }
+        return sourceInSnapshotDir(run, request, sessions, wanted, context)
       }
       if (!earlierChoice) warnOfUnreadHosts(locatedRun, request, sessions)
       const source = await open()

@@ -25,7 +25,7 @@ import type { SnapshotSource } from './source.js'
 
 export type RestoreObservation = Observation &
   RestoreSituation & {
-    /** The `settingsDigest` of the inputs, before any of them is filled in from the hosts. */
+    /** A hash of the inputs, before any of them is filled in from the hosts. */
     readonly inputsDigest: string
   }
 
@@ -51,12 +51,12 @@ export const testSnapshotBeforeRestore = async (
   const binaries = needsRelease(firstHost)
     ? { machine: firstHost.host.machine, version: desired.release.version }
     : 'installed'
-  // etcdutl opens some files whose revision it cannot raise.
-  const bump = revisionBump({ revision: '0', oldRevision: '' })
+  // Some files fail only when etcdutl raises their revision, so the test raises it by a dummy amount.
+  const bumpRevisionBy = revisionBump({ revision: '0', oldRevision: '' })
   return withScratchMember(
     run,
     copy.session,
-    { path: copy.path, binaries, bumpRevisionBy: bump, skipHash: !snapshot.hasHash },
+    { path: copy.path, binaries, bumpRevisionBy, skipHash: !snapshot.hasHash },
     async (scratch) => {
       const { contents } = scratch
       const probes = oldMembersNotInHosts(situation, contents.members).map(async (row) => ({
@@ -85,14 +85,14 @@ const readClientsAndKeyLoss = async (
   scratch: SnapshotServer,
 ): Promise<Pick<VerifiedSnapshot, 'clients' | 'loss' | 'lostKeyCount'>> => {
   const counter = clientCounter()
-  const [countError, compared] = await Promise.all([
+  const [incompleteness, compared] = await Promise.all([
     countSnapshotClients(scratch, situation.desired.release.version, counter).then(
       () => ({}),
       (error: unknown) => ({ incompleteReason: errorClause(error) }),
     ),
     compareKeys(situation, scratch, counter),
   ])
-  return { ...compared, clients: { ...counter.result(), ...countError } }
+  return { ...compared, clients: { ...counter.result(), ...incompleteness } }
 }
 
 /**
@@ -107,30 +107,27 @@ const compareKeys = async (
   const member = desired.members.find((one) => hostOf(observed, one).service.activeState === 'active')
   if (member === undefined) return { loss: [] }
   const { clientUrl } = atCurrentAddress(member, hostOf(observed, member))
-  const loss = await countRestoreLoss(
-    scratch,
-    sites[desired.members.indexOf(member)]!,
-    { endpoint: clientUrl },
-    counter.add,
-  )
+  const site = sites[desired.members.indexOf(member)]!
+  const loss = await countRestoreLoss(scratch, site, { endpoint: clientUrl }, counter.add)
   if (!loss.ok) return { loss: [`its keys could not be compared with those of the cluster: ${loss.reason}`] }
-  const differences = loss.value.prefixes.map(({ prefix, gone, older, back }) => ({
-    prefix,
-    onlyInCluster: gone,
-    changed: older,
-    onlyInSnapshot: back,
+  const differences = loss.value.prefixes.map((counts) => ({
+    prefix: counts.prefix,
+    onlyInCluster: counts.gone,
+    changed: counts.older,
+    onlyInSnapshot: counts.back,
   }))
   run.progress.restored &&= { ...run.progress.restored, differences }
   return { loss: lossLines(loss.value), lostKeyCount: loss.value.gone }
 }
 
+/** Returns what the restore's stages need from the tested snapshot. The first of `copies` exists already. */
 export const makeRestoreSource = async (
   situation: RestoreObservation,
   { snapshot, contents, copyToHosts, protectFromDeletion }: SnapshotSource & VerifiedSnapshot,
   copies: readonly SnapshotCopy[],
 ): Promise<RestoreSource> => {
   const { run, desired } = situation
-  const { session, path } = copies[0]!
+  const { session: site, path } = copies[0]!
   return {
     contents,
     protectFromDeletion,
@@ -140,18 +137,12 @@ export const makeRestoreSource = async (
       if (copies.length > 1) await copyToHosts(copies.slice(1))
       return copies.map((copy) => copy.path)
     },
-    readBumpedContents: (bump, folder) =>
-      withScratchMember(
-        run,
-        session,
-        {
-          path,
-          bumpRevisionBy: bump,
-          binaries: session.discovery ? 'installed' : { folder },
-          skipHash: !snapshot.hasHash,
-        },
-        (scratch) => Promise.resolve(scratch.contents),
-      ),
+    readBumpedContents: (bumpRevisionBy, binDir) => {
+      // A member that another tool installed keeps its own binaries.
+      const binaries = site.discovery ? 'installed' : { folder: binDir }
+      const toOpen = { path, bumpRevisionBy, binaries, skipHash: !snapshot.hasHash } as const
+      return withScratchMember(run, site, toOpen, (scratch) => Promise.resolve(scratch.contents))
+    },
   }
 }
 
@@ -171,11 +162,8 @@ const createTrialCredentials = async (
     members,
     certificates: { ...certificates, mode: 'shared', sans: ['127.0.0.1'] },
   })
-  const pair = await issueForRequest(
-    authority!,
-    { ...request, key, subject: [['CN', 'root']] },
-    { days: 1, now },
-  )
+  const rootRequest = { ...request, key, subject: [['CN', 'root']] } as const
+  const pair = await issueForRequest(authority!, rootRequest, { days: 1, now })
   run.maskSecret(pair.privateKeyPem())
   return () => [ca.certificatePem, pair.certificatePem, pair.privateKeyPem()]
 }
