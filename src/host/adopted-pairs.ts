@@ -1,6 +1,6 @@
 import type { EtcdProcess } from '../cluster/paths.js'
 import { processArguments } from './as-member.js'
-import { putFiles } from './files.js'
+import { putFiles, rootOnlyFile } from './files.js'
 import { runScript } from './run-script.js'
 import { lockFailures, memberStateDir, HOST_DIRS } from './staged-files.js'
 import { sh } from './scripts.js'
@@ -16,9 +16,9 @@ export interface ReplacementPair {
 }
 
 /**
- * Stages new keys and certificates that will replace those of an adopted member, with the same paths, owners
- * and modes. Call it after `stageNext`. The files are checked with the privileges of `etcdProcess`. Throws
- * Failure if a file cannot be replaced safely.
+ * Uploads new keys and certificates that will replace those of a member that another tool installed, with the
+ * same paths, owners and modes. Call it after `stageNext`. The files are checked with the privileges of
+ * `etcdProcess`. Throws Failure if a file cannot be replaced safely.
  */
 export const stageReplacementPairs = async (
   site: Site,
@@ -27,13 +27,7 @@ export const stageReplacementPairs = async (
   roots = HOST_DIRS,
 ): Promise<void> => {
   const stateDir = memberStateDir(site.layout, roots)
-  const file = (name: string, content: string) => ({
-    path: `${stateDir}/next/${name}`,
-    mode: '600',
-    owner: 'root',
-    group: 'root',
-    content,
-  })
+  const file = (name: string, content: string) => rootOnlyFile(`${stateDir}/next/${name}`, content)
   await putFiles(site, [
     ...pairs.flatMap(({ role, privateKeyPem, certificatePem }) => [
       file(`${role}.key`, privateKeyPem()),

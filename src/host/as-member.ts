@@ -1,6 +1,7 @@
 /**
  * Adapts an etcdctl or etcdutl command to the host that runs it, by adding that host's binaries, TLS files
- * and login. For an etcd that another tool installed, the command runs with that process's permissions.
+ * and login. A site has a `discovery` if its host was searched for an etcd that another tool installed. The
+ * command then runs with the permissions of that etcd's process.
  */
 import { urlHost } from '../cluster/addresses.js'
 import { type EtcdLogin, withLoginDialTimeout } from '../cluster/auth/access.js'
@@ -17,10 +18,7 @@ import type { Site } from './site.js'
 
 type ClientFiles = NonNullable<ClientTools['tls']>
 
-/**
- * Returns the arguments with which a script assumes the permissions of an etcd process
- * (sh/lib/member-permissions.sh).
- */
+/** Returns the arguments with which sh/lib/member-permissions.sh assumes an etcd process's permissions. */
 export const processArguments = ({ pid, uid, gid, groups, container }: EtcdProcess): readonly string[] =>
   [pid, uid, gid, groups, container].map(String)
 
@@ -48,18 +46,20 @@ export const tlsPaths = ({ process, tls }: ClientTools): ClientFiles => {
 const EXEC_OR_FALLBACK = 'program=$0; [ -x "$program" ] || program=$1; shift; exec "$program" "$@"'
 
 /**
- * With a release directory (`store`), the host chooses between its binary and the fallback each time the
- * command runs, because a rolling restart or a rollback changes that directory.
+ * Returns the start of a command line that runs a tool. With `preferredBinaries`, the host chooses between
+ * that directory and the fallback at each call, because a rolling restart or a rollback changes the
+ * directory.
  */
 const binaryArgs = ({ programs, preferredBinaries }: ClientTools, tool: Tool): readonly string[] =>
   preferredBinaries
     ? ['sh', '-c', EXEC_OR_FALLBACK, `${preferredBinaries.dir}/${tool}`, preferredBinaries.fallback[tool]]
     : [programs[tool]]
 
-/** Returns undefined if the host was not searched or has no usable client tools. */
+/** Returns the client tools that discovery found. Undefined without a discovery, or if none are usable. */
 export const clientToolsOf = ({ discovery }: Site): ClientTools | undefined =>
   typeof discovery?.toolsOrReason === 'object' ? discovery.toolsOrReason : undefined
 
+/** Returns false if discovery found no client tools, and so has recorded a reason instead. */
 export const canQuery = ({ discovery }: Site): boolean => typeof discovery?.toolsOrReason !== 'string'
 
 /**
@@ -109,9 +109,9 @@ export const restoreRequestedEndpoint = (
 }
 
 /**
- * Rewrites an `etcdctl` or `etcdutl` command line to use a host's own binary. Adds no TLS flags. On a
- * searched host, the command has the member's permissions, and a snapshot must be named snapshot.db. If that
- * host has no client tools, the command prints the reason and exits with 127.
+ * Rewrites an `etcdctl` or `etcdutl` command line to use a host's own binary. Adds no TLS flags. With a
+ * `discovery`, the command has the member's permissions, and a snapshot must be named snapshot.db. If
+ * discovery found no client tools, the command prints the reason and exits with 127.
  */
 export const toolCommand = (
   { layout, discovery, detours }: Site,
@@ -125,6 +125,7 @@ export const toolCommand = (
   const program = binaryArgs(tools, tool)
   const [command, action, file = ''] = args.slice(-3)
   if (command !== 'snapshot') return [...asMemberPrefix(tools), ...program, ...args]
+  // as-member.sh opens an existing snapshot as descriptor 6, and collects a new one from snapshot.db.
   const snapshot = action === 'save' ? 'snapshot.db' : '/proc/self/fd/6'
   return [...asMemberPrefix(tools, parentOf(file)), ...program, ...args.slice(0, -1), snapshot]
 }
@@ -133,19 +134,14 @@ export const toolCommand = (
  * Returns the start of a command line that gives etcdctl the site's login. Empty without one, and for a
  * command that connects to no member or names a user itself.
  */
-const loginPrefix = ({ login }: Site, argv: readonly string[], isVerified: boolean): readonly string[] => {
+const loginPrefix = ({ login }: Site, argv: readonly string[], isPasswordVerified: boolean) => {
   if (!login || !argv[1]?.startsWith('--endpoints=') || argv.some((arg) => arg.startsWith('--user=')))
     return []
-  return withLoginScript(
-    login,
-    isVerified || argv.slice(-2).join(' ') === 'endpoint status' ? 'if-refused' : 'always',
-  )
+  const mayWorkWithoutLogin = isPasswordVerified || argv.slice(-2).join(' ') === 'endpoint status'
+  return withLoginScript(login, mayWorkWithoutLogin ? 'if-refused' : 'always')
 }
 
-/**
- * Returns the start of a command line that logs etcdctl in, with the password on stdin
- * (sh/etcdctl/logged-in.sh).
- */
+/** Returns the start of a command line that logs etcdctl in, with the password on stdin. */
 export const withLoginScript = ({ user }: EtcdLogin, when: 'always' | 'if-refused'): readonly string[] => [
   'sh',
   '-c',

@@ -5,7 +5,6 @@ import type { Site } from './site.js'
 export interface PairToCheck {
   /** Path of etcd on the host, with its etcdctl beside it. */
   readonly etcd: string
-
   /** The CA file that the pair must work with, as PEM. */
   readonly caPem: string
   readonly certificatePem: string
@@ -46,9 +45,6 @@ export const tryKeyAndCertificate = async (
     stdin: Buffer.concat(parts),
     timeoutMs: 60_000,
   })
-  if (code !== 0) {
-    const why = stderr.trim().split('\n').at(-1) || `exit status ${code}`
-    return { kind: 'untried', why }
-  }
+  if (code !== 0) return { kind: 'untried', why: stderr.trim().split('\n').at(-1) || `exit status ${code}` }
   return stdout.trim() === 'accepted' ? { kind: 'accepted' } : { kind: 'refused', output: stderr }
 }

@@ -1,4 +1,7 @@
-/** Work on a member's data directory: forcing a new cluster, reading excerpts, retiring and timing it. */
+/**
+ * Work on a member's data directory: forcing a new cluster from it, reading excerpts of its WAL and database,
+ * renaming it after the member's removal, and measuring the speed of its disk.
+ */
 
 import type { Layout } from '../cluster/desired.js'
 import { parentOf, effectiveWalDir, hasForeignDirectories, walDirFlag } from '../cluster/paths.js'
@@ -17,11 +20,11 @@ export interface ForceNewClusterOptions {
   /** Time limit for each start of the member. */
   readonly timeoutMs: number
   /**
-   * Only for etcd 3.6: whether the member list in the newest raft snapshot is correct or outdated. If set,
-   * the member is not restarted after the forced start, because it must save a new raft snapshot first.
+   * Only for etcd 3.6: whether the member list in the newest raft snapshot is correct (`right`) or outdated.
+   * With either value, the member is not restarted, because 3.6 must save a new raft snapshot first.
    */
   readonly raftSnapshotState?: 'right' | 'old' | undefined
-  /** Bytes to write into the unused space of its newest WAL file, once its data is copied. */
+  /** A record to append to the newest WAL file. It raises the commit index, so no applied entry is lost. */
   readonly commitRecord?: { readonly offset: number; readonly record: Buffer } | undefined
 }
 
@@ -30,8 +33,8 @@ const COPY_MS = 900_000
 
 /**
  * Rebuilds a cluster from one member, which keeps its IDs and data. Stops the member, copies its data, starts
- * it with `--force-new-cluster`, enables it, and restarts it unless `members` is set. The other members must
- * stay down meanwhile. Returns the paths of the copies. Throws Failure.
+ * it with `--force-new-cluster`, enables it, and restarts it unless `raftSnapshotState` is set. The other
+ * members must stay down meanwhile. Returns the paths of the copies. Throws Failure.
  */
 export const forceNewCluster = async (
   site: Site,
@@ -82,7 +85,7 @@ export const forceNewCluster = async (
   return nonEmptyLines(stdout)
 }
 
-/** Stops the member that a cluster is to be rebuilt from, so that its log is complete. Throws Failure. */
+/** Stops the member that a cluster is to be rebuilt from, so that its WAL is complete. Throws Failure. */
 export const stopSurvivor = (site: Site): Promise<unknown> =>
   runScript(site, {
     label: 'stop the member to rebuild from',
@@ -93,14 +96,14 @@ export const stopSurvivor = (site: Site): Promise<unknown> =>
 
 /** Raw excerpts of a member's WAL and database. */
 export interface DataExcerpts {
-  /** The first (`head`) and the last written bytes (`end`) of the newest WAL file. Empty without a WAL. */
+  /** The first and the last written bytes of the newest WAL file. Empty without a WAL. */
   readonly walHead: Buffer
   readonly walTail: Buffer
-  /** The offset of `end` in that file. */
+  /** The offset of `walTail` in that file. */
   readonly walTailOffset: number
   /** IDs of members that have been up, according to the WAL. Empty if etcd 3.6 wrote it. */
   readonly startedMemberIds: readonly string[]
-  /** The JSON of the newest log entries that give a member its peer URLs, in the order of the log. */
+  /** The JSON of the newest WAL entries that give a member its peer URLs, oldest first. */
   readonly peerUrlEntries: readonly string[]
   /** Database pages, in the form that readDatabase parses. */
   readonly databasePages: readonly string[]
@@ -128,7 +131,7 @@ export const readMemberPages = async (
 export const databasePath = ({ dataDir }: Pick<Layout, 'dataDir'>): string => `${dataDir}/member/snap/db`
 
 /**
- * Reads the parts of a member's WAL and database that show its IDs, last log entry and member list. The
+ * Reads the parts of a member's WAL and database that show its IDs, last raft entry and member list. The
  * member may be stopped. Throws Failure.
  */
 export const readDataExcerpts = async (site: Site): Promise<DataExcerpts> => {
@@ -139,15 +142,16 @@ export const readDataExcerpts = async (site: Site): Promise<DataExcerpts> => {
     timeoutMs: 120_000,
     maxBytes: 4 * 1024 * 1024,
   })
-  const [head = '', tail = '', published = '', moves = '', ...database] = stdout.split('\n')
-  const [endOffset, end = ''] = tail.split(' ')
+  const [hexHead = '', tailLine = '', attributeKeys = '', peerUrlLine = '', ...pages] = stdout.split('\n')
+  const [offset, base64Tail = ''] = tailLine.split(' ')
   return {
-    walTailOffset: Number(endOffset),
-    walHead: Buffer.from(head, 'hex'),
-    walTail: Buffer.from(end, 'base64'),
-    startedMemberIds: published.split(' ').flatMap((path) => path.split('/')[3] ?? []),
-    peerUrlEntries: moves.split(' ').filter((entry) => entry !== ''),
-    databasePages: database.filter((line) => line !== ''),
+    walTailOffset: Number(offset),
+    walHead: Buffer.from(hexHead, 'hex'),
+    walTail: Buffer.from(base64Tail, 'base64'),
+    // A member that is up publishes the key /0/members/ID/attributes.
+    startedMemberIds: attributeKeys.split(' ').flatMap((key) => key.split('/')[3] ?? []),
+    peerUrlEntries: peerUrlLine.split(' ').filter((entry) => entry !== ''),
+    databasePages: pages.filter((line) => line !== ''),
   }
 }
 
@@ -202,11 +206,8 @@ export const measureSyncTimes = async (site: Site, markerDir = MARKER_DIR): Prom
   const times = parseSyncTimes(result.stdout)
   if (result.code === 0 && times.length > 0) return times
   const stderr = times.length === 0 ? `${result.stdout}${result.stderr}` : ''
-  throw commandFailure(site, 'cannot measure the speed of its disk', {
-    ...result,
-    stderr,
-    code: result.code || 1,
-  })
+  const failed = { ...result, stderr, code: result.code || 1 }
+  throw commandFailure(site, 'cannot measure the speed of its disk', failed)
 }
 
 /**

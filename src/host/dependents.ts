@@ -11,6 +11,8 @@ export interface UnitState {
   readonly state: string
 }
 
+const serviceArguments = ({ serviceName }: Site['layout']) => [`${STATE_DIR}/${serviceName}`, serviceName]
+
 /**
  * Starts the units that were stopped with etcd, and deletes the host's list of them. Waits up to `timeoutMs`
  * for those among `units`, and returns their states. Also starts those among `units` that an earlier run
@@ -20,16 +22,10 @@ export const resumeDependents = async (
   site: Site,
   { units, timeoutMs }: { readonly units: readonly string[]; readonly timeoutMs: number },
 ): Promise<readonly UnitState[]> => {
-  const label = 'start the units that depend on etcd'
   const { stdout } = await runScript(site, {
-    label,
+    label: 'start the units that depend on etcd',
     script: sh['resume-dependents'],
-    args: [
-      `${STATE_DIR}/${site.layout.serviceName}`,
-      site.layout.serviceName,
-      String(Math.ceil(timeoutMs / 1000)),
-      ...units,
-    ],
+    args: [...serviceArguments(site.layout), String(Math.ceil(timeoutMs / 1000)), ...units],
     timeoutMs: timeoutMs + 30_000,
   })
   return nonEmptyLines(stdout).map((line) => {
@@ -38,12 +34,9 @@ export const resumeDependents = async (
   })
 }
 
-/**
- * Deletes the host's list of the units that were stopped with the etcd service, so that no later run starts
- * them. Throws Failure.
- */
+/** Deletes the list of units that were stopped with etcd, so no later run starts them. Throws Failure. */
 export const forgetDependents = async (site: Site): Promise<void> => {
   const label = 'forget the units that depended on etcd'
-  const args = [`${STATE_DIR}/${site.layout.serviceName}`, site.layout.serviceName]
+  const args = serviceArguments(site.layout)
   await runScript(site, { label, script: sh['forget-dependents'], args, timeoutMs: 30_000 })
 }

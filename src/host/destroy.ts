@@ -1,7 +1,4 @@
-/**
- * The work of `destroy` on a host. A marker file in the state directory outlives the unit, so a later run can
- * resume.
- */
+/** The work of `destroy` on a host. A marker file outlives the unit, so that a later run can resume. */
 import type { MemberPathsState, MemberPaths } from '../cluster/data/destroy.js'
 import type { EtcdCandidate } from '../cluster/observed-host.js'
 import { STATE_DIR, UNIT_DIR } from '../cluster/paths.js'
@@ -32,9 +29,8 @@ const BOOT_TARGETS = ['multi-user.target', 'graphical.target', 'default.target']
  * directories and URLs. Throws Failure.
  */
 export const findDestroyed = async (session: HostSession): Promise<readonly EtcdCandidate[]> => {
-  const label = 'look for destroyed members'
   const { stdout } = await runScript(session, {
-    label,
+    label: 'look for destroyed members',
     script: sh['destroy-markers'],
     args: [STATE_DIR],
     timeoutMs: 30_000,
@@ -52,7 +48,7 @@ export const findDestroyed = async (session: HostSession): Promise<readonly Etcd
   }))
 }
 
-/** The state of a member's service and data, with its unit, log and database not yet decoded. */
+/** The state of a member's service and data, with its unit, WAL and database not yet decoded. */
 export interface ServiceAndDataReply extends Omit<
   MemberPathsState,
   'isOurUnit' | 'clusterId' | 'memberId' | 'members'
@@ -67,17 +63,17 @@ export const inspectServiceAndData = async (
   session: HostSession,
   paths: MemberPaths,
 ): Promise<ServiceAndDataReply> => {
-  const label = `inspect ${paths.serviceName} and its data`
-  const limits = { timeoutMs: 60_000, maxBytes: 4 * 1024 * 1024 } as const
   const { stdout } = await runScript(session, {
-    label,
+    label: `inspect ${paths.serviceName} and its data`,
     script: sh['destroy-inspect'],
     args: destroyScriptArguments(paths),
-    ...limits,
+    timeoutMs: 60_000,
+    maxBytes: 4 * 1024 * 1024,
   })
   const lines = nonEmptyLines(stdout)
   const rawValues = (name: string) =>
     lines.flatMap((line) => (line.startsWith(`${name}\t`) ? line.slice(name.length + 1) : []))
+  const hasRow = (name: string) => rawValues(name).length > 0
   const texts = (name: string) => rawValues(name).map(fromBase64)
   const units = (name: string) =>
     [...new Set(texts(name).flatMap((text) => text.trim().split(' ')))]
@@ -86,14 +82,14 @@ export const inspectServiceAndData = async (
   return {
     unit: texts('unit')[0] ?? '',
     unitText: texts('unit-text')[0] ?? '',
-    isActive: rawValues('active').length > 0,
-    isMoving: rawValues('moving').length > 0,
-    isEnabled: rawValues('enabled').length > 0,
-    isStartBlocked: rawValues('fenced').length > 0,
-    keepsDropIn: rawValues('keeps-drop-in').length > 0,
+    isActive: hasRow('active'),
+    isMoving: hasRow('moving'),
+    isEnabled: hasRow('enabled'),
+    isStartBlocked: hasRow('fenced'),
+    keepsDropIn: hasRow('keeps-drop-in'),
     wantedBy: units('wanted'),
     dependents: texts('dependent'),
-    hasOurFiles: rawValues('ours').length > 0,
+    hasOurFiles: hasRow('ours'),
     data: texts('data'),
     oldData: texts('aside'),
     unrenamable: texts('fixed'),
@@ -129,8 +125,7 @@ export interface Disposal {
 
 /**
  * Renames a stopped member's data to `member.removed-CLUSTER-TIME`. With `delete`, it then deletes all old
- * data of that cluster. Moves our unit and drop-ins away, and cleans up after unfinished runs. Throws
- * Failure.
+ * data of that cluster. Removes our unit and drop-ins, and cleans up after unfinished runs. Throws Failure.
  */
 export const disposeOfData = async (
   session: HostSession,
@@ -144,10 +139,7 @@ export const disposeOfData = async (
     args,
     timeoutMs: TIMEOUT_MS,
     failures: {
-      21: {
-        why: `a process uses ${paths.dataDir} again`,
-        ...retryAfter('stop whatever starts etcd there'),
-      },
+      21: { why: `a process uses ${paths.dataDir} again`, ...retryAfter('stop whatever starts etcd there') },
     },
   })
 }

@@ -10,7 +10,7 @@ import { siteDataDir, type Site, socketOnHost } from './site.js'
 /** The slowest read rate that the timeout allows for: a file of tiny keys on a busy host. */
 const MIN_BYTES_PER_SECOND = 512 * 1024
 
-/** The script prints no longer lines. */
+/** No line of key-sizes.sh is longer than this. */
 const MAX_LINE_LENGTH = 8192
 
 /**
@@ -39,9 +39,7 @@ export const streamKeySizes = async (
     timeoutMs: timeForBytes(dbSize, MIN_BYTES_PER_SECOND),
   })
   if (result.code === 0) return
-  throw commandFailure(site, 'could not read the database', result, {
-    22: { why: 'the file is damaged' },
-  })
+  throw commandFailure(site, 'could not read the database', result, { 22: { why: 'the file is damaged' } })
 }
 
 const READ_MS = 15_000

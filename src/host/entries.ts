@@ -1,7 +1,4 @@
-/**
- * Reads and creates the files and directories of an adopted cluster's layout, some of which etcd's user may
- * own.
- */
+/** Reads and creates files and directories at paths that another tool chose, which etcd's user may own. */
 import type { PathFact, PathQuery } from '../cluster/facts/paths.js'
 import { RETRY } from '../failure.js'
 import type { HostSession } from '../ssh/host-session.js'
@@ -27,6 +24,7 @@ export const describePaths = async (
   const lines = stdout.split('\n')
   return queries.flatMap(({ path }, index) => {
     const [mode = '', owner = '', group = '', content] = lines[index]?.split('\t') ?? []
+    // The script prints no mode for a path that leads through a symlink which a non-root user controls.
     const isUnsafe = !/^[0-7]{1,4}$/.test(mode)
     return mode === 'missing' ? [] : { path, mode, owner, group, isUnsafe, content: fromBase64(content) }
   })
@@ -54,9 +52,7 @@ export const putEntries = async (session: HostSession, entries: readonly EntryTo
       args: [kind, path, mode, owner, group, kind === 'program' ? entry.source : String(stdin.length)],
       ...(kind === 'file' && { stdin }),
       timeoutMs: 60_000,
-      failures: {
-        24: { why: 'the transfer was cut off', ...RETRY },
-      },
+      failures: { 24: { why: 'the transfer was cut off', ...RETRY } },
     })
   }
 }

@@ -5,6 +5,7 @@ import type { NextStep, AdvisedRun } from '../failure.js'
 import type { CommandResult } from '../ssh/host-session.js'
 import { formatDuration } from '../time/format.js'
 import { commandOnHost, passwordLine, restoreRequestedEndpoint } from './as-member.js'
+import { type Rows, rowsByKey } from './rows.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
@@ -167,17 +168,13 @@ export const batchArguments = (
   })
 
 /** Picks the rows that sh/lib/etcdctl-batch.sh printed out of a script's output. */
-export const batchRows = (stdout: string): readonly (readonly string[])[] =>
-  stdout
-    .split('\n')
-    .filter((line) => line.startsWith('etcdctl\t'))
-    .map((line) => line.split('\t').slice(1))
+export const batchRows = (stdout: string): Rows => rowsByKey(stdout)('etcdctl')
 
 /** Decodes the rows of a batch into one result for each command that ran, in order. */
 export const batchResults = (
   site: Site,
   commands: readonly TimedCommand[],
-  rows: readonly (readonly string[])[],
+  rows: Rows,
 ): readonly CommandResult[] =>
   rows.map(([code, stdout, stderr], index) => {
     const json = restoreRequestedEndpoint(site, commands[index]?.argv ?? [], fromBase64(stdout))

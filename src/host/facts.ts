@@ -1,3 +1,4 @@
+/** Gathers the facts of a member's host: its service, process, files, directories and other etcds. */
 import type { ChecksumChanges } from '../cluster/facts/file-changes.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { bootstrapMarkerPath, UNIT_DIR } from '../cluster/paths.js'
@@ -86,14 +87,7 @@ export const readFacts = async (
     requiredRows: REQUIRED_ROWS,
   })
   const trip = { sentMs, receivedMs: now() }
-  const host = parseFacts({
-    member: site.member,
-    layout,
-    tempDir: TEMP_DIR,
-    snapshotDir,
-    trip,
-    text: stdout,
-  })
+  const host = parseFacts({ member: site.member, layout, tempDir: TEMP_DIR, snapshotDir, trip, text: stdout })
   // Without a complete search, a host without data would look blank and might get a second etcd.
   if (host.unsearched && !host.hasMemberData) throw incompleteSearchFailure(site, host.unsearched)
   return {

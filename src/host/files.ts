@@ -1,3 +1,4 @@
+/** Creates and removes a member's files, unit, directories, marker files and service user on its host. */
 import { shell } from '../advised-command.js'
 import {
   parentOf,
@@ -12,6 +13,7 @@ import {
 import { Failure, RETRY, retryAfter } from '../failure.js'
 import type { Command, HostSession } from '../ssh/host-session.js'
 import { nonEmptyLines, fromBase64 } from './etcdctl.js'
+import { rowsByKey } from './rows.js'
 import { describeHost, commandFailure, runScript } from './run-script.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
@@ -26,6 +28,10 @@ export interface FileToPut {
   readonly group: string
   readonly content: string | Uint8Array
 }
+
+const ROOT_ONLY = { mode: '600', owner: 'root', group: 'root' }
+
+export const rootOnlyFile = (path: string, content: string): FileToPut => ({ path, content, ...ROOT_ONLY })
 
 const OLD_FILES_KEPT = 'the old files are untouched'
 
@@ -90,22 +96,13 @@ export const correctKeyAndEnableService = async (site: Site): Promise<void> => {
 }
 
 /**
- * Creates the layout's directories, and returns a line for each change. If missing, `bin-dir` and `ca-dir`
- * get mode 0755 and owner root. `data-dir` and `wal-dir` get 0700 and the service user, who must exist and be
+ * Creates a member's directories, and returns a line for each change. If missing, `bin-dir` and `ca-dir` get
+ * mode 0755 and owner root. `data-dir` and `wal-dir` get 0700 and the service user, who must exist and be
  * able to reach them. An adopted member gets only `bin-dir` and its drop-in directory. Throws Failure.
  */
 export const ensureDirectories = async (site: Site): Promise<readonly string[]> => {
-  const {
-    binDir,
-    caDir,
-    dataDir,
-    walDir,
-    serviceUser,
-    serviceName,
-    adopted,
-    inheritsDirectories,
-    isLogInWalDir,
-  } = site.layout
+  const { binDir, caDir, dataDir, walDir, serviceUser, serviceName } = site.layout
+  const { adopted, inheritsDirectories, isLogInWalDir } = site.layout
   // Another tool's directories stay as they are.
   const rootDirs = [binDir, adopted ? parentOf(overridePaths({ serviceName }).dropIn) : caDir]
   const dataDirs = (adopted ? [] : [dataDir, walDir])
@@ -169,7 +166,7 @@ const writeMarker = async (session: HostSession, path: string, text: string): Pr
     args: [directory],
     timeoutMs: 15_000,
   })
-  await putFiles(session, [{ path, mode: '600', owner: 'root', group: 'root', content: text }])
+  await putFiles(session, [rootOnlyFile(path, text)])
 }
 
 const removeMarker = async (session: HostSession, path: string): Promise<void> => {
@@ -202,10 +199,10 @@ export const findMissingFiles = async (
   query: Command,
 ): Promise<MissingFilesAndUnit> => {
   const { stdout } = await runScript(session, query)
-  const rows = stdout.split('\n').map((line) => line.split('\t'))
+  const rowsOf = rowsByKey(stdout)
   return {
-    missing: rows.flatMap(([key, path]) => (key === 'missing' && path ? [path] : [])),
-    unit: fromBase64(rows.find(([key]) => key === 'unit')?.[1]),
+    missing: rowsOf('missing').flatMap(([path]) => path || []),
+    unit: fromBase64(rowsOf('unit')[0]?.[0]),
   }
 }
 
@@ -273,10 +270,7 @@ export const ensureUser = async (session: HostSession, user: string): Promise<bo
     timeoutMs: 30_000,
     what: `cannot create the system user ${user}`,
     failures: {
-      21: {
-        why: 'the host has neither useradd nor adduser',
-        ...retryAfter(`create the user ${user}`),
-      },
+      21: { why: 'the host has neither useradd nor adduser', ...retryAfter(`create the user ${user}`) },
     },
   })
   return stdout.includes('made')

@@ -1,3 +1,4 @@
+/** Finds the etcds that other tools have installed on a host, and reads their units and files. */
 import type { CheckedFile, EtcdCandidate, DiscoveredService, FileToCheck } from '../cluster/observed-host.js'
 import { type EtcdProcess, UNIT_DIR } from '../cluster/paths.js'
 import { Failure, retryAfter } from '../failure.js'
@@ -6,6 +7,7 @@ import { processArguments } from './as-member.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { cgroupOwner, parseEtcds, parseEtcdVariables } from './parse-etcds.js'
 import { parseEnvironment } from './parse-facts.js'
+import { rowsByKey } from './rows.js'
 import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 
@@ -45,15 +47,6 @@ export const findEtcds = async (session: HostSession): Promise<readonly EtcdCand
 }
 
 /**
- * Splits a script's output into tab-separated rows. Returns a function that gives the rows whose first field
- * is `key`, without that field.
- */
-const rowsByKey = (text: string) => {
-  const rows = text.split('\n').map((line) => line.split('\t'))
-  return (key: string) => rows.filter(([first]) => first === key).map((row) => row.slice(1))
-}
-
-/**
  * Parses the output of sh/inspect/find-etcds.sh into a host's running and stopped etcds. A running etcd may
  * be listed a second time, for its unit or static pod manifest.
  */
@@ -88,7 +81,7 @@ const ownedByContainer = (name: string) => ({
 const parseRunning = (row: readonly string[], rootCgroup: string): readonly EtcdCandidate[] => {
   const [pid, uid, gid, groups = '', kind, network, cgroup, program, argv, ...texts] = row
   if (!cgroup || !argv || ![pid, uid, gid].every((id) => /^\d{1,10}$/.test(id ?? ''))) return []
-  const [variables = '', folder = '', dataDir = '', path = '', lines = ''] = texts.map(fromBase64)
+  const [variables = '', cwd = '', dataDir = '', path = '', lines = ''] = texts.map(fromBase64)
   const { unit, container = unit } = cgroupOwner(fromBase64(cgroup), rootCgroup)
   const isService = kind === 'service'
   return [
@@ -96,7 +89,7 @@ const parseRunning = (row: readonly string[], rootCgroup: string): readonly Etcd
       ...(isService ? ownedByUnit(unit) : ownedByContainer(container)),
       argv: decodeArgv(argv),
       variables: parseEtcdVariables(variables),
-      folder,
+      folder: cwd,
       ...(path !== '' && { config: { path, lines } }),
       running: {
         process: {
@@ -154,9 +147,8 @@ export const readService = async (
   session: HostSession,
   serviceName: string,
 ): Promise<DiscoveredService | undefined> => {
-  const label = `read the unit of ${serviceName}`
   const { stdout } = await runScript(session, {
-    label,
+    label: `read the unit of ${serviceName}`,
     script: sh['read-service'],
     args: [serviceName, UNIT_DIR],
     ...LIMITS,

@@ -1,6 +1,10 @@
-/** Stores a member's health before its restart in a marker file, so that a later run can compare with it. */
+/**
+ * Stores a member's health before its restart in a marker file, so that a later run can compare with it. The
+ * row `excused` has the errors that existed already, and the row `open` the endpoints that were reachable.
+ */
 import { STATE_DIR } from '../cluster/paths.js'
 import type { HealthBaseline } from '../cluster/roll/restarts.js'
+import { rowsByKey } from './rows.js'
 import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
@@ -19,8 +23,7 @@ const runBaselineScript = (site: Site, action: 'read' | 'write' | 'delete', stdi
 /** Returns undefined if the host has no marker file. Throws Failure. */
 export const loadBaseline = async (site: Site): Promise<HealthBaseline | undefined> => {
   const { stdout } = await runBaselineScript(site, 'read')
-  const rows = stdout.split('\n').map((line) => line.split('\t'))
-  const values = (key: string): readonly string[] => rows.find(([first]) => first === key)?.slice(1) ?? []
+  const values = (key: string): readonly string[] => rowsByKey(stdout)(key)[0] ?? []
   return stdout === '' ? undefined : { knownErrors: values('excused'), openEndpoints: values('open') }
 }
 

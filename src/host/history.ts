@@ -1,7 +1,4 @@
-/**
- * Reads the marker files that `destroy` and `restore` have left in the state directory. Damaged files are
- * ignored.
- */
+/** Reads the marker files that earlier runs have left in the state directory. Ignores damaged files. */
 import type { DestroyedFact, HostHistory } from '../cluster/data/history.js'
 import { oldDataTime } from '../cluster/data/old-data.js'
 import {
@@ -15,6 +12,7 @@ import type { HostObserved } from '../cluster/observed-host.js'
 import { STATE_DIR } from '../cluster/paths.js'
 import type { HostSession } from '../ssh/host-session.js'
 import { fromBase64, nonEmptyLines } from './etcdctl.js'
+import type { RowsOf } from './rows.js'
 import { runScript } from './run-script.js'
 import { tryParseRestoreRecord } from './restore.js'
 import { sh } from './scripts.js'
@@ -43,14 +41,12 @@ const toUnfinishedRestore = (record: RestoreRecord): UnfinishedRestore => {
   return { phase, clusterId, oldClusterId, members, suffix, wasRunning }
 }
 
-type Rows = readonly (readonly string[])[]
-
 /**
  * Parses the rows of sh/facts/history.sh into what earlier runs have left on a host: destroyed members, a
  * finished or unfinished restore, old data directories, and logins that were not verified.
  */
-export const parseHostHistory = (serviceName: string, all: (key: string) => Rows): HostHistory => {
-  const destroyedMembers = all('destroyed').flatMap(([encoded, unit]): readonly DestroyedFact[] => {
+export const parseHostHistory = (serviceName: string, rowsOf: RowsOf): HostHistory => {
+  const destroyedMembers = rowsOf('destroyed').flatMap(([encoded, unit]): readonly DestroyedFact[] => {
     const json = fromBase64(encoded)
     const [name, dataDir] = [jsonStringField(json, 'serviceName'), jsonStringField(json, 'dataDir')]
     return markerClusterId(json)
@@ -59,15 +55,15 @@ export const parseHostHistory = (serviceName: string, all: (key: string) => Rows
   })
   const destroyed = destroyedMembers.find((member) => member.serviceName === serviceName)
   const destroyedOthers = destroyedMembers.filter((member) => member !== destroyed)
-  const restoredJson = fromBase64(all('restored')[0]?.[0])
-  const unfinished = tryParseRestoreRecord(fromBase64(all('restoring')[0]?.[0]))
-  const oldData = all('aside').flatMap(([path = '']) => (oldDataTime(path) === '' ? [] : path))
-  const unprovenSwitch = /^[0-9a-f]{1,16}$/m.exec(fromBase64(all('switched')[0]?.[0]))?.[0]
+  const restoredJson = fromBase64(rowsOf('restored')[0]?.[0])
+  const unfinished = tryParseRestoreRecord(fromBase64(rowsOf('restoring')[0]?.[0]))
+  const oldData = rowsOf('aside').flatMap(([path = '']) => (oldDataTime(path) === '' ? [] : path))
+  const unverifiedAuthClusterId = /^[0-9a-f]{1,16}$/m.exec(fromBase64(rowsOf('switched')[0]?.[0]))?.[0]
   return {
-    ...(unprovenSwitch && { unverifiedAuthClusterId: unprovenSwitch }),
-    ...(all('users').length > 0 && { hasUnverifiedUsers: true as const }),
+    ...(unverifiedAuthClusterId && { unverifiedAuthClusterId }),
+    ...(rowsOf('users').length > 0 && { hasUnverifiedUsers: true as const }),
     ...(unfinished && { unfinishedRestore: toUnfinishedRestore(unfinished) }),
-    ...(all('newdata').length > 0 && { hasNewData: true as const }),
+    ...(rowsOf('newdata').length > 0 && { hasNewData: true as const }),
     ...(oldData.length > 0 && { oldData }),
     ...(destroyed && { destroyed }),
     ...(destroyedOthers.length > 0 && { destroyedOthers }),
@@ -82,16 +78,14 @@ export const parseHostHistory = (serviceName: string, all: (key: string) => Rows
 
 /**
  * Reads the evidence for the last revision of the former cluster `clusterId`: the highest revision that
- * `destroy` or `restore` has recorded for the service, and raw database pages of the old data. Throws
- * Failure.
+ * `destroy` or `restore` has recorded for the service, and database pages of the old data. Throws Failure.
  */
 export const readOldRevisionSources = async (
   session: HostSession,
   { serviceName, dataDir, clusterId }: Omit<DestroyedFact, 'unitText'>,
 ): Promise<{ readonly recorded: string; readonly pages: readonly string[] }> => {
-  const label = 'read the revision of the old data'
   const { stdout } = await runScript(session, {
-    label,
+    label: 'read the revision of the old data',
     script: sh['last-revision'],
     args: [`${STATE_DIR}/${serviceName}`, dataDir, clusterId],
     timeoutMs: 60_000,
@@ -127,9 +121,9 @@ export const readTimeSinceRestore = async (
 }
 
 /**
- * Treats the service as absent if its unit is a package's unit that our unit overrode until `destroy` removed
- * ours. The package's unit must have no data, and destroy's drop-in must keep it from starting. The package
- * no longer managed the cluster, so our next unit may override its unit again.
+ * Treats the service as absent if only a package's unit is left. That happens when `destroy` removes our
+ * unit, which had overridden the package's. The package's unit must have no data, and destroy's drop-in must
+ * block its start. It did not run the cluster, so our next unit may override it again.
  */
 export const withoutLeftoverUnit = (host: HostObserved): HostObserved => {
   const { destroyed, service, process, otherStoppedEtcds = [] } = host

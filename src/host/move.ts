@@ -3,7 +3,7 @@ import { shell } from '../advised-command.js'
 import type { DirectoryMove } from '../cluster/paths.js'
 import { fileTimestamp, formatDuration } from '../time/format.js'
 import { nonEmptyLines } from './etcdctl.js'
-import { putFiles } from './files.js'
+import { putFiles, rootOnlyFile } from './files.js'
 import { runScript } from './run-script.js'
 import { armRollbackTimer } from './rollback-timer.js'
 import { lockFailures, rollbackUnitName, memberStateDir, HOST_DIRS, stageNext } from './staged-files.js'
@@ -36,16 +36,14 @@ const timeForMove = ({ copyMs, startMs }: MoveLimits): number => STOP_MS + copyM
 /**
  * Stops a member, moves its data or WAL, and starts it with the new unit. A directory that goes to another
  * disk is copied, and the original is renamed. Returns the paths of these originals. Throws Failure. Even
- * after a failure, the host keeps or rolls back the move by itself; `settleMove` reports which.
+ * after a failure, the host keeps or rolls back the move by itself; `finishOrRollBackMove` reports which.
  */
 export const moveData = async (site: Site, move: DataMove, roots = HOST_DIRS): Promise<readonly string[]> => {
   const { serviceName, serviceUser } = site.layout
   const stateDir = memberStateDir(site.layout, roots)
   const content = `${serviceUser}\n${fileTimestamp(move.at)}\n`
   await stageNext(site, { unit: move.unit }, roots)
-  await putFiles(site, [
-    { path: `${stateDir}/next/moves`, mode: '600', owner: 'root', group: 'root', content },
-  ])
+  await putFiles(site, [rootOnlyFile(`${stateDir}/next/moves`, content)])
   await armRollbackTimer(site, Math.ceil((timeForMove(move) + TIMER_SLACK_MS) / 1000), roots)
   const seconds = String(Math.ceil(move.startMs / 1000))
   const next = `see the last lines of its journal (${shell`journalctl -u ${serviceName}`}) in the log and fix the reported error`

@@ -9,6 +9,7 @@ import { STATE_DIR, tlsFilePaths, unitPath } from '../cluster/paths.js'
 import type { Command, HostSession, HeldCommand } from '../ssh/host-session.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { parseEnvironment } from './parse-facts.js'
+import { rowsByKey } from './rows.js'
 import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
@@ -69,9 +70,8 @@ export const holdProbeListener = (
  * first. Throws Failure.
  */
 export const resolveOwnAddresses = async (session: HostSession, name: string): Promise<readonly string[]> => {
-  const label = `look up ${name}`
   const { stdout } = await runScript(session, {
-    label,
+    label: `look up ${name}`,
     script: sh['addresses-of-name'],
     args: [name],
     timeoutMs: 30_000,
@@ -84,12 +84,7 @@ export const resolveOwnAddresses = async (session: HostSession, name: string): P
  * host without `ip`. Throws Failure.
  */
 export const readRoutes = async (session: HostSession, peers: readonly string[]): Promise<HostNetwork> => {
-  const command = {
-    label: 'read its routes',
-    script: sh.routes,
-    args: peers,
-    timeoutMs: 10_000,
-  }
+  const command = { label: 'read its routes', script: sh.routes, args: peers, timeoutMs: 10_000 }
   const rows = (await runScript(session, command)).stdout.split('\n').map((line) => line.split(' '))
   return {
     member: session.member,
@@ -178,15 +173,18 @@ export const readRunningFacts = async (site: Site): Promise<RunningFacts> => {
   return parseRunningFacts(site, stdout)
 }
 
-/** The lock file and the turn marker, which show other runs on a host. An absent path is not read. */
+/**
+ * The files that show other runs on a host: the lock, and the marker file that exists while a rolling
+ * operation has not finished with this member (`turn`). An absent path is not read.
+ */
 export interface RunFiles {
   readonly lock?: string
   readonly turn?: string
 }
 
 /**
- * Like `readRunningFacts`, but the same command also prints the host signals. `paths` are the settings to
- * assume where the member's process does not show them.
+ * Like `readRunningFacts`, but `stdout` also has the host's health readings, such as recent restarts and free
+ * disk space. `paths` are the settings to assume where the member's process does not show them.
  */
 export const queryHostSignals = async (
   site: Site,
@@ -216,20 +214,18 @@ const runningFactsCommand = ({ layout }: Site, script: string, more: readonly st
 }
 
 const parseRunningFacts = (site: Site, stdout: string): RunningFacts => {
-  const rows = stdout.split('\n').map((line) => line.split('\t'))
-  const first = (key: string): string | undefined => rows.find(([name]) => name === key)?.[1]
+  const rowsOf = rowsByKey(stdout)
+  const first = (key: string): string | undefined => rowsOf(key)[0]?.[0]
   const [argv, timer, startTime] = [first('process'), first('switched'), Number(first('born'))]
-  const sockets = rows.flatMap(
-    ([key, hex = '']) => (key === 'socket' && decodeSocket(hex, first('machine'))) || [],
-  )
+  const sockets = rowsOf('socket').flatMap(([hex = '']) => decodeSocket(hex, first('machine')) ?? [])
   return {
     member: site.member,
     ...(argv ? { process: { argv: decodeArgv(argv) } } : {}),
-    environment: parseEnvironment(rows.filter(([key]) => key === 'env').map((row) => row.slice(1))),
+    environment: parseEnvironment(rowsOf('env')),
     ...(startTime > 0 && { startedAt: new Date(startTime * 1000) }),
     ...(sockets.length > 0 && { sockets }),
-    isUnconfined: rows.some(([key]) => key === 'unconfined'),
-    isRestoring: rows.some(([key]) => key === 'restoring'),
+    isUnconfined: rowsOf('unconfined').length > 0,
+    isRestoring: rowsOf('restoring').length > 0,
     ...((timer === 'runs' || timer === 'gone') && { authRollbackTimer: timer }),
     unitHeading: first('heading') ?? '',
     pems: { certificate: fromBase64(first('certificate')), ca: fromBase64(first('ca')) },

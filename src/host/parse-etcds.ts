@@ -1,4 +1,11 @@
-/** Parses the search of a host for other etcds: running ("foreign") and stopped ("dormant") ones. */
+/**
+ * Parses the search of a host for other etcds (sh/facts/etcds.sh). The script prints these rows:
+ * - `foreign PID CGROUP ARGV`: a running etcd. `first CGROUP` is the cgroup of PID 1.
+ * - `dormant NAME FILE TEXT`: a unit that starts etcd, whether it runs or not. `unit-show` has its state.
+ * - `manifest PATH FLAGS`: a static pod. `container ID NAME FLAGS`: a stopped container.
+ * - `start KEY VARIABLES WORKING-DIRECTORY`, `config KEY PATH LINES`, `holds KEY DATA-DIRECTORY`: details of
+ *   the etcd whose PID, unit, path or container ID is KEY.
+ */
 
 import { parseEnvironmentFile } from '../cluster/facts/environment-file.js'
 import {
@@ -10,7 +17,8 @@ import {
 } from '../cluster/facts/etcds.js'
 import { SCRATCH_DIR_PREFIX, UNIT_HEADING } from '../cluster/paths.js'
 import { splitOnce, trimMatching } from '../text.js'
-import { decodeArgv, fromBase64 } from './etcdctl.js'
+import { decodeArgv, fromBase64, nonEmptyLines } from './etcdctl.js'
+import type { Rows, RowsOf } from './rows.js'
 
 /** The unit or container that a process belongs to. */
 export interface CgroupOwner {
@@ -21,9 +29,10 @@ export interface CgroupOwner {
 }
 
 /** Names of the cgroups that container engines, the kubelet, lxc and systemd-nspawn create. */
-const CONTAINER =
+const CONTAINER_CGROUP =
   /^(?:(?:docker|crio|cri-containerd|libpod|nerdctl)-.+\.scope|docker|containerd|lxc(?:\.payload)?(?:\..+)?|kubepods.*|libpod_parent|machine\.slice|machine-.+\.scope|systemd-nspawn@.+\.service)$/
-const ENGINE = /^(?:docker|containerd|crio|lxc$|libpod_parent|machine\.slice|kubepods)/
+/** Matches cgroups that are named after an engine, or that contain all of its containers. */
+const ENGINE_CGROUP = /^(?:docker|containerd|crio|lxc$|libpod_parent|machine\.slice|kubepods)/
 
 /**
  * Finds the unit or container of a process from its `/proc/PID/cgroup` (cgroup v1 or v2). `root` is that file
@@ -36,7 +45,7 @@ export const cgroupOwner = (cgroup: string, root = ''): CgroupOwner => {
   const parts = (path.startsWith(`${base}/`) ? path.slice(base.length) : path)
     .split('/')
     .filter((part) => part !== '')
-  const containerIndex = parts.findIndex((part) => CONTAINER.test(part))
+  const containerIndex = parts.findIndex((part) => CONTAINER_CGROUP.test(part))
   if (containerIndex >= 0) return { unit: '', container: containerName(parts.slice(containerIndex)) }
   return { unit: parts.findLast((part) => /\.(?:service|scope)$/.test(part)) ?? '' }
 }
@@ -47,8 +56,8 @@ export const cgroupOwner = (cgroup: string, root = ''): CgroupOwner => {
  */
 const containerName = (parts: readonly string[]): string => {
   if (parts[0]?.startsWith('kubepods')) return `kubepods/${parts.at(-1)}`
-  const named = parts.find((part) => CONTAINER.test(part) && !ENGINE.test(part))
-  const scope = parts.find((part) => /\.(?:scope|service)$/.test(part) && CONTAINER.test(part))
+  const named = parts.find((part) => CONTAINER_CGROUP.test(part) && !ENGINE_CGROUP.test(part))
+  const scope = parts.find((part) => /\.(?:scope|service)$/.test(part) && CONTAINER_CGROUP.test(part))
   return scope ?? named ?? parts.slice(0, 2).join('/')
 }
 
@@ -68,60 +77,53 @@ const cgroupPath = (cgroup: string, isUnified: boolean): string => {
   return line.slice(line.lastIndexOf(':') + 1)
 }
 
-type Rows = readonly (readonly string[])[]
-
-/** Returns the rows that the script printed with this key, without the key. */
-type RowsByKey = (key: string) => Rows
-
 /** All etcds on a host, except the main process of our service and running proxies. */
 export interface EtcdsFound {
   readonly otherRunningEtcds: readonly ForeignEtcdFact[]
   readonly otherStoppedEtcds: readonly DormantEtcdFact[]
   readonly foundData: readonly UnexplainedData[]
+  /** The parts of the search that timed out. */
   readonly unsearched?: readonly string[]
+  /** The path of a unit file of the same name, such as a package's, which the service's unit overrides. */
   readonly hiddenUnit?: string
 }
 
-/** Parses sh/facts/etcds.sh: other etcds, their data, a hidden unit, and searches that timed out. */
-export const parseEtcds = (all: RowsByKey): EtcdsFound => {
-  const running = parseRunningEtcds(all)
-  const unsearched = [...new Set(all('unsearched').map(([what = '']) => what))]
-  const hiddenUnit = all('hidden-unit')[0]?.[0]
+export const parseEtcds = (rowsOf: RowsOf): EtcdsFound => {
+  const running = parseRunningEtcds(rowsOf)
+  const unsearched = [...new Set(rowsOf('unsearched').map(([what = '']) => what))]
+  const hiddenUnit = rowsOf('hidden-unit')[0]?.[0]
   return {
     ...(hiddenUnit && { hiddenUnit }),
     ...(unsearched.length > 0 && { unsearched }),
     otherRunningEtcds: running.filter(({ argv }) => !startsProxy(argv)),
-    otherStoppedEtcds: parseDormantEtcds(all, new Set(running.map(({ unit }) => unit))),
-    foundData: all('found-data').map(([dir = '', pid = '0', command = '']) => ({
+    otherStoppedEtcds: parseStoppedEtcds(rowsOf, new Set(running.map(({ unit }) => unit))),
+    foundData: rowsOf('found-data').map(([dir = '', pid = '0', command = '']) => ({
       dir,
       ...(Number(pid) > 0 ? { holder: { pid: Number(pid), command } } : {}),
     })),
   }
 }
 
-/**
- * Returns a host's etcd processes, each with its unit or container. Excludes the member itself and
- * etcd-deploy's temporary processes.
- */
-const parseRunningEtcds = (all: RowsByKey): readonly ForeignEtcdFact[] => {
-  const states = parseUnitStates(all('unit-show'))
-  const startDetails = startDetailsLookup(all)
-  const rootCgroup = fromBase64(all('first')[0]?.[0])
-  const etcdUnits = new Map(all('dormant').map(([name = '', , text]) => [name, fromBase64(text)]))
+/** Returns a host's etcd processes, except the member itself and etcd-deploy's temporary ones. */
+const parseRunningEtcds = (rowsOf: RowsOf): readonly ForeignEtcdFact[] => {
+  const states = parseUnitStates(rowsOf('unit-show'))
+  const startDetails = startDetailsLookup(rowsOf)
+  const rootCgroup = fromBase64(rowsOf('first')[0]?.[0])
+  const etcdUnits = new Map(rowsOf('dormant').map(([name = '', , text]) => [name, fromBase64(text)]))
   // An exiting process no longer has a command line.
-  const rows = all('foreign').filter(([, , line]) => line)
+  const rows = rowsOf('foreign').filter(([, , line]) => line)
   return rows
     .map(([pid = '', cgroup, line]): ForeignEtcdFact => {
       const owner = cgroupOwner(fromBase64(cgroup), rootCgroup)
       const state = states.get(owner.unit)
       const startedByUnit = etcdUnits.has(owner.unit) || state?.mainPid === pid
-      const byHand = owner.container === undefined && state !== undefined && !startedByUnit
+      const isStartedManually = owner.container === undefined && state !== undefined && !startedByUnit
       return {
         pid: Number(pid),
         ...owner,
         argv: decodeArgv(line),
         ...startDetails(pid),
-        ...(byHand ? { byHand } : {}),
+        ...(isStartedManually && { byHand: true }),
         ...(etcdUnits.get(owner.unit)?.startsWith(UNIT_HEADING) && { hasOurUnit: true }),
       }
     })
@@ -136,11 +138,11 @@ const isOurTemporaryEtcd = (argv: readonly string[]): boolean =>
   argv.some((text) => text.startsWith(`--data-dir=${SCRATCH_DIR_PREFIX}-`) || text === '--version')
 
 /** Returns the stopped units, static pod manifests and stopped containers that could start an etcd. */
-const parseDormantEtcds = (all: RowsByKey, runningUnits: ReadonlySet<string>): readonly DormantEtcdFact[] => {
-  const states = parseUnitStates(all('unit-show'))
-  const startDetails = startDetailsLookup(all)
-  const units = all('dormant').map(([name = '', , text]) => ({ name, unitText: fromBase64(text) }))
-  const dataRows = all('holds')
+const parseStoppedEtcds = (rowsOf: RowsOf, runningUnits: ReadonlySet<string>): readonly DormantEtcdFact[] => {
+  const states = parseUnitStates(rowsOf('unit-show'))
+  const startDetails = startDetailsLookup(rowsOf)
+  const units = rowsOf('dormant').map(([name = '', , text]) => ({ name, unitText: fromBase64(text) }))
+  const dataRows = rowsOf('holds')
   const dataDirsOf = (key: string) => dataRows.filter(([owner]) => owner === key).map(([, dir = '']) => dir)
   const stopped = units
     .filter(({ name }) => !runningUnits.has(name))
@@ -157,7 +159,7 @@ const parseDormantEtcds = (all: RowsByKey, runningUnits: ReadonlySet<string>): r
         ...startDetails(name),
       }
     })
-  const manifests = all('manifest').map(([path = '', flags]): DormantEtcdFact => ({
+  const manifests = rowsOf('manifest').map(([path = '', flags]): DormantEtcdFact => ({
     kind: 'manifest',
     name: path,
     state: '',
@@ -165,7 +167,7 @@ const parseDormantEtcds = (all: RowsByKey, runningUnits: ReadonlySet<string>): r
     dataIn: dataDirsOf(path),
     argv: ['etcd', ...decodeLines(flags)],
   }))
-  const containers = all('container').map(([id = '', name = '', flags]): DormantEtcdFact => {
+  const containers = rowsOf('container').map(([id = '', name = '', flags]): DormantEtcdFact => {
     const dataDirs = dataDirsOf(id)
     return {
       kind: 'container',
@@ -180,10 +182,7 @@ const parseDormantEtcds = (all: RowsByKey, runningUnits: ReadonlySet<string>): r
   return [...stopped, ...manifests, ...containers]
 }
 
-const decodeLines = (text: string | undefined): readonly string[] =>
-  fromBase64(text)
-    .split('\n')
-    .filter((line) => line !== '')
+const decodeLines = (base64: string | undefined): readonly string[] => nonEmptyLines(fromBase64(base64))
 
 interface UnitState {
   readonly active: string
@@ -210,21 +209,18 @@ const parseUnitStates = (rows: Rows): ReadonlyMap<string, UnitState> =>
       ]),
   )
 
-/**
- * Returns a function that gives an etcd's variables, config file and working directory by its PID, unit or
- * container ID.
- */
-const startDetailsLookup = (all: RowsByKey) => {
-  const starts = new Map(all('start').map(([key = '', text, folder = '']) => [key, { text, folder }]))
-  const configs = new Map(all('config').map(([key = '', path = '', lines]) => [key, { path, lines }]))
+/** Returns a lookup of an etcd's variables, config file and working directory by PID, unit or container. */
+const startDetailsLookup = (rowsOf: RowsOf) => {
+  const starts = new Map(rowsOf('start').map(([key = '', text, cwd = '']) => [key, { text, cwd }]))
+  const configs = new Map(rowsOf('config').map(([key = '', path = '', lines]) => [key, { path, lines }]))
   return (key: string): Omit<EtcdStart, 'argv'> => {
-    const { text, folder = '' } = starts.get(key) ?? {}
+    const { text, cwd = '' } = starts.get(key) ?? {}
     const variables = (key.endsWith('.service') ? parseAssignments : parseEtcdVariables)(fromBase64(text))
     const config = configs.get(key)
     return {
       ...(Object.keys(variables).length === 0 ? {} : { variables }),
       ...(config === undefined ? {} : { config: { path: config.path, lines: fromBase64(config.lines) } }),
-      ...(folder === '' ? {} : { folder }),
+      ...(cwd === '' ? {} : { folder: cwd }),
     }
   }
 }

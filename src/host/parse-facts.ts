@@ -12,16 +12,15 @@ import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { parseHostHistory, withoutLeftoverUnit } from './history.js'
 import { parseEtcds } from './parse-etcds.js'
 import { parseStorage } from './parse-storage.js'
+import { type Rows, rowsByKey, type RowsOf } from './rows.js'
 import { parseServiceState } from './service.js'
 import { parseTurnMarkers } from './turn-marker.js'
 
-/**
- * Returns undefined if the service user does not exist, or the `user` row of sh/inspect/facts.sh has no
- * numeric ID.
- */
+/** Parses the `user` row. Returns undefined if the service user does not exist or has no numeric ID. */
 export const parseAccount = (row: readonly string[] | undefined): AccountFact | undefined => {
   const [uid = '', nameOfUid = '', group = ''] = row ?? []
   if (!/^\d+$/.test(uid)) return undefined
+  // `unfinished` means that the group is missing, and that a deploy can add it.
   return group === 'unfinished'
     ? { uid, nameOfUid, groupExists: false, isUnfinished: true }
     : { uid, nameOfUid, groupExists: group !== 'no' }
@@ -33,17 +32,17 @@ const ANNOTATION_KINDS = ['reset', 'unset', 'start', 'missing', 'specifier'] as 
 /**
  * Parses the rows of sh/facts/environment.sh into the variables that a service is given, and those of its
  * process if that could be read. A row has kind, file, line, the unit that names the file, and text, which
- * may contain tabs. Skips unknown kinds.
+ * may contain tabs. The kind ends in `-hidden` if a secret value was left out. Skips unknown kinds.
  */
-export const parseEnvironment = (rows: readonly (readonly string[])[]): EnvironmentFact => {
-  const parsed = rows.flatMap(([label = '', file = '', line = '', by = '', ...text]): EnvironmentRow[] => {
+export const parseEnvironment = (rows: Rows): EnvironmentFact => {
+  const parsed = rows.flatMap(([label = '', file = '', line = '', unit = '', ...text]): EnvironmentRow[] => {
     const hidden = label.endsWith('-hidden')
     const kind = [...VARIABLE_SOURCES, ...ANNOTATION_KINDS].find(
       (one) => one === label.replace(/-hidden$/, ''),
     )
     if (kind === undefined) return []
     const location = file === '' ? {} : { file, line: Number(line) || 0 }
-    return [{ kind, ...location, ...(by === '' ? {} : { by }), text: text.join('\t'), hidden }]
+    return [{ kind, ...location, ...(unit === '' ? {} : { by: unit }), text: text.join('\t'), hidden }]
   })
   const processRows = parsed.filter(({ kind }) => kind === 'process')
   return {
@@ -53,26 +52,16 @@ export const parseEnvironment = (rows: readonly (readonly string[])[]): Environm
   }
 }
 
-const DIRECTORY_LABELS: readonly ExposedFact['of'][] = [
-  'bin',
-  'ca',
-  'data',
-  'wal',
-  'unit',
-  'state',
-  'snapshot',
-]
-
-type Rows = readonly (readonly string[])[]
+const DIRECTORY_LABELS = ['bin', 'ca', 'data', 'wal', 'unit', 'state', 'snapshot'] as const
 
 /**
- * Parses the `exposed` and `nested` rows of sh/inspect/facts.sh: parent directories of the member's files
- * that users other than root can write to.
+ * Parses the parent directories of the member's files that users other than root can write to. Those in
+ * `nested` rows are etcd's own data or WAL directory, and all others are in `exposed` rows.
  */
 export const parseExposedDirectories = (
   exposed: Rows,
   nested: Rows,
-): { readonly exposedParents?: readonly ExposedFact[] } => {
+): Pick<HostObserved, 'exposedParents'> => {
   const facts = [
     ...exposed.flatMap((row) => parseExposedRow(row, false)),
     ...nested.flatMap((row) => parseExposedRow(row, true)),
@@ -80,14 +69,14 @@ export const parseExposedDirectories = (
   return facts.length === 0 ? {} : { exposedParents: facts }
 }
 
-/** A row has a label, "mode, owner" and a path. Returns nothing for an unknown label. */
-const parseExposedRow = (
-  [label, how = '', path = '']: readonly string[],
-  isEtcds: boolean,
-): readonly ExposedFact[] => {
-  const of = DIRECTORY_LABELS.find((known) => known === label)
-  return of === undefined ? [] : [{ of, path, how, isEtcds }]
-}
+/** `label` says which of the member's directories is below `path`. Returns nothing for an unknown label. */
+const parseExposedRow = ([label, modeAndOwner = '', path = '']: readonly string[], isDataDir: boolean) =>
+  DIRECTORY_LABELS.filter((known) => known === label).map((of): ExposedFact => ({
+    of,
+    path,
+    how: modeAndOwner,
+    isEtcds: isDataDir,
+  }))
 
 /** Labels of the TLS files in the facts script. The text of a key never leaves the host. */
 export type FileLabel = 'ca' | 'certificate' | 'key'
@@ -143,9 +132,11 @@ export const parseFacts = (input: FactsText): HostObserved => {
   const binaries = parseBinaries(all('binary'))
   const process = parseProcess(output, layout, binaries.etcd)
   const account = parseAccount(first('user'))
+  // A database or WAL file that was deleted under etcd. It is rewritable if a defragmentation recreates it.
   const [deleted, rewritable] = first('deleted') ?? []
   const hasStoppedUnit = process === undefined && output.texts.has('unit')
-  const unitHolds = all('holds').flatMap(([unit, dir = '']) => (unit === unitName(layout) ? [dir] : []))
+  // A `holds` row has a unit, and a directory with member data that the unit refers to.
+  const unitDataDirs = all('holds').flatMap(([unit, dir = '']) => (unit === unitName(layout) ? [dir] : []))
   return withoutLeftoverUnit({
     member,
     init: first('init')?.[0] ?? '',
@@ -167,10 +158,10 @@ export const parseFacts = (input: FactsText): HostObserved => {
     }),
     ...parseRaftSnapshotName(first('snap')?.[0]),
     ...parseInaccessiblePath(first('locked')),
-    ...(first('address') === undefined ? {} : { addresses: values('address') }),
-    ...(hasStoppedUnit ? { stoppedUnitDataDirs: unitHolds } : {}),
+    ...(first('address') && { addresses: values('address') }),
+    ...(hasStoppedUnit ? { stoppedUnitDataDirs: unitDataDirs } : {}),
     ...parseDirectories(output, input),
-    ...(first('unmounted') === undefined ? {} : { unmounted: values('unmounted') }),
+    ...(first('unmounted') && { unmounted: values('unmounted') }),
     ...parseExposedDirectories(all('exposed'), all('nested')),
     userExists: first('user') !== undefined,
     ...(account === undefined ? {} : { account }),
@@ -178,20 +169,20 @@ export const parseFacts = (input: FactsText): HostObserved => {
     ...parseEtcds(all),
     ...parseHostHistory(layout.serviceName, all),
     bootstrapMarker: output.texts.get('marker'),
-    ...(first('unconfirmed') === undefined ? {} : { unconfirmed: true }),
+    ...(first('unconfirmed') && { unconfirmed: true }),
     ...(first('turn') && { unfinishedTurns: parseTurnMarkers(member, all('turn')) }),
     ...(first('abandoned') && { hasLeftoverFiles: true as const }),
     ...(first('moving') && { isMovingData: true as const, unconfirmed: true }),
     ...(first('folder') && { existingDataDirs: values('folder') }),
-    ...(first('restoring') === undefined ? {} : { restoring: true as const }),
-    ...(first('downgrade') === undefined ? {} : { hasDowngradeMarker: true as const }),
+    ...(first('restoring') && { restoring: true as const }),
+    ...(first('downgrade') && { hasDowngradeMarker: true as const }),
     environment: parseEnvironment(all('env')),
   })
 }
 
 /** The script's output, ready for look-ups. A row is a line of tab-separated fields after a key. */
 interface FactsOutput {
-  readonly all: (key: string) => Rows
+  readonly all: RowsOf
   readonly first: (key: string) => readonly string[] | undefined
   /** Returns the first field of each row with this key. */
   readonly values: (key: string) => readonly string[]
@@ -205,8 +196,7 @@ interface FactsOutput {
 }
 
 const indexOutput = (text: string): FactsOutput => {
-  const rows = text.split('\n').map((line) => line.split('\t'))
-  const all = (key: string): Rows => rows.filter((row) => row[0] === key).map((row) => row.slice(1))
+  const all = rowsByKey(text)
   return {
     all,
     first: (key) => all(key)[0],
@@ -309,10 +299,8 @@ export const extractWalHead = (text: string): Buffer =>
   Buffer.from(/^log\t(.*)$/m.exec(text)?.[1] ?? '', 'base64')
 
 /** Parses the `locked` row: a path of the member's data that the service user cannot access. */
-const parseInaccessiblePath = (
-  row: readonly string[] | undefined,
-): Pick<HostObserved, 'inaccessibleData'> => {
-  const [path = '', user = '', owner = ''] = row ?? []
+const parseInaccessiblePath = (row: readonly string[] = []): Pick<HostObserved, 'inaccessibleData'> => {
+  const [path = '', user = '', owner = ''] = row
   return path === '' ? {} : { inaccessibleData: { path, user, owner } }
 }
 
@@ -333,23 +321,23 @@ const caChangedSinceStart = (
   layout: Layout,
 ): { readonly caChangedSince?: boolean } => {
   const path = tlsFilePaths(layout).ca
-  const recorded = parseRecordedChanges(all('loaded')).get(path)
-  if (recorded !== undefined) return { caChangedSince: recorded }
+  const hasChanged = parseChecksumChanges(all('loaded')).get(path)
+  if (hasChanged !== undefined) return { caChangedSince: hasChanged }
   const file = stats.get(path)?.times
   const start = {
-    time: Number.parseInt(first('born')?.[0] ?? ''),
+    time: Number.parseInt(first('born')?.[0] ?? ''), // The start of the process, in epoch seconds.
     isFirstSinceBoot: values('show').includes('ActiveExitTimestampMonotonic=0'),
   }
   if (file === undefined || Number.isNaN(file.changed + start.time)) return {}
   return { caChangedSince: changedByTimestamps(file, stats.get(layout.caDir)?.times ?? file, start) }
 }
 
-/** Parses the `loaded` rows of sh/lib/loaded.sh. */
-const parseRecordedChanges = (rows: Rows): ChecksumChanges =>
+/** Parses the `loaded` rows: whether each file has changed since etcd read it, according to its checksum. */
+const parseChecksumChanges = (rows: Rows): ChecksumChanges =>
   new Map(rows.map(([state, path = '']) => [path, state !== 'same']))
 
 export const extractChecksumChanges = (text: string): ChecksumChanges =>
-  parseRecordedChanges([...text.matchAll(/^loaded\t(.*)$/gm)].map(([, row = '']) => row.split('\t')))
+  parseChecksumChanges([...text.matchAll(/^loaded\t(.*)$/gm)].map(([, row = '']) => row.split('\t')))
 
 /**
  * Estimates how far the host's clock is ahead of the runner's, from its readings at the start and the end of
@@ -384,12 +372,15 @@ const parseListeners = (rows: Rows): readonly ListenerFact[] => {
   return [...new Map(listeners.map((listener) => [`${listener.port} ${listener.pid}`, listener])).values()]
 }
 
-/** Parses the rows of sh/facts/prerequisites.sh, each a kind and its values. Skips unknown kinds. */
-export const parseCapabilities = (rows: readonly (readonly string[])[]): HostCapabilities => {
+/**
+ * Parses the `offer` rows, which describe the host's prerequisites. `lacks` is a missing program, and
+ * `closed-*` a directory that the service user cannot enter. Skips unknown kinds.
+ */
+export const parseCapabilities = (rows: Rows): HostCapabilities => {
   const all = (kind: string) => rows.filter(([rowKind]) => rowKind === kind).map((row) => row.slice(1))
   const values = (kind: string) => all(kind).flatMap(([value]) => value || [])
   const inaccessible = (of: InaccessibleDirectory['of']) =>
-    all(`closed-${of}`).map(([path = '', how = '']) => ({ of, path, how }))
+    all(`closed-${of}`).map(([path = '', modeAndOwner = '']) => ({ of, path, how: modeAndOwner }))
   const systemd = Number(values('systemd')[0])
   const [selinuxType] = values('selinux')
   const [binDir, nearest] = all('fapolicyd')[0] ?? []

@@ -1,17 +1,13 @@
 /** Parses the rows of sh/facts/storage.sh: mounts and free space. */
 import type { MountFact, DirectoryFact } from '../cluster/facts/files.js'
-
-type Rows = readonly (readonly string[])[]
+import type { Rows } from './rows.js'
 
 export interface StorageRows {
   /** `mount`: label of a directory, mount ID. */
   readonly mounts: Rows
   /** `mountinfo`: a line of /proc/self/mountinfo. */
   readonly lines: Rows
-  /**
-   * `storage`: "INODES FREE-INODES FREE-BLOCKS BLOCK-BYTES" for each label. As in df, reserved blocks are not
-   * free.
-   */
+  /** `storage`: "INODES FREE-INODES FREE-BLOCKS BLOCK-BYTES" by label. Reserved blocks are not free. */
   readonly storage: Rows
   /** Labels in the order of the script. */
   readonly labels: readonly string[]
@@ -44,10 +40,7 @@ export const parseStorage = ({ mounts, lines, storage, labels }: StorageRows): S
   )
 }
 
-/**
- * File systems that create inodes on demand (btrfs, some network ones) report a total of 0, and get no inode
- * count.
- */
+/** Omits the inodes if their total is 0, as on btrfs and other file systems that create them on demand. */
 const parseFreeSpace = (text: string): Space => {
   const [, inodes, freeInodes, blocks, bytes] =
     /^(\d{1,20}) (\d{1,20}) (\d{1,20}) (\d{1,20})$/.exec(text) ?? []

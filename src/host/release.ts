@@ -37,9 +37,9 @@ export interface ReleaseArchive extends ReleaseLocation {
   /** Where the host records `binDir` during the upload (sh/lib/marked-directory.sh); by default nowhere. */
   readonly markerDir?: string
   /**
-   * Records the digest of etcd itself. Only an adopted member needs it, because its unit may refer to a
-   * binary outside the store. For other members, a running process is compared with the file in `bin-dir` on
-   * the host.
+   * Records the digest of etcd itself. Only a member that another tool installed needs it, because its unit
+   * may refer to a binary outside the store. Other members' processes are compared with the file in
+   * `bin-dir`.
    */
   readonly recordsDigest?: boolean
   /** Called every second with the number of bytes sent so far. */

@@ -3,10 +3,7 @@ import type { HostSession } from '../ssh/host-session.js'
 import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 
-/**
- * The exit statuses of getent(1) and timeout(1). Any other status, such as that for a missing getent, is
- * inconclusive.
- */
+/** Exit statuses of getent(1) and timeout(1). Any other, as for a missing getent, is inconclusive. */
 const NOT_FOUND = 2
 const TIMED_OUT = 124
 

@@ -46,12 +46,10 @@ export const revokeOverConnection = async (
   ids: readonly string[],
   signal: AbortSignal,
 ): Promise<void> => {
-  const label = 'read the port of the new member'
-  const args = [`${STATE_DIR}/${site.layout.serviceName}/restore-port`]
   const { stdout } = await runScript(site, {
-    label,
+    label: 'read the port of the new member',
     script: sh['print-file'],
-    args,
+    args: [`${STATE_DIR}/${site.layout.serviceName}/restore-port`],
     timeoutMs: IDLE_TIMEOUT_MS,
   })
   const [host, port] = ['127.0.0.1', Number(stdout)]

@@ -10,20 +10,12 @@ import { MAX_ANSWER_BYTES, whileScriptRuns } from './scratch-member.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
-/**
- * Returns the first arguments of every restore script (sh/lib/restore.sh). The WAL directory is empty if it
- * is the default one.
- */
+/** Returns the first arguments of every restore script, which sh/lib/restore.sh consumes. */
 const restoreScriptArguments = (layout: Layout): readonly string[] => {
   const { serviceName, serviceUser, dataDir } = layout
-  const log = walDirFlag(layout)
-  return [
-    `${STATE_DIR}/${serviceName}`,
-    serviceName,
-    serviceUser,
-    dataDir,
-    log === `${dataDir}/member/wal` ? '' : log,
-  ]
+  const walDir = walDirFlag(layout)
+  const customWalDir = walDir === `${dataDir}/member/wal` ? '' : walDir
+  return [`${STATE_DIR}/${serviceName}`, serviceName, serviceUser, dataDir, customWalDir]
 }
 
 /** systemd waits 90 s for a stop, and a script may first wait a minute for the script of a dead run. */
@@ -61,12 +53,8 @@ const RECORD_PATTERNS = {
 export const tryParseRestoreRecord = (text: string): RestoreRecord | undefined => {
   try {
     const record = JSON.parse(text) as RestoreRecord
-    const texts = [
-      record.from,
-      record.snapshot.name,
-      record.snapshot.sha256,
-      ...Object.values(record.members),
-    ]
+    const { from, snapshot, members } = record
+    const texts = [from, snapshot.name, snapshot.sha256, ...Object.values(members)]
     const matches = ([field, pattern]: [string, RegExp]) =>
       pattern.test(record[field as keyof typeof RECORD_PATTERNS])
     if (
@@ -251,8 +239,7 @@ export const writeRestoreRecord = (site: Site, record: RestoreRecord): Promise<u
 
 /**
  * Moves a member's restored data into place and starts the service, without waiting. `enable` also enables it
- * at boot. `disable` is for a host that leaves the cluster, whose service is disabled instead. Throws
- * Failure.
+ * at boot. `disable` disables it instead, on a host that leaves the cluster. Throws Failure.
  */
 export const activateRestoredData = (
   site: Site,
@@ -275,10 +262,7 @@ export const activateRestoredData = (
     },
   )
 
-/**
- * Deletes the data that an interrupted restore has built, unless the host has a record of that restore.
- * Throws Failure.
- */
+/** Deletes the new data of an interrupted restore, unless the host has its record. Throws Failure. */
 export const discardUnrecordedData = (site: Site): Promise<unknown> =>
   runRestoreScript(site, {
     label: 'delete the new data of an abandoned restore',

@@ -54,8 +54,9 @@ export const armRollbackTimer = async (site: Site, seconds: number, roots = HOST
 }
 
 /**
- * Confirms a change: removes the rollback timer, the saved files and the staged files. Writes the marker file
- * of `turn` before that, and `auditText`, unless it is empty, to the host's journal afterwards.
+ * Confirms a change: removes the rollback timer, the saved files and the staged files. Before that, writes
+ * `turn`, which tells a later run what remains to do for this member. Afterwards, writes `auditText` to the
+ * host's journal, unless it is empty.
  *
  * Returns `reverted` if the host has already rolled back the change. Otherwise returns `confirmed`, even if
  * no timer was set, so the call can be repeated. Throws Failure, also while a rollback is in progress.

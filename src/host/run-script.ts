@@ -65,21 +65,14 @@ export const commandFailure = (
   failures: FailuresByExitCode = {},
   state?: string,
 ): Failure => {
+  const where = describeHost(session)
   const lastLines = stderrTail(stderr)
   if (code === EXIT_UNSAFE_PATH) {
-    return new Failure({
-      what,
-      where: describeHost(session),
-      why: lastLines,
-      state: state ?? NOTHING_DONE,
-      ...UNSAFE_PATH_STEP,
-    })
+    return new Failure({ what, where, why: lastLines, state: state ?? NOTHING_DONE, ...UNSAFE_PATH_STEP })
   }
   const reason = explainStderr(stderr)
   const why = reason ? `${reason.why} (${lastLines})` : lastLines || `exit status ${code}`
-  return new Failure(
-    replaceFacts({ what, where: describeHost(session), why, state, ...reason?.step }, failures[code]),
-  )
+  return new Failure(replaceFacts({ what, where, why, state, ...reason?.step }, failures[code]))
 }
 
 /**

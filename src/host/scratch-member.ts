@@ -72,14 +72,14 @@ export interface ScratchStartError {
 
 const toStartError = ({ facts }: Failure): ScratchStartError => {
   const message = visibleLine(facts.why ?? '', 500)
-  const step = message.includes('MiB are needed')
+  const nextStep = message.includes('MiB are needed')
     ? retryAfter('free some space there')
     : explainStderr(message)?.step
   const [, rejection] = message.split('rejected: ')
   return {
     why: withoutQuotedRecord(rejection ?? message),
-    isRejected: rejection !== undefined && step === undefined,
-    nextStep: step,
+    isRejected: rejection !== undefined && nextStep === undefined,
+    nextStep,
   }
 }
 
@@ -93,14 +93,17 @@ const explainForRestore = ({ why, isRejected, nextStep }: ScratchStartError, fai
       })
     : failure.withFacts({ why, ...nextStep })
 
+interface TempDir {
+  readonly parent: string
+  readonly mode: string
+  /** Where the host records `parent`, so that a later run finds what a power loss has left there. */
+  readonly markerDir?: string
+}
+
 /** The host deletes the temporary directory after `work`, even if the run dies. */
 const withTempDir = <T>(
   session: HostSession,
-  {
-    parent,
-    mode,
-    markerDir = '',
-  }: { readonly parent: string; readonly mode: string; readonly markerDir?: string },
+  { parent, mode, markerDir = '' }: TempDir,
   work: (dir: string) => Promise<T>,
 ): Promise<T> => {
   const dir = newScratchPath(parent)
@@ -184,7 +187,7 @@ export interface ScratchEtcd {
   readonly tryLogin: (login: EtcdLogin) => Promise<CommandResult>
   /** The output of `snapshot status`. */
   readonly status: string
-  /** The snapshot's small buckets (sh/lib/database-pages.sh). */
+  /** The database pages with the snapshot's metadata, such as its members and users. */
   readonly pages: readonly string[]
   /** The amount by which the revision was raised, in decimal. */
   readonly bump: string
@@ -204,8 +207,9 @@ const CONNECTION_FLAGS = [
 ]
 
 /**
- * Returns the command that restores a snapshot into a temporary etcd in `folder`, and as `client` the start
- * of an etcdctl command line for that etcd. `stepS` is the time limit for each step, in seconds.
+ * Returns the command that restores a snapshot into a temporary etcd in `dir`, and as `client` the start of
+ * an etcdctl command line for that etcd. A `stored` snapshot is copied and its status read, and a `new` one
+ * is only hard-linked. `stepS` is the time limit for each step, in seconds.
  */
 const scratchCommands = (
   { path, clientTools: { process, programs }, tlsPair, bumpRevisionBy = '0', skipHash }: ScratchRequest,

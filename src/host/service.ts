@@ -1,3 +1,4 @@
+/** Reads the state and the journal of a member's systemd service, and starts or restarts the service. */
 import type { ServiceFact } from '../cluster/facts/service.js'
 import { STATE_DIR } from '../cluster/paths.js'
 import type { HostSession } from '../ssh/host-session.js'
@@ -28,7 +29,9 @@ export const parseServiceState = (lines: readonly string[]): ServiceState => {
   const startRefused = failed('Condition') ? 'condition' : failed('Assert') ? 'assert' : undefined
   const all = (name: string) =>
     lines.flatMap((line) => (line.startsWith(`${name}=`) ? splitOnce(line, '=')[1] : []))
+  // Units that depend on etcd: running, recorded as stopped by a run, and enabled but not running.
   const [dependents, notedDependents, idleDependents] = [all('Dependent'), all('Noted'), all('Idle')]
+  // Dependent units that a run has failed to start again.
   const downDependents = all('Down')
   const healthBaselineFile = values.get('HealthBaseline')
   return {
@@ -51,6 +54,8 @@ export const parseServiceState = (lines: readonly string[]): ServiceState => {
   }
 }
 
+const AWAIT_START_CENTISECONDS = '100'
+
 /**
  * Reads the current state of the service from systemd. With `awaitsStart`, the host delays its answer for up
  * to a second while the service is starting, so that a finished start is noticed at once. Throws Failure.
@@ -60,7 +65,7 @@ export const readServiceState = async (site: Site, { awaitsStart = false } = {})
   const { stdout } = await runScript(site, {
     label: `inspect ${serviceName}`,
     script: sh['service-state'],
-    args: [serviceName, ...(awaitsStart ? ['100'] : [])],
+    args: [serviceName, ...(awaitsStart ? [AWAIT_START_CENTISECONDS] : [])],
     timeoutMs: 15_000,
     what: `cannot read the state of the service ${serviceName}`,
   })
@@ -81,53 +86,44 @@ export const awaitInitialCheck = (site: Site, timeoutMs: number): Promise<unknow
 
 /** Returns `systemctl status` without log lines, for display; at most 8 KiB. */
 export const serviceStatus = async (site: Site): Promise<string> =>
-  readDiagnostic(site, `status of ${site.layout.serviceName}`, sh['service-status'], [
-    site.layout.serviceName,
-  ])
+  readDiagnostic(site, 'status', sh['service-status'])
 
 /** Returns the last lines of the service's journal, oldest first, for display; at most 32 KiB. */
 export const serviceJournal = async (site: Site, lines: number): Promise<string> =>
-  readDiagnostic(site, `journal of ${site.layout.serviceName}`, sh['service-journal'], [
-    site.layout.serviceName,
-    String(lines),
-  ])
+  readDiagnostic(site, 'journal', sh['service-journal'], [String(lines)])
 
 /** Returns the journal of the service's last start, including its exit; at most 500 lines and 128 KiB. */
 export const lastStartJournal = async (site: Site): Promise<string> =>
-  readDiagnostic(site, `journal of ${site.layout.serviceName}`, sh['last-start'], [site.layout.serviceName])
+  readDiagnostic(site, 'journal', sh['last-start'])
 
 /** Like `lastStartJournal`, for the last process that failed since the boot. Empty if none is known. */
 export const lastCrashJournal = async (site: Site): Promise<string> =>
-  readDiagnostic(site, `journal of ${site.layout.serviceName}`, sh['last-crash'], [site.layout.serviceName])
+  readDiagnostic(site, 'journal', sh['last-crash'])
 
 /** Returns etcd's log lines of the last minute about connections rejected for their source address. */
 export const rejectedConnections = async (site: Site): Promise<string> =>
-  readDiagnostic(site, `journal of ${site.layout.serviceName}`, sh['rejected-connections'], [
-    site.layout.serviceName,
-  ])
+  readDiagnostic(site, 'journal', sh['rejected-connections'])
 
-/**
- * Returns the members among `ids` from which this etcd has an open raft stream, according to its journal.
- * Never rejects.
- */
+/** Returns those of `ids` from which this etcd has an open raft stream, by its journal. Never rejects. */
 export const peersWithOpenStream = async (site: Site, ids: readonly string[]): Promise<readonly string[]> => {
-  const args = [site.layout.serviceName, ...ids]
-  const lines = await readDiagnostic(site, `journal of ${site.layout.serviceName}`, sh['raft-streams'], args)
+  const lines = await readDiagnostic(site, 'journal', sh['raft-streams'], ids)
   return ids.filter((id) => lines.split('\n').includes(id))
 }
 
 /**
- * Runs a script, and returns its stdout, or else its stderr. Returns an error as text instead of throwing it,
- * so that it cannot replace the failure that is being diagnosed.
+ * Runs a script for the service, and returns its stdout, or else its stderr. Returns an error as text instead
+ * of throwing it, so that it cannot replace the failure that is being diagnosed.
  */
 const readDiagnostic = async (
-  session: HostSession,
-  label: string,
+  site: Site,
+  subject: 'status' | 'journal',
   script: string,
-  args: readonly string[],
+  moreArgs: readonly string[] = [],
 ): Promise<string> => {
+  const { serviceName } = site.layout
+  const [label, args] = [`${subject} of ${serviceName}`, [serviceName, ...moreArgs]]
   try {
-    const { stdout, stderr } = await session.run({ label: `read ${label}`, script, args, timeoutMs: 30_000 })
+    const { stdout, stderr } = await site.run({ label: `read ${label}`, script, args, timeoutMs: 30_000 })
     return (stdout.trim() || stderr.trim()).replaceAll('\uFFFD', '')
   } catch (error) {
     return `(the ${label} could not be read: ${error instanceof Error ? error.message : String(error)})`

@@ -24,7 +24,7 @@ export interface Site extends EtcdSession {
   readonly metricsUrl: string | undefined
   /** The addresses at which the host reaches its member behind NAT. `openTcp` and etcdctl apply them. */
   readonly detours?: Member['detours']
-  /** The result of searching the host. Absent if etcd-deploy installed the member, which needs no search. */
+  /** What a search of the host found about an etcd. Absent if etcd-deploy installed the member. */
   readonly discovery?: DiscoveredMember
 }
 

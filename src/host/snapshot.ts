@@ -1,4 +1,7 @@
-/** Prepares, verifies and stores a snapshot on a host, and downloads it to the runner. */
+/**
+ * Prepares, verifies and stores a snapshot on a host, and downloads it to the runner. While a snapshot is
+ * unfinished, a symlink in `markerDir` points to its directory, so that a later run can clean up there.
+ */
 
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
@@ -95,32 +98,20 @@ export interface SnapshotToStore {
   >
 }
 
-/** Earlier releases of etcd-deploy skip the `name=value` fields that they do not know. */
-const recordLine = ({
-  release,
-  proven,
-  sha256,
-  size,
-  compared,
-  takenBy,
-  keep,
-}: SnapshotToStore['record']): string =>
-  Object.entries({
-    release,
-    proven,
-    sha256,
-    size,
-    compared,
-    by: takenBy,
-    keep: keep?.count,
-    given: keep?.time,
-  })
+/**
+ * Formats a record as `name=value` fields, of which earlier releases skip those that they do not know.
+ * `proven` means that a test restore matched the member's data, and `given` is when `snapshot-keep` was set.
+ */
+const recordLine = (record: SnapshotToStore['record']): string => {
+  const { release, proven, sha256, size, compared, takenBy: by, keep } = record
+  return Object.entries({ release, proven, sha256, size, compared, by, keep: keep?.count, given: keep?.time })
     .flatMap(([name, value]) => (value === undefined ? [] : `${name}=${value}`))
     .join(' ')
+}
 
 /**
  * Gives a verified snapshot its final name, mode 0600 and owner root, and stores `record` beside it. After a
- * sync, deletes the snapshots in `deletes`, and no others. Throws Failure.
+ * sync, deletes the snapshots in `pathsToDelete`, and no others. Throws Failure.
  */
 export const storeSnapshot = async (
   session: HostSession,
@@ -141,8 +132,8 @@ export const storeSnapshot = async (
     timeoutMs: LARGE_FILE_TIMEOUT_MS,
     state: 'no member was touched',
   })
-  const [kept = name, ...deleted] = nonEmptyLines(stdout)
-  return { path: `${dir}/${kept}`, deleted }
+  const [storedName = name, ...deleted] = nonEmptyLines(stdout)
+  return { path: `${dir}/${storedName}`, deleted }
 }
 
 /**

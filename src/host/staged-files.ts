@@ -16,7 +16,7 @@ import {
 } from '../cluster/paths.js'
 import { RETRY, retryAfter } from '../failure.js'
 import type { HostSession } from '../ssh/host-session.js'
-import { putFiles, type FileToPut } from './files.js'
+import { putFiles, type FileToPut, rootOnlyFile } from './files.js'
 import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 import { parseServiceState, type ServiceState } from './service.js'
@@ -47,8 +47,9 @@ export const memberStateDir = (
 ): string => `${stateDir}/${serviceName}`
 
 /**
- * Lists the files that a rolling restart may replace, in order. An adopted member has only a config file and
- * a drop-in. The key and certificate are adjacent, because etcd reads both at each handshake.
+ * Lists the files that a rolling restart may replace, in order. An adopted member (one that another tool
+ * installed) has only a config file and a drop-in. The key and certificate are adjacent, because etcd reads
+ * both at each handshake.
  */
 export const replaceableFiles = (layout: Layout, { unitDir } = HOST_DIRS): readonly ReplaceableFile[] => {
   if (layout.adopted) {
@@ -114,7 +115,7 @@ export const readMemberState = async (
 
 /** The parts of a member to replace. Absent parts stay as they are. */
 export interface StagedFiles {
-  /** A release that is in the store already; `sha256` of its archive. */
+  /** A release that is unpacked on the host already; `sha256` of its archive. */
   readonly release?: { readonly version: string; readonly sha256: string }
   /** Text of the unit file, or of our drop-in for an adopted member. */
   readonly unit?: string
@@ -138,9 +139,7 @@ export const stageNext = async (
 ): Promise<void> => {
   const stateDir = memberStateDir(site.layout, roots)
   const file = (name: string, content: string | undefined): readonly FileToPut[] =>
-    content === undefined
-      ? []
-      : [{ path: `${stateDir}/next/${name}`, mode: '600', owner: 'root', group: 'root', content }]
+    content === undefined ? [] : [rootOnlyFile(`${stateDir}/next/${name}`, content)]
   await runStagingScript(site, stateDir, 'prepare the change of the member', sh['create-staging'])
   await putFiles(site, [
     ...file('unit', unit),

@@ -13,7 +13,9 @@ const MIB = 1024 * 1024
 
 /**
  * Parses the output of sh/snapshots/list-snapshots.sh into files, each with its size and the facts that were
- * stored beside it. Facts that are missing or damaged count as empty.
+ * stored beside it. Facts that are missing or damaged count as empty. `proven` means that a test restore
+ * matched the member's data, and `compared` that another member had the same data. `keep` and `given` are the
+ * value of the input `snapshot-keep`, and when it was set.
  */
 export const parseListedSnapshots = (stdout: string): readonly SnapshotListed[] =>
   stdout.split('\n').flatMap((line) => {

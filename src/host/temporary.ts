@@ -4,7 +4,7 @@ import { memberStateDir, HOST_DIRS } from './staged-files.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
-/** The parent of the state directories, which has the markers of sh/lib/marked-directory.sh. */
+/** Holds a symlink to each directory with large temporary files, so that later runs can find leftovers. */
 export const MARKER_DIR = '/var/lib'
 
 /**
@@ -16,18 +16,9 @@ export const removeTemporaryFiles = async (
   snapshotDir: string,
   { roots = HOST_DIRS, locks = '/run/etcd-deploy' } = {},
 ): Promise<void> => {
-  const { layout } = site
   const label = 'delete the temporary files of an earlier run'
-  const { binDir, caDir, dataDir, walDir } = layout
-  const args = [
-    memberStateDir(layout, roots),
-    binDir,
-    caDir,
-    snapshotDir,
-    locks,
-    roots.unitDir,
-    dataDir,
-    walDir,
-  ]
+  const { binDir, caDir, dataDir, walDir } = site.layout
+  const stateDir = memberStateDir(site.layout, roots)
+  const args = [stateDir, binDir, caDir, snapshotDir, locks, roots.unitDir, dataDir, walDir]
   await runScript(site, { label, script: sh['remove-temporary'], args, timeoutMs: 90_000 })
 }

@@ -8,6 +8,7 @@ import type { HostSession } from '../ssh/host-session.js'
 import { visibleLine } from '../text.js'
 import { fromBase64 } from './etcdctl.js'
 import { jsonStringField } from './history.js'
+import type { Rows } from './rows.js'
 import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 
@@ -27,10 +28,7 @@ export const turnMarkerText = (marker: TurnMarker): string =>
  * Parses the `turn` rows of sh/facts/history.sh on the host of `member`. A row has the name of a marker file
  * and its text. If a file is damaged, all steps of the turn are assumed to remain.
  */
-export const parseTurnMarkers = (
-  member: string,
-  rows: readonly (readonly string[])[],
-): readonly TurnMarker[] =>
+export const parseTurnMarkers = (member: string, rows: Rows): readonly TurnMarker[] =>
   rows.flatMap(([file = '', encoded]): readonly TurnMarker[] => {
     const [name, id] = /^turn(?:-([0-9a-f]{1,16}))?$/.exec(file) ?? []
     if (name === undefined) return []

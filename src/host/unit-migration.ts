@@ -1,17 +1,13 @@
-/**
- * Migrates a member to our unit during a restart, under the member's rollback timer
- * (sh/lib/unit-migration.sh).
- */
+/** Migrates a member to our unit during a restart (sh/lib/unit-migration.sh), and rates a unit's sandbox. */
 import type { Layout } from '../cluster/desired.js'
 import { tlsFilePaths, unitPath } from '../cluster/paths.js'
-import { putFiles } from './files.js'
+import { putFiles, rootOnlyFile } from './files.js'
 import { memberStateDir, HOST_DIRS, stageNext } from './staged-files.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 export interface UnitMigration {
   readonly from: Pick<Layout, 'serviceName' | 'serviceUser'>
-
   /** Text of the new unit. */
   readonly unit: string
   /** Paths of the units and drop-ins that must no longer start or change the member. */
@@ -20,8 +16,7 @@ export interface UnitMigration {
 
 /**
  * Stages the files that migrate a member at its next restart, from the service and user in `from` to our unit
- * and the layout of `site`. Replaces anything that is staged. Does not touch the running member. Throws
- * Failure.
+ * and the paths of `site`. Does not touch the running member. Throws Failure.
  */
 export const stageUnitMigration = async (
   site: Site,
@@ -29,14 +24,10 @@ export const stageUnitMigration = async (
   roots = HOST_DIRS,
 ): Promise<void> => {
   const to = site.layout
-  const file = (name: string, lines: readonly string[]) => ({
-    path: `${memberStateDir(to, roots)}/${name}`,
-    mode: '600',
-    owner: 'root',
-    group: 'root',
-    content: `${lines.join('\n')}\n`,
-  })
+  const file = (name: string, lines: readonly string[]) =>
+    rootOnlyFile(`${memberStateDir(to, roots)}/${name}`, `${lines.join('\n')}\n`)
   const paths = [roots.unitDir, to.dataDir, to.walDir, tlsFilePaths(to).serverKey]
+  // Discard what an earlier run has staged.
   await stageNext(site, {}, roots)
   await putFiles(site, [
     file('next/new-unit', [unit.trimEnd()]),
@@ -48,6 +39,7 @@ export const stageUnitMigration = async (
       ...paths,
       ...obsolete,
     ]),
+    // `renamed` lets scripts find the member under its old service name until the new unit exists.
     ...(from.serviceName === to.serviceName
       ? []
       : [file('renamed', [from.serviceName, unitPath(to, roots.unitDir)])]),

@@ -50,9 +50,11 @@ const encodeCall = (site: Site, endpoint: string, call: EtcdctlCall): string => 
     input,
     pair ? `${pair.certificatePem}${pair.privateKeyPem()}` : '',
   ]
-  // The program and its endpoint are the script's arguments.
+  // Drop the program and its endpoint, which `runEtcdctlCalls` passes once for all calls.
   const flags = withClientFiles(etcdctlPrefix(endpoint), files).slice(2)
-  const fields = [login?.user ?? '', pair ? 'file' : '', toleratedError, stdin.join(''), ...flags, ...args]
+  // To read a pair, etcdctl opens stdin again, so stdin must be a file instead of a pipe.
+  const stdinKind = pair ? 'file' : ''
+  const fields = [login?.user ?? '', stdinKind, toleratedError, stdin.join(''), ...flags, ...args]
   return fields.map((field) => `=${Buffer.from(field).toString('base64')}`).join(' ')
 }
 
@@ -99,10 +101,7 @@ export interface EnableAuthOptions {
   readonly seconds: number
 }
 
-/**
- * Starts a timer on the host that will disable authentication, and then enables authentication. Throws
- * Failure.
- */
+/** Enables authentication, after starting a timer on the host that disables it again. Throws Failure. */
 export const enableAuthWithTimer = async (
   site: Site,
   { endpoint, clusterId, seconds }: EnableAuthOptions,

@@ -1,7 +1,7 @@
 # Prints the last log line in which the running etcd listed its raft members. The journal may have none,
 # because of etcd's log settings or because the line has expired. In that case, prints `snapshot` if the
 # newest raft snapshot is current: the process started from it, or wrote it after becoming active. A snapshot
-# written during startup reflects only part of the replayed log. Arguments: service, data-dir.
+# written during startup reflects only part of the replayed WAL. Arguments: service, data-dir.
 
 . lib/property.sh
 invocation_id=$(service_property "$1" InvocationID)

@@ -26,7 +26,7 @@ from=$((to > 262144 ? (to - 262144) / 8 * 8 : 0))
 printf '%s ' "$from"
 tail -c +$((from + 1)) -- "$newest_wal" | head -c $((to - from)) | base64 -w0
 echo
-# A member publishes its client URLs through the log once it is up (server/etcdserver/server.go, publish). Up
+# A member publishes its client URLs through the WAL once it is up (server/etcdserver/server.go, publish). Up
 # to 3.5 that entry contains the following key, which therefore shows that the member has started.
 published_pattern='/0/members/[0-9a-f]{1,16}/attributes'
 peer_urls_pattern='[{]"id":[0-9]+,"peerURLs":\[("[^" ]+",?)+][}]'

@@ -1,8 +1,12 @@
-# Prints what `destroy` needs to know about a member, as rows with a name and a base64 value. Read-only.
-# Arguments: state directory, unit directory, service, data-dir, WAL directory or ''.
-# `fenced` means that a drop-in blocks starts, `ours` that files of etcd-deploy remain, `fixed` that a
-# directory cannot be renamed, and `aside` is old data. `note` is the marker file of a destroy or restore, and
-# `log` is the start of the WAL. Rows without a name are database pages.
+# Prints what `destroy` needs to know about a member. Read-only. lib/destroy.sh sets the path variables from
+# the arguments: state directory, unit directory, service, data-dir, WAL directory or ''.
+# The last rows are database pages. The others are `NAME<TAB>BASE64`, and these names need an explanation:
+# - `fenced`: a drop-in blocks starts. `wanted`: the units that pull in the service.
+# - `moving`: a move of the data is unfinished. `ours`: a marker file or drop-in of etcd-deploy can be
+#   deleted.
+# - `keeps-drop-in`: etcd-deploy's drop-in must stay, because it upgraded another tool's unit or enabled TLS.
+# - `fixed`: a data directory that cannot be renamed. `aside`: old data that an earlier run renamed.
+# - `note`: the marker file of a destroy or restore. `log`: the first bytes of the newest WAL file.
 
 . lib/destroy.sh
 . lib/database-pages.sh
@@ -34,8 +38,8 @@ for directory in "$data_dir/member" ${wal_dir:+"$wal_dir"}; do
   if [ -L "$directory" ] || mountpoint -q -- "$directory" || ! run_in_directory "${directory%/*}/" sh -c '[ -w . ]' 2>/dev/null; then print_row fixed "$directory"; fi
   for old in "$directory".removed-* "$directory".kept-* "$directory".moved-*; do [ ! -e "$old" ] || print_row aside "$old"; done
 done
-for file in "${wal_dir:-$data_dir/member/wal}"/*.wal; do :; done
-[ ! -f "$file" ] || head -c 160 -- "$file" | print_stdin_row log
+for newest_wal in "${wal_dir:-$data_dir/member/wal}"/*.wal; do :; done
+[ ! -f "$newest_wal" ] || head -c 160 -- "$newest_wal" | print_stdin_row log
 if [ ! -e "$data_dir/member" ]; then
   . facts/addresses.sh
 fi

@@ -1,14 +1,14 @@
 # Backs up a member's data and starts the member once with force-new-cluster. Then restarts it normally,
-# except on etcd 3.6. Prints the paths of the backups.
+# except on etcd 3.6, which must save a new raft snapshot before it restarts. Prints the paths of the backups.
 # Arguments: service, service user, data-dir, WAL directory or '', suffix of the copies, start timeout in
 # seconds, then:
 # - on etcd 3.6, whether the newest raft snapshot's member list is current (`right`) or `old`; otherwise ''
-# - an offset and a base64 record to write into the newest WAL file (src/etcd/storage/commit-mark.ts), or two
-#   empty arguments
+# - an offset and a base64 record to write into the newest WAL file, or two empty arguments. The record raises
+#   the commit index, so that etcd drops no entries that it has applied (src/etcd/storage/commit-mark.ts).
 # - `inherited` if another tool chose the directories, whose parents may belong to the service user
 # Exit codes: 21 the copy failed, 22 the member exited, 23 it timed out, 24 the WAL record was not written.
 
-service=$1 user=$2 data_dir=$3 wal_dir=$4 suffix=$5 seconds=$6 snapshot_members=$7 offset=$8 wal_record=$9 inherited=${10-} renamed_snapshot=
+service=$1 user=$2 data_dir=$3 wal_dir=$4 suffix=$5 seconds=$6 raft_snapshot_state=$7 offset=$8 commit_record=$9 inherited=${10-} renamed_snapshot=
 . lib/path-checks.sh
 . lib/user-owned-paths.sh
 . lib/as-user.sh
@@ -41,7 +41,9 @@ exit_after_failed_start() { if [ "$1" -eq 124 ]; then clean_up_and_exit 23; else
 clean_up
 record_dependents "$service" && systemctl stop -- "$service.service" || exit
 
-# Takes PARENT NAME, and copies as the service user, so that a symlink cannot lead to root's files.
+# Takes PARENT NAME, and copies as the service user, so that a symlink cannot lead to root's files. The
+# `enter_` functions enter a path's parent, and set `$base_name` to its last component. A path is private if
+# only root can write to its directories, and status 29 means that it is not.
 back_up_directory() {
   enter_private_parent "$1" ||
     { [ $? -eq 29 ] || return 1; { [ -n "$inherited" ] && enter_parent_no_symlinks "$1/."; } || fail_not_private; }
@@ -64,21 +66,22 @@ fi
 cd / || exit
 
 # shellcheck disable=SC2086,SC2015 # word splitting is intended, and either failure stops
-if [ -n "$wal_record" ]; then
+if [ -n "$commit_record" ]; then
   for wal_file in "${wal_dir:-$data_dir/member/wal}"/*.wal; do :; done
   # Write the given WAL record only into unused (zeroed) space, so that it overwrites no entry.
   [ -z "$($run_as od -An -v -tx1 -j "$offset" -N 64 -- "$wal_file" | tr -d ' \n0')" ] &&
-    printf %s "$wal_record" | base64 -d | $run_as dd of="$wal_file" bs=1 seek="$offset" conv=notrunc,fsync 2>/dev/null ||
+    printf %s "$commit_record" | base64 -d | $run_as dd of="$wal_file" bs=1 seek="$offset" conv=notrunc,fsync 2>/dev/null ||
     clean_up_and_exit 24
 fi
 
 # If the newest raft snapshot has an outdated member list, the member would never become leader. Rename that
-# snapshot, so that etcd starts from the previous one or replays its whole log. The backup still has it.
-if [ "$snapshot_members" = old ]; then
+# snapshot, so that etcd starts from the previous one or replays its whole WAL. The backup still has it.
+if [ "$raft_snapshot_state" = old ]; then
   for renamed_snapshot in "$data_dir"/member/snap/*-*.snap; do :; done
   call_as "$run_as" durable_rename "$renamed_snapshot" "$renamed_snapshot.old" || clean_up_and_exit 22
 fi
 . lib/allow-start.sh
+# Remove the drop-in with which an earlier `destroy` may have blocked the start.
 allow_start "$service"
 reload_and() { # start|restart
   systemctl daemon-reload
@@ -100,6 +103,7 @@ rmdir -- "$drop_in_dir" 2>/dev/null
 [ -z "$renamed_snapshot" ] || call_as "$run_as" durable_remove "$renamed_snapshot.old"
 renamed_snapshot=
 durable_enable "$service" --no-reload
-[ -z "$snapshot_members" ] || { systemctl daemon-reload; exit; }
+# On etcd 3.6, skip the restart.
+[ -z "$raft_snapshot_state" ] || { systemctl daemon-reload; exit; }
 reload_and restart || exit_after_failed_start $?
 start_dependents "$service"

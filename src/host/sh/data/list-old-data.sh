@@ -1,8 +1,9 @@
 # Lists the old data directories that earlier runs renamed and kept. Read-only.
 # Arguments: the service's state directory, then the data directories whose old copies to list. The paths of
 # earlier data moves are searched too.
-# Prints `folder PATH KIB` for each, with a fourth field `shared` if another service has moved its data from
-# or to that path. Then come `log` with the start of the WAL, database pages, and `last KEY` for each bucket.
+# Prints `folder BASE64-PATH KIB` for each, with a fourth field `shared` if another service has moved its data
+# from or to that path. Then come `log` (the start of the WAL), database pages, and `last KEY` for each
+# bucket.
 
 . lib/stored-file.sh
 . lib/database-pages.sh
@@ -13,6 +14,7 @@ require_private "$state_dir"
 [ ! -f "$state_dir/data-folders" ] || while IFS= read -r directory; do set -- "$@" "$directory"; done <"$state_dir/data-folders"
 
 # `print_last_key PAGE` prints, in hex, the first bytes of the last key in the B+tree whose root is that page.
+# A bbolt page has its type (1 is a branch) and element count at byte 8, and 16-byte elements from byte 16.
 print_last_key() {
   for _ in 1 2 3 4 5 6 7 8; do
     offset=$(($1 * db_page_size))

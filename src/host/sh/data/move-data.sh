@@ -31,6 +31,7 @@ require_writable_sources "$@"
 # Require unused destinations only if the member is running. An older version of etcd-deploy may have partly
 # moved a stopped member without recording it.
 [ "$(main_start_time "$service")" = 0 ] || require_unused_targets "$@"
+# `swapped` tells a rollback that the change has begun, and `arrived` that the move is complete.
 { : >"$backup/swapped" && sync_new_file "$backup/swapped" && durable_rename "$state_dir/next/moves" "$backup/moves"; } || exit 1
 { record_dependents "$service" && stop_for_move; } || exit 1
 

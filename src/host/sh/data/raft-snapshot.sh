@@ -1,4 +1,4 @@
 # Prints a member's newest raft snapshot. Argument: data-dir.
 
 . lib/raft-snapshot.sh
-raft_snapshot "$1"
+print_raft_snapshot "$1"

@@ -1,6 +1,6 @@
 # Runs a tool of a running etcd, such as its etcdctl, as etcd's user and inside etcd's container, if any.
 # Arguments: etcd's PID, UID, GID, groups and container cgroups (or ''); the paths of CA, certificate and key
-# (or ''); a private directory (or ''); then the program and its arguments.
+# (or ''); a private directory (or ''); then the program and its arguments. Without an etcd, PID is 0.
 #
 # With a directory, the program works in its subdirectory `scratch`. If the directory has a snapshot.db, the
 # program can read it as descriptor 6. Otherwise the snapshot.db that the program writes is moved there.

@@ -1,7 +1,7 @@
 # Checks whether file permissions explain why a member is stopped or in a restart loop. Prints `locked PATH
 # USER OWNER` for the first data path that the service user cannot access. Part of inspect/facts.sh.
 
-case $unit_status$newline in *"ActiveState=active$newline"*) is_active=yes ;; *) is_active=no ;; esac
+case $service_facts$newline in *"ActiveState=active$newline"*) is_active=yes ;; *) is_active=no ;; esac
 if [ $is_active = no ] && [ -f "$unit" ] && [ -d "$data_dir/member" ]; then
   service_user=$(systemctl show -p User -- "$service.service" 2>/dev/null)
   service_user=${service_user#User=}

@@ -1,6 +1,7 @@
-# Prints the member's files, its directories with their file systems, and the start of its WAL. Part of
-# inspect/facts.sh, which sets the paths. `abandoned` means that an earlier run left temporary files,
-# `unconfirmed` that a change can still be rolled back, and `moving` that this change moves the data.
+# Prints the member's files, its directories with their file systems, and the start of its WAL (`log`). Part
+# of inspect/facts.sh, which sets the paths. `abandoned` means that an earlier run left temporary files,
+# `unconfirmed` that a change can still be rolled back, and `moving` that this change moves the data. `folder`
+# is an existing data or WAL directory, `data` means that there is a WAL, and `downgrade` is a marker file.
 
 # `report_file_content LABEL PATH` prints at most 256 KiB of a file in base64. No valid file is larger.
 report_file_content() {
@@ -77,4 +78,4 @@ done
 # Raft snapshots are named TERM-INDEX.snap with fixed widths, so the newest sorts last.
 for file in "$data_dir"/member/snap/*-*.snap; do newest=${file##*/}; done
 print_row snap "$newest"
-raft_snapshot "$data_dir"
+print_raft_snapshot "$data_dir"

@@ -1,6 +1,10 @@
-# Prints rows on the member's process `$pid`: its command line (`process`), whether it runs the installed
-# binary (`exe same`, or else its digest), whether it is `suspended`, its start time, and which files are
-# unchanged since it loaded them (lib/loaded.sh). Part of inspect/facts.sh.
+# Prints these rows on the member's process `$pid`. Part of inspect/facts.sh, which sets `$bin_dir`, and
+# `$service_facts` with the output of `systemctl show`.
+# - `process PID ARGV`, and `exe same` if it runs the installed binary, or else `exe SHA256`
+# - `suspended signal|freezer`, from the `$suspension` that is_suspended sets
+# - `born SECONDS`: its start time, which lib/process-start-time.sh prints, given `$start_timestamp`
+# - `loaded same|changed PATH`: whether a file has changed since etcd read it (lib/loaded.sh)
+# - `unit-loaded`: no file of the unit has changed since systemd read it
 
 . lib/suspended.sh
 . lib/loaded.sh
@@ -18,9 +22,10 @@ if [ -n "$name" ] && [ -e "/proc/$pid/exe" ]; then
     print_row exe "${sum%% *}"
   fi
   ! is_suspended "$pid" || print_row suspended "$suspension"
-  properties=$unit_status
+  # get_property looks up a name in `$properties`, and sets `$value`.
+  properties=$service_facts
   get_property ExecMainStartTimestamp && start_timestamp=$value
-. lib/process-start-time.sh
+  . lib/process-start-time.sh
   comparison=$(compare_with_recorded_checksums)
   printf '%s\n' "$comparison"
   ! is_unit_loaded || print_row unit-loaded yes

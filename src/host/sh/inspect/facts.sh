@@ -1,5 +1,6 @@
 # Gathers all facts about a member's host. Read-only. Prints rows `KEY<TAB>VALUE...`, with file contents in
-# base64, and `end` last. The files in facts/ describe their own rows, and use the variables set here.
+# base64, and `end` last. The files in facts/ describe their own rows, and use the variables set here, such as
+# `$mount_ids`, in which they collect the mounts of the directories.
 # Arguments: service, bin-dir, ca-dir, data-dir, wal-dir or '', service user, ports ('2379 2380'), the path of
 # the bootstrap marker file, unit directory, temporary directory, snapshot-dir or '', then etcdctl commands
 # (each a timeout, an argument count and the arguments).
@@ -18,8 +19,10 @@ print_row clock "$(date +%s%N)"
 . lib/show-service.sh
 . lib/dependents.sh
 
-# `report_if_unsafe LABEL PATH` prints `exposed` if a user other than root can write on the path, or `nested`
-# if the cause is etcd's own data directory. For `data` and `wal`, only the parents are checked.
+# `report_if_unsafe LABEL PATH` prints `exposed` if a user other than root can write to a directory on the
+# path, or `nested` if that directory is etcd's own data-dir or wal-dir. For `data` and `wal`, only the
+# parents are checked. The `enter_private` functions stop inside such a directory, return 29, and set
+# `$unsafe_dir` and `$unsafe_permissions`.
 report_if_unsafe() {
   case $2 in '') return 0 ;; esac
   case $1 in data | wal) enter_private_parent "$2" ;; *) enter_private "$2" ;; esac
@@ -45,8 +48,11 @@ print_row machine "$(uname -m)"
 . facts/mount-of.sh
 . facts/prerequisites.sh
 
-# Slow commands run in parallel. Their output is collected separately, because long lines could interleave.
-unit_status=$(
+# Slow commands run in parallel. Their output is collected separately, because long lines could interleave. It
+# has `binary` rows, `offer` rows (prerequisites), and the service's properties as NAME=VALUE. The added
+# properties are `Noted` (a dependent unit that a run has stopped), `Down` (one that failed to start again)
+# and `HealthBaseline` (the file with the member's health before a restart).
+service_facts=$(
   for tool in $unrecorded_binaries; do report_unrecorded_binary "$tool" & done
   report_prerequisites 2>/dev/null &
   all_dependents "$service" 2>/dev/null &
@@ -59,11 +65,11 @@ unit_status=$(
   wait
 )
 pid=0
-print_status_line() {
+print_service_fact() {
   case $1 in binary* | offer*) printf '%s\n' "$1" ;; *) print_row show "$1" ;; esac
   case $1 in MainPID=*) pid=${1#MainPID=} ;; esac
 }
-each_line "$unit_status" print_status_line
+each_line "$service_facts" print_service_fact
 
 report_member() {
 . facts/process.sh
@@ -80,7 +86,7 @@ report_member() {
 
 # Run the etcdctl commands here to save a round trip, in parallel with the other facts, but only if etcd runs.
 . lib/etcdctl-batch.sh
-case $unit_status$newline in *"ActiveState=active$newline"*) ;; *) set -- ;; esac
+case $service_facts$newline in *"ActiveState=active$newline"*) ;; *) set -- ;; esac
 if [ $# -le 11 ]; then report_member; else
   shift 11
   run_all_etcdctl "$@" | { report_member </dev/null; cat; } || exit

@@ -13,8 +13,10 @@ print_base64_field() { printf '\t'; head -c 65536 | base64 -w0; }
 . lib/member-permissions.sh
 exec 4>&2 2>/dev/null
 
+# Make facts/etcds.sh exclude no unit or directory, and leave processes to the loop below.
 pid=1 unit='' service='' data_dir='' wal_dir='' skip_processes=yes
 . facts/etcds.sh
+# Print the cgroup of PID 1, which the other cgroups are relative to.
 print_row first "$(base64 -w0 </proc/1/cgroup)"
 
 # Read only the unified hierarchy on a cgroup v2 host. It may also list name=systemd for old containers, but

@@ -1,7 +1,7 @@
 # Prints what a health check needs from a member's host: etcd's certificates, command line, environment and
 # sockets, the unit's state and recent restarts, free disk space, and missing files. Read-only.
 # Arguments:
-# - the service, and the paths of its certificate, CA and unit file
+# - the service (or `pid:PID` for an etcd without a unit), and the paths of its certificate, CA and unit file
 # - the parent of the services' state directories
 # - for how many seconds a restart counts as recent
 # - etcd's PID if known, or 0
@@ -9,11 +9,16 @@
 # - the lock file that a run of etcd-deploy holds while it changes the service, or ''
 # - the file that exists while a rolling operation has not finished with this member, or ''
 # - then etcd flags (`--NAME=VALUE`) to assume if the flags of the running process cannot be read
+#
+# Rows are tab-separated. This file prints `now SECONDS`, `unit PROPERTY=VALUE`, `shadowed VARIABLE`, and
+# `forces SOURCE` where force-new-cluster is set. The files in signals/ print the rest, and read the variables
+# that are set here. Each line `. PATH` is replaced with that file's text at build time, even inside quotes.
 
-running_rows() {
+# Prints the certificates, command line, environment and sockets, and sets `$pid` to the main process or 0.
+report_running_member() {
 . lib/running-rows.sh
 }
-running_rows "$@"
+report_running_member "$@"
 service=$1 recent_seconds=$6 discovered_pid=$7 container=$8 lock_file=$9 turn_file=${10}
 shift 10
 print_row() { printf '%s\t%s\t%s\n' "$1" "${2-}" "${3-}"; }
@@ -85,6 +90,7 @@ if [ "$discovered_pid" -ne 0 ] && [ "$discovered_pid" -ne "$pid" ]; then
   if [ -n "$container" ] || grep -q -s -F "/$service.service" "/proc/$discovered_pid/cgroup"; then pid=$discovered_pid; fi
 fi
 . signals/process.sh
+# This sets `$data_dir` and `$wal_dir`, and replaces "$@" with the TLS and config files that must exist.
 . signals/paths.sh
 # shellcheck disable=SC2016 # the included text is the script of that shell
 run_with_timeout sh -c '

@@ -13,6 +13,13 @@
 # etcd sorts its rows by revision, so a write replaces only the pages on the right edge of the B+tree. Those
 # pages are read between two commits, and all others are stable until a compaction. The output is therefore
 # consistent without a lock. The formats are those of go.etcd.io/bbolt (page.go) and of mvccpb.KeyValue.
+#
+# bbolt's fields, with their byte offsets:
+# - a page: its number 0, type 8, element count 10, overflow pages 12, then elements of 16 bytes from 16
+# - a branch element: key position 0, key size 4, child page 8
+# - a leaf element: key position 4, key size 8, value size 12
+# - the meta pages 0 and 1: magic number 16, page size 24, root page 32, page count 56, transaction ID 64
+# In the bucket `key`, a bbolt key is a revision of 17 bytes, or 18 for a deletion. The bucket "" is the root.
 
 [ -f "$1" ] || { echo "there is no $1" >&2; exit 21; }
 # Keep the database open, so that all reads see the same file even if a defragmentation replaces it.
@@ -28,7 +35,8 @@ run_at_low_priority() {
 }
 # shellcheck disable=SC2016 # awk expands it
 run_at_low_priority awk '
-# awk cannot read binary data, so the file is read as base64. `chunk` covers `chunk_start` to `chunk_end`.
+# awk cannot read binary data, so the file is read in blocks of 48 KiB, as base64. `chunk` is one line of
+# that, with the 12 KiB from `chunk_start` to `chunk_end`.
 function load_chunk(offset,  block) {
   if (offset < chunk_start || offset >= reader_end || offset > chunk_end + 1048576) {
     if (reader != "") close(reader)
@@ -84,13 +92,13 @@ function base64_range(offset, end,  text, stop) {
 # Prints a key revision only if its whole record parses, so that no part of a value is ever printed as a key.
 # A revision has "_" (95) after 8 bytes. The protobuf tags are 10 for the key, 42 for the value, 48 for the
 # lease, and 16, 24 and 32 for counters.
-function print_key_row(offset, size, end,  revision, key_length, skip, name, tag, value, lease) {
+function print_key_row(offset, bbolt_key_size, end,  revision, key_length, skip, name, tag, value, lease) {
   revision = read_big_endian(offset + 1, 7)
   if (read_byte(offset + 8) != 95) return ++bad_reads
   # A restore with --bump-revision writes a revision without a key (etcdutl/snapshot/v3_snapshot.go).
-  if (offset + size == end) { printf "revision %.0f\n", revision; return }
-  if (read_byte(offset + size) != 10) return ++bad_reads
-  cursor = offset + size + 1; key_length = read_varint()
+  if (offset + bbolt_key_size == end) { printf "revision %.0f\n", revision; return }
+  if (read_byte(offset + bbolt_key_size) != 10) return ++bad_reads
+  cursor = offset + bbolt_key_size + 1; key_length = read_varint()
   if (key_length < 1 || cursor + key_length > end) return ++bad_reads
   skip = cursor % 3; name = base64_range(cursor, cursor + (key_length < 4096 ? key_length : 4096)); cursor += key_length
   while (cursor < end) {
@@ -101,19 +109,19 @@ function print_key_row(offset, size, end,  revision, key_length, skip, name, tag
     else return ++bad_reads
   }
   if (cursor != end) return ++bad_reads
-  printf "row %.0f %d %d %d %d %s\n", revision, size == 18 ? -1 : value, lease, key_length, skip, name
+  printf "row %.0f %d %d %d %d %s\n", revision, bbolt_key_size == 18 ? -1 : value, lease, key_length, skip, name
 }
-function read_row(bucket, offset, size, end,  name, root) {
-  if (bucket == "key") print_key_row(offset, size, end)
+function read_row(bucket, offset, bbolt_key_size, end,  name, root) {
+  if (bucket == "key") print_key_row(offset, bbolt_key_size, end)
   else if (bucket == "lease") {
-    cursor = offset + size + 1; read_varint()
+    cursor = offset + bbolt_key_size + 1; read_varint()
     printf "lease %.0f\n", (cursor < end && read_byte(cursor++) == 16 ? read_varint() : 0)
-  } else if (bucket == "alarm") print "alarm " read_byte(offset + size - 1)
-  else if (bucket == "meta") { name = read_text(offset, size); if (name ~ /CompactRev$/) META[name] = read_big_endian(offset + size + 1, 7) }
+  } else if (bucket == "alarm") print "alarm " read_byte(offset + bbolt_key_size - 1)
+  else if (bucket == "meta") { name = read_text(offset, bbolt_key_size); if (name ~ /CompactRev$/) COMPACTION[name] = read_big_endian(offset + bbolt_key_size + 1, 7) }
   else {
-    name = read_text(offset, size); root = read_field(offset + size, 8, 6)
+    name = read_text(offset, bbolt_key_size); root = read_field(offset + bbolt_key_size, 8, 6)
     # A small bucket has no page of its own. It is stored inline, after its name.
-    ROOT[name] = root; INLINE[name] = offset + size + 16; INLINE_END[name] = end
+    ROOT[name] = root; INLINE[name] = offset + bbolt_key_size + 16; INLINE_END[name] = end
   }
 }
 function is_valid_key_size(bucket, size) { return bucket == "key" ? size == 17 || size == 18 : bucket != "lease" || size == 8 }
@@ -174,15 +182,15 @@ function read_bucket(bucket) {
   if (!(bucket in ROOT)) return
   if (ROOT[bucket]) read_page(bucket, ROOT[bucket], 0, 1); else read_node(bucket, INLINE[bucket], INLINE_END[bucket], 0)
 }
-# Returns the newest transaction ID, and sets `header` to the offset of its meta page.
+# Returns the newest transaction ID, and sets `meta_page` to the offset of its meta page.
 function newest_txid(  first, second) {
   drop_chunk()
-  first = read_field(64, 8, 6); second = read_field(page_size + 64, 8, 6); header = first > second ? 0 : page_size
+  first = read_field(64, 8, 6); second = read_field(page_size + 64, 8, 6); meta_page = first > second ? 0 : page_size
   return first > second ? first : second
 }
 function read_bucket_list(  root) {
-  split("", ROOT); split("", META); other_branch_pages = 0
-  root = read_field(header + 32, 8, 6); pages = read_field(header + 56, 8, 6)
+  split("", ROOT); split("", COMPACTION); other_branch_pages = 0
+  root = read_field(meta_page + 32, 8, 6); pages = read_field(meta_page + 56, 8, 6)
   if (pages > pages_in_file()) pages = 0
   read_page("", root, 0)
   read_bucket("meta")
@@ -203,7 +211,7 @@ function read_right_edge(  txid, tries) {
   }
   return 0
 }
-function compaction_revisions() { return sprintf("%.0f %.0f", META["scheduledCompactRev"], META["finishedCompactRev"]) }
+function compaction_revisions() { return sprintf("%.0f %.0f", COMPACTION["scheduledCompactRev"], COMPACTION["finishedCompactRev"]) }
 
 BEGIN {
   digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"
@@ -211,15 +219,17 @@ BEGIN {
   is_big_endian = read_big_endian(16, 4) == 3977042669
   magic = read_field(16, 4, 4); page_size = read_field(24, 4, 4)
   if (magic != 3977042669 || page_size < 4096 || page_size > 65536) exit 22
+  # Scan a second time if a compaction disturbed the first scan.
   for (round = 1; round <= 2; round++) {
     is_consistent = read_right_edge()
     if (!("key" in ROOT)) exit 22
-    before = compaction_revisions(); is_compacting = META["scheduledCompactRev"] + 0 != META["finishedCompactRev"] + 0
-    printf "compacted %.0f\n", META["finishedCompactRev"]
+    before = compaction_revisions(); is_compacting = COMPACTION["scheduledCompactRev"] + 0 != COMPACTION["finishedCompactRev"] + 0
+    printf "compacted %.0f\n", COMPACTION["finishedCompactRev"]
     # Ignore unreadable lease pages: leases change all the time, and their number need not be exact.
-    n = bad_reads; read_queued_pages("lease"); bad_reads = n
+    earlier_bad_reads = bad_reads; read_queued_pages("lease"); bad_reads = earlier_bad_reads
     read_queued_pages("key")
     if (bad_reads) is_consistent = 0
+    # Read the compaction revisions again, and retry if a commit disturbs that read.
     for (n = 0; n < 5; n++) { bad_reads = 0; newest_txid(); read_bucket_list(); if (!bad_reads && ("key" in ROOT)) break }
     if (!is_compacting && compaction_revisions() == before) break
     is_consistent = 0

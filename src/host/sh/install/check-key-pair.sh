@@ -4,7 +4,7 @@
 # Prints `accepted`, or else the output of etcd and etcdctl on stderr. Exits with 0 in both cases, and with 21
 # if the test could not run. Only root and the service user can ever read the copy of the key.
 
-scratch_dir=$1 etcd=$2 etcdctl=$3 user=$4 existing_key=$5
+scratch_dir=$1 etcd=$2 etcdctl=$3 user=$4 existing_key=$5 etcd_log=$1/said
 shift 5
 . lib/path-checks.sh
 . lib/durable.sh
@@ -36,10 +36,12 @@ else receive_file etcd-key.pem "$3"; fi
     chmod 0644 -- "$scratch_dir/ca.pem" "$scratch_dir/etcd.pem"
 } || fail "cannot make $user the owner of $scratch_dir/data"
 
+# These functions set the command prefixes `$low_priority` and `$run_as`, and etcd's `$url` and
+# `$scratch_pid`.
 . lib/scratch-etcd.sh
 set_scratch_prefixes "$user" || fail 'neither setpriv nor runuser is installed'
 cd -- "$scratch_dir" || fail "cannot enter $scratch_dir"
-start_scratch_etcd 30 "$scratch_dir/said" "$etcd" --data-dir="$scratch_dir/data" --listen-peer-urls=http://127.0.0.1:0 \
+start_scratch_etcd 30 "$etcd_log" "$etcd" --data-dir="$scratch_dir/data" --listen-peer-urls=http://127.0.0.1:0 \
   --cert-file="$scratch_dir/etcd.pem" --key-file="$scratch_dir/etcd-key.pem" --trusted-ca-file="$scratch_dir/ca.pem"
 
 tries=0 result=
@@ -49,9 +51,9 @@ while kill -0 $scratch_pid 2>/dev/null && [ $tries -lt 4 ]; do
   env -i PATH="$PATH" HOME=/ ETCDCTL_API=3 timeout -k 1 10 $low_priority $run_as "$etcdctl" --endpoints="$url" --cacert="$scratch_dir/ca.pem" \
     --cert="$scratch_dir/etcd.pem" --key="$scratch_dir/etcd-key.pem" --dial-timeout=2s --command-timeout=2s get etcd-deploy \
     </dev/null >"$scratch_dir/answer" 2>&1 && { result=accepted; break; }
-  ! grep -q -e 'x509: ' -e 'remote error: tls: ' "$scratch_dir/answer" "$scratch_dir/said" || break
+  ! grep -q -e 'x509: ' -e 'remote error: tls: ' "$scratch_dir/answer" "$etcd_log" || break
 done
 [ -z "$result" ] || echo $result
-[ -n "$result" ] || { head -c 65536 -- "$scratch_dir/answer" 2>/dev/null; tail -c 65536 -- "$scratch_dir/said"; } >&2
+[ -n "$result" ] || { head -c 65536 -- "$scratch_dir/answer" 2>/dev/null; tail -c 65536 -- "$etcd_log"; } >&2
 clean_up
 exit 0

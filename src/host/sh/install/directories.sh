@@ -3,8 +3,13 @@
 # - `own`: the mode and owner are enforced.
 # - `shared`: other software uses the directory too, so an existing one is left as it is.
 # - `inherited`: like `own`, but the service user does the work if a non-root user can write to a parent.
-# - `parent`: the directory is only created if it is missing.
+# - `parent`: like `inherited` for a missing directory. An existing one is left as it is.
 # Exit codes: 21 the service user cannot enter a parent, 28 a path is not a directory, 29 a path is unsafe.
+#
+# A path is private, and so safe, if only root can write to its directories. `enter_private_parent PATH`
+# enters the parent and sets `$base_name` to the last component, or returns 29 if the path is not private. It
+# creates missing parents if `$create_missing` is yes. `set_run_as` sets `$run_as`, a prefix that switches to
+# a user.
 
 set -e
 user=$1
@@ -17,14 +22,14 @@ shift
 fail_on_path() { [ "$1" -ne 29 ] || fail_not_private; echo "cannot create $path: it, or one of its parents, is not a directory" >&2; exit "$1"; }
 newline='
 ' dirs_to_sync=''
-# Prints a change to the current directory, and adds the directory to the single sync at the end.
+# Prints a message on the current directory unless it is new, and queues it for the single sync at the end.
 report_change() { dirs_to_sync=$dirs_to_sync$newline$PWD/; [ $was_created = yes ] || echo "$1"; }
 user_can_enter() { setpriv --reuid="$uid" --regid="$gid" --groups="$groups" test -x "$1" 2>/dev/null; }
 # Succeeds for an empty directory with root's default owner and mode, which an interrupted run may have left.
 is_incomplete_directory() { [ "$(stat -c '%u %a' -- "$path")" = '0 700' ] && [ -z "$(ls -A -- "$path")" ]; }
-can_check=no
+can_test_access=no
 if [ "$user" != root ] && command -v setpriv >/dev/null; then
-  uid=$(id -u -- "$user") gid=$(id -g -- "$user") groups=$(id -G -- "$user" | tr ' ' ,) can_check=yes
+  uid=$(id -u -- "$user") gid=$(id -g -- "$user") groups=$(id -G -- "$user" | tr ' ' ,) can_test_access=yes
 fi
 
 # Check all paths with one process. The arguments that are not paths are ignored.
@@ -64,7 +69,7 @@ while [ $# -ge 4 ]; do
   fi
 
   # Existing parents keep their mode, but the service user must be able to traverse them.
-  if [ $can_check = yes ] && ! user_can_enter "$path"; then
+  if [ $can_test_access = yes ] && ! user_can_enter "$path"; then
     ancestor='' rest=${path#/}/
     while [ -n "$rest" ]; do
       ancestor=$ancestor/${rest%%/*} rest=${rest#*/}

@@ -5,6 +5,7 @@
 # - `data`: an existing directory gets the owner and the mode, because it may be a new disk.
 # - `program`: a copy of the file SOURCE, if that exists. An existing program is left as it is.
 # - `file`: SIZE bytes from stdin. An existing file is kept as PATH.replaced, unless that name is taken.
+# Exit codes: 24 stdin was cut off, 28 the parent is missing, 29 the path has a symlink that is not safe.
 
 set -e
 kind=$1 path=$2 mode=$3 owner=$4 group=$5 source_or_size=$6
@@ -13,6 +14,7 @@ kind=$1 path=$2 mode=$3 owner=$4 group=$5 source_or_size=$6
 . lib/as-user.sh
 . lib/user-owned-paths.sh
 
+# Sets `$base_name` to the last component, and `$private_ancestor` to the nearest root-only directory.
 enter_parent_or_exit() { enter_parent_no_symlinks "$1" || { [ $? -ne 29 ] || fail_not_private; echo "${1%/*} is not a directory" >&2; exit 28; }; }
 set_owner_and_mode() {
   getent group "$group" >/dev/null || { groupadd --system -- "$group"; sync_paths /etc/group /etc/gshadow /etc; }

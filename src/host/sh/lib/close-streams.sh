@@ -36,16 +36,17 @@ only_streams_left() { # [ETCD'S OWN SOCKETS]
       change = /^grpc_server_started/ ? $NF : -$NF
       if (/grpc_method="(Watch|LeaseKeepAlive|Observe)"/) streams += change; else requests += change
     }
-    /^grpc_server_started_total/ { uncounted -= $NF; counted = 1 }
-    /^etcd_server_client_requests_total/ { uncounted += $NF }
+    /^grpc_server_started_total/ { missed_requests -= $NF; has_grpc_counters = 1 }
+    /^etcd_server_client_requests_total/ { missed_requests += $NF }
     /^etcd_server_version.*"3\.6\.[0-5]["-]/ { counts_one_listener = 1 }
     /^etcd_debugging_store_watchers / { streams += $NF }
     /^etcd_server_proposals_pending / { proposals = $NF + 0 }
-    /^process_/ { complete = counted }
+    # The metrics are sorted by name, so process_* shows that all of the above have arrived.
+    /^process_/ { is_complete = has_grpc_counters }
     /^[0-9]/ { sub(/.*:/, ":", $4); if (!index(own, $4 " ")) connections++ }
     END {
-      if (!complete) exit 2
-      exit requests != 0 || proposals != 0 || connections > streams || (counts_one_listener && uncounted != 0)
+      if (!is_complete) exit 2
+      exit requests != 0 || proposals != 0 || connections > streams || (counts_one_listener && missed_requests != 0)
     }'
 }
 
@@ -55,14 +56,16 @@ only_streams_left() { # [ETCD'S OWN SOCKETS]
 # - clients have acknowledged all that was written by the first sample;
 # - no send queue holds half of the initial flow control window, which is 64 KiB;
 # - the connections have carried no more than the messages that etcd has encoded in between. The JSON gateway
-#   sends each message twice, the second time in base64 and with field names. Pings are ignored.
-# An answer that does not move at all is invisible here, and only the count of connections can reveal it.
+#   sends each message twice, the second time in base64 and with field names, so three times the size plus 400
+#   bytes is allowed for a message. Up to 1024 bytes on a connection are ignored as pings.
+# These samples miss an answer that is completely stalled. Only the count of connections can reveal one.
 answers_delivered() { # EARLIER LATER
   printf '%s\n' "$1" later "$2" | awk '
     function counter(name) { return match($0, " " name ":[0-9]+") ? substr($0, RSTART + length(name) + 2) + 0 : 0 }
-    $0 == "later" { later = 1; encoded = -encoded }
-    /^etcd_network_client_grpc_sent_bytes_total / { encoded += 3 * $NF }
-    /^grpc_server_msg_sent_total/ { encoded += 400 * $NF }
+    # Negate the sum of the earlier sample, so that adding the later one gives the difference.
+    $0 == "later" { later = 1; byte_allowance = -byte_allowance }
+    /^etcd_network_client_grpc_sent_bytes_total / { byte_allowance += 3 * $NF }
+    /^grpc_server_msg_sent_total/ { byte_allowance += 400 * $NF }
     /^[0-9]/ { queued = $2 + 0; socket = $3 " " $4 }
     /^\t/ {
       acked = counter("bytes_acked")
@@ -71,7 +74,7 @@ answers_delivered() { # EARLIER LATER
       if (acked < written[socket] || queued >= 32768) in_transit = 1
       if (total - earlier[socket] > 1024) carried += total - earlier[socket]
     }
-    END { exit in_transit || carried > encoded }'
+    END { exit in_transit || carried > byte_allowance }'
 }
 
 each_connection() { # OPTION LISTENER...: describes (-i) or closes (-K) the listeners' connections
@@ -86,7 +89,8 @@ each_connection() { # OPTION LISTENER...: describes (-i) or closes (-K) the list
 # shellcheck disable=SC2086 # lists of listeners
 close_streams_once_idle() (
   exec </dev/null >/dev/null 2>&1
-  # Work inside /proc/PID, which stays tied to this process even if its PID is reused.
+  # Work inside /proc/PID, which stays tied to this process even if its PID is reused. The link `exe` there
+  # exists only while the process is alive.
   cd "/proc/$1" && listeners=$(own_sockets listening) || exit 0
   case $listeners in *":$3 "*) ;; *) exit 0 ;; esac
   own_connections=$(own_sockets established)

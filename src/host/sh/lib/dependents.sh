@@ -90,7 +90,7 @@ start_dependent() {
 #
 # Once etcd is active, a transient unit renames the marker file to `dependents-started`, from which the run
 # reads the units to check. This keeps later runs from starting a unit that was deliberately stopped. The file
-# is not renamed while a change is unconfirmed, because a rollback needs it.
+# is not renamed while a change is unconfirmed (`previous/` exists), because a rollback needs it.
 start_dependents() {
   set_dependents_file "$1"
   [ -f "$dependents_file" ] || return 0

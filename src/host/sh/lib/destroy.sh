@@ -20,9 +20,9 @@ user=$(service_property "$service" User)
 # `prepare_directory_access DIRECTORY` prepares a subshell to change files in a directory safely, and sets
 # `$dir_path` to the path to use. There are three cases:
 # - The directory is missing: the subshell exits with 0.
-# - Only root can modify the path: commands run as root.
+# - Only root can modify the path: commands run as root, and `$user_prefix` stays empty.
 # - Another user can modify the path: commands run as the service user. If the service user is root, the
-#   subshell exits with 29.
+#   subshell exits with 29, the code for an unsafe path.
 prepare_directory_access() {
   _status=0
   enter_private_parent "$1" || _status=$?

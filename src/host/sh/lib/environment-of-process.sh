@@ -3,5 +3,5 @@
 
 [ "$pid" -eq 0 ] || ! [ -r "/proc/$pid/environ" ] || {
   env_row process '' '' '' ''
-  tr '\0' '\n' <"/proc/$pid/environ" | env_print_relevant process '' '' ''
+  tr '\0' '\n' <"/proc/$pid/environ" | env_print_etcd_variables process '' '' ''
 }

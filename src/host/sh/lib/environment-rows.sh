@@ -1,10 +1,10 @@
 # Functions that print the environment variables that affect etcd. Other variables never leave the host, not
 # even their names. A variable that may hold a secret is printed without its value, or omitted if its name
 # contains PASS, SECRET or CREDENTIAL. Proxy URLs are printed without their user name and password.
-# Rows are `env KIND FILE LINE SOURCE-UNIT ASSIGNMENT`. SOURCE-UNIT is the unit file that refers to FILE.
+# Rows are `env KIND FILE LINE SOURCE-UNIT ASSIGNMENT`. KIND is where the variable is set, such as `unit`,
+# `file` or `process`. SOURCE-UNIT is the unit file that refers to FILE.
 
-# Variables that affect etcd or its Go runtime, in addition to ETCD_*.
-env_extra_names='HTTP_PROXY|HTTPS_PROXY|ALL_PROXY|NO_PROXY|http_proxy|https_proxy|all_proxy|no_proxy|GODEBUG|GOGC|GOMAXPROCS|GOMEMLIMIT'
+env_go_and_proxy_names='HTTP_PROXY|HTTPS_PROXY|ALL_PROXY|NO_PROXY|http_proxy|https_proxy|all_proxy|no_proxy|GODEBUG|GOGC|GOMAXPROCS|GOMEMLIMIT'
 env_row() { printf 'env\t%s\t%s\t%s\t%s\t%s\n' "$1" "$2" "$3" "$4" "$5"; }
 # Matches the known options of --auth-token, which are safe to print (etcd server/auth/options.go). A value
 # with any other text is hidden, because it may be a secret.
@@ -32,14 +32,14 @@ env_redacted_row() { # KIND FILE LINE SOURCE-UNIT ASSIGNMENT
   esac
   env_row "$env_kind" "$2" "$3" "$4" "$env_assignment"
 }
-env_print_relevant() { # KIND FILE LINE SOURCE-UNIT, with one assignment per line on stdin
+env_print_etcd_variables() { # KIND FILE LINE SOURCE-UNIT, with one assignment per line on stdin
   while IFS= read -r env_candidate || [ -n "$env_candidate" ]; do
     case $env_candidate in *=*) env_name=${env_candidate%%=*} ;; *) continue ;; esac
     env_name=${env_name#[\"\']}
     case $env_name in
       ETCD_ | *[!A-Za-z0-9_]* | ETCD_*[!A-Z0-9_]*) continue ;;
       ETCD_*) ;;
-      *) case "|$env_extra_names|" in *"|$env_name|"*) ;; *) continue ;; esac ;;
+      *) case "|$env_go_and_proxy_names|" in *"|$env_name|"*) ;; *) continue ;; esac ;;
     esac
     env_redacted_row "$1" "$2" "$3" "$4" "$env_candidate"
   done

@@ -62,8 +62,9 @@ await_restart() {
     sleep 0.1
   done
 }
-# `remove_rollback_timer UNIT UNIT-DIRECTORY [detached]` removes the timer and its units. With `detached`, it
-# does not wait for systemd's reload. The caller holds the lock, so a rollback that just fired has not begun.
+# `remove_rollback_timer UNIT UNIT-DIRECTORY [detached]` removes the timer and its units, including
+# UNIT-again, which retries a failed rollback. With `detached`, it does not wait for systemd's reload. The
+# caller holds the lock, so a rollback that just fired has not begun.
 remove_rollback_timer() {
   systemctl stop -- "$1.timer" "$1.service" "$1-again.service" 2>/dev/null
   systemctl reset-failed -- "$1.timer" "$1.service" "$1-again.service" 2>/dev/null

@@ -1,8 +1,8 @@
-# `raft_snapshot DATA` prints `raft`, a tab and the newest raft snapshot in that data directory, in base64.
-# The value is empty if there is no snapshot yet. Prints nothing if there is no member.
+# `print_raft_snapshot DATA-DIR` prints `raft`, a tab and the newest raft snapshot in base64. The value is
+# empty if there is no snapshot yet. Prints nothing if there is no member.
 
 . lib/base64-file.sh
-raft_snapshot() {
+print_raft_snapshot() {
   [ -d "$1/member/snap" ] || return 0
   # Raft snapshots are named TERM-INDEX.snap with fixed widths, so the newest sorts last.
   for _file in "$1"/member/snap/*-*.snap; do :; done

@@ -1,25 +1,28 @@
-# Prints rows on a running member, with contents in base64, and sets `$pid` to its main process or 0.
+# Prints tab-separated facts about a running member, and sets `$pid` to its main process or 0.
 # Arguments: service or `pid:PID`, the paths of its certificate, CA and unit, and /var/lib/etcd-deploy.
-# Besides the rows of the included files, these are `heading`, `certificate`, `ca`, `process` (the command
-# line), `restoring` (a restore is unfinished), and `switched` (authentication is enabled but not verified).
+# The included files print its sockets, environment and start time. The other rows are:
+# - `certificate`, `ca` and `process` (the command line), each in base64
+# - `heading`: the first line of the unit, which shows whether etcd-deploy wrote it
+# - `restoring` if a restore is unfinished, and `unconfined` if the process has no sandbox
+# - `switched runs|gone` if a run has enabled authentication without verifying the logins. The value says
+#   whether the timer that would disable authentication again still runs.
 
-pid=''
+service=$1 certificate_path=$2 ca_path=$3 unit_path=$4 state_root=$5 pid=''
 for cgroup in /sys/fs/cgroup /sys/fs/cgroup/systemd; do
-  if read -r pid && ! read -r _; then break; else pid=; fi 2>/dev/null <"$cgroup/system.slice/$1.service/cgroup.procs"
+  if read -r pid && ! read -r _; then break; else pid=; fi 2>/dev/null <"$cgroup/system.slice/$service.service/cgroup.procs"
 done
-case $1 in pid:*) pid=${1#pid:} ;; esac
+case $service in pid:*) pid=${service#pid:} ;; esac
 # If the cgroup has exactly one process, that is the main process. Otherwise ask systemd.
-[ -n "$pid" ] || pid=$(systemctl show -p MainPID -- "$1.service" 2>/dev/null) || pid=
+[ -n "$pid" ] || pid=$(systemctl show -p MainPID -- "$service.service" 2>/dev/null) || pid=
 pid=${pid#MainPID=} pid=${pid:-0}
 . lib/base64-file.sh
-# Print the first line of the unit, which shows whether etcd-deploy wrote it.
-[ ! -f "$4" ] || { read -r line <"$4"; printf 'heading\t%s\n' "$line"; }
-[ ! -f "$2" ] || { printf 'certificate\t' && print_base64 262144 "$2"; }
-[ ! -f "$3" ] || { printf 'ca\t' && print_base64 262144 "$3"; }
+[ ! -f "$unit_path" ] || { read -r line <"$unit_path"; printf 'heading\t%s\n' "$line"; }
+[ ! -f "$certificate_path" ] || { printf 'certificate\t' && print_base64 262144 "$certificate_path"; }
+[ ! -f "$ca_path" ] || { printf 'ca\t' && print_base64 262144 "$ca_path"; }
 [ "$pid" -eq 0 ] || { printf 'process\t' && print_base64 131072 "/proc/$pid/cmdline"; }
-for file in "$5"/*/restore; do [ ! -f "$file" ] || echo restoring; done
-if [ -f "$5/$1/authentication/cluster" ]; then
-  if systemctl is-active --quiet -- "etcd-deploy-authentication-$1.service" 2>/dev/null; then timer=runs; else timer=gone; fi
+for file in "$state_root"/*/restore; do [ ! -f "$file" ] || echo restoring; done
+if [ -f "$state_root/$service/authentication/cluster" ]; then
+  if systemctl is-active --quiet -- "etcd-deploy-authentication-$service.service" 2>/dev/null; then timer=runs; else timer=gone; fi
   printf 'switched\t%s\n' $timer
 fi
 # systemd's sandboxing gives a service its own mount namespace, so one that shares PID 1's is unconfined.

@@ -2,7 +2,7 @@
 #
 # `create_scratch_dir PATH MODE [MARKER-DIR]` creates the directory. When the script ends, it kills the
 # process group `$scratch_group` and deletes the directory. A lock marks the directory as in use, so unlocked
-# siblings are leftovers of a power loss, and are deleted. For MARKER-DIR, see lib/marked-directory.sh.
+# siblings are leftovers of a power loss, and are deleted. Later runs find them through MARKER-DIR.
 # `wait_while_heartbeats SECONDS` prints `ready`, and returns when stdin ends or is silent for that long.
 
 . lib/path-checks.sh

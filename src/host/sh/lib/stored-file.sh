@@ -1,9 +1,11 @@
 # Safe access to snapshots, and to old data directories that earlier runs renamed and kept. The service user
-# controls the path to old data, so no symlink is followed there.
+# controls the path to old data, so a symlink is followed only in directories that root alone can write to.
 
 . lib/path-checks.sh
 
 # `enter_no_symlinks DIRECTORY` enters a directory. Fails at a symlink that a non-root user controls.
+# enter_private_parent walks down the path, and returns 29 inside the first directory that others than root
+# can write to. The rest of the path, which it leaves in `$remaining_path`, must then resolve to itself.
 enter_no_symlinks() {
   if enter_private_parent "$1/."; then return 0; elif [ $? -ne 29 ]; then return 1; fi
   _literal_path=${PWD%/}/$remaining_path

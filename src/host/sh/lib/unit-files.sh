@@ -1,5 +1,6 @@
 # Parses units and environment files as systemd does. It reads the files on disk, not what systemd has loaded,
-# because etcd-deploy reloads systemd before every start. SERVICE is a unit's name without `.service`.
+# because etcd-deploy reloads systemd before every start. SERVICE is a unit's name without `.service`. The
+# including script sets `$unit_dir`, normally to /etc/systemd/system.
 
 . lib/property.sh
 
@@ -72,6 +73,7 @@ expand_specifier() {
     d) expansion=/run/credentials/$1.service ;;
     *) return 1 ;;
   esac || return
+  # These four specifiers are unescaped, which also turns the leading `-` of %f into `/`.
   case $2,$expansion in [PJIf],*[-\\]*) expansion=$(systemd-escape --unescape -- "$expansion") ;; esac
 }
 value_in() { [ ! -f "$1" ] || sed -n "s/^$2=//p" "$1" | tr -d "\"'"; } # PATH NAME
@@ -109,15 +111,17 @@ environment_path() {
 # names match the regular expression (systemd src/basic/env-file.c). Continued lines are joined; quotes and
 # other escapes are kept. A quoted value is cut at the first newline, because an unclosed quote could expose
 # later secrets.
+# The parser's states are name, comment, start (before a value), bare (unquoted text), and the open quote.
 environment_assignments() {
   head -c 65536 -- "$1" | LC_ALL=C awk -v wanted="^($2)\$" '
     function finish() {
       if (state != "name" && state != "comment" && name ~ wanted) print first_line ":" name "=" value
-      state = "name"; name = value = ""; is_truncated = is_joined = 0
+      state = "name"; name = value = ""; is_truncated = follows_continuation = 0
     }
+    # If a value begins with a continuation, a blank or quote after that is literal, and so gets a backslash.
     function add(text) {
-      if (!is_truncated) value = value (is_joined && text ~ /^[ \t"\047]$/ ? "\\" : "") text
-      is_joined = 0
+      if (!is_truncated) value = value (follows_continuation && text ~ /^[ \t"\047]$/ ? "\\" : "") text
+      follows_continuation = 0
     }
     # Before systemd 254, a backslash at the end of a comment continues the comment on the next line.
     function continues_comments(  version_line, words) {
@@ -137,7 +141,7 @@ environment_assignments() {
         } else if (char == "\\" && state != "\047") {
           escaped = substr(line, ++position, 1)
           if (escaped != "\n") add(char escaped)
-          else if (state == "start") is_joined = 1
+          else if (state == "start") follows_continuation = 1
           else if (state == "comment" && !continues_comments()) finish()
           if (state == "start") state = "bare"
         } else if (state == "\"" || state == "\047") {

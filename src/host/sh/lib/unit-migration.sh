@@ -38,7 +38,8 @@ back_up_obsolete_file() {
   copy_for_operator "$1" && cp -p -- "$1" "$_backup/obsolete-$_count" && printf 'obsolete-%s\t%s\n' "$_count" "$1" >>"$_backup/files"
 }
 
-# Stops the old unit first, so that two processes never share the data, and then installs the new unit.
+# Stops the old unit first, so that two processes never share the data, and then installs the new unit from
+# `next/`. Fails unless the change has begun (`previous/swapped`) and is neither confirmed nor rolled back.
 # shellcheck disable=SC2154 # read_migration sets them
 migrate_unit() {
   _backup=$state_dir/previous _count=0

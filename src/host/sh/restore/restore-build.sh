@@ -2,6 +2,7 @@
 # Arguments: state directory, service, service user, data-dir, WAL directory or '', the snapshot in a
 # directory that only root can enter, the cluster token, the restore tool, then that tool's flags.
 # stdin: CA, certificate and key for the temporary etcd that verifies the new data, a base64 line each.
+# lib/restore.sh shifts the first five arguments into variables, and sets `$new_data_dir` and `$new_wal_dir`.
 
 set -e
 . lib/restore.sh

@@ -1,7 +1,8 @@
 # Runs a temporary etcd on restored data while heartbeats arrive on stdin. It serves clients only on a free
 # port of 127.0.0.1, and accepts only the certificate stored with that data. Prints `ready` once it listens.
 # Arguments: seconds without a heartbeat until it ends, state directory, service, service user, data-dir, WAL
-# directory or '', etcd, then etcd's flags.
+# directory or '', etcd, then etcd's flags. lib/restore.sh shifts the arguments before etcd, and sets
+# `$new_data_dir` and the prefix `$run_as`, which switches to the service user. Descriptor 9 is its lock.
 
 seconds=$1
 shift

@@ -1,7 +1,7 @@
 # Finishes the `restart` or `reboot` of one member: waits for the other services that ran before a reboot,
 # then marks the member as done in the progress file (lib/restart-progress.sh). If a service is still down,
 # the member is not marked as done, so that the next run checks the services again.
-# Arguments: state directory, service, `restart` or `reboot`, and the seconds to wait.
+# Arguments: state directory, service, `restart` or `reboot` (shifted by the include), seconds to wait.
 # Prints `UNIT<TAB>STATE` for each service that is not running. The state `ended` means that this is expected.
 
 . lib/restart-progress.sh

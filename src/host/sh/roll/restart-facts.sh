@@ -1,11 +1,18 @@
 # Gathers the facts that decide whether a member may be restarted or its host rebooted. Read-only.
 # Arguments: state directory, service, `restart` or `reboot`, a prefix for system paths (empty except in
 # tests), the database, the WAL directory, then the paths that etcd needs to start.
+#
+# lib/restart-progress.sh shifts the first three, and sets `$service`, `$operation`, `$boot_id` and
+# `$progress_file`. An earlier run wrote that file before it restarted the member. Its lines are a fingerprint
+# that every restart changes, `open` until the member is done, and the services that ran before a reboot.
+#
 # Prints tab-separated rows. Besides those of the included files, they are:
 # - `boot ID SYSTEM-STATE`, and `missing PATH` for a needed path that does not exist
-# - `note AGE RESTARTED PROGRESS` for an earlier run's progress file, `down UNIT STATE` for a service in it
+# - `note AGE-SECONDS HAS-RESTARTED [open]` if the progress file exists
+# - `down UNIT STATE` for a service that ran before the reboot and is not running again
 # - `holds` if etcd has its database and WAL open, and `writing` if it is writing a new database
-# - for a reboot, `service UNIT KIND` for the other running services, and `route CLIENT SERVER`
+# - for a reboot, `service UNIT boot|manual|transient` with how each other running service is started, and
+#   `route CLIENT SERVER` with the addresses of this SSH connection
 
 . lib/restart-progress.sh
 sysroot=$1 database=$2 wal_dir=$3
@@ -46,8 +53,7 @@ for field in $(systemctl show -p FragmentPath,DropInPaths,EnvironmentFiles -- "$
   esac
 done
 
-# Print the client and server addresses of this SSH connection. Scripts get a clean environment, so read
-# SSH_CONNECTION from an ancestor process.
+# Scripts get a clean environment, so read SSH_CONNECTION from an ancestor process.
 pid=$$
 while [ "${pid:-0}" -gt 1 ]; do
   ssh_connection=$(tr '\0' '\n' 2>/dev/null <"/proc/$pid/environ" | sed -n 's/^SSH_CONNECTION=//p')

@@ -1,15 +1,18 @@
 #!/bin/sh
-# Left by etcd-deploy while it changes this member: puts the binaries, unit and certificates that were here before
-# back and restarts the service. The data is not changed: it only gets its former owner and place back.
-# A move of data is kept instead if the member serves from its new place.
+# Left by etcd-deploy while it changes this member: restores the previous binaries, unit and certificates, and
+# restarts the service. The data keeps its content, and returns to its former owner and directory. If the
+# change moved the data and the member already serves from the new directory, the change is confirmed instead.
 
 # The rollback script. start-rollback-timer.sh stores it on the host as `previous/revert` in the state
 # directory, beside the backup, and systemd runs it without arguments. It prints one line for the journal.
 # It may be killed at any point and run again, because `previous/` is removed last. The backup consists of:
-# - `places`: lines with the service, bin-dir, unit directory, and etcd's start time before the change (or 0)
+# - `places`: four lines with the service, bin-dir, unit directory, and etcd's earlier start time (or 0)
 # - `files`: a line NAME<TAB>PATH for each file. Its copy is NAME, which is missing if PATH did not exist.
 # - `link-TOOL`: the old target of each symlink in bin-dir
 # - `swapped`: exists once the change has begun to replace files
+# - `hand-over`: exists if the change migrated the member to another unit or service user
+# - `pairs`: the keys and certificates that were replaced at paths which another tool chose
+# Next to the backup, `next/` has the files that the change installs. `.done` is the backup's name at the end.
 
 # systemd starts this script, so it sets the locale and PATH that other scripts get from src/ssh/shell.ts.
 LC_ALL=C SYSTEMD_COLORS=0 SYSTEMD_PAGER='' PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
@@ -66,6 +69,7 @@ restore_backup() {
   done <"$backup/files"
   each_key_pair "$backup/pairs" install_key_pair "$backup" || fail 1 'cannot put the key and certificate back'
   systemctl daemon-reload
+  # If the change renamed the service, the old name applies again.
   service=$(current_service "$service" "$state_dir")
   [ "$service" = "$changed_service" ] || durable_enable "$service" || fail 1 "cannot enable $service"
   message="the change of $service was not confirmed: what was here before is back"
@@ -83,6 +87,7 @@ else
   write_outcome reverting || fail 1 "cannot write in $state_dir"
   [ ! -e "$backup/swapped" ] || restore_backup
 fi
+# Record the result, and the start time by which a waiting run tells the old process from the restarted one.
 finish_change $result "$start_before_restart" || fail 1 "cannot write in $state_dir"
 durable_remove -r "$state_dir/.done" "$state_dir/next"
 start_dependents "$service"

@@ -13,8 +13,8 @@ require_private "$state_dir"
 [ "$(service_property "$service" ActiveState)" = active ] || exit 0
 start_dependents "$service"
 set_dependents_file "$service"
-# The list of dependent units is renamed once etcd is active, which may be at any moment. Read the old name
-# before the new one, so that it is not missed.
+# A transient unit renames the list of dependent units once etcd is active, which may be at any moment. Read
+# the old name before the new one, so that the list is not missed.
 recorded=$(cat -- "$dependents_file" "$dependents_file-started" 2>/dev/null)
 failed_units=$(failed_dependents "$service")
 is_listed_in() { printf '%s\n' "$2" | cut -d' ' -f1 | grep -q -x -F -e "$1"; }

@@ -21,6 +21,7 @@ fi
 if [ "${sub_state#auto-restart}" != "$sub_state" ] || { [ "$pid" -eq 0 ] && [ "$result" != success ]; }; then
   exited_invocation=${invocation:-none}
 else
+  # The unit's last PID is not that of the exited process, so do not search the journal for it.
   last_pid=0
 fi
 [ -z "$exited_invocation" ] || print_row journal "$(journal_of_start "$service" "$exited_invocation" "$last_pid" run_with_timeout | base64 -w0)"

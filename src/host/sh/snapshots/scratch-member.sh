@@ -1,12 +1,13 @@
 # Runs etcd on a copy of a snapshot while heartbeats arrive on stdin. It listens only on Unix sockets in a
-# directory that nobody else can enter. The first line of stdin is its certificate and key, in base64. Prints
-# `ready` once etcd serves, or else the reason.
+# directory that nobody else can enter. The first line of stdin is its certificate and key, in base64.
+# Prints `ready` once etcd serves. Otherwise exits with 23 for a file error, or prints the reason and exits
+# with 21. The reason begins with `rejected:` if etcd refuses the snapshot itself.
 # Arguments: heartbeat timeout in seconds (after which everything is deleted), the directory, the snapshot,
-# etcd, etcdctl, etcdutl or '', timeout per step in seconds, restore flags, `stored` or `new`, then the
-# command prefix that runs a program in that directory as an unprivileged user.
+# etcd, etcdctl, etcdutl or '', timeout per step in seconds, restore flags, `stored` or `new`, then a command
+# prefix. That prefix runs a program unprivileged in DIRECTORY/scratch, with the snapshot as descriptor 6.
 #
-# `stored` means an existing snapshot: it is copied, and its status is written to the file `facts`. `new`
-# means one that this run has just taken and verified: it is hard-linked, which saves time and space.
+# `stored` means an existing snapshot: it is copied, and its status and some database pages are written to the
+# file `facts`. `new` means one that this run has just verified: it is hard-linked, to save time and space.
 
 . lib/scratch-directory.sh
 . lib/scratch-etcd.sh
@@ -14,12 +15,12 @@
 . lib/tool-error.sh
 . lib/free-bytes.sh
 
-heartbeat_timeout=$1 directory=$2 snapshot=$3 etcd=$4 etcdctl=$5 tool=$6 seconds=$7 flags=$8 kind=$9
+heartbeat_timeout=$1 directory=$2 snapshot=$3 etcd=$4 etcdctl=$5 restore_tool=$6 seconds=$7 flags=$8 kind=$9
 shift 9
-cwd=/proc/self/cwd log_file=$directory/said
+work_dir=/proc/self/cwd log_file=$directory/said
 fail() { echo "$1"; exit 21; }
 # Takes SECONDS COMMAND, and sets `$scratch_group`. timeout(1) creates a process group, and must run first so
-# that $! is that group's ID, because the env of uutils forks.
+# that $! is that group's ID, because the env of uutils forks. Descriptor 9 is the lock on the directory.
 start_in_background() {
   _time_limit=$1
   shift
@@ -60,27 +61,28 @@ free=$((free / 1048576))
     else cat -- "$snapshot" >"$directory/snapshot.db"; fi
 ) || exit 23
 
+# This sets `$low_priority`. The user is root here, because the command prefix switches users.
 set_scratch_prefixes root
 # Fall back to etcdctl if etcdutl is unusable: 3.4 has none, and before 3.6 etcdctl can restore snapshots too.
-{ [ -n "$tool" ] && run_step "$@" "$tool" version >/dev/null; } || tool=$etcdctl
+{ [ -n "$restore_tool" ] && run_step "$@" "$restore_tool" version >/dev/null; } || restore_tool=$etcdctl
 # shellcheck disable=SC2086 # word splitting is intended
-run_step "$@" "$tool" snapshot restore /proc/self/fd/6 $flags --data-dir=$cwd/data >/dev/null || case $? in
+run_step "$@" "$restore_tool" snapshot restore /proc/self/fd/6 $flags --data-dir=$work_dir/data >/dev/null || case $? in
   124 | 125 | 137) fail 'the restore ran out of time or memory' ;;
-  126 | 127) fail "$(tool_error "$tool" $_status <"$log_file")" ;;
-  *) fail "rejected: $(tool_error "$tool" $_status <"$log_file")" ;;
+  126 | 127) fail "$(tool_error "$restore_tool" $_status <"$log_file")" ;;
+  *) fail "rejected: $(tool_error "$restore_tool" $_status <"$log_file")" ;;
 esac
 if [ "$kind" = stored ]; then
-  run_step "$@" "$tool" --write-out=json snapshot status /proc/self/fd/6 >"$directory/facts" ||
-    fail "rejected: $(tool_error "$tool" $_status <"$log_file")"
+  run_step "$@" "$restore_tool" --write-out=json snapshot status /proc/self/fd/6 >"$directory/facts" ||
+    fail "rejected: $(tool_error "$restore_tool" $_status <"$log_file")"
   database_pages "$directory/snapshot.db" >>"$directory/facts"
   : >"$directory/snapshot.db"
 fi
 
 # Limit the temporary etcd to six hours, so that it ends even if this script is killed.
-start_in_background 21600 "$@" "$etcd" --data-dir=$cwd/data --quota-backend-bytes=-1 --heartbeat-interval=10 --election-timeout=50 \
+start_in_background 21600 "$@" "$etcd" --data-dir=$work_dir/data --quota-backend-bytes=-1 --heartbeat-interval=10 --election-timeout=50 \
   --listen-peer-urls=unix://peer:0 --listen-client-urls=unixs://client:0 --advertise-client-urls=unixs://client:0 \
-  --enable-grpc-gateway=false --client-cert-auth --cert-file=$cwd/pair.pem --key-file=$cwd/pair.pem \
-  --trusted-ca-file=$cwd/ca.pem --max-txn-ops=4096 >/dev/null
+  --enable-grpc-gateway=false --client-cert-auth --cert-file=$work_dir/pair.pem --key-file=$work_dir/pair.pem \
+  --trusted-ca-file=$work_dir/ca.pem --max-txn-ops=4096 >/dev/null
 deadline=$(($(date +%s) + seconds))
 until grep -q -e 'serving client traffic' -e 'serving client requests' "$log_file"; do
   kill -0 "$scratch_group" 2>/dev/null || {
