@@ -1,7 +1,7 @@
 #!/bin/sh
-# Left by etcd-deploy while it changes this member: restores the previous binaries, unit and certificates, and
-# restarts the service. The data keeps its content, and returns to its former owner and directory. If the
-# change moved the data and the member already serves from the new directory, the change is confirmed instead.
+# Left by etcd-deploy while it changes this member: puts the binaries, unit and certificates that were here before
+# back and restarts the service. The data is not changed: it only gets its former owner and place back.
+# A move of data is kept instead if the member serves from its new place.
 
 # The rollback script. start-rollback-timer.sh stores it on the host as `previous/revert` in the state
 # directory, beside the backup, and systemd runs it without arguments. It prints one line for the journal.
