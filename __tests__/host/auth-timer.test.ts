@@ -8,12 +8,12 @@ import { type Sandbox, sandbox, STATE } from './sandbox.js'
 const AUTH = `${STATE}/authentication`
 
 describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('the authentication timer under $name', ({ argv }) => {
-  /** A host whose etcdctl logs its commands, and belongs to the cluster 0xc1. */
+  /** A host of the cluster 0xc1 whose etcdctl logs its commands, and fails once if `fail-once` exists. */
   const withEtcdctl = (): Sandbox => {
     const host = sandbox(argv)
     host.stub(
       'etcdctl',
-      `case $* in *'member list') echo 193 ;; *) echo "$*" | sed 's/.* auth/auth/' >>"$root/calls" ;; esac`,
+      `case $* in *'member list') echo 193 ;; *) echo "$*" | sed 's/.* auth/auth/' >>"$root/calls"; ! rm "$root/fail-once" 2>/dev/null ;; esac`,
     )
     return { ...host, site: { ...host.site, layout: { ...host.site.layout, binDir: host.path('stub') } } }
   }
@@ -34,11 +34,14 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('the authentication timer
     expect([host.calls(), existsSync(host.path(AUTH))]).toEqual([[], false])
   })
 
-  it.each([
+  it.each<[string, string, string[], string?]>([
     ['disables authentication when it expires', 'c1', ['auth disable']],
     ['leaves another cluster on that host alone', 'c2', []],
-  ])('%s', async (_, clusterId, calls) => {
+    ['tries again if etcd does not disable it', 'c1', ['auth disable', 'auth disable'], 'fail-once'],
+  ])('%s', async (_, clusterId, calls, fault) => {
     const host = withEtcdctl()
+    if (fault) host.put(fault)
+    host.stub('sleep', '')
     host.put(`${AUTH}/cluster`, `${clusterId}\n`)
     host.put(`${AUTH}/timer`, sh['auth-timer'])
     host.put(`${AUTH}/pipe`, `0\n\n${btoa(host.path('stub/etcdctl'))}\n`)
