@@ -1,3 +1,9 @@
+/**
+ * The desired state of a cluster, parsed from the inputs. "The action", "we" and "our" mean etcd-deploy. A
+ * member that another tool installed is in one of two states:
+ * - Adopted: it keeps that tool's unit, binary and TLS files, and we change it through a systemd drop-in.
+ * - Migrated: it has our unit, and "inherits" the flags and data directories of its former unit.
+ */
 import { count } from '../text.js'
 import type { DeclaredUser } from './auth/users.js'
 import type { DestroyRequest, RestoreRequest } from './data/snapshots.js'
@@ -22,6 +28,7 @@ export interface DesiredCertificates {
   /** PEM of one or more CA certificates, as it goes to the hosts. Public. Empty: none given. */
   readonly caPem: string
   /** How far a change of the CA goes; absent: `pause`. */
+  // `pause` stops a CA rotation once members trust both CAs. `finish` goes on to drop the old CA.
   readonly rotation?: 'pause' | 'finish'
   /** Absent: none. */
   readonly clients?: readonly RequestedClient[]
@@ -47,6 +54,7 @@ export interface EtcdFlag {
 
 /** The settings that a member keeps from another tool's unit when it gets etcd-deploy's unit. */
 export interface InheritedSettings {
+  // The former unit's flags. A member that has them gets none of etcd-deploy's default tuning flags.
   /** They replace our tuning values as a whole, and `etcd-args` overrides each. */
   readonly flags: readonly EtcdFlag[]
   /** The flags for listening and advertising, with placeholders for its own address and port. */
@@ -59,7 +67,7 @@ export interface InheritedSettings {
 export const lastFlag = (flags: readonly EtcdFlag[], name: string): string | undefined =>
   flags.findLast((flag) => flag.name === name)?.value
 
-/** Returns each member's value of a flag: from `etcd-args`, or else kept from another tool's unit. */
+/** Returns each member's value of a flag: from `etcd-args`, or else inherited from another tool's unit. */
 export const requestedFlagValues = (
   { args, inherited }: Pick<Desired['etcd'], 'args' | 'inherited'>,
   flag: string,
@@ -72,6 +80,7 @@ export interface Layout {
   readonly caDir: string
   readonly dataDir: string
   /** The log itself is in `wal` below it. Empty: inside the data directory, etcd's default. */
+  // In this type, "the log" is etcd's write-ahead log (WAL).
   readonly walDir: string
   /** systemd unit name without `.service`. */
   readonly serviceName: string
@@ -141,6 +150,7 @@ export interface ArchiveDigest {
 }
 
 export interface DesiredRelease {
+  // A `Target` (target.ts) is the desired state of one step of a run, with omitted inputs filled in.
   /** X.Y.Z without `v`; empty if `version` is not set. A `Target` has the release that was chosen. */
   readonly version: string
   /** Without trailing slash. */
@@ -170,6 +180,7 @@ export interface DesiredEtcd {
   readonly keepProxy: boolean
   readonly hardening: boolean
   /** The user's own flags; they override kubeasz's tuning values. */
+  // The input `etcd-args`. etcd-deploy's default flags come from the installer kubeasz.
   readonly args: readonly EtcdFlag[]
 }
 
@@ -243,7 +254,7 @@ export interface ForceNewCluster {
   readonly gone: readonly string[]
 }
 
-/** The inputs for which an existing cluster keeps its current value if they are omitted. */
+/** The inputs for which an existing cluster retains its current value if they are omitted. */
 export const RETAINED_INPUTS = [
   'bin-dir',
   'ca-dir',
@@ -313,7 +324,9 @@ export interface Desired extends OperationAndMode {
   /** Members that another tool has set up get our unit, paths, user and sandbox; absent: they keep theirs. */
   readonly migrateLayout?: true
   /** How far members that serve plain HTTP go toward TLS; absent: they stay as they are. */
+  // Peers use TLS with either value. Clients may also use plain HTTP with `both`, but not with `only`.
   readonly tls?: 'both' | 'only'
+  // The published comments below say `isGiven` for `isInputSet`, and `layouts` for `adoptedLayouts`.
   /** The inputs that are not set (see `isGiven`); absent: none. */
   readonly unsetInputs?: readonly RetainedInput[]
   /** Client URLs for `health` straight from the runner; empty: health over SSH. */
@@ -344,7 +357,7 @@ export const stayingAndLeavingMembers = ({
 
 /**
  * Returns the inputs with their members replaced by `replacements`, position by position: first the staying
- * members, then the leaving ones. Member names in `force` and `etcd.inherited` are updated too.
+ * members, then the leaving ones. Member names in `forceNewCluster` and `etcd.inherited` are updated too.
  */
 export const withMembersReplaced = (desired: Desired, replacements: readonly Member[]): Desired => {
   const { members, leaving, forceNewCluster, etcd } = desired
@@ -361,16 +374,13 @@ export const withMembersReplaced = (desired: Desired, replacements: readonly Mem
   }
 }
 
-/** Returns the layout that a member must have: its own entry in `layouts`, or else the common one. */
+/** Returns the layout that a member must have: its own entry in `adoptedLayouts`, or else the common one. */
 export const layoutOf = (
   { layout, adoptedLayouts = {} }: Pick<Desired, 'layout' | 'adoptedLayouts'>,
   { name }: Pick<Member, 'name'>,
 ): Layout => (Object.hasOwn(adoptedLayouts, name) ? adoptedLayouts[name]! : layout)
 
-/**
- * Returns the inputs with one member's layout and client port, for functions about only that member. Without
- * per-member `layouts`, they are unchanged.
- */
+/** Returns `desired` with one member's own layout and client port, if any member is adopted. */
 export const desiredFor = (desired: Desired, member: Pick<Member, 'name' | 'clientUrl'>): Desired =>
   desired.adoptedLayouts
     ? {

@@ -31,10 +31,7 @@ export const nameWithAddress = (member: Member): string =>
 
 export const bareHost = (hostname: string): string => hostname.replace(/^\[|\]$/g, '')
 
-/**
- * Returns the hostname of a URL, normalised and in lower case (IPv6 in brackets), or the text itself if it is
- * no URL.
- */
+/** Returns a URL's normalized, lower-case hostname (IPv6 in brackets), or the text if it is not a URL. */
 export const urlHostname = (url: string): string =>
   URL.canParse(url) ? new URL(url).hostname.toLowerCase() : url
 
@@ -69,9 +66,7 @@ export const hasUrlWithPort = (urls: readonly string[], port: number): boolean =
 export const originOf = (url: URL, hostname = url.hostname): string =>
   `${url.protocol}//${hostname}:${portOf(url)}`
 
-/**
- * Tells an IP address (IPv6 without brackets) from a DNS name by its form. It does not validate the address.
- */
+/** Tells an IP address (IPv6 without brackets) from a DNS name by its form, without validating it. */
 export const isIpAddress = (host: string): boolean => /^\d+(?:\.\d+){3}$/.test(host) || host.includes(':')
 
 /** Returns how many of `voters` must be up for the cluster to accept writes. */

@@ -1,3 +1,7 @@
+/**
+ * The facts that are read from one host. A member's "layout" is its service name, user and directories. An
+ * "adopted" or "found" member is one that another tool installed. "Ours" means etcd-deploy's.
+ */
 import type { TurnMarker } from './roll/turn.js'
 import type { HostHistory } from './data/history.js'
 import type { AdoptedFile, Desired, Layout } from './desired.js'
@@ -70,14 +74,17 @@ export interface HostObserved extends HostHistory {
    */
   readonly adopted?: AdoptedFact
   /** The facts at the new places of a member that must leave the layout in `adopted`, which may be ours. */
+  // The same host, observed at the new paths of a member that changes its layout. During such a change,
+  // `adopted` holds the old layout even if etcd-deploy wrote it.
   readonly destination?: HostObserved
   /** The container or static pod that runs the member, which is never changed; absent for a service. */
   readonly container?: string
-  /** True if `runBy` is a static pod, or its container. */
+  /** True if `container` is a static pod, or its container. */
   readonly isPod?: boolean
   /** Files and folders of another tool's layout. They are read only if a member must be set up in it. */
   readonly paths?: readonly PathFact[]
   /** The host's own addresses that the member's host name has there. They are read together with `paths`. */
+  // That is, what the name resolves to on this host.
   readonly addressesOfName?: readonly string[]
   /** Name of pid 1: "systemd". */
   readonly init: string
@@ -170,12 +177,13 @@ export interface HostObserved extends HostHistory {
   /** True if a restore is unfinished on this host, so that its service cannot start. */
   readonly restoring?: true
   /** True if a run has left temporary files, or those of a change that it has not begun. */
+  // The latter are files that were uploaded for a restart which did not happen.
   readonly hasLeftoverFiles?: true
   /** True if a change of this member is neither confirmed nor reverted: its run died, or still works. */
   readonly unconfirmed?: boolean
   /** True if that change is a move of its data, which may be in either place. */
   readonly isMovingData?: true
-  /** The marker files of the turns that earlier runs began and did not end; absent if there are none. */
+  /** The marker files of a member's restart, reboot or other rolling change that an earlier run left open. */
   readonly unfinishedTurns?: readonly TurnMarker[]
   /** The folders for data and log that exist in the directories of the inputs; absent if none does. */
   readonly existingDataDirs?: readonly string[]
@@ -219,7 +227,7 @@ export interface FileToCheck {
 export interface CheckedFile extends FileToCheck, Pick<FileAtPath, 'obstacle'> {
   /** `unsafe` is a binary that another user could replace. */
   readonly state: 'ok' | 'missing' | 'unsafe'
-  /** The certificates in the file, all of a `text`, or the digest and the version of a `release`. */
+  /** By `kind`: the file's certificates as PEM, its whole text, or a release's digest and version. */
   readonly content: string
   /** Absent for binaries, and in a container. `modified` is in epoch seconds. */
   readonly stat?: Omit<AdoptedFile, 'path'> & { readonly modified: number }

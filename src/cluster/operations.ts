@@ -1,7 +1,4 @@
-/**
- * The modes of each operation. Operations that change hosts have `plan`, which only prints what would be
- * done.
- */
+/** The modes of each operation. Those that change hosts have `plan`, which only prints the changes. */
 export interface Modes {
   readonly deploy: 'plan' | 'do'
   readonly health: 'do'

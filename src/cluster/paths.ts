@@ -1,16 +1,19 @@
+/**
+ * The paths that etcd-deploy ("we") uses on a host, and then the types for what a search of a host finds. An
+ * "adopted" member is one that another tool installed, and that keeps that tool's unit.
+ */
 import { trimEndMatching } from '../text.js'
 import type { EtcdFlag, FileRole, GivenPaths, Layout } from './desired.js'
-/** The paths that etcd-deploy uses on a host, and the results of searching a host for an existing member. */
 
 export type { FileRole, GivenPaths }
 
 export const UNIT_DIR = '/etc/systemd/system'
 
-/** The first line of the units that this action writes. */
+/** The first line of the units that etcd-deploy writes. */
 export const UNIT_HEADING =
   '# Written by etcd-deploy, which replaces changes made here: change its inputs instead.'
 
-/** The action's state on a host, with a directory for each service. */
+/** etcd-deploy's state on a host, with a directory for each service. */
 export const STATE_DIR = '/var/lib/etcd-deploy'
 
 /** The store of unpacked releases inside `bin-dir`, on its file system so that switching is one rename. */
@@ -56,15 +59,15 @@ export const toolPath = ({ binDir, adopted }: Pick<Layout, 'binDir' | 'adopted'>
 export const walDirFlag = ({
   walDir,
   adopted,
-  isLogInWalDir,
+  isLogInWalDir: holdsWalDirectly,
 }: Pick<Layout, 'walDir' | 'adopted' | 'isLogInWalDir'>): string =>
-  walDir === '' || adopted || isLogInWalDir ? walDir : `${walDir}/wal`
+  walDir === '' || adopted || holdsWalDirectly ? walDir : `${walDir}/wal`
 
 /** Returns a member's WAL directory: `--wal-dir`, or etcd's default (server/config/config.go, WALDir). */
 export const effectiveWalDir = (layout: Pick<Layout, 'dataDir' | 'walDir' | 'adopted'>): string =>
   walDirFlag(layout) || `${layout.dataDir}/member/wal`
 
-/** Checks whether another tool chose the directories of data and log, whichever unit the member has now. */
+/** Checks whether another tool chose the data and WAL directories, whichever unit the member has now. */
 export const hasForeignDirectories = (layout: Pick<Layout, 'adopted' | 'inheritsDirectories'>): boolean =>
   layout.adopted !== undefined || layout.inheritsDirectories === true
 
@@ -78,7 +81,7 @@ export const bootstrapMarkerPath = (serviceName: string): string => `${STATE_DIR
 export const downgradeMarkerPath = (serviceName: string): string => `${STATE_DIR}/${serviceName}/downgrade`
 
 /**
- * Returns the path of each TLS file of a member. This action's layout uses the file names of the installer
+ * Returns the path of each TLS file of a member. etcd-deploy's layout uses the file names of the installer
  * kubeasz, and one key and certificate for both clients and peers.
  */
 export const tlsFilePaths = ({
@@ -99,16 +102,13 @@ export const tlsFilePaths = ({
   }
 }
 
-/**
- * Returns the directory name of an unpacked release on a host. `sha256` is the digest of its archive, in
- * lower-case hex.
- */
+/** Returns the directory name of an unpacked release. `sha256` is its archive's digest, in lower-case hex. */
 export const releaseName = (version: string, sha256: string): string => `v${version}-${sha256.slice(0, 12)}`
 
 /**
- * Prefix of the directory in which a temporary etcd tests a certificate. `/var/lib` is owned by root and on
- * disk, which matters because etcd reserves 128 MiB for its WAL. One directory for each service is enough,
- * because the lock allows only one run at a time.
+ * Prefix of the directory in which a temporary etcd judges whether a certificate is usable. `/var/lib` is
+ * owned by root and on disk, which matters because etcd reserves 128 MiB for its WAL. One directory for each
+ * service is enough, because the lock allows only one run at a time.
  */
 export const SCRATCH_DIR_PREFIX = '/var/lib/.etcd-deploy-judge'
 
@@ -121,11 +121,9 @@ export const isWithin = (path: string, directory: string): boolean =>
 /** The path must be absolute. The result is empty for an entry of the root directory. */
 export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'))
 
-/**
- * The process of a running etcd. The binaries and files that it refers to are used only with its permissions.
- */
+/** A running etcd. The binaries and files that it refers to are used only with its permissions. */
 export interface EtcdProcess {
-  /** Used only to enter a container. A service keeps its permissions across restarts, so 0 means any. */
+  /** Used only to enter a container. It may be 0 for a service, whose permissions survive restarts. */
   readonly pid: number
   /** A string is a user or group name whose ID is not known yet. */
   readonly uid: number | string
@@ -141,7 +139,7 @@ export interface ClientTools {
   readonly process: EtcdProcess
   /** A missing binary has an empty path. etcdctl is never missing. */
   readonly programs: Readonly<Record<Tool, string>>
-  /** An adopted member uses the binaries in `folder` while they exist, and otherwise those in `fallback`. */
+  /** An adopted member uses the binaries in `dir` while they exist, and otherwise those in `fallback`. */
   readonly preferredBinaries?: { readonly dir: string; readonly fallback: Readonly<Record<Tool, string>> }
   /** Absent if etcd serves clients without TLS. */
   readonly tls?: {

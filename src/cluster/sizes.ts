@@ -1,3 +1,4 @@
+/** Limits, time estimates and wording that depend on the size of etcd's database. */
 const MIN_MS = 60_000
 
 /** Returns a time limit in milliseconds for processing `bytes` at the given rate, plus a minute. */

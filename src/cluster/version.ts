@@ -32,9 +32,7 @@ export const isDowngrade = (from: readonly string[], to: string): boolean => {
   return from.map(parseVersion).some((version) => version && target && compareVersions(target, version) < 0)
 }
 
-/**
- * Compares two versions without their patch number: negative if `a` is older. An invalid text is the oldest.
- */
+/** Compares versions without their patch: negative if `a` is older. An invalid text counts as the oldest. */
 export const compareMinors = (a: string, b: string): number => {
   const [left, right] = [a, b].map((text) => parseVersion(text) ?? { major: 0, minor: 0 })
   return left!.major - right!.major || left!.minor - right!.minor

@@ -1,6 +1,6 @@
 /** Finds out from the journal and from etcd's output why a member exited, or why TLS was rejected. */
-
 import { jsonFields } from '../text.js'
+
 /**
  * The steps that can fail in systemd before it runs the binary, by exit status (systemd.exec(5), PROCESS EXIT
  * CODES). Other statuses concern settings that our units do not have.
@@ -36,9 +36,7 @@ const START_FAILURES: Readonly<Record<number, string>> = {
   243: 'its credentials could not be loaded',
 }
 
-/**
- * Describes an exit status of systemd itself (200 and up): "could not be started by systemd (217/USER: ...)".
- */
+/** Describes systemd's own exit status (200 and up): "could not be started by systemd (217/USER: ...)". */
 export const describeStartFailure = (status: number, name: string): string => {
   const step = START_FAILURES[status]
   return `could not be started by systemd (${status}/${name}${step === undefined ? '' : `: ${step}`})`
@@ -153,11 +151,8 @@ const failedSystemdStep = (systemdMessages: readonly string[]): string =>
   systemdMessages.find((message) => /^(?:Failed to|Failed at step|Unable to) /.test(message)) ?? ''
 
 interface LoggedProblem {
-  /**
-   * `end` means fatal. `plain` means that the line has no level: it comes from the loader, the shell, or
-   * etcd 3.4, whose levels get lost in the journal.
-   */
-  readonly severity: 'end' | 'error' | 'warning' | 'plain'
+  /** `plain`: without a level, as from the loader, the shell, or etcd 3.4, whose levels the journal loses. */
+  readonly severity: 'fatal' | 'error' | 'warning' | 'plain'
   readonly text: string
 }
 
@@ -187,7 +182,7 @@ const effectiveSeverity = (
   loggedSeverity: LoggedProblem['severity'],
   message: string,
 ): LoggedProblem['severity'] =>
-  FATAL_MESSAGES.some((pattern) => pattern.test(message)) ? 'end' : loggedSeverity
+  FATAL_MESSAGES.some((pattern) => pattern.test(message)) ? 'fatal' : loggedSeverity
 
 /** Messages that add nothing to the error that comes with them. */
 const WRAPPER_MESSAGES = [
@@ -202,7 +197,7 @@ const WRAPPER_MESSAGES = [
 /** The standard fields of the logger zap. All others are details of the message. */
 const ZAP_FIELDS = ['level', 'ts', 'caller', 'logger', 'msg', 'stacktrace', 'error', 'errorVerbose']
 const ZAP_SEVERITIES = new Map<unknown, LoggedProblem['severity']>([
-  ...['fatal', 'panic', 'dpanic'].map((level) => [level, 'end'] as const),
+  ...['fatal', 'panic', 'dpanic'].map((level) => [level, 'fatal'] as const),
   ['error', 'error'],
   ['warn', 'warning'],
 ])
@@ -231,7 +226,7 @@ const parseZapProblem = (fields: Readonly<Record<string, unknown>>): readonly Lo
 /** The default log format of etcd 3.4: "2026-11-24 21:15:54.502390 C | etcdmain: ". */
 const CAPNSLOG = /^\d{4}-\d\d-\d\d [\d:.]+ ([A-Z]) \| \S+: (.*)$/
 const CAPNSLOG_SEVERITIES = new Map<string, LoggedProblem['severity']>([
-  ['C', 'end'],
+  ['C', 'fatal'],
   ['E', 'error'],
   ['W', 'warning'],
 ])
@@ -246,7 +241,7 @@ const parseTextLoggedProblem = (message: string): readonly LoggedProblem[] => {
     const severity = CAPNSLOG_SEVERITIES.get(level)
     return severity ? [{ severity: effectiveSeverity(severity, text), text }] : []
   }
-  if (GO_FATAL_LINE.test(message)) return [{ severity: 'end', text: message }]
+  if (GO_FATAL_LINE.test(message)) return [{ severity: 'fatal', text: message }]
   return ROUTINE_LINE.test(message)
     ? []
     : [{ severity: effectiveSeverity('plain', message), text: message.trim() }]
@@ -257,7 +252,7 @@ const JWT_ERROR = 'problem loading JWT options'
 
 /** Returns the first fatal line of a process, or an empty string. */
 const fatalLogText = (problems: readonly LoggedProblem[]): string => {
-  const fatal = problems.find(({ severity }) => severity === 'end')?.text ?? ''
+  const fatal = problems.find(({ severity }) => severity === 'fatal')?.text ?? ''
   const cause = problems.find(({ text }) => text.startsWith(JWT_ERROR))
   return fatal !== '' && cause ? `${cause.text} / ${fatal}` : fatal
 }

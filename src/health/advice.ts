@@ -18,9 +18,7 @@ export interface RaisedAlarm extends AlarmEntry {
   readonly by: string
 }
 
-/**
- * Lists all alarms of a verdict, including those without a member and those of members that were not checked.
- */
+/** Lists all alarms of a verdict, even those without a member or of a member that was not checked. */
 export const raisedAlarms = ({ endpoints, members, alarms = [] }: HealthVerdict): readonly RaisedAlarm[] => {
   const ofEndpoints = endpoints.flatMap(({ name, endpoint, memberId, alarms: raised }) =>
     raised.map((alarm) => ({ by: name || endpoint, memberId, alarm })),
@@ -41,8 +39,8 @@ export interface AdviceContext {
 export const firstDownEndpoint = ({ endpoints }: HealthVerdict): EndpointHealth | undefined =>
   endpoints.find(({ down }) => down)
 
-const memberWithOutdatedRaft = ({ atOdds }: HealthVerdict): string | undefined =>
-  atOdds?.find(({ works }) => works === 'no')?.member
+const memberWithOutdatedRaft = ({ atOdds: raftMismatches }: HealthVerdict): string | undefined =>
+  raftMismatches?.find(({ works: agreesWithList }) => agreesWithList === 'no')?.member
 
 export const hasOutdatedRaftConfig = (verdict: HealthVerdict): boolean =>
   memberWithOutdatedRaft(verdict) !== undefined
@@ -69,7 +67,7 @@ export const distinctProblems = (problems: readonly HealthProblem[]): readonly H
   return problems.filter((_, index) => !causes[index] || causes.indexOf(causes[index]) === index)
 }
 
-/** Follows the name of a member in the problem of a login that timed out. */
+/** The words after a member's name in the message about a login that timed out. */
 export const SLOW_LOGIN = 'did not finish the login in time'
 
 export const SLOW_LOGIN_ADVICE =

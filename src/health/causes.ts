@@ -1,6 +1,9 @@
 /**
- * Builds the result of `diagnose`: every finding of the health rules, and the causes that only the contents
- * of the database show.
+ * Builds the result of `diagnose`, whose `findings` are of the type `Cause`. They have three sources:
+ * - The findings of the health rules (`HealthFinding`), converted by `asCause`. One with `isRootCause`
+ *   explains others, and each of those symptoms refers to it in `rootCause`.
+ * - Outages and full databases, for which those findings are merged with what `diagnose` has measured.
+ * - Causes that only the contents of the database show.
  */
 import { MIN_DEFRAG_THRESHOLD, isNearQuota, shortSize } from '../cluster/sizes.js'
 import { alarmAdvice } from '../cluster/status/alarms.js'
@@ -9,6 +12,7 @@ import {
   type DatabaseContents,
   type Diagnosis,
   type Examination,
+  type Latency,
   type MemberExamined,
   type ClusterNaming,
   type PrefixUsage,
@@ -48,23 +52,17 @@ const diagnosisKind = ({ kind, alarm }: HealthFinding): string => {
 
 const asCause = (finding: HealthFinding): Cause => {
   const { members, cause, evidence = '', next, nextInDiagnosis } = finding
-  return {
-    kind: diagnosisKind(finding),
-    members,
-    cause,
-    evidence,
-    next: nextInDiagnosis ?? next,
-  }
+  return { kind: diagnosisKind(finding), members, cause, evidence, next: nextInDiagnosis ?? next }
 }
 
 /** Merges the health findings about members that do not serve with what their metrics and hosts show. */
 const outageCauses = (
   { members, alarms }: Examination,
-  healthCauses: readonly Cause[],
-  hasRootCause: (member: string) => boolean,
+  ruleCauses: readonly Cause[],
+  isKnownWhyDown: (member: string) => boolean,
 ): readonly Cause[] => {
   const reportedCause = (kind: string, name: string): string | undefined =>
-    healthCauses.find((cause) => cause.kind === kind && cause.members.includes(name))?.cause
+    ruleCauses.find((cause) => cause.kind === kind && cause.members.includes(name))?.cause
   const isLeaderless = ({ name, role }: MemberExamined): boolean =>
     role === 'no leader' || reportedCause('no-leader', name) !== undefined
   const hasLeader = members.some(({ role }) => role === 'leader')
@@ -80,7 +78,7 @@ const outageCauses = (
       }),
     ),
     ...combinedFinding(
-      members.filter((member) => !isLeaderless(member) && !hasRootCause(member.name)),
+      members.filter((member) => !isLeaderless(member) && !isKnownWhyDown(member.name)),
       (member) =>
         isUnresponsive(member)
           ? member.why || 'its service is not active'
@@ -150,10 +148,10 @@ const adviceWhenFull = (examination: Examination): string => {
 }
 
 /** Merges the NOSPACE alarm and the warnings about nearly full databases into one cause. */
-const databaseFullCauses = (examination: Examination, healthCauses: readonly Cause[]): readonly Cause[] => {
+const databaseFullCauses = (examination: Examination, ruleCauses: readonly Cause[]): readonly Cause[] => {
   const { members, alarms } = examination
   const hasSpaceAlarm = alarms.includes('NOSPACE')
-  const warnedMembers = healthCauses.flatMap((one) => (one.kind === 'database-full' ? one.members : []))
+  const warnedMembers = ruleCauses.flatMap((one) => (one.kind === 'database-full' ? one.members : []))
   const full = members.filter(({ name, dbSize = 0, quota = 0 }) =>
     hasSpaceAlarm ? isNearQuota(dbSize, quota) : warnedMembers.includes(name),
   )
@@ -191,7 +189,11 @@ const lastCompactionAgoMs = (members: readonly MemberExamined[]): number =>
   Math.min(...members.map(({ compactedAgoMs = Infinity }) => compactedAgoMs))
 
 /** Kubernetes compacts by itself, so a recent compaction counts like auto-compaction. */
-const historyCause = (examination: Examination, database: DatabaseContents, naming: ClusterNaming): Cause => {
+const historyCause = (
+  examination: Examination,
+  database: DatabaseContents,
+  cluster: ClusterNaming,
+): Cause => {
   const { members, alarms } = examination
   const isCompacted = members.some((one) => one.autoCompaction) || lastCompactionAgoMs(members) < HOUR_MS
   const [mostHistory] = database.prefixes.toSorted((a, b) => b.historyBytes - a.historyBytes)
@@ -199,7 +201,7 @@ const historyCause = (examination: Examination, database: DatabaseContents, nami
   const compact = ['--', 'compact', String(database.revision), '--physical', '--command-timeout', '10m']
   const immediateFix = alarms.includes('NOSPACE')
     ? RECOVER_SPACE_ADVICE
-    : `run ${cliCommand(naming, 'etcdctl', compact)} to delete the history, and then ${cliCommand(naming, 'defrag', ['--defrag-threshold', MIN_DEFRAG_THRESHOLD])}`
+    : `run ${cliCommand(cluster, 'etcdctl', compact)} to delete the history, and then ${cliCommand(cluster, 'defrag', ['--defrag-threshold', MIN_DEFRAG_THRESHOLD])}`
   return {
     kind: isCompacted ? 'long-history' : 'no-compaction',
     members: [],
@@ -216,7 +218,7 @@ const historyCause = (examination: Examination, database: DatabaseContents, nami
   }
 }
 
-const contentCauses = (examination: Examination, naming: ClusterNaming): readonly Cause[] => {
+const contentCauses = (examination: Examination, cluster: ClusterNaming): readonly Cause[] => {
   const shares = estimateSpaceShares(examination)
   if (shares === undefined) return []
   const { database, source, live, history } = shares
@@ -242,12 +244,12 @@ const contentCauses = (examination: Examination, naming: ClusterNaming): readonl
   }
   return [
     ...((isTopDominant || isHalfFull) && isLargeShare(live, source) ? [largePrefixCause] : []),
-    ...(isLargeShare(history, source) ? [historyCause(examination, database, naming)] : []),
+    ...(isLargeShare(history, source) ? [historyCause(examination, database, cluster)] : []),
   ]
 }
 
 /** Detects leaked leases. The threshold is high because every lease is briefly without keys when granted. */
-const leaseCauses = ({ database }: Examination, naming: ClusterNaming): readonly Cause[] => {
+const leaseCauses = ({ database }: Examination, cluster: ClusterNaming): readonly Cause[] => {
   const { count: total = 0, withoutKeys = 0, longestTtlSeconds = 0 } = database?.leases ?? {}
   if (withoutKeys < Math.max(1000, total / 2)) return []
   return [
@@ -256,7 +258,7 @@ const leaseCauses = ({ database }: Examination, naming: ClusterNaming): readonly
       members: [],
       cause: 'a client grants leases and does not revoke them, and every member keeps them all in memory',
       evidence: `${withCommas(withoutKeys)} of ${withCommas(total)} leases have no key, and the longest lasts ${formatAge(longestTtlSeconds * 1000)}`,
-      next: `make that client reuse or revoke its leases; they end with their TTL, or by ${cliCommand(naming, 'etcdctl', ['--', 'lease', 'revoke', 'ID'])} with the IDs from lease list`,
+      next: `make that client reuse or revoke its leases; they end with their TTL, or by ${cliCommand(cluster, 'etcdctl', ['--', 'lease', 'revoke', 'ID'])} with the IDs from lease list`,
     },
   ]
 }
@@ -274,7 +276,7 @@ const leaderChangeNotes = (members: readonly MemberExamined[]): readonly string[
 /** Returns remarks about the figures that are worth knowing but are not errors. */
 const examinationNotes = (
   { members, database, windowMs }: Examination,
-  healthCauses: readonly Cause[],
+  ruleCauses: readonly Cause[],
 ): readonly string[] => {
   const noteFor = (matches: (one: MemberExamined) => boolean, clause: (names: string) => string) => {
     const names = memberNames(members.filter(matches))
@@ -282,17 +284,19 @@ const examinationNotes = (
       ? []
       : [clause(names.length === members.length ? 'every member' : names.join(', '))]
   }
+  const hasSlowDisk = ({ name }: MemberExamined): boolean =>
+    ruleCauses.some((cause) => cause.kind === 'slow-disk' && cause.members.includes(name))
+  // A p99 is the upper bound of a histogram bucket. Buckets double, so only half of it is certain.
+  const hasP99Over = (limitMs: number, latency?: Latency) =>
+    latency && latency.samples >= SAMPLES_FOR_P99 && (latency.p99Ms ?? 0) / 2 >= limitMs
   return [
     ...(['logSyncs', 'databaseCommits'] as const).flatMap((syncType) =>
       noteFor(
-        (member) =>
-          !healthCauses.some(
-            ({ kind, members: slow }) => kind === 'slow-disk' && slow.includes(member.name),
-          ) &&
-          [member.speed?.[syncType].window, member.speed?.[syncType].sinceStart].some(
-            (span) =>
-              span && span.samples >= SAMPLES_FOR_P99 && (span.p99Ms ?? 0) / 2 >= RECOMMENDED_MS[syncType],
-          ),
+        (member) => {
+          const { window, sinceStart } = member.speed?.[syncType] ?? {}
+          const isSlow = [window, sinceStart].some((span) => hasP99Over(RECOMMENDED_MS[syncType], span))
+          return isSlow && !hasSlowDisk(member)
+        },
         (names) =>
           `on ${names}, ${SYNC_LABELS[syncType]} have a p99 over the recommended ${RECOMMENDED_MS[syncType]} ms, but few outlast a heartbeat`,
       ),
@@ -302,7 +306,7 @@ const examinationNotes = (
       (names) =>
         `${names} synced its log fewer than ${SAMPLES_FOR_P99} times in ${formatAge(windowMs)}, which can show a very slow disk but no p99: go by the figures since the start, or run this under load`,
     ),
-    ...(healthCauses.some(({ kind }) => kind === 'leader-changes') ? [] : leaderChangeNotes(members)),
+    ...(ruleCauses.some(({ kind }) => kind === 'leader-changes') ? [] : leaderChangeNotes(members)),
     ...(database?.estimates ?? []).map((estimate) => `these are estimates: ${estimate}`),
   ]
 }
@@ -311,20 +315,21 @@ const examinationNotes = (
 export const findCauses = (
   examination: Examination,
   healthFindings: readonly HealthFinding[],
-  naming: ClusterNaming = {},
+  cluster: ClusterNaming = {},
 ): Diagnosis => {
-  const healthCauses = healthFindings.map(asCause)
+  const ruleCauses = healthFindings.map(asCause)
   const rootCauses = healthFindings.filter(({ isRootCause }) => isRootCause).map(asCause)
-  const hasRootCause = (name: string): boolean =>
+  const isKnownWhyDown = (name: string): boolean =>
     rootCauses.some(({ kind, members }) => kind === 'member-down' && members.includes(name))
   const merged = [
-    ...outageCauses(examination, healthCauses, hasRootCause).map((cause) =>
+    ...outageCauses(examination, ruleCauses, isKnownWhyDown).map((cause) =>
       withRootCauseAdvice(cause, healthFindings),
     ),
     ...(rootCauses.some(({ kind }) => kind === 'database-full')
       ? []
-      : databaseFullCauses(examination, healthCauses)),
+      : databaseFullCauses(examination, ruleCauses)),
   ]
+  // `outageCauses` covers every outage that names members. Other kinds are merged only if `merged` has them.
   const isMerged = ({ kind, members }: Cause): boolean =>
     kind === 'member-down' || kind === 'no-leader'
       ? members.length > 0
@@ -339,12 +344,12 @@ export const findCauses = (
       ...rootCauses,
       ...merged,
       ...unmergedCauses('error'),
-      ...contentCauses(examination, naming),
-      ...leaseCauses(examination, naming),
+      ...contentCauses(examination, cluster),
+      ...leaseCauses(examination, cluster),
       ...unmergedCauses('warning'),
     ],
     prefixes: examination.database?.prefixes ?? [],
-    notes: examinationNotes(examination, healthCauses),
+    notes: examinationNotes(examination, ruleCauses),
     ...examination,
   }
 }

@@ -13,22 +13,23 @@ import { uncheckedWarnings } from './unchecked.js'
 import type { HealthVerdict, RuleResult, Unchecked } from './verdict.js'
 
 /** Evaluates every health rule. The cluster is healthy unless one reports an error. */
-export const evaluateHealth = (signals: HealthReadings): HealthVerdict => {
-  const input = toRuleInput(signals)
+export const evaluateHealth = (readings: HealthReadings): HealthVerdict => {
+  const input = toRuleInput(readings)
   const { answers, expected, data, raftMismatches = [], state } = input
   const results = HEALTH_RULES.flatMap(({ check, ...rule }) => {
     const evaluation = check(input)
     return evaluation ? { ...rule, ...evaluation } : []
   })
-  // A permanent alert would hide new alerts, so advice about the cluster's setup is only a note.
+  // Advice about the cluster's setup would recur in every scheduled check, and its alert would hide new ones.
+  // It is therefore only a note, except in `diagnose`.
   const isNote = ({ isAdvice }: HealthFinding): boolean => isAdvice === true && !input.isDiagnosis
   const allFindings = results.flatMap((result) => result.findings)
   const unranked = allFindings.filter((finding) => !isNote(finding))
-  const gaps = results.flatMap((result) => result.uncheckedParts)
-  const findings = rankFindings([...unranked, ...uncheckedWarnings(gaps, unranked.filter(isError))])
+  const uncheckedParts = results.flatMap((result) => result.uncheckedParts)
+  const findings = rankFindings([...unranked, ...uncheckedWarnings(uncheckedParts, unranked.filter(isError))])
   const errors = findings.filter(isError)
-  const unchecked = gaps.map(({ unexpected, ...gap }): Unchecked =>
-    unexpected ? { ...gap, isUnexpected: true } : gap,
+  const unchecked = uncheckedParts.map(({ unexpected, ...part }): Unchecked =>
+    unexpected ? { ...part, isUnexpected: true } : part,
   )
   const mixedVersions = describeMixedVersions(
     state.endpoints.map(({ name, endpoint, version }) => ({ member: name || endpoint, version })),
@@ -54,35 +55,37 @@ export const evaluateHealth = (signals: HealthReadings): HealthVerdict => {
     ...(notes.length > 0 && { notes }),
     ...(unchecked.length > 0 && { unchecked }),
     ...(data?.divergence && { divergence: data.divergence }),
+    // `atOdds` is the report's name for members whose raft configuration differs from the member list.
     ...(raftMismatches.length > 0 && { atOdds: raftMismatches }),
   }
 }
 
-const toRuleInput = (signals: HealthReadings): RuleInput => {
-  const probed = signals.answers
-    ? stateFromAnswers(signals.answers)
-    : stateFromMetricsPorts(signals.metricsAnswers)
+const toRuleInput = (readings: HealthReadings): RuleInput => {
+  const probed = readings.answers
+    ? stateFromAnswers(readings.answers)
+    : stateFromMetricsPorts(readings.metricsAnswers)
   const endpoints = probed.endpoints.map((health, index) =>
-    withLatency(health, signals.readLatencies?.[index], signals.answers ? 'etcdctl' : 'request'),
+    withLatency(health, readings.readLatencies?.[index], readings.answers ? 'etcdctl' : 'request'),
   )
   const state = { ...probed, endpoints }
   const members = state.endpoints.map((health, index) => ({
-    ...signals.members?.[index],
-    name: signals.from === 'endpoints' ? health.endpoint : health.name,
+    ...readings.members?.[index],
+    name: readings.from === 'endpoints' ? health.endpoint : health.name,
     health,
   }))
-  return { ...signals, state, members }
+  return { ...readings, state, members }
 }
 
 const ruleOutcome = (kind: string, { findings, uncheckedParts }: Evaluation): RuleResult['result'] => {
   if (findings.some(isError)) return 'error'
   if (findings.length > 0) return 'warning'
-  return uncheckedParts.some((gap) => gap.kind === kind) ? 'not checked' : 'passed'
+  return uncheckedParts.some((part) => part.kind === kind) ? 'not checked' : 'passed'
 }
 
 export const evaluateAnswers = (answers: ClusterAnswers, expected: Expectations): HealthVerdict =>
   evaluateHealth({ answers, expected, from: expected.members ? 'hosts' : 'endpoints', raftMismatches: [] })
 
+/** Adds the checks that a run had to skip earlier to the verdict's list of what was not checked. */
 export const withSkippedChecks = (verdict: HealthVerdict, texts: readonly string[] = []): HealthVerdict => {
   const skipped = texts.map((text): Unchecked => ({ kind: 'during-run', text }))
   return skipped.length === 0

@@ -1,4 +1,4 @@
-/** The signals that only root on a member's host can read. */
+/** The facts that only root on a member's host can read. */
 import type { ClockReading } from '../cluster/facts/clock.js'
 import type { ServiceFact } from '../cluster/facts/service.js'
 import type { ExitReason } from '../etcd/exit-reason.js'
@@ -76,7 +76,7 @@ export interface HostReadings {
   readonly clock: Reading<ClockReading>
 }
 
-/** Returns one signal of a member's host, or the reason why the host was not read. */
+/** Returns one reading of a member's host, or the reason why the host was not read. */
 export const hostReading = <Name extends keyof HostReadings>(
   { host }: { readonly host?: Reading<HostReadings> | undefined },
   name: Name,

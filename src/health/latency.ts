@@ -10,6 +10,7 @@ export interface ReadLatency {
 }
 
 const OVERHEADS: Readonly<Partial<Record<LatencyMethod, string>>> = {
+  // Several reads whose responses arrived together, so that only their mean is known.
   batch: 'a share of the network path from this machine',
   etcdctl: "etcdctl's connection set-up",
   request: 'the network path from this machine',

@@ -1,7 +1,4 @@
-/**
- * The state of a cluster as far as its members' metrics ports show it. Reading those ports needs no
- * permissions.
- */
+/** The state of a cluster as its members' metrics ports show it. Reading them needs no permissions. */
 import type { AlarmEntry, Answer } from '../cluster/status/answers.js'
 import { lowestVersion, minorIfBelow } from '../cluster/version.js'
 import type { EndpointHealth, ReportedState } from './verdict.js'

@@ -1,4 +1,4 @@
-/** Sorts each root cause before its symptoms. A rule only declares what its finding `explains`. */
+/** Sorts each root cause before its symptoms. A rule only declares them, in its finding's `rootCauseOf`. */
 import type { HealthFinding, Symptoms } from './finding.js'
 
 /** The kinds of finding that other rules report for a member that cannot serve. */

@@ -1,4 +1,4 @@
-/** The input of a health rule: a value, or the reason why it is missing. Every `Answer` is a signal. */
+/** The input of a health rule: a value, or the reason why it is missing. Every `Answer` is a reading. */
 export type Reading<Value> = { readonly ok: true; readonly value: Value } | MissingReading
 
 export interface MissingReading {
@@ -6,7 +6,7 @@ export interface MissingReading {
   /** A clause, which also explains how to enable the check if that is possible. */
   readonly reason: string
   /**
-   * A read failed that normally works, which causes the warning `unchecked`. Absent if the gap results from
+   * A read failed that normally works, which causes the warning `unchecked`. Absent if the lack results from
    * the mode of the check or from the cluster's setup, and therefore also occurs in a healthy cluster.
    */
   readonly isUnexpected?: boolean

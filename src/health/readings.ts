@@ -1,6 +1,6 @@
 /**
- * The input of the health rules. A signal that this check could not read is a gap, and is reported as not
- * checked. A signal that is absent was not requested.
+ * The input of the health rules. A reading that failed has a reason, and is reported as not checked. A
+ * reading that is absent was not requested.
  */
 import type { EtcdFlag } from '../cluster/desired.js'
 import type { LockHolder } from '../cluster/lock-holder.js'
@@ -22,7 +22,7 @@ import type { MemberJournal } from './timeline.js'
 /** Where the signals were read: on the hosts as root, only at their metrics ports, or at `endpoints`. */
 export type SignalSource = 'hosts' | 'metrics' | 'endpoints'
 
-/** The signals that are polled while a check waits for the cluster to become healthy. */
+/** The readings that are polled while a check waits for the cluster to become healthy. */
 export type ProbeReadings =
   | { readonly answers: ClusterAnswers; readonly metricsAnswers?: undefined }
   | { readonly metricsAnswers: readonly MetricsAnswers[]; readonly answers?: undefined }
@@ -35,7 +35,7 @@ export interface WindowedMetrics extends MemberMetrics, RaftTimeouts {
   readonly windowMs: number
 }
 
-/** The signals of one member, other than its answers to the probe. */
+/** The readings of one member, other than its answers to the probe. */
 export interface MemberReadings {
   readonly host?: Reading<HostReadings> | undefined
   /** Absent in the health gates and final check of a change, so that a past outage cannot block its fix. */
@@ -53,14 +53,14 @@ export interface MemberReadings {
   readonly metrics?: Reading<WindowedMetrics> | undefined
 }
 
-/** The signals that are read once, after the wait. */
+/** The readings that are taken once, after the wait. */
 export interface DetailReadings {
   /** In the order of the probed endpoints. */
   readonly members?: readonly MemberReadings[] | undefined
   /** The timed reads, in the same order. They are repeated while one exceeds `max-latency`. */
   readonly readLatencies?: readonly (ReadLatency | undefined)[] | undefined
   readonly data?: DataCompared | undefined
-  /** The members whose raft configuration is at odds with (differs from) the member list. */
+  /** The members whose raft configuration differs from the member list. */
   readonly raftMismatches?: readonly RaftMismatch[] | undefined
   /** The members whose raft configuration could not be read. */
   readonly membersWithUnreadRaft?: readonly string[] | undefined

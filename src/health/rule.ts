@@ -1,6 +1,6 @@
 /**
- * Builders for health rules. They pass only values to `evaluate`, and report each missing value as a gap (a
- * check that could not be made), so a rule cannot pass on a signal that was not read.
+ * Builders for health rules. A rule's `reading` selects its input, and `evaluate` gets only values that were
+ * read. Each missing value is reported as not checked, so that a rule cannot pass without evidence.
  */
 import { groupBy } from '../cluster/group-by.js'
 import type { FindingCause, HealthFinding, HealthStep } from './finding.js'
@@ -15,7 +15,7 @@ export interface CheckedMember extends MemberReadings {
   readonly health: EndpointHealth
 }
 
-/** The signals, with the facts that several rules derive from them. */
+/** The readings, with the facts that several rules derive from them. */
 export interface RuleInput extends Omit<HealthReadings, 'members'> {
   readonly state: ReportedState
   readonly members: readonly CheckedMember[]
@@ -23,7 +23,7 @@ export interface RuleInput extends Omit<HealthReadings, 'members'> {
 
 /** What a rule could not evaluate. */
 export interface UncheckedPart extends Unchecked {
-  /** Set if the gap is unexpected. `members` is empty for a signal of the whole cluster. */
+  /** Set if a read failed that normally works. `members` is empty for a reading of the whole cluster. */
   readonly unexpected?: { readonly members: readonly CheckedMember[]; readonly reason: string }
 }
 
@@ -40,14 +40,14 @@ export interface HealthRule {
   readonly kind: HealthKind
   /** The condition that it checks, for the summary page. It must claim no more than the rule has tested. */
   readonly title: string
-  /** Returns undefined if the run has not requested the rule's signal. */
+  /** Returns undefined if the run has not requested the rule's reading. */
   readonly check: (input: RuleInput) => Evaluation | undefined
 }
 
 interface RuleDefinition extends Pick<HealthRule, 'kind' | 'title'> {
-  /** The text that follows "not checked:" if the signal is unavailable. */
+  /** The text that follows "not checked:" if the reading is unavailable. */
   readonly subject: string
-  /** Overrides `title` for signal sources that provide less evidence. */
+  /** Overrides `title` for sources that provide less evidence. */
   readonly titleBySource?: Partial<Record<SignalSource, string>>
 }
 
@@ -58,73 +58,73 @@ interface ClusterRule<Value> extends RuleDefinition {
   readonly uncheckedParts?: (value: Value, input: RuleInput) => readonly UncheckedPart[]
 }
 
-/** Builds a rule on one signal of the whole cluster. */
+/** Builds a rule on one reading of the whole cluster. */
 export const clusterRule = <Value>(rule: ClusterRule<Value>): HealthRule => ({
   kind: rule.kind,
   title: rule.title,
   check: (input) => {
-    const signal = rule.reading(input)
-    if (signal === undefined) return undefined
-    if (!signal.ok) return { findings: [], uncheckedParts: [uncheckedPart(rule, signal)] }
+    const reading = rule.reading(input)
+    if (reading === undefined) return undefined
+    if (!reading.ok) return { findings: [], uncheckedParts: [uncheckedPart(rule, reading)] }
     return {
       title: rule.titleBySource?.[input.from] ?? rule.title,
-      findings: rule.evaluate(signal.value, input),
-      uncheckedParts: rule.uncheckedParts?.(signal.value, input) ?? [],
+      findings: rule.evaluate(reading.value, input),
+      uncheckedParts: rule.uncheckedParts?.(reading.value, input) ?? [],
     }
   },
 })
 
 export interface MemberRule<Value> extends RuleDefinition {
   readonly reading: (member: CheckedMember, input: RuleInput) => Reading<Value> | undefined
-  /** Gets only the members whose signal was read. */
+  /** Gets only the members that have a reading. */
   readonly evaluate: (
     members: readonly (CheckedMember & { readonly reading: Value })[],
     input: RuleInput,
   ) => readonly Omit<HealthFinding, 'kind'>[]
 }
 
-/** Builds a rule on one signal of each member. */
+/** Builds a rule on one reading of each member. */
 export const memberRule = <Value>(rule: MemberRule<Value>): HealthRule => ({
   kind: rule.kind,
   title: rule.title,
   check: (input) => {
-    const signals = input.members.map((member) => rule.reading(member, input))
-    if (signals.every((signal) => signal === undefined)) return undefined
+    const readings = input.members.map((member) => rule.reading(member, input))
+    if (readings.every((reading) => reading === undefined)) return undefined
     const read = input.members.flatMap((member, index) => {
-      const signal = signals[index]
-      return signal?.ok ? { ...member, reading: signal.value } : []
+      const reading = readings[index]
+      return reading?.ok ? { ...member, reading: reading.value } : []
     })
     return {
       title: rule.titleBySource?.[input.from] ?? rule.title,
       findings: rule.evaluate(read, input).map((finding) => ({ kind: rule.kind, ...finding })),
-      uncheckedParts: uncheckedMembers(rule, input.members, signals),
+      uncheckedParts: uncheckedMembers(rule, input.members, readings),
     }
   },
 })
 
-type GapSubject = Pick<RuleDefinition, 'kind' | 'subject'>
+type RuleSubject = Pick<RuleDefinition, 'kind' | 'subject'>
 
 export const uncheckedPart = (
-  { kind, subject }: GapSubject,
-  gap: MissingReading,
+  { kind, subject }: RuleSubject,
+  missing: MissingReading,
   { members = [], where = '' }: { readonly members?: readonly CheckedMember[]; readonly where?: string } = {},
 ): UncheckedPart => {
-  const reason = `${where}${gap.reason}`
-  const unexpected = gap.isUnexpected && { unexpected: { members, reason: gap.reason } }
+  const reason = `${where}${missing.reason}`
+  const unexpected = missing.isUnexpected && { unexpected: { members, reason: missing.reason } }
   return { kind, text: `${subject} (${reason})`, subject, reason, ...unexpected }
 }
 
-/** Returns one gap for each reason why members lack their signal. `signals` are in the order of `all`. */
+/** Returns one item for each reason why members lack a reading. `readings` are in the order of `all`. */
 export const uncheckedMembers = (
-  rule: GapSubject,
+  rule: RuleSubject,
   all: readonly CheckedMember[],
-  signals: readonly (Reading<unknown> | undefined)[],
+  readings: readonly (Reading<unknown> | undefined)[],
 ): readonly UncheckedPart[] => {
-  const unread = signals.flatMap((gap, index) => (gap?.ok === false ? { member: all[index]!, gap } : []))
-  return groupBy(unread, ({ gap }) => gap.reason).map((group) => {
+  const unread = readings.flatMap((one, at) => (one?.ok === false ? { member: all[at]!, missing: one } : []))
+  return groupBy(unread, ({ missing }) => missing.reason).map((group) => {
     const members = group.map(({ member }) => member)
     const where = members.length < all.length ? `on ${members.map(({ name }) => name).join(', ')}, ` : ''
-    return uncheckedPart(rule, group[0].gap, { members, where })
+    return uncheckedPart(rule, group[0].missing, { members, where })
   })
 }
 
@@ -146,7 +146,7 @@ export const unavailableWithoutRoot = (from: Exclude<SignalSource, 'hosts'>): Mi
 
 export const UNAVAILABLE_AT_METRICS_PORT = unavailable('this needs root or endpoints')
 
-/** Returns a gap if no member answers, so that a rule on the whole cluster does not pass without evidence. */
+/** Returns `unavailable` if no member answers, so that a cluster rule does not pass without evidence. */
 export const unavailableIfNoneAnswers = ({ state }: RuleInput): MissingReading | undefined =>
   state.endpoints.every(({ memberId }) => memberId === '')
     ? unavailable('no member reports its status')

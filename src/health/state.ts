@@ -21,7 +21,8 @@ export const stateFromAnswers = (answers: ClusterAnswers): ReportedState => {
   const statuses = endpointStatuses(answers).map(({ status }) => status)
   const clusterIds = answers.endpoints.flatMap((endpoint) => responderIds(endpoint)?.clusterId ?? [])
   const [downgradeTo] = statuses.flatMap((status) => status.downgradeTo ?? [])
-  const [heldAt] = statuses.flatMap((status) => minorIfBelow(status.storageVersion, status.version) ?? [])
+  // A storage version below the binary's minor shows that the cluster version has not been raised yet.
+  const [oldMinor] = statuses.flatMap((status) => minorIfBelow(status.storageVersion, status.version) ?? [])
   return {
     endpoints,
     clusterId: clusterIds.length > 0 ? agreedValue(clusterIds) : (list?.clusterId ?? ''),
@@ -30,7 +31,7 @@ export const stateFromAnswers = (answers: ClusterAnswers): ReportedState => {
     members: list?.members ?? [],
     ...(alarms.length > 0 && { alarms }),
     ...(downgradeTo !== undefined && { downgradeTo }),
-    ...(heldAt && { heldAt }),
+    ...(oldMinor && { heldAt: oldMinor }),
   }
 }
 
@@ -38,6 +39,7 @@ const agreedValue = (values: readonly string[]): string => (new Set(values).size
 
 /** Returns a phrase that lists the endpoints whose status request etcd denied. Empty if there are none. */
 export const describeStatusDenied = (answers: ClusterAnswers | undefined): readonly string[] => {
+  // A check asks for the member list instead of the status only after etcd has denied the status.
   const denied =
     answers?.endpoints.filter(({ listInsteadOfStatus }) => listInsteadOfStatus !== undefined) ?? []
   if (denied.length === 0) return []
@@ -81,10 +83,7 @@ const toEndpointHealth = (
 export const endpointStatuses = (answers: ClusterAnswers): { from: EndpointAnswers; status: StatusEntry }[] =>
   answers.endpoints.flatMap((from) => (from.status.ok ? [{ from, status: from.status.value }] : []))
 
-/**
- * Returns why an endpoint is unhealthy, or an empty string. Any alarm makes every endpoint unhealthy, as in
- * etcdctl since 3.5.0.
- */
+/** Returns why an endpoint is unhealthy; empty if it is not. Any alarm counts, as in etcdctl since 3.5.0. */
 export const healthError = (health: Answer<HealthEntry>, alarms: readonly AlarmEntry[]): string => {
   if (!health.ok) return health.reason || 'it did not answer'
   if (!health.value.healthy) return health.value.error || 'etcdctl gave no reason'

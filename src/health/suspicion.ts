@@ -16,28 +16,28 @@ const DELAYED_READ_MS = 15
  * `delayMs` is how much longer than usual this check's read took on the member.
  */
 export const mayHaveBecomeSlow = (
-  signal: WindowedMetrics,
+  metrics: WindowedMetrics,
   all: readonly WindowedMetrics[],
   delayMs: number,
-): boolean => hasSlowSyncsInWindow(signal) || (isSyncing(signal, all) && delayMs >= DELAYED_READ_MS)
+): boolean => hasSlowSyncsInWindow(metrics) || (isSyncing(metrics, all) && delayMs >= DELAYED_READ_MS)
 
 /** Checks whether one reading of the metrics hints at a problem that a second one has to confirm. */
-export const isSuspicious = (signal: WindowedMetrics): boolean =>
-  signal.pendingProposals >= MANY_PENDING ||
-  slowSyncsSinceStart(signal, false) !== undefined ||
-  (signal.knowsTimeouts && slowRoundTrips(signal).length > 0) ||
-  hasFrequentFailures(signal)
+export const isSuspicious = (metrics: WindowedMetrics): boolean =>
+  metrics.pendingProposals >= MANY_PENDING ||
+  slowSyncsSinceStart(metrics, false) !== undefined ||
+  (metrics.knowsTimeouts && slowRoundTrips(metrics).length > 0) ||
+  hasFrequentFailures(metrics)
 
-/** Checks whether a member's window may be too short for its rules. `all` are the signals of all members. */
-export const needsLongerWindow = (signal: WindowedMetrics, all: readonly WindowedMetrics[]): boolean =>
-  slowSyncsNow(signal) === undefined &&
-  (signal.windowMs === 0 ||
-    isSyncing(signal, all) ||
-    hasSlowSyncsInWindow(signal) ||
-    hasUnconfirmedSlowness(signal))
+/** Checks whether a member's window may be too short for its rules. `all` are all members' metrics. */
+export const needsLongerWindow = (metrics: WindowedMetrics, all: readonly WindowedMetrics[]): boolean =>
+  slowSyncsNow(metrics) === undefined &&
+  (metrics.windowMs === 0 ||
+    isSyncing(metrics, all) ||
+    hasSlowSyncsInWindow(metrics) ||
+    hasUnconfirmedSlowness(metrics))
 
 /** Infers a sync in progress: this member has finished none, although the cluster has writes to sync. */
-const isSyncing = (signal: WindowedMetrics, all: readonly WindowedMetrics[]): boolean =>
+const isSyncing = (metrics: WindowedMetrics, all: readonly WindowedMetrics[]): boolean =>
   // etcd records a sync only when it ends, and every member syncs every write.
-  signal.speed.logSyncs.window.samples === 0 &&
+  metrics.speed.logSyncs.window.samples === 0 &&
   all.some(({ pendingProposals, speed }) => pendingProposals > 0 || speed.logSyncs.window.samples > 0)

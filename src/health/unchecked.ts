@@ -7,17 +7,18 @@ import type { CheckedMember, UncheckedPart } from './rule.js'
  * already have an error are skipped, because that error is usually why the read failed.
  */
 export const uncheckedWarnings = (
-  gaps: readonly UncheckedPart[],
+  parts: readonly UncheckedPart[],
   errors: readonly HealthFinding[],
 ): readonly HealthFinding[] => {
   const hasError = ({ name, health }: CheckedMember): boolean =>
     health.down || errors.some(({ members }) => members.includes(name))
-  const unexplained = gaps.flatMap(({ subject, unexpected }) => {
+  const unexplained = parts.flatMap(({ subject, unexpected }) => {
     if (unexpected === undefined) return []
     const { members, reason } = unexpected
     const names = members.filter((member) => !hasError(member)).map(({ name }) => name)
     // An empty name stands for the whole cluster, which gets a warning only if there is no error at all.
-    return (members.length + errors.length === 0 ? [''] : names).map((name) => ({ name, subject, reason }))
+    const isAboutCluster = members.length === 0 && errors.length === 0
+    return (isAboutCluster ? [''] : names).map((name) => ({ name, subject, reason }))
   })
   return groupBy(unexplained, ({ name }) => name).map((group) => {
     const { name } = group[0]

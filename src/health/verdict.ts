@@ -1,3 +1,4 @@
+/** The result of a health check (its "verdict"), with the state that the members reported. */
 import { groupBy } from '../cluster/group-by.js'
 import type { AlarmEntry, MemberListed, EndpointAnswers, StatusEntry } from '../cluster/status/answers.js'
 import type { Divergence } from '../cluster/status/divergence.js'

@@ -35,9 +35,7 @@ export const withLoginDialTimeout = (argv: readonly string[]): readonly string[]
   )
 }
 
-/**
- * Returns a certificate's common name, which is its user name in etcd. Empty if it has none or is invalid.
- */
+/** Returns a certificate's common name, which is its etcd user. Empty if it has none or is invalid. */
 export const commonNameOf = (pem: string): string => {
   try {
     return /^CN=(.*)$/m.exec(new X509Certificate(pem).subject)?.[1] ?? ''

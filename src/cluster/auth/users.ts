@@ -15,6 +15,7 @@ export interface Grant {
 export interface DeclaredUser {
   readonly name: string
   /** Otherwise the common name (CN) of its certificate names it. */
+  // True if the user logs in with a password.
   readonly usesPassword: boolean
   /** It has the role root, and so no `grants`. */
   readonly isRoot: boolean
@@ -46,8 +47,10 @@ export interface AuthObserved {
   /** Those of them that the inputs name, or that the action may log in as. */
   readonly users: readonly UserObserved[]
   /** The roles of these users, and the action's roles for them. Empty without `users`; never has root. */
+  // etcd-deploy's roles come from `roleOfUser`. Roles are read only if the inputs manage users.
   readonly roles: readonly { readonly name: string; readonly permissions: readonly Permission[] }[]
   /** Members that are queried with a certificate that is not among the facts of their hosts. */
+  // These are adopted members whose etcdctl uses a third certificate, so its etcd user is unknown.
   readonly withOtherPair: readonly string[]
 }
 
@@ -62,9 +65,7 @@ export interface Credential {
 /** The name of etcd's built-in role, and of the user that etcd requires. */
 export const ROOT = 'root'
 
-/**
- * Returns the role that holds a user's permissions. Its name keeps it apart from roles that others may share.
- */
+/** Returns the role with a user's permissions. The prefix keeps it apart from roles that others may share. */
 export const roleOfUser = (name: string): string => `etcd-deploy:${name}`
 
 export const managesUsers = (desired: {

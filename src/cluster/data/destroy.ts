@@ -29,7 +29,7 @@ export interface MemberPathsState {
   readonly keepsDropIn?: boolean
   /** The units that start it when they start, except the targets of a boot. */
   readonly wantedBy: readonly string[]
-  /** True if this action has drop-ins or marker files for the service. */
+  /** True if etcd-deploy has drop-ins or marker files for the service. */
   readonly hasOurFiles: boolean
   /** The paths of its data and WAL directories, if they exist. */
   readonly data: readonly string[]
@@ -37,7 +37,7 @@ export interface MemberPathsState {
   readonly oldData: readonly string[]
   /** Paths that cannot be renamed safely. */
   readonly unrenamable: readonly string[]
-  /** The IDs in its log; each empty if that is missing or unreadable. */
+  /** The IDs in its WAL; each empty if that is missing or unreadable. */
   readonly clusterId: string
   readonly memberId: string
   /** The cluster that an unfinished restore or an earlier `destroy` has recorded; empty if neither did. */

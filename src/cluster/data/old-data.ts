@@ -64,10 +64,7 @@ const DATABASE = '/snap/db'
 
 export const databaseIn = (directory: string): string => `${directory}${DATABASE}`
 
-/**
- * Returns the old data directory that a text refers to, directly or as `DIRECTORY/snap/db`. Returns an empty
- * string for any other text.
- */
+/** Returns the old data directory that a text names, directly or as `DIRECTORY/snap/db`; otherwise empty. */
 export const parseOldDataDirectory = (text: string): string => {
   const directory = text.endsWith(DATABASE) ? text.slice(0, -DATABASE.length) : text
   return oldDataTime(directory) === '' ? '' : directory

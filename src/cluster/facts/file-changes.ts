@@ -17,7 +17,7 @@ export const CLOCK_GRAIN_S = 2
 export interface FileTimes {
   readonly created: number
   readonly modified: number
-  /** The ctime. */
+  /** The ctime: the last change of the content or the metadata. */
   readonly changed: number
 }
 
@@ -35,9 +35,11 @@ export interface ProcessStart {
  */
 export const changedByTimestamps = (file: FileTimes, directory: FileTimes, start: ProcessStart): boolean => {
   const isLater = (time: number): boolean => time - start.time > CLOCK_GRAIN_S
+  // An mtime that differs from the creation time means that the file was rewritten or copied with its mtime.
   const wasWritten = isLater(file.modified) || !(Math.abs(file.modified - file.created) <= CLOCK_GRAIN_S)
   const wasMovedIn = isLater(directory.modified)
-  // `cp -p` restores the mtime when an edit is undone after a restart. A relabel includes the directory.
+  // Someone may have edited the file, restarted etcd, and copied the original back with `cp -p`, which
+  // restores the mtime. A relabel looks the same, except that it also sets the directory's ctime.
   const mayBeCopiedBack = !start.isFirstSinceBoot && !isLater(directory.changed)
   return isLater(file.changed) && (wasWritten || wasMovedIn || mayBeCopiedBack)
 }

@@ -33,6 +33,7 @@ export interface ServiceFact extends DependentUnits {
 export interface ProcessFact {
   readonly pid: number
   /** SHA-256 of `/proc/PID/exe`. If that equals the etcd in `bin-dir`, it is that one's `sha256`. */
+  // Compare it with `BinaryFact.sha256` to tell whether the process runs the installed binary.
   readonly exeSha256: string
   readonly argv: readonly string[]
   /** True if the CA file changed after the process read it at its start. Absent if unknown. */

@@ -32,6 +32,7 @@ const MAX_PATRONI_SCOPES = 10_000
 export const clientCounter = () => {
   const found = { hasKubernetes: false, hasApisix: false, hasOthers: false }
   const namesByScope = new Map<Bytes, Set<string>>()
+  // `lossCounter` groups keys by prefix. Only its count `back` is used here, and no revision.
   const leased = lossCounter()
   const addPatroniKey = (key: Bytes): boolean => {
     const [, scope, name = 'members'] = PATRONI.exec(key) ?? []

@@ -9,7 +9,7 @@ export interface SnapshotContents {
   /** "0" if it was never compacted. */
   readonly compactRevision: string
   readonly keys: number
-  /** HashKV in decimal, at `revision` or the bumped revision. Empty if an older release is past it. */
+  /** HashKV in decimal, at `revision` or the bumped revision. Empty if an old etcd cannot hash that one. */
   readonly hash: string
   readonly sizeBytes: number
   readonly sizeInUseBytes: number
@@ -107,10 +107,7 @@ const OTHER_KEYS = 'other keys'
 const MAX_COUNTED_PREFIXES = 10_000
 const MAX_SHOWN_PREFIXES = 20
 
-/**
- * Returns at most the first two directories of a key: `/registry/secrets`. The result is empty if the key is
- * in no directory.
- */
+/** Returns at most the first two directories of a key, such as `/registry/secrets`. Empty if it has none. */
 const keyDirectory = (key: Bytes): Bytes =>
   key
     .slice(0, MAX_SHOWN_BYTES)

@@ -8,7 +8,7 @@ export interface PrefixNode {
   /** The size of all revisions. */
   bytes: number
   revisions: number
-  /** Set when all revisions are counted. */
+  /** `liveBytes` and `keys` are 0 until the caller fills them in, after the last revision was added. */
   liveBytes: number
   keys: number
   /** True if keys with a longer prefix were counted here, because the tree had no room for that prefix. */
@@ -53,7 +53,8 @@ export const prefixTree = (dbSize: number) => {
   const root = addNode('')
   /** Counts a revision, and returns its node. `random` is a pseudo-random number from 0 to 1. */
   const add = (key: string, bytes: number, random: number): PrefixNode => {
-    const mayGrow = nodes.length < (random * dbSize < bytes * SAMPLED_NODES ? MAX_NODES : EXACT_NODES)
+    const isSampled = random * dbSize < bytes * SAMPLED_NODES
+    const mayGrow = nodes.length < (isSampled ? MAX_NODES : EXACT_NODES)
     let node = root
     for (const length of prefixLengths(key)) {
       const prefix = key.slice(0, length)

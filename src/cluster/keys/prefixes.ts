@@ -1,4 +1,7 @@
-/** Resolves the lines of `restore-keys` that can be parsed in several ways, by the keys in the snapshot. */
+/**
+ * Resolves the lines of the input `restore-keys` that can be read in several ways, by the keys in the
+ * snapshot. For example, `/a, /b` may be one prefix or two, and `/a # old` may end with a comment.
+ */
 
 /** One way to read a line. */
 export interface LineReading {
@@ -7,6 +10,7 @@ export interface LineReading {
    * How well it fits the way in which people write lists. A `plain` reading needs no keys to be believed. A
    * `possible` one needs keys below each of its prefixes. An `unlikely` one is only ever offered to the user.
    */
+  // "Needs no keys": the reading is accepted even if no key in the snapshot has its prefixes.
   readonly fit: 'plain' | 'possible' | 'unlikely'
 }
 
@@ -20,7 +24,7 @@ export interface AmbiguousLine {
 /** An ambiguous line that the user must rewrite. */
 export interface UnresolvedLine {
   readonly line: string
-  /** True if both conflicting readings, `narrow` and `wide`, match keys. Otherwise `narrow` matches none. */
+  /** `narrow` is the more literal reading. True if both have keys; false if only `wide` does. */
   readonly bothMatch: boolean
   readonly narrow: readonly string[]
   readonly wide: readonly string[]
@@ -28,18 +32,15 @@ export interface UnresolvedLine {
 
 type HasKeys = (prefix: string) => boolean
 
-/**
- * Returns every key prefix that the ambiguous lines may mean, each once. `resolvePrefixes` needs to know
- * which of them have keys.
- */
+/** Returns every prefix that the lines may mean, so that the caller can look up which of them have keys. */
 export const candidatePrefixes = (lines: readonly AmbiguousLine[]): readonly string[] => [
   ...new Set(lines.flatMap(({ line, readings }) => [line, ...readings.flatMap(({ prefixes }) => prefixes)])),
 ]
 
 /**
  * Decides which prefixes an ambiguous line of `restore-keys` means: the most literal reading whose prefixes
- * all have keys in the snapshot, or else the last `plain` reading. Returns a question for the user instead if
- * two readings have keys, or if only a wider, doubtful one does.
+ * all have keys in the snapshot, or else the last `plain` reading. The line stays unresolved if two readings
+ * have keys, or if only a wider, doubtful one does.
  */
 const resolveAmbiguousLine = (
   { line, readings }: AmbiguousLine,
@@ -48,30 +49,26 @@ const resolveAmbiguousLine = (
   const all: readonly LineReading[] = [{ prefixes: [line], fit: 'plain' }, ...readings]
   const [first, ...others] = all.filter(({ prefixes }) => prefixes.every(hasKeys))
   if (first !== undefined && first.fit !== 'unlikely') {
-    // A shorter form of a prefix matches whenever the prefix does, so its keys are no evidence.
-    const rival = others.find(({ prefixes }) => prefixes.some((one) => !first.prefixes[0]!.startsWith(one)))
-    return rival ? { line, bothMatch: true, narrow: first.prefixes, wide: rival.prefixes } : first
+    // If `/a # old` has keys, then so does its start `/a`. Such a reading is therefore not a conflict.
+    const conflict = others.find(({ prefixes }) => prefixes.some((p) => !first.prefixes[0]!.startsWith(p)))
+    return conflict ? { line, bothMatch: true, narrow: first.prefixes, wide: conflict.prefixes } : first
   }
-  const usual = all.findLast(({ fit }) => fit === 'plain')!
-  const wider = all.slice(all.indexOf(usual) + 1).findLast(({ prefixes }) => prefixes.some(hasKeys))
-  return wider ? { line, bothMatch: false, narrow: usual.prefixes, wide: wider.prefixes } : usual
+  const fallback = all.findLast(({ fit }) => fit === 'plain')!
+  const wider = all.slice(all.indexOf(fallback) + 1).findLast(({ prefixes }) => prefixes.some(hasKeys))
+  return wider ? { line, bothMatch: false, narrow: fallback.prefixes, wide: wider.prefixes } : fallback
 }
 
-/**
- * Returns the key prefixes that the lines of `restore-keys` (`keys`) mean. An ambiguous line is decided by
- * which of its readings have keys in the snapshot; if that fails, it is left out and returned as a question
- * for the user.
- */
+/** Returns the key prefixes that `lines` mean, and the ambiguous lines that the user must rewrite. */
 export const resolvePrefixes = (
-  keys: readonly string[],
-  unclear: readonly AmbiguousLine[],
+  lines: readonly string[],
+  ambiguousLines: readonly AmbiguousLine[],
   hasKeys: HasKeys,
 ): { readonly prefixes: readonly string[]; readonly unresolvedLines: readonly UnresolvedLine[] } => {
-  const lines = new Set(unclear.map(({ line }) => line))
-  const resolved = unclear.map((line) => resolveAmbiguousLine(line, hasKeys))
+  const ambiguous = new Set(ambiguousLines.map(({ line }) => line))
+  const resolved = ambiguousLines.map((line) => resolveAmbiguousLine(line, hasKeys))
   return {
     prefixes: [
-      ...keys.filter((key) => !lines.has(key)),
+      ...lines.filter((line) => !ambiguous.has(line)),
       ...resolved.flatMap((one) => ('prefixes' in one ? one.prefixes : [])),
     ],
     unresolvedLines: resolved.filter((one) => 'line' in one),

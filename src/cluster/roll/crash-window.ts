@@ -1,7 +1,8 @@
-/*
- * Decides from a member's audit entries in the journal which of its crashes count against a rollout. This
- * "window" begins at the member's first restart with the change, and ends when the restart operation accepts
- * the crashes or a deploy rolls the change back. No other entry moves it, so a repair cannot clear a crash.
+/**
+ * Decides which crashes of a member count against a rollout, from the audit entries that etcd-deploy writes
+ * to its host's journal. This "window" begins at the member's first restart with the change. It begins anew
+ * when an operator accepts the crashes by running the restart operation (RESTARTED_ENTRY), or a deploy rolls
+ * the change back. No other entry moves it, so a repair cannot clear a crash.
  */
 import { isDowngrade } from '../version.js'
 import {
@@ -35,7 +36,10 @@ const WHOLE_JOURNAL: CrashWindow = { start: -1, isPartial: true }
 const startsWithAny = ({ what }: AuditEntry, ...texts: readonly string[]): boolean =>
   texts.some((text) => `${what} `.startsWith(`${text} `))
 
-/** `changes` is undefined before 1.3.0, and if a run confirmed the change of an earlier run. */
+/**
+ * Parses an entry such as "rolled, serves 3.6.5 changes=version,settings". `changes` is undefined before
+ * etcd-deploy 1.3.0, and if a run confirmed the change of an earlier run.
+ */
 const parseRolloutEntry = (entry: AuditEntry) => {
   if (!startsWithAny(entry, ROLLOUT_ENTRY)) return undefined
   const [version = '', changes] = entry.what.slice(ROLLOUT_ENTRY.length + 1).split(' changes=')
@@ -74,9 +78,9 @@ export const releaseWindow = (
   runningVersion: string,
 ): CrashWindow & { readonly version: string } => {
   let window = { ...WHOLE_JOURNAL, version: '' }
-  let isReplaced = false
-  const continuesOn = (version: string): boolean =>
-    version === window.version || (isReplaced && isDowngrade([window.version], version))
+  let wasReplacedOrRestored = false
+  const isInWindow = (version: string): boolean =>
+    version === window.version || (wasReplacedOrRestored && isDowngrade([window.version], version))
   // No entry records when the member got this version, so any crash since the last entry may be on it.
   const unrecordedWindow = (version: string, end: number) => {
     const start = entries.findLast(
@@ -87,25 +91,27 @@ export const releaseWindow = (
   for (const entry of entries) {
     const rollout = parseRolloutEntry(entry)
     if (startsWithAny(entry, BOOTSTRAPPED_ENTRY)) window = { ...WHOLE_JOURNAL, version: '' }
-    if (startsWithAny(entry, JOINED_ENTRY, RESTORED_ENTRY)) isReplaced = true
+    if (startsWithAny(entry, JOINED_ENTRY, RESTORED_ENTRY)) wasReplacedOrRestored = true
     if (rollout === undefined) continue
     const { version, changes } = rollout
-    if (version !== window.version && (changes?.includes('version') || !continuesOn(version)))
-      window =
-        changes?.includes('version') === false
-          ? unrecordedWindow(version, entry.index)
-          : { ...windowAt(entry, entries), version }
-    if (version === window.version) isReplaced = false
+    // False if the member got its version before this restart. Undefined if the entry does not tell.
+    const setsVersion = changes?.includes('version')
+    if (version !== window.version && (setsVersion || !isInWindow(version))) {
+      if (setsVersion === false) window = unrecordedWindow(version, entry.index)
+      else window = { ...windowAt(entry, entries), version }
+    }
+    if (version === window.version) wasReplacedOrRestored = false
   }
-  return skipAcceptedCrashes(
-    continuesOn(runningVersion) ? window : unrecordedWindow(runningVersion, Infinity),
-    entries,
-  )
+  if (!isInWindow(runningVersion)) window = unrecordedWindow(runningVersion, Infinity)
+  return skipAcceptedCrashes(window, entries)
 }
 
 /**
- * Returns the window of the member's settings. Settings are `staged` while only some members have them.
- * Further staged settings do not move the window's start, because they may include the earlier ones.
+ * Returns the window of the member's settings, with their state:
+ * - `staged`: a rollout gave them to only some members. Further staged settings do not move the window's
+ *   start, because they may include the earlier ones.
+ * - `settled`: no such rollout is open.
+ * - `unknown`: the journal does not tell.
  */
 export const settingsWindow = (
   entries: readonly AuditEntry[],
@@ -113,18 +119,16 @@ export const settingsWindow = (
   let window: ReturnType<typeof settingsWindow> = { ...WHOLE_JOURNAL, state: 'unknown' }
   for (const entry of entries) {
     const rollout = parseRolloutEntry(entry)
-    // A new member gets the requested settings, which may be staged. A replacement keeps an open window.
+    // A new member gets the requested settings, which may be staged. One that replaces a member during a
+    // rollout takes over its window.
     const mayBeStaged = rollout
       ? rollout.changes === undefined
       : startsWithAny(entry, JOINED_ENTRY) && (window.state === 'settled' || window.changedAt === undefined)
-    if (
-      rollout?.changes?.includes('settings') ||
-      startsWithAny(entry, BOOTSTRAPPED_ENTRY, SETTINGS_ENDED_ENTRY)
-    )
-      window = { ...windowAt(entry, []), state: 'settled' }
+    const endsStaging = startsWithAny(entry, BOOTSTRAPPED_ENTRY, SETTINGS_ENDED_ENTRY)
+    const fromHere = { changedAt: entry.index, start: entry.index, isPartial: false }
+    if (endsStaging || rollout?.changes?.includes('settings')) window = { ...fromHere, state: 'settled' }
     else if (window.state === 'staged') continue
-    else if (rollout?.changes?.includes('staged-settings'))
-      window = { ...windowAt(entry, []), state: 'staged' }
+    else if (rollout?.changes?.includes('staged-settings')) window = { ...fromHere, state: 'staged' }
     else if (mayBeStaged) window = { ...windowAt(entry, entries), state: 'unknown' }
   }
   return skipAcceptedCrashes(window, entries)

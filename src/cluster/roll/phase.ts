@@ -1,47 +1,34 @@
 /** A phase of one member's change, listed in the usual order, or a phase of the whole cluster. */
 export type RolloutPhase =
-  /** A change that an earlier run left unconfirmed is confirmed or rolled back. */
-  | 'earlier run'
-  /** The rest of the cluster must be healthy before the member may be stopped. */
-  | 'gate'
-  | 'before-member'
-  /** Leadership is transferred, the rollback timer is started, and the new files are switched in. */
-  | 'hand over'
-  | 'arm'
-  | 'swap'
+  | 'earlier run' // A change that an earlier run left unconfirmed is confirmed or rolled back.
+  | 'gate' // The rest of the cluster must be healthy before the member may be stopped.
+  | 'before-member' // The user's hook of that name runs.
+  | 'hand over' // Leadership is transferred.
+  | 'arm' // The host starts a timer that rolls the change back unless it is confirmed.
+  | 'swap' // The new files are switched in.
   | 'restart'
-  /** The member's host is rebooted. The phase lasts until the boot has reached etcd. */
-  | 'reboot'
-  /** The member rewrites its database, and does not respond during that. */
-  | 'defragment'
-  /** The member is added as a learner, is started, receives all data, and gets its vote. */
-  | 'add'
+  | 'reboot' // The member's host is rebooted. The phase lasts until the boot has reached etcd.
+  | 'defragment' // The member rewrites its database, and does not respond during that.
+  | 'add' // A new member is added as a learner.
   | 'start'
-  | 'catch up'
-  | 'promote'
-  /** The member is removed from the member list. */
-  | 'remove'
-  /** The member moves to another address, or its data to another directory. */
-  | 'move'
-  /** New connections to and from the member show that its new certificate is accepted. */
-  | 'prove'
-  /** The member becomes healthy after its restart. */
-  | 'join'
-  /** The member must stay healthy for a while. */
-  | 'soak'
-  /** The member must have no error, and no closed client port, that it did not have before its restart. */
-  | 'compare health'
-  | 'confirm'
-  | 'gate after'
-  | 'after-member'
-  /** The services that stopped with the member, or with its host, must run again. */
-  | 'other services'
-  | 'revert'
-  /** Phases of the cluster: first check, wait for unhealthy members, data comparison, final health check. */
-  | 'look'
-  | 'choose'
-  | 'compare data'
-  | 'whole cluster'
+  | 'catch up' // The learner receives all data.
+  | 'promote' // The learner becomes a voter.
+  | 'remove' // The member is removed from the member list.
+  | 'move' // The member moves to another address, or its data to another directory.
+  | 'prove' // New connections to and from the member verify that its new certificate is accepted.
+  | 'join' // The member becomes healthy after its restart.
+  | 'soak' // The member must stay healthy for a while.
+  | 'compare health' // The member must have no new error, and no newly closed client port.
+  | 'confirm' // The rollback timer is cancelled.
+  | 'gate after' // The cluster must be healthy again.
+  | 'after-member' // The user's hook of that name runs.
+  | 'other services' // The services that stopped with the member, or with its host, must run again.
+  | 'revert' // A failed change is rolled back.
+  // The remaining phases concern the whole cluster.
+  | 'look' // The first health check.
+  | 'choose' // The wait for unhealthy members, before the next member is chosen.
+  | 'compare data' // The members must have the same data.
+  | 'whole cluster' // The final health check.
 
 /** A finished phase. Times are milliseconds on one clock. */
 export interface PhaseSpan {
@@ -91,7 +78,7 @@ export const MEMBER_CONDITIONS = [
   'host answers',
   'restarted',
   'service runs',
-  'same process',
+  'same process', // etcd has not restarted since it was first seen healthy.
   'answers',
   'same cluster and id',
   'voter',
@@ -100,7 +87,7 @@ export const MEMBER_CONDITIONS = [
   'sees a leader',
   'ready',
   'caught up',
-  'links up',
+  'links up', // It has connections to its peers.
 ] as const
 export type MemberCondition = (typeof MEMBER_CONDITIONS)[number]
 
@@ -111,7 +98,7 @@ export const CLUSTER_CONDITIONS = [
   'one leader',
   'no alarms',
   'room in the database',
-  'no timer armed',
+  'no timer armed', // No host is waiting to roll back a change.
   'links up',
   'cluster version',
 ] as const

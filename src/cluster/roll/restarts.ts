@@ -1,4 +1,8 @@
-/** Types for the operations `restart` and `reboot`. */
+/**
+ * Types for the operations `restart` and `reboot`. Members take "turns": each is restarted, checked, and
+ * passed to the user's hook `after-member`. Its host's other systemd units must then run again. A marker file
+ * on the host (the "note") records the turn, so that the next run can finish it.
+ */
 
 /** The request of the operation `reboot`. */
 export interface RebootRequest {
@@ -23,6 +27,7 @@ export interface NonPersistentPath {
    * `unlisted`: nothing mounts it. `other-device`: fstab names another device than the mounted one.
    * `unknown`: its mount could not be found.
    */
+  // `memory`: it is on a tmpfs or in /run. `temporary`: it is in /tmp, which a boot may clear.
   readonly kind: 'memory' | 'temporary' | 'unlisted' | 'noauto' | 'other-device' | 'passphrase' | 'unknown'
   readonly path: string
   /** The mount point or the encrypted device. */
@@ -64,7 +69,7 @@ export interface BootFacts {
 
 /** A member's health before its restart, which it must have again afterwards. */
 export interface HealthBaseline {
-  /** Errors from before the restart, as `KIND MEMBER`. A kind alone is a rule that could not be evaluated. */
+  /** Errors from before the restart, as `KIND MEMBER`. `KIND` alone names a health rule that was skipped. */
   readonly knownErrors: readonly string[]
   /** The `HOST:PORT` at which another host reached it, then its listeners. Empty if no host reached it. */
   readonly openEndpoints: readonly string[]

@@ -1,3 +1,4 @@
+/** Parses etcd's alarms, and describes what each means and how to clear it. */
 import { shell } from '../../advised-command.js'
 import { type NextStep, advisedRun } from '../../failure.js'
 import type { AlarmEntry } from './answers.js'
@@ -72,9 +73,7 @@ export const parseAlarms = (errors: readonly string[]): readonly AlarmEntry[] =>
   ).values(),
 ]
 
-/**
- * Parses the alarm in one error of a status, if any. A kind that protobuf does not know appears as a number.
- */
+/** Parses the alarm in one error of a status, if any. A kind unknown to protobuf appears as a number. */
 const parseAlarm = (text: string): readonly AlarmEntry[] => {
   const alarm = /\balarm:\s{0,4}([A-Za-z]\w{0,63}|\d{1,9})/.exec(text)?.[1]
   const id = /\bmemberID:\s{0,4}(\d{1,20})/.exec(text)?.[1]

@@ -1,3 +1,4 @@
+/** What etcd answers to a health check, and how to interpret its errors. */
 import { shell } from '../../advised-command.js'
 import type { NextStep } from '../../failure.js'
 
@@ -33,10 +34,7 @@ export const DEADLINE_EXCEEDED = 'context deadline exceeded'
 /** The error of `endpoint health` if its read succeeded and its next request did not (ep_command.go). */
 export const ALARM_LIST_ERROR = 'Unable to fetch the alarm list'
 
-/**
- * A row of `endpoint status`. IDs are lower-case hex without leading zeros, raft numbers decimal text (both
- * 64-bit).
- */
+/** A row of `endpoint status`. IDs are unpadded lower-case hex, and 64-bit raft numbers are decimal text. */
 export interface StatusEntry {
   readonly endpoint: string
   readonly clusterId: string
@@ -186,12 +184,12 @@ export const authenticationRefusal = (text: string): AuthenticationRefusal | und
   return undefined
 }
 
-/** The start of a message about a cluster that refuses the action's login, and may well be healthy. */
+/** The start of a message about a cluster that refuses etcd-deploy's login, and may well be healthy. */
 export const CANNOT_BE_CHECKED =
   'the cluster cannot be checked, because its authentication rejects this action'
 
 /**
- * Checks for an error with which etcd refuses every call of the action, until the inputs or etcd's users
+ * Checks for an error with which etcd refuses every call of etcd-deploy, until the inputs or etcd's users
  * change. A user without the role root is let in for some calls.
  */
 export const isLockedOut = (text: string): boolean =>

@@ -162,7 +162,7 @@ export interface Diagnosis extends Examination {
   readonly notes: readonly string[]
 }
 
-/** etcd's recommended p99 for syncs of the log and commits of the database (etcd.io/docs/v3.6/faq). */
+/** etcd's recommended p99 for syncs of the WAL and commits of the database (etcd.io/docs/v3.6/faq). */
 export const RECOMMENDED_MS = { logSyncs: 10, databaseCommits: 25 } as const
 
 /** A disk is too slow if most of its syncs or commits take this long. */

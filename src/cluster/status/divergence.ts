@@ -54,10 +54,7 @@ export interface DataSample {
   >
 }
 
-/**
- * The samples of all members, taken at about one time; every sample of a round is older than those of the
- * next.
- */
+/** The samples of all members at about one time. A round ends before the next one begins. */
 export type Round = readonly DataSample[]
 
 /** The clause with which messages report a divergence. */
@@ -89,12 +86,11 @@ export const suggestsDivergence = (round: Round): boolean => findDivergence([rou
 
 /**
  * Returns the groups of members whose data certainly differs, or undefined. Each round has one status per
- * member, and writes may continue meanwhile. Two signs are conclusive:
- * - An older revision after as many applied entries, because the revision never falls as the index grows.
- * - An applied entry that the leader has not committed later in the same term (raft, leader completeness).
- *
- * Every member must have served a linearizable read before the first round: while a member replays its log
- * after a start, its index is behind its data.
+ * member, and writes may continue meanwhile. Two signs are conclusive: - An older revision after as many
+ * applied entries, because the revision never falls as the index grows. - An applied entry that the leader
+ * has not committed later in the same term (raft, leader completeness).  Every member must have served a
+ * linearizable read before the first round: while a member replays its WAL after a start, its index is behind
+ * its data.
  */
 export const findDivergence = (rounds: readonly Round[]): Divergence | undefined =>
   divergenceByRevision(rounds) ?? divergenceByLog(rounds)

@@ -1,6 +1,6 @@
 /**
- * The missing peer connections that a member's restart will repair: only its outgoing ones (`own`), or also
- * incoming ones (`all`), if it listens at another address until the restart.
+ * The missing peer connections that a member's restart will repair: only its outgoing ones (`outgoing`), or
+ * also incoming ones (`both-ways`), if it listens at another address until the restart.
  */
 export type LinksFixedByRestart = 'outgoing' | 'both-ways'
 

@@ -73,10 +73,7 @@ export interface RaftMismatch {
   readonly says: string
 }
 
-/**
- * Describes how a member's raft disagrees with the member list, now or after a restart. Returns undefined if
- * it agrees or is unknown.
- */
+/** Describes how a member's raft differs from the member list, now or after a restart, if that is known. */
 export const findRaftMismatch = (
   member: string,
   observed: RaftMembersObserved | undefined,

@@ -1,3 +1,4 @@
+/** Builds etcdctl commands. replies.ts parses their output. */
 import { type Desired, requestedFlagValues } from '../../cluster/desired.js'
 import { runningSettings } from '../settings/settings.js'
 
@@ -16,10 +17,7 @@ export interface EtcdctlResult {
 export type RunEtcdctl = (argv: readonly string[], timeoutMs: number) => Promise<EtcdctlResult>
 
 export interface EtcdctlCommand {
-  /**
-   * `etcdctl` or `etcdutl`, then its arguments. The code that runs the command substitutes the path of its
-   * own binary.
-   */
+  /** `etcdctl` or `etcdutl`, then its arguments. The caller substitutes the binary's path. */
   readonly argv: readonly string[]
   /** The limit for the whole process. It is longer than etcdctl's own limits, so that its error arrives. */
   readonly timeoutMs: number

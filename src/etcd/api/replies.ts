@@ -1,3 +1,4 @@
+/** Parses etcdctl's output, without losing digits of 64-bit IDs and revisions. */
 import type {
   AlarmEntry,
   HashKvEntry,
@@ -41,9 +42,7 @@ const withQuotedIntegers = (json: string): string => {
 const NUMBER = /-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g
 const quoteIfInteger = (number: string): string => (/^-?\d+$/.test(number) ? `"${number}"` : number)
 
-/**
- * Returns the offset after the JSON string that opens at `open`, or the end of the text if it is unclosed.
- */
+/** Returns the offset after the JSON string that opens at `open`, or the text's end if it is unclosed. */
 const endOfString = (json: string, open: number): number => {
   for (let at = open + 1; at < json.length; at++) {
     if (json[at] === '"') return at + 1
@@ -123,9 +122,7 @@ export const parseGoDuration = (text: string): number | undefined => {
  * are mixed.
  */
 
-/**
- * Parses `endpoint health`: a row per endpoint, unordered (etcdctl/ctlv3/command/ep_command.go, epHealth).
- */
+/** Parses `endpoint health`, whose rows are unordered (etcdctl/ctlv3/command/ep_command.go, epHealth). */
 export const parseEndpointHealth = (stdout: string): HealthEntry[] =>
   parseRows(stdout, 'endpoint health').map((row) => {
     const took = asString(row['took'])

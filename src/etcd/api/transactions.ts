@@ -6,14 +6,10 @@ import { type Bytes, escapedByte, type KeyRange, type StoredKey } from '../../cl
 import { Failure } from '../../failure.js'
 import { asDecimal, asFields, asNumber, asObjects, asString, type Fields } from './replies.js'
 
-/**
- * Quotes bytes as a string literal of Go, with `\xNN` for quotes, backslashes and all but printable ASCII.
- */
+/** Quotes bytes as a Go string literal, with `\xNN` for quotes, backslashes and all but printable ASCII. */
 const goStringLiteral = (bytes: Bytes): string => `"${bytes.replace(/[^ !#-[\]-~]/g, escapedByte)}"`
 
-/**
- * Returns the stdin of `etcdctl txn` that runs `requests` if all `conditions` hold, and otherwise nothing.
- */
+/** Returns the stdin of an `etcdctl txn` that runs `requests` only if all `conditions` hold. */
 const transactionInput = (conditions: readonly string[], requests: readonly string[]): string =>
   [...conditions, '', ...requests, '', '', ''].join('\n')
 
@@ -57,10 +53,7 @@ export interface GuardedPut extends Pick<StoredKey, 'key' | 'value' | 'lease'> {
   readonly ifRevision: string
 }
 
-/**
- * Returns the stdin of `etcdctl txn` that writes all of these keys if each still has its `ifRevision`, and
- * otherwise none.
- */
+/** Returns the stdin of an `etcdctl txn` that writes these keys only if all still have their `ifRevision`. */
 export const putTransaction = (puts: readonly GuardedPut[]): string =>
   transactionInput(
     puts.map(({ key, ifRevision }) => `mod(${goStringLiteral(key)}) = "${ifRevision}"`),
@@ -103,9 +96,7 @@ const parseKeysReply = (stdout: string): Fields => {
   }
 }
 
-/**
- * Decodes a JSON value from base64 into a string with one character for each byte. Empty if it is omitted.
- */
+/** Decodes a base64 JSON value into a string with one character for each byte. Empty if it is omitted. */
 const asBytes = (value: unknown): Bytes => Buffer.from(asString(value), 'base64').toString('latin1')
 /** Converts a decimal lease ID in JSON to signed hex. Empty if it is 0 or omitted. */
 const asLease = (value: unknown): string =>
@@ -144,10 +135,7 @@ export const parsePages = (stdout: string, requests: number): readonly Page[] =>
   return Array.from({ length: requests }, (_, index) => asPage(answers[index]))
 }
 
-/**
- * Parses the answer to `putTransaction`, and returns whether the keys were written. Throws Failure if it is
- * not a reply of etcd.
- */
+/** Returns whether `putTransaction` wrote its keys. Throws Failure if the output is not a reply of etcd. */
 export const parseWritten = (stdout: string): boolean => {
   const reply = parseKeysReply(stdout)
   if (reply['header'] === undefined) throw unreadableAnswerFailure()

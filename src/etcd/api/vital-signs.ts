@@ -1,4 +1,7 @@
-/** Parses a member's size and performance from its metrics, and round-trip times from its host's sockets. */
+/**
+ * Parses a member's size and performance from its metrics, and round-trip times from its host's sockets. A
+ * `Watched` figure has two values: in the window between two readings, and since the member's start.
+ */
 import { lastFlag } from '../../cluster/desired.js'
 import { bareHost, canonicalAddress, isIpAddress } from '../../cluster/member.js'
 import {
@@ -22,11 +25,11 @@ const METRICS = {
   dbSizeInUse: 'etcd_mvcc_db_total_size_in_use_in_bytes',
   quota: 'etcd_server_quota_backend_bytes',
   lastCompaction: 'etcd_debugging_mvcc_db_compaction_last',
-  start: 'process_start_time_seconds',
+  startTime: 'process_start_time_seconds',
   logSyncs: 'etcd_disk_wal_fsync_duration_seconds_bucket',
   databaseCommits: 'etcd_disk_backend_commit_duration_seconds_bucket',
   roundTrips: 'etcd_network_peer_round_trip_time_seconds_bucket',
-  leaders: 'etcd_server_leader_changes_seen_total',
+  leaderChanges: 'etcd_server_leader_changes_seen_total',
   slowApplies: 'etcd_server_slow_apply_total',
   commitIndex: 'etcd_server_proposals_committed_total',
   puts: 'etcd_mvcc_put_total',
@@ -40,8 +43,8 @@ const METRICS = {
   slowReadIndexes: 'etcd_server_slow_read_indexes_total',
   openFiles: 'process_open_fds',
   maxFiles: 'process_max_fds',
-  started: 'grpc_server_started_total',
-  handled: 'grpc_server_handled_total',
+  startedCalls: 'grpc_server_started_total',
+  handledCalls: 'grpc_server_handled_total',
 } as const
 
 /** Matches their lines, those that show the active peers, and the HTTP date, for `grep -E`. */
@@ -72,9 +75,9 @@ const gaugeIn = (samples: readonly Sample[], metric: keyof typeof METRICS): numb
 
 /**
  * Summarizes the cumulative buckets of a histogram, minus those of an earlier reading. Samples above the last
- * bucket count as twice its bound.
+ * bucket count as twice its bound. `overHeartbeat` counts the samples above `limitMs`, whichever limit it is.
  */
-const latencyOf = (buckets: readonly Sample[], earlier: readonly Sample[], heartbeatMs: number): Latency => {
+const latencyOf = (buckets: readonly Sample[], earlier: readonly Sample[], limitMs: number): Latency => {
   const bounds = buckets.map(({ labels }) => Number(labels['le']) * 1000)
   const rows = buckets.map(({ value }, at) => ({
     ms: Number((bounds[at] || 2 * (bounds[at - 1] ?? 0) || 0).toPrecision(6)),
@@ -83,7 +86,7 @@ const latencyOf = (buckets: readonly Sample[], earlier: readonly Sample[], heart
   const samples = rows.at(-1)?.upTo ?? 0
   if (samples <= 0) return { samples: 0, overHeartbeat: 0 }
   const quantile = (share: number): number => rows.find(({ upTo }) => upTo >= share * samples)!.ms
-  const onTimeCount = rows.find(({ ms }) => ms >= heartbeatMs)?.upTo ?? samples
+  const onTimeCount = rows.find(({ ms }) => ms >= limitMs)?.upTo ?? samples
   return { samples, medianMs: quantile(0.5), p99Ms: quantile(0.99), overHeartbeat: samples - onTimeCount }
 }
 
@@ -101,6 +104,7 @@ const SERVER_ERRORS = [
   'DataLoss',
   'DeadlineExceeded',
 ]
+const isServerError = (code: string): boolean => SERVER_ERRORS.includes(code)
 
 /**
  * Counts the gRPC calls for keys and leases. Streams are left out, because they end with an error whenever a
@@ -108,7 +112,7 @@ const SERVER_ERRORS = [
  */
 const countCalls = (
   samples: readonly Sample[],
-  metric: 'started' | 'handled',
+  metric: 'startedCalls' | 'handledCalls',
   matches: (code: string) => boolean = () => true,
 ): number =>
   samples
@@ -123,16 +127,16 @@ const countCalls = (
 
 /** Counts the calls that are still waiting, or that ended without a reply. */
 const unansweredCalls = (samples: readonly Sample[]): number =>
-  countCalls(samples, 'started') -
+  countCalls(samples, 'startedCalls') -
   countCalls(
     samples,
-    'handled',
+    'handledCalls',
     (code) => !['Canceled', 'DeadlineExceeded', 'Unavailable', 'Unknown'].includes(code),
   )
 
-const keptLeader = (first: readonly Sample[], last: readonly Sample[]): boolean =>
+const hasSameLeader = (first: readonly Sample[], last: readonly Sample[]): boolean =>
   [first, last].every((samples) => gaugeIn(samples, 'hasLeader')) &&
-  gaugeIn(first, 'leaders') === gaugeIn(last, 'leaders')
+  gaugeIn(first, 'leaderChanges') === gaugeIn(last, 'leaderChanges')
 
 const waitsForRaft = (first: readonly Sample[], last: readonly Sample[]): boolean =>
   gaugeIn(last, 'slowReadIndexes') !== gaugeIn(first, 'slowReadIndexes') ||
@@ -173,29 +177,31 @@ export const parseVitalMetrics = (
   readings: readonly string[],
   { now, heartbeatMs, electionMs }: { readonly now: number } & RaftTimeouts,
 ): MemberMetrics | undefined => {
-  const [before = '', after = before] = readings
-  const last = samplesIn(after)
-  const first = readings.length > 1 && memberIdIn(before) === memberIdIn(after) ? samplesIn(before) : last
-  const [start, hasLeader] = [gaugeIn(last, 'start'), gaugeIn(last, 'hasLeader')]
-  if (start === undefined || hasLeader === undefined) return undefined
+  const [firstText = '', lastText = firstText] = readings
+  const last = samplesIn(lastText)
+  const hasWindow = readings.length > 1 && memberIdIn(firstText) === memberIdIn(lastText)
+  const first = hasWindow ? samplesIn(firstText) : last
+  const [startTime, hasLeader] = [gaugeIn(last, 'startTime'), gaugeIn(last, 'hasLeader')]
+  if (startTime === undefined || hasLeader === undefined) return undefined
   // After a restart, count from zero. The start time derives from the boot time, so setting the clock shifts
   // it a little.
-  const earlier = Math.abs((gaugeIn(first, 'start') ?? 0) - start) < 2 ? first : []
+  const baseline = Math.abs((gaugeIn(first, 'startTime') ?? 0) - startTime) < 2 ? first : []
   const samplesFor = (samples: readonly Sample[], metric: keyof typeof METRICS) =>
     samples.filter(({ name }) => name === METRICS[metric])
   const histogram = (metric: 'logSyncs' | 'databaseCommits'): Watched<Latency> => ({
-    window: latencyOf(samplesFor(last, metric), samplesFor(earlier, metric), heartbeatMs),
+    window: latencyOf(samplesFor(last, metric), samplesFor(baseline, metric), heartbeatMs),
     sinceStart: latencyOf(samplesFor(last, metric), [], heartbeatMs),
   })
   const counter = (read: (samples: readonly Sample[]) => number): Watched<number> => ({
-    window: Math.max(0, read(last) - read(earlier)),
+    window: Math.max(0, read(last) - read(baseline)),
     sinceStart: read(last),
   })
   // The commit index survives a restart (etcd server/etcdserver/raft.go), so only its growth is a count.
-  const [firstCommit, lastCommit = 0] = [gaugeIn(earlier, 'commitIndex'), gaugeIn(last, 'commitIndex')]
+  const [firstCommit, lastCommit = 0] = [gaugeIn(baseline, 'commitIndex'), gaugeIn(last, 'commitIndex')]
   const writes = counter((samples) => (gaugeIn(samples, 'puts') ?? 0) + (gaugeIn(samples, 'deletes') ?? 0))
   const logSyncs = histogram('logSyncs')
-  const raftEntriesPlus = (metric: 'failedProposals' | 'reads'): Watched<number> => {
+  // etcd has no total of its proposals or requests. This estimates one: the raft entries plus `metric`.
+  const estimateTotal = (metric: 'failedProposals' | 'reads'): Watched<number> => {
     const { window, sinceStart } = counter((samples) => gaugeIn(samples, metric) ?? 0)
     return {
       window: window + (firstCommit ? Math.max(0, lastCommit - firstCommit) : writes.window),
@@ -204,11 +210,13 @@ export const parseVitalMetrics = (
     }
   }
   const probes = samplesFor(last, 'roundTrips')
+  const peerIds = new Set(probes.flatMap(({ labels }) => /^[\da-f]{1,16}$/.exec(labels['To'] ?? '') ?? []))
+  const probesTo = (id: string) => probes.filter(({ labels }) => labels['To'] === id)
   const compactedAt = gaugeIn(last, 'lastCompaction')
   const role = gaugeIn(last, 'isLeader') ? 'leader' : gaugeIn(last, 'isLearner') ? 'learner' : 'follower'
   return {
-    id: memberIdIn(after),
-    version: /^[\w.+-]{1,40}$/.exec(activeLabel(after, METRICS.version, 'server_version'))?.[0] ?? '',
+    id: memberIdIn(lastText),
+    version: /^[\w.+-]{1,40}$/.exec(activeLabel(lastText, METRICS.version, 'server_version'))?.[0] ?? '',
     role: hasLeader ? role : 'no leader',
     dbSize: gaugeIn(last, 'dbSize') ?? 0,
     dbSizeInUse: gaugeIn(last, 'dbSizeInUse') ?? 0,
@@ -217,36 +225,27 @@ export const parseVitalMetrics = (
     syncStalls: counter(
       (samples) => latencyOf(samplesFor(samples, 'logSyncs'), [], electionMs).overHeartbeat,
     ),
-    hadStableLeader: earlier !== last && keptLeader(earlier, last),
-    waitsForRaft: waitsForRaft(earlier, last),
-    isDefragmenting: [earlier, last].some((samples) => gaugeIn(samples, 'defragmenting')),
+    hadStableLeader: baseline !== last && hasSameLeader(baseline, last),
+    waitsForRaft: waitsForRaft(baseline, last),
+    isDefragmenting: [baseline, last].some((samples) => gaugeIn(samples, 'defragmenting')),
     watchers: {
       all: gaugeIn(last, 'watchers') ?? 0,
-      behind: Math.min(...[earlier, last].map((samples) => gaugeIn(samples, 'slowWatchers') ?? 0)),
+      behind: Math.min(...[baseline, last].map((samples) => gaugeIn(samples, 'slowWatchers') ?? 0)),
     },
     pendingProposals: gaugeIn(last, 'pendingProposals') ?? 0,
-    proposals: raftEntriesPlus('failedProposals'),
+    proposals: estimateTotal('failedProposals'),
     failedProposals: counter((samples) => gaugeIn(samples, 'failedProposals') ?? 0),
-    calls: counter((samples) => countCalls(samples, 'handled')),
-    failedCalls: counter((samples) => countCalls(samples, 'handled', (code) => SERVER_ERRORS.includes(code))),
+    calls: counter((samples) => countCalls(samples, 'handledCalls')),
+    failedCalls: counter((samples) => countCalls(samples, 'handledCalls', isServerError)),
     descriptors: { open: gaugeIn(last, 'openFiles') ?? 0, limit: gaugeIn(last, 'maxFiles') ?? 0 },
     speed: {
-      uptimeMs: Math.max(0, Math.round(now - start)) * 1000,
+      uptimeMs: Math.max(0, Math.round(now - startTime)) * 1000,
       logSyncs,
       databaseCommits: histogram('databaseCommits'),
-      roundTrips: [
-        ...new Set(probes.flatMap(({ labels }) => /^[\da-f]{1,16}$/.exec(labels['To'] ?? '') ?? [])),
-      ].map((to) => ({
-        to,
-        sinceStart: latencyOf(
-          probes.filter(({ labels }) => labels['To'] === to),
-          [],
-          heartbeatMs,
-        ),
-      })),
-      leaderChanges: counter((samples) => Math.max(0, (gaugeIn(samples, 'leaders') ?? 0) - 1)),
+      roundTrips: [...peerIds].map((to) => ({ to, sinceStart: latencyOf(probesTo(to), [], heartbeatMs) })),
+      leaderChanges: counter((samples) => Math.max(0, (gaugeIn(samples, 'leaderChanges') ?? 0) - 1)),
       slowApplies: counter((samples) => gaugeIn(samples, 'slowApplies') ?? 0),
-      requests: raftEntriesPlus('reads'),
+      requests: estimateTotal('reads'),
     },
   }
 }

@@ -1,13 +1,15 @@
 /**
  * Changes the binary and settings of an adopted member, which another tool installed, with one systemd
- * drop-in. The other tool's files ("theirs") stay unchanged. Start at `planDropIn`.
+ * drop-in. The other tool's files, and so its "original" settings, stay unchanged. Start at `planDropIn`.
  *
- * The drop-in repeats the unit's ExecStart= and appends flags. It unsets their variables, because etcd exits
- * if both are set. With a config file etcd ignores both, so the drop-in points to a changed copy of the file.
- * Its comments record the requests. Each plan derives it again from those and from the other tool's files.
+ * The drop-in repeats the unit's ExecStart= and appends flags. It unsets each such flag's `ETCD_*` variable,
+ * because etcd exits if both are set. With a config file etcd ignores both, so the drop-in points to a
+ * changed copy of the file. The drop-in's comments record the overrides that the user has requested. Each
+ * plan derives the drop-in again from those and from the other tool's files.
  */
 import { shell } from '../../advised-command.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
+import { UNIT_HEADING } from '../../cluster/paths.js'
 import { FLAG_CATALOGUE } from '../flags/catalogue.js'
 import { whyFlagUnknown } from '../flags/check-flag.js'
 import { isTooNew, translateForDowngrade } from '../releases/downgrade-flags.js'
@@ -43,19 +45,13 @@ import { rejectedSettingFindings } from '../validation/validate.js'
 import { configDefaultsFor } from './config-defaults.js'
 import { listenerEdits } from './local-listener.js'
 import type { Obstacle } from './obstacle.js'
-import { mergeWithRecordedOverrides } from './requests.js'
-import {
-  DROP_IN_HEAD,
-  type DropInOverrides,
-  flagAsArgument,
-  type RecordedOverrides,
-  renderDropIn,
-} from './text.js'
+import { mergeWithRecordedOverrides } from './merge-overrides.js'
+import { type DropInOverrides, flagAsArgument, type RecordedOverrides, renderDropIn } from './text.js'
 
 export interface DropInSpec extends DropInOverrides {
   /** The path of `NAME.service.d`. */
   readonly dropInDir: string
-  /** `runs` is the member's current release, and `version` the one that it must run. */
+  /** The member's current release. `version` is the release that it must run. */
   readonly runningVersion: string
   readonly version: string
   /** An alternative to using a drop-in, which is appended to the advice of obstacles. */
@@ -68,15 +64,15 @@ export interface DropInFiles {
   readonly config?: string
 }
 
-type RequestInput = 'etcd-args' | 'metrics-urls' | 'local-http-listener'
+type OverrideInput = 'etcd-args' | 'metrics-urls' | 'local-http-listener'
 
 export interface DropInPlan {
   readonly findings: readonly Obstacle[]
   /** One clause for each setting that changes, without secrets: `--snapshot-count: 10000 -> 50000`. */
   readonly changes: readonly string[]
   /** The inputs, given now or recorded earlier, that are not in effect on the member. */
-  readonly unappliedInputs: readonly RequestInput[]
-  /** True if the present drop-in still sets SNAPSHOT_COUNT, and the new one does not. */
+  readonly unappliedInputs: readonly OverrideInput[]
+  /** True if the new drop-in ends the low `--snapshot-count` that an upgrade has set for one step. */
   readonly removesSnapshotCount?: boolean
   /** Absent if nothing changes, or if there are findings. */
   readonly files?: DropInFiles
@@ -102,53 +98,49 @@ const settingAsFlag = ({ name, value = '' }: Setting): EtcdFlag => ({ name, valu
  * one that cannot be, or a listener that cannot be applied, is a finding.
  */
 const dropInFlagEdits = (
-  theirs: readonly Setting[],
-  requests: RecordedOverrides,
+  original: readonly Setting[],
+  overrides: RecordedOverrides,
   spec: DropInSpec,
 ): Edits => {
-  const { args = [], peerFlags = [], metricsUrls, localHttpListener } = requests
-  const theirFlags = theirs.filter(({ value }) => value !== undefined).map(settingAsFlag)
-  const tls = tlsEdits([...theirFlags, ...peerFlags], requests.tls, localHttpListener)
-  const listener = listenerEdits([...theirFlags, ...tls], localHttpListener, spec.adviceSuffix)
+  const { args = [], peerFlags = [], metricsUrls, localHttpListener } = overrides
+  const originalFlags = original.filter(({ value }) => value !== undefined).map(settingAsFlag)
+  const tls = tlsEdits([...originalFlags, ...peerFlags], overrides.tls, localHttpListener)
+  const listener = listenerEdits([...originalFlags, ...tls], localHttpListener, spec.adviceSuffix)
   const requested = [
     ...args,
     ...peerFlags,
     ...tls,
+    // An upgrade sets this flag for one step only, so it is not among the recorded overrides.
     ...(spec.args?.includes(TEMPORARY_SNAPSHOT_COUNT) ? [TEMPORARY_SNAPSHOT_COUNT] : []),
     ...(metricsUrls === undefined ? [] : [{ name: 'listen-metrics-urls', value: metricsUrls }]),
     ...listener.set,
   ]
   const set = new Map(requested.map(({ name, value }) => [name, value]))
-  const notOverridden = theirs.filter(({ name }) => !set.has(name))
+  const notOverridden = original.filter(({ name }) => !set.has(name))
   // etcd 3.6 exits if a setting is there under both its old and its new name.
   const duplicates = notOverridden.filter((flag) => isRequestedUnderOtherName(settingAsFlag(flag), requested))
   const merged = [
     ...notOverridden.filter((flag) => !duplicates.includes(flag)),
     ...[...set].map(([name, value]): Setting => ({ name, value, source: 'etcd-args', from: 'flag' })),
   ]
-  // A setting that the running release ignores stays ignored, unless a drop-in has translated it.
-  const needsTranslation = (
-    isUnsupported: typeof isRemovedFlag,
-    flag: Setting,
-    isInEffect: boolean,
-  ): boolean =>
-    isUnsupported(spec.version, settingAsFlag(flag)) &&
+  // Translating a setting that the running release already ignores would enable it. Such a setting is left
+  // alone, unless an earlier drop-in has translated it or it is a flag, which etcd never ignores.
+  const needsTranslation = (lacks: typeof isRemovedFlag, flag: Setting, isInEffect = false): boolean =>
+    lacks(spec.version, settingAsFlag(flag)) &&
     (isInEffect ||
-      requests.translatedFlags.includes(flag.name) ||
-      !isUnsupported(spec.runningVersion, settingAsFlag(flag)))
-  const tooNew = merged.filter((flag) => needsTranslation(isTooNew, flag, false))
-  const unsupported = [
-    ...merged.filter((flag) => needsTranslation(isRemovedFlag, flag, flag.from === 'flag')),
-    ...tooNew,
-  ]
+      overrides.translatedFlags.includes(flag.name) ||
+      !lacks(spec.runningVersion, settingAsFlag(flag)))
+  const tooNew = merged.filter((flag) => needsTranslation(isTooNew, flag))
+  const dropped = merged.filter((flag) => needsTranslation(isRemovedFlag, flag, flag.from === 'flag'))
+  const unsupported = [...dropped, ...tooNew]
   const translate = (flag: Setting) =>
     (tooNew.includes(flag) ? translateForDowngrade : translateFlag)(spec.version, flag)
-  const keptFlags = merged.filter((flag) => !unsupported.includes(flag)).map(settingAsFlag)
+  const supportedFlags = merged.filter((flag) => !unsupported.includes(flag)).map(settingAsFlag)
   for (const { name } of unsupported) set.delete(name)
   for (const successor of unsupported.flatMap((flag) => translate(flag) ?? [])) {
-    if (isAlreadySetIn(keptFlags, successor)) continue
+    if (isAlreadySetIn(supportedFlags, successor)) continue
     const gates =
-      set.get(FEATURE_GATES_FLAG) ?? keptFlags.find(({ name }) => name === FEATURE_GATES_FLAG)?.value
+      set.get(FEATURE_GATES_FLAG) ?? supportedFlags.find(({ name }) => name === FEATURE_GATES_FLAG)?.value
     set.set(
       successor.name,
       successor.name === FEATURE_GATES_FLAG && gates ? `${gates},${successor.value}` : successor.value,
@@ -165,10 +157,7 @@ const dropInFlagEdits = (
   }
 }
 
-/**
- * Checks whether `requested` has `flag` under another name: as its replacement in later releases, or
- * with the prefix `experimental-`.
- */
+/** Checks whether `requested` has `flag` under its later name, or with the prefix `experimental-`. */
 const isRequestedUnderOtherName = (flag: EtcdFlag, requested: readonly EtcdFlag[]): boolean => {
   const successor = successorOf(flag)
   return (
@@ -194,22 +183,22 @@ const droppedSettingFinding = (
 
 /**
  * With a config file etcd ignores flags, so this moves the edits into a copy of that file (`config`).
- * `onLine` has the findings and the edits that remain for ExecStart=: all edits without a config file, or
- * else only `--config-file` and the removal of unsupported flags.
+ * `execStartEdits` has the findings and the edits that remain for ExecStart=: all edits without a config
+ * file, or else only `--config-file` and the removal of unsupported flags.
  */
 const moveEditsToConfigCopy = (
   start: StartConfig,
-  theirs: ForeignSettings,
+  original: ForeignSettings,
   edits: Edits,
   { version, dropInDir, adviceSuffix = '' }: DropInSpec,
 ) => {
-  if (theirs.config === undefined) return { onLine: edits }
-  const { path, text } = theirs.config
+  if (original.config === undefined) return { execStartEdits: edits }
+  const { path, text } = original.config
   // etcd parses its flags although it does not use them. A dropped key needs no copy, because it is ignored.
-  const removed = execStartFlags(start, theirs.line)
+  const removed = execStartFlags(start, original.line)
     .filter((flag) => [isRemovedFlag, isTooNew].some((lacks) => lacks(version, settingAsFlag(flag))))
     .map(({ name }) => name)
-  if (text !== undefined && edits.set.length === 0) return { onLine: { ...edits, removed } }
+  if (text !== undefined && edits.set.length === 0) return { execStartEdits: { ...edits, removed } }
   const copy = text === undefined ? undefined : editConfigText(text, edits.set, edits.removed)
   const noKeyFindings = edits.set.flatMap((flag) => {
     const why = whyNotInConfigFile(flag, version)
@@ -225,7 +214,8 @@ const moveEditsToConfigCopy = (
   }
   const findings = [...edits.findings, ...noKeyFindings, ...(copy === undefined ? [unreadable] : [])]
   const set = [{ name: 'config-file', value: `${dropInDir}/${CONFIG_COPY}` }]
-  return { onLine: { set, removed, findings }, config: `# Copy of ${path}\n${DROP_IN_HEAD}\n${copy ?? ''}` }
+  const config = `# Copy of ${path}\n${UNIT_HEADING}\n${copy ?? ''}`
+  return { execStartEdits: { set, removed, findings }, config }
 }
 
 /**
@@ -260,15 +250,9 @@ const execStartFindings = (
 const dropInUnknownFlagFindings = ({ set }: Edits, { version }: DropInSpec): readonly Obstacle[] =>
   set.flatMap((flag) => {
     const why = whyFlagUnknown(version, flag)
-    return why === undefined
-      ? []
-      : [
-          {
-            kind: 'flag-unknown-to-release' as const,
-            problem: `--${flag.name} ${why}`,
-            next: 'change etcd-args',
-          },
-        ]
+    if (why === undefined) return []
+    const problem = `--${flag.name} ${why}`
+    return [{ kind: 'flag-unknown-to-release' as const, problem, next: 'change etcd-args' }]
   })
 
 /** A member with data ignores these flags, which other tools rewrite whenever members change. */
@@ -293,17 +277,14 @@ const settingChanges = (current: ForeignSettings, next: ForeignSettings, request
     })
 }
 
-/**
- * Returns the names of the requested inputs (`etcd-args`, `metrics-urls`, `local-http-listener`) that are not
- * in effect yet. `changed` names the flags that a new drop-in would change.
- */
-const unmetRequests = (
-  requests: DropInOverrides,
+/** Returns the inputs that are not in effect yet. `changed` names the flags that a new drop-in changes. */
+const findUnappliedInputs = (
+  overrides: DropInOverrides,
   current: ForeignSettings,
   changed: readonly string[],
-): readonly RequestInput[] => {
-  const { args = [], metricsUrls, localHttpListener } = requests
-  const rows: readonly (readonly [RequestInput, boolean])[] = [
+): readonly OverrideInput[] => {
+  const { args = [], metricsUrls, localHttpListener } = overrides
+  const rows: readonly (readonly [OverrideInput, boolean])[] = [
     [
       'etcd-args',
       [...args, ...args.flatMap(configDefaultsNeededBy)].some(({ name }) => changed.includes(name)),
@@ -342,13 +323,10 @@ const riskyUnitChangeFindings = (
       next: `undo that change, or make it in ${config ? CONFIG_COPY : DROP_IN} too and restart the member`,
     }))
 
-/**
- * Returns a member's unit files and config files with this action's drop-in and config copy replaced by
- * `files`, or removed if `files` is not given.
- */
-const withDropInFiles = ({ units, configs = [] }: StartConfig, folder: string, files?: DropInFiles) => {
+/** Returns a member's unit and config files with etcd-deploy's replaced by `files`, or else removed. */
+const withDropInFiles = ({ units, configs = [] }: StartConfig, dropInDir: string, files?: DropInFiles) => {
   const ours = (name: string, text?: string) =>
-    text === undefined ? [] : [{ path: `${folder}/${name}`, text }]
+    text === undefined ? [] : [{ path: `${dropInDir}/${name}`, text }]
   return {
     units: [...units.filter((file) => !isOurOverrideFile(file)), ...ours(DROP_IN, files?.dropIn)],
     configs: [...configs.filter((file) => !isOurOverrideFile(file)), ...ours(CONFIG_COPY, files?.config)],
@@ -362,38 +340,39 @@ const withDropInFiles = ({ units, configs = [] }: StartConfig, folder: string, f
  */
 export const planDropIn = (start: StartConfig, spec: DropInSpec): DropInPlan => {
   const current = foreignSettings(start)
-  const theirs = foreignSettings(start, withDropInFiles(start, spec.dropInDir))
-  const requests = mergeWithRecordedOverrides(start, theirs.all, spec)
-  const flagEdits = dropInFlagEdits(theirs.all, requests, spec)
+  const original = foreignSettings(start, withDropInFiles(start, spec.dropInDir))
+  const overrides = mergeWithRecordedOverrides(start, original.all, spec)
+  const flagEdits = dropInFlagEdits(original.all, overrides, spec)
   const edits = {
     ...flagEdits,
-    set: [...flagEdits.set, ...configDefaultsFor(flagEdits.set, { theirs, now: current }, spec)],
+    set: [...flagEdits.set, ...configDefaultsFor(flagEdits.set, { original, current }, spec)],
   }
-  const program = requests.program ?? theirs.program
+  const program = overrides.program ?? original.program
   const unchanged = {
     findings: [],
     changes: [],
     unappliedInputs: [],
     program,
-    originalProgram: theirs.program,
+    originalProgram: original.program,
     flags: edits.set,
   }
   const isSet = (flag: EtcdFlag): boolean =>
-    theirs.all.some(
+    original.all.some(
       (one) => one.name === flag.name && canonicalValue(settingAsFlag(one)) === canonicalValue(flag),
     )
   const isAlreadyInEffect = edits.set.every(isSet) && edits.removed.length + edits.findings.length === 0
   if (isAlreadyInEffect && program === current.program && !start.units.some(isOurOverrideFile))
     return unchanged
 
-  const { onLine, config } = moveEditsToConfigCopy(start, theirs, edits, spec)
+  const { execStartEdits, config } = moveEditsToConfigCopy(start, original, edits, spec)
   const obstacles = [
-    ...execStartFindings(start, theirs, onLine, spec),
+    ...execStartFindings(start, original, execStartEdits, spec),
     ...dropInUnknownFlagFindings(edits, spec),
-    ...onLine.findings,
+    ...execStartEdits.findings,
   ]
   if (obstacles.length > 0) return { ...unchanged, findings: obstacles }
-  const dropIn = renderDropIn(start, theirs, { ...requests, translatedFlags: edits.removed }, onLine)
+  const toRecord = { ...overrides, translatedFlags: edits.removed }
+  const dropIn = renderDropIn(start, original, toRecord, execStartEdits)
   const files = config === undefined ? { dropIn } : { dropIn, config }
   const next = foreignSettings(start, withDropInFiles(start, spec.dropInDir, files))
   const peerFlagNames = (spec.peerFlags ?? []).map(({ name }) => name)
@@ -410,11 +389,12 @@ export const planDropIn = (start: StartConfig, spec: DropInSpec): DropInPlan => 
     : [
         ...riskyUnitChangeFindings(
           changedNames.filter((name) => !isForTls(name)),
-          theirs,
+          original,
         ),
         ...clientCertAuthFindings(spec.args ?? [], current.knownFlags, next.knownFlags),
         ...rejectedSettingFindings(
           { version: spec.version, settings: next },
+          // Without `argv` no process runs, so nothing shows that etcd tolerates the current settings.
           { version: spec.runningVersion, settings: start.argv && current },
         ),
       ]
@@ -422,29 +402,26 @@ export const planDropIn = (start: StartConfig, spec: DropInSpec): DropInPlan => 
     ...(isCopyLost ? [`${CONFIG_COPY} is missing`] : changed.map(({ clause }) => clause)),
     ...(unresolvedStartArguments(current) === unresolvedStartArguments(next)
       ? []
-      : [`ExecStart= in ${theirs.line.path} has changed`]),
+      : [`ExecStart= in ${original.line.path} has changed`]),
   ]
   const isChange = changes.length > 0 || next.program !== current.program
-  const unmet = isCopyLost ? [] : unmetRequests(requests, current, changedNames)
-  const endsTemporaryFlag =
+  const unappliedInputs = isCopyLost ? [] : findUnappliedInputs(overrides, current, changedNames)
+  const removesSnapshotCount =
     changedNames.includes(TEMPORARY_SNAPSHOT_COUNT.name) &&
     current.value(TEMPORARY_SNAPSHOT_COUNT.name) === TEMPORARY_SNAPSHOT_COUNT.value
   return {
     ...unchanged,
     findings,
     changes,
-    unappliedInputs: unmet,
-    ...(endsTemporaryFlag && { removesSnapshotCount: endsTemporaryFlag }),
+    unappliedInputs,
+    ...(removesSnapshotCount && { removesSnapshotCount }),
     ...(isChange && findings.length === 0 && { files }),
   }
 }
 
-/**
- * Forecasts the unit files, config files and command line that a member has once it is restarted with this
- * drop-in.
- */
-export const startAfterDropIn = (start: StartConfig, folder: string, files: DropInFiles): StartConfig => {
-  const after = withDropInFiles(start, folder, files)
+/** Predicts a member's unit files, config files and command line after a restart with this drop-in. */
+export const startAfterDropIn = (start: StartConfig, dropInDir: string, files: DropInFiles): StartConfig => {
+  const after = withDropInFiles(start, dropInDir, files)
   const { line } = foreignSettings(start, after)
   return {
     ...start,

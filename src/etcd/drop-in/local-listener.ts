@@ -5,7 +5,7 @@ import { type EtcdFlag, lastFlag } from '../../cluster/desired.js'
  * asks; none if nothing changes. Returns a finding instead if no other client port is known, or loopback is
  * already in use at that port.
  */
-export const listenerEdits = (flags: readonly EtcdFlag[], isWanted?: boolean, orElse = '') => {
+export const listenerEdits = (flags: readonly EtcdFlag[], isWanted?: boolean, adviceSuffix = '') => {
   const name = 'listen-client-urls'
   const urls = lastFlag(flags, name)?.split(',') ?? []
   const others = urls.filter((url) => !/^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\]):/.test(url))
@@ -20,7 +20,7 @@ export const listenerEdits = (flags: readonly EtcdFlag[], isWanted?: boolean, or
     const problem = `local-http-listener cannot be applied, because ${why}`
     return {
       set: [],
-      findings: [{ kind: 'listener-taken' as const, problem, next: `leave it out${orElse}` }],
+      findings: [{ kind: 'listener-taken' as const, problem, next: `leave it out${adviceSuffix}` }],
     }
   }
   const value = [...others, ...(isWanted ? [`http://127.0.0.1:${port}`] : [])].join(',')

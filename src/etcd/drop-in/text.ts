@@ -1,5 +1,6 @@
-/** Writes and reads the text of this action's drop-in. drop-in.ts decides what is in it. */
+/** Writes and reads the systemd drop-in with which etcd-deploy changes another tool's member. */
 import type { EtcdFlag } from '../../cluster/desired.js'
+import { UNIT_HEADING } from '../../cluster/paths.js'
 import { flagsToOverride } from '../flags/repeated.js'
 import { variableForFlag } from '../settings/environment.js'
 import { mergeRepeated } from '../settings/settings.js'
@@ -12,7 +13,7 @@ import {
 } from '../unit/foreign-start.js'
 import { quoteArgument, quoteBinaryPath, quoteWord } from '../unit/parse-unit.js'
 
-/** The requests that a drop-in records. One that is left out stays as the drop-in has it. */
+/** What the user has asked to override. A field that is undefined keeps its recorded value. */
 export interface DropInOverrides {
   readonly program?: string | undefined
   /** `etcd-args`. A list that is not empty replaces the recorded one. */
@@ -27,17 +28,14 @@ export interface DropInOverrides {
 }
 
 export interface RecordedOverrides extends DropInOverrides {
-  /** Dropped settings that were in effect before an upgrade. Other dropped settings stay ignored. */
+  /**
+   * The other tool's settings that a change of etcd's release made unsupported, and that the drop-in replaces
+   * with their equivalents. Settings that etcd was already ignoring are not listed.
+   */
   readonly translatedFlags: readonly string[]
 }
 
-export const DROP_IN_HEAD =
-  '# Written by etcd-deploy, which replaces changes made here: change its inputs instead.'
-
-/**
- * Reads what earlier runs have recorded in the comments of this action's drop-in: the requested binary and
- * inputs, and the removed flags that were translated for a newer release.
- */
+/** Reads the overrides that earlier runs have recorded in the drop-in's comments. */
 export const readDropIn = (text: string): RecordedOverrides => {
   const values = (key: string): readonly string[] =>
     text
@@ -65,7 +63,7 @@ export const readDropIn = (text: string): RecordedOverrides => {
 export const flagAsArgument = ({ name, value }: EtcdFlag): string => `--${name}=${value}`
 
 /** `readDropIn` reads these comment lines back. */
-const requestComments = ({
+const overrideComments = ({
   program,
   args = [],
   peerFlags = [],
@@ -87,32 +85,33 @@ const requestComments = ({
   )
 
 /**
- * Returns the drop-in's text: the requests as comments, UnsetEnvironment= for each edited flag, and the other
- * tool's ExecStart= with any requested binary, plus `set`, without `removed`. An argument with a variable or
- * specifier is not replaced, only overridden.
+ * Returns the drop-in's text. It has the overrides as comments, and UnsetEnvironment= for each edited flag.
+ * It then repeats the other tool's ExecStart=, with the flags in `set` added and those in `removed` deleted.
  */
 export const renderDropIn = (
   start: StartConfig,
   { line }: ForeignSettings,
-  requests: RecordedOverrides,
+  overrides: RecordedOverrides,
   { set, removed }: { readonly set: readonly EtcdFlag[]; readonly removed: readonly string[] },
 ): string => {
   const names = set.map(({ name }) => name)
-  const kept = line.args.filter(
+  // `value` is undefined if it has a variable or specifier. Such an argument stays, and a later one wins.
+  const retained = line.args.filter(
     ({ name, value }) => !removed.includes(name) && (value === undefined || !names.includes(name)),
   )
-  const before = mergeRepeated(execStartFlags(start, { ...line, args: kept }))
+  const before = mergeRepeated(execStartFlags(start, { ...line, args: retained }))
   const appended = set.flatMap((flag) =>
     flagsToOverride(before.find(({ name }) => name === flag.name)?.value, flag),
   )
+  const program = overrides.program === undefined ? line.program : quoteBinaryPath(overrides.program)
   const args = [
-    line.beforeProgram + (requests.program === undefined ? line.program : quoteBinaryPath(requests.program)),
-    ...kept.map(({ rawText }) => rawText),
+    line.beforeProgram + program,
+    ...retained.map(({ rawText }) => rawText),
     ...appended.map((flag) => quoteArgument(flagAsArgument(flag))),
   ]
   return [
-    DROP_IN_HEAD,
-    ...requestComments(requests),
+    UNIT_HEADING,
+    ...overrideComments(overrides),
     '[Service]',
     ...[...new Set([...names, ...removed])].map((name) => `UnsetEnvironment=${variableForFlag(name)}`),
     'ExecStart=',

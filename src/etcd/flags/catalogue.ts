@@ -15,8 +15,8 @@ type FlagLookup = (name: string) => string | undefined
 /** An objection to a flag in `etcd-args`. */
 export interface FlagRule {
   /**
-   * `refused` stops the run before any connection. `kept` stops it unless the members already run with the
-   * flag, which an earlier version of this action may have allowed. `warned` lets the run continue.
+   * `refused` stops the run before any connection. `refused-if-new` stops it unless the members already run
+   * with the flag, which an earlier etcd-deploy may have allowed. `warned` lets it continue.
    */
   readonly verdict: 'refused' | 'refused-if-new' | 'warned'
   /** The reason, as a clause that follows the flag in a message. */
@@ -66,7 +66,7 @@ const ruleWith =
   })
 const refused = ruleWith('refused')
 const warned = ruleWith('warned')
-const kept = ruleWith('refused-if-new')
+const refusedIfNew = ruleWith('refused-if-new')
 const weakeningRule: typeof warned = (clause, appliesTo) => ({
   ...warned(clause, appliesTo),
   weakensMember: true,
@@ -86,19 +86,21 @@ const PEER_CERTIFICATE_AUTH = [
     'is always true in the layout of this action, and in an adopted cluster it can lock members out; leave it out',
   ),
 ]
-const OTHER_CERTIFICATE = kept(
+const OTHER_CERTIFICATE = refusedIfNew(
   'names a certificate other than the one that this action installs, checks and renews in ca-dir',
 )
 const SKIPS_SAN_CHECK = markRisky(
-  kept(
+  refusedIfNew(
     'lets a certificate be used from any address: one that was stolen from a member would work for a member elsewhere',
     isOnValue,
   ),
 )
 const DISCOVERY = refused('takes the list of members from elsewhere: only the input hosts may define them')
 /** etcd ignores the options of discovery unless another flag turns discovery on. */
-const DISCOVERY_OPTION = kept(DISCOVERY.clause)
-const V2_PROXY = kept('is for a proxy of the v2 API, which keeps no data: this action deploys only members')
+const DISCOVERY_OPTION = refusedIfNew(DISCOVERY.clause)
+const V2_PROXY = refusedIfNew(
+  'is for a proxy of the v2 API, which keeps no data: this action deploys only members',
+)
 
 const isInJournal = (output: string): boolean => /^(?:default|stderr|stdout|systemd\/journal)$/.test(output)
 
@@ -109,7 +111,7 @@ const LOG_OUTPUT_RULES = [
     (value) => value.includes(',') && /(?:^|,)(?:default|systemd\/journal)(?:,|$)/.test(value),
   ),
   {
-    ...kept(
+    ...refusedIfNew(
       'takes the log out of the journal, where this action reads why a member failed',
       (value) => value !== '' && !value.split(',').some(isInJournal),
     ),
@@ -363,7 +365,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   },
   'raft-read-timeout': NO_RULES,
   'raft-write-timeout': NO_RULES,
-  'self-signed-cert-validity': { rules: [kept(AUTO_TLS)] },
+  'self-signed-cert-validity': { rules: [refusedIfNew(AUTO_TLS)] },
   'snapshot-catchup-entries': NO_RULES,
   'snapshot-count': { rules: [SAVES_CONSTANTLY] },
   'socket-reuse-address': NO_RULES,
@@ -373,13 +375,13 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
     ],
   },
   'strict-reconfig-check': {
-    rules: [markRisky(kept('allows a change of members that loses the quorum', isOffValue))],
+    rules: [markRisky(refusedIfNew('allows a change of members that loses the quorum', isOffValue))],
   },
   'tls-max-version': NO_RULES,
   'tls-min-version': NO_RULES,
   'trusted-ca-file': { owningInputs: 'ca-dir' },
   'unsafe-no-fsync': {
-    rules: [markRisky(kept('loses writes that were acknowledged when a host goes down', isOnValue))],
+    rules: [markRisky(refusedIfNew('loses writes that were acknowledged when a host goes down', isOnValue))],
   },
   'v2-deprecation': { removed: { since: '3.8' } },
   version: { rules: [PRINTS_AND_EXITS] },

@@ -1,3 +1,4 @@
+/** Decides whether an etcd release has a flag, from a table that is generated from etcd's binaries. */
 import type { EtcdFlag } from '../../cluster/desired.js'
 import { compareVersions, minorOf, parseVersion } from '../../cluster/version.js'
 import { flagForVariable } from '../settings/environment.js'
@@ -21,10 +22,7 @@ const minorsWith = (name: string): readonly string[] =>
 /** Returns the first minor (X.Y) that has a flag; undefined if flag-table.json does not know the flag. */
 export const firstMinorWith = (name: string): string | undefined => minorsWith(name)[0]
 
-/**
- * The removal of a flag from etcd. An unknown flag makes etcd exit with status 2 (server/etcdmain/config.go
- * parse).
- */
+/** The removal of a flag. An unknown flag makes etcd exit with 2 (server/etcdmain/config.go parse). */
 export interface FlagRemoval {
   /** The first minor without the flag. */
   readonly since: string

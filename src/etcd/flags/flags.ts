@@ -26,7 +26,7 @@ import { isGoFalse } from './catalogue.js'
 export const METRICS_PORT = 2381
 
 /**
- * Returns the loopback URL without TLS at which this action reads a member's readiness, peer connections and
+ * Returns the loopback URL without TLS at which etcd-deploy reads a member's readiness, peer connections and
  * versions. Every member serves it from the start, whatever `metrics-urls` adds.
  */
 export const metricsUrlAt = (port = METRICS_PORT): string => `http://127.0.0.1:${port}`
@@ -36,7 +36,7 @@ export const METRICS_URL = metricsUrlAt()
 /** The placeholder for a member's client or peer port in inherited URLs. */
 export const PORT_PLACEHOLDER = '{port}'
 
-/** The flags in which another tool may have given a member more URLs than this action would. */
+/** The flags in which another tool may have given a member more URLs than etcd-deploy would. */
 export const URL_FLAGS = ['listen-peer-urls', 'listen-client-urls', 'advertise-client-urls'] as const
 
 /** The placeholder for a member's own address in `metrics-urls`. */
@@ -45,7 +45,7 @@ export const ADDRESS_PLACEHOLDER = '{address}'
 /** A URL to listen at, as `metrics-urls` has it. */
 export interface MetricsUrl {
   readonly scheme: 'http' | 'https'
-  /** An IP address (IPv6 in brackets), or OWN_ADDRESS. */
+  /** An IP address (IPv6 in brackets), or ADDRESS_PLACEHOLDER. */
   readonly host: string
   readonly port: number
 }
@@ -74,7 +74,7 @@ export const coversLoopback = (url: string, port = METRICS_PORT): boolean => {
 }
 
 /**
- * Returns a member's `--listen-metrics-urls`: those in `metrics-urls`, preceded by this action's loopback URL
+ * Returns a member's `--listen-metrics-urls`: those in `metrics-urls`, preceded by etcd-deploy's loopback URL
  * unless one of them already answers there.
  */
 export const listenMetricsUrls = ({ etcd }: Pick<Desired, 'etcd'>, member: Member): string => {
@@ -84,7 +84,7 @@ export const listenMetricsUrls = ({ etcd }: Pick<Desired, 'etcd'>, member: Membe
   return [...new Set(isCovered ? urls : [metricsUrlAt(etcd.metricsPort), ...urls])].join(',')
 }
 
-/** Returns the ports of all metrics URLs, each once, beginning with the one that this action reads. */
+/** Returns the ports of all metrics URLs, each once, beginning with the one that etcd-deploy reads. */
 export const metricsPorts = ({
   metricsUrls = [],
   metricsPort = METRICS_PORT,
@@ -105,10 +105,8 @@ export const inheritedSettingsOf = (
   if (inherited === undefined) return undefined
   const flags = new Map<string, string>()
   for (const old of inherited.flags) {
-    for (const { name, value } of (version !== '' &&
-      isRemovedFlag(version, old) &&
-      translateFlag(version, old)) ||
-      translateIfTooNew(version, old)) {
+    const successors = version !== '' && isRemovedFlag(version, old) && translateFlag(version, old)
+    for (const { name, value } of successors || translateIfTooNew(version, old)) {
       flags.set(name, name === 'feature-gates' && flags.has(name) ? `${flags.get(name)},${value}` : value)
     }
   }
@@ -135,24 +133,22 @@ const inheritedUrls = (
 /** A flag that is set unless `etcd-args` says otherwise. */
 export interface TuningFlag extends EtcdFlag {
   /**
-   * Earlier defaults of this action. A member that runs with one keeps it, because updating the action must
-   * not cause a restart. Any other value was set by hand, and is corrected.
+   * Earlier defaults of etcd-deploy. A member that runs with one retains it, because updating etcd-deploy
+   * must not cause a restart. Any other value was set by hand, and is corrected.
    */
   readonly formerDefaults?: readonly string[]
 }
 
-/**
- * The flag for the cluster token. etcd uses it once, with the initial peer URLs, to derive the cluster ID.
- */
+/** etcd uses the cluster token once, with the initial peer URLs, to derive the cluster ID. */
 export const TOKEN_FLAG = 'initial-cluster-token'
 
-/** Returns the flags that the named member keeps because the inputs do not set them. */
+/** Returns the flags that the named member retains because the inputs do not set them. */
 export const retainedFlagsOf = ({ etcd }: Pick<TargetState, 'etcd'>, name: string): readonly EtcdFlag[] =>
   etcd.retainedFlags?.find(({ member }) => member === name)?.flags ?? []
 
 /**
  * Selects the current flags of a member that stay if the inputs do not set them: the cluster's token, and
- * tuning values that were once this action's defaults. `currentValue` looks up a flag of the member.
+ * tuning values that were once etcd-deploy's defaults. `currentValue` looks up a flag of the member.
  */
 export const flagsToRetain = (
   { clusterToken, args }: Pick<Desired['etcd'], 'clusterToken' | 'args'>,
@@ -177,7 +173,7 @@ export interface FlagOptions {
   readonly flagOverrides?: ReadonlyMap<string, string>
 }
 
-/** kubeasz's tuning values, which `etcd-args` may replace. Add any value you replace to `formerDefaults`. */
+/** Defaults from the installer kubeasz. If you change a value, add the old one to `formerDefaults`. */
 export const TUNING: readonly TuningFlag[] = [
   { name: 'snapshot-count', value: '50000' },
   { name: 'auto-compaction-retention', value: '1' },
@@ -187,9 +183,9 @@ export const TUNING: readonly TuningFlag[] = [
 ]
 
 /**
- * Returns a member's flags in order: those of kubeasz's setup guide, this action's, the inherited ones and
+ * Returns a member's flags in order: those of kubeasz's setup guide, etcd-deploy's, the inherited ones and
  * the user's. The last two replace tuning values in place. A member from another tool gets no default tuning.
- * `options.kept` overrides values.
+ * `options.flagOverrides` overrides values.
  */
 export const memberFlags = (
   desired: Desired,
@@ -203,11 +199,11 @@ export const memberFlags = (
   limitPeerPort(desired, args)
   // The list below always sets this flag.
   args.delete('client-cert-auth')
-  const keptValues = new Map(retainedFlagsOf(desired, member.name).map(({ name, value }) => [name, value]))
-  const token = keptValues.get(TOKEN_FLAG) ?? etcd.clusterToken
+  const retained = new Map(retainedFlagsOf(desired, member.name).map(({ name, value }) => [name, value]))
+  const token = retained.get(TOKEN_FLAG) ?? etcd.clusterToken
   // Our values would change a cluster that has run with etcd's own, for example by compacting its history.
   const tuning = TUNING.filter(({ name }) => inherited === undefined || args.has(name)).map(
-    ({ name, value }) => ({ name, value: args.get(name) ?? keptValues.get(name) ?? value }),
+    ({ name, value }) => ({ name, value: args.get(name) ?? retained.get(name) ?? value }),
   )
   const tuningNames = new Set(TUNING.map(({ name }) => name))
   const flags = [
@@ -219,10 +215,7 @@ export const memberFlags = (
     { name: 'trusted-ca-file', value: paths.ca },
     { name: 'peer-trusted-ca-file', value: paths.ca },
     { name: 'initial-advertise-peer-urls', value: member.peerUrl },
-    {
-      name: 'listen-peer-urls',
-      value: listenPeerUrls(member, inherited),
-    },
+    { name: 'listen-peer-urls', value: listenPeerUrls(member, inherited) },
     { name: 'listen-client-urls', value: listenClientUrls(desired, member, inherited) },
     {
       name: 'advertise-client-urls',
@@ -255,7 +248,7 @@ const limitPeerPort = ({ etcd, layout, certificates }: Desired, args: Map<string
   }
 }
 
-/** Returns a member's `--listen-peer-urls`. `listen=` and `peer=` replace those of another tool. */
+/** Returns `--listen-peer-urls`. The options `listen=` and `peer=` in `hosts` override inherited URLs. */
 export const listenPeerUrls = (member: Member, inherited?: InheritedSettings): string => {
   if (hasAddressOptions(member)) return urlsAt(member.peerUrl, bindAddresses(member).peer)
   const url = listenUrl(member.peerUrl)
@@ -298,10 +291,7 @@ const splitUrl = (url: string): { hostname: string; port: string } => {
   return { hostname: match[1] ?? '', port: match[2] ?? '' }
 }
 
-/**
- * Checks whether `etcd-args`, or a flag kept from another tool's unit, turns off any member's JSON gateway,
- * which is on by default.
- */
+/** Checks whether `etcd-args` or an inherited flag disables a member's JSON gateway (on by default). */
 export const gatewayIsOff = ({ etcd }: Pick<Desired, 'etcd'>): boolean =>
   requestedFlagValues(etcd, 'enable-grpc-gateway').some(isGoFalse)
 
@@ -312,9 +302,10 @@ export const databaseQuota = (
 ): number => {
   const { inherited, args } = desired.etcd
   const { adopted } = layoutOf(desired, { name })
-  const carriedOver = inherited?.find(({ member }) => member === name)?.flags
-  const requested = lastFlag([...(carriedOver ?? []), ...args], QUOTA_FLAG)
+  const inheritedFlags = inherited?.find(({ member }) => member === name)?.flags
+  const requested = lastFlag([...(inheritedFlags ?? []), ...args], QUOTA_FLAG)
   if (requested !== undefined) return quotaFor(requested)
   if (adopted) return quotaFor(adopted.quotaBytes)
-  return quotaFor(lastFlag([...(carriedOver ? [] : TUNING), ...retainedFlagsOf(desired, name)], QUOTA_FLAG))
+  const defaults = inheritedFlags ? [] : TUNING
+  return quotaFor(lastFlag([...defaults, ...retainedFlagsOf(desired, name)], QUOTA_FLAG))
 }

@@ -74,7 +74,7 @@ export const digestFromInput = (
 ): string | undefined =>
   given.find((digest) => ['', version].includes(digest.version) && ['', arch].includes(digest.arch))?.sha256
 
-/** Returns the SHA-256 (lower-case hex) of an official archive, or undefined if this action has none. */
+/** Returns the SHA-256 (lower-case hex) of an official archive, or undefined if none is pinned. */
 export const pinnedDigest = (version: string, arch: Arch): string | undefined =>
   Object.hasOwn(PINNED, version) ? PINNED[version]?.[arch] : undefined
 
@@ -97,9 +97,9 @@ export const digestInSums = (sums: string, fileName: string): string | undefined
 }
 
 /**
- * The release for a new cluster if `version` is not set: BEST_PATCH of a minor that other projects have run
- * for a while. An existing cluster is never upgraded to it unasked, so a newer action may raise it. 3.6.17
- * would also refuse `--force-new-cluster` on a log that lacks entries, but its digest for arm64 is not known
- * (December 2026).
+ * The release for a new cluster if `version` is not set: the best patch of a minor that other projects have
+ * run for a while. An existing cluster is never upgraded to it unasked, so a newer etcd-deploy may raise it.
+ * 3.6.17 would be safer, as it refuses `--force-new-cluster` on a WAL that lacks entries, but its digest for
+ * arm64 is not known (December 2026).
  */
 export const RECOMMENDED_VERSION = '3.6.15'

@@ -6,14 +6,15 @@ import { canonicalValue } from '../settings/config-keys.js'
 export const FEATURE_GATES_FLAG = 'feature-gates'
 
 /**
- * The flag that one step of an upgrade adds to `etcd-args`. A member replays its log from its latest raft
- * snapshot, and saves one after this many entries. The write probe writes enough of them during a rolling
- * restart. A drop-in recognizes this object and does not record it, so the next step restores the earlier
- * number.
+ * Makes members save a raft snapshot before a minor upgrade. A starting member replays its WAL from its
+ * latest raft snapshot, and the new release may exit on old entries. One step of the upgrade adds this flag
+ * to `etcd-args`, and etcd-deploy's test writes during that restart supply the 10 entries. The code in
+ * ../drop-in/ compares flags with this object by identity and does not record it, so the next step restores
+ * the earlier number.
  */
 export const TEMPORARY_SNAPSHOT_COUNT: EtcdFlag = { name: 'snapshot-count', value: '10' }
 
-/** Checks whether etcd removed a flag, or this value of it, in `version` or earlier. */
+/** Checks whether etcd removed a flag or this value in `version` or earlier. Only removals have advice. */
 export const isRemovedFlag = (version: string, flag: EtcdFlag): boolean =>
   Boolean(explainUnknownFlag(version, flag)?.removalAdvice)
 

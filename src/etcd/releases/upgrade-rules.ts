@@ -1,3 +1,4 @@
+/** What is known about etcd's releases: important fixes, rules for minor upgrades, and releases to avoid. */
 import { compareVersions, minorOf, parseVersion } from '../../cluster/version.js'
 
 /** A bug in etcd that affects data or access to it, and the releases that fix it. */
@@ -9,9 +10,7 @@ export interface Fix {
   readonly source: string
 }
 
-/**
- * Known fixes, the most serious first. Bugs of `--force-new-cluster` are no reason to upgrade, and omitted.
- */
+/** Known fixes, the most serious first. Bugs of `--force-new-cluster` are omitted: they need no upgrade. */
 export const FIXES: readonly Fix[] = [
   {
     bug: 'members can end up with different data after a crash',
@@ -94,7 +93,7 @@ export const BEST_PATCH: Readonly<Record<string, string>> = {
 export interface OldWalRule {
   /** The first patch that can read these entries. Absent if none can. */
   readonly readSince?: string
-  /** The note in a plan that cannot make members save a raft snapshot. Absent if it can check the log. */
+  /** The note in a plan that cannot make members save a raft snapshot. Absent if it can check the WAL. */
   readonly warning?: string
 }
 

@@ -1,3 +1,4 @@
+/** Decides whether a cluster may change to another etcd release. Start at `checkUpgrade`. */
 import { shell } from '../../advised-command.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
 import type { UpgradeFacts, V2Fact } from '../../cluster/observed.js'
@@ -53,12 +54,11 @@ export type UpgradeCheck =
       readonly ok: false
       /** One clause. */
       readonly reason: string
-      /**
-       * Releases that lead to the target, starting with the current one. Empty if other releases do not help.
-       */
+      /** The releases that lead to the target, from the current one. Empty if other releases do not help. */
       readonly path: readonly string[]
       /** The advice, as one clause. */
       readonly next: string
+      /** The flags that `next` advises to set in `etcd-args`. Empty if it advises only to edit that input. */
       readonly advisedFlags?: readonly string[] | undefined
       readonly advice?: AdvisedRun
     }
@@ -175,7 +175,7 @@ export const hasOnlyLoggedV2Data = (facts: readonly V2Fact[]): boolean =>
 
 /**
  * Refuses the upgrade from 3.5 if v2 data was found. Otherwise its notes name the `members` that were not
- * fully checked. etcd 3.6 panics at its start if the v2 store holds anything, or if the log after the latest
+ * fully checked. etcd 3.6 panics at its start if the v2 store holds anything, or if the WAL after the latest
  * raft snapshot has a v2 request, even a /health of 3.4 (etcd issues 20809, 21849;
  * docs/v3.6/upgrades/upgrade_3_6).
  */
@@ -221,7 +221,7 @@ const DELETE_V2_DATA = {
   advisedFlags: ['enable-v2'],
 }
 
-/** The run clears the log by itself, unless a member is on 3.6 already or too few entries were written. */
+/** The run clears the WAL by itself, unless a member is on 3.6 already or too few entries were written. */
 const AWAIT_RAFT_SNAPSHOT = `write more than ${TEMPORARY_SNAPSHOT_COUNT.value} keys, so that the members save a new raft snapshot, then run again; if a member already runs 3.6, first deploy ${BEST_PATCH['3.5']}`
 
 const UPDATE_PATCH_FIRST = `deploy ${BEST_PATCH['3.5']} first, so that the next plan can check this`
@@ -277,7 +277,7 @@ export const checkUpgrade = (request: UpgradeRequest): UpgradeCheck => {
 /**
  * Allows a change of patch, or the rollback of an unfinished minor upgrade. The notes list the members that
  * are downgraded. A rollback is refused if the data has the newer format and no member responds on the old
- * minor: such a member may have been given the older release too early.
+ * minor, because the silent members may have been given the older release before their data was downgraded.
  */
 const checkPatchChange = (members: readonly MemberVersion[], to: string): UpgradeCheck => {
   const onNewerMinor = members.filter(({ version }) => minorOf(version) !== minorOf(to))

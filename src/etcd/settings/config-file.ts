@@ -14,9 +14,7 @@ export interface RawSetting {
 
 /** A format in which etcd accepts settings: a command line, an environment file or a config file. */
 export interface SettingsFormat<Written> {
-  /**
-   * Returns the settings in order. If a name occurs twice, the last one counts. `file` names their source.
-   */
+  /** Returns the settings in order, each with `file` as its source. The last of a repeated name wins. */
   readonly read: (written: Written, file: string) => readonly RawSetting[]
   /** Returns the name that a flag (without dashes) has in this format. */
   readonly nameOf: (flag: string) => string

@@ -34,9 +34,7 @@ const IRREGULAR_KEYS: ReadonlyMap<string, string> = new Map([
   ['version', ''],
 ])
 
-/**
- * Returns a flag's key in a config file, as `group.name` if it is nested, or an empty string if it has none.
- */
+/** Returns a flag's key in a config file, as `group.name` if it is nested. Empty if it has none. */
 const configKeyForFlag = (flag: string): string => IRREGULAR_KEYS.get(flag) ?? configFile.nameOf(flag)
 
 const TYPES = {
@@ -49,9 +47,7 @@ const TYPES = {
     /enable(?!-v2v3)|^(?:debug|pre-vote|force-new-cluster)$|-(?:check|advance|mlock|defrag|buffer|fsync|auth|tls|verification|compatible)$|^(?:socket|discovery-insecure)-/,
 } as const
 
-/**
- * Infers the type of a flag's value from the flag's name. The first pattern that matches takes precedence.
- */
+/** Infers the type of a flag's value from its name. The first pattern that matches takes precedence. */
 export const flagValueType = (flag: string) =>
   (['duration', 'number', 'list', 'boolean'] as const).find((type) => TYPES[type].test(flag)) ?? 'string'
 
@@ -73,9 +69,7 @@ export const canonicalValue = ({ name, value }: EtcdFlag): string => {
   return unit === undefined ? value : `${time / unit[1]}${unit[0]}`
 }
 
-/**
- * Returns the settings of a config file as flags. Empty values, and keys that no release knows, are left out.
- */
+/** Returns a config file's settings as flags, without empty values and keys that no release knows. */
 export const flagsInConfig = (text: string): readonly EtcdFlag[] => {
   const flags = new Map([...FLAG_CATALOGUE.keys()].map((flag) => [configKeyForFlag(flag), flag]))
   return configFile.read(text, '').flatMap(({ name: key, value = '' }) => {

@@ -49,7 +49,7 @@ export const nextStartVariables = (
   { given }: EnvironmentFact,
   { without, unset = [] }: { readonly without?: string; readonly unset?: readonly string[] } = {},
 ): readonly Variable[] => {
-  const rows = given.filter(({ file, by }) => without === undefined || (file !== without && by !== without))
+  const rows = given.filter(({ file, by: unit }) => without === undefined || ![file, unit].includes(without))
   const specifiers = specifiersIn({ given })
   const removed = new Set([
     ...unset,
@@ -73,10 +73,7 @@ export const specifiersIn = (environment: EnvironmentFact | undefined): Specifie
     ),
   )
 
-/**
- * Returns the rows of one kind that follow the last empty `key=` in a unit, such as `Environment=`. systemd
- * forgets earlier rows.
- */
+/** Returns the rows of one kind after the last reset, such as an empty `Environment=`, as systemd does. */
 const sinceReset = (
   rows: readonly EnvironmentRow[],
   kind: EnvironmentRow['kind'],
@@ -90,10 +87,7 @@ const lastPerName = (variables: readonly Variable[]): readonly Variable[] => [
   ...new Map(variables.map((variable) => [variable.name, variable])).values(),
 ]
 
-/**
- * Returns the variables that one line of a service's environment sets, without secret values or logins in
- * URLs.
- */
+/** Returns the variables that one row sets, without secret values or logins in URLs. */
 const parseVariables = (row: EnvironmentRow, specifiers?: Specifiers): readonly Variable[] =>
   (row.kind === 'file' ? environmentFile.read(row.text, '') : parseAssignment(row, specifiers)).map(
     ({ name, value = '' }) => ({
@@ -127,10 +121,7 @@ const unquoteAssignment = ({ kind, text }: EnvironmentRow, specifiers?: Specifie
   return expandSpecifiers(splitWords(text).join(' '), specifiers)
 }
 
-/**
- * Removes `user:password@` from a URL in a variable's value, in case the script that read it on the host has
- * missed that.
- */
+/** Removes `user:password@` from a URL in a variable, in case the script on the host has missed it. */
 const withoutUrlLogin = (name: string, value: string): string =>
   /_proxy$/i.test(name)
     ? value.replace(/^(?:([a-z0-9+.-]+:\/\/))?.*@/i, '$1')

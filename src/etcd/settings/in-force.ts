@@ -72,10 +72,7 @@ export const servesClientsWithTls = (settings: readonly EtcdFlag[]): boolean =>
 /** In Go, each of these addresses covers both IPv4 and IPv6. */
 export const isEveryAddress = (address: string): boolean => ['', '0.0.0.0', '::'].includes(address)
 
-/**
- * Checks whether an open socket may be the `configured` one of a listen URL. A host name there may
- * stand for any address.
- */
+/** Checks whether an open socket may be the `configured` one, whose host name may stand for any address. */
 const matchesListenAddress = (configured: Socket, { address, port }: Socket): boolean => {
   if (configured.port !== port) return false
   if (isEveryAddress(configured.address)) return isEveryAddress(address)
@@ -127,9 +124,7 @@ const checkQuota = (settings: readonly EtcdFlag[], reported: ObservedEtcd['quota
   return { mismatches: reported === expected ? [] : [{ kind: 'quota-not-in-force', problem }], unchecked: [] }
 }
 
-/**
- * Checks whether an etcd's open sockets and quota match its settings, and lists what could not be checked.
- */
+/** Compares an etcd's open sockets and quota with its settings, and lists what could not be checked. */
 export const compareWithSettings = ({ settings, sockets, quotaBytes }: ObservedEtcd): SettingsCheck => {
   if (settings === undefined) return { mismatches: [], unchecked: ['whether its settings are in effect'] }
   const parts = [checkSockets(settings, sockets), checkQuota(settings, quotaBytes)]

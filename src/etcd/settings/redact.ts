@@ -1,3 +1,4 @@
+/** Hides possible secrets in etcd's flags, variables, config files and units before they are shown. */
 import { configFile } from './config-file.js'
 
 /** The replacement for text that may be a secret. */
@@ -35,9 +36,7 @@ const redactArguments = (command: string): string => {
   return end < 0 ? text : `${text.slice(0, end)} ${NOT_SHOWN}`
 }
 
-/**
- * Hides logins in URLs, and the values of secret flags and variables, in a command line or any other text.
- */
+/** Hides logins in URLs, and the values of secret flags and variables, in a command line or other text. */
 export const redactText = (text: string): string =>
   text
     .replace(/:\/\/[^\s/@"']*@/g, `://${NOT_SHOWN}@`)
@@ -61,9 +60,7 @@ const PUBLIC_SETTINGS: readonly string[] = [
   'advertise-client-urls',
 ]
 
-/**
- * Hides every line of a config file that sets anything other than a name, a directory or a listener's URL.
- */
+/** Hides every line of a config file except those that set a name, a directory or a listener's URL. */
 export const redactConfigLines = (lines: string): string =>
   lines
     .split('\n')

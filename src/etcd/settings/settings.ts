@@ -240,8 +240,8 @@ interface ProcessFacts extends ConfigFacts {
 type UnitFacts = ConfigFacts & Pick<HostObserved, 'service'>
 
 /**
- * Returns the settings in a member's config file: `config` if given, else those in our copy if `path` names
- * it, else those in the other tool's file.
+ * Returns the settings in a member's config file, unless `config` supplies them. A member that another tool
+ * installed (`adopted`) reads either that tool's file, or etcd-deploy's changed copy of it (`override`).
  */
 const configAt = (path: string, { config, adopted }: ConfigFacts): readonly EtcdFlag[] | undefined => {
   const file = adopted?.override.config?.path === path ? adopted.override.config : adopted?.config

@@ -37,8 +37,8 @@ export interface CommitRecord {
 const STATE = 3n
 
 /**
- * Returns the record that marks the log as committed up to `applied`, with its offset in `walTail`. Returns
- * undefined if the log already has that mark or lacks that entry, or if its tail cannot be read.
+ * Returns the record that marks the WAL as committed up to `applied`, with its offset in `walTail`. Returns
+ * undefined if the WAL already has that mark or lacks that entry, or if its tail cannot be read.
  */
 export const missingCommitRecord = (walTail: Buffer, applied: bigint): CommitRecord | undefined => {
   const records = recordsInWalTail(walTail)

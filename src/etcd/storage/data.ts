@@ -1,3 +1,4 @@
+/** Helpers for a member's data on disk: signs of damage, IDs, snapshot files, and the check for v2 data. */
 import { createHash } from 'node:crypto'
 import type { V2Fact } from '../../cluster/observed.js'
 import { parseVersion } from '../../cluster/version.js'
@@ -13,7 +14,7 @@ import {
 } from '../api/replies.js'
 
 /**
- * Errors of etcd and bbolt that mean a damaged log or database (etcd server/storage/wal, storage/backend,
+ * Errors of etcd and bbolt that mean a damaged WAL or database (etcd server/storage/wal, storage/backend,
  * etcdserver/bootstrap.go; bbolt errors, internal/common/page.go, internal/freelist). A torn last record is
  * not among them, because etcd repairs it.
  */
@@ -119,10 +120,10 @@ export const snapshotName = (clusterId: string, at: Date, revision: string): str
 
 export const snapshotPrefix = (clusterId: string): string => `etcd-${clusterId}-`
 
-/** The check reads a member's log from its latest raft snapshot on, which takes long on a slow disk. */
+/** The check reads a member's WAL from its latest raft snapshot on, which takes long on a slow disk. */
 const CHECK_TIMEOUT_MS = 60_000
 
-/** The directories of a member's data. An empty `walDir` means that the log is in `dataDir`. */
+/** The directories of a member's data. An empty `walDir` means that the WAL is in `dataDir`. */
 export interface V2CheckPaths {
   readonly dataDir: string
   readonly walDir: string
@@ -131,7 +132,7 @@ export interface V2CheckPaths {
 /**
  * Builds the command `etcdutl check v2store`, which looks for v2 data that keeps 3.6 from starting. The
  * command only reads, so the member may keep running. Early releases of 3.5 lack it, and before 3.5.32 it
- * does not read the log (etcd CHANGELOG-3.5).
+ * does not read the WAL (etcd CHANGELOG-3.5).
  */
 export const checkV2Store = ({ dataDir, walDir }: V2CheckPaths): EtcdctlCommand => ({
   argv: [

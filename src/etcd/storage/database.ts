@@ -48,10 +48,7 @@ const decodePageLine = (line: string): { readonly number: number; readonly octet
 
 const CHECKSUM_OFFSET = 56
 
-/**
- * Returns the page at which the list of buckets begins, from a bbolt meta header. Undefined if its checksum
- * is wrong.
- */
+/** Returns the page with the list of buckets, from a bbolt meta header. Undefined for a wrong checksum. */
 const rootPageNumber = (header: Buffer, order: ByteOrder): number | undefined =>
   fnv64(header.subarray(0, CHECKSUM_OFFSET)) === order.u64(header, CHECKSUM_OFFSET)
     ? Number(order.u64(header, 16))
@@ -178,11 +175,11 @@ const nameStartedMembers = (
 ): readonly MemberListed[] => {
   const voters = members.filter(({ isLearner }) => !isLearner)
   // Adding a voter needs a quorum of the earlier ones. If fewer have a name, names were not written.
-  const areNamesKept = voters.filter(({ name }) => name !== '').length >= quorumOf(voters.length - 1)
+  const areNamesWritten = voters.filter(({ name }) => name !== '').length >= quorumOf(voters.length - 1)
   // Only a learner that is up can be made a voter.
   const wasPromoted = ({ id }: MemberListed): boolean => rows.some((row) => row.id === id && row.isLearner)
   return members.map((member) =>
-    member.name === '' && !member.isLearner && (!areNamesKept || wasPromoted(member))
+    member.name === '' && !member.isLearner && (!areNamesWritten || wasPromoted(member))
       ? { ...member, name: fallbackName(member) }
       : member,
   )
@@ -194,9 +191,7 @@ const fallbackName = ({ id, peerUrls: [url = ''] }: MemberListed): string => {
   return /^[\w.-]+$/.test(address) ? address : id
 }
 
-/**
- * Parses a database value as JSON, with every integer as a decimal string. Returns undefined if that fails.
- */
+/** Parses a database value as JSON, with every integer as a decimal string. Undefined if that fails. */
 const parseDatabaseJson = (value: Buffer): unknown => {
   try {
     return parseExactJson(value.toString('utf8'), 'a member')

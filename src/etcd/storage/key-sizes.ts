@@ -1,4 +1,8 @@
-/** Aggregates the lines of host/sh/inspect/key-sizes.sh, in bounded memory. */
+/**
+ * Sums up what fills an etcd database, in bounded memory. host/sh/inspect/key-sizes.sh prints a `row` line
+ * for each revision of each key, and documents the other lines. If there are too many keys to track, the key
+ * table keeps a sample: one key in `table.oneIn()`.
+ */
 import { isUtf8 } from 'node:buffer'
 import { hashOfKey, keyTable } from '../../cluster/keys/key-table.js'
 import { choosePrefixes, type PrefixNode, prefixTree } from '../../cluster/keys/prefix-tree.js'
@@ -11,10 +15,7 @@ const MIN_ROW_BYTES = 42
 /** etcdserverpb.AlarmType. */
 const ALARMS: Readonly<Record<string, string>> = { 1: 'NOSPACE', 2: 'CORRUPT' }
 
-/**
- * Returns a key, given in latin1, as one short line of text. Unprintable bytes and the backslash are written
- * as `\xNN`.
- */
+/** Returns a latin1 key as one short line of text, with `\xNN` for unprintable bytes and the backslash. */
 export const printableKey = (key: string): string => {
   const whole = Buffer.from(key, 'latin1')
   const isText = isUtf8(whole)
@@ -39,13 +40,13 @@ const topKeys = () => {
   return { top, offer }
 }
 
-const emptyTotals = (dbSize: number, roomForKeys: number) => ({
+const emptyTotals = (dbSize: number, maxTrackedKeys: number) => ({
   tree: prefixTree(dbSize),
-  table: keyTable(roomForKeys),
+  table: keyTable(maxTrackedKeys),
   rewritten: topKeys(),
   largest: topKeys(),
   alarms: new Set<string>(),
-  counts: { revision: 0, compacted: 0, leases: 0, longestTtl: 0, leasedRevisions: 0, cutKeys: 0 },
+  counts: { revision: 0, compacted: 0, leases: 0, longestTtl: 0, leasedRevisions: 0, truncatedKeys: 0 },
 })
 
 type Totals = ReturnType<typeof emptyTotals>
@@ -55,21 +56,23 @@ const wholeNumber = (text = ''): number => (Number.isSafeInteger(Number(text)) ?
 /** Every key is decoded into this buffer. A buffer for each would be megabytes of garbage a second. */
 const SCRATCH = Buffer.alloc(8192)
 
-const countRevision = ({ tree, table, rewritten, largest, counts }: Totals, fields: readonly string[]) => {
-  const [revision = 0, value = 0, lease = 0, length = 0, skip = 0] = fields.slice(1, 6).map(wholeNumber)
-  if (length < 1) return
+/** Counts a line `row REVISION VALUE-BYTES LEASE KEY-BYTES KEY-OFFSET BASE64`. A deletion has -1 bytes. */
+const countRow = ({ tree, table, rewritten, largest, counts }: Totals, fields: readonly string[]) => {
+  const numbers = fields.slice(1, 6).map(wholeNumber)
+  const [revision = 0, valueBytes = 0, lease = 0, keyBytes = 0, keyOffset = 0] = numbers
+  if (keyBytes < 1) return
   const decoded = SCRATCH.write(fields[6] ?? '', 'base64')
-  const key = SCRATCH.toString('latin1', skip, Math.min(decoded, skip + length))
-  const bytes = length + Math.max(0, value)
-  const hash = hashOfKey(key, length)
-  // The golden ratio gives each revision of a key a different pseudo-random number.
+  const key = SCRATCH.toString('latin1', keyOffset, Math.min(decoded, keyOffset + keyBytes))
+  const bytes = keyBytes + Math.max(0, valueBytes)
+  const hash = hashOfKey(key, keyBytes)
+  // The tree samples prefixes with a pseudo-random number. The golden ratio varies it between revisions.
   const { id: node } = tree.add(key, bytes, (hash / 2 ** 53 + revision * 0.618033988749895) % 1)
-  const keyStats = table.add(hash, { revision, bytes, isDeletion: value < 0, lease, node })
+  const keyStats = table.add(hash, { revision, bytes, isDeletion: valueBytes < 0, lease, node })
   if (keyStats && keyStats.revisions > 1) rewritten.offer(hash, key, keyStats.revisions, keyStats.allBytes)
-  if (value > 0) largest.offer(hash, key, value, value)
+  if (valueBytes > 0) largest.offer(hash, key, valueBytes, valueBytes)
   counts.revision = Math.max(counts.revision, revision)
   if (lease !== 0) counts.leasedRevisions++
-  if (key.length < length) counts.cutKeys++
+  if (key.length < keyBytes) counts.truncatedKeys++
 }
 
 /**
@@ -108,7 +111,7 @@ const summarizeTotals = (totals: Totals, isConsistent: boolean): DatabaseContent
     isSampled &&
       `the numbers of keys, the shares of history and the keys most often rewritten, which come from one key in ${table.oneIn()}`,
     isEstimate && 'the bytes of each prefix, which may be a little low, because there are very many prefixes',
-    counts.cutKeys > 0 &&
+    counts.truncatedKeys > 0 &&
       'the history of keys with names over 4 KiB, which are told apart only by their start',
   ]
   return {
@@ -120,6 +123,7 @@ const summarizeTotals = (totals: Totals, isConsistent: boolean): DatabaseContent
     historyBytes: sum('bytes') - sum('liveBytes'),
     prefixes: rows.map(({ prefix, keys, bytes, liveBytes }) => ({
       prefix: printableKey(prefix),
+      // The figures leave out keys that a longer prefix in the list covers.
       isRest: rows.some((other) => other.prefix !== prefix && other.prefix.startsWith(prefix)),
       keys,
       liveBytes,
@@ -143,22 +147,23 @@ const summarizeTotals = (totals: Totals, isConsistent: boolean): DatabaseContent
 
 /**
  * Returns a reader for a database of about `dbSize` bytes. Pass every line to `take`. `contents` then returns
- * the result, or undefined if the `end` line is missing. Only tests pass `roomForKeys`.
+ * the result, or undefined if the `end` line is missing. Only tests pass `maxTrackedKeys`.
  */
-export const keySizesReader = (dbSize: number, roomForKeys = 1000 + dbSize / MIN_ROW_BYTES) => {
+export const keySizesReader = (dbSize: number, maxTrackedKeys = 1000 + dbSize / MIN_ROW_BYTES) => {
   let totals: Totals | undefined
-  let end: string | undefined
+  // Set by the `end` line: true if no write disturbed the scan.
+  let isConsistent: boolean | undefined
   const take = (line: string): void => {
     const fields = line.split(' ', 7)
     const [lineKind, first = ''] = fields
-    if (lineKind === 'start') return void ([totals, end] = [undefined, undefined])
+    if (lineKind === 'start') return void ([totals, isConsistent] = [undefined, undefined])
     if (!['row', 'revision', 'lease', 'alarm', 'compacted', 'end'].includes(lineKind!)) return
-    totals ??= emptyTotals(dbSize, roomForKeys)
+    totals ??= emptyTotals(dbSize, maxTrackedKeys)
     const { counts } = totals
-    if (lineKind === 'row') countRevision(totals, fields)
+    if (lineKind === 'row') countRow(totals, fields)
     else if (lineKind === 'revision') counts.revision = Math.max(counts.revision, wholeNumber(first))
     else if (lineKind === 'compacted') counts.compacted = wholeNumber(first)
-    else if (lineKind === 'end') end = first
+    else if (lineKind === 'end') isConsistent = first === '1'
     else if (lineKind === 'alarm' && Object.hasOwn(ALARMS, first)) totals.alarms.add(ALARMS[first]!)
     else if (lineKind === 'lease') {
       counts.leases++
@@ -166,6 +171,6 @@ export const keySizesReader = (dbSize: number, roomForKeys = 1000 + dbSize / MIN
     }
   }
   const contents = (): DatabaseContents | undefined =>
-    totals && end !== undefined ? summarizeTotals(totals, end === '1') : undefined
+    totals && isConsistent !== undefined ? summarizeTotals(totals, isConsistent) : undefined
   return { take, contents }
 }

@@ -1,3 +1,4 @@
+/** Decodes etcd's WAL and raft snapshot files, which consist of protocol buffers. */
 import type { DataIdentity } from '../../cluster/observed-host.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
 import { type RaftMembers, raftMembersOf } from '../../cluster/status/raft-members.js'
@@ -78,17 +79,19 @@ export interface SnapshotMembers {
 /**
  * Returns raft's members and the member list from `member/snap/TERM-INDEX.snap`; undefined if it is damaged.
  * The file holds a checksum and a raftpb.Snapshot (etcd server/etcdserver/api/snap/snappb). The member list
- * is a v2 store (server/etcdserver/api/membership/storev2.go).
+ * is a v2 store (server/etcdserver/api/membership/storev2.go). The field numbers are: in the file, 2 for the
+ * snapshot; in the snapshot, 1 for the store and 2 for the metadata; in the metadata, 1 for raft's
+ * configuration and 2 for the index.
  */
 export const membersInSnapshot = (file: Buffer): SnapshotMembers | undefined => {
   const snapshot = bytesField(file, 2)
   const state = bytesField(bytesField(snapshot, 2), 1)
   const raft = state && decodeProtobuf(state)
   const listed = membersInV2Store(bytesField(snapshot, 1))
-  if (raft === undefined || listed === undefined) return undefined
+  if (raft === undefined || listed.length === 0) return undefined
   const hexIds = (field: number): readonly string[] =>
     repeatedNumbers(raft, field).map((id) => id.toString(16))
-  return { raft: { voters: hexIds(1), learners: hexIds(2) }, listed }
+  return { raft: { voters: hexIds(1), learners: hexIds(2) }, listed: raftMembersOf(listed) }
 }
 
 /** Returns the index of the last log entry in a raft snapshot file, or undefined if the file is damaged. */
@@ -98,13 +101,8 @@ export const snapshotIndex = (file: Buffer): bigint | undefined => {
   return typeof index === 'bigint' ? index : undefined
 }
 
-const membersInV2Store = (store: Buffer | undefined): RaftMembers | undefined => {
-  const listed = rowsInV2Store(store)
-  return listed.length === 0 ? undefined : raftMembersOf(listed)
-}
-
 /** Returns the member list in the JSON of a v2 store, without names; empty if it is damaged. */
-const rowsInV2Store = (store: Buffer | undefined) => {
+const membersInV2Store = (store: Buffer | undefined) => {
   try {
     const root = asFields(parseExactJson(store?.toString() ?? '', 'raft snapshot'))['Root']
     const members = v2Children(v2Children(v2Children(root)['0'])['members'])
@@ -123,7 +121,7 @@ export type MemberPeerUrls = Pick<MemberListed, 'id' | 'peerUrls'>
 
 /** Returns the members' peer URLs in a raft snapshot file; none if it is missing or damaged. */
 export const peerUrlsInRaftSnapshot = (file: Buffer | undefined): readonly MemberPeerUrls[] =>
-  rowsInV2Store(bytesField(bytesField(file, 2), 1))
+  membersInV2Store(bytesField(bytesField(file, 2), 1))
 
 /** Returns the member and peer URLs in the JSON of a log entry that adds or moves one; none if damaged. */
 export const peerUrlsInLogEntry = (json: string): readonly MemberPeerUrls[] => {
@@ -224,7 +222,7 @@ const decodeRecord = (octets: Buffer): Omit<WalRecord, 'next'> | undefined => {
   return { kind, checksum: Number(checksum), data: Buffer.isBuffer(data) ? data : undefined }
 }
 
-/** The record type of a log's metadata (etcd server/storage/wal/walpb). */
+/** The record type of a WAL's metadata (etcd server/storage/wal/walpb). */
 const METADATA = 1n
 
 /**

@@ -1,7 +1,4 @@
-/**
- * Reads how systemd starts an adopted member, whose unit another tool wrote. etcd-deploy may have added a
- * drop-in to that unit.
- */
+/** Reads how systemd starts a member from another tool's unit, and etcd-deploy's ("our") drop-in if any. */
 import { flagsInConfig, isBooleanFlag } from '../settings/config-keys.js'
 import type { Variable } from '../settings/environment.js'
 import {
@@ -13,7 +10,7 @@ import {
 } from '../settings/settings.js'
 import { parseUnit, splitWords } from './parse-unit.js'
 
-/** The name of this action's drop-in in `NAME.service.d`. */
+/** The name of our drop-in in `NAME.service.d`. */
 export const DROP_IN = 'zz-etcd-deploy.conf'
 
 /** The name of the changed copy of a config file, next to the drop-in. systemd reads only `*.conf` there. */
@@ -67,10 +64,8 @@ const PRIORITY_COMMAND = /(?:^|\/)(?:nice|ionice|taskset|numactl|chrt)$/
 const SHELL = /^(?:\/\S*\/)?(?:ba|da)?sh$/
 const ETCD = /^(?:\/.*\/)?etcd(?:-?v?\d[\d.]*)?$/
 
-/**
- * Removes systemd's quotes and escapes from a word of a unit. Several words are joined with single spaces.
- */
-export const unquoteUnitWord = (written: string): string => splitWords(written).join(' ')
+/** Removes systemd's quotes and escapes from a word of a unit. Several words are joined with spaces. */
+export const unquoteUnitWord = (rawText: string): string => splitWords(rawText).join(' ')
 
 const serviceValues = ({ text }: TextFile, name: string): readonly string[] =>
   parseUnit(text).flatMap(({ section, key, value }) => (section === 'Service' && key === name ? [value] : []))
@@ -86,7 +81,7 @@ const BEFORE_COMMAND = new RegExp(
 /** Matches a word that means the same to a shell and to systemd. */
 const PORTABLE_WORD = /^(?:\$\w+|(?!\$)(?:\$\{\w+\}|[\w@%:/.,+=-]|"(?:\$\{\w+\}|[\w @%:/.,+=-])*")+)$/
 
-/** The end of a script that replaces the shell with the words that follow the script. */
+/** Runs the words after a script: `sh -c 'exec "$0" "$@"' etcd --name=a`. A unit writes `$` as `$$`. */
 const RUN_ARGUMENTS = '"$$0" "$$@"'
 
 /**
@@ -99,16 +94,16 @@ const splitShellCommand = ([shell = '', option, script = '', ...rest]: readonly 
   const text = unquoteUnitWord(script)
   const [before = '', assignments = ''] = BEFORE_COMMAND.exec(text) ?? []
   const command = text.slice(before.length)
-  const lead = [shell, option, `"${`${assignments}exec ${RUN_ARGUMENTS}`.replaceAll('"', '\\"')}"`]
-  if (command === RUN_ARGUMENTS) return { lead, words: rest }
+  const wrapper = [shell, option, `"${`${assignments}exec ${RUN_ARGUMENTS}`.replaceAll('"', '\\"')}"`]
+  if (command === RUN_ARGUMENTS) return { wrapper, words: rest }
   // A shell splits the value of `${NAME}` into words. systemd does that only for `$NAME`.
   const words = (command.match(WORD) ?? []).map((word) => word.replace(/^\$\{(\w+)\}$/, '$$$1'))
-  return rest.length === 0 && words.every((word) => PORTABLE_WORD.test(word)) ? { lead, words } : undefined
+  return rest.length === 0 && words.every((word) => PORTABLE_WORD.test(word)) ? { wrapper, words } : undefined
 }
 
 /** Checks whether the words before etcd only set its priority, or variables that are not its settings. */
-const isHarmlessWrapper = (written: readonly string[]): boolean => {
-  const [command, ...rest] = written.map(unquoteUnitWord)
+const isHarmlessWrapper = (rawWords: readonly string[]): boolean => {
+  const [command, ...rest] = rawWords.map(unquoteUnitWord)
   if (command === undefined || PRIORITY_COMMAND.test(command)) return true
   return /(?:^|\/)env$/.test(command) && rest.every((word) => /^(?!ETCD_)\w+=/.test(word))
 }
@@ -124,12 +119,12 @@ export const parseStartLine = (units: readonly TextFile[]): StartLine => {
   const line = (file && serviceValues(file, 'ExecStart').at(-1)) ?? ''
   const prefix = /^[-+!]*/.exec(line)?.[0] ?? ''
   const all: readonly string[] = line.slice(prefix.length).match(WORD) ?? []
-  const { lead: shell, words } = splitShellCommand(all) ?? { lead: [], words: all }
+  const { wrapper, words } = splitShellCommand(all) ?? { wrapper: [], words: all }
   const at = words.findIndex((word) => ETCD.test(unquoteUnitWord(word)))
   if (at < 0 || !isHarmlessWrapper(words.slice(0, at)))
     return { path, beforeProgram: '', program: '', args: [] }
-  const lead = prefix + [...shell, ...words.slice(0, at), ''].join(' ')
-  return { path, beforeProgram: lead, program: words[at] ?? '', args: groupArguments(words.slice(at + 1)) }
+  const beforeProgram = prefix + [...wrapper, ...words.slice(0, at), ''].join(' ')
+  return { path, beforeProgram, program: words[at] ?? '', args: groupArguments(words.slice(at + 1)) }
 }
 
 /**
@@ -139,14 +134,14 @@ export const parseStartLine = (units: readonly TextFile[]): StartLine => {
 const groupArguments = (words: readonly string[]): readonly Argument[] => {
   const args: Argument[] = []
   for (let at = 0; at < words.length; at++) {
-    const [written = '', next] = [words[at], words[at + 1]]
-    const [, name = '', value] = /^--?([a-z][\w-]*)(?:=([^]*))?$/.exec(unquoteUnitWord(written)) ?? []
-    if (name === '') args.push({ rawText: written, name, value: undefined })
-    else if (value !== undefined) args.push({ rawText: written, name, value: valueWithoutExpansion(value) })
+    const [rawText = '', next] = [words[at], words[at + 1]]
+    const [, name = '', value] = /^--?([a-z][\w-]*)(?:=([^]*))?$/.exec(unquoteUnitWord(rawText)) ?? []
+    if (name === '') args.push({ rawText, name, value: undefined })
+    else if (value !== undefined) args.push({ rawText, name, value: valueWithoutExpansion(value) })
     else if (next === undefined || isBooleanFlag(name) || /^--?[a-z]/.test(unquoteUnitWord(next))) {
-      args.push({ rawText: written, name, value: 'true' })
+      args.push({ rawText, name, value: 'true' })
     } else {
-      args.push({ rawText: `${written} ${next}`, name, value: valueWithoutExpansion(unquoteUnitWord(next)) })
+      args.push({ rawText: `${rawText} ${next}`, name, value: valueWithoutExpansion(unquoteUnitWord(next)) })
       at++
     }
   }
@@ -170,41 +165,41 @@ const firstNonFlagIndex = ({ args }: StartLine): number => {
 }
 
 /**
- * Returns the flags that an ExecStart= passes to etcd, in order. The values of its variables and specifiers
- * come from the command line of the running process, which may run with or without our drop-in.
+ * Returns the flags that an ExecStart= passes to etcd, in order. `line` may be a planned one. Its variables
+ * and specifiers are resolved by comparing the ExecStart= on disk with the command line of the running
+ * process, which may run with or without our drop-in.
  */
 export const execStartFlags = (start: StartConfig, line: StartLine): readonly Setting[] => {
   const processFlags = parseFlags(start.argv ?? [])
-  const currentLine = parseStartLine(start.units)
+  const lineOnDisk = parseStartLine(start.units)
   /**
-   * Splits the running process's values of a flag. `expanded` came from a word such as `$DAEMON_ARGS`.
-   * `unwritten` is the value of a flag that is in the unit, but has a variable or specifier in its value.
+   * Splits the running process's values of a flag. `fromExpansion` came from a word such as `$DAEMON_ARGS`.
+   * `substituted` is what the process got for an argument such as `--name=%H` or `--name=${NAME}`.
    */
   const valuesOf = (flag: string) => {
     const isThisFlag = ({ name }: Argument): boolean => name === flag
-    const unitArgs = currentLine.args.filter(isThisFlag)
+    const unitArgs = lineOnDisk.args.filter(isThisFlag)
     const values = [...(processFlags.get(`--${flag}`) ?? [])]
-    const expansionStart = currentLine.args.slice(0, firstNonFlagIndex(currentLine)).filter(isThisFlag).length
-    const expanded = values.splice(expansionStart, Math.max(values.length - unitArgs.length, 0))
-    return {
-      expanded,
-      unwritten: values[unitArgs.findLastIndex(({ value }) => value === undefined)] ?? values[0],
-    }
+    // Values that the unit does not account for stand where its first word such as `$DAEMON_ARGS` stands.
+    const countBefore = lineOnDisk.args.slice(0, firstNonFlagIndex(lineOnDisk)).filter(isThisFlag).length
+    const fromExpansion = values.splice(countBefore, Math.max(values.length - unitArgs.length, 0))
+    const substituted = values[unitArgs.findLastIndex(({ value }) => value === undefined)] ?? values[0]
+    return { fromExpansion, substituted }
   }
   const mayHaveExpansions = line.program === '' || line.args.some(({ name }) => name === '')
   const source = line.path
-  const expanded = [...processFlags.keys()]
+  const expandedFlags = [...processFlags.keys()]
     .filter((flag) => mayHaveExpansions && !isPositional(flag))
     .map((flag) => flag.slice(2))
     .flatMap((name) =>
-      valuesOf(name).expanded.map((value): Setting => ({ name, value, source, from: 'expansion' })),
+      valuesOf(name).fromExpansion.map((value): Setting => ({ name, value, source, from: 'expansion' })),
     )
   const toSettings = (args: readonly Argument[]) =>
     args
       .filter(({ name }) => name !== '')
-      .map(({ name, value = valuesOf(name).unwritten }): Setting => ({ name, value, source, from: 'flag' }))
+      .map(({ name, value = valuesOf(name).substituted }): Setting => ({ name, value, source, from: 'flag' }))
   const at = firstNonFlagIndex(line)
-  return [...toSettings(line.args.slice(0, at)), ...expanded, ...toSettings(line.args.slice(at))]
+  return [...toSettings(line.args.slice(0, at)), ...expandedFlags, ...toSettings(line.args.slice(at))]
 }
 
 /** The settings of a start by another tool's unit. The source of a flag is the file that has it. */
@@ -224,6 +219,7 @@ export const foreignSettings = (
 ): ForeignSettings => {
   const line = parseStartLine(units)
   const unset = units.filter(isOurOverrideFile).flatMap((file) => serviceValues(file, 'UnsetEnvironment'))
+  // There are at most two config files, the other tool's and our copy, so the file name tells them apart.
   const configAt = (path: string) =>
     configs.find((file) => isOurOverrideFile(file) === isOurOverrideFile({ path }))
   const settings = resolveSettings({

@@ -56,7 +56,7 @@ const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 export interface EtcdLocations {
   /** Empty for etcd's default, which is below its working directory. */
   readonly dataDir: string
-  /** Empty if the log is inside the data directory. */
+  /** Empty if the WAL is inside the data directory. */
   readonly walDir: string
   /** Advertised and listening peer URLs. Empty for etcd's defaults. */
   readonly peerUrls: readonly string[]
@@ -75,7 +75,7 @@ export const UNKNOWN_LOCATIONS: EtcdLocations = {
 
 /** Returns the settings of an etcd found on a host. Undefined if its unit starts no etcd member. */
 export const startSettings = memoizeByObject((start: EtcdStart): Settings | undefined => {
-  const { unitText, config, folder } = start
+  const { unitText, config, folder: workingDir } = start
   const command = unitText === undefined ? start.argv : etcdCommand(parseExecStart(unitText) ?? [])
   if (command === undefined) return undefined
   const values = new Map(Object.entries({ ...unitVariables(unitText ?? ''), ...start.variables }))
@@ -87,12 +87,12 @@ export const startSettings = memoizeByObject((start: EtcdStart): Settings | unde
     const configArgv = [argv[0] ?? '', `--config-file=${config.path}`]
     return resolveSettings({
       argv: configArgv,
-      workingDir: folder,
+      workingDir,
       readConfig: () => settingsInConfig(config),
     })
   }
   // If no config file could be read, flags and variables are at least a hint.
-  return resolveSettings({ argv, variables, workingDir: folder, ignoresUnreadConfig: true })
+  return resolveSettings({ argv, variables, workingDir, ignoresUnreadConfig: true })
 })
 
 /**
@@ -134,8 +134,8 @@ const unitVariables = (unitText: string): Readonly<Record<string, string>> =>
 
 /**
  * Derives the inputs `bin-dir`, `ca-dir`, `data-dir` and `wal-dir` from an etcd's settings. An input is
- * undefined if its path does not fit this action's layout, and an unset `wal-dir` is empty. `hasOurNames`
- * tells whether all TLS files are named as this action names them.
+ * undefined if its path does not fit etcd-deploy's layout, and an unset `wal-dir` is empty. `hasOurNames`
+ * tells whether all TLS files are named as etcd-deploy names them.
  */
 export const directoryInputs = ({ program, value }: Settings) => {
   const binDir = /^(\/.+)\/etcd$/.exec(program)?.[1]

@@ -1,3 +1,4 @@
+/** Parses and quotes the syntax of systemd's unit files. */
 const ESCAPES: Readonly<Record<string, string>> = {
   a: '\x07',
   b: '\b',
@@ -16,10 +17,7 @@ export interface UnitSetting {
   readonly value: string
 }
 
-/**
- * Returns the settings of a unit file in order (systemd.syntax(7)). Comments are skipped, also between
- * continued lines.
- */
+/** Returns a unit's settings in order (systemd.syntax(7)). Skips comments, also between continued lines. */
 export const parseUnit = (text: string): UnitSetting[] => {
   const settings: UnitSetting[] = []
   let section = ''

@@ -1,4 +1,8 @@
-/** Derives from a member's unit the inputs that render it: the reverse of unit.ts and flags.ts. */
+/**
+ * Derives from a member's unit the inputs that render it: the reverse of unit.ts and flags.ts. `listen=` and
+ * `peer=` are options of a member's line in the input `hosts`: the addresses that etcd binds, and a separate
+ * address for its peers.
+ */
 import { type Addressing, formatAddressOptions, urlHost, localAddress } from '../../cluster/addresses.js'
 import type { EtcdFlag, InheritedSettings } from '../../cluster/desired.js'
 import { bareHost, isIpAddress } from '../../cluster/member.js'
@@ -55,7 +59,6 @@ export const inputsFromUnit = (unitText: string, settings = settingsFromUnit(uni
     addressOptions,
     name: settings.get('name').value,
     address: client?.address,
-    /** The value of `--wal-dir`. */
     walDirValue: withoutTrailingSlashes(settings.value('wal-dir')),
     serviceUser: line('User') || 'root',
     clientPort: client?.port,
@@ -100,8 +103,8 @@ export const hasAddressesOf = (unitText: string, member: Addressing): boolean =>
 export type UnitInputs = ReturnType<typeof inputsFromUnit>
 
 /**
- * Derives from `--listen-metrics-urls` the loopback port for metrics, if any, and the input `metrics-urls`:
- * without this action's own leading URL, and with `{address}` for `host`, the member's address.
+ * Derives two inputs from `--listen-metrics-urls`. `metricsPort` is the port that answers on loopback, if any
+ * (the default port wins). `metricsUrls` has `{address}` in place of `host`, its address.
  */
 const metricsInputsFromSettings = (settings: Settings, host: string) => {
   const urls = settings.urls('listen-metrics-urls')
@@ -119,7 +122,7 @@ export const RESOURCE_SETTING =
   /^(?:Nice|Slice|TasksMax|LimitMEMLOCK|LimitNPROC|(?:CPU|IO|NUMA)\w+|Memory(?:Min|Low|High|Max|SwapMax))$/
 
 /**
- * Returns what a member keeps when this action's unit replaces another: the flags in `names`, resource
+ * Returns what a member keeps when etcd-deploy's unit replaces another: the flags in `names`, resource
  * settings such as `Nice=`, and its listen and client URLs as templates, except the local HTTP listener.
  */
 export const inheritFrom = (
@@ -159,8 +162,8 @@ export const inheritFrom = (
 }
 
 /**
- * Returns the flags, URLs and resource settings that a unit of this action has kept from another tool's unit.
- * A comment line in `unitText` names those flags. Undefined without that line.
+ * Returns the flags, URLs and resource settings that etcd-deploy's unit has inherited from another tool's
+ * unit. A comment line in `unitText` names those flags. Undefined without that line.
  */
 export const inheritedFromUnit = (unitText: string): InheritedSettings | undefined => {
   const names = unitText

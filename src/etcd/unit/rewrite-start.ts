@@ -1,4 +1,4 @@
-/** Edits the settings in an adopted member's unit and environment files, and keeps their original form. */
+/** Edits the settings in a unit or environment file that another tool wrote, and keeps their form. */
 import type { EtcdFlag, Layout } from '../../cluster/desired.js'
 import { isWithin, effectiveWalDir } from '../../cluster/paths.js'
 import { editConfigText } from '../settings/config-keys.js'
@@ -8,7 +8,10 @@ import { parseUnit } from './parse-unit.js'
 /** Checks whether a value needs no quoting in a unit, an environment file or a shell command inside them. */
 export const isPlainValue = (value: string): boolean => /^[\w@:/.,=+[\]-]*$/.test(value)
 
-/** Matches a value, with its opening quote as a group. A quote after an empty value closes an outer word. */
+/**
+ * Matches a quoted or bare value. Its opening quote is group 2 (`\2`) of the patterns below, which embed it.
+ * A quote before a blank opens no value: in `"ETCD_NAME=" "X=1"`, it ends the word around an empty value.
+ */
 const VALUE = String.raw`(?:(\\?["'])(?=\S)[^"']*?\2|[^\s"'\\]*(?:(?<=,)\\\n(?!-)[^\s"'\\]+)*)`
 
 /**
@@ -35,7 +38,7 @@ const variablePattern = (name: string): RegExp => {
  */
 export const replaceFlagValues = (text: string, flags: readonly EtcdFlag[]): string =>
   flags.reduce((changed, { name, value }) => {
-    const replace = (_: string, lead: string, quote = ''): string => `${lead}${quote}${value}${quote}`
+    const replace = (_: string, before: string, quote = ''): string => `${before}${quote}${value}${quote}`
     return changed.replace(flagPattern(name), replace).replace(variablePattern(name), replace)
   }, text)
 
@@ -49,16 +52,13 @@ export const withEtcdctlPair = (
 ): string =>
   text.replace(
     /^(ETCDCTL_(CERT|KEY)(?:_FILE)?=["']?)\/[^\s"']*/gm,
-    (_, lead: string, part: keyof typeof pair) => lead + pair[part],
+    (_, before: string, part: keyof typeof pair) => before + pair[part],
   )
 
 const variableAssignmentLines = (flags: readonly EtcdFlag[], prefix = ''): string =>
   flags.map(({ name, value }) => `${prefix}${variableForFlag(name)}=${value}\n`).join('')
 
-/**
- * Returns a unit with a further [Service] section that sets these flags as `ETCD_*` variables. Values are not
- * quoted.
- */
+/** Returns a unit with a further [Service] section that sets these flags as unquoted `ETCD_*` variables. */
 export const withVariables = (unitText: string, flags: readonly EtcdFlag[]): string =>
   flags.length === 0
     ? unitText
@@ -97,12 +97,12 @@ export const withoutDataPathChecks = (unitText: string, layout: DataPaths): stri
 const linesLiftingDataChecks = (unitText: string, layout: DataPaths): readonly string[] =>
   ['Assert', 'Condition'].flatMap((kind) => {
     const all = parseUnit(unitText).filter(({ section, key }) => section === 'Unit' && key.startsWith(kind))
-    const kept = all.filter(({ key, value }) => !requiresData(layout, key, value))
-    if (kept.length === all.length) return []
-    return ['[Unit]', `${kind}PathExists=`, ...kept.map(({ key, value }) => `${key}=${value}`)]
+    const retained = all.filter(({ key, value }) => !requiresData(layout, key, value))
+    if (retained.length === all.length) return []
+    return ['[Unit]', `${kind}PathExists=`, ...retained.map(({ key, value }) => `${key}=${value}`)]
   })
 
-/** The texts of the files at `firstStartPaths`. The settings may hold secrets. */
+/** The texts of two temporary files for a joining member's first start. `settings` may hold secrets. */
 export interface FirstStartFiles {
   readonly dropIn: string
   readonly settings: string
@@ -138,14 +138,17 @@ export const renderFirstStart = (
       settings: variableAssignmentLines(variables),
     }
   }
-  const changed = editConfigText(config.lines, flags)
-  if (changed === undefined || !isPlainValue(config.path)) return undefined
+  const { path, lines: configText } = config
+  const changed = editConfigText(configText, flags)
+  if (changed === undefined || !isPlainValue(path)) return undefined
   return {
-    // A mount keeps the command line as it is. systemd before 233 ignores it, and must not start etcd then.
+    // Mounting the changed file over the original keeps the command line as it is. systemd before 233 ignores
+    // the mount, so grep stops the start unless it sees our heading. `PermissionsStartOnly=no` makes grep run
+    // with the same mounts as etcd.
     dropIn: dropIn(
-      `BindReadOnlyPaths=${settingsPath}:${config.path}`,
+      `BindReadOnlyPaths=${settingsPath}:${path}`,
       'PermissionsStartOnly=no',
-      `ExecStartPre=/bin/grep -qxF "${JOIN_HEADING}" ${config.path}`,
+      `ExecStartPre=/bin/grep -qxF "${JOIN_HEADING}" ${path}`,
     ),
     settings: `${JOIN_HEADING}\n${changed}`,
   }

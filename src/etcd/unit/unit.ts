@@ -36,9 +36,9 @@ export const sandboxLines = ({ layout, etcd }: Desired): readonly string[] => {
   const paths = [layout.binDir, layout.caDir, layout.dataDir, layout.walDir].filter((path) => path !== '')
   const usesNoneOf = (...roots: string[]) =>
     !paths.some((path) => roots.some((root) => path === root || path.startsWith(`${root}/`)))
-  // etcd creates its first log next to the log's directory.
-  const log = (layout.isLogInWalDir && parentOf(layout.walDir)) || layout.walDir
-  const writable = [layout.dataDir, log].filter((path) => path !== '').map(quoteWord)
+  // etcd creates its first WAL in a sibling of the WAL directory, so it must be able to write the parent.
+  const walParent = (layout.isLogInWalDir && parentOf(layout.walDir)) || layout.walDir
+  const writable = [layout.dataDir, walParent].filter((path) => path !== '').map(quoteWord)
   // Only root may bind ports below 1024.
   const capability = Math.min(etcd.clientPort, etcd.peerPort) < 1024 ? 'CAP_NET_BIND_SERVICE' : ''
   return [
@@ -96,7 +96,7 @@ export const ADDRESSES_COMMENT = '# These addresses stay unless its line in host
 export const isOurUnit = (text: string): boolean => text.split('\n').includes(UNIT_HEADING)
 
 export interface UnitOptions extends FlagOptions {
-  /** The member has a log and must not start without it. False during a bootstrap, a join or a restore. */
+  /** The member has a WAL and must not start without it. False during a bootstrap, a join or a restore. */
   readonly requiresWal: boolean
 }
 

@@ -121,7 +121,10 @@ const persistNeedsCheckpoint: Combination = (context) => {
   )
 }
 
-/** SetFeatureGatesFromExperimentalFlags searches for a substring, after the flag has expanded its groups. */
+/**
+ * Checks whether etcd sees a gate in `--feature-gates`. SetFeatureGatesFromExperimentalFlags searches for a
+ * substring, and on a command line, `AllAlpha` and `AllBeta` have already been expanded to their gates.
+ */
 const mentionsGate = ({ get, isCommandLine }: StartContext, gate: string): boolean => {
   const gates = get(FEATURE_GATES_FLAG) ?? ''
   const group = gate === 'TxnModeWriteWithSharedBuffer' ? 'AllBeta' : 'AllAlpha'

@@ -93,7 +93,7 @@ export const CIPHER_SUITES: readonly string[] = [
 ]
 
 const checkCipherSuites: ValueCheck = (value, { isCommandLine }) => {
-  // The copy of a config file gets a list without the empty entries.
+  // etcd-deploy drops empty entries when it writes this list to a config file.
   const unknown = value
     .split(',')
     .find((suite) => !CIPHER_SUITES.includes(suite) && (isCommandLine || suite !== ''))

@@ -80,6 +80,7 @@ const findRejected = (
  * empty, returns those that are rejected by every release that has the flag.
  */
 export const rejectedArgs = (version: string, args: readonly EtcdFlag[]): readonly RejectedFlag[] => {
+  // A release newer than the generated table of etcd's flags may accept values that are unknown here.
   const scope = { allowsUnknownValues: isNewerThanTable(version), isCommandLine: false, isComplete: false }
   if (version !== '') return findRejected(args, { ...scope, version })
   const results = KNOWN_RELEASES.map((release) => ({

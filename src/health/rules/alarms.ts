@@ -7,7 +7,7 @@ import { clusterRule, unavailableIfNoneAnswers, type RuleInput } from '../rule.j
 import { unavailable, readingOf, type Reading } from '../reading.js'
 import { findUndersizedQuotas } from './database.js'
 
-const alarmsSignal = (input: RuleInput): Reading<readonly AlarmEntry[]> => {
+const alarmsReading = (input: RuleInput): Reading<readonly AlarmEntry[]> => {
   const { answers, metricsAnswers = [], state } = input
   if (answers?.alarms.ok) return answers.alarms
   if (metricsAnswers.some(({ check }) => check?.alarm !== undefined && check.error === ''))
@@ -22,7 +22,7 @@ export const NO_ALARM = clusterRule({
   kind: 'alarm',
   title: 'No alarm is raised',
   subject: 'alarms',
-  reading: alarmsSignal,
+  reading: alarmsReading,
   evaluate: (alarms, input) =>
     alarms.map((entry) => ({
       kind: 'alarm',
@@ -48,7 +48,7 @@ const smallQuotaAdvice = (input: RuleInput): Partial<HealthFinding> => {
   return {
     evidence: `the quota is ${small.map(({ name, quota }) => `${shortSize(quota)} on ${name}`).join(', ')}, but ${shortSize(largest)} on another member`,
     next: `give every member the same quota, which deletes nothing: stop the clients that write, run ${shell`etcdctl alarm disarm`} and deploy with --quota-backend-bytes=${largest} in etcd-args`,
-    nextRun: null,
+    nextRun: null, // The advice has manual steps, so no command is suggested.
     rootCauseOf: { kinds: ['free-pages'], members: [] },
   }
 }

@@ -12,20 +12,20 @@ export const CLOCKS_IN_SYNC = memberRule({
     const [reference] = members
       .map(({ name, reading }) => ({
         name,
-        signal: reading,
+        reading,
         votes: members.filter((other) => clocksAgree(reading, other.reading)).length,
       }))
       .toSorted(
-        (a, b) => b.votes - a.votes || Math.abs(a.signal.clockSkewMs) - Math.abs(b.signal.clockSkewMs),
+        (a, b) => b.votes - a.votes || Math.abs(a.reading.clockSkewMs) - Math.abs(b.reading.clockSkewMs),
       )
     if (reference === undefined) return []
     return members
-      .filter(({ reading }) => !clocksAgree(reading, reference.signal))
+      .filter(({ reading }) => !clocksAgree(reading, reference.reading))
       .map(({ name, reading }) => ({
         severity: 'warning',
         members: [name],
         cause: `the clock of ${name} is out of sync`,
-        evidence: `about ${describeSkew(reading.clockSkewMs - reference.signal.clockSkewMs)} that of ${reference.name}`,
+        evidence: `about ${describeSkew(reading.clockSkewMs - reference.reading.clockSkewMs)} that of ${reference.name}`,
         next: `synchronize the hosts' clocks with NTP; timedatectl on ${name} shows the current state`,
       }))
   },

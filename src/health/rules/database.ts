@@ -1,3 +1,4 @@
+/** The rules on the size of each member's database: room below its quota, and fragmentation. */
 import { MIN_DEFRAG_THRESHOLD, isNearQuota, shortSize } from '../../cluster/sizes.js'
 import { advisedRun } from '../../failure.js'
 import { combinedFinding } from '../metrics.js'
@@ -26,6 +27,7 @@ const databaseSizes = (member: CheckedMember, { members, answers }: RuleInput): 
   return readingOf({ dbSize, quota, freeBytes: dbSize - (dbSizeInUse || dbSize) })
 }
 
+/** Returns undefined, which omits the rule, if this kind of check reads neither metrics nor the quota. */
 const sizeAndQuota = (
   member: CheckedMember,
   input: RuleInput,
@@ -37,7 +39,7 @@ const sizeAndQuota = (
   return member.metrics?.ok === false ? member.metrics : undefined
 }
 
-/** Returns the members that are full only because their quota is below the largest one in the cluster. */
+/** Returns the cluster's `largest` quota, and the members that are full only because theirs is `small`. */
 export const findUndersizedQuotas = (input: RuleInput) => {
   const all = input.members.flatMap((member) => {
     const sizes = sizeAndQuota(member, input)

@@ -1,6 +1,6 @@
 /**
- * Reports outages that ended within the last hour. A downtime is a period in which one member did not serve,
- * and an outage is one without a quorum or leader. Other rules report those that are still going on.
+ * Reports outages that ended within the last hour. Other rules report those that are still going on. In a
+ * "downtime", one member did not serve. In an "outage", the cluster had no quorum or no leader.
  */
 import { lastFlag } from '../../cluster/desired.js'
 import { groupBy } from '../../cluster/group-by.js'
@@ -38,7 +38,7 @@ const DESCRIPTIONS: Readonly<Record<Downtime['reason'], string>> = {
   'no-leader': 'no leader',
   stop: 'stopped',
   crash: 'down after a crash',
-  unknown: 'starting',
+  unknown: 'starting', // The journal shows a start, but not why the member was down.
   reboot: 'rebooted',
   'power-loss': 'host down without a shutdown',
 }
@@ -52,7 +52,7 @@ const latestThree = (texts: readonly string[]): string =>
   `${texts.length > 3 ? `${texts.length - 3} earlier, then ` : ''}${texts.slice(-3).join(', ')}`
 
 const hasEnded = ({ to }: Span): boolean => to !== Infinity
-const isStop = ({ reason }: Downtime): boolean => reason !== 'no-leader'
+const isProcessDown = ({ reason }: Downtime): boolean => reason !== 'no-leader'
 
 /** journald drops lines under load, so a downtime without an end counts only if the member is still down. */
 const memberDowntimes = ({ journal, health }: CheckedMember): readonly Downtime[] =>
@@ -61,22 +61,23 @@ const memberDowntimes = ({ journal, health }: CheckedMember): readonly Downtime[
 /** Checks whether only etcd-deploy had members stopped during `span`, or up to one election before it. */
 const isCausedByDeploy = (span: Span, downtimes: readonly Downtime[]): boolean => {
   const stops = downtimes.filter(
-    (stop) => isStop(stop) && overlaps({ ...stop, to: stop.to + ELECTION_MS }, span),
+    (stop) => isProcessDown(stop) && overlaps({ ...stop, to: stop.to + ELECTION_MS }, span),
   )
   return stops.length > 0 && stops.every(({ isByDeploy }) => isByDeploy)
 }
 
 /** Returns the periods without a quorum or leader, except ordinary elections and etcd-deploy's restarts. */
 const clusterOutages = (members: readonly (readonly Downtime[])[]) => {
-  const stopOutages = timesWithoutQuorum(members.map((downtimes) => downtimes.filter(isStop)))
+  // An outage counts if it outlasted an election, or if most etcd processes were down during it.
+  const majorityDown = timesWithoutQuorum(members.map((downtimes) => downtimes.filter(isProcessDown)))
   const certainOutages = timesWithoutQuorum(members)
-    .filter((span) => span.to - span.from >= ELECTION_MS || stopOutages.some((one) => overlaps(one, span)))
+    .filter((span) => span.to - span.from >= ELECTION_MS || majorityDown.some((one) => overlaps(one, span)))
     .filter((span) => hasEnded(span) && !isCausedByDeploy(span, members.flat()))
   // The start of a power loss is not known exactly, so each outage also gets its earliest possible start.
-  const widestDowntimes = members.map((downtimes) =>
+  const longestPossible = members.map((downtimes) =>
     downtimes.map(({ from, to, earliest }) => ({ from: earliest ?? from, to })),
   )
-  return timesWithoutQuorum(widestDowntimes).flatMap((span) => {
+  return timesWithoutQuorum(longestPossible).flatMap((span) => {
     const first = certainOutages.find((one) => overlaps(one, span))
     return first && hasEnded(span) ? { from: first.from, to: span.to, earliest: span.from } : []
   })
@@ -89,18 +90,18 @@ const reportedDowntimes = (downtimes: readonly Downtime[], outages: readonly Spa
   const cleanStops = notByDeploy.filter(({ reason }) => reason === 'stop' || reason === 'reboot')
   return notByDeploy.filter((downtime) =>
     outages.some((outage) => overlaps(outage, downtime))
-      ? isStop(downtime)
+      ? isProcessDown(downtime)
       : downtime.to - downtime.from > TOLERATED_MS[downtime.reason] ||
         (cleanStops.length > 1 && cleanStops.includes(downtime)),
   )
 }
 
-/** Describes each alarm that is no longer raised. A starting member also replays old alarms from its log. */
+/** Describes each alarm that is no longer raised. A starting member also replays old alarms from its WAL. */
 const clearedAlarms = ({ members, state }: RuleInput): readonly string[] => {
   const events = members.flatMap((member) => {
     if (!member.journal?.ok) return []
     const { value } = member.journal
-    const stops = memberDowntimes(member).filter(isStop)
+    const stops = memberDowntimes(member).filter(isProcessDown)
     const isReplayed = (at: number): boolean => stops.some((stop) => overlaps(stop, { from: at, to: at }))
     return eventsSinceJoin(value).filter(({ alarm, at }) => alarm && at >= value.since && !isReplayed(at))
   })
@@ -153,7 +154,7 @@ const recentOutages = (input: RuleInput): readonly Omit<HealthFinding, 'kind'>[]
 }
 
 /** Returns why the journal may lack some of a member's leader changes and alarms. */
-const logGap = ({ journal, settings = [] }: CheckedMember): MissingReading | undefined => {
+const whyJournalIsIncomplete = ({ journal, settings = [] }: CheckedMember): MissingReading | undefined => {
   if (!journal?.ok) return undefined
   const { since, loggedSince } = journal.value
   const outputs = lastFlag(settings, 'log-outputs') || 'default'
@@ -179,8 +180,8 @@ export const NO_RECENT_OUTAGE: HealthRule = {
   ...JOURNAL_RULE,
   check: (input) => {
     const evaluation = JOURNAL_RULE.check(input)
-    const gaps = uncheckedMembers(SUBJECT, input.members, input.members.map(logGap))
-    return evaluation && { ...evaluation, uncheckedParts: [...evaluation.uncheckedParts, ...gaps] }
+    const incomplete = uncheckedMembers(SUBJECT, input.members, input.members.map(whyJournalIsIncomplete))
+    return evaluation && { ...evaluation, uncheckedParts: [...evaluation.uncheckedParts, ...incomplete] }
   },
 }
 

@@ -1,3 +1,4 @@
+/** The rule that the leader rarely changes, from the members' metrics and, if they were read, journals. */
 import { count } from '../../text.js'
 import { formatAge } from '../../time/format.js'
 import { slownessAdvice } from '../advice.js'
@@ -19,7 +20,21 @@ const LEADER_CHANGES = 'the leader changes, and writes wait during each election
 const LONGER_TIMEOUT = 'a longer --election-timeout in etcd-args outlasts short pauses'
 
 const AVERAGE_TITLE = 'On average since the members started, the leader rarely changes'
-const THREE_A_DAY_MS = 8 * 60 * MINUTE_MS
+/** Leader changes are frequent if they are, on average, at most this far apart. */
+const FREQUENT_INTERVAL_MS = 8 * 60 * MINUTE_MS
+
+/** Describes a member's leader changes if it saw some during the check, or sees them frequently. */
+const evidenceOfChanges = ({ reading: metrics }: MeasuredMember, isDiagnosis = false): string | false => {
+  const { window: duringCheck, sinceStart } = metrics.speed.leaderChanges
+  // A scheduled check may coincide with the one transfer of a rolling restart, so only `diagnose` reports it.
+  const isUnstable =
+    duringCheck >= (isDiagnosis ? 1 : 2) ||
+    (sinceStart >= 3 && occursAtLeastEvery(sinceStart, metrics, FREQUENT_INTERVAL_MS))
+  return (
+    isUnstable &&
+    `${count(sinceStart, 'change')} in the ${formatAge(metrics.speed.uptimeMs)} since its start${duringCheck > 0 ? `, ${duringCheck} of them just now` : ''}`
+  )
+}
 
 const METRICS_RULE = metricsRule({
   kind: 'leader-changes',
@@ -29,17 +44,7 @@ const METRICS_RULE = metricsRule({
   evaluate: (members, { isDiagnosis }) =>
     combinedFinding(
       members,
-      ({ reading }) => {
-        const { window, sinceStart } = reading.speed.leaderChanges
-        // A scheduled check may coincide with the one transfer of a rolling restart.
-        const isUnstable =
-          window >= (isDiagnosis ? 1 : 2) ||
-          (sinceStart >= 3 && occursAtLeastEvery(sinceStart, reading, THREE_A_DAY_MS))
-        return (
-          isUnstable &&
-          `${count(sinceStart, 'change')} in the ${formatAge(reading.speed.uptimeMs)} since its start${window > 0 ? `, ${window} of them just now` : ''}`
-        )
-      },
+      (member) => evidenceOfChanges(member, isDiagnosis),
       (names, affected) => ({
         severity: 'warning',
         ...(members.some((other) => affected.every((member) => isLeaderWithFewerChanges(other, member)))
@@ -49,7 +54,7 @@ const METRICS_RULE = metricsRule({
             }
           : {
               cause: LEADER_CHANGES,
-              ...slownessAdvice((clause) => `${TRANSFER_HINT}; for the others, ${clause}; ${LONGER_TIMEOUT}`),
+              ...slownessAdvice((advice) => `${TRANSFER_HINT}; for the others, ${advice}; ${LONGER_TIMEOUT}`),
             }),
       }),
     ),
@@ -67,7 +72,7 @@ export const STABLE_LEADER: HealthRule = {
       members: input.members.map(({ name }) => name),
       cause: LEADER_CHANGES,
       evidence,
-      ...slownessAdvice((clause) => `${clause}; ${LONGER_TIMEOUT}`),
+      ...slownessAdvice((advice) => `${advice}; ${LONGER_TIMEOUT}`),
     } as const
     return { findings: [finding], uncheckedParts: evaluation?.uncheckedParts ?? [] }
   },

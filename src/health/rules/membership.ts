@@ -1,3 +1,7 @@
+/**
+ * The rules on the member list. A rule's `reading` selects its input: `unavailable` reports the rule as not
+ * checked, and undefined omits it. A check has either etcdctl's `answers` or, without root, `metricsAnswers`.
+ */
 import { hasPeerUrl } from '../../cluster/member.js'
 import type { ClusterAnswers, Expectations, MemberListed } from '../../cluster/status/answers.js'
 import { OUTDATED_LIST_STEP } from '../../cluster/status/raft-members.js'
@@ -46,7 +50,7 @@ export const MEMBERSHIP = clusterRule({
           rootCauseOf: { kinds: ['down', 'failed-requests'], members: learners },
         }))
   },
-  uncheckedParts: ({ metricsAnswers }) => (metricsAnswers ? gapsAtMetricsPorts(metricsAnswers) : []),
+  uncheckedParts: ({ metricsAnswers }) => (metricsAnswers ? uncheckedAtMetricsPorts(metricsAnswers) : []),
 })
 
 /**
@@ -59,10 +63,10 @@ const mayHideLearner = ({ report }: MetricsAnswers): boolean =>
   !report.value.isLearner &&
   (parseVersion(report.value.version) === undefined || compareMinors(report.value.version, '3.6.0') < 0)
 
-const gapsAtMetricsPorts = (ports: readonly MetricsAnswers[]): readonly UncheckedPart[] =>
+const uncheckedAtMetricsPorts = (answers: readonly MetricsAnswers[]): readonly UncheckedPart[] =>
   [
     'the member list, and so a member that is down and is not in hosts',
-    ...(ports.some(mayHideLearner) ? ['whether a member is a learner, before etcd 3.6'] : []),
+    ...(answers.some(mayHideLearner) ? ['whether a member is a learner, before etcd 3.6'] : []),
   ].map((subject) => uncheckedPart({ kind: 'members', subject }, UNAVAILABLE_AT_METRICS_PORT))
 
 const RAFT = { kind: 'raft', subject: 'whether raft uses the listed members' } as const
@@ -73,26 +77,22 @@ export const RAFT_MEMBERS = clusterRule({
   title: 'Raft uses the listed members',
   reading: ({ raftMismatches, from }) => {
     if (raftMismatches) return readingOf(raftMismatches)
+    // A check as root on the hosts could read raft's members, so this run has not requested them.
     return from === 'hosts' ? undefined : unavailableWithoutRoot(from)
   },
-  evaluate: (atOdds) =>
-    atOdds.flatMap(({ member, works, says: description }): HealthFinding | [] => {
+  evaluate: (mismatches) =>
+    mismatches.flatMap(({ member, works: agreesWithList, says: description }): HealthFinding | [] => {
       const finding = { kind: 'raft', members: [member], ...memberCause(member, description) } as const
-      if (works === 'no') return { ...finding, severity: 'error', ...OUTDATED_LIST_STEP }
+      if (agreesWithList === 'no') return { ...finding, severity: 'error', ...OUTDATED_LIST_STEP }
       const next = 'to prevent that, run deploy before you restart it'
-      return works === 'until-restart'
+      return agreesWithList === 'until-restart'
         ? { ...finding, severity: 'warning', next, nextRun: advisedRun('deploy') }
         : []
     }),
-  uncheckedParts: (_, { membersWithUnreadRaft = [] }) =>
-    membersWithUnreadRaft.length === 0
-      ? []
-      : [
-          uncheckedPart(
-            RAFT,
-            unavailable(`the raft snapshot of ${membersWithUnreadRaft.join(', ')} could not be read`),
-          ),
-        ],
+  uncheckedParts: (_, { membersWithUnreadRaft: names = [] }) => {
+    const reason = `the raft snapshot of ${names.join(', ')} could not be read`
+    return names.length === 0 ? [] : [uncheckedPart(RAFT, unavailable(reason))]
+  },
 })
 
 type ExpectedMembers = NonNullable<Expectations['members']>

@@ -22,22 +22,22 @@ const slowApplies = ({ speed }: WindowedMetrics): ErrorRate => ({
   noun: 'requests',
   verb: 'took over 100 ms',
 })
-const failedProposals = (signal: WindowedMetrics): ErrorRate => ({
-  bad: signal.failedProposals,
-  all: signal.proposals,
+const failedProposals = (metrics: WindowedMetrics): ErrorRate => ({
+  bad: metrics.failedProposals,
+  all: metrics.proposals,
   noun: 'proposals',
   verb: 'failed',
 })
-const failedCalls = (signal: WindowedMetrics): ErrorRate => ({
-  bad: signal.failedCalls,
-  all: signal.calls,
+const failedCalls = (metrics: WindowedMetrics): ErrorRate => ({
+  bad: metrics.failedCalls,
+  all: metrics.calls,
   noun: 'requests',
   verb: 'ended with a server error',
 })
 
 const MIN_EVENTS = { window: 10, sinceStart: 100 } as const
 
-/** Requests also fail during a restart or an election, so `health` reports only those in the window. */
+/** Requests also fail during a restart or an election, so only `diagnose` reports past failures. */
 const rateEvidence = (
   { bad, all, noun, verb }: ErrorRate,
   { isDiagnosis }: RuleInput,
@@ -51,21 +51,21 @@ const rateEvidence = (
 }
 
 /** Checks whether slow or failed requests have been so frequent since the start that they may continue. */
-export const hasFrequentFailures = (signal: WindowedMetrics): boolean =>
-  [slowApplies(signal), failedProposals(signal), failedCalls(signal)].some(
+export const hasFrequentFailures = (metrics: WindowedMetrics): boolean =>
+  [slowApplies(metrics), failedProposals(metrics), failedCalls(metrics)].some(
     ({ bad, all }) =>
       bad.sinceStart >= Math.max(MIN_EVENTS.window, all.sinceStart / 1000) &&
-      occursAtLeastEvery(bad.sinceStart, signal, MINUTE_MS),
+      occursAtLeastEvery(bad.sinceStart, metrics, MINUTE_MS),
   )
 
 /** True if the window has slow requests, but too few to report. The slower they are, the fewer finish. */
-export const hasUnconfirmedSlowness = (signal: WindowedMetrics): boolean => {
-  const { bad, all } = slowApplies(signal)
+export const hasUnconfirmedSlowness = (metrics: WindowedMetrics): boolean => {
+  const { bad, all } = slowApplies(metrics)
   return bad.window >= Math.max(1, all.window / 100) && bad.window < MIN_EVENTS.window
 }
 
-const isBehindSlowLinks = (signal: WindowedMetrics): boolean =>
-  signal.knowsTimeouts && slowRoundTrips(signal).length >= Math.max(1, signal.speed.roundTrips.length)
+const isBehindSlowLinks = (metrics: WindowedMetrics): boolean =>
+  metrics.knowsTimeouts && slowRoundTrips(metrics).length >= Math.max(1, metrics.speed.roundTrips.length)
 
 export const FAST_REQUESTS: HealthRule = metricsRule({
   kind: 'slow-requests',

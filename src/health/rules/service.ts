@@ -42,7 +42,7 @@ export const SERVICE_RUNNING = memberRule({
   ],
 })
 
-/** An active unit without a process has started etcd through another program. */
+/** Warns of an etcd that runs outside its unit. If the unit is active, it may have started that process. */
 const outsideProcessWarnings = (
   member: string,
   { name, activeState, outsidePid }: ServiceReading,

@@ -1,5 +1,8 @@
-/** The rules that every endpoint serves requests, and that the member list and alarms can be read. */
-
+/**
+ * The rules that every endpoint serves requests, and that the member list and alarms can be read. A check has
+ * either `answers`, from etcdctl at the client ports, or `metricsAnswers`, from the metrics ports of a login
+ * without root. The finding kind `status` means that a member may be up, but its state could not be read.
+ */
 import {
   type ClusterAnswers,
   type EndpointAnswers,
@@ -39,8 +42,8 @@ export const SERVING = clusterRule({
       return clusterErrors('endpoints', ['there is no endpoint to check'], { next: 'set hosts or endpoints' })
     return members.flatMap(({ name, health }, index) =>
       (answers
-        ? answerProblems(answers.endpoints[index]!, state.alarms ?? [], doAllFailTls(answers))
-        : selfCheckProblems(health, metricsAnswers![index]!, metricsAnswers!)
+        ? answerProblems(answers.endpoints[index]!, state.alarms ?? [], failsTlsEverywhere(answers))
+        : metricsPortProblems(health, metricsAnswers![index]!, metricsAnswers!)
       ).map((problem) => withAdvice(problem, [name], input)),
     )
   },
@@ -101,7 +104,7 @@ const endpointCause = (endpoint: Pick<EndpointHealth, 'name' | 'endpoint'>, pred
   return { text, subject }
 }
 
-const selfCheckProblems = (
+const metricsPortProblems = (
   health: EndpointHealth,
   { report }: MetricsAnswers,
   all: readonly MetricsAnswers[],
@@ -120,8 +123,8 @@ const selfCheckProblems = (
   ]
 }
 
-const uncheckedAtMetricsPorts = (ports: readonly MetricsAnswers[]): readonly Unchecked[] => {
-  const withoutCheck = ports
+const uncheckedAtMetricsPorts = (answers: readonly MetricsAnswers[]): readonly Unchecked[] => {
+  const withoutCheck = answers
     .filter(({ report, check }) => report.ok && check === undefined)
     .map(({ name }) => name)
   const quorumText = `a read through ${withoutCheck.join(', ')}: before etcd 3.4.29 the metrics port only shows that there is a leader`
@@ -139,7 +142,7 @@ const uncheckedAtMetricsPorts = (ports: readonly MetricsAnswers[]): readonly Unc
 const answerProblems = (
   answers: EndpointAnswers,
   alarms: readonly AlarmEntry[],
-  isResetTlsError: boolean,
+  countResetAsTls: boolean,
 ): readonly HealthProblem[] => {
   const { health } = answers
   const status = answers.listInsteadOfStatus ?? answers.status
@@ -148,6 +151,7 @@ const answerProblems = (
     return [
       { kind: 'down', ...endpointCause(answers, `${SLOW_LOGIN}: ${endpointError}`), symptom: 'slow-login' },
     ]
+  // After its read, etcdctl lists the alarms, which goes through raft like a write.
   if (endpointError === ALARM_LIST_ERROR)
     return [
       {
@@ -158,25 +162,22 @@ const answerProblems = (
   if (endpointError !== '') {
     const cause = health.ok && health.value.cause !== '' ? ` (${health.value.cause})` : ''
     const message = `${endpointError}${cause}`
-    return alarms.length > 0 && endpointError.startsWith(ALARM_PREFIX)
-      ? []
-      : [
-          {
-            kind: problemKindOfError(message, 'down', isResetTlsError),
-            ...endpointCause(
-              answers,
-              `${isLockedOut(message) ? 'refuses the login' : 'is unhealthy'}: ${message}`,
-            ),
-            ...(health.ok && health.value.isHostUnreachable && { symptom: 'host-unreachable' }),
-          },
-        ]
+    if (alarms.length > 0 && endpointError.startsWith(ALARM_PREFIX)) return []
+    const predicate = isLockedOut(message) ? 'refuses the login' : 'is unhealthy'
+    return [
+      {
+        kind: problemKindOfError(message, 'down', countResetAsTls),
+        ...endpointCause(answers, `${predicate}: ${message}`),
+        ...(health.ok && health.value.isHostUnreachable && { symptom: 'host-unreachable' }),
+      },
+    ]
   }
   if (status.ok) return []
   const isSlow = isStatusLoginSlow(status.reason)
   const reason = isSlow ? `${SLOW_LOGIN}, so it ` : ''
   return [
     {
-      kind: problemKindOfError(status.reason, 'status', isResetTlsError),
+      kind: problemKindOfError(status.reason, 'status', countResetAsTls),
       ...endpointCause(answers, `${reason}did not return its status: ${status.reason}`),
       ...(isSlow && { symptom: 'slow-login' }),
     },
@@ -187,6 +188,7 @@ const answerProblems = (
 const isLoginSlow = ({ health, status }: EndpointAnswers): boolean => {
   if (!health.ok || health.value.error !== DEADLINE_EXCEEDED) return false
   const { failedAt, took } = health.value
+  // etcdctl starts its clock after the login, so it reports no duration (`took`) if the login timed out.
   return status.ok ? status.value.leader !== '' && took === '' : failedAt === 'login'
 }
 
@@ -205,22 +207,18 @@ const TLS_ERROR = /(?:tls|x509): /
 const CONNECTION_RESET = 'connection reset by peer'
 
 /** Checks for a TLS error at every endpoint, as a client certificate for the wrong cluster would cause. */
-const doAllFailTls = ({ endpoints }: ClusterAnswers): boolean =>
-  endpoints.every(
-    ({ health }) =>
-      problemKindOfError(
-        health.ok ? `${health.value.error} ${health.value.cause}` : health.reason,
-        'down',
-      ) === 'tls',
-  )
+const failsTlsEverywhere = ({ endpoints }: ClusterAnswers): boolean =>
+  endpoints
+    .map(({ health }) => (health.ok ? `${health.value.error} ${health.value.cause}` : health.reason))
+    .every((message) => problemKindOfError(message, 'down') === 'tls')
 
 export const problemKindOfError = (
   message: string,
   otherwise: HealthKind,
-  isResetTlsError = true,
+  countResetAsTls = true,
 ): HealthKind => {
   if (authenticationRefusal(message) !== undefined) return 'authentication'
-  return TLS_ERROR.test(message) || (isResetTlsError && message.includes(CONNECTION_RESET))
+  return TLS_ERROR.test(message) || (countResetAsTls && message.includes(CONNECTION_RESET))
     ? 'tls'
     : otherwise
 }

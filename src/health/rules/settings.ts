@@ -1,3 +1,4 @@
+/** The rules on risky settings, and on the client URLs that members advertise. */
 import { isLoopbackAddress } from '../../cluster/addresses.js'
 import { groupBy } from '../../cluster/group-by.js'
 import { bareHost, urlHostname } from '../../cluster/member.js'
@@ -23,7 +24,7 @@ export const SAFE_SETTINGS: HealthRule = memberRule({
   evaluate: sharedWarnings,
 })
 
-/** `SAFE_SETTINGS` reports the gap of a member whose settings are unknown. */
+/** Omits a member whose settings are unknown, because `SAFE_SETTINGS` reports it as not checked. */
 export const SETTING_ADVICE: HealthRule = memberRule({
   kind: 'settings',
   title: 'No setting weakens a member',

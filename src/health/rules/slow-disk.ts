@@ -1,3 +1,8 @@
+/**
+ * The rule on slow disks, from etcd's histograms of WAL fsyncs and database commits ("syncs"). Each figure
+ * exists for the `window` between the check's two readings of the metrics, and `sinceStart` of the member. A
+ * "stall" is a WAL fsync that took longer than the election timeout.
+ */
 import { ALARM_LIST_ERROR } from '../../cluster/status/answers.js'
 import { type Latency, RECOMMENDED_MS, SLOW_MS } from '../../cluster/status/diagnosis.js'
 import { deadLinks } from '../../cluster/status/peer-links.js'
@@ -36,25 +41,25 @@ export const FAST_DISKS: HealthRule = memberRule({
         )
       : metrics
   },
-  evaluate: (members, input) =>
-    // One error for the members that their disk has taken down, and one warning for the others.
-    [true, false].flatMap((isOutage) =>
+  evaluate: (members, input) => {
+    const isDownFromDisk = (member: MeasuredMember): boolean =>
+      member.health.down && (member.reading.syncStalls.window > 0 || isSyncHanging(member, input))
+    const findingsFor = (candidates: readonly MeasuredMember[]) =>
       combinedFinding(
-        members.filter(
-          (member) =>
-            isOutage ===
-            (member.health.down && (member.reading.syncStalls.window > 0 || isSyncHanging(member, input))),
-        ),
+        candidates,
         (member) => slowDiskEvidence(member, input),
         (names, slowMembers) => ({
-          ...(isOutage
-            ? ({ severity: 'error', rootCauseOf: OUTAGE_SYMPTOMS } as const)
-            : ({ severity: 'warning' } as const)),
           cause: `the disk of ${names} ${slowMembers.some((member) => isSyncHanging(member, input) || slowSyncsNow(member.reading)) ? 'is' : 'has been'} too slow`,
           next: slowDiskAdvice(slowMembers, members, input),
         }),
-      ),
-    ),
+      )
+    const errors = findingsFor(members.filter(isDownFromDisk))
+    const warnings = findingsFor(members.filter((member) => !isDownFromDisk(member)))
+    return [
+      ...errors.map((error) => ({ severity: 'error' as const, rootCauseOf: OUTAGE_SYMPTOMS, ...error })),
+      ...warnings.map((warning) => ({ severity: 'warning' as const, ...warning })),
+    ]
+  },
 })
 
 export const slowDiskEvidence = (member: MeasuredMember, input: RuleInput): string | undefined => {
@@ -65,13 +70,13 @@ export const slowDiskEvidence = (member: MeasuredMember, input: RuleInput): stri
 }
 
 /** Describes the slow syncs between the two readings (the window), or returns undefined if there are none. */
-export const slowSyncsNow = (signal: WindowedMetrics): string | undefined => {
-  if (signal.syncStalls.window > 0) return describeStalls(signal, 'window')
+export const slowSyncsNow = (metrics: WindowedMetrics): string | undefined => {
+  if (metrics.syncStalls.window > 0) return describeStalls(metrics, 'window')
   const type = SYNC_TYPES.find(
-    (candidate) => countHarmfulSyncs(signal.speed[candidate].window, candidate) > 0,
+    (candidate) => countHarmfulSyncs(metrics.speed[candidate].window, candidate) > 0,
   )
-  if (type) return describeSyncs(signal, type, 'window')
-  return hasSlowSyncsInWindow(signal) ? slowSyncsSinceStart(signal, false) : undefined
+  if (type) return describeSyncs(metrics, type, 'window')
+  return hasSlowSyncsInWindow(metrics) ? slowSyncsSinceStart(metrics, false) : undefined
 }
 
 export const hasSlowSyncsInWindow = ({ speed }: WindowedMetrics): boolean =>
@@ -108,25 +113,22 @@ const hasOtherCause = ({ name, reading }: MeasuredMember, { links = [] }: RuleIn
   deadLinks(links).some((link) => link.from === name || link.to.includes(name))
 
 /** Describes the slow syncs since etcd started. Unless `includeRare` is set, they have to be frequent. */
-export const slowSyncsSinceStart = (signal: WindowedMetrics, includeRare: boolean): string | undefined => {
-  const { speed, syncStalls } = signal
+export const slowSyncsSinceStart = (metrics: WindowedMetrics, includeRare: boolean): string | undefined => {
+  const { speed, syncStalls } = metrics
   const { sinceStart } = speed.logSyncs
   if (
     syncStalls.sinceStart >= sinceStart.samples / 100 &&
-    occursAtLeastEvery(syncStalls.sinceStart, signal, 15 * MINUTE_MS)
+    occursAtLeastEvery(syncStalls.sinceStart, metrics, 15 * MINUTE_MS)
   )
-    return describeStalls(signal, 'sinceStart')
+    return describeStalls(metrics, 'sinceStart')
+  const maxIntervalMs = includeRare ? Infinity : MINUTE_MS
   const type = SYNC_TYPES.find((candidate) =>
-    occursAtLeastEvery(
-      countHarmfulSyncs(speed[candidate].sinceStart, candidate),
-      signal,
-      includeRare ? Infinity : MINUTE_MS,
-    ),
+    occursAtLeastEvery(countHarmfulSyncs(speed[candidate].sinceStart, candidate), metrics, maxIntervalMs),
   )
-  return type && describeSyncs(signal, type, 'sinceStart')
+  return type && describeSyncs(metrics, type, 'sinceStart')
 }
 
-/** The median is the upper bound of a bucket, so only half of it is certain. */
+/** The median is the upper bound of a bucket. Buckets double in size, so only half of it is certain. */
 const hasSlowMedian = ({ medianMs = 0 }: Latency, type: SyncType): boolean => medianMs / 2 >= SLOW_MS[type]
 
 /** Fewer syncs fit into a window when they are slow, so either their count or their total time is enough. */

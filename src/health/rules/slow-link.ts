@@ -5,11 +5,11 @@ import { shortMs } from '../format.js'
 
 /** Returns a member's slow round trips, as measured by the kernel or else by the median of etcd's probes. */
 export const slowRoundTrips = (
-  signal: WindowedMetrics,
+  metrics: WindowedMetrics,
 ): readonly { readonly to: string; readonly ms: number }[] =>
-  signal.speed.roundTrips
+  metrics.speed.roundTrips
     .map(({ to, nowMs, sinceStart }) => ({ to, ms: nowMs ?? (sinceStart.medianMs ?? 0) / 2 }))
-    .filter(({ ms }) => ms > roundTripLimitMs(signal))
+    .filter(({ ms }) => ms > roundTripLimitMs(metrics))
 
 export const FAST_LINKS: HealthRule = memberRule({
   kind: 'slow-link',
@@ -24,10 +24,10 @@ export const FAST_LINKS: HealthRule = memberRule({
   },
   evaluate: (members) => {
     const links = members.flatMap(({ name, reading }) =>
-      slowRoundTrips(reading).map((trip) => ({ from: name, signal: reading, ...trip })),
+      slowRoundTrips(reading).map((trip) => ({ from: name, metrics: reading, ...trip })),
     )
     if (links.length === 0) return []
-    const { signal } = links[0]!
+    const { metrics } = links[0]!
     const linkEnds = [...new Set(links.flatMap(({ from, to }) => [from, to]))]
     const inAllLinks = linkEnds.filter((name) => links.every(({ from, to }) => from === name || to === name))
     // etcd wants a heartbeat of about one round trip, and accepts an election timeout of 50 s at most.
@@ -37,7 +37,7 @@ export const FAST_LINKS: HealthRule = memberRule({
         severity: 'warning',
         members: inAllLinks.length === 1 ? inAllLinks : linkEnds,
         cause: `the network ${inAllLinks.length === 1 ? `to ${inAllLinks[0]}` : `between ${linkEnds.join(', ')}`} is too slow for this cluster's timeouts`,
-        evidence: `a round trip takes ${links.map(({ from, to, ms }) => `${shortMs(ms)} from ${from} to ${to}`).join(', ')}; an election timeout of ${signal.electionMs} ms allows ${shortMs(roundTripLimitMs(signal))}`,
+        evidence: `a round trip takes ${links.map(({ from, to, ms }) => `${shortMs(ms)} from ${from} to ${to}`).join(', ')}; an election timeout of ${metrics.electionMs} ms allows ${shortMs(roundTripLimitMs(metrics))}`,
         next: `look for other traffic on that link; if it is the distance, deploy with the lines --heartbeat-interval=${heartbeatMs} and --election-timeout=${10 * heartbeatMs} in etcd-args`,
       },
     ]
