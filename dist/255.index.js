@@ -118,7 +118,7 @@ var cluster_version = __webpack_require__(98898);
 // __tests__/simulation.
 //
 // An observation is one query of all members. A gate is a health check that must pass before the engine
-// continues.
+// continues. A turn is one member's part of a rollout, including the user's hooks before and after it.
 const PASSED = { ok: true };
 const notYet = (reason) => ({ ok: false, reason, isPermanent: false });
 const describeFailedCheck = ({ member, reason }, currentMember) => (member === undefined || member === currentMember ? reason : `${member}: ${reason}`);
@@ -136,7 +136,7 @@ const voterNames = ({ members }) => members.filter(({ isVoter }) => isVoter).map
 const restartsMembers = ({ kind = 'roll' }) => ['roll', 'restart', 'reboot', 'move'].includes(kind);
 
 ;// CONCATENATED MODULE: ./src/engine/gates.ts
-// The health checks that gate a rollout: pure functions from a view of the cluster to a verdict.
+// The health checks that must pass before a rollout continues. They are pure functions of a cluster view.
 
 
 
@@ -145,11 +145,12 @@ const restartsMembers = ({ kind = 'roll' }) => ['roll', 'restart', 'reboot', 'mo
 
 
 const checkMember = (view, required) => {
-	const refusal = (condition, reason, final) => {
-		return { ok: false, reason, member: required.name, isPermanent: final, condition };
+	const waiting = (condition, reason) => {
+		return { ok: false, reason, member: required.name, isPermanent: false, condition };
 	};
-	const waiting = (condition, reason) => refusal(condition, reason, false);
-	const finalRefusal = (condition, reason) => refusal(condition, reason, true);
+	const failed = (condition, reason) => {
+		return { ...waiting(condition, reason), isPermanent: true };
+	};
 	const member = findMember(view, required.name);
 	if (!member || member.activeState === '')
 		return waiting('host answers', member?.reason || 'its host does not answer');
@@ -158,11 +159,11 @@ const checkMember = (view, required) => {
 	if (isOldProcess)
 		return waiting('restarted', 'its service has not been restarted yet');
 	if (activeState === 'failed')
-		return finalRefusal('service runs', `systemd reports ${activeState}/${subState}`);
+		return failed('service runs', `systemd reports ${activeState}/${subState}`);
 	if (subState.startsWith('auto-restart'))
-		return finalRefusal('service runs', `etcd exited; systemd reports ${activeState}/${subState}`);
+		return failed('service runs', `etcd exited; systemd reports ${activeState}/${subState}`);
 	if (required.process && (mainPid !== required.process.pid || restarts !== required.process.restarts)) {
-		return finalRefusal('same process', 'etcd has restarted since it was first seen healthy');
+		return failed('same process', 'etcd has restarted since it was first seen healthy');
 	}
 	if (activeState !== 'active')
 		return waiting('service runs', `systemd reports ${activeState}/${subState}`);
@@ -171,21 +172,21 @@ const checkMember = (view, required) => {
 	if (!status)
 		return waiting('answers', member.reason || 'etcd does not answer');
 	if (required.clusterId !== '' && status.clusterId !== required.clusterId) {
-		return finalRefusal('same cluster and id', `it is in ${(0,cluster_observed/* clusterNamed */.Q)(status.clusterId)}, expected ${(0,cluster_observed/* clusterNamed */.Q)(required.clusterId)}`);
+		return failed('same cluster and id', `it is in ${(0,cluster_observed/* clusterNamed */.Q)(status.clusterId)}, expected ${(0,cluster_observed/* clusterNamed */.Q)(required.clusterId)}`);
 	}
 	if (required.memberId !== undefined && status.memberId !== required.memberId) {
-		return finalRefusal('same cluster and id', `its member id is ${status.memberId}, it was ${required.memberId} before`);
+		return failed('same cluster and id', `its member id is ${status.memberId}, it was ${required.memberId} before`);
 	}
 	// Waiting helps: a member reports itself as a learner until it has applied its promotion. A voter never
 	// becomes a learner again.
 	if (status.isLearner)
 		return waiting('voter', 'it is a learner, not a voter');
 	if (required.version !== undefined && required.version !== '' && status.version !== required.version) {
-		return finalRefusal('version', `it serves version ${status.version}, expected ${required.version}`);
+		return failed('version', `it serves version ${status.version}, expected ${required.version}`);
 	}
 	const alarm = view.alarms?.find(({ memberId }) => memberId === status.memberId);
 	if (alarm)
-		return finalRefusal('no alarm', `it raised the alarm ${alarm.alarm}`);
+		return failed('no alarm', `it raised the alarm ${alarm.alarm}`);
 	if (status.leader === '')
 		return waiting('sees a leader', 'it sees no leader');
 	if (!member.ready)
@@ -199,10 +200,8 @@ const checkLinks = (view, required) => {
 	const responding = view.members.filter(({ name, status }) => status !== undefined && !required.except.includes(name));
 	for (const from of responding) {
 		for (const to of responding) {
-			if (from === to ||
-				(required.onlyMember !== undefined &&
-					required.onlyMember !== from.name &&
-					required.onlyMember !== to.name))
+			const isInScope = required.onlyMember === undefined || [from.name, to.name].includes(required.onlyMember);
+			if (from === to || !isInScope)
 				continue;
 			if (isLinked(from, to, required) || isMissingLinkExcused(from, to, responding, required))
 				continue;
@@ -264,12 +263,9 @@ const isQuorumLost = ({ memberList }, { task, except }) => {
 	const remaining = voters.filter((name) => !except.includes(name));
 	return memberList === undefined && remaining.length < (0,cluster_member/* quorumOf */.NI)(voters.length);
 };
-const finalRefusal = (reason, member) => ({
-	ok: false,
-	reason,
-	member,
-	isPermanent: true,
-});
+const failPermanently = (reason, member) => {
+	return { ok: false, reason, member, isPermanent: true };
+};
 const checkMemberList = ({ memberList }, { ids, task, changing, except }) => {
 	if (!memberList)
 		return notYet('no healthy member returned the member list');
@@ -279,38 +275,33 @@ const checkMemberList = ({ memberList }, { ids, task, changing, except }) => {
 	const isKnown = (name, id) => task.members.some((member) => member.name === name) && (ids.get(name) ?? id) === id;
 	for (const row of memberList) {
 		const { name, id, isLearner, peerUrls, clientUrls } = row;
-		if (changing.some(({ leavingId, joiningPeerUrl = '' }) => leavingId === id || (0,cluster_member/* hasPeerUrl */.Wc)({ peerUrls }, joiningPeerUrl)))
+		const isJoiningOrLeaving = changing.some(({ leavingId, joiningPeerUrl = '' }) => leavingId === id || (0,cluster_member/* hasPeerUrl */.Wc)({ peerUrls }, joiningPeerUrl));
+		if (isJoiningOrLeaving)
 			continue;
 		if (task.ignoredMemberIds?.includes(id) === true || except.some((excepted) => isUnnamed(excepted, row)))
 			continue;
 		if (name === '')
-			return finalRefusal(`the member ${id} at ${peerUrls.join(', ')} was added but has never started`);
+			return failPermanently(`the member ${id} at ${peerUrls.join(', ')} was added but has never started`);
 		if (isLearner)
-			return finalRefusal(`member ${name} is a learner, not a voter`);
+			return failPermanently(`member ${name} is a learner, not a voter`);
 		if (!isKnown(name, id))
-			return finalRefusal(`member ${name} (${id}) was not in the member list before this change`);
+			return failPermanently(`member ${name} (${id}) was not in the member list before this change`);
 		// A member publishes its client URLs once it is up (etcd server/etcdserver/server.go, publishV3). Members
 		// that lost their disks may have bootstrapped the cluster again, with the same IDs. A member with data
 		// from before that must not be started.
 		if (clientUrls.length === 0) {
-			return finalRefusal('it has never been up in the current cluster (no client URL in the member list), so its data is from before the cluster was re-created', name);
+			return failPermanently('it has never been up in the current cluster (no client URL in the member list), so its data is from before the cluster was re-created', name);
 		}
 	}
 	const missing = task.members.find(({ name, leavingId }) => leavingId === undefined && !memberList.some((row) => row.name === name || isUnnamed(name, row)));
-	return missing ? finalRefusal('it is no longer in the member list', missing.name) : PASSED;
+	return missing ? failPermanently('it is no longer in the member list', missing.name) : PASSED;
 };
 const checkEachMember = (view, { task, ids, upToDate, except, leaderIndex }) => {
-	for (const { name, version } of task.members) {
+	for (const { name, version: targetVersion } of task.members) {
 		if (except.includes(name))
 			continue;
-		const target = upToDate.includes(name) ? version : undefined;
-		const required = {
-			name,
-			clusterId: task.clusterId,
-			memberId: ids.get(name),
-			version: target,
-			leaderIndex,
-		};
+		const version = upToDate.includes(name) ? targetVersion : undefined;
+		const required = { name, clusterId: task.clusterId, memberId: ids.get(name), version, leaderIndex };
 		const verdict = checkMember(view, required);
 		if (!verdict.ok)
 			return verdict;
@@ -336,22 +327,22 @@ const checkAlarms = ({ alarms, members }) => {
 	if (!alarm)
 		return PASSED;
 	const alarmed = members.find(({ status }) => status?.memberId === alarm.memberId);
-	return finalRefusal(`the alarm ${alarm.alarm} is raised`, alarmed?.name);
+	return failPermanently(`the alarm ${alarm.alarm} is raised`, alarmed?.name);
 };
 const checkQuota = ({ members }, { task }) => {
 	for (const { name, status } of members) {
 		// The requested quota takes precedence: the rollout may be raising one that is nearly reached.
 		const quota = task.members.find((member) => member.name === name)?.quotaBytes ?? status?.dbSizeQuota;
 		if (status && quota !== undefined && quota > 0 && (0,cluster_sizes/* isNearQuota */.Bw)(status.dbSize, quota)) {
-			return finalRefusal(`its database holds ${(0,cluster_sizes/* shortSize */.Q$)(status.dbSize)}, 80 % or more of the quota of ${(0,cluster_sizes/* shortSize */.Q$)(quota)}`, name);
+			return failPermanently(`its database holds ${(0,cluster_sizes/* shortSize */.Q$)(status.dbSize)}, 80 % or more of the quota of ${(0,cluster_sizes/* shortSize */.Q$)(quota)}`, name);
 		}
 	}
 	return PASSED;
 };
 const checkNoRollbackTimer = ({ members }, { except }) => {
-	const armed = members.find((member) => member.hasRollbackTimer && !except.includes(member.name));
-	return armed
-		? finalRefusal('its host is about to roll it back automatically: the timer is armed', armed.name)
+	const withTimer = members.find((member) => member.hasRollbackTimer && !except.includes(member.name));
+	return withTimer
+		? failPermanently('its host is about to roll it back automatically: the timer is armed', withTimer.name)
 		: PASSED;
 };
 const checkClusterVersion = (view, { task, upToDate }) => {
@@ -452,7 +443,7 @@ class CrashWatch {
 
 ;// CONCATENATED MODULE: ./src/engine/state.ts
 // The state that all steps of a rollout share, and the helpers that read and update it: the choice of the
-// next member, cached observations, health checks and phases.
+// next member, cached observations, health checks, and phases (the named steps that progress reports show).
 
 
 
@@ -561,10 +552,10 @@ const observe = async (engine, queryHosts) => {
 	if (engine.cachedView && coversHosts(engine.cachedView, queryHosts))
 		return engine.cachedView;
 	const view = await engine.crashWatch.observe(engine.driver, queryHosts);
-	const index = engine.leaderIndex;
-	engine.leaderIndex = findLeader(view)?.status?.raftIndex ?? index;
+	const previousIndex = engine.leaderIndex;
+	engine.leaderIndex = findLeader(view)?.status?.raftIndex ?? previousIndex;
 	engine.listener.observed?.(view);
-	engine.cachedView = { view, leaderIndex: index, queryHosts };
+	engine.cachedView = { view, leaderIndex: previousIndex, queryHosts };
 	return engine.cachedView;
 };
 const CACHE_VALID_MS = 500;
@@ -580,7 +571,7 @@ const markConfirmedInCache = (engine, member) => {
 	if (!engine.cachedView)
 		return;
 	const { view } = engine.cachedView;
-	const members = view.members.map((seen) => seen.name === member ? { ...seen, hasRollbackTimer: false } : seen);
+	const members = view.members.map((each) => each.name === member ? { ...each, hasRollbackTimer: false } : each);
 	engine.cachedView = { ...engine.cachedView, view: { ...view, members } };
 };
 const coversHosts = ({ queryHosts: queried }, queryHosts) => queried === undefined || (queryHosts?.every((name) => queried.includes(name)) ?? false);
@@ -604,12 +595,12 @@ const memberRequirements = ({ task, ids }, member) => ({
 	memberId: ids.get(member),
 	version: task.members.find(({ name }) => name === member)?.version,
 });
-const clusterCheckExcept = (engine, except) => (view, index) => engine.rules.checkCluster(view, {
+const clusterCheckExcept = (engine, except) => (view, leaderIndex) => engine.rules.checkCluster(view, {
 	task: engine.task,
 	ids: engine.ids,
 	upToDate: upToDateMembers(engine),
 	except,
-	leaderIndex: index,
+	leaderIndex,
 });
 const preChangeCheck = (engine, member, unhealthy) => {
 	const isRepair = engine.task.members.some(({ name, wasDown }) => name === member && wasDown);
@@ -617,8 +608,8 @@ const preChangeCheck = (engine, member, unhealthy) => {
 };
 const steadyMemberCheck = (engine, required, unhealthy = []) => {
 	let process = unhealthy.includes(required.name) ? undefined : required.process;
-	return (view, index) => {
-		const verdict = engine.rules.checkMember(view, { ...required, process, leaderIndex: index });
+	return (view, leaderIndex) => {
+		const verdict = engine.rules.checkMember(view, { ...required, process, leaderIndex });
 		const current = findMember(view, required.name);
 		if (!verdict.ok || !current)
 			return verdict;
@@ -628,25 +619,15 @@ const steadyMemberCheck = (engine, required, unhealthy = []) => {
 };
 const checkMemberLinks = (engine, member, view) => {
 	const { task, ids } = engine;
-	const done = [...upToDateMembers(engine), member];
-	const verdict = checkLinks(view, {
-		members: task.members,
-		ids,
-		mustBeConnected: done,
-		except: [],
-		onlyMember: member,
-	});
+	const mustBeConnected = [...upToDateMembers(engine), member];
+	const required = { members: task.members, ids, mustBeConnected, except: [], onlyMember: member };
+	const verdict = checkLinks(view, required);
 	if (verdict.ok)
 		return verdict;
 	return { ...verdict, reason: describeFailedCheck(verdict, member), member, condition: 'links up' };
 };
-const unhealthyMembers = (engine, view, index) => engine.task.members.flatMap(({ name }) => {
-	const required = {
-		name,
-		clusterId: engine.task.clusterId,
-		memberId: engine.ids.get(name),
-		leaderIndex: index,
-	};
+const unhealthyMembers = (engine, view, leaderIndex) => engine.task.members.flatMap(({ name }) => {
+	const required = { name, clusterId: engine.task.clusterId, memberId: engine.ids.get(name), leaderIndex };
 	const verdict = engine.rules.checkMember(view, required);
 	return verdict.ok ? [] : [{ member: name, reason: verdict.reason }];
 });
@@ -685,6 +666,7 @@ const servingVoters = (engine, { members }) => {
 
 ;// CONCATENATED MODULE: ./src/engine/rollout-failure.ts
 // Builds the error of a rollout that stops early: what failed, the state of every member, and the next step.
+// A change is unconfirmed while a timer on the member's host may still roll it back.
 
 
 
@@ -787,6 +769,7 @@ class RolloutFailure extends src_failure/* Failure */.HR {
 		return new RolloutFailure((0,src_failure/* replaceFacts */.sQ)(this.facts, more), this.result, this.cancelled);
 	}
 }
+// `nextRun: {}` advises repeating this run with the same inputs, and `nextRun: null` advises no command.
 const FIX_AND_RESUME = { next: `fix this problem and ${src_failure/* RUN_AGAIN */.Bs}`, nextRun: {}, fixFirst: '' };
 const rolloutFailure = (engine, stop) => {
 	const { what, member, why, state, wasTouched = false, reverted = false, cancelled = false, cause } = stop;
@@ -914,10 +897,12 @@ const toEndpointAnswers = ({ name, ready, status, reason }) => {
 	return { endpoint, name, health, status: answerOr(status, reason) };
 };
 const evaluateSample = ({ member, view, readings }) => {
+	// A member that only its peers can reach gives no answers, which the rules would report as an error.
 	const queried = view.members.filter(({ isReachedOnlyByPeers }) => !isReachedOnlyByPeers);
 	const unanswered = 'no healthy member answered';
 	return (0,evaluate/* evaluateHealth */.IL)({
 		from: 'hosts',
+		// Any restart may be part of an upgrade, and the cluster version follows only some seconds later.
 		mayHaveChangedVersion: true,
 		// The engine checks identities itself, because it knows which of them the run changes.
 		expected: { members: undefined, maxLatencyMs: undefined, clusterId: '' },
@@ -934,8 +919,8 @@ const errorKeys = ({ kind, members }) => (members.length > 0 ? members : ['*']).
 const createBaseline = (sample) => {
 	const verdict = evaluateSample(sample);
 	const { clientPort } = sample.readings;
-	// A failed read is no evidence that an error existed, so it excuses none.
-	const unchecked = (verdict.unchecked ?? []).filter((gap) => !gap.isUnexpected).map(({ kind }) => kind);
+	// A rule that was skipped unexpectedly, because a read failed, excuses no later error.
+	const unchecked = (verdict.unchecked ?? []).filter((rule) => !rule.isUnexpected).map(({ kind }) => kind);
 	return {
 		knownErrors: [...errorFindings(verdict).flatMap(errorKeys), ...unchecked],
 		openEndpoints: clientPort?.ok && clientPort.value.isOpen
@@ -958,15 +943,10 @@ const compareClientPort = ({ openEndpoints: [oldAddress, ...oldListeners] }, { m
 	if (oldAddress === undefined || !clientPort?.ok || clientPort.value.isOpen)
 		return {};
 	const { address, evidence } = clientPort.value;
-	if (address !== oldAddress || oldListeners.some((listener) => !listeners.includes(listener)))
-		return {
-			unchecked: [
-				{
-					kind: 'client-port',
-					text: `its address or port was changed, and other hosts do not reach ${address}`,
-				},
-			],
-		};
+	if (address !== oldAddress || oldListeners.some((listener) => !listeners.includes(listener))) {
+		const text = `its address or port was changed, and other hosts do not reach ${address}`;
+		return { unchecked: [{ kind: 'client-port', text }] };
+	}
 	const cause = `other hosts could connect to its client port ${address} before, and now cannot`;
 	const next = (0,client_port/* openClientPortAdvice */.F)(address);
 	return {
@@ -990,6 +970,7 @@ const requireConnectedPeers = async (engine, member, others, deadline = Infinity
 // EXTERNAL MODULE: ./src/etcd/exit-reason.ts
 var exit_reason = __webpack_require__(6193);
 ;// CONCATENATED MODULE: ./src/engine/wait.ts
+// Polls the cluster until a health check passes, retries calls, and explains why a member is unhealthy.
 
 
 
@@ -1006,10 +987,10 @@ const isBasedOnStatus = ({ condition }) => !CONDITIONS_WITHOUT_STATUS.has(condit
 const withEarlierReason = (last, earlier) => earlier === undefined || isBasedOnStatus(last)
 	? last
 	: { ...last, reason: `${last.reason}; until then: ${describeFailedCheck(earlier, last.member)}` };
-const findSlowMember = (view, index, { member }) => {
+const findSlowMember = (view, leaderIndex, { member }) => {
 	if (member === undefined)
 		return undefined;
-	const health = checkMember(view, { name: member, clusterId: '', memberId: undefined, leaderIndex: index });
+	const health = checkMember(view, { name: member, clusterId: '', memberId: undefined, leaderIndex });
 	return !health.ok && (health.condition === 'ready' || health.condition === 'caught up') ? member : undefined;
 };
 const findStartingMember = (view, verdict) => {
@@ -1022,13 +1003,13 @@ const cancelDeadline = ({ cancelledAt, policy }, began = -Infinity) => cancelled
 	: Math.min(Math.max(began, cancelledAt) + policy.cancelGraceMs, cancelledAt + (policy.cancelDeadlineMs ?? Infinity));
 const waitFor = async (engine, check, { until, soakMs, queryHosts, onCancel = 'stop', onPass }) => {
 	const { driver, policy } = engine;
-	// Even without a soak, the two observations are one poll interval apart: a member that cannot dial a peer
-	// seems connected to it until its next dial fails.
-	const samples = soakMs === undefined ? 1 : 2;
+	// Even a `soakMs` of 0 needs two passes, one poll interval apart: a member that cannot dial a peer seems
+	// connected to it until its next dial fails.
+	const requiredPasses = soakMs === undefined ? 1 : 2;
 	let passes = 0;
 	let view;
 	let verdict = notYet('not checked yet');
-	let lastStatusRefusal;
+	let lastStatusFailure;
 	let passingSince;
 	let slowMember;
 	const began = driver.now();
@@ -1054,21 +1035,20 @@ const waitFor = async (engine, check, { until, soakMs, queryHosts, onCancel = 's
 		}
 		recordVerdict(engine, verdict);
 		if (verdict.ok) {
-			lastStatusRefusal = undefined;
+			lastStatusFailure = undefined;
 			if (passingSince === undefined)
 				onPass?.(started);
 			passingSince ??= started;
 			passes += 1;
-			// Only the time between the start of the first observation and the start of this one is known to be
-			// healthy.
-			if (passes >= samples && started - passingSince >= (soakMs ?? 0))
+			// The cluster is only known to be healthy from the start of the first pass to the start of this one.
+			if (passes >= requiredPasses && started - passingSince >= (soakMs ?? 0))
 				return { verdict, view, cancelled: false };
 		}
 		else {
 			passingSince = undefined;
 			passes = 0;
 			if (isBasedOnStatus(verdict))
-				lastStatusRefusal = verdict;
+				lastStatusFailure = verdict;
 			if (verdict.isPermanent)
 				return { verdict, view, cancelled: false };
 		}
@@ -1076,11 +1056,8 @@ const waitFor = async (engine, check, { until, soakMs, queryHosts, onCancel = 's
 			engine.slowMember ??= slowMember;
 			engine.startingMember ??= findStartingMember(view, verdict);
 			const unsteady = notYet('it was healthy, but not long enough before the deadline');
-			return {
-				verdict: verdict.ok ? unsteady : withEarlierReason(verdict, lastStatusRefusal),
-				view,
-				cancelled,
-			};
+			const timedOut = verdict.ok ? unsteady : withEarlierReason(verdict, lastStatusFailure);
+			return { verdict: timedOut, view, cancelled };
 		}
 		await driver.sleep(policy.pollMs, engine.signal.aborted ? undefined : engine.signal);
 	}
@@ -1118,8 +1095,9 @@ const whyUnhealthy = async ({ driver }, member, reason, view) => {
 
 ;// CONCATENATED MODULE: ./src/engine/turn-marker.ts
 // Records a member's turn (its part of a rollout) in a marker file, so that the next run can finish it. The
-// installed files do not show whether the soak and `after-member` have followed the change. With that hook,
-// the marker exists for the whole turn. Without it, the marker is written only if a soak would be lost.
+// installed files do not show whether the change was followed by the soak (a time for which the member must
+// stay healthy) and the user's `after-member` hook. With that hook, the marker exists for the whole turn.
+// Without it, the marker is written only if a soak would be lost.
 
 
 
@@ -1193,7 +1171,7 @@ const soakMember = async (engine, member, { check, busyMs = 0, soakMs = engine.p
 // Every change of a member is either confirmed or rolled back. Before a member is stopped, its host saves the
 // old files and starts a systemd timer that restores them. Confirming stops the timer. The timer, the
 // engine's own rollback and the next boot all run the same script, which retries until it succeeds and never
-// touches data.
+// touches data. A change is confirmed after its soak, a time for which the member must stay healthy.
 
 
 
@@ -1207,14 +1185,14 @@ const soakMember = async (engine, member, { check, busyMs = 0, soakMs = engine.p
 
 const sendConfirmation = async (engine, { member, rollbackAt }, { journalEntry, isSoaked = false } = {}) => {
 	const { driver } = engine;
-	const turn = isSoaked ? undefined : pendingSoakMarker(engine, member);
+	const marker = isSoaked ? undefined : pendingSoakMarker(engine, member);
 	const began = driver.now();
-	const outcome = await retry(engine, () => driver.confirmChange(member, journalEntry, turn), {
+	const outcome = await retry(engine, () => driver.confirmChange(member, journalEntry, marker), {
 		shouldStop: () => driver.now() > Math.min(rollbackAt, cancelDeadline(engine, began)),
 		onRetry: (error) => driver.say(`${member}: the confirmation may not have arrived, sending it again: ${(0,src_failure/* errorSentence */.O8)(error)}`),
 	}).catch(() => 'unknown');
-	if (turn && outcome === 'confirmed')
-		driver.turnMarkers.rememberSaved(turn);
+	if (marker && outcome === 'confirmed')
+		driver.turnMarkers.rememberSaved(marker);
 	return outcome;
 };
 const ATTEMPTS = 3;
@@ -1225,26 +1203,19 @@ const rollBackAndExplain = async (engine, pending, { what, why: reason, blamedMe
 	const cancelled = engine.cancelledAt !== undefined;
 	const isUnreachable = view !== undefined && isHostUnreachable(view, member);
 	// A cancelled run has no time to read the journal, and before the restart there is nothing new in it.
-	const skipJournal = wasRestarted && !cancelled && !isUnreachable && reason !== undefined;
-	const why = skipJournal ? await whyUnhealthy(engine, member, reason, view) : reason;
-	const stop = {
-		what,
-		why,
-		blamedMember,
-		cause,
-		member,
-		wasTouched: true,
-		skipJournal,
-		cancelled: cancelled && reason === undefined,
-	};
+	const readsJournal = wasRestarted && !cancelled && !isUnreachable && reason !== undefined;
+	const why = readsJournal ? await whyUnhealthy(engine, member, reason, view) : reason;
+	const facts = { what, why, blamedMember, cause, member, wasTouched: true };
+	// `whyUnhealthy` has logged the journal, so the failure need not show it again.
+	const stop = { ...facts, skipJournal: readsJournal, cancelled: cancelled && reason === undefined };
 	if (isPastPointOfNoReturn(engine, pending, view)) {
-		const kept = (await sendConfirmation(engine, pending)) === 'confirmed';
+		const isConfirmed = (await sendConfirmation(engine, pending)) === 'confirmed';
 		return rolloutFailure(engine, {
 			...stop,
-			state: `it was not rolled back because the cluster has moved to ${view?.clusterVersion} and rejects the previous version${kept ? '' : '; the rollback timer on its host could not be stopped and may still roll it back'}`,
+			state: `it was not rolled back because the cluster has moved to ${view?.clusterVersion} and rejects the previous version${isConfirmed ? '' : '; the rollback timer on its host could not be stopped and may still roll it back'}`,
 		});
 	}
-	// Once the timer is armed, a rollback restarts any new process, whether this run or systemd started it.
+	// Once the timer runs, a rollback restarts any new process, whether this run or systemd started it.
 	const mayRestart = wasRestarted || pending.pid !== undefined;
 	const obstacle = mayRestart ? await findRollbackObstacle(engine, pending) : undefined;
 	if (obstacle?.isUnreachable)
@@ -1253,11 +1224,11 @@ const rollBackAndExplain = async (engine, pending, { what, why: reason, blamedMe
 			state: `its host does not answer; ${describeTimer(engine, pending)}`,
 		});
 	if (obstacle) {
-		const kept = (await sendConfirmation(engine, pending)) === 'confirmed';
+		const isConfirmed = (await sendConfirmation(engine, pending)) === 'confirmed';
 		return rolloutFailure(engine, {
 			...stop,
 			blamedMember: obstacle.member,
-			state: `it is running and was not rolled back, because that would take a second member down while another one is unhealthy (${obstacle.reason})${kept ? '' : '; the rollback timer on its host could not be stopped and may still roll it back'}`,
+			state: `it is running and was not rolled back, because that would take a second member down while another one is unhealthy (${obstacle.reason})${isConfirmed ? '' : '; the rollback timer on its host could not be stopped and may still roll it back'}`,
 		});
 	}
 	enterPhase(engine, member, 'revert');
@@ -1275,10 +1246,10 @@ const rollBackAndExplain = async (engine, pending, { what, why: reason, blamedMe
 };
 const describeTimer = ({ driver }, { rollbackAt }) => `its host rolls it back automatically within ${(0,format/* formatDuration */.a3)(Math.max(0, rollbackAt - driver.now()))}`;
 const findRollbackObstacle = async (engine, { member, rollbackAt, pid }) => {
-	const check = (view, index) => {
+	const check = (view, leaderIndex) => {
 		if (pid && pid === findMember(view, member)?.mainPid)
 			return PASSED;
-		const unhealthy = unhealthyMembers(engine, view, index);
+		const unhealthy = unhealthyMembers(engine, view, leaderIndex);
 		const other = unhealthy.find((each) => each.member !== member);
 		const isUnhealthy = unhealthy.some((each) => each.member === member) && !isHostUnreachable(view, member);
 		return other === undefined || isUnhealthy ? PASSED : { ok: false, ...other, isPermanent: false };
@@ -1319,7 +1290,10 @@ const isPastPointOfNoReturn = (engine, { member, version }, view) => {
 	const targetMinor = (0,cluster_version/* minorOf */.Hs)(targetVersion(engine, member));
 	return (0,cluster_version/* minorOf */.Hs)(version) !== targetMinor && (0,cluster_version/* minorOf */.Hs)(view?.clusterVersion ?? '') === targetMinor;
 };
-const STILL_UNCONFIRMED = 'an earlier run left it unconfirmed, and this run could not confirm it either';
+const STILL_UNCONFIRMED = {
+	what: 'an earlier run left it unconfirmed, and this run could not confirm it either',
+	wasTouched: true,
+};
 const resolveUnconfirmedMembers = async (engine, afterwards) => {
 	const { driver, policy } = engine;
 	const until = driver.now() + policy.timeoutMs;
@@ -1332,7 +1306,7 @@ const resolveUnconfirmedMembers = async (engine, afterwards) => {
 	}
 	for (const memberView of view?.members ?? []) {
 		const { name, hasRollbackTimer } = memberView;
-		// The timer may have fired since the task was built. The host reports that when it is disarmed.
+		// The timer may have fired since the task was built. The host reports that at the confirmation.
 		const unconfirmed = engine.task.members.some((member) => member.name === name && member.unconfirmed);
 		if (!hasRollbackTimer && !unconfirmed)
 			continue;
@@ -1340,9 +1314,9 @@ const resolveUnconfirmedMembers = async (engine, afterwards) => {
 			throw cancelledBefore(engine, `an earlier run's change of ${name} was confirmed or rolled back`);
 		enterPhase(engine, name, 'earlier run');
 		driver.say(`${name} was left unconfirmed by an earlier run`);
-		// The timer's real deadline is unknown here. The host's response to `disarm` decides.
+		// The timer's real deadline is unknown here. The host's response to the confirmation decides.
 		const rollbackAt = driver.now() + policy.timeoutMs + policy.soakMs;
-		const pending = { member: name, version: undefined, rollbackAt: rollbackAt };
+		const pending = { member: name, version: undefined, rollbackAt };
 		if (!upToDateMembers(engine).includes(name)) {
 			await rollBackWhenSafe(engine, pending);
 			continue;
@@ -1354,13 +1328,7 @@ const resolveUnconfirmedMembers = async (engine, afterwards) => {
 			? 'its host has rolled it back since'
 			: 'it was rolled back because its process is older than the change, so the change cannot be checked';
 		if (afterwards === 'continue')
-			throw rolloutFailure(engine, {
-				what: STILL_UNCONFIRMED,
-				why,
-				member: name,
-				wasTouched: true,
-				reverted: true,
-			});
+			throw rolloutFailure(engine, { ...STILL_UNCONFIRMED, why, member: name, reverted: true });
 		if (outcome === 'reverted')
 			await recordRollback(engine, pending);
 		else
@@ -1368,7 +1336,7 @@ const resolveUnconfirmedMembers = async (engine, afterwards) => {
 	}
 };
 const checkHostsRespond = ({ members }) => {
-	const unreachable = members.find(({ activeState }) => activeState === '');
+	const unreachable = members.find(({ activeState }) => activeState === ''); // No state means no response.
 	if (!unreachable)
 		return PASSED;
 	const { name, reason } = unreachable;
@@ -1380,23 +1348,17 @@ const resolveEarlierChange = async (engine, pending, { mainPid, subState }) => {
 	// Without this answer, the health of an old process could confirm a certificate that it has never used.
 	const change = await callWithRetries(engine, async () => driver.inspectUnconfirmed?.(member)).catch((cause) => {
 		const state = 'its host rolls it back automatically when its timer fires';
-		throw rolloutFailure(engine, {
-			what: STILL_UNCONFIRMED,
-			why: (0,src_failure/* errorClause */.Y7)(cause),
-			member,
-			wasTouched: true,
-			state,
-			cause,
-		});
+		throw rolloutFailure(engine, { ...STILL_UNCONFIRMED, why: (0,src_failure/* errorClause */.Y7)(cause), member, state, cause });
 	});
-	const startedWithoutQuorum = change === 'started' && task.clusterId === '';
+	const hadQuorum = task.clusterId !== '';
+	const startedWithoutQuorum = change === 'started' && !hadQuorum;
 	const isRunning = mainPid !== 0 && !subState.startsWith('auto-restart');
 	if (startedWithoutQuorum && isRunning)
 		return confirmEarlierChange(engine, pending);
 	if (!startedWithoutQuorum && change !== 'same-process')
 		return soakAndConfirm(engine, pending);
 	await rollBackEarlierChange(engine, member);
-	return 'taken back';
+	return 'unverifiable';
 };
 const soakAndConfirm = async (engine, pending) => {
 	const { driver, policy } = engine;
@@ -1435,7 +1397,7 @@ const confirmEarlierChange = async (engine, pending, journalEntry) => {
 	if (outcome !== 'unknown')
 		return outcome;
 	const why = 'its host did not answer';
-	throw rolloutFailure(engine, { what: STILL_UNCONFIRMED, why, member: pending.member, wasTouched: true });
+	throw rolloutFailure(engine, { ...STILL_UNCONFIRMED, why, member: pending.member });
 };
 const rollBackWhenSafe = async (engine, pending) => {
 	const { driver, policy } = engine;
@@ -1443,9 +1405,9 @@ const rollBackWhenSafe = async (engine, pending) => {
 	const until = driver.now() + policy.timeoutMs;
 	const checkOthers = clusterCheckExcept(engine, [member]);
 	// A member in a crash loop may serve again at any time, so this is decided at every observation.
-	const check = (view, index) => !isHostUnreachable(view, member) && findMember(view, member)?.status === undefined
+	const check = (view, leaderIndex) => !isHostUnreachable(view, member) && findMember(view, member)?.status === undefined
 		? PASSED
-		: checkOthers(view, index);
+		: checkOthers(view, leaderIndex);
 	const { verdict, cancelled } = await waitFor(engine, check, { until });
 	if (cancelled)
 		throw cancelledBefore(engine, `an earlier run's change of ${member} was rolled back`);
@@ -1482,6 +1444,9 @@ const recordCertificateRollback = async (engine, member) => {
 // Stops a rolling operation at the first member that is less healthy after its restart than before. The
 // member's health before the restart is its baseline, which stays in a marker file on its host until the
 // member passes. Otherwise each rerun would accept the damage as normal, and repeat it on one more host.
+//
+// A turn is one member's part of the operation, and ends with the user's `after-member` hook. A repair is a
+// turn that begins while members are unhealthy.
 
 
 
@@ -1498,90 +1463,90 @@ const sampleHostBeforeRestart = async (engine, member) => {
 	if (!hasRegressionGate(engine))
 		return undefined;
 	enterPhase(engine, member, 'gate');
-	return readGateSignals(engine, member);
+	return sampleHost(engine, member);
 };
-const readGateSignals = (engine, member) => callKeepingCachedView(engine, async () => {
-	const reading = await engine.driver.health.read(member);
+const sampleHost = (engine, member) => callKeepingCachedView(engine, async () => {
+	const sample = await engine.driver.health.read(member);
 	// One lost response must not disable the comparison.
-	const isIncomplete = [reading.readings.clientPort, reading.readings.host].some((answer) => answer?.ok === false);
-	return isIncomplete && !engine.signal.aborted ? engine.driver.health.read(member) : reading;
+	const isIncomplete = sample.readings.clientPort?.ok === false || sample.readings.host?.ok === false;
+	return isIncomplete && !engine.signal.aborted ? engine.driver.health.read(member) : sample;
 });
 const recordBaseline = async (engine, member, view, host) => {
 	const sample = { ...host, member, view };
 	const earlier = engine.savedBaselines.get(member);
-	const watch = { member, baseline: earlier ?? createBaseline(sample), unchecked: uncheckedRules(sample) };
-	engine.baselineCheck = watch;
+	const check = { member, baseline: earlier ?? createBaseline(sample), unchecked: uncheckedRules(sample) };
+	engine.baselineCheck = check;
 	// Without a rollback, the baseline must also survive if this run is killed or stops at another gate.
 	const isIrreversible = engine.task.kind === 'restart' || engine.task.kind === 'reboot';
-	// During a repair the marker files have not been loaded, and an existing one must not be overwritten.
+	// Earlier runs' marker files are loaded only once all members serve, and must not be overwritten before.
 	if (isIrreversible && engine.hasLoadedBaselines)
-		await persistBaseline(engine, watch);
+		await persistBaseline(engine, check);
 };
 const rollBackIfRegressed = async (engine, pending) => {
-	const { baselineCheck: watch, driver, policy } = engine;
-	if (!watch)
+	const { baselineCheck: check, driver, policy } = engine;
+	if (!check)
 		return;
-	const isAboutMember = concernsMember(watch.member);
+	const isAboutMember = concernsMember(check.member);
 	const until = Math.min(driver.now() + policy.timeoutMs, pending.rollbackAt - ROLLBACK_MARGIN_MS);
-	const regressions = await waitForBaseline(engine, watch, isAboutMember, until);
+	const regressions = await waitForRecovery(engine, check, isAboutMember, until);
 	// A member without data files would not survive a rollback's restart. The run stops at the end of its turn.
 	if (regressions.length === 0 || regressions.some(({ kind }) => kind === 'data-missing'))
 		return;
-	await persistBaseline(engine, watch);
-	const { what, why, kinds, next, nextRun } = regressionFacts(engine, watch, regressions);
+	await persistBaseline(engine, check);
+	const { what, why, kinds, next, nextRun } = regressionFacts(engine, check, regressions);
 	const failure = await rollBackAndExplain(engine, pending, { what, why });
 	if (engine.signal.aborted || failure.result.reverted === undefined)
 		throw failure.withFacts({ kinds, next, nextRun });
-	if (remainingRegressions(regressions, await compareHealthNow(engine, watch), isAboutMember).length > 0)
+	if (remainingRegressions(regressions, await compareHealthNow(engine, check), isAboutMember).length > 0)
 		throw failure.withFacts({ kinds, next, nextRun, why: `${why}; the rollback did not fix that` });
-	await dropBaseline(engine, watch.member);
+	await dropBaseline(engine, check.member);
 	throw failure.withFacts({
 		kinds,
 		...thenRunAgain({ next: 'the rollback fixed the problem, so correct the change that caused it' }),
 	});
 };
 const requireNoRegression = async (engine, unhealthy) => {
-	const { baselineCheck: watch } = engine;
-	if (!watch)
+	const check = engine.baselineCheck;
+	if (!check)
 		return;
 	// During a repair, errors of the other members only become visible as the quorum returns.
-	const isRelevant = unhealthy.length > 0 ? concernsMember(watch.member) : () => true;
-	await requireBaseline(engine, watch, exceptPortIfHookFollows(engine, isRelevant));
+	const isRelevant = unhealthy.length > 0 ? concernsMember(check.member) : () => true;
+	await requireRecovery(engine, check, exceptPortIfHookFollows(engine, isRelevant));
 };
 const requireReopenedPort = async (engine, member) => {
-	const watch = engine.checksAfterHook.get(member);
-	if (!watch)
+	const check = engine.checksAfterHook.get(member);
+	if (!check)
 		return;
 	engine.checksAfterHook.delete(member);
-	await requireBaseline(engine, { ...watch, sampleAfterRestart: undefined }, concernsMember(member));
+	await requireRecovery(engine, { ...check, sampleAfterRestart: undefined }, concernsMember(member));
 };
-const requireBaseline = async (engine, watch, isRelevant) => {
-	const regressions = await waitForBaseline(engine, watch, isRelevant);
+const requireRecovery = async (engine, check, isRelevant) => {
+	const regressions = await waitForRecovery(engine, check, isRelevant);
 	if (regressions.length === 0)
-		return acceptOrDefer(engine, watch);
-	await persistBaseline(engine, watch);
+		return acceptOrDefer(engine, check);
+	await persistBaseline(engine, check);
 	const state = 'it is running, and no other member is restarted until this is fixed';
-	throw rolloutFailure(engine, { ...regressionFacts(engine, watch, regressions), state });
+	throw rolloutFailure(engine, { ...regressionFacts(engine, check, regressions), state });
 };
-const requireNoEarlierRegression = async (engine, { next, unfinished = [] }) => {
+const requireNoEarlierRegression = async (engine, { nextMember, unfinished = [] }) => {
 	if (!hasRegressionGate(engine))
 		return;
 	if (!engine.hasLoadedBaselines)
 		await loadSavedBaselines(engine);
 	for (const [member, baseline] of engine.savedBaselines) {
-		if (member === next)
+		if (member === nextMember)
 			continue;
-		const watch = { member, baseline, unchecked: [] };
+		const check = { member, baseline, unchecked: [] };
 		const isAboutMember = concernsMember(member);
 		const isRelevant = unfinished.includes(member)
 			? exceptPortIfHookFollows(engine, isAboutMember)
 			: isAboutMember;
-		const regressions = await waitForBaseline(engine, watch, isRelevant);
+		const regressions = await waitForRecovery(engine, check, isRelevant);
 		if (regressions.length > 0) {
 			const what = `${member} still has a problem that began when an earlier run restarted it`;
-			throw rolloutFailure(engine, { ...regressionFacts(engine, watch, regressions), what });
+			throw rolloutFailure(engine, { ...regressionFacts(engine, check, regressions), what });
 		}
-		await acceptOrDefer(engine, watch);
+		await acceptOrDefer(engine, check);
 	}
 	if (engine.signal.aborted)
 		throw cancelledBefore(engine, 'the next member was touched');
@@ -1601,20 +1566,21 @@ const loadSavedBaselines = async (engine) => {
 const concernsMember = (member) => ({ members }) => members.includes(member);
 const isClosedPort = ({ kind }) => kind === 'client-port';
 const exceptPortIfHookFollows = ({ policy }, isRelevant) => policy.hasAfterHook ? (finding) => isRelevant(finding) && !isClosedPort(finding) : isRelevant;
-const waitForBaseline = async (engine, watch, isRelevant, until = engine.driver.now() + engine.policy.timeoutMs) => {
+const waitForRecovery = async (engine, check, isRelevant, until = engine.driver.now() + engine.policy.timeoutMs) => {
 	const { driver, signal } = engine;
-	enterPhase(engine, watch.member, 'compare health');
-	let regressions = watch.closedPortFinding ? [watch.closedPortFinding] : [];
+	enterPhase(engine, check.member, 'compare health');
+	let regressions = check.closedPortFinding ? [check.closedPortFinding] : [];
 	for (;;) {
-		const comparison = await compareHealthNow(engine, watch);
+		const comparison = await compareHealthNow(engine, check);
 		regressions = remainingRegressions(regressions, comparison, isRelevant);
 		recordVerdict(engine, regressions[0] ? notYet((0,finding/* causeWithEvidence */.tw)(regressions[0])) : PASSED);
 		if (regressions.length === 0) {
-			watch.unchecked = [...watch.unchecked, ...comparison.unchecked];
-			watch.closedPortFinding = comparison.regressions.find(isClosedPort);
+			check.unchecked = [...check.unchecked, ...comparison.unchecked];
+			check.closedPortFinding = comparison.regressions.find(isClosedPort);
 			return [];
 		}
-		watch.sampleAfterRestart = undefined;
+		// The next comparison must read the host again.
+		check.sampleAfterRestart = undefined;
 		if (driver.now() + RETRY_MS > until)
 			return regressions;
 		await driver.sleep(RETRY_MS, signal);
@@ -1625,35 +1591,32 @@ const waitForBaseline = async (engine, watch, isRelevant, until = engine.driver.
 const remainingRegressions = (earlier, { regressions, unchecked }, isRelevant) => regressions.some(isRelevant)
 	? regressions.filter(isRelevant)
 	: earlier.filter(({ kind }) => unchecked.some((gap) => gap.kind === kind));
-const compareHealthNow = async (engine, watch) => {
-	const { member, baseline } = watch;
-	watch.sampleAfterRestart ??= await readGateSignals(engine, member);
+const compareHealthNow = async (engine, check) => {
+	const { member, baseline } = check;
+	check.sampleAfterRestart ??= await sampleHost(engine, member);
 	try {
 		const { view } = await observe(engine, []);
-		return compareWithBaseline(baseline, { ...watch.sampleAfterRestart, member, view });
+		return compareWithBaseline(baseline, { ...check.sampleAfterRestart, member, view });
 	}
 	catch (error) {
 		const next = 'check the network between this machine and the hosts';
-		return {
-			regressions: [
-				{ kind: 'unread', severity: 'error', members: [member], cause: (0,src_failure/* errorClause */.Y7)(error), next },
-			],
-			unchecked: [],
-		};
+		const cause = (0,src_failure/* errorClause */.Y7)(error);
+		const finding = { kind: 'unread', severity: 'error', members: [member], cause, next };
+		return { regressions: [finding], unchecked: [] };
 	}
 };
-const acceptOrDefer = async (engine, watch) => {
-	if (!watch.closedPortFinding)
-		return acceptHealth(engine, watch);
+const acceptOrDefer = async (engine, check) => {
+	if (!check.closedPortFinding)
+		return acceptHealth(engine, check);
 	// The hook may fail, or the run may be killed during it.
-	await persistBaseline(engine, watch);
-	engine.checksAfterHook.set(watch.member, watch);
+	await persistBaseline(engine, check);
+	engine.checksAfterHook.set(check.member, check);
 };
 const acceptHealth = async (engine, { member, unchecked }) => {
 	for (const gaps of (0,group_by/* groupBy */.$)(unchecked, ({ reason, text }) => reason ?? text)) {
 		const kinds = [...new Set(gaps.map(({ kind }) => kind))];
 		const text = `health rules skipped for the ${wordingFor(engine.task).noun} of ${member} (${kinds.join(', ')}): ${gaps[0].reason ?? gaps[0].text}`;
-		// Other gaps in the host signals are normal during a repair and on older hosts, so they get no warning.
+		// Other missing readings are normal during a repair and on older hosts, so they get no warning.
 		if (gaps[0].isUnexpected || kinds.includes('client-port'))
 			engine.listener.checkSkipped?.(text);
 		else
@@ -1761,24 +1724,23 @@ const requireDependents = async (engine, member) => {
 	throw rolloutFailure(engine, { ...DEPENDENTS_DOWN, member, why: down.join(', '), skipJournal: true });
 };
 const earlierTurnsToFinish = (engine) => {
-	const done = upToDateMembers(engine);
+	const upToDate = upToDateMembers(engine);
 	return engine.task.members.flatMap(({ name, isVoter }) => {
 		const turn = engine.driver.turnMarkers.unfinished.get(name);
-		return turn && isVoter && done.includes(name) && (0,roll_turn/* canAdvanceTurn */.O1)(turn, engine.policy.hasAfterHook ?? false)
-			? name
-			: [];
+		const canAdvance = turn && (0,roll_turn/* canAdvanceTurn */.O1)(turn, engine.policy.hasAfterHook ?? false);
+		return canAdvance && isVoter && upToDate.includes(name) ? name : [];
 	});
 };
 const finishEarlierTurns = async (engine, members, afterEach) => {
 	for (const member of members)
-		await requireHealthyBeforeHook(engine, member);
+		await finishEarlierSoak(engine, member);
 	await requireNoEarlierRegression(engine, { unfinished: members });
 	for (const member of members) {
 		await finishTurn(engine, member);
 		await afterEach?.(member);
 	}
 };
-const requireHealthyBeforeHook = async (engine, member) => {
+const finishEarlierSoak = async (engine, member) => {
 	const turn = engine.driver.turnMarkers.unfinished.get(member);
 	engine.driver.say(`${member}: finishing the turn that an earlier run began`);
 	if (turn?.act === 'remove')
@@ -1850,7 +1812,7 @@ const describeOutdatedMembership = async (engine, member) => {
 
 ;// CONCATENATED MODULE: ./src/engine/turns.ts
 // A turn is one member's part of a rollout. Restarts, defragmentation and membership changes all go through
-// `changeMemberWithChecks`. Certificate renewal uses only `oneByOne`, because it needs no change of leader.
+// `changeMemberWithChecks`. Certificate renewal uses only `takeTurns`, because it needs no change of leader.
 
 
 
@@ -1865,10 +1827,10 @@ const describeOutdatedMembership = async (engine, member) => {
 
 
 const turns_ATTEMPTS = 3;
-const transferLeadership = async (engine, member, seen) => {
+const transferLeadership = async (engine, member, before) => {
 	const { driver, policy, task } = engine;
 	const voters = voterNames(task);
-	let view = seen;
+	let view = before;
 	let why = '';
 	for (let attempt = 0; attempt < turns_ATTEMPTS; attempt++) {
 		if (voters.length === 1 || findLeader(view)?.name !== member)
@@ -1912,7 +1874,7 @@ const moveLeadershipIfOutdated = async (engine, view) => {
 		await transferLeadership(engine, leader, view);
 };
 const rankSuccessors = (engine, member, view) => {
-	const done = upToDateMembers(engine);
+	const upToDate = upToDateMembers(engine);
 	const leaving = engine.task.members
 		.filter(({ leavingId }) => leavingId !== undefined)
 		.map(({ name }) => name);
@@ -1921,13 +1883,13 @@ const rankSuccessors = (engine, member, view) => {
 	return candidates
 		.map(({ name, status }) => ({
 		successor: { name, id: status.memberId },
-		rank: leaving.includes(name) ? 2 : done.includes(name) ? 0 : 1,
-		isOnTrial: engine.task.upgradesFrom === undefined && status.version !== oldest,
+		rank: leaving.includes(name) ? 2 : upToDate.includes(name) ? 0 : 1,
+		runsNewerVersion: engine.task.upgradesFrom === undefined && status.version !== oldest,
 		isHeldBack: engine.task.members.some((other) => other.name === name && other.heldBack),
 		applied: BigInt(status.raftAppliedIndex),
 	}))
 		.sort((a, b) => a.rank - b.rank ||
-		Number(a.isOnTrial) - Number(b.isOnTrial) ||
+		Number(a.runsNewerVersion) - Number(b.runsNewerVersion) ||
 		Number(a.isHeldBack) - Number(b.isHeldBack) ||
 		(a.applied === b.applied ? 0 : a.applied > b.applied ? -1 : 1))
 		.map(({ successor }) => successor);
@@ -1936,13 +1898,13 @@ const checkNewLeader = ({ members }, member) => {
 	const statuses = members.flatMap(({ status }) => (status && status.leader !== '' ? [status] : []));
 	const leaders = new Set(statuses.map(({ leader }) => leader));
 	const oldLeaderId = members.find(({ name }) => name === member)?.status?.memberId;
-	const refusal = {
+	const failure = {
 		ok: false,
 		reason: 'the members do not agree on a new leader',
 		member,
 		isPermanent: leaders.size === 1 && oldLeaderId !== undefined && leaders.has(oldLeaderId),
 	};
-	return leaders.size === 1 && statuses.length >= 2 && !refusal.isPermanent ? PASSED : refusal;
+	return leaders.size === 1 && statuses.length >= 2 && !failure.isPermanent ? PASSED : failure;
 };
 const refuseDowntime = (engine) => {
 	const voters = voterNames(engine.task).length;
@@ -1983,8 +1945,8 @@ const takeTurns = async (engine, takeTurn) => {
 		requireNoCrash(engine, turn);
 		// A repair stops no healthy member, so it must not wait for other services.
 		if (turn.unhealthy.length === 0) {
-			await requireNoEarlierRegression(engine, { next: turn.member });
-			await requireEarlierDependents(engine, turn.member);
+			await requireNoEarlierRegression(engine, { nextMember: turn.member });
+			await requireLeftoverDependentsRun(engine, turn.member);
 		}
 		await takeTurn(turn);
 		engine.slowMember = undefined;
@@ -1998,8 +1960,8 @@ const chooseNext = async (engine) => {
 	enterPhase(engine, '', 'choose');
 	let next = { kind: 'finished' };
 	let unhealthy = [];
-	const check = (view, index) => {
-		unhealthy = unhealthyMembers(engine, view, index);
+	const check = (view, leaderIndex) => {
+		unhealthy = unhealthyMembers(engine, view, leaderIndex);
 		next = rules.nextMember(view, task, engine.finishedMembers, unhealthy);
 		return next.kind === 'blocked'
 			? { ok: false, reason: next.reason, member: next.member, isPermanent: false }
@@ -2042,7 +2004,7 @@ const changeBetweenHooks = async (engine, turn, change) => {
 		await requireNoRegression(engine, turn.unhealthy);
 	});
 };
-const requireEarlierDependents = async (engine, member) => {
+const requireLeftoverDependentsRun = async (engine, member) => {
 	if (!engine.driver.startLeftoverDependents)
 		return;
 	enterPhase(engine, member, 'gate');
@@ -2090,6 +2052,7 @@ const gateAfter = async (engine, { member, unhealthy }) => {
 };
 
 ;// CONCATENATED MODULE: ./src/engine/engine.ts
+// What all engines share. An engine is a procedure that changes members one at a time, between health checks.
 
 
 
@@ -2257,11 +2220,11 @@ const defragmentMember = async (engine, { member }, before) => {
 const checkBeforeOutage = async (engine, member, before, except = []) => {
 	const { driver, policy, task } = engine;
 	const checkOthers = clusterCheckExcept(engine, except);
-	const check = (view, index) => {
+	const check = (view, leaderIndex) => {
 		const isLeader = voterNames(task).length > 1 && findLeader(view)?.name === member;
 		return isLeader
 			? { ok: false, reason: 'it has become the leader again', member, isPermanent: true }
-			: checkOthers(view, index);
+			: checkOthers(view, leaderIndex);
 	};
 	const wait = { until: driver.now() + policy.timeoutMs, queryHosts: [member] };
 	const { verdict, view, cancelled } = await waitFor(engine, check, wait);
@@ -2345,17 +2308,12 @@ var scripts = __webpack_require__(57568);
 
 
 
+const serviceArguments = ({ serviceName }) => [`${cluster_paths/* STATE_DIR */.e$}/${serviceName}`, serviceName];
 const resumeDependents = async (site, { units, timeoutMs }) => {
-	const label = 'start the units that depend on etcd';
 	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
-		label,
+		label: 'start the units that depend on etcd',
 		script: scripts.sh['resume-dependents'],
-		args: [
-			`${cluster_paths/* STATE_DIR */.e$}/${site.layout.serviceName}`,
-			site.layout.serviceName,
-			String(Math.ceil(timeoutMs / 1000)),
-			...units,
-		],
+		args: [...serviceArguments(site.layout), String(Math.ceil(timeoutMs / 1000)), ...units],
 		timeoutMs: timeoutMs + 30_000,
 	});
 	return (0,etcdctl/* nonEmptyLines */.yw)(stdout).map((line) => {
@@ -2365,7 +2323,7 @@ const resumeDependents = async (site, { units, timeoutMs }) => {
 };
 const forgetDependents = async (site) => {
 	const label = 'forget the units that depended on etcd';
-	const args = [`${cluster_paths/* STATE_DIR */.e$}/${site.layout.serviceName}`, site.layout.serviceName];
+	const args = serviceArguments(site.layout);
 	await (0,run_script/* runScript */.j3)(site, { label, script: scripts.sh['forget-dependents'], args, timeoutMs: 30_000 });
 };
 
@@ -2396,35 +2354,34 @@ const startDependentUnits = async ({ desired, say }, { site, units }) => {
 };
 const withDependentUnitChecks = (context, engine) => (task, policy, driver, ...rest) => {
 	const hosts = hostsWithDependentUnits(context);
-	const hostsToRetry = new Set(hosts.filter(({ leftDown }) => leftDown.length > 0));
-	const triedAfterTurn = new Set();
+	const hostsWithLeftovers = new Set(hosts.filter(({ leftDown }) => leftDown.length > 0));
+	const postponedHosts = new Set();
 	const hostWith = (member) => hosts.find(({ site }) => site.member === member);
-	const dependentsDown = async (member) => {
+	const awaitDependents = async (member) => {
 		const host = hostWith(member);
 		// After a cancel the host starts them by itself, and no other member is stopped.
 		if (!host || context.signal.aborted)
 			return [];
-		const units = [...new Set([...host.units, ...(triedAfterTurn.has(host) ? host.leftDown : [])])];
+		const units = [...new Set([...host.units, ...(postponedHosts.has(host) ? host.leftDown : [])])];
 		return startDependentUnits(context, { site: host.site, units });
 	};
-	const dependentsLeftDown = async (member) => {
+	const startLeftoverDependents = async (member) => {
 		const memberHost = hostWith(member);
-		if (memberHost && hostsToRetry.delete(memberHost))
-			return void triedAfterTurn.add(memberHost);
-		for (const host of hostsToRetry) {
+		if (memberHost && hostsWithLeftovers.delete(memberHost)) {
+			postponedHosts.add(memberHost);
+			return undefined;
+		}
+		for (const host of hostsWithLeftovers) {
 			const { site, leftDown } = host;
 			const down = await startDependentUnits(context, { site, units: leftDown });
-			const step = thenRunAgain({ next: adviceOnUnitsLeftDown(site.layout.serviceName) });
+			const advice = thenRunAgain({ next: adviceOnUnitsLeftDown(site.layout.serviceName) });
 			if (down.length > 0)
-				return { why: `on ${site.member}, ${down.join(', ')}`, ...step };
-			hostsToRetry.delete(host);
+				return { why: `on ${site.member}, ${down.join(', ')}`, ...advice };
+			hostsWithLeftovers.delete(host);
 		}
 		return undefined;
 	};
-	const checks = {
-		awaitDependents: dependentsDown,
-		...(hostsToRetry.size > 0 && { startLeftoverDependents: dependentsLeftDown }),
-	};
+	const checks = { awaitDependents, ...(hostsWithLeftovers.size > 0 && { startLeftoverDependents }) };
 	return engine(task, policy, hosts.length === 0 ? driver : { ...driver, ...checks }, ...rest);
 };
 const resumeDependentsAfterStages = async (stages, context) => {
@@ -2471,8 +2428,8 @@ var versions = __webpack_require__(80572);
 // EXTERNAL MODULE: ./src/plan/warnings/risks.ts
 var risks = __webpack_require__(49689);
 ;// CONCATENATED MODULE: ./src/apply/tasks.ts
-// Turns the stages of a plan into tasks for the engine, which changes members one at a time. In a task,
-// `roll` marks the members to change, and an empty `clusterId` means that the cluster has no quorum.
+// Turns the stages of a plan into tasks for the engine, which changes members one at a time. A task lists all
+// members, and `needsChange` marks those to change. An empty `clusterId` means that there is no quorum.
 
 
 
@@ -2500,9 +2457,9 @@ const rollingRestartTask = ({ desired, observed, plan }) => {
 	const restarting = (0,stage/* membersIn */.Jp)(plan.stages, 'roll');
 	const { cluster } = observed;
 	// Without a quorum a member's listed address is uncertain, so the list is corrected in any case.
-	const addressMoves = cluster === undefined ? (0,start_at_new_address/* stoppedMembersToMove */.j)(desired, observed) : (0,moved_members/* findMovedMembers */.Qh)(desired, observed);
+	const newAddresses = cluster === undefined ? (0,start_at_new_address/* stoppedMembersToMove */.j)(desired, observed) : (0,moved_members/* findMovedMembers */.Qh)(desired, observed);
 	const addressChange = ({ name }) => {
-		const move = addressMoves.find(({ member }) => member.name === name);
+		const move = newAddresses.find(({ member }) => member.name === name);
 		if (move === undefined || !restarting.includes(name))
 			return {};
 		const to = (0,moved_members/* peerUrlsAfterMove */.yr)(move);
@@ -2519,7 +2476,7 @@ const rollingRestartTask = ({ desired, observed, plan }) => {
 			name: member.name,
 			isVoter: isVoter(observed, member),
 			wasDown: (0,state_hosts/* isMemberDown */.Rd)(observed, member),
-			linksFixedByRestart: (0,links/* linksRepairedByRestart */.Uu)(desired, observed, member),
+			linksFixedByRestart: (0,links/* linksFixedByRestartOf */.Zw)(desired, observed, member),
 			version: versionAfter({ desired, observed, plan }, member),
 			quotaBytes: (0,flags/* databaseQuota */.Sg)(desired, member.name),
 			needsChange: restarting.includes(member.name),
@@ -2529,14 +2486,13 @@ const rollingRestartTask = ({ desired, observed, plan }) => {
 			...outdatedListField(observed, member.name),
 			...(restarting.includes(member.name)
 				? { changes: (0,staged_settings/* changesToRecord */._L)(plan, observed, member.name) }
-				: changedEarlier.includes(member.name) && processField(observed, member.name)),
+				: changedEarlier.includes(member.name) && processAtPlanField(observed, member.name)),
 		})),
 		hasStagedSettings: (0,staged_settings/* hasStagedSettings */.C8)(plan, observed),
 		upgradesFrom,
 		// A rollback can begin while lost members are still listed (plan/change/first-rollback.ts).
 		...(plan.rollout && { ignoredMemberIds: otherListedIds(desired.members, observed) }),
-		clusterId: cluster?.clusterId ?? '',
-		membersNearQuota: (0,risks/* membersNearQuota */.oq)(observed),
+		...clusterFields(observed),
 		// `plan.rollout` is set only if members are held back, and this step then cannot complete the upgrade.
 		minorUpgrade: plan.upgrade?.minor === true && plan.rollout === undefined,
 	};
@@ -2545,7 +2501,7 @@ const unconfirmedChangesTask = (input) => {
 	const task = rollingRestartTask(input);
 	return {
 		...task,
-		// The engine rolls back members with `roll`. A held-back member must not keep new files either.
+		// The engine rolls back members that need a change. A held-back member must not keep new files either.
 		members: task.members.map((member) => ({
 			...member,
 			needsChange: member.needsChange || isHeldBack(input.plan, member.name),
@@ -2570,9 +2526,7 @@ const renewalTask = ({ desired: { members }, observed, }, renewals) => ({
 	}),
 	kind: 'renew',
 	ignoredMemberIds: otherListedIds(members, observed),
-	clusterId: observed.cluster?.clusterId ?? '',
-	membersNearQuota: (0,risks/* membersNearQuota */.oq)(observed),
-	minorUpgrade: false,
+	...clusterFields(observed),
 });
 const defragmentTask = ({ desired: { members }, observed }, items) => ({
 	members: members.map((member) => ({
@@ -2583,11 +2537,9 @@ const defragmentTask = ({ desired: { members }, observed }, items) => ({
 		...outdatedListField(observed, member.name),
 	})),
 	kind: 'defragment',
-	clusterId: observed.cluster?.clusterId ?? '',
-	membersNearQuota: (0,risks/* membersNearQuota */.oq)(observed),
-	minorUpgrade: false,
+	...clusterFields(observed),
 });
-const memberTask = ({ desired, observed }, act, { staying, moving }) => {
+const memberTask = ({ desired, observed }, kind, { staying, changing }) => {
 	const { version } = desired.release;
 	// During a version change, new members get the oldest version, and the others keep the one that they run.
 	const stayingVersion = observed.cluster?.statuses?.some((status) => status.version !== version)
@@ -2602,23 +2554,26 @@ const memberTask = ({ desired, observed }, act, { staying, moving }) => {
 				needsChange: false,
 				...outdatedListField(observed, member.name),
 			})),
-			...moving.map(({ member, ...joinOrLeave }) => ({
+			...changing.map(({ member, ...joinOrLeave }) => ({
 				name: member.name,
 				...joinOrLeave,
-				isVoter: act !== 'join' && isVoter(observed, member),
-				version: act === 'join' ? (0,versions/* versionAtJoin */.er)((0,state_hosts/* hostOf */.w4)(observed, member), version) : stayingVersion,
+				isVoter: kind !== 'join' && isVoter(observed, member),
+				version: kind === 'join' ? (0,versions/* versionAtJoin */.er)((0,state_hosts/* hostOf */.w4)(observed, member), version) : stayingVersion,
 				needsChange: true,
 				// A joining member starts with empty data, so its member list cannot be outdated.
-				...(act === 'join' ? {} : outdatedListField(observed, member.name)),
+				...(kind === 'join' ? {} : outdatedListField(observed, member.name)),
 			})),
 		],
-		kind: act,
-		clusterId: observed.cluster?.clusterId ?? '',
-		membersNearQuota: (0,risks/* membersNearQuota */.oq)(observed),
-		minorUpgrade: false,
+		kind,
+		...clusterFields(observed),
 	};
 };
-const processField = (observed, name) => {
+const clusterFields = (observed) => ({
+	clusterId: observed.cluster?.clusterId ?? '',
+	membersNearQuota: (0,risks/* membersNearQuota */.oq)(observed),
+	minorUpgrade: false,
+});
+const processAtPlanField = (observed, name) => {
 	const { mainPid: pid, restarts } = (0,state_hosts/* hostOf */.w4)(observed, { name }).service;
 	return { processAtPlan: { pid, restarts } };
 };
@@ -2705,7 +2660,7 @@ const finishBootstrap = async (site, paths) => {
 
 
 const recordWhatMembersLoaded = async (stages, context) => {
-	// The command that removes a bootstrap marker also writes the record.
+	// The stage `confirm` has already written the record, with the command that removes the bootstrap marker.
 	const recorded = (0,stage/* membersIn */.Jp)(context.plan?.stages ?? [], 'confirm');
 	const running = (0,stage/* membersIn */.Jp)(stages, 'verify', 'join').filter((member) => !recorded.includes(member));
 	await Promise.all(context.hosts
@@ -2794,10 +2749,8 @@ const tryKeyAndCertificate = async (site, { etcd, caPem, certificatePem, private
 		stdin: Buffer.concat(parts),
 		timeoutMs: 60_000,
 	});
-	if (code !== 0) {
-		const why = stderr.trim().split('\n').at(-1) || `exit status ${code}`;
-		return { kind: 'untried', why };
-	}
+	if (code !== 0)
+		return { kind: 'untried', why: stderr.trim().split('\n').at(-1) || `exit status ${code}` };
 	return stdout.trim() === 'accepted' ? { kind: 'accepted' } : { kind: 'refused', output: stderr };
 };
 
@@ -2809,7 +2762,7 @@ const tryKeyAndCertificate = async (site, { etcd, caPem, certificatePem, private
 
 
 const etcdBinary = (layout, release) => release ? `${(0,host_release/* releasePath */.bD)({ binDir: layout.binDir, ...release })}/etcd` : (0,cluster_paths/* toolPath */.Ou)(layout, 'etcd');
-const MIN_UPLOAD_RATE = 50_000;
+const MIN_UPLOAD_BYTES_PER_S = 50_000;
 const sendRelease = async (context, host, isMissing = false) => {
 	const [{ desired, fileProvider, say, debug, activity }, { member, machine, site }] = [context, host];
 	const [{ layout }, { release }] = [site, desired];
@@ -2818,9 +2771,10 @@ const sendRelease = async (context, host, isMissing = false) => {
 	if (!isMissing && (await (0,host_release/* isReleaseInstalled */.A$)(site, location)))
 		debug(`${member.name}: etcd ${release.version} is already installed`);
 	else {
-		const timeoutMs = (0,cluster_sizes/* timeForBytes */.iR)(size, MIN_UPLOAD_RATE);
+		const timeoutMs = (0,cluster_sizes/* timeForBytes */.iR)(size, MIN_UPLOAD_BYTES_PER_S);
 		const onBytes = (bytes) => activity.set(`sending etcd ${release.version} to ${member.name}: ${(0,format/* formatByteProgress */.d9)(bytes, size)}`, member.name);
 		onBytes(0);
+		// Another tool's unit may run a copy of the binary, which only its digest identifies.
 		const recordsDigest = layout.adopted !== undefined;
 		await (0,host_release/* uploadArchive */.wG)(site, {
 			...location,
@@ -3269,30 +3223,26 @@ const SLOW_ANSWER_MS = 1500;
 const USUAL_ANSWER_MS = 500;
 const readServiceState = ({ siteOf }, { name }) => {
 	const site = siteOf(name);
-	return answerInTime(site &&
-		(0,staged_files/* readMemberState */._u)(site, ANSWER_MS).then((value) => ({
-			ok: true,
-			value,
-		})));
+	return answerInTime(site && (0,staged_files/* readMemberState */._u)(site, ANSWER_MS).then((value) => ({ ok: true, value })));
 };
-const readMetrics = async (hosts, member) => {
-	const metrics = metricsClientFor(hosts, member);
+const readMetrics = async (targets, member) => {
+	const metrics = metricsClientFor(targets, member);
 	return metrics && (0,metrics_client/* readMetricsPort */.V_)(metrics, COMMAND_MS, { withStart: true });
 };
 const metricsClientFor = ({ siteOf, metricsClientOf }, { name }) => {
 	const site = siteOf(name);
 	return site && (metricsClientOf?.(name) ?? (0,metrics_client/* metricsGetter */.bv)(site));
 };
-const checkReady = (hosts, member, status) => {
+const checkReady = (targets, member, status) => {
 	const isLearner = status.then((reported) => reported.ok && reported.value.isLearner);
-	const ready = servesReads(hosts, member, isLearner);
+	const ready = servesReads(targets, member, isLearner);
 	return Promise.race([ready, isLearner.then((is) => (is ? false : ready))]);
 };
-const servesReads = async (hosts, member, isLearner) => {
-	const site = hosts.siteOf(member.name);
-	const metrics = metricsClientFor(hosts, member);
+const servesReads = async (targets, member, isLearner) => {
+	const site = targets.siteOf(member.name);
+	const metrics = metricsClientFor(targets, member);
 	if (!site || !metrics) {
-		const health = await queryFromOtherHosts(hosts, member, query/* HEALTH */.Pg);
+		const health = await queryFromOtherHosts(targets, member, query/* HEALTH */.Pg);
 		return health.ok && readSucceeded(health.value);
 	}
 	const ready = await (0,metrics_client/* isReady */.i_)(metrics, COMMAND_MS);
@@ -3302,36 +3252,36 @@ const servesReads = async (hosts, member, isLearner) => {
 		return false;
 	if (await Promise.race([isLearner, (0,promises_.setTimeout)(USUAL_ANSWER_MS, false, UNREF)]))
 		return false;
-	const health = await runEtcdctlFrom(hosts, member, member, query/* HEALTH */.Pg);
+	const health = await runEtcdctlFrom(targets, member, member, query/* HEALTH */.Pg);
 	return health.ok && readSucceeded(health.value);
 };
 const readSucceeded = ({ healthy, error }) => healthy || error.startsWith('Active Alarm');
-const queryFromOtherHosts = async (hosts, member, question) => {
-	const others = hosts.members.filter(({ name }) => name !== member.name && hosts.siteOf(name));
+const queryFromOtherHosts = async (targets, member, query) => {
+	const others = targets.members.filter(({ name }) => name !== member.name && targets.siteOf(name));
 	let answer = { ok: false, reason: NO_SESSION };
 	for (const other of others) {
-		answer = await runEtcdctlFrom(hosts, other, member, question);
+		answer = await runEtcdctlFrom(targets, other, member, query);
 		if (answer.ok)
 			return answer;
 	}
 	return answer;
 };
-const readStatus = (hosts, member) => gatewayOrEtcdctl(hosts.gatewayOf?.(member.name)?.status(COMMAND_MS), () => statusByEtcdctl(hosts, member));
+const readStatus = (targets, member) => gatewayOrEtcdctl(targets.gatewayOf?.(member.name)?.status(COMMAND_MS), () => statusByEtcdctl(targets, member));
 const gatewayOrEtcdctl = async (byGateway, byEtcdctl) => {
 	const answer = await answerInTime(byGateway);
 	return answer.ok ? answer : byEtcdctl();
 };
-const statusByEtcdctl = async (hosts, member) => {
-	const site = hosts.siteOf(member.name);
+const statusByEtcdctl = async (targets, member) => {
+	const site = targets.siteOf(member.name);
 	if (!site)
-		return queryFromOtherHosts(hosts, member, query/* STATUS */.XQ);
+		return queryFromOtherHosts(targets, member, query/* STATUS */.XQ);
 	const isClosed = await Promise.race([isClientPortClosed(site, member), (0,promises_.setTimeout)(COMMAND_MS, undefined, UNREF)]);
 	if (isClosed)
 		return { ok: false, reason: `nothing listens on ${member.clientUrl}` };
-	const queryFrom = (from) => runEtcdctlFrom(hosts, from, member, query/* STATUS */.XQ);
-	const { members } = hosts;
+	const queryFrom = (from) => runEtcdctlFrom(targets, from, member, query/* STATUS */.XQ);
+	const { members } = targets;
 	const index = members.indexOf(member);
-	const other = [...members.slice(index + 1), ...members.slice(0, index)].find(({ name }) => hosts.siteOf(name));
+	const other = [...members.slice(index + 1), ...members.slice(0, index)].find(({ name }) => targets.siteOf(name));
 	// A stalled host would cost a further timeout, and an observation must end well before a rollback timer
 	// fires.
 	if (isClosed === undefined && other)
@@ -3356,11 +3306,11 @@ const isClientPortClosed = async (site, { address, clientUrl }) => {
 		return error instanceof host_session/* OpenFailure */.B && error.kind === 'refused';
 	}
 };
-const readMemberList = async (hosts, readiness) => {
+const readMemberList = async (targets, readiness) => {
 	const queried = new Set();
 	const lists = [];
 	for (;;) {
-		const source = await Promise.any(hosts.members.map(async (member, index) => {
+		const source = await Promise.any(targets.members.map(async (member, index) => {
 			if (queried.has(member) || !(await readiness[index]))
 				throw new Error('not that one');
 			return member;
@@ -3368,7 +3318,7 @@ const readMemberList = async (hosts, readiness) => {
 		if (!source)
 			return (0,raft_members/* mostCompleteList */.ds)(lists);
 		queried.add(source);
-		const listed = await gatewayOrEtcdctl(hosts.gatewayOf?.(source.name)?.members(COMMAND_MS), () => runEtcdctlFrom(hosts, source, source, query/* MEMBERS */.kH));
+		const listed = await gatewayOrEtcdctl(targets.gatewayOf?.(source.name)?.members(COMMAND_MS), () => runEtcdctlFrom(targets, source, source, query/* MEMBERS */.kH));
 		// If a member seems never to have started, another member's list may be more complete.
 		if (listed.ok && listed.value.members.every(({ clientUrls }) => clientUrls.length > 0))
 			return listed.value;
@@ -3533,14 +3483,14 @@ const noQuorumFailure = (context, hosts) => new src_failure/* Failure */.HR({
 const cancelRestore = async (items, context) => {
 	const hosts = (0,apply_context/* itemsWithHosts */._n)(context, items).map(({ host }) => {
 		const observed = (0,state_hosts/* hostOf */.w4)(context.observed, host.member);
-		const former = observed.unfinishedRestore ?? { suffix: '', wasRunning: false };
+		const beforeRestore = observed.unfinishedRestore ?? { suffix: '', wasRunning: false };
 		return {
 			...host,
 			site: {
 				...host.site,
 				layout: (0,cancel/* layoutOfRestore */.y)(context.desired, context.observed, observed) ?? host.site.layout,
 			},
-			former,
+			beforeRestore,
 		};
 	});
 	await Promise.all(hosts.map((host) => requireNotCommitted(context, host)));
@@ -3574,10 +3524,10 @@ const rollBackToOldCluster = async (context, hosts) => {
 	const { desired, signal, warn } = context;
 	const enqueue = newStartQueue(context);
 	await (0,apply_context/* awaitAll */.AV)(hosts.map(async (host) => {
-		await enqueue(host.site, () => (0,host_restore/* rollBackRestore */.jR)(host.site, host.former, { keepsRecord: true }));
+		await enqueue(host.site, () => (0,host_restore/* rollBackRestore */.jR)(host.site, host.beforeRestore, { keepsRecord: true }));
 		void context.audit(host, roll_history/* RESTORE_CANCELLED_ENTRY */.go);
 	}), { signal });
-	await waitForOldMembers(context, hosts.filter(({ former }) => former.wasRunning));
+	await waitForOldMembers(context, hosts.filter(({ beforeRestore }) => beforeRestore.wasRunning));
 	for (const { member, site } of context.hosts) {
 		await (0,stored_snapshots/* unprotectSnapshots */.sS)(site, desired.snapshot.dir);
 		await context.restoreHook('after', member).catch((reason) => {
@@ -3585,7 +3535,9 @@ const rollBackToOldCluster = async (context, hosts) => {
 			warn(`after-member did not complete for ${member.name}: ${(0,src_failure/* errorSentence */.O8)(reason)}`);
 		});
 	}
-	await (0,apply_context/* awaitAll */.AV)(hosts.map(async (host) => void (await (0,host_restore/* rollBackRestore */.jR)(host.site, { ...host.former, wasRunning: false }))), { signal });
+	// Without `keepsRecord`, a second rollback removes the record.
+	const removeRecord = async ({ site, beforeRestore }) => void (await (0,host_restore/* rollBackRestore */.jR)(site, { ...beforeRestore, wasRunning: false }));
+	await (0,apply_context/* awaitAll */.AV)(hosts.map(removeRecord), { signal });
 };
 const cancel_restore_POLL_INTERVAL_MS = 200;
 const waitForOldMembers = async (context, started) => {
@@ -3708,9 +3660,9 @@ const nextRenewal = (view, task, done, unhealthy) => {
 	const waiting = task.members.filter(({ name, needsChange }) => needsChange && !done.includes(name));
 	if (waiting.length === 0)
 		return { kind: 'finished' };
-	const cutOff = waiting.find(({ name, isCertRejected }) => isCertRejected === true && !isHostUnreachable(view, name));
-	if (cutOff)
-		return { kind: 'next', member: cutOff.name };
+	const rejected = waiting.find(({ name, isCertRejected }) => isCertRejected === true && !isHostUnreachable(view, name));
+	if (rejected)
+		return { kind: 'next', member: rejected.name };
 	const blocker = unhealthy.find(({ member }) => unhealthy.length > 1 || !waiting.some(({ name }) => name === member));
 	if (blocker)
 		return { kind: 'blocked', ...blocker };
@@ -3736,22 +3688,19 @@ const renewMember = async (engine, turn, verify) => {
 		throw await rollBackAndExplain(engine, pending, { what, wasRestarted: false });
 	}
 	await verifyOrRollBack(engine, turn, pending, verify);
-	if (!wasCutOff(engine, member))
+	if (!wasCertRejected(engine, member))
 		await soakOrRollBack(engine, turn, pending, view);
-	await confirmSwap(engine, pending, {
-		journalEntry: 'certificate renewed, without a restart',
-		isSoaked: true,
-	});
+	const journalEntry = 'certificate renewed, without a restart';
+	// A member whose old certificate was rejected needs no soak, so none is left to the next run either.
+	await confirmSwap(engine, pending, { journalEntry, isSoaked: true });
 	engine.finishedMembers.push(member);
 	endPhase(engine, true);
 };
-const wasCutOff = ({ task }, member) => task.members.some(({ name, isCertRejected }) => name === member && isCertRejected === true);
+const wasCertRejected = ({ task }, member) => task.members.some(({ name, isCertRejected }) => name === member && isCertRejected === true);
 const gateBeforeRenewal = async (engine, { member, unhealthy }) => {
 	enterPhase(engine, member, 'gate');
 	const until = engine.driver.now() + engine.policy.timeoutMs;
-	const check = wasCutOff(engine, member)
-		? () => ({ ok: true })
-		: preChangeCheck(engine, member, unhealthy);
+	const check = wasCertRejected(engine, member) ? () => PASSED : preChangeCheck(engine, member, unhealthy);
 	const { verdict, view, cancelled } = await waitFor(engine, check, { until, queryHosts: [member] });
 	if (cancelled)
 		throw cancelledBefore(engine, `${member} was touched`);
@@ -3779,7 +3728,7 @@ const NO_HANDSHAKE = /connection refused|ECONNREFUSED|no route to host|unreachab
 const hadNoHandshake = (error) => (0,src_failure/* errorChain */.eB)(error).some((one) => one instanceof src_failure/* NoAnswer */.W_) || NO_HANDSHAKE.test((0,src_failure/* errorClause */.Y7)(error));
 const verifyWithRetries = async (engine, { member, unhealthy }, pending, verify) => {
 	const { driver, policy, task } = engine;
-	const timeoutMs = wasCutOff(engine, member) ? policy.timeoutMs : Math.min(VERIFY_MS, policy.timeoutMs);
+	const timeoutMs = wasCertRejected(engine, member) ? policy.timeoutMs : Math.min(VERIFY_MS, policy.timeoutMs);
 	const until = Math.min(driver.now() + timeoutMs, pending.rollbackAt - ROLLBACK_MARGIN_MS);
 	const peers = task.members
 		.map(({ name }) => name)
@@ -3790,7 +3739,7 @@ const verifyWithRetries = async (engine, { member, unhealthy }, pending, verify)
 		wake: engine.signal,
 	}).then(() => undefined, (error) => ({ error }));
 };
-const isUnfitAsPeer = (engine, unhealthy, name) => wasCutOff(engine, name) || unhealthy.includes(name);
+const isUnfitAsPeer = (engine, unhealthy, name) => wasCertRejected(engine, name) || unhealthy.includes(name);
 const soakOrRollBack = async (engine, { member, unhealthy }, pending, before) => {
 	const { driver, policy } = engine;
 	const current = findMember(before, member);
@@ -3799,9 +3748,9 @@ const soakOrRollBack = async (engine, { member, unhealthy }, pending, before) =>
 	const checkItself = steadyMemberCheck(engine, { ...memberRequirements(engine, member), process }, unhealthy);
 	const checkOthers = clusterCheckExcept(engine, [member, ...unhealthy]);
 	const until = Math.min(driver.now() + policy.timeoutMs + policy.soakMs, pending.rollbackAt - ROLLBACK_MARGIN_MS);
-	const { verdict, view, cancelled } = await waitFor(engine, (latest, index) => {
-		const verdict = checkItself(latest, index);
-		return verdict.ok ? checkOthers(latest, index) : verdict;
+	const { verdict, view, cancelled } = await waitFor(engine, (latest, leaderIndex) => {
+		const verdict = checkItself(latest, leaderIndex);
+		return verdict.ok ? checkOthers(latest, leaderIndex) : verdict;
 	}, { until, soakMs: policy.soakMs, queryHosts: [member], onCancel: 'finish' });
 	if (verdict.ok)
 		return;
@@ -3835,9 +3784,8 @@ const verifyAfterRenewal = async (engine) => {
 	if (engine.finishedMembers.length === 0)
 		return;
 	enterPhase(engine, '', 'whole cluster');
-	const { verdict, cancelled } = await waitFor(engine, (view, index) => checkRenewed(engine, view, index), {
-		until: driver.now() + policy.timeoutMs,
-	});
+	const check = (view, leaderIndex) => checkRenewed(engine, view, leaderIndex);
+	const { verdict, cancelled } = await waitFor(engine, check, { until: driver.now() + policy.timeoutMs });
 	if (cancelled)
 		throw cancelledBefore(engine, 'the health check of the whole cluster had finished');
 	if (verdict.ok)
@@ -3943,11 +3891,11 @@ const assertCaughtUp = async (engine, member) => {
 		throw new Error(verdict.reason);
 };
 const hasExited = ({ verdict }) => !verdict.ok && verdict.isPermanent && verdict.condition === 'service runs';
-const learnerCheck = (engine, member) => (view, index) => isLearnerRejectingAuth(findMember(view, member))
+const learnerCheck = (engine, member) => (view, leaderIndex) => isLearnerRejectingAuth(findMember(view, member))
 	? { ok: true }
 	: engine.rules.checkMember(asVoter(view, member), {
 		...memberRequirements(engine, member),
-		leaderIndex: index,
+		leaderIndex,
 	});
 const isLearnerRejectingAuth = (member) => member?.reason.includes('not supported for learner') === true;
 const asVoter = (view, name) => ({
@@ -4040,7 +3988,7 @@ const removeMember = async (engine, { member, unhealthy }) => {
 		what: `${member} could not be removed from the member list`,
 		state: 'unless the answer was lost, it is still a member',
 		send: async () => {
-			// Another member may have gone down since the gate, especially before a retry.
+			// Another member may have gone down since the last health check, especially before a retry.
 			const { view, leaderIndex } = await observe(engine);
 			const others = clusterCheckExcept(engine, [...unhealthy, member])(view, leaderIndex);
 			if (!others.ok)
@@ -4069,7 +4017,8 @@ const MEMBER_RULES = { ...DEFAULT_RULES, nextMember: nextChange };
 
 ;// CONCATENATED MODULE: ./src/engine/rolling-restart.ts
 // The rolling restart that applies an upgrade or new settings. `rollingRestartEngine`, at the end of this
-// file, takes the members in turn (turns.ts), and `swapAndRestart` changes one member.
+// file, takes the members in turn (turns.ts), and `swapAndRestart` changes one member. The soak is the time
+// for which a restarted member must stay healthy.
 
 
 
@@ -4103,12 +4052,12 @@ const swapAndRestart = async (engine, turn, view) => {
 			next,
 		});
 	}
-	const moves = engine.task.members.find(({ name }) => name === member)?.peerUrlChange;
+	const peerUrlChange = engine.task.members.find(({ name }) => name === member)?.peerUrlChange;
 	// Changing the member list needs a quorum, which may only return with this restart.
 	const hasQuorum = servingVoters(engine, view).length > 0;
-	const pending = await startTimerAndSwap(engine, member, view, async (armed) => {
-		if (moves && hasQuorum)
-			await updatePeerUrlBeforeRestart(engine, armed, moves);
+	const pending = await startTimerAndSwap(engine, member, view, async (change) => {
+		if (peerUrlChange && hasQuorum)
+			await updatePeerUrlBeforeRestart(engine, change, peerUrlChange);
 	});
 	await checkBeforeRestart(engine, turn, pending);
 	await stepOrRollBack(engine, pending, {
@@ -4119,8 +4068,8 @@ const swapAndRestart = async (engine, turn, view) => {
 	});
 	const required = { ...memberRequirements(engine, member), oldPid: pending.pid };
 	await gateAndConfirm(engine, turn, pending, required);
-	if (moves && !hasQuorum)
-		await updatePeerUrlAfterRestart(engine, member, moves);
+	if (peerUrlChange && !hasQuorum)
+		await updatePeerUrlAfterRestart(engine, member, peerUrlChange);
 	engine.finishedMembers.push(member);
 };
 const updatePeerUrlBeforeRestart = async (engine, pending, { id, from, to }) => {
@@ -4155,9 +4104,10 @@ const checkBeforeRestart = async (engine, turn, pending) => {
 	const until = Math.min(driver.now() + policy.timeoutMs, restartBy);
 	const wait = { until, queryHosts: [turn.member] };
 	// A member that was down at the start of its turn may serve again. All others must then be healthy.
-	const check = (view, index) => {
+	const check = (view, leaderIndex) => {
 		const serves = findMember(view, turn.member)?.status !== undefined;
-		return clusterCheckExcept(engine, serves ? [turn.member] : [turn.member, ...turn.unhealthy])(view, index);
+		const except = serves ? [turn.member] : [turn.member, ...turn.unhealthy];
+		return clusterCheckExcept(engine, except)(view, leaderIndex);
 	};
 	const waited = await waitFor(engine, check, wait);
 	const { verdict, view } = waited;
@@ -4179,20 +4129,14 @@ const checkBeforeRestart = async (engine, turn, pending) => {
 		const failure = await rollBackAndExplain(engine, pending, { ...notRestarted, why, blamedMember });
 		throw failure.withFacts({ kinds, next, nextRun });
 	}
-	if (voterNames(task).length > 1 &&
-		view &&
-		findLeader(view)?.name === turn.member &&
-		turn.unhealthy.length === 0) {
-		throw await rollBackAndExplain(engine, pending, {
-			...notRestarted,
-			why: 'it has become the leader again',
-		});
+	const isLeader = view && findLeader(view)?.name === turn.member;
+	if (isLeader && voterNames(task).length > 1 && turn.unhealthy.length === 0) {
+		const why = 'it has become the leader again';
+		throw await rollBackAndExplain(engine, pending, { ...notRestarted, why });
 	}
 	if (driver.now() > restartBy) {
-		throw await rollBackAndExplain(engine, pending, {
-			...notRestarted,
-			why: 'its host was too slow, so not enough time was left to restart it safely',
-		});
+		const why = 'its host was too slow, so not enough time was left to restart it safely';
+		throw await rollBackAndExplain(engine, pending, { ...notRestarted, why });
 	}
 };
 const gateAndConfirm = async (engine, turn, pending, required) => {
@@ -4304,13 +4248,7 @@ var as_member = __webpack_require__(2831);
 
 const stageReplacementPairs = async (site, etcdProcess, pairs, roots = staged_files/* HOST_DIRS */.wL) => {
 	const stateDir = (0,staged_files/* memberStateDir */.lH)(site.layout, roots);
-	const file = (name, content) => ({
-		path: `${stateDir}/next/${name}`,
-		mode: '600',
-		owner: 'root',
-		group: 'root',
-		content,
-	});
+	const file = (name, content) => (0,files/* rootOnlyFile */.Xp)(`${stateDir}/next/${name}`, content);
 	await (0,files/* putFiles */.po)(site, [
 		...pairs.flatMap(({ role, privateKeyPem, certificatePem }) => [
 			file(`${role}.key`, privateKeyPem()),
@@ -4402,9 +4340,7 @@ const INITIAL_REVISION = 1n;
 const checkSnapshotRevision = async (revision, { before, after, compacted }) => {
 	const [actual, minimum] = [BigInt(revision), BigInt(before)];
 	if (actual > BigInt(after)) {
-		return {
-			wrong: `the snapshot has revision ${revision}, but its member is only at ${after}`,
-		};
+		return { wrong: `the snapshot has revision ${revision}, but its member is only at ${after}` };
 	}
 	if (actual >= minimum || minimum <= INITIAL_REVISION)
 		return 'right';
@@ -4414,27 +4350,32 @@ const checkSnapshotRevision = async (revision, { before, after, compacted }) => 
 		wrong: `the snapshot is too old: it ends at revision ${revision}, but its member was already at ${before}`,
 	};
 };
+const UNTOUCHED = 'no member was touched';
 class TestRestoreFailure extends src_failure/* Failure */.HR {
 }
 const DAMAGED_KIND = 'snapshot-damaged';
 const DAMAGED_ADVICE = 'the database of that member is damaged, and it would not start again either: replace that member if others are intact, and otherwise restore an earlier snapshot';
 const requireTestRestoreMatches = async (snapshot) => {
 	const { site, access, createScratchKeyPair, temporaryPath, revision, freshness, verify, stepMs } = snapshot;
-	const fail = (why, step, kinds) => new TestRestoreFailure({
+	const fail = (why, advice, kinds) => new TestRestoreFailure({
 		kinds,
 		what: 'the test restore of the snapshot failed',
 		where: site.member,
 		why,
-		...step,
-		state: 'no member was touched',
+		...advice,
+		state: UNTOUCHED,
 	});
-	const hashAt = async (at) => (0,replies/* hashKvAnswer */.qj)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHashKv */.jd)({ ...access, commandTimeoutMs: stepMs }, at)), access.endpoint);
+	const hashAt = async (hashRevision) => (0,replies/* hashKvAnswer */.qj)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHashKv */.jd)({ ...access, commandTimeoutMs: stepMs }, hashRevision)), access.endpoint);
 	// The member is queried before the restore, because it keeps compacting. It cannot hash the revision that
-	// it has compacted to (observe/data.ts), but it can always hash its newest one.
-	const atRevision = freshness === 'right' ? await hashAt(revision) : undefined;
-	const newest = atRevision?.ok && atRevision.value.revision !== revision ? atRevision : await hashAt(query/* LATEST_REVISION */.gC);
-	const isNewest = !atRevision?.ok || (newest.ok && newest.value.revision === revision);
-	const [memberHash, at] = isNewest ? [newest, query/* LATEST_REVISION */.gC] : [atRevision, revision];
+	// it has compacted to (observe/data.ts), but it can always hash its latest one. So both sides are hashed at
+	// their latest revision, unless the member has hashed the snapshot's revision and has had writes since.
+	const snapshotRevisionHash = freshness === 'right' ? await hashAt(revision) : undefined;
+	const hasNewerWrites = snapshotRevisionHash?.ok && snapshotRevisionHash.value.revision !== revision;
+	const latestHash = hasNewerWrites ? snapshotRevisionHash : await hashAt(query/* LATEST_REVISION */.gC);
+	const usesLatest = !snapshotRevisionHash?.ok || (latestHash.ok && latestHash.value.revision === revision);
+	const [memberHash, hashRevision] = usesLatest
+		? [latestHash, query/* LATEST_REVISION */.gC]
+		: [snapshotRevisionHash, revision];
 	if (!memberHash.ok)
 		throw fail(`its member returned no hash of its keys: ${memberHash.reason}`, src_failure/* RETRY */.p6);
 	const { compactRevision } = memberHash.value;
@@ -4447,33 +4388,29 @@ const requireTestRestoreMatches = async (snapshot) => {
 			? fail(`etcd does not start on it: ${why}`, { next: DAMAGED_ADVICE }, [DAMAGED_KIND])
 			: fail(`etcd does not start on it: ${why}`, (0,src_failure/* retryAfter */.P9)('check the disk there (dmesg)'));
 	};
-	const request = {
-		path: temporaryPath,
-		tlsPair: await createScratchKeyPair(),
-		readTimeoutMs: stepMs,
-		explain,
-	};
+	const tlsPair = await createScratchKeyPair();
+	const request = { path: temporaryPath, tlsPair, readTimeoutMs: stepMs, explain };
 	const restored = await (0,scratch_member/* withNewSnapshotRestored */.T0)(site, request, async (etcdctl) => {
 		// A hash covers what the last compaction left. The command fails harmlessly if that was already done.
 		if (BigInt(compactRevision) > 0n)
 			await etcdctl(['compact', compactRevision]);
-		return (0,replies/* toAnswer */.Gl)(await etcdctl(['endpoint', 'hashkv', `--rev=${at}`]), replies/* parseEndpointHashKv */.CM);
+		return (0,replies/* toAnswer */.Gl)(await etcdctl(['endpoint', 'hashkv', `--rev=${hashRevision}`]), replies/* parseEndpointHashKv */.CM);
 	});
 	const scratch = restored.ok ? restored.value[0] : undefined;
 	if (scratch === undefined) {
 		const why = restored.ok ? 'the temporary etcd returned no hash' : restored.reason;
 		throw explain({ why, isRejected: false, nextStep: undefined });
 	}
-	const difference = restoreDifference(memberHash.value, scratch, at);
+	const difference = restoreDifference(memberHash.value, scratch, hashRevision);
 	if (difference !== undefined)
 		throw fail(difference, {
 			next: 'run again, and run health, which compares all members',
 			nextRun: (0,src_failure/* advisedRun */.oF)('health'),
 		});
-	return at === query/* LATEST_REVISION */.gC ? scratch.revision : revision;
+	return hashRevision === query/* LATEST_REVISION */.gC ? scratch.revision : revision;
 };
-const restoreDifference = (member, scratch, at) => {
-	if (at === query/* LATEST_REVISION */.gC && member.revision !== scratch.revision) {
+const restoreDifference = (member, scratch, hashRevision) => {
+	if (hashRevision === query/* LATEST_REVISION */.gC && member.revision !== scratch.revision) {
 		return `the restored data ends at revision ${scratch.revision}, but its member is at ${member.revision} and has compacted the revisions in between`;
 	}
 	if (member.compactRevision !== scratch.compactRevision) {
@@ -4485,15 +4422,15 @@ const restoreDifference = (member, scratch, at) => {
 };
 const requireSnapshotMatchesMember = async (snapshot, { before, after }) => {
 	const { site, access, temporaryPath, revision, verify, stepMs } = snapshot;
-	const fail = (what, why, step) => new src_failure/* Failure */.HR({ what, where: site.member, why, state: 'no member was touched', ...step });
+	const fail = (what, why, advice) => new src_failure/* Failure */.HR({ what, where: site.member, why, state: UNTOUCHED, ...advice });
 	const valueOrThrow = (answer) => {
 		if (answer.ok)
 			return answer.value;
 		throw fail('cannot check the snapshot against the data of its member', answer.reason, src_failure/* RETRY */.p6);
 	};
 	const compacted = async () => {
-		const result = await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHashKv */.jd)({ ...access, commandTimeoutMs: stepMs }, query/* LATEST_REVISION */.gC));
-		return valueOrThrow((0,replies/* hashKvAnswer */.qj)(result, access.endpoint)).compactRevision;
+		const command = (0,api_etcdctl/* endpointHashKv */.jd)({ ...access, commandTimeoutMs: stepMs }, query/* LATEST_REVISION */.gC);
+		return valueOrThrow((0,replies/* hashKvAnswer */.qj)(await (0,etcdctl/* runEtcdctl */.Rk)(site, command), access.endpoint)).compactRevision;
 	};
 	const freshness = await checkSnapshotRevision(revision, {
 		before,
@@ -4509,8 +4446,7 @@ const requireSnapshotMatchesMember = async (snapshot, { before, after }) => {
 };
 const readStatusOn = async (site, access) => (0,replies/* statusAnswer */.p6)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointStatus */.WR)(access)), access.endpoint);
 const MIN_SAVE_BYTES_PER_S = 1_000_000;
-const PACED_FROM_BYTES = 32 * 1024 ** 2;
-const UNTOUCHED = 'no member was touched';
+const SYNC_IN_PIECES_FROM_BYTES = 32 * 1024 ** 2;
 const requireHealthySource = async (site, access) => {
 	const answer = (0,replies/* healthAnswer */.FY)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHealth */.ck)(access)), access.endpoint);
 	if (answer.ok && (answer.value.healthy || ONLY_NOSPACE.test(answer.value.error)))
@@ -4526,14 +4462,14 @@ const requireHealthySource = async (site, access) => {
 	});
 };
 const ONLY_NOSPACE = /^Active Alarm\(s\): (?:NOSPACE ?){1,9}$/;
-const searchForDamage = (snapshot) => requireTestRestoreMatches({ ...snapshot, freshness: 'right' }).then((proven) => ({ proven }), (error) => {
+const searchForDamage = (snapshot) => requireTestRestoreMatches({ ...snapshot, freshness: 'right' }).then((verifiedRevision) => ({ verifiedRevision }), (error) => {
 	if (!(error instanceof TestRestoreFailure) || error.facts.kinds?.includes(DAMAGED_KIND))
 		throw error;
 	return { unchecked: `no test restore showed that etcd can read it (${error.facts.why})` };
 });
 const takeSnapshot = async ({ site, cleanupSite, access, createScratchKeyPair, status }, { dir, verify, pathsToDelete, compared, record: requestedRecord }, now) => {
 	await requireHealthySource(site, access);
-	const saved = await (0,host_snapshot/* prepareSnapshot */.s5)(site, dir, (0,cluster_sizes/* spaceForSnapshot */.QR)(status.dbSize, verify), temporary/* MARKER_DIR */.$);
+	const temporaryPath = await (0,host_snapshot/* prepareSnapshot */.s5)(site, dir, (0,cluster_sizes/* spaceForSnapshot */.QR)(status.dbSize, verify), temporary/* MARKER_DIR */.$);
 	const valueOrThrow = (what, answer) => {
 		if (answer.ok)
 			return answer.value;
@@ -4549,29 +4485,35 @@ const takeSnapshot = async ({ site, cleanupSite, access, createScratchKeyPair, s
 	};
 	try {
 		const stepMs = (0,cluster_sizes/* timeForBytes */.iR)(status.dbSize, MIN_SAVE_BYTES_PER_S);
-		const save = (0,api_etcdctl/* snapshotSave */.ol)({ ...access, commandTimeoutMs: stepMs }, saved);
-		const saving = status.dbSize < PACED_FROM_BYTES ? (0,etcdctl/* runEtcdctl */.Rk)(site, save) : (0,etcdctl/* saveSnapshotPaced */.rv)(site, saved, save);
+		const save = (0,api_etcdctl/* snapshotSave */.ol)({ ...access, commandTimeoutMs: stepMs }, temporaryPath);
+		const saving = status.dbSize < SYNC_IN_PIECES_FROM_BYTES
+			? (0,etcdctl/* runEtcdctl */.Rk)(site, save)
+			: (0,etcdctl/* saveSnapshotPaced */.rv)(site, temporaryPath, save);
 		valueOrThrow('cannot save a snapshot', (0,replies/* toAnswer */.Gl)(await saving, String));
-		const [checked, statusAfter] = await Promise.all([(0,host_snapshot/* checkSnapshot */.Po)(site, saved), readStatusOn(site, access)]);
-		const { revision, hash, totalKeys } = valueOrThrow('the snapshot cannot be read back', (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,storage_data/* snapshotStatus */.xL)(status.version, saved)), storage_data/* parseSnapshotStatus */.C7));
+		const [checked, statusAfter] = await Promise.all([
+			(0,host_snapshot/* checkSnapshot */.Po)(site, temporaryPath),
+			readStatusOn(site, access),
+		]);
+		const { revision, hash, totalKeys } = valueOrThrow('the snapshot cannot be read back', (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,storage_data/* snapshotStatus */.xL)(status.version, temporaryPath)), storage_data/* parseSnapshotStatus */.C7));
 		const { version } = status;
-		const snapshot = { site, access, createScratchKeyPair, temporaryPath: saved, revision, verify, stepMs };
+		const snapshot = { site, access, createScratchKeyPair, temporaryPath, revision, verify, stepMs };
 		const restoredRevision = await requireSnapshotMatchesMember(snapshot, {
 			before: status.revision,
 			after: statusAfter,
 		});
 		const isCompared = compared.kind === 'same';
 		const isKnownReadable = restoredRevision !== undefined || isCompared || (0,cluster_version/* compareMinors */.I2)(version, '3.6.0') >= 0;
-		const { proven = restoredRevision, unchecked } = isKnownReadable ? {} : await searchForDamage(snapshot);
+		const damageTest = isKnownReadable ? {} : await searchForDamage(snapshot);
+		const { verifiedRevision = restoredRevision, unchecked } = damageTest;
 		const name = (0,storage_data/* snapshotName */.aN)(status.clusterId, now, revision);
 		const record = {
 			...checked,
 			...requestedRecord,
 			release: version,
-			proven: proven !== undefined,
+			proven: verifiedRevision !== undefined,
 			compared: isCompared,
 		};
-		const { path, deleted } = await (0,host_snapshot/* storeSnapshot */.MW)(site, { dir, temporaryPath: saved, name, pathsToDelete, record }, temporary/* MARKER_DIR */.$);
+		const { path, deleted } = await (0,host_snapshot/* storeSnapshot */.MW)(site, { dir, temporaryPath, name, pathsToDelete, record }, temporary/* MARKER_DIR */.$);
 		return {
 			member: site.member,
 			path,
@@ -4580,7 +4522,7 @@ const takeSnapshot = async ({ site, cleanupSite, access, createScratchKeyPair, s
 			hash,
 			totalKeys,
 			deleted,
-			proven,
+			proven: verifiedRevision,
 			comparedWith: isCompared ? compared.members.filter((member) => member !== site.member) : [],
 			unchecked: [
 				...(isCompared ? [] : [`its data was not compared with another member (${compared.reason})`]),
@@ -4589,7 +4531,7 @@ const takeSnapshot = async ({ site, cleanupSite, access, createScratchKeyPair, s
 		};
 	}
 	catch (error) {
-		const isDiscarded = await (0,host_snapshot/* discardSnapshot */.Zy)(cleanupSite, saved, temporary/* MARKER_DIR */.$);
+		const isDiscarded = await (0,host_snapshot/* discardSnapshot */.Zy)(cleanupSite, temporaryPath, temporary/* MARKER_DIR */.$);
 		throw isDiscarded && error instanceof src_failure/* Failure */.HR ? error.withState('no partial file was left behind') : error;
 	}
 };
@@ -4822,7 +4764,7 @@ const lowerStorageVersion = async (items, context) => {
 	const minor = (0,cluster_version/* minorOf */.Hs)(desired.release.version);
 	const isByHand = (0,downgrade/* downgradeTarget */.fJ)(observed.cluster) !== undefined && !(0,cluster_observed/* hasDowngradeMarker */.x)(observed.hosts);
 	const began = performance.now();
-	const whyNotReady = async (member) => {
+	const enableOrExplainWait = async (member) => {
 		const status = await readStatusOn(member.site, member.access);
 		if (!status.ok)
 			return `it does not return its status (${status.reason})`;
@@ -4841,7 +4783,7 @@ const lowerStorageVersion = async (items, context) => {
 		await waitForEachMember(context, members, {
 			what: `not every member has prepared its data for etcd ${minor}`,
 			doing: `waiting for the storage version ${minor} on`,
-			check: whyNotReady,
+			check: enableOrExplainWait,
 		});
 	}
 	catch (error) {
@@ -4895,10 +4837,10 @@ const ensureDowngradeEnded = async (context, members, memberCount) => {
 	if (isEnabled && isUniform)
 		await waitForClusterVersion(context, members, previousMinor(statuses));
 	const isOn35 = minors.size === 1 && minors.has('3.5');
-	const isOver = isOn35 ? await awaitEndByLeader(context, members, isUniform) : minors.size > 0;
-	if (minors.size === 1 && (isOver || isUniform))
+	const isKnownToBeOver = isOn35 ? await awaitEndByLeader(context, members, isUniform) : minors.size > 0;
+	if (minors.size === 1 && (isKnownToBeOver || isUniform))
 		await removeDowngradeMarkers(context, context.hosts);
-	return isEnabled ? 'cancelled' : isOver ? 'none' : 'unknown';
+	return isEnabled ? 'cancelled' : isKnownToBeOver ? 'none' : 'unknown';
 };
 const awaitEndByLeader = async (context, members, isUniform) => {
 	const observe = () => Promise.all(members.map(({ site }) => (0,data/* readMemberPages */.VM)(site, 'quick').then(database/* isDowngradeEnabledIn */.er, () => undefined)));
@@ -4925,14 +4867,9 @@ const awaitEndByLeader = async (context, members, isUniform) => {
 
 const stageUnitMigration = async (site, { from, unit, obsolete }, roots = staged_files/* HOST_DIRS */.wL) => {
 	const to = site.layout;
-	const file = (name, lines) => ({
-		path: `${(0,staged_files/* memberStateDir */.lH)(to, roots)}/${name}`,
-		mode: '600',
-		owner: 'root',
-		group: 'root',
-		content: `${lines.join('\n')}\n`,
-	});
+	const file = (name, lines) => (0,files/* rootOnlyFile */.Xp)(`${(0,staged_files/* memberStateDir */.lH)(to, roots)}/${name}`, `${lines.join('\n')}\n`);
 	const paths = [roots.unitDir, to.dataDir, to.walDir, (0,cluster_paths/* tlsFilePaths */.kT)(to).serverKey];
+	// Discard what an earlier run has staged.
 	await (0,staged_files/* stageNext */.cT)(site, {}, roots);
 	await (0,files/* putFiles */.po)(site, [
 		file('next/new-unit', [unit.trimEnd()]),
@@ -4944,6 +4881,7 @@ const stageUnitMigration = async (site, { from, unit, obsolete }, roots = staged
 			...paths,
 			...obsolete,
 		]),
+		// `renamed` lets scripts find the member under its old service name until the new unit exists.
 		...(from.serviceName === to.serviceName
 			? []
 			: [file('renamed', [from.serviceName, (0,cluster_paths/* unitPath */._c)(to, roots.unitDir)])]),
@@ -5173,20 +5111,21 @@ const takePlannedSnapshots = async (items, context) => {
 	}
 };
 const requireSameDataAsOthers = async ({ desired, observed, hosts, plan }, { member: { name }, site: sourceSite }) => {
-	if (observed.source)
-		return observed.source;
+	const { source: earlierComparison } = observed;
+	if (earlierComparison)
+		return earlierComparison;
 	const joining = (0,stage/* membersIn */.Jp)(plan.stages, 'join');
 	// After a restore, `observed` is about the cluster that is gone.
 	const cluster = desired.operation === 'restore' ? undefined : observed.cluster;
 	const reached = hosts.map(({ currentMember }) => currentMember);
-	const witnesses = [
+	const voters = [
 		...hosts
 			.filter(({ member }) => !joining.includes(member.name))
 			.map(({ currentMember, site }) => memberQueries(currentMember, site)),
 		...(cluster ? queriesForUnreached(cluster, reached, sourceSite) : []),
 	];
-	const others = witnesses.filter((witness) => witness.name !== name);
-	const compared = await compareSnapshotSource(witnesses.find((witness) => witness.name === name), sortResponsiveFirst(others, observed.cluster), { voters: witnesses.length });
+	const others = voters.filter((voter) => voter.name !== name);
+	const compared = await compareSnapshotSource(voters.find((voter) => voter.name === name), sortResponsiveFirst(others, observed.cluster), { voters: voters.length });
 	if (compared.kind !== 'differ')
 		return compared;
 	throw new src_failure/* Failure */.HR({
@@ -5197,7 +5136,7 @@ const requireSameDataAsOthers = async ({ desired, observed, hosts, plan }, { mem
 		kinds: ['data-diverged'],
 	});
 };
-const takeAndLogSnapshot = async (context, host, { deletes = [], keeps }) => {
+const takeAndLogSnapshot = async (context, host, { deletes = [], keeps: earlierRetention }) => {
 	const { desired, say, activity, startedAt } = context;
 	const { member, currentMember, site } = host;
 	const compared = await requireSameDataAsOthers(context, host);
@@ -5214,16 +5153,12 @@ const takeAndLogSnapshot = async (context, host, { deletes = [], keeps }) => {
 		});
 	}
 	const cleanupSite = context.cleanupSites.find((candidate) => candidate.member === member.name) ?? site;
-	const source = {
-		site,
-		cleanupSite,
-		access,
-		createScratchKeyPair: context.fileProvider.createScratchKeyPair,
-		status: answer.value,
-	};
+	const { createScratchKeyPair } = context.fileProvider;
+	const source = { site, cleanupSite, access, createScratchKeyPair, status: answer.value };
 	activity.set(`taking a snapshot of ${member.name}, whose database has ${(0,format/* formatByteProgress */.d9)(answer.value.dbSize, undefined)}`, snapshot_PROGRESS_KEY);
 	const { dir, verify, keep: count, isKeepOmitted } = desired.snapshot;
-	const keep = isKeepOmitted ? keeps : { count, time: startedAt.toISOString() };
+	// The snapshot's record stores `snapshot-keep`, so that a run that omits the input retains its value.
+	const keep = isKeepOmitted ? earlierRetention : { count, time: startedAt.toISOString() };
 	const record = { takenBy: desired.operation, ...(keep && { keep }) };
 	const request = { dir, verify, compared, record, pathsToDelete: deletes.map(({ path }) => path) };
 	const taken = await takeSnapshot(source, request, startedAt);
@@ -5235,19 +5170,19 @@ const takeAndLogSnapshot = async (context, host, { deletes = [], keeps }) => {
 		context.notice(`snapshot of ${taken.member}: ${taken.path}, revision ${taken.revision}, ${taken.size} bytes`);
 	if (taken.comparedWith.length > 0)
 		say(`${taken.member} had the same data as ${taken.comparedWith.join(', ')}`);
-	// A single member has nothing to be compared with, so it gets no warning. The run's last line reports this.
-	const report = context.hosts.length > 1 || (context.observed.cluster?.members.length ?? 0) > 1
-		? context.warn
-		: context.debug;
+	// A single member has no other to compare with, so its skipped checks appear only in the final message.
+	const hasOtherMembers = context.hosts.length > 1 || (context.observed.cluster?.members.length ?? 0) > 1;
+	const report = hasOtherMembers ? context.warn : context.debug;
 	for (const clause of taken.unchecked)
 		report(`snapshot of ${taken.member}: ${clause}`);
-	if (taken.proven !== undefined) {
-		say(`the test restore had the same data as ${taken.member} at revision ${taken.proven}`);
-	}
+	const { proven: verifiedRevision } = taken;
+	if (verifiedRevision !== undefined)
+		say(`the test restore had the same data as ${taken.member} at revision ${verifiedRevision}`);
 	for (const { path, reason } of deletes)
 		if (taken.deleted.includes(path))
 			say(`${taken.member}: deleted ${path}, because ${reason}`);
-	// The plan has warned of these. After a restore, `observed` is about the cluster that is gone.
+	// A snapshot lacks v2 keys. The plan has already warned of that, so it is only added to the result. After a
+	// restore, `observed` is about the cluster that is gone.
 	const v2Warnings = desired.operation === 'restore' ? [] : (0,v2_keys/* v2KeysNotInSnapshot */.x_)(context.observed);
 	return { ...taken, unchecked: [...taken.unchecked, ...v2Warnings.map(message/* renderMessage */.e4)] };
 };
@@ -5279,7 +5214,7 @@ const downloadSnapshot = async ({ desired: { snapshot: policy }, say, warn, acti
 
 ;// CONCATENATED MODULE: ./src/apply/stages/change.ts
 // The stages that change a running cluster: certificate renewal, host corrections, and the rolling restart
-// (`stageRestarts` uploads the new files, and `applyRollingRestart` swaps them in).
+// (`stageFilesForRestarts` uploads the new files, and `applyRollingRestart` swaps them in).
 
 
 
@@ -5305,7 +5240,7 @@ const downloadSnapshot = async ({ desired: { snapshot: policy }, say, warn, acti
 
 
 
-const PATH = '/version';
+const PEER_TEST_PATH = '/version';
 const newCertificateCheck = (options) => async (name, { peers, serves }) => {
 	const { sites, pairsOf } = options;
 	const member = memberNamed(options, name);
@@ -5316,7 +5251,7 @@ const newCertificateCheck = (options) => async (name, { peers, serves }) => {
 	const targetOf = (peer) => ({
 		address: (0,cluster_addresses/* peerAddressOf */.uN)(peer),
 		port: (0,cluster_member/* portOf */.HM)(peer.peerUrl),
-		path: PATH,
+		path: PEER_TEST_PATH,
 	});
 	// While TLS is being enabled, a member has its certificate before its peer port serves it.
 	const hasTls = ({ peerUrl }) => !(0,cluster_member/* isPlainUrl */.Aj)(peerUrl);
@@ -5451,6 +5386,7 @@ const applyRollingRestart = async (_, context) => {
 		throw withDowngradeState(error, context);
 	});
 	context.record.rollout(result);
+	// The journal entry tells later runs that a rollout of settings in parts (`stop-after`) is over.
 	if ((0,staged_settings/* endsStagedSettings */.u0)(context.plan, context.observed))
 		await Promise.all(context.hosts.map((host) => context.audit(host, roll_history/* SETTINGS_ENDED_ENTRY */.kX)));
 	if (result.rolled.length === 0)
@@ -6095,7 +6031,10 @@ const syncDatabase = async (session, dataDir) => {
 var observe_data = __webpack_require__(61506);
 // EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
 var in_force = __webpack_require__(87357);
+// EXTERNAL MODULE: ./src/host/rows.ts
+var rows = __webpack_require__(98621);
 ;// CONCATENATED MODULE: ./src/host/health-baseline.ts
+
 
 
 
@@ -6109,8 +6048,7 @@ const runBaselineScript = (site, action, stdin) => (0,run_script/* runScript */.
 });
 const loadBaseline = async (site) => {
 	const { stdout } = await runBaselineScript(site, 'read');
-	const rows = stdout.split('\n').map((line) => line.split('\t'));
-	const values = (key) => rows.find(([first]) => first === key)?.slice(1) ?? [];
+	const values = (key) => (0,rows/* rowsByKey */.E)(stdout)(key)[0] ?? [];
 	return stdout === '' ? undefined : { knownErrors: values('excused'), openEndpoints: values('open') };
 };
 const saveBaseline = async (site, { knownErrors, openEndpoints }) => {
@@ -6190,15 +6128,15 @@ var observe_links = __webpack_require__(43405);
 
 
 
-const observeOverSsh = async (hosts, queryHosts) => {
-	const { members } = hosts;
-	const pending = members.map((member) => startQueries(hosts, member));
+const observeOverSsh = async (targets, queryHosts) => {
+	const { members } = targets;
+	const pending = members.map((member) => startQueries(targets, member));
 	const observing = Promise.all(members.map((member, index) => {
-		const queriesHost = queryHosts?.includes(member.name) ?? true;
-		return observeMember(hosts, member, pending[index], queriesHost);
+		const alwaysAskSystemd = queryHosts?.includes(member.name) ?? true;
+		return observeMember(targets, member, pending[index], alwaysAskSystemd);
 	}));
 	const readiness = pending.map(({ ready }) => ready);
-	const [observations, list] = await Promise.all([observing, readMemberList(hosts, readiness)]);
+	const [observations, list] = await Promise.all([observing, readMemberList(targets, readiness)]);
 	if (observations.every(({ view }) => view.activeState === '' && view.status === undefined)) {
 		throw new src_failure/* Failure */.HR({
 			what: 'no host reports the state of its member',
@@ -6211,12 +6149,12 @@ const observeOverSsh = async (hosts, queryHosts) => {
 		name,
 		memberId: status?.memberId ?? '',
 		peers: status && connectedPeerIds,
-	})), hosts.siteOf);
+	})), targets.siteOf);
 	const views = observations.map(({ view }, index) => {
 		const { peers } = reports[index];
 		return { ...view, ...(peers && { connectedPeerIds: peers }) };
 	});
-	const completed = views.map((view) => hosts.siteOf(view.name) || view.status ? view : inferFromPeers(view, views, list?.members));
+	const completed = views.map((view) => targets.siteOf(view.name) || view.status ? view : inferFromPeers(view, views, list?.members));
 	return { members: completed, memberList: list?.members, alarms: reportedAlarms(completed), clusterVersion };
 };
 const inferFromPeers = (view, views, listed = []) => {
@@ -6237,35 +6175,35 @@ const highestVersion = (versions) => {
 	const last = known.sort(cluster_version/* compareVersions */.Zy).at(-1);
 	return last && (0,cluster_version/* formatVersion */.qh)(last);
 };
-const startQueries = (hosts, member) => {
-	const status = readStatus(hosts, member);
-	return { status, ready: checkReady(hosts, member, status) };
+const startQueries = (targets, member) => {
+	const status = readStatus(targets, member);
+	return { status, ready: checkReady(targets, member, status) };
 };
-const observeMember = async (hosts, member, pending, queriesHost) => {
+const observeMember = async (targets, member, pending, alwaysAskSystemd) => {
 	const began = performance.now();
-	const first = await observeMemberOnce(hosts, member, pending, queriesHost);
+	const first = await observeMemberOnce(targets, member, pending, alwaysAskSystemd);
 	const { status, activeState, ready } = first.view;
 	const isOutdated = status !== undefined && (activeState === 'activating' || !(ready || status.isLearner));
 	return isOutdated && performance.now() - began < SLOW_ANSWER_MS
-		? observeMemberOnce(hosts, member, startQueries(hosts, member), queriesHost)
+		? observeMemberOnce(targets, member, startQueries(targets, member), alwaysAskSystemd)
 		: first;
 };
 const SERVING_STATE = { activeState: 'active', subState: 'running', restarts: 0, mainPid: 0 };
 const SERVING = { ...SERVING_STATE, unconfirmed: false };
-const assumeOrReadServiceState = async (hosts, member, { ready, status }) => {
+const assumeOrReadServiceState = async (targets, member, { ready, status }) => {
 	const serving = Promise.all([ready, status]).then(([isReady, reported]) => isReady && reported.ok);
-	const isServing = hosts.siteOf(member.name) ? (0,abort/* undefinedIfLate */.Sq)(serving, USUAL_ANSWER_MS) : serving;
-	return (await isServing) === true ? { ok: true, value: SERVING } : readServiceState(hosts, member);
+	const isServing = targets.siteOf(member.name) ? (0,abort/* undefinedIfLate */.Sq)(serving, USUAL_ANSWER_MS) : serving;
+	return (await isServing) === true ? { ok: true, value: SERVING } : readServiceState(targets, member);
 };
-const observeMemberOnce = async (hosts, member, pending, queriesHost) => {
-	const [state, isUp, status, reported] = await Promise.all([
+const observeMemberOnce = async (targets, member, pending, alwaysAskSystemd) => {
+	const [state, ready, status, reported] = await Promise.all([
 		// Without a session to the host, an observation can only determine whether the member serves.
-		queriesHost && hosts.siteOf(member.name)
-			? readServiceState(hosts, member)
-			: assumeOrReadServiceState(hosts, member, pending),
+		alwaysAskSystemd && targets.siteOf(member.name)
+			? readServiceState(targets, member)
+			: assumeOrReadServiceState(targets, member, pending),
 		pending.ready,
 		pending.status,
-		readMetrics(hosts, member),
+		readMetrics(targets, member),
 	]);
 	const service = state.ok ? state.value : undefined;
 	const { peers, clusterVersion, startedAt } = reported ?? {};
@@ -6279,7 +6217,7 @@ const observeMemberOnce = async (hosts, member, pending, queriesHost) => {
 			restarts: service?.restarts ?? 0,
 			mainPid: service?.mainPid ?? 0,
 			hasRollbackTimer: service?.unconfirmed ?? false,
-			ready: isUp,
+			ready,
 			status: status.ok ? status.value : undefined,
 			reason: status.ok ? '' : status.reason,
 			...(peers === undefined ? {} : { connectedPeerIds: peers }),
@@ -6289,8 +6227,8 @@ const observeMemberOnce = async (hosts, member, pending, queriesHost) => {
 };
 
 ;// CONCATENATED MODULE: ./src/apply/ssh-driver.ts
-// The engine's `ClusterDriver` for real hosts. `sshDriver`, at the end, maps each call to a host script or to
-// etcdctl.
+// The `ClusterDriver` through which a rollout acts on real hosts. `sshDriver`, at the end, maps each call to
+// a host script or to etcdctl. A `Site` is an SSH session to a member's host, with the member's paths there.
 
 
 
@@ -6484,8 +6422,8 @@ const sshDriver = ({ members, down = [], atOldAddresses = [], sites, requestMs, 
 		remove: (id, coordinator) => editorVia(coordinator).remove(id),
 		compareMembership: async (name, version, listed) => {
 			const raftMembers = await (0,observe_raft_members/* fetchAndObserveRaft */.zg)(siteOf(name), version);
-			const mismatch = (0,raft_members/* findRaftMismatch */.bb)(name, raftMembers, listed);
-			return mismatch?.works === 'no' ? mismatch.says : undefined;
+			const { works: raftWorks, says: difference } = (0,raft_members/* findRaftMismatch */.bb)(name, raftMembers, listed) ?? {};
+			return raftWorks === 'no' ? difference : undefined;
 		},
 		hasCrashed: async (name, version) => (await (0,start_history/* readMemberHistory */.D3)(siteOf(name), version)).hasCrashedSinceRestart,
 		health: sshHealthHosts(sites, memberOf),
@@ -6638,7 +6576,9 @@ const copyEnvironmentFiles = async (context, { model, environmentFiles, flags, e
 };
 
 ;// CONCATENATED MODULE: ./src/apply/stages/members.ts
-// The stages that change the membership: add, remove and retire members, and rebuild a cluster from one.
+// The stages that change the membership: add and remove members, retire removed ones (disable the service and
+// rename the data), and rebuild a cluster from one member. A host's planned unit has an `adoptedSetup` if the
+// member follows the layout (unit, paths and user) of another tool, which installed the cluster.
 
 
 
@@ -6685,20 +6625,20 @@ const removeRunningMembers = async (items, context) => {
 	});
 };
 const removeFromMemberList = async (items, context, { staying, watched }) => {
-	const moving = leavingMembers(context, items).map((member, index) => ({
-		member,
-		leavingId: items[index].id,
-	}));
-	await context.runEngine(memberTask(context, 'remove', { staying, moving }), removeEngine, MEMBER_RULES, watched);
+	const leaving = leavingMembers(context, items);
+	const changing = leaving.map((member, index) => ({ member, leavingId: items[index].id }));
+	const task = memberTask(context, 'remove', { staying, changing });
+	await context.runEngine(task, removeEngine, MEMBER_RULES, watched);
 };
 const joinMembers = async (items, context) => {
 	const { runEngine } = context;
 	const joining = (0,apply_context/* hostsOfItems */.hP)(context, items);
 	context.record.joining(items.map(({ member }) => member));
+	// This journal entry tells later runs that the member belongs to a partial rollout, so its crashes count.
 	if (context.desired.stopAfter !== undefined)
 		await Promise.all(joining.map((host) => context.audit(host, roll_history/* JOINS_ROLLOUT_ENTRY */.BH)));
 	const staying = membersBeforeJoin(context);
-	const moving = joining.map(({ member }) => ({ member, joiningPeerUrl: member.peerUrl }));
+	const changing = joining.map(({ member }) => ({ member, joiningPeerUrl: member.peerUrl }));
 	const afterPromotion = async (name) => {
 		const { site, unit } = joining.find(({ member }) => member.name === name);
 		// From now on the unit does not start the member without its WAL.
@@ -6711,17 +6651,15 @@ const joinMembers = async (items, context) => {
 		if (adoptedSetup?.firstStart)
 			await (0,entries/* removeJoinDropIn */.Dm)(site, (0,facts_paths/* firstStartPaths */.R)(adoptedSetup.layout));
 	};
-	await runEngine(memberTask(context, 'join', { staying, moving }), createJoinEngine(afterPromotion, beforePromotion), MEMBER_RULES, {
-		checked: [...staying, ...joining.map(({ member }) => member)],
-	});
+	await runEngine(memberTask(context, 'join', { staying, changing }), createJoinEngine(afterPromotion, beforePromotion), MEMBER_RULES, { checked: [...staying, ...joining.map(({ member }) => member)] });
 };
 const retireRemovedMembers = async (items, context) => {
-	const clear = (host) => {
+	const retire = (host) => {
 		const { id } = items.find(({ member }) => member === host.member.name);
 		return (0,apply_context/* logDuration */.NQ)(context, host, 'stopped and disabled', () => retireMemberOnHost(context, host, id));
 	};
 	const hosts = (0,apply_context/* hostsOfItems */.hP)(context, items);
-	await (0,apply_context/* onAllHosts */.ko)(hosts, 'the removed members are no longer in the member list', clear, context.signal);
+	await (0,apply_context/* onAllHosts */.ko)(hosts, 'the removed members are no longer in the member list', retire, context.signal);
 };
 const retireMemberOnHost = async (context, host, id) => {
 	const { desired, observed, startedAt, say } = context;
@@ -6758,10 +6696,7 @@ const retireOtherMembers = async (items, context) => {
 	const state = 'the cluster was not rebuilt yet; the other hosts still have their data, possibly in a renamed directory';
 	await (0,apply_context/* onAllHosts */.ko)(retiring.map(({ host }) => host), state, (host) => (0,apply_context/* logDuration */.NQ)(context, host, 'stopped and disabled', async () => {
 		const { id } = retiring.find((each) => each.host === host).item;
-		const paths = await (0,data/* retireRemovedMember */.aM)(host.site, {
-			id,
-			at: startedAt,
-		});
+		const paths = await (0,data/* retireRemovedMember */.aM)(host.site, { id, at: startedAt });
 		for (const path of paths)
 			say(`${host.member.name}: its data is kept in ${path}`);
 		await context.audit(host, `its cluster lost its quorum: service stopped and disabled, data of member ${id} set aside`);
@@ -6770,20 +6705,20 @@ const retireOtherMembers = async (items, context) => {
 const rebuildFromOneMember = async (items, context) => {
 	const { desired, startedAt, say, notice } = context;
 	for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
-		const raftState = checkRaftSnapshotMembers(context, item);
-		const mark = await findMissingCommitMark(context, host.site);
+		const raftSnapshotState = checkRaftSnapshotMembers(context, item);
+		const commitRecord = await findMissingCommitRecord(context, host.site);
 		const copies = await (0,data/* forceNewCluster */.ak)(host.site, {
 			id: item.id,
 			at: startedAt,
 			timeoutMs: desired.health.timeoutMs,
-			raftSnapshotState: raftState,
-			commitRecord: mark,
+			raftSnapshotState,
+			commitRecord,
 		});
-		if (mark)
+		if (commitRecord)
 			say(`${host.member.name}: the last log entries that it had applied were marked as committed`);
 		for (const path of copies)
 			say(`${host.member.name}: a copy of its original data is in ${path}`);
-		if (raftState !== undefined) {
+		if (raftSnapshotState !== undefined) {
 			// Without a new raft snapshot, the next start would bring back the old members and wait for them.
 			await saveRaftSnapshots([item], context);
 			await (0,host_service/* restartService */.PE)(host.site);
@@ -6793,11 +6728,11 @@ const rebuildFromOneMember = async (items, context) => {
 		notice(`the cluster runs again from ${host.member.name}, with all of its data; adding the other members`);
 	}
 };
-const findMissingCommitMark = async ({ observed }, site) => {
+const findMissingCommitRecord = async ({ observed }, site) => {
 	const read = async () => {
 		const { walTail, walTailOffset, databasePages } = await (0,data/* readDataExcerpts */.XM)(site);
-		const mark = (0,commit_mark/* missingCommitRecord */.JD)(walTail, (0,commit_mark/* appliedIndex */._b)(databasePages));
-		return mark && { ...mark, offset: walTailOffset + mark.offset };
+		const commitRecord = (0,commit_mark/* missingCommitRecord */.JD)(walTail, (0,commit_mark/* appliedIndex */._b)(databasePages));
+		return commitRecord && { ...commitRecord, offset: walTailOffset + commitRecord.offset };
 	};
 	const { binaries } = observed.hosts.find(({ member }) => member === site.member);
 	if (!(0,commit_mark/* dropsAppliedEntries */.A2)(binaries.etcd?.version ?? '') || (await read()) === undefined)
@@ -6847,21 +6782,20 @@ const parseOldDirectories = (stdout) => `\n${stdout}`
 	.slice(1)
 	.map((part) => {
 	const [first = '', ...lines] = (0,etcdctl/* nonEmptyLines */.yw)(part);
-	const [path, kibibytes, mark] = first.split('\t');
+	const [path, kibibytes, flag] = first.split('\t');
 	const rows = (name) => lines.flatMap((line) => (line.startsWith(`${name}\t`) ? line.slice(name.length + 1) : []));
 	return {
 		path: (0,etcdctl/* fromBase64 */.Ey)(path),
 		size: (Number(kibibytes) || 0) * 1024,
-		isShared: mark === 'shared',
+		isShared: flag === 'shared',
 		walHead: Buffer.from(rows('log')[0] ?? '', 'base64'),
 		databasePages: lines.filter((line) => /^\d/.test(line)),
 		lastKeys: rows('last').map((hex) => Buffer.from(hex, 'hex')),
 	};
 });
 const listOldDirectories = async (session, { serviceName, directories }, stateDir = cluster_paths/* STATE_DIR */.e$) => {
-	const label = 'list the old data directories';
 	const { stdout } = await (0,run_script/* runScript */.j3)(session, {
-		label,
+		label: 'list the old data directories',
 		script: scripts.sh['list-old-data'],
 		args: [`${stateDir}/${serviceName}`, ...directories],
 		timeoutMs: 300_000,
@@ -6870,10 +6804,10 @@ const listOldDirectories = async (session, { serviceName, directories }, stateDi
 	return parseOldDirectories(stdout);
 };
 const removeOldDirectory = async (session, { serviceName, path }, stateDir = cluster_paths/* STATE_DIR */.e$) => {
-	const command = { script: scripts.sh['remove-old-data'], args: [`${stateDir}/${serviceName}`, path] };
 	await (0,run_script/* runScript */.j3)(session, {
 		label: 'delete old data',
-		...command,
+		script: scripts.sh['remove-old-data'],
+		args: [`${stateDir}/${serviceName}`, path],
 		timeoutMs: 600_000,
 		what: `cannot delete ${path}`,
 		failures: {
@@ -6916,9 +6850,7 @@ const moveData = async (site, move, roots = staged_files/* HOST_DIRS */.wL) => {
 	const stateDir = (0,staged_files/* memberStateDir */.lH)(site.layout, roots);
 	const content = `${serviceUser}\n${(0,format/* fileTimestamp */.NQ)(move.at)}\n`;
 	await (0,staged_files/* stageNext */.cT)(site, { unit: move.unit }, roots);
-	await (0,files/* putFiles */.po)(site, [
-		{ path: `${stateDir}/next/moves`, mode: '600', owner: 'root', group: 'root', content },
-	]);
+	await (0,files/* putFiles */.po)(site, [(0,files/* rootOnlyFile */.Xp)(`${stateDir}/next/moves`, content)]);
 	await armRollbackTimer(site, Math.ceil((timeForMove(move) + TIMER_SLACK_MS) / 1000), roots);
 	const seconds = String(Math.ceil(move.startMs / 1000));
 	const next = `see the last lines of its journal (${(0,advised_command/* shell */.vf) `journalctl -u ${serviceName}`}) in the log and fix the reported error`;
@@ -6986,7 +6918,7 @@ const relocate = async (items, context) => {
 	const { cleanupSites, runEngine } = context;
 	const relocating = (0,apply_context/* itemsWithHosts */._n)(context, items);
 	const staying = otherListedMembers(context, items);
-	const moving = relocating.map(({ host: { member } }) => ({ member }));
+	const changing = relocating.map(({ host: { member } }) => ({ member }));
 	const move = (name) => {
 		const { item, host } = relocating.find(({ host }) => host.member.name === name);
 		// A cancelled run still waits for the move that has begun, as long as it can.
@@ -6994,8 +6926,8 @@ const relocate = async (items, context) => {
 		return relocateMemberData(context, { ...host, site }, item.moves);
 	};
 	const engine = withDependentUnitChecks(context, createDataMoveEngine(move));
-	await runEngine(memberTask(context, 'move', { staying, moving }), engine, MEMBER_RULES, {
-		checked: [...staying, ...moving.map(({ member }) => member)],
+	await runEngine(memberTask(context, 'move', { staying, changing }), engine, MEMBER_RULES, {
+		checked: [...staying, ...changing.map(({ member }) => member)],
 	});
 };
 const HOST_CONTINUES = 'its host keeps trying to finish or roll back the move, and the next run waits for that';
@@ -7058,8 +6990,9 @@ const waitForMemberAfterUndo = (context, host) => {
 };
 
 ;// CONCATENATED MODULE: ./src/engine/restart.ts
-// Restarts members, or reboots their hosts, one at a time. One member's part is called its turn. No file
-// changes, so there is nothing to roll back. In a failure, `shown: true` leaves out the member's journal.
+// Restarts members, or reboots their hosts, one at a time. No file changes, so there is nothing to roll back.
+// A turn is one member's part: the user's `before-member` hook, the restart, a soak (a time for which the
+// member must stay healthy), and the `after-member` hook.
 
 
 
@@ -7119,19 +7052,18 @@ const restartOrReboot = (hosts) => async (engine, { member, unhealthy }, before)
 const requireHealthyAgain = async (engine, member, oldPid) => {
 	const { policy, task } = engine;
 	const checkSteady = steadyMemberCheck(engine, { ...memberRequirements(engine, member), oldPid });
-	const check = (view, index) => {
-		const verdict = checkSteady(view, index);
+	const check = (view, leaderIndex) => {
+		const verdict = checkSteady(view, leaderIndex);
 		// At a boot, etcd may exit until the host has its address. systemd tries again, so the wait goes on.
 		const isRetried = task.kind === 'reboot' && findMember(view, member)?.subState.startsWith('auto-restart');
 		return !verdict.ok && isRetried ? { ...verdict, isPermanent: false } : verdict;
 	};
 	const { verdict, view, cancelled } = await soakMember(engine, member, { check });
 	const facts = { member, wasTouched: true, skipJournal: true, cancelled };
-	if (cancelled)
-		throw rolloutFailure(engine, {
-			...facts,
-			what: `${(0,abort/* describeAbort */.e$)(engine.signal)} before it was seen to be healthy again`,
-		});
+	if (cancelled) {
+		const what = `${(0,abort/* describeAbort */.e$)(engine.signal)} before it was seen to be healthy again`;
+		throw rolloutFailure(engine, { ...facts, what });
+	}
 	if (verdict.ok)
 		return;
 	const timeLimit = verdict.isPermanent ? '' : ` within ${(0,format/* formatDuration */.a3)(policy.timeoutMs)} (health-timeout)`;
@@ -7302,7 +7234,7 @@ const thawService = async (site) => {
 };
 
 // EXTERNAL MODULE: ./src/plan/checks/edits.ts
-var checks_edits = __webpack_require__(54864);
+var edits = __webpack_require__(54864);
 // EXTERNAL MODULE: ./src/plan/restart/start-obstacles.ts
 var start_obstacles = __webpack_require__(35000);
 // EXTERNAL MODULE: ./src/plan/restart/neighbours.ts
@@ -7325,7 +7257,7 @@ var sudo_failure = __webpack_require__(52354);
 
 
 const reboot_POLL_INTERVAL_MS = 500;
-const PAUSES_AFTER_REFUSED_LOGIN = 10;
+const REFUSED_LOGIN_BACKOFF_FACTOR = 10;
 const RELOCK_MS = 10_000;
 const rebootAndWait = async (site, reboot) => {
 	const { bootId, entry, locks, timeoutMs, signal, onWaiting, everyMs = reboot_POLL_INTERVAL_MS } = reboot;
@@ -7348,7 +7280,7 @@ const rebootAndWait = async (site, reboot) => {
 		if (isPermanentFailure(error))
 			throw error;
 		if (!(0,connect_failure/* isUnreachable */.R0)(error))
-			await (0,abort/* pause */.v7)(PAUSES_AFTER_REFUSED_LOGIN * everyMs, signal);
+			await (0,abort/* pause */.v7)(REFUSED_LOGIN_BACKOFF_FACTOR * everyMs, signal);
 		return (0,src_failure/* errorClause */.Y7)(error);
 	});
 	const wait = async () => {
@@ -7413,56 +7345,60 @@ const isHeldByOther = (error) => error instanceof lock/* LockedByOther */._;
 
 
 
-const HUNG_STOP_SECONDS = 10;
+const FROZEN_STOP_SECONDS = 10;
 const restartTask = (context, items) => {
 	// A restart needs the same task as a defragmentation, but in the plan's order.
 	const { members, ...task } = defragmentTask(context, items);
 	const position = ({ name }) => items.findIndex(({ member }) => member === name);
 	return { ...task, kind: context.operation, members: members.toSorted((a, b) => position(a) - position(b)) };
 };
-const isDueAfterHook = async (context, { member, ifNeeded, edits = [] }) => {
+const needsRestartAfterHook = async (context, { member, ifNeeded, edits: plannedEdits = [] }) => {
 	if (context.desired.roll.beforeMember === '')
 		return true;
 	const { desired, observed } = await context.observeAgain();
 	const facts = (0,restart_turns/* bootFactsOf */.Js)(observed, member);
-	if (ifNeeded && facts.need?.answer === 'unknown')
+	const { answer: needsReboot, reason } = facts.need ?? {};
+	if (ifNeeded && needsReboot === 'unknown')
 		context.warn((0,restart_turns/* unknownRebootNeedWarning */.QF)(facts));
 	else if (ifNeeded)
-		context.say(`${member}: needs ${facts.need?.answer === 'yes' ? 'a' : 'no'} reboot: ${facts.need?.reason}`);
-	if (ifNeeded && facts.need?.answer !== 'yes')
+		context.say(`${member}: needs ${needsReboot === 'yes' ? 'a' : 'no'} reboot: ${reason}`);
+	if (ifNeeded && needsReboot !== 'yes')
 		return false;
-	const findings = [
+	const obstacles = [
 		...(0,start_obstacles/* restartObstacleFindings */.b)(desired, observed, member, new Date()),
 		...(0,neighbours/* disabledServiceFindings */.c4)(desired, (0,state_hosts/* hostOf */.w4)(observed, { name: member }), facts),
 	];
-	const newEdits = (0,checks_edits/* pendingEdits */.t)(desired, observed, desired.members.find(({ name }) => name === member))
+	const desiredMember = desired.members.find(({ name }) => name === member);
+	// The restart also applies manual edits of etcd's settings, which the hook may have made since the plan.
+	const newEdits = (0,edits/* pendingEdits */.t)(desired, observed, desiredMember)
 		.map(({ description }) => description)
-		.filter((shown) => !edits.includes(shown));
-	if (findings.length === 0 && newEdits.length > 0)
+		.filter((description) => !plannedEdits.includes(description));
+	if (obstacles.length === 0 && newEdits.length > 0)
 		context.say((0,message/* renderMessage */.e4)((0,restart_turns/* describeEdits */.XP)(member, newEdits)));
-	if (findings.length === 0)
+	if (obstacles.length === 0)
 		return true;
 	throw new src_failure/* Failure */.HR({
 		what: 'it would not come back',
-		why: findings.map(({ problem }) => problem).join('; '),
+		why: obstacles.map(({ problem }) => problem).join('; '),
 		state: 'it runs as before, and after-member has not run for it',
-		next: findings.map(({ next }) => next).join('; '),
-		kinds: (0,src_failure/* kindsOf */.tG)(findings),
+		next: obstacles.map(({ next }) => next).join('; '),
+		kinds: (0,src_failure/* kindsOf */.tG)(obstacles),
 	});
 };
-const restartHosts = (context, items, skipped) => {
+const createRestartDriver = (context, items, skipped) => {
 	const { operation, desired, cleanupSites, activity } = context;
 	const siteOf = (name) => cleanupSites.find(({ member }) => member === name);
 	let bootId = '';
 	return {
 		needsRestart: async (member) => {
-			const isDue = await isDueAfterHook(context, items.find((item) => item.member === member));
-			if (!isDue)
+			const item = items.find((each) => each.member === member);
+			const isNeeded = await needsRestartAfterHook(context, item);
+			if (!isNeeded)
 				skipped.add(member);
-			return isDue;
+			return isNeeded;
 		},
 		markTurnBegun: async (member) => void (bootId = await beginRestart(siteOf(member), operation)),
-		restartFrozen: (member) => (0,host_service/* restartService */.PE)(siteOf(member), HUNG_STOP_SECONDS),
+		restartFrozen: (member) => (0,host_service/* restartService */.PE)(siteOf(member), FROZEN_STOP_SECONDS),
 		reboot: (member, signal) => rebootAndWait(siteOf(member), {
 			bootId,
 			entry: { ...context.caller, what: 'rebooting' },
@@ -7476,6 +7412,7 @@ const restartHosts = (context, items, skipped) => {
 			if (skipped.has(member) || context.signal.aborted)
 				return undefined;
 			const units = await finishRestart(siteOf(member), operation, desired.health.timeoutMs);
+			// `ended` is the state of a unit that is not expected to run again after the reboot.
 			const ended = units.flatMap(({ unit, state }) => (state === 'ended' ? unit : []));
 			if (ended.length > 0)
 				context.warn((0,message/* ofMember */.mB)(member, `no longer running after the reboot: ${(0,dependents/* listUnits */.EN)(ended)}`));
@@ -7487,14 +7424,15 @@ const restartHosts = (context, items, skipped) => {
 };
 const finishRestartTurns = (items, context) => finishTurns(items, context, async (engine, member) => {
 	if ((0,restart_turns/* hasOpenRestartTurn */.pK)(context.observed, member))
-		await requireServicesBack(engine, restartHosts(context, [], new Set()), member);
+		await requireServicesBack(engine, createRestartDriver(context, [], new Set()), member);
 });
 const restartInTurn = async (items, context) => {
 	const skipped = new Set();
-	const engine = withDependentUnitChecks(context, restartEngine(restartHosts(context, items, skipped)));
+	const engine = withDependentUnitChecks(context, restartEngine(createRestartDriver(context, items, skipped)));
 	const record = (result) => context.record.rollout({ ...result, rolled: result.rolled.filter((member) => !skipped.has(member)) });
+	const rules = rulesForFrozenMembers((0,restart_turns/* frozenMembersIn */.X3)(items));
 	try {
-		record(await context.runEngine(restartTask(context, items), engine, rulesForFrozenMembers((0,restart_turns/* frozenMembersIn */.X3)(items))));
+		record(await context.runEngine(restartTask(context, items), engine, rules));
 	}
 	catch (error) {
 		if (error instanceof RolloutFailure)
@@ -7562,7 +7500,7 @@ var old_cluster = __webpack_require__(22552);
 
 
 const nextStartValue = (host, flag) => (0,settings_settings/* unitSettings */.Ys)(host)?.get(flag).value;
-const hasOnlyStaleUnit = ({ layout }, host) => (0,bootstrap_evidence/* hasRetiredUnit */.YC)(host) &&
+const hasOutdatedRetiredUnit = ({ layout }, host) => (0,bootstrap_evidence/* hasRetiredUnit */.YC)(host) &&
 	(nextStartValue(host, 'data-dir') !== layout.dataDir ||
 		(nextStartValue(host, 'wal-dir') ?? '') !== (0,cluster_paths/* walDirFlag */.iE)(layout));
 const planRestoredHost = ({ desired, observed }, member, now) => {
@@ -7572,28 +7510,27 @@ const planRestoredHost = ({ desired, observed }, member, now) => {
 	if ((0,cluster_desired/* layoutOf */.aH)(desired, member).adopted)
 		return { ...unchanged, differences: [], hasOtherCa: false };
 	const keepsAddress = nextStartValue(host, 'advertise-client-urls') === member.clientUrl && (0,read_unit/* hasAddressesOf */.m_)(currentUnit, member);
-	const keepsUnit = !hasOnlyStaleUnit(desired, host) &&
+	const keepsUnit = !hasOutdatedRetiredUnit(desired, host) &&
 		desired.etcd.args.length === 0 &&
 		nextStartValue(host, 'name') === member.name &&
 		keepsAddress &&
 		nextStartValue(host, 'listen-peer-urls')?.endsWith(`:${desired.etcd.peerPort}`) === true;
+	// Plan for the host as it will be when the member starts: it has the restored data, and no process.
 	const unit = keepsUnit
 		? currentUnit
 		: (0,differences_unit/* unitForExistingMember */.$9)(desired, member, { ...host, hasMemberData: true }, undefined);
 	const allDifferences = (0,differences_differences/* differencesOf */.g6)(desired, member, { ...host, process: undefined }, { phase: 'starting', unit, now });
 	const hasOtherCa = currentUnit !== '' && host.files.ca !== undefined && allDifferences.some(({ aspect }) => aspect === 'ca');
-	const canRenew = !hasOtherCa && desired.certificates.caPem !== '';
-	const hadAddress = currentUnit === '' && (0,read_unit/* hasAddressesOf */.m_)(host.destroyed?.unitText ?? '', member);
-	const keepsTlsFiles = !canRenew &&
-		(keepsAddress || hadAddress) &&
+	const canIssueCertificates = !hasOtherCa && desired.certificates.caPem !== '';
+	const destroyedHadAddress = currentUnit === '' && (0,read_unit/* hasAddressesOf */.m_)(host.destroyed?.unitText ?? '', member);
+	// Without a CA to issue new ones, a complete and unexpired set of TLS files stays at the same address.
+	const keepsTlsFiles = !canIssueCertificates &&
+		(keepsAddress || destroyedHadAddress) &&
 		!hasExpiredCertificate(host, now) &&
 		Object.values(host.files).every((file) => file !== undefined);
 	return {
 		...unchanged,
-		...(!keepsUnit && {
-			unit,
-			quota: (0,read_unit/* settingsFromUnit */.u1)(unit).quota,
-		}),
+		...(!keepsUnit && { unit, quota: (0,read_unit/* settingsFromUnit */.u1)(unit).quota }),
 		hasOtherCa,
 		differences: allDifferences.filter(({ aspect }) => !(keepsTlsFiles && TLS_ASPECTS.includes(aspect))),
 	};
@@ -7641,7 +7578,8 @@ const ownershipFindings = ({ desired, observed }) => (0,cluster_desired/* stayin
 	// A leaving host starts nothing. Only its data is moved aside.
 	if (!desired.members.includes(member) && !host.hasMemberData)
 		return [];
-	return (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), (0,other_services/* otherServiceFindings */.Q)((0,cluster_desired/* desiredFor */.ER)(desired, member), member, host));
+	const findings = (0,other_services/* otherServiceFindings */.Q)((0,cluster_desired/* desiredFor */.ER)(desired, member), member, host);
+	return (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), findings);
 });
 const existingUnitFindings = ({ desired, observed }, { member, host, unit }) => unit === host.service.unit?.text
 	? environment/* settingsCheck */.O0.find({ desired: (0,cluster_desired/* desiredFor */.ER)(desired, member), observed, host, tasks: new Set(['start']) })
@@ -7670,7 +7608,7 @@ const restoreHostFindings = (situation, snapshot, now) => {
 };
 const restoreDirectoryFindings = ({ desired, observed, hostFacts }, member) => {
 	const [layout, host] = [(0,cluster_desired/* layoutOf */.aH)(desired, member), (0,state_hosts/* hostOf */.w4)(observed, member)];
-	const { unrenamable = [], unwritable = [] } = hostFacts.find((trace) => trace.member === member.name) ?? {};
+	const { unrenamable = [], unwritable = [] } = hostFacts.find((facts) => facts.member === member.name) ?? {};
 	const { serviceUser, adopted } = layout;
 	const settings = adopted ? undefined : (0,settings_settings/* unitSettings */.Ys)(host);
 	const inUnit = settings && {
@@ -7686,7 +7624,7 @@ const restoreDirectoryFindings = ({ desired, observed, hostFacts }, member) => {
 		walDir: 'wal-dir',
 		serviceUser: 'service-user',
 	};
-	const changed = Object.keys(inputs).filter((key) => inUnit && inUnit[key] !== wanted[key] && !hasOnlyStaleUnit(desired, host));
+	const changed = Object.keys(inputs).filter((key) => inUnit && inUnit[key] !== wanted[key] && !hasOutdatedRetiredUnit(desired, host));
 	return [
 		...(0,plan_findings/* when */.z)(changed.length > 0, {
 			kind: 'restore-keeps-places',
@@ -7700,7 +7638,7 @@ const restoreDirectoryFindings = ({ desired, observed, hostFacts }, member) => {
 			problem: `${path} is a link or a mount point, so it cannot be renamed`,
 			next: `mount or link that disk at ${(0,cluster_paths/* parentOf */.gN)(path)} instead, or restore to other hosts`,
 		})),
-		// Unwritable directories matter only where a restore does not create and correct them itself.
+		// Unwritable directories matter only if another tool chose them. A restore creates and corrects ours.
 		...(host.adopted || (host.hasMemberData && layout.inheritsDirectories) ? unwritable : []).map((path) => ({
 			kind: 'not-writable',
 			problem: `the user ${serviceUser} cannot write to ${path}`,
@@ -7715,12 +7653,13 @@ const haveSameDirectories = (hosts) => {
 const ourLayoutRestoreFindings = (situation, member, now) => {
 	const { desired, observed } = situation;
 	const { service, hasMemberData } = (0,state_hosts/* hostOf */.w4)(observed, member);
+	// An existing member or an earlier restore explains files in the data directories.
 	const expectsFiles = service.unit !== undefined || (0,old_cluster/* restoreRecordOn */.xE)(situation, member.name) !== undefined;
 	const asNewMember = (0,bootstrap/* newMemberFindings */.vF)(desired, observed, member, { expectsFiles });
-	const forKeptUnit = existingUnitFindings(situation, planRestoredHost(situation, member, now));
+	const forExistingUnit = existingUnitFindings(situation, planRestoredHost(situation, member, now));
 	const findings = [
 		...asNewMember,
-		...forKeptUnit.filter(({ kind }) => !asNewMember.some((one) => one.kind === kind)),
+		...forExistingUnit.filter(({ kind }) => !asNewMember.some((one) => one.kind === kind)),
 	];
 	if (findings.length > 0 || hasMemberData || expectsFiles)
 		return findings;
@@ -7735,13 +7674,9 @@ const ourLayoutRestoreFindings = (situation, member, now) => {
 const adoptedRestoreFindings = ({ desired, observed }, member, now) => {
 	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	if (host.adopted === undefined) {
-		return [
-			{
-				kind: 'restore-needs-service',
-				problem: 'has no etcd service, and the other members were set up by another tool',
-				next: 'restore without this host, then add it with deploy',
-			},
-		];
+		const problem = 'has no etcd service, and the other members were set up by another tool';
+		const next = 'restore without this host, then add it with deploy';
+		return [{ kind: 'restore-needs-service', problem, next }];
 	}
 	const [installed, wanted] = [host.binaries.etcd?.version ?? '', desired.release.version];
 	return [
@@ -7772,9 +7707,10 @@ const adviceOnOtherRelease = ({ hosts }, wanted) => {
 const restoreSpaceFindings = ({ desired, observed, hostFacts }, member, { size }) => {
 	const [layout, host] = [(0,cluster_desired/* layoutOf */.aH)(desired, member), (0,state_hosts/* hostOf */.w4)(observed, member)];
 	const { dataDir, walDir, stateDir } = host;
-	const leftoverBytes = hostFacts.find((trace) => trace.member === member.name)?.leftoverBytes ?? 0;
+	// The new data of an interrupted restore is deleted first, so it counts as free.
+	const leftoverBytes = hostFacts.find((facts) => facts.member === member.name)?.leftoverBytes ?? 0;
 	const copyBytes = dataDir.mount?.device === stateDir?.mount?.device ? size : 0;
-	// The old member needs space for its own WAL until it stops.
+	// `spaceForScratch(0)` is the space for one WAL. The old member needs its own until it stops.
 	const walBytes = 2 * (0,cluster_sizes/* spaceForScratch */.kM)(0);
 	return [
 		{ path: layout.dataDir, free: dataDir.availableBytes + leftoverBytes, need: size + copyBytes + walBytes },
@@ -7821,12 +7757,10 @@ const sendLeaseRevoke = (client, id) => new Promise((resolve, reject) => {
 	request.on('error', reject).on('close', resolve).resume().end(revokeRequest(id));
 });
 const revokeOverConnection = async (site, [ca, cert, key], ids, signal) => {
-	const label = 'read the port of the new member';
-	const args = [`${cluster_paths/* STATE_DIR */.e$}/${site.layout.serviceName}/restore-port`];
 	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
-		label,
+		label: 'read the port of the new member',
 		script: scripts.sh['print-file'],
-		args,
+		args: [`${cluster_paths/* STATE_DIR */.e$}/${site.layout.serviceName}/restore-port`],
 		timeoutMs: IDLE_TIMEOUT_MS,
 	});
 	const [host, port] = ['127.0.0.1', Number(stdout)];
@@ -8123,9 +8057,9 @@ const restoreBinDirOn = async (context, host) => {
 	return (0,host_release/* releasePath */.bD)({ binDir, version, sha256 });
 };
 const restoreBinariesOn = async (context, host) => {
-	const toolkit = (0,as_member/* clientToolsOf */.KS)(host.site);
-	if (toolkit) {
-		const { etcd, etcdctl, etcdutl } = toolkit.programs;
+	const clientTools = (0,as_member/* clientToolsOf */.KS)(host.site);
+	if (clientTools) {
+		const { etcd, etcdctl, etcdutl } = clientTools.programs;
 		return { etcd, etcdctl, tool: etcdutl || etcdctl };
 	}
 	const binDir = await restoreBinDirOn(context, host);
@@ -8158,10 +8092,8 @@ const prepareRestoreHosts = (items, context) => awaitOnEachHost(context, (0,appl
 });
 const buildRestoreData = (items, context) => buildRestoreDataOn(context, (0,apply_context/* hostsOfItems */.hP)(context, items));
 const buildRestoreDataOn = async (context, hosts) => {
-	const [restore, { copyToHosts, readBumpedContents, trialPems }] = [
-		context.restore,
-		restoreSourceOf(context),
-	];
+	const { restore } = context;
+	const { copyToHosts, readBumpedContents, trialPems } = restoreSourceOf(context);
 	const { token, snapshot, members } = restore.record;
 	const bump = (0,restore_record/* revisionBump */.wv)(restore.record);
 	const files = await copyToHosts();
@@ -8185,12 +8117,12 @@ const buildRestoreDataOn = async (context, hosts) => {
 			workMs: (0,cluster_sizes/* timeForDatabase */.eH)(snapshot.size),
 		});
 	};
-	const readReference = async () => {
+	const readExpectedContents = async () => {
 		restore.expectedContents = await readBumpedContents(bump, await restoreBinDirOn(context, hosts[0]));
 	};
 	await (0,apply_context/* awaitAllThenThrowFirst */.DP)([
 		awaitOnEachHost(context, hosts, (host, index) => (0,apply_context/* logDuration */.NQ)(context, host, `new data, with the revision raised by ${bump}, built`, () => buildOne(host, files[index]))),
-		readReference(),
+		readExpectedContents(),
 	]);
 };
 const stopOldMembers = async (items, context) => {
@@ -8632,6 +8564,7 @@ const rollBackAuthentication = async (context, host) => {
 const rollBackAndDescribe = (context, host) => rollBackAuthentication(context, host).then(() => 'authentication is off again, and the users stay', (error) => `authentication may still be on (${(0,src_failure/* errorClause */.Y7)(error)}), until the timer on ${host.member.name} or the next deploy disables it`);
 const rollBackUnverifiedAuthentication = async (items, context) => {
 	for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
+		// An outdated item belongs to another cluster than the host has now, so only its timer is removed.
 		await (item.isOutdated ? (0,host_users/* endAuthTimer */.nz)(host.site, 'forget') : rollBackAuthentication(context, host));
 		if (!item.isOutdated)
 			context.notice('authentication is off again: an earlier run did not verify the logins');
@@ -9063,7 +8996,7 @@ const STEPS = {
 	remove: 'remove',
 	move: 'move',
 };
-const hookStepOf = (act = 'roll') => STEPS[act];
+const hookStepOf = (kind = 'roll') => STEPS[kind];
 const runMemberHook = async (run, when, member, variables) => {
 	const { beforeMember, afterMember } = run.inputs.desired.roll;
 	const command = when === 'before' ? beforeMember : afterMember;
@@ -9084,14 +9017,14 @@ const installedVersion = ({ hosts }, name) => hosts.find(({ member }) => member 
 const turnVariables = (name, { observed, task, unfinished }) => {
 	const planned = task.members.find((member) => member.name === name && member.needsChange);
 	// A member that this task does not change finishes an earlier turn, which may be another operation's.
-	const act = (planned ? undefined : unfinished.get(name)?.act) ?? task.kind;
-	const step = hookStepOf(act);
-	if (act === 'remove')
+	const kind = (planned ? undefined : unfinished.get(name)?.act) ?? task.kind;
+	const step = hookStepOf(kind);
+	if (kind === 'remove')
 		return { step, version: '' };
 	const running = observed.cluster?.statuses?.find(({ member }) => member === name)?.version;
 	const installed = installedVersion(observed, name);
 	// A member that is started again gets the installed binary, which may be newer than its process.
-	const isStarted = planned !== undefined && act !== 'defragment';
+	const isStarted = planned !== undefined && kind !== 'defragment';
 	return {
 		step,
 		version: planned?.version || (isStarted ? installed || running : running || installed) || '',
@@ -9137,8 +9070,8 @@ const signCertificatesInAdvance = async (run, stages, context) => {
 		const outcomes = await Promise.allSettled(waiting.map((host) => {
 			if ((0,stage/* membersIn */.Jp)(stages, 'tls-files').includes(host.member.name))
 				return issueFirstPair(context, host);
-			const copy = (0,stage/* membersIn */.Jp)(stages, 'join').includes(host.member.name) && host.unit().adoptedSetup?.installation;
-			return copy ? issuePairFiles(context, host, copy) : issueNewPairs(context, host);
+			const installation = (0,stage/* membersIn */.Jp)(stages, 'join').includes(host.member.name) && host.unit().adoptedSetup?.installation;
+			return installation ? issuePairFiles(context, host, installation) : issueNewPairs(context, host);
 		}));
 		const failed = outcomes.find((outcome) => outcome.status === 'rejected');
 		if (!failed)
@@ -9480,10 +9413,7 @@ const connectWriteProbe = async (run, sites, tls, atOldAddresses) => {
 };
 const startGatewayProbe = async (members, tls, everyMs) => {
 	if (!tls)
-		return {
-			kind: 'unusable',
-			reason: 'this machine has no client certificate that every member accepts',
-		};
+		return { kind: 'unusable', reason: 'this machine has no client certificate that every member accepts' };
 	const endpoints = members.map(({ member, site }) => {
 		const agent = (0,gateway/* memberAgent */.wF)(site, member, tls);
 		return {
@@ -9603,8 +9533,10 @@ const preparationProbe = (start) => {
 };
 
 ;// CONCATENATED MODULE: ./src/run/context/context.ts
-// Connects a run to the stages of a plan, and to the engine, which changes members one at a time. Builds
-// their contexts, the SSH driver, the policy and the listener. A turn is one member's part of a rollout.
+// Builds what the code that changes hosts needs from a run. A run has steps, each planned from one
+// observation of the hosts, and a step has stages, such as a snapshot or a rolling restart. Rolling stages
+// use the engine, which changes one member at a time, in that member's "turn". Meanwhile, the write probe
+// keeps writing a key to measure write gaps: the times in which the cluster accepts no write.
 
 
 
@@ -9635,10 +9567,10 @@ const rolloutListener = (run, writeProbe, task) => {
 	let currentMember = '';
 	let spans = [];
 	let wasDown = false;
-	const turns = [];
+	const turnGaps = [];
 	const endTurn = (member, gapMs) => {
 		if (gapMs !== undefined)
-			turns.push({ name: member, ms: gapMs });
+			turnGaps.push({ name: member, ms: gapMs });
 		const line = turnLine({
 			member,
 			spans,
@@ -9697,9 +9629,9 @@ const rolloutListener = (run, writeProbe, task) => {
 	};
 	return {
 		listener,
-		turns: () => {
+		finish: () => {
 			switchTurn('');
-			return turns;
+			return turnGaps;
 		},
 	};
 };
@@ -9712,10 +9644,10 @@ const runEngineOverSsh = async (run, { observed, turnMarkers, cleanupSites: allS
 	const cleanupSites = allSites.filter(({ member }) => desired.members.some(({ name }) => name === member));
 	const tls = await (0,client_tls/* clientTls */.lR)(run, memberCas, allSites);
 	const gateways = (0,gateway/* openGateways */.KZ)(desired, cleanupSites, tls);
-	const loopbacks = new Map(cleanupSites.map((site) => [site.member, (0,metrics_client/* keepAliveClient */.KB)(site)]));
-	const probe = runningProbe ?? (await startRolloutProbe(run, task, { sites: cleanupSites, tls, atOldAddresses }));
-	const writeProbe = probe?.writeProbe;
-	const recorder = rolloutListener(run, writeProbe, task);
+	const metricsClients = new Map(cleanupSites.map((site) => [site.member, (0,metrics_client/* keepAliveClient */.KB)(site)]));
+	const rolloutProbe = runningProbe ?? (await startRolloutProbe(run, task, { sites: cleanupSites, tls, atOldAddresses }));
+	const writeProbe = rolloutProbe?.writeProbe;
+	const { listener, finish } = rolloutListener(run, writeProbe, task);
 	// An open connection cannot verify a new certificate. The renewed member is therefore queried with etcdctl,
 	// which connects for each call.
 	let renewedMember = '';
@@ -9727,7 +9659,7 @@ const runEngineOverSsh = async (run, { observed, turnMarkers, cleanupSites: allS
 			requestMs,
 			sites: cleanupSites,
 			gatewayOf: (name) => (name === renewedMember ? undefined : gateways.readerFor(name)),
-			metricsClientOf: (name) => loopbacks.get(name),
+			metricsClientOf: (name) => metricsClients.get(name),
 			run: { url: run.environment.runUrl, actor: run.environment.actor },
 			turnMarkers,
 			runHook: (when, member) => runTurnHook(run, when, member, { observed, task, unfinished: turnMarkers.unfinished }),
@@ -9735,23 +9667,25 @@ const runEngineOverSsh = async (run, { observed, turnMarkers, cleanupSites: allS
 			readExitReason: (site) => (0,why_it_failed/* showLastStart */._6)(run, site),
 			say: (line) => run.ci.info(line),
 		});
-		const swap = (member) => {
+		const swapFiles = (member) => {
 			renewedMember = task.kind === 'renew' ? member : '';
 			return driver.swapFiles(member);
 		};
-		return await engine({ ...task, rolledBack }, rolloutPolicy(run), { ...driver, swapFiles: swap }, run.signal, rules, recorder.listener);
+		const trackingDriver = { ...driver, swapFiles };
+		return await engine({ ...task, rolledBack }, rolloutPolicy(run), trackingDriver, run.signal, rules, listener);
 	}
 	catch (error) {
-		if (error instanceof RolloutFailure && hookStepOf(task.kind) === 'roll')
+		const isRestartOrRenewal = hookStepOf(task.kind) === 'roll';
+		if (error instanceof RolloutFailure && isRestartOrRenewal)
 			run.progress.roll = error.result;
 		throw error;
 	}
 	finally {
 		gateways.close();
-		for (const loopback of loopbacks.values())
-			loopback.close();
-		const turnGaps = recorder.turns();
-		await probe?.stop(turnGaps);
+		for (const client of metricsClients.values())
+			client.close();
+		const turnGaps = finish();
+		await rolloutProbe?.stop(turnGaps);
 	}
 };
 const rolloutPolicy = ({ inputs: { desired }, signal }) => ({
@@ -9759,7 +9693,7 @@ const rolloutPolicy = ({ inputs: { desired }, signal }) => ({
 	soakMs: desired.roll.soakMs,
 	maxWriteGapMs: desired.roll.maxWriteGapMs,
 	pollMs: context_POLL_MS,
-	// The kind of cancel is known only once it arrives.
+	// These are getters, because a CI runner's cancel has a deadline, whereas Ctrl-C at a terminal has none.
 	get cancelGraceMs() {
 		return (0,abort/* mustHurry */.AA)(signal) ? CANCEL_GRACE_MS : Math.max(CANCEL_GRACE_MS, desired.health.timeoutMs);
 	},
@@ -9818,23 +9752,19 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, rolledBa
 			},
 		};
 	});
-	const locateMoving = (members) => members.filter((member) => withCurrentAddress(member) !== member).map(withCurrentAddress);
-	const preparation = preparationProbe(async () => {
+	const stillAtOldAddresses = (members) => members.filter((member) => withCurrentAddress(member) !== member).map(withCurrentAddress);
+	const probeBeforeRestarts = preparationProbe(async () => {
 		const { members } = inputs.desired;
 		const joining = (0,stage/* membersIn */.Jp)(plan.stages, 'join');
 		const serving = cleanupSites.filter(({ member }) => !joining.includes(member));
 		const tls = await (0,client_tls/* clientTls */.lR)(run, memberCas, cleanupSites);
 		const task = rollingRestartTask({ desired: inputs.desired, observed, plan });
-		return startRolloutProbe(run, task, {
-			sites: serving,
-			tls,
-			atOldAddresses: locateMoving(members),
-			isEarly: true,
-		});
+		const atOldAddresses = stillAtOldAddresses(members);
+		return startRolloutProbe(run, task, { sites: serving, tls, atOldAddresses, isEarly: true });
 	});
 	return {
 		...createStageContext(run, { observed, hosts, cleanupSites }),
-		preparationProbe: preparation,
+		preparationProbe: probeBeforeRestarts,
 		hosts,
 		plan,
 		unchangedState,
@@ -9842,21 +9772,19 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, rolledBa
 		restoreHook: (when, member) => runRestoreHook(run, when, member, observed),
 		encrypt: (plain) => (0,runner_files/* encryptStream */.UO)(inputs.desired.snapshot.encryptTo, plain),
 		runEngine: (task, engine, rules, { checked: members, down } = { checked: inputs.desired.members }) => {
-			const narrowed = (0,run_run/* withDesired */.Be)(run, { ...inputs.desired, members });
-			const atOldAddresses = locateMoving(members);
-			const earlyProbe = preparation.handOver();
-			const turns = turnMarkersFor({ task, members: [...members, ...(down ?? [])] });
-			return runEngineOverSsh(narrowed, {
+			const engineHosts = {
 				observed,
-				turnMarkers: turns,
 				cleanupSites,
 				rolledBack,
 				memberCas,
 				requestMs,
-				atOldAddresses,
 				down,
-				runningProbe: earlyProbe,
-			}, task, engine, rules);
+				atOldAddresses: stillAtOldAddresses(members),
+				runningProbe: probeBeforeRestarts.handOver(),
+				turnMarkers: turnMarkersFor({ task, members: [...members, ...(down ?? [])] }),
+			};
+			const narrowedRun = (0,run_run/* withDesired */.Be)(run, { ...inputs.desired, members });
+			return runEngineOverSsh(narrowedRun, engineHosts, task, engine, rules);
 		},
 		record: {
 			snapshot: (taken) => {
@@ -9981,56 +9909,53 @@ const serviceAndDirectoriesOf = (member, etcd) => {
 		};
 	const { path, value } = settings;
 	const dataDir = running?.dataDir ?? settings.dataDir;
-	const logDir = (0,cluster_paths/* isWithin */.UO)(path('wal-dir'), `${dataDir}/member`) ? '' : path('wal-dir');
-	if (!isPlainPath(dataDir) || (logDir !== '' && (!isPlainPath(logDir) || (0,cluster_paths/* isWithin */.UO)(dataDir, logDir))))
+	const walDir = (0,cluster_paths/* isWithin */.UO)(path('wal-dir'), `${dataDir}/member`) ? '' : path('wal-dir');
+	if (!isPlainPath(dataDir) || (walDir !== '' && (!isPlainPath(walDir) || (0,cluster_paths/* isWithin */.UO)(dataDir, walDir))))
 		return {
 			...refusal,
 			kind: 'destroy-unknown-data',
 			problem: `the settings of ${owner} do not show which directories hold only its data`,
 		};
 	const [peerUrls, clientUrls] = [value('initial-advertise-peer-urls'), value('advertise-client-urls')];
-	return { serviceName, dataDir, logDir, peerUrls, clientUrls };
+	return { serviceName, dataDir, logDir: walDir, peerUrls, clientUrls };
 };
 const etcdsSharingDataDir = (memberPaths, etcds) => etcds
-	.filter(({ serviceName, running, enabled }) => serviceName !== memberPaths.serviceName && (running ?? enabled) !== undefined)
+	.filter(({ serviceName }) => serviceName !== memberPaths.serviceName)
+	// A destroyed etcd has neither a process nor a unit, so both fields are absent.
+	.filter(({ running, enabled }) => (running ?? enabled) !== undefined)
 	// A path inside a container is not that of the host.
 	.filter(({ running }) => !running?.process.container)
 	.filter((etcd) => (etcd.running?.dataDir ?? (0,found_start/* startSettings */.Y_)(etcd)?.dataDir) === memberPaths.dataDir)
 	.map(({ owner, running, enabled }) => ({ owner, isInUse: running !== undefined || enabled === true }));
-const planDestroy = (desired, members) => {
+const planDestroy = (desired, found) => {
 	const { confirm = '', removeData = false } = desired.destroy ?? {};
-	const clusterId = clusterIdToDestroy(members, confirm);
+	const clusterId = clusterIdToDestroy(found, confirm);
 	const refusal = (0,guards/* refusalByGuards */._)(desired, {
 		cluster: clusterId === '' ? undefined : { clusterId },
-		hosts: members.map(({ member, isMoving }) => ({ member, ...(isMoving && { isMovingData: true }) })),
+		hosts: found.map(({ member, isMoving }) => ({ member, ...(isMoving && { isMovingData: true }) })),
 	});
 	if (refusal)
 		return refusal;
 	const findings = [
 		...(clusterId === '' ? [] : (0,identity/* confirmFindings */.N0)(confirm, clusterId)),
-		...members.flatMap((one) => destroyFindings(one, clusterId)),
-		...unlistedMemberFindings(desired, members, clusterId),
+		...found.flatMap((one) => destroyFindings(one, clusterId)),
+		...unlistedMemberFindings(desired, found, clusterId),
 	];
 	if (findings.length > 0)
 		return (0,blocked/* blocked */.Z5)(CANNOT_DESTROY, { findings });
 	const isDeleted = (path) => removeData && path.includes(`.removed-${clusterId || confirm}-`);
 	const act = removeData ? 'delete' : 'set-aside';
-	const destructions = members.flatMap(({ member, home, isOurUnit, ...state }) => {
+	const destructions = found.flatMap(({ member, home, isOurUnit, ...state }) => {
 		const paths = [...state.data, ...state.oldData.filter(isDeleted)];
-		// Earlier releases only disabled the unit of another tool.
+		// An older etcd-deploy only disabled another tool's unit, so a destroyed member may still be startable.
 		const canStart = state.unit !== '' && state.recordedClusterId !== '' && !state.isStartBlocked;
 		const hasWorkLeft = paths.length > 0 || isOurUnit || canStart || state.isActive || state.isEnabled || state.hasOurFiles;
 		return hasWorkLeft ? { member, home, act, isOurUnit, reason: listPaths(paths) || 'no data is left' } : [];
 	});
 	const dataAction = removeData ? 'delete the data permanently' : 'rename and keep the data';
-	const stages = (0,planners/* planStages */.VC)({
-		...planned_work/* NO_WORK */.I,
-		desired,
-		observed: NOTHING_OBSERVED,
-		destructions,
-		skipsVerify: true,
-	});
-	const clientEffects = (0,dependents/* dependentEffects */._9)(stages, members.map((one) => ({ member: one.member, service: one })));
+	const observed = NOTHING_OBSERVED;
+	const stages = (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, destructions, skipsVerify: true });
+	const clientEffects = (0,dependents/* dependentEffects */._9)(stages, found.map((one) => ({ member: one.member, service: one })));
 	return {
 		kind: 'ready',
 		stages,
@@ -10040,58 +9965,58 @@ const planDestroy = (desired, members) => {
 			: `destroy ${(0,cluster_observed/* clusterNamed */.Q)(clusterId)}: stop ${(0,src_text/* count */.U9)(destructions.length, 'member')}, and ${dataAction}`,
 		units: [],
 		...(clusterId !== '' && { clusterId, needsConfirm: clusterId }),
-		warnings: destructions.length === 0 ? [] : members.flatMap(dependentWarnings),
+		warnings: destructions.length === 0 ? [] : found.flatMap(dependentWarnings),
 		notes: [
 			...(destructions.length === 0 ? [] : generalDestroyNotes(clusterId, confirm)),
-			...desired.members.flatMap(({ name }) => destroyNotesForHost(members.find(({ member }) => member === name), isDeleted).map((note) => (0,message/* ofMember */.mB)(name, note))),
+			...desired.members.flatMap(({ name }) => destroyNotesForHost(found.find(({ member }) => member === name), isDeleted).map((note) => (0,message/* ofMember */.mB)(name, note))),
 		],
 	};
 };
 const listPaths = (paths) => (0,src_text/* visibleLine */.P8)(paths.join(', '), 1000);
 const clusterIdToDestroy = (found, confirm) => {
-	const inLogs = found.flatMap(({ clusterId }) => clusterId || []);
-	const ids = inLogs.length > 0 ? inLogs : found.flatMap(({ recordedClusterId }) => recordedClusterId || []);
+	const inWals = found.flatMap(({ clusterId }) => clusterId || []);
+	const ids = inWals.length > 0 ? inWals : found.flatMap(({ recordedClusterId }) => recordedClusterId || []);
 	return ids.includes(confirm) ? confirm : (ids[0] ?? '');
 };
-const destroyFindings = (target, clusterId) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(target.member), [
-	...target.unrenamable.map((path) => ({
+const destroyFindings = (toDestroy, clusterId) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(toDestroy.member), [
+	...toDestroy.unrenamable.map((path) => ({
 		kind: 'destroy-fixed-data',
 		problem: `${(0,src_text/* visibleLine */.P8)(path)} cannot be renamed: it is a link or a mount point, is read-only, or another user controls the path to it`,
 		next: 'correct that, or stop the member and remove its data manually',
 	})),
-	...sharedDataFindings(target),
-	...(0,plan_findings/* when */.z)(target.clusterId !== '' && target.clusterId !== clusterId, {
+	...sharedDataFindings(toDestroy),
+	...(0,plan_findings/* when */.z)(toDestroy.clusterId !== '' && toDestroy.clusterId !== clusterId, {
 		kind: 'destroy-mixed',
-		problem: `has data of cluster ${target.clusterId}, not of cluster ${clusterId}`,
+		problem: `has data of cluster ${toDestroy.clusterId}, not of cluster ${clusterId}`,
 		next: 'destroy each cluster in a run of its own',
 	}),
-	...(0,plan_findings/* when */.z)(clusterId === '' && (target.isActive || target.data.length > 0), {
+	...(0,plan_findings/* when */.z)(clusterId === '' && (toDestroy.isActive || toDestroy.data.length > 0), {
 		kind: 'destroy-unknown-id',
 		problem: "runs or has data, but no member has a readable log with the cluster's ID",
 		next: 'stop the member and remove its data manually',
 	}),
 ]);
-const sharedDataFindings = (target) => {
-	// A disabled unit is harmless, as a new layout leaves one behind, unless the member has no unit itself.
-	const sharer = target.dataDirSharers.find(({ isInUse }) => isInUse || target.unit === '');
+const sharedDataFindings = (toDestroy) => {
+	// A migration to a new unit leaves the old one disabled. That is harmless unless the member has no unit.
+	const sharer = toDestroy.dataDirSharers.find(({ isInUse }) => isInUse || toDestroy.unit === '');
 	if (sharer === undefined)
 		return [];
-	return (0,plan_findings/* when */.z)(target.data.length > 0, {
+	return (0,plan_findings/* when */.z)(toDestroy.data.length > 0, {
 		kind: 'destroy-shared-data',
-		problem: `${(0,src_text/* visibleLine */.P8)(target.home.dataDir)} is the data directory of ${(0,src_text/* visibleLine */.P8)(sharer.owner)} too`,
+		problem: `${(0,src_text/* visibleLine */.P8)(toDestroy.home.dataDir)} is the data directory of ${(0,src_text/* visibleLine */.P8)(sharer.owner)} too`,
 		next: 'if that is the cluster you mean, set service-name to its name; if both run the same member, stop and disable one of them',
 	});
 };
 const unlistedMemberFindings = ({ members, destroy }, found, clusterId) => {
-	// Matching by URL covers cases that `ranOnHost` misses: a named member, and data without a readable ID.
+	// Matching by URL covers cases that `ranOnHost` misses: a named entry, and data without a readable ID.
 	const urls = [
 		...members.map(({ peerUrl }) => peerUrl),
 		...found.flatMap(({ home }) => home.peerUrls.split(',')),
 	];
 	const hostnames = urls.map(cluster_member/* urlHostname */.ry);
 	// The list of a stopped member may be out of date.
-	const running = found.filter(({ isActive, members: rows }) => isActive && rows.length > 0);
-	const rows = (running.length > 0 ? running : found).flatMap((one) => one.members);
+	const running = found.filter((one) => one.isActive && one.members.length > 0);
+	const memberList = (running.length > 0 ? running : found).flatMap((one) => one.members);
 	const emptyHosts = found
 		.filter(({ data }) => data.length === 0)
 		.map(({ member, recordedClusterId, addresses }) => ({
@@ -10099,10 +10024,11 @@ const unlistedMemberFindings = ({ members, destroy }, found, clusterId) => {
 		hasRecordOfName: recordedClusterId === clusterId,
 		addresses,
 	}));
-	return [...new Map(rows.map((row) => [row.id, row])).values()]
+	return [...new Map(memberList.map((row) => [row.id, row])).values()]
 		.filter(({ id }) => !found.some(({ memberId }) => memberId === id))
 		.filter(({ peerUrls }) => !peerUrls.some((url) => hostnames.includes((0,cluster_member/* urlHostname */.ry)(url))))
-		.filter((row) => !isInGoneMembers(destroy?.gone ?? [], row) && !emptyHosts.some((host) => ranOnHost(host, row, rows)))
+		.filter((row) => !isInGoneMembers(destroy?.gone ?? [], row) &&
+		!emptyHosts.some((host) => ranOnHost(host, row, memberList)))
 		.map((row) => ({
 		kind: 'destroy-unlisted',
 		about: { kind: 'listed-member', row },
@@ -10115,19 +10041,19 @@ const generalDestroyNotes = (clusterId, confirm) => [
 	'snapshots, certificates, releases and the service user stay on the hosts',
 	...(0,plan_findings/* when */.z)(confirm === '', clusterId === '' ? 'no host has data, so confirm accepts any ID' : `destroy needs confirm: ${clusterId}`),
 ];
-const destroyNotesForHost = (target, isDeleted) => {
-	if (target === undefined)
+const destroyNotesForHost = (toDestroy, isDeleted) => {
+	if (toDestroy === undefined)
 		return ['no service of this cluster was found, so nothing is changed there'];
-	const kept = target.oldData.filter((path) => !isDeleted(path));
+	const remaining = toDestroy.oldData.filter((path) => !isDeleted(path));
 	return [
-		...(0,plan_findings/* when */.z)(kept.length > 0, `old data from earlier runs stays, and only rm -r deletes it afterwards: ${listPaths(kept)}`),
-		...(target.unit !== '' && !target.isOurUnit
+		...(0,plan_findings/* when */.z)(remaining.length > 0, `old data from earlier runs stays, and only rm -r deletes it afterwards: ${listPaths(remaining)}`),
+		...(toDestroy.unit !== '' && !toDestroy.isOurUnit
 			? [
-				`${target.unit} belongs to another tool and stays; remove it before deploy bootstraps a new cluster there`,
-				`the drop-in etcd-deploy-destroyed.conf keeps ${target.home.serviceName}.service from starting; restore and deploy remove it, but another tool does not`,
+				`${toDestroy.unit} belongs to another tool and stays; remove it before deploy bootstraps a new cluster there`,
+				`the drop-in etcd-deploy-destroyed.conf keeps ${toDestroy.home.serviceName}.service from starting; restore and deploy remove it, but another tool does not`,
 			]
 			: []),
-		...(0,plan_findings/* when */.z)(target.keepsDropIn, 'the drop-in zz-etcd-deploy.conf stays, so that a restore finds the release and the TLS settings that this action gave it; remove it before a new cluster is set up there'),
+		...(0,plan_findings/* when */.z)(toDestroy.keepsDropIn, 'the drop-in zz-etcd-deploy.conf stays, so that a restore finds the release and the TLS settings that this action gave it; remove it before a new cluster is set up there'),
 	];
 };
 
@@ -10149,12 +10075,12 @@ const directoriesOfEtcd = (etcd) => {
 const oldDataLocations = (layout, own, etcds) => {
 	const serviceName = own?.serviceName ?? layout.serviceName;
 	const isOwn = (etcd) => own !== undefined && etcd.serviceName === serviceName;
-	const folders = etcds.filter(isOwn).flatMap(directoriesOfEtcd);
-	// A new layout leaves the member's former unit disabled.
-	const isFormerUnit = (etcd) => etcd.enabled === false && !etcd.running && folders.includes(directoriesOfEtcd(etcd)[0] ?? '');
+	const ownDirs = etcds.filter(isOwn).flatMap(directoriesOfEtcd);
+	// A migration to a new unit leaves the member's former unit disabled.
+	const isFormerUnit = (etcd) => etcd.enabled === false && !etcd.running && ownDirs.includes(directoriesOfEtcd(etcd)[0] ?? '');
 	const others = etcds.filter((etcd) => !isOwn(etcd) && (0,found_start/* startSettings */.Y_)(etcd) && !isFormerUnit(etcd));
 	const inInputs = others.length > 0 ? [] : directoriesWithOldData({ ...layout, logDir: (0,cluster_paths/* walDirFlag */.iE)(layout) });
-	return { serviceName, dirs: [...folders, ...inInputs], otherServiceDirs: others.flatMap(directoriesOfEtcd) };
+	return { serviceName, dirs: [...ownDirs, ...inInputs], otherServiceDirs: others.flatMap(directoriesOfEtcd) };
 };
 
 // EXTERNAL MODULE: ./src/plan/locate/choose-cluster.ts
@@ -10181,22 +10107,22 @@ const findOldData = async ({ ci, inputs: { desired, explicitLayout }, signal, st
 		if (session === undefined)
 			return [];
 		const { etcds: present, destroyed } = await (0,search/* searchHost */.r0)(session, member, { withDestroyed: true });
-		return { member, session, etcds: withDestroyedEtcds(present, destroyed), all: [...present, ...destroyed] };
+		// `etcds` are the candidates for the cluster. They omit a destroyed etcd whose service name is reused.
+		const etcds = withDestroyedEtcds(present, destroyed);
+		return { member, session, etcds, allEtcds: [...present, ...destroyed] };
 	});
 	const hosts = (await Promise.all(searches.map((search) => search.catch(warn)))).flat();
 	const choice = (0,choose_cluster/* chooseCluster */.mV)(hosts, explicitLayout, 'running or stopped');
 	if (choice.kind === 'several')
 		ci.warning(`no old data is listed: ${choice.facts.what}; ${choice.facts.next}`);
-	const listings = hosts.map(async ({ session, etcds, all }, index) => {
-		// A host may have got another address since its member was set up.
-		const isByName = choice.kind === 'none' && (explicitLayout.peerPort ?? explicitLayout.clientPort) === undefined;
-		const named = etcds.find(({ serviceName }) => isByName && serviceName === desired.layout.serviceName);
+	const listings = hosts.map(async ({ session, etcds, allEtcds }, index) => {
+		// If no etcd matches, the host's address may have changed. Unless a port is set, its service name
+		// decides.
+		const matchesByName = choice.kind === 'none' && (explicitLayout.peerPort ?? explicitLayout.clientPort) === undefined;
+		const named = etcds.find(({ serviceName }) => matchesByName && serviceName === desired.layout.serviceName);
 		const selected = choice.kind === 'found' ? choice.etcds[index] : named;
-		const { serviceName, otherServiceDirs, ...locations } = oldDataLocations(desired.layout, selected, all);
-		const listed = await listOldData(session, {
-			serviceName,
-			directories: [...locations.dirs, ...dataDirs],
-		});
+		const { serviceName, otherServiceDirs, dirs } = oldDataLocations(desired.layout, selected, allEtcds);
+		const listed = await listOldData(session, { serviceName, directories: [...dirs, ...dataDirs] });
 		const found = listed.map((one) => otherServiceDirs.includes((0,old_data/* formerPath */.n2)(one.path)) ? { ...one, isShared: true } : one);
 		// Only old data of the service that the run has locked may be deleted.
 		const isLocked = serviceName === (session.discovery?.serviceName ?? desired.layout.serviceName);
@@ -10210,9 +10136,9 @@ const findOldData = async ({ ci, inputs: { desired, explicitLayout }, signal, st
 		now: startedAt.toISOString(),
 	};
 };
-const withRequestedDirectories = (found, requested) => ({
-	...found,
-	layout: { ...requested.layout, serviceName: found.layout.serviceName },
+const withRequestedDirectories = (located, original) => ({
+	...located,
+	layout: { ...original.layout, serviceName: located.layout.serviceName },
 });
 
 // EXTERNAL MODULE: ./src/run/observation.ts
@@ -10271,7 +10197,7 @@ const endpointsWithData = ({ verdict, cluster }) => {
 };
 const sourceEndpoint = (observed) => (0,change/* preferFollower */.nN)(endpointsWithData(observed));
 const planBackupFromEndpoints = (observed, directory) => {
-	const { verdict, cluster, source: comparison } = observed;
+	const { verdict, cluster } = observed;
 	const agreeing = (0,backup/* agreeingMajority */.I_)(cluster);
 	const diverged = agreeing ? undefined : (0,blocked/* refusalOfDivergence */.SM)({ hosts: [], links: [], cluster });
 	if (diverged !== undefined)
@@ -10294,10 +10220,7 @@ const planBackupFromEndpoints = (observed, directory) => {
 		units: [],
 		clusterId: cluster.clusterId,
 		notes: [
-			...(comparison?.kind === 'same' ? [`${comparison.members.join(', ')} hold the same data`] : []),
-			...(comparison?.kind === 'unknown'
-				? [`the data of ${source.name} cannot be compared: ${comparison.reason}`]
-				: []),
+			...(0,backup/* comparisonNotes */.$r)(observed, source.name),
 			'no copy stays on a host, and no older snapshot is deleted',
 		],
 		...(warnings.length > 0 && { warnings }),
@@ -10347,7 +10270,7 @@ const XZ_LIMITS = new Map([
 ]);
 const explainUnpackError = (packing, error) => {
 	const failed = `it cannot be ${packing === 'age' ? 'decrypted' : `unpacked as ${packing}`}`;
-	const byHand = packing === 'age' ? 'decrypt it first with age --decrypt' : snapshot_file/* UNPACK */.P4;
+	const byHand = packing === 'age' ? 'decrypt it first with age --decrypt' : snapshot_file/* UNPACK_FIRST_ADVICE */.fs;
 	const next = `the file may be intact, so ${byHand}`;
 	const reason = (0,src_failure/* errorClause */.Y7)(error);
 	if (error instanceof TypeError || error instanceof ReferenceError)
@@ -10474,7 +10397,7 @@ async function* singleXzStream(source) {
 	let previous = new Uint8Array();
 	for await (const chunk of source) {
 		if (Buffer.concat([previous.subarray(-XZ_BOUNDARY.length), chunk]).includes(XZ_BOUNDARY))
-			throw new Unsupported({ why: 'it consists of several xz streams', next: snapshot_file/* UNPACK */.P4 });
+			throw new Unsupported({ why: 'it consists of several xz streams', next: snapshot_file/* UNPACK_FIRST_ADVICE */.fs });
 		// One chunk is held back, because a boundary may start at its end.
 		if (previous.length > 0)
 			yield previous;
@@ -10497,9 +10420,12 @@ const MAX_ZSTD_WINDOW = 32 * MIB;
 const ZSTD_PIECE_BYTES = 1024;
 const requireSupportedFrame = ({ windowBytes, needsDictionary }) => {
 	if (windowBytes > MAX_ZSTD_WINDOW)
-		throw new Unsupported({ why: 'it is compressed with zstd and a window above 32 MiB', next: snapshot_file/* UNPACK */.P4 });
+		throw new Unsupported({
+			why: 'it is compressed with zstd and a window above 32 MiB',
+			next: snapshot_file/* UNPACK_FIRST_ADVICE */.fs,
+		});
 	if (needsDictionary)
-		throw new Unsupported({ why: 'it is compressed with a zstd dictionary', next: snapshot_file/* UNPACK */.P4 });
+		throw new Unsupported({ why: 'it is compressed with a zstd dictionary', next: snapshot_file/* UNPACK_FIRST_ADVICE */.fs });
 };
 async function* decompressZstd(source) {
 	const { Decompress } = await __webpack_require__.e(/* import() */ 339).then(__webpack_require__.bind(__webpack_require__, 68339));
@@ -10519,11 +10445,15 @@ async function* decompressZstd(source) {
 }
 const MAX_ENTRIES = 1000;
 const SHOWN_NAMES = 5;
-const tooManyEntriesError = () => new Unsupported({ why: `it is an archive with more than ${MAX_ENTRIES} entries`, next: snapshot_file/* UNPACK */.P4 });
+const tooManyEntriesError = () => new Unsupported({
+	why: `it is an archive with more than ${MAX_ENTRIES} entries`,
+	next: snapshot_file/* UNPACK_FIRST_ADVICE */.fs,
+});
+const BOLT_PAGE_BYTES = 4096;
 const NEVER_A_SNAPSHOT = /^(?:\.|[\da-f]{16}-[\da-f]{16}\.(?:snap|wal)$|[01]\.tmp$)/;
 const pickSnapshot = (all) => {
 	const files = all.filter(({ name }) => !NEVER_A_SNAPSHOT.test(external_node_path_.posix.basename(name)));
-	const likely = files.filter(({ name, size }) => (0,snapshot_file/* hasDigestBySize */.hr)(size, 4096) || /\.(?:db|age|gz|zst|xz|zip)$/.test(name));
+	const likely = files.filter(({ name, size }) => (0,snapshot_file/* hasDigestBySize */.hr)(size, BOLT_PAGE_BYTES) || /\.(?:db|age|gz|zst|xz|zip)$/.test(name));
 	const candidates = likely.length > 0 ? likely : files;
 	if (candidates.length === 1)
 		return candidates[0];
@@ -10531,7 +10461,7 @@ const pickSnapshot = (all) => {
 	const listed = `${names.join(', ')}${candidates.length > SHOWN_NAMES ? ', ...' : ''}`;
 	throw new Unsupported({
 		why: `it is an archive with ${(0,src_text/* count */.U9)(candidates.length, 'file')} that could be the snapshot${listed && ` (${listed})`}`,
-		next: snapshot_file/* UNPACK */.P4,
+		next: snapshot_file/* UNPACK_FIRST_ADVICE */.fs,
 	});
 };
 async function* tarEntries(source) {
@@ -10602,7 +10532,7 @@ const snapshotInZip = async (archive) => {
 	if (!entry.canDecodeFileData())
 		throw new Unsupported({
 			why: 'it is a zip archive with a password or an unusual compression',
-			next: snapshot_file/* UNPACK */.P4,
+			next: snapshot_file/* UNPACK_FIRST_ADVICE */.fs,
 		});
 	return {
 		name,
@@ -10718,7 +10648,7 @@ const openSnapshotFile = async (file) => {
 		// The xz library decodes one stream at a time, so nested xz would deadlock.
 		if (layers.length === MAX_LAYERS || (packing === 'xz' && layers.includes('xz'))) {
 			const why = `it is still ${(0,snapshot_file/* describePacking */.PA)(packing)} after ${layers.join(', ')} were taken off`;
-			throw unusableSnapshotFailure(file.path, { why, next: snapshot_file/* UNPACK */.P4 });
+			throw unusableSnapshotFailure(file.path, { why, next: snapshot_file/* UNPACK_FIRST_ADVICE */.fs });
 		}
 		content = await decryptOrUnpackOnce(content, packing, file);
 		layers.push(packing);
@@ -10782,44 +10712,45 @@ var runner_tools = __webpack_require__(63840);
 const backupFromRunner = (run) => (0,runner_tools/* withRunnerTools */.c)(run, async (tools) => {
 	const { mode, snapshot } = run.inputs.desired;
 	const readSnapshot = await (0,runner_tools/* findSnapshotReader */.n)(run);
-	const seen = await run.group('Inspect the endpoints', () => (0,abort/* untilAborted */.Eu)(observeEndpoints(run, tools.etcdctl), run.signal));
-	const observed = { hosts: [], links: [], cluster: seen.cluster };
-	await showPlan(run, observed, planBackupFromEndpoints(seen, snapshot.download));
-	const source = sourceEndpoint(seen);
+	const inspected = await run.group('Inspect the endpoints', () => (0,abort/* untilAborted */.Eu)(observeEndpoints(run, tools.etcdctl), run.signal));
+	const observed = { hosts: [], links: [], cluster: inspected.cluster };
+	await showPlan(run, observed, planBackupFromEndpoints(inspected, snapshot.download));
+	const source = sourceEndpoint(inspected);
 	await run.group('Check the space on this machine', () => requireSpaceFor(run, tools.tempDir, source.dbSize));
 	if (mode === 'plan')
 		return;
-	await run.group('Take the snapshot', () => withUnlinkedFile(tools.tempDir, (path) => streamSnapshot(run, { ...tools, readSnapshot, path }, seen, source)));
+	await run.group('Take the snapshot', () => withUnlinkedFile(tools.tempDir, (path) => streamSnapshot(run, { ...tools, readSnapshot, path }, inspected, source)));
 });
-const observeEndpoints = async ({ inputs: { desired } }, run) => {
-	const probe = { endpoints: desired.endpoints.map((endpoint) => ({ endpoint, name: '' })), etcdctls: [run] };
+const observeEndpoints = async ({ inputs: { desired } }, etcdctl) => {
+	const endpoints = desired.endpoints.map((endpoint) => ({ endpoint, name: '' }));
+	const probe = { endpoints, etcdctls: [etcdctl] };
 	const answers = await (0,health_probe/* probeHealth */.v_)(probe);
 	const first = evaluateEndpoints(answers, desired.health.expectClusterId);
 	const { endpoint } = sourceEndpoint(first) ?? {};
 	if (endpoint === undefined || first.cluster.clusterId === '')
 		return first;
-	const denial = await (0,query/* probeRootAccess */.z6)(run, endpoint);
+	const denial = await (0,query/* probeRootAccess */.z6)(etcdctl, endpoint);
 	if (denial !== undefined)
 		return { ...first, denial };
 	const { divergence } = await (0,observe_data/* compareData */.E5)((0,health_probe/* comparableMembers */.Y7)(answers), (0,health_probe/* dataQueries */.jG)(probe, answers));
-	const seen = { ...first, cluster: { ...first.cluster, ...(divergence && { divergence }) } };
-	if (divergence !== undefined && (0,backup/* agreeingMajority */.I_)(seen.cluster) === undefined)
-		return seen;
-	const source = sourceEndpoint(seen);
+	const inspected = { ...first, cluster: { ...first.cluster, ...(divergence && { divergence }) } };
+	if (divergence !== undefined && (0,backup/* agreeingMajority */.I_)(inspected.cluster) === undefined)
+		return inspected;
+	const source = sourceEndpoint(inspected);
 	if (source === undefined)
-		return seen;
-	const others = endpointsWithData(seen).filter(({ memberId }) => memberId !== source.memberId);
-	const compared = await compareSnapshotSource(dataSourceAt(run, source), others.map((other) => dataSourceAt(run, other)), { voters: (0,status_answers/* countVoters */.Tu)(seen.cluster.members) });
-	if (compared.kind !== 'differ')
-		return { ...seen, source: compared };
-	const cluster = { ...seen.cluster, divergence: compared.divergence };
+		return inspected;
+	const others = endpointsWithData(inspected).filter(({ memberId }) => memberId !== source.memberId);
+	const comparison = await compareSnapshotSource(dataSourceAt(etcdctl, source), others.map((other) => dataSourceAt(etcdctl, other)), { voters: (0,status_answers/* countVoters */.Tu)(inspected.cluster.members) });
+	if (comparison.kind !== 'differ')
+		return { ...inspected, source: comparison };
+	const cluster = { ...inspected.cluster, divergence: comparison.divergence };
 	const members = (0,backup/* agreeingMajority */.I_)(cluster);
-	return { ...seen, cluster, ...(members && { source: { kind: 'same', members } }) };
+	return { ...inspected, cluster, ...(members && { source: { kind: 'same', members } }) };
 };
-const dataSourceAt = (run, { name, endpoint }) => ({
+const dataSourceAt = (etcdctl, { name, endpoint }) => ({
 	name,
-	status: () => (0,query/* queryEndpoint */._L)({ run, access: { endpoint } }, query/* STATUS */.XQ),
-	hash: (revision, { dbSize }) => (0,query/* runAndParse */._P)(run, (0,api_etcdctl/* endpointHashKv */.jd)({ endpoint, commandTimeoutMs: (0,cluster_sizes/* timeForDatabase */.eH)(dbSize) }, revision), (result) => (0,replies/* hashKvAnswer */.qj)(result, endpoint)),
+	status: () => (0,query/* queryEndpoint */._L)({ run: etcdctl, access: { endpoint } }, query/* STATUS */.XQ),
+	hash: (revision, { dbSize }) => (0,query/* runAndParse */._P)(etcdctl, (0,api_etcdctl/* endpointHashKv */.jd)({ endpoint, commandTimeoutMs: (0,cluster_sizes/* timeForDatabase */.eH)(dbSize) }, revision), (result) => (0,replies/* hashKvAnswer */.qj)(result, endpoint)),
 });
 const NO_FILE = 'no member was touched, and no file was left on this machine';
 const requireSpaceFor = (run, dir, size) => (0,host_snapshot/* requireRunnerSpace */.MB)(dir, size).catch((cause) => {
@@ -10842,7 +10773,7 @@ const withUnlinkedFile = async (dir, work) => {
 		await file.close();
 	}
 };
-const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, source: compared }, source) => {
+const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, source: comparison }, source) => {
 	const { name, endpoint, dbSize, version } = source;
 	const fail = (what, why, step = src_failure/* RETRY */.p6) => new src_failure/* Failure */.HR({ what, where: name, why, state: NO_FILE, ...step });
 	const valueOrThrow = async (what, pending) => {
@@ -10885,10 +10816,10 @@ const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, s
 		...facts,
 		name: (0,storage_data/* snapshotName */.aN)(cluster.clusterId, run.startedAt, revision),
 	});
-	const comparedWith = compared?.kind === 'same' ? compared.members.filter((other) => other !== name) : [];
+	const comparedWith = comparison?.kind === 'same' ? comparison.members.filter((other) => other !== name) : [];
 	const unchecked = [
-		...(compared?.kind === 'unknown'
-			? [`its data was not compared with another member (${compared.reason})`]
+		...(comparison?.kind === 'unknown'
+			? [`its data was not compared with another member (${comparison.reason})`]
 			: []),
 		...(comparedWith.length === 0 && (0,cluster_version/* compareMinors */.I2)(version, '3.6.0') < 0 ? [NO_TEST_RESTORE] : []),
 		...(freshness === 'unsure'
@@ -10960,10 +10891,11 @@ const decideBackup = async (initialRun, run, sites) => {
 	const reached = members.filter(({ name }) => sites.some(({ member }) => member === name));
 	// The input `snapshot` only applies to changes. A backup always takes one.
 	const always = { ...snapshot, when: 'always' };
-	const seen = await (0,run_observation/* observeHosts */.Aq)((0,run_run/* withDesired */.Be)(run, { ...desired, members: reached, snapshot: always }), sites);
+	const reachedRun = (0,run_run/* withDesired */.Be)(run, { ...desired, members: reached, snapshot: always });
+	const facts = await (0,run_observation/* observeHosts */.Aq)(reachedRun, sites);
 	return run.group('Plan', async () => {
 		const [compared, listing, oldData] = await Promise.all([
-			withSourceCompared(run, sites, seen),
+			withSourceCompared(run, sites, facts),
 			(0,backup_snapshots/* snapshotsForPlan */.al)(run, sites),
 			desired.removeOldDataMs === undefined
 				? undefined
@@ -11288,7 +11220,8 @@ const prefixTree = (dbSize) => {
 	};
 	const root = addNode('');
 	const add = (key, bytes, random) => {
-		const mayGrow = nodes.length < (random * dbSize < bytes * SAMPLED_NODES ? MAX_NODES : EXACT_NODES);
+		const isSampled = random * dbSize < bytes * SAMPLED_NODES;
+		const mayGrow = nodes.length < (isSampled ? MAX_NODES : EXACT_NODES);
 		let node = root;
 		for (const length of prefixLengths(key)) {
 			const prefix = key.slice(0, length);
@@ -11380,36 +11313,37 @@ const topKeys = () => {
 	};
 	return { top, offer };
 };
-const emptyTotals = (dbSize, roomForKeys) => ({
+const emptyTotals = (dbSize, maxTrackedKeys) => ({
 	tree: prefixTree(dbSize),
-	table: keyTable(roomForKeys),
+	table: keyTable(maxTrackedKeys),
 	rewritten: topKeys(),
 	largest: topKeys(),
 	alarms: new Set(),
-	counts: { revision: 0, compacted: 0, leases: 0, longestTtl: 0, leasedRevisions: 0, cutKeys: 0 },
+	counts: { revision: 0, compacted: 0, leases: 0, longestTtl: 0, leasedRevisions: 0, truncatedKeys: 0 },
 });
 const wholeNumber = (text = '') => (Number.isSafeInteger(Number(text)) ? Number(text) : 0);
 const SCRATCH = Buffer.alloc(8192);
-const countRevision = ({ tree, table, rewritten, largest, counts }, fields) => {
-	const [revision = 0, value = 0, lease = 0, length = 0, skip = 0] = fields.slice(1, 6).map(wholeNumber);
-	if (length < 1)
+const countRow = ({ tree, table, rewritten, largest, counts }, fields) => {
+	const numbers = fields.slice(1, 6).map(wholeNumber);
+	const [revision = 0, valueBytes = 0, lease = 0, keyBytes = 0, keyOffset = 0] = numbers;
+	if (keyBytes < 1)
 		return;
 	const decoded = SCRATCH.write(fields[6] ?? '', 'base64');
-	const key = SCRATCH.toString('latin1', skip, Math.min(decoded, skip + length));
-	const bytes = length + Math.max(0, value);
-	const hash = hashOfKey(key, length);
-	// The golden ratio gives each revision of a key a different pseudo-random number.
+	const key = SCRATCH.toString('latin1', keyOffset, Math.min(decoded, keyOffset + keyBytes));
+	const bytes = keyBytes + Math.max(0, valueBytes);
+	const hash = hashOfKey(key, keyBytes);
+	// The tree samples prefixes with a pseudo-random number. The golden ratio varies it between revisions.
 	const { id: node } = tree.add(key, bytes, (hash / 2 ** 53 + revision * 0.618033988749895) % 1);
-	const keyStats = table.add(hash, { revision, bytes, isDeletion: value < 0, lease, node });
+	const keyStats = table.add(hash, { revision, bytes, isDeletion: valueBytes < 0, lease, node });
 	if (keyStats && keyStats.revisions > 1)
 		rewritten.offer(hash, key, keyStats.revisions, keyStats.allBytes);
-	if (value > 0)
-		largest.offer(hash, key, value, value);
+	if (valueBytes > 0)
+		largest.offer(hash, key, valueBytes, valueBytes);
 	counts.revision = Math.max(counts.revision, revision);
 	if (lease !== 0)
 		counts.leasedRevisions++;
-	if (key.length < length)
-		counts.cutKeys++;
+	if (key.length < keyBytes)
+		counts.truncatedKeys++;
 };
 const countLiveKeys = (nodes, table) => {
 	const samples = nodes.map(() => ({ keys: 0, liveBytes: 0, revisions: 0, bytes: 0 }));
@@ -11440,7 +11374,7 @@ const summarizeTotals = (totals, isConsistent) => {
 		isSampled &&
 			`the numbers of keys, the shares of history and the keys most often rewritten, which come from one key in ${table.oneIn()}`,
 		isEstimate && 'the bytes of each prefix, which may be a little low, because there are very many prefixes',
-		counts.cutKeys > 0 &&
+		counts.truncatedKeys > 0 &&
 			'the history of keys with names over 4 KiB, which are told apart only by their start',
 	];
 	return {
@@ -11452,6 +11386,7 @@ const summarizeTotals = (totals, isConsistent) => {
 		historyBytes: sum('bytes') - sum('liveBytes'),
 		prefixes: rows.map(({ prefix, keys, bytes, liveBytes }) => ({
 			prefix: printableKey(prefix),
+			// The figures leave out keys that a longer prefix in the list covers.
 			isRest: rows.some((other) => other.prefix !== prefix && other.prefix.startsWith(prefix)),
 			keys,
 			liveBytes,
@@ -11472,26 +11407,27 @@ const summarizeTotals = (totals, isConsistent) => {
 		estimates: estimates.filter((estimate) => estimate !== false),
 	};
 };
-const keySizesReader = (dbSize, roomForKeys = 1000 + dbSize / MIN_ROW_BYTES) => {
+const keySizesReader = (dbSize, maxTrackedKeys = 1000 + dbSize / MIN_ROW_BYTES) => {
 	let totals;
-	let end;
+	// Set by the `end` line: true if no write disturbed the scan.
+	let isConsistent;
 	const take = (line) => {
 		const fields = line.split(' ', 7);
 		const [lineKind, first = ''] = fields;
 		if (lineKind === 'start')
-			return void ([totals, end] = [undefined, undefined]);
+			return void ([totals, isConsistent] = [undefined, undefined]);
 		if (!['row', 'revision', 'lease', 'alarm', 'compacted', 'end'].includes(lineKind))
 			return;
-		totals ??= emptyTotals(dbSize, roomForKeys);
+		totals ??= emptyTotals(dbSize, maxTrackedKeys);
 		const { counts } = totals;
 		if (lineKind === 'row')
-			countRevision(totals, fields);
+			countRow(totals, fields);
 		else if (lineKind === 'revision')
 			counts.revision = Math.max(counts.revision, wholeNumber(first));
 		else if (lineKind === 'compacted')
 			counts.compacted = wholeNumber(first);
 		else if (lineKind === 'end')
-			end = first;
+			isConsistent = first === '1';
 		else if (lineKind === 'alarm' && Object.hasOwn(ALARMS, first))
 			totals.alarms.add(ALARMS[first]);
 		else if (lineKind === 'lease') {
@@ -11499,7 +11435,7 @@ const keySizesReader = (dbSize, roomForKeys = 1000 + dbSize / MIN_ROW_BYTES) => 
 			counts.longestTtl = Math.max(counts.longestTtl, wholeNumber(first));
 		}
 	};
-	const contents = () => totals && end !== undefined ? summarizeTotals(totals, end === '1') : undefined;
+	const contents = () => totals && isConsistent !== undefined ? summarizeTotals(totals, isConsistent) : undefined;
 	return { take, contents };
 };
 
@@ -11624,9 +11560,9 @@ const checkOnce = (run, sites) => {
 	const withoutWaiting = (0,run_run/* withDesired */.Be)(run, { ...desired, health: { ...desired.health, timeoutMs: 0 } });
 	return (0,check/* assessHealth */.XH)(withoutWaiting, (0,host_collector/* hostCollector */.k)(run, sites, WINDOW_MS));
 };
-const examineMembers = async (run, sites, signals) => {
+const examineMembers = async (run, sites, readings) => {
 	const examined = run.inputs.desired.members.map((member, index) => sites.some((site) => site.member === member.name)
-		? examineMember(member, signals.answers.endpoints[index].status, signals.members?.[index])
+		? examineMember(member, readings.answers.endpoints[index].status, readings.members?.[index])
 		: unknownMember(member, 'this run could not log in to its host'));
 	const silent = examined.filter(({ role }) => role === 'unknown').map(({ name }) => name);
 	const down = await (0,why_it_failed/* downMembers */.ec)(sites.filter(({ member }) => silent.includes(member)));
@@ -11777,7 +11713,7 @@ const restart_restartOrReboot = (operation) => (initialRun) => (0,run_observatio
 	};
 	const otherLocks = (0,stage/* membersIn */.Jp)(plan.stages, 'reboot').length > 0 ? locksOfOtherEtcds(observation) : [];
 	await (0,run_sessions/* withLocks */.X6)(run, otherLocks, () => applyStages(operation, plan.stages, context));
-	await checks.close();
+	await checks.finish();
 });
 const restart = restart_restartOrReboot('restart');
 const reboot = restart_restartOrReboot('reboot');
@@ -11982,13 +11918,13 @@ const planRestoreKeys = (desired, observed, comparison) => {
 	const leaseNotes = leasedKeyNotes(surveys);
 	const isLeftOutOnRequest = desired.restore?.leases === 'revoke';
 	const total = surveys.reduce((sum, { writes }) => sum + writes.size, 0);
-	const skipsVerdict = !doAllMembersServe(desired, observed);
+	const skipsVerify = !doAllMembersServe(desired, observed);
 	// A snapshot whose name has a cluster ID was already checked when it was chosen.
 	const isForeign = snapshot.clusterId === '' &&
 		!comparison.contents.members.some(({ id }) => listed.some((row) => row.id === id));
 	const plan = {
 		kind: 'ready',
-		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, keysToWrite, skipsVerify: skipsVerdict }),
+		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, keysToWrite, skipsVerify }),
 		summary: total === 0
 			? `no key of ${snapshot.name} needs to be restored into ${(0,cluster_observed/* clusterNamed */.Q)(clusterId)}`
 			: `restore ${(0,src_text/* count */.U9)(total, 'key')} from ${snapshot.name} into ${(0,cluster_observed/* clusterNamed */.Q)(clusterId)}, without a restart`,
@@ -11997,7 +11933,7 @@ const planRestoreKeys = (desired, observed, comparison) => {
 		notes: [...changedKeyNotes(surveys, overwrite), ...(isLeftOutOnRequest ? leaseNotes : [])],
 		warnings: [
 			...(0,plan_findings/* when */.z)(isForeign, `${snapshot.name} is probably from another cluster: it has none of this one's members`),
-			...(0,plan_findings/* when */.z)(skipsVerdict, 'not every member answers, so the run ends without a health check'),
+			...(0,plan_findings/* when */.z)(skipsVerify, 'not every member answers, so the run ends without a health check'),
 			...noKeys.map(({ problem }) => problem),
 			...(0,plan_findings/* when */.z)(total === 0 && desired.restore?.from.kind === 'latest', NOTHING_IN_LATEST),
 			...(isLeftOutOnRequest ? [] : leaseNotes),
@@ -12085,29 +12021,29 @@ const chooseBinariesForSnapshot = ({ release }, observed, member, snapshot) => {
 
 
 
-const scratch_MIN_UPLOAD_RATE = 50_000;
+const MIN_BYTES_PER_S = 50_000;
 const withScratchMember = async (run, site, { binaries, ...snapshot }, work) => {
-	const materials = createFileProvider(run);
-	const pair = await materials.createScratchKeyPair();
-	const open = (toolkit) => (0,scratch_member/* withScratchEtcd */.De)(site, { ...snapshot, clientTools: toolkit, tlsPair: pair }, async (etcd) => work({ ...(await examineSnapshotEtcd(site, etcd)), tryLogin: etcd.tryLogin }));
+	const fileProvider = createFileProvider(run);
+	const tlsPair = await fileProvider.createScratchKeyPair();
+	const open = (clientTools) => (0,scratch_member/* withScratchEtcd */.De)(site, { ...snapshot, clientTools, tlsPair }, async (etcd) => work({ ...(await examineSnapshotEtcd(site, etcd)), tryLogin: etcd.tryLogin }));
 	const { binDir } = site.layout;
 	if (binaries === 'installed')
 		return open(installedClientTools(site));
 	if ('folder' in binaries)
 		return open((0,scratch_member/* unprivilegedTools */.AA)(binaries.folder));
 	const { machine, version } = binaries;
-	const { path: archive, ...facts } = await materials.archiveFor(machine, version);
-	const release = { ...facts, archive, binDir, version, timeoutMs: (0,cluster_sizes/* timeForBytes */.iR)(facts.size, scratch_MIN_UPLOAD_RATE) };
-	return (0,scratch_member/* withScratchRelease */.sI)(site, release, (folder) => open((0,scratch_member/* unprivilegedTools */.AA)(folder)));
+	const { path: archive, ...facts } = await fileProvider.archiveFor(machine, version);
+	const release = { ...facts, archive, binDir, version, timeoutMs: (0,cluster_sizes/* timeForBytes */.iR)(facts.size, MIN_BYTES_PER_S) };
+	return (0,scratch_member/* withScratchRelease */.sI)(site, release, (dir) => open((0,scratch_member/* unprivilegedTools */.AA)(dir)));
 };
 const installedClientTools = (site) => {
-	const toolkit = site.discovery?.toolsOrReason ?? (0,scratch_member/* unprivilegedTools */.AA)(site.layout.binDir);
-	if (typeof toolkit !== 'string' && toolkit.programs.etcd !== '')
-		return toolkit;
+	const toolsOrReason = site.discovery?.toolsOrReason ?? (0,scratch_member/* unprivilegedTools */.AA)(site.layout.binDir);
+	if (typeof toolsOrReason !== 'string' && toolsOrReason.programs.etcd !== '')
+		return toolsOrReason;
 	throw new src_failure/* Failure */.HR({
 		what: 'cannot open the snapshot in a temporary etcd',
 		where: (0,run_script/* describeHost */.Ys)(site),
-		why: typeof toolkit === 'string' ? toolkit : 'the etcd binary was not found',
+		why: typeof toolsOrReason === 'string' ? toolsOrReason : 'the etcd binary was not found',
 		next: 'set bin-dir to the directory with etcd, etcdctl and etcdutl',
 	});
 };
@@ -12116,17 +12052,17 @@ const installedClientTools = (site) => {
 
 
 
-const makeSnapshotSource = (snapshot, read, live, holder) => {
+const makeSnapshotSource = (snapshot, read, activity, holder) => {
 	async function* readWithProgress() {
 		let bytes = 0;
 		for await (const chunk of read()) {
-			live.set(`copying the snapshot: ${(0,format/* formatByteProgress */.d9)((bytes += chunk.length), snapshot.size)}`);
+			activity.set(`copying the snapshot: ${(0,format/* formatByteProgress */.d9)((bytes += chunk.length), snapshot.size)}`);
 			yield chunk;
 		}
 	}
 	return {
 		snapshot,
-		copyToHosts: (to) => (0,stored_snapshots/* deliverSnapshot */.Uu)(snapshot, to, readWithProgress).finally(() => live.clear()),
+		copyToHosts: (to) => (0,stored_snapshots/* deliverSnapshot */.Uu)(snapshot, to, readWithProgress).finally(() => activity.clear()),
 		protectFromDeletion: async () => holder && (0,stored_snapshots/* protectSnapshot */.Yr)(holder, (0,cluster_paths/* parentOf */.gN)(snapshot.path), snapshot.name),
 	};
 };
@@ -12186,15 +12122,14 @@ const findByPath = async ({ progress }, sessions, path) => {
 	}
 	if (copies.every(({ facts }) => facts.sha256 === first.facts.sha256))
 		return first;
+	const descriptions = copies.map(({ holder, facts }) => ({
+		where: holder.member,
+		what: `${facts.size} bytes, SHA-256 ${facts.sha256}`,
+	}));
 	throw unusableSnapshotFailure(path, {
 		why: `${copies.length} hosts have a file there, and these differ`,
 		next: `choose one, as in restore-from: ${first.holder.member}:${path}`,
-	}).withFacts({
-		...(0,src_failure/* listOfProblems */.wV)(copies.map(({ holder, facts }) => ({
-			where: holder.member,
-			what: `${facts.size} bytes, SHA-256 ${facts.sha256}`,
-		}))),
-	});
+	}).withFacts((0,src_failure/* listOfProblems */.wV)(descriptions));
 };
 
 ;// CONCATENATED MODULE: ./src/run/restore/source.ts
@@ -12223,18 +12158,8 @@ const requireIntactSnapshot = (found, facts, { allowUnhashed }) => {
 	if (problem)
 		throw unusableSnapshotFailure(path, problem).withFacts({ where: member || undefined });
 	const minor = (0,snapshot_file/* minorOfDatabase */.u$)(facts.pages);
-	return {
-		name,
-		member,
-		path,
-		sha256,
-		size,
-		hasHash,
-		minor,
-		release,
-		...(0,choose_snapshot/* parseSnapshotName */.FZ)(name),
-		...((0,snapshot_file/* isBigEndianSnapshot */.Ui)(facts) && { isBigEndian: true }),
-	};
+	const snapshot = { name, member, path, sha256, size, hasHash, minor, release, ...(0,choose_snapshot/* parseSnapshotName */.FZ)(name) };
+	return { ...snapshot, ...((0,snapshot_file/* isBigEndianSnapshot */.Ui)(facts) && { isBigEndian: true }) };
 };
 const requireSameByteOrder = (snapshot, { machines = [] }) => {
 	const why = machines
@@ -12259,13 +12184,16 @@ const sourceInSnapshotDir = async (run, request, sessions, wanted, { clusterId, 
 	const holder = holderOf(stored);
 	const facts = await (0,stored_snapshots/* inspectSnapshot */.XA)(holder, stored);
 	if (restoredPeers && wanted.from.kind !== 'name') {
+		// A snapshot with an unknown cluster ID may belong to a second cluster on the same hosts.
 		if (![clusterId, destroyedId].includes(stored.clusterId))
 			(0,choose_snapshot/* refuseSnapshotOfNeighbour */.j8)(stored, peerUrlsInSnapshot(facts), restoredPeers);
-		// The hosts keep their record of a destroy even after another cluster has run there and lost its data.
-		for (const later of wanted.clusterId === ''
-			? (0,choose_snapshot/* newestSnapshotsOfLaterClusters */.kI)(files, stored.clusterId)
-			: [])
-			(0,choose_snapshot/* refuseSnapshotOfSuccessor */.M)(later, peerUrlsInSnapshot(await (0,stored_snapshots/* inspectSnapshot */.XA)(holderOf(later), later)), restoredPeers);
+		// Without a cluster ID, the destroyed cluster's snapshot is chosen. But a successor may have run on these
+		// hosts since, and lost its data. Then the user must choose between the two clusters.
+		const newer = wanted.clusterId === '' ? (0,choose_snapshot/* newestSnapshotsOfLaterClusters */.kI)(files, stored.clusterId) : [];
+		for (const file of newer) {
+			const peerUrls = peerUrlsInSnapshot(await (0,stored_snapshots/* inspectSnapshot */.XA)(holderOf(file), file));
+			(0,choose_snapshot/* refuseSnapshotOfSuccessor */.M)(file, peerUrls, restoredPeers);
+		}
 	}
 	const snapshot = requireIntactSnapshot(stored, facts, request);
 	return makeSnapshotSource(snapshot, () => (0,stored_snapshots/* readStoredSnapshot */._Z)(holder, snapshot), run.activity, holder);
@@ -12282,9 +12210,9 @@ const sourceAtHostPath = async (run, request, sessions, { path, member }) => {
 		...requireIntactSnapshot({ ...found, release: '', sha256: '' }, facts, { ...request, allowUnhashed }),
 		...found,
 	};
-	const mayBePruned = (0,cluster_paths/* parentOf */.gN)(snapshot.path) === run.inputs.desired.snapshot.dir;
-	const read = () => (0,stored_snapshots/* readStoredSnapshot */._Z)(holder, snapshot);
-	return makeSnapshotSource(snapshot, read, run.activity, mayBePruned ? holder : undefined);
+	// A backup may delete files in `snapshot-dir`, so such a file must be protected on its host.
+	const protectOn = (0,cluster_paths/* parentOf */.gN)(snapshot.path) === run.inputs.desired.snapshot.dir ? holder : undefined;
+	return makeSnapshotSource(snapshot, () => (0,stored_snapshots/* readStoredSnapshot */._Z)(holder, snapshot), run.activity, protectOn);
 };
 const openAndLogSnapshotSource = (run, state, open) => run.group('Check the snapshot', async () => {
 	const source = await open().catch((error) => {
@@ -12307,9 +12235,9 @@ const warnAboutChosenSnapshot = ({ ci }, { from }, snapshot, clusterId) => {
 	if (clusterId !== '' && snapshot.clusterId !== '' && snapshot.clusterId !== clusterId)
 		ci.warning(`${name} is from cluster ${snapshot.clusterId}, not from cluster ${clusterId}`);
 };
-const warnOfUnreadHosts = (run, { from, gone }, sessions) => {
+const warnOfUnreadHosts = (run, { from, gone: lostMembers }, sessions) => {
 	const names = run.inputs.desired.members.map(({ name }) => name);
-	const unread = [...names.filter((name) => !sessions.some(({ member }) => member === name)), ...gone];
+	const unread = [...names.filter((name) => !sessions.some(({ member }) => member === name)), ...lostMembers];
 	if (['latest', 'time'].includes(from.kind) && unread.length > 0)
 		run.ci.warning(`newer snapshots may be on hosts that cannot be read: ${unread.join(', ')}`);
 };
@@ -12318,7 +12246,8 @@ const prepareSource = async (run) => {
 	if (request === undefined)
 		throw new Error('only a restore has a source');
 	const { from } = request;
-	// After a restore the hosts have another cluster, whereas the inputs still have the old one's ID.
+	// The inputs `confirm` and `expect-cluster-id` come first: after a restore, the hosts have a new cluster
+	// ID.
 	const selectedClusterId = ({ clusterId }) => request.confirm || health.expectClusterId || clusterId;
 	if (from.kind === 'file') {
 		const state = 'no host was contacted and nothing was changed';
@@ -12337,8 +12266,9 @@ const prepareSource = async (run) => {
 				return sourceAtHostPath(locatedRun, request, sessions, earlierChoice ?? from);
 			if (from.kind === 'name' && (0,old_data/* parseOldDataDirectory */.UH)(from.name) !== '')
 				return sourceAtHostPath(locatedRun, request, sessions, earlierChoice ?? { path: from.name });
-			const wanted = earlierChoice ? { kind: 'name', name: earlierChoice.name } : from;
-			return sourceInSnapshotDir(run, request, sessions, { from: wanted, clusterId, destroyedId, dir: policy.dir }, context);
+			const choice = earlierChoice ? { kind: 'name', name: earlierChoice.name } : from;
+			const wanted = { from: choice, clusterId, destroyedId, dir: policy.dir };
+			return sourceInSnapshotDir(run, request, sessions, wanted, context);
 		};
 		if (!earlierChoice)
 			warnOfUnreadHosts(locatedRun, request, sessions);
@@ -12409,11 +12339,12 @@ const withOpenSnapshot = ({ run, observed }, { site }, source, work) => {
 		run.ci.info(`${site.member}: opening the snapshot in a temporary etcd`);
 		return withScratchMember(run, site, { path, binaries, skipHash: !snapshot.hasHash }, work);
 	};
-	// The user of etcd controls the path to old data, so that is copied first.
+	// Old data (a renamed data directory) is copied too, because etcd's Unix user could swap it for another
+	// file.
 	if (snapshot.member === site.member && !snapshot.isOldData)
 		return open(snapshot.path);
-	return (0,scratch_member/* withScratchDir */.Cc)(site, async (folder) => {
-		const path = `${folder}/snapshot.db`;
+	return (0,scratch_member/* withScratchDir */.Cc)(site, async (dir) => {
+		const path = `${dir}/snapshot.db`;
 		await run.group('Send the snapshot', () => source.copyToHosts([{ session: site, path }]));
 		return open(path);
 	});
@@ -12425,14 +12356,14 @@ const compareRequestedKeys = async (stores, request) => {
 	const withKeys = new Set(candidates.filter((_, at) => totals[at] > 0));
 	const { prefixes, unresolvedLines } = (0,keys_prefixes/* resolvePrefixes */.z)(keys, unclear, (prefix) => withKeys.has(prefix));
 	const surveys = unresolvedLines.length > 0 ? [] : await surveyPrefixes(stores, (0,keys_keys/* widestPrefixes */.Hj)(prefixes), request);
-	return { questions: unresolvedLines, surveys };
+	return { unresolvedLines, surveys };
 };
 const planAndWriteKeys = async ({ run, ...hosts }, { member, site }, snapshot, { contents, keys }) => {
 	const { desired } = run.inputs;
 	const { observed } = hosts;
 	run.ci.info(`${snapshot.name}: ${(0,keys_keys/* describeSnapshotContents */.s0)(contents)}`);
 	const stores = { snapshot: keys, cluster: clusterKeys(site, { endpoint: member.clientUrl }) };
-	const { questions, surveys } = await run.group('Compare the keys', () => compareRequestedKeys(stores, desired.restore));
+	const { unresolvedLines, surveys } = await run.group('Compare the keys', () => compareRequestedKeys(stores, desired.restore));
 	const differences = surveys.map(({ prefix, added, missing, different }) => ({
 		prefix,
 		onlyInCluster: added,
@@ -12443,19 +12374,15 @@ const planAndWriteKeys = async ({ run, ...hosts }, { member, site }, snapshot, {
 		run.progress.restored = { snapshot, revision: contents.revision, differences, keysWritten };
 	};
 	onWritten(0);
-	const surveyed = { member: member.name, snapshot, contents, unresolvedLines: questions, surveys };
+	const surveyed = { member: member.name, snapshot, contents, unresolvedLines, surveys };
 	const plan = await showPlan(run, observed, planRestoreKeys(desired, observed, surveyed));
 	if (desired.mode === 'plan')
 		return;
-	const { verify, close } = (0,final_checks/* finalChecks */.e)(run, { ...hosts, plan });
-	const context = createApplyContext(run, plan, {
-		...hosts,
-		rolledBack: [],
-		unchangedState: src_failure/* NOTHING_CHANGED */.Dh,
-	});
+	const { verify, finish } = (0,final_checks/* finalChecks */.e)(run, { ...hosts, plan });
+	const context = createApplyContext(run, plan, { ...hosts, rolledBack: [], unchangedState: src_failure/* NOTHING_CHANGED */.Dh });
 	await applyStages('restore-keys', plan.stages, { ...context, verify, stores, surveys, onWritten });
 	if (doAllMembersServe(desired, observed))
-		await close();
+		await finish();
 };
 
 // EXTERNAL MODULE: ./src/cluster/data/history.ts
@@ -12484,7 +12411,7 @@ const minorBeforeRestore = ({ desired, observed }, snapshot) => {
 	return minor === '' || isMinorGuessed ? snapshot.minor : minor;
 };
 const installedRelease = ({ desired, observed }, snapshot) => {
-	// A destroy removes the unit, but leaves the release on which the old data ran.
+	// A destroy removes the unit, but leaves the release that ran the renamed data directory ("old data").
 	const ranOldData = (version) => snapshot.isOldData === true && (0,cluster_version/* minorOf */.Hs)(version) === snapshot.minor && (0,releases_upgrade/* canBumpRevision */.qK)(version);
 	const hosts = desired.members.map((member) => (0,state_hosts/* hostOf */.w4)(observed, member));
 	const installed = (hosts.some(hasUnitInUse) ? hosts.filter(hasUnitInUse) : hosts).flatMap(({ service, binaries }) => {
@@ -12497,11 +12424,15 @@ const installedRelease = ({ desired, observed }, snapshot) => {
 const restoreVersion = (situation, snapshot) => {
 	const { release, minor } = snapshot;
 	const installed = installedRelease(situation, snapshot);
+	// An upgrade is paused if the cluster and the snapshot are still at one minor version, and the installed
+	// release is of a later one. Staying at the earlier one needs a known patch of it, and a cluster that
+	// another tool did not set up, because a restore cannot replace that tool's binaries.
 	const wouldUpgrade = minor === minorBeforeRestore(situation, snapshot) &&
 		minor in upgrade_rules/* BEST_PATCH */.Gd &&
 		(0,cluster_version/* compareMinors */.I2)(installed, `${minor}.0`) > 0 &&
 		!situation.desired.layout.adopted;
-	// In a paused upgrade, an upgraded member may have taken the snapshot.
+	// In a paused upgrade, the member that took the snapshot may run a later minor version than its data has.
+	// Its release would complete the upgrade.
 	const isReleaseUsable = (0,releases_upgrade/* canBumpRevision */.qK)(release) && ['', (0,cluster_version/* minorOf */.Hs)(release)].includes(minor);
 	return (situation.desired.release.version ||
 		(0,old_cluster/* uncommittedRestore */.On)(situation)?.version ||
@@ -12519,19 +12450,18 @@ const stopAfterFindings = (situation, snapshot) => {
 		return [];
 	const { version } = desired.release;
 	const withoutVersion = { ...desired, release: { ...desired.release, version: '' } };
-	const defaultVersion = restoreVersion({ ...situation, desired: withoutVersion }, snapshot);
-	const previous = (0,releases_upgrade/* canBumpRevision */.qK)(defaultVersion)
-		? defaultVersion
-		: (upgrade_rules/* BEST_PATCH */.Gd[(0,cluster_version/* minorOf */.Hs)(defaultVersion)] ?? defaultVersion);
-	const canDowngrade = (0,cluster_version/* isDowngrade */.qk)([version], previous) && !desired.layout.adopted;
-	const undoAdvice = canDowngrade ? `restore with version ${previous}` : undefined;
+	const fallback = restoreVersion({ ...situation, desired: withoutVersion }, snapshot);
+	// To undo the upgrade, advise the release chosen without `version`, or a patch of it that can restore.
+	const undoVersion = (0,releases_upgrade/* canBumpRevision */.qK)(fallback) ? fallback : (upgrade_rules/* BEST_PATCH */.Gd[(0,cluster_version/* minorOf */.Hs)(fallback)] ?? fallback);
+	const canDowngrade = (0,cluster_version/* isDowngrade */.qk)([version], undoVersion) && !desired.layout.adopted;
+	const undoAdvice = canDowngrade ? `restore with version ${undoVersion}` : undefined;
 	const upgrade = upgradeCompletedByRestore(situation, snapshot);
-	if (upgrade)
-		return [
-			(0,point_of_no_return/* stopAfterExceededFinding */.Xf)(upgrade, version, (0,cluster_version/* minorOf */.Hs)(previous) === upgrade.from ? undoAdvice : undefined),
-		];
-	// Do not advise a patch release that cannot restore.
-	return (0,plan_findings/* when */.z)(canDowngrade && previous === installedRelease(situation, snapshot), {
+	if (upgrade) {
+		const advice = (0,cluster_version/* minorOf */.Hs)(undoVersion) === upgrade.from ? undoAdvice : undefined;
+		return [(0,point_of_no_return/* stopAfterExceededFinding */.Xf)(upgrade, version, advice)];
+	}
+	// A patch upgrade is refused only if it can be undone by a restore with the installed release.
+	return (0,plan_findings/* when */.z)(canDowngrade && undoVersion === installedRelease(situation, snapshot), {
 		kind: 'stage-cannot-pause',
 		about: (0,plan/* aboutInput */.qj)('stop-after'),
 		problem: `cannot pause a restore, which would upgrade every member to ${version}`,
@@ -12541,7 +12471,7 @@ const stopAfterFindings = (situation, snapshot) => {
 };
 const nextMinor = (minor) => `3.${Number(minor.split('.')[1]) + 1}`;
 const releaseFindings = (version, { minor }, isAdopted = false) => {
-	// A restore does not change an adopted release, and a deploy cannot while the cluster is down.
+	// A restore does not replace another tool's binaries, and a deploy cannot while the cluster is down.
 	const advice = (release) => isAdopted
 		? `replace etcd and its tools on each host with those of ${release} and run again, or restore to blank hosts with version: ${release}`
 		: `set version to ${release}`;
@@ -12626,9 +12556,9 @@ const mayAcceptMemberCertificates = ({ desired, observed }, users) => desired.me
 	if ((0,cluster_member/* isPlainUrl */.Aj)(member.clientUrl) || (host.adopted && (0,authentication/* ignoresCertificateNames */.py)(host)))
 		return false;
 	// In etcd-deploy's layout, the restore replaces a certificate that has another subject.
-	const kept = host.adopted ? [host.files.serverCertificate, host.files.peerCertificate] : [];
+	const retained = host.adopted ? [host.files.serverCertificate, host.files.peerCertificate] : [];
 	const names = [
-		...kept.map((file) => (0,access/* commonNameOf */.K)(file?.text ?? '')),
+		...retained.map((file) => (0,access/* commonNameOf */.K)(file?.text ?? '')),
 		...desired.certificates.subject.flatMap(([type, value]) => (0,plan_findings/* when */.z)(type === 'CN', value)),
 	];
 	return names.some((name) => users?.has(Buffer.from(name).toString('latin1')) ?? true);
@@ -12699,11 +12629,11 @@ const hostsWithoutData = ({ desired, observed }) => (0,cluster_desired/* staying
 	if (hasMemberData)
 		return [];
 	const { name, settings } = (0,read_unit/* inputsFromUnit */.Ae)(service.unit?.text ?? destroyed?.unitText ?? '');
-	const confirmsName = name === member.name;
-	// After a move, a unit keeps its first peer URL, unless the member has `listen=` or `peer=`.
-	const firstUrls = confirmsName ? settings.urls('initial-advertise-peer-urls') : [];
-	const oldAddresses = firstUrls.map((peerUrl) => (0,cluster_addresses/* peerAddressOf */.uN)({ peerUrl }));
-	return { member, hasRecordOfName: confirmsName, addresses: [...addresses, ...oldAddresses] };
+	const hasRecordOfName = name === member.name;
+	// After a change of address, this flag keeps the old URL, unless `hosts` sets `listen=` or `peer=`.
+	const initialUrls = hasRecordOfName ? settings.urls('initial-advertise-peer-urls') : [];
+	const oldAddresses = initialUrls.map((peerUrl) => (0,cluster_addresses/* peerAddressOf */.uN)({ peerUrl }));
+	return { member, hasRecordOfName, addresses: [...addresses, ...oldAddresses] };
 });
 const oldMembersNotInHosts = (situation, inSnapshot) => {
 	const { cluster, offlineData = [] } = situation.observed;
@@ -12797,22 +12727,24 @@ const withPeerNamesAllowed = ({ certificates, adoptedLayouts }, hosts) => {
 
 const refusalOfRestore = (findings) => (0,blocked/* blockedIfAny */.mV)('the snapshot cannot be restored now', findings);
 const withRestoreTarget = (situation, { version, token }) => {
-	const [{ observed }, desired] = [
-		situation,
-		(0,networks/* withRetainedSourceAddresses */.E7)(situation.desired, situation.observed),
-	];
-	const withFlags = (0,release_and_token/* withRetainedFlags */.wp)((0,release_and_token/* withToken */.ub)(desired, desired.etcd.clusterToken || token), desired, observed);
+	const { observed } = situation;
+	const desired = (0,networks/* withRetainedSourceAddresses */.E7)(situation.desired, observed);
+	const withClusterToken = (0,release_and_token/* withToken */.ub)(desired, desired.etcd.clusterToken || token);
+	const withFlags = (0,release_and_token/* withRetainedFlags */.wp)(withClusterToken, desired, observed);
 	return { ...situation, desired: { ...withFlags, release: { ...desired.release, version } } };
 };
 const planRestoredHosts = (situation, now) => withPeerNamesAllowed(situation.desired, situation.desired.members.map((member) => planRestoredHost(situation, member, now)));
 const preflightFindings = (situation, snapshot, now) => {
 	const { desired, observed } = situation;
+	// Reuse deploy's check of `etcd-args`, which adds its findings to a plan: here an empty one.
 	const flagCheck = (0,release_and_token/* blockNewUnsafeFlags */.BU)((0,blocked/* blocked */.Z5)('', {}), { ...desired, operation: 'deploy' }, observed);
+	const hasAdoptedMember = observed.hosts.some(({ adopted }) => adopted);
+	const keepsOtherToolUnits = desired.adoptedLayouts !== undefined;
 	return [
-		...releaseFindings(desired.release.version, snapshot, observed.hosts.some(({ adopted }) => adopted)),
+		...releaseFindings(desired.release.version, snapshot, hasAdoptedMember),
 		...stopAfterFindings(situation, snapshot),
 		...(0,release_and_token/* unknownFlagFindings */.z$)(desired, desired.release.version),
-		...(desired.adoptedLayouts
+		...(keepsOtherToolUnits
 			? []
 			: [...(0,common_name/* peerNameFindings */.W8)(desired, observed), ...(0,common_name/* multipleCnFindings */.q5)(desired, desired)]),
 		...(flagCheck.kind === 'blocked' && !(0,old_cluster/* uncommittedRestore */.On)(situation) ? flagCheck.findings : []),
@@ -12844,6 +12776,8 @@ const planRestore = (situation, verified, now) => {
 		...readyRestorePlan(situation, hosts, {
 			sha256: snapshot.sha256,
 			revokesLeases: situation.restoreRequest.leases === 'revoke',
+			// The members that need each stage, in order: install files, build the new data, stop the old member,
+			// commit (`closed`: the service cannot start before that), and start on the new data (`opening`).
 			unprepared: hosts.filter(isUnprepared).map(({ member }) => member.name),
 			building: desired.members.map(({ name }) => name),
 			stopping: allNames,
@@ -12859,23 +12793,16 @@ const planRestore = (situation, verified, now) => {
 	};
 	return (0,empty_hosts/* blockEmptyHosts */.k)(plan, desired);
 };
-const readyRestorePlan = ({ desired, observed }, firstStarts, restore, hasAllMembers = true) => {
+const readyRestorePlan = ({ desired, observed }, firstStartHosts, restore, hasAllMembers = true) => {
 	const backsUp = hasAllMembers && restore.opening.length > 0 && desired.snapshot.when !== 'never';
 	const snapshotOn = backsUp
 		? { member: desired.members[0].name, reason: 'the first backup of the restored cluster' }
 		: undefined;
+	const skipsVerify = !hasAllMembers;
 	return {
 		kind: 'ready',
-		stages: (0,planners/* planStages */.VC)({
-			...planned_work/* NO_WORK */.I,
-			desired,
-			observed,
-			firstStartHosts: firstStarts,
-			restore,
-			snapshotOn,
-			skipsVerify: !hasAllMembers,
-		}),
-		units: firstStarts.map(({ member, unit }) => ({ member: member.name, text: unit })),
+		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, firstStartHosts, restore, snapshotOn, skipsVerify }),
+		units: firstStartHosts.map(({ member, unit }) => ({ member: member.name, text: unit })),
 	};
 };
 const snapshotQuotaFindings = (hosts, { sizeInUseBytes, alarms }) => hosts
@@ -12987,11 +12914,11 @@ const planResumedRestore = (situation, record, now) => {
 		return refusal;
 	const { desired } = situation;
 	const { clusterId, snapshot } = record;
-	const participants = situation.hostFacts.filter((trace) => trace.record?.token === record.token);
+	const participants = situation.hostFacts.filter((facts) => facts.record?.token === record.token);
 	const pending = participants
-		.filter((trace) => (0,restore_record/* isRestoreUnfinished */.sz)(trace.record))
+		.filter((facts) => (0,restore_record/* isRestoreUnfinished */.sz)(facts.record))
 		.map(({ member }) => member);
-	const isDone = pending.length === 0 && participants.some((trace) => trace.record?.phase === 'done');
+	const isDone = pending.length === 0 && participants.some((facts) => facts.record?.phase === 'done');
 	const hosts = planRestoredHosts(situation, now).filter(({ member }) => pending.includes(member.name));
 	const findings = isDone
 		? []
@@ -13002,19 +12929,14 @@ const planResumedRestore = (situation, record, now) => {
 		];
 	if (findings.length > 0)
 		return (0,blocked/* blocked */.Z5)('an earlier restore must be finished first', { findings });
-	const opening = isDone ? [] : participants.map(({ member }) => member);
-	const missing = isDone ? [] : Object.keys(record.members).filter((name) => !opening.includes(name));
-	// `closed` hosts cannot start their service yet, and `opening` hosts start it on the new data.
-	const restore = {
-		sha256: snapshot.sha256,
-		unprepared: [],
-		building: [],
-		stopping: [],
-		closed: pending,
-		opening,
-	};
+	const toStart = isDone ? [] : participants.map(({ member }) => member);
+	const missing = isDone ? [] : Object.keys(record.members).filter((name) => !toStart.includes(name));
+	// The hosts that still need each stage. Only the last two stages remain: to commit (`closed`, because the
+	// service cannot start before that), and to start etcd on the new data (`opening`).
+	const remaining = { unprepared: [], building: [], stopping: [], closed: pending, opening: toStart };
+	const hasAllMembers = missing.length === 0;
 	return {
-		...readyRestorePlan(situation, hosts, restore, missing.length === 0),
+		...readyRestorePlan(situation, hosts, { sha256: snapshot.sha256, ...remaining }, hasAllMembers),
 		clusterId,
 		summary: isDone
 			? `cluster ${clusterId} was already restored from ${snapshot.name}`
@@ -13062,6 +12984,7 @@ const MAX_PATRONI_SCOPES = 10_000;
 const clientCounter = () => {
 	const found = { hasKubernetes: false, hasApisix: false, hasOthers: false };
 	const namesByScope = new Map();
+	// `lossCounter` groups keys by prefix. Only its count `back` is used here, and no revision.
 	const leased = (0,keys_keys/* lossCounter */.gC)();
 	const addPatroniKey = (key) => {
 		const [, scope, name = 'members'] = PATRONI.exec(key) ?? [];
@@ -13126,9 +13049,9 @@ const testSnapshotBeforeRestore = async (situation, { snapshot, copyToHosts }, c
 	const binaries = (0,stages_bootstrap/* needsRelease */.Do)(firstHost)
 		? { machine: firstHost.host.machine, version: desired.release.version }
 		: 'installed';
-	// etcdutl opens some files whose revision it cannot raise.
-	const bump = (0,restore_record/* revisionBump */.wv)({ revision: '0', oldRevision: '' });
-	return withScratchMember(run, copy.session, { path: copy.path, binaries, bumpRevisionBy: bump, skipHash: !snapshot.hasHash }, async (scratch) => {
+	// Some files fail only when etcdutl raises their revision, so the test raises it by a dummy amount.
+	const bumpRevisionBy = (0,restore_record/* revisionBump */.wv)({ revision: '0', oldRevision: '' });
+	return withScratchMember(run, copy.session, { path: copy.path, binaries, bumpRevisionBy, skipHash: !snapshot.hasHash }, async (scratch) => {
 		const { contents } = scratch;
 		const probes = oldMembersNotInHosts(situation, contents.members).map(async (row) => ({
 			...row,
@@ -13147,32 +13070,33 @@ const testSnapshotBeforeRestore = async (situation, { snapshot, copyToHosts }, c
 };
 const readClientsAndKeyLoss = async (situation, scratch) => {
 	const counter = clientCounter();
-	const [countError, compared] = await Promise.all([
+	const [incompleteness, compared] = await Promise.all([
 		countSnapshotClients(scratch, situation.desired.release.version, counter).then(() => ({}), (error) => ({ incompleteReason: (0,src_failure/* errorClause */.Y7)(error) })),
 		compareKeys(situation, scratch, counter),
 	]);
-	return { ...compared, clients: { ...counter.result(), ...countError } };
+	return { ...compared, clients: { ...counter.result(), ...incompleteness } };
 };
 const compareKeys = async ({ run, desired, observed, sites }, scratch, counter) => {
 	const member = desired.members.find((one) => (0,state_hosts/* hostOf */.w4)(observed, one).service.activeState === 'active');
 	if (member === undefined)
 		return { loss: [] };
 	const { clientUrl } = (0,settings_settings/* atCurrentAddress */.D2)(member, (0,state_hosts/* hostOf */.w4)(observed, member));
-	const loss = await countRestoreLoss(scratch, sites[desired.members.indexOf(member)], { endpoint: clientUrl }, counter.add);
+	const site = sites[desired.members.indexOf(member)];
+	const loss = await countRestoreLoss(scratch, site, { endpoint: clientUrl }, counter.add);
 	if (!loss.ok)
 		return { loss: [`its keys could not be compared with those of the cluster: ${loss.reason}`] };
-	const differences = loss.value.prefixes.map(({ prefix, gone, older, back }) => ({
-		prefix,
-		onlyInCluster: gone,
-		changed: older,
-		onlyInSnapshot: back,
+	const differences = loss.value.prefixes.map((counts) => ({
+		prefix: counts.prefix,
+		onlyInCluster: counts.gone,
+		changed: counts.older,
+		onlyInSnapshot: counts.back,
 	}));
 	run.progress.restored &&= { ...run.progress.restored, differences };
 	return { loss: (0,keys_keys/* lossLines */.Tj)(loss.value), lostKeyCount: loss.value.gone };
 };
 const makeRestoreSource = async (situation, { snapshot, contents, copyToHosts, protectFromDeletion }, copies) => {
 	const { run, desired } = situation;
-	const { session, path } = copies[0];
+	const { session: site, path } = copies[0];
 	return {
 		contents,
 		protectFromDeletion,
@@ -13183,12 +13107,12 @@ const makeRestoreSource = async (situation, { snapshot, contents, copyToHosts, p
 				await copyToHosts(copies.slice(1));
 			return copies.map((copy) => copy.path);
 		},
-		readBumpedContents: (bump, folder) => withScratchMember(run, session, {
-			path,
-			bumpRevisionBy: bump,
-			binaries: session.discovery ? 'installed' : { folder },
-			skipHash: !snapshot.hasHash,
-		}, (scratch) => Promise.resolve(scratch.contents)),
+		readBumpedContents: (bumpRevisionBy, binDir) => {
+			// A member that another tool installed keeps its own binaries.
+			const binaries = site.discovery ? 'installed' : { folder: binDir };
+			const toOpen = { path, bumpRevisionBy, binaries, skipHash: !snapshot.hasHash };
+			return withScratchMember(run, site, toOpen, (scratch) => Promise.resolve(scratch.contents));
+		},
 	};
 };
 const createTrialCredentials = async (run, { members, certificates }) => {
@@ -13200,7 +13124,8 @@ const createTrialCredentials = async (run, { members, certificates }) => {
 		members,
 		certificates: { ...certificates, mode: 'shared', sans: ['127.0.0.1'] },
 	});
-	const pair = await (0,issue/* issueForRequest */.Ed)(authority, { ...request, key, subject: [['CN', 'root']] }, { days: 1, now });
+	const rootRequest = { ...request, key, subject: [['CN', 'root']] };
+	const pair = await (0,issue/* issueForRequest */.Ed)(authority, rootRequest, { days: 1, now });
 	run.maskSecret(pair.privateKeyPem());
 	return () => [ca.certificatePem, pair.certificatePem, pair.privateKeyPem()];
 };
@@ -13248,26 +13173,22 @@ const createTrialCredentials = async (run, { members, certificates }) => {
 const restore_restore = async (initialRun) => {
 	const chooseSource = await prepareSource(initialRun);
 	await (0,run_observation/* withCluster */.Bq)(initialRun, async (observe) => {
-		const situation = await readRestoreSituation(await observe(), (0,digest/* restoreInputsDigest */.Mr)(initialRun.inputs.desired));
+		const observation = await observe();
+		const inputsDigest = (0,digest/* restoreInputsDigest */.Mr)(initialRun.inputs.desired);
+		const situation = await readRestoreSituation(observation, inputsDigest);
 		const record = (0,old_cluster/* committedRestore */.Hz)(situation) ?? (0,old_cluster/* repeatedRestore */.Zf)(situation);
 		return record
 			? continueRestore(withRestoreTarget(situation, record), record)
 			: beginRestore(situation, chooseSource);
 	});
 };
-const readRestoreSituation = async (observation, settings) => {
-	const { inputs: { desired }, progress, } = observation.run;
-	const asked = desired.restore;
-	// A file on the runner may have another path in the next run, or other content at the same path.
-	const from = progress.restored?.snapshot.sha256 ?? JSON.stringify(asked.from);
-	const situation = {
-		...observation,
-		desired,
-		restoreRequest: asked,
-		restoreFromKey: from,
-		inputsDigest: settings,
-		hostFacts: [],
-	};
+const readRestoreSituation = async (observation, inputsDigest) => {
+	const { inputs, progress } = observation.run;
+	const { desired } = inputs;
+	const restoreRequest = desired.restore;
+	// A file on the runner is identified by its hash, because its path or content may differ in the next run.
+	const restoreFromKey = progress.restored?.snapshot.sha256 ?? JSON.stringify(restoreRequest.from);
+	const situation = { ...observation, desired, restoreRequest, restoreFromKey, inputsDigest, hostFacts: [] };
 	const refusal = (0,guards/* refusalByGuards */._)(desired, observation.observed);
 	if (refusal)
 		publishRestorePlan(situation, refusal);
@@ -13279,7 +13200,7 @@ const readRestoreSituation = async (observation, settings) => {
 };
 const readRestoreFactsOfHost = async ({ desired, observed }, site) => {
 	const { destroyed, restored, hasMemberData } = (0,state_hosts/* hostOf */.w4)(observed, { name: site.member });
-	const [traces, since, destroyedRevision, access] = await Promise.all([
+	const [hostFacts, sinceRestore, destroyedRevision, oldAuthState] = await Promise.all([
 		(0,host_restore/* readRestoreHostFacts */.X0)(site),
 		restored &&
 			(0,host_history/* readTimeSinceRestore */.cx)(site, {
@@ -13292,10 +13213,10 @@ const readRestoreFactsOfHost = async ({ desired, observed }, site) => {
 		hasMemberData ? (0,data/* readMemberPages */.VM)(site).then(database/* authenticationInDatabase */.hj, () => undefined) : undefined,
 	]);
 	return {
-		...traces,
-		...(since && { sinceRestore: since }),
+		...hostFacts,
+		...(sinceRestore && { sinceRestore }),
 		...(destroyedRevision && { destroyedRevision }),
-		...(access && { oldAuthState: access }),
+		...(oldAuthState && { oldAuthState }),
 	};
 };
 const unchangedStateOfRestore = ({ hostFacts }) => {
@@ -13309,9 +13230,10 @@ const unchangedStateOfRestore = ({ hostFacts }) => {
 		};
 };
 const publishRestorePlan = (situation, plan) => {
+	// Unlike a deploy, a restore reaches its desired state in a single step.
 	const target = { ...situation.desired, laterTargets: [], isFinal: true };
 	const digest = (0,decide/* publishPlan */.JL)(situation.run, situation.observed, { plan, target, logLines: [] });
-	// The plan depends on the snapshot too, so the facts of the hosts could not replay it.
+	// `etcd-deploy replay` cannot make this plan again without the snapshot, so no facts are recorded for it.
 	situation.run.progress.recorded = undefined;
 	if (plan.kind === 'blocked')
 		throw (0,blocked/* blockedFailure */.Lg)(plan, unchangedStateOfRestore(situation));
@@ -13322,11 +13244,11 @@ const refuseRestoreOnFindings = (situation, findings) => {
 	if (refusal)
 		publishRestorePlan(situation, refusal);
 };
-const publishAndCheckApproval = (situation, plan, continued) => situation.run.group('Plan', () => {
+const publishAndCheckApproval = (situation, plan, resumed) => situation.run.group('Plan', () => {
 	const { run, observed, desired } = situation;
 	const { expectPlan } = desired;
 	const published = publishRestorePlan(situation, plan);
-	const isStillApproved = expectPlan === continued?.digest && [undefined, situation.inputsDigest].includes(continued.settings);
+	const isStillApproved = expectPlan === resumed?.digest && [undefined, situation.inputsDigest].includes(resumed.settings);
 	if (!isStillApproved && !(0,expected_plan/* approvedPlan */.X)(run, observed, { plan: published.plan, target: desired }))
 		throw (0,refused_digest/* refusedDigestFailure */.r)(published.plan, published.digest, desired);
 	return Promise.resolve({ ...published, digest: expectPlan || published.digest });
@@ -13342,15 +13264,15 @@ const continueRestore = async (situation, record) => {
 	if (desired.mode === 'do')
 		await applyRestore(situation, plan, { record });
 };
-const beginRestore = async (seen, chooseSource) => {
-	const { run, sites } = seen;
-	refuseRestoreOnFindings(seen, ownershipFindings(seen));
-	refuseRestoreOnFindings(seen, (0,old_cluster/* identityFindings */.XN)(seen));
-	const interrupted = (0,old_cluster/* uncommittedRestore */.On)(seen);
-	const pinned = interrupted && (0,old_cluster/* asksForSameRestore */.y1)(seen, interrupted) ? interrupted.snapshot : undefined;
-	const source = await chooseSource(sites, { ...factsForSnapshotChoice(seen), earlierChoice: pinned });
+const beginRestore = async (initial, chooseSource) => {
+	const { run, sites } = initial;
+	refuseRestoreOnFindings(initial, ownershipFindings(initial));
+	refuseRestoreOnFindings(initial, (0,old_cluster/* identityFindings */.XN)(initial));
+	const interrupted = (0,old_cluster/* uncommittedRestore */.On)(initial);
+	const earlierChoice = interrupted && (0,old_cluster/* asksForSameRestore */.y1)(initial, interrupted) ? interrupted.snapshot : undefined;
+	const source = await chooseSource(sites, { ...factsForSnapshotChoice(initial), earlierChoice });
 	const token = (0,external_node_crypto_.randomBytes)(16).toString('hex');
-	const situation = withRestoreTarget(seen, { version: restoreVersion(seen, source.snapshot), token });
+	const situation = withRestoreTarget(initial, { version: restoreVersion(initial, source.snapshot), token });
 	refuseRestoreOnFindings(situation, preflightFindings(situation, source.snapshot, run.startedAt));
 	const { members, mode } = situation.desired;
 	const receivers = sites.slice(0, mode === 'plan' ? 1 : members.length);
@@ -13361,8 +13283,8 @@ const beginRestore = async (seen, chooseSource) => {
 		}));
 		const record = newRestoreRecord(situation, verified, token);
 		recordRestoreForReport(run, record);
-		const continued = interrupted && isSameRestore(interrupted, record) ? interrupted : undefined;
-		const { plan, digest } = await publishAndCheckApproval(situation, planRestore(situation, verified, run.startedAt), continued);
+		const resumed = interrupted && isSameRestore(interrupted, record) ? interrupted : undefined;
+		const { plan, digest } = await publishAndCheckApproval(situation, planRestore(situation, verified, run.startedAt), resumed);
 		if (mode === 'plan')
 			return;
 		await applyRestore(situation, plan, {
@@ -13377,32 +13299,29 @@ const factsForSnapshotChoice = (situation) => {
 		...members.flatMap((member) => [member.address, (0,cluster_addresses/* peerAddressOf */.uN)(member)]),
 		...hosts.flatMap(other_etcds_neighbours/* etcdsOn */.vD).flatMap((etcd) => etcd.addresses),
 	];
-	const inUnits = hosts.flatMap((host) => ['initial-advertise-peer-urls', 'listen-peer-urls'].flatMap((flag) => (0,settings_settings/* unitSettings */.Ys)(host)?.urls(flag) ?? []));
+	const unitPeerUrls = hosts.flatMap((host) => ['initial-advertise-peer-urls', 'listen-peer-urls'].flatMap((flag) => (0,settings_settings/* unitSettings */.Ys)(host)?.urls(flag) ?? []));
 	return {
 		locatedRun: (0,run_run/* withDesired */.Be)(situation.run, situation.desired),
 		clusterId: (0,old_cluster/* oldClusterId */.Rk)(situation),
 		machines: hosts.map(({ machine }) => machine),
 		destroyedId: (0,data_history/* firstDestroyedMember */.O)(hosts)?.clusterId,
-		restoredPeers: { peerUrls: members.map(({ peerUrl }) => peerUrl), addresses, unitPeerUrls: inUnits },
+		restoredPeers: { peerUrls: members.map(({ peerUrl }) => peerUrl), addresses, unitPeerUrls },
 	};
 };
 const isSameRestore = (...records) => new Set(records.map(({ snapshot, members, version, revokesLeases }) => JSON.stringify([snapshot.sha256, members, version, revokesLeases]))).size === 1;
 const suffixHasMemberId = (suffix) => !suffix.startsWith('removed-unknown-');
-const applyRestore = async (situation, plan, given) => {
+const applyRestore = async (situation, plan, prepared) => {
 	const { desired, observed, sites } = situation;
-	const { clusterId: expectClusterId, token } = given.record;
+	const { clusterId: expectClusterId, token } = prepared.record;
 	const run = (0,run_run/* withDesired */.Be)(situation.run, { ...desired, health: { ...desired.health, expectClusterId } });
 	const state = {
-		...given,
+		...prepared,
 		hasBegun: (0,old_cluster/* uncommittedRestore */.On)(situation) !== undefined,
 		stateBeforeRestore: (name) => stateBeforeRestore(situation, name, { token, now: run.startedAt }),
 	};
 	const checks = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites });
-	const base = createApplyContext(run, plan, {
-		...situation,
-		rolledBack: [],
-		unchangedState: unchangedStateOfRestore(situation),
-	});
+	const unchangedState = unchangedStateOfRestore(situation);
+	const base = createApplyContext(run, plan, { ...situation, rolledBack: [], unchangedState });
 	// The restored members have the addresses in `hosts`, whatever the old ones had.
 	const context = {
 		...base,
@@ -13411,7 +13330,7 @@ const applyRestore = async (situation, plan, given) => {
 		hosts: base.hosts.map((host) => ({ ...host, currentMember: host.member })),
 	};
 	await signCertificatesInAdvance(run, plan.stages, context);
-	const reversible = plan.stages.filter(({ kind }) => given.source && restore/* REVERSIBLE_STAGES */.kd.includes(kind));
+	const reversible = plan.stages.filter(({ kind }) => prepared.source && restore/* REVERSIBLE_STAGES */.kd.includes(kind));
 	await applyStages('restore', reversible, context).catch(async (error) => {
 		throw await undoRestore(context, error);
 	});
@@ -13428,7 +13347,7 @@ const applyRestore = async (situation, plan, given) => {
 	await removeAbandonedFiles(context);
 	if (plan.stages.length > 0 && (0,stage/* membersIn */.Jp)(plan.stages, 'verify').length === 0)
 		return;
-	await checks.close();
+	await checks.finish();
 	await (0,client_files/* issueClientCertificates */.d)(run, sites);
 };
 const withStateAfterCommit = (error, { progress }) => error instanceof src_failure/* Failure */.HR
@@ -13457,4 +13376,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd4de641a8e9aa85e89ec10113517ecc34e44acc28e26b0a37ba878e21220eaf7') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '2746909fdaf29f1944311c0e679d7c75c746001393c4c03ebafc94c88740e4e0') throw new Error('etcd-deploy was updated during this run; run it again');

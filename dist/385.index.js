@@ -350,8 +350,8 @@ const withIssue = (settings, job) => {
 		inputs: { config, ...job.inputs, notify: 'issue', ...TOKEN },
 	};
 };
-const howToPin = (uses) => {
-	const tag = /@(v\d+)$/.exec(uses)?.[1];
+const howToPin = (actionRef) => {
+	const tag = /@(v\d+)$/.exec(actionRef)?.[1];
 	return tag ? ` # to pin a release, replace ${tag} with its commit SHA` : '';
 };
 const clusterPaths = (settings) => [
@@ -614,15 +614,15 @@ const PUBLIC_FILES = {
 	'ca-cert': 'ca.pem',
 	'client-cert': 'client.pem',
 };
-const splitUses = (uses) => {
-	const [, server, repository, ref] = /^(\w+:\/\/[^/]+\/)?([^/@]+\/[^/@]+)(?:\/[^@]*)?@(.+)$/.exec(uses) ?? [];
+const splitActionRef = (text) => {
+	const [, server, repository, ref] = /^(\w+:\/\/[^/]+\/)?([^/@]+\/[^/@]+)(?:\/[^@]*)?@(.+)$/.exec(text) ?? [];
 	return { server, repository, ref };
 };
 const schemaUrl = ({ actionRef, root, configPath }) => {
 	const schema = 'docs/clusters.schema.json';
 	if (actionRef.startsWith('./'))
 		return (0,external_node_path_.relative)((0,external_node_path_.dirname)(configPath), (0,external_node_path_.join)(root, actionRef, schema));
-	const { server, repository, ref } = splitUses(actionRef);
+	const { server, repository, ref } = splitActionRef(actionRef);
 	return server
 		? `${server}${repository}/raw/${ref}/${schema}`
 		: `https://raw.githubusercontent.com/${repository}/${ref}/${schema}`;
@@ -630,7 +630,7 @@ const schemaUrl = ({ actionRef, root, configPath }) => {
 const manualPageUrl = ({ actionRef }, page) => {
 	if (actionRef.startsWith('./'))
 		return (0,external_node_path_.join)(actionRef, 'docs', page);
-	const { server, repository, ref } = splitUses(actionRef);
+	const { server, repository, ref } = splitActionRef(actionRef);
 	return server
 		? `${server}${repository}/src/${ref}/docs/${page}`
 		: `https://github.com/${repository}/blob/${ref}/docs/${page}`;
@@ -720,9 +720,9 @@ const hasFiles = (directory) => {
 	}
 };
 const giteaDirectory = (root) => ['.forgejo/workflows', '.gitea/workflows'].find((directory) => hasFiles((0,external_node_path_.join)(root, directory)));
-const detectServer = (root, uses, { host }) => {
-	// GitHub does not accept a URL in `uses`.
-	if (uses.includes('://') || (host !== 'github.com' && giteaDirectory(root)))
+const detectServer = (root, actionRef, { host }) => {
+	// GitHub does not accept a URL in a step's `uses:`.
+	if (actionRef.includes('://') || (host !== 'github.com' && giteaDirectory(root)))
 		return 'gitea';
 	return host === 'other' ? 'enterprise' : 'github.com';
 };
@@ -778,8 +778,8 @@ const askJobSettings = async ({ flags }, { cluster, root, remotes, others }, dia
 				throw new src_failure/* Failure */.HR({ what: `${flag} must be ${expected}` });
 		},
 	});
-	const uses = await askFor('uses', 'Repository and version of this action', /^(?:[\w.:-]+\/[\w./:-]+@[\w./-]+|\.\/[\w./-]*)$/, 'OWNER/REPO@REF');
-	const server = detectServer(root, uses, remotes);
+	const actionRef = await askFor('uses', 'Repository and version of this action', /^(?:[\w.:-]+\/[\w./:-]+@[\w./-]+|\.\/[\w./-]*)$/, 'OWNER/REPO@REF');
+	const server = detectServer(root, actionRef, remotes);
 	if (server === 'enterprise' && ci !== 'none')
 		dialog.print('Warning: no remote is on github.com, so init assumes GitHub Enterprise Server. On Gitea or Forgejo, ' +
 			'these workflows would deploy without approval: give the full URL of this action instead (--uses).');
@@ -789,7 +789,7 @@ const askJobSettings = async ({ flags }, { cluster, root, remotes, others }, dia
 	const environment = await askFor('environment', 'GitHub environment for the secrets', /^\w[\w.-]*$/, 'one word of letters, digits, dots and dashes');
 	if (server === 'gitea' && ci !== 'none')
 		checkSecretPrefix(secretPrefix(environment), others);
-	return { ci, server, actionRef: uses, runsOn, environment };
+	return { ci, server, actionRef, runsOn, environment };
 };
 const checkSecretPrefix = (prefix, others) => {
 	const next = 'choose another prefix for their names (--environment)';
@@ -872,8 +872,9 @@ const readInitRequest = async (commandLine, environment) => {
 		});
 	const location = await askCluster(commandLine, { name, config }, environment);
 	const { inherited } = location;
-	const hosts = await askHosts(flagInputs.hosts, { ...inherited, ...flagInputs }, environment);
-	const route = await environment.findRoute?.((0,inputs_source/* inputReaderFor */.$k)({ ...inherited, ...flagInputs, hosts }));
+	const presetInputs = { ...inherited, ...flagInputs };
+	const hosts = await askHosts(flagInputs.hosts, presetInputs, environment);
+	const route = await environment.findRoute?.((0,inputs_source/* inputReaderFor */.$k)({ ...presetInputs, hosts }));
 	const memberHops = route?.hops.slice(-(0,list/* parseList */.E1)(hosts, parse_host/* parseHostLine */.O2).count) ?? [];
 	const [firstUser, ...otherUsers] = new Set(memberHops.map(({ target }) => target.user));
 	const user = await (0,init_dialog/* askQuestion */.e$)(dialog, {
@@ -891,13 +892,13 @@ const readInitRequest = async (commandLine, environment) => {
 		: { isGiven: false, file: await askKeyFile(environment, memberHops.at(-1)?.identityFiles) };
 	const withAnswers = { ...flagInputs, hosts, 'ssh-user': user };
 	// `ssh-user` takes precedence over ~/.ssh/config, so the default must not replace each host's own user.
-	const keepsUsers = otherUsers.length > 0 && user === (0,table/* defaultOf */.HA)('ssh-user') && !{ ...inherited, ...flagInputs }['ssh-user'];
+	const hasUserPerHost = otherUsers.length > 0 && user === (0,table/* defaultOf */.HA)('ssh-user') && !presetInputs['ssh-user'];
 	// The host keys in `defaults` must not replace those of ~/.ssh/known_hosts.
 	const read = (0,inputs_source/* inputReaderFor */.$k)({
 		...inherited,
 		'ssh-known-hosts': '',
 		...withAnswers,
-		...(keepsUsers && { 'ssh-user': '' }),
+		...(hasUserPerHost && { 'ssh-user': '' }),
 	});
 	const login = await environment.findLogin?.(read, key, { ...environment, prompt: dialog.prompt });
 	for (const warning of login?.warnings ?? [])
@@ -906,9 +907,9 @@ const readInitRequest = async (commandLine, environment) => {
 	const routeInputs = ['hosts', 'ssh-jump', 'ssh-proxy-command'].filter((name) => login?.texts[name]);
 	if (routeInputs.length > 0)
 		dialog.print(`${routeInputs.join(' and ')}: as in ~/.ssh/config.`);
-	const given = { ...withAnswers, ...login?.texts };
-	(0,secrets/* secretTexts */.V)((name) => given[name] ?? '').forEach(environment.maskSecret);
-	const [firstMember] = parseForSurvey(withInheritedLogin(given, inherited), env).desired.members;
+	const givenInputs = { ...withAnswers, ...login?.texts };
+	(0,secrets/* secretTexts */.V)((name) => givenInputs[name] ?? '').forEach(environment.maskSecret);
+	const [firstMember] = parseForSurvey(withInheritedLogin(givenInputs, inherited), env).desired.members;
 	const flagFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) => value.startsWith('@') && more.length === 0
 		? [[name, (0,external_node_path_.resolve)(cwd, (0,tilde/* expandTilde */.X)(value.slice(1), env))]]
 		: []);
@@ -917,8 +918,9 @@ const readInitRequest = async (commandLine, environment) => {
 	const wave = await askWave(commandLine, otherClusters, dialog);
 	const remotes = await readRemotes(location.root, dialog.print);
 	const jobs = await askJobSettings(commandLine, { ...location, remotes, others: otherClusters }, dialog);
+	const address = firstMember?.address ?? '';
 	return {
-		givenInputs: given,
+		givenInputs,
 		login,
 		inputFilePaths: Object.fromEntries(inputFiles.filter(([, path]) => (0,init_files/* isPlainFile */.Dn)(path))),
 		...location,
@@ -926,7 +928,7 @@ const readInitRequest = async (commandLine, environment) => {
 		branches: remotes.branches,
 		wave,
 		...jobs,
-		...(await askPaths(commandLine, { ...location, ...jobs, address: firstMember?.address ?? '' }, environment)),
+		...(await askPaths(commandLine, { ...location, ...jobs, address }, environment)),
 	};
 };
 const askHosts = async (given, inputs, environment) => {
@@ -1066,7 +1068,7 @@ const checkKeyFile = (path) => {
 	if (!key.ok && key.kind !== 'needs-passphrase')
 		throw new src_failure/* Failure */.HR({ what: 'cannot use that file', why: key.problem });
 };
-const askPaths = async ({ flags }, { root, cluster, ci, server, address, }, environment) => {
+const askPaths = async ({ flags }, { root, cluster, ci, server, address }, environment) => {
 	const { dialog, cwd, env } = environment;
 	const directory = workflowDirectory({ root, server });
 	const defaultPath = (0,external_node_path_.join)(root, directory, `etcd-${cluster}.yml`);
@@ -1521,11 +1523,9 @@ const inputsForMembers = (desired, hosts, login) => {
 		const settings = host && (0,settings_settings/* serviceSettings */.xw)(host);
 		return settings ? [{ name: member.name, ...inputsForMember(desired, member, host, settings) }] : [];
 	});
-	const gaps = [...new Set(described.flatMap((member) => member.inexpressibleFacts))].map((gap) => {
-		const names = described
-			.filter((member) => member.inexpressibleFacts.includes(gap))
-			.map(({ name }) => name);
-		return `${names.join(', ')}: ${gap}`;
+	const inexpressibleFacts = [...new Set(described.flatMap((one) => one.inexpressibleFacts))].map((fact) => {
+		const names = described.filter((one) => one.inexpressibleFacts.includes(fact)).map(({ name }) => name);
+		return `${names.join(', ')}: ${fact}`;
 	});
 	const inputs = {
 		hosts: desired.members.map((member, index) => hostLine(member, hosts[index], login)).join('\n'),
@@ -1542,9 +1542,9 @@ const inputsForMembers = (desired, hosts, login) => {
 			.filter((member) => (member.inputs[input] ?? common) !== common)
 			.map(({ name }) => name);
 		if (differing.length > 0)
-			gaps.push(`${differing.join(', ')}: ${input} differs from that of the other members`);
+			inexpressibleFacts.push(`${differing.join(', ')}: ${input} differs from that of the other members`);
 	}
-	return { inputs, inexpressibleFacts: gaps };
+	return { inputs, inexpressibleFacts };
 };
 const hostLine = (member, host, login) => {
 	const settings = (host && (0,settings_settings/* serviceSettings */.xw)(host)) ?? (0,settings_settings/* resolveSettings */.Mo)({ argv: [] });
@@ -1594,18 +1594,18 @@ const etcdArgsInput = (desired, member, settings) => {
 	const extraFlags = flags.filter(({ name, value }) => !standardNames.has(name) ||
 		(!desired.etcd.inherited && flags_flags/* TUNING */.oT.some((flag) => flag.name === name && flag.value !== value)));
 	const lines = [];
-	const gaps = [];
+	const inexpressibleFacts = [];
 	for (const flag of extraFlags) {
 		const name = `--${flag.name}`;
 		const line = `${name}=${flag.value}`;
 		if ((0,settings_redact/* redactValue */.FI)(name, flag.value) !== flag.value)
-			gaps.push(`${name} may contain a secret`);
+			inexpressibleFacts.push(`${name} may contain a secret`);
 		else if (/\p{Cc}/u.test(line) || (0,check_flag/* checkFlag */.hw)('', flag, extraFlags)?.verdict === 'refused')
-			gaps.push(`etcd-args does not accept ${name}`);
+			inexpressibleFacts.push(`etcd-args does not accept ${name}`);
 		else
 			lines.push(line);
 	}
-	return { inputs: { 'etcd-args': lines.join('\n') }, inexpressibleFacts: gaps };
+	return { inputs: { 'etcd-args': lines.join('\n') }, inexpressibleFacts };
 };
 const certificateLifetimeInputs = ({ certificates }, { files }) => {
 	const ca = (0,pki_certificate/* readCertificate */.w$)(files.ca?.text ?? '');
@@ -1661,9 +1661,10 @@ const surveyHosts = async ({ givenInputs, inherited }, sessions, environment) =>
 		const plan = (0,make_plan/* makePlan */.Cs)(desired, observed, { now: new Date() });
 		return { inputs, desired, plan, warnings: parsed.warnings, clusterId: observed.cluster?.clusterId ?? '' };
 	};
-	const detected = await detectClusterInputs({ ...withInheritedLogin(givenInputs, inherited), ...givenInputs }, sessions, environment);
+	const givenWithLogin = { ...withInheritedLogin(givenInputs, inherited), ...givenInputs };
+	const detected = await detectClusterInputs(givenWithLogin, sessions, environment);
 	const userInputs = { ...inherited, ...givenInputs };
-	const firstChoice = detected.isRunning
+	const initialInputs = detected.clusterExists
 		? { ...inherited, ...(detected.version && { version: detected.version }), ...detected.inputs }
 		: {
 			...NEW_CLUSTER,
@@ -1671,15 +1672,15 @@ const surveyHosts = async ({ givenInputs, inherited }, sessions, environment) =>
 			...(await caForNewCluster(userInputs, environment)),
 			...detected.inputs,
 		};
-	let result = await planWith(firstChoice);
+	let result = await planWith(initialInputs);
 	const planWithout = (names) => planWith({ ...result.inputs, ...Object.fromEntries(names.map((name) => [name, ''])) });
-	const takenDirs = detected.isRunning ? [] : directoriesToOmit(result.plan, userInputs);
+	const takenDirs = detected.clusterExists ? [] : directoriesToOmit(result.plan, userInputs);
 	if (takenDirs.length > 0)
 		result = await planWithout(takenDirs);
 	// Drop inherited inputs, then the detected version (which may be a distribution's build), until the plan is
 	// empty: `init` must not change a running cluster.
-	for (const names of detected.isRunning ? [RECONFIGURING_INPUTS, ['version']] : []) {
-		const droppable = names.filter((name) => firstChoice[name] && !(name in detected.inputs));
+	for (const names of detected.clusterExists ? [RECONFIGURING_INPUTS, ['version']] : []) {
+		const droppable = names.filter((name) => initialInputs[name] && !(name in detected.inputs));
 		const isPlanEmpty = result.plan.kind === 'ready' && result.plan.stages.length === 0;
 		if (!isPlanEmpty && droppable.length > 0)
 			result = await planWithout(droppable);
@@ -1690,10 +1691,10 @@ const surveyHosts = async ({ givenInputs, inherited }, sessions, environment) =>
 	for (const warning of new Set([...warnings, ...(plan.warnings ?? []).map(src_message/* renderMessage */.e4)]))
 		dialog.print(`Warning: ${warning}`);
 	return {
-		isNewCluster: !detected.isRunning,
+		isNewCluster: !detected.clusterExists,
 		inputs: {
 			'expect-cluster-id': clusterId,
-			...(!detected.isRunning && { version: release/* RECOMMENDED_VERSION */.zG }),
+			...(!detected.clusterExists && { version: release/* RECOMMENDED_VERSION */.zG }),
 			...inputs,
 		},
 		desired,
@@ -1720,39 +1721,40 @@ const detectClusterInputs = async (given, sessions, environment) => {
 		const layout = { ...requested.layout, serviceName: serviceOn(index) ?? requested.layout.serviceName };
 		return (await (0,facts/* readFacts */.M)((0,locate_sites/* makeSite */.KK)(session, { ...requested, layout }), factsRequest)).host;
 	}));
-	// Observe the default service first, to learn which etcd services the hosts have.
+	// First observation: of the default service, to learn which etcd services the hosts have.
 	const initialFacts = await observe(() => undefined);
-	const [services, servicesByHost] = [
-		etcdServicesOn(initialFacts),
-		initialFacts.map((host) => etcdServicesOn([host])),
-	];
+	const services = etcdServicesOn(initialFacts);
+	const servicesByHost = initialFacts.map((host) => etcdServicesOn([host]));
 	// Some tools name the service after its member. With one on each host, there is nothing to choose.
-	const isNamedByHost = services.length > 1 && servicesByHost.every((names) => names.length <= 1);
+	const isNamedPerHost = services.length > 1 && servicesByHost.every((names) => names.length <= 1);
 	const service = given['service-name'] ??
-		(isNamedByHost ? undefined : await chooseService(withGivenPorts(services, given, initialFacts), dialog));
-	const serviceInputs = {
+		(isNamedPerHost ? undefined : await chooseService(filterByPorts(services, given, initialFacts), dialog));
+	const givenWithService = {
 		...(service &&
 			(paths/* SERVICE_NAME */.OX.test(service) ? { 'service-name': service } : portInputs(service, initialFacts))),
 		...given,
 	};
+	// Second observation: of the chosen service, to learn the members' names and addresses for `hosts`.
 	const serviceFacts = await observe((index) => service ?? servicesByHost[index]?.[0]);
 	const hostsInput = (members) => inputsForMembers({ ...requested, members }, serviceFacts, login).inputs.hosts ?? '';
-	const { desired, sites, observed } = await observeAsDeploy(parseAfterLogin(() => parseForSurvey({ ...serviceInputs, hosts: hostsInput(requested.members) }, env)), sessions, environment);
+	// Third observation: of the whole cluster, from which the other inputs are derived.
+	const surveyInputs = parseAfterLogin(() => parseForSurvey({ ...givenWithService, hosts: hostsInput(requested.members) }, env));
+	const { desired, sites, observed } = await observeAsDeploy(surveyInputs, sessions, environment);
 	const hasEtcd = (host) => host && (host.container ?? (0,settings_settings/* serviceSettings */.xw)(host));
-	const advertised = requested.members.map(async (one, index) => hasEtcd(observed.hosts[index]) ? one : withoutSshAlias(one, requested.members, environment));
-	const hosts = hostsInput(await Promise.all(advertised));
+	const resolvedMembers = requested.members.map(async (member, index) => hasEtcd(observed.hosts[index]) ? member : withoutSshAlias(member, requested.members, environment));
+	const hosts = hostsInput(await Promise.all(resolvedMembers));
 	const etcdHost = observed.hosts.find(hasEtcd);
 	if (etcdHost === undefined)
-		return { isRunning: false, inputs: { hosts } };
-	const { inputs, inexpressibleFacts } = inputsForMembers(desired, observed.hosts, login);
+		return { clusterExists: false, inputs: { hosts } };
+	const { inputs: foundInputs, inexpressibleFacts } = inputsForMembers(desired, observed.hosts, login);
 	dialog.print(`Found etcd as ${etcdHost.container ?? (0,paths/* unitName */.Cq)(sites[observed.hosts.indexOf(etcdHost)].layout)}.`);
 	if (inexpressibleFacts.length > 0)
 		dialog.print(['No input can describe this:', ...inexpressibleFacts].join('\n  - '));
-	const merged = { ...inputs, ...(services.length > 1 ? serviceInputs : given), hosts };
+	const inputs = { ...foundInputs, ...(services.length > 1 ? givenWithService : given), hosts };
 	const [version = '', ...otherVersions] = new Set(observed.hosts.map((host) => (0,versions/* currentVersionOf */.dd)(host, observed.cluster)));
 	const isOneVersion = otherVersions.length === 0 && version !== '' && (0,parse_release/* parseVersionInput */.gX)(version).ok;
-	if (merged['ca-cert'] || (0,adopted/* runsWithoutCa */.PZ)(observed.hosts))
-		return { isRunning: true, inputs: merged, ...(isOneVersion && { version }) };
+	if (inputs['ca-cert'] || (0,adopted/* runsWithoutCa */.PZ)(observed.hosts))
+		return { clusterExists: true, inputs, ...(isOneVersion && { version }) };
 	throw new src_failure/* Failure */.HR({
 		what: 'the inputs cannot describe this cluster',
 		why: 'no member has a CA certificate',
@@ -1771,12 +1773,12 @@ const portInputs = (service, hosts) => {
 		...otherRunningEtcds.filter((etcd) => etcd.unit === unit),
 		...otherStoppedEtcds.filter(({ name }) => name === unit),
 	]);
-	// The service that was observed is in neither list.
+	// A service that is not among the other etcds is the one that was observed.
 	const settings = found ? (0,found_start/* startSettings */.Y_)(found) : hosts.map(settings_settings/* serviceSettings */.xw).find(Boolean);
 	const [client, peer] = settings ? (0,advice/* presentPorts */._4)((0,found_start/* locationsFromSettings */.mf)(settings)) : [];
 	return { ...(client && { 'client-port': String(client) }), ...(peer && { 'peer-port': String(peer) }) };
 };
-const withGivenPorts = (services, given, hosts) => {
+const filterByPorts = (services, given, hosts) => {
 	const inputs = ['client-port', 'peer-port'].filter((name) => given[name]);
 	const matching = services.filter((service) => inputs.every((name) => portInputs(service, hosts)[name] === given[name]));
 	return matching.length > 0 ? matching : services;
@@ -2166,4 +2168,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd4de641a8e9aa85e89ec10113517ecc34e44acc28e26b0a37ba878e21220eaf7') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '2746909fdaf29f1944311c0e679d7c75c746001393c4c03ebafc94c88740e4e0') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -27,7 +27,7 @@ var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/record.ts
 var record = __webpack_require__(75406);
 // EXTERNAL MODULE: ./src/plan/steps/approval.ts + 1 modules
-var approval = __webpack_require__(51610);
+var approval = __webpack_require__(46867);
 // EXTERNAL MODULE: ./src/plan/steps/deletions.ts
 var steps_deletions = __webpack_require__(5516);
 // EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
@@ -116,22 +116,19 @@ const replay = (text) => {
 };
 const replanAndCompare = ({ recorded, plan, planDigest: digest }) => {
 	const facts = (0,report_recorded/* parseRecorded */.U)(recorded);
-	const { now, hides } = facts;
-	const [requested, observed] = [(0,record/* recordedInputs */.KQ)(facts), (0,record/* fromRecordedObservation */.B_)(facts.observed)];
-	const replanned = (0,make_plan/* planRun */.nY)(requested, observed, { now: new Date(now) });
+	const { now, hides: isPartial } = facts;
+	const [runDesired, observed] = [(0,record/* recordedInputs */.KQ)(facts), (0,record/* fromRecordedObservation */.B_)(facts.observed)];
+	const replanned = (0,make_plan/* planRun */.nY)(runDesired, observed, { now: new Date(now) });
 	// With `expect-plan`, the run made only the deletions that the digest approved, so the replay does too.
-	const approvedPlan = digest ? limitedByDigest(digest, replanned, requested, observed) : undefined;
-	const shown = (0,plan_plan/* shownPlan */.vJ)((0,host_notices/* withHostNotices */.m)(approvedPlan ?? replanned.plan, requested, observed));
-	const newDigest = (0,steps_digest/* planDigest */.Gb)(replanned.plan, replanned.target, {
-		runDesired: requested,
-		hosts: observed.hosts,
-	});
+	const approvedPlan = digest ? limitedByDigest(digest, replanned, runDesired, observed) : undefined;
+	const shown = (0,plan_plan/* shownPlan */.vJ)((0,host_notices/* withHostNotices */.m)(approvedPlan ?? replanned.plan, runDesired, observed));
+	const newDigest = (0,steps_digest/* planDigest */.Gb)(replanned.plan, replanned.target, { runDesired, hosts: observed.hosts });
 	const { differences, unreported } = comparePlans(plan, (0,json/* planJson */.iY)(shown));
 	const same = differences.length === 0;
 	return {
 		same,
 		lines: [
-			...(0,lines/* planLines */.HN)(shown, requested),
+			...(0,lines/* planLines */.HN)(shown, runDesired),
 			...(same
 				? ['The plan is the same as in the report.']
 				: ['The plan differs from the one in the report:', ...differences.map((line) => `  ${line}`)]),
@@ -141,14 +138,16 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }) => {
 				: [
 					`The digest of the report is ${digest}, this one is ${newDigest}. Digests can differ between releases.`,
 				]),
-			...(hides ? ['The report leaves out values that may be secret: plans that need them may differ.'] : []),
+			...(isPartial
+				? ['The report leaves out values that may be secret: plans that need them may differ.']
+				: []),
 		],
 	};
 };
-const limitedByDigest = (digest, { plan, target }, requested, observed) => {
+const limitedByDigest = (digest, { plan, target }, runDesired, observed) => {
 	if (plan.kind === 'blocked')
 		return undefined;
-	const deletions = (0,approval/* approvedDeletions */.n)(digest, { plan, target }, requested, observed);
+	const deletions = (0,approval/* approvedDeletions */.n)(digest, { plan, target }, runDesired, observed);
 	return deletions && (0,steps_deletions/* limitDeletions */.bY)(plan, deletions);
 };
 const parseReport = (text) => {
@@ -316,8 +315,8 @@ const prefetchReleases = async (run, plan, { observed, next, state }) => {
 	const archives = archivesIn((0,plan_plan/* allStages */.Dk)(plan)).filter(({ version, machine }) => !fetched.some((other) => other.version === version && other.machine === machine));
 	if (archives.length === 0)
 		return;
-	const materials = (await (0,load_executors/* loadExecutors */.P)()).createFileProvider(run);
-	await run.group('Check the releases', () => Promise.all(archives.map(({ machine, version }) => materials.archiveFor(machine, version))).catch((error) => {
+	const fileProvider = (await (0,load_executors/* loadExecutors */.P)()).createFileProvider(run);
+	await run.group('Check the releases', () => Promise.all(archives.map(({ machine, version }) => fileProvider.archiveFor(machine, version))).catch((error) => {
 		throw (0,context/* withState */.Q2)(error, state);
 	}));
 };
@@ -419,10 +418,10 @@ const clientLockoutCaveat = ({ inputs }, observed, plan) => {
 const logConnectedClients = async (run, sites, caveat) => {
 	const { desired } = run.inputs;
 	const { members } = desired;
-	const replies = await Promise.all((0,gateway/* memberSites */.$f)({ members: (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired) }, sites).map(({ member, site }) => (0,network/* readConnectedClients */.Oo)(site, (0,cluster_member/* portOf */.HM)(member.clientUrl)).then((seen) => ({ member: site.member, seen, why: 'ss is not installed' }), (error) => ({ member: site.member, seen: undefined, why: (0,failure/* errorClause */.Y7)(error) }))));
+	const replies = await Promise.all((0,gateway/* memberSites */.$f)({ members: (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired) }, sites).map(({ member, site }) => (0,network/* readConnectedClients */.Oo)(site, (0,cluster_member/* portOf */.HM)(member.clientUrl)).then((found) => ({ member: site.member, found, why: 'ss is not installed' }), (error) => ({ member: site.member, found: undefined, why: (0,failure/* errorClause */.Y7)(error) }))));
 	run.ci.info(`Clients connected now (${caveat}):`);
-	for (const { member, seen, why } of replies) {
-		run.ci.info(`  ${member}: ${seen === undefined ? `not known: ${why}` : describeClients(seen, members)}`);
+	for (const { member, found, why } of replies) {
+		run.ci.info(`  ${member}: ${found === undefined ? `not known: ${why}` : describeClients(found, members)}`);
 	}
 };
 const describeClients = ({ addresses, programs }, members) => {
@@ -457,7 +456,8 @@ var check = __webpack_require__(94517);
 // EXTERNAL MODULE: ./src/run/health/host-collector.ts + 1 modules
 var host_collector = __webpack_require__(46902);
 ;// CONCATENATED MODULE: ./src/run/deploy/upgrade-evidence.ts
-// During an unfinished rollout, gathers the history (such as crashes) and health of the changed members.
+// A rollout of a new version or new settings can pause after some members (the input `stop-after`). This file
+// gathers the evidence for continuing it: whether the updated members have crashed, and their health.
 
 
 
@@ -473,22 +473,20 @@ var host_collector = __webpack_require__(46902);
 
 
 
-const withMemberHistories = async (observed, sites, previous, next) => {
-	const members = memberVersions(observed);
-	// If the last old member is lost, only the plan shows that the others are ahead.
-	const [completed] = next.kind === 'ready' ? (0,point_of_no_return/* completedUpgrades */.df)((0,plan_plan/* stepsIn */.FZ)(next)) : [];
-	const isNewer = (version) => members.some((other) => (0,cluster_version/* isDowngrade */.qk)([version], other.version)) ||
-		(completed !== undefined &&
-			!completed.isMinorGuessed &&
-			(0,cluster_version/* compareMinors */.I2)(version, `${completed.from}.0`) > 0);
-	if (!members.some(({ version }) => isNewer(version)) && !dependsOnHistories(next))
+const withMemberHistories = async (observed, sites, previous, draft) => {
+	const versions = memberVersions(observed);
+	// If the last member on the old version is lost, only the plan shows that the others have been upgraded.
+	const [upgrade] = draft.kind === 'ready' ? (0,point_of_no_return/* completedUpgrades */.df)((0,plan_plan/* stepsIn */.FZ)(draft)) : [];
+	const isUpgraded = (version) => versions.some((other) => (0,cluster_version/* isDowngrade */.qk)([version], other.version)) ||
+		(upgrade !== undefined && !upgrade.isMinorGuessed && (0,cluster_version/* compareMinors */.I2)(version, `${upgrade.from}.0`) > 0);
+	if (!versions.some(({ version }) => isUpgraded(version)) && !dependsOnHistories(draft))
 		return observed;
-	const replies = await Promise.all(members.flatMap(({ member, version }) => sites.filter((site) => site.member === member).map((site) => readOrExplain(site, version))));
+	const replies = await Promise.all(versions.flatMap(({ member, version }) => sites.filter((site) => site.member === member).map((site) => readHistory(site, version))));
 	// Keeps the history of an upgraded member, and that of a version that crashed and no longer runs.
 	const histories = replies
 		.map(({ release }) => release)
-		.filter(({ member, version, crashes = 0 }) => members.some((current) => current.member === member && current.version === version)
-		? isNewer(version) || version === previous?.upgrade?.to
+		.filter(({ member, version, crashes = 0 }) => versions.some((current) => current.member === member && current.version === version)
+		? isUpgraded(version) || version === previous?.upgrade?.to
 		: crashes > 0);
 	const hasData = ({ member }) => observed.hosts.some((host) => host.member === member && host.hasMemberData);
 	const settingsHistories = replies.map(({ settings }) => settings).filter(hasData);
@@ -501,14 +499,16 @@ const dependsOnHistories = (plan) => plan.kind === 'ready' &&
 		...(0,staged_settings/* membersRestartedFor */.vz)((0,plan_plan/* allStages */.Dk)(plan), 'unit'),
 		...(0,stage/* membersIn */.Jp)((0,plan_plan/* allStages */.Dk)(plan), 'remove'),
 	].length > 0;
-const readOrExplain = (site, version) => (0,start_history/* readMemberHistory */.D3)(site, version).catch((error) => {
+const readHistory = (site, version) => (0,start_history/* readMemberHistory */.D3)(site, version).catch((error) => {
 	const release = { member: site.member, version, unread: (0,failure/* errorClause */.Y7)(error) };
 	return { release, settings: { ...release, state: 'unknown' } };
 });
 const memberVersions = ({ hosts, cluster }) => hosts.map((host) => ({ member: host.member, version: (0,versions/* currentVersionOf */.dd)(host, cluster) }));
-const showUpgradeEvidence = async (run, sites, observed, next) => {
-	const unchanged = next.kind === 'ready' ? [...(0,staged_settings/* membersRestartedFor */.vz)((0,plan_plan/* allStages */.Dk)(next), 'unit'), ...(next.remaining ?? [])] : [];
-	const histories = observed.histories ?? (0,staged_settings/* historiesOfUpdatedMembers */.CM)(observed, unchanged);
+const showUpgradeEvidence = async (run, sites, observed, draft) => {
+	const pending = draft.kind === 'ready'
+		? [...(0,staged_settings/* membersRestartedFor */.vz)((0,plan_plan/* allStages */.Dk)(draft), 'unit'), ...(draft.remaining ?? [])]
+		: [];
+	const histories = observed.histories ?? (0,staged_settings/* historiesOfUpdatedMembers */.CM)(observed, pending);
 	if (histories.length === 0)
 		return;
 	const { desired } = run.inputs;
@@ -520,14 +520,16 @@ const showUpgradeEvidence = async (run, sites, observed, next) => {
 		mode: 'do',
 		health: { ...desired.health, timeoutMs: 0 },
 	});
-	const health = await (0,check/* assessHealth */.XH)(singleCheck, (0,host_collector/* hostCollector */.k)(singleCheck, sites.filter(({ member }) => members.some(({ name }) => name === member)))).then(({ verdict }) => verdict, (error) => (0,failure/* errorClause */.Y7)(error));
+	const memberSites = sites.filter(({ member }) => members.some(({ name }) => name === member));
+	const verdictOrError = await (0,check/* assessHealth */.XH)(singleCheck, (0,host_collector/* hostCollector */.k)(singleCheck, memberSites)).then(({ verdict }) => verdict, (error) => (0,failure/* errorClause */.Y7)(error));
 	run.signal.throwIfAborted();
 	const evidence = memberVersions(observed).map(({ member, version }) => ({
 		member,
 		version,
+		// Without histories of a version change, the rollout is one of settings.
 		...(observed.histories === undefined && { ofSettings: true }),
 		history: histories.find((history) => history.member === member),
-		...(typeof health === 'string' ? { findings: [`not checked: ${health}`] } : healthOf(member, health)),
+		...healthOf(member, verdictOrError),
 	}));
 	run.progress.upgradeEvidence = evidence;
 	for (const line of (0,upgrade_evidence/* evidenceLines */.p)(evidence))
@@ -538,7 +540,10 @@ const currentMembers = (desired, { hosts, cluster }) => (0,cluster_desired/* sta
 	const isListed = cluster?.members.some(({ name }) => name === member.name) ?? true;
 	return isListed ? (host ? (0,settings_settings/* atCurrentAddress */.D2)(member, host) : member) : [];
 });
-const healthOf = (member, { findings, endpoints }) => {
+const healthOf = (member, verdictOrError) => {
+	if (typeof verdictOrError === 'string')
+		return { findings: [`not checked: ${verdictOrError}`] };
+	const { findings, endpoints } = verdictOrError;
 	const endpoint = endpoints.find(({ name }) => name === member);
 	if (endpoint === undefined)
 		return { findings: ['not checked: it is not in the member list'] };
@@ -695,6 +700,7 @@ const newStepApplier = () => {
 		const unchangedState = (0,blocked/* describeStateBeforeStep */.OE)(previous?.plan);
 		requireProgress(stages);
 		requireCaInputs(observation.run, observed, (0,plan_plan/* allStages */.Dk)(plan));
+		// A printed plan is a new one, so the etcd releases that it needs have not been downloaded yet.
 		if (wasPlanPrinted)
 			await prefetchReleases(observation.run, plan, { observed, next: stages, state: unchangedState });
 		const run = (0,run_run/* withDesired */.Be)(observation.run, target);
@@ -703,15 +709,8 @@ const newStepApplier = () => {
 		if (stages.length > 0 || hasAbandonedFiles(observed)) {
 			const { applyStep } = await (0,load_executors/* loadExecutors */.P)();
 			const cleanupSites = (0,locate_sites/* sitesForStep */.wp)(observation.cleanupSites, { target, stages, observed });
-			const hosts = {
-				observed,
-				sitesBefore: observation.sites,
-				sites,
-				cleanupSites,
-				rolledBack,
-				unchangedState,
-			};
-			await applyStep(run, { ...hosts, plan, stages, verify: checks.verify });
+			const hosts = { observed, sitesBefore: observation.sites, sites, cleanupSites, rolledBack };
+			await applyStep(run, { ...hosts, unchangedState, plan, stages, verify: checks.verify });
 		}
 		run.progress.rolledBack = rolledBack;
 		run.progress.applied = [...(run.progress.applied ?? []), ...stages];
@@ -719,7 +718,7 @@ const newStepApplier = () => {
 	};
 };
 const verifyAndFinish = async ({ run, sites, observed, checks }) => {
-	await checks.close();
+	await checks.finish();
 	await requireRequestedTls(run, sites, observed);
 	await (0,client_files/* issueClientCertificates */.d)(run, sites);
 };
@@ -831,4 +830,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { ho
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd4de641a8e9aa85e89ec10113517ecc34e44acc28e26b0a37ba878e21220eaf7') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '2746909fdaf29f1944311c0e679d7c75c746001393c4c03ebafc94c88740e4e0') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -372,17 +372,18 @@ const readClusterId = async (site, { clientUrl }) => {
 
 
 const isLayoutKnown = ({ discovery }) => discovery === undefined || discovery.layout !== undefined;
-const withChecksumChanges = (host, record) => {
+const withChecksumChanges = (host, checksumChanges) => {
 	const { configChangedSince, ...adopted } = host.adopted;
+	// `layout.adopted` has the paths that the other tool chose.
 	const { ca, peerCa } = adopted.layout.adopted?.files ?? {};
-	const isConfigChanged = record.get(host.configInUse) ?? configChangedSince;
+	const isConfigChanged = checksumChanges.get(host.configInUse) ?? configChangedSince;
 	return {
 		...host,
 		adopted: { ...adopted, ...(isConfigChanged && { configChangedSince: true }) },
-		caChangedSince: (0,_cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByChecksum */ .dC)(record, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
+		caChangedSince: (0,_cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByChecksum */ .dC)(checksumChanges, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
 	};
 };
-const withAdoptedFacts = ({ stoppedUnitDataDirs, ...host }, { unitText, given, caChangedSince, configInUse, ...facts }) => {
+const withAdoptedFacts = ({ stoppedUnitDataDirs, ...host }, { unitText, given: serviceVariables, caChangedSince, configInUse, ...facts }) => {
 	const { layout } = facts.adopted;
 	const quotaBytes = layout.adopted?.quotaBytes;
 	return {
@@ -391,7 +392,7 @@ const withAdoptedFacts = ({ stoppedUnitDataDirs, ...host }, { unitText, given, c
 		...(quotaBytes && { quotaBytes }),
 		service: { ...host.service, unit: { mode: '644', owner: 'root', text: unitText } },
 		process: host.process && { ...host.process, caChangedSince },
-		environment: { ...host.environment, given },
+		environment: { ...host.environment, given: serviceVariables },
 		otherStoppedEtcds: (host.otherStoppedEtcds ?? []).filter(({ name }) => name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)),
 	};
 };
@@ -403,6 +404,7 @@ const withDiscoveredFacts = async (site, facts) => {
 	if (typeof discovery?.toolsOrReason !== 'object')
 		return host;
 	const { programs, tls } = discovery.toolsOrReason;
+	const { ca, certificate } = discovery.pems;
 	const unversioned = { sha256: '-', version: '' };
 	const file = (text) => tls && { path: '', mode: '', owner: '', text };
 	return {
@@ -411,11 +413,7 @@ const withDiscoveredFacts = async (site, facts) => {
 		...(discovery.quotaBytes ? { quotaBytes: discovery.quotaBytes } : {}),
 		dataDir: { ...host.dataDir, availableBytes: await (0,_host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__/* .queryFreeSpace */ .BO)(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .dataDirOnHost */ .Pc)(discovery)) },
 		binaries: { etcdctl: unversioned, ...(programs.etcdutl !== '' && { etcdutl: unversioned }) },
-		files: {
-			...host.files,
-			ca: file(discovery.pems.ca),
-			serverCertificate: file(discovery.pems.certificate),
-		},
+		files: { ...host.files, ca: file(ca), serverCertificate: file(certificate) },
 	};
 };
 
@@ -472,16 +470,18 @@ var question = __webpack_require__(47170);
 
 
 const ANY_CLUSTER_ID = '1';
-const mayNeedApproval = (desired, given) => {
+const mayNeedApproval = (desired, setByInvocation) => {
 	if (desired.mode === 'plan')
 		return false;
 	if (desired.operation !== 'backup')
 		return cluster_operations/* OPERATIONS */.xb[desired.operation].reportsChange;
-	return desired.members.length > 0 && (!desired.snapshot.isKeepOmitted || given.includes('remove-old-data'));
+	const mayDeleteMore = !desired.snapshot.isKeepOmitted || setByInvocation.includes('remove-old-data');
+	return desired.members.length > 0 && mayDeleteMore;
 };
 const performAfterApproval = async (inputs, approval) => {
-	const { given, start } = approval;
-	const requested = withConfirm(inputs.desired, given.includes('confirm') ? confirmValue(inputs.desired) : '');
+	const { setByInvocation, start } = approval;
+	const givenConfirm = setByInvocation.includes('confirm') ? confirmValue(inputs.desired) : '';
+	const requested = withConfirm(inputs.desired, givenConfirm);
 	const log = logWithoutRepeats(approval.ci);
 	const planning = start({ ...inputs, desired: { ...requested, mode: 'plan' } }, log.first);
 	if (requested.operation !== 'deploy')
@@ -493,7 +493,7 @@ const performAfterApproval = async (inputs, approval) => {
 	if (plan?.kind !== 'ready' || planDigest === '')
 		throw new Error(`${requested.operation} has shown no plan`);
 	const hasWork = requested.operation === 'backup'
-		? deletesMoreThanUsual(plan, planning.progress, given)
+		? deletesMoreThanUsual(plan, planning.progress, setByInvocation)
 		: plan.stages.some(({ kind }) => kind !== 'verify');
 	if (hasWork) {
 		await (0,abort/* untilAborted */.Eu)(requireApproval(requested, plan, approval), planning.signal);
@@ -502,12 +502,13 @@ const performAfterApproval = async (inputs, approval) => {
 	}
 	const confirm = confirmValue(requested) || plan.needsConfirm || (requested.destroy ? ANY_CLUSTER_ID : '');
 	const approved = { ...withConfirm(requested, confirm), expectPlan: requested.expectPlan || planDigest };
-	const asksAgain = requested.expectPlan === '' && plan.openEnd !== undefined;
-	const applying = start({ ...inputs, desired: approved, promptsOnNewPlan: asksAgain }, log.second);
+	// `openEnd` is set if the plan cannot show what follows its last step.
+	const promptsOnNewPlan = requested.expectPlan === '' && plan.openEnd !== undefined;
+	const applying = start({ ...inputs, desired: approved, promptsOnNewPlan }, log.second);
 	await (0,operations/* performOperation */.R)(applying, requested).catch((error) => {
 		if (requested.expectPlan !== '' || !isNotApproved(error))
 			throw error;
-		if (!asksAgain || !applying.progress.changed)
+		if (!promptsOnNewPlan || !applying.progress.changed)
 			throw rewordForPrompt(error);
 		return performRest(inputs, approval, applying.progress);
 	});
@@ -530,15 +531,15 @@ const withConfirm = (desired, confirm) => ({
 	...(desired.destroy && { destroy: { ...desired.destroy, confirm } }),
 	...(desired.restore && { restore: { ...desired.restore, confirm } }),
 });
-const deletesMoreThanUsual = ({ stages }, { recorded }, given) => {
-	if (given.includes('remove-old-data') && (0,stage/* membersIn */.Jp)(stages, 'remove-old-data').length > 0)
+const deletesMoreThanUsual = ({ stages }, { recorded: planFacts }, setByInvocation) => {
+	if (setByInvocation.includes('remove-old-data') && (0,stage/* membersIn */.Jp)(stages, 'remove-old-data').length > 0)
 		return true;
 	const snapshots = stages.flatMap((stage) => (stage.kind === 'snapshot' ? stage.items : []));
 	return snapshots.some(({ member, deletes = [] }) => {
-		if (recorded === undefined)
+		if (planFacts === undefined)
 			return deletes.length > 0;
-		const snapshot = { ...recorded.desired.snapshot, keep: desired/* DEFAULT_KEEP */.oK, isKeepOmitted: true };
-		const usual = (0,retention/* planRetention */.S)({ operation: 'backup', snapshot }, recorded.observed, member).deletes ?? [];
+		const snapshot = { ...planFacts.desired.snapshot, keep: desired/* DEFAULT_KEEP */.oK, isKeepOmitted: true };
+		const usual = (0,retention/* planRetention */.S)({ operation: 'backup', snapshot }, planFacts.observed, member).deletes ?? [];
 		return deletes.length > usual.length;
 	});
 };
@@ -614,7 +615,7 @@ const performOnConfiguredCluster = async (job) => {
 	const { inputs, log } = await (0,found_inputs.readWithFoundKeys)({ ...job, source: { ...source, read } });
 	if (isApproved || !mayNeedApproval(inputs.desired, setByInvocation))
 		return (0,operations/* performOperation */.R)(start(inputs, log), inputs.desired);
-	return performAfterApproval(inputs, { ...job, ci: log, given: setByInvocation, prompt: (0,question/* processPrompt */.K)() });
+	return performAfterApproval(inputs, { ...job, ci: log, setByInvocation, prompt: (0,question/* processPrompt */.K)() });
 };
 
 
@@ -1053,7 +1054,7 @@ var ssh_route = __webpack_require__(61118);
 const newSearch = (fields) => ({
 	...fields,
 	values: {},
-	from: {},
+	fallbackFiles: {},
 	logLineParts: [],
 });
 const findKeys = async (source, context) => {
@@ -1065,23 +1066,17 @@ const findKeys = async (source, context) => {
 	];
 	const { records, damaged } = findKeyRecords(addresses, readInput('ca-cert'), context.env);
 	const warnings = damaged.map((path) => `${path} is not a note that init has written, and is ignored`);
-	const search = newSearch({
-		...context,
-		readInput,
-		isSet,
-		records,
-		address: addresses[0] ?? 'ADDRESS',
-		warnings,
-	});
+	const address = addresses[0] ?? 'ADDRESS';
+	const search = newSearch({ ...context, readInput, isSet, records, address, warnings });
 	const { keyring } = await findLogins(search);
-	const missingCaKeyHint = findCertificates(search, source);
+	const missingCaKeyHint = findCredentials(search, source);
 	const read = (name) => search.values[name]?.trim() ?? source.read(name);
 	(0,secrets/* secretTexts */.V)(read).forEach(context.maskSecret);
 	return {
 		source: {
 			...source,
 			read,
-			fallbackFiles: { ...source.fallbackFiles, ...search.from },
+			fallbackFiles: { ...source.fallbackFiles, ...search.fallbackFiles },
 			warnings: [...source.warnings, ...warnings],
 		},
 		keyring,
@@ -1096,14 +1091,15 @@ const findLoginForInit = async (read, key, finder) => {
 	const search = newSearch({ ...finder, readInput: read, isSet, records, address: '', warnings: [] });
 	return { ...(await findLogins(search)), texts: search.values, warnings: search.warnings };
 };
-const findCertificates = (search, source) => {
+const PEM_INPUTS = ['ca-cert', 'ca-key', 'client-cert', 'client-key'];
+const findCredentials = (search, source) => {
 	const { readInput, isSet, records, values, env } = search;
 	const standardPaths = [];
 	const useFile = (input, file) => {
 		if (file === undefined)
 			return;
 		values[input] = file.text;
-		search.from[input] = (0,ssh_config/* withTilde */.tQ)(file.path, env);
+		search.fallbackFiles[input] = (0,ssh_config/* withTilde */.tQ)(file.path, env);
 		// A file name that the user chose does not show which input the file contains.
 		if ((0,external_node_path_.basename)(file.path) === key_records/* KEY_FILE_NAMES */._Q[input])
 			standardPaths.push(file.path);
@@ -1134,24 +1130,17 @@ const findCertificates = (search, source) => {
 		useFile('etcd-password', candidates('etcd-password')[0]);
 	if (readInput('users') !== '')
 		useFile('user-passwords', candidates('user-passwords')[0]);
-	for (const folder of new Set(standardPaths.map(external_node_path_.dirname))) {
-		const names = standardPaths.filter((path) => (0,external_node_path_.dirname)(path) === folder).map((path) => (0,external_node_path_.basename)(path));
-		search.logLineParts.push(`${names.join(', ')} in ${(0,ssh_config/* withTilde */.tQ)(folder, env)}`);
+	for (const directory of new Set(standardPaths.map(external_node_path_.dirname))) {
+		const names = standardPaths.filter((path) => (0,external_node_path_.dirname)(path) === directory).map((path) => (0,external_node_path_.basename)(path));
+		search.logLineParts.push(`${names.join(', ')} in ${(0,ssh_config/* withTilde */.tQ)(directory, env)}`);
 	}
 	const defaultRecord = { hosts: [], folder: (0,external_node_path_.join)((0,key_records/* keyRecordsDirectory */.N0)(env), search.address), files: {} };
 	const searchedPaths = (input) => savedPathsOf(records.length > 0 ? records : [defaultRecord], input)
 		.map((path) => (0,ssh_config/* withTilde */.tQ)(path, env))
 		.join(', ');
-	for (const input of [
-		'ca-cert',
-		'ca-key',
-		'client-cert',
-		'client-key',
-		'etcd-password',
-		'user-passwords',
-	])
+	for (const input of [...PEM_INPUTS, 'etcd-password', 'user-passwords'])
 		if (!isSet(input))
-			search.from[input] ??= `looked for in ${searchedPaths(input)}`;
+			search.fallbackFiles[input] ??= `looked for in ${searchedPaths(input)}`;
 	const isKeyMissing = source.read('operation') === 'plan'
 		? lacksSigner && !savedPathsOf(records, 'ca-key').some(files/* isPlainFile */.Dn)
 		: wantsCaKey && values['ca-key'] === undefined;
@@ -1175,7 +1164,7 @@ const findLogins = async (search) => {
 		return { keyring: readInput('hosts') === '' ? undefined : () => undefined, hops: [] };
 	Object.assign(search.values, route.overrides);
 	if (route.overrides['ssh-proxy-command'])
-		search.from['ssh-proxy-command'] = `the ProxyCommand of ${ssh_config/* SSH_CONFIG */.QR}`;
+		search.fallbackFiles['ssh-proxy-command'] = `the ProxyCommand of ${ssh_config/* SSH_CONFIG */.QR}`;
 	const keyring = await findSshKeys(search, route.hops);
 	findHostKeys(search, route.hops);
 	logRoute(search, route);
@@ -1244,7 +1233,7 @@ const findHostKeys = (search, hops) => {
 	const given = (0,ssh/* cleanKnownHosts */.yw)(readInput('ssh-known-hosts'));
 	const [lines, searchedFiles, usedFiles] = [new Set(), new Set(), new Set()];
 	for (const hop of hops) {
-		const givenLines = (0,ssh_route/* hostKeyLines */.t)(hop, given, true);
+		const givenLines = (0,ssh_route/* hostKeyLines */.t)(hop, given, /* underAlias */ true);
 		if (hop.alias !== hop.target.host)
 			lines.add(givenLines);
 		if (givenLines !== '' || (isSet('ssh-known-hosts') && !hop.isJumpFromConfig))
@@ -1263,7 +1252,7 @@ const findHostKeys = (search, hops) => {
 	}
 	search.values['ssh-known-hosts'] = [given, ...lines].filter((text) => text !== '').join('\n');
 	if (searchedFiles.size > 0 && !isSet('ssh-known-hosts'))
-		search.from['ssh-known-hosts'] = `looked for in ${[...searchedFiles].join(', ')}`;
+		search.fallbackFiles['ssh-known-hosts'] = `looked for in ${[...searchedFiles].join(', ')}`;
 	if (usedFiles.size > 0)
 		search.logLineParts.push(`host keys of ${[...usedFiles].join(', ')}`);
 };
@@ -1306,10 +1295,8 @@ const findDefaultKeys = async (source, context) => {
 	const hasKeyInput = setByInvocation.includes('ssh-private-key') || source.empty.includes('ssh-private-key');
 	if (read('hosts') === '' || hasKeyInput || env['SSH_AUTH_SOCK'])
 		return noKeys;
-	const { locations, keysToOffer } = await (0,identities/* makeIdentityFinder */.dC)({
-		...context,
-		passphrase: read('ssh-passphrase'),
-	})({
+	const findIdentities = (0,identities/* makeIdentityFinder */.dC)({ ...context, passphrase: read('ssh-passphrase') });
+	const { locations, keysToOffer } = await findIdentities({
 		configuredFiles: [],
 		defaultFiles: key_records/* DEFAULT_KEY_FILES */.QS.map((path) => (0,tilde/* expandTilde */.X)(path, env)),
 		agentSocket: undefined,
@@ -1899,4 +1886,4 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd4de641a8e9aa85e89ec10113517ecc34e44acc28e26b0a37ba878e21220eaf7') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '2746909fdaf29f1944311c0e679d7c75c746001393c4c03ebafc94c88740e4e0') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -179,10 +179,10 @@ const variablePattern = (name) => {
 	return new RegExp(String.raw `(?<=^|[\s"'=])(${variable}(?:${equals}))${VALUE}`, 'gm');
 };
 const replaceFlagValues = (text, flags) => flags.reduce((changed, { name, value }) => {
-	const replace = (_, lead, quote = '') => `${lead}${quote}${value}${quote}`;
+	const replace = (_, before, quote = '') => `${before}${quote}${value}${quote}`;
 	return changed.replace(flagPattern(name), replace).replace(variablePattern(name), replace);
 }, text);
-const withEtcdctlPair = (text, pair) => text.replace(/^(ETCDCTL_(CERT|KEY)(?:_FILE)?=["']?)\/[^\s"']*/gm, (_, lead, part) => lead + pair[part]);
+const withEtcdctlPair = (text, pair) => text.replace(/^(ETCDCTL_(CERT|KEY)(?:_FILE)?=["']?)\/[^\s"']*/gm, (_, before, part) => before + pair[part]);
 const variableAssignmentLines = (flags, prefix = '') => flags.map(({ name, value }) => `${prefix}${(0,_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__/* .variableForFlag */ .oC)(name)}=${value}\n`).join('');
 const withVariables = (unitText, flags) => flags.length === 0
 	? unitText
@@ -200,10 +200,10 @@ const withoutDataPathChecks = (unitText, layout) => unitText
 	.join('\n');
 const linesLiftingDataChecks = (unitText, layout) => ['Assert', 'Condition'].flatMap((kind) => {
 	const all = (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(unitText).filter(({ section, key }) => section === 'Unit' && key.startsWith(kind));
-	const kept = all.filter(({ key, value }) => !requiresData(layout, key, value));
-	if (kept.length === all.length)
+	const retained = all.filter(({ key, value }) => !requiresData(layout, key, value));
+	if (retained.length === all.length)
 		return [];
-	return ['[Unit]', `${kind}PathExists=`, ...kept.map(({ key, value }) => `${key}=${value}`)];
+	return ['[Unit]', `${kind}PathExists=`, ...retained.map(({ key, value }) => `${key}=${value}`)];
 });
 const JOIN_HEADING = '# Written by etcd-deploy, which removes this file once the member has joined.';
 const renderFirstStart = ({ unitText, config, layout, }, flags, settingsPath) => {
@@ -219,12 +219,15 @@ const renderFirstStart = ({ unitText, config, layout, }, flags, settingsPath) =>
 			settings: variableAssignmentLines(variables),
 		};
 	}
-	const changed = (0,_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .editConfigText */ .kJ)(config.lines, flags);
-	if (changed === undefined || !isPlainValue(config.path))
+	const { path, lines: configText } = config;
+	const changed = (0,_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .editConfigText */ .kJ)(configText, flags);
+	if (changed === undefined || !isPlainValue(path))
 		return undefined;
 	return {
-		// A mount keeps the command line as it is. systemd before 233 ignores it, and must not start etcd then.
-		dropIn: dropIn(`BindReadOnlyPaths=${settingsPath}:${config.path}`, 'PermissionsStartOnly=no', `ExecStartPre=/bin/grep -qxF "${JOIN_HEADING}" ${config.path}`),
+		// Mounting the changed file over the original keeps the command line as it is. systemd before 233 ignores
+		// the mount, so grep stops the start unless it sees our heading. `PermissionsStartOnly=no` makes grep run
+		// with the same mounts as etcd.
+		dropIn: dropIn(`BindReadOnlyPaths=${settingsPath}:${path}`, 'PermissionsStartOnly=no', `ExecStartPre=/bin/grep -qxF "${JOIN_HEADING}" ${path}`),
 		settings: `${JOIN_HEADING}\n${changed}`,
 	};
 };
@@ -260,6 +263,7 @@ const describePaths = async (session, queries) => {
 	const lines = stdout.split('\n');
 	return queries.flatMap(({ path }, index) => {
 		const [mode = '', owner = '', group = '', content] = lines[index]?.split('\t') ?? [];
+		// The script prints no mode for a path that leads through a symlink which a non-root user controls.
 		const isUnsafe = !/^[0-7]{1,4}$/.test(mode);
 		return mode === 'missing' ? [] : { path, mode, owner, group, isUnsafe, content: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .fromBase64 */ .Ey)(content) };
 	});
@@ -274,9 +278,7 @@ const putEntries = async (session, entries) => {
 			args: [kind, path, mode, owner, group, kind === 'program' ? entry.source : String(stdin.length)],
 			...(kind === 'file' && { stdin }),
 			timeoutMs: 60_000,
-			failures: {
-				24: { why: 'the transfer was cut off', ..._failure_js__WEBPACK_IMPORTED_MODULE_0__/* .RETRY */ .p6 },
-			},
+			failures: { 24: { why: 'the transfer was cut off', ..._failure_js__WEBPACK_IMPORTED_MODULE_0__/* .RETRY */ .p6 } },
 		});
 	}
 };
@@ -363,14 +365,7 @@ const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.n
 		requiredRows: REQUIRED_ROWS,
 	});
 	const trip = { sentMs, receivedMs: now() };
-	const host = (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_4__/* .parseFacts */ .hx)({
-		member: site.member,
-		layout,
-		tempDir: TEMP_DIR,
-		snapshotDir,
-		trip,
-		text: stdout,
-	});
+	const host = (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_4__/* .parseFacts */ .hx)({ member: site.member, layout, tempDir: TEMP_DIR, snapshotDir, trip, text: stdout });
 	// Without a complete search, a host without data would look blank and might get a second etcd.
 	if (host.unsearched && !host.hasMemberData)
 		throw (0,_find_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .incompleteSearchFailure */ .bP)(site, host.unsearched);
@@ -402,17 +397,18 @@ const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.n
 
 
 const isLayoutKnown = ({ discovery }) => discovery === undefined || discovery.layout !== undefined;
-const withChecksumChanges = (host, record) => {
+const withChecksumChanges = (host, checksumChanges) => {
 	const { configChangedSince, ...adopted } = host.adopted;
+	// `layout.adopted` has the paths that the other tool chose.
 	const { ca, peerCa } = adopted.layout.adopted?.files ?? {};
-	const isConfigChanged = record.get(host.configInUse) ?? configChangedSince;
+	const isConfigChanged = checksumChanges.get(host.configInUse) ?? configChangedSince;
 	return {
 		...host,
 		adopted: { ...adopted, ...(isConfigChanged && { configChangedSince: true }) },
-		caChangedSince: (0,_cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByChecksum */ .dC)(record, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
+		caChangedSince: (0,_cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByChecksum */ .dC)(checksumChanges, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
 	};
 };
-const withAdoptedFacts = ({ stoppedUnitDataDirs, ...host }, { unitText, given, caChangedSince, configInUse, ...facts }) => {
+const withAdoptedFacts = ({ stoppedUnitDataDirs, ...host }, { unitText, given: serviceVariables, caChangedSince, configInUse, ...facts }) => {
 	const { layout } = facts.adopted;
 	const quotaBytes = layout.adopted?.quotaBytes;
 	return {
@@ -421,7 +417,7 @@ const withAdoptedFacts = ({ stoppedUnitDataDirs, ...host }, { unitText, given, c
 		...(quotaBytes && { quotaBytes }),
 		service: { ...host.service, unit: { mode: '644', owner: 'root', text: unitText } },
 		process: host.process && { ...host.process, caChangedSince },
-		environment: { ...host.environment, given },
+		environment: { ...host.environment, given: serviceVariables },
 		otherStoppedEtcds: (host.otherStoppedEtcds ?? []).filter(({ name }) => name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)),
 	};
 };
@@ -433,6 +429,7 @@ const withDiscoveredFacts = async (site, facts) => {
 	if (typeof discovery?.toolsOrReason !== 'object')
 		return host;
 	const { programs, tls } = discovery.toolsOrReason;
+	const { ca, certificate } = discovery.pems;
 	const unversioned = { sha256: '-', version: '' };
 	const file = (text) => tls && { path: '', mode: '', owner: '', text };
 	return {
@@ -441,11 +438,7 @@ const withDiscoveredFacts = async (site, facts) => {
 		...(discovery.quotaBytes ? { quotaBytes: discovery.quotaBytes } : {}),
 		dataDir: { ...host.dataDir, availableBytes: await (0,_host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__/* .queryFreeSpace */ .BO)(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .dataDirOnHost */ .Pc)(discovery)) },
 		binaries: { etcdctl: unversioned, ...(programs.etcdutl !== '' && { etcdutl: unversioned }) },
-		files: {
-			...host.files,
-			ca: file(discovery.pems.ca),
-			serverCertificate: file(discovery.pems.certificate),
-		},
+		files: { ...host.files, ca: file(ca), serverCertificate: file(certificate) },
 	};
 };
 
@@ -531,24 +524,24 @@ const memberCommands = ({ clientUrl }) => {
 	const access = { endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS };
 	return [(0,etcdctl/* memberList */.JD)(access), observe_query/* STATUS */.XQ.command(access)];
 };
-const resultsAfterElection = async (seen) => {
-	const timeoutMs = 2 * (0,etcdctl/* electionTimeoutMs */.zJ)(seen.host) - COMMAND_TIMEOUT_MS;
-	if (timeoutMs <= 0 || !isWithoutLeader(seen.results))
-		return seen.results;
-	const query = () => Promise.all(memberCommands(seen.member).map((command) => (0,host_etcdctl/* runEtcdctl */.Rk)(seen.site, command)));
+const resultsAfterElection = async (observed) => {
+	const timeoutMs = 2 * (0,etcdctl/* electionTimeoutMs */.zJ)(observed.host) - COMMAND_TIMEOUT_MS;
+	if (timeoutMs <= 0 || !isWithoutLeader(observed.results))
+		return observed.results;
+	const query = () => Promise.all(memberCommands(observed.member).map((command) => (0,host_etcdctl/* runEtcdctl */.Rk)(observed.site, command)));
 	const last = await (0,poll/* pollUntil */.g)(query, (results) => !isWithoutLeader(results), { timeoutMs, everyMs: 200 });
 	// Query once more, because a status taken while the list request was waiting still has the old leader.
 	return isWithoutLeader(last) ? last : query();
 };
 const isWithoutLeader = ([list, status]) => status?.code === 0 && list?.code !== 0 && /deadline exceeded|no leader|leader changed/.test(list.stderr);
 const observeCluster = (hosts) => {
-	const replies = hosts.flatMap((seen) => {
-		const [list, status] = seen.results;
+	const replies = hosts.flatMap((observed) => {
+		const [list, status] = observed.results;
 		if (!list || !status)
 			return [];
-		const { name: member, clientUrl } = seen.member;
+		const { name: member, clientUrl } = observed.member;
 		return [
-			{ seen, member, answer: (0,api_replies/* toAnswer */.Gl)(list, api_replies/* parseMemberList */.Gv), status: observe_query/* STATUS */.XQ.parse(status, clientUrl) },
+			{ observed, member, answer: (0,api_replies/* toAnswer */.Gl)(list, api_replies/* parseMemberList */.Gv), status: observe_query/* STATUS */.XQ.parse(status, clientUrl) },
 		];
 	});
 	const silent = replies.flatMap(({ member, answer, status }) => {
@@ -567,7 +560,7 @@ const observeCluster = (hosts) => {
 	const elsewhere = lists
 		.filter((candidate) => candidate.clusterId !== clusterId)
 		.map(({ member, clusterId: other }) => ({ member, clusterId: other }));
-	const withStatus = replies.flatMap(({ seen, answer, status }) => status.ok ? [{ observed: seen, answer, status: status.value }] : []);
+	const withStatus = replies.flatMap(({ observed, answer, status }) => status.ok ? [{ observed, answer, status: status.value }] : []);
 	const statuses = withStatus.map(({ observed, status }) => toMemberStatus(observed.member.name, status));
 	const alarms = (0,status_alarms/* parseAlarms */.ci)(withStatus.flatMap(({ status }) => status.errors));
 	const cluster = {
@@ -587,13 +580,13 @@ const observeMembersOutsideHosts = async (hosts, { cluster, serving }) => {
 		const results = await Promise.all(serving.map(({ observed }) => (0,host_etcdctl/* runEtcdctl */.Rk)(observed.site, command).catch(() => undefined)));
 		return results.some((result) => result !== undefined && observe_query/* STATUS */.XQ.parse(result, clientUrl).ok);
 	};
-	const others = (cluster?.members ?? []).filter((row) => row.clientUrls.length > 0 && !hosts.some((seen) => (0,observe_links/* isHostOf */.UC)(seen, row)));
+	const others = (cluster?.members ?? []).filter((row) => row.clientUrls.length > 0 && !hosts.some((observed) => (0,observe_links/* isHostOf */.UC)(observed, row)));
 	const respondingIds = await Promise.all(others.map(async (row) => ((await responds(row)) ? [row.id] : [])));
 	return respondingIds.flat();
 };
 const observeData = async (members) => {
 	const hostsByName = new Map(members.map(({ observed }) => [observed.member.name, observed]));
-	const granted = new Set();
+	const membersWithRootRole = new Set();
 	const queryAll = (group, query) => Promise.all(group.map(({ name }) => (0,observe_query/* queryEndpoint */._L)(routeFromOwnHost(hostsByName.get(name)), query)));
 	const dataCompared = await (0,observe_data/* compareData */.E5)(members.map(({ observed, status }) => ({ name: observed.member.name, status })), {
 		statuses: (group) => queryAll(group, observe_query/* STATUS */.XQ),
@@ -601,7 +594,7 @@ const observeData = async (members) => {
 			const answers = await queryAll(group, (0,observe_query/* hashAt */.Il)(revision));
 			for (const [index, { name }] of group.entries())
 				if (answers[index].ok)
-					granted.add(name);
+					membersWithRootRole.add(name);
 			return answers;
 		},
 	});
@@ -612,7 +605,7 @@ const observeData = async (members) => {
 			...(divergence === undefined ? {} : { divergence }),
 			...(unknown === undefined ? {} : { dataUnknown: unknown }),
 		},
-		membersWithRootRole: [...granted],
+		membersWithRootRole: [...membersWithRootRole],
 	};
 };
 const toMemberStatus = (member, entry) => ({
@@ -630,14 +623,14 @@ const routeFromOwnHost = ({ member, site }) => ({
 	run: (0,host_etcdctl/* etcdctlOn */.z$)(site),
 	access: { endpoint: member.clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS },
 });
-const observeAccess = async (hosts, granted = []) => {
+const observeAccess = async (hosts, membersWithRootRole = []) => {
 	const byName = new Map();
-	for (const seen of hosts.filter(({ host }) => host.service.activeState === 'active')) {
-		const user = seen.site.login?.user ?? (0,access/* commonNameOf */.K)(seen.host.files.serverCertificate?.text ?? '');
-		byName.set(user, [...(byName.get(user) ?? []), seen]);
+	for (const observed of hosts.filter(({ host }) => host.service.activeState === 'active')) {
+		const user = observed.site.login?.user ?? (0,access/* commonNameOf */.K)(observed.host.files.serverCertificate?.text ?? '');
+		byName.set(user, [...(byName.get(user) ?? []), observed]);
 	}
 	const refusals = await Promise.all([...byName].map(async ([user, group]) => {
-		if (group.some(({ member }) => granted.includes(member.name)))
+		if (group.some(({ member }) => membersWithRootRole.includes(member.name)))
 			return [];
 		const { member: first, site } = group[0];
 		const reason = await (0,observe_query/* probeRootAccess */.z6)((0,host_etcdctl/* etcdctlOn */.z$)(site), first.clientUrl);
@@ -663,11 +656,14 @@ const observeClusterVersion = async (hosts, cluster, metrics) => {
 		return undefined;
 	const fromDatabase = ({ site }) => (0,host_data/* readMemberPages */.VM)(site, 'quick').then((pages) => `${(0,snapshot_file/* minorOfDatabase */.u$)(pages)}.0`, () => '');
 	const withData = hosts.filter(({ host, site }) => host.hasMemberData && (0,discovered/* isLayoutKnown */.s8)(site));
-	const reported = newestAgreed(metrics.map((one) => one?.clusterVersion ?? ''));
+	const fromMetrics = newestNegotiated(metrics.map((one) => one?.clusterVersion ?? ''));
 	const doAllHaveData = cluster?.members.every((row) => row.name === '' || withData.some((observed) => (0,observe_links/* isHostOf */.UC)(observed, row)));
-	return reported ?? (doAllHaveData ? undefined : newestAgreed(await Promise.all(withData.map(fromDatabase))));
+	// A member that still has its data shows its version on its host, so no database has to be read then.
+	if (fromMetrics !== undefined || doAllHaveData)
+		return fromMetrics;
+	return newestNegotiated(await Promise.all(withData.map(fromDatabase)));
 };
-const newestAgreed = (versions) => versions.filter(version/* isNegotiatedVersion */.jk).sort(version/* compareMinors */.I2).at(-1);
+const newestNegotiated = (versions) => versions.filter(version/* isNegotiatedVersion */.jk).sort(version/* compareMinors */.I2).at(-1);
 
 // EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
@@ -705,28 +701,30 @@ const findUnresolvedNames = async (session, names) => {
 
 
 const isNewOrMoving = ({ member, host }, cluster) => {
+	// etcd-deploy never changes a member that runs in a container.
 	if (host.container !== undefined)
 		return false;
 	if (!host.hasMemberData)
 		return true;
 	if (cluster?.members.some((row) => (0,cluster_member/* hasPeerUrl */.Wc)(row, member.peerUrl)) === false)
 		return true;
-	// An adopted member keeps its client URLs, whatever its address in `hosts` is.
+	// An adopted member keeps its client URLs, whatever its address in the inputs is.
 	const advertised = host.adopted ? undefined : (0,settings_settings/* serviceSettings */.xw)(host)?.urls('advertise-client-urls');
 	return advertised?.every((url) => (0,cluster_member/* urlHostname */.ry)(url) !== (0,cluster_member/* urlHostname */.ry)(member.clientUrl)) ?? false;
 };
 const observeUnresolvedNames = async (desired, hosts, cluster) => {
 	if ((0,operations/* operationNeeds */.pn)(desired)?.configuresMembers === false)
 		return [];
-	// `hosts` has the URLs at which members answer now, instead of the requested ones.
-	const staying = desired.members.flatMap((member) => hosts.filter((seen) => seen.member.name === member.name).map((seen) => ({ ...seen, member })));
-	const changing = staying.filter((seen) => isNewOrMoving(seen, cluster));
+	// An observed member has the URLs at which it answers now, so it is replaced with the desired member.
+	const staying = desired.members.flatMap((member) => hosts.filter((each) => each.member.name === member.name).map((each) => ({ ...each, member })));
+	const changing = staying.filter((each) => isNewOrMoving(each, cluster));
 	const peerAddresses = changing.map(({ member }) => (0,cluster_addresses/* peerAddressOf */.uN)(member));
-	const lookups = staying.map((seen) => {
-		const ownAddress = changing.includes(seen)
-			? [(0,cluster_addresses/* locallyReachableAddress */.cI)(seen.site.detours, seen.member.address)]
-			: [];
-		return findUnresolvedNames(seen.site, [...new Set([...peerAddresses, ...ownAddress])].filter((name) => !(0,cluster_member/* isIpAddress */.oX)(name)));
+	const lookups = staying.map((each) => {
+		const { site, member } = each;
+		// Behind NAT, a host reaches its own member at another address (a detour) than the advertised one.
+		const ownAddress = changing.includes(each) ? [(0,cluster_addresses/* locallyReachableAddress */.cI)(site.detours, member.address)] : [];
+		const names = [...new Set([...peerAddresses, ...ownAddress])].filter((name) => !(0,cluster_member/* isIpAddress */.oX)(name));
+		return findUnresolvedNames(site, names);
 	});
 	return (await Promise.all(lookups)).flat();
 };
@@ -825,11 +823,11 @@ const v2SettingsOf = ({ host, site }, version) => {
 const observeV2Keys = async (desired, hosts, cluster) => {
 	if (!AFFECTED_OPERATIONS.includes(desired.operation))
 		return undefined;
-	const members = hosts.flatMap((seen) => {
-		const status = cluster?.statuses?.find(({ member }) => member === seen.member.name);
-		const version = status?.version ?? seen.host.binaries.etcd?.version ?? '';
-		const hasStore = seen.host.hasMemberData && (0,v2_keys/* hasV2Store */.uQ)(version);
-		return hasStore ? { ...seen, ...v2SettingsOf(seen, version), status } : [];
+	const members = hosts.flatMap((observed) => {
+		const status = cluster?.statuses?.find(({ member }) => member === observed.member.name);
+		const version = status?.version ?? observed.host.binaries.etcd?.version ?? '';
+		const hasStore = observed.host.hasMemberData && (0,v2_keys/* hasV2Store */.uQ)(version);
+		return hasStore ? { ...observed, ...v2SettingsOf(observed, version), status } : [];
 	});
 	const candidates = members.filter(({ status, isEnabled, isUncertain }) => status && (isEnabled || isUncertain));
 	// A member without a leader may be out of date.
@@ -884,34 +882,34 @@ const observeUpgrade = async (desired, hosts, cluster, v2Keys) => {
 	// Without `version`, a deploy undoes a partial downgrade: the target is what the remaining members run.
 	const versionsWithMarker = hosts
 		.filter(({ host }) => host.hasDowngradeMarker)
-		.map((seen) => memberVersion(seen, cluster));
+		.map((observed) => memberVersion(observed, cluster));
 	const targets = desired.release.version === '' ? versionsWithMarker : [desired.release.version];
 	const targetIsAbove = (minor) => targets.some((to) => (0,version/* compareMinors */.I2)(to, `${minor}.0`) > 0);
-	const hostsOn = (minor) => hosts.filter((seen) => seen.host.hasMemberData && (0,version/* minorOf */.Hs)(memberVersion(seen, cluster)) === minor);
+	const hostsOn = (minor) => hosts.filter((observed) => observed.host.hasMemberData && (0,version/* minorOf */.Hs)(memberVersion(observed, cluster)) === minor);
 	const [on34, on35] = [
 		targetIsAbove('3.4') ? hostsOn('3.4') : [],
 		targetIsAbove('3.5') ? hostsOn('3.5') : [],
 	];
 	const isDown = ({ member }) => cluster?.statuses?.some((status) => status.member === member.name) === false;
 	// A member that failed to start on 3.6 has the new binary, but still the database of 3.5.
-	const withDatabaseOf35 = hosts.filter((seen) => seen.host.hasMemberData && on35.length > 0 && (on35.includes(seen) || isDown(seen)));
-	const [authentications, keys, v2Checks, memberLists] = await Promise.all([
-		Promise.all(on34.map((seen) => isAuthenticationOn(seen))),
+	const withDatabaseOf35 = hosts.filter((observed) => observed.host.hasMemberData && on35.length > 0 && (on35.includes(observed) || isDown(observed)));
+	const [authentications, keys, v2Checks, storedMemberLists] = await Promise.all([
+		Promise.all(on34.map(isAuthenticationOn)),
 		v2Keys,
-		Promise.all(on35.map((seen) => runV2Check(seen))),
-		Promise.all(withDatabaseOf35.map((seen) => (0,observe_raft_members/* observeMemberRows */.WG)(seen.site))),
+		Promise.all(on35.map(runV2Check)),
+		Promise.all(withDatabaseOf35.map(({ site }) => (0,observe_raft_members/* observeMemberRows */.WG)(site))),
 	]);
 	const authentication = authentications.find((answer) => answer !== undefined);
 	const v2 = [
-		...(targetIsAbove('3.5') ? on34.flatMap((seen) => v2DataEvidence(seen, true, keys) ?? []) : []),
-		...on35.map((seen, index) => v2DataEvidence(seen, false, keys) ?? v2Checks[index]),
+		...(targetIsAbove('3.5') ? on34.flatMap((observed) => v2DataEvidence(observed, true, keys) ?? []) : []),
+		...on35.map((observed, index) => v2DataEvidence(observed, false, keys) ?? v2Checks[index]),
 	];
 	if (authentication === undefined && v2.length === 0)
 		return undefined;
 	return {
 		...(authentication === undefined ? {} : { authentication }),
 		...(v2.length === 0 ? {} : { v2 }),
-		...(memberLists.length === 0 ? {} : { rows: memberLists }),
+		...(storedMemberLists.length === 0 ? {} : { rows: storedMemberLists }),
 	};
 };
 const memberVersion = ({ member, host }, cluster) => cluster?.statuses?.find((status) => status.member === member.name)?.version ??
@@ -950,16 +948,16 @@ const retryAtCurrentAddress = async (member, site, { host, results }) => {
 	return { member: { ...member, clientUrl }, results: retried };
 };
 const observeExitReason = async (site, { service, process, deletedOpenFile, raftSnapshot, }) => {
-	// Until its first raft snapshot, etcd rebuilds a missing database from the WAL.
+	// Until its first raft snapshot, etcd rebuilds a missing database (`isRewritable`) from the WAL.
 	if (process === undefined && deletedOpenFile && (raftSnapshot || !deletedOpenFile.isRewritable))
 		return { damaged: `${deletedOpenFile.path} is missing` };
 	const hasExited = service.activeState === 'failed' || service.subState.startsWith('auto-restart');
 	if (process !== undefined || !hasExited)
 		return {};
 	const { fatalMessage } = (0,exit_reason/* exitReasonInJournal */.rH)(await (0,host_service/* lastStartJournal */.cI)(site));
-	const pairRefused = (0,exit_reason/* whyKeyPairRejected */.Gh)(fatalMessage);
-	if (pairRefused !== '')
-		return { keyPairError: pairRefused };
+	const keyPairError = (0,exit_reason/* whyKeyPairRejected */.Gh)(fatalMessage);
+	if (keyPairError !== '')
+		return { keyPairError };
 	return (0,data/* showsDamagedData */.YZ)(fatalMessage) ? { damaged: fatalMessage } : {};
 };
 const observeServedCertificate = async (site, { address, clientUrl }) => {
@@ -973,45 +971,50 @@ const observeServedCertificate = async (site, { address, clientUrl }) => {
 };
 const startObservation = async (desired, sites, adopted = []) => {
 	const hosts = await Promise.all((0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map((member, index) => observeHost(desired, member, sites, adopted[index])));
-	const reported = observeCluster(hosts);
+	const answers = observeCluster(hosts);
 	return {
-		observed: { hosts: hosts.map(({ host }) => host), cluster: reported.cluster, links: [] },
-		complete: () => completeObservation(desired, hosts, reported),
+		observed: { hosts: hosts.map(({ host }) => host), cluster: answers.cluster, links: [] },
+		complete: () => completeObservation(desired, hosts, answers),
 	};
 };
 const observe = async (desired, sites) => (await startObservation(desired, sites)).complete();
-const completeObservation = async (desired, hosts, { cluster: reported, silent, serving }) => {
+const completeObservation = async (desired, hosts, { cluster, silent: silentMembers, serving }) => {
 	const pendingData = observeData(serving);
-	const pendingV2Keys = observeV2Keys(desired, hosts, reported);
-	const metrics = Promise.all(hosts.map((seen) => (isActive(seen) ? seen.metrics : undefined)));
-	const pendingVersion = metrics.then((read) => observeClusterVersion(hosts, reported, read));
-	const pendingUsers = Promise.all([metrics, pendingVersion]).then(([read, clusterVersion]) => (0,users/* observeUnmanagedUsers */.JF)(desired, { hosts, serving, metrics: read, cluster: reported, clusterVersion }));
-	const [networks, unresolvedNames, { data }, answering, accessRefusals, upgrade, links, handshakes, exitReasons, reportedPeers, raftMembers,] = await Promise.all([
-		observeNetworks(desired, hosts, reported),
-		observeUnresolvedNames(desired, hosts, reported),
+	const pendingV2Keys = observeV2Keys(desired, hosts, cluster);
+	const metrics = Promise.all(hosts.map((observed) => (isActive(observed) ? observed.metrics : undefined)));
+	const pendingVersion = metrics.then((read) => observeClusterVersion(hosts, cluster, read));
+	const pendingUsers = Promise.all([metrics, pendingVersion]).then(([read, clusterVersion]) => (0,users/* observeUnmanagedUsers */.JF)(desired, { hosts, serving, metrics: read, cluster, clusterVersion }));
+	const hostsWithLayout = hosts.filter(({ site }) => (0,discovered/* isLayoutKnown */.s8)(site));
+	const [networks, unresolvedNames, { data }, idsOutsideHosts, deniedAccess, upgrade, links, handshakes, exitReasons, reportedPeers, raftMembers,] = await Promise.all([
+		observeNetworks(desired, hosts, cluster),
+		observeUnresolvedNames(desired, hosts, cluster),
 		pendingData,
-		observeMembersOutsideHosts(hosts, { cluster: reported, serving }),
+		observeMembersOutsideHosts(hosts, { cluster, serving }),
 		pendingData.then(({ membersWithRootRole }) => observeAccess(hosts, membersWithRootRole)),
-		observeUpgrade(desired, hosts.filter(({ site }) => (0,discovered/* isLayoutKnown */.s8)(site)), reported, pendingV2Keys),
-		hosts.some((seen) => mayGetNewMember(desired, seen)) || movesToNewAddress(hosts, reported)
+		observeUpgrade(desired, hostsWithLayout, cluster, pendingV2Keys),
+		hosts.some((observed) => mayGetNewMember(desired, observed)) || movesToNewAddress(hosts, cluster)
 			? (0,observe_links/* observeLinks */.m2)(desired, hosts)
 			: [],
 		Promise.all(hosts.map(servedCertificate)),
 		Promise.all(hosts.map(({ site, host }) => observeExitReason(site, host))),
-		metrics.then((first) => (0,observe_links/* waitForPeerLinks */.gN)(hosts, reported, first.map((one) => one?.peers))),
+		metrics.then((first) => (0,observe_links/* waitForPeerLinks */.gN)(hosts, cluster, first.map((one) => one?.peers))),
 		Promise.all(hosts.map(({ site, host, raftSnapshot }) => {
-			const { version = host.binaries.etcd?.version ?? '' } = reported?.statuses?.find(({ member }) => member === host.member) ?? {};
+			const { version = host.binaries.etcd?.version ?? '' } = cluster?.statuses?.find(({ member }) => member === host.member) ?? {};
 			const source = { version, isRunning: host.process !== undefined, snapshotFile: raftSnapshot };
 			return (0,observe_raft_members/* observeRaftMembers */.z8)(site, source);
 		})),
 	]);
-	const cluster = reported && { ...reported, ...data, ...(answering.length > 0 ? { answering } : {}) };
+	const fullCluster = cluster && {
+		...cluster,
+		...data,
+		...(idsOutsideHosts.length > 0 ? { answering: idsOutsideHosts } : {}),
+	};
 	// This must follow the link tests, because their temporary listeners would be mistaken for peers.
-	const peers = await (0,observe_links/* withoutDeadPeers */.aV)(hosts, cluster, reportedPeers);
+	const peers = await (0,observe_links/* withoutDeadPeers */.aV)(hosts, fullCluster, reportedPeers);
 	const v2Keys = await pendingV2Keys;
-	const offlineData = await (0,offline_data/* observeOfflineData */.E)(hosts, reported);
+	const offlineData = await (0,offline_data/* observeOfflineData */.E)(hosts, cluster);
 	const clusterVersion = await pendingVersion;
-	const rejected = (0,observe_links/* mayBePartitioned */.gw)(hosts, reported, peers) ? await (0,observe_raft_members/* observeRejectedAddresses */.Hi)(hosts) : [];
+	const rejected = (0,observe_links/* mayBePartitioned */.gw)(hosts, cluster, peers) ? await (0,observe_raft_members/* observeRejectedAddresses */.Hi)(hosts) : [];
 	return {
 		hosts: hosts.map(({ host }, index) => ({
 			...host,
@@ -1022,10 +1025,10 @@ const completeObservation = async (desired, hosts, { cluster: reported, silent, 
 			...(rejected[index]?.length ? { rejectedFrom: rejected[index] } : {}),
 		})),
 		links,
-		cluster,
+		cluster: fullCluster,
 		...(clusterVersion && { clusterVersion }),
-		...(silent.length > 0 ? { silentMembers: silent } : {}),
-		...(accessRefusals.length > 0 ? { deniedAccess: accessRefusals } : {}),
+		...(silentMembers.length > 0 ? { silentMembers } : {}),
+		...(deniedAccess.length > 0 ? { deniedAccess } : {}),
 		...((await metrics).some((one) => one?.hasUsers) && { hasUsers: true }),
 		...(await pendingUsers),
 		...(networks && { networks }),
@@ -1048,7 +1051,7 @@ const observeHost = async (desired, member, sites, adopted) => {
 	const [handshake, metrics] = [observeServedCertificate(site, member), (0,observe_links/* metricsForObservation */.Pz)(site)];
 	const commands = memberCommands(member);
 	const facts = withIdentity(await (0,host_facts/* readFacts */.M)(site, { ports, snapshotDir, commands }));
-	const seen = {
+	const observed = {
 		member,
 		site,
 		handshake,
@@ -1059,20 +1062,20 @@ const observeHost = async (desired, member, sites, adopted) => {
 			: await (0,discovered/* withDiscoveredFacts */.uh)(site, facts.host),
 		...(await retryAtCurrentAddress(member, site, facts)),
 	};
-	return { ...seen, results: await resultsAfterElection(seen) };
+	return { ...observed, results: await resultsAfterElection(observed) };
 };
 const isActive = ({ host }) => host.service.activeState === 'active';
-const servedCertificate = async (seen) => {
-	const { host, member, site } = seen;
+const servedCertificate = async (observed) => {
+	const { host, member, site } = observed;
 	if (host.process === undefined)
 		return undefined;
-	if (isActive(seen))
-		return (await seen.handshake) ?? observeServedCertificate(site, member);
+	if (isActive(observed))
+		return (await observed.handshake) ?? observeServedCertificate(site, member);
 	return observeServedCertificate(site, { address: (0,cluster_addresses/* peerAddressOf */.uN)(member), clientUrl: member.peerUrl });
 };
 const withIdentity = (facts) => {
-	const dataOf = (0,wal/* walIdentity */.h8)(facts.walHead);
-	return dataOf === undefined ? facts : { ...facts, host: { ...facts.host, dataIdentity: dataOf } };
+	const dataIdentity = (0,wal/* walIdentity */.h8)(facts.walHead);
+	return dataIdentity === undefined ? facts : { ...facts, host: { ...facts.host, dataIdentity } };
 };
 
 
@@ -1112,39 +1115,41 @@ const observeOfflineData = async (hosts, cluster) => {
 	const isBootstrapping = hosts.some(({ host }) => host.bootstrapMarker !== undefined);
 	if (isBootstrapping || withData.length === 0 || !hasNoLeader(cluster))
 		return undefined;
-	return (await Promise.all(withData.map((seen) => readOfflineData(seen, hosts)))).flat();
+	return (await Promise.all(withData.map((observed) => readOfflineData(observed, hosts)))).flat();
 };
 const hasNoLeader = (cluster) => cluster === undefined || cluster.statuses?.every(({ raft }) => raft === undefined) === true;
-const readOfflineData = async (seen, hosts) => {
-	const { site, host } = seen;
+const readOfflineData = async (observed, hosts) => {
+	const { site, host } = observed;
 	const [excerpts, revision] = await Promise.all([
 		(0,_host_data_js__WEBPACK_IMPORTED_MODULE_4__/* .readDataExcerpts */ .XM)(site).catch(() => undefined),
-		readRevision(seen).catch(() => undefined),
+		readRevision(observed).catch(() => undefined),
 	]);
 	const identity = excerpts && (0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .walIdentity */ .h8)(excerpts.walHead);
 	if (identity === undefined)
 		return [];
-	const lastEntry = (0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .lastWalEntry */ .R0)(excerpts.walTail);
+	const { walTail, databasePages, startedMemberIds } = excerpts;
+	const lastEntry = (0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .lastWalEntry */ .R0)(walTail);
 	const lastPosition = lastEntry ?? host.raftSnapshot;
-	const applied = (0,_etcd_storage_commit_mark_js__WEBPACK_IMPORTED_MODULE_0__/* .appliedIndex */ ._b)(excerpts.databasePages);
-	// A snapshot from the leader advances the log without adding an entry.
-	const isAppliedBeyondLog = lastEntry && applied > BigInt(lastEntry.index) && applied > BigInt(host.raftSnapshot?.index ?? 0);
-	// `perhaps` lists the members whose membership the database leaves uncertain.
-	const { members, uncertainMembers } = (0,_etcd_storage_database_js__WEBPACK_IMPORTED_MODULE_2__/* .membersInDatabase */ .IQ)(excerpts.databasePages, identity.memberId, newerPeerUrls(seen, excerpts));
+	const applied = (0,_etcd_storage_commit_mark_js__WEBPACK_IMPORTED_MODULE_0__/* .appliedIndex */ ._b)(databasePages);
+	// A snapshot from the leader advances the WAL position without adding an entry.
+	const isAppliedBeyondWal = lastEntry && applied > BigInt(lastEntry.index) && applied > BigInt(host.raftSnapshot?.index ?? 0);
+	// Uncertain members are those that the database lists, but raft's configuration does not.
+	const peerUrlUpdates = newerPeerUrls(observed, excerpts);
+	const { members, uncertainMembers } = (0,_etcd_storage_database_js__WEBPACK_IMPORTED_MODULE_2__/* .membersInDatabase */ .IQ)(databasePages, identity.memberId, peerUrlUpdates);
 	// The ID identifies a member on one of our hosts even if its address or port is about to change.
-	const outsideHosts = [...members, ...uncertainMembers].filter(({ id, peerUrls }) => !hosts.some(({ host, member }) => host.dataIdentity?.memberId === id || (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .hasPeerUrl */ .Wc)({ peerUrls }, member.peerUrl)));
-	const answering = (await Promise.all(outsideHosts.map((row) => idIfReachable(site, row)))).flat();
+	const membersOutsideHosts = [...members, ...uncertainMembers].filter(({ id, peerUrls }) => !hosts.some(({ host, member }) => host.dataIdentity?.memberId === id || (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .hasPeerUrl */ .Wc)({ peerUrls }, member.peerUrl)));
+	const reachableIds = (await Promise.all(membersOutsideHosts.map((row) => idIfReachable(site, row)))).flat();
 	return [
 		{
 			member: host.member,
 			of: identity,
 			members,
-			...(excerpts.startedMemberIds.length === 0 ? {} : { published: excerpts.startedMemberIds }),
+			...(startedMemberIds.length === 0 ? {} : { published: startedMemberIds }),
 			...(uncertainMembers.length === 0 ? {} : { perhaps: uncertainMembers }),
 			...(lastPosition === undefined ? {} : { last: lastPosition }),
-			...(isAppliedBeyondLog && { appliedBeyondLog: String(applied) }),
+			...(isAppliedBeyondWal && { appliedBeyondLog: String(applied) }),
 			...(revision === undefined ? {} : { revision }),
-			...(answering.length === 0 ? {} : { answering }),
+			...(reachableIds.length === 0 ? {} : { answering: reachableIds }),
 		},
 	];
 };
@@ -1158,8 +1163,8 @@ const idIfReachable = async (session, { id, peerUrls }) => {
 	return results.some(({ outcome }) => outcome === 'reached') ? [id] : [];
 };
 const METRICS_TIMEOUT_MS = 3000;
-const readRevision = async (seen) => (seen.host.process === undefined ? await revisionFromDatabase(seen) : undefined) ??
-	(0,_metrics_client_js__WEBPACK_IMPORTED_MODULE_8__/* .revisionFromMetrics */ .LJ)(seen.site, METRICS_TIMEOUT_MS);
+const readRevision = async (observed) => (observed.host.process === undefined ? await revisionFromDatabase(observed) : undefined) ??
+	(0,_metrics_client_js__WEBPACK_IMPORTED_MODULE_8__/* .revisionFromMetrics */ .LJ)(observed.site, METRICS_TIMEOUT_MS);
 const revisionFromDatabase = async ({ site, host }) => {
 	const version = host.binaries.etcd?.version ?? '';
 	const database = (0,_host_data_js__WEBPACK_IMPORTED_MODULE_4__/* .databasePath */ .X6)(site.layout);
@@ -1252,9 +1257,8 @@ const keyPairsOf = ({ files, adopted }) => ['server', 'peer'].flatMap((role) => 
 	const [certificate, key] = [files[`${role}Certificate`], files[`${role}Key`]];
 	const leaf = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .readCertificate */ .w$)(certificate?.text ?? '');
 	const caPem = (role === 'peer' ? adopted?.peerCaPem : files.ca?.text) ?? '';
-	return certificate && key && leaf && !('names' in certificate)
-		? [{ role, certificate, key, leaf, caPem }]
-		: [];
+	const isPredicted = certificate !== undefined && 'names' in certificate;
+	return certificate && key && leaf && !isPredicted ? [{ role, certificate, key, leaf, caPem }] : [];
 });
 const renewalRequestFor = (desired, { leaf }) => {
 	const { sans, subject, key } = desired.certificates;
@@ -1401,7 +1405,7 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16169);
+/* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2674);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(49830);
@@ -1465,42 +1469,41 @@ const planDropIns = (desired, member, host, runningVersion) => {
 };
 const dropInFingerprint = ({ changes, findings, program }) => JSON.stringify([changes, findings, program]);
 const inputsAskForNewDropIn = (desired, { requested, baseline }) => dropInFingerprint(requested) !== dropInFingerprint(baseline) ||
-	// An upgrade that stopped after an intermediate release is undone by setting that release.
+	// An upgrade across several releases lowers `--snapshot-count` for a while. If it stopped at an
+	// intermediate release, setting `version` to that release must remove the flag.
 	(requested.removesSnapshotCount === true &&
 		desired.release.version !== '' &&
 		!desired.release.isRetained) ||
 	requested.unappliedInputs.some((input) => input === 'etcd-args' ? desired.etcd.args.length > 0 : (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isInputSet */ .Zu)(desired, input));
 const settingsAfterRun = (desired, member, host, runningVersion) => {
-	const finalTlsStep = desired.tls && {
-		tlsStep: desired.tls === 'only' ? 'close' : 'peers',
-	};
-	const plans = planDropIns({ ...desired, ...finalTlsStep, release: { ...desired.release, version: runningVersion } }, member, host, runningVersion);
+	// The last step of a migration to TLS: `peers` moves the peers to TLS, and `close` also ends plain HTTP.
+	const finalTlsStep = desired.tls && { tlsStep: desired.tls === 'only' ? 'close' : 'peers' };
+	const target = { ...desired, ...finalTlsStep, release: { ...desired.release, version: runningVersion } };
+	const plans = planDropIns(target, member, host, runningVersion);
 	const files = inputsAskForNewDropIn(desired, plans) ? plans.requested.files : undefined;
 	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .runningSettings */ .t)(host);
 	if (files === undefined && running !== undefined)
 		return running.knownFlags;
 	const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startConfigOf */ .uk)(host);
-	const folder = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(desired.layout).dropIn);
-	return (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__/* .foreignSettings */ .UA)(files ? (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .startAfterDropIn */ .J)(start, folder, files) : start).all.map(({ name, value = '' }) => ({
-		name,
-		value,
-	}));
+	const dropInDir = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(desired.layout).dropIn);
+	const settings = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__/* .foreignSettings */ .UA)(files ? (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .startAfterDropIn */ .J)(start, dropInDir, files) : start);
+	return settings.all.map(({ name, value = '' }) => ({ name, value }));
 };
-const restartParts = ({ layout, release: { version } }, host, runningVersion, dropIn) => {
+const restartCausesOf = ({ layout, release: { version } }, host, runningVersion, dropIn) => {
 	const installed = host.binaries.etcd?.version;
 	const { activeState, subState } = host.service;
-	const parts = new Map();
+	const causes = new Map();
 	if (installed !== version)
-		parts.set('release', [`${runningVersion || 'etcd'} -> ${version}, in ${layout.binDir}`]);
+		causes.set('release', [`${runningVersion || 'etcd'} -> ${version}, in ${layout.binDir}`]);
 	if (dropIn?.files) {
 		const changes = dropIn.changes.join(', ') || `it starts ${dropIn.program}`;
-		parts.set('unit', [`${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn}: ${changes}`]);
+		causes.set('unit', [`${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn}: ${changes}`]);
 	}
 	if (activeState !== 'active')
-		parts.set('process', [`${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} is ${activeState} (${subState})`]);
+		causes.set('process', [`${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} is ${activeState} (${subState})`]);
 	else if (installed === version && runningVersion !== version)
-		parts.set('process', [`its binary is ${version}, which it does not run yet`]);
-	return parts;
+		causes.set('process', [`its binary is ${version}, which it does not run yet`]);
+	return causes;
 };
 const adoptedDataFindings = ({ layout }, { hasMemberData }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(!hasMemberData, {
 	kind: 'data-missing',
@@ -1514,51 +1517,53 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved =
 	const { requested, baseline } = planDropIns(desired, member, host, version || release.version);
 	const keepsRelease = version === release.version && host.binaries.etcd?.version === version;
 	const dropIn = keepsRelease && !inputsAskForNewDropIn(desired, { requested, baseline }) ? undefined : requested;
-	const parts = restartParts(desired, host, version, dropIn);
+	const restartCauses = restartCausesOf(desired, host, version, dropIn);
 	const addressReasons = moved.filter((one) => one.member.name === member.name).flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__/* .movedReason */ .aE);
 	if (addressReasons.length > 0)
-		parts.set('address', addressReasons);
+		restartCauses.set('address', addressReasons);
 	const restartBlockers = [...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_9__/* .pendingEditFindings */ .c2)(host), ...(0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .forceFlagFindings */ .ys)(desired, host)];
 	const remarks = (0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .dropInRemarks */ .q0)(host, version, dropIn ? undefined : baseline);
 	const renewal = (0,_certificates_js__WEBPACK_IMPORTED_MODULE_14__/* .adoptedRenewal */ .Y)(desired, host, hosts, now);
 	const isActive = host.service.activeState === 'active';
-	// As in our own layout, a new certificate revives a member that waits for its peers, or has no quorum.
-	const cutOff = renewal.renewalReasons.length > 0 &&
+	// A member whose peers reject its certificate needs only a new one, and no restart, if its process is still
+	// waiting for them. Without a quorum, the renewal also starts a member that has exited.
+	const isCertRejected = renewal.renewalReasons.length > 0 &&
 		(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .hasUnusableCertificate */ .pf)(host, hosts, now) &&
 		(host.process !== undefined || cluster === undefined);
-	if (!isActive && cutOff)
-		parts.delete('process');
-	if (!isActive && !cutOff && renewal.renewalReasons.length > 0)
-		parts.set('certificate', renewal.renewalReasons);
+	if (!isActive && isCertRejected)
+		restartCauses.delete('process');
+	if (!isActive && !isCertRejected && renewal.renewalReasons.length > 0)
+		restartCauses.set('certificate', renewal.renewalReasons);
 	const tool = (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__/* .snapshotTool */ .xz)(release.version);
+	const lacksTool = keepsRelease && !release.isRetained && !host.binaries[tool];
 	const withMember = (message) => (0,_message_js__WEBPACK_IMPORTED_MODULE_20__/* .ofMember */ .mB)(member.name, message);
 	return {
 		member,
 		host,
 		down: !isActive || status === undefined,
-		isCertRejected: cutOff,
+		isCertRejected,
 		isLeader: status?.isLeader ?? false,
 		linksFixedByRestart: undefined,
 		version,
-		restartCauses: parts,
+		restartCauses,
 		fileFixReasons: [],
-		toolInstallReasons: (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(keepsRelease && !release.isRetained && !host.binaries[tool], `there is no ${tool}`),
-		renewalReasons: parts.has('certificate') ? [] : renewal.renewalReasons,
+		toolInstallReasons: (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(lacksTool, `there is no ${tool}`),
+		renewalReasons: restartCauses.has('certificate') ? [] : renewal.renewalReasons,
 		findings: [
 			...adoptedDataFindings(desired, host),
 			...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .foreignDataFindings */ .jJ)(desired, member, host, cluster),
 			...(0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .layoutFindings */ .BE)(desired, host),
 			...renewal.findings,
 			...(dropIn?.findings ?? []),
-			...(parts.size > 0 ? restartBlockers : []),
+			...(restartCauses.size > 0 ? restartBlockers : []),
 		],
 		unit: dropIn?.files?.dropIn ?? host.adopted.override.unitText ?? '',
 		adoptedDropIn: { flags: requested.flags, config: dropIn?.files?.config },
-		rewritesUnit: parts.has('unit'),
+		rewritesUnit: restartCauses.has('unit'),
 		warnings: [
 			...restartBlockers.map(({ problem, next, advisedFlags }) => ({
 				text: `${problem}; ${next}`,
-				advisedFlags: advisedFlags,
+				advisedFlags,
 			})),
 			...remarks.warnings,
 			...renewal.warnings,
@@ -1692,13 +1697,13 @@ const inputsAskingForChange = (desired, { hosts, cluster }) => {
 		..._cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .RETAINED_INPUTS */ .$A.filter((input) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .isInputSet */ .Zu)(desired, input) && !LOCATING_INPUTS.includes(input)),
 	];
 };
-const planContainers = (request, observed) => {
+const planContainers = (runDesired, observed) => {
 	const { hosts, cluster } = observed;
-	const members = containerFindings(observed);
-	if (members.length === 0)
+	const memberFindings = containerFindings(observed);
+	if (memberFindings.length === 0)
 		return undefined;
 	const versions = cluster?.statuses?.map(({ version }) => version) ?? [];
-	const inputs = inputsAskingForChange(request, observed).map((input) => ({
+	const inputFindings = inputsAskingForChange(runDesired, observed).map((input) => ({
 		kind: 'changes-container',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutInput */ .qj)(input),
 		problem: 'asks for a change of the members',
@@ -1706,22 +1711,23 @@ const planContainers = (request, observed) => {
 	}));
 	const refusal = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .refusalOfDivergence */ .SM)(observed);
 	if (refusal)
-		return { plan: refusal, desired: request };
-	if (cluster === undefined || inputs.length > 0 || versions.length < hosts.length) {
+		return { plan: refusal, desired: runDesired };
+	if (cluster === undefined || inputFindings.length > 0 || versions.length < hosts.length) {
 		const summary = 'this action neither changes nor starts members in containers';
-		return { plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(summary, { findings: [...inputs, ...members] }), desired: request };
+		return {
+			plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(summary, { findings: [...inputFindings, ...memberFindings] }),
+			desired: runDesired,
+		};
 	}
 	const { clusterId } = cluster;
 	const summary = `nothing to change: ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__/* .clusterNamed */ .Q)(clusterId)} has ${(0,_text_js__WEBPACK_IMPORTED_MODULE_8__/* .count */ .U9)(hosts.length, 'member')} with etcd ${[...new Set(versions)].join(' and ')}`;
 	const warnings = hosts.flatMap(({ member, container, isPod }) => container
 		? (0,_message_js__WEBPACK_IMPORTED_MODULE_9__/* .ofMember */ .mB)(member, `etcd runs in ${describeContainerKind(isPod)}, so deploy changes and renews nothing; ${STILL_WORKS}`)
 		: []);
+	const release = { ...runDesired.release, version: (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .lowestVersion */ .fN)(versions), isRetained: true };
 	return {
 		plan: { kind: 'ready', stages: [], units: [], clusterId, summary, warnings },
-		desired: {
-			...request,
-			release: { ...request.release, version: (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .lowestVersion */ .fN)(versions), isRetained: true },
-		},
+		desired: { ...runDesired, release },
 	};
 };
 const refusalOfIncompleteAdopted = (desired, observed) => {
@@ -1892,14 +1898,11 @@ const planBootstrap = (desired, observed, { now, kind, withRealToken }) => {
 	});
 	const differences = hosts.flatMap((host) => host.differences.filter(({ fixedBy }) => fixedBy === 'impossible'));
 	if (differences.length > 0) {
-		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)('the members of an unfinished bootstrap are already running, but do not match the inputs', {
-			differences,
-		});
+		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)('the members of an unfinished bootstrap are already running, but do not match the inputs', { differences });
 	}
 	const findings = bootstrapFindings(desired, observed);
-	if (findings.length > 0) {
+	if (findings.length > 0)
 		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)('the hosts are not ready for a bootstrap', { findings });
-	}
 	const verb = kind === 'fresh' ? 'bootstrap' : 'finish the bootstrap of';
 	const remarks = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_3__/* .environmentNotesAndWarnings */ .Xv)(desired, observed);
 	const notes = [
@@ -1911,13 +1914,7 @@ const planBootstrap = (desired, observed, { now, kind, withRealToken }) => {
 	const warnings = [...remarks.warnings, ...observed.hosts.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_12__/* .riskWarnings */ .f0)(desired, host))];
 	return {
 		kind: 'ready',
-		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_11__/* .planStages */ .VC)({
-			..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_10__/* .NO_WORK */ .I,
-			desired,
-			observed,
-			firstStartHosts: hosts,
-			skipsVerify: false,
-		}),
+		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_11__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_10__/* .NO_WORK */ .I, desired, observed, firstStartHosts: hosts, skipsVerify: false }),
 		summary: `${verb} ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_16__/* .describeCluster */ .K$)(desired)}`,
 		units: hosts.map(({ member, host }) => ({
 			member: member.name,
@@ -1988,6 +1985,7 @@ const FINDING_KINDS = {
 };
 const hasRetiredUnit = (host) => (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'etcd-deploy' && host.service.unitFileState === 'disabled' && !(0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .ourMemberHoldsData */ .fm)(host);
 const layoutInUnit = (desired, host) => {
+	// Without `migrateLayout`, only our own unit is read. With all inputs unset, the unit's values apply.
 	const present = (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_7__/* .presentMemberOn */ .pX)({}, host);
 	if (present === undefined)
 		return desired.layout;
@@ -2030,10 +2028,11 @@ const classifyHost = (desired, observed, member) => {
 	// Only the member list can confirm that the unit's member is gone. Otherwise its disk may just be missing.
 	const { cluster } = observed;
 	const wasRemoved = hasRetiredUnit(host) && cluster !== undefined && !(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_6__/* .findListedMember */ .TB)(cluster, member.peerUrl);
-	const lostLog = wasRemoved ? undefined : describeLostLog(desired, member, host);
-	if (lostLog !== undefined)
-		return evidence('lost', lostLog);
-	const otherEtcd = (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .runningOtherEtcds */ .T1)(desired, member, host, hasOurMarker ? 'strangers' : 'all').find(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r) ??
+	const lostWal = wasRemoved ? undefined : describeLostWal(desired, member, host);
+	if (lostWal !== undefined)
+		return evidence('lost', lostWal);
+	const running = (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .runningOtherEtcds */ .T1)(desired, member, host, hasOurMarker ? 'outside-service' : 'all');
+	const otherEtcd = running.find(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r) ??
 		(wasRemoved ? undefined : serviceWithDataElsewhere(desired, member, host, hasOurMarker)) ??
 		unexplainedListener(desired, observed, member, host, hasOurMarker);
 	if (otherEtcd !== undefined)
@@ -2042,7 +2041,7 @@ const classifyHost = (desired, observed, member) => {
 		return evidence('marked', 'was prepared for this bootstrap and holds no data');
 	return evidence('bare', `holds no data in ${dataDir}`);
 };
-const describeLostLog = (desired, member, host) => {
+const describeLostWal = (desired, member, host) => {
 	const { service, process } = host;
 	const text = service.unit?.text;
 	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .unitSettings */ .Ys)(host);
@@ -2073,17 +2072,11 @@ const serviceWithDataElsewhere = (desired, member, host, hasOurMarker) => {
 	}
 	return undefined;
 };
-const stoppedEtcdEvidence = (desired, observed, member, findOthers = _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .dormantOtherEtcds */ .VB) => {
+const stoppedEtcdEvidence = (desired, observed, member, findOthers = _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .stoppedOtherEtcds */ .$A) => {
 	const conflicts = findOthers(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w4)(observed, member)).filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r);
 	const [first] = conflicts;
-	return first === undefined
-		? undefined
-		: {
-			member: member.name,
-			kind: 'foreign',
-			next: first.next,
-			clause: conflicts.map(({ clause }) => clause).join('; and '),
-		};
+	const clause = conflicts.map((other) => other.clause).join('; and ');
+	return first && { member: member.name, kind: 'foreign', next: first.next, clause };
 };
 const unexplainedListener = ({ etcd }, { links }, { name, peerUrl }, host, hasOurMarker) => {
 	const link = links.find(({ to, outcome }) => to === name && outcome === 'reached');
@@ -2156,6 +2149,7 @@ const usesRequestedDirectories = (desired, member, settings) => {
 
 
 
+const isAdoptedCluster = ({ adoptedLayouts }) => adoptedLayouts !== undefined;
 const hostsOfMembers = (hosts) => hosts.filter(({ hasMemberData, process }) => hasMemberData || process !== undefined);
 const peerNameOn = ({ files }) => {
 	const subject = (0,_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectOfCertificate */ .Xz)(files.peerCertificate);
@@ -2177,48 +2171,50 @@ const withAllowedNames = (desired, value) => ({
 		args: [...desired.etcd.args.filter(({ name }) => name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz), { name: _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz, value }],
 	},
 });
-const nextCnChangeStep = (request, { hosts, cluster }) => {
-	// A bootstrap restarts all its members at once, and other tools' members keep their flags.
+const nextCnChangeStep = (runDesired, { hosts, cluster }) => {
+	// A bootstrap restarts all its members at once, so it needs no intermediate step.
 	const isBootstrap = cluster === undefined && hosts.some(({ bootstrapMarker }) => bootstrapMarker);
-	if (request.operation !== 'deploy' || request.adoptedLayouts || isBootstrap)
+	if (runDesired.operation !== 'deploy' || isAdoptedCluster(runDesired) || isBootstrap)
 		return undefined;
 	const members = hostsOfMembers(hosts);
-	const [allowedNow, allowedAtEnd] = [members.flatMap(allowedNamesOn), requestedAllowedNames(request)];
+	const [allowedNow, allowedAtEnd] = [members.flatMap(allowedNamesOn), requestedAllowedNames(runDesired)];
 	if (allowedNow.length === 0 && allowedAtEnd === '')
 		return undefined;
-	const isAdmitted = (name) => allowedNow.every((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, name));
+	const isAllowedNow = (name) => allowedNow.every((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, name));
 	// An intermediate step never allows a name that is rejected now.
-	const inUse = members.flatMap((host) => peerNameOn(host) ?? []).filter(isAdmitted);
+	const namesInUse = members.flatMap((host) => peerNameOn(host) ?? []).filter(isAllowedNow);
 	const allowedMeanwhile = (...names) => allowedAtEnd === '' || allowedNow.length === 0
 		? ''
-		: (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .allowedCnValue */ .Xm)([...allowedAtEnd.split(','), ...inUse, ...names]);
-	if (isAdmitted((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(request.certificates.subject))) {
-		const isReached = inUse.every((name) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowedAtEnd, name));
-		return isReached ? undefined : { kind: 'renew', desired: withAllowedNames(request, allowedMeanwhile()) };
+		: (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .allowedCnValue */ .Xm)([...allowedAtEnd.split(','), ...namesInUse, ...names]);
+	if (isAllowedNow((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(runDesired.certificates.subject))) {
+		const areAllAllowedAtEnd = namesInUse.every((name) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowedAtEnd, name));
+		return areAllAllowedAtEnd
+			? undefined
+			: { kind: 'renew', desired: withAllowedNames(runDesired, allowedMeanwhile()) };
 	}
-	const subject = admittedSubject(request, members, isAdmitted);
+	const subject = interimSubject(runDesired, members, isAllowedNow);
 	if (subject === undefined)
 		return undefined;
-	const withOldSubject = { ...request, certificates: { ...request.certificates, subject } };
+	const withOldSubject = { ...runDesired, certificates: { ...runDesired.certificates, subject } };
 	return { kind: 'admit', desired: withAllowedNames(withOldSubject, allowedMeanwhile((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))) };
 };
-const admittedSubject = ({ certificates }, members, isAdmitted) => {
+const interimSubject = ({ certificates }, members, isAllowedNow) => {
 	const subjects = members
 		.flatMap(({ files }) => files.peerCertificate ?? [])
 		.filter(({ text }) => members.every(({ files: { ca } }) => ca === undefined || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(text, ca.text)))
 		.map((file) => (0,_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectOfCertificate */ .Xz)(file) ?? [])
-		.filter((subject) => isAdmitted((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject)) && (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_2__/* .checkSubject */ .jj)(subject).length === 0);
+		.filter((subject) => isAllowedNow((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject)) && (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_2__/* .checkSubject */ .jj)(subject).length === 0);
 	if (subjects[0])
 		return (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_6__/* .mostCommon */ .fA)(subjects, subjects[0]);
-	const areAllLimited = members.length > 1 && members.every((host) => allowedNamesOn(host).length > 0);
-	const name = areAllLimited ? allowedNamesOn(members[0])[0]?.split(',').find(isAdmitted) : undefined;
+	const allRestrictNames = members.length > 1 && members.every((host) => allowedNamesOn(host).length > 0);
+	const name = allRestrictNames ? allowedNamesOn(members[0])[0]?.split(',').find(isAllowedNow) : undefined;
 	const others = certificates.subject.filter(([attribute]) => attribute !== 'CN');
 	return name === undefined ? undefined : [...others, ['CN', name]];
 };
-const explainCnChangeStep = (plan, { kind }, request) => {
+const explainCnChangeStep = (plan, { kind }, runDesired) => {
 	if (plan.kind === 'blocked')
 		return plan;
-	const name = describeName((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(request.certificates.subject));
+	const name = describeName((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(runDesired.certificates.subject));
 	if (kind === 'admit' && (0,_step_js__WEBPACK_IMPORTED_MODULE_11__/* .onlyCleansUp */ ._E)(plan)) {
 		const problem = `has ${name}, which members reject because of a --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz} that is not in their units`;
 		const next = 'remove that setting (see systemctl cat of the service), or keep the present common name';
@@ -2230,25 +2226,20 @@ const explainCnChangeStep = (plan, { kind }, request) => {
 	}
 	const note = kind === 'admit'
 		? `members get certificates with ${name} once all of them allow those at their peer port`
-		: `the peer port is limited to ${requestedAllowedNames(request)} once all members have certificates with ${name}`;
+		: `the peer port is limited to ${requestedAllowedNames(runDesired)} once all members have certificates with ${name}`;
 	return { ...plan, notes: [...(plan.notes ?? []), note] };
 };
 const describeName = (name) => (name === '' ? 'no common name' : `the common name ${name}`);
 const COMMON_NAMES_REFUSED = 'the names in certificates do not match those that the peer port allows';
+const asInputText = (flags) => flags.map(({ name, value }) => `--${name}=${value}`).join('\n');
 const adviceToAllow = (desired, value, purpose = '') => ({
 	next: `set --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${value} in etcd-args${purpose}`,
 	advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz],
-	advice: {
-		set: {
-			'etcd-args': withAllowedNames(desired, value)
-				.etcd.args.map((flag) => `--${flag.name}=${flag.value}`)
-				.join('\n'),
-		},
-	},
+	advice: { set: { 'etcd-args': asInputText(withAllowedNames(desired, value).etcd.args) } },
 });
 const EMPTY_VALUE_CAVEAT = ', with nothing after the =, which lets every certificate of the CA impersonate a member';
 const peerNameFindings = (desired, { hosts }) => {
-	if (desired.adoptedLayouts)
+	if (isAdoptedCluster(desired))
 		return adoptedPeerNameFindings(desired, hostsOfMembers(hosts));
 	const [allowed, name] = [requestedAllowedNames(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(desired.certificates.subject)];
 	const isFlagUnset = !desired.etcd.args.some((flag) => flag.name.startsWith('peer-cert-allowed-'));
@@ -2269,37 +2260,37 @@ const peerNameFindings = (desired, { hosts }) => {
 	];
 };
 const adoptedPeerNameFindings = (desired, members) => {
-	const given = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz);
+	const requestedValue = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz);
 	const names = [...new Set(members.flatMap((host) => peerNameOn(host) ?? []))];
-	const refused = names.filter((name) => given !== undefined && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(given, name));
+	const rejectedNames = names.filter((name) => requestedValue !== undefined && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(requestedValue, name));
 	const newName = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(desired.certificates.subject);
 	const isRenamed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isInputSet */ .Zu)(desired, 'certificate-subject') && names.some((name) => name !== newName);
-	const limit = [...members.flatMap(allowedNamesOn), given ?? ''].find((allowed) => !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, newName));
+	const rejectingValue = [...members.flatMap(allowedNamesOn), requestedValue ?? ''].find((allowed) => !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, newName));
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(refused.length > 0, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(rejectedNames.length > 0, {
 			kind: 'peer-name-not-allowed',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('etcd-args'),
-			problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${given} the members would reject each other, because their certificates have ${refused.map(describeName).join(' and ')}`,
+			problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${requestedValue} the members would reject each other, because their certificates have ${rejectedNames.map(describeName).join(' and ')}`,
 			next: `name every member's common name there, with commas between them (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .NAME_LISTS_SINCE */ .DR} or later), or leave the flag out`,
 		}),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(isRenamed && limit !== undefined, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(isRenamed && rejectingValue !== undefined, {
 			kind: 'peer-name-not-allowed',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('certificate-subject'),
-			problem: `has ${describeName(newName)}, which members with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${limit} reject`,
+			problem: `has ${describeName(newName)}, which members with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${rejectingValue} reject`,
 			next: `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .NAME_LISTS_SINCE */ .DR} or later)`,
 			advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz],
 		}),
 	];
 };
-const multipleCnFindings = (request, target) => {
+const multipleCnFindings = (runDesired, target) => {
 	const { version } = target.release;
-	const allowed = target.adoptedLayouts ? '' : requestedAllowedNames(target);
+	const allowed = isAdoptedCluster(target) ? '' : requestedAllowedNames(target);
 	const isList = allowed.includes(',') && allowed !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(target.certificates.subject);
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(isList && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .supportsAllowedCnList */ .qb)(version), {
 		kind: 'peer-name-list',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('version'),
 		problem: `the peer port must allow several common names (${allowed}), and etcd ${version} takes only one`,
-		...adviceToAllow(request, '', `${EMPTY_VALUE_CAVEAT}, and set it to the members' name in a deploy after that; or first upgrade to ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .NAME_LISTS_SINCE */ .DR} or later with the present certificate-subject`),
+		...adviceToAllow(runDesired, '', `${EMPTY_VALUE_CAVEAT}, and set it to the members' name in a deploy after that; or first upgrade to ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .NAME_LISTS_SINCE */ .DR} or later with the present certificate-subject`),
 	});
 };
 const clientNameFindings = (desired, { hosts }) => {
@@ -2307,12 +2298,13 @@ const clientNameFindings = (desired, { hosts }) => {
 	if (clients.length === 0)
 		return [];
 	const members = hostsOfMembers(hosts);
-	const requested = desired.adoptedLayouts
+	const requested = isAdoptedCluster(desired)
 		? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz)
 		: requestedAllowedNames(desired);
-	const limits = requested === '' ? [] : [requested ?? '', ...members.flatMap(allowedNamesOn)];
-	const taken = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!desired.adoptedLayouts, (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))].filter((name = '') => limits.some((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsNameExplicitly */ .Nd)(allowed, name)));
-	return (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .clientsNamed */ .wV)(clients, taken).map(({ name }) => ({
+	const allowedValues = requested === '' ? [] : [requested ?? '', ...members.flatMap(allowedNamesOn)];
+	const memberNames = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!isAdoptedCluster(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))];
+	const reservedNames = memberNames.filter((name = '') => allowedValues.some((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsNameExplicitly */ .Nd)(allowed, name)));
+	return (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .clientsNamed */ .wV)(clients, reservedNames).map(({ name }) => ({
 		kind: 'client-named-like-members',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('client-certificates'),
 		problem: `${name} ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .IMPERSONATES_MEMBER */ .Sj}`,
@@ -2439,9 +2431,9 @@ const checkTrust = (desired, allHosts, now) => {
 };
 const removedButAccepted = ({ certificates: { caPem, caChange } }, hosts, now) => {
 	// Until the last step of a rotation, `caPem` includes the old CAs.
-	const kept = (0,_pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_1__/* .writeBundle */ .Mf)((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .casMissingFrom */ .A0)(caPem, caChange?.oldPem ?? ''));
-	return hosts.flatMap(({ files: { ca: file } }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .casMissingFrom */ .A0)(file?.text ?? '', kept)
-		.map((ca) => ({ ca, above: (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .trustedCasAbove */ .qf)(ca, file?.text ?? '', kept) }))
+	const remainingCas = (0,_pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_1__/* .writeBundle */ .Mf)((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .casMissingFrom */ .A0)(caPem, caChange?.oldPem ?? ''));
+	return hosts.flatMap(({ files: { ca: file } }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .casMissingFrom */ .A0)(file?.text ?? '', remainingCas)
+		.map((ca) => ({ ca, above: (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .trustedCasAbove */ .qf)(ca, file?.text ?? '', remainingCas) }))
 		.filter(({ ca, above }) => above.length > 0 && ca.notAfter > now));
 };
 const describeStillAccepted = ({ ca, above }) => {
@@ -2481,7 +2473,7 @@ var cluster_desired = __webpack_require__(90672);
 // EXTERNAL MODULE: ./src/cluster/observed-host.ts
 var observed_host = __webpack_require__(49427);
 // EXTERNAL MODULE: ./src/cluster/observed.ts
-var cluster_observed = __webpack_require__(96556);
+var observed = __webpack_require__(96556);
 // EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
 // EXTERNAL MODULE: ./src/text.ts
@@ -2723,17 +2715,17 @@ const limitWithoutQuorum = (change) => ({
 	rewritesUnit: false,
 	renewalReasons: change.isCertRejected ? change.renewalReasons : [],
 });
-const describeCurrentCluster = (desired, observed, rollout) => {
+const describeCurrentCluster = ({ desired, observed, limit: { rollout } }) => {
 	const { members, release } = desired;
 	if (rollout)
 		return `${rollout.updated.length} of ${(0,src_text/* count */.U9)(members.length, 'member')} with the requested version and settings`;
 	const version = release.isRetained ? (0,versions/* currentVersionsOf */.u7)(observed).join(' and ') : release.version;
 	return (0,cluster_desired/* describeCluster */.K$)({ ...desired, release: { ...release, version } });
 };
-const planWithoutChanges = ({ desired, observed, limit }, { stages, units }) => {
-	const { hosts, cluster } = observed;
-	const what = describeCurrentCluster(desired, observed, limit.rollout);
-	const alreadyMatches = `${cluster ? `${(0,cluster_observed/* clusterNamed */.Q)(cluster.clusterId)} already has` : 'the hosts already have'} ${what}`;
+const planWithoutChanges = (assessment, { stages, units }) => {
+	const { hosts, cluster } = assessment.observed;
+	const what = describeCurrentCluster(assessment);
+	const alreadyMatches = `${cluster ? `${(0,observed/* clusterNamed */.Q)(cluster.clusterId)} already has` : 'the hosts already have'} ${what}`;
 	// Markers that an interrupted run has left would later be mistaken for an unfinished bootstrap.
 	const summary = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined)
 		? `finish the bootstrap of ${what}: all of them are started`
@@ -2766,13 +2758,14 @@ const assessChange = (desired, observed, { now, moved = [] }, laterTargets) => {
 	const { changes: withinLimit, ...limit } = (0,rollout/* limitRollout */.xU)(desired, observed, allChanges, releases);
 	const { changes, ...raftSnapshots } = (0,raft_snapshots/* limitChangesUntilRaftSnapshots */.hW)(desired, observed, withinLimit);
 	const restarting = changes.filter(({ restartCauses }) => restartCauses.size > 0);
-	const voters = (0,quorum/* checkQuorum */.eh)(desired, observed, changes, restarting);
-	const repairsQuorum = !voters.hasQuorum && mayRestoreQuorum(changes);
+	const quorumCheck = (0,quorum/* checkQuorum */.eh)(desired, observed, changes, restarting);
+	const repairsQuorum = !quorumCheck.hasQuorum && mayRestoreQuorum(changes);
 	const hasRestarts = !repairsQuorum && restarting.length > 0;
 	const versionChanges = (0,release_upgrade/* changesVersion */.QC)(desired, restarting);
 	const staysMixed = !versionChanges &&
 		changes.some(({ keepsVersion, version }) => keepsVersion && version !== desired.release.version);
 	const snapshotOn = hasRestarts ? (0,change/* snapshotMember */.Bj)(desired, changes, versionChanges) : undefined;
+	const runningVersions = changes.map(({ version }) => version);
 	const possibleChanges = repairsQuorum ? changes.map(limitWithoutQuorum) : changes;
 	return {
 		desired,
@@ -2784,29 +2777,28 @@ const assessChange = (desired, observed, { now, moved = [] }, laterTargets) => {
 		trust,
 		limit,
 		raftSnapshots,
-		voters,
+		quorumCheck,
 		repairsQuorum,
 		snapshotOn,
 		readiness: (0,quorum/* checkReadiness */.Ll)(desired, observed, possibleChanges, {
 			snapshotOn,
 			rollingRestarts: 1 + releases.length,
 		}),
-		release: hasRestarts && !staysMixed ? (0,release_upgrade/* checkRelease */.me)(desired, observed, changes, releases) : undefined,
-		staleAdvice: (0,release_upgrade/* staleVersionAdvice */.Gd)(desired.release.version, changes.map(({ version }) => version)),
+		releaseCheck: hasRestarts && !staysMixed ? (0,release_upgrade/* checkRelease */.me)(desired, observed, changes, releases) : undefined,
+		staleAdvice: (0,release_upgrade/* staleVersionAdvice */.Gd)(desired.release.version, runningVersions),
 		deadLinks: deadLinkFindings(desired, observed, changes),
 	};
 };
 const deadLinkFindings = (desired, observed, changes) => {
 	const repairs = changes.flatMap(({ member, linksFixedByRestart, isCertRejected, down, restartCauses, renewalReasons }) => {
 		const comesBack = isCertRejected || (down && restartCauses.size + renewalReasons.length > 0);
-		// `own`: the member's outgoing connections are restored.
 		const links = linksFixedByRestart ?? (comesBack ? 'outgoing' : undefined);
 		return links === undefined ? [] : [[member.name, links]];
 	});
 	const rejected = changes.flatMap(({ member, isCertRejected }) => (isCertRejected ? [member.name] : []));
 	return (0,links/* linkFindings */.To)(desired, observed, new Map(repairs), rejected);
 };
-const refusalOfImpossibleChange = ({ desired, observed, changes, trust, }) => (0,blocked/* blockedIfAny */.mV)('the cluster differs from the inputs in ways that restarting its members cannot change', [
+const refusalOfImpossibleChange = ({ desired, observed, changes, trust }) => (0,blocked/* blockedIfAny */.mV)('the cluster differs from the inputs in ways that restarting its members cannot change', [
 	...membershipFindings(desired, observed),
 	...changes.flatMap(({ member, findings }) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), findings)),
 	...trust.findings,
@@ -2816,6 +2808,7 @@ const planQuorumRepair = (assessment) => {
 		return undefined;
 	const { desired, observed, releases, trust, readiness } = assessment;
 	const changes = assessment.changes.map(limitWithoutQuorum);
+	const clusterId = observed.cluster?.clusterId;
 	return {
 		kind: 'ready',
 		stages: (0,planners/* planStages */.VC)({
@@ -2826,36 +2819,33 @@ const planQuorumRepair = (assessment) => {
 			changes,
 			skipsVerify: true,
 		}),
-		...(0,summary/* summariseChange */.N)({
-			clusterId: observed.cluster?.clusterId,
-			changes,
-			restarting: [],
-			upgrade: undefined,
-		}),
+		...(0,summary/* summariseChange */.N)({ clusterId, changes, restarting: [], upgrade: undefined }),
 		notes: [...trust.notes, ...changes.flatMap(({ notes }) => notes), ...readiness.notes, NO_QUORUM],
 		units: plannedUnits(changes),
 	};
 };
 const NO_QUORUM = 'the cluster has no quorum until these members are back';
 const refusalOfRelease = (assessment) => {
-	const { desired, observed, releases, changes, restarting, release, staleAdvice } = assessment;
+	const { desired, observed, releases, changes, restarting, releaseCheck, staleAdvice } = assessment;
+	const failed = releaseCheck?.ok === false ? releaseCheck : undefined;
 	const advice = staleAdvice === undefined || desired.allowDowngrade ? '' : `${staleAdvice}; to downgrade anyway: `;
 	return (0,blocked/* blockedIfAny */.mV)('the members cannot be restarted with these inputs', [
-		...(release?.ok === false ? [(0,release_upgrade/* releaseFinding */.Vj)({ ...release, next: `${advice}${release.next}` })] : []),
+		...(failed ? [(0,release_upgrade/* releaseFinding */.Vj)({ ...failed, next: `${advice}${failed.next}` })] : []),
 		...(enablesDowngrade(assessment) ? (0,downgrade/* downgradeEnableFindings */.LT)(changes) : []),
 		...(isMinorDowngradeStep(assessment) ? (0,downgrade/* untranslatedFlagFindings */.kN)(desired, changes) : []),
 		...(0,release_upgrade/* laterReleaseFindings */.W)(desired, releases, observed),
 		...(restarting.length === 0 ? [] : (0,release_upgrade/* incompleteMemberListFindings */.Z8)(desired, observed)),
 	]);
 };
-const enablesDowngrade = ({ release }) => release?.ok === true && release.enablesDowngrade === true;
-const isMinorDowngradeStep = ({ desired, restarting, changes, release }) => release?.ok === true && (0,downgrade/* isMinorDowngrade */.ps)((0,release_upgrade/* versionChangeOf */.Iy)(desired, restarting, changes, false));
-const refusalOfUnsafeChange = ({ changes, restarting, voters, deadLinks, raftSnapshots, }) => {
+const enablesDowngrade = ({ releaseCheck }) => releaseCheck?.ok === true && releaseCheck.enablesDowngrade === true;
+const isMinorDowngradeStep = ({ desired, restarting, changes, releaseCheck }) => releaseCheck?.ok === true && (0,downgrade/* isMinorDowngrade */.ps)((0,release_upgrade/* versionChangeOf */.Iy)(desired, restarting, changes, false));
+const refusalOfUnsafeChange = (assessment) => {
+	const { changes, restarting, quorumCheck, deadLinks, raftSnapshots } = assessment;
 	if (restarting.length === 0 && changes.every(({ renewalReasons }) => renewalReasons.length === 0))
 		return undefined;
 	const what = restarting.length > 0 ? 'restarting members' : 'replacing certificates';
 	return (0,blocked/* blockedIfAny */.mV)(`${what} now is not safe`, [
-		...voters.findings,
+		...quorumCheck.findings,
 		...deadLinks,
 		...raftSnapshots.findings,
 	]);
@@ -2863,9 +2853,11 @@ const refusalOfUnsafeChange = ({ changes, restarting, voters, deadLinks, raftSna
 const refusalOfSnapshot = ({ desired, snapshotOn }) => snapshotOn &&
 	(0,blocked/* blockedIfAny */.mV)('the snapshot could not be verified', (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(snapshotOn.member.name), (0,release_upgrade/* snapshotToolFindings */.Z6)(desired, snapshotOn)));
 const planAllowedChange = (assessment) => {
-	const { desired, observed, laterTargets, releases, changes, restarting, release } = assessment;
+	const { desired, observed, laterTargets, releases, changes, restarting, releaseCheck } = assessment;
 	const clusterId = observed.cluster?.clusterId;
-	const upgrade = (0,release_upgrade/* versionChangeOf */.Iy)(desired, restarting, changes, release?.ok === true && release.isMinorUpgrade);
+	const isMinorUpgrade = releaseCheck?.ok === true && releaseCheck.isMinorUpgrade;
+	const upgrade = (0,release_upgrade/* versionChangeOf */.Iy)(desired, restarting, changes, isMinorUpgrade);
+	// `rollout` is set only if `stop-after` leaves members for a later run.
 	const { rollout } = assessment.limit;
 	const snapshotOn = (0,change/* snapshotBeforeRestarts */.cu)(assessment.snapshotOn);
 	// Each stage picks its own work. stages/change.ts turns the restarts in `changes` into the stage `roll`.
@@ -2909,20 +2901,20 @@ const planAllowedChange = (assessment) => {
 		}),
 		...common,
 		units,
-		quorum: restarting.length > 0 ? assessment.voters.quorum : undefined,
+		quorum: restarting.length > 0 ? assessment.quorumCheck.quorum : undefined,
 		upgrade,
 		...(files.length > 0 && { files }),
 	};
 };
 const notesAndWarnings = (assessment, stages, upgrade) => {
-	const { desired, observed, laterTargets, changes, release, raftSnapshots, staleAdvice } = assessment;
+	const { desired, observed, laterTargets, changes, releaseCheck, raftSnapshots, staleAdvice } = assessment;
 	const inOurLayout = changes.flatMap(({ member, adoptedDropIn }) => (adoptedDropIn ? [] : member));
 	const environment = (0,checks_environment/* environmentNotesAndWarnings */.Xv)({ ...desired, members: inOurLayout }, observed);
 	const { clientEffects, ...knownChanges } = knownChangesFor(desired, observed, assessment.restarting);
-	const oldLog = (0,raft_snapshots/* oldWalPrecaution */.UV)(desired, observed, upgrade);
+	const oldWal = (0,raft_snapshots/* oldWalPrecaution */.UV)(desired, observed, upgrade);
 	const notes = [
-		...(release?.ok === true ? release.notes : []),
-		...(typeof oldLog === 'object' ? [oldLog.note] : []),
+		...(releaseCheck?.ok === true ? releaseCheck.notes : []),
+		...(typeof oldWal === 'object' ? [oldWal.note] : []),
 		...knownChanges.notes,
 		...(0,release_upgrade/* snapshotCountNotes */.LL)(desired, assessment.releases, observed),
 		...(0,ca_summary/* caNotes */.Wd)(desired, laterTargets, assessment.trust),
@@ -3043,49 +3035,51 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 		now,
 		reportedVersion: status?.version,
 	});
-	const restartReasons = (...aspects) => matchingDetails(differences, 'restart', aspects);
-	const liveReasons = (...aspects) => matchingDetails(differences, 'live-change', aspects);
+	const reasonsFixedBy = (fix, aspects) => differences.filter((one) => one.fixedBy === fix && aspects.includes(one.aspect)).map((one) => one.detail);
+	const restartReasons = (...aspects) => reasonsFixedBy('restart', aspects);
+	const liveReasons = (...aspects) => reasonsFixedBy('live-change', aspects);
 	const certificateReasons = liveReasons('certificate');
 	const isRejected = certificateReasons.length > 0 &&
 		((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .hasUnusableCertificate */ .pf)(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host));
-	const renewal = decideRenewal(desired, host, certificateReasons, { trust, isRefused: isRejected });
-	const cutOff = renewal.renewalReasons.length > 0 && isRejected;
+	const renewal = decideRenewal(desired, host, certificateReasons, { trust, isRejected });
+	const replacesRejected = renewal.renewalReasons.length > 0 && isRejected;
 	// A process that waits for its peers needs no restart once they accept its certificate.
-	const waitsForPeers = cutOff && host.process !== undefined;
+	const waitsForPeers = replacesRejected && host.process !== undefined;
 	// Without a quorum, a member that has exited is started with its new certificate, because nothing else can
 	// be done first. A member that moves gets the certificate together with its new address.
-	const hasExited = cutOff && host.process === undefined && observed.cluster === undefined && moves.length === 0;
-	const atOldAddress = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .atCurrentAddress */ .D2)(member, host);
+	const startsWithNewCertificate = replacesRejected && host.process === undefined && observed.cluster === undefined && moves.length === 0;
+	// `atCurrentAddress` returns the same object if the member already has the requested addresses.
+	const keepsAddress = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .atCurrentAddress */ .D2)(member, host) === member;
 	// A certificate for a new address cannot be verified at the old one, and may not cover it. So address and
 	// certificate change in one restart.
-	const canSwapWhileRunning = (isActive && atOldAddress === member) || waitsForPeers || hasExited;
+	const renewsWithoutRestart = (isActive && keepsAddress) || waitsForPeers || startsWithNewCertificate;
 	const linkReasons = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .proxyReasons */ .qs)(desired, observed, member);
-	const parts = new Map([
+	const restartCauses = new Map([
 		['address', moves.flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__/* .movedReason */ .aE)],
 		['release', restartReasons('release')],
 		['unit', restartReasons('unit')],
 		['ca', restartReasons('ca')],
 		// Without a process there is no connection to verify the certificate on, so the start does that.
-		['certificate', canSwapWhileRunning ? [] : renewal.renewalReasons],
+		['certificate', renewsWithoutRestart ? [] : renewal.renewalReasons],
 		[
 			'process',
-			!isActive && canSwapWhileRunning ? [] : [...restartReasons('process', 'flags'), ...linkReasons],
+			!isActive && renewsWithoutRestart ? [] : [...restartReasons('process', 'flags'), ...linkReasons],
 		],
 	].filter(([, reasons]) => reasons.length > 0));
 	const envFindings = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .environmentFindings */ .c9)(desired, member, host);
-	const needsRestart = parts.size > 0;
+	const needsRestart = restartCauses.size > 0;
 	return {
 		member,
 		host,
 		down: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .isMemberDown */ .Rd)(observed, member),
-		isCertRejected: cutOff && canSwapWhileRunning,
+		isCertRejected: replacesRejected && renewsWithoutRestart,
 		isLeader: status?.isLeader ?? false,
-		linksFixedByRestart: needsRestart ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .linksRepairedByRestart */ .Uu)(desired, observed, member) : undefined,
+		linksFixedByRestart: needsRestart ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .linksFixedByRestartOf */ .Zw)(desired, observed, member) : undefined,
 		version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_15__/* .currentVersionOf */ .dd)(host, observed.cluster),
-		restartCauses: parts,
+		restartCauses,
 		fileFixReasons: liveReasons('modes', 'directories', 'boot', 'unit'),
 		toolInstallReasons: liveReasons('tools'),
-		renewalReasons: canSwapWhileRunning ? renewal.renewalReasons : [],
+		renewalReasons: renewsWithoutRestart ? renewal.renewalReasons : [],
 		findings: [
 			...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .memberIdentityFindings */ .Bp)(desired, member, host, observed.cluster !== undefined || moves.length > 0),
 			...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .foreignDataFindings */ .jJ)(desired, member, host, observed.cluster),
@@ -3118,7 +3112,6 @@ const renewalCoversRejectedSources = ({ members, certificates }, member, host) =
 	const { ips } = (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_3__/* .memberCertificateRequest */ .vK)({ member, members, certificates }).sans;
 	return uncovered.length > 0 && uncovered.every((address) => ips.includes(address));
 };
-const matchingDetails = (differences, removedBy, aspects) => differences.flatMap((entry) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(entry.fixedBy === removedBy && aspects.includes(entry.aspect), entry.detail));
 const dropInFindings = ({ service: { dropIns = [], needsReload } }, flags) => dropIns.length === 0 || needsReload
 	? []
 	: flags.map((detail) => ({
@@ -3128,29 +3121,21 @@ const dropInFindings = ({ service: { dropIns = [], needsReload } }, flags) => dr
 		advisedFlags: [],
 	}));
 const dropInNotes = ({ service: { dropIns = [] } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is`);
-const decideRenewal = ({ certificates }, { files: { serverCertificate: certificate } }, reasons, { trust: { mayRenew, remedy }, isRefused: isRejected, }) => {
+const decideRenewal = ({ certificates }, { files: { serverCertificate: certificate } }, reasons, { trust, isRejected }) => {
+	const noRenewal = { renewalReasons: [], notes: [], findings: [] };
 	if (reasons.length === 0)
-		return { renewalReasons: [], notes: [], findings: [] };
+		return noRenewal;
 	const waitsForClients = certificates.caChange?.step === 'trust' && !isRejected;
-	if (mayRenew && !waitsForClients)
-		return { renewalReasons: reasons, notes: [], findings: [] };
+	if (trust.mayRenew && !waitsForClients)
+		return { ...noRenewal, renewalReasons: reasons };
 	const isStillUsable = !isRejected && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(certificate?.text ?? '', certificates.caPem);
 	const until = waitsForClients
 		? 'until members get certificates from the new CA'
 		: 'in this run, and is renewed by the next';
-	return isStillUsable
-		? { renewalReasons: [], notes: [`its certificate stays ${until}: ${reasons.join('; ')}`], findings: [] }
-		: {
-			renewalReasons: [],
-			notes: [],
-			findings: [
-				{
-					kind: 'issuer-not-trusted',
-					problem: `${reasons.join('; ')}, and not every member trusts the CA that would sign a new certificate`,
-					next: remedy,
-				},
-			],
-		};
+	if (isStillUsable)
+		return { ...noRenewal, notes: [`its certificate stays ${until}: ${reasons.join('; ')}`] };
+	const problem = `${reasons.join('; ')}, and not every member trusts the CA that would sign a new certificate`;
+	return { ...noRenewal, findings: [{ kind: 'issuer-not-trusted', problem, next: trust.remedy }] };
 };
 
 
@@ -3215,8 +3200,9 @@ const differentCaCause = ({ layout }, host, hosts) => {
 };
 const listedWithOtherScheme = ({ cluster, offlineData = [] }, { member, host }) => {
 	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .knownSettings */ .Xd)(host);
-	const rows = cluster?.members ?? offlineData.find((one) => one.member === member.name)?.members ?? [];
-	const listed = rows.find((row) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .hasPeerAddress */ .l0)(row, member.peerUrl))?.peerUrls ?? [];
+	// Without a quorum, the member list comes from the member's data on disk.
+	const list = cluster?.members ?? offlineData.find((one) => one.member === member.name)?.members ?? [];
+	const listed = list.find((entry) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .hasPeerAddress */ .l0)(entry, member.peerUrl))?.peerUrls ?? [];
 	const isServed = (url) => (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__/* .urlsInEffect */ .bv)(settings ?? [], 'listen-peer-urls').some((own) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .isPlainUrl */ .Aj)(own) === (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .isPlainUrl */ .Aj)(url));
 	return settings === undefined || listed.some(isServed) ? undefined : listed[0];
 };
@@ -3243,16 +3229,25 @@ const checkQuorum = (desired, observed, changes, restarting) => {
 	const down = changes.filter((change) => change.down);
 	const renewing = changes.filter(({ renewalReasons, isCertRejected }) => renewalReasons.length > 0 && !isCertRejected);
 	const activeToRestart = restarting.filter(({ host }) => host.service.activeState === 'active');
-	const held = voters - down.length >= quorum;
+	const hasQuorum = voters - down.length >= quorum;
 	const downClause = ({ member, host: { service } }) => {
 		if (service.activeState !== 'active')
 			return `its service is ${service.activeState}`;
 		const why = silentMembers.find((one) => one.member === member.name)?.reason;
 		return `does not answer at its client URL${why === undefined ? '' : ` (${why})`}`;
 	};
+	// A restart or a replacement of its rejected certificate brings a member back.
 	const stayingDown = down.filter((change) => !restarting.includes(change) && !change.isCertRejected);
+	// The only member that is down blocks no renewal if its own certificate is renewed too.
+	const blockingRenewals = stayingDown.filter((one) => one.renewalReasons.length === 0 || down.length > 1);
+	const downFinding = (change, consequence) => ({
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(change.member.name),
+		problem: `${downClause(change)}, and ${consequence}`,
+		next: 'check its journal and bring it back first',
+		down: true,
+	});
 	return {
-		hasQuorum: held,
+		hasQuorum,
 		quorum: {
 			voters,
 			quorum,
@@ -3260,7 +3255,7 @@ const checkQuorum = (desired, observed, changes, restarting) => {
 			note: describeDowntime({ voters, quorum, tolerance }, activeToRestart.length, health),
 		},
 		findings: [
-			...(!held
+			...(!hasQuorum
 				? down.map((change) => ({
 					kind: 'no-quorum',
 					about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(change.member.name),
@@ -3272,24 +3267,16 @@ const checkQuorum = (desired, observed, changes, restarting) => {
 					...peerSchemeCause(observed, change, changes),
 				}))
 				: []),
-			...(tolerance > 0 && held && activeToRestart.some((change) => !change.down)
+			...(tolerance > 0 && hasQuorum && activeToRestart.some((change) => !change.down)
 				? stayingDown.map((change) => ({
 					kind: 'restart-while-member-down',
-					about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(change.member.name),
-					problem: `${downClause(change)}, and no member is restarted while another one is down`,
-					next: 'check its journal and bring it back first',
-					down: true,
+					...downFinding(change, 'no member is restarted while another one is down'),
 				}))
 				: []),
-			...(held && restarting.length === 0 && renewing.some((change) => !change.down)
-				? stayingDown
-					.filter((change) => change.renewalReasons.length === 0 || down.length > 1)
-					.map((change) => ({
+			...(hasQuorum && restarting.length === 0 && renewing.some((change) => !change.down)
+				? blockingRenewals.map((change) => ({
 					kind: 'renewal-while-member-down',
-					about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(change.member.name),
-					problem: `${downClause(change)}, and no certificate is replaced while another member is down`,
-					next: 'check its journal and bring it back first',
-					down: true,
+					...downFinding(change, 'no certificate is replaced while another member is down'),
 				}))
 				: []),
 			...(0,_downtime_js__WEBPACK_IMPORTED_MODULE_11__/* .downtimeFindings */ .C)(roll, {
@@ -3308,7 +3295,7 @@ const describeDowntime = ({ voters, quorum, tolerance }, restarts, { timeoutMs }
 		`database is large, and up to ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(timeoutMs)} (health-timeout) more if the member does not come up and is rolled back`);
 };
 const checkReadiness = (desired, observed, changes, { snapshotOn, rollingRestarts }) => {
-	const restarts = changes.some(({ restartCauses }) => restartCauses.size > 0);
+	const hasRestarts = changes.some(({ restartCauses }) => restartCauses.size > 0);
 	const hosts = changes.map((change) => ({
 		change,
 		planned: { ...plannedWork(desired, observed, change, change === snapshotOn), rollingRestarts },
@@ -3317,10 +3304,10 @@ const checkReadiness = (desired, observed, changes, { snapshotOn, rollingRestart
 	return {
 		findings: [
 			...hosts.flatMap(({ change: { member }, planned }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(member.name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkHost */ .RC)(planned))),
-			...(restarts ? clusterFindings : []),
+			...(hasRestarts ? clusterFindings : []),
 		],
 		notes: [
-			...(restarts
+			...(hasRestarts
 				? []
 				: clusterFindings.map((finding) => `no member can be restarted until this is fixed: ${(0,_blocked_js__WEBPACK_IMPORTED_MODULE_7__/* .describeFinding */ .jb)(finding)}`)),
 			...hosts.flatMap(({ change: { member, host }, planned }) => [
@@ -3382,9 +3369,9 @@ const plannedWork = (desired, observed, { member, host, restartCauses, toolInsta
 
 
 
-const withoutIneffectiveStopAfter = (request) => {
-	const { stopAfter, ...unlimited } = request;
-	return typeof stopAfter === 'number' && stopAfter >= request.members.length ? unlimited : request;
+const withoutIneffectiveStopAfter = (runDesired) => {
+	const { stopAfter, ...unlimited } = runDesired;
+	return typeof stopAfter === 'number' && stopAfter >= runDesired.members.length ? unlimited : runDesired;
 };
 const limitRollout = (desired, observed, wanted, later) => {
 	const { stopAfter } = desired;
@@ -3421,15 +3408,16 @@ const inRolloutOrder = ({ release, etcd }, pending) => {
 };
 const holdBack = (change) => {
 	const { host, restartCauses, adoptedDropIn } = change;
-	const start = [...restartCauses].filter(([part]) => isStopped(change) && ['process', 'certificate'].includes(part));
+	const startCauses = [...restartCauses].filter(([cause]) => isStopped(change) && ['process', 'certificate'].includes(cause));
 	return {
 		...change,
-		restartCauses: new Map(start),
+		restartCauses: new Map(startCauses),
 		keepsVersion: true,
 		linksFixedByRestart: undefined,
 		...(adoptedDropIn && { adoptedDropIn: { flags: [] } }),
 		...(restartCauses.has('unit') && {
 			rewritesUnit: false,
+			// For a member that another tool installed, `unit` is our drop-in.
 			unit: (adoptedDropIn ? host.adopted?.override.unitText : host.service.unit?.text) ?? '',
 		}),
 	};
@@ -3489,8 +3477,8 @@ const DOWNGRADE_CANNOT_PAUSE = {
 	advice: { set: { 'stop-after': '' } },
 };
 const refusalOfPause = (findings) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blockedIfAny */ .mV)('this change cannot be rolled out in stages', findings);
-const refusalIfStepCannotPause = (request, observed, { stages, changesCommonName }) => {
-	if (request.stopAfter === undefined)
+const refusalIfStepCannotPause = (runDesired, observed, { stages, changesCommonName }) => {
+	if (runDesired.stopAfter === undefined)
 		return undefined;
 	// An interrupted move is finished whatever the inputs are.
 	const beginsMove = (0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersIn */ .Jp)(stages, 'relocate').length > 0 && !observed.hosts.some(({ isMovingData }) => isMovingData);
@@ -3518,38 +3506,27 @@ const refusalIfStepCannotPause = (request, observed, { stages, changesCommonName
 
 const summariseChange = ({ clusterId, changes, restarting, upgrade, raftSnapshots = 0, laterVersions = [], laterCaSteps = [], }) => {
 	const cluster = clusterId === undefined || clusterId === '' ? 'the cluster' : `cluster ${clusterId}`;
-	const old = [...new Set(upgrade?.from.map(({ version }) => version || 'an unknown version'))];
-	const from = old.filter((version) => version !== upgrade?.to).join(', ');
-	const countMembersWith = (reasons) => changes.filter((change) => reasons(change).length > 0).length;
+	const oldVersions = [...new Set(upgrade?.from.map(({ version }) => version || 'an unknown version'))];
+	const from = oldVersions.filter((version) => version !== upgrade?.to).join(', ');
+	const describeWork = (verb, number, noun) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .when */ .z)(number > 0, `${verb} ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(number, noun)}`);
+	const membersWith = (reasons) => changes.filter((change) => change[reasons].length > 0).length;
 	const withoutRestart = [
-		{
-			verb: 'renew the certificate of',
-			number: countMembersWith(({ renewalReasons }) => renewalReasons),
-			noun: 'member',
-		},
-		{ verb: 'correct', number: countMembersWith(({ fileFixReasons }) => fileFixReasons), noun: 'host' },
-		{
-			verb: 'install the tools on',
-			number: countMembersWith(({ toolInstallReasons }) => toolInstallReasons),
-			noun: 'host',
-		},
-		{ verb: 'save a raft snapshot of', number: raftSnapshots, noun: 'member' },
-	].flatMap(({ verb, number, noun }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .when */ .z)(number > 0, `${verb} ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(number, noun)}`));
+		...describeWork('renew the certificate of', membersWith('renewalReasons'), 'member'),
+		...describeWork('correct', membersWith('fileFixReasons'), 'host'),
+		...describeWork('install the tools on', membersWith('toolInstallReasons'), 'host'),
+		...describeWork('save a raft snapshot of', raftSnapshots, 'member'),
+	];
 	const restarts = (0,_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .when */ .z)(restarting.length > 0, `restart ${restarting.length} of ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(changes.length, 'member')}${restarting.length === 1 ? '' : ', one at a time'}`);
 	const work = `${[...restarts, ...withoutRestart].join(', ')}${restarts.length === 0 ? ', without a restart' : ''}`;
-	const followedBy = [
+	const laterSummaries = [
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .when */ .z)(laterVersions.length > 0, `${upgrade === undefined ? 'upgrade ' : ''}to ${laterVersions.join(' and ')} in the same way`),
 		...laterCaSteps,
 	];
 	if (upgrade === undefined)
-		return { summary: `change ${cluster}: ${work}`, shortSummary: work, laterSummaries: followedBy };
-	const verb = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isDowngrade */ .qk)(old, upgrade.to) ? 'downgrade' : 'upgrade';
+		return { summary: `change ${cluster}: ${work}`, shortSummary: work, laterSummaries };
+	const verb = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isDowngrade */ .qk)(oldVersions, upgrade.to) ? 'downgrade' : 'upgrade';
 	const rest = `from ${from} to ${upgrade.to}: ${work}`;
-	return {
-		summary: `${verb} ${cluster} ${rest}`,
-		shortSummary: `${verb} ${rest}`,
-		laterSummaries: followedBy,
-	};
+	return { summary: `${verb} ${cluster} ${rest}`, shortSummary: `${verb} ${rest}`, laterSummaries };
 };
 
 
@@ -3706,7 +3683,7 @@ var settings_environment = __webpack_require__(53903);
 /*
  * The requirements that a host must meet for each task. sh/facts/prerequisites.sh reads them with the other
  * facts, and docs/hosts.md lists them. Only the requirements of the planned tasks are checked, so an old host
- * can keep running its cluster.
+ * can keep running its cluster. `layout.adopted` is set if a member keeps another tool's unit and paths.
  */
 
 
@@ -3717,14 +3694,15 @@ const hasServiceUser = ({ desired }) => desired.layout.serviceUser !== 'root';
 const runsAsServiceUser = ({ desired: { layout, maxFsyncMs }, host, tasks }) => {
 	if (tasks.has('restore') || tasks.has('cancel-restore') || tasks.has('move-or-rewrite-data'))
 		return true;
-	// sh/inspect/sync-times.sh. Without a limit, the measurement is optional.
+	// sh/inspect/sync-times.sh measures fsync as that user, and must succeed only if there is a limit.
 	if (tasks.has('bootstrap') && maxFsyncMs !== undefined)
 		return true;
 	if (layout.adopted)
 		return false;
-	// sh/install/directories.sh, below a directory that root does not control.
-	const { exposedParents = [] } = host;
-	return layout.inheritsDirectories === true && exposedParents.some(({ of }) => of === 'data' || of === 'wal');
+	// sh/install/directories.sh runs as that user in another tool's data directories, if non-root users can
+	// write to their parents.
+	const isDataExposed = (host.exposedParents ?? []).some(({ of }) => of === 'data' || of === 'wal');
+	return layout.inheritsDirectories === true && isDataExposed;
 };
 const REQUIRED_BINARIES = [
 	{
@@ -3783,17 +3761,16 @@ const binariesCheck = {
 		next: `install the package ${inPackage} there`,
 	})),
 };
+const missingEtcdctlFinding = (etcdPath) => ({
+	kind: 'program-missing',
+	problem: 'it has no etcdctl, which is needed to check its member before and after a restart',
+	next: `copy the etcdctl of another member to ${(0,paths/* parentOf */.gN)(etcdPath)} there`,
+});
 const etcdctlCheck = {
 	name: 'etcdctl for an adopted member',
 	blocks: ['restart', 'restore'],
 	find: ({ host: { adopted, process, binaries }, tasks }) => adopted && !binaries.etcdctl && (tasks.has('restore') || process)
-		? [
-			{
-				kind: 'program-missing',
-				problem: 'it has no etcdctl, which is needed to check its member before and after a restart',
-				next: `copy the etcdctl of another member to ${(0,paths/* parentOf */.gN)(adopted.program.path)} there`,
-			},
-		]
+		? [missingEtcdctlFinding(adopted.program.path)]
 		: [],
 };
 const SYSTEMD_NEEDS = {
@@ -3835,7 +3812,8 @@ const unsetCheck = {
 		if (!layout.adopted || environment === undefined || version >= UNSET_SINCE)
 			return [];
 		const variables = (0,settings_environment/* nextStartVariables */.fZ)(environment);
-		return etcd.args.flatMap(({ name }) => (0,findings/* when */.z)(variables.some((variable) => variable.name === (0,settings_environment/* variableForFlag */.oC)(name)), {
+		const isVariable = (flag) => variables.some(({ name }) => name === (0,settings_environment/* variableForFlag */.oC)(flag));
+		return etcd.args.flatMap(({ name }) => (0,findings/* when */.z)(isVariable(name), {
 			kind: 'systemd-too-old',
 			problem: `its systemd ${version} cannot unset ${(0,settings_environment/* variableForFlag */.oC)(name)} for --${name}, which needs ${UNSET_SINCE}`,
 			next: `take --${name} out of etcd-args, and change that variable where the other tool sets it`,
@@ -3861,12 +3839,12 @@ const directoryAccessCheck = {
 		// An interrupted run may have left the WAL directory owned by root. The next run transfers it to the
 		// service user.
 		const walParent = layout.isLogInWalDir ? (0,paths/* parentOf */.gN)(layout.walDir) : '';
-		const closed = (capabilities?.closed ?? []).filter(({ of, path }) => layout.adopted ? of === 'bin' && tasks.has('install') : path !== walParent);
-		return [...new Map(closed.map(({ path, how }) => [path, how]))]
+		const inaccessible = (capabilities?.closed ?? []).filter(({ of: leadsTo, path }) => layout.adopted ? leadsTo === 'bin' && tasks.has('install') : path !== walParent);
+		return [...new Map(inaccessible.map(({ path, how }) => [path, how]))]
 			.sort(([a], [b]) => a.length - b.length)
-			.map(([path, how]) => ({
+			.map(([path, modeAndOwner]) => ({
 			kind: 'folder-closed',
-			problem: `the service user ${layout.serviceUser} cannot reach its files: ${path} is ${how}`,
+			problem: `the service user ${layout.serviceUser} cannot reach its files: ${path} is ${modeAndOwner}`,
 			next: `run ${(0,advised_command/* shell */.vf) `chmod o+x ${path}`} there, or choose a directory outside of it`,
 		}));
 	},
@@ -4425,8 +4403,8 @@ const describeRaftPosition = (cluster) => {
 /* harmony export */   $_: function() { return /* binding */ uncoveredSourceAddresses; },
 /* harmony export */   Mt: function() { return /* binding */ requiredPeerUsages; },
 /* harmony export */   To: function() { return /* binding */ linkFindings; },
-/* harmony export */   Uu: function() { return /* binding */ linksRepairedByRestart; },
 /* harmony export */   Wl: function() { return /* binding */ CERTIFICATE_UNUSABLE; },
+/* harmony export */   Zw: function() { return /* binding */ linksFixedByRestartOf; },
 /* harmony export */   cc: function() { return /* binding */ proxyWarnings; },
 /* harmony export */   di: function() { return /* binding */ rejectedSourceCause; },
 /* harmony export */   pf: function() { return /* binding */ hasUnusableCertificate; },
@@ -4478,8 +4456,9 @@ const hasUnusableCertificate = (host, hosts, now) => {
 	const inUse = [...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!isUnused('peer'), peerCert), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!isUnused('client'), serverCert)];
 	if (inUse.some((one) => one && clocks.every((clock) => one.notAfter <= clock)))
 		return true;
-	// Adopted members that use plain HTTP or auto-TLS for peers need no key pair.
-	if (host.adopted?.layout.adopted?.files.peerCertificate.path === '')
+	// Adopted members (set up by another tool) that use plain HTTP or auto-TLS for peers need no key pair.
+	const configuredFiles = host.adopted?.layout.adopted?.files;
+	if (configuredFiles?.peerCertificate.path === '')
 		return false;
 	// etcd does not start if a configured key pair is missing, even if no port uses it.
 	if (peerCert === undefined || key === undefined)
@@ -4489,12 +4468,13 @@ const hasUnusableCertificate = (host, hosts, now) => {
 	if ((0,_certificates_common_name_js__WEBPACK_IMPORTED_MODULE_8__/* .isNameRejected */ .yA)(host, hosts) || clocks.every((clock) => peerCert.notBefore > clock))
 		return true;
 	const certificatePem = certificate?.text ?? '';
-	// If it is also from another CA, the member's own CA file may be wrong, and a new one would not help.
+	// A certificate for the wrong addresses counts only if every host trusts its CA. Otherwise the member's own
+	// CA file may be wrong, and a new certificate would not help.
 	const isTrusted = (other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .isTrustedBy */ .Z8)(certificatePem, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .peerCaOn */ .U$)(other));
 	if (coversNoOwnAddress(host, peerCert) && hosts.every((other) => !other.files.ca || isTrusted(other)))
 		return true;
-	// The CAs that a process trusts are unknown if it has no CA file, or that has changed since its start. It
-	// is then assumed to trust the certificate, which leaves the problems that no CA can make up for.
+	// The CAs that a process trusts are unknown if its CA file is missing or has changed since its start.
+	// Assume that it trusts the certificate, so that only problems unrelated to the CA count.
 	const caPems = hosts.map((other) => other.files.ca === undefined || other.adopted?.peerCaPem === '' || other.process?.caChangedSince
 		? peerCert.pem
 		: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .peerCaOn */ .U$)(other));
@@ -4517,7 +4497,7 @@ const requiredPeerUsages = (host, hosts) => {
 };
 const coversAddress = ({ x509 }, address) => ((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .isIpAddress */ .oX)(address) ? x509.checkIP(address) : x509.checkHost(address)) !== undefined;
 const coversNoOwnAddress = (host, certificate) => {
-	// A forecast certificate has the text of its issuer.
+	// `names` marks a certificate that an earlier step has yet to issue, whose text is only a placeholder.
 	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP)(host) || 'names' in (host.files.peerCertificate ?? {}))
 		return false;
 	const urls = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .serviceSettings */ .xw)(host)?.urls('initial-advertise-peer-urls', 'listen-peer-urls', 'advertise-client-urls');
@@ -4558,7 +4538,7 @@ const proxyReasons = (desired, observed, member) => {
 		? []
 		: [`runs with ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .formatVariable */ .Sz)(proxy)}, and has no outgoing connection to ${namesWithCommas(unreached)}`];
 };
-const linksRepairedByRestart = (desired, observed, member) => {
+const linksFixedByRestartOf = (desired, observed, member) => {
 	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member));
 	if (settings !== undefined && !(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .listensForPeersOf */ .OJ)(settings, member))
 		return 'both-ways';
@@ -4577,23 +4557,22 @@ const proxyWarnings = (desired, observed, member) => {
 		`${member.name} runs with ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .formatVariable */ .Sz)(proxy)}: connections to its peers are made through that proxy; ${outlook}`,
 	];
 };
-const linkFindings = (desired, observed, repaired, rejected = []) => {
-	const withRejectedSource = desired.members.flatMap(({ name }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(uncoveredSourceAddresses((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, { name })).length > 0, name));
+const linkFindings = (desired, observed, fixedByRestart, exempt = []) => {
+	const withUncoveredSource = desired.members.flatMap(({ name }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(uncoveredSourceAddresses((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, { name })).length > 0, name));
 	const unreached = new Map(desired.members.map((member) => [member.name, unreachedPeers(desired, observed, member)]));
 	const isUnreached = (from, to) => unreached.get(from)?.some(({ name }) => name === to) ?? false;
 	return desired.members.flatMap(({ name }) => {
 		const others = (unreached.get(name) ?? []).filter((other) => {
-			if (rejected.includes(name) || rejected.includes(other.name))
+			if (exempt.includes(name) || exempt.includes(other.name))
 				return false;
-			// The peer whose address is rejected gets the finding.
-			if (withRejectedSource.includes(other.name) &&
-				!withRejectedSource.includes(name) &&
-				unreached.get(other.name)?.length)
+			// The peer whose certificate lacks its source address gets the finding.
+			const isOtherAtFault = withUncoveredSource.includes(other.name) && !withUncoveredSource.includes(name);
+			if (isOtherAtFault && unreached.get(other.name)?.length)
 				return false;
-			const [isRepaired, isOtherRepaired] = [repaired.has(name), repaired.has(other.name)];
-			if (isRepaired && isOtherRepaired)
+			const [isFixed, isOtherFixed] = [fixedByRestart.has(name), fixedByRestart.has(other.name)];
+			if (isFixed && isOtherFixed)
 				return false;
-			return isUnreached(other.name, name) || !(isRepaired || repaired.get(other.name) === 'both-ways');
+			return isUnreached(other.name, name) || !(isFixed || fixedByRestart.get(other.name) === 'both-ways');
 		});
 		if (others.length === 0)
 			return [];
@@ -4668,8 +4647,8 @@ const MIB = 1024 * 1024;
 const RELEASE_BYTES = 200 * MIB;
 const MAX_RELEASES = 2;
 const NEW_DATA_BYTES = 512 * MIB;
-const NEW_LOG_BYTES = 320 * MIB;
-const LOG_AT_START = 128 * MIB;
+const NEW_WAL_BYTES = 320 * MIB;
+const WAL_AT_START = 128 * MIB;
 const DATA_AT_START = 64 * MIB;
 const SMALL_FILES_BYTES = MIB;
 const KEY_PAIR_BYTES = 64 * 1024;
@@ -4689,17 +4668,17 @@ const spaceNeeds = (planned) => {
 	const dataInodes = hasTask('start', 'move-or-rewrite-data') ? MIN_FREE_INODES : smallInodes;
 	const usesData = hasTask('bootstrap', 'restart', 'start', 'fix-files', 'move-or-rewrite-data');
 	const need = (path, fact, isUsed, bytes, inodes = smallInodes, why = '') => (fact === undefined || !isUsed ? [] : [{ path, fact, bytes, inodes, why }]);
-	const { data, log } = dataAndLogBytes(planned);
+	const { data, wal } = dataAndWalBytes(planned);
 	const why = hasTask('restart', 'start') ? START_REASON : '';
-	const logIsInDataDir = host.walDir === undefined;
+	const isWalInDataDir = host.walDir === undefined;
 	return [
 		...need(layout.binDir, host.binDir, hasTask('bootstrap', 'install'), hasTask('install') ? RELEASE_BYTES * Math.min(rollingRestarts, MAX_RELEASES) : 0),
 		...need(layout.caDir, host.caDir, hasTask('bootstrap', 'restart', 'renew', 'fix-files'), smallBytes),
 		...need('the directory of systemd units', host.unitDir, hasTask('bootstrap', 'restart', 'start', 'fix-files'), smallBytes),
 		...need('the directory for temporary files', host.tempDir, hasTask('bootstrap', 'restart', 'renew', 'install'), smallBytes),
 		...need("the action's state directory", host.stateDir, hasTask('bootstrap', 'restart'), smallBytes),
-		...need(layout.dataDir, host.dataDir, usesData, logIsInDataDir ? data + log : data, dataInodes, logIsInDataDir ? why : ''),
-		...need(layout.walDir, host.walDir, usesData, log, dataInodes, why),
+		...need(layout.dataDir, host.dataDir, usesData, isWalInDataDir ? data + wal : data, dataInodes, isWalInDataDir ? why : ''),
+		...need(layout.walDir, host.walDir, usesData, wal, dataInodes, why),
 		...need(snapshot.dir, host.snapshotDir, snapshotDbSize !== undefined, (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .spaceForSnapshot */ .QR)(snapshotDbSize ?? 0, snapshot.verify) + (snapshotDbSize ?? 0) * (rollingRestarts - 1), 2, whySnapshotNeedsSpace(planned)),
 	];
 };
@@ -4708,15 +4687,15 @@ const whySnapshotNeedsSpace = ({ tasks, desired: { snapshot }, rollingRestarts =
 	const reason = tasks.has('backup') ? 'it holds the snapshot' : `a snapshot is taken ${taken}`;
 	return snapshot.verify === 'restore' ? `${reason}, and a test restore of it` : reason;
 };
-const dataAndLogBytes = ({ host, tasks }) => {
+const dataAndWalBytes = ({ host, tasks }) => {
 	if (tasks.has('restart') || tasks.has('start'))
-		return { data: DATA_AT_START, log: LOG_AT_START };
+		return { data: DATA_AT_START, wal: WAL_AT_START };
 	if (!tasks.has('bootstrap') || (host.hasMemberData && host.process !== undefined))
-		return { data: 0, log: 0 };
+		return { data: 0, wal: 0 };
 	if (host.hasMemberData)
-		return { data: DATA_AT_START, log: LOG_AT_START };
-	// NEW_DATA_BYTES includes the log, unless that has its own directory.
-	return { data: NEW_DATA_BYTES, log: host.walDir === undefined ? 0 : NEW_LOG_BYTES };
+		return { data: DATA_AT_START, wal: WAL_AT_START };
+	// NEW_DATA_BYTES includes the WAL, unless that has its own directory.
+	return { data: NEW_DATA_BYTES, wal: host.walDir === undefined ? 0 : NEW_WAL_BYTES };
 };
 const spaceCheck = {
 	name: 'space',
@@ -4838,15 +4817,10 @@ const storageNotes = (host, { dataDir, walDir }) => [
 ].flatMap(({ path, mount }) => {
 	if (mount === undefined)
 		return [];
+	const note = (text) => (0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .ofMember */ .mB)(host.member, `${path} is on ${mount.type}${text}`);
 	if (IN_MEMORY.test(mount.type))
-		return [
-			(0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .ofMember */ .mB)(host.member, `${path} is on ${mount.type}, in memory: the member's data is lost when the host restarts`),
-		];
-	return OVER_NETWORK.test(mount.type)
-		? [
-			(0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .ofMember */ .mB)(host.member, `${path} is on ${mount.type}: etcd waits for its disk at every write, and storage over a network is slow and fails when the network does`),
-		]
-		: [];
+		return [note(", in memory: the member's data is lost when the host restarts")];
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(OVER_NETWORK.test(mount.type), note(': etcd waits for its disk at every write, and storage over a network is slow and fails when the network does'));
 });
 
 
@@ -4917,6 +4891,7 @@ const unmountedDataDiskFinding = (point, data) => unmountedDiskFinding(point, `:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   $r: function() { return /* binding */ comparisonNotes; },
 /* harmony export */   ED: function() { return /* binding */ refusalWithoutSource; },
 /* harmony export */   I: function() { return /* binding */ divergenceWarnings; },
 /* harmony export */   I_: function() { return /* binding */ agreeingMajority; },
@@ -5010,14 +4985,7 @@ const planBackup = (desired, observed) => {
 		...restoreReleaseWarnings(source.status.version),
 		...outdated.map(({ member, says }) => `${member} ${says}; ${_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_3__/* .OUTDATED_LIST_ADVICE */ .Pi}`),
 	];
-	const comparison = observed.source;
-	const notes = [
-		...(comparison?.kind === 'same' ? [`${comparison.members.join(', ')} hold the same data`] : []),
-		...(comparison?.kind === 'unknown'
-			? [`the data of ${name} cannot be compared: ${comparison.reason}`]
-			: []),
-		...(0,_stages_retention_js__WEBPACK_IMPORTED_MODULE_18__/* .otherClustersNotes */ .x)(observed),
-	];
+	const notes = [...comparisonNotes(observed, name), ...(0,_stages_retention_js__WEBPACK_IMPORTED_MODULE_18__/* .otherClustersNotes */ .x)(observed)];
 	return {
 		kind: 'ready',
 		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_15__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__/* .NO_WORK */ .I, desired, observed, snapshotOn, removals, skipsVerify: false }),
@@ -5028,10 +4996,17 @@ const planBackup = (desired, observed) => {
 		...(warnings.length > 0 && { warnings }),
 	};
 };
+const comparisonNotes = ({ source: comparison }, member) => [
+	...(comparison?.kind === 'same' ? [`${comparison.members.join(', ')} hold the same data`] : []),
+	...(comparison?.kind === 'unknown'
+		? [`the data of ${member} cannot be compared: ${comparison.reason}`]
+		: []),
+];
 const agreeingMajority = (cluster) => {
 	const { divergence, statuses = [] } = cluster;
 	const majority = divergence?.sides.find(({ members }) => 2 * members.length > (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .countVoters */ .Tu)(cluster.members))?.members;
-	if (majority === undefined || divergence?.shownBy === 'log')
+	const hasEntriesUnknownToLeader = divergence?.shownBy === 'log';
+	if (majority === undefined || hasEntriesUnknownToLeader)
 		return undefined;
 	if (divergence?.shownBy === 'hashes' && !divergence.historiesDiffer)
 		return majority;
@@ -5057,9 +5032,10 @@ const snapshotSources = ({ members }, { hosts }, cluster) => members.flatMap((me
 	const status = cluster.statuses?.find((one) => one.member === member.name);
 	const inOtherCluster = cluster.elsewhere?.some((one) => one.member === member.name) === true;
 	const isLearner = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .findListedMember */ .TB)(cluster, member.peerUrl)?.isLearner === true;
-	return host === undefined || status?.raft === undefined || inOtherCluster || isLearner
-		? []
-		: [{ member, host, status, isLeader: status.isLeader }];
+	const seesLeader = status?.raft !== undefined;
+	if (host === undefined || !seesLeader || inOtherCluster || isLearner)
+		return [];
+	return { member, host, status, isLeader: status.isLeader };
 });
 const refusalWithoutSource = ({ members }, observed, { purpose, ifDenied, ifDown }) => {
 	const denied = (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_7__/* .authenticationFindings */ .NJ)(observed, purpose);
@@ -5074,13 +5050,8 @@ const downFinding = ({ hosts, silentMembers = [] }, name) => {
 		: state === 'active'
 			? `does not answer, or sees no leader${reason === undefined ? '' : `: ${reason}`}`
 			: `its service is ${state}`;
-	return {
-		kind: 'member-down',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_11__/* .aboutMembers */ .zp)(name),
-		problem,
-		next: 'bring it back first',
-		down: state !== undefined,
-	};
+	const next = 'bring it back first';
+	return { kind: 'member-down', about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_11__/* .aboutMembers */ .zp)(name), problem, next, down: state !== undefined };
 };
 const snapshotClusterFindings = (observed, cluster, purpose = PURPOSE) => [
 	...(cluster.elsewhere ?? []).map(({ member, clusterId }) => ({
@@ -5095,9 +5066,11 @@ const snapshotClusterFindings = (observed, cluster, purpose = PURPOSE) => [
 const sendsDeletedDatabase = (version) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .isDowngrade */ .qk)([(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .minorOf */ .Hs)(version) === '3.6' ? '3.6.15' : '3.5.30'], version);
 const snapshotHostFindings = (desired, observed, { member, host, status: { dbSize = 0, version } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_20__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_11__/* .aboutMembers */ .zp)(member.name), [
 	...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkHost */ .RC)({ desired, observed, host, tasks: new Set(['backup']), snapshotDbSize: dbSize }),
+	// `isRewritable`: the database file was deleted under the running etcd, but the WAL was not.
 	...(host.deletedOpenFile?.isRewritable && !sendsDeletedDatabase(version)
 		? (0,_checks_database_js__WEBPACK_IMPORTED_MODULE_9__/* .deletedDataFindings */ .EZ)(desired, observed, host)
 		: []),
+	// A backup installs no release, so the host must already have the tool that verifies snapshots.
 	...(0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .snapshotToolFindings */ .Z6)({ ...desired, release: { ...desired.release, isRetained: true } }, { host, version }, `run deploy with version ${version}, which installs it`),
 ]);
 const backupWarnings = ({ hosts, silentMembers = [] }, { alarms = [], statuses = [] }) => [
@@ -5150,7 +5123,8 @@ const chooseOldData = (found, { folder, member }) => {
 		? { chosen, others }
 		: refuse('it has only a WAL, or its database cannot be read', 'use other data or a snapshot');
 };
-const whyOldDataMustStay = ({ hosts, cluster, source, oldData }) => {
+const whyOldDataMustStay = (observed) => {
+	const { hosts, cluster, source: comparison, oldData } = observed;
 	const unfinished = hosts.find(({ restoring, unconfirmed }) => restoring ?? unconfirmed);
 	if (unfinished)
 		return `${unfinished.restoring ? 'a restore' : 'a change'} is unfinished on ${unfinished.member}`;
@@ -5162,7 +5136,7 @@ const whyOldDataMustStay = ({ hosts, cluster, source, oldData }) => {
 	if (cluster?.divergence)
 		return 'the members hold different data';
 	const isAlone = cluster?.members.length === 1;
-	return isAlone || source?.kind === 'same' ? undefined : 'the data of the members could not be compared';
+	return isAlone || comparison?.kind === 'same' ? undefined : 'the data of the members could not be compared';
 };
 const planOldDataRemoval = ({ removeOldDataMs: maxAgeMs }, observed) => {
 	if (maxAgeMs === undefined || observed.oldData === undefined)
@@ -5245,9 +5219,9 @@ const leafDifferences = ({ members, certificates, layout }, member, { files: { c
 	const path = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate;
 	if (certificate === undefined)
 		return [{ aspect: 'certificate', detail: `there is no ${path}` }];
-	const forecastReasons = (0,_certificates_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .whyReplacePredictedCertificate */ .IJ)(certificate, { members, certificates }, member);
-	if (forecastReasons)
-		return forecastReasons.map((reason) => ({ aspect: 'certificate', detail: `${path} ${reason}` }));
+	const predictedReasons = (0,_certificates_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .whyReplacePredictedCertificate */ .IJ)(certificate, { members, certificates }, member);
+	if (predictedReasons)
+		return predictedReasons.map((reason) => ({ aspect: 'certificate', detail: `${path} ${reason}` }));
 	const trustedPem = certificates.caPem || (ca?.text ?? '');
 	return (0,_pki_review_js__WEBPACK_IMPORTED_MODULE_3__/* .reviewCertificate */ ._)({
 		pem: certificate.text,
@@ -5259,25 +5233,22 @@ const leafDifferences = ({ members, certificates, layout }, member, { files: { c
 	}).map((reason) => ({ aspect: 'certificate', detail: `${path} ${reason}` }));
 };
 const servedCertificateDifferences = ({ layout }, { clientUrl, peerUrl }, { files, handshake, service, keyPairError }) => {
+	const path = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate;
 	if (keyPairError !== undefined) {
-		return [
-			{
-				aspect: 'certificate',
-				detail: `etcd exited because it cannot use its key with ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate}: ${keyPairError}`,
-			},
-		];
+		const detail = `etcd exited because it cannot use its key with ${path}: ${keyPairError}`;
+		return [{ aspect: 'certificate', detail }];
 	}
 	if (handshake === undefined)
 		return [];
 	const url = service.activeState === 'active' ? clientUrl : peerUrl;
 	if (handshake.kind === 'broken') {
-		const detail = `${url} aborts every TLS handshake: its key and ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate} may not match`;
+		const detail = `${url} aborts every TLS handshake: its key and ${path} may not match`;
 		return [{ aspect: 'certificate', detail }];
 	}
 	const serial = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .readCertificate */ .w$)(files.serverCertificate?.text ?? '')?.serial.replace(/^0+/, '');
 	if (serial === undefined || serial === handshake.serial)
 		return [];
-	const detail = `${url} serves a certificate with serial ${handshake.serial}, and ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate} has ${serial}`;
+	const detail = `${url} serves a certificate with serial ${handshake.serial}, and ${path} has ${serial}`;
 	return [{ aspect: 'certificate', detail }];
 };
 const keyDifferences = ({ layout }, key) => {
@@ -5363,7 +5334,7 @@ const releaseDifferences = ({ release, layout }, host) => {
 		});
 	});
 };
-const REMOVED_BY = {
+const FIXED_BY = {
 	starting: {
 		user: 'start',
 		release: 'start',
@@ -5416,17 +5387,11 @@ const differencesOf = (desired, member, host, { phase, unit: wanted, now, report
 		...processDifferences(desired, host, { wanted, unit, phase, reportedVersion }),
 	];
 	return all.flatMap(({ aspect, detail, needsNoRestart }) => {
-		const removedBy = REMOVED_BY[phase][aspect];
-		if (removedBy === undefined)
+		const action = FIXED_BY[phase][aspect];
+		if (action === undefined)
 			return [];
-		return [
-			{
-				member: member.name,
-				aspect,
-				fixedBy: needsNoRestart !== undefined && removedBy === 'restart' ? 'live-change' : removedBy,
-				detail,
-			},
-		];
+		const fixedBy = needsNoRestart !== undefined && action === 'restart' ? 'live-change' : action;
+		return [{ member: member.name, aspect, fixedBy, detail }];
 	});
 };
 const userDifferences = ({ layout: { serviceUser } }, { userExists, account }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(serviceUser !== 'root' && (!userExists || account?.isUnfinished === true), {
@@ -5713,31 +5678,33 @@ const refusalOfOtherCluster = (desired, state) => {
 	});
 };
 const observedClusterId = ({ forceNewCluster }, { cluster, hosts, offlineData = [] }) => {
-	if (forceNewCluster && offlineData.some(({ of }) => of.clusterId === forceNewCluster.clusterId))
-		return forceNewCluster.clusterId;
+	// `of` has the IDs in a member's WAL. `force-new-cluster` names its cluster, so that ID is preferred.
+	const confirmedId = forceNewCluster?.clusterId;
+	if (offlineData.some(({ of }) => of.clusterId === confirmedId))
+		return confirmedId;
 	const onDisks = hosts.flatMap(({ member, unfinishedRestore, dataIdentity }) => {
 		const data = dataIdentity ?? offlineData.find((entry) => entry.member === member)?.of;
 		return unfinishedRestore?.oldClusterId || data?.clusterId || [];
 	});
 	return cluster?.clusterId ?? (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_2__/* .mostCommon */ .fA)(onDisks, undefined);
 };
-const refusalOfForeignWork = ({ health: { expectClusterId } }, { cluster, hosts }, finishes) => {
+const refusalOfForeignWork = ({ health: { expectClusterId } }, { cluster, hosts }, planFinishes) => {
 	const ourId = expectClusterId || cluster?.clusterId;
 	// During and after a restore, hosts of one cluster have different IDs.
 	if (!ourId || hosts.some(({ unfinishedRestore }) => unfinishedRestore))
 		return undefined;
-	const findings = hosts.flatMap(({ member, dataIdentity, isMovingData, unconfirmed, unverifiedAuthClusterId }) => {
-		const idOnHost = dataIdentity?.clusterId;
+	const findings = hosts.flatMap((host) => {
+		const idOnHost = host.dataIdentity?.clusterId;
 		if (!idOnHost || idOnHost === ourId || (0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_4__/* .isRestoredFrom */ .$)(hosts, ourId, idOnHost))
 			return [];
-		const wouldChange = (isMovingData && finishes('data-move')) ||
-			(unconfirmed && finishes('member-change')) ||
-			(unverifiedAuthClusterId === idOnHost && finishes('authentication-switch'));
+		const wouldChange = (host.isMovingData && planFinishes('data-move')) ||
+			(host.unconfirmed && planFinishes('member-change')) ||
+			(host.unverifiedAuthClusterId === idOnHost && planFinishes('authentication-switch'));
 		if (!wouldChange)
 			return [];
 		return {
 			kind: 'unexpected-cluster',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(member),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(host.member),
 			problem: `has the data and an unfinished change of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_5__/* .clusterNamed */ .Q)(idOnHost)}, not of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_5__/* .clusterNamed */ .Q)(ourId)}`,
 			next: 'remove it from hosts, and finish that change with a deploy of its own cluster',
 		};
@@ -5831,33 +5798,35 @@ const hasOtherUnit = (host) => host.service.loadState === 'loaded' && !hostHasOu
 const inputsImplyLayoutMigration = (desired, hosts) => {
 	const { layout, migrateLayout } = desired;
 	const withOtherUnit = hosts.filter(hasOtherUnit);
-	const isAnyGiven = (...inputs) => inputs.some((input) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .isInputSet */ .Zu)(desired, input));
+	const isAnySet = (...inputs) => inputs.some((input) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .isInputSet */ .Zu)(desired, input));
 	const isAtOurPaths = ({ files, binaries, service: { dropIns = [] } }) => files.serverCertificate !== undefined &&
 		binaries.etcd !== undefined &&
 		!dropIns.includes((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout).dropIn);
-	const hasOurUser = withOtherUnit.every(({ dataDir }) => dataDir.owner === layout.serviceUser);
+	const ourUserOwnsData = withOtherUnit.every(({ dataDir }) => dataDir.owner === layout.serviceUser);
 	const isRequested = hosts.some(hostHasOurUnit) ||
-		isAnyGiven('service-user') ||
-		(hasOurUser && isAnyGiven('bin-dir', 'ca-dir', 'hardening'));
+		isAnySet('service-user') ||
+		(ourUserOwnsData && isAnySet('bin-dir', 'ca-dir', 'hardening'));
 	return (!migrateLayout &&
 		!layout.inheritsDirectories &&
 		isRequested &&
 		withOtherUnit.length > 0 &&
 		withOtherUnit.every(isAtOurPaths));
 };
-const portsMatchOtherService = (desired, observed, given) => given.serviceName === undefined &&
-	(given.peerPort ?? given.clientPort) !== undefined &&
-	(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .stayingAndLeavingMembers */ .KB)(desired).some((member) => [_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .runningOtherEtcds */ .T1, _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .dormantOtherEtcds */ .VB].some((others) => others(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .hostOf */ .w4)(observed, member)).some(({ relation }) => relation === 'member')));
-const searchCriteria = (desired, observed, given) => {
+const portsMatchOtherService = (desired, observed, explicit) => explicit.serviceName === undefined &&
+	(explicit.peerPort ?? explicit.clientPort) !== undefined &&
+	(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .stayingAndLeavingMembers */ .KB)(desired).some((member) => [_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .runningOtherEtcds */ .T1, _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .stoppedOtherEtcds */ .$A].some((others) => others(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .hostOf */ .w4)(observed, member)).some(({ relation }) => relation === 'member')));
+const searchCriteria = (desired, observed, explicit) => {
 	const { hosts } = observed;
-	if (portsMatchOtherService(desired, observed, given))
-		return given;
+	if (portsMatchOtherService(desired, observed, explicit))
+		return explicit;
+	// Members that get our unit are at our paths already. A restart or reboot changes no unit, so it searches.
 	if (!(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isRestartOperation */ .fp)(desired.operation) && inputsImplyLayoutMigration(desired, hosts))
 		return undefined;
+	// Our unit identifies the service. Only hosts that still have another tool's unit need a search.
 	if (hosts.some(hostHasOurUnit))
-		return hosts.some(hasOtherUnit) ? { ...given, serviceName: desired.layout.serviceName } : undefined;
+		return hosts.some(hasOtherUnit) ? { ...explicit, serviceName: desired.layout.serviceName } : undefined;
 	const hasEtcd = (host) => hasOtherUnit(host) || host.otherRunningEtcds.length > 0 || (host.otherStoppedEtcds ?? []).length > 0;
-	return hosts.some(hasEtcd) ? given : undefined;
+	return hosts.some(hasEtcd) ? explicit : undefined;
 };
 
 
@@ -5897,8 +5866,8 @@ var state_adopted = __webpack_require__(56266);
 
 
 
-const withRecordedArgs = (plan, request, { hosts }) => {
-	if (request.etcd.args.length > 0 || request.migrateLayout)
+const withRecordedArgs = (plan, runDesired, { hosts }) => {
+	if (runDesired.etcd.args.length > 0 || runDesired.migrateLayout)
 		return plan;
 	const recorded = hosts
 		.filter(state_adopted/* isAdopted */.YP)
@@ -6065,7 +6034,7 @@ const findDataMoves = (desired, observed) => {
 	const { cluster } = observed;
 	if (cluster === undefined || desired.moveData !== true)
 		return [];
-	const to = { data: desired.layout.dataDir, log: (0,paths/* walDirFlag */.iE)(desired.layout) };
+	const to = { data: desired.layout.dataDir, wal: (0,paths/* walDirFlag */.iE)(desired.layout) };
 	const candidates = desired.members.flatMap((member) => {
 		const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 		// A move would replace an adopted member's unit. The refusal for such a member advises `layout: own`.
@@ -6090,6 +6059,7 @@ const refusalWithoutMoveData = (desired, observed) => {
 	const dataDirs = members
 		.filter(({ peerUrl }) => (0,member_list/* findListedMember */.TB)(cluster, peerUrl))
 		.flatMap((member) => currentDirectories((0,state_hosts/* hostOf */.w4)(observed, member))?.data ?? []);
+	// `hasMemberData` refers to the requested directory.
 	const hasMixedDirs = new Set(dataDirs).size > 1 && neededMoves.some(({ member }) => !(0,state_hosts/* hostOf */.w4)(observed, member).hasMemberData);
 	if (!changesMembers && !hasMixedDirs)
 		return undefined;
@@ -6110,33 +6080,34 @@ const currentDirectories = (host) => {
 	const settings = (0,settings_settings/* serviceSettings */.xw)(host);
 	if (settings?.get('data-dir').from !== 'flag')
 		return undefined;
-	return { data: settings.value('data-dir'), log: settings.value('wal-dir') };
+	return { data: settings.value('data-dir'), wal: settings.value('wal-dir') };
 };
 const movesBetween = (from, to) => {
 	const defaultWal = `${to.data}/member/wal`;
-	const [oldWal, newWal] = [from.log || defaultWal, to.log || defaultWal];
+	const [oldWal, newWal] = [from.wal || defaultWal, to.wal || defaultWal];
 	return [
 		...(from.data === to.data ? [] : [[`${from.data}/member`, `${to.data}/member`]]),
 		...(oldWal === newWal ? [] : [[oldWal, newWal]]),
 	];
 };
-const planDataMoves = (desired, observed, relocated) => {
-	const names = relocated.map(({ member }) => member.name);
-	const movingNames = relocated.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []));
-	const staying = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name, peerUrl }) => !names.includes(name) && (0,member_list/* findListedMember */.TB)(observed.cluster, peerUrl) !== undefined);
-	const hosts = relocated.map(({ member }) => (0,state_hosts/* hostOf */.w4)(observed, member));
+const planDataMoves = (desired, observed, dataMoves) => {
+	const cluster = observed.cluster;
+	const stoppedNames = dataMoves.map(({ member }) => member.name);
+	const namesWithMoves = dataMoves.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []));
+	const staying = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name, peerUrl }) => !stoppedNames.includes(name) && (0,member_list/* findListedMember */.TB)(cluster, peerUrl) !== undefined);
+	const hosts = dataMoves.map(({ member }) => (0,state_hosts/* hostOf */.w4)(observed, member));
 	const runningVersion = (0,cluster_version/* lowestVersion */.fN)(hosts.map((host) => (0,state_versions/* currentVersionOf */.dd)(host, observed.cluster)));
 	const findings = [
 		...hosts.flatMap((host) => missingDataFindings(desired, host)),
-		...relocated.flatMap(({ member, moves }) => moves.length > 0 ? (0,checks/* dataChangeFindings */.l$)(desired, observed, member) : []),
-		...relocated.flatMap((one) => moveTargetExistsFindings(one, (0,state_hosts/* hostOf */.w4)(observed, one.member))),
-		...learnerDuringMoveFindings(observed.cluster),
+		...dataMoves.flatMap(({ member, moves }) => moves.length > 0 ? (0,checks/* dataChangeFindings */.l$)(desired, observed, member) : []),
+		...dataMoves.flatMap((one) => moveTargetExistsFindings(one, (0,state_hosts/* hostOf */.w4)(observed, one.member))),
+		...learnerDuringMoveFindings(cluster),
 		...listedElsewhereFindings(desired, observed),
 		// The members are started again on the release that they had.
 		...(runningVersion === ''
 			? []
 			: (0,release_and_token/* unknownFlagFindings */.z$)(desired, runningVersion, 'move the data first, and set it in a run after that')),
-		...relocated.flatMap(({ member }) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(member.name), (0,environment/* flagValueFindings */.ej)(desired, member, (0,state_hosts/* hostOf */.w4)(observed, member)))),
+		...dataMoves.flatMap(({ member }) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(member.name), (0,environment/* flagValueFindings */.ej)(desired, member, (0,state_hosts/* hostOf */.w4)(observed, member)))),
 		...(0,plan_members/* memberChangeFindings */.d)(desired, observed, {
 			staying,
 			joining: [],
@@ -6144,17 +6115,17 @@ const planDataMoves = (desired, observed, relocated) => {
 			findings: [],
 			requestedVersion: '',
 		}),
-		...notInHostsDuringMoveFindings(desired, observed, observed.cluster),
+		...notInHostsDuringMoveFindings(desired, observed, cluster),
 		...(0,downtime/* downtimeFindings */.C)(desired.roll, {
-			members: names,
-			voters: (0,answers/* countVoters */.Tu)(observed.cluster.members),
+			members: stoppedNames,
+			voters: (0,answers/* countVoters */.Tu)(cluster.members),
 			cause: 'must be stopped',
 		}),
 	];
 	if (findings.length > 0)
 		return (0,blocked/* blocked */.Z5)('the data of members cannot be moved now', { findings });
-	const { clusterId } = observed.cluster;
-	const units = relocated.map(({ member }) => {
+	const { clusterId } = cluster;
+	const units = dataMoves.map(({ member }) => {
 		const host = { ...(0,state_hosts/* hostOf */.w4)(observed, member), hasMemberData: true };
 		return { member: member.name, text: (0,differences_unit/* unitForExistingMember */.$9)(desired, member, host, observed.cluster) };
 	});
@@ -6165,14 +6136,8 @@ const planDataMoves = (desired, observed, relocated) => {
 		files: units
 			.map(({ member, text }) => (0,text_diff/* unitChange */.ZX)(desired, (0,state_hosts/* hostOf */.w4)(observed, { name: member }), text))
 			.filter(({ before, after }) => before !== after),
-		stages: (0,planners/* planStages */.VC)({
-			...planned_work/* NO_WORK */.I,
-			desired,
-			observed,
-			skipsVerify: true,
-			dataMoves: relocated,
-		}),
-		...(0,plan_plan/* clusterSummary */.rq)(clusterId, `move the data of ${movingNames.join(' and ')}${movingNames.length > 1 ? ', one at a time' : ''}`),
+		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerify: true, dataMoves }),
+		...(0,plan_plan/* clusterSummary */.rq)(clusterId, `move the data of ${namesWithMoves.join(' and ')}${namesWithMoves.length > 1 ? ', one at a time' : ''}`),
 		notes: [
 			'each member is stopped while its data is moved; if it then fails to start, its host moves the data back',
 		],
@@ -6197,7 +6162,7 @@ const notInHostsDuringMoveFindings = (desired, observed, cluster) => cluster.mem
 }));
 const listedElsewhereFindings = (desired, observed) => desired.members
 	.filter((member) => (0,member_list/* findListedMember */.TB)(observed.cluster, member.peerUrl))
-	.filter((member) => (0,links/* linksRepairedByRestart */.Uu)(desired, observed, member) === 'both-ways')
+	.filter((member) => (0,links/* linksFixedByRestartOf */.Zw)(desired, observed, member) === 'both-ways')
 	.map(({ name, peerUrl }) => ({
 	kind: 'old-address-during-move',
 	about: (0,plan_plan/* aboutMembers */.zp)(name),
@@ -6234,7 +6199,7 @@ const missingDataFindings = ({ layout }, { member, hasMemberData, stoppedUnitDat
 	advice: DEPLOY_WITH_OLD_DIRECTORIES,
 });
 const planAddressCorrection = (desired, observed, moved) => {
-	const unlisted = moved.filter(({ member, listEntry, isServing }) => {
+	const listedAtOldAddress = moved.filter(({ member, listEntry, isServing }) => {
 		const settings = (0,settings_settings/* runningSettings */.t)((0,state_hosts/* hostOf */.w4)(observed, member));
 		if (!isServing || settings === undefined)
 			return false;
@@ -6248,15 +6213,15 @@ const planAddressCorrection = (desired, observed, moved) => {
 		const isPlain = (0,cluster_member/* isPlainUrl */.Aj)(member.peerUrl) && flagHasPeerUrl('initial-advertise-peer-urls');
 		return isPlain ? (0,settings_settings/* listensAt */.Ag)(settings, member.peerUrl) : flagHasPeerUrl('listen-peer-urls');
 	});
-	if (unlisted.length === 0)
+	if (listedAtOldAddress.length === 0)
 		return undefined;
 	const { clusterId } = observed.cluster;
 	return {
 		kind: 'ready',
 		clusterId,
 		units: [],
-		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, listedAtOldAddress: unlisted, skipsVerify: true }),
-		...(0,plan_plan/* clusterSummary */.rq)(clusterId, `correct the address of ${unlisted.map(({ member }) => member.name).join(' and ')} in the member list`),
+		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, listedAtOldAddress, skipsVerify: true }),
+		...(0,plan_plan/* clusterSummary */.rq)(clusterId, `correct the address of ${listedAtOldAddress.map(({ member }) => member.name).join(' and ')} in the member list`),
 		notes: ['no member is restarted for that'],
 	};
 };
@@ -6284,38 +6249,42 @@ const planUnfinishedMoves = (desired, observed) => {
 		notes: ['a move is kept if the member serves from its new directory; otherwise the data is moved back'],
 	};
 };
-const planLearnersAndLostMembers = (requested, actual, now) => {
-	const { cluster } = actual;
+const planLearnersAndLostMembers = (requested, rawObserved, now) => {
+	const { cluster } = rawObserved;
 	if (cluster === undefined)
 		return undefined;
-	const learner = learnerOf(requested, actual);
-	const observed = withDataInUnitDirectories(actual);
+	const learner = learnerOf(requested, rawObserved);
+	const observed = withDataInUnitDirectories(rawObserved);
 	const { leaving = [], ...inputs } = requested;
-	const desired = {
+	// Members that are not in the member list yet are left out, because they join in a later step.
+	const listedOnly = {
 		...inputs,
-		layout: learner ? (0,bootstrap_evidence/* layoutInUnit */.CR)(requested, (0,state_hosts/* hostOf */.w4)(actual, learner)) : requested.layout,
+		layout: learner ? (0,bootstrap_evidence/* layoutInUnit */.CR)(requested, (0,state_hosts/* hostOf */.w4)(rawObserved, learner)) : requested.layout,
 		members: requested.members.filter((member) => {
-			const memberId = (0,state_hosts/* hostOf */.w4)(actual, member).dataIdentity?.memberId;
+			const memberId = (0,state_hosts/* hostOf */.w4)(rawObserved, member).dataIdentity?.memberId;
 			return (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl) ?? cluster.members.some(({ id }) => id === memberId);
 		}),
 	};
-	const change = (0,membership_change/* membershipChange */.pA)({ ...desired, leaving }, observed);
-	if (change === undefined)
+	const fullChange = (0,membership_change/* membershipChange */.pA)({ ...listedOnly, leaving }, observed);
+	if (fullChange === undefined)
 		return undefined;
-	const removeLater = change.leaving.filter(({ isServing, isVoter }) => isServing && isVoter);
-	const removeNow = change.leaving.filter((entry) => entry.isListed && !removeLater.includes(entry));
-	if (change.joining.length + removeNow.length === 0 || removeLater.some(({ isInHosts }) => !isInHosts))
+	// Serving voters that are to leave stay during this step.
+	const removeLater = fullChange.leaving.filter(({ isServing, isVoter }) => isServing && isVoter);
+	const removeNow = fullChange.leaving.filter((entry) => entry.isListed && !removeLater.includes(entry));
+	const prunesServingVoter = removeLater.some(({ isInHosts }) => !isInHosts);
+	if (fullChange.joining.length + removeNow.length === 0 || prunesServingVoter)
 		return undefined;
-	const leavingLater = removeLater.map(({ member }) => member);
+	const stayingForNow = removeLater.map(({ member }) => member);
 	const target = {
-		...desired,
-		members: [...desired.members, ...leavingLater],
+		...listedOnly,
+		members: [...listedOnly.members, ...stayingForNow],
 		leaving: removeNow.flatMap(({ member, isInHosts }) => (isInHosts ? [member] : [])),
 	};
-	const changeNow = { ...change, staying: [...change.staying, ...leavingLater], leaving: removeNow };
-	const planned = (0,plan_members/* planMembers */.v)(target, observed, changeNow, now);
-	return ((learner && hasUntrustedCa(planned) && planWithCasOfLearner(learner, target, observed, changeNow, now)) ||
-		planned);
+	const change = { ...fullChange, staying: [...fullChange.staying, ...stayingForNow], leaving: removeNow };
+	const planned = (0,plan_members/* planMembers */.v)(target, observed, change, now);
+	if (learner === undefined || !hasUntrustedCa(planned))
+		return planned;
+	return planWithCasOfLearner(learner, target, observed, change, now) ?? planned;
 };
 const learnerOf = ({ members }, { cluster }) => members.find(({ peerUrl }) => cluster && (0,member_list/* findListedMember */.TB)(cluster, peerUrl)?.isLearner);
 const hasUntrustedCa = ({ plan }) => plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'new-ca-not-trusted');
@@ -6402,15 +6371,15 @@ const inconsistentMemberFindings = ({ members }, observed) => {
 
 
 const isLayoutPending = ({ members }, observed) => members.some((member) => (0,state_hosts/* hostOf */.w4)(observed, member).destination);
-const planNewLayout = (current, request, observed, now) => {
+const planNewLayout = (withNewLayout, runDesired, observed, now) => {
 	const version = observed.cluster?.statuses?.[0]?.version ?? '';
-	const target = { ...current, release: { ...current.release, version } };
-	const plan = (0,blocked/* blockedIfAny */.mV)(REFUSED, inconsistentMemberFindings(request, observed)) ??
-		(0,blocked/* blockedIfAny */.mV)(REFUSED, (0,obstacles/* clusterObstacles */.rr)(request, observed)) ??
+	const target = { ...withNewLayout, release: { ...withNewLayout.release, version } };
+	const plan = (0,blocked/* blockedIfAny */.mV)(REFUSED, inconsistentMemberFindings(runDesired, observed)) ??
+		(0,blocked/* blockedIfAny */.mV)(REFUSED, (0,obstacles/* clusterObstacles */.rr)(runDesired, observed)) ??
 		planLayoutRestarts(target, observed, now);
 	if (plan.kind === 'ready')
 		return { plan, desired: target };
-	const { members, leaving } = request;
+	const { members, leaving } = runDesired;
 	const desired = { ...target, members, ...(leaving && { leaving }) };
 	// A member that an interrupted run left half-changed is an obstacle only until it is rolled back.
 	const isInterrupted = observed.hosts.some(({ unconfirmed }) => unconfirmed);
@@ -6428,10 +6397,11 @@ const planLayoutRestarts = (target, observed, now) => {
 	const changes = layoutChanges.map(({ change }) => change);
 	const quorumCheck = (0,change_quorum/* checkQuorum */.eh)(target, observed, changes, changes);
 	const evidence = target.members.map((member) => (0,bootstrap_evidence/* classifyHost */.R)(target, observed, member));
+	const flagAdvice = 'change the layout first, and set it in a run after that';
 	const refusal = refusalOfClusterState(target, observed, { kind: 'existing', evidence }) ??
 		(0,blocked/* blockedIfAny */.mV)(REFUSED, [
 			...changes.flatMap(({ member, findings }) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(member.name), findings)),
-			...(0,release_and_token/* unknownFlagFindings */.z$)(target, target.release.version, 'change the layout first, and set it in a run after that'),
+			...(0,release_and_token/* unknownFlagFindings */.z$)(target, target.release.version, flagAdvice),
 			...(0,checks/* restartFindings */.Es)(target, observed),
 			...(0,links/* linkFindings */.To)(target, observed, new Map(), []),
 			...(0,raft_snapshots/* limitChangesUntilRaftSnapshots */.hW)(target, observed, changes).findings,
@@ -6440,7 +6410,6 @@ const planLayoutRestarts = (target, observed, now) => {
 	if (refusal)
 		return refusal;
 	const { clusterId } = observed.cluster;
-	const destinations = layoutChanges.map(({ destination }) => destination);
 	const snapshotOn = (0,stages_change/* snapshotBeforeRestarts */.cu)((0,stages_change/* snapshotMember */.Bj)(target, changes, false));
 	return {
 		kind: 'ready',
@@ -6450,7 +6419,7 @@ const planLayoutRestarts = (target, observed, now) => {
 			desired: target,
 			observed,
 			changes,
-			newLayoutHosts: destinations,
+			newLayoutHosts: layoutChanges.map(({ newFiles }) => newFiles),
 			snapshotOn,
 			skipsVerify: true,
 		}),
@@ -6482,7 +6451,7 @@ const planLayoutChange = (target, observed, member, now) => {
 		...((0,obstacles/* keepsTlsFiles */.xA)(target, host) ? [] : ['ca', 'certificate', 'modes']),
 	];
 	const differences = (0,differences_differences/* differencesOf */.g6)(target, member, destination, { phase: 'starting', unit, now }).filter(({ aspect }) => aspects.includes(aspect));
-	const hostTasks = new Set(['restart', 'install']);
+	const tasks = new Set(['restart', 'install']);
 	const change = {
 		member,
 		host,
@@ -6497,7 +6466,7 @@ const planLayoutChange = (target, observed, member, now) => {
 		renewalReasons: [],
 		findings: [
 			...(0,obstacles/* memberObstacles */.HK)(target, observed, host, destination),
-			...(0,checks/* checkHost */.RC)({ desired: target, observed, host: withServiceUser(destination), tasks: hostTasks }),
+			...(0,checks/* checkHost */.RC)({ desired: target, observed, host: withServiceUser(destination), tasks }),
 			...(0,environment/* environmentFindings */.c9)(target, member, (0,old_unit/* withoutOldUnit */.oO)(host, target.layout)),
 		],
 		unit,
@@ -6505,11 +6474,10 @@ const planLayoutChange = (target, observed, member, now) => {
 		notes: (0,plan_findings/* when */.z)(!(0,obstacles/* keepsTlsFiles */.xA)(target, host), describeCertificates(target)),
 		warnings: (0,old_unit/* oldUnitWarnings */.Z_)(host, target.layout, unit),
 	};
-	return { change, destination: { member, host: destination, differences } };
+	return { change, newFiles: { member, host: destination, differences } };
 };
 const describeLayoutChange = ({ layout: to }, host) => {
-	const { adopted } = host;
-	const { layout: from } = adopted;
+	const { layout: from, units } = host.adopted;
 	const comparisons = [
 		['service', (0,paths/* unitName */.Cq)(from), (0,paths/* unitName */.Cq)(to)],
 		['user', from.serviceUser, to.serviceUser],
@@ -6517,7 +6485,7 @@ const describeLayoutChange = ({ layout: to }, host) => {
 		['certificates', from.caDir, to.caDir],
 	];
 	return [
-		...(0,plan_findings/* when */.z)((0,current_member/* managerOf */.dM)(host) === 'other-tool', `this action's unit replaces ${adopted.units[0]?.path}`),
+		...(0,plan_findings/* when */.z)((0,current_member/* managerOf */.dM)(host) === 'other-tool', `this action's unit replaces ${units[0]?.path}`),
 		...comparisons.flatMap(([what, before, after]) => before === after ? [] : `${what}: ${before} -> ${after}`),
 		...(0,old_unit/* obsoleteFiles */.jR)(host, to).map((path) => `${path} is removed`),
 	];
@@ -6565,7 +6533,7 @@ const PART_OF_FIELD = {
 	explicitLayout: 'layout',
 	migrateLayout: 'layout',
 	unsetInputs: 'layout',
-	// While a new layout is pending, flags wait for its unit. Otherwise every phase gets them.
+	// During a migration, new flags are first written into the new unit. Otherwise every phase gets them.
 	etcd: 'layout',
 	members: 'members',
 	leaving: 'members',
@@ -6599,22 +6567,22 @@ const PART_OF_FIELD = {
 	defrag: 'every',
 	expectPlan: 'every',
 };
-const withCurrent = (part, request, current) => {
-	const others = Object.entries(request).filter(([field]) => PART_OF_FIELD[field] !== part);
+const withCurrent = (part, desired, current) => {
+	const others = Object.entries(desired).filter(([field]) => PART_OF_FIELD[field] !== part);
 	return { ...Object.fromEntries(others), ...current };
 };
 const CURRENT_VALUES = {
-	addresses: (request, observed) => {
-		const moved = (0,moved_members/* findMovedMembers */.Qh)(request, observed);
-		return moved.length === 0 ? {} : (0,members_networks/* withRetainedSourceAddresses */.E7)((0,new_address/* withOldAddresses */.iT)(request, moved), observed);
+	addresses: (desired, observed) => {
+		const moved = (0,moved_members/* findMovedMembers */.Qh)(desired, observed);
+		return moved.length === 0 ? {} : (0,members_networks/* withRetainedSourceAddresses */.E7)((0,new_address/* withOldAddresses */.iT)(desired, moved), observed);
 	},
 	members: ({ members, leaving = [] }, observed) => {
 		const { cluster } = observed;
 		if (cluster === undefined)
 			return { members };
 		const serves = ({ peerUrl }) => {
-			const row = (0,member_list/* findListedMember */.TB)(cluster, peerUrl);
-			return row !== undefined && (0,surplus_members/* isUp */.ie)(observed, row);
+			const listed = (0,member_list/* findListedMember */.TB)(cluster, peerUrl);
+			return listed !== undefined && (0,surplus_members/* isUp */.ie)(observed, listed);
 		};
 		return {
 			members: [
@@ -6623,13 +6591,16 @@ const CURRENT_VALUES = {
 			],
 		};
 	},
-	directories: (request, { hosts }) => {
-		const directoriesIfUnset = (leftOut) => (0,retained_inputs/* retainedDirectories */.qs)({ ...request, unsetInputs: leftOut }, (0,present_members/* presentMembers */.P6)(request, hosts));
-		const current = directoriesIfUnset(cluster_desired/* RETAINED_INPUTS */.$A);
-		// If the WAL stays in place, a set `wal-dir` is kept. Unlike an inherited unit, it shows whether the
-		// WAL's parent directory is etcd's.
-		const directories = (0,paths/* walDirFlag */.iE)(current) === (0,paths/* walDirFlag */.iE)(request.layout) ? directoriesIfUnset(['data-dir']) : current;
-		return { layout: { ...request.layout, ...directories } };
+	directories: (desired, { hosts }) => {
+		const units = (0,present_members/* presentMembers */.P6)(desired, hosts);
+		// An input that counts as unset gets the value that the members have now.
+		const withCurrentValuesOf = (unsetInputs) => (0,retained_inputs/* retainedDirectories */.qs)({ ...desired, unsetInputs }, units);
+		const current = withCurrentValuesOf(cluster_desired/* RETAINED_INPUTS */.$A);
+		// If the WAL does not move, use `wal-dir` as it is set. That input shows whether the WAL's parent
+		// directory belongs to etcd, which settings inherited from another tool's unit do not.
+		const walStays = (0,paths/* walDirFlag */.iE)(current) === (0,paths/* walDirFlag */.iE)(desired.layout);
+		const directories = walStays ? withCurrentValuesOf(['data-dir']) : current;
+		return { layout: { ...desired.layout, ...directories } };
 	},
 	// An empty version keeps whatever each member runs.
 	release: ({ release }, { hosts, cluster }) => {
@@ -6638,27 +6609,27 @@ const CURRENT_VALUES = {
 		return { release: { ...release, version } };
 	},
 };
-const targetFor = (isOwned, request, observed) => {
-	const reset = (target, part) => isOwned(part) ? target : withCurrent(part, target, CURRENT_VALUES[part](target, observed));
+const targetFor = (isApplied, desired, observed) => {
+	const reset = (target, part) => isApplied(part) ? target : withCurrent(part, target, CURRENT_VALUES[part](target, observed));
 	// Addresses come first, because a member is found in the member list by its address.
-	return ['addresses', 'members', 'directories', 'release'].reduce(reset, request);
+	return ['addresses', 'members', 'directories', 'release'].reduce(reset, desired);
 };
-const inCurrentLayout = (request, { hosts }) => {
+const inCurrentLayout = (desired, { hosts }) => {
 	const adopted = hosts.filter(state_adopted/* isAdopted */.YP);
-	const [model] = adopted;
-	if (model === undefined || hosts.some((host) => (0,current_member/* managerOf */.dM)(host) === 'etcd-deploy'))
+	const [template] = adopted;
+	if (template === undefined || hosts.some((host) => (0,current_member/* managerOf */.dM)(host) === 'etcd-deploy'))
 		return undefined;
-	const { inherited, ...etcd } = request.etcd;
-	const withRunningUrls = (members) => members.map((member) => withCurrentListeners(member, adopted.find((host) => host.member === member.name) ?? model));
-	const appliesNow = (input) => (0,cluster_desired/* isInputSet */.Zu)(request, input) && (input.startsWith('certificate-') || input === 'local-http-listener');
-	return withCurrent('layout', request, {
-		layout: model.adopted.layout,
+	const { inherited, ...etcd } = desired.etcd;
+	const withRunningUrls = (members) => members.map((member) => withCurrentListeners(member, adopted.find((host) => host.member === member.name) ?? template));
+	const appliesNow = (input) => (0,cluster_desired/* isInputSet */.Zu)(desired, input) && (input.startsWith('certificate-') || input === 'local-http-listener');
+	return withCurrent('layout', desired, {
+		layout: template.adopted.layout,
 		adoptedLayouts: Object.fromEntries(adopted.map((host) => [host.member, host.adopted.layout])),
 		unsetInputs: cluster_desired/* RETAINED_INPUTS */.$A.filter((input) => !appliesNow(input)),
 		etcd: { ...etcd, args: [] },
-		release: { ...request.release, version: '' },
-		members: withRunningUrls(request.members),
-		...(request.leaving && { leaving: withRunningUrls(request.leaving) }),
+		release: { ...desired.release, version: '' },
+		members: withRunningUrls(desired.members),
+		...(desired.leaving && { leaving: withRunningUrls(desired.leaving) }),
 	});
 };
 const withCurrentListeners = (member, host) => {
@@ -6683,17 +6654,19 @@ const withCurrentListeners = (member, host) => {
 
 
 const runState = (inputs, observed, options) => {
-	const request = (0,release_and_token/* withResolvedToken */.ww)(inputs, observed);
-	const inLayout = isLayoutPending(request, observed) ? inCurrentLayout(request, observed) : request;
-	const applicable = inLayout ?? request;
+	const runDesired = (0,release_and_token/* withResolvedToken */.ww)(inputs, observed);
+	const beforeMigration = isLayoutPending(runDesired, observed)
+		? inCurrentLayout(runDesired, observed)
+		: runDesired;
+	const currentLayoutDesired = beforeMigration ?? runDesired;
 	return {
 		...options,
-		runDesired: request,
-		currentLayoutDesired: applicable,
-		needsLayoutFirst: inLayout === undefined,
+		runDesired,
+		currentLayoutDesired,
+		needsLayoutFirst: beforeMigration === undefined,
 		inputToken: inputs.etcd.clusterToken,
 		observed,
-		addressChanges: (0,moved_members/* findMovedMembers */.Qh)(applicable, observed),
+		addressChanges: (0,moved_members/* findMovedMembers */.Qh)(currentLayoutDesired, observed),
 	};
 };
 const planPhase = (phase, state) => {
@@ -6701,25 +6674,22 @@ const planPhase = (phase, state) => {
 		return phase.plan(state);
 	const { applies } = phase;
 	const movesNow = appliesAddresses(applies, state);
-	const moving = movesNow ? state.addressChanges : [];
-	const observed = (0,new_address/* withNewAddresses */.h7)(state.observed, moving);
-	const request = applies.includes('layout') ? state.runDesired : state.currentLayoutDesired;
-	const isOwned = (part) => (part === 'addresses' ? movesNow : applies.includes(part));
-	return phase.plan({
-		...state,
-		observed,
-		addressChangesNow: moving,
-		target: targetFor(isOwned, request, observed),
-	});
+	const addressChangesNow = movesNow ? state.addressChanges : [];
+	const observed = (0,new_address/* withNewAddresses */.h7)(state.observed, addressChangesNow);
+	const desired = applies.includes('layout') ? state.runDesired : state.currentLayoutDesired;
+	const isApplied = (part) => (part === 'addresses' ? movesNow : applies.includes(part));
+	const target = targetFor(isApplied, desired, observed);
+	return phase.plan({ ...state, observed, addressChangesNow, target });
 };
-const appliesAddresses = (owns, { observed, addressChanges }) => {
+const appliesAddresses = (parts, { observed, addressChanges }) => {
 	// No member moves before all have a certificate for their new address.
-	if (owns.includes('addresses'))
+	if (parts.includes('addresses'))
 		return (0,new_address/* movedWithoutCertificate */.db)(observed, addressChanges).length === 0;
 	// A member whose host has lost its old address can start only at the new one.
 	return addressChanges.some((change) => !(0,new_address/* hasOldAddress */.UT)(observed, change));
 };
 const targetWithRetainedFlags = (target, { inputToken, observed }) => (0,release_and_token/* withRetainedFlags */.wp)(target, { etcd: { ...target.etcd, clusterToken: inputToken } }, observed);
+const unlessLayoutComesFirst = (phase) => (state) => state.needsLayoutFirst ? undefined : phase(state);
 const stepIfPlanned = (plan, target) => plan && (0,plan_step/* interimStep */.HL)(plan, target);
 const stepFromPlannerResult = (planned) => planned && (0,plan_step/* interimStep */.HL)(planned.plan, planned.desired);
 
@@ -6808,14 +6778,14 @@ var state_survivors = __webpack_require__(19018);
 
 
 
-const MIGRATE_FIRST_ADVICE = 'deploy with the old address and ports and with layout set to own, then change them';
+const MIGRATE_FIRST_TEXT = 'deploy with the old address and ports and with layout set to own, then change them';
 const ADOPTED_LAYOUT_SUMMARY = 'this cannot be done in the layout of an adopted cluster';
 const fitsPort = (urls, port) => port === undefined || (0,cluster_member/* hasUrlWithPort */.Ly)(urls, port);
 const describePortMismatch = ({ explicitLayout = {} }, member, current) => fitsPort([member.peerUrl, ...current.peerUrls], explicitLayout.peerPort) &&
 	fitsPort([member.clientUrl, ...current.clientUrls], explicitLayout.clientPort)
 	? undefined
 	: `at ${member.peerUrl} and ${member.clientUrl}`;
-const describeAddressMismatch = (desired, observed, member) => {
+const describeUnadoptedMismatch = (desired, observed, member) => {
 	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	// A unit without data is ignored: it may belong to a package that was never used.
 	const settings = (0,current_member/* currentMemberOn */.Pv)(host)?.holdsData ? (0,settings_settings/* serviceSettings */.xw)(host) : undefined;
@@ -6825,13 +6795,13 @@ const describeAddressMismatch = (desired, observed, member) => {
 	const current = (0,settings_settings/* atAddressIn */.nK)(settings, member);
 	const urls = [current.peerUrl, current.clientUrl];
 	const differsFromRequested = (url, index) => (0,cluster_member/* withScheme */.GV)(url, 'https') !== [member.peerUrl, member.clientUrl][index];
-	// With any of these inputs, members with TLS get etcd-deploy's unit, and with it the new URLs.
-	const getsOurUnit = ['service-user', 'bin-dir', 'ca-dir', 'hardening'].some((input) => (0,cluster_desired/* isInputSet */.Zu)(desired, input));
+	// With any of these inputs, members with TLS migrate to etcd-deploy's unit, which has the new URLs.
+	const isMigratedByInputs = ['service-user', 'bin-dir', 'ca-dir', 'hardening'].some((input) => (0,cluster_desired/* isInputSet */.Zu)(desired, input));
 	// An etcd with plain HTTP on loopback was started by a package, and is not a member.
-	const isElsewhere = urls.every((url) => url.startsWith('https:'))
-		? !getsOurUnit && urls.some(differsFromRequested)
+	const hasOtherUrls = urls.every((url) => url.startsWith('https:'))
+		? !isMigratedByInputs && urls.some(differsFromRequested)
 		: urls.some((url, at) => (0,cluster_member/* isPlainUrl */.Aj)(url) && !(0,choose_cluster/* isLocalUrl */.Lr)(url) && differsFromRequested(url, at));
-	return isElsewhere ? `at ${urls.join(' and ')}` : undefined;
+	return hasOtherUrls ? `at ${urls.join(' and ')}` : undefined;
 };
 const otherUrlFindings = (desired, observed, member) => {
 	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
@@ -6840,16 +6810,16 @@ const otherUrlFindings = (desired, observed, member) => {
 		return [];
 	const mismatch = (0,state_adopted/* isAdopted */.YP)(host)
 		? describePortMismatch(desired, member, current)
-		: describeAddressMismatch(desired, observed, member);
+		: describeUnadoptedMismatch(desired, observed, member);
 	// Closing plain HTTP locks clients out, so no advice does that unless the inputs ask for it.
 	const isPlain = [current.clientUrls[0], current.peerUrls[0]].some((url = '') => (0,cluster_member/* isPlainUrl */.Aj)(url));
-	const canGetOurUnit = isPlain ? desired.tls === 'only' : !(0,state_adopted/* isAdopted */.YP)(host) || (0,state_adopted/* canMigrateLayout */._o)(host);
+	const canMigrate = isPlain ? desired.tls === 'only' : !(0,state_adopted/* isAdopted */.YP)(host) || (0,state_adopted/* canMigrateLayout */._o)(host);
 	return (0,plan_findings/* when */.z)(mismatch !== undefined, {
 		kind: 'adopted-at-other-urls',
 		about: (0,plan_plan/* aboutMembers */.zp)(member.name),
 		problem: `another tool has set up its ${(0,paths/* unitName */.Cq)(host.adopted?.layout ?? desired.layout)} ${mismatch}`,
 		next: 'list the address and ports that it advertises; to change them, first deploy with those and with layout set to own, and with tls: only if it has plain HTTP; for a second cluster, set another service-name, client-port and peer-port',
-		...(canGetOurUnit && { advice: plan_plan/* MIGRATE_LAYOUT_FIRST_ADVICE */.z3 }),
+		...(canMigrate && { advice: plan_plan/* MIGRATE_LAYOUT_FIRST_ADVICE */.z3 }),
 	});
 };
 const refusalOfAdoptedChange = (desired, observed) => {
@@ -6866,6 +6836,7 @@ const refusalOfAdoptedChange = (desired, observed) => {
 	const moved = (0,moved_members/* findMovedMembers */.Qh)(desired, observed).filter(({ member, listEntry }) => (0,cluster_desired/* layoutOf */.aH)(desired, member).adopted &&
 		!(0,moved_members/* changesOnlyScheme */.NV)({ member, listEntry }) &&
 		!(listEntry.peerUrls.every(choose_cluster/* isLocalUrl */.Lr) && !(0,choose_cluster/* isLocalUrl */.Lr)(member.peerUrl)));
+	// `offlineData` is read only if the cluster has no quorum.
 	const survivor = observed.offlineData && observed.hosts.find(({ member }) => member === desired.forceNewCluster?.member);
 	const forceBlocker = survivor && (0,state_survivors/* whyNotForceable */.ZA)(survivor);
 	const findings = [
@@ -6874,7 +6845,7 @@ const refusalOfAdoptedChange = (desired, observed) => {
 			about: (0,plan_plan/* aboutMembers */.zp)(member.name),
 			problem: `holds the data of ${listEntry.name}, which is listed at ${listEntry.peerUrls.join(', ')}; its address is in the files and certificates of another tool`,
 			...((0,state_adopted/* canAllMigrateLayout */.P)(observed.hosts)
-				? { next: MIGRATE_FIRST_ADVICE, advice: plan_plan/* MIGRATE_LAYOUT_FIRST_ADVICE */.z3 }
+				? { next: MIGRATE_FIRST_TEXT, advice: plan_plan/* MIGRATE_LAYOUT_FIRST_ADVICE */.z3 }
 				: {
 					next: `put the listed address back into its settings and into hosts; or, to finish the move, run ${(0,advised_command/* shell */.vf) `etcdctl member update ${listEntry.id} --peer-urls=${member.peerUrl}`}`,
 				}),
@@ -6985,37 +6956,35 @@ const containersStayUnchanged = ({ runDesired, observed }) => {
 };
 const caIsValid = ({ runDesired, observed, now }) => stepIfPlanned((0,outdated_ca/* refusalOfExpiredCa */.nc)(runDesired, observed, now), runDesired);
 const tlsIsPossible = ({ runDesired, observed, now }) => stepIfPlanned((0,tls_steps/* refusalOfTls */.NV)(runDesired, observed, now), runDesired);
-const adoptedClusterIsComplete = ({ currentLayoutDesired, needsLayoutFirst, observed, }) => needsLayoutFirst
-	? undefined
-	: stepIfPlanned((0,unmanaged/* refusalOfIncompleteAdopted */.T3)(currentLayoutDesired, observed), currentLayoutDesired);
+const adoptedClusterIsComplete = unlessLayoutComesFirst(({ currentLayoutDesired, observed }) => stepIfPlanned((0,unmanaged/* refusalOfIncompleteAdopted */.T3)(currentLayoutDesired, observed), currentLayoutDesired));
 const membersCanStart = ({ currentLayoutDesired, observed }) => stepIfPlanned(refusalIfCannotStart(currentLayoutDesired, observed), currentLayoutDesired);
-const layoutAllowsRequest = ({ runDesired, needsLayoutFirst, observed }) => needsLayoutFirst ? undefined : stepIfPlanned(refusalOfAdoptedChange(runDesired, observed), runDesired);
+const layoutAllowsRequest = unlessLayoutComesFirst(({ runDesired, observed }) => stepIfPlanned(refusalOfAdoptedChange(runDesired, observed), runDesired));
 const dataIsConsistent = ({ currentLayoutDesired, observed }) => stepIfPlanned((0,blocked/* refusalOfDivergence */.SM)(observed) ?? (0,new_address/* refusalOfClonedData */.h_)(currentLayoutDesired, observed), currentLayoutDesired);
 const addressesCanChange = ({ currentLayoutDesired, observed, addressChanges }) => stepIfPlanned((0,new_address/* refusalOfAddressChange */.W3)(currentLayoutDesired, observed, addressChanges), currentLayoutDesired);
 const dataIsInPlace = ({ currentLayoutDesired, observed, addressChanges }) => stepIfPlanned(refusalWithoutMoveData(currentLayoutDesired, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges)), currentLayoutDesired);
-const withPeerNamesChecked = (step, request, observed, nameStep) => {
-	if (request.operation !== 'deploy' || step.plan.kind === 'blocked')
+const withPeerNamesChecked = (step, runDesired, observed, cnChangeStep) => {
+	if (runDesired.operation !== 'deploy' || step.plan.kind === 'blocked')
 		return step;
-	const isBeforeNewLayout = request.migrateLayout && step.target.adoptedLayouts;
+	const precedesMigration = runDesired.migrateLayout && step.target.adoptedLayouts;
 	const findings = [
-		...(0,common_name/* peerNameFindings */.W8)(request, observed),
-		...(isBeforeNewLayout ? (0,common_name/* peerNameFindings */.W8)(step.target, observed) : []),
-		...(0,common_name/* clientNameFindings */.Tm)(request, observed),
+		...(0,common_name/* peerNameFindings */.W8)(runDesired, observed),
+		...(precedesMigration ? (0,common_name/* peerNameFindings */.W8)(step.target, observed) : []),
+		...(0,common_name/* clientNameFindings */.Tm)(runDesired, observed),
 	];
-	const refusal = (0,blocked/* blockedIfAny */.mV)(common_name/* COMMON_NAMES_REFUSED */.I$, findings.length === 0 && (0,plan_step/* isReadyWithWork */.pY)(step) ? (0,common_name/* multipleCnFindings */.q5)(request, step.target) : findings);
+	const refusal = (0,blocked/* blockedIfAny */.mV)(common_name/* COMMON_NAMES_REFUSED */.I$, findings.length === 0 && (0,plan_step/* isReadyWithWork */.pY)(step) ? (0,common_name/* multipleCnFindings */.q5)(runDesired, step.target) : findings);
 	if (refusal)
-		return (0,plan_step/* finalStep */.xu)(refusal, request);
-	if (nameStep === undefined)
+		return (0,plan_step/* finalStep */.xu)(refusal, runDesired);
+	if (cnChangeStep === undefined)
 		return step;
-	const explained = { ...step, plan: (0,common_name/* explainCnChangeStep */.p3)(step.plan, nameStep, request) };
+	const explained = { ...step, plan: (0,common_name/* explainCnChangeStep */.p3)(step.plan, cnChangeStep, runDesired) };
 	return (0,plan_step/* isReadyWithWork */.pY)(step) ? (0,plan_step/* asInterim */.N5)(explained) : explained;
 };
-const withStopAfterChecked = (step, request, observed, nameStep) => {
+const withStopAfterChecked = (step, runDesired, observed, cnChangeStep) => {
 	if (step.plan.kind === 'blocked')
 		return step;
-	const work = { stages: step.plan.stages, changesCommonName: nameStep !== undefined };
-	const refusal = (0,rollout/* refusalIfStepCannotPause */.nx)(request, observed, work);
-	return refusal ? (0,plan_step/* finalStep */.xu)(refusal, request) : step;
+	const work = { stages: step.plan.stages, changesCommonName: cnChangeStep !== undefined };
+	const refusal = (0,rollout/* refusalIfStepCannotPause */.nx)(runDesired, observed, work);
+	return refusal ? (0,plan_step/* finalStep */.xu)(refusal, runDesired) : step;
 };
 const withLoginChecked = (step, observed) => {
 	const { plan, target } = step;
@@ -7116,7 +7085,7 @@ const wholeClusterFindings = (desired, observed, { work, done }) => {
 		})),
 	];
 };
-const defragFindings = (desired, observed, members) => {
+const defragFindings = (desired, observed, toDefragment) => {
 	const { cluster } = observed;
 	const clusterFindings = wholeClusterFindings(desired, observed, {
 		work: 'defragment members',
@@ -7131,9 +7100,9 @@ const defragFindings = (desired, observed, members) => {
 			...cluster,
 			alarms: (cluster.alarms ?? []).filter(({ alarm }) => alarm !== 'NOSPACE'),
 		}),
-		...desired.members.flatMap((member) => defragHostFindings(desired, observed, member, members)),
+		...desired.members.flatMap((member) => defragHostFindings(desired, observed, member, toDefragment)),
 		...(0,downtime/* downtimeFindings */.C)(desired.roll, {
-			members,
+			members: toDefragment,
 			voters: desired.members.length,
 			cause: 'does not respond while it is defragmented',
 			effect: 'may stop reads and writes',
@@ -7179,11 +7148,11 @@ const silentFindings = ({ members }, { cluster, silentMembers = [], hosts }, don
 		down: true,
 	};
 });
-const defragHostFindings = (desired, observed, { name }, members) => {
+const defragHostFindings = (desired, observed, { name }, toDefragment) => {
 	const layout = (0,cluster_desired/* layoutOf */.aH)(desired, { name });
 	const host = observed.hosts.find(({ member }) => member === name);
 	const about = (0,plan_plan/* aboutMembers */.zp)(name);
-	if (host === undefined || !members.includes(name))
+	if (host === undefined || !toDefragment.includes(name))
 		return [];
 	// etcd may exit if it cannot create the new database file.
 	if (host.process && host.deletedOpenFile?.isRewritable === false)
@@ -7203,22 +7172,16 @@ const defragHostFindings = (desired, observed, { name }, members) => {
 		? `at least ${(0,sizes/* inMebibytes */.Ko)(minBytes)}, and up to ${(0,sizes/* inMebibytes */.Ko)(maxBytes)},`
 		: (0,sizes/* inMebibytes */.Ko)(maxBytes);
 	const problem = `${layout.dataDir} has ${(0,sizes/* inMebibytes */.Ko)(free)} free, and ${needed} are needed: etcd writes the new database beside the old one`;
-	return [
-		{
-			kind: 'no-space',
-			about,
-			problem,
-			next: `free up space there${(0,old_data_advice/* oldDataAdvice */.s)(host, layout, host.dataDir)}`,
-		},
-	];
+	const next = `free up space there${(0,old_data_advice/* oldDataAdvice */.s)(host, layout, host.dataDir)}`;
+	return [{ kind: 'no-space', about, problem, next }];
 };
 const spaceNeededBy = ({ cluster }, name) => (0,sizes/* spaceForDefragment */.Zn)(cluster?.statuses?.find(({ member }) => member === name)?.dbSizeInUse ?? 0);
 const tightDiskWarnings = (desired, observed) => observed.hosts.flatMap(({ member, dataDir: { availableBytes: free } }) => (0,plan_findings/* when */.z)(free < spaceNeededBy(observed, member), (0,message/* ofMember */.mB)(member, `${(0,cluster_desired/* layoutOf */.aH)(desired, { name: member }).dataDir} has ${(0,sizes/* inMebibytes */.Ko)(free)} free, and up to ${(0,sizes/* inMebibytes */.Ko)(spaceNeededBy(observed, member))} are needed: unless the compaction frees enough, the run stops there with the history deleted; to be sure, free up space there first`)));
-const stillFullWarnings = ({ defrag }, observed, members) => {
+const stillFullWarnings = ({ defrag }, observed, toDefragment) => {
 	const nearNames = (0,risks/* membersNearQuota */.oq)(observed);
 	const nearStatuses = (observed.cluster?.statuses ?? []).filter(({ member }) => nearNames.includes(member));
 	const wouldShrink = ({ member, dbSize = 0, dbSizeInUse = dbSize }) => !(0,sizes/* isNearQuota */.Bw)(dbSizeInUse, (0,risks/* quotaOfMember */.i)(observed, member));
-	const stillFull = nearStatuses.filter((status) => !members.includes(status.member) || !wouldShrink(status));
+	const stillFull = nearStatuses.filter((status) => !toDefragment.includes(status.member) || !wouldShrink(status));
 	const meetsMinThreshold = ({ dbSize = 0, dbSizeInUse = dbSize }) => dbSizeInUse <= (1 - sizes/* MIN_UNUSED_SHARE */.WZ) * dbSize;
 	const { next, advisedFlags } = stillFull.every((status) => wouldShrink(status) && meetsMinThreshold(status))
 		? {
@@ -7240,27 +7203,27 @@ const planDefrag = (desired, observed) => {
 	if (refusal)
 		return refusal;
 	const stages = (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerify: false });
-	const members = (0,stage/* membersIn */.Jp)(stages, 'defragment');
-	const findings = defragFindings(desired, observed, members);
+	const toDefragment = (0,stage/* membersIn */.Jp)(stages, 'defragment');
+	const findings = defragFindings(desired, observed, toDefragment);
 	if (findings.length > 0)
 		return (0,blocked/* blocked */.Z5)('no member can be defragmented now', { findings });
 	const clusterName = (0,cluster_observed/* clusterNamed */.Q)(cluster?.clusterId ?? '');
 	const notes = (cluster?.statuses ?? [])
-		.filter(({ member }) => !members.includes(member))
+		.filter(({ member }) => !toDefragment.includes(member))
 		.map((status) => `${status.member} is skipped: ${(0,state_database/* estimateDefragGain */.R9)(desired.defrag.threshold, status).clause}`);
 	const warnings = (0,state_database/* recoversFromNoSpace */.zy)(desired, observed)
 		? tightDiskWarnings(desired, observed)
-		: stillFullWarnings(desired, observed, members);
+		: stillFullWarnings(desired, observed, toDefragment);
 	const limit = `defrag-threshold: ${(0,defrag/* describeThreshold */.d9)(desired.defrag.threshold)}`;
 	return {
 		kind: 'ready',
 		stages,
-		summary: members.length === 0
+		summary: toDefragment.length === 0
 			? `${stages.length === 0 ? 'nothing to change' : (0,finish_turns/* summariseEarlierTurns */.v)(stages)}: no database of ${clusterName} has enough unused space to defragment (${limit})`
-			: `${(0,state_database/* recoversFromNoSpace */.zy)(desired, observed) ? 'recover the full database: compact, disarm the alarm NOSPACE, and ' : ''}defragment ${members.length} of ${(0,src_text/* count */.U9)(desired.members.length, 'member')} of ${clusterName}, one at a time`,
+			: `${(0,state_database/* recoversFromNoSpace */.zy)(desired, observed) ? 'recover the full database: compact, disarm the alarm NOSPACE, and ' : ''}defragment ${toDefragment.length} of ${(0,src_text/* count */.U9)(desired.members.length, 'member')} of ${clusterName}, one at a time`,
 		units: hosts.map(({ member, service }) => ({ member, text: service.unit?.text ?? '' })),
 		clusterId: cluster?.clusterId,
-		quorum: members.length > 0 ? defragQuorumPlan(desired.members.length) : undefined,
+		quorum: toDefragment.length > 0 ? defragQuorumPlan(desired.members.length) : undefined,
 		...(notes.length > 0 && { notes }),
 		...(warnings.length > 0 && { warnings }),
 	};
@@ -7502,9 +7465,9 @@ const OPERATION_PLANNERS = {
 	'restore-keys': undefined,
 	destroy: undefined,
 };
-const planOtherOperation = (request, observed, now) => {
-	const plan = OPERATION_PLANNERS[request.operation]?.(request, observed, now);
-	return plan && (0,plan_step/* finalStep */.xu)((0,stopped/* withAdviceToDeploy */.dF)(plan, request, observed, now), request);
+const planOtherOperation = (runDesired, observed, now) => {
+	const plan = OPERATION_PLANNERS[runDesired.operation]?.(runDesired, observed, now);
+	return plan && (0,plan_step/* finalStep */.xu)((0,stopped/* withAdviceToDeploy */.dF)(plan, runDesired, observed, now), runDesired);
 };
 
 // EXTERNAL MODULE: ./src/etcd/releases/upgrade.ts
@@ -7519,9 +7482,10 @@ var release_upgrade = __webpack_require__(77449);
 var change_member = __webpack_require__(74080);
 ;// CONCATENATED MODULE: ./src/plan/change/first-rollback.ts
 /*
- * Starts the rollback of a paused minor upgrade whose last old members are lost or leave. Removing them would
- * complete the upgrade, and etcd adds no member while a voter is down (server/etcdserver/server.go,
- * mayAddMember). So one upgraded member returns to the old version first, which holds the cluster version.
+ * Starts the rollback of a paused minor upgrade if the last members on the old version are lost or leave.
+ * Removing them would complete the upgrade, and etcd adds no member while a voter is down
+ * (server/etcdserver/server.go, mayAddMember). So one upgraded member first returns to the old version, which
+ * keeps the cluster version from rising.
  */
 
 
@@ -7553,27 +7517,23 @@ const planFirstRollback = (desired, observed, now) => {
 	const trust = (0,certificates_trust/* checkTrust */.R)(desired, observed.hosts, now);
 	const changes = desired.members.map((member) => (0,change_member/* memberChange */.f)(desired, observed, member, { trust, now }));
 	const [first, ...others] = changes;
-	// Everything else waits until all members are up.
-	const parts = new Map([...first.restartCauses].filter(([part]) => part === 'release' || part === 'unit'));
-	const change = {
-		...first,
-		restartCauses: parts,
-		renewalReasons: [],
-		fileFixReasons: [],
-		toolInstallReasons: [],
-	};
+	// Only its binary and unit change now. Everything else waits until all members are up.
+	const causes = [...first.restartCauses].filter(([cause]) => cause === 'release' || cause === 'unit');
+	const noOtherWork = { renewalReasons: [], fileFixReasons: [], toolInstallReasons: [] };
+	const change = { ...first, ...noOtherWork, restartCauses: new Map(causes) };
 	const { name } = change.member;
 	const to = desired.release.version;
 	const from = changes.map(({ member, version }) => ({ member: member.name, version }));
 	// The nameless entry stands for the old member that is about to be removed, which etcd still counts.
-	const release = (0,upgrade/* checkUpgrade */.l2)({ from: [...from, { member: '', version: to }], to, flags: [] });
-	const snapshotOn = (0,stages_change/* snapshotMember */.Bj)(desired, [change], true);
+	const releaseCheck = (0,upgrade/* checkUpgrade */.l2)({ from: [...from, { member: '', version: to }], to, flags: [] });
+	const changesVersion = true;
+	const snapshotOn = (0,stages_change/* snapshotMember */.Bj)(desired, [change], changesVersion);
 	const readiness = (0,change_quorum/* checkReadiness */.Ll)(desired, observed, [change], { snapshotOn, rollingRestarts: 1 });
 	const { voters, quorum, up } = votersOf(observed);
 	const stopsWrites = restartStopsWrites(observed);
 	const refusal = (0,blocked/* blockedIfAny */.mV)(`${name} must return to ${to} before any member is removed, and cannot now`, [
 		...(0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(name), change.findings),
-		...(release.ok ? [] : [(0,release_upgrade/* releaseFinding */.Vj)(release)]),
+		...(releaseCheck.ok ? [] : [(0,release_upgrade/* releaseFinding */.Vj)(releaseCheck)]),
 		...(0,downgrade/* untranslatedFlagFindings */.kN)(desired, [change]),
 		...readiness.findings,
 		...(0,downtime/* downtimeFindings */.C)(desired.roll, { members: [name], voters, up, cause: 'must be restarted' }),
@@ -7581,6 +7541,7 @@ const planFirstRollback = (desired, observed, now) => {
 	if (refusal)
 		return refusal;
 	const work = {
+		// `minor` marks an upgrade to a newer minor version, which a rollback is not.
 		upgrade: { from, to, minor: false },
 		rollout: { updated: [], remaining: others.map(({ member }) => member.name) },
 	};
@@ -7622,25 +7583,26 @@ var point_of_no_return = __webpack_require__(66128);
 
 
 
-const withPointOfNoReturn = (step, request, observed, now) => {
+const withPointOfNoReturn = (step, runDesired, observed, now) => {
 	const { plan, target } = step;
 	const upgrade = plan.kind === 'ready' && (0,point_of_no_return/* upgradeCompletedBy */.np)({ ...plan, target }, observed);
 	if (!upgrade)
 		return step;
 	const markedStep = { ...step, plan: { ...plan, completesUpgrade: upgrade } };
-	const { version } = request.release;
-	if (request.operation !== 'deploy' || mayBeRolledBackFirst(observed))
+	const { version } = runDesired.release;
+	if (runDesired.operation !== 'deploy' || mayBeRolledBackFirst(observed))
 		return markedStep;
 	if (version === '')
 		return canRollBack(upgrade, observed)
-			? (0,plan_step/* finalStep */.xu)(refusalWithoutVersion(upgrade, observed), request)
+			? (0,plan_step/* finalStep */.xu)(refusalWithoutVersion(upgrade, observed), runDesired)
 			: markedStep;
 	if ((0,cluster_version/* compareMinors */.I2)(version, upgrade.to) >= 0)
 		return markedStep;
+	// Plan the rollback with the requested release, but the current members, addresses and directories.
 	const rollback = canRollBack(upgrade, observed) &&
 		(0,cluster_version/* minorOf */.Hs)(version) === upgrade.from &&
-		planPhase({ plan: rollBackFirst, applies: ['release'] }, runState(request, observed, { now }));
-	return rollback || (0,plan_step/* finalStep */.xu)(refusalOfOldVersion(upgrade, version), request);
+		planPhase({ plan: rollBackFirst, applies: ['release'] }, runState(runDesired, observed, { now }));
+	return rollback || (0,plan_step/* finalStep */.xu)(refusalOfOldVersion(upgrade, version), runDesired);
 };
 const mayBeRolledBackFirst = ({ hosts }) => hosts.some(({ unconfirmed }) => unconfirmed);
 const canRollBack = ({ removed, isMinorGuessed }, observed) => removed.length > 0 &&
@@ -7650,8 +7612,8 @@ const canRollBack = ({ removed, isMinorGuessed }, observed) => removed.length > 
 const rollBackFirst = (input) => {
 	const { target, observed, now } = input;
 	const members = target.members.filter(({ name }) => servingVoters(observed).includes(name));
-	const desired = targetWithRetainedFlags({ ...target, members }, input);
-	return (0,plan_step/* interimStep */.HL)(planFirstRollback(desired, observed, now), desired);
+	const rollbackTarget = targetWithRetainedFlags({ ...target, members }, input);
+	return (0,plan_step/* interimStep */.HL)(planFirstRollback(rollbackTarget, observed, now), rollbackTarget);
 };
 const undoAdvice = ({ from }, observed) => `deploy the previous ${from} version without stop-after${restartStopsWrites(observed) ? ', and with allow-downtime' : ''}`;
 const refusalWithoutVersion = (upgrade, observed) => (0,blocked/* blocked */.Z5)('version is not set, and an upgrade is staged or unfinished', {
@@ -7676,13 +7638,13 @@ const refusalOfOldVersion = (upgrade, version) => (0,blocked/* blocked */.Z5)(`t
 		},
 	],
 });
-const refuseCompletionWithStopAfter = (plan, request, observed) => {
+const refuseCompletionWithStopAfter = (plan, runDesired, observed) => {
 	const [upgrade] = (0,point_of_no_return/* completedUpgrades */.df)((0,plan_plan/* stepsIn */.FZ)(plan));
-	if (upgrade === undefined || !(0,point_of_no_return/* holdsMembersBack */.Bt)(request, observed) || mayBeRolledBackFirst(observed))
+	if (upgrade === undefined || !(0,point_of_no_return/* holdsMembersBack */.Bt)(runDesired, observed) || mayBeRolledBackFirst(observed))
 		return plan;
 	const undo = canRollBack(upgrade, observed) ? undoAdvice(upgrade, observed) : undefined;
 	return (0,blocked/* blocked */.Z5)('this change cannot be rolled out in stages', {
-		findings: [(0,point_of_no_return/* stopAfterExceededFinding */.Xf)(upgrade, request.release.version, undo)],
+		findings: [(0,point_of_no_return/* stopAfterExceededFinding */.Xf)(upgrade, runDesired.release.version, undo)],
 	});
 };
 
@@ -7716,7 +7678,8 @@ var intermediate_targets = __webpack_require__(64581);
 const planRejectedCertificatesFirst = (requested, observed, now) => {
 	const members = requested.members.filter((member) => isVoterWithData(observed, member));
 	const listed = observed.cluster?.members ?? members;
-	if (members.length === requested.members.length && members.length === listed.length)
+	const changesMembership = members.length !== requested.members.length || members.length !== listed.length;
+	if (!changesMembership)
 		return undefined;
 	// New certificates help only if enough members have data for a quorum.
 	const survivors = observed.cluster === undefined ? (0,state_survivors/* findSurvivors */.jD)(requested, observed) : undefined;
@@ -7732,8 +7695,10 @@ const isVoterWithData = (observed, member) => {
 };
 const planCertificatesBeforeJoins = (requested, observed, now) => {
 	const { cluster, networks } = observed;
-	if (cluster === undefined || networks === undefined || requested.adoptedLayouts)
+	const isAdoptedCluster = requested.adoptedLayouts !== undefined;
+	if (cluster === undefined || networks === undefined || isAdoptedCluster)
 		return undefined;
+	// This step removes no member, so it drops the two inputs that ask for removals.
 	const { leaving, prune, ...inputs } = requested;
 	const withLeaving = { ...inputs, members: (0,cluster_desired/* stayingAndLeavingMembers */.KB)(requested) };
 	const joining = requested.members.filter(
@@ -7749,7 +7714,8 @@ const planCertificatesBeforeJoins = (requested, observed, now) => {
 	const desired = { ...inputs, members };
 	const plan = planOnlyRenewals(desired, observed, now, ({ member, host, renewalReasons }) => {
 		const { ips } = (0,issue/* memberCertificateRequest */.vK)({ ...desired, member }).sans;
-		const routes = (0,members_networks/* routesMissingFromSans */.u7)(observed, member, (0,predicted_certificate/* namesOfCertificate */.TF)(host.files.peerCertificate), joining);
+		const presentSans = (0,predicted_certificate/* namesOfCertificate */.TF)(host.files.peerCertificate);
+		const routes = (0,members_networks/* routesMissingFromSans */.u7)(observed, member, presentSans, joining);
 		return renewalReasons.length > 0 && routes.some(({ from }) => ips.includes(from));
 	});
 	return plan && { plan, desired };
@@ -7757,16 +7723,11 @@ const planCertificatesBeforeJoins = (requested, observed, now) => {
 const planOnlyRenewals = (desired, observed, now, isUrgent) => {
 	const hosts = desired.members.map((member) => (0,state_hosts/* hostOf */.w4)(observed, member));
 	const trust = (0,certificates_trust/* checkTrust */.R)(desired, hosts, now);
+	const noOtherWork = { rewritesUnit: false, fileFixReasons: [], toolInstallReasons: [] };
 	const changes = desired.members
 		.map((member) => (0,change_member/* memberChange */.f)(desired, { ...observed, hosts }, member, { trust, now }))
 		.filter((change) => isUrgent(change) && change.findings.length === 0)
-		.map((change) => ({
-		...change,
-		restartCauses: new Map(),
-		rewritesUnit: false,
-		fileFixReasons: [],
-		toolInstallReasons: [],
-	}));
+		.map((change) => ({ ...change, ...noOtherWork, restartCauses: new Map() }));
 	if (changes.length === 0 || trust.findings.length > 0)
 		return undefined;
 	const { findings, notes } = (0,change_quorum/* checkReadiness */.Ll)(desired, observed, changes, {
@@ -7792,8 +7753,8 @@ var database_ahead = __webpack_require__(65656);
 var lost_quorum = __webpack_require__(39679);
 ;// CONCATENATED MODULE: ./src/plan/recovery/force.ts
 /*
- * Plans `force-new-cluster`, which rebuilds a cluster from one member, the "survivor". `holders` are voters
- * that still have their data, the most recent first.
+ * Plans `force-new-cluster`, which rebuilds a cluster from one member, the "survivor". `votersWithData` is
+ * sorted with the most recent data first.
  */
 
 
@@ -7929,7 +7890,8 @@ const otherMemberFindings = (desired, observed, { gone }, { missing, unstarted, 
 		next: 'leave its host out of hosts',
 	})),
 	...(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
-		const { kind, clause, next = ADVICE[kind] ?? 'leave its host out of hosts', } = (0,bootstrap_evidence/* classifyHost */.R)(desired, observed, member);
+		const { kind, clause, next: ownAdvice } = (0,bootstrap_evidence/* classifyHost */.R)(desired, observed, member);
+		const next = ownAdvice ?? ADVICE[kind] ?? 'leave its host out of hosts';
 		if ((0,state_hosts/* hostOf */.w4)(observed, member).hasMemberData)
 			return [];
 		const about = (0,plan_plan/* aboutMembers */.zp)(member.name);
@@ -8000,22 +7962,19 @@ const rollBackAuthenticationSwitch = ({ runDesired, observed }) => stepIfPlanned
 const forceNewCluster = ({ runDesired, observed }) => isLayoutPending(runDesired, observed)
 	? undefined
 	: stepFromPlannerResult(planForceNewCluster(runDesired, observed));
-const startAtNewAddress = (input) => {
-	const { currentLayoutDesired, needsLayoutFirst, observed, now } = input;
-	if (needsLayoutFirst)
-		return undefined;
-	return stepIfPlanned((0,start_at_new_address/* planStartAtNewAddress */.B)(targetWithRetainedFlags(currentLayoutDesired, input), observed, now), currentLayoutDesired);
+const startAtNewAddress = unlessLayoutComesFirst((state) => {
+	const { currentLayoutDesired, observed, now } = state;
+	const target = targetWithRetainedFlags(currentLayoutDesired, state);
+	return stepIfPlanned((0,start_at_new_address/* planStartAtNewAddress */.B)(target, observed, now), currentLayoutDesired);
+});
+const startStoppedMembers = (state) => {
+	const { currentLayoutDesired, observed, addressChanges, now } = state;
+	const plan = (0,stopped/* planStart */.gC)(currentLayoutDesired, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges), now);
+	return stepIfPlanned(plan, currentLayoutDesired);
 };
-const startStoppedMembers = ({ currentLayoutDesired, observed, addressChanges, now, }) => stepIfPlanned((0,stopped/* planStart */.gC)(currentLayoutDesired, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges), now), currentLayoutDesired);
-const renewRejectedCertificates = ({ currentLayoutDesired, needsLayoutFirst, observed, now, }) => needsLayoutFirst
-	? undefined
-	: stepIfPlanned(planRejectedCertificatesFirst(currentLayoutDesired, observed, now), currentLayoutDesired);
-const renewCertificatesBeforeJoins = ({ currentLayoutDesired, needsLayoutFirst, observed, now, }) => needsLayoutFirst
-	? undefined
-	: stepFromPlannerResult(planCertificatesBeforeJoins(currentLayoutDesired, observed, now));
-const replaceMemberWithStaleRaft = ({ currentLayoutDesired, needsLayoutFirst, observed, now, }) => needsLayoutFirst
-	? undefined
-	: stepFromPlannerResult((0,outdated_list/* planOutdatedListRepair */.T)(currentLayoutDesired, observed, now));
+const renewRejectedCertificates = unlessLayoutComesFirst(({ currentLayoutDesired, observed, now }) => stepIfPlanned(planRejectedCertificatesFirst(currentLayoutDesired, observed, now), currentLayoutDesired));
+const renewCertificatesBeforeJoins = unlessLayoutComesFirst(({ currentLayoutDesired, observed, now }) => stepFromPlannerResult(planCertificatesBeforeJoins(currentLayoutDesired, observed, now)));
+const replaceMemberWithStaleRaft = unlessLayoutComesFirst(({ currentLayoutDesired, observed, now }) => stepFromPlannerResult((0,outdated_list/* planOutdatedListRepair */.T)(currentLayoutDesired, observed, now)));
 const correctMemberList = ({ currentLayoutDesired, observed, addressChanges }) => stepIfPlanned(planAddressCorrection(currentLayoutDesired, observed, addressChanges), currentLayoutDesired);
 
 // EXTERNAL MODULE: ./src/plan/adopted/lone-member.ts
@@ -8054,16 +8013,8 @@ const reportLostMembers = (desired, observed, evidence) => {
 		const [deletedDb] = hadData ? [] : (0,database/* deletedDataFindings */.EZ)(desired, observed, host);
 		const unusable = whyDataIsUnusable(host, cluster?.clusterId ?? survivors?.clusterId, survivors) ??
 			(deletedDb && { kind: deletedDb.kind, clause: 'runs without its database file', next: deletedDb.next });
-		return [
-			{
-				evidence: entry,
-				member,
-				listed,
-				isRunning: host.process !== undefined,
-				isLost: hadData || isEmpty,
-				unusable,
-			},
-		];
+		const isRunning = host.process !== undefined;
+		return [{ evidence: entry, member, listed, isRunning, isLost: hadData || isEmpty, unusable }];
 	});
 	const holdsData = ({ evidence: { kind } }) => kind === 'member' || kind === 'started';
 	// A cluster that answers knows its members. Other hosts have no part in its quorum.
@@ -8153,7 +8104,8 @@ const classifySituation = (desired, observed) => {
 	// If no cluster answers, any advice may lead to a bootstrap, so use its stricter search for other etcds.
 	const findOthers = observed.cluster === undefined ? other_etcds/* otherEtcdsBeforeBootstrap */.bk : undefined;
 	const fullEvidence = withStoppedEtcds(desired, observed, evidence, ['bare', 'marked', 'lost'], findOthers);
-	if (observed.cluster?.elsewhere?.length) {
+	const hostsInOtherClusters = observed.cluster?.elsewhere ?? [];
+	if (hostsInOtherClusters.length > 0) {
 		return mixedSituation('the hosts belong to several clusters', withMembership(desired, observed, fullEvidence), SEVERAL_CLUSTERS_ADVICE);
 	}
 	// No member can be lost if there was never a cluster, or only an unfinished bootstrap.
@@ -8171,10 +8123,8 @@ const classifySituation = (desired, observed) => {
 			? { kind: 'fresh', evidence }
 			: mixedSituation(OTHER_ETCD_SUMMARY, withOthers, OTHER_ETCD_ADVICE);
 	}
-	if (every('started', 'marked')) {
-		const lostData = lostDataDespiteMarker(desired, observed, evidence);
-		return lostData ?? { kind: 'unfinished', evidence };
-	}
+	if (every('started', 'marked'))
+		return lostDataDespiteMarker(desired, observed, evidence) ?? { kind: 'unfinished', evidence };
 	if (every('member', 'started'))
 		return { kind: 'existing', evidence };
 	// The members use another data directory than the requested one. That is planned as an ordinary difference.
@@ -8333,7 +8283,8 @@ const restartBeforeMembersChange = (input) => {
 	const step = planCluster(input);
 	if ((0,plan_step/* isReadyWithWork */.pY)(step))
 		return (0,plan_step/* asInterim */.N5)(step);
-	return !(0,plan_step/* isReadyWithoutWork */.jD)(step) && (0,lone_member/* isLoneMemberUnreachable */.V)(change.staying, observed) ? step : undefined;
+	const isRefused = step.plan.kind === 'blocked';
+	return isRefused && (0,lone_member/* isLoneMemberUnreachable */.V)(change.staying, observed) ? step : undefined;
 };
 const issueCertificatesForNewAddresses = (input) => {
 	const uncertified = (0,new_address/* movedWithoutCertificate */.db)(input.observed, input.addressChanges);
@@ -8350,18 +8301,19 @@ const bootstrapOrRestart = (input) => {
 	const needsTls = step.target.isFinal && (0,tls_steps/* pendingTlsSteps */.mK)(target, observed).length > 0;
 	if (needsTls && (0,plan_step/* isReadyWithoutWork */.jD)(step))
 		return undefined;
-	// Once all members have moved, a further step may drop the old source addresses from the certificates.
+	// `sources` are further addresses in a certificate, from which the member's host connects to its peers.
+	// Once all members have moved, another step may drop the old ones.
 	const hasSourceAddresses = addressChangesNow.length > 0 && target.members.some(({ sources }) => sources);
 	return needsTls || hasSourceAddresses ? (0,plan_step/* asInterim */.N5)(step) : step;
 };
 const enableTls = (input) => {
 	const { target, observed, now } = input;
-	const [step] = (0,tls_steps/* pendingTlsSteps */.mK)(target, observed);
-	if (step === undefined)
+	const [tlsStep] = (0,tls_steps/* pendingTlsSteps */.mK)(target, observed);
+	if (tlsStep === undefined)
 		return undefined;
 	// The previous phase had nothing to do, but only its target has the release and flags that members keep.
 	const { target: currentTarget, logLines } = planCluster(input);
-	const { plan, desired } = (0,tls_steps/* planTlsStep */.FA)(currentTarget, withoutLeavingHosts(target, observed), step, now);
+	const { plan, desired } = (0,tls_steps/* planTlsStep */.FA)(currentTarget, withoutLeavingHosts(target, observed), tlsStep, now);
 	return { ...(0,plan_step/* interimStep */.HL)(plan, desired), logLines };
 };
 const planCluster = (input) => {
@@ -8413,9 +8365,9 @@ const planNextTarget = (targets, observed, options) => {
 			continue;
 		if ((0,plan_plan/* bringsMembersBack */.U1)(plan))
 			return (0,plan_step/* interimStep */.HL)(plan, desired);
-		// Plan again after the rolling restart, which may unblock pending raft snapshots.
-		const savesSnapshotsNext = (0,stage/* membersIn */.Jp)(plan.stages, 'roll').length > 0 && (0,raft_snapshots/* snapshotsMustWait */.Y0)(desired, observed);
-		const isFinal = laterTargets.length === 0 && !savesSnapshotsNext;
+		// If members must save raft snapshots but cannot yet, plan again: they may be able to after the restarts.
+		const retriesRaftSnapshots = (0,stage/* membersIn */.Jp)(plan.stages, 'roll').length > 0 && (0,raft_snapshots/* snapshotsMustWait */.Y0)(desired, observed);
+		const isFinal = laterTargets.length === 0 && !retriesRaftSnapshots;
 		return { plan, target: { ...desired, laterTargets, isFinal }, logLines: [] };
 	}
 };
@@ -8442,7 +8394,7 @@ const PHASES = [
 	// Interrupted work comes first, because it makes members look lost, or locks this run out.
 	{ plan: finishDataMoves },
 	{ plan: rollBackAuthenticationSwitch },
-	// Refusals that also block recovery, because members may only look stopped.
+	// Refusals that also block recovery, because a member that seems stopped may in fact be running.
 	{ plan: addressesAreUsable },
 	{ plan: containersStayUnchanged },
 	{ plan: caIsValid },
@@ -8473,24 +8425,23 @@ const PHASES = [
 	{ plan: enableTls, applies: ['members', 'addresses', 'release', 'directories'] },
 ];
 const planNextStep = (inputs, observed, options) => {
-	const request = (0,members_networks/* withRetainedSourceAddresses */.E7)((0,rollout/* withoutIneffectiveStopAfter */.zF)(inputs), observed);
-	const markUpgrade = (step) => withPointOfNoReturn(step, request, observed, options.now);
-	const otherOperation = planOtherOperation(request, observed, options.now);
-	const step = otherOperation
-		? markUpgrade(otherOperation)
-		: (0,crashes/* refuseRolloutAfterCrash */.F)(markUpgrade(planDeployStep(request, observed, options)), request, observed);
+	const runDesired = (0,members_networks/* withRetainedSourceAddresses */.E7)((0,rollout/* withoutIneffectiveStopAfter */.zF)(inputs), observed);
+	const otherOperation = planOtherOperation(runDesired, observed, options.now);
+	const planned = otherOperation ?? planDeployStep(runDesired, observed, options);
+	const marked = withPointOfNoReturn(planned, runDesired, observed, options.now);
+	const step = otherOperation ? marked : (0,crashes/* refuseRolloutAfterCrash */.F)(marked, runDesired, observed);
 	return (0,plan_users/* withUsersLast */.fK)((0,v2_keys/* withV2KeyChecks */.Vu)(withLoginChecked(step, observed), observed), observed);
 };
-const planDeployStep = (request, observed, options) => {
-	// While the members' common name changes, every phase plans for the next step of that change.
-	const nameStep = (0,common_name/* nextCnChangeStep */.$0)(request, observed);
-	const state = runState(nameStep?.desired ?? request, observed, options);
+const planDeployStep = (runDesired, observed, options) => {
+	// A new common name (CN) in the members' certificates takes several steps. All phases plan the next one.
+	const cnChangeStep = (0,common_name/* nextCnChangeStep */.$0)(runDesired, observed);
+	const state = runState(cnChangeStep?.desired ?? runDesired, observed, options);
 	for (const phase of PHASES) {
 		const step = planPhase(phase, state);
 		if (!step)
 			continue;
-		const checked = withPeerNamesChecked(step, request, observed, nameStep);
-		return withStopAfterChecked(checked, request, observed, nameStep);
+		const checked = withPeerNamesChecked(step, runDesired, observed, cnChangeStep);
+		return withStopAfterChecked(checked, runDesired, observed, cnChangeStep);
 	}
 	throw new Error('bootstrapOrRestart or enableTls must return a step, even an empty one');
 };
@@ -8551,7 +8502,7 @@ var cancel = __webpack_require__(41826);
 // EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
 var digest = __webpack_require__(29453);
 // EXTERNAL MODULE: ./src/plan/steps/forecast.ts
-var steps_forecast = __webpack_require__(51738);
+var forecast = __webpack_require__(51738);
 // EXTERNAL MODULE: ./src/plan/warnings/dropped-flags.ts
 var dropped_flags = __webpack_require__(92369);
 // EXTERNAL MODULE: ./src/etcd/flags/flags.ts
@@ -8587,22 +8538,26 @@ const nameToAllow = (desired, { hosts }) => {
 		.map((host) => desired.tls && (0,state_adopted/* isAdopted */.YP)(host) && (0,added_tls/* needsTlsFiles */.g0)(host) ? (0,added_tls/* withAddedTlsFiles */.lK)(host, desired) : host);
 	if (hosts.some(({ container }) => container !== undefined))
 		return '';
-	if (!desired.adoptedLayouts) {
+	const allGetOurUnit = !desired.adoptedLayouts;
+	if (allGetOurUnit) {
 		const [first] = desired.members;
 		const flags = (0,flags_flags/* memberFlags */.mR)((0,cluster_desired/* desiredFor */.ER)(desired, first), first);
-		const isLimited = (limit) => (0,cluster_desired/* lastFlag */.p3)(flags, limit) !== undefined ||
-			members.some((host) => (0,settings_settings/* serviceSettings */.xw)(host)?.get(limit).from === 'variable');
-		return RESTRICTING_FLAGS.some(isLimited) ? '' : (0,peer_names/* commonNameIn */.cp)(desired.certificates.subject);
+		const isFlagSet = (flag) => (0,cluster_desired/* lastFlag */.p3)(flags, flag) !== undefined ||
+			members.some((host) => (0,settings_settings/* serviceSettings */.xw)(host)?.get(flag).from === 'variable');
+		return RESTRICTING_FLAGS.some(isFlagSet) ? '' : (0,peer_names/* commonNameIn */.cp)(desired.certificates.subject);
 	}
-	const fitsConfigFile = (0,peer_names/* supportsAllowedCnList */.qb)(desired.release.version);
+	// The releases that accept a list of names are also the first to read this setting from a config file.
+	const worksInConfigFile = (0,peer_names/* supportsAllowedCnList */.qb)(desired.release.version);
 	// A separate peer client certificate may have another common name.
-	const canBeLimited = members.every((host) => {
+	const canBeRestricted = members.every((host) => {
 		const settings = (0,settings_settings/* serviceSettings */.xw)(host);
-		const hasNoSuchFlags = [...RESTRICTING_FLAGS, 'peer-client-cert-file'].every((flag) => settings?.value(flag) === '');
-		return hasNoSuchFlags && (fitsConfigFile || settings?.configFile === undefined) && (0,state_adopted/* canMigrateLayout */._o)(host);
+		const hasNoConflictingFlag = [...RESTRICTING_FLAGS, 'peer-client-cert-file'].every((flag) => settings?.value(flag) === '');
+		// A layout can be migrated if clients and peers share their CAs, which is also what exposes the port.
+		const sharesCa = (0,state_adopted/* canMigrateLayout */._o)(host);
+		return hasNoConflictingFlag && (worksInConfigFile || settings?.configFile === undefined) && sharesCa;
 	});
 	const [name = '', ...others] = new Set(members.map(common_name/* peerNameOn */.t9));
-	return canBeLimited && others.length === 0 ? name : '';
+	return canBeRestricted && others.length === 0 ? name : '';
 };
 
 // EXTERNAL MODULE: ./src/plan/warnings/weak-settings.ts
@@ -8624,9 +8579,8 @@ var weak_settings = __webpack_require__(34451);
 const ourUnitWarnings = (desired, observed, member) => {
 	const argv = ['etcd', ...(0,flags_flags/* memberFlags */.mR)(desired, member).map(({ name, value }) => `--${name}=${value}`)];
 	const { variables = [] } = (0,environment/* nextStartOf */.fp)(desired, (0,state_hosts/* hostOf */.w4)(observed, member)) ?? {};
-	// `true`: the unit is ours, so the advice is `hardening`.
 	const sandboxWarnings = !desired.etcd.hardening
-		? [(0,weak_settings/* sandboxWarning */.Y5)(true)]
+		? [(0,weak_settings/* sandboxWarning */.Y5)(/* hasOurUnit */ true)]
 		: (0,unit/* sandboxLines */.RR)(desired).includes('ProtectHome=yes')
 			? []
 			: ['its sandbox does not protect home directories, because one of its directories is among them'];
@@ -8638,9 +8592,9 @@ const weaknessesOfMember = (desired, observed, member) => {
 	if ((0,state_adopted/* isAdopted */.YP)(host) && !desired.migrateLayout)
 		return (0,weak_settings/* settingWarnings */.YI)((0,differences/* settingsAfterRun */.zG)(desired, member, host, (0,state_versions/* currentVersionOf */.dd)(host, observed.cluster)));
 	const running = (0,settings_settings/* runningSettings */.t)(host);
-	// Members in containers (`runBy`) are never changed. `true` omits advice on inputs.
+	// Members in containers are never changed, so they get no advice on inputs.
 	if (observed.hosts.some(({ container }) => container !== undefined))
-		return running ? (0,weak_settings/* settingWarnings */.YI)(running.knownFlags, true) : [];
+		return running ? (0,weak_settings/* settingWarnings */.YI)(running.knownFlags, /* isInContainer */ true) : [];
 	// A new member in another tool's layout copies the other members, which already get the warnings.
 	return desired.layout.adopted ? [] : ourUnitWarnings(desired, observed, member);
 };
@@ -8658,9 +8612,9 @@ const withWeaknessWarnings = (plan, desired, observed) => {
 
 ;// CONCATENATED MODULE: ./src/plan/make-plan.ts
 /*
- * Plans a whole run as a list of steps. A step is the work between two observations of the hosts. The planner
- * plans a step (phases.ts), forecasts the state after it (steps/forecast.ts), and repeats until no work is
- * left.
+ * Plans a whole run as a list of steps. A step is the work between two observations of the hosts, and its
+ * target is the state that it must reach. The planner plans a step (phases.ts), predicts the state after it
+ * (steps/forecast.ts), and repeats until no work is left.
  */
 
 
@@ -8688,41 +8642,44 @@ const withWeaknessWarnings = (plan, desired, observed) => {
 
 
 
-const makePlan = (request, observed, options) => planRun(request, observed, options).plan;
-const planRun = (request, unsorted, options) => {
-	const observed = (0,downgrade/* withLeftoverDowngradeCancelled */.eQ)(sortObserved(request, unsorted));
-	const earlyPlan = (0,guards/* refusalByGuards */._)(request, observed) ??
-		(request.operation === 'deploy' &&
-			(refusalOfUnknownSurvivor(request) ?? (0,cancel/* planUnfinishedRestore */.p)(request, observed)));
+const makePlan = (runDesired, observed, options) => planRun(runDesired, observed, options).plan;
+const planRun = (runDesired, unsorted, options) => {
+	const observed = (0,downgrade/* withLeftoverDowngradeCancelled */.eQ)(sortObserved(runDesired, unsorted));
+	const earlyPlan = (0,guards/* refusalByGuards */._)(runDesired, observed) ??
+		(runDesired.operation === 'deploy' &&
+			(refusalOfUnknownSurvivor(runDesired) ?? (0,cancel/* planUnfinishedRestore */.p)(runDesired, observed)));
 	if (earlyPlan)
-		return { plan: earlyPlan, target: { ...request, laterTargets: [], isFinal: false }, logLines: [] };
-	const first = planNextStep(request, observed, options);
+		return { plan: earlyPlan, target: { ...runDesired, laterTargets: [], isFinal: false }, logLines: [] };
+	const first = planNextStep(runDesired, observed, options);
 	const context = { target: first.target, options };
-	return { ...first, plan: PASSES.reduce((plan, pass) => pass(plan, request, observed, context), first.plan) };
+	return {
+		...first,
+		plan: PASSES.reduce((plan, pass) => pass(plan, runDesired, observed, context), first.plan),
+	};
 };
 const ifReady = (pass) => (plan, ...rest) => plan.kind === 'ready' ? pass(plan, ...rest) : plan;
-const withClientNotes = (plan, request, observed) => {
-	const { clients = [] } = request.certificates;
+const withClientNotes = (plan, runDesired, observed) => {
+	const { clients = [] } = runDesired.certificates;
 	const notes = [
 		...clients.map(({ name, folder }) => `${name} gets a client certificate at the end, in ${folder}`),
-		...(0,tls_steps/* tlsNotes */.lR)(request, observed),
+		...(0,tls_steps/* tlsNotes */.lR)(runDesired, observed),
 	];
 	return notes.length === 0 ? plan : { ...plan, notes: [...(plan.notes ?? []), ...notes] };
 };
 const PASSES = [
-	// Refusals of the first step. They check the hosts as they are, so they never see a forecast. The first
-	// refusal provides the summary, and a lost quorum matters more than a flag.
+	// Refusals of the first step. They check the hosts as they are, so they never see a predicted state. The
+	// first refusal provides the summary, and a lost quorum matters more than a flag.
 	lost_quorum/* withRecoveryOptions */.O_,
 	release_and_token/* blockNewUnsafeFlags */.BU,
 	// These explain or replace the findings above. A restore is last, because it also explains stuck members.
-	(plan, request, observed, { options }) => withStuckMembers(plan, request, observed, options.now),
+	(plan, runDesired, observed, { options }) => withStuckMembers(plan, runDesired, observed, options.now),
 	(plan, _, observed) => (0,unfinished_restore/* withUnfinishedRestore */.kQ)(plan, observed),
 	// Warnings and notes, in the order in which they are printed. They must be on the first step before it is
 	// copied into `steps`.
 	ifReady(dropped_flags/* withDroppedFlagWarnings */.W),
 	ifReady(withWeaknessWarnings),
 	ifReady(withClientNotes),
-	ifReady((plan, request, observed, { target, options }) => planRemainingSteps(request, { plan, target, observed }, options)),
+	ifReady((plan, runDesired, observed, { target, options }) => planRemainingSteps(runDesired, { plan, target, observed }, options)),
 	// Any step may complete an upgrade, create a cluster or remove a member, so these passes need all steps.
 	ifReady(refuseCompletionWithStopAfter),
 	empty_hosts/* blockEmptyHosts */.k,
@@ -8730,10 +8687,10 @@ const PASSES = [
 	(plan, _, observed) => (0,hidden_edits/* withHiddenEditFindings */.X)(plan, observed),
 	withRecordedArgs,
 ];
-const planRemainingSteps = (inputs, first, options) => {
+const planRemainingSteps = (runDesired, first, options) => {
 	const steps = [first];
-	const withOpenEnd = (openEnd) => ({ ...joinSteps(steps), openEnd });
-	for (let request = inputs;;) {
+	const withOpenEnd = (reason) => ({ ...joinSteps(steps), openEnd: reason });
+	for (let desired = runDesired;;) {
 		const { plan, target, observed } = steps.at(-1);
 		const { cluster } = observed;
 		if (target.isFinal)
@@ -8744,9 +8701,10 @@ const planRemainingSteps = (inputs, first, options) => {
 			return withOpenEnd('the data of a member is being moved');
 		if ((0,outdated_list/* membersWithOutdatedList */.Y)(observed).length > 0)
 			return withOpenEnd('the members must agree on the member list first');
-		const forecast = sortObserved(request, (0,steps_forecast/* predictObservedAfter */.g)({ ...observed, cluster }, { ...plan, target }));
-		request = (0,tls_steps/* inputsAfterTlsStep */.lG)(request, target, forecast);
-		const next = planNextStep(request, forecast, options);
+		const unsorted = (0,forecast/* predictObservedAfter */.g)({ ...observed, cluster }, { ...plan, target });
+		const predicted = sortObserved(desired, unsorted);
+		desired = (0,tls_steps/* inputsAfterTlsStep */.lG)(desired, target, predicted);
+		const next = planNextStep(desired, predicted, options);
 		if (next.plan.kind === 'blocked') {
 			return steps.some(isRepair) && !steps.some(({ plan }) => plan.completesUpgrade)
 				? withExpectedRefusal(joinSteps(steps), next.plan)
@@ -8754,7 +8712,7 @@ const planRemainingSteps = (inputs, first, options) => {
 		}
 		if (next.plan.stages.length === 0)
 			return withHeldBackMembers(joinSteps(steps), next.plan);
-		const step = { plan: next.plan, target: next.target, observed: forecast };
+		const step = { plan: next.plan, target: next.target, observed: predicted };
 		if (steps.some((earlier) => isSameWork(earlier, step)))
 			return withOpenEnd('only the hosts can show whether these changes are enough');
 		steps.push(step);
@@ -8770,13 +8728,22 @@ const withHeldBackMembers = (plan, { rollout }) => rollout === undefined
 const isSameWork = (a, b) => (0,digest/* workFingerprint */.Y3)(a.plan.stages) === (0,digest/* workFingerprint */.Y3)(b.plan.stages) &&
 	isSameTarget(a.target, b.target) &&
 	[peer_names/* ALLOWED_CN */.Dz, upgrade_flags/* TEMPORARY_SNAPSHOT_COUNT */.Lb.name].every((flag) => (0,cluster_desired/* lastFlag */.p3)(a.target.etcd.args, flag) === (0,cluster_desired/* lastFlag */.p3)(b.target.etcd.args, flag));
-const isRepair = ({ plan: { stages }, observed: { hosts, cluster } }) => (0,stage/* membersIn */.Jp)(stages, 'revert-leftovers', 'revert-authentication', 'cancel-downgrade', 'take-out', 'readdress')
-	.length > 0 ||
-	cluster?.members.some(({ isLearner }) => isLearner) === true ||
-	stages.some(({ items }) => items.some((item) => 'cutOff' in item || ('turn' in item && item.turn === 'first'))) ||
-	hosts.some(({ member, process, service }) => process === undefined &&
-		service.unit !== undefined &&
-		(0,stage/* membersIn */.Jp)(stages, 'relocate', 'join').includes(member));
+const REPAIR_STAGES = [
+	'revert-leftovers', // Confirms or rolls back an earlier run's change.
+	'revert-authentication',
+	'cancel-downgrade',
+	'take-out', // Removes members that are down.
+	'readdress', // Corrects a peer URL in the member list.
+];
+const isRepair = ({ plan: { stages }, observed: { hosts, cluster } }) => {
+	const hasRepairStage = (0,stage/* membersIn */.Jp)(stages, ...REPAIR_STAGES).length > 0;
+	const hasLearner = cluster?.members.some(({ isLearner }) => isLearner) === true;
+	// `cutOff`: its peers reject the member's certificate. A member has the first turn if it is down.
+	const worksOnDownMember = stages.some(({ items }) => items.some((item) => 'cutOff' in item || ('turn' in item && item.turn === 'first')));
+	const movedOrJoining = (0,stage/* membersIn */.Jp)(stages, 'relocate', 'join');
+	const startsStoppedMember = hosts.some(({ member, process, service }) => process === undefined && service.unit !== undefined && movedOrJoining.includes(member));
+	return hasRepairStage || hasLearner || worksOnDownMember || startsStoppedMember;
+};
 const withExpectedRefusal = (plan, { summary, findings }) => ({
 	...plan,
 	openEnd: `the next step will probably be refused (${summary})`,
@@ -8794,35 +8761,37 @@ const refusalOfLaterStep = (refusal, before) => ({
 });
 const joinSteps = ([first, ...laterSteps]) => {
 	const { shortSummary, laterSummaries = [], ...plan } = first.plan;
-	// A step's summary covers its later targets too, which is wrong if `stop-after` holds members back.
-	const isLimited = laterSteps.some((step) => step.plan.rollout);
-	const summaries = [plan.summary, ...(isLimited ? [] : laterSummaries)];
+	// `laterSummaries` describes a step's `laterTargets`, such as the next releases of an upgrade. It assumes
+	// that all members get there, so each step is described by itself if `stop-after` holds members back.
+	const holdsMembersBack = laterSteps.some((step) => step.plan.rollout);
+	const summaries = [plan.summary, ...(holdsMembersBack ? [] : laterSummaries)];
 	const steps = laterSteps.map(({ plan, target }, index) => {
 		const previous = (laterSteps[index - 1] ?? first).target;
 		const isAlreadyDescribed = previous.laterTargets.some((later) => isSameTarget(later, target));
 		const summary = isAlreadyDescribed && !plan.rollout
 			? (0,release_upgrade/* describeIntermediateStep */.RJ)(previous, target)
 			: (plan.shortSummary ?? plan.summary);
-		if (isLimited)
+		if (holdsMembersBack)
 			summaries.push(summary);
 		else if (!isAlreadyDescribed)
 			summaries.push(summary, ...(plan.laterSummaries ?? []));
-		return { ...firstStep(plan, target), summary };
+		return { ...toRunStep(plan, target), summary };
 	});
 	return {
 		...plan,
 		summary: summaries.join('; then '),
-		...(steps.length > 0 && { steps: [firstStep(plan, first.target), ...steps] }),
+		...(steps.length > 0 && { steps: [toRunStep(plan, first.target), ...steps] }),
 	};
 };
 const isSameTarget = (a, b) => a.release.version === b.release.version &&
 	a.tlsStep === b.tlsStep &&
 	a.certificates.caChange?.step === b.certificates.caChange?.step;
-const firstStep = ({ kind, units, steps, openEnd, remaining, shortSummary, laterSummaries, ...step }, target) => steps?.[0] ?? {
+const firstStep = (plan, target) => plan.steps?.[0] ?? toRunStep(plan, target);
+const toRunStep = ({ kind, units, steps, openEnd, remaining, shortSummary, laterSummaries, ...step }, target) => ({
 	...step,
 	version: target.release.version,
 	members: target.members.map(({ name, peerUrl }) => `${name}=${peerUrl}`),
-};
+});
 const sortObserved = (desired, observed) => {
 	const members = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired);
 	const positions = new Map(members.map(({ name }, index) => [name, index]));
@@ -8936,19 +8905,14 @@ const planSetup = (desired, observed, joiner) => {
 		now,
 		flags: [...(0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .flagsDifferingFromModel */ .Fm)(model, member, host, layout), ...joinFlags],
 	};
-	const directories = directoriesForNewMember(model, layout, (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .fileDirectories */ .g)(model.host));
-	const copy = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .planFilesOfBlankHost */ .Wu)(request, directories);
+	const dirs = directoriesForNewMember(model, layout, (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .fileDirectories */ .g)(model.host));
+	const installation = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .planFilesOfBlankHost */ .Wu)(request, dirs);
 	return {
-		setup: {
-			layout,
-			dirs: directories,
-			installation: copy,
-			predictedFacts: (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .predictNewHostFacts */ .n3)(request, copy),
-		},
+		setup: { layout, dirs, installation, predictedFacts: (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .predictNewHostFacts */ .n3)(request, installation) },
 		findings: [
 			...(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .blankHostFindings */ .VA)(request),
 			...(0,_checks_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .unbindableFindings */ .Zf)(member, host, request.flags),
-			...missingUserFindings(desired, observed, copy),
+			...missingUserFindings(desired, observed, installation),
 		],
 	};
 };
@@ -8965,6 +8929,7 @@ const directoriesForNewMember = (model, layout, otherPaths) => {
 	const { serviceUser, adopted } = layout;
 	const data = (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .dataDirectories */ .Qx)(layout);
 	return (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .withParents */ .M2)([...data, ...otherPaths.filter((path) => (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .pathFactAt */ .de)(model?.host, path))]).map((path) => {
+		// `fact.isUnsafe`: the path leads through a symlink that a user other than root controls.
 		const fact = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .pathFactAt */ .de)(model?.host, path);
 		const defaults = data.includes(path)
 			? { path, mode: '700', owner: serviceUser, group: adopted?.serviceGroup ?? '' }
@@ -9001,8 +8966,8 @@ const planJoinUnderExistingUnit = (desired, observed, joiner) => {
 		problem: `cannot join under ${units[0]?.path}, because ${why}`,
 		next: 'correct that with the tool that set it up, or uninstall etcd there to have the host set up like the others',
 	}));
-	const folders = host.hasMemberData ? [] : directoriesForNewMember(model, layout, []);
-	return { findings, setup: firstStart && { layout, dirs: folders, firstStart, predictedFacts: { adopted } } };
+	const dirs = host.hasMemberData ? [] : directoriesForNewMember(model, layout, []);
+	return { findings, setup: firstStart && { layout, dirs, firstStart, predictedFacts: { adopted } } };
 };
 const whyFilesCannotJoin = ({ release }, { cluster }, host, { member, now, model }) => {
 	const { layout, peerCaPem } = host.adopted;
@@ -9077,8 +9042,8 @@ const unverifiedMemberFindings = (observed, members) => members.flatMap((member)
 	const { adopted, dataIdentity } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w4)(observed, member);
 	const { cluster } = observed;
 	const row = cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_11__/* .findListedMember */ .TB)(cluster, member.peerUrl);
-	if (!adopted ||
-		(row && dataIdentity?.memberId === row.id && dataIdentity.clusterId === cluster.clusterId))
+	const isVerified = row && dataIdentity?.memberId === row.id && dataIdentity.clusterId === cluster.clusterId;
+	if (!adopted || isVerified)
 		return [];
 	return {
 		kind: 'member-not-proven',
@@ -9101,17 +9066,18 @@ const wildcardWarnings = ({ hosts }, { joining }) => joining.flatMap(({ member }
 		: [];
 });
 const membershipWarnings = (observed, change) => {
-	const [{ hosts }, { joining, leaving }] = [observed, change];
-	const isBlank = ({ name }) => !hosts.some(({ member, adopted }) => member === name && adopted);
+	const { hosts } = observed;
+	const { joining, leaving } = change;
+	const lacksAdoptedUnit = ({ name }) => !hosts.some(({ member, adopted }) => member === name && adopted);
 	const wildcards = wildcardWarnings(observed, change);
 	if (!hosts.some(_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP))
 		return wildcards;
 	const isNamedAfterMember = hosts.some(({ member, adopted }) => [adopted?.layout.serviceName, adopted?.layout.dataDir].some((nameOrPath) => member !== 'etcd' && nameOrPath?.includes(member)));
 	return [
 		...wildcards,
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(isNamedAfterMember && joining.some(({ member }) => isBlank(member)), "a new member gets the service name and data directory of another one, which have that member's name in them: have the tool that set up this cluster use the same there, or it would start a second etcd"),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(isNamedAfterMember && joining.some(({ member }) => lacksAdoptedUnit(member)), "a new member gets the service name and data directory of another one, which have that member's name in them: have the tool that set up this cluster use the same there, or it would start a second etcd"),
 		...joining
-			.filter(({ member }) => isBlank(member))
+			.filter(({ member }) => lacksAdoptedUnit(member))
 			.map(({ member: { name, peerUrl }, replaces }) => replaces
 			? `${name} gets only etcd's own files: packages, scripts and client certificates of the tool that set up this cluster are missing there`
 			: `the tool that set up this cluster does not know ${name} (${peerUrl}): add it to that tool's inventory and to your clients' endpoints`),
@@ -9172,12 +9138,12 @@ const isCertificateValidFor = (member, pem, caPem, now) => {
 		return false;
 	return ((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .daysLeft */ .H_)(pem, now) ?? -1) >= 0 && (caPem === '' || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)(pem, caPem));
 };
-const tlsFilesByPort = ({ model: { host }, layout: { adopted: { files }, }, }) => ['server', 'peer']
+const tlsFilesByPort = ({ model: { host }, layout: { adopted } }) => ['server', 'peer']
 	.map((port) => ({
 	role: `${port}Certificate`,
-	certificate: files[`${port}Certificate`],
-	key: files[`${port}Key`],
-	ca: port === 'peer' ? files.peerCa : files.ca,
+	certificate: adopted.files[`${port}Certificate`],
+	key: adopted.files[`${port}Key`],
+	ca: port === 'peer' ? adopted.files.peerCa : adopted.files.ca,
 	caPem: port === 'peer' ? host.adopted.peerCaPem : (host.files.ca?.text ?? ''),
 	pem: host.files[`${port}Certificate`]?.text ?? '',
 }))
@@ -9186,24 +9152,21 @@ const uniqueBy = (all, keyOf) => [
 	...new Map(all.map((one) => [keyOf(one), one])).values(),
 ];
 const hasCertificateAndKey = (host, { certificate, key }) => [certificate, key].every(({ path }) => pathFactAt(host, path) !== undefined);
-const certificatesToIssue = (request) => uniqueBy(tlsFilesByPort(request), ({ certificate }) => certificate.path).flatMap((port) => {
-	const certRequest = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .certificateRequestForNewMember */ .mC)(request.desired, request.model, request, port.role);
-	if (certRequest === undefined || hasCertificateAndKey(request.host, port))
+const certificatesToIssue = (copy) => uniqueBy(tlsFilesByPort(copy), ({ certificate }) => certificate.path).flatMap((port) => {
+	const request = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .certificateRequestForNewMember */ .mC)(copy.desired, copy.model, copy, port.role);
+	if (request === undefined || hasCertificateAndKey(copy.host, port))
 		return [];
 	// A new key is never world-readable. If the model's is, etcd may rely on that, so etcd owns the new key.
 	const isPublic = /[4-7]$/.test(port.key.mode);
-	const key = isPublic ? { ...port.key, mode: '600', owner: request.layout.serviceUser } : port.key;
-	return {
-		certificate: withPortableOwner(port.certificate),
-		key: withPortableOwner(key),
-		request: certRequest,
-	};
+	const key = isPublic ? { ...port.key, mode: '600', owner: copy.layout.serviceUser } : port.key;
+	return { certificate: withPortableOwner(port.certificate), key: withPortableOwner(key), request };
 });
 const rewrittenStartFiles = ({ model: { host }, flags }) => {
 	const { configs, units } = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .startFiles */ .Ew)(host);
 	const settings = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .nextStartSettings */ .rN)(host);
 	const addedFlags = configs.length > 0 ? [] : flags.filter(({ name }) => !settings.has(name));
 	const metricsUrls = flags.find(({ name }) => name === 'listen-metrics-urls')?.value;
+	// Only our drop-in enables the TLS that etcd-deploy added. The other tool's files must work without it.
 	const flagsFor = (path) => ((0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurOverrideFile */ .bA)({ path }) ? flags : (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .withoutDropInTls */ .u3)(host, flags));
 	const file = (path, content) => ({
 		...withPortableOwner(pathFactAt(host, path) ?? { path, mode: '644', owner: 'root', group: 'root' }),
@@ -9212,6 +9175,7 @@ const rewrittenStartFiles = ({ model: { host }, flags }) => {
 	return [
 		...configs.map(({ path, text }) => file(path, (0,_etcd_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .editConfigText */ .kJ)(text, flagsFor(path)) ?? '')),
 		...units.map(({ path, text }, index) => {
+			// A unit that asserts that the member's data exists could not start on a blank host.
 			const changed = (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .withVariables */ .sO)((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .replaceFlagValues */ .nI)((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .withoutDataPathChecks */ .rT)(text, host.adopted.layout), flagsFor(path)), index === units.length - 1 ? addedFlags : []);
 			// etcd-deploy's drop-in records the metrics URLs that were requested for its member.
 			const isRecorded = metricsUrls !== undefined && (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurOverrideFile */ .bA)({ path });
@@ -9219,16 +9183,16 @@ const rewrittenStartFiles = ({ model: { host }, flags }) => {
 		}),
 	];
 };
-const planFilesOfBlankHost = (request, directories) => {
-	const { model, host, layout, flags } = request;
-	const pairs = certificatesToIssue(request);
-	const caFiles = uniqueBy(tlsFilesByPort(request), ({ ca }) => ca.path)
+const planFilesOfBlankHost = (copy, directories) => {
+	const { model, host, layout, flags } = copy;
+	const pairs = certificatesToIssue(copy);
+	const caFiles = uniqueBy(tlsFilesByPort(copy), ({ ca }) => ca.path)
 		.filter(({ ca }) => ca.path !== '' && pathFactAt(host, ca.path) === undefined)
 		.map(({ ca, caPem }) => ({ ...withPortableOwner(ca), content: caPem }));
 	const environmentFiles = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .environmentPaths */ .Wp)(model.host)
 		.flatMap((path) => pathFactAt(model.host, path) ?? [])
 		.map(withPortableOwner);
-	const files = rewrittenStartFiles(request);
+	const files = rewrittenStartFiles(copy);
 	const ownedFiles = [
 		...directories,
 		...pairs.flatMap(({ certificate, key }) => [certificate, key]),
@@ -9237,7 +9201,7 @@ const planFilesOfBlankHost = (request, directories) => {
 		...files,
 	];
 	const users = [...new Set([layout.serviceUser, ...ownedFiles.map(({ owner }) => owner)])].filter((user) => user !== 'root');
-	const { clientPair: pair, files: tls } = layout.adopted;
+	const { clientPair: etcdctlRole, files: tls } = layout.adopted;
 	return {
 		model: model.member.name,
 		etcdPath: model.host.adopted.program.path,
@@ -9246,7 +9210,9 @@ const planFilesOfBlankHost = (request, directories) => {
 		caFiles,
 		environmentFiles,
 		flags: (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .withoutDropInTls */ .u3)(model.host, flags),
-		...(pair && { etcdctlPair: { CERT: tls[`${pair}Certificate`].path, KEY: tls[`${pair}Key`].path } }),
+		...(etcdctlRole && {
+			etcdctlPair: { CERT: tls[`${etcdctlRole}Certificate`].path, KEY: tls[`${etcdctlRole}Key`].path },
+		}),
 		files,
 	};
 };
@@ -9258,33 +9224,33 @@ const whyNotCopyable = ({ model: { host }, flags }) => [
 	...flags.flatMap(({ name, value }) => ((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .isPlainValue */ .YJ)(value) ? [] : `--${name} has special characters`)),
 	...(host.paths ?? []).flatMap(({ path, isUnsafe }) => isUnsafe ? `${path} is behind a link that a user can change` : []),
 ];
-const whyCertificateNotIssuable = (request, { pem, caPem, certificate, key, ca }) => {
-	const { issuerPem, caPem: inputCaPem } = request.desired.certificates;
+const whyCertificateNotIssuable = (copy, { pem, caPem, certificate, key, ca }) => {
+	const { issuerPem, caPem: inputCaPem } = copy.desired.certificates;
 	const leaf = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .readCertificate */ .w$)(pem);
 	const why = leaf ? (0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_6__/* .whyNotReissuable */ .p)(leaf) : 'cannot be read';
 	if (why !== undefined)
-		return `the certificate of ${request.model.member.name} ${why}`;
-	const sharesKey = tlsFilesByPort(request).some((other) => other.key.path === key.path && other.certificate.path !== certificate.path);
+		return `the certificate of ${copy.model.member.name} ${why}`;
+	const sharesKey = tlsFilesByPort(copy).some((other) => other.key.path === key.path && other.certificate.path !== certificate.path);
 	if (sharesKey || [key.path, ca.path].includes(certificate.path))
 		return 'one of its TLS files has several purposes';
 	// A plan is often made in a job that does not have the key.
-	if (issuerPem === undefined && request.desired.mode === 'do')
+	if (issuerPem === undefined && copy.desired.mode === 'do')
 		return 'neither ca-key nor ca-sign-command is set';
 	if (caPem !== '' && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)((issuerPem ?? '') + inputCaPem, caPem))
 		return `${ca.path} does not trust the CA in ca-cert`;
-	return (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)(pem, inputCaPem) || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isFromSameAuthority */ .qW)(pem, request.desired.certificates, caPem)
+	return (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)(pem, inputCaPem) || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isFromSameAuthority */ .qW)(pem, copy.desired.certificates, caPem)
 		? undefined
-		: `the certificate of ${request.model.member.name}, which is its model, does not come from the CA in ca-cert`;
+		: `the certificate of ${copy.model.member.name}, which is its model, does not come from the CA in ca-cert`;
 };
 const fileInTheWayFinding = (path, why) => ({
 	kind: 'file-in-the-way',
 	problem: `already has ${path}, which ${why}`,
 	next: 'move it elsewhere if nothing uses it, or choose another host',
 });
-const newMemberTlsFindings = (request, port) => {
-	const { host, member, now } = request;
+const newMemberTlsFindings = (copy, port) => {
+	const { host, member, now } = copy;
 	const [ca, certificate] = [pathFactAt(host, port.ca.path), pathFactAt(host, port.certificate.path)];
-	const why = hasCertificateAndKey(host, port) ? undefined : whyCertificateNotIssuable(request, port);
+	const why = hasCertificateAndKey(host, port) ? undefined : whyCertificateNotIssuable(copy, port);
 	const isWrongCa = ca && ca.content !== port.caPem && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)(port.pem, ca.content);
 	const isInvalid = certificate &&
 		!(hasCertificateAndKey(host, port) && isCertificateValidFor(member, certificate.content, port.caPem, now));
@@ -9298,12 +9264,13 @@ const newMemberTlsFindings = (request, port) => {
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(isInvalid, fileInTheWayFinding(port.certificate.path, `lacks its key or is not valid for ${member.address} in this cluster`)),
 	];
 };
-const blankHostFindings = (request) => {
-	const { desired, model, member, host, layout } = request;
+const blankHostFindings = (copy) => {
+	const { desired, model, member, host, layout } = copy;
 	const { version } = desired.release;
+	// For a binary, `content` is its version.
 	const binary = pathFactAt(host, layout.adopted.program);
 	const findings = [
-		...whyNotCopyable(request).map((why) => ({
+		...whyNotCopyable(copy).map((why) => ({
 			kind: 'model-not-copyable',
 			problem: `cannot be set up like ${model.member.name}, because ${why}`,
 			next: `add it with the tool that set up the others${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .canMigrateLayout */ ._o)(model.host) ? ', or first deploy with layout set to own' : ''}`,
@@ -9312,7 +9279,7 @@ const blankHostFindings = (request) => {
 		...(binary && binary.content.trim() !== version
 			? [fileInTheWayFinding(binary.path, `is not etcd ${version}`)]
 			: []),
-		...tlsFilesByPort(request).flatMap((port) => newMemberTlsFindings(request, port)),
+		...tlsFilesByPort(copy).flatMap((port) => newMemberTlsFindings(copy, port)),
 		...(0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .prerequisitePaths */ .Pz)(model.host)
 			.filter((path) => pathFactAt(host, path) === undefined)
 			.map((path) => ({
@@ -9323,33 +9290,31 @@ const blankHostFindings = (request) => {
 	];
 	return uniqueBy(findings, ({ problem }) => problem);
 };
-const predictNewHostFacts = ({ desired, model, host, layout, flags }, { files, flags: inEnvironment }) => {
-	const { adopted: { configChangedSince, ...adopted }, environment, process, } = model.host;
-	const { version } = desired.release;
-	const textAt = (path) => files.find((file) => file.path === path)?.content;
-	const configOf = ({ config }) => config && { config: { ...config, lines: textAt(config.path) ?? '' } };
-	const units = adopted.units.map(({ path, unitText }) => ({ path, unitText: textAt(path) ?? unitText }));
-	const dropIn = textAt((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn);
-	const override = { ...(dropIn !== undefined && { unitText: dropIn }), ...configOf(adopted.override) };
+const predictNewHostFacts = ({ desired, model, host, layout, flags }, { files, flags: environmentFileFlags }) => {
+	const { environment, process } = model.host;
+	const { configChangedSince, ...adopted } = model.host.adopted;
+	const program = { ...adopted.program, version: desired.release.version };
+	const copiedText = (path) => files.find((file) => file.path === path)?.content;
+	const withCopiedConfig = ({ config }) => config && { config: { ...config, lines: copiedText(config.path) ?? '' } };
+	const units = adopted.units.map(({ path, unitText }) => ({ path, unitText: copiedText(path) ?? unitText }));
+	const dropIn = copiedText((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn);
+	const override = {
+		...(dropIn !== undefined && { unitText: dropIn }),
+		...withCopiedConfig(adopted.override),
+	};
 	const text = [...units.map(({ unitText }) => unitText), dropIn ?? ''].join('\n');
 	const argv = (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .replaceFlagValues */ .nI)(process?.argv.join('\t') ?? '', flags).split('\t');
 	return {
-		adopted: {
-			...adopted,
-			layout,
-			units,
-			override,
-			program: { ...adopted.program, version },
-			...configOf(adopted),
-		},
+		adopted: { ...adopted, layout, units, override, program, ...withCopiedConfig(adopted) },
 		service: { ...host.service, loadState: 'loaded', unit: { mode: '644', owner: 'root', text } },
 		environment: {
 			given: (environment?.given ?? []).map((row) => ({
 				...row,
-				text: (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .replaceFlagValues */ .nI)(row.text, inEnvironment),
+				text: (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .replaceFlagValues */ .nI)(row.text, environmentFileFlags),
 			})),
 		},
 		process: { pid: 0, exeSha256: '', argv },
+		// The new certificates do not exist yet, so they are predicted like renewed ones.
 		files: (0,_adopted_certificates_js__WEBPACK_IMPORTED_MODULE_8__/* .withPredictedRenewal */ .x)(model.host.files),
 	};
 };
@@ -9410,75 +9375,79 @@ const predictNewHostFacts = ({ desired, model, host, layout, flags }, { files, f
 
 const hostRole = (desired, observed, cluster, member) => {
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
-	const listed = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .findListedMember */ .TB)(cluster, member.peerUrl);
+	const entryAtUrl = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	if (host.hasMemberData)
-		return roleOfHostWithData(host, cluster, member, listed);
+		return roleOfHostWithData(host, cluster, member, entryAtUrl);
 	// During a migration to TLS, a lost voter may be listed with another scheme than its replacement gets.
-	const row = listed ?? cluster.members.find((one) => !one.isLearner && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .hasPeerAddress */ .l0)(one, member.peerUrl));
+	const entry = entryAtUrl ?? cluster.members.find((one) => !one.isLearner && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .hasPeerAddress */ .l0)(one, member.peerUrl));
 	const memberDesired = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .desiredFor */ .ER)(desired, member);
 	const { kind } = (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .classifyHost */ .R)(memberDesired, observed, member);
+	// `bare`: the host has no etcd. `lost`: its unit requires a WAL that is gone.
 	const isEmpty = kind === 'bare' || kind === 'lost';
-	if (!isEmpty ||
-		host.process !== undefined ||
-		(0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .stoppedEtcdEvidence */ .fh)(memberDesired, observed, member) !== undefined)
+	if (!isEmpty || host.process !== undefined)
+		return 'undetermined';
+	if ((0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .stoppedEtcdEvidence */ .fh)(memberDesired, observed, member) !== undefined)
 		return 'undetermined';
 	// A start that fails before the WAL exists leaves a database, which a full disk may have truncated.
 	const isDamaged = host.damaged !== undefined;
-	const leftover = (host.adopted !== undefined || isDamaged) &&
-		!host.dataDir.empty && { replaces: { id: _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._, isListed: false, isVoter: false } };
-	if (row === undefined)
-		return { member, reason: 'it is not a member yet', ...leftover };
-	if (row.isLearner && row.name === '' && !isDamaged)
-		return { member, reason: UNFINISHED_JOIN, addedId: row.id };
-	const history = row.name === '' ? 'was added and has never started' : 'ran there before';
+	const hasLeftovers = (host.adopted !== undefined || isDamaged) && !host.dataDir.empty;
+	// Leftover files are moved aside like the data of a removed member.
+	const replacement = hasLeftovers && { replaces: removedMember(_changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._) };
+	if (entry === undefined)
+		return { member, reason: 'it is not a member yet', ...replacement };
+	if (entry.isLearner && entry.name === '' && !isDamaged)
+		return { member, reason: UNFINISHED_JOIN, addedId: entry.id };
+	const history = entry.name === '' ? 'was added and has never started' : 'ran there before';
 	return {
 		member,
-		reason: `it holds no data of member ${row.id}, which ${history}`,
-		replaces: replacedMember(row),
+		reason: `it holds no data of member ${entry.id}, which ${history}`,
+		replaces: listedMember(entry),
 	};
 };
 const isUnitOfCluster = (host, { members }) => {
 	const initialCluster = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .unitSettings */ .Ys)(host)?.value('initial-cluster') ?? '';
 	const urls = initialCluster.split(',').map((pair) => pair.slice(pair.indexOf('=') + 1));
-	return members.some((row) => urls.some((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .hasPeerAddress */ .l0)(row, url)));
+	return members.some((entry) => urls.some((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .hasPeerAddress */ .l0)(entry, url)));
 };
 const UNFINISHED_JOIN = 'an earlier run added it and did not finish';
-const replacedMember = ({ id, isLearner }) => ({
+const removedMember = (id) => ({ id, isListed: false, isVoter: false });
+const listedMember = ({ id, isLearner }) => ({
 	id,
 	isListed: true,
 	isVoter: !isLearner,
 });
-const roleOfHostWithData = (host, cluster, member, row) => {
+const roleOfHostWithData = (host, cluster, member, entry) => {
 	const { dataIdentity, damaged } = host;
 	// Data of another cluster is never replaced, because somebody may need it.
 	if (dataIdentity !== undefined && dataIdentity.clusterId !== cluster.clusterId) {
-		return row === undefined || row.isLearner ? 'undetermined' : 'already-member';
+		return entry === undefined || entry.isLearner ? 'undetermined' : 'already-member';
 	}
 	const owner = cluster.members.find(({ id }) => id === dataIdentity?.memberId);
-	if (row === undefined && owner?.isLearner === true) {
+	if (entry === undefined && owner?.isLearner === true) {
 		const reason = `it is a learner that is listed at ${owner.peerUrls.join(', ')}, and is added again at ${member.peerUrl}`;
-		return { member, reason, replaces: replacedMember(owner) };
+		return { member, reason, replaces: listedMember(owner) };
 	}
-	if (row !== undefined && damaged !== undefined) {
-		return { member, reason: `its data is damaged (${damaged})`, replaces: replacedMember(row) };
+	if (entry !== undefined && damaged !== undefined) {
+		return { member, reason: `its data is damaged (${damaged})`, replaces: listedMember(entry) };
 	}
-	// A damaged log may not even show which member it belongs to.
+	// A damaged WAL may not even show which member it belongs to.
 	const unreadableId = damaged !== undefined && isUnitOfCluster(host, cluster) ? _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._ : undefined;
-	const removedId = dataIdentity === undefined ? unreadableId : owner ? undefined : dataIdentity.memberId;
-	if (row?.isLearner === true) {
-		const added = { member, reason: UNFINISHED_JOIN, addedId: row.id };
-		return removedId === undefined
-			? added
-			: { ...added, replaces: { id: removedId, isListed: false, isVoter: false } };
+	// The ID in the data counts as removed if no listed member has it.
+	const removedId = owner ? undefined : (dataIdentity?.memberId ?? unreadableId);
+	if (entry?.isLearner === true) {
+		const joiner = { member, reason: UNFINISHED_JOIN, addedId: entry.id };
+		return removedId === undefined ? joiner : { ...joiner, replaces: removedMember(removedId) };
 	}
 	const oldDataReason = `it holds the data of member ${removedId}, which was removed`;
-	// An entry that never started may belong to a cluster that was bootstrapped again, without this data.
-	const isReplaceable = host.service.activeState !== 'active' && (row === undefined || row.clientUrls.length > 0);
+	// A listed member gets client URLs at its first start. Until then, the cluster may be one that was
+	// bootstrapped again without this data, which must stay.
+	const hasNeverStarted = entry?.clientUrls.length === 0;
+	const isReplaceable = host.service.activeState !== 'active' && !hasNeverStarted;
 	if (removedId === undefined || !isReplaceable || (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .isAheadOfCluster */ .j2)(host, cluster))
-		return row === undefined ? 'undetermined' : 'already-member';
-	return row === undefined
-		? { member, reason: oldDataReason, replaces: { id: removedId, isListed: false, isVoter: false } }
-		: { member, reason: `${oldDataReason}, and none of member ${row.id}`, replaces: replacedMember(row) };
+		return entry === undefined ? 'undetermined' : 'already-member';
+	return entry === undefined
+		? { member, reason: oldDataReason, replaces: removedMember(removedId) }
+		: { member, reason: `${oldDataReason}, and none of member ${entry.id}`, replaces: listedMember(entry) };
 };
 const removedFirst = ({ joining, leaving, }) => [
 	...joining.flatMap(({ member, replaces }) => (replaces?.isListed ? [{ member, ...replaces }] : [])),
@@ -9503,7 +9472,7 @@ const membershipChange = (desired, observed) => {
 	const surplus = cluster.members.filter(({ id }) => !knownIds.includes(id) && !replacedIds.includes(id));
 	const leaving = [
 		...(desired.leaving ?? []).flatMap((member) => removalByLeave(observed, cluster, member)),
-		...(desired.prune === true ? surplus.map((row) => removalByPrune(observed, row)) : []),
+		...(desired.prune === true ? surplus.map((entry) => removalByPrune(observed, entry)) : []),
 	];
 	if (joining.length + leaving.length === 0)
 		return undefined;
@@ -9512,56 +9481,60 @@ const membershipChange = (desired, observed) => {
 		joining,
 		leaving,
 		findings: [
-			...(desired.prune === true ? [] : surplus.map((row) => (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .surplusMemberFinding */ .wJ)(desired, observed, row))),
+			...(desired.prune === true
+				? []
+				: surplus.map((entry) => (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .surplusMemberFinding */ .wJ)(desired, observed, entry))),
 			...(desired.leaving ?? []).flatMap((member) => wrongHostFindings(observed, cluster, member)),
 		],
 	};
 };
 const wrongHostFindings = (observed, cluster, member) => {
 	const { dataIdentity } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
-	const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .findListedMember */ .TB)(cluster, member.peerUrl);
-	if (row === undefined || dataIdentity === undefined || dataIdentity.memberId === row.id)
+	const entry = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .findListedMember */ .TB)(cluster, member.peerUrl);
+	if (entry === undefined || dataIdentity === undefined || dataIdentity.memberId === entry.id)
 		return [];
 	const owner = cluster.members.find(({ id }) => id === dataIdentity.memberId);
-	const isOurs = dataIdentity.clusterId === cluster.clusterId;
-	if (isOurs && owner === undefined)
+	const isOfThisCluster = dataIdentity.clusterId === cluster.clusterId;
+	if (isOfThisCluster && owner === undefined)
 		return [];
 	return [
 		{
 			kind: 'leaving-host-has-other-data',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name),
-			problem: `is marked to leave, but its host holds the data of ${isOurs ? `${owner?.name} (${dataIdentity.memberId})` : (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .clusterNamed */ .Q)(dataIdentity.clusterId)}`,
+			problem: `is marked to leave, but its host holds the data of ${isOfThisCluster ? `${owner?.name} (${dataIdentity.memberId})` : (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .clusterNamed */ .Q)(dataIdentity.clusterId)}`,
 			next: 'check its line in hosts, especially ssh=',
 		},
 	];
 };
 const removalByLeave = (observed, cluster, member) => {
-	const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .findListedMember */ .TB)(cluster, member.peerUrl);
-	if (row !== undefined) {
+	const entry = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .findListedMember */ .TB)(cluster, member.peerUrl);
+	if (entry !== undefined) {
 		return [
-			{ ...listedState(observed, row), member, reason: 'its line in hosts says leave', isInHosts: true },
+			{ ...listedState(observed, entry), member, reason: 'its line in hosts says leave', isInHosts: true },
 		];
 	}
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
 	const { hasMemberData, dataIdentity, service } = host;
-	const isOurs = dataIdentity ? dataIdentity.clusterId === cluster.clusterId : isUnitOfCluster(host, cluster);
-	if (!isOurs || !(hasMemberData || service.unitFileState === 'enabled'))
+	const isOfThisCluster = dataIdentity
+		? dataIdentity.clusterId === cluster.clusterId
+		: isUnitOfCluster(host, cluster);
+	if (!isOfThisCluster || !(hasMemberData || service.unitFileState === 'enabled'))
 		return [];
 	const reason = `it was already removed from the member list, but its service ${hasMemberData ? 'and data are' : 'is'} still there`;
 	const id = dataIdentity?.memberId ?? _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._;
 	return [{ member, reason, id, isListed: false, isVoter: false, isServing: false, isInHosts: true }];
 };
-const removalByPrune = (observed, row) => ({
-	...listedState(observed, row),
-	member: (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__/* .memberOfListEntry */ .oi)(row),
+const removalByPrune = (observed, entry) => ({
+	...listedState(observed, entry),
+	member: (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__/* .memberOfListEntry */ .oi)(entry),
 	reason: 'it is not listed in hosts, and prune is true',
 	isInHosts: false,
 });
-const listedState = (observed, row) => ({
-	id: row.id,
+const listedState = (observed, entry) => ({
+	id: entry.id,
 	isListed: true,
-	isVoter: !row.isLearner,
-	isServing: (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .isUp */ .ie)(observed, row),
+	isVoter: !entry.isLearner,
+	isServing: (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .isUp */ .ie)(observed, entry),
 });
 const refusalOfBootstrap = (desired, observed) => {
 	const findings = [
@@ -9579,6 +9552,7 @@ const PRUNE_WITHOUT_CLUSTER = {
 const leavingHostFindings = (desired, observed) => (desired.leaving ?? []).flatMap((member) => {
 	const evidence = (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .classifyHost */ .R)(desired, observed, member);
 	const traces = evidence.kind === 'bare' ? (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .stoppedEtcdEvidence */ .fh)(desired, observed, member) : evidence;
+	// `marked`: the host has only the marker file of an unfinished bootstrap, and no data.
 	if (traces === undefined || traces.kind === 'marked')
 		return [];
 	return [
@@ -9590,7 +9564,7 @@ const leavingHostFindings = (desired, observed) => (desired.leaving ?? []).flatM
 		},
 	];
 });
-const describeMembershipChange = (listed, change) => {
+const describeMembershipChange = (memberList, change) => {
 	const { joining, leaving } = change;
 	const removedLast = leaving.filter(({ isListed, isServing }) => isListed && isServing);
 	const voterChanges = [
@@ -9598,20 +9572,20 @@ const describeMembershipChange = (listed, change) => {
 		...joining.map(() => 1),
 		...removedLast.map(voterChangeOnRemoval),
 	];
-	const voterCounts = voterChanges.reduce((counts, step) => [...counts, counts.at(-1) + step], [(0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .countVoters */ .Tu)(listed)]);
+	const voterCounts = voterChanges.reduce((counts, step) => [...counts, counts.at(-1) + step], [(0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .countVoters */ .Tu)(memberList)]);
 	const fewest = Math.min(...voterCounts);
-	const [replaced, added] = [
-		joining.filter(({ replaces }) => replaces?.isListed),
-		joining.filter(({ replaces }) => !replaces?.isListed),
-	];
-	const parts = [
+	const replaced = joining.filter(({ replaces }) => replaces?.isListed);
+	const added = joining.filter(({ replaces }) => !replaces?.isListed);
+	const removed = leaving.filter(({ isListed }) => isListed);
+	const removedEarlier = leaving.filter(({ isListed }) => !isListed);
+	const actions = [
 		...describeAction('replace', replaced),
 		...describeAction('add', added),
-		...describeAction('remove', leaving.filter((entry) => entry.isListed)),
-		...describeAction('clean up the host of', leaving.filter((entry) => !entry.isListed)),
+		...describeAction('remove', removed),
+		...describeAction('clean up the host of', removedEarlier),
 	];
 	return {
-		summary: `${parts.join(', ')}${joining.length + leaving.length > 1 ? ', one at a time' : ''}`,
+		summary: `${actions.join(', ')}${joining.length + leaving.length > 1 ? ', one at a time' : ''}`,
 		quorum: {
 			voters: fewest,
 			quorum: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .quorumOf */ .NI)(fewest),
@@ -9627,7 +9601,7 @@ const mustRestartFirst = (current, observed, change, moving) => {
 	const currentAmong = (members) => current.members.filter(({ name }) => members.some((member) => member.name === name));
 	const staying = currentAmong(change.staying);
 	const needsRestart = (member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member).service.activeState !== 'active' ||
-		(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .linksRepairedByRestart */ .Uu)(current, observed, member) !== undefined ||
+		(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .linksFixedByRestartOf */ .Zw)(current, observed, member) !== undefined ||
 		moving.some((entry) => entry.member.name === member.name);
 	if (currentAmong(change.joining.map(({ member }) => member)).length > 0)
 		return false;
@@ -9743,8 +9717,8 @@ const layoutForNewMember = ({ layout: { dataDir, walDir } }, model, member) => {
 		const directory = `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(file.path)}/`;
 		if (file.path === '' || !secondPath.startsWith(directory))
 			return file;
-		const name = renamedForMember(file.path.slice(directory.length), secondPath.slice(directory.length), model.member, member);
-		return { ...file, path: directory + name };
+		const [name, secondName] = [file.path.slice(directory.length), secondPath.slice(directory.length)];
+		return { ...file, path: directory + renamedForMember(name, secondName, model.member, member) };
 	};
 	const files = Object.fromEntries(ROLES.map((role) => [role, fileFor(role)]));
 	const countPaths = (all) => new Set(ROLES.map((role) => all[role].path)).size;
@@ -9759,15 +9733,15 @@ const boundAddresses = (host) => ['listen-client-urls', 'listen-peer-urls']
 	.map(({ address }) => address)
 	.filter((address) => !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .isLoopbackAddress */ .Ow)(address) && !(0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .isEveryAddress */ .SW)(address));
 const addressOfSameFamily = (modelAddress, addresses) => addresses.find((address) => address.includes(':') === modelAddress.includes(':')) ?? addresses[0];
-const givenAddressesFor = (member, flag) => {
-	const substitute = (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .alternateBindAddress */ .AG)(member);
+const explicitAddressesFor = (member, flag) => {
+	const bindAddress = (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .alternateBindAddress */ .AG)(member);
 	if (!flag.startsWith('listen-'))
 		return member.peer === undefined ? undefined : [member.address];
 	if (flag.startsWith('listen-client-'))
 		return member.listen;
 	if (flag === 'listen-peer-urls' && member.peer !== undefined)
 		return (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .bindAddresses */ .Yu)(member).peer.slice(0, 1);
-	return substitute === undefined ? undefined : [substitute];
+	return bindAddress === undefined ? undefined : [bindAddress];
 };
 const urlsAtAddresses = (url, addresses) => {
 	if (!url.startsWith('http') || !URL.canParse(url))
@@ -9780,9 +9754,9 @@ const urlsAtAddresses = (url, addresses) => {
 	return addresses.map((address) => (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .withAddress */ .pX)(url, address));
 };
 const urlsForNewMember = (member, addresses, { name, value }) => {
-	const given = givenAddressesFor(member, name);
-	if (given)
-		return [...new Set(value.split(',').flatMap((url) => urlsAtAddresses(url.trim(), given)))].join(',');
+	const explicit = explicitAddressesFor(member, name);
+	if (explicit)
+		return [...new Set(value.split(',').flatMap((url) => urlsAtAddresses(url.trim(), explicit)))].join(',');
 	const replaceHost = (modelAddress) => {
 		if (!name.startsWith('listen-'))
 			return new URL(member.peerUrl).hostname;
@@ -9837,7 +9811,9 @@ const certificateRequestForNewMember = (desired, { member: from, host, second },
 		...sans,
 	];
 	const request = (0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_9__/* .requestLike */ .f)(modelCert, { replace: new Map(droppedSans.map((name) => [name, ''])), add });
-	const commonName = (text) => renamedForMember(text, secondCert?.subject.find(([type]) => type === 'CN')?.[1] ?? text, from, member).slice(0, 64);
+	const secondName = secondCert?.subject.find(([type]) => type === 'CN')?.[1];
+	// X.509 limits a common name to 64 characters.
+	const commonName = (text) => renamedForMember(text, secondName ?? text, from, member).slice(0, 64);
 	return {
 		...request,
 		subject: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isInputSet */ .Zu)(desired, 'certificate-subject')
@@ -9879,9 +9855,9 @@ const copiedPaths = (host) => {
 const fileDirectories = (host) => {
 	const { program, layout } = host.adopted;
 	const tls = ROLES.map((role) => layout.adopted?.files[role].path ?? '');
-	const logs = nextStartSettings(host).get('log-outputs')?.split(',') ?? [];
+	const logOutputs = nextStartSettings(host).get('log-outputs')?.split(',') ?? [];
 	return [
-		...[program.path, ...tls, ...logs, ...copiedPaths(host)].map(_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN),
+		...[program.path, ...tls, ...logOutputs, ...copiedPaths(host)].map(_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN),
 		...unitPaths(host, 'WorkingDirectory'),
 	];
 };
@@ -9926,7 +9902,7 @@ __webpack_require__.d(__webpack_exports__, {
 });
 
 // EXTERNAL MODULE: ./src/cluster/addresses.ts
-var addresses = __webpack_require__(52718);
+var cluster_addresses = __webpack_require__(52718);
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
 // EXTERNAL MODULE: ./src/cluster/member.ts
@@ -9948,7 +9924,7 @@ var bootstrap = __webpack_require__(84688);
 // EXTERNAL MODULE: ./src/plan/certificates/predicted-certificate.ts
 var predicted_certificate = __webpack_require__(62218);
 // EXTERNAL MODULE: ./src/plan/checks/addresses.ts
-var checks_addresses = __webpack_require__(96881);
+var addresses = __webpack_require__(96881);
 // EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
 // EXTERNAL MODULE: ./src/plan/plan.ts
@@ -9957,7 +9933,7 @@ var plan = __webpack_require__(48720);
 
 
 
-const unresolvedNameFindings = ({ members }, { unresolvedNames = [] }) => members.flatMap((member) => [...new Set([member.address, (0,addresses/* peerAddressOf */.uN)(member)])].flatMap((name) => {
+const unresolvedNameFindings = ({ members }, { unresolvedNames = [] }) => members.flatMap((member) => [...new Set([member.address, (0,cluster_addresses/* peerAddressOf */.uN)(member)])].flatMap((name) => {
 	const failed = unresolvedNames.filter((lookup) => lookup.name === name);
 	const hosts = failed.map((lookup) => `${lookup.member}${lookup.timedOut ? ' (the lookup timed out)' : ''}`);
 	const ifAlias = name === member.address ? `; for an SSH alias, write "ADDRESS ssh=${name}"` : '';
@@ -10010,67 +9986,64 @@ const withRetainedSourceAddresses = (requested, observed) => {
 	if (observed.networks === undefined)
 		return requested;
 	const everyone = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(requested);
-	const listed = (observed.cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls);
-	const peers = [...everyone.map(({ peerUrl }) => peerUrl), ...listed].map((peerUrl) => (0,addresses/* peerAddressOf */.uN)({ peerUrl }));
+	const listedUrls = (observed.cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls);
+	const peers = [...everyone.map(({ peerUrl }) => peerUrl), ...listedUrls].map((peerUrl) => (0,cluster_addresses/* peerAddressOf */.uN)({ peerUrl }));
 	const withSourceAddresses = (member) => {
-		const kept = routesFrom(observed, member)
+		const retained = routesFrom(observed, member)
 			.filter(({ to, from }) => peers.includes(to) && (0,new_address/* isInPeerCertificate */.Zu)(observed, member, from))
-			.flatMap(({ from }) => (0,findings/* when */.z)(!(0,addresses/* allAddressesOf */.dG)(member).includes(from), from));
-		return kept.length === 0
+			.flatMap(({ from }) => (0,findings/* when */.z)(!(0,cluster_addresses/* allAddressesOf */.dG)(member).includes(from), from));
+		return retained.length === 0
 			? member
-			: { ...member, sources: [...new Set([...(member.sources ?? []), ...kept])] };
+			: { ...member, sources: [...new Set([...(member.sources ?? []), ...retained])] };
 	};
 	return (0,cluster_desired/* withMembersReplaced */.U7)(requested, everyone.map(withSourceAddresses));
 };
+const isAdoptedCluster = ({ adoptedLayouts }) => adoptedLayouts !== undefined;
 const getsNewAddresses = (member, host) => !host.hasMemberData || !(0,read_unit/* hasAddressesOf */.m_)((0,current_member/* unitTextOf */.X7)(host), member);
 const networkFindings = (desired, observed) => {
 	const staysAdopted = (member) => (0,observed_host/* staysInForeignLayout */.m)(desired, (0,hosts/* hostOf */.w4)(observed, member));
-	const managed = desired.members.filter((member) => !staysAdopted(member));
-	const changing = managed.filter((member) => getsNewAddresses(member, (0,hosts/* hostOf */.w4)(observed, member)));
+	const inOurLayout = desired.members.filter((member) => !staysAdopted(member));
+	const changing = inOurLayout.filter((member) => getsNewAddresses(member, (0,hosts/* hostOf */.w4)(observed, member)));
 	const findingsFor = (members, find) => members.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), find(member)));
 	const hostFindings = [
 		...unresolvedNameFindings(desired, observed),
 		...findingsFor(desired.members.filter(staysAdopted), (member) => adoptedAddressFindings(member, (0,hosts/* hostOf */.w4)(observed, member))),
-		...findingsFor(managed, (member) => localListenerFindings(desired, member)),
-		...findingsFor(desired.members, (member) => firstStartFindings(desired, member, (0,hosts/* hostOf */.w4)(observed, member), staysAdopted(member))),
+		...findingsFor(inOurLayout, (member) => localListenerFindings(desired, member)),
+		...findingsFor(desired.members, (member) => bindFindings(desired, member, (0,hosts/* hostOf */.w4)(observed, member), staysAdopted(member))),
 		...findingsFor(changing, (member) => listenFindings(member, (0,hosts/* hostOf */.w4)(observed, member))),
 	];
 	if (hostFindings.length > 0 || changing.length === 0 || observed.networks === undefined)
 		return hostFindings;
-	// New members are checked separately, by code that knows which members are lost.
+	// `memberChangeFindings` checks new members, because it knows which peers remain for them to reach.
 	const moving = changing.filter((member) => (0,hosts/* hostOf */.w4)(observed, member).hasMemberData);
 	const links = observed.links.filter(({ to }) => moving.some(({ name }) => name === to));
 	return [
 		...(0,bootstrap/* reachabilityFindings */.ei)(desired.members, { ...observed, links }),
-		...(desired.adoptedLayouts
+		...(isAdoptedCluster(desired)
 			? []
-			: findingsFor(managed, (member) => sourceAddressFindings(desired, observed, member, desired.members, { mayMove: true }))),
+			: findingsFor(inOurLayout, (member) => sourceAddressFindings(desired, observed, member, desired.members, { mayMove: true }))),
 	];
 };
-const firstStartFindings = (desired, member, host, staysAdopted) => {
+const bindFindings = (desired, member, host, staysAdopted) => {
 	if (host.addresses === undefined || host.container !== undefined)
 		return [];
 	const startsAnew = desired.operation === 'restore' || !host.hasMemberData;
 	if (staysAdopted && (0,adopted/* isAdopted */.YP)(host)) {
 		const next = 'correct that with the tool that set it up, or give the host that address';
 		return startsAnew
-			? (0,checks_addresses/* unbindableFindings */.Zf)(member, host, (0,added_tls/* nextStartFlags */.VP)(host)).map((one) => ({ ...one, next }))
+			? (0,addresses/* unbindableFindings */.Zf)(member, host, (0,added_tls/* nextStartFlags */.VP)(host)).map((one) => ({ ...one, next }))
 			: [];
 	}
-	if ((0,cluster_desired/* layoutOf */.aH)(desired, member).adopted || !(startsAnew || getsNewAddresses(member, host)))
+	const getsAdoptedLayout = (0,cluster_desired/* layoutOf */.aH)(desired, member).adopted !== undefined;
+	if (getsAdoptedLayout || !(startsAnew || getsNewAddresses(member, host)))
 		return [];
-	return (0,checks_addresses/* unbindableFindings */.Zf)(member, host, (0,flags/* memberFlags */.mR)(desired, member));
+	return (0,addresses/* unbindableFindings */.Zf)(member, host, (0,flags/* memberFlags */.mR)(desired, member));
 };
-const listenFindings = (member, host) => {
-	const { addresses: hostAddresses = [] } = host;
-	return [
-		...(0,findings/* when */.z)((0,addresses/* localAddress */.q8)(member) !== member.address && hostAddresses.includes(member.address), {
-			kind: 'address-not-served',
-			problem: `advertises ${member.address}, which its host has, and would not listen there`,
-			next: `write listen=${[member.address, ...(member.listen ?? [])].join('+')} in its line of hosts`,
-		}),
-	];
-};
+const listenFindings = (member, { addresses = [] }) => (0,findings/* when */.z)((0,cluster_addresses/* localAddress */.q8)(member) !== member.address && addresses.includes(member.address), {
+	kind: 'address-not-served',
+	problem: `advertises ${member.address}, which its host has, and would not listen there`,
+	next: `write listen=${[member.address, ...(member.listen ?? [])].join('+')} in its line of hosts`,
+});
 const localListenerFindings = (desired, member) => {
 	const { localHttpListener, clientPort } = desired.etcd;
 	if (!localHttpListener || (0,cluster_desired/* layoutOf */.aH)(desired, member).adopted)
@@ -10083,13 +10056,13 @@ const localListenerFindings = (desired, member) => {
 	});
 };
 const routesMissingFromSans = (observed, member, names, peers) => {
-	const targets = peers.filter(({ name }) => name !== member.name).map(addresses/* peerAddressOf */.uN);
+	const targets = peers.filter(({ name }) => name !== member.name).map(cluster_addresses/* peerAddressOf */.uN);
 	return routesFrom(observed, member).filter(({ to, from }) => targets.includes(to) && !names.includes(from));
 };
 const rejectedRoute = (observed, member, names, peers) => {
 	const hasDnsName = names.some((name) => name !== 'localhost' && !(0,cluster_member/* isIpAddress */.oX)(name));
-	const lacksOwnAddress = routesFrom(observed, member).some(({ to, from }) => to === (0,addresses/* peerAddressOf */.uN)(member) && from !== to);
-	if (hasDnsName || lacksOwnAddress || (0,addresses/* alternateBindAddress */.AG)(member) !== undefined)
+	const lacksOwnAddress = routesFrom(observed, member).some(({ to, from }) => to === (0,cluster_addresses/* peerAddressOf */.uN)(member) && from !== to);
+	if (hasDnsName || lacksOwnAddress || (0,cluster_addresses/* alternateBindAddress */.AG)(member) !== undefined)
 		return undefined;
 	return routesMissingFromSans(observed, member, names, peers)[0];
 };
@@ -10117,15 +10090,15 @@ const joinSourceFindings = (desired, observed, existing, joining) => {
 		const host = (0,hosts/* hostOf */.w4)(observed, member);
 		const names = (0,predicted_certificate/* namesOfCertificate */.TF)(host.files.peerCertificate);
 		const route = rejectedRoute(observed, member, names, tlsJoiners);
-		// `layouts` is set in an adopted cluster, where new members get the settings of the old ones.
+		// In an adopted cluster, new members get the settings of the old ones.
 		const settings = (0,settings_settings/* serviceSettings */.xw)(host);
-		const checksSource = desired.adoptedLayouts
+		const checksSource = isAdoptedCluster(desired)
 			? Boolean(settings?.value('peer-trusted-ca-file')) && !skipsSourceCheck(settings?.knownFlags ?? [])
 			: !skipsSourceCheck(desired.etcd.args);
 		if (route === undefined || names.length === 0 || !checksSource)
 			return [];
 		const finding = { kind: 'source-address-not-in-certificate', problem: describeRejection(route) };
-		if (desired.adoptedLayouts)
+		if (isAdoptedCluster(desired))
 			return [{ ...finding, next: `first have the tool that set it up add ${route.from} to its certificate` }];
 		const [missingFromInputs] = sourceAddressFindings(desired, observed, member, joining);
 		return [
@@ -10142,11 +10115,11 @@ const joinSourceFindings = (desired, observed, existing, joining) => {
 	};
 	return [
 		...existing.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), checkExisting(member))),
-		...(desired.adoptedLayouts ? [] : joining).flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), sourceAddressFindings(desired, observed, member, existing))),
+		...(isAdoptedCluster(desired) ? [] : joining).flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), sourceAddressFindings(desired, observed, member, existing))),
 	];
 };
 const adoptedAddressFindings = (member, host) => {
-	if (!(0,addresses/* hasAddressOptions */.fr)(member))
+	if (!(0,cluster_addresses/* hasAddressOptions */.fr)(member))
 		return [];
 	const bound = (0,in_force/* socketsOf */.mg)((0,settings_settings/* serviceSettings */.xw)(host)?.knownFlags ?? [], 'listen-client-urls').map(({ address }) => address);
 	const unbound = bound.length === 0 || bound.some(in_force/* isEveryAddress */.SW)
@@ -10154,12 +10127,12 @@ const adoptedAddressFindings = (member, host) => {
 		: (member.listen ?? []).filter((one) => !bound.includes(one));
 	const clauses = [
 		...(0,findings/* when */.z)(unbound.length > 0, `does not listen at ${unbound.join(' and ')}`),
-		...(0,findings/* when */.z)((member.peer ?? (0,addresses/* peerAddressOf */.uN)(member)) !== (0,addresses/* peerAddressOf */.uN)(member), `has the peer URL ${member.peerUrl}`),
+		...(0,findings/* when */.z)((member.peer ?? (0,cluster_addresses/* peerAddressOf */.uN)(member)) !== (0,cluster_addresses/* peerAddressOf */.uN)(member), `has the peer URL ${member.peerUrl}`),
 	];
 	return (0,findings/* when */.z)(clauses.length > 0, {
 		kind: 'adopted-addresses-differ',
 		problem: `${clauses.join(', and ')}; its addresses are in the files and certificates of another tool`,
-		next: `write listen= and peer= as it runs now${host.adopted && (0,adopted/* migrationAdviceSuffix */.eN)(host) ? ', and to change them, first deploy with layout set to own' : ''}`,
+		next: `write listen= and peer= as it runs now${host.adopted && (0,adopted/* canMigrateLayout */._o)(host) ? ', and to change them, first deploy with layout set to own' : ''}`,
 	});
 };
 
@@ -10190,8 +10163,9 @@ const adoptedAddressFindings = (member, host) => {
 /* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98872);
 /* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(65644);
 /*
- * Checks "moved" members, which get a new address or port. In a `MovedMember`, `member` is the request,
- * `row` is the entry in the member list, and `was` has the old addresses if `listen=` or `peer=` is involved.
+ * Checks "moved" members, whose address or port in `hosts` differs from their entry in etcd's member list. A
+ * line of `hosts` may have the options `listen=` (bind addresses) and `peer=` (a separate address for peers).
+ * A `MovedMember` has `oldAddressing` only if these options are used before or after the move.
  */
 
 
@@ -10221,36 +10195,35 @@ const oldAddressFindings = ({ certificates: { sans } }, { cluster, networks }, m
 	if (cluster === undefined || cluster.members.length === 1)
 		return [];
 	const uncovered = moved.flatMap(({ member, listEntry, isServing, oldAddressing }) => {
-		// networks.ts derives the needed addresses from the routes, unless NAT changes the source address.
+		// networks.ts derives the source addresses to cover from the routes, unless NAT changes them.
 		const hasRoutes = networks?.some((one) => one.member === member.name && one.routes.length > 0);
-		if (oldAddressing &&
-			hasRoutes &&
-			(oldAddressing.peer !== undefined || (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .alternateBindAddress */ .AG)(oldAddressing) === undefined))
+		const isBehindNat = oldAddressing && oldAddressing.peer === undefined && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .alternateBindAddress */ .AG)(oldAddressing) !== undefined;
+		if (oldAddressing && hasRoutes && !isBehindNat)
 			return [];
-		const [old] = (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_0__/* .splitSansByKind */ .DS)([(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfListEntry */ .oi)(listEntry).address]).ips;
-		const isCovered = old === undefined || (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_0__/* .splitSansByKind */ .DS)([...(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .allAddressesOf */ .dG)(member), ...sans]).ips.includes(old);
-		return isServing && !isCovered ? { member, old } : [];
+		const [oldIp] = (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_0__/* .splitSansByKind */ .DS)([(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfListEntry */ .oi)(listEntry).address]).ips;
+		const isCovered = oldIp === undefined || (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_0__/* .splitSansByKind */ .DS)([...(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .allAddressesOf */ .dG)(member), ...sans]).ips.includes(oldIp);
+		return isServing && !isCovered ? { member, oldIp } : [];
 	});
-	return uncovered.map(({ member, old }) => ({
+	return uncovered.map(({ member, oldIp }) => ({
 		kind: 'old-address-not-in-certificate',
 		about: { kind: 'requested-member', member },
-		problem: `its host still has ${old}, and will connect to the others from there; they would reject a certificate without that address`,
-		next: `add ${old} to certificate-sans, and remove it once the host no longer has that address`,
-		advice: { set: { 'certificate-sans': [...sans, ...uncovered.map((one) => one.old)].join() } },
+		problem: `its host still has ${oldIp}, and will connect to the others from there; they would reject a certificate without that address`,
+		next: `add ${oldIp} to certificate-sans, and remove it once the host no longer has that address`,
+		advice: { set: { 'certificate-sans': [...sans, ...uncovered.map((one) => one.oldIp)].join() } },
 	}));
 };
 const leavingAtOtherUrlFindings = (desired, observed) => {
 	const { cluster } = observed;
 	if (cluster === undefined || desired.prune)
 		return [];
-	const listed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .stayingAndLeavingMembers */ .KB)(desired).filter((member) => cluster.members.some((row) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .matchesNameOrAddress */ .uW)(member, row)) ||
+	const presentMembers = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .stayingAndLeavingMembers */ .KB)(desired).filter((member) => cluster.members.some((entry) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .matchesNameOrAddress */ .uW)(member, entry)) ||
 		(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .listEntryOfHost */ .Qx)(desired, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member), cluster));
 	return (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .findMovedMembers */ .Qh)({ ...desired, members: desired.leaving ?? [] }, observed).map(({ member, listEntry }) => ({
 		kind: 'leaving-member-moves',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member.name),
 		problem: `is marked to leave, but is listed at ${listEntry.peerUrls.join(', ')}, not at ${member.peerUrl}`,
 		next: 'remove it first, with its old address and peer-port, or first deploy with only the present members and without leave',
-		advice: { onlyHosts: listed.map(({ address }) => address), isFirst: true },
+		advice: { onlyHosts: presentMembers.map(({ address }) => address), isFirst: true },
 	}));
 };
 const otherNameFindings = ({ member, listEntry }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(listEntry.name !== member.name, {
@@ -10267,14 +10240,15 @@ const withOldAddresses = (desired, moved) => ({
 	}),
 });
 const atListedAddress = ({ member, listEntry, oldAddressing }) => {
-	const listed = { ...(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfListEntry */ .oi)(listEntry), name: member.name, ssh: member.ssh };
+	const fromList = { ...(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfListEntry */ .oi)(listEntry), name: member.name, ssh: member.ssh };
 	if (oldAddressing === undefined)
-		return listed;
+		return fromList;
+	// `detours` are the local addresses through which a host behind NAT reaches its own advertised ones.
 	const { detours } = member;
-	const peer = listed.address === oldAddressing.address ? {} : { peer: listed.address };
+	const peer = fromList.address === oldAddressing.address ? {} : { peer: fromList.address };
 	const listen = oldAddressing.listen ? { listen: oldAddressing.listen } : {};
 	return {
-		...listed,
+		...fromList,
 		address: oldAddressing.address,
 		...listen,
 		...peer,
@@ -10295,18 +10269,16 @@ const refusalWithoutCertificate = (moved) => (0,_blocked_js__WEBPACK_IMPORTED_MO
 		advice: { asBefore: ['hosts'], set: { 'ca-rotation': 'finish' }, isFirst: true },
 	})),
 });
-const withNewAddresses = (observed, moved) => observed.cluster === undefined || moved.length === 0
-	? observed
-	: {
-		...observed,
-		cluster: {
-			...observed.cluster,
-			members: observed.cluster.members.map((row) => {
-				const to = moved.find((one) => one.listEntry.id === row.id);
-				return to ? { ...row, peerUrls: [to.member.peerUrl] } : row;
-			}),
-		},
-	};
+const withNewAddresses = (observed, moved) => {
+	const { cluster } = observed;
+	if (cluster === undefined || moved.length === 0)
+		return observed;
+	const members = cluster.members.map((entry) => {
+		const move = moved.find(({ listEntry }) => listEntry.id === entry.id);
+		return move ? { ...entry, peerUrls: [move.member.peerUrl] } : entry;
+	});
+	return { ...observed, cluster: { ...cluster, members } };
+};
 const refusalOfClonedData = (desired, observed) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('a member would be in two places at once', clonedDataFindings(desired, observed));
 const clonedDataFindings = (desired, observed) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .stayingAndLeavingMembers */ .KB)(desired).flatMap((member) => {
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member);
@@ -10332,13 +10304,14 @@ const describeClonedData = ({ cluster, hosts }, member, { dataIdentity }) => {
 	if (cluster === undefined)
 		return twin && `holds the data of the same member as ${twin.member}`;
 	const owner = cluster.members.find(({ id }) => id === dataIdentity.memberId);
-	const ownRow = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .findListedMember */ .TB)(cluster, member.peerUrl);
-	if (owner === undefined || owner === ownRow || dataIdentity.clusterId !== cluster.clusterId)
+	const entryAtUrl = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .findListedMember */ .TB)(cluster, member.peerUrl);
+	if (owner === undefined || owner === entryAtUrl || dataIdentity.clusterId !== cluster.clusterId)
 		return undefined;
-	// A member may have moved to an unlisted host, but not while it serves at its old one.
-	const signOfOriginal = ownRow ?? twin ?? hosts.find(({ connectedPeerIds }) => connectedPeerIds?.includes(owner.id));
-	return (signOfOriginal &&
-		`holds a copy of the data of ${owner.name || owner.id}, which is at ${owner.peerUrls.join(', ')}`);
+	// The data's owner may have moved here, unless this address is another member's or the owner is elsewhere.
+	const isOwnerConnected = hosts.some(({ connectedPeerIds }) => connectedPeerIds?.includes(owner.id));
+	if (entryAtUrl === undefined && twin === undefined && !isOwnerConnected)
+		return undefined;
+	return `holds a copy of the data of ${owner.name || owner.id}, which is at ${owner.peerUrls.join(', ')}`;
 };
 
 
@@ -10375,26 +10348,25 @@ const membersWithOutdatedList = ({ cluster, hosts }) => cluster === undefined
 	? []
 	: hosts.flatMap((host) => {
 		const mismatch = isStillListed(host, cluster) && (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .findRaftMismatch */ .bb)(host.member, host.raftMembers, cluster.members);
+		// `works` is `until-restart` if the member's raft would differ only after its next restart.
 		return mismatch && mismatch.works === 'no' ? [mismatch] : [];
 	});
 const isStillListed = ({ dataIdentity }, { members }) => dataIdentity === undefined || members.some(({ id }) => id === dataIdentity.memberId);
 const planOutdatedListRepair = (requested, observed, now) => {
 	const outdated = membersWithOutdatedList(observed);
 	const { cluster, hosts } = observed;
-	const isUnfinished = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined);
-	if (cluster === undefined || outdated.length === 0 || cluster.elsewhere !== undefined || isUnfinished)
+	const refuse = (plan) => ({ plan, desired: requested });
+	// `cluster.elsewhere` lists the hosts whose etcd reports another cluster ID.
+	const isBootstrapping = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined);
+	if (cluster === undefined || outdated.length === 0 || cluster.elsewhere !== undefined || isBootstrapping)
 		return undefined;
 	const { leaving, prune, ...desired } = (0,_new_address_js__WEBPACK_IMPORTED_MODULE_6__/* .withOldAddresses */ .iT)(requested, (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .findMovedMembers */ .Qh)(requested, observed));
 	const allMembers = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .stayingAndLeavingMembers */ .KB)({ ...desired, ...(leaving && { leaving }) });
 	const listed = allMembers.filter(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .findListedMember */ .TB)(cluster, peerUrl) !== undefined);
 	const isOutdated = ({ name }) => outdated.some(({ member }) => member === name);
 	const upToDate = listed.filter((member) => !isOutdated(member) && hasStatus(cluster, member));
-	if (upToDate.length === 0) {
-		return {
-			plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(ALL_AFFECTED, { findings: manualRepairFindings(desired, outdated) }),
-			desired: requested,
-		};
-	}
+	if (upToDate.length === 0)
+		return refuse((0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(ALL_AFFECTED, { findings: manualRepairFindings(desired, outdated) }));
 	const resumedJoin = unfinishedRepair(desired, observed, allMembers);
 	const knownIds = allMembers.map(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .findListedMember */ .TB)(cluster, peerUrl)?.id);
 	const nonMembers = allMembers.filter((member) => !listed.includes(member));
@@ -10404,10 +10376,7 @@ const planOutdatedListRepair = (requested, observed, now) => {
 	const nextToReplace = listed.find(isOutdated);
 	const joining = resumedJoin ?? (nextToReplace && replacementFor(cluster, nextToReplace, outdated));
 	if (joining === undefined)
-		return {
-			plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(CANNOT_REPAIR, { findings: [...notInHosts, ...outdated.map(waitingFinding)] }),
-			desired: requested,
-		};
+		return refuse((0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(CANNOT_REPAIR, { findings: [...notInHosts, ...outdated.map(waitingFinding)] }));
 	const staying = listed
 		.filter(({ name }) => name !== joining.member.name)
 		// The snapshot is taken from the first member.
@@ -10417,7 +10386,7 @@ const planOutdatedListRepair = (requested, observed, now) => {
 	const planned = (0,_plan_members_js__WEBPACK_IMPORTED_MODULE_7__/* .planMembers */ .v)({ ...desired, members }, observed, change, now);
 	if (planned.plan.kind === 'blocked') {
 		const findings = [...(planned.plan.findings ?? []), ...outdated.map(waitingFinding)];
-		return { plan: { ...planned.plan, summary: CANNOT_REPAIR, findings }, desired: requested };
+		return refuse({ ...planned.plan, summary: CANNOT_REPAIR, findings });
 	}
 	const othersClause = outdated.length > 1 || resumedJoin ? '; other affected members are repaired next' : '';
 	return {
@@ -10433,22 +10402,25 @@ const planOutdatedListRepair = (requested, observed, now) => {
 };
 const CANNOT_REPAIR = 'a member uses an outdated member list, and cannot be repaired now';
 const ALL_AFFECTED = 'no member uses the current member list, so none can repair the others';
-const waitingFinding = ({ member, says }) => ({
+const waitingFinding = ({ member, says: problem }) => ({
 	kind: 'old-members',
 	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member),
-	problem: says,
+	problem,
 	next: 'deploy repairs it once the other problems are fixed; until then do not restart, add or remove any member',
 });
 const hasStatus = ({ statuses = [] }, { name }) => statuses.some(({ member }) => member === name);
 const unfinishedRepair = (desired, observed, allMembers) => {
 	const roles = allMembers.map((member) => (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_8__/* .hostRole */ .$A)(desired, observed, observed.cluster, member));
-	return roles.find((role) => typeof role === 'object' && (role.addedId !== undefined || role.replaces?.isListed === false));
+	// A role is a string unless a member must join on that host.
+	const joiners = roles.filter((role) => typeof role === 'object');
+	return joiners.find(({ addedId, replaces }) => addedId !== undefined || replaces?.isListed === false);
 };
 const replacementFor = (cluster, member, outdated) => {
 	const { id, isLearner } = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .findListedMember */ .TB)(cluster, member.peerUrl);
+	const { says: mismatch } = outdated.find((entry) => entry.member === member.name);
 	return {
 		member,
-		reason: `it ${outdated.find((entry) => entry.member === member.name).says}`,
+		reason: `it ${mismatch}`,
 		replaces: { id, isListed: true, isVoter: !isLearner, isServing: true },
 	};
 };
@@ -10458,12 +10430,12 @@ const notInHostsFinding = (row) => ({
 	problem: 'is in the member list but not in hosts, and a repair must check all members',
 	next: `add its host to hosts, with that address or peer=; if that host is permanently lost, run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `etcdctl member remove ${row.id}`}`,
 });
-const manualRepairFindings = (desired, outdated) => outdated.map(({ member, says }) => {
+const manualRepairFindings = (desired, outdated) => outdated.map(({ member, says: problem }) => {
 	const { dataDir, serviceName } = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .layoutOf */ .aH)(desired, { name: member });
 	return {
 		kind: 'only-old-members',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member),
-		problem: says,
+		problem,
 		next: `run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl stop ${serviceName}`} on one of them, move the newest file in ${dataDir}/member/snap that ends in .snap elsewhere, and start it again ` +
 			'(if it does not start, put that file back); once it uses the current member list, deploy repairs the others',
 	};
@@ -10601,9 +10573,10 @@ const stayingMemberFindings = (desired, observed, member) => {
 	const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutMembers */ .zp)(member.name);
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member);
 	const { activeState } = host.service;
-	const answers = observed.cluster?.statuses?.some((status) => status.member === member.name) ?? true;
-	const foreignData = (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .withSubject */ .t)(about, (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_11__/* .foreignDataFindings */ .jJ)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .desiredFor */ .ER)(desired, member), member, host, observed.cluster));
-	if (activeState === 'active' && answers)
+	const isAnswering = observed.cluster?.statuses?.some((status) => status.member === member.name) ?? true;
+	const memberDesired = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .desiredFor */ .ER)(desired, member);
+	const foreignData = (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .withSubject */ .t)(about, (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_11__/* .foreignDataFindings */ .jJ)(memberDesired, member, host, observed.cluster));
+	if (activeState === 'active' && isAnswering)
 		return foreignData;
 	return [
 		...foreignData,
@@ -10612,7 +10585,7 @@ const stayingMemberFindings = (desired, observed, member) => {
 			about,
 			problem: `${activeState === 'active' ? 'does not answer at its client URL' : `its service is ${activeState}`}, and members are changed only while all that stay are healthy`,
 			next: `check its journal and start it (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member).serviceName}`}); if its disk is permanently lost, empty its data directory to have the member replaced`,
-			...(0,_change_quorum_js__WEBPACK_IMPORTED_MODULE_8__/* .differentCaCause */ .Pn)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .desiredFor */ .ER)(desired, member), host, observed.hosts),
+			...(0,_change_quorum_js__WEBPACK_IMPORTED_MODULE_8__/* .differentCaCause */ .Pn)(memberDesired, host, observed.hosts),
 			down: true,
 		},
 	];
@@ -10643,6 +10616,7 @@ const adviceOnNewCa = (existing, joining) => {
 	];
 	const next = `deploy once with the previous ca-cert and its key, which brings ${names} into the cluster, and rotate the CA after that; ` +
 		`if that key is gone, deploy the new CA with only ${existing.map(({ name }) => name).join(' and ')} in hosts and with ${requiredInputs.join(', ')} set to true, then add ${names} again`;
+	// `advice` is `next` as data: a run that comes before this one, with these inputs set as they were before.
 	return { next, advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } };
 };
 const takenNameFindings = (newMembers, leaving) => newMembers
@@ -10671,16 +10645,20 @@ const joinReleaseFindings = (desired, requestedVersion) => {
 const planMembers = (requested, observed, change, now) => {
 	const { staying, joining, leaving } = change;
 	const refuse = (plan) => ({ plan, desired: requested });
-	// Leaving members serve until the new ones have joined. `reached` means that the member is in `hosts`.
+	// Leaving members serve until the new ones have joined.
 	const serving = leaving.flatMap(({ member, isServing, isInHosts }) => isServing && isInHosts ? [member] : []);
 	const oldNames = [...staying, ...serving].map(({ name }) => name);
 	const oldHosts = observed.hosts.filter(({ member }) => oldNames.includes(member));
 	const oldRelease = runningRelease(requested, { ...observed, hosts: oldHosts });
 	if (!oldRelease.ok)
 		return refuse((0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('version is not set, and the members run different releases', oldRelease));
-	const target = targetForNewMembers(requested, versionForNewMembers(requested, observed, change, oldRelease.release.version), oldHosts, now);
+	const version = versionForNewMembers(requested, observed, change, oldRelease.release.version);
+	// During a CA rotation, new members get the certificate settings of its next step.
+	const [certificates = requested.certificates] = (0,_steps_intermediate_targets_js__WEBPACK_IMPORTED_MODULE_22__/* .caChangeSteps */ .k)(requested, oldHosts, now) ?? [];
+	const target = { ...requested, certificates, release: { ...requested.release, version } };
 	const joiners = planJoiners(target, observed, change, now);
 	const layouts = joiners.flatMap(({ member, setup }) => setup ? [[member.name, setup.layout]] : []);
+	// New members of an adopted cluster (one that another tool installed) each have their own paths.
 	const desired = layouts.length === 0
 		? target
 		: { ...target, adoptedLayouts: { ...target.adoptedLayouts, ...Object.fromEntries(layouts) } };
@@ -10696,11 +10674,11 @@ const planMembers = (requested, observed, change, now) => {
 	if (findings.length > 0)
 		return refuse((0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('the members cannot be changed now', { findings }));
 	const cluster = observed.cluster;
-	const firstStarts = joiners.map((joiner) => planJoinerHost(desired, observed, joiner, now));
+	const firstStartHosts = joiners.map((joiner) => planJoinerHost(desired, observed, joiner, now));
 	const files = joiners.flatMap(({ member, setup }) => (0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .copiedFileChanges */ .ui)(member, setup));
 	const warnings = [
 		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .membershipWarnings */ .iG)(observed, change),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(requested.stopAfter !== undefined && joining.length > 0, `stop-after does not limit new members, which get the requested settings and etcd ${target.release.version}: ${joining.map(({ member }) => member.name).join(', ')}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(requested.stopAfter !== undefined && joining.length > 0, `stop-after does not limit new members, which get the requested settings and etcd ${version}: ${joining.map(({ member }) => member.name).join(', ')}`),
 		...staying
 			.map((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member))
 			.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_24__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_32__/* .staysInForeignLayout */ .m)(desired, host))),
@@ -10717,7 +10695,7 @@ const planMembers = (requested, observed, change, now) => {
 		plan: {
 			kind: 'ready',
 			clusterId: cluster.clusterId,
-			units: firstStarts.map(({ unit }) => unit),
+			units: firstStartHosts.map(({ unit }) => unit),
 			...(files.length > 0 && { files }),
 			...(warnings.length > 0 && { warnings }),
 			stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_21__/* .planStages */ .VC)({
@@ -10729,7 +10707,7 @@ const planMembers = (requested, observed, change, now) => {
 					member: snapshotSource.member,
 					reason: 'before the first member is added or removed',
 				},
-				membership: { ...change, firstStartHosts: firstStarts },
+				membership: { ...change, firstStartHosts },
 			}),
 			...(0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .clusterSummary */ .rq)(cluster.clusterId, description.summary),
 			quorum: description.quorum,
@@ -10759,8 +10737,8 @@ const planJoinerHost = (desired, observed, { member, replaces, setup, joinFlags 
 		const unit = { member: member.name, text: '', adoptedSetup: setup };
 		return { member, host, unit, differences: (0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .setupDifferences */ .My)(desired, member, setup) };
 	}
-	const kept = new Map(joinFlags.map(({ name, value }) => [name, value]));
-	const render = (requiresWal) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .renderUnit */ .Bl)(desired, member, { flagOverrides: kept, requiresWal });
+	const flagOverrides = new Map(joinFlags.map(({ name, value }) => [name, value]));
+	const render = (requiresWal) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .renderUnit */ .Bl)(desired, member, { flagOverrides, requiresWal });
 	const unit = { member: member.name, firstStartText: render(false), text: render(true) };
 	const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_14__/* .differencesOf */ .g6)(desired, member, host, {
 		phase: 'starting',
@@ -10786,16 +10764,13 @@ const versionForNewMembers = (requested, observed, { joining }, runningVersion) 
 		.filter(({ replaces }) => stopAfter !== undefined && replaces?.isListed)
 		.map(({ member }) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_34__/* .installedVersion */ .nU)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member)))
 		.filter((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(runningVersion));
+	// The `.0` release stands for a cluster version that is still at the minor version of `to`.
 	const isSafe = (to) => (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .checkUpgrade */ .l2)({
 		from: [runningVersion, `${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(to)}.0`].map((version) => ({ member: '', version })),
 		to,
 		flags: [],
 	}).ok;
 	return (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .lowestVersion */ .fN)([runningVersion, ...[...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(isAccepted, release.version), ...patches].filter(isSafe)]);
-};
-const targetForNewMembers = (requested, version, oldHosts, now) => {
-	const [certificates = requested.certificates] = (0,_steps_intermediate_targets_js__WEBPACK_IMPORTED_MODULE_22__/* .caChangeSteps */ .k)(requested, oldHosts, now) ?? [];
-	return { ...requested, certificates, release: { ...requested.release, version } };
 };
 
 
@@ -10887,14 +10862,16 @@ const FINISH_FIRST = 'some members have the new service-name already: first fini
 const adviseSeparateRuns = (desired, observed) => {
 	const { statuses = [] } = observed.cluster ?? {};
 	const serving = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name }) => statuses.some(({ member }) => member === name));
-	const isRenamed = (member) => [undefined, desired.layout.serviceName].includes((0,hosts/* hostOf */.w4)(observed, member).adopted?.layout.serviceName);
-	if (serving.every(isRenamed) || !serving.some(isRenamed)) {
+	// `adopted` is a member's present layout. It is absent once the member has the requested one.
+	const hasRequestedName = (member) => [undefined, desired.layout.serviceName].includes((0,hosts/* hostOf */.w4)(observed, member).adopted?.layout.serviceName);
+	if (serving.every(hasRequestedName) || !serving.some(hasRequestedName)) {
 		const isAdoptedCluster = observed.hosts.some((host) => (0,current_member/* managerOf */.dM)(host) === 'other-tool');
+		// The caller puts this after a clause about addresses and ports.
 		const next = 'first deploy with the earlier ones, then change them in another run';
-		const layoutLast = adviseChangingLayoutLater(desired, observed);
+		const changeLayoutLater = adviseChangingLayoutLater(desired, observed);
 		return {
-			members: layoutLast,
-			urls: isAdoptedCluster ? { next, advice: plan/* KEEP_URLS_FIRST_ADVICE */.F1 } : layoutLast,
+			members: changeLayoutLater,
+			urls: isAdoptedCluster ? { next, advice: plan/* KEEP_URLS_FIRST_ADVICE */.F1 } : changeLayoutLater,
 		};
 	}
 	return {
@@ -10933,33 +10910,33 @@ const adviseSeparateRuns = (desired, observed) => {
 const clusterObstacles = (desired, observed) => {
 	const { members } = desired;
 	const { members: listed = [], statuses = [] } = observed.cluster ?? {};
-	const fixes = adviseSeparateRuns(desired, observed);
-	const layoutLast = adviseChangingLayoutLater(desired, observed);
+	const separateRuns = adviseSeparateRuns(desired, observed);
+	const changeLayoutLater = adviseChangingLayoutLater(desired, observed);
 	const hasLearner = listed.some(({ isLearner }) => isLearner);
 	const clusterFindings = [
 		...(0,findings/* when */.z)((0,outdated_list/* membersWithOutdatedList */.Y)(observed).length > 0, {
 			kind: 'layout-with-old-members',
 			problem: 'its members do not agree on the member list',
-			...layoutLast,
+			...changeLayoutLater,
 		}),
 		...(0,findings/* when */.z)(listed.length > members.length, {
 			kind: 'layout-with-members',
 			problem: 'it has members that are not in hosts, or are marked to leave',
-			...fixes.members,
+			...separateRuns.members,
 		}),
 		...(0,findings/* when */.z)(hasLearner, {
 			kind: 'layout-with-learner',
 			problem: 'one of its members is still a learner',
-			...layoutLast,
+			...changeLayoutLater,
 		}),
 		...(0,findings/* when */.z)(new Set(statuses.map(({ version }) => version)).size > 1, {
 			kind: 'layout-with-releases',
 			problem: 'its members run different releases',
-			...layoutLast,
+			...changeLayoutLater,
 		}),
 	];
 	const findingsAbout = (subset) => [
-		...subset.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), membershipObstacles(desired, member, observed, fixes))),
+		...subset.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), membershipObstacles(desired, member, observed, separateRuns))),
 		...(0,findings/* withSubject */.t)(plan/* ABOUT_CLUSTER */.Dw, clusterFindings),
 	];
 	// Members that lack only TLS are reported last, because `tls` fixes them once no other obstacle remains.
@@ -10968,16 +10945,19 @@ const clusterObstacles = (desired, observed) => {
 };
 const lacksOnlyTls = ({ tls }, { cluster }, { name, peerUrl, clientUrl }) => tls === 'only' &&
 	cluster?.statuses?.some(({ member }) => member === name) === true &&
-	cluster.members.some((row) => row.name === name &&
-		(0,cluster_member/* hasPeerAddress */.l0)(row, peerUrl) &&
-		row.clientUrls.some((url) => (0,cluster_member/* withScheme */.GV)(url, 'https') === clientUrl) &&
-		!((0,cluster_member/* hasPeerUrl */.Wc)(row, peerUrl) && row.clientUrls.includes(clientUrl)));
-const lacksCaFile = ({ adopted: { layout } }) => [layout.adopted?.files.ca.path, layout.adopted?.files.peerCa.path].includes('');
-const membershipObstacles = (desired, member, observed, fixes) => {
+	cluster.members.some((entry) => entry.name === name &&
+		(0,cluster_member/* hasPeerAddress */.l0)(entry, peerUrl) &&
+		entry.clientUrls.some((url) => (0,cluster_member/* withScheme */.GV)(url, 'https') === clientUrl) &&
+		!((0,cluster_member/* hasPeerUrl */.Wc)(entry, peerUrl) && entry.clientUrls.includes(clientUrl)));
+const lacksCaFile = ({ adopted }) => {
+	const otherToolFiles = adopted.layout.adopted?.files;
+	return [otherToolFiles?.ca.path, otherToolFiles?.peerCa.path].includes('');
+};
+const membershipObstacles = (desired, member, observed, separateRuns) => {
 	const { cluster } = observed;
-	const row = cluster && (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl);
+	const entry = cluster && (0,member_list/* findListedMember */.TB)(cluster, member.peerUrl);
 	if (!cluster?.statuses?.some((status) => status.member === member.name)) {
-		const fix = row ? adviseChangingLayoutLater(desired, observed) : fixes.members;
+		const fix = entry ? adviseChangingLayoutLater(desired, observed) : separateRuns.members;
 		return [{ kind: 'layout-while-down', problem: 'does not serve as a member of the cluster', ...fix }];
 	}
 	const { peerUrls = [], clientUrls = [] } = cluster.members.find(({ name }) => name === member.name) ?? {};
@@ -10995,20 +10975,21 @@ const membershipObstacles = (desired, member, observed, fixes) => {
 		return [{ kind: 'layout-with-plain-http', problem, next, advice }];
 	}
 	const [peerUrl = ''] = peerUrls;
-	const peer = (0,addresses/* peerAddressOf */.uN)({ peerUrl });
-	const differsOnlyForPeers = row === undefined &&
+	const peerAddress = (0,addresses/* peerAddressOf */.uN)({ peerUrl });
+	// The member is listed as requested, except that its peers use another address than its clients.
+	const hasSeparatePeerAddress = entry === undefined &&
 		clientUrls.includes(member.clientUrl) &&
-		(0,cluster_member/* hasPeerUrl */.Wc)({ peerUrls }, (0,addresses/* withAddress */.pX)(member.peerUrl, peer));
-	if (differsOnlyForPeers && member.peer === undefined) {
+		(0,cluster_member/* hasPeerUrl */.Wc)({ peerUrls }, (0,addresses/* withAddress */.pX)(member.peerUrl, peerAddress));
+	if (hasSeparatePeerAddress && member.peer === undefined) {
 		const problem = `has the peer URL ${peerUrl}, and a new layout changes no address`;
-		const next = `write peer=${peer} in its line of hosts; a later deploy can give it another`;
+		const next = `write peer=${peerAddress} in its line of hosts; a later deploy can give it another`;
 		return [{ kind: 'layout-with-urls', problem, next }];
 	}
-	return (0,findings/* when */.z)(row?.clientUrls.includes(member.clientUrl) !== true || row.name !== member.name, {
+	return (0,findings/* when */.z)(entry?.clientUrls.includes(member.clientUrl) !== true || entry.name !== member.name, {
 		kind: 'layout-with-urls',
 		problem: `is not in the member list with this name, ${member.peerUrl} and ${member.clientUrl}`,
-		...fixes.urls,
-		next: `this action's layout needs TLS, and in hosts the address that the member has for clients; to change an address or a port, ${fixes.urls.next}`,
+		...separateRuns.urls,
+		next: `this action's layout needs TLS, and in hosts the address that the member has for clients; to change an address or a port, ${separateRuns.urls.next}`,
 	});
 };
 const keepsTlsFiles = ({ layout }, { files }) => Object.entries((0,paths/* tlsFilePaths */.kT)(layout)).every(([role, path]) => files[role]?.path === path);
@@ -11020,7 +11001,7 @@ const memberObstacles = (target, observed, host, destination) => [
 	...((0,current_member/* managerOf */.dM)(host) === 'etcd-deploy'
 		? renameObstacles(target, host, destination)
 		: [
-			...takeOverObstacles(target, host),
+			...foreignRenameObstacles(target, host),
 			...(0,pending_edits/* pendingEditFindings */.c2)(host),
 			...flagObstacles(target, host),
 			...listenerObstacles(host),
@@ -11054,12 +11035,12 @@ const trustObstacles = (target, observed, host, destination) => {
 	const wouldOverwrite = Object.values(host.files).some((file) => file?.path === serverCertificate || file?.path === serverKey);
 	const trustedCas = [host.files.ca?.text ?? '', host.adopted.peerCaPem];
 	const trustsCaCert = trustedCas.every((pem) => (0,trust/* sameCaBundle */.L6)(pem, certificates.caPem));
-	const isOurs = (0,current_member/* managerOf */.dM)(host) === 'etcd-deploy';
+	const hasOurUnit = (0,current_member/* managerOf */.dM)(host) === 'etcd-deploy';
 	return [
 		...(0,findings/* when */.z)(!trustsCaCert && !lacksCaFile(host), {
 			kind: 'layout-with-other-ca',
 			problem: 'does not trust exactly the CAs in ca-cert, for both clients and peers',
-			...(isOurs
+			...(hasOurUnit
 				? adviseChangingLayoutLater(target, observed)
 				: {
 					next: 'set ca-cert to the CA file of the members, and rotate the CA in another run; separate CAs for clients and peers need the present layout',
@@ -11069,7 +11050,7 @@ const trustObstacles = (target, observed, host, destination) => {
 		...(0,findings/* when */.z)(!keepsTlsFiles(target, host) && (wouldOverwrite || hasOtherCa(target, destination)), {
 			kind: 'ca-dir-in-use',
 			problem: `${layout.caDir} holds TLS files that would be overwritten`,
-			...(isOurs
+			...(hasOurUnit
 				? {
 					next: `set ca-dir to ${caDir} as before, or to a directory of its own`,
 					advice: { set: { 'ca-dir': caDir } },
@@ -11080,7 +11061,7 @@ const trustObstacles = (target, observed, host, destination) => {
 };
 const dataObstacles = ({ layout }, { adopted: { layout: current }, exposedParents = [] }) => {
 	// A WAL in a directory below `wal-dir` changes owner together with `wal-dir`, which belongs to etcd.
-	const unsafePath = exposedParents.find(({ of }) => of === 'data' || (of === 'wal' && current.walDir === layout.walDir));
+	const unsafePath = exposedParents.find(({ of: leadsTo }) => leadsTo === 'data' || (leadsTo === 'wal' && current.walDir === layout.walDir));
 	return [
 		...(0,findings/* when */.z)(current.dataDir !== layout.dataDir || current.walDir !== (0,paths/* walDirFlag */.iE)(layout), {
 			kind: 'layout-with-directories',
@@ -11117,7 +11098,7 @@ const renameObstacles = ({ layout }, { adopted, hiddenUnit }, { service }) => {
 		})),
 	];
 };
-const takeOverObstacles = ({ layout }, { adopted }) => {
+const foreignRenameObstacles = ({ layout }, { adopted }) => {
 	const { serviceName } = adopted.layout;
 	return (0,findings/* when */.z)(serviceName !== layout.serviceName, {
 		kind: 'layout-with-other-name',
@@ -11179,7 +11160,7 @@ const listenerObstacles = (host) => (0,foreign_start/* foreignSettings */.UA)((0
 
 
 
-const readEtcd = (start, unit, isOurs) => {
+const readEtcd = (start, unit, hasOurUnit) => {
 	const settings = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .startSettings */ .Y_)(start);
 	if (settings === undefined)
 		return [];
@@ -11187,7 +11168,7 @@ const readEtcd = (start, unit, isOurs) => {
 	return [
 		{
 			service: /^(.+)\.service$/.exec(unit)?.[1] ?? '',
-			isOurs,
+			hasOurUnit,
 			addresses: advertised.flatMap((url) => (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .splitListenUrl */ .Hv)(url) ?? []).map(({ host }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .bareHost */ .n0)(host)),
 			clientPorts: settings.ports('listen-client-urls'),
 			peerPorts: settings.ports('listen-peer-urls'),
@@ -11215,21 +11196,22 @@ const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }) => [destroyed ?? 
 	.flatMap(({ serviceName, unitText }) => readEtcd({ argv: [], unitText }, `${serviceName}.service`, true));
 const findMatchingService = (desired, hosts) => {
 	const isPortGiven = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, 'client-port') || (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, 'peer-port');
-	const isInUse = hosts.some(({ process, service, hasMemberData }) => process !== undefined ||
+	const isDefaultInUse = hosts.some(({ process, service, hasMemberData }) => process !== undefined ||
 		service.unitFileState === 'enabled' ||
 		(service.unit !== undefined && (hasMemberData || (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(service.unit.text))));
-	if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, 'service-name') || (isInUse && !isPortGiven))
+	if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, 'service-name') || (isDefaultInUse && !isPortGiven))
 		return undefined;
 	// Kubernetes keeps events in a second cluster, which is chosen only if an input selects it.
 	const matchingIn = (listEtcds) => etcdsMatchingInputs(desired, hosts, listEtcds).filter(({ service }) => isPortGiven || !/events/i.test(service));
 	const existing = matchingIn(etcdsOn);
-	const triesDestroyed = existing.length === 0 && !isInUse && desired.operation === 'restore';
+	const triesDestroyed = existing.length === 0 && !isDefaultInUse && desired.operation === 'restore';
 	const matches = triesDestroyed ? matchingIn(destroyedEtcdsOn) : existing;
 	const atDefaultPort = matches.filter(({ peerPorts }) => peerPorts.includes(_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .DEFAULT_PEER_PORT */ .ll));
 	const chosen = atDefaultPort.length > 0 ? atDefaultPort : matches;
 	const [service, ...others] = new Set(chosen.map((etcd) => etcd.service));
-	const isUnique = others.length === 0 && (!triesDestroyed || service !== desired.layout.serviceName);
-	return isUnique && chosen.some(({ isOurs }) => isOurs) ? service : undefined;
+	const isDestroyedDefault = triesDestroyed && service === desired.layout.serviceName;
+	const isMatch = others.length === 0 && !isDestroyedDefault && chosen.some(({ hasOurUnit }) => hasOurUnit);
+	return isMatch ? service : undefined;
 };
 const peerPortOfServiceToRename = (desired, hosts) => {
 	if (!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, 'service-name'))
@@ -11239,23 +11221,24 @@ const peerPortOfServiceToRename = (desired, hosts) => {
 		.map((host) => ({ ...host, otherStoppedEtcds: [] }));
 	// Members that are already renamed show the port, even if the inputs request other ports.
 	const [renamedMember] = (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_5__/* .presentMembers */ .P6)(desired, hosts).filter(({ host }) => host.process);
-	const hasRenamedPort = ({ isOurs, peerPorts }) => isOurs && peerPorts.some((port) => port === renamedMember?.peerPort);
+	const hasRenamedPort = ({ hasOurUnit, peerPorts }) => hasOurUnit && peerPorts.some((port) => port === renamedMember?.peerPort);
 	if (notRenamed.flatMap(etcdsOn).some(hasRenamedPort))
 		return renamedMember?.peerPort;
-	const isToRename = ({ isOurs, service, peerPorts }) => (isOurs || (desired.migrateLayout === true && service !== '')) &&
+	const isToRename = ({ hasOurUnit, service, peerPorts }) => (hasOurUnit || (desired.migrateLayout === true && service !== '')) &&
 		((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isInputSet */ .Zu)(desired, 'client-port') || peerPorts.includes(desired.etcd.peerPort));
 	return etcdsMatchingInputs(desired, notRenamed).find(isToRename)?.peerPorts[0];
 };
 const separateCaDir = (serviceName) => `/etc/etcd-deploy/${serviceName}`;
-const freePathsAndPorts = (desired, hosts, avoidsAllDefaults) => {
+const freePathsAndPorts = (desired, hosts, assumesDefaultsTaken) => {
 	const { layout, etcd } = desired;
-	// A workflow that does not ask for a second cluster gets the defaults, or is refused.
+	// Another tool's cluster may be the one that the user means. So it is avoided only if this cluster is
+	// clearly a second one: it has members that another tool set up, or is new and has a custom service name.
 	const isNew = hosts.every(({ service }) => service.loadState === 'not-found');
 	const considersOtherTools = hosts.some(({ adopted }) => adopted) || (isNew && layout.serviceName !== 'etcd');
 	const otherClusters = hosts
 		.flatMap((host) => otherClustersOn(desired, host))
-		.filter(({ isOurs }) => isOurs || considersOtherTools);
-	const areDefaultsTaken = avoidsAllDefaults && otherClusters.length > 0;
+		.filter(({ hasOurUnit }) => hasOurUnit || considersOtherTools);
+	const areDefaultsTaken = assumesDefaultsTaken && otherClusters.length > 0;
 	const freePath = (key, instead) => areDefaultsTaken || otherClusters.some((other) => `${other[key]}/`.startsWith(`${layout[key]}/`))
 		? instead
 		: layout[key];
@@ -11276,6 +11259,7 @@ const freePathsAndPorts = (desired, hosts, avoidsAllDefaults) => {
 	];
 	const candidatePorts = taken.map((_, index) => Math.min(etcd.peerPort, 65_000) + 1 + index);
 	const name = layout.serviceName;
+	// A name with the prefix `etcd-` is used as it is, except that /var/lib/etcd-deploy is our state directory.
 	return {
 		binDir: freePath('binDir', `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(name)}/bin`),
 		caDir: freePath('caDir', separateCaDir(name)),
@@ -11286,7 +11270,7 @@ const freePathsAndPorts = (desired, hosts, avoidsAllDefaults) => {
 	};
 };
 const sharedDirectoryFindings = (desired, host, whose) => otherClustersOn(desired, host)
-	.filter(({ isOurs }) => isOurs || whose === 'any')
+	.filter(({ hasOurUnit }) => hasOurUnit || whose === 'any')
 	.flatMap((other) => [
 	['bin-dir', 'binDir'],
 	['ca-dir', 'caDir'],
@@ -11327,12 +11311,11 @@ const otherServiceFindings = (desired, member, host) => {
 	const keepsPorts = hasRequestedPorts(desired, host);
 	const sharesData = (other) => (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__/* .locationsOf */ .Ue)(other)?.dataDir === layout.dataDir;
 	// A path inside a container is not that of the host.
-	// `foreignEtcd` lists the etcds that run, and `dormantEtcd` the stopped ones.
-	const foreignEtcd = host.otherRunningEtcds.filter((other) => !keepsPorts || (!other.container && sharesData(other)));
-	const dormantEtcd = (host.otherStoppedEtcds ?? []).filter((other) => other.name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout) && (!keepsPorts || (other.enabled && sharesData(other))));
+	const running = host.otherRunningEtcds.filter((other) => !keepsPorts || (!other.container && sharesData(other)));
+	const stopped = (host.otherStoppedEtcds ?? []).filter((other) => other.name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout) && (!keepsPorts || (other.enabled && sharesData(other))));
 	return [
-		...(0,_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .runningOtherEtcds */ .T1)(desired, member, { ...host, otherRunningEtcds: foreignEtcd }),
-		...(0,_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .dormantOtherEtcds */ .VB)(desired, member, { ...host, otherStoppedEtcds: dormantEtcd, foundData: [] }),
+		...(0,_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .runningOtherEtcds */ .T1)(desired, member, { ...host, otherRunningEtcds: running }),
+		...(0,_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .stoppedOtherEtcds */ .$A)(desired, member, { ...host, otherStoppedEtcds: stopped, foundData: [] }),
 	]
 		.filter(_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .conflictsWithMember */ ._r)
 		.map(({ clause }) => ({
@@ -11643,12 +11626,12 @@ const membersUnknownToOthers = ({ votersWithData }) => votersWithData
 	const { memberId } = candidate.of;
 	// A member publishes its client URLs once it is up. A peer that was down may have missed that, so the
 	// peers are counted.
-	const recordsAs = (data, hasStarted) => data.members.some(({ id }) => id === memberId) && recordsStartOf(data, memberId) === hasStarted;
-	const count = (hasStarted) => votersWithData.filter((entry) => recordsAs(entry, hasStarted)).length;
+	const listing = votersWithData.filter(({ members }) => members.some(({ id }) => id === memberId));
+	const aware = listing.filter((data) => recordsStartOf(data, memberId));
+	const unaware = listing.filter((data) => !aware.includes(data));
 	// Members of the second bootstrap have recorded each other's start.
-	const unawarePeers = votersWithData.filter((entry) => recordsAs(entry, false));
-	const knowEachOther = unawarePeers.every((one) => unawarePeers.every(({ of }) => recordsStartOf(one, of.memberId)));
-	return recordsAs(candidate, true) && knowEachOther && count(false) >= count(true);
+	const knowEachOther = unaware.every((one) => unaware.every(({ of }) => recordsStartOf(one, of.memberId)));
+	return aware.includes(candidate) && knowEachOther && unaware.length >= aware.length;
 })
 	.map(({ member }) => member);
 const membersOfRivalQuorum = ({ votersWithData, clusterId }, offlineData) => {
@@ -11675,7 +11658,7 @@ const startFindings = (requested, observed, member, host) => {
 		: [
 			...(host.adopted
 				? incompleteDataFindings(desired, host)
-				: (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .memberIdentityFindings */ .Bp)(desired, member, host, true)),
+				: (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .memberIdentityFindings */ .Bp)(desired, member, host, /* isListKnown */ true)),
 			...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .checkHost */ .RC)({ desired, observed, host, tasks: new Set(['start']) }),
 		];
 };
@@ -11734,7 +11717,8 @@ const withAdviceToDeploy = (plan, desired, observed, now) => {
 };
 const startedByDeploy = (desired, observed, now) => {
 	// A deploy needs every host in hosts.
-	if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired).some(({ name }) => !observed.hosts.some(({ member }) => member === name)))
+	const isObserved = ({ name }) => observed.hosts.some(({ member }) => member === name);
+	if (!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired).every(isObserved))
 		return [];
 	const decision = decideStart(desired, observed, now);
 	if (decision?.kind === 'blocked')
@@ -11764,7 +11748,7 @@ const usableVoters = (desired, observed, { votersWithData }, now) => (0,_cluster
 	.map((member) => ({ member, host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w4)(observed, member) }))
 	.filter(({ member, host }) => {
 	const offlineData = votersWithData.find((entry) => entry.member === member.name);
-	// `holders` always includes the host with the newest data, even if its member was removed.
+	// `votersWithData` always includes the host with the newest data, even if its member was removed.
 	const votes = offlineData !== undefined &&
 		(offlineData.members.length === 0 ||
 			offlineData.members.some(({ id }) => id === offlineData.of.memberId));
@@ -11818,7 +11802,9 @@ const decideStartBeforeReplacement = (desired, observed, now) => {
 const blocksRestarts = (desired, observed) => (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .restartFindings */ .Es)(desired, observed).length > 0;
 const decideStartWithoutRestart = (desired, observed, now) => {
 	const { cluster, hosts } = observed;
-	if (cluster === undefined || cluster.elsewhere || hosts.some(({ unconfirmed }) => unconfirmed))
+	const hasUnconfirmedChange = hosts.some(({ unconfirmed }) => unconfirmed);
+	const spansSeveralClusters = cluster?.elsewhere !== undefined;
+	if (cluster === undefined || spansSeveralClusters || hasUnconfirmedChange)
 		return undefined;
 	const isBlocked = blocksRestarts(desired, observed);
 	const stopped = desired.members.filter((member) => {
@@ -11871,18 +11857,18 @@ const startableMembers = (desired, observed, members, now) => {
 
 
 
-const refuseRolloutAfterCrash = (step, request, observed) => {
+const refuseRolloutAfterCrash = (step, runDesired, observed) => {
 	const { plan } = step;
 	if (plan.kind === 'blocked' || (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .stagesBeforeReplan */ .tX)(plan.stages).length < plan.stages.length)
 		return step;
 	// A rollback is never refused. A leaving member that is down is ignored, because it cannot be restarted.
-	const isRelevant = ({ member, version }) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isDowngrade */ .qk)([version], request.release.version) &&
-		(request.members.some(({ name }) => name === member) ||
+	const isRelevant = ({ member, version }) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isDowngrade */ .qk)([version], runDesired.release.version) &&
+		(runDesired.members.some(({ name }) => name === member) ||
 			observed.cluster?.statuses?.some((status) => status.member === member) === true);
 	const upgraded = (observed.histories ?? [])
 		.filter(isRelevant)
 		.flatMap((history) => asUpgradedMember(history, plan, observed) ?? []);
-	const reconfigured = reconfiguredMembers(plan, request, observed).filter(({ history }) => isRelevant(history));
+	const reconfigured = reconfiguredMembers(plan, runDesired, observed).filter(({ history }) => isRelevant(history));
 	const findingsOf = (members) => members.flatMap((changed) => crashFindings(changed, plan, observed));
 	const refusal = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the upgrade cannot continue', findingsOf(upgraded)) ??
 		(0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the rollout cannot continue', findingsOf(reconfigured));
@@ -11902,49 +11888,54 @@ const asUpgradedMember = (history, plan, observed) => {
 	});
 	const previous = upgrade && versionBeforeUpgrade(upgrade);
 	if (upgrade && previous !== undefined) {
-		// A staged rollout may give a replaced member the version again. Its crashes still block other members.
-		if (rollout && (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .membersRestartedFor */ .vz)(stages, 'release').every((name) => name === member))
+		// A crashed member that was replaced with the old version may be upgraded again, if `stop-after` spares
+		// all others.
+		const upgradesNoOther = (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .membersRestartedFor */ .vz)(stages, 'release').every((name) => name === member);
+		if (rollout && upgradesNoOther)
 			return undefined;
 		if (version === upgrade.to)
 			return changedMember(previous);
-		// In a cluster with mixed versions, a later release for the crashed member may be the fix.
+		// The requested version may be the fix, so the crashes block only if all members run the crashed one.
 		return upgrade.from.every((other) => other.version === version) ? changedMember() : undefined;
 	}
 	const { statuses = [] } = observed.cluster ?? {};
 	const oldest = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .lowestVersion */ .fN)(statuses.map((status) => status.version));
-	// Without a leader, or if the upgrade may be complete already, there is no rollback to advise.
-	const preventsRollback = completesUpgrade !== undefined &&
+	// The step may remove the last old member. Without a leader, or if the upgrade may be complete already,
+	// there is no rollback to protect.
+	const makesUpgradeFinal = completesUpgrade !== undefined &&
 		!completesUpgrade.isMinorGuessed &&
 		statuses.some(({ isLeader }) => isLeader);
-	if (preventsRollback)
+	if (makesUpgradeFinal)
 		return changedMember(version === oldest ? `the previous ${completesUpgrade.from} release` : oldest);
+	// A removal must neither discard an upgraded member's history, nor complete a patch upgrade.
 	const removed = voluntaryRemovals(plan, observed);
-	const completesPatchUpgrade = (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)(stages, 'join').length === 0 &&
+	const leavesNoOldMember = (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)(stages, 'join').length === 0 &&
 		statuses.every((status) => status.version !== oldest || removed.includes(status.member));
-	return version !== oldest && removed.length > 0 && (removed.includes(member) || completesPatchUpgrade)
+	return version !== oldest && removed.length > 0 && (removed.includes(member) || leavesNoOldMember)
 		? changedMember(oldest)
 		: undefined;
 };
 const voluntaryRemovals = ({ stages }, observed) => isAnyStatusMissing(observed) ? [] : (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)(stages, 'remove');
 const isAnyStatusMissing = ({ cluster }) => cluster?.statuses === undefined || cluster.statuses.length < cluster.members.length;
-const reconfiguredMembers = (plan, request, observed) => {
-	const spreading = (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .membersWithSettingsToRollOut */ .Lz)(plan, observed, request.etcd.args);
+const reconfiguredMembers = (plan, runDesired, observed) => {
+	const updated = (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .membersWithSettingsToRollOut */ .Lz)(plan, observed, runDesired.etcd.args);
 	const removed = voluntaryRemovals(plan, observed);
+	const staying = runDesired.members.map(({ name }) => name);
 	// A removal counts only if the member has a requested flag that others lack. Otherwise it is a rollback.
-	const dropped = (observed.settingsHistories ?? []).filter(({ member, state }) => state === 'staged' &&
+	const updatedAndRemoved = (observed.settingsHistories ?? []).filter(({ member, state }) => state === 'staged' &&
 		removed.includes(member) &&
-		(0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .hasFlagThatOthersLack */ .C9)(observed, member, request.members.map(({ name }) => name), request.etcd.args));
-	return [...new Set([...spreading, ...dropped])].map((history) => ({
+		(0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .hasFlagThatOthersLack */ .C9)(observed, member, staying, runDesired.etcd.args));
+	return [...new Set([...updated, ...updatedAndRemoved])].map((history) => ({
 		history,
 		change: 'its settings changed',
 		rollBack: _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLL_BACK_SETTINGS */ .i_,
 	}));
 };
 const crashFindings = ({ history, change, rollBack }, plan, observed) => {
-	const { member, version, crashes = 0, unread } = history;
+	const { member, version, crashes = 0, unread: readError } = history;
 	const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(member);
-	if (unread !== undefined)
-		return [{ kind: 'crashes-unknown', about, problem: unread, next: 'run again once its host responds' }];
+	if (readError !== undefined)
+		return [{ kind: 'crashes-unknown', about, problem: readError, next: 'run again once its host responds' }];
 	if (crashes === 0)
 		return [];
 	const problem = `etcd ${version} has crashed since ${change}: ${(0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .describeCrashes */ .xN)(history)}`;
@@ -11999,40 +11990,43 @@ const versionBeforeUpgrade = ({ from, to }) => {
  */
 
 
-const membersRestartedFor = (stages, part) => stages.flatMap((stage) => stage.kind === 'roll'
-	? stage.items.filter(({ parts }) => parts.includes(part)).map(({ member }) => member)
+const membersRestartedFor = (stages, cause) => stages.flatMap((stage) => stage.kind === 'roll'
+	? stage.items.filter(({ parts: causes }) => causes.includes(cause)).map(({ member }) => member)
 	: []);
 const membersRestartedForSettings = (stages) => membersRestartedFor(stages, 'unit').filter((member) => !membersRestartedFor(stages, 'release').includes(member));
 const isStaged = ({ state }) => state === 'staged';
 const historiesOfUpdatedMembers = ({ hosts, settingsHistories: histories = [] }, next, later = []) => {
 	const nextHistories = histories.filter(({ member }) => next.includes(member));
-	const behind = nextHistories.filter((history) => !isStaged(history));
-	return histories.filter((history) => {
-		const { member, state, upgradedAgoMs = 0 } = history;
-		const isUpdated = !next.includes(member) && !later.includes(member);
-		// If all members are staged, a run was interrupted before it recorded the end of an earlier rollout.
+	const notReached = nextHistories.filter((history) => !isStaged(history));
+	// If every member is staged, an earlier rollout reached them all, but its run was interrupted before it
+	// recorded the end. A change of staged members is then a new rollout, not a rollback.
+	const followsUnrecordedEnd = nextHistories.length > 0 && histories.every(isStaged);
+	return histories.filter(({ member, state, upgradedAgoMs: settingsAgeMs = 0 }) => {
+		const isUpToDate = !next.includes(member) && !later.includes(member);
 		if (state === 'staged')
-			return (isUpdated && histories.every(isStaged) ? nextHistories : behind).length > 0;
-		// Without our drop-in, an adopted member has only the settings that it came with.
+			return notReached.length > 0 || (isUpToDate && followsUnrecordedEnd);
+		// Without our drop-in, a member that another tool installed has only the settings that it came with.
 		const isUntouched = hosts.some((host) => host.member === member && host.adopted && !host.adopted.override.unitText);
-		const isEarlier = (other) => (other.upgradedAgoMs ?? Infinity) > upgradedAgoMs;
-		return state === 'unknown' && isUpdated && !isUntouched && behind.some(isEarlier);
+		// If the journal does not show whether a member's settings are staged, their age decides: a rollout has
+		// given it newer settings than a member that is still waiting.
+		const wasChangedLater = notReached.some((other) => (other.upgradedAgoMs ?? Infinity) > settingsAgeMs);
+		return state === 'unknown' && isUpToDate && !isUntouched && wasChangedLater;
 	});
 };
+const flagsOn = (host) => (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .knownSettings */ .Xd)(host) ?? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(host)?.knownFlags ?? [];
 const hasFlagThatOthersLack = ({ hosts }, member, others, requested) => {
-	const has = (name, flag) => hosts
-		.filter((host) => host.member === name)
-		.some((host) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__/* .lastFlag */ .p3)((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .knownSettings */ .Xd)(host) ?? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(host)?.knownFlags ?? [], flag.name) === flag.value);
+	const has = (name, flag) => hosts.some((host) => host.member === name && (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__/* .lastFlag */ .p3)(flagsOn(host), flag.name) === flag.value);
 	return requested.some((flag) => has(member, flag) && others.some((other) => !has(other, flag)));
 };
 const membersWithSettingsToRollOut = ({ stages, rollout }, observed, requested) => {
 	const changing = membersRestartedFor(stages, 'unit');
 	const outdated = [...changing, ...(rollout?.remaining ?? [])];
-	const ahead = historiesOfUpdatedMembers(observed, membersRestartedForSettings(stages), outdated);
+	const updated = historiesOfUpdatedMembers(observed, membersRestartedForSettings(stages), outdated);
 	return (observed.settingsHistories ?? []).filter((history) => {
-		if (ahead.includes(history) && !outdated.includes(history.member))
+		if (updated.includes(history) && !outdated.includes(history.member))
 			return true;
-		// Other settings for this member may be the rollback or the fix, unless they keep its staged flag.
+		// A staged member that changes again is being rolled back or fixed. It still counts if it already has a
+		// requested flag that this step gives to another member.
 		return isStaged(history) && hasFlagThatOthersLack(observed, history.member, changing, requested);
 	});
 };
@@ -12196,11 +12190,9 @@ const pathsNeededToStart = (desired, { member, adopted }) => {
 };
 const restartObstacleFindings = (requested, observed, name, now) => {
 	const member = requested.members.find((one) => one.name === name);
-	const [desired, host, facts] = [
-		(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .desiredFor */ .ER)(requested, member),
-		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w4)(observed, member),
-		(0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_6__/* .bootFactsOf */ .Js)(observed, name),
-	];
+	const desired = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .desiredFor */ .ER)(requested, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w4)(observed, member);
+	const facts = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_6__/* .bootFactsOf */ .Js)(observed, name);
 	const work = { desired, observed, host, tasks: new Set(['start']) };
 	return [
 		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_3__/* .checkHost */ .RC)(work),
@@ -12296,13 +12288,13 @@ const NOT_PERSISTENT_MESSAGES = {
 	],
 	unknown: () => ['a mount that findmnt does not show', 'install util-linux there'],
 };
-const notPersistentFindings = ({ fleeting }) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_12__/* .groupBy */ .$)(fleeting, ({ kind, place }) => `${kind} ${place}`).map((group) => {
+const notPersistentFindings = ({ fleeting: nonPersistentPaths }) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_12__/* .groupBy */ .$)(nonPersistentPaths, ({ kind, place }) => `${kind} ${place}`).map((group) => {
 	const [where, next] = NOT_PERSISTENT_MESSAGES[group[0].kind](group[0].place);
 	const paths = [...new Set(group.map(({ path }) => path))].join(', ');
 	return { kind: 'lost-at-boot', problem: `needs ${paths} on ${where}`, next };
 });
-const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction }) => {
-	if (runsAction) {
+const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction: runsEtcdDeploy }) => {
+	if (runsEtcdDeploy) {
 		const problem = 'is the machine that runs etcd-deploy, so nothing would see it come back';
 		return [{ kind: 'runs-the-action', problem, next: 'run this from another machine' }];
 	}
@@ -12511,14 +12503,14 @@ const asksForSameRestore = ({ restoreFromKey, restoreRequest: { confirm } }, rec
 const REPEAT_WITHIN_MS = 24 * 3_600_000;
 const isRepeatOf = (situation, record) => {
 	const { restoreRequest, hostFacts } = situation;
-	// Earlier releases did not record `confirm`, but required it to replace a cluster.
+	// Older etcd-deploy releases did not record `confirm`, but required it to replace a cluster.
 	const hadConfirm = (record.confirm ?? record.oldClusterId) !== '';
-	const participants = hostFacts.filter((trace) => trace.record?.token === record.token);
-	const hasLaterBackup = participants.some((trace) => trace.record?.phase === 'done' && trace.sinceRestore?.hasBackup);
-	return (asksForSameRestore(situation, record) &&
-		participants.every(({ sinceRestore }) => (sinceRestore?.ms ?? 0) < REPEAT_WITHIN_MS) &&
-		(restoreRequest.confirm !== '' ||
-			!(hadConfirm || (restoreRequest.from.kind === 'latest' && hasLaterBackup))));
+	const participants = hostFacts.filter((facts) => facts.record?.token === record.token);
+	const hasLaterBackup = participants.some((facts) => facts.record?.phase === 'done' && facts.sinceRestore?.hasBackup);
+	const isRecent = participants.every(({ sinceRestore }) => (sinceRestore?.ms ?? 0) < REPEAT_WITHIN_MS);
+	const selectsNewerSnapshot = restoreRequest.from.kind === 'latest' && hasLaterBackup;
+	const isNewRequest = restoreRequest.confirm === '' && (hadConfirm || selectsNewerSnapshot);
+	return asksForSameRestore(situation, record) && isRecent && !isNewRequest;
 };
 const repeatedRestore = (situation) => uncommittedRestore(situation)
 	? undefined
@@ -12599,10 +12591,11 @@ const recordedMembersWithHosts = ({ desired, observed }, recorded) => Object.ent
 	const found = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .stayingAndLeavingMembers */ .KB)(desired).find((member) => {
 		const isOtherMember = member.name !== name && Object.hasOwn(recorded, member.name);
 		const isListedThere = [(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .peerAddressOf */ .uN)(member), ...(isOtherMember ? [] : [member.address])].some(isRecordedAddress);
-		// A matching name needs confirmation, because a leaving host may have had it. That has no new data.
+		// A matching name is not enough, because a leaving host may have had that name. Such a host gets no
+		// restored data, and lacks the recorded address.
 		const { addresses = [], restoring, hasNewData } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member);
-		const confirmsName = restoring ? hasNewData === true : addresses.some(isRecordedAddress);
-		return isListedThere || (member.name === name && confirmsName);
+		const isSameHost = restoring ? hasNewData === true : addresses.some(isRecordedAddress);
+		return isListedThere || (member.name === name && isSameHost);
 	});
 	return { name, peerUrl, host: found && (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, found) };
 });
@@ -12683,9 +12676,9 @@ const restOfLine = (text, prefix) => trimmedLines(text)
 
 const appliedIndex = ({ appliedBeyondLog = '0' }) => BigInt(appliedBeyondLog);
 const databaseAheadFinding = (desired, { survivor, votersWithData, gone }) => {
-	const logEnd = BigInt(survivor.last?.index ?? 0);
+	const walEnd = BigInt(survivor.last?.index ?? 0);
 	const [ahead] = votersWithData
-		.filter((holder) => appliedIndex(holder) > logEnd)
+		.filter((data) => appliedIndex(data) > walEnd)
 		.sort((a, b) => Number(appliedIndex(b) - appliedIndex(a)));
 	if (ahead === undefined)
 		return undefined;
@@ -12703,7 +12696,7 @@ const databaseAheadFinding = (desired, { survivor, votersWithData, gone }) => {
 	return {
 		kind: 'database-ahead-of-log',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(member),
-		problem: `its database has applied index ${appliedIndex(ahead)}, but the most recent log ends at ${logEnd}, so force-new-cluster cannot recover its data`,
+		problem: `its database has applied index ${appliedIndex(ahead)}, but the most recent log ends at ${walEnd}, so force-new-cluster cannot recover its data`,
 		next: `restore from that database, without force-new-cluster: as root, run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl stop ${serviceName} && cp ${dataDir}/member/snap/db ${copy}`} there, then run ${inputs.join(', ')}`,
 	};
 };
@@ -12761,24 +12754,18 @@ const findMovedMembers = (desired, observed) => {
 		return [];
 	return desired.members.flatMap((member) => {
 		const host = hosts.find((candidate) => candidate.member === member.name);
-		const row = host && listEntryOfHost(desired, host, cluster);
-		if (row === undefined || row.isLearner)
+		const listEntry = host && listEntryOfHost(desired, host, cluster);
+		if (listEntry === undefined || listEntry.isLearner)
 			return [];
 		if ((0,_member_list_js__WEBPACK_IMPORTED_MODULE_3__/* .findListedMember */ .TB)(cluster, member.peerUrl))
 			return [];
 		// The only member of a cluster has no peers that could show it to be up.
 		const answers = cluster.statuses?.some((status) => status.member === member.name) === true;
-		const up = answers || hosts.some(({ connectedPeerIds }) => connectedPeerIds?.includes(row.id) === true);
+		const isServing = answers || hosts.some(({ connectedPeerIds }) => connectedPeerIds?.includes(listEntry.id) === true);
 		const { address, addressOptions } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .inputsFromUnit */ .Ae)(host?.service.unit?.text ?? '');
-		const was = address === undefined || host?.adopted ? undefined : { address, ...addressOptions };
-		return [
-			{
-				member,
-				listEntry: row,
-				isServing: up,
-				...(was && [was, member].some(_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .hasAddressOptions */ .fr) && { oldAddressing: was }),
-			},
-		];
+		const oldAddressing = address === undefined || host?.adopted ? undefined : { address, ...addressOptions };
+		const usesOptions = oldAddressing && [oldAddressing, member].some(_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .hasAddressOptions */ .fr);
+		return { member, listEntry, isServing, ...(usesOptions && { oldAddressing }) };
 	});
 };
 const listEntryOfHost = ({ layout }, host, { clusterId, members }) => {
@@ -12825,9 +12812,9 @@ const listEntryOfHost = ({ layout }, host, { clusterId, members }) => {
 
 
 const hasOtherPathsOrUser = (unitText, layout) => {
-	const { binDir, caDir, serviceUser, hasOurNames } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .inputsFromUnit */ .Ae)(unitText);
+	const { binDir, caDir, serviceUser, hasOurTlsPaths } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .inputsFromUnit */ .Ae)(unitText);
 	// A unit that was damaged by hand is rewritten by an ordinary restart.
-	const isIntact = (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(unitText) && hasOurNames && binDir !== undefined;
+	const isIntact = (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(unitText) && hasOurTlsPaths && binDir !== undefined;
 	return (isIntact && (binDir !== layout.binDir || caDir !== layout.caDir || serviceUser !== layout.serviceUser));
 };
 const keepsOurUnit = ({ layout, migrateLayout }, { units, serviceName }) => {
@@ -12840,15 +12827,15 @@ const overridesStartSettings = ({ unitText }) => (0,_etcd_unit_parse_unit_js__WE
 const localDropIns = ({ units, layout }) => units.filter(({ path }) => path.startsWith(`${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout)}.d/`));
 const obsoleteFiles = (host, to) => {
 	const { adopted } = host;
-	const { layout, override } = adopted;
+	const { layout, override: ourFiles } = adopted;
 	if ((0,_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'etcd-deploy')
 		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(layout.serviceName !== to.serviceName, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout));
 	return [
 		...localDropIns(adopted)
 			.filter(overridesStartSettings)
 			.map(({ path }) => path),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(override.unitText !== undefined, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn),
-		...(override.config === undefined ? [] : [override.config.path]),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(ourFiles.unitText !== undefined, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn),
+		...(ourFiles.config === undefined ? [] : [ourFiles.config.path]),
 	];
 };
 const withoutOldUnit = (host, to) => {
@@ -12868,8 +12855,8 @@ const oldUnitWarnings = (host, to, unit) => {
 	const files = adopted.units.filter(({ path }, index) => index === 0 || obsoleteFiles(host, to).includes(path));
 	const keysIn = (text) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .parseUnit */ .E8)(text).map(({ key }) => key);
 	const variablesOf = ({ environment = { given: [] } }) => (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__/* .nextStartVariables */ .fZ)(environment).map(({ name }) => name);
-	const keptNames = [...keysIn(unit), ...variablesOf(withoutOldUnit(host, to))];
-	const lostNames = [...files.flatMap(({ unitText }) => keysIn(unitText)), ...variablesOf(host)].filter((name) => !keptNames.includes(name) && !REPLACED_UNIT_KEYS.test(name) && !name.startsWith('ETCD_'));
+	const remainingNames = [...keysIn(unit), ...variablesOf(withoutOldUnit(host, to))];
+	const lostNames = [...files.flatMap(({ unitText }) => keysIn(unitText)), ...variablesOf(host)].filter((name) => !remainingNames.includes(name) && !REPLACED_UNIT_KEYS.test(name) && !name.startsWith('ETCD_'));
 	return [
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(lostNames.length > 0, `its new unit does not set ${[...new Set(lostNames)].join(', ')}: put what you still need into a drop-in`),
 		adopted.units[0]?.path === (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(to)
@@ -12920,25 +12907,25 @@ const findSurvivors = (desired, { offlineData = [], hosts }) => {
 	const voters = reference.members
 		.filter(({ isLearner }) => !isLearner)
 		.sort((one, other) => indexInHosts(one) - indexInHosts(other));
-	const holders = usable.filter((entry) => entry === newestVoter || isDataOfVoter(entry, reference.members));
-	const withoutData = voters.filter(({ id }) => !holders.some(({ of }) => of.memberId === id));
+	const votersWithData = usable.filter((entry) => entry === newestVoter || isDataOfVoter(entry, reference.members));
+	const withoutData = voters.filter(({ id }) => !votersWithData.some(({ of }) => of.memberId === id));
 	const namesInHosts = everyone.map(({ name }) => name);
 	const nameOf = (entry) => everyone[indexInHosts(entry)]?.name ?? (entry.name || entry.id);
 	return {
 		clusterId,
-		votersWithData: holders,
+		votersWithData,
 		// If the database lists no members, assume those in `hosts`.
 		missing: voters.length > 0
 			? withoutData.filter(({ name }) => name !== '').map(nameOf)
-			: namesInHosts.filter((name) => !holders.some(({ member }) => member === name)),
+			: namesInHosts.filter((name) => !votersWithData.some(({ member }) => member === name)),
 		possibleMembers: (reference.perhaps ?? [])
 			.filter(({ id }) => !clusterData.some(({ of }) => of.memberId === id))
 			.map(nameOf),
 		unstarted: withoutData.filter(({ name }) => name === '').map(nameOf),
 		quorum: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .quorumOf */ .NI)(voters.length || namesInHosts.length),
-		majorities: usable.flatMap(({ members, perhaps = [] }) => [
+		majorities: usable.flatMap(({ members, perhaps: uncertain = [] }) => [
 			...majorityOf(members, usable),
-			...(perhaps.length === 0 ? [] : majorityOf([...members, ...perhaps], usable)),
+			...(uncertain.length === 0 ? [] : majorityOf([...members, ...uncertain], usable)),
 		]),
 		otherClusters: offlineData.filter(({ of }) => of.clusterId !== clusterId),
 		unreadableHosts: hosts
@@ -12986,8 +12973,8 @@ const whyNotForceable = ({ adopted, service, exposedParents = [], }) => {
 		return 'its unit does not report when etcd is ready';
 	if (adopted.layout.walDir !== '')
 		return 'its WAL is outside its data directory';
-	const shared = exposedParents.find(({ of }) => of === 'data');
-	return shared && `users other than root can write to ${shared.path}`;
+	const exposed = exposedParents.find(({ of }) => of === 'data');
+	return exposed && `users other than root can write to ${exposed.path}`;
 };
 
 
@@ -13086,6 +13073,7 @@ const actionsInStage = (stage) => {
 	return stage.items.map(({ reason, ...item }) => ({
 		key: JSON.stringify([
 			kind === stage.kind ? (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .toReportedStage */ .FF)(stage).kind : kind,
+			// `cutOff` (peers reject the member's certificate) is a reason, and does not change the action.
 			Object.entries(item)
 				.filter(([name]) => name !== 'cutOff')
 				.sort(([a], [b]) => (a < b ? -1 : 1)),
@@ -13157,25 +13145,24 @@ const limitDeletions = (plan, approved) => {
 const limitDeletionsToShown = (plan, shown) => {
 	const listed = deletionsIn(shown?.stages ?? []);
 	const first = plan.stages.flatMap((stage) => limitedStage(stage, listed));
-	return withStages(plan, (0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan)
-		.map(({ stages }) => stages)
-		.with(0, first), 'its plan');
+	const stagesOfSteps = (0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).map(({ stages }) => stages);
+	return withStages(plan, stagesOfSteps.with(0, first), 'its plan');
 };
-const withStages = (plan, stagesOfSteps, limit) => {
+const withStages = (plan, stagesOfSteps, planName) => {
 	const [before, after] = [deletionsOf(plan), deletionsIn(stagesOfSteps.flat())];
 	const snapshots = before.snapshotCount - after.snapshotCount;
 	const directories = countDirectories(before) - countDirectories(after);
-	const kept = [
+	const spared = [
 		...(snapshots > 0 ? [(0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(snapshots, 'older snapshot')] : []),
 		...(directories > 0 ? [`${(0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(directories, 'folder')} of old data`] : []),
 	];
-	if (kept.length === 0)
+	if (spared.length === 0)
 		return plan;
-	const note = `this run keeps ${kept.join(' and ')} that ${limit} does not delete`;
+	const note = `this run keeps ${spared.join(' and ')} that ${planName} does not delete`;
 	const first = { stages: stagesOfSteps[0], notes: [...(plan.notes ?? []), note] };
-	const steps = plan.steps?.map((step, at) => ({
+	const steps = plan.steps?.map((step, index) => ({
 		...step,
-		...(at === 0 ? first : { stages: stagesOfSteps[at] }),
+		...(index === 0 ? first : { stages: stagesOfSteps[index] }),
 	}));
 	return { ...plan, ...first, ...(steps && { steps }) };
 };
@@ -13209,11 +13196,11 @@ const limitedStage = (stage, { snapshotCount, oldData }) => {
  */
 
 const WIDTHS = {
-	work: 40,
+	work: 40, // The plan without its deletions.
 	snapshots: 3,
-	oldData: 5,
-	release: 3,
-	version: 3,
+	oldData: 5, // The old data directories that the plan deletes.
+	release: 3, // The version of etcd-deploy.
+	version: 3, // The input `version`, which is etcd's.
 	hosts: 3,
 	otherInputs: 3,
 };
@@ -13263,16 +13250,16 @@ var compare = __webpack_require__(41744);
 // EXTERNAL MODULE: ./src/plan/steps/deletions.ts
 var deletions = __webpack_require__(5516);
 // EXTERNAL MODULE: ./src/cluster/desired.ts
-var desired = __webpack_require__(90672);
+var cluster_desired = __webpack_require__(90672);
 // EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
 var releases_release = __webpack_require__(20532);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 ;// CONCATENATED MODULE: ./src/plan/steps/digest-contents.ts
 /*
- * The digest is the hash by which `expect-plan` approves a plan. Besides stages and units, it covers what
- * executors take from the inputs. Each part is present only if the plan writes such contents, so that an
- * unused input cannot void an approval.
+ * Selects the inputs that go into a digest, the hash by which `expect-plan` approves a plan. These inputs
+ * decide what a run writes (certificates, binaries, snapshots), but do not show in its stages and units.
+ * The keys of the returned objects are hashed, so they must never be renamed.
  *
  * Certificate and snapshot fields are excluded by name, so a new one is covered by default.
  * docs/develop/digest-inputs.md lists the inputs that are excluded on purpose.
@@ -13301,27 +13288,28 @@ const digestedWrittenInputs = (plan, { runDesired, hosts }) => {
 			snapshotSettings(runDesired, (0,plan_stage/* membersIn */.Jp)(laterStages, 'snapshot').length > 0)),
 	};
 };
-const digestedRestoreInputs = (request) => ({
-	etcd: request.etcd,
-	layout: request.layout,
-	leftOut: request.unsetInputs,
+const digestedRestoreInputs = (desired) => ({
+	etcd: desired.etcd,
+	layout: desired.layout,
+	leftOut: desired.unsetInputs,
 	// A restore may be finished without a lost host, and compares its members by itself.
-	certificates: certificateContents({ ...request, members: [] }),
-	listen: [...new Set(request.members.flatMap(({ listen = [] }) => listen))].sort(),
-	snapshot: request.snapshot.when,
-	archives: [request.release.archiveSha256, request.release.downloadBaseUrl],
-	...snapshotSettings(request, false),
+	certificates: certificateContents({ ...desired, members: [] }),
+	listen: [...new Set(desired.members.flatMap(({ listen = [] }) => listen))].sort(),
+	snapshot: desired.snapshot.when,
+	archives: [desired.release.archiveSha256, desired.release.downloadBaseUrl],
+	...snapshotSettings(desired, false),
 });
-const certificateContents = (request) => {
+const certificateContents = (desired) => {
 	// `rotation` and `renewBeforeMs` only select stages. The issuer needs `ca-key`, which a plan may lack.
-	const { rotation, renewBeforeMs, issuerPem, clients, ...contents } = request.certificates;
+	const { rotation, renewBeforeMs, issuerPem, clients, ...contents } = desired.certificates;
 	return {
 		...contents,
 		sans: contents.sans.toSorted(),
-		members: request.members.map(({ ssh, detours, ...addresses }) => addresses),
-		// An adopted member's certificate is copied, except for the inputs that are set.
-		...(request.adoptedLayouts && {
-			given: desired/* RETAINED_INPUTS */.$A.filter((input) => input.startsWith('certificate-') && (0,desired/* isInputSet */.Zu)(request, input)),
+		// `ssh` and `detours` (local routes behind NAT) only say how to reach a member.
+		members: desired.members.map(({ ssh, detours, ...addresses }) => addresses),
+		// A certificate that another tool installed is copied, except for the inputs that are set.
+		...(desired.adoptedLayouts && {
+			given: cluster_desired/* RETAINED_INPUTS */.$A.filter((input) => input.startsWith('certificate-') && (0,cluster_desired/* isInputSet */.Zu)(desired, input)),
 			// Its client and peer certificates may be due at different times, which the stages do not show.
 			renewBeforeMs,
 		}),
@@ -13361,19 +13349,19 @@ var digest_format = __webpack_require__(47443);
 
 
 const NO_ORIGIN = { release: '', version: '', hosts: '', otherInputs: '' };
-const planDigest = (plan, target, from, origin = NO_ORIGIN) => {
+const planDigest = (plan, target, inputs, origin = NO_ORIGIN) => {
 	if (plan.kind === 'blocked')
 		return '';
 	const { snapshotCount, oldData } = (0,deletions/* deletionsOf */.Ne)(plan);
 	return (0,digest_format/* formatDigest */.MO)({
-		work: workHash(digestedFacts(plan, target, from), from.runDesired),
+		work: workHash(digestedFacts(plan, target, inputs), inputs.runDesired),
 		snapshots: Math.min(snapshotCount, digest_format/* MAX_SNAPSHOTS */.Vb).toString(16),
 		oldData: (0,deletions/* oldDataHash */.gu)(oldData),
 		...origin,
 	});
 };
 const workHash = (facts, { removeOldDataMs }) => (0,canonical_json/* hashOf */.q)({ ...facts, removeOldDataMs });
-const restoreInputsDigest = (request) => (0,canonical_json/* hashOf */.q)(digestedRestoreInputs(request));
+const restoreInputsDigest = (desired) => (0,canonical_json/* hashOf */.q)(digestedRestoreInputs(desired));
 const DIGEST_SCHEMA = 2;
 const digestedFacts = (plan, target, { runDesired, hosts }) => ({
 	schema: DIGEST_SCHEMA,
@@ -13396,31 +13384,31 @@ const digestedFacts = (plan, target, { runDesired, hosts }) => ({
 	stages: workFingerprint(digestedStages(plan)),
 });
 const digestedStages = ({ stages }) => {
-	// The released digests of `restart` and `reboot` cover `finish-turns`.
+	// Published versions of etcd-deploy hash `finish-turns` (finishing an interrupted member) in `restart` and
+	// `reboot`. Only those operations have the stage `forget-turns`, which deletes their progress markers.
 	const isRestart = (0,plan_stage/* membersIn */.Jp)(stages, 'forget-turns').length > 0;
 	return stages.filter(({ kind }) => planners/* STAGES */.an[kind].digestCovers !== 'nothing' || (isRestart && kind === 'finish-turns'));
 };
 const digestedLaterSteps = ({ steps = [] }, laterTargets) => {
 	const laterSteps = steps.slice(1);
-	const followsOnlyTargets = laterSteps.length <= laterTargets.length &&
+	// A step of an upgrade or rotation has its own target, ends with a health check, and changes no user.
+	const isUpgradeOrRotation = laterSteps.length <= laterTargets.length &&
 		laterSteps.every(({ stages }) => (0,plan_stage/* membersIn */.Jp)(stages, 'verify').length > 0) &&
 		laterSteps.every(({ stages }) => (0,plan_stage/* membersIn */.Jp)(stages, 'users', 'authentication').length === 0);
 	const later = laterTargets.map(({ release: { version }, certificates: { caChange } }) => caChange === undefined ? version : `${version} ${caChange.step}`);
 	return {
 		...(later.length > 0 && { later }),
-		...(!followsOnlyTargets && {
-			steps: laterSteps.map((step) => (0,compare/* actionsIn */.j)(step)
-				.map(({ key }) => key)
-				.sort()),
-		}),
+		...(!isUpgradeOrRotation && { steps: laterSteps.map(sortedActionKeys) }),
 	};
 };
+const sortedActionKeys = (step) => (0,compare/* actionsIn */.j)(step)
+	.map(({ key }) => key)
+	.sort();
 const workFingerprint = (stages) => (0,canonical_json/* canonicalJson */.d)(stages.map((stage) => [(0,plan_stage/* toReportedStage */.FF)(stage).kind, ...digestedItems(stage)]));
+const UNHASHED_FIELDS = { reason: undefined, turn: undefined, cutOff: undefined, among: undefined };
 const digestedItems = ({ kind, items }) => planners/* STAGES */.an[kind].digestCovers === 'kind'
 	? []
-	: items
-		.map((item) => (0,canonical_json/* canonicalJson */.d)({ ...item, reason: undefined, turn: undefined, cutOff: undefined, among: undefined }))
-		.sort();
+	: items.map((item) => (0,canonical_json/* canonicalJson */.d)({ ...item, ...UNHASHED_FIELDS })).sort();
 
 
 /***/ }),
@@ -13437,7 +13425,7 @@ const digestedItems = ({ kind, items }) => planners/* STAGES */.an[kind].digestC
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94772);
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16169);
+/* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2674);
 /* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
 /* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74593);
 /* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
@@ -13475,14 +13463,10 @@ const predictObservedAfter = (observed, step) => {
 	const members = memberListAfter(observed, step);
 	const hosts = observed.hosts.map((host) => {
 		const member = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .stayingAndLeavingMembers */ .KB)(step.target).find(({ name }) => name === host.member);
-		return member
-			? hostAfter(host, {
-				...step,
-				target: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .desiredFor */ .ER)(step.target, member),
-				member,
-				cluster: { ...cluster, members },
-			})
-			: host;
+		if (!member)
+			return host;
+		const target = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .desiredFor */ .ER)(step.target, member);
+		return hostAfter(host, { ...step, target, member, cluster: { ...cluster, members } });
 	});
 	const serving = servingAfter(step);
 	const renewedMembers = (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_10__/* .membersWithNewCertificate */ .pw)(step.stages);
@@ -13494,11 +13478,7 @@ const predictObservedAfter = (observed, step) => {
 	return {
 		hosts: withLivePeers(withMarkers, members, serving),
 		links: observed.links.filter(({ to }) => !serving.includes(to)),
-		cluster: {
-			...cluster,
-			members,
-			...(statuses && { statuses }),
-		},
+		cluster: { ...cluster, members, ...(statuses && { statuses }) },
 		silentMembers: silentMembers.filter(({ member }) => !serving.includes(member)),
 		// A new certificate may have a name that etcd's authentication accepts.
 		deniedAccess: deniedAccess.filter((refusal) => !disablesAuthentication && !refusal.members.some((name) => renewedMembers.includes(name))),
@@ -13539,11 +13519,12 @@ const snapshotsAfter = ({ found, ...listing }, { clusterId }, { stages, target }
 	}));
 	return { ...listing, found: [...added, ...found.filter((stored) => !isDeleted(stored))] };
 };
+const REMOVING_STAGES = ['take-out', 'remove'];
 const STARTING_STAGES = ['join', 'relocate', 'roll'];
 const servingAfter = ({ stages }) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, ...STARTING_STAGES, 'readdress', 'certificates', 'late-certificates');
 const memberListAfter = ({ cluster, hosts }, { stages, target }) => {
 	const removed = stages.flatMap((stage) => stage.kind === 'take-out' || stage.kind === 'remove' ? stage.items.map(({ id }) => id) : []);
-	const rows = new Map(cluster.members.filter(({ id }) => !removed.includes(id)).map((row) => [row.id, row]));
+	const byId = new Map(cluster.members.filter(({ id }) => !removed.includes(id)).map((row) => [row.id, row]));
 	const published = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'join', 'roll', 'readdress');
 	for (const { name, peerUrl, clientUrl } of target.members.filter(({ name }) => published.includes(name))) {
 		const known = [
@@ -13551,13 +13532,13 @@ const memberListAfter = ({ cluster, hosts }, { stages, target }) => {
 			hosts.find(({ member }) => member === name)?.dataIdentity?.memberId,
 		];
 		// etcd derives a new member's ID from the time at which it is added, so this is a placeholder.
-		const id = known.find((candidate) => candidate !== undefined && rows.has(candidate)) ?? `(new ${name})`;
-		rows.set(id, { id, name, peerUrls: [peerUrl], clientUrls: [clientUrl], isLearner: false });
+		const id = known.find((candidate) => candidate !== undefined && byId.has(candidate)) ?? `(new ${name})`;
+		byId.set(id, { id, name, peerUrls: [peerUrl], clientUrls: [clientUrl], isLearner: false });
 	}
-	return [...rows.values()];
+	return [...byId.values()];
 };
 const statusesAfter = (before, hosts, step) => {
-	const removed = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(step.stages, 'take-out', 'remove');
+	const removed = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(step.stages, ...REMOVING_STAGES);
 	const started = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(step.stages, ...STARTING_STAGES);
 	const serving = servingAfter(step);
 	return hosts.flatMap(({ member, binaries }) => {
@@ -13579,12 +13560,12 @@ const withLivePeers = (hosts, listed, serving) => {
 		: host);
 };
 const upgradeFactsAfter = (facts, cluster, { stages, target }) => {
-	const { v2 = [], rows = [] } = facts;
-	const replaced = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'take-out', 'remove', 'join');
+	const { v2 = [], rows: storedMemberLists = [] } = facts;
+	const replaced = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, ...REMOVING_STAGES, 'join');
 	const hasRestarts = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'roll').length > 0;
 	const savesSnapshot = hasRestarts && target.etcd.args.includes(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb);
-	const completed = [...replaced, ...(0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'member-rows')];
-	// A restart clears v2 data from the log, but never from the store. v2 requests that were found in the log
+	const withCompleteList = [...replaced, ...(0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'member-rows')];
+	// A restart clears v2 data from the WAL, but never from the store. v2 requests that were found in the WAL
 	// also need the raft snapshot that members write with the temporary `--snapshot-count`.
 	const remaining = v2.filter((fact) => (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .hasV2DataInStore */ .zb)(fact) ||
 		!((fact.kind === 'found' ? savesSnapshot : hasRestarts) || replaced.includes(fact.member)));
@@ -13592,13 +13573,15 @@ const upgradeFactsAfter = (facts, cluster, { stages, target }) => {
 	return {
 		...facts,
 		v2: [...remaining, ...others.map(({ name }) => ({ member: name, kind: 'none', reason: '' }))],
-		rows: rows.filter((stored) => !completed.includes(stored.member) && !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .sameMembers */ .Od)(stored.rows, cluster.members)),
+		rows: storedMemberLists.filter((stored) => !withCompleteList.includes(stored.member) && !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .sameMembers */ .Od)(stored.rows, cluster.members)),
 	};
 };
 const hostAfter = ({ unconfirmed, hasDowngradeMarker, raftMembers, ...host }, work) => {
 	const isIn = (...kinds) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(work.stages, ...kinds).includes(host.member);
 	const items = work.stages.flatMap((stage) => stage.items.filter(({ member }) => member === host.member));
-	const parts = items.flatMap((item) => ('parts' in item ? item.parts : []));
+	const restartCauses = items.flatMap((item) => ('parts' in item ? item.parts : []));
+	const rewritesUnit = restartCauses.includes('unit') || items.some((item) => 'unit' in item);
+	// A new member of a cluster that another tool installed is set up like the others, by a plan of its own.
 	const setup = work.units.find(({ member }) => member === host.member)?.adoptedSetup;
 	if (setup) {
 		const prepared = { ...(setup.installation ? withRelease(host, work) : host), ...setup.predictedFacts };
@@ -13607,23 +13590,23 @@ const hostAfter = ({ unconfirmed, hasDowngradeMarker, raftMembers, ...host }, wo
 	const effects = [
 		[isIn('resume', 'revert-leftovers', ...STARTING_STAGES), withoutRecordedDependents],
 		[host.unfinishedTurns !== undefined, withoutEndedTurns],
-		[parts.includes('layout'), withNewLayout],
-		[isIn('join', 'tools') || parts.includes('release'), withRelease],
-		[isIn('join') || parts.includes('ca'), withCa],
+		[restartCauses.includes('layout'), withNewLayout],
+		[isIn('join', 'tools') || restartCauses.includes('release'), withRelease],
+		[isIn('join') || restartCauses.includes('ca'), withCa],
 		[(0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_10__/* .membersWithNewCertificate */ .pw)(work.stages).includes(host.member), withNewCertificate],
 		[isIn('tls-files'), (plain, { target }) => ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .isAdopted */ .YP)(plain) ? (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__/* .withAddedTlsFiles */ .lK)(plain, target) : plain)],
-		[isIn('join', 'relocate') || parts.includes('unit') || items.some((item) => 'unit' in item), withUnit],
+		[isIn('join', 'relocate') || rewritesUnit, withUnit],
 		[isIn('join', 'relocate', 'correct'), withDataAndEnabled],
-		[isIn('correct'), withPrivateKey],
+		[isIn('correct'), withProtectedKey], // This stage fixes file modes and owners, including the key's.
 		[isIn(...STARTING_STAGES), withNewProcess],
-		[isIn('retire'), withoutMember],
+		[isIn('retire'), withoutMember], // This stage stops a removed member's service.
 		[isIn('revert-authentication'), ({ unverifiedAuthClusterId, ...undone }) => undone],
 		[isIn('confirm'), (confirmed) => ({ ...confirmed, bootstrapMarker: undefined })],
 	];
 	return effects.reduce((changed, [applies, effect]) => (applies ? effect(changed, work) : changed), host);
 };
 const withoutEndedTurns = ({ unfinishedTurns = [], ...host }, { stages }) => {
-	const ended = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'finish-turns', 'take-out', 'remove', ...STARTING_STAGES);
+	const ended = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'finish-turns', ...REMOVING_STAGES, ...STARTING_STAGES);
 	return { ...host, unfinishedTurns: unfinishedTurns.filter(({ member }) => !ended.includes(member)) };
 };
 const withoutRecordedDependents = ({ service: { notedDependents, ...service }, ...host }) => ({
@@ -13636,17 +13619,9 @@ const withNewLayout = ({ adopted, destination, account, handshake, quotaBytes, .
 	const { binDir, caDir, binaries, files, exposedParents = [] } = destination;
 	const { layout } = work.target;
 	const { environment = { given: [] }, service } = (0,_state_old_unit_js__WEBPACK_IMPORTED_MODULE_14__/* .withoutOldUnit */ .oO)({ ...host, adopted }, layout);
-	const moved = {
-		...host,
-		environment,
-		service,
-		binDir,
-		caDir,
-		binaries,
-		files,
-		exposedParents,
-	};
-	return [withRelease, withCa, withPrivateKey, withUnit, withDataAndEnabled].reduce((changed, effect) => effect(changed, work), moved);
+	const moved = { ...host, environment, service, binDir, caDir, binaries, files, exposedParents };
+	const effects = [withRelease, withCa, withProtectedKey, withUnit, withDataAndEnabled];
+	return effects.reduce((changed, effect) => effect(changed, work), moved);
 };
 const withRelease = (host, { target }) => {
 	const { version } = target.release;
@@ -13665,9 +13640,9 @@ const withNewCertificate = ({ handshake, keyPairError, rejectedFrom, ...host }, 
 		return { ...host, files: (0,_adopted_certificates_js__WEBPACK_IMPORTED_MODULE_6__/* .withPredictedRenewal */ .x)(host.files) };
 	const certificate = (0,_certificates_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .predictedCertificate */ .kw)(work.target, work.member, host.files.ca?.text ?? '');
 	const files = { ...host.files, serverCertificate: certificate, peerCertificate: certificate };
-	return withPrivateKey({ ...host, files }, work);
+	return withProtectedKey({ ...host, files }, work);
 };
-const withPrivateKey = (host, { target: { layout } }) => {
+const withProtectedKey = (host, { target: { layout } }) => {
 	const key = { path: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverKey, mode: '600', owner: layout.serviceUser, text: '' };
 	return { ...host, files: { ...host.files, serverKey: key, peerKey: key } };
 };
@@ -13788,12 +13763,11 @@ const oldCas = (caPem, hosts, now) => {
 		.map(({ pem }) => pem)
 		.join('');
 };
-const targetPathTo = (request, observed, now) => {
-	const upgradesNone = request.stopAfter === 0 || (request.stopAfter === 'all-but-one' && request.members.length === 1);
-	const releases = upgradesNone
-		? [request]
-		: withTemporaryFlagRemoved(withV2LogCleared(upgradePath(request, observed), request, observed), request, observed);
-	const caSteps = caChangeSteps(request, observed.hosts, now);
+const targetPathTo = (desired, observed, now) => {
+	// `stop-after` limits how many members get the new release.
+	const upgradesNone = desired.stopAfter === 0 || (desired.stopAfter === 'all-but-one' && desired.members.length === 1);
+	const releases = upgradesNone ? [desired] : releasePath(desired, observed);
+	const caSteps = caChangeSteps(desired, observed.hosts, now);
 	if (caSteps === undefined)
 		return releases;
 	const [certificates, ...others] = caSteps;
@@ -13801,35 +13775,40 @@ const targetPathTo = (request, observed, now) => {
 	return [
 		{ ...first, certificates },
 		...between.map((target) => ({ ...target, certificates })),
-		...others.map((step) => ({ ...request, certificates: step })),
+		...others.map((step) => ({ ...desired, certificates: step })),
 	];
 };
-const upgradePath = (request, observed) => {
-	const { version } = request.release;
+const releasePath = (desired, observed) => {
+	const path = addV2CleanupTarget(upgradePath(desired, observed), desired, observed);
+	return addFlagRemovalTarget(path, desired, observed);
+};
+const upgradePath = (desired, observed) => {
+	const { version } = desired.release;
 	const from = observed.hosts.map((host) => ({
 		member: host.member,
 		version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .currentVersionOf */ .dd)(host, observed.cluster),
 	}));
-	// A member that is down and cannot start on 3.6 is first started on the release of the others.
-	const othersVersion = (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__/* .incompleteMemberListFindings */ .Z8)(request, observed).length > 0 ? (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__/* .lowestReportedVersion */ .w3)(observed) : '';
+	// 3.6 cannot start on an incomplete member list in the database, and only a running member's list can be
+	// completed. So a member that is down with such a list is first started on the release of the others.
+	const hasDownMemberToRepair = (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__/* .incompleteMemberListFindings */ .Z8)(desired, observed).length > 0;
+	const othersVersion = hasDownMemberToRepair ? (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__/* .lowestReportedVersion */ .w3)(observed) : '';
 	if (othersVersion !== '')
-		return [{ ...request, release: { ...request.release, version: othersVersion } }, request];
+		return [onVersion(desired, othersVersion), desired];
 	const directCheck = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .checkUpgrade */ .l2)({ from, to: version, flags: [] });
 	const [, next = version] = directCheck.ok ? [] : directCheck.path;
 	// A member that is past the next release would need a downgrade, which a person must decide on.
 	const isAhead = from.some((member) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .compareMinors */ .I2)(member.version, next) > 0);
 	if (directCheck.ok || isAhead || directCheck.path.at(-1) !== version)
-		return [request];
+		return [desired];
 	const [first, ...others] = directCheck.path.slice(1, -1).map((release, index, between) => ({
-		...request,
-		release: { ...request.release, version: release },
-		...(needsFreshLog(release, between[index + 1] ?? version) && {
-			etcd: withFrequentRaftSnapshots(request.etcd),
+		...onVersion(desired, release),
+		...(needsFreshWal(release, between[index + 1] ?? version) && {
+			etcd: withFrequentRaftSnapshots(desired.etcd),
 		}),
 	}));
-	return first === undefined ? [request] : [first, ...others, request];
+	return first === undefined ? [desired] : [first, ...others, desired];
 };
-const withV2LogCleared = (path, request, observed) => {
+const addV2CleanupTarget = (path, desired, observed) => {
 	const versions = observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .currentVersionOf */ .dd)(host, observed.cluster));
 	const version = versions.find((one) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isDowngrade */ .qk)(versions, one)) ?? '';
 	const isNeeded = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .hasOnlyLoggedV2Data */ .dJ)(observed.upgrade?.v2 ?? []) &&
@@ -13839,32 +13818,34 @@ const withV2LogCleared = (path, request, observed) => {
 	if (!isNeeded)
 		return path;
 	const release = {
-		...request.release,
+		...desired.release,
 		version,
 		...(versions.every((one) => one === version) && { isRetained: true }),
 	};
-	return [{ ...request, release, etcd: withFrequentRaftSnapshots(request.etcd) }, ...path];
+	return [{ ...desired, release, etcd: withFrequentRaftSnapshots(desired.etcd) }, ...path];
 };
-const withTemporaryFlagRemoved = (path, request, observed) => {
-	if (request.stopAfter === undefined)
+const addFlagRemovalTarget = (path, desired, observed) => {
+	if (desired.stopAfter === undefined)
 		return path;
 	const [first, ...others] = path;
 	const previous = path.at(-2);
-	const targetOn = (version) => ({
-		...request,
-		release: { ...request.release, version },
-	});
 	if (previous?.etcd.args.includes(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb))
-		return [first, ...others.slice(0, -1), targetOn(previous.release.version), request];
-	const [version = '', ...mixed] = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .currentVersionsOf */ .u7)(observed);
-	const isLeftOver = previous === undefined &&
-		mixed.length === 0 &&
-		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .compareMinors */ .I2)(version, request.release.version) < 0 &&
+		return [first, ...others.slice(0, -1), onVersion(desired, previous.release.version), desired];
+	const [version = '', ...otherVersions] = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .currentVersionsOf */ .u7)(observed);
+	const hasFlagFromEarlierRun = previous === undefined &&
+		otherVersions.length === 0 &&
+		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .compareMinors */ .I2)(version, desired.release.version) < 0 &&
 		observed.hosts.some(_release_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_4__/* .hasTemporarySnapshotCount */ .bv) &&
 		!(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .hasOnlyLoggedV2Data */ .dJ)(observed.upgrade?.v2 ?? []);
-	return isLeftOver ? [targetOn(version), request] : path;
+	return hasFlagFromEarlierRun ? [onVersion(desired, version), desired] : path;
 };
-const needsFreshLog = (release, next) => _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .MINOR_UPGRADES */ .YK.some((hop) => hop.from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(release) && hop.to === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(next) && (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .oldWalObstacle */ .Nz)(hop, next) !== undefined);
+const needsFreshWal = (release, next) => _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .MINOR_UPGRADES */ .YK.some((upgrade) => upgrade.from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(release) &&
+	upgrade.to === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(next) &&
+	(0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .oldWalObstacle */ .Nz)(upgrade, next) !== undefined);
+const onVersion = (target, version) => ({
+	...target,
+	release: { ...target.release, version },
+});
 const withFrequentRaftSnapshots = (etcd) => ({
 	...etcd,
 	args: [...etcd.args.filter(({ name }) => name !== _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb.name), _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb],
@@ -13946,7 +13927,7 @@ const unusedSettingFindings = (member, host, now) => {
 		!['', (0,added_tls/* addedTlsFiles */.dw)(host).serverCertificate].includes((0,cluster_desired/* lastFlag */.p3)(settings, flag) ?? '');
 	// A single member on loopback will serve peers at its host's address.
 	const asPeer = (0,choose_cluster/* isLocalUrl */.Lr)(member.peerUrl) ? member : { ...member, address: (0,addresses/* peerAddressOf */.uN)(member) };
-	// Only a forecast certificate, which an earlier step of the run will issue, has the field `names`.
+	// Only a predicted certificate, which an earlier step of the run will issue, has the field `names`.
 	const isValid = (file, subject, caPem) => file !== undefined && ('names' in file || (0,copy_model/* isCertificateValidFor */.RS)(subject, file.text, caPem, now));
 	const isValidForPeers = adopted.peerCaPem !== '' && isValid(files.peerCertificate, asPeer, adopted.peerCaPem);
 	const removeOrRenew = (prefix) => `remove --${prefix}cert-file and --${prefix}key-file from its settings, and run the restart operation; or first renew that certificate in a deploy without tls`;
@@ -13989,10 +13970,10 @@ const tlsObstacles = (member, host, now) => {
 
 ;// CONCATENATED MODULE: ./src/plan/tls/steps.ts
 /*
- * Plans the migration from plain HTTP to TLS, as up to three ordinary rolling restarts in the other tool's
- * layout. No member takes a step before all members have taken the previous one, because a member needs its
- * certificate before another member demands it. In each observation, the members' settings show which step is
- * next.
+ * Plans the migration from plain HTTP to TLS for adopted members, which keep the unit and paths (the
+ * "layout") of the tool that installed them. It takes up to three ordinary rolling restarts (see `PURPOSES`).
+ * No member takes a step before all members have taken the previous one, because a member needs its
+ * certificate before another member demands it. The members' present settings show which step is next.
  */
 
 
@@ -14052,9 +14033,9 @@ const memberAfter = (step, member) => ({
 	...(step === 'peers' && { peerUrl: (0,cluster_member/* withScheme */.GV)(member.peerUrl, 'https') }),
 	...(step === 'close' && { clientUrl: (0,cluster_member/* withScheme */.GV)(member.clientUrl, 'https') }),
 });
-const planTlsStep = (current, observed, step, now) => {
-	const members = current.members.map((member) => memberAfter(step, member));
-	const desired = { ...current, members, tlsStep: step };
+const planTlsStep = (beforeStep, observed, step, now) => {
+	const members = beforeStep.members.map((member) => memberAfter(step, member));
+	const desired = { ...beforeStep, members, tlsStep: step };
 	const moved = (0,moved_members/* findMovedMembers */.Qh)(desired, observed);
 	const plan = (0,change/* planChange */.A)(desired, (0,new_address/* withNewAddresses */.h7)(observed, moved), { now, moved });
 	if (plan.kind === 'blocked')
@@ -14066,24 +14047,24 @@ const planTlsStep = (current, observed, step, now) => {
 	const summary = (0,plan_plan/* clusterSummary */.rq)(plan.clusterId, `restart ${(0,src_text/* count */.U9)(restarted.length, 'member')} ${PURPOSES[step]}`);
 	return { desired, plan: { ...plan, ...summary, ...(clientEffects.length > 0 && { clientEffects }) } };
 };
-const needsTlsBeforeLayout = (current, observed) => {
-	const { members, tls } = current;
+const needsTlsBeforeLayout = (desired, observed) => {
+	const { members, tls } = desired;
 	const { members: listed = [], statuses = [] } = observed.cluster ?? {};
-	return (pendingTlsSteps(current, observed).length > 0 &&
-		listed.length === members.length &&
-		members.every(({ peerUrl }) => listed.some((row) => (0,cluster_member/* hasPeerAddress */.l0)(row, peerUrl))) &&
-		new Set(statuses.map(({ version }) => version)).size === 1 &&
-		(tls === 'only' || !members.some(({ clientUrl }) => (0,cluster_member/* isPlainUrl */.Aj)(clientUrl))));
+	const matchesMemberList = listed.length === members.length &&
+		members.every(({ peerUrl }) => listed.some((entry) => (0,cluster_member/* hasPeerAddress */.l0)(entry, peerUrl)));
+	const hasOneVersion = new Set(statuses.map(({ version }) => version)).size === 1;
+	const endsWithOnlyTls = tls === 'only' || !members.some(({ clientUrl }) => (0,cluster_member/* isPlainUrl */.Aj)(clientUrl));
+	return (pendingTlsSteps(desired, observed).length > 0 && matchesMemberList && hasOneVersion && endsWithOnlyTls);
 };
-const inputsAfterTlsStep = (requested, target, forecast) => {
+const inputsAfterTlsStep = (runDesired, target, predicted) => {
 	if (target.tlsStep === undefined)
-		return requested;
-	if (!requested.migrateLayout) {
+		return runDesired;
+	if (!runDesired.migrateLayout) {
 		const after = (member) => target.members.find(({ name }) => name === member.name) ?? member;
-		return { ...requested, members: requested.members.map(after) };
+		return { ...runDesired, members: runDesired.members.map(after) };
 	}
-	const { inherited, ...etcd } = requested.etcd;
-	return { ...requested, etcd: (0,retained_inputs/* fillUnsetInputs */.uC)({ ...requested, etcd }, forecast).etcd };
+	const { inherited, ...etcd } = runDesired.etcd;
+	return { ...runDesired, etcd: (0,retained_inputs/* fillUnsetInputs */.uC)({ ...runDesired, etcd }, predicted).etcd };
 };
 const tlsNotes = ({ operation, tls }, { hosts, cluster }) => (0,findings/* when */.z)(operation === 'deploy' &&
 	tls === 'both' &&
@@ -14136,18 +14117,13 @@ const tlsNotes = ({ operation, tls }, { hosts, cluster }) => (0,findings/* when 
 
 
 
+const ANY_VERSION = '';
 const unknownFlagFindings = ({ etcd }, version, next = 'correct it, or leave it out') => etcd.args.flatMap((flag) => {
 	const why = (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .whyFlagUnknown */ .RD)(version, flag);
 	if (why === undefined)
 		return [];
-	return [
-		{
-			kind: 'flag-unknown-to-release',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('etcd-args'),
-			problem: `--${flag.name} ${why}`,
-			next,
-		},
-	];
+	const problem = `--${flag.name} ${why}`;
+	return [{ kind: 'flag-unknown-to-release', about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('etcd-args'), problem, next }];
 });
 const blockNewUnsafeFlags = (plan, desired, observed) => {
 	const findings = desired.operation === 'deploy' ? newUnsafeFlagFindings(desired, observed) : [];
@@ -14161,8 +14137,7 @@ const newUnsafeFlagFindings = ({ etcd }, { hosts }) => {
 	// A unit on a host without data belongs to no cluster.
 	const members = hosts.filter((host) => host.hasMemberData && (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .serviceSettings */ .xw)(host) !== undefined);
 	return etcd.args.flatMap((flag) => {
-		const check = (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .checkFlag */ .hw)('', flag, etcd.args);
-		// `kept` marks an unsafe flag: a cluster that has it may keep it, but no other may add it.
+		const check = (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .checkFlag */ .hw)(ANY_VERSION, flag, etcd.args);
 		if (check?.verdict !== 'refused-if-new')
 			return [];
 		const lacking = members.filter((host) => !hasUnsafeFlag(host, flag)).map(({ member }) => member);
@@ -14182,9 +14157,11 @@ const newUnsafeFlagFindings = ({ etcd }, { hosts }) => {
 	});
 };
 const hasUnsafeFlag = (host, { name }) => [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .runningSettings */ .t)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .unitSettings */ .Ys)(host)].some((settings) => settings !== undefined &&
-	flagAliases(name).some((known) => {
-		const { value } = settings.get(known);
-		return value !== undefined && (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .checkFlag */ .hw)('', { name: known, value })?.verdict === 'refused-if-new';
+	flagAliases(name).some((alias) => {
+		const { value } = settings.get(alias);
+		if (value === undefined)
+			return false;
+		return (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .checkFlag */ .hw)(ANY_VERSION, { name: alias, value })?.verdict === 'refused-if-new';
 	}));
 const flagAliases = (name) => [
 	name,
@@ -14203,12 +14180,12 @@ const SET_VERSION_OR_STAGE = `${SET_VERSION}, with stop-after if a staged upgrad
 const releasesOfStagedUpgrade = (desired, observed) => {
 	const { hosts, cluster } = observed;
 	const versions = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .currentVersionsOf */ .u7)(observed);
-	const isClear = (host) => {
-		const running = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .currentVersionOf */ .dd)(host, cluster);
-		const isRunning = cluster?.statuses?.some(({ version }) => version === running) === true;
-		return isRunning && whyReleaseNotKept(desired, host, running).length === 0;
+	const canKeepVersion = (host) => {
+		const current = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .currentVersionOf */ .dd)(host, cluster);
+		const isRunning = cluster?.statuses?.some(({ version }) => version === current) === true;
+		return isRunning && whyVersionIsUnclear(desired, host, current).length === 0;
 	};
-	if (versions.length < 2 || (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .isDowngradeEnabled */ .tc)(observed) || !hosts.every(isClear))
+	if (versions.length < 2 || (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .isDowngradeEnabled */ .tc)(observed) || !hosts.every(canKeepVersion))
 		return undefined;
 	return {
 		ok: true,
@@ -14217,12 +14194,12 @@ const releasesOfStagedUpgrade = (desired, observed) => {
 	};
 };
 const releaseOfCluster = (desired, { hosts, cluster }) => {
-	const members = hosts.map((host) => ({ host, runs: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .currentVersionOf */ .dd)(host, cluster) }));
-	const versions = new Set(members.map(({ runs: running }) => running));
-	const findings = members.flatMap(({ host, runs: running }) => {
+	const members = hosts.map((host) => ({ host, current: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .currentVersionOf */ .dd)(host, cluster) }));
+	const versions = new Set(members.map(({ current }) => current));
+	const findings = members.flatMap(({ host, current }) => {
 		const problems = [
-			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(versions.size > 1 && running !== '', describeVersion(host, running)),
-			...whyReleaseNotKept(desired, host, running),
+			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(versions.size > 1 && current !== '', describeVersion(host, current)),
+			...whyVersionIsUnclear(desired, host, current),
 		];
 		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(problems.length > 0, {
 			kind: 'version-ambiguous',
@@ -14246,7 +14223,7 @@ const releaseOfCluster = (desired, { hosts, cluster }) => {
 	};
 };
 const describeVersion = ({ process }, version) => process === undefined ? `is down and would start ${version}` : `runs ${version}`;
-const whyReleaseNotKept = ({ layout }, host, running) => {
+const whyVersionIsUnclear = ({ layout }, host, current) => {
 	const { etcd, etcdctl } = host.binaries;
 	const path = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd');
 	const startedBinary = host.process?.argv[0] ?? (host.service.unit && (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .parseExecStart */ .z2)(host.service.unit.text)?.[0]);
@@ -14258,10 +14235,10 @@ const whyReleaseNotKept = ({ layout }, host, running) => {
 	}
 	if (etcd.version === '')
 		return [`${path} does not run`];
-	if (running === '')
+	if (current === '')
 		return [`does not report its version, and runs a different binary than ${path} (${etcd.version})`];
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(etcd.version !== running, `${path} is ${etcd.version}, which it would run after a restart`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(etcd.version !== current, `${path} is ${etcd.version}, which it would run after a restart`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(etcdctl === undefined, `there is no ${path}ctl to query it with`),
 	];
 };
@@ -14286,17 +14263,9 @@ const releaseOfBootstrap = (desired, { hosts }) => {
 			})),
 		};
 	}
-	return version === undefined
-		? {
-			ok: true,
-			release: { ...desired.release, version: _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_3__/* .RECOMMENDED_VERSION */ .zG },
-			logLine: `version is not set: using etcd ${_etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_3__/* .RECOMMENDED_VERSION */ .zG}, the default for a new cluster`,
-		}
-		: {
-			ok: true,
-			release: { ...desired.release, version },
-			logLine: `version is not set: using etcd ${version}, which this bootstrap was started with`,
-		};
+	const origin = version === undefined ? 'the default for a new cluster' : 'which this bootstrap was started with';
+	const release = { ...desired.release, version: version ?? _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_3__/* .RECOMMENDED_VERSION */ .zG };
+	return { ok: true, release, logLine: `version is not set: using etcd ${release.version}, ${origin}` };
 };
 const installedVersionIfHasData = ({ member, hasMemberData, binaries }) => hasMemberData && binaries.etcd !== undefined && binaries.etcd.version !== ''
 	? [{ member, version: binaries.etcd.version }]
@@ -14311,17 +14280,17 @@ const withToken = (desired, clusterToken) => ({
 	etcd: { ...desired.etcd, clusterToken },
 });
 const withRetainedFlags = (desired, inputs, { hosts }, tuning = _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .TUNING */ .oT) => {
-	const kept = desired.members.flatMap(({ name }) => {
+	const retainedFlags = desired.members.flatMap(({ name }) => {
 		const host = hosts.find(({ member }) => member === name);
 		if (host === undefined)
 			return [];
 		const flags = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .flagsToRetain */ .Yl)(inputs.etcd, flagReader(host), tuning);
 		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(flags.length > 0, { member: host.member, flags });
 	});
-	const tokens = kept.flatMap(({ flags }) => flags.filter(({ name }) => name === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .TOKEN_FLAG */ .TL));
+	const tokens = retainedFlags.flatMap(({ flags }) => flags.filter(({ name }) => name === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .TOKEN_FLAG */ .TL));
 	const { etcd } = desired;
 	const clusterToken = etcd.clusterToken === TOKEN_PLACEHOLDER ? (tokens[0]?.value ?? '') : etcd.clusterToken;
-	return { ...desired, etcd: { ...etcd, clusterToken, ...(kept.length > 0 && { retainedFlags: kept }) } };
+	return { ...desired, etcd: { ...etcd, clusterToken, ...(retainedFlags.length > 0 && { retainedFlags }) } };
 };
 const flagReader = (host) => {
 	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .unitSettings */ .Ys)(host) ?? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .runningSettings */ .t)(host);
@@ -14388,11 +14357,11 @@ const trustedCertificates = ({ certificates: { caPem } }, present, role) => {
 		.flatMap((pem) => (0,certificate/* readCertificate */.w$)(pem) ?? []);
 };
 const retainedCertificateSettings = (inputs, observed, present) => {
-	const keep = (0,present_members/* unsetInputResolver */.cF)(inputs);
+	const setOrMostCommon = (0,present_members/* unsetInputResolver */.cF)(inputs);
 	const { certificates } = inputs;
 	// etcd's authentication and `--peer-cert-allowed-cn` identify a member by its peer certificate.
 	const certs = trustedCertificates(inputs, present, 'peerCertificate');
-	// A copy of one member's certificate on another host is an error, and does not cover that host.
+	// Equal certificates mean the mode `shared` only if they cover both hosts. Otherwise one is a stray copy.
 	const coveringOwnHost = present.flatMap(({ host, address = '' }) => {
 		const leaf = (0,certificate/* readCertificate */.w$)(host.files.peerCertificate?.text ?? '');
 		return leaf && sansIn(leaf).includes(canonicalSans([address])[0] ?? '') ? { pem: leaf.pem, address } : [];
@@ -14402,36 +14371,38 @@ const retainedCertificateSettings = (inputs, observed, present) => {
 	const subjects = certs
 		.map(({ subject }) => subject)
 		.filter((subject) => subject.length > 0 && (0,der/* checkSubject */.jj)(subject).length === 0);
-	const isTakenOver = present.some(({ hasOurUnit }) => !hasOurUnit);
-	const mode = keep('certificate-mode', certificates.mode, isShared ? ['shared'] : []);
-	const coversOtherMembers = isTakenOver || isShared || mode === 'shared' || new Set(certs.map(({ pem }) => pem)).size < certs.length;
+	const hasForeignUnit = present.some(({ hasOurUnit }) => !hasOurUnit);
+	const mode = setOrMostCommon('certificate-mode', certificates.mode, isShared ? ['shared'] : []);
+	const mayNameOtherMembers = hasForeignUnit ||
+		isShared ||
+		mode === 'shared' ||
+		new Set(certs.map(({ pem }) => pem)).size < certs.length;
 	// `sansOfMajority` drops a member's own addresses by itself, unless there is only one certificate.
 	const ownAddresses = certs.length < 2
-		? [
-			...present.flatMap(({ address }) => address ?? []),
-			...inputs.members.flatMap((member) => (0,addresses/* allAddressesOf */.dG)(member).slice(1)),
-		]
+		? [...present.flatMap(({ address }) => address ?? []), ...inputs.members.flatMap(otherAddressesOf)]
 		: [];
-	const automaticSans = [
+	// New certificates get these names anyway if they need them.
+	const sansNotToRetain = [
 		'127.0.0.1',
 		'localhost',
-		...(coversOtherMembers ? memberAddresses(inputs, observed, present) : ownAddresses),
+		...(mayNameOtherMembers ? memberAddresses(inputs, observed, present) : ownAddresses),
 		// Hosts behind NAT may all have the same private address.
-		...present.flatMap(({ address = '', addressOptions }) => (0,addresses/* allAddressesOf */.dG)({ address, ...addressOptions }).slice(1)),
+		...present.flatMap(({ address = '', addressOptions }) => otherAddressesOf({ address, ...addressOptions })),
 	];
-	const names = isTakenOver
+	const names = hasForeignUnit
 		? sansOfAny([...trustedCertificates(inputs, present, 'serverCertificate'), ...certs])
 		: sansOfMajority(certs);
+	const extraSans = names.filter((name) => !canonicalSans(sansNotToRetain).includes(name));
+	const keyTypes = certs.map(({ key }) => KEYS.find((known) => known === key));
 	return {
 		...certificates,
 		mode,
-		subject: keep('certificate-subject', certificates.subject, subjects),
-		key: keep('certificate-key', certificates.key, certs.map(({ key }) => KEYS.find((known) => known === key))),
-		sans: keep('certificate-sans', certificates.sans, [
-			names.filter((name) => !canonicalSans(automaticSans).includes(name)),
-		]),
+		subject: setOrMostCommon('certificate-subject', certificates.subject, subjects),
+		key: setOrMostCommon('certificate-key', certificates.key, keyTypes),
+		sans: setOrMostCommon('certificate-sans', certificates.sans, [extraSans]),
 	};
 };
+const otherAddressesOf = (member) => (0,addresses/* allAddressesOf */.dG)(member).slice(1);
 const canonicalSans = (names) => {
 	const { dns, ips } = (0,der/* splitSansByKind */.DS)(names);
 	return [...dns, ...ips];
@@ -14443,6 +14414,7 @@ const sansOfMajority = (certs) => {
 };
 const sansOfAny = (certs) => canonicalSans(certs.flatMap(sansIn));
 const memberAddresses = (inputs, { cluster, hosts }, present) => {
+	// `hosts` has the staying members first, then the leaving ones.
 	const staying = present.filter(({ host }) => hosts.indexOf(host) < inputs.members.length);
 	const urls = [
 		...(cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls),
@@ -14461,29 +14433,30 @@ const memberAddresses = (inputs, { cluster, hosts }, present) => {
 };
 
 // EXTERNAL MODULE: ./src/etcd/settings/environment.ts
-var settings_environment = __webpack_require__(53903);
+var environment = __webpack_require__(53903);
 // EXTERNAL MODULE: ./src/etcd/settings/peer-names.ts
 var peer_names = __webpack_require__(729);
 ;// CONCATENATED MODULE: ./src/plan/unset-inputs/peer-port-restriction.ts
 
 
 
-const peerPortRestriction = ({ subject, clients = [] }, hosts, present) => {
-	const isNew = present.length === 0 && hosts.every(canRestrictPeerPort);
-	const membersHaveFlag = present.map(({ settings }) => settings.value(peer_names/* ALLOWED_CN */.Dz) !== '');
+const peerPortRestriction = ({ subject, clients = [] }, hosts, members) => {
+	const isNewCluster = members.length === 0 && hosts.every(canRestrictPeerPort);
+	const membersHaveFlag = members.map(({ settings }) => settings.value(peer_names/* ALLOWED_CN */.Dz) !== '');
 	const name = (0,peer_names/* commonNameIn */.cp)(subject);
 	const isNameExclusive = (0,peer_names/* isValidAllowedCn */.Wl)(name) && (0,peer_names/* clientsNamed */.wV)(clients, [name]).length === 0;
-	return (0,present_members/* mostCommon */.fA)(membersHaveFlag, isNew && isNameExclusive) ? { membersOnly: true } : {};
+	return (0,present_members/* mostCommon */.fA)(membersHaveFlag, isNewCluster && isNameExclusive) ? { membersOnly: true } : {};
 };
-const canRestrictPeerPort = ({ hasMemberData, process, stoppedUnitDataDirs = [], environment, }) => !hasMemberData &&
-	process === undefined &&
-	stoppedUnitDataDirs.length === 0 &&
-	!(environment ? (0,settings_environment/* nextStartVariables */.fZ)(environment) : []).some(({ name }) => [peer_names/* ALLOWED_CN */.Dz, peer_names/* ALLOWED_HOSTNAME */.H1].includes((0,settings_environment/* flagForVariable */.oE)(name) ?? ''));
+const canRestrictPeerPort = (host) => !host.hasMemberData &&
+	host.process === undefined &&
+	!host.stoppedUnitDataDirs?.length &&
+	!(host.environment ? (0,environment/* nextStartVariables */.fZ)(host.environment) : []).some(({ name }) => [peer_names/* ALLOWED_CN */.Dz, peer_names/* ALLOWED_HOSTNAME */.H1].includes((0,environment/* flagForVariable */.oE)(name) ?? ''));
 
 ;// CONCATENATED MODULE: ./src/plan/unset-inputs/retained-inputs.ts
 /*
  * Fills in omitted inputs with the cluster's current values. If its members differ, the most common value is
  * used, so that a member which was edited by hand is corrected. A new cluster gets the defaults.
+ * `present` is always the existing members, with the input values that were read from their systemd units.
  */
 
 
@@ -14498,16 +14471,16 @@ const fillUnsetInputs = (inputs, observed) => {
 	const present = (0,present_members/* presentMembers */.P6)(inputs, observed.hosts);
 	const units = observed.hosts.map((host) => present.find((one) => one.host === host));
 	const withAddresses = (0,retained_addresses/* withRetainedAddresses */.rA)(inputs, units, present.length > 0 ? observed.cluster : undefined);
-	const resolved = withKeptPortsAndNames(withLeavingAsListed(withAddresses, observed, present), observed, present);
-	const isTakenOver = present.some(({ hasOurUnit }) => !hasOurUnit);
-	const free = (0,neighbours/* freePathsAndPorts */.qF)(resolved, observed.hosts, isTakenOver && resolved.etcd.peerPort !== paths/* DEFAULT_PEER_PORT */.ll);
+	const resolved = withRetainedPortsAndNames(withLeavingAsListed(withAddresses, observed, present), observed, present);
+	const hasForeignUnit = present.some(({ hasOurUnit }) => !hasOurUnit);
+	const unused = (0,neighbours/* freePathsAndPorts */.qF)(resolved, observed.hosts, hasForeignUnit && resolved.etcd.peerPort !== paths/* DEFAULT_PEER_PORT */.ll);
 	const certificates = retainedCertificateSettings(withAddresses, observed, present);
 	return {
 		...resolved,
-		layout: keptLayout(inputs, present, free),
+		layout: retainedLayout(inputs, present, unused),
 		etcd: {
-			...keptSettings(resolved, present, free.metricsPort),
-			...keptInheritedSettings(resolved, observed, present),
+			...retainedSettings(resolved, present, unused.metricsPort),
+			...inheritedSettings(resolved, observed, present),
 			...peerPortRestriction(certificates, observed.hosts, present),
 		},
 		certificates,
@@ -14518,12 +14491,12 @@ const fillUnsetInputsFromUnits = (inputs, unitTexts) => {
 	const known = units.filter((unit) => unit !== undefined);
 	if (known.length === 0)
 		return inputs;
-	const atPorts = withKeptPorts((0,retained_addresses/* withRetainedAddresses */.rA)(inputs, units), known);
-	const resolved = withNamesIfDistinct(atPorts, (0,cluster_desired/* stayingAndLeavingMembers */.KB)(atPorts).map((member, index) => keptName(member, units[index])));
+	const atPorts = withRetainedPorts((0,retained_addresses/* withRetainedAddresses */.rA)(inputs, units), known);
+	const resolved = withNamesIfDistinct(atPorts, (0,cluster_desired/* stayingAndLeavingMembers */.KB)(atPorts).map((member, index) => retainedName(member, units[index])));
 	return {
 		...resolved,
-		layout: keptLayout(inputs, known, inputs.layout),
-		etcd: keptSettings(resolved, known, flags/* METRICS_PORT */.Ip),
+		layout: retainedLayout(inputs, known, inputs.layout),
+		etcd: retainedSettings(resolved, known, flags/* METRICS_PORT */.Ip),
 	};
 };
 const withInputsFixedForRun = (inputs, found) => {
@@ -14564,10 +14537,11 @@ const withLeavingAsListed = (inputs, { cluster }, present) => {
 	};
 	return inputs.leaving ? { ...inputs, leaving: inputs.leaving.map(asListed) } : inputs;
 };
-const withKeptPorts = (inputs, present) => {
-	const keep = (0,present_members/* unsetInputResolver */.cF)(inputs);
-	const clientPort = keep('client-port', inputs.etcd.clientPort, present.map((one) => one.clientPort));
-	const peerPort = keep('peer-port', inputs.etcd.peerPort, present.map((one) => one.peerPort));
+const valuesOf = (units, key) => units.map((unit) => unit[key]);
+const withRetainedPorts = (inputs, present) => {
+	const setOrMostCommon = (0,present_members/* unsetInputResolver */.cF)(inputs);
+	const clientPort = setOrMostCommon('client-port', inputs.etcd.clientPort, valuesOf(present, 'clientPort'));
+	const peerPort = setOrMostCommon('peer-port', inputs.etcd.peerPort, valuesOf(present, 'peerPort'));
 	const atPorts = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs).map((member) => ({
 		...member,
 		clientUrl: member.clientUrl.replace(/:\d+$/, `:${clientPort}`),
@@ -14575,63 +14549,62 @@ const withKeptPorts = (inputs, present) => {
 	}));
 	return (0,cluster_desired/* withMembersReplaced */.U7)({ ...inputs, etcd: { ...inputs.etcd, clientPort, peerPort } }, atPorts);
 };
-const withKeptPortsAndNames = (inputs, { hosts, cluster }, present) => {
-	const atPorts = withKeptPorts(inputs, present);
+const withRetainedPortsAndNames = (inputs, { hosts, cluster }, present) => {
+	const atPorts = withRetainedPorts(inputs, present);
 	const names = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(atPorts).map((member, index) => {
 		// Only the member list has the name of a member whose host was wiped.
 		const listed = present.length > 0 ? cluster?.members.find((row) => (0,cluster_member/* hasPeerUrl */.Wc)(row, member.peerUrl)) : undefined;
-		return keptName(member, present.find(({ host }) => host === hosts[index]), listed?.name);
+		return retainedName(member, present.find(({ host }) => host === hosts[index]), listed?.name);
 	});
 	return withNamesIfDistinct(atPorts, names);
 };
 const withNamesIfDistinct = (inputs, names) => new Set(names).size < names.length ? inputs : withMemberNames(inputs, names);
-const keptName = ({ name, address }, unit, listed = '') => {
+const retainedName = ({ name, address }, unit, listed = '') => {
 	const found = listed || (unit?.address === address ? (unit.name ?? '') : '');
 	return name === (0,cluster_member/* defaultMemberName */.f6)(address) && /^[\w.:@-]{1,253}$/.test(found) ? found : name;
 };
-const keptLayout = (inputs, present, free) => {
-	const keep = (0,present_members/* unsetInputResolver */.cF)(inputs);
+const retainedLayout = (inputs, present, unused) => {
+	const setOrMostCommon = (0,present_members/* unsetInputResolver */.cF)(inputs);
 	const { layout } = inputs;
-	const ours = present.filter(({ hasOurUnit }) => hasOurUnit);
+	const ourUnits = present.filter(({ hasOurUnit }) => hasOurUnit);
 	return {
 		serviceName: layout.serviceName,
-		binDir: keep('bin-dir', layout.binDir, ours.map(({ binDir }) => binDir), free.binDir),
-		caDir: keep('ca-dir', layout.caDir, ours.map(({ caDir }) => caDir), free.caDir),
-		serviceUser: keep('service-user', layout.serviceUser, ours.map(({ serviceUser }) => serviceUser)),
-		...retainedDirectories(inputs, present, free.dataDir),
+		binDir: setOrMostCommon('bin-dir', layout.binDir, valuesOf(ourUnits, 'binDir'), unused.binDir),
+		caDir: setOrMostCommon('ca-dir', layout.caDir, valuesOf(ourUnits, 'caDir'), unused.caDir),
+		serviceUser: setOrMostCommon('service-user', layout.serviceUser, valuesOf(ourUnits, 'serviceUser')),
+		...retainedDirectories(inputs, present, unused.dataDir),
 	};
 };
 const retainedDirectories = (inputs, present, fallback = inputs.layout.dataDir) => {
-	const dataDir = (0,present_members/* unsetInputResolver */.cF)(inputs)('data-dir', inputs.layout.dataDir, present.map((one) => one.dataDir), fallback);
-	const logDir = (0,present_members/* mostCommon */.fA)(present.map((one) => one.walDirValue), '');
-	const inherits = present.some(({ inherited }) => inherited !== undefined);
-	const walDir = (0,cluster_desired/* isInputSet */.Zu)(inputs, 'wal-dir')
-		? inputs.layout.walDir
-		: inherits
-			? logDir
-			: logDir.replace(/\/wal$/, '');
+	const dataDir = (0,present_members/* unsetInputResolver */.cF)(inputs)('data-dir', inputs.layout.dataDir, valuesOf(present, 'dataDir'), fallback);
+	const currentWalFlag = (0,present_members/* mostCommon */.fA)(valuesOf(present, 'walDirValue'), '');
+	const isFromOtherTool = present.some(({ inherited }) => inherited !== undefined);
+	// Our `--wal-dir` is the subdirectory `wal` of the input `wal-dir`. Another tool's is used as it is.
+	const currentWalDir = isFromOtherTool ? currentWalFlag : currentWalFlag.replace(/\/wal$/, '');
+	const walDir = (0,cluster_desired/* isInputSet */.Zu)(inputs, 'wal-dir') ? inputs.layout.walDir : currentWalDir;
+	const isWalDirItself = isFromOtherTool && currentWalFlag !== '' && walDir === currentWalFlag;
 	return {
 		dataDir,
 		walDir,
-		...(inherits && { inheritsDirectories: true }),
-		...(inherits && logDir !== '' && walDir === logDir && { isLogInWalDir: true }),
+		...(isFromOtherTool && { inheritsDirectories: true }),
+		...(isWalDirItself && { isLogInWalDir: true }),
 	};
 };
-const keptSettings = (inputs, present, freePort) => {
-	const keep = (0,present_members/* unsetInputResolver */.cF)(inputs);
+const retainedSettings = (inputs, present, unusedPort) => {
+	const setOrMostCommon = (0,present_members/* unsetInputResolver */.cF)(inputs);
 	const { metricsUrls: requestedUrls = [], ...etcd } = inputs.etcd;
-	const ours = present.filter(({ hasOurUnit }) => hasOurUnit);
-	const metricsUrls = keep('metrics-urls', requestedUrls, present.map((one) => one.metricsUrls));
-	const metricsPort = (0,present_members/* mostCommon */.fA)(present.map((one) => one.metricsPort), freePort);
+	const ourUnits = present.filter(({ hasOurUnit }) => hasOurUnit);
+	const metricsUrls = setOrMostCommon('metrics-urls', requestedUrls, valuesOf(present, 'metricsUrls'));
+	const metricsPort = (0,present_members/* mostCommon */.fA)(valuesOf(present, 'metricsPort'), unusedPort);
 	return {
 		...etcd,
-		hardening: keep('hardening', etcd.hardening, ours.map(({ hardening }) => hardening)),
-		localHttpListener: keep('local-http-listener', etcd.localHttpListener, present.map((one) => one.localHttpListener)),
+		hardening: setOrMostCommon('hardening', etcd.hardening, valuesOf(ourUnits, 'hardening')),
+		localHttpListener: setOrMostCommon('local-http-listener', etcd.localHttpListener, valuesOf(present, 'localHttpListener')),
 		...(metricsUrls.length > 0 && { metricsUrls }),
 		...(metricsPort !== flags/* METRICS_PORT */.Ip && { metricsPort }),
 	};
 };
-const keptInheritedSettings = (desired, { hosts }, present) => {
+const inheritedSettings = (desired, { hosts }, present) => {
 	const all = present.flatMap(({ inherited }) => inherited ?? []);
 	if (all[0] === undefined || desired.etcd.inherited)
 		return {};
@@ -14703,15 +14676,15 @@ const canonicalPermissions = (permissions) => ['read', 'write']
 	.map((right) => [...new Set(permissions.filter((one) => (0,auth_users/* grantsAccess */.C8)(one, right)).map(rangeKey))].sort())
 	.join('\n');
 const NO_PERMISSION_CHANGE = { grants: [], revokes: [], gains: [], loses: [] };
-const permissionChange = (user, currentRoles, seen) => {
+const permissionChange = (user, currentRoles, currentAuth) => {
 	if (user.isRoot)
 		return currentRoles.includes(auth_users/* ROOT */.Dl) ? undefined : { ...NO_PERMISSION_CHANGE, gains: [auth_users/* ROOT */.Dl] };
 	const wanted = user.grants.map(auth_users/* permissionOf */.Fp);
-	const present = permissionsOfRoles(currentRoles, seen);
+	const present = permissionsOfRoles(currentRoles, currentAuth);
 	if (!currentRoles.includes(auth_users/* ROOT */.Dl) && canonicalPermissions(present) === canonicalPermissions(wanted))
 		return undefined;
 	const userRole = (0,auth_users/* roleOfUser */.dV)(user.name);
-	const storedPermissions = seen.roles.find(({ name }) => name === userRole)?.permissions;
+	const storedPermissions = currentAuth.roles.find(({ name }) => name === userRole)?.permissions;
 	const isStored = (one) => storedPermissions?.some((other) => rangeKey(other) === rangeKey(one) && other.right === one.right) ===
 		true;
 	const ranges = new Set(wanted.map(rangeKey));
@@ -14741,21 +14714,21 @@ const passwordChange = ({ name, usesPassword }, { password }, { currentAuth, ena
 const containsRange = (outer, { from, to }) => outer.from <= from &&
 	(outer.to === keys/* ALL_KEYS */.nX.to || (to !== keys/* ALL_KEYS */.nX.to && from < outer.to && to <= outer.to));
 const uncoveredBy = ({ isRoot, grants }, permissions) => permissions.flatMap((held) => ['read', 'write'].flatMap((right) => {
-	const isKept = isRoot ||
+	const isCovered = isRoot ||
 		grants.some((grant) => (0,auth_users/* grantsAccess */.C8)(grant, right) && containsRange((0,auth_users/* permissionOf */.Fp)(grant), held));
-	return (0,plan_findings/* when */.z)((0,auth_users/* grantsAccess */.C8)(held, right) && !isKept, { ...held, right });
+	return (0,plan_findings/* when */.z)((0,auth_users/* grantsAccess */.C8)(held, right) && !isCovered, { ...held, right });
 }));
 const permissionsOfRoles = (names, { roles }) => roles.filter(({ name }) => names.includes(name)).flatMap(({ permissions }) => permissions);
-const losesReadAccess = (user, seen) => {
-	const currentRoles = seen.users.find(({ name }) => name === user.name)?.roles ?? [];
+const losesReadAccess = (user, currentAuth) => {
+	const currentRoles = currentAuth.users.find(({ name }) => name === user.name)?.roles ?? [];
 	const held = currentRoles.includes(auth_users/* ROOT */.Dl)
 		? [{ ...keys/* ALL_KEYS */.nX, right: 'read' }]
-		: permissionsOfRoles(currentRoles, seen);
+		: permissionsOfRoles(currentRoles, currentAuth);
 	return uncoveredBy(user, held).some(({ right }) => right === 'read');
 };
-const describePermissionChange = (user, { revokes, loses }, seen) => {
+const describePermissionChange = (user, { revokes, loses }, currentAuth) => {
 	// A grant replaces the permission on the same range, so that one is narrowed without being revoked.
-	const remaining = permissionsOfRoles([(0,auth_users/* roleOfUser */.dV)(user.name)], seen).filter((one) => !revokes.includes(one));
+	const remaining = permissionsOfRoles([(0,auth_users/* roleOfUser */.dV)(user.name)], currentAuth).filter((one) => !revokes.includes(one));
 	const lost = [
 		...[...revokes, ...uncoveredBy(user, remaining)].map(({ right, from }) => `${right} on ${from === '\0' ? 'all keys' : (0,keys/* showKey */.Nh)(from)}`),
 		...loses.map((role) => `the role ${(0,auth_users/* showName */.$i)(role)}`),
@@ -14775,13 +14748,13 @@ const userChange = (user, context) => {
 	if (account === undefined && permissions === undefined)
 		return undefined;
 	const { gains, loses, ...roleChange } = permissions ?? NO_PERMISSION_CHANGE;
-	const kept = currentRoles.filter((role) => !loses.includes(role));
+	const remainingRoles = currentRoles.filter((role) => !loses.includes(role));
 	const reasons = [neededAs ?? why, ...(0,plan_findings/* when */.z)(neededAs !== undefined && account === 'replace', why)];
 	return {
 		user: name,
 		...(account && { account }),
 		...roleChange,
-		...(account === 'replace' ? { gains: [...kept, ...gains], loses: [] } : { gains, loses }),
+		...(account === 'replace' ? { gains: [...remainingRoles, ...gains], loses: [] } : { gains, loses }),
 		reason: [...reasons, permissions && describePermissionChange(user, permissions, context.currentAuth)]
 			.filter(Boolean)
 			.join('; '),
@@ -14860,9 +14833,10 @@ const withUsersLast = (step, observed) => {
 		return { ...step, plan: 'kind' in work ? work : withUsersWork(plan, work, observed) };
 	}
 	const { cluster } = observed;
-	const forecastWork = cluster && planUsers(target, (0,forecast/* predictObservedAfter */.g)({ ...observed, cluster }, { ...plan, target }));
-	return forecastWork && !('kind' in forecastWork) && forecastWork.stages.length === 0
-		? { ...step, plan: withUsersWork(plan, forecastWork, observed) }
+	const predictedWork = cluster && planUsers(target, (0,forecast/* predictObservedAfter */.g)({ ...observed, cluster }, { ...plan, target }));
+	const needsNoFurtherStep = predictedWork && !('kind' in predictedWork) && predictedWork.stages.length === 0;
+	return needsNoFurtherStep
+		? { ...step, plan: withUsersWork(plan, predictedWork, observed) }
 		: { ...step, target: { ...target, isFinal: false } };
 };
 const withUsersWork = (plan, work, { cluster }) => {
@@ -14886,22 +14860,22 @@ const withUsersWork = (plan, work, { cluster }) => {
 };
 const FIRST_SAFE_RELEASE = '3.5.6';
 const planUsers = (desired, observed) => {
-	const seen = observed.users;
-	if (seen === undefined)
+	const currentAuth = observed.users;
+	if (currentAuth === undefined)
 		return refusalOfUnreadUsers(observed);
 	const authConfigs = (0,client_auth/* authConfigsOf */.PS)(desired, observed);
-	const willBeOn = desired.authentication ?? seen.isOn;
-	const work = computeUsersWork(desired, observed, { currentAuth: seen, authConfigs });
+	const willAuthBeOn = desired.authentication ?? currentAuth.isOn;
+	const work = computeUsersWork(desired, observed, { currentAuth, authConfigs });
 	const { changes, authSwitches } = work;
 	// Between the stages of an upgrade, some members run an older release than the requested one.
 	const versions = observed.cluster?.statuses?.map((status) => status.version) ?? [];
 	const version = (0,cluster_version/* lowestVersion */.fN)([desired.release.version, ...versions]);
 	const hasWork = changes.length + authSwitches.length > 0;
-	const auth = { authConfigs, currentAuth: seen, willAuthBeOn: willBeOn, changes };
+	const auth = { authConfigs, currentAuth, willAuthBeOn, changes };
 	const access = (0,client_access/* checkClientAccess */.W)(desired, auth);
 	const findings = [
 		...(hasWork ? (0,unmanaged/* containerFindings */.Cx)(observed) : []),
-		...(0,plan_findings/* when */.z)(hasWork && (willBeOn || changes.length > 0) && (0,cluster_version/* isDowngrade */.qk)([FIRST_SAFE_RELEASE], version), {
+		...(0,plan_findings/* when */.z)(hasWork && (willAuthBeOn || changes.length > 0) && (0,cluster_version/* isDowngrade */.qk)([FIRST_SAFE_RELEASE], version), {
 			kind: 'release-before-users',
 			about: (0,plan/* aboutInput */.qj)('version'),
 			problem: `the members of etcd ${version} can end up with different data once authentication is on`,
@@ -14919,7 +14893,7 @@ const planUsers = (desired, observed) => {
 	}
 	// The members already match `desired`, so only these stages are relevant.
 	const stages = (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, usersWork: work, skipsVerify: false }).filter(({ kind }) => ['verify', 'users', 'authentication', 'logins'].includes(kind));
-	const remarks = remarksOnUsers(desired, { currentAuth: seen, authConfigs });
+	const remarks = remarksOnUsers(desired, { currentAuth, authConfigs });
 	return {
 		stages: hasWork || work.logins.length > 0 ? stages : [],
 		summary: summariseUsersWork(work),
@@ -14960,9 +14934,9 @@ const refusalOfUnreadUsers = (observed) => {
 	});
 };
 const computeUsersWork = (desired, { hosts }, { currentAuth, authConfigs }) => {
-	const { users = [], authentication: willBeOn = currentAuth.isOn, etcdUser, members } = desired;
+	const { users = [], authentication: willAuthBeOn = currentAuth.isOn, etcdUser, members } = desired;
 	const member = members[0].name;
-	const enablesAuth = willBeOn && !currentAuth.isOn;
+	const enablesAuth = willAuthBeOn && !currentAuth.isOn;
 	const changes = [...(enablesAuth ? (0,client_auth/* neededUsers */.Uz)(desired, authConfigs) : []), ...users].flatMap((user) => {
 		const change = userChange(user, { currentAuth, enablesAuth, etcdUser });
 		return change ? { member, ...change } : [];
@@ -14972,14 +14946,14 @@ const computeUsersWork = (desired, { hosts }, { currentAuth, authConfigs }) => {
 	const reason = `${who}: each has its declared permissions, and no more`;
 	return {
 		changes,
-		authSwitches: (0,plan_findings/* when */.z)(willBeOn !== currentAuth.isOn, {
+		authSwitches: (0,plan_findings/* when */.z)(willAuthBeOn !== currentAuth.isOn, {
 			member,
-			isOn: willBeOn,
-			reason: willBeOn
+			isOn: willAuthBeOn,
+			reason: willAuthBeOn
 				? `a timer on ${member} disables it again, unless all logins work`
 				: 'users and roles stay, and apply again when it is enabled',
 		}),
-		logins: willBeOn && (enablesAuth || changes.length > 0 || hasUnverifiedLogins)
+		logins: willAuthBeOn && (enablesAuth || changes.length > 0 || hasUnverifiedLogins)
 			? members.map(({ name }) => ({ member: name, reason }))
 			: [],
 	};
@@ -14994,18 +14968,20 @@ const summariseUsersWork = ({ changes = [], authSwitches = [] }) => {
 	return parts.join(', ') || 'test the logins, which an earlier run did not verify';
 };
 const remarksOnUsers = (desired, { currentAuth, authConfigs }) => {
-	const { users = [], authentication: willBeOn = currentAuth.isOn } = desired;
-	const enablesAuth = willBeOn && !currentAuth.isOn;
+	const { users = [], authentication: willAuthBeOn = currentAuth.isOn } = desired;
+	const enablesAuth = willAuthBeOn && !currentAuth.isOn;
 	const knownUsers = [auth_users/* ROOT */.Dl, ...(0,client_auth/* deployUserNames */.dv)(desired, authConfigs), ...users.map(({ name }) => name)];
 	const otherUsers = currentAuth.names.filter((name) => !knownUsers.includes(name));
 	const withPassword = users.filter(({ usesPassword }) => usesPassword).map(({ name }) => name);
 	const uncompared = withPassword.filter((name) => currentAuth.names.includes(name));
-	const otherUsersText = (0,keys/* listSample */.no)(otherUsers.map((name) => (0,keys/* prefixRange */.EE)(name).from).reduce(keys/* sampleWithKey */.gY, keys/* NO_KEYS */.vu));
+	// User names are listed like keys: as bytes, escaped, and only the first few.
+	const namesAsBytes = otherUsers.map((name) => (0,keys/* prefixRange */.EE)(name).from);
+	const otherUsersText = (0,keys/* listSample */.no)(namesAsBytes.reduce(keys/* sampleWithKey */.gY, keys/* NO_KEYS */.vu));
 	return {
 		notes: [
 			...(0,plan_findings/* when */.z)((0,auth_users/* managesUsers */.F8)(desired) && otherUsers.length > 0, `users that are not in the input users are left as they are: ${otherUsersText}`),
-			...(0,plan_findings/* when */.z)(!willBeOn && !currentAuth.isOn && users.length > 0, 'authentication is off, so users restrict nobody until authentication is set to true'),
-			...(0,plan_findings/* when */.z)(!willBeOn && !currentAuth.isOn && uncompared.length > 0, `etcd compares no password while authentication is off; those of ${uncompared.join(', ')} are set again when it is enabled`),
+			...(0,plan_findings/* when */.z)(!willAuthBeOn && !currentAuth.isOn && users.length > 0, 'authentication is off, so users restrict nobody until authentication is set to true'),
+			...(0,plan_findings/* when */.z)(!willAuthBeOn && !currentAuth.isOn && uncompared.length > 0, `etcd compares no password while authentication is off; those of ${uncompared.join(', ')} are set again when it is enabled`),
 		],
 		warnings: [
 			...(0,plan_findings/* when */.z)(enablesAuth, 'authentication locks out every client that has no user, or does not log in yet; this action can test only the users that are declared'),
@@ -15014,16 +14990,17 @@ const remarksOnUsers = (desired, { currentAuth, authConfigs }) => {
 			// is told that it has no user (client/v3/retry_interceptor.go, shouldRefreshToken; seen with 3.6.15).
 			...(0,plan_findings/* when */.z)(enablesAuth && withPassword.length > 0 && authConfigs.some(({ acceptsCnLogin }) => acceptsCnLogin), 'a gRPC client with a password that is running when authentication is enabled is denied everything until it restarts, because the members take its certificate for the login; give such a client login: certificate, and its new certificate, first'),
 			...(0,plan_findings/* when */.z)(enablesAuth && withPassword.length > 0, 'Patroni from before April 2026 (4.1.1) does not log in for every call, so etcd from 3.5.28 and 3.6.9 on locks it out; if it is a client, update it first'),
-			...(0,plan_findings/* when */.z)(currentAuth.isOn && !willBeOn, 'without authentication, every client that can connect can read and write all keys'),
+			...(0,plan_findings/* when */.z)(currentAuth.isOn && !willAuthBeOn, 'without authentication, every client that can connect can read and write all keys'),
 		],
 		clientEffects: (0,plan_findings/* when */.z)(enablesAuth, 'once authentication is enabled, only users are served; a client with a password must log in, and a call that is under way may fail once'),
 	};
 };
 const observedWithoutPasswordChecks = (observed) => {
-	const seen = observed.users;
-	if (!seen?.users.some(({ password }) => password !== undefined))
+	const currentAuth = observed.users;
+	if (!currentAuth?.users.some(({ password }) => password !== undefined))
 		return undefined;
-	return { ...observed, users: { ...seen, users: seen.users.map(({ password, ...user }) => user) } };
+	const users = currentAuth.users.map(({ password, ...user }) => user);
+	return { ...observed, users: { ...currentAuth, users } };
 };
 
 
@@ -15157,8 +15134,8 @@ const withDependentEffects = (plan, hosts) => {
 
 
 
-const flagsDroppedFrom = (request, observed, member) => {
-	const [desired, host] = [(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(request, member), (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member)];
+const flagsDroppedFrom = (runDesired, observed, member) => {
+	const [desired, host] = [(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(runDesired, member), (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member)];
 	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)?.all ?? [];
 	const keepsOtherUnit = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_7__/* .isAdopted */ .YP)(host) && (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_10__/* .staysInForeignLayout */ .m)(desired, host);
 	if (running.length === 0 || host.container !== undefined || (desired.layout.adopted && !keepsOtherUnit))
@@ -15176,16 +15153,17 @@ const flagsDroppedFrom = (request, observed, member) => {
 			!desired.etcd.args.some((other) => other.name === name) &&
 			// In our unit, this flag follows the members' common name, and only `etcd-args` can replace it.
 			(keepsOtherUnit || name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__/* .ALLOWED_CN */ .Dz) &&
+			// An upgrade lowers this value only for one step.
 			!(name === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb.name && value === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb.value) &&
 			!(0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__/* .matchingRules */ .vB)(flag).some(({ isRisky }) => isRisky === true) &&
 			(0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .checkFlag */ .hw)(desired.release.version, flag)?.verdict !== 'refused';
 		return isUnnoticed ? [{ ...flag, after }] : [];
 	});
 };
-const withDroppedFlagWarnings = (plan, request, observed) => {
-	if (request.operation !== 'deploy' || plan.stages.length === 0)
+const withDroppedFlagWarnings = (plan, runDesired, observed) => {
+	if (runDesired.operation !== 'deploy' || plan.stages.length === 0)
 		return plan;
-	const warnings = request.members.flatMap((member) => flagsDroppedFrom(request, observed, member).map(({ name, value, after }) => {
+	const warnings = runDesired.members.flatMap((member) => flagsDroppedFrom(runDesired, observed, member).map(({ name, value, after }) => {
 		const effect = after === undefined ? 'drops it' : `sets it back to ${(0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(`--${name}`, after)}`;
 		const flag = `--${name}=${(0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(`--${name}`, value)}`;
 		return {
@@ -15373,6 +15351,7 @@ var locate_search = __webpack_require__(47434);
 var locate_sites = __webpack_require__(33680);
 ;// CONCATENATED MODULE: ./src/run/locate/adopted.ts
 // Observes an adopted cluster (one that another tool has set up), for the operations that configure members.
+// A member's layout is its service name, user and directories. `migrateLayout` moves it to etcd-deploy's.
 
 
 
@@ -15388,20 +15367,20 @@ var locate_sites = __webpack_require__(33680);
 
 
 const isUnchosenEventsEtcd = (etcd, { serviceName, peerPort, clientPort }) => (serviceName ?? peerPort ?? clientPort) === undefined && /events/i.test(etcd.owner);
-const observeAdopted = async (run, sessions, given) => {
+const observeAdopted = async (run, sessions, criteria) => {
 	const members = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(run.inputs.desired);
 	const searched = await Promise.all(members.map(async (member, index) => {
 		const host = await (0,locate_search/* searchHost */.r0)(sessions[index], member);
-		return { ...host, etcds: host.etcds.filter((etcd) => !isUnchosenEventsEtcd(etcd, given)) };
+		return { ...host, etcds: host.etcds.filter((etcd) => !isUnchosenEventsEtcd(etcd, criteria)) };
 	}));
-	const { desired: request } = run.inputs;
-	const { operation, etcd } = request;
-	const matching = (0,choose_cluster/* chooseCluster */.mV)(searched, given, 'running or stopped');
+	const runDesired = run.inputs.desired;
+	const { operation, etcd } = runDesired;
+	const matching = (0,choose_cluster/* chooseCluster */.mV)(searched, criteria, 'running or stopped');
 	if (matching.kind === 'several' ||
-		(matching.kind === 'none' && (0,choose_cluster/* seemsMisaddressed */.Ez)(searched, given, etcd.peerPort)))
+		(matching.kind === 'none' && (0,choose_cluster/* seemsMisaddressed */.Ez)(searched, criteria, etcd.peerPort)))
 		throw (0,locate_search/* failureBeforeAnyChange */.IZ)(matching.facts);
 	const choice = matching.kind === 'none' && operation === 'deploy'
-		? (0,choose_cluster/* chooseClusterAtOtherPorts */.Zw)(searched, given, request)
+		? (0,choose_cluster/* chooseClusterAtOtherPorts */.Zw)(searched, criteria, runDesired)
 		: matching;
 	if (choice?.kind !== 'found')
 		return undefined;
@@ -15414,15 +15393,18 @@ const observeAdopted = async (run, sessions, given) => {
 	if (hosts.every(({ discovery }) => discovery === undefined))
 		return undefined;
 	const observeAs = async (desired) => {
-		const sites = (0,locate_sites/* makeSites */.nl)(sessions, desired, hosts.map(({ discovery }) => discovery));
+		const discoveries = hosts.map(({ discovery }) => discovery);
+		const sites = (0,locate_sites/* makeSites */.nl)(sessions, desired, discoveries);
 		const facts = hosts.map((host) => host.facts);
 		return { desired, sites, firstPass: await (0,observe/* startObservation */.rU)(desired, sites, facts) };
 	};
 	const first = await observeAs(desiredForAdoptedCluster(run, hosts, sampleEtcd, []));
 	// Only the member list has the name of a member whose host was wiped.
-	const renamed = desiredForAdoptedCluster(run, hosts, sampleEtcd, first.firstPass.observed.cluster?.members ?? []);
+	const memberList = first.firstPass.observed.cluster?.members ?? [];
+	const renamed = desiredForAdoptedCluster(run, hosts, sampleEtcd, memberList);
 	const { firstPass, ...located } = joinedMemberNames(renamed) === joinedMemberNames(first.desired) ? first : await observeAs(renamed);
-	(0,locate_search/* requireClientTools */.mt)(run, located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running));
+	const runningSites = located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running);
+	(0,locate_search/* requireClientTools */.mt)(run, runningSites);
 	return withPathFacts({ ...located, observed: await firstPass.complete() });
 };
 const joinedMemberNames = (desired) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired)
@@ -15430,13 +15412,13 @@ const joinedMemberNames = (desired) => (0,cluster_desired/* stayingAndLeavingMem
 	.join();
 const withPathFacts = async (found) => {
 	const { desired, sites, observed } = found;
-	const hosts = (0,model/* pathsToObserve */._T)(desired, observed.hosts).map(async (questions, index) => {
+	const hosts = (0,model/* pathsToObserve */._T)(desired, observed.hosts).map(async (wantedPaths, index) => {
 		const [host, session] = [observed.hosts[index], sites[index]];
-		if (questions.length === 0)
+		if (wantedPaths.length === 0)
 			return host;
 		const { address } = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired)[index];
 		const [paths, addresses] = await Promise.all([
-			(0,entries/* describePaths */.E9)(session, questions),
+			(0,entries/* describePaths */.E9)(session, wantedPaths),
 			host.hasMemberData || (0,member/* isIpAddress */.oX)(address) ? undefined : (0,network/* resolveOwnAddresses */.nk)(session, address),
 		]);
 		return { ...host, paths, ...(addresses && { addressesOfName: addresses }) };
@@ -15446,9 +15428,9 @@ const withPathFacts = async (found) => {
 const examineMemberOnHost = async (run, session, member, etcd) => {
 	if (etcd === undefined)
 		return { member, etcdName: '' };
-	const memberAndName = (start) => ({
-		member: (0,retained_addresses/* withUsableLocalRoutes */.ar)(member, (0,found_start/* startSettings */.Y_)(start)),
-		etcdName: (0,found_start/* startSettings */.Y_)(start)?.value('name') ?? '',
+	const memberAndName = (candidate) => ({
+		member: (0,retained_addresses/* withUsableLocalRoutes */.ar)(member, (0,found_start/* startSettings */.Y_)(candidate)),
+		etcdName: (0,found_start/* startSettings */.Y_)(candidate)?.value('name') ?? '',
 	});
 	const { serviceName, ...container } = etcd;
 	if (serviceName === undefined || (0,found_start/* startsContainer */.bW)(etcd))
@@ -15462,29 +15444,30 @@ const examineMemberOnHost = async (run, session, member, etcd) => {
 		return { ...before, files: [...before.files, ...files] };
 	};
 	// With `layout: own` the inputs say where the files must go, and not where they are.
-	const given = run.inputs.desired.migrateLayout ? {} : run.inputs.explicitLayout;
-	const unread = { etcd, service, files: [] };
-	const configured = await withFiles(unread, (0,adopted_layout/* configFilesToCheck */.FO)(unread));
-	const examined = await withFiles(configured, (0,adopted_layout/* filesToCheckForAdopted */.v9)(configured, given));
-	const { discovery, facts } = (0,adopted_layout/* describeAdopted */.px)(member, examined, given);
+	const knownPaths = run.inputs.desired.migrateLayout ? {} : run.inputs.explicitLayout;
+	// The config file is read first, because it names the other files.
+	const withoutFiles = { etcd, service, files: [] };
+	const withConfig = await withFiles(withoutFiles, (0,adopted_layout/* configFilesToCheck */.FO)(withoutFiles));
+	const examined = await withFiles(withConfig, (0,adopted_layout/* filesToCheckForAdopted */.v9)(withConfig, knownPaths));
+	const { discovery, facts } = (0,adopted_layout/* describeAdopted */.px)(member, examined, knownPaths);
 	return { ...memberAndName((0,adopted_layout/* asRunningEtcd */.cE)(examined)), discovery, facts };
 };
-const desiredForAdoptedCluster = ({ inputs: { desired, explicitLayout } }, hosts, model, listed) => {
+const desiredForAdoptedCluster = ({ inputs: { desired, explicitLayout } }, hosts, sampleEtcd, memberList) => {
 	const rowsFromHosts = hosts.flatMap(({ member, etcdName: name }) => name === '' ? [] : { id: '', name, peerUrls: [member.peerUrl], clientUrls: [], isLearner: false });
-	const everyone = (0,choose_cluster/* withListedNames */.aU)(hosts.map(({ member }) => member), [...listed.filter(({ name }) => name !== ''), ...rowsFromHosts]);
-	const atPorts = (0,locate_search/* withPortsAndServiceOf */.Sh)((0,cluster_desired/* withMembersReplaced */.U7)(desired, everyone), model);
-	// A given name differs from the found one while the service is being renamed.
+	const everyone = (0,choose_cluster/* withListedNames */.aU)(hosts.map(({ member }) => member), [...memberList.filter(({ name }) => name !== ''), ...rowsFromHosts]);
+	const atPorts = (0,locate_search/* withPortsAndServiceOf */.Sh)((0,cluster_desired/* withMembersReplaced */.U7)(desired, everyone), sampleEtcd);
+	// The name in the inputs differs from the found one while the service is being renamed.
 	const { serviceName = atPorts.layout.serviceName } = explicitLayout;
 	const located = { ...atPorts, layout: { ...atPorts.layout, serviceName } };
-	const layouts = hosts.flatMap(({ facts }, index) => facts ? [[everyone[index].name, facts.adopted.layout]] : []);
-	const [first] = layouts;
+	const layoutByMember = hosts.flatMap(({ facts }, index) => facts ? [[everyone[index].name, facts.adopted.layout]] : []);
+	const [first] = layoutByMember;
 	if (desired.migrateLayout || first === undefined)
 		return located;
 	const hasOurMember = hosts.some(({ etcdName, discovery }) => etcdName !== '' && discovery === undefined);
 	return {
 		...located,
 		layout: hasOurMember ? located.layout : first[1],
-		adoptedLayouts: Object.fromEntries(layouts),
+		adoptedLayouts: Object.fromEntries(layoutByMember),
 		explicitLayout,
 	};
 };
@@ -15507,30 +15490,31 @@ var units = __webpack_require__(58111);
 
 
 const createMemberFinder = (run, sessions) => {
-	let requested = run.inputs.desired;
-	let last;
+	let runDesired = run.inputs.desired;
+	let lastFound;
+	// What to search the hosts for, if the members are in another tool's layout or in an earlier one of ours.
 	let criteria;
-	const findAdopted = async (desired) => {
+	const findInOtherLayout = async (desired) => {
 		const found = criteria && (await observeAdopted((0,run_run/* withDesired */.Be)(run, desired), sessions, criteria));
 		if (!found?.desired.migrateLayout || !found.observed.hosts.some((host) => host.adopted))
 			return found;
-		const completed = await withNewLayoutFacts(requested, found);
-		last = completed.desired;
+		const completed = await withNewLayoutFacts(runDesired, found);
+		lastFound = completed.desired;
 		return completed;
 	};
 	return async () => {
-		const foundAgain = last && (await findAdopted(last));
+		const foundAgain = lastFound && (await findInOtherLayout(lastFound));
 		if (foundAgain)
 			return foundAgain;
-		const { desired, firstPass } = await firstRoundTripInOurLayout(requested, last, sessions);
+		const { desired, firstPass } = await firstPassInOurLayout(runDesired, lastFound, sessions);
 		const oldLayout = formerLayoutToSearch(desired, firstPass.observed);
-		last = oldLayout ? { ...desired, migrateLayout: true } : desired;
+		lastFound = oldLayout ? { ...desired, migrateLayout: true } : desired;
 		criteria = oldLayout ?? (0,search/* searchCriteria */.m)(desired, firstPass.observed, run.inputs.explicitLayout);
-		const found = await findAdopted(last);
+		const found = await findInOtherLayout(lastFound);
 		if (found)
 			return found;
 		criteria = undefined;
-		requested = (0,retained_inputs/* withInputsFixedForRun */.yr)(requested, last);
+		runDesired = (0,retained_inputs/* withInputsFixedForRun */.yr)(runDesired, lastFound);
 		return { desired, sites: (0,locate_sites/* makeSites */.nl)(sessions, desired), observed: await firstPass.complete() };
 	};
 };
@@ -15539,20 +15523,20 @@ const withServiceName = (desired, serviceName) => ({
 	...desired,
 	layout: { ...desired.layout, serviceName },
 });
-const guessFromUnits = async (requested, sessions) => (0,retained_inputs/* fillUnsetInputsFromUnits */.zW)(requested, (await (0,units/* readUnits */.g9)(sessions, requested)).map((reply) => reply?.unit ?? ''));
-const firstRoundTripInOurLayout = async (requested, last, sessions) => {
-	let desired = last ?? (await guessFromUnits(requested, sessions));
+const guessFromUnits = async (runDesired, sessions) => (0,retained_inputs/* fillUnsetInputsFromUnits */.zW)(runDesired, (await (0,units/* readUnits */.g9)(sessions, runDesired)).map((reply) => reply?.unit ?? ''));
+const firstPassInOurLayout = async (runDesired, lastFound, sessions) => {
+	let desired = lastFound ?? (await guessFromUnits(runDesired, sessions));
 	for (let attempts = 1;; attempts++) {
 		const firstPass = await (0,observe/* startObservation */.rU)(desired, (0,locate_sites/* makeSites */.nl)(sessions, desired));
-		const service = !last && attempts === 1 ? (0,neighbours/* findMatchingService */.ic)(requested, firstPass.observed.hosts) : undefined;
-		const next = service
-			? await guessFromUnits(withServiceName(requested, service), sessions)
-			: (0,retained_inputs/* fillUnsetInputs */.uC)(withServiceName(requested, desired.layout.serviceName), firstPass.observed);
-		if (!(0,retained_inputs/* needsAnotherObservation */.RU)(desired, next))
-			return { desired: next, firstPass };
+		const service = !lastFound && attempts === 1 ? (0,neighbours/* findMatchingService */.ic)(runDesired, firstPass.observed.hosts) : undefined;
+		const refined = service
+			? await guessFromUnits(withServiceName(runDesired, service), sessions)
+			: (0,retained_inputs/* fillUnsetInputs */.uC)(withServiceName(runDesired, desired.layout.serviceName), firstPass.observed);
+		if (!(0,retained_inputs/* needsAnotherObservation */.RU)(desired, refined))
+			return { desired: refined, firstPass };
 		if (attempts === MAX_ATTEMPTS)
 			return { desired, firstPass };
-		desired = next;
+		desired = refined;
 	}
 };
 const formerLayoutToSearch = (desired, { hosts }) => {
@@ -15564,11 +15548,12 @@ const formerLayoutToSearch = (desired, { hosts }) => {
 	const hasNewPaths = hosts.some(({ process, service }) => process && (0,old_unit/* hasOtherPathsOrUser */.NV)(service.unit?.text ?? '', desired.layout));
 	return hasNewPaths ? { serviceName: desired.layout.serviceName } : undefined;
 };
-const withNewLayoutFacts = async (requested, found) => {
+const withNewLayoutFacts = async (runDesired, found) => {
 	const { hosts } = found.observed;
 	const { serviceName } = found.desired.layout;
-	const named = (0,retained_inputs/* withMemberNames */.tY)(withServiceName(requested, serviceName), hosts.map(({ member }) => member));
-	const filled = (0,retained_inputs/* fillUnsetInputs */.uC)({ ...named, migrateLayout: true }, found.observed);
+	const names = hosts.map(({ member }) => member);
+	const withNames = (0,retained_inputs/* withMemberNames */.tY)(withServiceName(runDesired, serviceName), names);
+	const migrated = (0,retained_inputs/* fillUnsetInputs */.uC)({ ...withNames, migrateLayout: true }, found.observed);
 	const observe = async (desired) => ({
 		desired,
 		sites: found.sites.map((site) => (0,locate_sites/* makeSite */.KK)(site, desired, site.discovery)),
@@ -15577,15 +15562,15 @@ const withNewLayoutFacts = async (requested, found) => {
 			hosts: await Promise.all(hosts.map((host, index) => withNewLayoutFactsOfHost(desired, host, found.sites[index]))),
 		},
 	});
-	const first = await observe(filled);
-	const isCaDirFixed = (0,cluster_desired/* isInputSet */.Zu)(requested, 'ca-dir') || (0,present_members/* presentMembers */.P6)(filled, hosts).some(({ hasOurUnit }) => hasOurUnit);
+	const first = await observe(migrated);
+	const isCaDirFixed = (0,cluster_desired/* isInputSet */.Zu)(runDesired, 'ca-dir') || (0,present_members/* presentMembers */.P6)(migrated, hosts).some(({ hasOurUnit }) => hasOurUnit);
 	// The default directory is often Kubernetes' own.
 	const isTaken = ({ destination, ...host }) => destination !== undefined &&
-		(((0,obstacles/* hasOtherCa */.vu)(filled, destination) && !(0,obstacles/* keepsTlsFiles */.xA)(filled, host)) ||
+		(((0,obstacles/* hasOtherCa */.vu)(migrated, destination) && !(0,obstacles/* keepsTlsFiles */.xA)(migrated, host)) ||
 			(destination.exposedParents ?? []).some(({ of }) => of === 'ca'));
 	return isCaDirFixed || !first.observed.hosts.some(isTaken)
 		? first
-		: observe({ ...filled, layout: { ...filled.layout, caDir: (0,neighbours/* separateCaDir */.P6)(serviceName) } });
+		: observe({ ...migrated, layout: { ...migrated.layout, caDir: (0,neighbours/* separateCaDir */.P6)(serviceName) } });
 };
 const withNewLayoutFactsOfHost = async (desired, host, session) => {
 	if (host.adopted === undefined)
@@ -15604,4 +15589,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd4de641a8e9aa85e89ec10113517ecc34e44acc28e26b0a37ba878e21220eaf7') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '2746909fdaf29f1944311c0e679d7c75c746001393c4c03ebafc94c88740e4e0') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -18,7 +18,8 @@ exports.modules = {
 /* harmony export */ });
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56622);
-// The context that stage executors receive, and their helpers for working on several hosts at once.
+// The context that the stages of a plan receive, and their helpers for working on several hosts at once. A
+// `Site` is an SSH session to a member's host, with the member's paths and ports there (its layout).
 
 
 const itemsWithHosts = ({ hosts }, items) => items.map((item) => {
@@ -190,7 +191,7 @@ const hideSecretsInArguments = (args) => args.map((arg, index) => {
 
 /***/ }),
 
-/***/ 51610:
+/***/ 46867:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -211,7 +212,7 @@ var text_diff = __webpack_require__(29529);
 var stage = __webpack_require__(74445);
 // EXTERNAL MODULE: ./src/plan/steps/canonical-json.ts
 var canonical_json = __webpack_require__(77552);
-;// CONCATENATED MODULE: ./src/plan/steps/plain-digest.ts
+;// CONCATENATED MODULE: ./src/plan/steps/legacy-digest.ts
 
 
 
@@ -219,7 +220,7 @@ var canonical_json = __webpack_require__(77552);
 
 const MAX_DELETIONS = 1000;
 const USUAL_DELETIONS = 10;
-const deletionsInLegacyDigest = (digest, plan, facts, observed) => {
+const deletionsInLegacyDigest = (digest, plan, digestedFacts, observed) => {
 	const planned = (0,deletions/* deletionsOf */.Ne)(plan);
 	const candidateCounts = (most) => (0,stage/* membersIn */.Jp)(plan.stages, 'snapshot').length > 0
 		? [planned.snapshotCount, ...Array(most + 1).keys()]
@@ -229,10 +230,11 @@ const deletionsInLegacyDigest = (digest, plan, facts, observed) => {
 		const counts = candidateCounts(index < 2 ? planned.snapshotCount + MAX_DELETIONS : USUAL_DELETIONS);
 		for (const oldData of (0,deletions/* possibleEarlierRemovals */.zS)(planned.oldData, observed)) {
 			const stages = (0,steps_digest/* workFingerprint */.Y3)(withHousekeeping((0,steps_digest/* digestedStages */.ns)(plan), members, oldData));
-			const [head, tail] = (0,canonical_json/* canonicalJson */.d)({ ...facts, stages, deletions: 0 }).split('"deletions":0,');
-			const snapshots = counts.find((n) => (0,text_diff/* sha256 */.sc)(`${head}${n > 0 ? `"deletions":${n},` : ''}${tail}`) === digest);
-			if (snapshots !== undefined)
-				return { snapshotCount: snapshots, oldData };
+			// Serialize once, and insert each count. A count of 0 was hashed without its key.
+			const [head, tail] = (0,canonical_json/* canonicalJson */.d)({ ...digestedFacts, stages, deletions: 0 }).split('"deletions":0,');
+			const snapshotCount = counts.find((n) => (0,text_diff/* sha256 */.sc)(`${head}${n > 0 ? `"deletions":${n},` : ''}${tail}`) === digest);
+			if (snapshotCount !== undefined)
+				return { snapshotCount, oldData };
 		}
 	}
 	return undefined;
@@ -244,15 +246,13 @@ const memberRowsChoices = (plan, { upgrade }) => [
 		: []),
 ];
 const withHousekeeping = (work, members, oldData) => {
-	const at = work.findIndex(({ kind }) => kind === 'snapshot' || kind === 'staging');
+	const position = work.findIndex(({ kind }) => kind === 'snapshot' || kind === 'staging');
+	const items = members.map((member) => ({ member, reason: '' }));
 	const stages = [
-		...work.toSpliced(at, 0, {
-			kind: 'member-rows',
-			items: members.map((member) => ({ member, reason: '' })),
-		}),
+		...work.toSpliced(position, 0, { kind: 'member-rows', items }),
 		{ kind: 'remove-old-data', items: oldData },
 	];
-	return stages.filter(({ items }) => items.length > 0);
+	return stages.filter((stage) => stage.items.length > 0);
 };
 
 ;// CONCATENATED MODULE: ./src/plan/steps/approval.ts
@@ -260,15 +260,17 @@ const withHousekeeping = (work, members, oldData) => {
 
 
 
-const approvedDeletions = (digest, { plan, target }, request, observed) => {
-	const facts = (0,steps_digest/* digestedFacts */.dr)(plan, target, { runDesired: request, hosts: observed.hosts });
-	const hashOfWork = (0,steps_digest/* workHash */.uc)(facts, request);
-	// A legacy digest (plain-digest.ts) has a valid checksum by chance once in 65,536 times.
-	const parts = digest === hashOfWork ? undefined : (0,digest_format/* parseDigest */.m)(digest);
-	if (parts?.work !== (0,digest_format/* toDigestPart */.nD)('work', hashOfWork))
+const approvedDeletions = (digest, { plan, target }, runDesired, observed) => {
+	const facts = (0,steps_digest/* digestedFacts */.dr)(plan, target, { runDesired, hosts: observed.hosts });
+	const expectedHash = (0,steps_digest/* workHash */.uc)(facts, runDesired);
+	// A digest from 1.1.0 or earlier may be just this hash. Do not parse it: its last digits may form a valid
+	// checksum by chance, once in 65,536 times.
+	const parts = digest === expectedHash ? undefined : (0,digest_format/* parseDigest */.m)(digest);
+	if (parts?.work !== (0,digest_format/* toDigestPart */.nD)('work', expectedHash))
 		return deletionsInLegacyDigest(digest, plan, facts, observed);
+	// More directories may have expired since the approval, so look for the subset that was approved.
 	const oldData = (0,deletions/* possibleEarlierRemovals */.zS)((0,deletions/* deletionsOf */.Ne)(plan).oldData, observed).find((removals) => (0,digest_format/* toDigestPart */.nD)('oldData', (0,deletions/* oldDataHash */.gu)(removals)) === parts.oldData);
-	// Nothing matches if another backup has deleted some of the approved directories.
+	// No subset matches if another run has deleted some of those directories. Then none is deleted.
 	return { snapshotCount: parseInt(parts.snapshots, 16), oldData: oldData ?? [] };
 };
 
@@ -289,21 +291,21 @@ const approvedDeletions = (digest, { plan, target }, request, observed) => {
 
 
 
-const refusedDigestFailure = (plan, digest, request) => {
-	const [approved, present] = [(0,_digest_format_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDigest */ .m)(request.expectPlan), (0,_digest_format_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDigest */ .m)(digest)];
+const refusedDigestFailure = (plan, digest, desired) => {
+	const [approved, present] = [(0,_digest_format_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDigest */ .m)(desired.expectPlan), (0,_digest_format_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDigest */ .m)(digest)];
 	const isDone = (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .allStages */ .Dk)(plan).every(({ kind }) => kind === 'verify');
 	const inputs = approved && present ? changedInputs(approved, present) : [];
 	const cause = approved === undefined || present === undefined
 		? UNKNOWN_CAUSE
-		: describeCause(inputs, approved.release !== present.release, request);
-	const advice = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .planAgainAdvice */ .Ug)(request.operation);
+		: describeCause(inputs, approved.release !== present.release, desired);
+	const advice = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .planAgainAdvice */ .Ug)(desired.operation);
 	const condition = inputs.length > 0 ? "use the approved plan's inputs, or " : isDone ? 'if you expected changes, ' : '';
 	return new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({
 		what: 'the plan is not the one that expect-plan names',
 		why: [
 			...(isDone ? ['nothing is left to do with these inputs'] : []),
 			cause,
-			`this plan has the digest ${digest}, expect-plan is ${request.expectPlan}`,
+			`this plan has the digest ${digest}, expect-plan is ${desired.expectPlan}`,
 		].join('; '),
 		..._failure_js__WEBPACK_IMPORTED_MODULE_0__/* .NOTHING_CHANGED */ .Dh,
 		...advice,
@@ -318,14 +320,14 @@ const INPUT_PARTS = [
 	['otherInputs', 'an input other than version and hosts'],
 ];
 const changedInputs = (approved, present) => INPUT_PARTS.filter(([part]) => approved[part] !== present[part]).map(([, name]) => name);
-const describeCause = (inputs, isOtherRelease, request) => {
+const describeCause = (inputs, isOtherRelease, desired) => {
 	const release = 'another release of etcd-deploy made the approved plan';
 	if (inputs.length > 0)
 		return `the inputs differ from those of the approved plan (${inputs.join(', ')})${isOtherRelease ? `, and ${release}` : ''}`;
 	// The digest has no hash of these, although they affect the plan.
-	const changed = request.restore
+	const changed = desired.restore
 		? 'the cluster or the snapshot'
-		: request.users?.some(({ usesPassword }) => usesPassword)
+		: desired.users?.some(({ usesPassword }) => usesPassword)
 			? 'the cluster or user-passwords'
 			: 'the cluster';
 	return isOtherRelease
@@ -356,19 +358,21 @@ const describeCause = (inputs, isOtherRelease, request) => {
 
 
 const healthBaselineWarnings = (stages, hosts) => {
-	const firstGate = stages.findIndex((stage) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)([stage], 'roll', 'relocate', 'restart', 'reboot', 'finish-turns').length > 0);
-	if (firstGate < 0)
+	const firstHealthCheck = stages.findIndex((stage) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)([stage], 'roll', 'relocate', 'restart', 'reboot', 'finish-turns').length > 0);
+	if (firstHealthCheck < 0)
 		return [];
-	const discarded = (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)(stages.slice(0, firstGate), 'remove', 'retire', 'join', 'restore-open');
-	return hosts.flatMap(({ member, service: { healthBaselineFile } }) => healthBaselineFile && !discarded.includes(member)
+	// These stages delete the file.
+	const earlierStages = stages.slice(0, firstHealthCheck);
+	const removedOrRebuilt = (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)(earlierStages, 'remove', 'retire', 'join', 'restore-open');
+	return hosts.flatMap(({ member, service: { healthBaselineFile } }) => healthBaselineFile && !removedOrRebuilt.includes(member)
 		? (0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .ofMember */ .mB)(member, `an earlier run did not confirm that this member is as healthy as before its restart; if it has a new problem, such as a closed client port, no other healthy member is restarted until you fix the problem, or accept it by running on that host as root: ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `rm ${healthBaselineFile}`}`)
 		: []);
 };
-const withMarkerWarnings = (plan, request, observed) => {
+const withMarkerWarnings = (plan, runDesired, observed) => {
 	if (plan.kind === 'blocked')
 		return plan;
 	const warnings = [
-		...(0,_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_3__/* .unfinishedTurnWarnings */ .g)(request, observed),
+		...(0,_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_3__/* .unfinishedTurnWarnings */ .g)(runDesired, observed),
 		...healthBaselineWarnings((0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .allStages */ .Dk)(plan), observed.hosts),
 	];
 	if (warnings.length === 0)
@@ -376,7 +380,7 @@ const withMarkerWarnings = (plan, request, observed) => {
 	const warnInFirst = (step, index = 0) => index === 0 ? { ...step, warnings: [...(step.warnings ?? []), ...warnings] } : step;
 	return { ...warnInFirst(plan), ...(plan.steps && { steps: plan.steps.map(warnInFirst) }) };
 };
-const withHostNotices = (plan, request, observed) => withMarkerWarnings((0,_dependents_js__WEBPACK_IMPORTED_MODULE_2__/* .withDependentEffects */ .QI)(plan, observed.hosts), request, observed);
+const withHostNotices = (plan, runDesired, observed) => withMarkerWarnings((0,_dependents_js__WEBPACK_IMPORTED_MODULE_2__/* .withDependentEffects */ .QI)(plan, observed.hosts), runDesired, observed);
 
 
 /***/ }),
@@ -489,7 +493,7 @@ var host_notices = __webpack_require__(50479);
 // EXTERNAL MODULE: ./src/cluster/addresses.ts
 var addresses = __webpack_require__(52718);
 // EXTERNAL MODULE: ./src/cluster/desired.ts
-var desired = __webpack_require__(90672);
+var cluster_desired = __webpack_require__(90672);
 // EXTERNAL MODULE: ./src/cluster/observed-host.ts
 var observed_host = __webpack_require__(49427);
 // EXTERNAL MODULE: ./src/etcd/settings/settings.ts
@@ -538,17 +542,18 @@ const VALUE_OF = {
 	'certificate-key': ({ certificates }) => certificates.key,
 };
 const SET_BY_DROP_IN = ['local-http-listener', 'metrics-urls'];
-const keptInputsThatDiffer = (request, observed) => {
-	const kept = (0,retained_inputs/* fillUnsetInputs */.uC)({ ...request, unsetInputs: desired/* RETAINED_INPUTS */.$A, migrateLayout: true }, observed);
-	const keepsOtherUnit = observed.hosts.some((host) => (0,observed_host/* staysInForeignLayout */.m)(request, host));
-	return desired/* RETAINED_INPUTS */.$A.filter((input) => (0,desired/* isInputSet */.Zu)(request, input) &&
+const retainedInputsThatDiffer = (desired, observed) => {
+	const withAllUnset = { ...desired, unsetInputs: cluster_desired/* RETAINED_INPUTS */.$A, migrateLayout: true };
+	const retained = (0,retained_inputs/* fillUnsetInputs */.uC)(withAllUnset, observed);
+	const keepsOtherUnit = observed.hosts.some((host) => (0,observed_host/* staysInForeignLayout */.m)(desired, host));
+	return cluster_desired/* RETAINED_INPUTS */.$A.filter((input) => (0,cluster_desired/* isInputSet */.Zu)(desired, input) &&
 		(!keepsOtherUnit || SET_BY_DROP_IN.includes(input)) &&
-		JSON.stringify(VALUE_OF[input](request)) !== JSON.stringify(VALUE_OF[input](kept)));
+		JSON.stringify(VALUE_OF[input](desired)) !== JSON.stringify(VALUE_OF[input](retained)));
 };
-const argsDiffer = (request, observed) => request.members.some((member) => (0,dropped_flags/* flagsDroppedFrom */.E)(request, observed, member).length > 0) ||
+const argsDiffer = (desired, observed) => desired.members.some((member) => (0,dropped_flags/* flagsDroppedFrom */.E)(desired, observed, member).length > 0) ||
 	observed.hosts.some((host) => {
 		const running = (0,settings/* runningSettings */.t)(host);
-		return running !== undefined && request.etcd.args.some(({ name, value }) => running.value(name) !== value);
+		return running !== undefined && desired.etcd.args.some(({ name, value }) => running.value(name) !== value);
 	});
 const BOOTSTRAP_INPUTS = [
 	'hosts',
@@ -557,42 +562,42 @@ const BOOTSTRAP_INPUTS = [
 	'etcd-args',
 	'keep-proxy',
 	'cluster-token',
-	...desired/* RETAINED_INPUTS */.$A,
+	...cluster_desired/* RETAINED_INPUTS */.$A,
 ];
-const inputsThatDiffer = (request, observed) => {
+const inputsThatDiffer = (desired, observed) => {
 	const { cluster, hosts } = observed;
-	const { caPem } = request.certificates;
-	const { version } = request.release;
+	const { caPem } = desired.certificates;
+	const { version } = desired.release;
 	const isOtherCa = hosts.some(({ files: { ca } }) => ca && caPem !== '' && !(0,trust/* sameCaBundle */.L6)(ca.text, caPem));
-	const isOtherProxy = (0,present_members/* presentMembers */.P6)(request, hosts).some(({ keepProxy }) => keepProxy !== request.etcd.keepProxy);
-	const isOtherListen = (0,present_members/* presentMembers */.P6)(request, hosts).some(({ host, addressOptions }) => request.members.some((one) => one.name === host.member && (0,addresses/* nonDefaultAddresses */.PA)(one).listen?.join() !== addressOptions.listen?.join()));
+	const isOtherProxy = (0,present_members/* presentMembers */.P6)(desired, hosts).some(({ keepProxy }) => keepProxy !== desired.etcd.keepProxy);
+	const isOtherListen = (0,present_members/* presentMembers */.P6)(desired, hosts).some(({ host, addressOptions }) => desired.members.some((one) => one.name === host.member && (0,addresses/* nonDefaultAddresses */.PA)(one).listen?.join() !== addressOptions.listen?.join()));
 	return [
-		...(0,findings/* when */.z)(isOtherListen || (cluster !== undefined && (0,member_list/* membershipDifferences */.j6)(request, cluster).length > 0), 'hosts'),
+		...(0,findings/* when */.z)(isOtherListen || (cluster !== undefined && (0,member_list/* membershipDifferences */.j6)(desired, cluster).length > 0), 'hosts'),
 		...(0,findings/* when */.z)(version !== '' && cluster?.statuses?.some((one) => one.version !== version) === true, 'version'),
 		...(0,findings/* when */.z)(isOtherCa, 'ca-cert'),
-		...(0,findings/* when */.z)(request.migrateLayout === true && hosts.some(({ adopted }) => adopted), 'layout'),
-		...(0,findings/* when */.z)(argsDiffer(request, observed), 'etcd-args'),
+		...(0,findings/* when */.z)(desired.migrateLayout === true && hosts.some(({ adopted }) => adopted), 'layout'),
+		...(0,findings/* when */.z)(argsDiffer(desired, observed), 'etcd-args'),
 		...(0,findings/* when */.z)(isOtherProxy, 'keep-proxy'),
-		...keptInputsThatDiffer(request, observed),
+		...retainedInputsThatDiffer(desired, observed),
 	];
 };
 const bootstrapOriginNotes = (origins) => {
 	const sources = new Set(BOOTSTRAP_INPUTS.flatMap((input) => origins[input]?.replace(/:\d+$/, '') ?? []));
 	return (0,findings/* when */.z)(sources.size > 0, `the settings come from ${[...sources].join(' and ')}`);
 };
-const originNotes = (plan, request, observed, origins) => {
+const originNotes = (plan, desired, observed, origins) => {
 	if ((0,plan_kind/* planKind */.yM)(plan) === 'bootstrap')
 		return bootstrapOriginNotes(origins);
-	return inputsThatDiffer(request, observed).flatMap((input) => {
+	return inputsThatDiffer(desired, observed).flatMap((input) => {
 		if (origins[input] !== undefined)
 			return `${input} comes from ${origins[input]}`;
 		return (0,findings/* when */.z)(input === 'etcd-args', `${input} is not set`);
 	});
 };
-const withOriginNotes = (plan, { asked: request, observed, origins }) => {
-	if (!origins || plan.kind === 'blocked' || plan.stages.length === 0 || request.operation !== 'deploy')
+const withOriginNotes = (plan, { asked: desired, observed, origins }) => {
+	if (!origins || plan.kind === 'blocked' || plan.stages.length === 0 || desired.operation !== 'deploy')
 		return plan;
-	const notes = originNotes(plan, request, observed, origins);
+	const notes = originNotes(plan, desired, observed, origins);
 	if (notes.length === 0)
 		return plan;
 	const withNotes = (step) => ({
@@ -622,11 +627,13 @@ var versions = __webpack_require__(80572);
 
 
 
-const releaseAdvice = (requested, observed, { plan, target }) => {
-	const version = requested.release.version || target.release.version;
-	const warning = (0,etcd/* releaseWarning */.SN)(version);
-	if (warning !== undefined)
-		return requested.release.version === '' ? warning : undefined;
+const releaseAdvice = (runDesired, observed, { plan, target }) => {
+	const versionInput = runDesired.release.version;
+	const version = versionInput || target.release.version;
+	const outdatedWarning = (0,etcd/* releaseWarning */.SN)(version);
+	// If the input `version` is set, its validation has already printed this warning.
+	if (outdatedWarning !== undefined)
+		return versionInput === '' ? outdatedWarning : undefined;
 	const isNew = installs(plan, version) && !(0,versions/* currentVersionsOf */.u7)(observed).includes(version);
 	return isNew ? (0,etcd/* describeMissingFixes */.FN)(version) : undefined;
 };
@@ -654,30 +661,32 @@ const installs = (plan, version) => plan.kind !== 'blocked' &&
 const planFrom = ({ inputs, startedAt }, observed) => 
 // A new cluster gets its own token, so that it is never mistaken for an earlier one at these addresses.
 (0,make_plan/* planRun */.nY)(inputs.desired, observed, { now: startedAt, newToken: (0,external_node_crypto_.randomBytes)(16).toString('hex') });
-const decideNextStep = (run, observed, previous, planned = planFrom(run, observed)) => {
-	const requested = run.inputs.desired;
-	const { plan, target } = planned;
+const decideNextStep = (run, observed, previous, proposal = planFrom(run, observed)) => {
+	const runDesired = run.inputs.desired;
+	const { plan, target } = proposal;
 	if (plan.kind === 'blocked') {
-		publishPlan(run, observed, planned);
+		publishPlan(run, observed, proposal);
 		throw (0,blocked/* blockedFailure */.Lg)(plan, (0,blocked/* describeStateBeforeStep */.OE)(previous?.plan));
 	}
 	const decision = { plan, target, laterSteps: plan.steps?.slice(1) ?? [] };
-	const firstStages = (0,stage/* stagesBeforeReplan */.tX)(plan.stages);
-	if (requested.mode === 'do' && firstStages.length < plan.stages.length) {
-		// This needs no approval: it ends an earlier run's work, and the plan is known only afterwards. It cannot
-		// be left to a host's timer, because the last member of a minor upgrade cannot be rolled back.
-		for (const { title, reason } of (0,plan_steps/* stageLines */.io)(firstStages))
+	const stagesToApply = (0,stage/* stagesBeforeReplan */.tX)(plan.stages);
+	const startsWithCleanup = stagesToApply.length < plan.stages.length;
+	if (runDesired.mode === 'do' && startsWithCleanup) {
+		// Cleaning up after an earlier run needs no approval, because the plan is known only afterwards. Waiting
+		// for the host's automatic rollback is no option: the last member of a minor upgrade cannot be rolled
+		// back.
+		for (const { title, reason } of (0,plan_steps/* stageLines */.io)(stagesToApply))
 			run.ci.info(`${title}: ${reason}`);
 		run.ci.info('the rest is planned after that');
 		return decision;
 	}
-	// At a terminal, the CLI shows a refused plan itself, and asks again. It is not printed here then.
-	const isShownLater = run.inputs.promptsOnNewPlan === true && run.progress.changed;
+	// If a plan is refused after a change, the CLI may show that plan itself and ask for approval again.
+	const isShownByCli = run.inputs.promptsOnNewPlan === true && run.progress.changed;
 	if (previous === undefined) {
 		const approved = (0,expected_plan/* approvedPlan */.X)(run, observed, { plan, target });
-		const digest = !approved && isShownLater ? '' : publishPlan(run, observed, { ...planned, plan: approved ?? plan });
+		const digest = !approved && isShownByCli ? '' : publishPlan(run, observed, { ...proposal, plan: approved ?? plan });
 		if (!approved)
-			throw (0,refused_digest/* refusedDigestFailure */.r)(plan, digest, requested);
+			throw (0,refused_digest/* refusedDigestFailure */.r)(plan, digest, runDesired);
 		return { ...decision, plan: approved, laterSteps: approved.steps?.slice(1) ?? [], wasPlanPrinted: true };
 	}
 	const comparison = (0,compare/* compareWithShown */.X)((0,make_plan/* firstStep */.VB)(plan, target), previous.laterSteps);
@@ -686,12 +695,13 @@ const decideNextStep = (run, observed, previous, planned = planFrom(run, observe
 		printNextStep(run, (0,make_plan/* firstStep */.VB)(limited, target));
 		return { plan: limited, target, laterSteps: comparison.remaining };
 	}
-	if (previous.plan.openEnd === undefined)
+	const claimedToBeComplete = previous.plan.openEnd === undefined;
+	if (claimedToBeComplete)
 		for (const difference of comparison.differences)
 			run.ci.info(`not in the plan that was shown: ${difference}`);
-	if (!isShownLater)
-		publishPlan(run, observed, planned);
-	if (requested.expectPlan !== '')
+	if (!isShownByCli)
+		publishPlan(run, observed, proposal);
+	if (runDesired.expectPlan !== '')
 		throw (0,blocked/* unapprovedStepFailure */.Fz)(comparison.differences, previous.plan);
 	return { ...decision, wasPlanPrinted: true };
 };
@@ -704,38 +714,36 @@ const printNextStep = ({ ci }, step) => {
 	for (const warning of (0,plan_steps/* mergeMessages */.jw)(step.warnings ?? []))
 		ci.warning(warning);
 };
-const publishPlan = (run, observed, planned) => {
+const publishPlan = (run, observed, proposal) => {
 	const { ci, inputs, progress, startedAt } = run;
-	const [{ target }, { desired: requested, origins }] = [planned, inputs];
-	const plan = withOriginNotes((0,host_notices/* withHostNotices */.m)(planned.plan, requested, observed), {
-		asked: requested,
-		observed,
-		origins,
-	});
+	const { target } = proposal;
+	// `origins` says where each input was set, such as a line of etcd-clusters.yml.
+	const { desired: runDesired, origins } = inputs;
+	const withNotices = (0,host_notices/* withHostNotices */.m)(proposal.plan, runDesired, observed);
+	const plan = withOriginNotes(withNotices, { asked: runDesired, observed, origins });
 	progress.plan = (0,plan_plan/* shownPlan */.vJ)(plan);
-	progress.recorded = (0,record/* recordFacts */.rO)(requested, observed, startedAt);
-	for (const line of planned.logLines)
+	progress.recorded = (0,record/* recordFacts */.rO)(runDesired, observed, startedAt); // For `etcd-deploy replay`.
+	for (const line of proposal.logLines)
 		ci.info(line);
 	const running = observed.cluster?.statuses?.map(({ version }) => version) ?? [];
-	if (plan.kind === 'blocked' &&
-		origins?.['version'] &&
-		(0,upgrade/* staleVersionAdvice */.Gd)(requested.release.version, running))
-		ci.info(`version comes from ${origins['version']}`);
-	const advice = releaseAdvice(requested, observed, planned);
+	const versionOrigin = origins?.['version'];
+	if (plan.kind === 'blocked' && versionOrigin && (0,upgrade/* staleVersionAdvice */.Gd)(runDesired.release.version, running))
+		ci.info(`version comes from ${versionOrigin}`);
+	const advice = releaseAdvice(runDesired, observed, proposal);
 	if (advice !== undefined)
 		ci.warning(advice);
 	if (plan.kind === 'blocked') {
-		for (const warning of (0,unfinished_turns/* unfinishedTurnWarnings */.g)(requested, observed))
+		for (const warning of (0,unfinished_turns/* unfinishedTurnWarnings */.g)(runDesired, observed))
 			ci.warning(warning);
 		return '';
 	}
-	const print = requested.operation === 'backup' && requested.mode === 'do' ? ci.debug : ci.info;
-	if (requested.mode !== 'plan')
+	const print = runDesired.operation === 'backup' && runDesired.mode === 'do' ? ci.debug : ci.info;
+	if (runDesired.mode !== 'plan')
 		print(plan.summary);
-	for (const line of (0,lines/* overviewLines */.rt)(plan, requested))
+	for (const line of (0,lines/* overviewLines */.rt)(plan, runDesired))
 		print(line);
 	// A deploy prints the warnings of a later step when it reaches that step.
-	const steps = requested.mode === 'plan' ? [plan, ...(0,plan_plan/* stepsIn */.FZ)(plan)] : [plan];
+	const steps = runDesired.mode === 'plan' ? [plan, ...(0,plan_plan/* stepsIn */.FZ)(plan)] : [plan];
 	for (const warning of (0,plan_steps/* mergeMessages */.jw)(steps.flatMap(({ warnings = [] }) => warnings)))
 		ci.warning(warning);
 	for (const line of (0,lines/* planDetailLines */.WV)(plan))
@@ -764,38 +772,38 @@ var package_0 = __webpack_require__(8330);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
 var make_plan = __webpack_require__(59526);
 // EXTERNAL MODULE: ./src/plan/steps/approval.ts + 1 modules
-var approval = __webpack_require__(51610);
+var approval = __webpack_require__(46867);
 // EXTERNAL MODULE: ./src/plan/steps/deletions.ts
-var steps_deletions = __webpack_require__(5516);
+var deletions = __webpack_require__(5516);
 // EXTERNAL MODULE: ./src/plan/steps/canonical-json.ts
 var canonical_json = __webpack_require__(77552);
 ;// CONCATENATED MODULE: ./src/plan/steps/digest-origin.ts
 
-const digestOrigin = (given, release) => ({
-	release: (0,canonical_json/* hashOf */.q)(release),
-	version: (0,canonical_json/* hashOf */.q)(given.release.version),
-	hosts: (0,canonical_json/* hashOf */.q)([given.members.map(hostLine), given.leaving?.map(hostLine)]),
-	otherInputs: (0,canonical_json/* hashOf */.q)(otherInputs(given)),
+const digestOrigin = (inputs, etcdDeployVersion) => ({
+	release: (0,canonical_json/* hashOf */.q)(etcdDeployVersion),
+	version: (0,canonical_json/* hashOf */.q)(inputs.release.version),
+	hosts: (0,canonical_json/* hashOf */.q)([inputs.members.map(hostLine), inputs.leaving?.map(hostLine)]),
+	otherInputs: (0,canonical_json/* hashOf */.q)(otherInputs(inputs)),
 });
 const hostLine = ({ name, address, peer, listen }) => ({ name, address, peer, listen });
-const otherInputs = (given) => {
-	const { release, etcd, certificates, snapshot, restore } = given;
+const otherInputs = (inputs) => {
+	const { release, etcd, certificates, snapshot, restore } = inputs;
 	return {
-		operation: given.operation,
+		operation: inputs.operation,
 		archives: [release.archiveSha256, release.downloadBaseUrl],
 		etcd: { ...etcd, clusterState: undefined },
 		certificates: { ...certificates, issuerPem: undefined, clients: undefined },
 		snapshot: { ...snapshot, download: undefined, encryptTo: undefined, verify: undefined },
 		// A file on the runner may have another path in each job.
 		restoreFrom: restore?.from.kind === 'file' ? 'file' : restore?.from,
-		restore: [restore?.keys, restore?.overwrite, restore?.leases, given.cancelRestore],
-		layout: [given.layout, given.unsetInputs, given.migrateLayout, given.moveData],
-		access: [given.tls, given.users, given.authentication],
-		members: [given.prune, given.forceNewCluster?.member],
-		removals: [given.removeOldDataMs, given.destroy?.removeData],
-		reboot: given.reboot?.when,
-		defrag: given.defrag,
-		stopAfter: restore ? undefined : given.stopAfter,
+		restore: [restore?.keys, restore?.overwrite, restore?.leases, inputs.cancelRestore],
+		layout: [inputs.layout, inputs.unsetInputs, inputs.migrateLayout, inputs.moveData],
+		access: [inputs.tls, inputs.users, inputs.authentication],
+		members: [inputs.prune, inputs.forceNewCluster?.member],
+		removals: [inputs.removeOldDataMs, inputs.destroy?.removeData],
+		reboot: inputs.reboot?.when,
+		defrag: inputs.defrag,
+		stopAfter: restore ? undefined : inputs.stopAfter,
 	};
 };
 
@@ -816,11 +824,12 @@ const approvedPlan = (run, observed, planned) => {
 	const { desired } = run.inputs;
 	if (desired.mode === 'plan' || desired.expectPlan === '')
 		return planned.plan;
-	const deletions = (0,approval/* approvedDeletions */.n)(desired.expectPlan, planned, desired, observed) ??
-		approvedWithoutPasswords(run, observed);
-	return deletions && (0,steps_deletions/* limitDeletions */.bY)(planned.plan, deletions);
+	const allowedDeletions = (0,approval/* approvedDeletions */.n)(desired.expectPlan, planned, desired, observed) ??
+		deletionsApprovedWithoutPasswords(run, observed);
+	// Undefined means that the digest does not match at all.
+	return allowedDeletions && (0,deletions/* limitDeletions */.bY)(planned.plan, allowedDeletions);
 };
-const approvedWithoutPasswords = ({ inputs: { desired }, startedAt }, observed) => {
+const deletionsApprovedWithoutPasswords = ({ inputs: { desired }, startedAt }, observed) => {
 	const withoutPasswords = (0,plan_users/* observedWithoutPasswordChecks */.RZ)(observed);
 	if (withoutPasswords === undefined)
 		return undefined;
@@ -886,11 +895,7 @@ const METRICS_MS = 3000;
 const POLL_INTERVAL_MS = 250;
 const readPeerLinks = (endpoints, sites) => Promise.all(endpoints.map(async ({ name, memberId }) => {
 	const site = sites.find(({ member }) => member === name);
-	return {
-		name,
-		memberId,
-		peers: site && (await (0,metrics_client/* readMemberMetrics */.o9)(site, METRICS_MS)).peers,
-	};
+	return { name, memberId, peers: site && (await (0,metrics_client/* readMemberMetrics */.o9)(site, METRICS_MS)).peers };
 }));
 const requirePeerLinks = async (run, sites, first) => {
 	const { timeoutMs } = run.inputs.desired.health;
@@ -899,8 +904,8 @@ const requirePeerLinks = async (run, sites, first) => {
 		return;
 	const siteOf = (name) => sites.find(({ member }) => member === name);
 	// The first poll reuses `first`.
-	const unused = [first];
-	const observe = async () => (0,links/* withRaftStreamPeers */.Hi)(await (unused.pop() ?? readPeerLinks(endpoints, sites)), siteOf);
+	const reusable = [first];
+	const observe = async () => (0,links/* withRaftStreamPeers */.Hi)(await (reusable.pop() ?? readPeerLinks(endpoints, sites)), siteOf);
 	const replies = await (0,poll/* pollUntil */.g)(observe, links/* areAllLinked */.Fe, {
 		timeoutMs,
 		everyMs: POLL_INTERVAL_MS,
@@ -956,7 +961,7 @@ var plan_steps = __webpack_require__(20973);
 
 const verify_settings_METRICS_MS = 3000;
 const adoptedFilesAfterStep = ({ operation, roll }, { plan, observed }, name) => {
-	// The hook may have edited the file.
+	// The user's `before-member` hook may have edited the config file.
 	if ((0,operations/* isRestartOperation */.fp)(operation) && roll.beforeMember !== '')
 		return undefined;
 	const adopted = observed.hosts.find(({ member }) => member === name)?.adopted;
@@ -1020,10 +1025,9 @@ const requireSettingsInEffect = ({ ci, progress }, results) => {
 
 
 const comparisonAfterRestarts = ({ progress, inputs }, { stages }) => {
-	const last = progress.phases?.at(-1);
-	return (0,stage/* membersIn */.Jp)(stages, 'roll', 'restart', 'reboot').length > 0 &&
-		last?.phase === 'compare data' &&
-		last.ok
+	const lastAction = progress.phases?.at(-1);
+	const hasRestarts = (0,stage/* membersIn */.Jp)(stages, 'roll', 'restart', 'reboot').length > 0;
+	return hasRestarts && lastAction?.phase === 'compare data' && lastAction.ok
 		? { matching: inputs.desired.members.map(({ name }) => name) }
 		: undefined;
 };
@@ -1031,14 +1035,15 @@ const changesTlsFiles = ({ stages }) => (0,planners/* membersWithNewCertificate 
 const finalChecks = (run, { plan, observed, sites: all }) => {
 	const isMember = ({ member }) => run.inputs.desired.members.some(({ name }) => name === member);
 	const sites = all.filter(isMember);
-	// These are slow and independent of the verdict, so they are read while the data is compared.
+	// These reads are slow, so they start while the health check still compares the members' data.
 	let peerLinks;
 	let certificates;
 	let settingsChecks;
 	const verify = async () => {
 		const startOtherReads = ({ endpoints }) => {
-			// A plan with nothing before its verdict may end a run whose earlier steps have started members.
-			if ((0,plan_kind/* touchesMembers */.Zt)(plan) || ((plan.stages[0]?.kind ?? 'verify') === 'verify' && run.progress.changed))
+			// A run can apply several plans. Its last one may only verify the changes of the earlier ones.
+			const onlyVerifies = (plan.stages[0]?.kind ?? 'verify') === 'verify';
+			if ((0,plan_kind/* touchesMembers */.Zt)(plan) || (onlyVerifies && run.progress.changed))
 				settingsChecks = checkSettingsInEffect(run, { plan, observed, sites }, endpoints);
 			if (plan.stages.length === 0)
 				return;
@@ -1046,26 +1051,24 @@ const finalChecks = (run, { plan, observed, sites: all }) => {
 			if (!changesTlsFiles(plan))
 				return;
 			certificates = (0,expiry/* readMemberPems */.Oq)(sites);
-			// `close` gets the error. If the verdict fails, nothing awaits this promise.
+			// `finish` gets the error. If the health check fails, nothing awaits this promise.
 			certificates.catch(() => undefined);
 		};
 		const collector = (0,client_collector/* clientCollector */.f)(run, (0,client_collector/* probeFromHosts */.G)(run, sites), {
-			compared: plan.stages.length === 0 ? (0,data/* observedComparison */.KQ)(observed) : comparisonAfterRestarts(run, plan),
+			earlierComparison: plan.stages.length === 0 ? (0,data/* observedComparison */.KQ)(observed) : comparisonAfterRestarts(run, plan),
 			readDetails: async ({ verdict }) => {
 				startOtherReads(verdict);
 				return (0,raft_members/* findRaftMismatches */.N)(verdict, sites);
 			},
 		});
-		await (0,check/* requireHealthy */.FE)(run, {
-			...collector,
-			measureLatency: (0,read_latency/* latencyMeterOverSsh */.yR)(run.inputs.desired, sites),
-		});
+		const measureLatency = (0,read_latency/* latencyMeterOverSsh */.yR)(run.inputs.desired, sites);
+		await (0,check/* requireHealthy */.FE)(run, { ...collector, measureLatency });
 		// If no member was started or got a new certificate, the plan has already warned about missing links.
 		if ((0,plan_kind/* touchesMembers */.Zt)(plan))
 			await requirePeerLinks(run, sites, peerLinks);
 		requireSettingsInEffect(run, (await settingsChecks) ?? []);
 	};
-	const close = async () => {
+	const finish = async () => {
 		if (plan.stages.length === 0)
 			await verify();
 		(0,expiry/* recordCertificateExpiry */.K2)(run, (await certificates) ??
@@ -1074,7 +1077,7 @@ const finalChecks = (run, { plan, observed, sites: all }) => {
 				.map((host) => (0,expiry/* observedPems */.EG)(host, sites.find(({ member }) => member === host.member)?.discovery)));
 		await (0,commit_latency/* probeCommits */.t)(run, sites, (0,etcdctl/* requestTimeoutMs */.Hl)(run.inputs.desired, observed.hosts));
 	};
-	return { verify, close };
+	return { verify, finish };
 };
 
 
@@ -1152,8 +1155,8 @@ const runWithLocks = async (guess, observeCluster, work, isFirstGuess = true) =>
 		if (lockNames(first) !== lockNames(guess))
 			return first;
 		// `work` gets this observation on its first call, and a new one on each later call.
-		const unused = [first];
-		await (0,_ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_7__/* .withFailureExplained */ .jz)(first.run, first.sites, () => work(async () => unused.pop() ?? observeCluster()));
+		const reusable = [first];
+		await (0,_ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_7__/* .withFailureExplained */ .jz)(first.run, first.sites, () => work(async () => reusable.pop() ?? observeCluster()));
 		return undefined;
 	}).catch(async (error) => {
 		// If only a port identifies the cluster, the refused lock may be another cluster's: observe without it.
@@ -1234,4 +1237,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd4de641a8e9aa85e89ec10113517ecc34e44acc28e26b0a37ba878e21220eaf7') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '2746909fdaf29f1944311c0e679d7c75c746001393c4c03ebafc94c88740e4e0') throw new Error('etcd-deploy was updated during this run; run it again');

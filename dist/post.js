@@ -2992,7 +2992,7 @@ const PLAIN = { title: unstyled, line: unstyled, warning: unstyled, error: unsty
 const plainLog = ({ print, printError = print, wrap = unstyled, wrapError = unstyled, style = PLAIN, redact, debugging, }) => {
 	const sanitize = (line) => escapeForLog(redact(line));
 	const info = (line) => print(style.line(wrap(sanitize(line))));
-	const aside = (line) => printError(wrapError(sanitize(line)));
+	const infoToStderr = (line) => printError(wrapError(sanitize(line)));
 	return {
 		group: (title, work) => {
 			print(style.title(wrap(sanitize(`== ${title}`))));
@@ -3000,8 +3000,8 @@ const plainLog = ({ print, printError = print, wrap = unstyled, wrapError = unst
 		},
 		info,
 		styled: (pieces) => print(pieces.map(({ text, tone }) => ((tone && style.tones?.[tone]) ?? unstyled)(sanitize(text))).join('')),
-		infoToStderr: aside,
-		progress: throttleLines(aside),
+		infoToStderr,
+		progress: throttleLines(infoToStderr),
 		debugging,
 		debug: (line) => {
 			if (debugging)
@@ -3245,8 +3245,8 @@ class failure_Failure extends Error {
 }
 class NoAnswer extends (/* unused pure expression or super */ null && (Error)) {
 }
-const kindsOf = (causes) => [
-	...new Set(causes.map(({ kind }) => kind)),
+const kindsOf = (findings) => [
+	...new Set(findings.map(({ kind }) => kind)),
 ];
 const kindsAndAdviceOf = (findings) => {
 	const runs = new Map(findings.flatMap(({ advice }) => (advice ? [[JSON.stringify(advice), advice]] : [])));
@@ -4114,7 +4114,7 @@ const release_releaseArchive = (baseUrl, version, arch) => {
 	const fileName = `${folder}.tar.gz`;
 	return {
 		fileName,
-		folder,
+		directory: folder,
 		url: `${baseUrl}/v${version}/${fileName}`,
 		sumsUrl: `${baseUrl}/v${version}/SHA256SUMS`,
 	};
@@ -4714,11 +4714,11 @@ const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { position, parti
 	}
 	const removed = [
 		...(await removeUnfinishedCacheFiles(cacheDir, partialFilePrefix)),
-		...(await removePublicDirs(tempDir)),
+		...(await removeCertificateDirs(tempDir)),
 	];
 	ci.info(removed.length === 0 ? 'Nothing was left on this machine.' : `Removed ${removed.join(', ')}.`);
 };
-const removePublicDirs = async (tempDir) => {
+const removeCertificateDirs = async (tempDir) => {
 	const names = (await (0,external_node_fs_promises_namespaceObject.readdir)(tempDir).catch(() => [])).filter((name) => name.startsWith(CERTIFICATE_DIR_PREFIX));
 	for (const name of names)
 		await (0,external_node_fs_promises_namespaceObject.rm)((0,external_node_path_namespaceObject.join)(tempDir, name), { recursive: true, force: true });
@@ -4727,12 +4727,12 @@ const removePublicDirs = async (tempDir) => {
 const STALE_MS = (/* unused pure expression or super */ null && (24 * 3_600_000));
 const removeStaleRunnerFiles = async ({ cacheDir, tempDir }, now) => {
 	const kinds = [
-		{ folder: cacheDir, prefix: PARTIAL_PREFIX },
-		{ folder: tempDir, prefix: CERTIFICATE_DIR_PREFIX },
+		{ dir: cacheDir, prefix: PARTIAL_PREFIX },
+		{ dir: tempDir, prefix: CERTIFICATE_DIR_PREFIX },
 	];
-	for (const { folder, prefix } of kinds) {
-		const names = (await readdir(folder).catch(() => [])).filter((name) => name.startsWith(prefix));
-		for (const path of names.map((name) => join(folder, name))) {
+	for (const { dir, prefix } of kinds) {
+		const names = (await readdir(dir).catch(() => [])).filter((name) => name.startsWith(prefix));
+		for (const path of names.map((name) => join(dir, name))) {
 			const facts = await stat(path).catch(() => undefined);
 			if (facts === undefined || now.getTime() - facts.mtimeMs < STALE_MS)
 				continue;

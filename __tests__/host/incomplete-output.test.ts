@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { readFacts } from '../../src/host/facts.js'
 import { missingFilesCommand, findMissingFiles } from '../../src/host/files.js'
 import { findEtcds, readService } from '../../src/host/find-etcds.js'
-import { queryHostSignals, readRunningFacts } from '../../src/host/network.js'
+import { queryHostReadings, readRunningFacts } from '../../src/host/network.js'
 import { readRaftSnapshot } from '../../src/host/raft-members.js'
 import { readUnfinishedRestores } from '../../src/host/restore.js'
 import type { Site } from '../../src/host/site.js'
@@ -60,7 +60,7 @@ describe.each(SHELLS)('incomplete output of a script under $name', ({ argv }) =>
     ['readFacts', facts],
     ['findEtcds', findEtcds],
     ['readRunningFacts', readRunningFacts],
-    ['queryHostSignals', (site) => queryHostSignals(site, 60, [], {})],
+    ['queryHostSignals', (site) => queryHostReadings(site, 60, [], {})],
     ['readRaftSnapshot', readRaftSnapshot],
     ['readUnfinishedRestores', readUnfinishedRestores],
     ['findMissingFiles', (site) => findMissingFiles(site, missingFilesCommand('/none', ['/none']))],

@@ -5,7 +5,7 @@ import type { Observed } from '../cluster/observed.js'
 import type { RolloutTask } from '../engine/driver.js'
 import { readDropIn } from '../etcd/drop-in/text.js'
 import { databaseQuota } from '../etcd/flags/flags.js'
-import { linksRepairedByRestart } from '../plan/checks/links.js'
+import { linksFixedByRestartOf } from '../plan/checks/links.js'
 import { membersWithOutdatedList } from '../plan/members/outdated-list.js'
 import { bringsMembersBack } from '../plan/plan.js'
 import { stoppedMembersToMove } from '../plan/recovery/start-at-new-address.js'
@@ -73,7 +73,7 @@ export const rollingRestartTask = ({ desired, observed, plan }: TaskInput): Roll
       name: member.name,
       isVoter: isVoter(observed, member),
       wasDown: isMemberDown(observed, member),
-      linksFixedByRestart: linksRepairedByRestart(desired, observed, member),
+      linksFixedByRestart: linksFixedByRestartOf(desired, observed, member),
       version: versionAfter({ desired, observed, plan }, member),
       quotaBytes: databaseQuota(desired, member.name),
       needsChange: restarting.includes(member.name),

@@ -186,7 +186,7 @@ export interface RunFiles {
  * Like `readRunningFacts`, but `stdout` also has the host's health readings, such as recent restarts and free
  * disk space. `paths` are the settings to assume where the member's process does not show them.
  */
-export const queryHostSignals = async (
+export const queryHostReadings = async (
   site: Site,
   recentSeconds: number,
   paths: readonly EtcdFlag[],

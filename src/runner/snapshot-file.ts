@@ -10,7 +10,7 @@ import {
   type Packing,
   packingOf,
   scanSnapshot,
-  UNPACK,
+  UNPACK_FIRST_ADVICE,
 } from '../etcd/storage/snapshot-file.js'
 import { errorClause, Failure } from '../failure.js'
 import { count } from '../text.js'
@@ -149,7 +149,7 @@ export const openSnapshotFile = async (file: RunnerFile): Promise<OpenedSnapshot
     // The xz library decodes one stream at a time, so nested xz would deadlock.
     if (layers.length === MAX_LAYERS || (packing === 'xz' && layers.includes('xz'))) {
       const why = `it is still ${describePacking(packing)} after ${layers.join(', ')} were taken off`
-      throw unusableSnapshotFailure(file.path, { why, next: UNPACK })
+      throw unusableSnapshotFailure(file.path, { why, next: UNPACK_FIRST_ADVICE })
     }
     content = await decryptOrUnpackOnce(content, packing, file)
     layers.push(packing)

@@ -2,7 +2,12 @@
  * Explains why a snapshot could not be decrypted or unpacked. Only errors that are known to mean damage are
  * reported as damage: a false report could make someone discard their only backup.
  */
-import { ANOTHER_COPY, type FileProblem, type Packing, UNPACK } from '../etcd/storage/snapshot-file.js'
+import {
+  ANOTHER_COPY,
+  type FileProblem,
+  type Packing,
+  UNPACK_FIRST_ADVICE,
+} from '../etcd/storage/snapshot-file.js'
 import { errorClause } from '../failure.js'
 
 const ZLIB_DAMAGE = ['Z_DATA_ERROR', 'Z_BUF_ERROR']
@@ -26,7 +31,7 @@ const XZ_LIMITS: ReadonlyMap<string, string> = new Map([
 /** Returns the reason and the advice for an error that was thrown while one layer of a file was read. */
 export const explainUnpackError = (packing: Packing, error: unknown): FileProblem => {
   const failed = `it cannot be ${packing === 'age' ? 'decrypted' : `unpacked as ${packing}`}`
-  const byHand = packing === 'age' ? 'decrypt it first with age --decrypt' : UNPACK
+  const byHand = packing === 'age' ? 'decrypt it first with age --decrypt' : UNPACK_FIRST_ADVICE
   const next = `the file may be intact, so ${byHand}`
   const reason = errorClause(error)
   if (error instanceof TypeError || error instanceof ReferenceError)

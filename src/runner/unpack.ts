@@ -6,7 +6,12 @@ import { posix } from 'node:path'
 import { pipeline, Readable, type Transform } from 'node:stream'
 import { ReadableStream } from 'node:stream/web'
 import { createGunzip, createInflate } from 'node:zlib'
-import { type FileProblem, hasDigestBySize, type Packing, UNPACK } from '../etcd/storage/snapshot-file.js'
+import {
+  type FileProblem,
+  hasDigestBySize,
+  type Packing,
+  UNPACK_FIRST_ADVICE,
+} from '../etcd/storage/snapshot-file.js'
 import { count } from '../text.js'
 import { type ZstdFrame, zstdFrameScanner } from './zstd-frames.js'
 
@@ -73,7 +78,7 @@ async function* singleXzStream(source: Chunks): Chunks {
   let previous: Uint8Array = new Uint8Array()
   for await (const chunk of source) {
     if (Buffer.concat([previous.subarray(-XZ_BOUNDARY.length), chunk]).includes(XZ_BOUNDARY))
-      throw new Unsupported({ why: 'it consists of several xz streams', next: UNPACK })
+      throw new Unsupported({ why: 'it consists of several xz streams', next: UNPACK_FIRST_ADVICE })
     // One chunk is held back, because a boundary may start at its end.
     if (previous.length > 0) yield previous
     previous = chunk
@@ -99,8 +104,12 @@ const ZSTD_PIECE_BYTES = 1024
 
 const requireSupportedFrame = ({ windowBytes, needsDictionary }: ZstdFrame): void => {
   if (windowBytes > MAX_ZSTD_WINDOW)
-    throw new Unsupported({ why: 'it is compressed with zstd and a window above 32 MiB', next: UNPACK })
-  if (needsDictionary) throw new Unsupported({ why: 'it is compressed with a zstd dictionary', next: UNPACK })
+    throw new Unsupported({
+      why: 'it is compressed with zstd and a window above 32 MiB',
+      next: UNPACK_FIRST_ADVICE,
+    })
+  if (needsDictionary)
+    throw new Unsupported({ why: 'it is compressed with a zstd dictionary', next: UNPACK_FIRST_ADVICE })
 }
 
 async function* decompressZstd(source: Chunks): Chunks {
@@ -129,7 +138,10 @@ const MAX_ENTRIES = 1000
 const SHOWN_NAMES = 5
 
 const tooManyEntriesError = (): Unsupported =>
-  new Unsupported({ why: `it is an archive with more than ${MAX_ENTRIES} entries`, next: UNPACK })
+  new Unsupported({
+    why: `it is an archive with more than ${MAX_ENTRIES} entries`,
+    next: UNPACK_FIRST_ADVICE,
+  })
 
 /** A snapshot consists of whole pages of its database, followed by a SHA-256. */
 const BOLT_PAGE_BYTES = 4096
@@ -152,7 +164,7 @@ const pickSnapshot = <File extends ArchivedFile>(all: readonly File[]): File => 
   const listed = `${names.join(', ')}${candidates.length > SHOWN_NAMES ? ', ...' : ''}`
   throw new Unsupported({
     why: `it is an archive with ${count(candidates.length, 'file')} that could be the snapshot${listed && ` (${listed})`}`,
-    next: UNPACK,
+    next: UNPACK_FIRST_ADVICE,
   })
 }
 
@@ -234,7 +246,7 @@ const snapshotInZip = async (archive: Content): Promise<Content> => {
   if (!entry.canDecodeFileData())
     throw new Unsupported({
       why: 'it is a zip archive with a password or an unusual compression',
-      next: UNPACK,
+      next: UNPACK_FIRST_ADVICE,
     })
   return {
     name,

@@ -280,7 +280,7 @@ describe('an adopted member that has lost its data during a paused upgrade', () 
     ])
     const task = memberTask({ desired: w.desired, observed }, 'join', {
       staying: [],
-      moving: [{ member: third }],
+      changing: [{ member: third }],
     })
     expect(task.members).toMatchObject([{ version: '3.7.1' }])
   })

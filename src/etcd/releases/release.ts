@@ -36,7 +36,7 @@ export interface ReleaseArchive {
   /** `etcd-v3.6.14-linux-amd64.tar.gz`. */
   readonly fileName: string
   /** The one directory in it. */
-  readonly folder: string
+  readonly directory: string
   readonly url: string
   /** The mirror's list of digests for this version. */
   readonly sumsUrl: string
@@ -48,7 +48,7 @@ export const releaseArchive = (baseUrl: string, version: string, arch: Arch): Re
   const fileName = `${folder}.tar.gz`
   return {
     fileName,
-    folder,
+    directory: folder,
     url: `${baseUrl}/v${version}/${fileName}`,
     sumsUrl: `${baseUrl}/v${version}/SHA256SUMS`,
   }

@@ -37,7 +37,7 @@ export interface FileProblem {
   readonly next: string
 }
 
-export const UNPACK = 'unpack it first, and give the snapshot in it'
+export const UNPACK_FIRST_ADVICE = 'unpack it first, and give the snapshot in it'
 export const ANOTHER_COPY = 'use another copy or another snapshot'
 
 /** The formats that are unpacked on the runner, each with its first bytes and its name in messages. */
@@ -70,7 +70,7 @@ const OTHER_FILES: readonly (readonly [sign: string, kind: string, next: string]
   ['-----BEGIN AGE', 'encrypted with age --armor', 'decrypt it first with age --decrypt'],
   ['-----BEGIN PGP', 'encrypted with PGP', 'decrypt it first'],
   ['Salted__', 'encrypted with openssl', 'decrypt it first'],
-  ['BZh', 'compressed with bzip2', UNPACK],
+  ['BZh', 'compressed with bzip2', UNPACK_FIRST_ADVICE],
   ['AAAAAAAAAAAEAAAA', 'encoded as base64', 'decode it first'],
   ['version https://git-lfs', 'a pointer of Git LFS', 'fetch the file itself with git lfs pull'],
   ['<', 'HTML or XML, probably an error page', 'check the step that downloaded it'],

@@ -134,7 +134,7 @@ const unitVariables = (unitText: string): Readonly<Record<string, string>> =>
 
 /**
  * Derives the inputs `bin-dir`, `ca-dir`, `data-dir` and `wal-dir` from an etcd's settings. An input is
- * undefined if its path does not fit etcd-deploy's layout, and an unset `wal-dir` is empty. `hasOurNames`
+ * undefined if its path does not fit etcd-deploy's layout, and an unset `wal-dir` is empty. `hasOurTlsPaths`
  * tells whether all TLS files are named as etcd-deploy names them.
  */
 export const directoryInputs = ({ program, value }: Settings) => {
@@ -142,7 +142,7 @@ export const directoryInputs = ({ program, value }: Settings) => {
   const walDir = value('wal-dir') && /^(\/.+)\/wal\/?$/.exec(value('wal-dir'))?.[1]
   const caDir = parentOf(value('cert-file'))
   const expected = tlsFilePaths({ caDir })
-  const hasOurNames = Object.entries({
+  const hasOurTlsPaths = Object.entries({
     'cert-file': expected.serverCertificate,
     'key-file': expected.serverKey,
     'trusted-ca-file': expected.ca,
@@ -151,7 +151,7 @@ export const directoryInputs = ({ program, value }: Settings) => {
     'peer-trusted-ca-file': expected.ca,
   }).every(([flag, file]) => value(flag) === file)
   const ifAbsolute = (dir: string) => (dir.startsWith('/') ? dir : undefined)
-  return { binDir, caDir: ifAbsolute(caDir), dataDir: ifAbsolute(value('data-dir')), walDir, hasOurNames }
+  return { binDir, caDir: ifAbsolute(caDir), dataDir: ifAbsolute(value('data-dir')), walDir, hasOurTlsPaths }
 }
 
 export const startsContainer = ({ unitText = '' }: EtcdStart): boolean =>

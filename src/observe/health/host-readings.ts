@@ -17,7 +17,7 @@ import {
 import { unavailable, readingOf, failedReading } from '../../health/reading.js'
 import { fromBase64 } from '../../host/etcdctl.js'
 import { parseLockHolder } from '../../host/lock.js'
-import { queryHostSignals, type RunFiles, type RunningFacts } from '../../host/network.js'
+import { queryHostReadings, type RunFiles, type RunningFacts } from '../../host/network.js'
 import { parseServiceState } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
 import { parseTurnMarkers } from '../../host/turn-marker.js'
@@ -34,7 +34,7 @@ export interface InspectedHost extends RunningFacts {
 export const inspectMemberHost = async (site: Site, files: RunFiles = {}): Promise<InspectedHost> => {
   const { layout, discovery } = site
   const sentMs = Date.now()
-  const { facts, stdout } = await queryHostSignals(
+  const { facts, stdout } = await queryHostReadings(
     site,
     RECENT_RESTART_MINUTES * 60,
     expectedPaths(site),
@@ -50,7 +50,7 @@ export const inspectMemberHost = async (site: Site, files: RunFiles = {}): Promi
     sentMs,
     receivedMs: Date.now(),
   })
-  const rows = signalRows(stdout)
+  const rows = readingRows(stdout)
   const [holder] = rows('locked')
   const turnMarkers = parseTurnMarkers(site.member, rows('turn'))
   return { ...facts, readings, turnMarkers, ...(holder && { lockHolder: parseLockHolder(holder[0] ?? '') }) }
@@ -77,7 +77,7 @@ export interface HostSignalContext {
 /** Returns the fields of all rows with a key. */
 type SignalRows = (key: string) => readonly (readonly string[])[]
 
-const signalRows = (text: string): SignalRows => {
+const readingRows = (text: string): SignalRows => {
   const lines = text.split('\n').map((line) => line.split('\t'))
   return (key) => lines.filter(([first]) => first === key).map((row) => row.slice(1))
 }
@@ -85,7 +85,7 @@ const signalRows = (text: string): SignalRows => {
 const DISK_TIMED_OUT = failedReading('the disk did not respond in time')
 
 export const parseHostReadings = (text: string, context: HostSignalContext): HostReadings => {
-  const rows = signalRows(text)
+  const rows = readingRows(text)
   const service = parseService(rows, context)
   const unknownPaths = context.hasUnknownPaths && unavailable("etcd's data-dir setting could not be read")
   return {

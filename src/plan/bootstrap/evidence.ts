@@ -8,7 +8,7 @@ import { runningSettings, type Settings, unitSettings } from '../../etcd/setting
 import { unitRequiresWal } from '../../etcd/unit/unit.js'
 import type { KindWithoutAdvisedRun } from '../finding-kind.js'
 import {
-  dormantOtherEtcds,
+  stoppedOtherEtcds,
   conflictsWithMember,
   type otherEtcdsBeforeBootstrap,
   runningOtherEtcds,
@@ -194,7 +194,7 @@ export const stoppedEtcdEvidence = (
   desired: Desired,
   observed: Observed,
   member: Member,
-  findOthers: typeof otherEtcdsBeforeBootstrap = dormantOtherEtcds,
+  findOthers: typeof otherEtcdsBeforeBootstrap = stoppedOtherEtcds,
 ): Evidence | undefined => {
   const conflicts = findOthers(desired, member, hostOf(observed, member)).filter(conflictsWithMember)
   const [first] = conflicts

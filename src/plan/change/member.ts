@@ -19,7 +19,7 @@ import { foreignDataFindings, memberIdentityFindings } from '../checks/identity.
 import {
   hasUnusableCertificate,
   uncoveredSourceAddresses,
-  linksRepairedByRestart,
+  linksFixedByRestartOf,
   proxyReasons,
 } from '../checks/links.js'
 import { giveToRootAdvice } from '../checks/ownership-advice.js'
@@ -122,7 +122,7 @@ const changeInOurLayout = (
     down: isMemberDown(observed, member),
     isCertRejected: replacesRejected && renewsWithoutRestart,
     isLeader: status?.isLeader ?? false,
-    linksFixedByRestart: needsRestart ? linksRepairedByRestart(desired, observed, member) : undefined,
+    linksFixedByRestart: needsRestart ? linksFixedByRestartOf(desired, observed, member) : undefined,
     version: currentVersionOf(host, observed.cluster),
     restartCauses,
     fileFixReasons: liveReasons('modes', 'directories', 'boot', 'unit'),

@@ -161,7 +161,7 @@ export const proxyReasons = (desired: Desired, observed: Observed, member: Membe
  * Returns which connections a restart of the member repairs: `both-ways` if it still listens at an old
  * address, `outgoing` if a proxy blocks its own, otherwise undefined.
  */
-export const linksRepairedByRestart = (
+export const linksFixedByRestartOf = (
   desired: Desired,
   observed: Observed,
   member: Member,

@@ -44,7 +44,7 @@ const peerUrlsOfEtcd = (etcd: EtcdCandidate): readonly URL[] => {
   const advertised = urlsIn(etcd, 'initial-advertise-peer-urls')
   const settings =
     etcd.argv.length > 0 ? resolveSettings({ argv: etcd.argv }) : settingsFromUnit(etcd.unitText ?? '')
-  const { hasOurNames: hasOurTlsPaths, metricsPort, peerPort } = inputsFromUnit('', settings)
+  const { hasOurTlsPaths, metricsPort, peerPort } = inputsFromUnit('', settings)
   const isOurs = etcd.serviceName !== undefined && hasOurTlsPaths && metricsPort !== undefined
   const movedUrl = `https://${clientUrls(etcd)[0]?.hostname}:${peerPort}`
   const hasMoved =
@@ -75,7 +75,7 @@ export const layoutInUnits = (
 ): Layout | 'other' | undefined => {
   const candidates = units.flatMap(({ member, unit }) => {
     const found = inputsFromUnit(unit)
-    const { binDir, caDir, dataDir, walDir, serviceUser, hasOurNames: hasOurTlsPaths } = found
+    const { binDir, caDir, dataDir, walDir, serviceUser, hasOurTlsPaths } = found
     if (!hasOurTlsPaths || binDir === undefined || caDir === undefined) return []
     const paths = { binDir, caDir, dataDir: dataDir ?? layout.dataDir, walDir: walDir ?? '' }
     return {

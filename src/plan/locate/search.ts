@@ -7,7 +7,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { isRestartOperation } from '../../cluster/operations.js'
 import { type GivenPaths, overridePaths } from '../../cluster/paths.js'
-import { dormantOtherEtcds, runningOtherEtcds } from '../other-etcds/other-etcds.js'
+import { stoppedOtherEtcds, runningOtherEtcds } from '../other-etcds/other-etcds.js'
 import { managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
 
@@ -53,7 +53,7 @@ const portsMatchOtherService = (desired: Desired, observed: Observed, explicit: 
   explicit.serviceName === undefined &&
   (explicit.peerPort ?? explicit.clientPort) !== undefined &&
   stayingAndLeavingMembers(desired).some((member) =>
-    [runningOtherEtcds, dormantOtherEtcds].some((others) =>
+    [runningOtherEtcds, stoppedOtherEtcds].some((others) =>
       others(desired, member, hostOf(observed, member)).some(({ relation }) => relation === 'member'),
     ),
   )

@@ -24,7 +24,7 @@ import {
   type MembershipChange,
 } from '../changes.js'
 import { isAheadOfCluster } from '../checks/identity.js'
-import { linksRepairedByRestart } from '../checks/links.js'
+import { linksFixedByRestartOf } from '../checks/links.js'
 import { surplusMemberFinding, isUp } from '../checks/surplus-members.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding, aboutInput, type Plan, type QuorumPlan } from '../plan.js'
@@ -353,7 +353,7 @@ export const mustRestartFirst = (
   const staying = currentAmong(change.staying)
   const needsRestart = (member: Member): boolean =>
     hostOf(observed, member).service.activeState !== 'active' ||
-    linksRepairedByRestart(current, observed, member) !== undefined ||
+    linksFixedByRestartOf(current, observed, member) !== undefined ||
     moving.some((entry) => entry.member.name === member.name)
   if (currentAmong(change.joining.map(({ member }) => member)).length > 0) return false
   return staying.some(needsRestart) || isLoneMemberUnreachable(staying, observed)

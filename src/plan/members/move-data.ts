@@ -17,7 +17,7 @@ import { blockedIfAny, blocked } from '../blocked.js'
 import { dataChangeFindings } from '../checks/checks.js'
 import { flagValueFindings } from '../checks/environment.js'
 import { foreignDataFindings, memberIdentityFindings } from '../checks/identity.js'
-import { linksRepairedByRestart } from '../checks/links.js'
+import { linksFixedByRestartOf } from '../checks/links.js'
 import { pruneAdvice } from '../checks/surplus-members.js'
 import { unitChange } from '../differences/text-diff.js'
 import { unitForExistingMember } from '../differences/unit.js'
@@ -230,7 +230,7 @@ const notInHostsDuringMoveFindings = (
 const listedElsewhereFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
   desired.members
     .filter((member) => findListedMember(observed.cluster!, member.peerUrl))
-    .filter((member) => linksRepairedByRestart(desired, observed, member) === 'both-ways')
+    .filter((member) => linksFixedByRestartOf(desired, observed, member) === 'both-ways')
     .map(({ name, peerUrl }) => ({
       kind: 'old-address-during-move',
       about: aboutMembers(name),

@@ -121,11 +121,11 @@ export const otherEtcdsBeforeBootstrap = (
   ...host.otherRunningEtcds.map((fact) =>
     describeRunningEtcd(desired, member, fact, relationBeforeBootstrap),
   ),
-  ...dormantOtherEtcds(desired, member, host, relationBeforeBootstrap),
+  ...stoppedOtherEtcds(desired, member, host, relationBeforeBootstrap),
 ]
 
 /** Returns the etcds that do not run: units, static pods, containers, and data that none of them explains. */
-export const dormantOtherEtcds = (
+export const stoppedOtherEtcds = (
   desired: Desired,
   member: Member,
   host: EtcdFacts,

@@ -7,7 +7,7 @@ import { unitName } from '../../cluster/paths.js'
 import { locationsOf } from '../../etcd/unit/found-start.js'
 import type { HostFinding } from '../findings.js'
 import { currentMemberOn } from '../state/current-member.js'
-import { conflictsWithMember, dormantOtherEtcds, runningOtherEtcds } from './other-etcds.js'
+import { conflictsWithMember, stoppedOtherEtcds, runningOtherEtcds } from './other-etcds.js'
 
 /**
  * Checks whether the member's service has the requested ports already, so that it cannot take them from
@@ -43,7 +43,7 @@ export const otherServiceFindings = (
   )
   return [
     ...runningOtherEtcds(desired, member, { ...host, otherRunningEtcds: running }),
-    ...dormantOtherEtcds(desired, member, { ...host, otherStoppedEtcds: stopped, foundData: [] }),
+    ...stoppedOtherEtcds(desired, member, { ...host, otherStoppedEtcds: stopped, foundData: [] }),
   ]
     .filter(conflictsWithMember)
     .map(({ clause }) => ({

@@ -19,7 +19,7 @@ import { managerOf } from './current-member.js'
  * tool's unit, and for one that was damaged by hand.
  */
 export const hasOtherPathsOrUser = (unitText: string, layout: Layout): boolean => {
-  const { binDir, caDir, serviceUser, hasOurNames: hasOurTlsPaths } = inputsFromUnit(unitText)
+  const { binDir, caDir, serviceUser, hasOurTlsPaths } = inputsFromUnit(unitText)
   // A unit that was damaged by hand is rewritten by an ordinary restart.
   const isIntact = isOurUnit(unitText) && hasOurTlsPaths && binDir !== undefined
   return (

@@ -11,7 +11,7 @@ import { quotaFor } from '../../etcd/settings/quota.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
 import { type Message, ofMember } from '../../message.js'
 import { nextStartOf } from '../checks/environment.js'
-import { dormantOtherEtcds, conflictsWithMember, runningOtherEtcds } from '../other-etcds/other-etcds.js'
+import { stoppedOtherEtcds, conflictsWithMember, runningOtherEtcds } from '../other-etcds/other-etcds.js'
 import { hostOf } from '../state/hosts.js'
 
 /** The facts of a host that risks are read from. */
@@ -103,7 +103,7 @@ export const otherEtcdNotes = (desired: Desired, observed: Observed): readonly M
     const host = hostOf(observed, member)
     const others = [
       ...runningOtherEtcds(desired, member, host).filter((other) => !conflictsWithMember(other)),
-      ...dormantOtherEtcds(desired, member, host),
+      ...stoppedOtherEtcds(desired, member, host),
     ]
     return [
       ...others.map(({ name }) => `also on this host: ${name}; left alone`),
