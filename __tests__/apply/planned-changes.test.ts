@@ -131,7 +131,7 @@ const READS = [
   'readRestoreHostFacts',
   'readUnfinishedRestores',
   'readRunningFacts',
-  'queryHostSignals',
+  'queryHostReadings',
   'readService',
   'rejectedConnections',
   'peersWithOpenStream',

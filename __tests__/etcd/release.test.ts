@@ -25,7 +25,7 @@ describe('the release architecture for uname -m', () => {
 it('a mirror uses the same URL layout as upstream', () =>
   expect(releaseArchive('https://mirror.test/etcd', '3.6.14', 'arm64')).toEqual({
     fileName: 'etcd-v3.6.14-linux-arm64.tar.gz',
-    folder: 'etcd-v3.6.14-linux-arm64',
+    directory: 'etcd-v3.6.14-linux-arm64',
     url: 'https://mirror.test/etcd/v3.6.14/etcd-v3.6.14-linux-arm64.tar.gz',
     sumsUrl: 'https://mirror.test/etcd/v3.6.14/SHA256SUMS',
   }))
