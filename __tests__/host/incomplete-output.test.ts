@@ -60,7 +60,7 @@ describe.each(SHELLS)('incomplete output of a script under $name', ({ argv }) =>
     ['readFacts', facts],
     ['findEtcds', findEtcds],
     ['readRunningFacts', readRunningFacts],
-    ['queryHostSignals', (site) => queryHostReadings(site, 60, [], {})],
+    ['queryHostReadings', (site) => queryHostReadings(site, 60, [], {})],
     ['readRaftSnapshot', readRaftSnapshot],
     ['readUnfinishedRestores', readUnfinishedRestores],
     ['findMissingFiles', (site) => findMissingFiles(site, missingFilesCommand('/none', ['/none']))],
