@@ -1,6 +1,7 @@
 /**
  * The facts that are read from one host. A member's "layout" is its service name, user and directories. An
- * "adopted" or "found" member is one that another tool installed. "Ours" means etcd-deploy's.
+ * "adopted" or "found" member is one that another tool installed. "Ours" means etcd-deploy's. During a layout
+ * change, the field `adopted` has the old layout even if that is ours.
  */
 import type { TurnMarker } from './roll/turn.js'
 import type { HostHistory } from './data/history.js'
@@ -74,8 +75,7 @@ export interface HostObserved extends HostHistory {
    */
   readonly adopted?: AdoptedFact
   /** The facts at the new places of a member that must leave the layout in `adopted`, which may be ours. */
-  // The same host, observed at the new paths of a member that changes its layout. During such a change,
-  // `adopted` holds the old layout even if etcd-deploy wrote it.
+  // The same host, observed at the new paths of a member that changes its layout.
   readonly destination?: HostObserved
   /** The container or static pod that runs the member, which is never changed; absent for a service. */
   readonly container?: string

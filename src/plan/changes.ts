@@ -51,7 +51,6 @@ export interface JoiningMember {
   readonly reason: string
   /** Its member ID, if an interrupted run has already added it to the member list. */
   readonly addedId?: string
-  /** The member on this host that it replaces, if any. */
   readonly replaces?: ReplacedMember
 }
 

@@ -9,7 +9,6 @@ import type { KindWithoutAdvisedRun, KindWithAdvisedRun } from './finding-kind.j
 import type { MemberSetup } from './member-setup.js'
 import { type Stage, membersIn, membersInNewLayout } from './stage.js'
 
-/** The subject of a finding. */
 export type FindingSubject =
   /** Members by name, or by id if the name is not known. */
   | { readonly kind: 'members'; readonly names: readonly string[] }

@@ -36,7 +36,7 @@ export const isReadyWithoutWork = ({ plan }: PlanWithTarget): boolean =>
 
 /** Checks whether a step only cleans up after an interrupted run. Every step does that, so it is not work. */
 export const onlyCleansUp = ({ stages }: Pick<ReadyPlan, 'stages'>): boolean =>
-  stages.every(({ kind }) => kind === 'finish-turns' || kind === 'verify')
+  stages.every(({ kind }) => kind === 'finish-turns' || kind === 'verify') // Outstanding hooks and checks.
 
 /** The result of a planner that works out its own target. */
 export interface PlannerResult {

@@ -2,7 +2,7 @@
  * Decides which crashes of a member count against a rollout, from the audit entries that etcd-deploy writes
  * to its host's journal. This "window" begins at the member's first restart with the change. It begins anew
  * when an operator accepts the crashes by running the restart operation (RESTARTED_ENTRY), or a deploy rolls
- * the change back. No other entry moves it, so a repair cannot clear a crash.
+ * the change back. A restart that changes neither version nor settings does not move it.
  */
 import { isDowngrade } from '../version.js'
 import {
@@ -46,21 +46,23 @@ const parseRolloutEntry = (entry: AuditEntry) => {
   return { version, changes: changes?.split(',') }
 }
 
+/** Returns the position of the last recorded restart. Without one, Infinity: no crash comes after it. */
 export const lastRestart = (entries: readonly AuditEntry[]): number =>
   entries.findLast((entry) => startsWithAny(entry, ROLLOUT_ENTRY, RESTARTED_ENTRY))?.index ?? Infinity
 
 /**
- * Returns the window that begins at an entry. The window is partial if the journal begins with a join during
- * a rollout, because the member may have replaced one that crashed with this change.
+ * Returns the window that begins at an entry. It is partial if the member was added during a rollout
+ * (JOINS_ROLLOUT_ENTRY, unlike JOINED_ENTRY for any join) and has had no new version since: it may have
+ * replaced a member that crashed with this change.
  */
 const windowAt = ({ index }: AuditEntry, entries: readonly AuditEntry[]): CrashWindow => {
-  const [first, ...others] = entries.filter(
+  const [oldest, ...later] = entries.filter(
     (entry) =>
       entry.index < index &&
       startsWithAny(entry, BOOTSTRAPPED_ENTRY, ROLLOUT_ENTRY, JOINED_ENTRY, JOINS_ROLLOUT_ENTRY),
   )
-  const isFirstChange = !others.some((entry) => parseRolloutEntry(entry)?.changes?.includes('version'))
-  const isPartial = first !== undefined && startsWithAny(first, JOINS_ROLLOUT_ENTRY) && isFirstChange
+  const hasSameVersion = !later.some((entry) => parseRolloutEntry(entry)?.changes?.includes('version'))
+  const isPartial = oldest !== undefined && startsWithAny(oldest, JOINS_ROLLOUT_ENTRY) && hasSameVersion
   return { changedAt: index, start: index, isPartial }
 }
 
@@ -70,8 +72,8 @@ const skipAcceptedCrashes = <T extends CrashWindow>(window: T, entries: readonly
 }
 
 /**
- * Returns the window of the version that the member runs. A replacement or a restore can return a member to
- * an older version without a rollback. The window is then still that of the later version.
+ * Returns the window of the version that the member runs. If a replacement or a restore took the member from
+ * 3.6 back to 3.5, say, that is no rollback: the window remains that of 3.6, whose crashes still count.
  */
 export const releaseWindow = (
   entries: readonly AuditEntry[],
@@ -79,7 +81,7 @@ export const releaseWindow = (
 ): CrashWindow & { readonly version: string } => {
   let window = { ...WHOLE_JOURNAL, version: '' }
   let wasReplacedOrRestored = false
-  const isInWindow = (version: string): boolean =>
+  const windowCovers = (version: string): boolean =>
     version === window.version || (wasReplacedOrRestored && isDowngrade([window.version], version))
   // No entry records when the member got this version, so any crash since the last entry may be on it.
   const unrecordedWindow = (version: string, end: number) => {
@@ -96,13 +98,13 @@ export const releaseWindow = (
     const { version, changes } = rollout
     // False if the member got its version before this restart. Undefined if the entry does not tell.
     const setsVersion = changes?.includes('version')
-    if (version !== window.version && (setsVersion || !isInWindow(version))) {
+    if (version !== window.version && (setsVersion || !windowCovers(version))) {
       if (setsVersion === false) window = unrecordedWindow(version, entry.index)
       else window = { ...windowAt(entry, entries), version }
     }
     if (version === window.version) wasReplacedOrRestored = false
   }
-  if (!isInWindow(runningVersion)) window = unrecordedWindow(runningVersion, Infinity)
+  if (!windowCovers(runningVersion)) window = unrecordedWindow(runningVersion, Infinity)
   return skipAcceptedCrashes(window, entries)
 }
 
@@ -119,8 +121,8 @@ export const settingsWindow = (
   let window: ReturnType<typeof settingsWindow> = { ...WHOLE_JOURNAL, state: 'unknown' }
   for (const entry of entries) {
     const rollout = parseRolloutEntry(entry)
-    // A new member gets the requested settings, which may be staged. One that replaces a member during a
-    // rollout takes over its window.
+    // The entry of a join does not tell whether the new member's settings are staged. A member that replaces
+    // another during a rollout takes over its window.
     const mayBeStaged = rollout
       ? rollout.changes === undefined
       : startsWithAny(entry, JOINED_ENTRY) && (window.state === 'settled' || window.changedAt === undefined)

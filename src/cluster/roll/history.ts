@@ -5,13 +5,13 @@ import { formatAge } from '../../time/format.js'
 /** What has happened to a member since it got a new version or new settings, according to its host. */
 export interface MemberHistory {
   readonly member: string
-  /** The version that the member runs, X.Y.Z, or that it had before it was replaced with an older one. */
+  /** The version that this history is about, X.Y.Z. A member that was replaced may now run an older one. */
   readonly version: string
-  /** The time since etcd-deploy confirmed the change; absent if the journal does not have that entry. */
+  /** The time since the new version or settings were confirmed; absent if the journal lacks that entry. */
   readonly upgradedAgoMs?: number
   /**
-   * How often etcd has ended unexpectedly since the change, or since the restart operation accepted its
-   * crashes. Absent if systemd is too old to record that.
+   * How often etcd has ended unexpectedly since the change, or since an operator dismissed the earlier
+   * crashes by running the restart operation. Absent if systemd is too old to record that.
    */
   readonly crashes?: number
   /** Absent if the journal has no crash. `result` is systemd's, such as `oom-kill`, or empty. */
@@ -24,8 +24,8 @@ export interface MemberHistory {
 
 export interface SettingsHistory extends MemberHistory {
   /**
-   * `staged`: a rollout that has not ended gave the member its settings. `unknown`: the journal is
-   * incomplete, the member has joined since, or a release before 1.3.0 wrote the entry.
+   * `staged`: the input `stop-after` has given them to only some members. `settled`: no such rollout is open.
+   * `unknown`: the journal is incomplete, the member has joined since, or etcd-deploy before 1.3.0 wrote it.
    */
   readonly state: 'staged' | 'settled' | 'unknown'
 }
@@ -53,8 +53,8 @@ export const RESTORE_CANCELLED_ENTRY = 'cancelled an unfinished restore'
 export const ONLY_MEMBER_ENTRY = 'made the only member of its cluster'
 export const ROLLED_BACK_ENTRY = 'reverted'
 export const ALARM_DISARMED_ENTRY = 'alarm NOSPACE disarmed'
-export const JOINS_ROLLOUT_ENTRY = 'joins during a staged rollout'
-export const SETTINGS_ENDED_ENTRY = 'staged settings ended'
+export const JOINS_ROLLOUT_ENTRY = 'joins during a staged rollout' // Before a join, if `stop-after` is set.
+export const SETTINGS_ENDED_ENTRY = 'staged settings ended' // A `stop-after` rollout of settings is over.
 
 /** The entries that a run writes after it has stopped a member. They distinguish its work from an outage. */
 export const ENTRIES_AFTER_STOP = [
@@ -70,7 +70,7 @@ export const ENTRIES_AFTER_STOP = [
   ONLY_MEMBER_ENTRY,
 ]
 
-/** What a restart by a deploy changes. A repair changes none of these. */
+/** What a restart by a deploy changes, if anything. `staged-settings` go to only some members for now. */
 export type RolloutChange = 'version' | 'settings' | 'staged-settings'
 
 export const rolloutEntry = (version: string, changes: readonly RolloutChange[] | undefined): string =>
@@ -84,7 +84,7 @@ export const ROLL_BACK_SETTINGS = 'giving the changed settings their previous va
 export const rollBackVersion = (previous: string | undefined): string =>
   `setting version to ${previous ?? 'the previous release'}`
 
-/** With `stop-after`, a rollback would stop at once, because enough members are in the previous state. */
+/** Advises on a crash in a rollout. `stop-after` must be removed, or it would end the rollback at once. */
 export const crashAdvice = (member: string, rollBack: string): string =>
   `find the cause in the journal of ${member}; then either roll back by ${rollBack} and removing stop-after, ` +
   'or accept the crash with the restart operation, which restarts every member, and deploy again'

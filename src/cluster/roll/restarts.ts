@@ -1,7 +1,7 @@
 /**
  * Types for the operations `restart` and `reboot`. Members take "turns": each is restarted, checked, and
  * passed to the user's hook `after-member`. Its host's other systemd units must then run again. A marker file
- * on the host (the "note") records the turn, so that the next run can finish it.
+ * on the host records the turn, so that the next run can finish it. Reports call that file a "note".
  */
 
 /** The request of the operation `reboot`. */
@@ -47,19 +47,19 @@ export interface BootFacts {
   /** The kernel makes a new one at each boot. */
   readonly bootId: string
   readonly isShuttingDown: boolean
-  readonly note?: RestartMarker
+  readonly note?: RestartMarker // The marker file; absent if there is none.
   /** The services that ran before the noted reboot and do not run now, however old the note is. */
   readonly stillDown?: readonly { readonly unit: string; readonly state: string }[]
   /** The paths that etcd needs to start, and that do not exist. */
   readonly missing: readonly string[]
   /** Set if the service's process has the database and the log open that its settings name. */
-  readonly holdsData?: true
+  readonly holdsData?: true // That is, etcd has its configured database and WAL files open.
   /** Set if the process is writing a new database file, during which it may not answer. */
   readonly isWritingDatabase?: true
   /** Whether the host asks for a reboot, and why. From here on, only `reboot` has facts. */
+  // Read it as "needs a reboot". This field and those below it are filled in only for `reboot`.
   readonly need?: { readonly answer: 'yes' | 'no' | 'unknown'; readonly reason: string }
-  // The paths that would not survive a reboot.
-  readonly fleeting: readonly NonPersistentPath[]
+  readonly fleeting: readonly NonPersistentPath[] // The paths that would not survive a reboot.
   readonly services: readonly RunningService[]
   /** The addresses of the SSH connection, as the host sees them; absent if they are unknown. */
   readonly route?: { readonly from: string; readonly to: string }
@@ -69,8 +69,14 @@ export interface BootFacts {
 
 /** A member's health before its restart, which it must have again afterwards. */
 export interface HealthBaseline {
-  /** Errors from before the restart, as `KIND MEMBER`. `KIND` alone names a health rule that was skipped. */
+  /**
+   * Errors from before the restart, each as "KIND MEMBER". A bare "KIND" means that the check for that error
+   * could not run, so that no later error of that kind counts as new.
+   */
   readonly knownErrors: readonly string[]
-  /** The `HOST:PORT` at which another host reached it, then its listeners. Empty if no host reached it. */
+  /**
+   * Its client address as other hosts reach it, then the sockets that it listens on, such as
+   * `['10.0.0.1:2379', '0.0.0.0:2379']`. Empty if no other host reached it.
+   */
   readonly openEndpoints: readonly string[]
 }

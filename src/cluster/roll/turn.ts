@@ -20,7 +20,6 @@ export interface UnfinishedTurn {
   readonly mayBeDrained: boolean
 }
 
-/** The marker file of an unfinished turn. */
 export interface TurnMarker extends UnfinishedTurn {
   /**
    * Set if the turn began as a removal. Another member's host has that marker file, because later runs do not

@@ -104,7 +104,6 @@ export interface HashKvEntry {
   readonly hashRevision: string
 }
 
-/** The answers of one endpoint. */
 export interface EndpointAnswers {
   /** Client URL, as asked for. */
   readonly endpoint: string

@@ -1,6 +1,7 @@
 /**
- * Compares an adopted member (one that another tool installed) with the inputs. Only inputs that are set are
- * compared, and a single systemd drop-in applies both the release and the settings.
+ * Compares an adopted member (one that another tool installed) with the inputs that are set. A single systemd
+ * drop-in of ours applies both the release and the settings; the fields `unit` and `override.unitText` hold
+ * its text. `release.isRetained` means that each member keeps its version, usually as none was requested.
  */
 import { type EtcdFlag, isInputSet } from '../../cluster/desired.js'
 import { isPlainUrl, type Member } from '../../cluster/member.js'
@@ -62,16 +63,16 @@ const dropInFingerprint = ({ changes, findings, program }: DropInPlan): string =
 
 /**
  * Checks whether the inputs ask for a new drop-in: they change the planned one, or an input that is set is
- * not in effect. Edits to the other tool's files do not count, even if our drop-in hides them: they wait for
- * the next restart that an input asks for.
+ * not in effect. An edit to the other tool's files is never a reason by itself. If our drop-in hides such an
+ * edit, the edit takes effect only when an input next causes a restart.
  */
 const inputsAskForNewDropIn = (
   desired: TargetState,
   { requested, baseline }: ReturnType<typeof planDropIns>,
 ): boolean =>
   dropInFingerprint(requested) !== dropInFingerprint(baseline) ||
-  // An upgrade across several releases lowers `--snapshot-count` for a while. If it stopped at an
-  // intermediate release, setting `version` to that release must remove the flag.
+  // An interrupted upgrade across several releases can leave a temporary `--snapshot-count` in the drop-in.
+  // Setting `version` must remove that flag, even if the member already runs that version.
   (requested.removesSnapshotCount === true &&
     desired.release.version !== '' &&
     !desired.release.isRetained) ||
@@ -104,21 +105,21 @@ export const settingsAfterRun = (
 
 /**
  * Returns the reasons to restart an adopted member, keyed by what the restart changes: release, unit or
- * process. `dropIn` is undefined if our drop-in stays as it is.
+ * process. `dropInPlan` is undefined if our drop-in stays as it is.
  */
 const restartCausesOf = (
   { layout, release: { version } }: TargetState,
   host: AdoptedMember,
   runningVersion: string,
-  dropIn: DropInPlan | undefined,
+  dropInPlan: DropInPlan | undefined,
 ) => {
   const installed = host.binaries.etcd?.version
   const { activeState, subState } = host.service
   const causes = new Map<RestartCause, readonly string[]>()
   if (installed !== version)
     causes.set('release', [`${runningVersion || 'etcd'} -> ${version}, in ${layout.binDir}`])
-  if (dropIn?.files) {
-    const changes = dropIn.changes.join(', ') || `it starts ${dropIn.program}`
+  if (dropInPlan?.files) {
+    const changes = dropInPlan.changes.join(', ') || `it starts ${dropInPlan.program}`
     causes.set('unit', [`${overridePaths(layout).dropIn}: ${changes}`])
   }
   if (activeState !== 'active') causes.set('process', [`${unitName(layout)} is ${activeState} (${subState})`])
@@ -137,29 +138,26 @@ const adoptedDataFindings = (
     next: 'bring its disk back (is it mounted?)',
   })
 
-/**
- * Compares an adopted member with `desired`, which must have that member's layout. In the result, `unit` is
- * the text of our drop-in, which hosts report as `override.unitText`.
- */
+/** Compares an adopted member with `desired`, which must have that member's service name, user and paths. */
 export const adoptedChange = (
   desired: TargetState,
   { cluster, hosts }: Observed,
   member: Member,
   host: AdoptedMember,
-  { now, moved = [] }: { readonly now: Date; readonly moved?: readonly MovedMember[] },
+  { now, moved: readdressed = [] }: { readonly now: Date; readonly moved?: readonly MovedMember[] },
 ): MemberChange => {
   const { release } = desired
   const status = cluster?.statuses?.find((one) => one.member === member.name)
   const version = currentVersionOf(host, cluster)
   const { requested, baseline } = planDropIns(desired, member, host, version || release.version)
   const keepsRelease = version === release.version && host.binaries.etcd?.version === version
-  const dropIn =
+  const dropInPlan =
     keepsRelease && !inputsAskForNewDropIn(desired, { requested, baseline }) ? undefined : requested
-  const restartCauses = restartCausesOf(desired, host, version, dropIn)
-  const addressReasons = moved.filter((one) => one.member.name === member.name).flatMap(movedReason)
+  const restartCauses = restartCausesOf(desired, host, version, dropInPlan)
+  const addressReasons = readdressed.filter((one) => one.member.name === member.name).flatMap(movedReason)
   if (addressReasons.length > 0) restartCauses.set('address', addressReasons)
   const restartBlockers = [...pendingEditFindings(host), ...forceFlagFindings(desired, host)]
-  const remarks = dropInRemarks(host, version, dropIn ? undefined : baseline)
+  const dropInMessages = dropInRemarks(host, version, dropInPlan ? undefined : baseline)
   const renewal = adoptedRenewal(desired, host, hosts, now)
   const isActive = host.service.activeState === 'active'
   // A member whose peers reject its certificate needs only a new one, and no restart, if its process is still
@@ -180,7 +178,7 @@ export const adoptedChange = (
     down: !isActive || status === undefined,
     isCertRejected,
     isLeader: status?.isLeader ?? false,
-    linksFixedByRestart: undefined,
+    linksFixedByRestart: undefined, // The peer connections that a restart would repair.
     version,
     restartCauses,
     fileFixReasons: [],
@@ -188,21 +186,21 @@ export const adoptedChange = (
     renewalReasons: restartCauses.has('certificate') ? [] : renewal.renewalReasons,
     findings: [
       ...adoptedDataFindings(desired, host),
-      ...foreignDataFindings(desired, member, host, cluster),
+      ...foreignDataFindings(desired, member, host, cluster), // Data that belongs to another cluster.
       ...layoutFindings(desired, host),
       ...renewal.findings,
-      ...(dropIn?.findings ?? []),
+      ...(dropInPlan?.findings ?? []),
       ...(restartCauses.size > 0 ? restartBlockers : []),
     ],
-    unit: dropIn?.files?.dropIn ?? host.adopted.override.unitText ?? '',
-    adoptedDropIn: { flags: requested.flags, config: dropIn?.files?.config },
+    unit: dropInPlan?.files?.dropIn ?? host.adopted.override.unitText ?? '',
+    adoptedDropIn: { flags: requested.flags, config: dropInPlan?.files?.config },
     rewritesUnit: restartCauses.has('unit'),
     warnings: [
       ...restartBlockers.map(({ problem, next, advisedFlags }) => ({
         text: `${problem}; ${next}`,
         advisedFlags,
       })),
-      ...remarks.warnings,
+      ...dropInMessages.warnings,
       ...renewal.warnings,
       ...when(
         desired.members.length === 1 &&
@@ -212,7 +210,7 @@ export const adoptedChange = (
       ),
       ...adoptedUnitWarnings(desired, host),
     ].map(withMember),
-    notes: [...remarks.notes, ...renewal.notes].map(withMember),
+    notes: [...dropInMessages.notes, ...renewal.notes].map(withMember),
   }
 }
 
@@ -222,11 +220,11 @@ export const adoptedChange = (
  */
 export const dropInFileChanges = (
   { member, adopted }: AdoptedMember,
-  dropIn: string,
+  dropInText: string,
   config?: string,
 ): readonly FileChange[] => {
   const paths = overridePaths(adopted.layout)
-  const { unitText = '', config: copy } = adopted.override
+  const { unitText: oldDropInText = '', config: oldConfig } = adopted.override
   const change = (path: string, before: string, after: string) => ({
     member,
     path,
@@ -234,7 +232,7 @@ export const dropInFileChanges = (
     after: sha256(after),
   })
   return [
-    { ...change(paths.dropIn, unitText, dropIn), diff: diffLines(unitText, dropIn) },
-    ...(config === undefined ? [] : [{ ...change(paths.config, copy?.lines ?? '', config), diff: [] }]),
+    { ...change(paths.dropIn, oldDropInText, dropInText), diff: diffLines(oldDropInText, dropInText) },
+    ...(config === undefined ? [] : [{ ...change(paths.config, oldConfig?.lines ?? '', config), diff: [] }]),
   ]
 }

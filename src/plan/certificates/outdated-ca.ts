@@ -24,14 +24,14 @@ interface CaInUse {
 }
 
 const casInUse = (host: HostObserved): readonly CaInUse[] => {
-  const { files, adopted } = host
+  const { files, adopted: otherToolsSetup } = host // Its `layout.adopted` has the TLS files of that tool.
   const ports = [
     ['client', files.serverCertificate, files.ca?.text ?? '', files.ca?.path],
     [
       'peer',
       files.peerCertificate,
       peerCaOn(host),
-      (adopted?.layout.adopted?.files.peerCa ?? files.ca)?.path,
+      (otherToolsSetup?.layout.adopted?.files.peerCa ?? files.ca)?.path,
     ],
   ] as const
   const found = ports.flatMap(([port, certificate, caPem, caPath = '']) => {
@@ -39,7 +39,8 @@ const casInUse = (host: HostObserved): readonly CaInUse[] => {
     const ca = chainExpiry(certificate.text, caPem)?.ca
     if (ca === undefined) return []
     if (bundleContains(caPem, ca.pem)) return { ca, path: caPath, isInCaFile: true }
-    // Only a predicted renewal has the field `names`. Its text is still that of the old certificate.
+    // To plan a run's later steps, the planner simulates the hosts after the earlier ones. A certificate that
+    // is yet to be issued then has the field `names` and only a stand-in text, so its chain is not reported.
     return when(!('names' in certificate), { ca, path: certificate.path, isInCaFile: false })
   })
   return [...new Map(found.map((one) => [one.path + one.ca.pem, one])).values()]
@@ -58,7 +59,8 @@ export const refusalOfExpiredCa = (
   now: Date,
 ): Plan | undefined => {
   const members = hosts.filter(({ hasMemberData }) => hasMemberData)
-  // A single member has no peers to reject, and in our layout a restart replaces its CA file.
+  // A single member has no peers to reject. It is not blocked if it still answers (`cluster` is set), or if
+  // etcd-deploy installed it, because a restart then replaces its CA file.
   if (members.length === 1 && (cluster !== undefined || !members.some(isAdopted))) return undefined
   const findings = members.map((host) => expiredCaFindings(desired, host, now))
   if (findings.some(({ length }) => length === 0)) return undefined

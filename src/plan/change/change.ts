@@ -81,13 +81,14 @@ const describeCurrentCluster = ({ desired, observed, limit: { rollout } }: Asses
   const { members, release } = desired
   if (rollout)
     return `${rollout.updated.length} of ${count(members.length, 'member')} with the requested version and settings`
+  // `isRetained`: each member keeps the version that it has, usually because `version` is not set.
   const version = release.isRetained ? currentVersionsOf(observed).join(' and ') : release.version
   return describeCluster({ ...desired, release: { ...release, version } })
 }
 
 /**
- * Returns the plan for a cluster that already matches the inputs. Its stages, if any, only finish the work of
- * earlier runs.
+ * Returns the plan for a cluster that already matches the inputs. Its stages, if any, only finish earlier
+ * runs: `resume` starts units that depend on etcd, and `finish-turns` runs outstanding hooks and checks.
  */
 const planWithoutChanges = (
   assessment: Assessment,
@@ -126,7 +127,7 @@ export const planChange = (
   const assessment = assessChange(desired, observed, options, laterTargets)
   return (
     refusalOfImpossibleChange(assessment) ??
-    refusalOfPause(assessment.limit.findings) ??
+    refusalOfPause(assessment.limit.findings) ?? // `stop-after` cannot pause this change.
     blockedIfAny('the hosts are not ready for this change', assessment.readiness.findings) ??
     planQuorumRepair(assessment) ??
     refusalOfRelease(assessment) ??
@@ -142,42 +143,39 @@ interface Assessment {
   readonly observed: Observed
   /** The desired states of the run's later steps. */
   readonly laterTargets: readonly TargetState[]
-  /** Those of `laterTargets` that install another release. */
+  /** The later steps of an upgrade across several releases: those of `laterTargets` with another version. */
   readonly releases: readonly TargetState[]
   readonly changes: readonly MemberChange[]
-  /** The changes that need a restart. */
   readonly restarting: readonly MemberChange[]
   readonly trust: TrustCheck
-  /** The effect of `stop-after`, which may hold members back for a later run. */
+  /** The effect of the input `stop-after`. Its `rollout` is set only if members are left for a later run. */
   readonly limit: Omit<LimitedChanges, 'changes'>
+  /** Notes, warnings and findings on restarts that must wait until etcd has saved raft snapshots. */
   readonly raftSnapshots: Omit<SnapshotLimitedChanges, 'changes'>
   readonly quorumCheck: QuorumCheck
   /** There is no quorum, and new certificates or tools may bring it back. */
   readonly repairsQuorum: boolean
-  /** The member on whose host a snapshot is taken first. */
+  /** The member on whose host a backup (`etcdctl snapshot save`, not a raft snapshot) is taken first. */
   readonly snapshotOn: MemberChange | undefined
   readonly readiness: Readiness
   /** Undefined if no member is restarted, or if members on different versions all keep theirs. */
   readonly releaseCheck: UpgradeCheck | undefined
-  /** Advice for a `version` that is older than what all members run; undefined if it is not. */
+  /** Advice for a stale input `version`, one that is older than what all members run; otherwise undefined. */
   readonly staleAdvice: string | undefined
   readonly deadLinks: readonly Finding[]
 }
 
-/**
- * Compares each member with the inputs, and gathers the results of the checks on trust, quorum, hosts,
- * release and connections from which `planChange` allows or refuses the change.
- */
+/** Compares each member with the inputs, and runs the checks from which `planChange` decides. */
 const assessChange = (
   desired: TargetState,
   observed: Observed,
-  { now, moved = [] }: ChangeOptions,
+  { now, moved: readdressedMembers = [] }: ChangeOptions,
   laterTargets: readonly TargetState[],
 ): Assessment => {
   const releases = laterReleases(desired, laterTargets)
   const trust = checkTrust(desired, observed.hosts, now)
   const allChanges = desired.members.map((member) =>
-    memberChange(desired, observed, member, { trust, now, moved }),
+    memberChange(desired, observed, member, { trust, now, moved: readdressedMembers }),
   )
   const { changes: withinLimit, ...limit } = limitRollout(desired, observed, allChanges, releases)
   const { changes, ...raftSnapshots } = limitChangesUntilRaftSnapshots(desired, observed, withinLimit)
@@ -284,7 +282,8 @@ const enablesDowngrade = ({ releaseCheck }: Assessment): boolean =>
   releaseCheck?.ok === true && releaseCheck.enablesDowngrade === true
 
 const isMinorDowngradeStep = ({ desired, restarting, changes, releaseCheck }: Assessment): boolean =>
-  releaseCheck?.ok === true && isMinorDowngrade(versionChangeOf(desired, restarting, changes, false))
+  releaseCheck?.ok === true &&
+  isMinorDowngrade(versionChangeOf(desired, restarting, changes, /* isMinorUpgrade */ false))
 
 const refusalOfUnsafeChange = (assessment: Assessment): Plan | undefined => {
   const { changes, restarting, quorumCheck, deadLinks, raftSnapshots } = assessment
@@ -310,7 +309,6 @@ const planAllowedChange = (assessment: Assessment): ReadyPlan => {
   const clusterId = observed.cluster?.clusterId
   const isMinorUpgrade = releaseCheck?.ok === true && releaseCheck.isMinorUpgrade
   const upgrade = versionChangeOf(desired, restarting, changes, isMinorUpgrade)
-  // `rollout` is set only if `stop-after` leaves members for a later run.
   const { rollout } = assessment.limit
   const snapshotOn = snapshotBeforeRestarts(assessment.snapshotOn)
   // Each stage picks its own work. stages/change.ts turns the restarts in `changes` into the stage `roll`.
@@ -351,7 +349,7 @@ const planAllowedChange = (assessment: Assessment): ReadyPlan => {
       restarting,
       upgrade,
       laterVersions: releases.map((target) => target.release.version),
-      raftSnapshots: membersIn(stages, 'save-snapshots').length,
+      raftSnapshots: membersIn(stages, 'save-snapshots').length, // The number of members that save one.
       laterCaSteps: laterTargets.flatMap((target) => caSummary(target) ?? []),
     }),
     ...common,
@@ -370,12 +368,12 @@ const notesAndWarnings = (
   const { desired, observed, laterTargets, changes, releaseCheck, raftSnapshots, staleAdvice } = assessment
   const inOurLayout = changes.flatMap(({ member, adoptedDropIn }) => (adoptedDropIn ? [] : member))
   const environment = environmentNotesAndWarnings({ ...desired, members: inOurLayout }, observed)
-  const { clientEffects, ...knownChanges } = knownChangesFor(desired, observed, assessment.restarting)
+  const { clientEffects, ...behaviorChanges } = knownChangesFor(desired, observed, assessment.restarting)
   const oldWal = oldWalPrecaution(desired, observed, upgrade)
   const notes = [
     ...(releaseCheck?.ok === true ? releaseCheck.notes : []),
     ...(typeof oldWal === 'object' ? [oldWal.note] : []),
-    ...knownChanges.notes,
+    ...behaviorChanges.notes,
     ...snapshotCountNotes(desired, assessment.releases, observed),
     ...caNotes(desired, laterTargets, assessment.trust),
     ...assessment.trust.notes,
@@ -389,7 +387,7 @@ const notesAndWarnings = (
   const warnings = [
     ...(mixedVersions ? [`${mixedVersions}: to continue or undo it, set version`] : []),
     ...assessment.limit.warnings,
-    ...knownChanges.warnings,
+    ...behaviorChanges.warnings,
     ...(staleAdvice === undefined || enablesDowngrade(assessment)
       ? []
       : [

@@ -127,7 +127,7 @@ const heldOnNewerVersionWarnings = (
 ): readonly string[] => {
   const newer = held.filter(({ version }) => isDowngrade([version], release.version))
   return when(
-    newer.length > 0 && !release.isRetained,
+    newer.length > 0 && !release.isRetained, // `isRetained`: each member keeps its version.
     `stop-after keeps ${namesOf(newer).join(', ')} on a newer version than ${release.version}: to return all members to ${release.version}, deploy without stop-after`,
   )
 }

@@ -11,14 +11,12 @@ import { nextStartVariables, variableForFlag } from '../../etcd/settings/environ
 import { type HostFinding, when } from '../findings.js'
 import type { HostCheck, HostTask, WorkOnHost } from './space.js'
 
-/** A binary that some tasks run on a host. */
 interface RequiredBinary {
   /** Any one of them will do. */
   readonly binaries: readonly string[]
   /** The name to use in a message, if a binary of that name may be present and still be unsuitable. */
   readonly label?: string
   readonly inPackage: string
-  /** What it is needed to do. */
   readonly purpose: string
   /** A restore also has the task `bootstrap` or `start`. */
   readonly tasks: readonly HostTask[]
@@ -31,17 +29,17 @@ const CHANGING_TASKS: readonly HostTask[] = ['bootstrap', 'restart', 'start', 'i
 const hasServiceUser = ({ desired }: WorkOnHost): boolean => desired.layout.serviceUser !== 'root'
 
 /**
- * Mirrors the host scripts that fail if `set_run_as` does (sh/lib/as-user.sh). A layout change needs no check
- * here, because sh/inspect/member-files.sh requires setpriv before anything is planned.
+ * Checks whether a planned task must switch to the service user (`set_run_as` in sh/lib/as-user.sh). A layout
+ * change needs no check here, because sh/inspect/member-files.sh requires setpriv before planning.
  */
 const runsAsServiceUser = ({ desired: { layout, maxFsyncMs }, host, tasks }: WorkOnHost): boolean => {
   if (tasks.has('restore') || tasks.has('cancel-restore') || tasks.has('move-or-rewrite-data')) return true
-  // sh/inspect/sync-times.sh measures fsync as that user, and must succeed only if there is a limit.
+  // sh/inspect/sync-times.sh measures fsync as that user. The measurement is optional unless a limit is set.
   if (tasks.has('bootstrap') && maxFsyncMs !== undefined) return true
   if (layout.adopted) return false
-  // sh/install/directories.sh runs as that user in another tool's data directories, if non-root users can
-  // write to their parents.
-  const isDataExposed = (host.exposedParents ?? []).some(({ of }) => of === 'data' || of === 'wal')
+  // sh/install/directories.sh runs as that user in data directories that were taken over from another tool
+  // (`inheritsDirectories`), if non-root users can write to their parents (`exposedParents`).
+  const isDataExposed = (host.exposedParents ?? []).some(({ of: dir }) => dir === 'data' || dir === 'wal')
   return layout.inheritsDirectories === true && isDataExposed
 }
 
@@ -190,12 +188,12 @@ const unsetCheck: HostCheck = {
 const arm64Check: HostCheck = {
   name: 'etcd 3.4 on arm64',
   blocks: ['bootstrap'],
-  find: ({ desired: { layout, release }, host: { machine, environment } }) =>
+  find: ({ desired: { layout, release }, host: { machine, environment: configuredEnv } }) =>
     when(
       !layout.adopted &&
         ['aarch64', 'arm64'].includes(machine) &&
         release.version.startsWith('3.4.') &&
-        !environment?.given.some(({ text }) => text.includes('ETCD_UNSUPPORTED_ARCH')),
+        !configuredEnv?.given.some(({ text }) => text.includes('ETCD_UNSUPPORTED_ARCH')),
       {
         kind: 'release-not-for-machine',
         problem: `etcd ${release.version} does not start on arm64`,
@@ -213,13 +211,14 @@ const directoryAccessCheck: HostCheck = {
   name: 'the service user reaches its files',
   blocks: ['bootstrap', 'restart', 'install'],
   find: ({ desired: { layout }, host: { capabilities }, tasks }) => {
-    // An interrupted run may have left the WAL directory owned by root. The next run transfers it to the
-    // service user.
+    // If `walDir` is itself the WAL directory (`isLogInWalDir`), an interrupted run may have left its parent
+    // owned by root. The next run transfers it to the service user.
     const walParent = layout.isLogInWalDir ? parentOf(layout.walDir) : ''
+    // `closed` lists the directories that the service user cannot enter.
     const inaccessible = (capabilities?.closed ?? []).filter(({ of: leadsTo, path }) =>
       layout.adopted ? leadsTo === 'bin' && tasks.has('install') : path !== walParent,
     )
-    return [...new Map(inaccessible.map(({ path, how }) => [path, how]))]
+    return [...new Map(inaccessible.map(({ path, how: modeAndOwner }) => [path, modeAndOwner]))]
       .sort(([a], [b]) => a.length - b.length)
       .map(([path, modeAndOwner]) => ({
         kind: 'folder-closed',
@@ -266,8 +265,9 @@ const selinuxCheck: HostCheck = {
 }
 
 /**
- * Checks that a rule of fapolicyd allows `bin-dir`. Trusting a file cannot help, because each release is
- * first run in a directory with a new name. A restore creates that directory inside the nearest existing one.
+ * Checks that a rule of fapolicyd allows `bin-dir`. Its list of trusted files cannot help, because each
+ * release is first run in a temporary directory. If `bin-dir` does not exist yet, a restore creates the
+ * temporary directory in the `nearest` ancestor that does.
  */
 const fapolicydCheck: HostCheck = {
   name: 'fapolicyd',

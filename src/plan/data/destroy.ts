@@ -68,7 +68,7 @@ export const serviceAndDirectoriesOf = (member: string, etcd: EtcdCandidate): Me
       problem: `the settings of ${owner} do not show which directories hold only its data`,
     }
   const [peerUrls, clientUrls] = [value('initial-advertise-peer-urls'), value('advertise-client-urls')]
-  return { serviceName, dataDir, logDir: walDir, peerUrls, clientUrls }
+  return { serviceName, dataDir, logDir: walDir, peerUrls, clientUrls } // `logDir` is `--wal-dir`.
 }
 
 /**
@@ -88,10 +88,7 @@ export const etcdsSharingDataDir = (
     .filter((etcd) => (etcd.running?.dataDir ?? startSettings(etcd)?.dataDir) === memberPaths.dataDir)
     .map(({ owner, running, enabled }) => ({ owner, isInUse: running !== undefined || enabled === true }))
 
-/**
- * Plans `destroy` for the members that were found on the hosts, or refuses it. Members with nothing left to
- * stop or remove are skipped.
- */
+/** Plans or refuses `destroy` for the members found on the hosts. Skips those with nothing left to remove. */
 export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[]): Plan => {
   const { confirm = '', removeData = false } = desired.destroy ?? {}
   const clusterId = clusterIdToDestroy(found, confirm)
@@ -106,12 +103,13 @@ export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[])
     ...unlistedMemberFindings(desired, found, clusterId),
   ]
   if (findings.length > 0) return blocked(CANNOT_DESTROY, { findings })
-  const isDeleted = (path: string): boolean =>
+  const willDelete = (path: string): boolean =>
     removeData && path.includes(`.removed-${clusterId || confirm}-`)
   const act = removeData ? ('delete' as const) : ('set-aside' as const)
   const destructions = found.flatMap(({ member, home, isOurUnit, ...state }) => {
-    const paths = [...state.data, ...state.oldData.filter(isDeleted)]
+    const paths = [...state.data, ...state.oldData.filter(willDelete)]
     // An older etcd-deploy only disabled another tool's unit, so a destroyed member may still be startable.
+    // `unit` is the path of the unit file, or empty if there is none.
     const canStart = state.unit !== '' && state.recordedClusterId !== '' && !state.isStartBlocked
     const hasWorkLeft =
       paths.length > 0 || isOurUnit || canStart || state.isActive || state.isEnabled || state.hasOurFiles
@@ -140,7 +138,7 @@ export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[])
       ...desired.members.flatMap(({ name }) =>
         destroyNotesForHost(
           found.find(({ member }) => member === name),
-          isDeleted,
+          willDelete,
         ).map((note) => ofMember(name, note)),
       ),
     ],
@@ -200,7 +198,8 @@ const unlistedMemberFindings = (
   found: readonly MemberToDestroy[],
   clusterId: string,
 ): readonly Finding[] => {
-  // Matching by URL covers cases that `ranOnHost` misses: a named entry, and data without a readable ID.
+  // A listed member counts as found if its peer URL is on one of the hosts. `ranOnHost` alone would miss
+  // hosts whose data has no readable ID, and it matches by address only members without a name.
   const urls = [
     ...members.map(({ peerUrl }) => peerUrl),
     ...found.flatMap(({ home }) => home.peerUrls.split(',')),
@@ -213,7 +212,7 @@ const unlistedMemberFindings = (
     .filter(({ data }) => data.length === 0)
     .map(({ member, recordedClusterId, addresses }) => ({
       member: members.find(({ name }) => name === member)!,
-      hasRecordOfName: recordedClusterId === clusterId,
+      hasRecordOfName: recordedClusterId === clusterId, // A record of this cluster shows that it ran here.
       addresses,
     }))
   return [...new Map(memberList.map((row) => [row.id, row])).values()]
@@ -232,8 +231,8 @@ const unlistedMemberFindings = (
     }))
 }
 
-const dependentWarnings = ({ member, home, wantedBy }: MemberToDestroy): readonly Message[] =>
-  wantedBy.map((unit) =>
+const dependentWarnings = ({ member, home, wantedBy: wantingUnits }: MemberToDestroy): readonly Message[] =>
+  wantingUnits.map((unit) =>
     ofMember(
       member,
       `${visibleLine(unit)} wants ${home.serviceName}.service, and will not be able to start it`,
@@ -251,10 +250,10 @@ const generalDestroyNotes = (clusterId: string, confirm: string): readonly strin
 /** `toDestroy` is undefined if the host has no service of the cluster. */
 const destroyNotesForHost = (
   toDestroy: MemberToDestroy | undefined,
-  isDeleted: (path: string) => boolean,
+  willDelete: (path: string) => boolean,
 ): readonly string[] => {
   if (toDestroy === undefined) return ['no service of this cluster was found, so nothing is changed there']
-  const remaining = toDestroy.oldData.filter((path) => !isDeleted(path))
+  const remaining = toDestroy.oldData.filter((path) => !willDelete(path))
   return [
     ...when(
       remaining.length > 0,

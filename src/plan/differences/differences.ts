@@ -214,7 +214,7 @@ export const releaseDifferences = (
   { release, layout }: TargetState,
   host: HostObserved,
 ): readonly HostDifference[] => {
-  if (release.isRetained === true) return []
+  if (release.isRetained === true) return [] // Each member keeps the version that it has.
   const version = parseVersion(release.version)
   const withEtcdutl = version !== undefined && compareVersions(version, FIRST_WITH_ETCDUTL) >= 0
   const names = ['etcd', 'etcdctl', ...when(withEtcdutl, 'etcdutl')] as const

@@ -34,7 +34,6 @@ import { unknownFlagFindings } from '../unset-inputs/release-and-token.js'
 import { memberChangeFindings } from './plan-members.js'
 import { membershipChange } from './membership-change.js'
 
-/** A member's `--data-dir` and `--wal-dir`. */
 interface Directories {
   readonly data: string
   /** Empty if the WAL is inside the data directory. */
@@ -64,9 +63,9 @@ export const findDataMoves = (desired: Desired, observed: Observed): readonly Me
 }
 
 /**
- * Refuses a run that lacks `move-data` although running members use other directories than requested. It does
- * so only if their data directories also differ from each other, or the inputs add or remove members, and
- * never if `membershipChange` can still plan a change. Call this only if `move-data` is not set.
+ * Refuses a run that lacks `move-data` although running members use other directories than requested. Other
+ * checks report the plain case. This one covers data directories that also differ from each other, and added
+ * or removed members, unless `membershipChange` can plan that. Call this only if `move-data` is not set.
  */
 export const refusalWithoutMoveData = (desired: Desired, observed: Observed): Plan | undefined => {
   const { cluster } = observed
@@ -81,17 +80,19 @@ export const refusalWithoutMoveData = (desired: Desired, observed: Observed): Pl
   const dataDirs = members
     .filter(({ peerUrl }) => findListedMember(cluster, peerUrl))
     .flatMap((member) => currentDirectories(hostOf(observed, member))?.data ?? [])
-  // `hasMemberData` refers to the requested directory.
+  // The directories differ from each other, and some member has no data in the requested one.
   const hasMixedDirs =
     new Set(dataDirs).size > 1 && neededMoves.some(({ member }) => !hostOf(observed, member).hasMemberData)
   if (!changesMembers && !hasMixedDirs) return undefined
   const next = `the members have different directories: set move-data to true, which brings the data of all to ${layout.dataDir}`
   const findings = neededMoves.flatMap(({ member }) =>
-    memberIdentityFindings(desired, member, hostOf(observed, member), true).map((finding) => ({
-      about: aboutMembers(member.name),
-      ...finding,
-      ...(hasMixedDirs && finding.advice?.set?.['move-data'] !== undefined && { next }),
-    })),
+    memberIdentityFindings(desired, member, hostOf(observed, member), /* isListKnown */ true).map(
+      (finding) => ({
+        about: aboutMembers(member.name),
+        ...finding,
+        ...(hasMixedDirs && finding.advice?.set?.['move-data'] !== undefined && { next }),
+      }),
+    ),
   )
   return blockedIfAny('members keep their data in directories that differ from the inputs', findings)
 }
@@ -132,10 +133,10 @@ export const planDataMoves = (
   dataMoves: readonly MemberDataMove[],
 ): Plan => {
   const cluster = observed.cluster!
-  const stoppedNames = dataMoves.map(({ member }) => member.name)
+  const namesToStop = dataMoves.map(({ member }) => member.name)
   const namesWithMoves = dataMoves.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []))
   const staying = stayingAndLeavingMembers(desired).filter(
-    ({ name, peerUrl }) => !stoppedNames.includes(name) && findListedMember(cluster, peerUrl) !== undefined,
+    ({ name, peerUrl }) => !namesToStop.includes(name) && findListedMember(cluster, peerUrl) !== undefined,
   )
   const hosts = dataMoves.map(({ member }) => hostOf(observed, member))
   const runningVersion = lowestVersion(hosts.map((host) => currentVersionOf(host, observed.cluster)))
@@ -163,7 +164,7 @@ export const planDataMoves = (
     }),
     ...notInHostsDuringMoveFindings(desired, observed, cluster),
     ...downtimeFindings(desired.roll, {
-      members: stoppedNames,
+      members: namesToStop,
       voters: countVoters(cluster.members),
       cause: 'must be stopped',
     }),
@@ -225,7 +226,7 @@ const notInHostsDuringMoveFindings = (
 
 /**
  * Reports members that do not listen at their listed peer URL, because their restart at a new address was
- * rolled back. The other members cannot connect to them.
+ * rolled back. `both-ways` stands for that case: only a restart lets the other members reach them again.
  */
 const listedElsewhereFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
   desired.members
@@ -272,6 +273,7 @@ const moveTargetExistsFindings = (
     }))
 }
 
+// `stoppedUnitDataDirs` has the data directories of a stopped service; undefined if it runs or has no unit.
 const missingDataFindings = (
   { layout }: Desired,
   { member, hasMemberData, stoppedUnitDataDirs }: HostObserved,

@@ -59,7 +59,7 @@ import { joinSourceFindings } from './networks.js'
 import { removedFirst, describeMembershipChange, joiningFlags } from './membership-change.js'
 
 interface ChangeToCheck extends MembershipChange {
-  /** Members that serve until the new ones are added, and are removed then. */
+  /** Leaving members that still serve. They are removed after the new ones are added. */
   readonly serving?: readonly Member[]
   /** X.Y.Z, or empty if `version` is not set. */
   readonly requestedVersion: string
@@ -69,10 +69,10 @@ interface ChangeToCheck extends MembershipChange {
 export const memberChangeFindings = (
   desired: Desired,
   observed: Observed,
-  { staying, joining, leaving, findings, serving = [], requestedVersion }: ChangeToCheck,
+  { staying, joining, leaving, findings, serving: servingLeavers = [], requestedVersion }: ChangeToCheck,
 ): readonly Finding[] => {
   const newMembers = joining.map(({ member }) => member)
-  const existing = [...staying, ...serving]
+  const existing = [...staying, ...servingLeavers]
   return [
     ...findings,
     ...quorumFindings(observed, { joining, leaving }),
@@ -82,10 +82,11 @@ export const memberChangeFindings = (
           trustFindings(desired, observed, member, adviceOnNewCa(existing, joining)),
         )
       : []),
-    ...linkFindings({ ...desired, members: existing }, observed, new Map()),
+    ...linkFindings({ ...desired, members: existing }, observed, /* fixedByRestart */ new Map()),
     ...restartFindings(desired, observed),
     ...joining.flatMap(({ member, replaces, addedId }) =>
       newMemberFindings(desiredFor(desired, member), observed, member, {
+        // A replaced member, or an interrupted run that already added this one (`addedId`), leaves files.
         expectsFiles: (replaces ?? addedId) !== undefined,
       }),
     ),
@@ -241,11 +242,10 @@ export const planMembers = (
 ): PlannerResult => {
   const { staying, joining, leaving } = change
   const refuse = (plan: Plan): PlannerResult => ({ plan, desired: requested })
-  // Leaving members serve until the new ones have joined.
-  const serving = leaving.flatMap(({ member, isServing, isInHosts }) =>
+  const servingLeavers = leaving.flatMap(({ member, isServing, isInHosts }) =>
     isServing && isInHosts ? [member] : [],
   )
-  const oldNames = [...staying, ...serving].map(({ name }) => name)
+  const oldNames = [...staying, ...servingLeavers].map(({ name }) => name)
   const oldHosts = observed.hosts.filter(({ member }) => oldNames.includes(member))
   const oldRelease = runningRelease(requested, { ...observed, hosts: oldHosts })
   if (!oldRelease.ok)
@@ -266,10 +266,10 @@ export const planMembers = (
   const findings = [
     ...memberChangeFindings(desired, observed, {
       ...change,
-      serving,
+      serving: servingLeavers,
       requestedVersion: requested.release.version,
     }),
-    ...unverifiedMemberFindings(observed, [...staying, ...serving]),
+    ...unverifiedMemberFindings(observed, [...staying, ...servingLeavers]),
     ...joiners.flatMap(({ member, findings = [] }) => withSubject(aboutMembers(member.name), findings)),
   ]
   if (findings.length > 0) return refuse(blocked('the members cannot be changed now', { findings }))
@@ -287,7 +287,7 @@ export const planMembers = (
       .map((member) => hostOf(observed, member))
       .flatMap((host) => riskWarnings(desired, host, staysInForeignLayout(desired, host))),
   ]
-  const snapshotCandidates = (staying.length > 0 ? staying : serving).map(({ name }) => ({
+  const snapshotCandidates = (staying.length > 0 ? staying : servingLeavers).map(({ name }) => ({
     member: name,
     host: hostOf(observed, { name }),
     isLeader: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
@@ -329,7 +329,7 @@ export const planMembers = (
   }
 }
 
-/** A joining member with its `--initial-cluster` flags and, in an adopted cluster, the setup of its host. */
+/** A joining member with its `--initial-cluster` flags. In an adopted cluster, `setup` has its files. */
 type PlannedJoiner = JoiningMember & Partial<PlannedSetup> & { readonly joinFlags: readonly EtcdFlag[] }
 
 const planJoiners = (
@@ -363,6 +363,7 @@ const planJoinerHost = (
     return { member, host, unit, differences: setupDifferences(desired, member, setup) }
   }
   const flagOverrides = new Map(joinFlags.map(({ name, value }) => [name, value]))
+  // The final unit refuses to start without a WAL. The one for the first start cannot, as there is none yet.
   const render = (requiresWal: boolean): string => renderUnit(desired, member, { flagOverrides, requiresWal })
   const unit = { member: member.name, firstStartText: render(false), text: render(true) }
   const differences = differencesOf(desired, member, host, {
@@ -386,9 +387,9 @@ const runningRelease = (requested: Desired, observed: Observed): ResolvedRelease
 }
 
 /**
- * Chooses the version that new members start with: normally the running one. An older requested version takes
- * precedence if the cluster accepts it, so that a downgrade never gets the newer one. With `stop-after`, so
- * does an older patch version that is installed on the host of a replaced member.
+ * Chooses the version that new members start with: normally the running one. During a downgrade, they start
+ * with the older, requested version if the cluster accepts it, and so need no downgrade of their own. With
+ * `stop-after`, a replaced member keeps its host's older patch version: the rollout has not reached it yet.
  */
 const versionForNewMembers = (
   requested: Desired,
@@ -404,7 +405,7 @@ const versionForNewMembers = (
     .filter(({ replaces }) => stopAfter !== undefined && replaces?.isListed)
     .map(({ member }) => installedVersion(hostOf(observed, member)))
     .filter((version) => minorOf(version) === minorOf(runningVersion))
-  // The `.0` release stands for a cluster version that is still at the minor version of `to`.
+  // Checks as if one member still ran X.Y.0 of `to`, which keeps the cluster version at X.Y.
   const isSafe = (to: string): boolean =>
     checkUpgrade({
       from: [runningVersion, `${minorOf(to)}.0`].map((version) => ({ member: '', version })),

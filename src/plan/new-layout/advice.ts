@@ -1,6 +1,7 @@
 /**
  * Advises how to split a new layout (the members' service name, user and directories) and another change into
- * separate runs. In an `advice`, `isFirst` means that the refused run is repeated after the advised one.
+ * separate runs. Each remedy has the same advice twice: as prose in `next`, and as data in `advice`. There,
+ * `isFirst` means that the refused run is repeated after the advised one.
  */
 import { type Desired, isInputSet, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
@@ -40,8 +41,8 @@ const FINISH_FIRST = 'some members have the new service-name already: first fini
 /**
  * Advises separate runs for a new layout and a change of `members` or of their `urls`. Normally the layout
  * comes last. It comes first if only some members have the new service name, because a run without
- * `service-name` would not find them all. It also comes before new URLs for adopted members, which can get
- * them only in etcd-deploy's layout.
+ * `service-name` would not find them all. Members that another tool installed can get new URLs only in
+ * etcd-deploy's layout, so their first run changes the layout and keeps the URLs (KEEP_URLS_FIRST_ADVICE).
  */
 export const adviseSeparateRuns = (
   desired: Desired,
@@ -51,17 +52,17 @@ export const adviseSeparateRuns = (
   const serving = stayingAndLeavingMembers(desired).filter(({ name }) =>
     statuses.some(({ member }) => member === name),
   )
-  // `adopted` is a member's present layout. It is absent once the member has the requested one.
+  // During a layout change, `adopted` has a member's old layout, even if it is ours. It is absent afterwards.
   const hasRequestedName = (member: Member): boolean =>
     [undefined, desired.layout.serviceName].includes(hostOf(observed, member).adopted?.layout.serviceName)
   if (serving.every(hasRequestedName) || !serving.some(hasRequestedName)) {
-    const isAdoptedCluster = observed.hosts.some((host) => managerOf(host) === 'other-tool')
-    // The caller puts this after a clause about addresses and ports.
+    const isFromOtherTool = observed.hosts.some((host) => managerOf(host) === 'other-tool')
+    // "The earlier ones" are the earlier addresses and ports, which the caller's message has just named.
     const next = 'first deploy with the earlier ones, then change them in another run'
     const changeLayoutLater = adviseChangingLayoutLater(desired, observed)
     return {
       members: changeLayoutLater,
-      urls: isAdoptedCluster ? { next, advice: KEEP_URLS_FIRST_ADVICE } : changeLayoutLater,
+      urls: isFromOtherTool ? { next, advice: KEEP_URLS_FIRST_ADVICE } : changeLayoutLater,
     }
   }
   return {

@@ -1,7 +1,9 @@
 /**
  * The phases of a deploy that change the layout (unit, user and paths), the data directories or the member
- * list. Each plans one step toward `target`, which is its share of the whole run's `runDesired`, or returns
- * undefined if it has no work. None changes the release.
+ * list, but never the release. Each plans one step, or returns undefined if it has no work. `runDesired` is
+ * the state at the end of the whole run, and `currentLayoutDesired` is that state without the new layout.
+ * `target` is the present state with only this phase's changes. `targetWithRetainedFlags` adds the members'
+ * present cluster token and tuning flags to it. After any step but a `finalStep`, the run plans again.
  */
 import type { Desired } from '../../cluster/desired.js'
 import { refusalOfClusterState } from '../bootstrap/cluster-state.js'
@@ -24,13 +26,14 @@ import {
 export const changeLayout: ChangePhase = (input) => {
   const { runDesired, currentLayoutDesired, needsLayoutFirst, target, observed, now } = input
   if (!isLayoutPending(runDesired, observed)) return undefined
+  // TLS is enabled first, in the present layout, unless the members' files cannot be rewritten there.
   if (!needsLayoutFirst && needsTlsBeforeLayout(currentLayoutDesired, observed)) return undefined
   return stepFromPlannerResult(
     planNewLayout(targetWithRetainedFlags(target, input), runDesired, observed, now),
   )
 }
 
-/** `planMembers` gives new members the running release, and needs the requested one for its checks. */
+/** Adds the requested release, which `planMembers` checks although new members start with the running one. */
 const withRequestedRelease = ({ target, runDesired }: ChangeInput): Desired => ({
   ...target,
   release: runDesired.release,

@@ -73,8 +73,8 @@ export const unsafeStartFindings = (
  * Checks whether a host's data records that the member `memberId` has ever started. etcd 3.5.1 to 3.5.19
  * writes that only to the WAL, and 3.6 only to the database.
  */
-const recordsStartOf = ({ members, published = [] }: OfflineData, memberId: string): boolean =>
-  published.includes(memberId) ||
+const recordsStartOf = ({ members, published: startedIds = [] }: OfflineData, memberId: string): boolean =>
+  startedIds.includes(memberId) ||
   members.some(({ id, clientUrls }) => id === memberId && clientUrls.length > 0)
 
 /**
@@ -87,14 +87,14 @@ const membersUnknownToOthers = ({ votersWithData }: Survivors): readonly string[
       const { memberId } = candidate.of
       // A member publishes its client URLs once it is up. A peer that was down may have missed that, so the
       // peers are counted.
-      const listing = votersWithData.filter(({ members }) => members.some(({ id }) => id === memberId))
-      const aware = listing.filter((data) => recordsStartOf(data, memberId))
-      const unaware = listing.filter((data) => !aware.includes(data))
+      const peers = votersWithData.filter(({ members }) => members.some(({ id }) => id === memberId))
+      const sawStart = peers.filter((data) => recordsStartOf(data, memberId))
+      const missedStart = peers.filter((data) => !sawStart.includes(data))
       // Members of the second bootstrap have recorded each other's start.
-      const knowEachOther = unaware.every((one) =>
-        unaware.every(({ of }) => recordsStartOf(one, of.memberId)),
+      const knowEachOther = missedStart.every((one) =>
+        missedStart.every(({ of }) => recordsStartOf(one, of.memberId)),
       )
-      return aware.includes(candidate) && knowEachOther && unaware.length >= aware.length
+      return sawStart.includes(candidate) && knowEachOther && missedStart.length >= sawStart.length
     })
     .map(({ member }) => member)
 
@@ -106,7 +106,7 @@ const membersOfRivalQuorum = (
   { votersWithData, clusterId }: Survivors,
   offlineData: readonly OfflineData[],
 ): readonly string[] => {
-  const unlisted = offlineData.filter(
+  const dropped = offlineData.filter(
     (entry) => entry.of.clusterId === clusterId && !votersWithData.includes(entry),
   )
   const voterIds = ({ members }: OfflineData): string =>
@@ -114,10 +114,10 @@ const membersOfRivalQuorum = (
       .flatMap(({ id, isLearner }) => (isLearner ? [] : [id]))
       .sort()
       .join()
-  return unlisted
+  return dropped
     .filter((entry) => {
       const voters = voterIds(entry).split(',')
-      const agreeing = unlisted.filter(
+      const agreeing = dropped.filter(
         (other) => voterIds(other) === voterIds(entry) && voters.includes(other.of.memberId),
       )
       return voters.includes(entry.of.memberId) && agreeing.length >= quorumOf(voters.length)
@@ -145,7 +145,7 @@ export const startFindings = (
       ]
 }
 
-/** A member is started with the layout that its host has now. */
+/** A member is started with its present service name, user and paths, which are in `adopted` if it is set. */
 const withPresentLayout = (desired: Desired, { adopted }: HostObserved): Desired =>
   adopted ? { ...desired, layout: adopted.layout } : desired
 
@@ -216,7 +216,7 @@ export const planStart = (desired: Desired, observed: Observed, now: Date): Plan
   return {
     kind: 'ready',
     clusterId,
-    units: [],
+    units: [], // No systemd unit is rewritten.
     stages: planStages({ ...NO_WORK, desired, observed, stopped, skipsVerify: true }),
     summary: `start ${count(members.length, 'stopped member')} of ${clusterNamed(clusterId)}`,
     shortSummary: `start ${count(members.length, 'stopped member')}`,
@@ -247,8 +247,8 @@ export const startedByDeploy = (desired: Desired, observed: Observed, now: Date)
   if (!stayingAndLeavingMembers(desired).every(isObserved)) return []
   const decision = decideStart(desired, observed, now)
   if (decision?.kind === 'blocked') return []
-  const restarted = blocksRestarts(desired, observed) ? [] : desired.members
-  return (decision?.members ?? startableMembers(desired, observed, restarted, now)).map(({ name }) => name)
+  const candidates = blocksRestarts(desired, observed) ? [] : desired.members
+  return (decision?.members ?? startableMembers(desired, observed, candidates, now)).map(({ name }) => name)
 }
 
 /**
@@ -257,7 +257,7 @@ export const startedByDeploy = (desired: Desired, observed: Observed, now: Date)
  */
 const decideStart = (desired: Desired, observed: Observed, now: Date): StartDecision | undefined => {
   if (desired.etcd.clusterState === 'new' || hasConflictingEtcd(desired, observed)) return undefined
-  const survivors = findSurvivors(desired, observed)
+  const survivors = findSurvivors(desired, observed) // Undefined if there is a quorum, or no readable data.
   return survivors === undefined
     ? (decideStartBeforeReplacement(desired, observed, now) ??
         decideStartWithoutRestart(desired, observed, now))
@@ -276,7 +276,6 @@ const hasConflictingEtcd = (desired: Desired, observed: Observed): boolean =>
 /** Also true if etcd has exited, or waits for systemd to restart it. */
 const isStopped = ({ process }: HostObserved): boolean => process === undefined
 
-/** The size of the quorum, and how much of it is running. */
 export interface QuorumShortfall {
   readonly quorum: number
   /** Members that run and wait for others. */
@@ -389,10 +388,10 @@ const blocksRestarts = (desired: Desired, observed: Observed): boolean =>
   restartFindings(desired, observed).length > 0
 
 /**
- * Chooses stopped members of a running cluster to start now. Normally a rolling restart starts a failed
- * member, because it may need new files. Two cases are handled here instead: inactive adopted members (set up
- * by another tool), which a rolling restart skips, and any stopped voter while restarts are blocked, as by a
- * full database. Its defragmentation needs all members.
+ * Chooses stopped members of a running cluster that no rolling restart would start. These are inactive
+ * adopted members (set up by another tool), and any stopped voter while restarts are blocked. For example, a
+ * full database blocks restarts, and can be defragmented only once all members run. Other failed members are
+ * left to the rolling restart, because they may need new files.
  */
 const decideStartWithoutRestart = (
   desired: Desired,
@@ -400,7 +399,7 @@ const decideStartWithoutRestart = (
   now: Date,
 ): StartDecision | undefined => {
   const { cluster, hosts } = observed
-  const hasUnconfirmedChange = hosts.some(({ unconfirmed }) => unconfirmed)
+  const hasUnconfirmedChange = hosts.some(({ unconfirmed }) => unconfirmed) // It may yet be rolled back.
   const spansSeveralClusters = cluster?.elsewhere !== undefined
   if (cluster === undefined || spansSeveralClusters || hasUnconfirmedChange) return undefined
   const isBlocked = blocksRestarts(desired, observed)

@@ -69,7 +69,7 @@ const versionsAfter = (
   observed: Observed,
 ): Versions | undefined => {
   const names = stage.items.map(({ member }) => member)
-  const { version, isRetained } = target.release
+  const { version, isRetained: keepsVersions } = target.release
   const withVersions = (members: readonly string[], versionOf: (name: string) => string): Versions =>
     new Map([...before, ...members.map((name) => [name, versionOf(name)] as const)])
   const { kind } = stage
@@ -81,7 +81,7 @@ const versionsAfter = (
     return withVersions(names, (name) => versionAtJoin(hostOf(observed, { name }), version))
   // `roll` is a rolling restart. Members that `stop-after` leaves for a later run keep their version.
   const upgraded = names.filter((name) => !rollout?.remaining.includes(name))
-  if (kind === 'roll' && version !== '' && !isRetained) return withVersions(upgraded, () => version)
+  if (kind === 'roll' && version !== '' && !keepsVersions) return withVersions(upgraded, () => version)
   return STARTING_STAGES.includes(kind) ? before : undefined
 }
 

@@ -30,7 +30,7 @@ export const neighbourFindings = (
       hosts.flatMap(({ member }) => (sameBoot.some((one) => one.member === member) ? member : [])),
     )
     .filter((names) => names.length > 1 && names.some((name) => rebooted.includes(name)))
-  const stoppedUnits = hosts.filter(({ member }) => rebooted.includes(member)).flatMap(otherEtcdUnits)
+  const unitsToBeStopped = hosts.filter(({ member }) => rebooted.includes(member)).flatMap(otherEtcdUnits)
   return [
     ...sharedHosts.sort().map((names) => ({
       kind: 'members-share-host' as const,
@@ -40,7 +40,7 @@ export const neighbourFindings = (
     })),
     ...hosts.flatMap(({ member, otherStoppedEtcds = [] }) =>
       otherStoppedEtcds
-        .filter(({ name, enabled }) => enabled && stoppedUnits.includes(name))
+        .filter(({ name, enabled }) => enabled && unitsToBeStopped.includes(name))
         .map(({ name }) => ({
           kind: 'other-cluster-member-down' as const,
           about: aboutMembers(member),
@@ -58,6 +58,7 @@ export const unwantedServicesFile = (serviceName: string): string =>
 export const adviceOnServicesDown = (serviceName: string): string =>
   `read the journal of each there (${shell`journalctl -b -u UNIT`}) and start it, and enable it if it is not; if one is not wanted any more, run there as root: ${shell`echo UNIT >>${unwantedServicesFile(serviceName)}`}`
 
+/** The run starts the units that depend on etcd: running ones, and those that an earlier run left stopped. */
 const isStartedByRun = ({ service }: HostObserved, unit: string): boolean =>
   [...(service.dependents ?? []), ...(service.notedDependents ?? [])].includes(unit)
 
@@ -82,8 +83,8 @@ export const disabledServiceFindings = (
 }
 
 /**
- * Reports the services that are still down after an earlier reboot, and that this run would not start. After
- * a recent reboot, the `finish-turns` stage tries to start them before the run changes another host.
+ * Reports the services that are still down after an earlier reboot, and that this run would not start. If a
+ * marker file shows that the reboot was recent, this run finishes it first, and tries to start them.
  */
 export const downServiceFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
   observed.hosts.flatMap((host) => {
@@ -103,7 +104,7 @@ export const downServiceFindings = (desired: Desired, observed: Observed): reado
 /** Returns the plan's warnings and client effects for the other services of a host that is rebooted. */
 export const neighbourRemarks = (host: HostObserved, { services }: BootFacts) => {
   const { member, otherRunningEtcds } = host
-  // The plan has a line of its own for the units that depend on etcd, and the run starts them.
+  // The plan has a line of its own for the units that depend on etcd.
   const others = services.filter(({ unit }) => !isStartedByRun(host, unit))
   const describeServices = (start: RunningService['start'], label: string): readonly Message[] => {
     const units = others.flatMap((one) => (one.start === start ? one.unit : []))

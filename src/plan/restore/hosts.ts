@@ -43,7 +43,6 @@ export interface RestoredHost extends FirstStartHost {
   readonly quota: number
 }
 
-/** Returns the value that a flag has at a member's next start. */
 export const nextStartValue = (host: HostObserved, flag: string): string | undefined =>
   unitSettings(host)?.get(flag).value
 

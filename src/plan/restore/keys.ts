@@ -1,4 +1,7 @@
-/** Plans `restore-keys`: keys of a snapshot are written into the running cluster. */
+/**
+ * Plans `restore-keys`: keys of a snapshot are written into the running cluster. That input has key prefixes,
+ * one on each line. A `PrefixSurvey` compares the snapshot's keys below one prefix with the cluster.
+ */
 import type { ChosenSnapshot } from '../../cluster/data/snapshots.js'
 import type { Desired } from '../../cluster/desired.js'
 import {
@@ -50,7 +53,6 @@ export const refusalOfWrites = (desired: Desired, observed: Observed): Plan | un
   return blockedIfAny(REFUSED, findings)
 }
 
-/** The result of comparing a snapshot with the cluster. */
 export interface KeyComparison {
   /** The member that the keys are written through. */
   readonly member: string
@@ -75,24 +77,24 @@ export const planRestoreKeys = (desired: Desired, observed: Observed, comparison
   const emptyPrefixes = surveys.filter(hasNoKeysInSnapshot)
   const noKeys = when(emptyPrefixes.length > 0, emptyPrefixesFinding(emptyPrefixes))
   const findings = [
-    ...unresolvedLines.map(unclearPrefixFinding),
+    ...unresolvedLines.map(ambiguousLineFinding),
     ...(emptyPrefixes.length === surveys.length ? noKeys : []),
     ...keysOverQuotaFindings(observed, surveys),
   ]
   if (findings.length > 0) return blocked(REFUSED, { findings })
-  const keysToWrite = groupIntoPlanLines(surveys.filter(({ writes }) => writes.size > 0)).flatMap((line) => {
-    const reason = describeKeysToWrite(line, overwrite)
-    return line.map(({ prefix, sha256 }) => ({
+  const keysToWrite = groupForDisplay(surveys.filter(({ writes }) => writes.size > 0)).flatMap((group) => {
+    const reason = describeKeysToWrite(group, overwrite)
+    return group.map(({ prefix, sha256: hashOfKeys }) => ({
       member,
       prefix,
       snapshot: snapshot.sha256,
-      keys: sha256,
+      keys: hashOfKeys,
       reason,
-      ...(line.length > 1 && { among: line.length }),
+      ...(group.length > 1 && { among: group.length }), // How many prefixes share this `reason`.
     }))
   })
   const leaseNotes = leasedKeyNotes(surveys)
-  const isLeftOutOnRequest = desired.restore?.leases === 'revoke'
+  const omitsLeasedOnRequest = desired.restore?.leases === 'revoke'
   const total = surveys.reduce((sum, { writes }) => sum + writes.size, 0)
   const skipsVerify = !doAllMembersServe(desired, observed)
   // A snapshot whose name has a cluster ID was already checked when it was chosen.
@@ -108,7 +110,7 @@ export const planRestoreKeys = (desired: Desired, observed: Observed, comparison
         : `restore ${count(total, 'key')} from ${snapshot.name} into ${clusterNamed(clusterId)}, without a restart`,
     units: [],
     clusterId,
-    notes: [...changedKeyNotes(surveys, overwrite), ...(isLeftOutOnRequest ? leaseNotes : [])],
+    notes: [...changedKeyNotes(surveys, overwrite), ...(omitsLeasedOnRequest ? leaseNotes : [])],
     warnings: [
       ...when(
         isForeign,
@@ -117,7 +119,7 @@ export const planRestoreKeys = (desired: Desired, observed: Observed, comparison
       ...when(skipsVerify, 'not every member answers, so the run ends without a health check'),
       ...noKeys.map(({ problem }) => problem),
       ...when(total === 0 && desired.restore?.from.kind === 'latest', NOTHING_IN_LATEST),
-      ...(isLeftOutOnRequest ? [] : leaseNotes),
+      ...(omitsLeasedOnRequest ? [] : leaseNotes),
     ],
   }
   return withUnfinishedRestore(plan, observed)
@@ -135,7 +137,8 @@ export const doAllMembersServe = (desired: Desired, observed: Observed): boolean
 const hasNoKeysInSnapshot = ({ same, missing, different, leased, expired }: PrefixSurvey): boolean =>
   same.count + missing.count + different.count + leased.count + expired.count === 0
 
-const unclearPrefixFinding = ({ line, bothMatch, narrow, wide }: UnresolvedLine): Finding => {
+/** The line `/a, /b` may be one prefix (`narrow`, the literal reading) or two (`wide`). */
+const ambiguousLineFinding = ({ line, bothMatch, narrow, wide }: UnresolvedLine): Finding => {
   const [asNarrow, asWide] = [narrow, wide].map((prefixes) => JSON.stringify(prefixes))
   return {
     kind: 'unclear-prefix',
@@ -173,24 +176,21 @@ const keysOverQuotaFindings = (observed: Observed, surveys: readonly PrefixSurve
   })
 }
 
-/** The most lines that a plan has of one kind, however many prefixes there are. */
-const MAX_LINES = 10
+/** Limits the length of the printed plan, however many prefixes there are. */
+const MAX_GROUPS = 10
 
-/**
- * Groups prefixes into the lines of the plan, one each. If there are more than `MAX_LINES`, the last line is
- * for all the rest.
- */
-const groupIntoPlanLines = (surveys: readonly PrefixSurvey[]): readonly (readonly PrefixSurvey[])[] =>
-  surveys.slice(0, MAX_LINES).map((survey, at) => (at < MAX_LINES - 1 ? [survey] : surveys.slice(at)))
+/** Gives each prefix a group of its own, except that the last of `MAX_GROUPS` groups takes all the rest. */
+const groupForDisplay = (surveys: readonly PrefixSurvey[]): readonly (readonly PrefixSurvey[])[] =>
+  surveys.slice(0, MAX_GROUPS).map((survey, at) => (at < MAX_GROUPS - 1 ? [survey] : surveys.slice(at)))
 
-const describeKeysToWrite = (line: readonly PrefixSurvey[], overwrite: boolean): string => {
-  const total = (state: KeyState): number => line.reduce((sum, survey) => sum + survey[state].count, 0)
+const describeKeysToWrite = (group: readonly PrefixSurvey[], overwrite: boolean): string => {
+  const total = (state: KeyState): number => group.reduce((sum, survey) => sum + survey[state].count, 0)
   return `${total('missing')} missing${overwrite ? `, ${total('different')} with another value` : ''}`
 }
 
 const keySamplesInState = (surveys: readonly PrefixSurvey[], state: KeyState): readonly string[] =>
-  groupIntoPlanLines(surveys.filter((survey) => survey[state].count > 0)).map((line) =>
-    listSample(joinSamples(line.map((survey) => survey[state]))),
+  groupForDisplay(surveys.filter((survey) => survey[state].count > 0)).map((group) =>
+    listSample(joinSamples(group.map((survey) => survey[state]))),
   )
 
 const changedKeyNotes = (surveys: readonly PrefixSurvey[], overwrite: boolean): readonly string[] => {

@@ -7,8 +7,8 @@ declare module '../stage.js' {
 }
 
 /**
- * Dependent units are systemd units that stop with etcd. A marker file lists them, and remains on a host if a
- * run died or failed between stopping etcd and starting it successfully.
+ * The stage `resume` starts dependent units: systemd units that stop with etcd. A marker file lists them
+ * (`notedDependents`), and remains on a host if a run ended between stopping etcd and starting it again.
  */
 export const startDependents: StageDefinition<'resume'> = {
   kind: 'resume',
@@ -16,11 +16,12 @@ export const startDependents: StageDefinition<'resume'> = {
   label: { mark: '~', action: 'start the units that depend on etcd on', noun: 'host' },
   writes: true,
   finishesEarlierWork: true,
-  digestCovers: 'nothing',
+  digestCovers: 'nothing', // The hash by which a user approves a plan leaves this stage out.
   plan: ({ observed: { hosts, cluster } }) =>
     hosts
       .filter(({ service }) => service.notedDependents && service.activeState === 'active')
-      // The units may need a working cluster. Confirming or rolling back a change starts them anyway.
+      // The units may need a working cluster. If an earlier run's change still awaits its confirmation or
+      // rollback (`unconfirmed`), that work starts them anyway.
       .filter(({ unconfirmed }) => cluster !== undefined && !unconfirmed)
       .map(({ member }) => ({
         member,

@@ -54,9 +54,7 @@ export interface PlannedWork {
   readonly listedAtOldAddress?: readonly MovedMember[]
   /** Members that get a new layout, and what is missing at its paths. */
   readonly newLayoutHosts?: readonly FirstStartHost[]
-  /** Members whose data must move. */
   readonly dataMoves?: readonly MemberDataMove[]
-  /** Set only for a restore. */
   readonly restore?: RestoreFacts
   /** The member that takes a snapshot, and why; undefined if none is taken. */
   readonly snapshotOn: Item | undefined

@@ -25,22 +25,26 @@ export const saveSnapshots: StageDefinition<'save-snapshots'> = {
   description:
     'Makes every member save a raft snapshot, so that restarts of etcd 3.6 cannot bring back removed members, and 3.7 can read the log.',
   label: { mark: '+', action: 'save a raft snapshot of', noun: 'member', housekeeping: true },
-  writes: true,
+  writes: true, // It changes the hosts.
   digestCovers: 'nothing',
   plan: (facts) => {
     const { desired, observed, membership, listedAtOldAddress } = facts
     // Enabling a downgrade makes the members save raft snapshots anyway.
     const need = facts.enablesDowngrade ? undefined : raftSnapshotsNeeded(observed)
+    // An upgrade to an early 3.7 release, which cannot read WAL entries of 3.5, may need them too.
     const reason =
-      need?.reason ?? (oldWalPrecaution(desired, observed, facts.upgrade) === 'save' && BEFORE_37)
-    // If this step changes the member list, the snapshots must be saved after that change.
+      need?.reason ?? (oldWalPrecaution(desired, observed, facts.upgrade) === 'save' && BEFORE_V3_7)
+    // If this step changes the member list, or corrects an address in it, the snapshots must be saved later.
     if (!reason || listedAtOldAddress || changesMemberList(membership) || snapshotObstacle(desired, observed))
       return []
     return desired.members.map(({ name }) => ({ member: name, reason }))
   },
 }
 
-/** Otherwise a later restart could undo a membership change, even one from before the upgrade to 3.6. */
+/**
+ * Saves raft snapshots at the end of a step. Without them, a later restart could undo a membership change,
+ * even one from before the upgrade to 3.6.
+ */
 export const lateSaveSnapshots: StageDefinition<'late-save-snapshots'> = {
   kind: 'late-save-snapshots',
   description: 'Saves raft snapshots after a change of members or an upgrade to 3.6.',
@@ -72,6 +76,6 @@ const changesMemberList = (membership: PlannedWork['membership']): boolean =>
   membership !== undefined &&
   (membership.joining.length > 0 || membership.leaving.some(({ isListed }) => isListed))
 
-const BEFORE_37 = 'a precaution, because this 3.7 release cannot read what 3.5 may have left in the log'
+const BEFORE_V3_7 = 'a precaution, because this 3.7 release cannot read what 3.5 may have left in the log'
 const AFTER_UPGRADE = 'a precaution, because etcd 3.6 can restart with an outdated member list'
 const AFTER_CHANGE = 'without it, restarts of etcd 3.6 could bring back the members from before this change'

@@ -1,6 +1,7 @@
 /**
  * Decides what happens to a member's old unit and drop-ins when the member gets a new layout (unit, paths and
- * user). In `units`, the main unit comes first, and then its drop-ins.
+ * user). Here `adopted` describes the old layout, whether another tool or etcd-deploy wrote it. Its `units`
+ * are the unit file and then the drop-ins. Its `override` is our drop-in and our copy of etcd's config file.
  */
 import type { Desired, Layout } from '../../cluster/desired.js'
 import type { AdoptedFact, DiscoveredService, HostObserved, UnitFile } from '../../cluster/observed-host.js'
@@ -27,7 +28,7 @@ export const hasOtherPathsOrUser = (unitText: string, layout: Layout): boolean =
   )
 }
 
-/** Checks whether a service has our unit, and is not about to get other paths, another user or name. */
+/** Checks whether a service has our unit, and this run keeps its name, paths and user. */
 export const keepsOurUnit = (
   { layout, migrateLayout }: Desired,
   { units, serviceName }: DiscoveredService,
@@ -39,10 +40,7 @@ export const keepsOurUnit = (
   )
 }
 
-/**
- * Checks whether a drop-in sets etcd's command, user, service type, working directory or variables, which our
- * unit sets in the new layout.
- */
+/** Checks whether a drop-in sets something that our unit sets in the new layout. */
 const overridesStartSettings = ({ unitText }: UnitFile): boolean =>
   parseUnit(unitText).some(
     ({ key, value }) =>
@@ -74,6 +72,7 @@ export const withoutOldUnit = (host: AdoptedMember, to: Layout): HostObserved =>
     ...obsoleteFiles(host, to),
     ...when(managerOf(host) === 'other-tool', host.adopted.units[0]?.path),
   ]
+  // `given` has the configured variables. Each is set in `file`, which the unit or drop-in `by` refers to.
   const given = (host.environment?.given ?? []).filter(
     ({ file = '', by = '' }) => !removed.includes(file) && !removed.includes(by),
   )

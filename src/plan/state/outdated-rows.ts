@@ -40,7 +40,6 @@ export const ranOnHost = (
   return isNameless(row) && isAtHost(row) && !rows.some(alsoMatches)
 }
 
-/** Checks whether `gone-members` has the name or the ID of a row. */
 export const isInGoneMembers = (gone: readonly string[], { id, name }: MemberListed): boolean =>
   gone.includes(name) || gone.includes(id)
 

@@ -23,7 +23,6 @@ export interface PresentUnit extends UnitInputs {
   readonly inherited: InheritedSettings | undefined
 }
 
-/** A `PresentUnit` and its host. */
 export interface PresentMember extends PresentUnit {
   readonly host: HostObserved
 }

@@ -28,7 +28,6 @@ export interface Survivors {
    * have been made the only member by hand, while the others are still a quorum of the earlier list.
    */
   readonly majorities: readonly Majority[]
-  /** Data of other clusters on these hosts. */
   readonly otherClusters: readonly OfflineData[]
   /** Hosts with data whose member or end of log could not be read. */
   readonly unreadableHosts: readonly string[]

@@ -15,7 +15,6 @@ export interface Deletions {
   readonly oldData: readonly OldDataRemoval[]
 }
 
-/** Returns the deletions of all steps of a run. */
 export const deletionsOf = (plan: ReadyPlan): Deletions => deletionsIn(allStages(plan))
 
 const deletionsIn = (stages: readonly Stage[]): Deletions => ({

@@ -15,7 +15,6 @@ import { allStages, type ReadyPlan } from '../plan.js'
 import { membersIn, type Stage, replacesCa } from '../stage.js'
 import { membersWithNewCertificate } from '../stages/planners.js'
 
-/** The inputs of a run and its hosts. */
 export interface PlanInputs extends Pick<Observed, 'hosts'> {
   readonly runDesired: Desired
 }

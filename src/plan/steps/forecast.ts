@@ -36,7 +36,6 @@ import { isAdopted, type AdoptedMember, startConfigOf } from '../state/adopted.j
 import { findListedMember } from '../state/member-list.js'
 import { withoutOldUnit } from '../state/old-unit.js'
 
-/** The work of one step, and its target. */
 export interface StepWork extends Pick<ReadyPlan, 'stages' | 'units'> {
   readonly target: Desired
 }

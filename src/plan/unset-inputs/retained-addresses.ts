@@ -1,7 +1,8 @@
 /**
  * Fills in the options `listen=` (bind addresses) and `peer=` (peer address) where a line of `hosts` omits
- * them. It also sets each member's `detours`: if the member does not bind its advertised address (`to`), as
- * behind NAT, its own host must connect to a local address (`via`) instead.
+ * them, from the member's present systemd unit (`PresentUnit`). Behind NAT, a member binds an "alternate"
+ * address instead of its advertised one (`to`), so its own host must connect to a local address (`via`). Such
+ * a pair is a local route, and is stored in the member's `detours`.
  */
 import {
   type Addressing,
@@ -45,7 +46,7 @@ export const withRetainedAddresses = (
   )
 
 /**
- * Removes a member's detour via loopback if that would not work yet: `listen=` requests every address, but
+ * Removes a member's route via loopback if that would not work yet: `listen=` requests every address, but
  * the current `settings` still bind the advertised one. That happens with a unit that another tool wrote.
  */
 export const withUsableLocalRoutes = (
@@ -60,7 +61,7 @@ export const withUsableLocalRoutes = (
 
 const [CLIENT_URLS, PEER_URLS] = ['advertise-client-urls', 'initial-advertise-peer-urls']
 
-/** Returns the peer address in these URLs, if they have the member's address only for clients. */
+/** Returns the host of `peerUrls`, if the member's address is in `clientUrls` but not in `peerUrls`. */
 const separatePeerAddress = (
   { address }: Member,
   clientUrls: readonly string[],
@@ -76,8 +77,8 @@ const withPeer = (member: Member, peer: string | undefined): Member =>
   peer === undefined ? member : { ...member, peer, peerUrl: withAddress(member.peerUrl, peer) }
 
 /**
- * Fills in what a member's line in `hosts` omits from this action's unit on its host. A unit with another
- * address and another name is ignored, because it may be on a copy of another member's disk.
+ * Copies `listen=` and `peer=` from our unit on a member's host, unless `hosts` sets them. A unit with
+ * another address and another name is ignored, because it may be on a copy of another member's disk.
  */
 const withAddressesOfUnit = (requested: Member, { address, name, addressOptions }: PresentUnit): Member => {
   if (address === undefined || (address !== requested.address && name !== requested.name)) return requested
@@ -88,19 +89,20 @@ const withAddressesOfUnit = (requested: Member, { address, name, addressOptions 
   return { ...retained, ...detoursDuringChange({ address, ...addressOptions }, retained) }
 }
 
-/** Returns the `detours` that reach a member both before and after its restart with `next`. */
+/** Returns the local routes that reach a member both before and after its restart with `next`. */
 const detoursDuringChange = (current: Addressing, next: Addressing): Pick<Member, 'detours'> => {
-  // Each is undefined if the member binds its advertised address, and so needs no detour.
-  const [oldBind, newBind] = [alternateBindAddress(current), alternateBindAddress(next)]
-  // Any member that has an alternate bind address also listens on loopback.
+  // Each is undefined if the member binds its advertised address, and so needs no local route.
+  const [oldAlternate, newAlternate] = [alternateBindAddress(current), alternateBindAddress(next)]
+  // Any member that has an alternate bind address also listens on loopback. If its advertised address
+  // changes, the old and the new address may each need a route.
   const viaLoopback = { to: current.address, via: LOOPBACK }
   if (current.address !== next.address)
-    return oldBind === undefined
+    return oldAlternate === undefined
       ? localRoutesTo(next)
       : { detours: [viaLoopback, ...(localRoutesTo(next).detours ?? [])] }
   // Binding every address includes the advertised one, which then works before and after.
-  if (oldBind === undefined) return newBind === EVERY_ADDRESS ? {} : localRoutesTo(next)
-  return newBind === undefined ? {} : { detours: [viaLoopback] }
+  if (oldAlternate === undefined) return newAlternate === EVERY_ADDRESS ? {} : localRoutesTo(next)
+  return newAlternate === undefined ? {} : { detours: [viaLoopback] }
 }
 
 /**

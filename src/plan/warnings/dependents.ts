@@ -1,6 +1,7 @@
 /**
- * Reports what a plan does to dependents: the systemd units that stop when etcd stops. `notedDependents` are
- * those that an earlier run stopped, and `downDependents` those that it then failed to start.
+ * Reports what a plan does to dependents: the systemd units that stop when etcd stops. `dependents` run now.
+ * `notedDependents` were stopped by an earlier run, and `downDependents` then failed to start.
+ * `idleDependents` are enabled, but do not run.
  */
 import { shell } from '../../advised-command.js'
 import type { ServiceFact } from '../../cluster/facts/service.js'
@@ -10,7 +11,6 @@ import { when } from '../findings.js'
 import type { Plan, StepPlan } from '../plan.js'
 import { membersIn, type Stage, type StageKind } from '../stage.js'
 
-/** A host, with the units that depend on its member. */
 export interface HostWithDependents {
   readonly member: string
   readonly service: Pick<ServiceFact, 'dependents' | 'notedDependents' | 'idleDependents' | 'downDependents'>
@@ -18,21 +18,21 @@ export interface HostWithDependents {
 
 /** Stages that end with a member that was started, so that its dependents must run too. */
 const STARTING_STAGES: readonly StageKind[] = [
-  'resume',
-  'force',
+  'resume', // Starts dependents that an earlier run left stopped.
+  'force', // Restarts the last member with `--force-new-cluster`.
   'bootstrap',
   'start',
   'join',
-  'relocate',
-  'roll',
-  'finish-turns',
-  'restart',
+  'relocate', // Moves a member's data.
+  'roll', // The rolling restart of a deploy.
+  'finish-turns', // Finishes a member's restart that an earlier run began.
+  'restart', // The restart operation.
   'reboot',
-  'restore-open',
+  'restore-open', // Starts the restored members, and disables etcd on hosts that leave.
 ]
 
 export const membersLeftStopped = (stages: readonly Stage[]): readonly string[] => {
-  // `restore-open` also covers the hosts that leave, but `verify` covers only those that stay.
+  // A restore's leaving hosts are those in `restore-open` that the final health check (`verify`) omits.
   const staying = membersIn(stages, 'verify')
   const leaving = membersIn(stages, 'restore-open').filter(
     (name) => staying.length > 0 && !staying.includes(name),
@@ -45,16 +45,16 @@ const startedByCancel = (stages: readonly Stage[]): readonly string[] =>
     kind === 'restore-cancel' ? items.flatMap(({ member, starts }) => (starts ? member : [])) : [],
   )
 
-/**
- * Returns the members that these stages start and leave running. The units that depend on them must run
- * afterwards too.
- */
+/** Returns the members that these stages start and leave running. Their dependents must then run too. */
 export const membersStartedIn = (stages: readonly Stage[]): readonly string[] =>
   [...new Set([...membersIn(stages, ...STARTING_STAGES), ...startedByCancel(stages)])].filter(
     (member) => !membersLeftStopped(stages).includes(member),
   )
 
-/** Returns the members that these stages stop for longer than a restart. */
+/**
+ * Returns the members that these stages stop for longer than a restart. `disband` stops members after a loss
+ * of quorum, and `make-ready` with `clear` stops one that is replaced.
+ */
 const membersPausedIn = (stages: readonly Stage[]): readonly string[] => [
   ...membersIn(stages, 'disband', 'force', 'relocate', 'reboot', 'restore-stop'),
   ...stages.flatMap(({ kind, items }) =>
