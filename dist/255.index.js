@@ -770,6 +770,7 @@ class RolloutFailure extends src_failure/* Failure */.HR {
 	}
 }
 // `nextRun: {}` advises repeating this run with the same inputs, and `nextRun: null` advises no command.
+// `fixFirst` is the specific advice that precedes "run again", and is empty if there is none.
 const FIX_AND_RESUME = { next: `fix this problem and ${src_failure/* RUN_AGAIN */.Bs}`, nextRun: {}, fixFirst: '' };
 const rolloutFailure = (engine, stop) => {
 	const { what, member, why, state, wasTouched = false, reverted = false, cancelled = false, cause } = stop;
@@ -5698,6 +5699,7 @@ const stdoutOrThrow = ({ name, where }, result) => {
 		what: `cannot read the keys of ${name}`,
 		where,
 		why,
+		// Adds advice if etcd refused the login or its permissions.
 		...(0,status_answers/* stepOnAuthenticationError */.e2)(why),
 	});
 };
@@ -5737,15 +5739,16 @@ const countKeysInRanges = async (store, ranges) => {
 };
 const countKeys = async (store) => (await countKeysInRanges(store, [keys_keys/* ALL_KEYS */.nX]))[0];
 const SNAPSHOT_MAX_TXN_OPS = 4096;
-const examineSnapshotEtcd = async (session, { etcdctl, status, pages, bump }) => {
-	const bucket = (0,database/* readDatabase */.SY)(pages);
-	const compactRevBytes = bucket('meta')?.get('scheduledCompactRev');
+const examineSnapshotEtcd = async (session, { etcdctl, status, pages: bboltPages, bump: revisionBump }) => {
+	const bucketNamed = (0,database/* readDatabase */.SY)(bboltPages);
+	const compactRevBytes = bucketNamed('meta')?.get('scheduledCompactRev');
 	const compactRevision = compactRevBytes && compactRevBytes.length >= 8 ? compactRevBytes.readBigInt64BE(0) : 0n;
 	// The revision comes from the file, because leases expire in the temporary etcd too. A compaction may have
 	// removed the last change, and an empty store is at revision 1 (server/storage/mvcc/kvstore.go, restore).
 	const lastChange = BigInt((0,storage_data/* parseSnapshotStatus */.C7)(status).revision);
 	const revision = String([lastChange, compactRevision, 1n].reduce((a, b) => (a > b ? a : b)));
-	const servedRevision = bump === '0' ? revision : String(lastChange + BigInt(bump));
+	// The temporary etcd serves a higher revision if the snapshot was restored with `--bump-revision`.
+	const servedRevision = revisionBump === '0' ? revision : String(lastChange + BigInt(revisionBump));
 	const where = (0,run_script/* describeHost */.Ys)(session);
 	const keys = {
 		name: 'the snapshot',
@@ -5772,11 +5775,11 @@ const examineSnapshotEtcd = async (session, { etcdctl, status, pages, bump }) =>
 		hash,
 		sizeBytes: dbSize,
 		sizeInUseBytes: dbSizeInUse,
-		release: (0,snapshot_file/* minorOfDatabase */.u$)(pages),
+		release: (0,snapshot_file/* minorOfDatabase */.u$)(bboltPages),
 		alarms: ['NOSPACE', 'CORRUPT'].filter((alarm) => errors.some((error) => error.includes(alarm))),
-		authState: (0,database/* authenticationInDatabase */.hj)(pages) ?? { isOn: false, users: undefined, roles: undefined },
+		authState: (0,database/* authenticationInDatabase */.hj)(bboltPages) ?? { isOn: false, users: undefined, roles: undefined },
 		leases: leases.size,
-		members: (0,database/* membersInDatabase */.IQ)(pages, '').rows,
+		members: (0,database/* membersInDatabase */.IQ)(bboltPages, '').rows,
 	};
 	return { contents, keys };
 };
@@ -5791,16 +5794,17 @@ const fittingRanges = (ranges, limit) => {
 async function* scanKeys(store, options) {
 	const { ranges, withValues, maxKeys = MAX_PAGE_KEYS } = options;
 	const remaining = ranges.map((range) => ({ ...range, total: Infinity }));
-	for (let limit = Math.min(FIRST_PAGE_KEYS, maxKeys); remaining.length > 0;) {
+	for (let pageLimit = Math.min(FIRST_PAGE_KEYS, maxKeys); remaining.length > 0;) {
 		const isCounted = remaining[0].total < Infinity;
 		const candidates = remaining.slice(0, store.maxRanges);
-		const batch = isCounted ? fittingRanges(candidates, limit) : candidates.slice(0, limit);
-		const keysPerRange = isCounted ? limit : Math.floor(limit / batch.length);
-		const reply = await readPages(store, batch, { limit: keysPerRange, withValues });
+		const batch = isCounted ? fittingRanges(candidates, pageLimit) : candidates.slice(0, pageLimit);
+		const limitPerRange = isCounted ? pageLimit : Math.floor(pageLimit / batch.length);
+		const reply = await readPages(store, batch, { limit: limitPerRange, withValues });
 		if (reply === undefined) {
-			if (limit === 1)
+			if (pageLimit === 1)
 				throw valueTooLargeFailure(store);
-			limit = Math.ceil(limit / 16);
+			// The answer was too long, so retry with a much smaller page.
+			pageLimit = Math.ceil(pageLimit / 16);
 			continue;
 		}
 		for (const [index, { total }] of reply.pages.entries())
@@ -5811,11 +5815,13 @@ async function* scanKeys(store, options) {
 			const last = keys.at(-1);
 			if (!hasMore || last === undefined)
 				continue;
+			// The rest of this range comes next. To keep the order, the later ranges of the batch are read again.
 			remaining.unshift({ ...range, from: `${last.key}\0`, total: total - keys.length });
 			break;
 		}
 		const keyCount = reply.pages.reduce((sum, { keys }) => sum + keys.length, 0) || 1;
-		limit = Math.min(maxKeys, 8 * limit, Math.ceil((keyCount * PAGE_BYTES) / reply.bytes));
+		// Aim for `PAGE_BYTES` at the average size of these keys, but grow at most eightfold in one step.
+		pageLimit = Math.min(maxKeys, 8 * pageLimit, Math.ceil((keyCount * PAGE_BYTES) / reply.bytes));
 	}
 }
 const valueTooLargeFailure = ({ name, where }) => new src_failure/* Failure */.HR({ what: `cannot read the keys of ${name}`, where, why: 'a value has 12 MiB or more' });
@@ -6066,6 +6072,8 @@ var reading = __webpack_require__(81490);
 // EXTERNAL MODULE: ./src/observe/health/host-readings.ts
 var host_readings = __webpack_require__(14219);
 ;// CONCATENATED MODULE: ./src/apply/health-hosts.ts
+// Host access for the check that a restart has not made a member less healthy. A member's health before the
+// restart is its baseline, which is saved in a marker file on its host, so that a later run can compare too.
 
 
 
@@ -6076,7 +6084,7 @@ var host_readings = __webpack_require__(14219);
 
 
 const READ_MS = 6000;
-const readHostForGate = async (site) => {
+const readHostHealth = async (site) => {
 	try {
 		const host = await (0,abort/* rejectIfLate */.fF)((0,host_readings/* inspectMemberHost */.Z)(site), READ_MS);
 		const settings = host.process && (0,settings_settings/* knownSettings */.Xd)(host, site.discovery?.config);
@@ -6094,22 +6102,22 @@ const readHostForGate = async (site) => {
 const sshHealthHosts = (sites, memberOf) => {
 	const siteOf = (name) => sites.find(({ member }) => member === name);
 	const probe = (0,health_client_port/* clientPortProbe */.ZE)(sites);
-	const closed = new Set();
+	const firewalled = new Set();
 	return {
 		load: async () => {
 			const saved = await Promise.all(sites.map(async (site) => {
 				// All ports are tested at once, so that firewalls that drop packets cost one timeout in total.
 				const [baseline, port] = await Promise.all([loadBaseline(site), probe(memberOf(site.member))]);
 				if (!baseline?.openEndpoints.length && port.ok && !port.value.isOpen)
-					closed.add(site.member);
+					firewalled.add(site.member);
 				return baseline ? [[site.member, baseline]] : [];
 			}));
 			return new Map(saved.flat());
 		},
 		read: async (name) => {
 			const [host, clientPort] = await Promise.all([
-				readHostForGate(siteOf(name)),
-				sites.length > 1 && !closed.has(name) ? probe(memberOf(name)) : undefined,
+				readHostHealth(siteOf(name)),
+				sites.length > 1 && !firewalled.has(name) ? probe(memberOf(name)) : undefined,
 			]);
 			return { ...host, readings: { ...host.readings, clientPort } };
 		},
@@ -9537,6 +9545,12 @@ const preparationProbe = (start) => {
 // observation of the hosts, and a step has stages, such as a snapshot or a rolling restart. Rolling stages
 // use the engine, which changes one member at a time, in that member's "turn". Meanwhile, the write probe
 // keeps writing a key to measure write gaps: the times in which the cluster accepts no write.
+//
+// There is one write probe at a time. A `RolloutProbe` wraps it to report its measurements. It starts with
+// the engine, or earlier (`isEarly`) for the preparation: the snapshot and uploads that precede the restarts.
+// `preparationProbe` holds such an early probe until it hands the probe over to the engine.
+//
+// A `Site` is an SSH session to a member's host, with the member's paths and ports there.
 
 
 
@@ -9574,6 +9588,7 @@ const rolloutListener = (run, writeProbe, task) => {
 		const line = turnLine({
 			member,
 			spans,
+			// The epoch time at which `performance.now()`, the clock of the spans, was 0.
 			clockZero: Date.now() - performance.now(),
 			isRenewal: task.kind === 'renew',
 			wasDown,
@@ -9639,13 +9654,14 @@ const context_POLL_MS = 100;
 const CANCEL_GRACE_MS = ending_cancel/* SHUTDOWN_MS */.O0 / 2;
 const REPORT_MS = 1500;
 const CANCEL_DEADLINE_MS = ending_cancel/* SHUTDOWN_MS */.O0 - REPORT_MS;
-const runEngineOverSsh = async (run, { observed, turnMarkers, cleanupSites: allSites, rolledBack = [], memberCas, requestMs, atOldAddresses = [], down = [], runningProbe, }, task, engine, rules = DEFAULT_RULES) => {
+const runEngineOverSsh = async (run, { observed, turnMarkers, cleanupSites, rolledBack = [], memberCas, requestMs, atOldAddresses = [], down = [], runningProbe, }, task, engine, rules = DEFAULT_RULES) => {
 	const { desired } = run.inputs;
-	const cleanupSites = allSites.filter(({ member }) => desired.members.some(({ name }) => name === member));
-	const tls = await (0,client_tls/* clientTls */.lR)(run, memberCas, allSites);
-	const gateways = (0,gateway/* openGateways */.KZ)(desired, cleanupSites, tls);
-	const metricsClients = new Map(cleanupSites.map((site) => [site.member, (0,metrics_client/* keepAliveClient */.KB)(site)]));
-	const rolloutProbe = runningProbe ?? (await startRolloutProbe(run, task, { sites: cleanupSites, tls, atOldAddresses }));
+	const memberSites = cleanupSites.filter(({ member }) => desired.members.some(({ name }) => name === member));
+	const tls = await (0,client_tls/* clientTls */.lR)(run, memberCas, cleanupSites);
+	// Connections to etcd's HTTP/JSON gateway, which stay open and so are faster than etcdctl.
+	const gateways = (0,gateway/* openGateways */.KZ)(desired, memberSites, tls);
+	const metricsClients = new Map(memberSites.map((site) => [site.member, (0,metrics_client/* keepAliveClient */.KB)(site)]));
+	const rolloutProbe = runningProbe ?? (await startRolloutProbe(run, task, { sites: memberSites, tls, atOldAddresses }));
 	const writeProbe = rolloutProbe?.writeProbe;
 	const { listener, finish } = rolloutListener(run, writeProbe, task);
 	// An open connection cannot verify a new certificate. The renewed member is therefore queried with etcdctl,
@@ -9657,7 +9673,7 @@ const runEngineOverSsh = async (run, { observed, turnMarkers, cleanupSites: allS
 			down,
 			atOldAddresses,
 			requestMs,
-			sites: cleanupSites,
+			sites: memberSites,
 			gatewayOf: (name) => (name === renewedMember ? undefined : gateways.readerFor(name)),
 			metricsClientOf: (name) => metricsClients.get(name),
 			run: { url: run.environment.runUrl, actor: run.environment.actor },
@@ -9730,10 +9746,10 @@ const createStageContext = ({ ci, progress, environment, inputs, activity, signa
 const createApplyContext = (run, plan, { observed, sites, cleanupSites, rolledBack, unchangedState }) => {
 	const { progress, inputs } = run;
 	// The observed address is outdated for a member that this step has restarted or set up again.
-	const restarted = new Set();
+	const atRequestedAddress = new Set();
 	const withCurrentAddress = (member) => {
 		const host = observed.hosts.find((candidate) => candidate.member === member.name);
-		return host && !restarted.has(member.name) ? (0,settings_settings/* atCurrentAddress */.D2)(member, host) : member;
+		return host && !atRequestedAddress.has(member.name) ? (0,settings_settings/* atCurrentAddress */.D2)(member, host) : member;
 	};
 	const memberCas = observed.hosts.map(({ files }) => files.ca?.text ?? '');
 	const requestMs = (0,api_etcdctl/* requestTimeoutMs */.Hl)(inputs.desired, observed.hosts);
@@ -9753,7 +9769,7 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, rolledBa
 		};
 	});
 	const stillAtOldAddresses = (members) => members.filter((member) => withCurrentAddress(member) !== member).map(withCurrentAddress);
-	const probeBeforeRestarts = preparationProbe(async () => {
+	const earlyProbe = preparationProbe(async () => {
 		const { members } = inputs.desired;
 		const joining = (0,stage/* membersIn */.Jp)(plan.stages, 'join');
 		const serving = cleanupSites.filter(({ member }) => !joining.includes(member));
@@ -9764,13 +9780,15 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, rolledBa
 	});
 	return {
 		...createStageContext(run, { observed, hosts, cleanupSites }),
-		preparationProbe: probeBeforeRestarts,
+		preparationProbe: earlyProbe,
 		hosts,
 		plan,
 		unchangedState,
 		fileProvider: createFileProvider(run),
 		restoreHook: (when, member) => runRestoreHook(run, when, member, observed),
 		encrypt: (plain) => (0,runner_files/* encryptStream */.UO)(inputs.desired.snapshot.encryptTo, plain),
+		// The last parameter selects the members whose health is `checked`, and those that are known to be
+		// `down`.
 		runEngine: (task, engine, rules, { checked: members, down } = { checked: inputs.desired.members }) => {
 			const engineHosts = {
 				observed,
@@ -9780,7 +9798,7 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, rolledBa
 				requestMs,
 				down,
 				atOldAddresses: stillAtOldAddresses(members),
-				runningProbe: probeBeforeRestarts.handOver(),
+				runningProbe: earlyProbe.handOver(),
 				turnMarkers: turnMarkersFor({ task, members: [...members, ...(down ?? [])] }),
 			};
 			const narrowedRun = (0,run_run/* withDesired */.Be)(run, { ...inputs.desired, members });
@@ -9793,9 +9811,9 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, rolledBa
 			rollout: (result) => {
 				progress.roll = result;
 				for (const name of result.rolled)
-					restarted.add(name);
+					atRequestedAddress.add(name);
 			},
-			joining: (members) => members.forEach((name) => restarted.add(name)),
+			joining: (members) => members.forEach((name) => atRequestedAddress.add(name)),
 			downtime: (ms) => void (progress.downtimeMs = ms),
 			rolledBack: (members) => void rolledBack.push(...members),
 		},
@@ -9917,7 +9935,7 @@ const serviceAndDirectoriesOf = (member, etcd) => {
 			problem: `the settings of ${owner} do not show which directories hold only its data`,
 		};
 	const [peerUrls, clientUrls] = [value('initial-advertise-peer-urls'), value('advertise-client-urls')];
-	return { serviceName, dataDir, logDir: walDir, peerUrls, clientUrls };
+	return { serviceName, dataDir, logDir: walDir, peerUrls, clientUrls }; // `logDir` is `--wal-dir`.
 };
 const etcdsSharingDataDir = (memberPaths, etcds) => etcds
 	.filter(({ serviceName }) => serviceName !== memberPaths.serviceName)
@@ -9943,11 +9961,12 @@ const planDestroy = (desired, found) => {
 	];
 	if (findings.length > 0)
 		return (0,blocked/* blocked */.Z5)(CANNOT_DESTROY, { findings });
-	const isDeleted = (path) => removeData && path.includes(`.removed-${clusterId || confirm}-`);
+	const willDelete = (path) => removeData && path.includes(`.removed-${clusterId || confirm}-`);
 	const act = removeData ? 'delete' : 'set-aside';
 	const destructions = found.flatMap(({ member, home, isOurUnit, ...state }) => {
-		const paths = [...state.data, ...state.oldData.filter(isDeleted)];
+		const paths = [...state.data, ...state.oldData.filter(willDelete)];
 		// An older etcd-deploy only disabled another tool's unit, so a destroyed member may still be startable.
+		// `unit` is the path of the unit file, or empty if there is none.
 		const canStart = state.unit !== '' && state.recordedClusterId !== '' && !state.isStartBlocked;
 		const hasWorkLeft = paths.length > 0 || isOurUnit || canStart || state.isActive || state.isEnabled || state.hasOurFiles;
 		return hasWorkLeft ? { member, home, act, isOurUnit, reason: listPaths(paths) || 'no data is left' } : [];
@@ -9968,7 +9987,7 @@ const planDestroy = (desired, found) => {
 		warnings: destructions.length === 0 ? [] : found.flatMap(dependentWarnings),
 		notes: [
 			...(destructions.length === 0 ? [] : generalDestroyNotes(clusterId, confirm)),
-			...desired.members.flatMap(({ name }) => destroyNotesForHost(found.find(({ member }) => member === name), isDeleted).map((note) => (0,message/* ofMember */.mB)(name, note))),
+			...desired.members.flatMap(({ name }) => destroyNotesForHost(found.find(({ member }) => member === name), willDelete).map((note) => (0,message/* ofMember */.mB)(name, note))),
 		],
 	};
 };
@@ -10008,7 +10027,8 @@ const sharedDataFindings = (toDestroy) => {
 	});
 };
 const unlistedMemberFindings = ({ members, destroy }, found, clusterId) => {
-	// Matching by URL covers cases that `ranOnHost` misses: a named entry, and data without a readable ID.
+	// A listed member counts as found if its peer URL is on one of the hosts. `ranOnHost` alone would miss
+	// hosts whose data has no readable ID, and it matches by address only members without a name.
 	const urls = [
 		...members.map(({ peerUrl }) => peerUrl),
 		...found.flatMap(({ home }) => home.peerUrls.split(',')),
@@ -10021,7 +10041,7 @@ const unlistedMemberFindings = ({ members, destroy }, found, clusterId) => {
 		.filter(({ data }) => data.length === 0)
 		.map(({ member, recordedClusterId, addresses }) => ({
 		member: members.find(({ name }) => name === member),
-		hasRecordOfName: recordedClusterId === clusterId,
+		hasRecordOfName: recordedClusterId === clusterId, // A record of this cluster shows that it ran here.
 		addresses,
 	}));
 	return [...new Map(memberList.map((row) => [row.id, row])).values()]
@@ -10036,15 +10056,15 @@ const unlistedMemberFindings = ({ members, destroy }, found, clusterId) => {
 		next: `add it to hosts; ${goneMembersAdvice(members, row)}`,
 	}));
 };
-const dependentWarnings = ({ member, home, wantedBy }) => wantedBy.map((unit) => (0,message/* ofMember */.mB)(member, `${(0,src_text/* visibleLine */.P8)(unit)} wants ${home.serviceName}.service, and will not be able to start it`));
+const dependentWarnings = ({ member, home, wantedBy: wantingUnits }) => wantingUnits.map((unit) => (0,message/* ofMember */.mB)(member, `${(0,src_text/* visibleLine */.P8)(unit)} wants ${home.serviceName}.service, and will not be able to start it`));
 const generalDestroyNotes = (clusterId, confirm) => [
 	'snapshots, certificates, releases and the service user stay on the hosts',
 	...(0,plan_findings/* when */.z)(confirm === '', clusterId === '' ? 'no host has data, so confirm accepts any ID' : `destroy needs confirm: ${clusterId}`),
 ];
-const destroyNotesForHost = (toDestroy, isDeleted) => {
+const destroyNotesForHost = (toDestroy, willDelete) => {
 	if (toDestroy === undefined)
 		return ['no service of this cluster was found, so nothing is changed there'];
-	const remaining = toDestroy.oldData.filter((path) => !isDeleted(path));
+	const remaining = toDestroy.oldData.filter((path) => !willDelete(path));
 	return [
 		...(0,plan_findings/* when */.z)(remaining.length > 0, `old data from earlier runs stays, and only rm -r deletes it afterwards: ${listPaths(remaining)}`),
 		...(toDestroy.unit !== '' && !toDestroy.isOurUnit
@@ -10107,7 +10127,9 @@ const findOldData = async ({ ci, inputs: { desired, explicitLayout }, signal, st
 		if (session === undefined)
 			return [];
 		const { etcds: present, destroyed } = await (0,search/* searchHost */.r0)(session, member, { withDestroyed: true });
-		// `etcds` are the candidates for the cluster. They omit a destroyed etcd whose service name is reused.
+		// The cluster is chosen among `etcds`: the present ones, plus each destroyed one whose service name has
+		// not been reused. `allEtcds` has every destroyed one, to tell which directories belong to other
+		// services.
 		const etcds = withDestroyedEtcds(present, destroyed);
 		return { member, session, etcds, allEtcds: [...present, ...destroyed] };
 	});
@@ -10116,13 +10138,14 @@ const findOldData = async ({ ci, inputs: { desired, explicitLayout }, signal, st
 	if (choice.kind === 'several')
 		ci.warning(`no old data is listed: ${choice.facts.what}; ${choice.facts.next}`);
 	const listings = hosts.map(async ({ session, etcds, allEtcds }, index) => {
-		// If no etcd matches, the host's address may have changed. Unless a port is set, its service name
-		// decides.
-		const matchesByName = choice.kind === 'none' && (explicitLayout.peerPort ?? explicitLayout.clientPort) === undefined;
-		const named = etcds.find(({ serviceName }) => matchesByName && serviceName === desired.layout.serviceName);
+		// If no etcd matches the inputs, the host's address may have changed. Then select the etcd with the
+		// requested service name, unless the inputs identify the cluster by a port.
+		const maySelectByName = choice.kind === 'none' && (explicitLayout.peerPort ?? explicitLayout.clientPort) === undefined;
+		const named = etcds.find(({ serviceName }) => maySelectByName && serviceName === desired.layout.serviceName);
 		const selected = choice.kind === 'found' ? choice.etcds[index] : named;
 		const { serviceName, otherServiceDirs, dirs } = oldDataLocations(desired.layout, selected, allEtcds);
 		const listed = await listOldData(session, { serviceName, directories: [...dirs, ...dataDirs] });
+		// Data is shared if another service has used the path that the directory had before it was renamed.
 		const found = listed.map((one) => otherServiceDirs.includes((0,old_data/* formerPath */.n2)(one.path)) ? { ...one, isShared: true } : one);
 		// Only old data of the service that the run has locked may be deleted.
 		const isLocked = serviceName === (session.discovery?.serviceName ?? desired.layout.serviceName);
@@ -10131,6 +10154,7 @@ const findOldData = async ({ ci, inputs: { desired, explicitLayout }, signal, st
 	const results = (await Promise.all(listings.map((listing) => listing.catch(warn)))).flat();
 	return {
 		found: results.flatMap(({ found }) => found).sort((a, b) => Date.parse(b.time) - Date.parse(a.time)),
+		// By member, the service whose old data this run may delete.
 		services: Object.fromEntries(results.filter((one) => one.isLocked).map((one) => [one.member, one.serviceName])),
 		unread: desired.members.flatMap(({ name }) => results.some(({ member }) => member === name) ? [] : name),
 		now: startedAt.toISOString(),
@@ -10891,17 +10915,17 @@ const decideBackup = async (initialRun, run, sites) => {
 	const reached = members.filter(({ name }) => sites.some(({ member }) => member === name));
 	// The input `snapshot` only applies to changes. A backup always takes one.
 	const always = { ...snapshot, when: 'always' };
-	const reachedRun = (0,run_run/* withDesired */.Be)(run, { ...desired, members: reached, snapshot: always });
-	const facts = await (0,run_observation/* observeHosts */.Aq)(reachedRun, sites);
+	const runOnReached = (0,run_run/* withDesired */.Be)(run, { ...desired, members: reached, snapshot: always });
+	const hostsAndCluster = await (0,run_observation/* observeHosts */.Aq)(runOnReached, sites);
 	return run.group('Plan', async () => {
-		const [compared, listing, oldData] = await Promise.all([
-			withSourceCompared(run, sites, facts),
+		const [withComparison, listing, oldData] = await Promise.all([
+			withSourceCompared(run, sites, hostsAndCluster),
 			(0,backup_snapshots/* snapshotsForPlan */.al)(run, sites),
 			desired.removeOldDataMs === undefined
 				? undefined
 				: findOldData((0,run_run/* withDesired */.Be)(run, withRequestedDirectories(run.inputs.desired, initialRun.inputs.desired)), sites),
 		]);
-		const observed = { ...compared, snapshots: listing, ...(oldData && { oldData }) };
+		const observed = { ...withComparison, snapshots: listing, ...(oldData && { oldData }) };
 		return { observed, ...(0,decide/* decideNextStep */.Ay)(run, observed) };
 	});
 };
@@ -10911,20 +10935,21 @@ const withSourceCompared = async (run, sites, observed) => {
 	const plan = (0,make_plan/* makePlan */.Cs)(desired, observed, { now: run.startedAt });
 	const [name] = plan.kind === 'ready' ? (0,stage/* membersIn */.Jp)(plan.stages, 'snapshot') : [];
 	const reached = desired.members.flatMap((member) => sites.filter((site) => site.member === member.name).map((site) => ({ member, site })));
-	const source = reached.find(({ member }) => member.name === name);
-	if (cluster === undefined || source === undefined)
+	const provider = reached.find(({ member }) => member.name === name);
+	if (cluster === undefined || provider === undefined)
 		return observed;
 	const agreeing = (0,backup/* agreeingMajority */.I_)(cluster);
+	// The observation has already compared the members' hashes, so another comparison would add nothing.
 	if (agreeing && cluster.divergence?.shownBy === 'hashes')
 		return { ...observed, source: { kind: 'same', members: agreeing } };
 	const others = [
-		...reached.filter((one) => one !== source).map(({ member, site }) => memberQueries(member, site)),
-		...queriesForUnreached(cluster, reached.map(({ member }) => member), source.site),
+		...reached.filter((one) => one !== provider).map(({ member, site }) => memberQueries(member, site)),
+		...queriesForUnreached(cluster, reached.map(({ member }) => member), provider.site),
 	].filter((other) => agreeing?.includes(other.name) ?? true);
-	const compared = await compareSnapshotSource(memberQueries(source.member, source.site), sortResponsiveFirst(others, cluster), { voters: (0,status_answers/* countVoters */.Tu)(cluster.members) });
-	if (compared.kind !== 'differ')
-		return { ...observed, source: compared };
-	const diverged = { ...cluster, divergence: compared.divergence };
+	const comparison = await compareSnapshotSource(memberQueries(provider.member, provider.site), sortResponsiveFirst(others, cluster), { voters: (0,status_answers/* countVoters */.Tu)(cluster.members) });
+	if (comparison.kind !== 'differ')
+		return { ...observed, source: comparison };
+	const diverged = { ...cluster, divergence: comparison.divergence };
 	const members = (0,backup/* agreeingMajority */.I_)(diverged);
 	return { ...observed, cluster: diverged, ...(members && { source: { kind: 'same', members } }) };
 };
@@ -11676,6 +11701,7 @@ const withBootFacts = async (operation, { run, sites, observed }) => {
 	const boots = sites.map(async (site) => {
 		const paths = (0,start_obstacles/* pathsNeededToStart */.H)(run.inputs.desired, (0,state_hosts/* hostOf */.w4)(observed, { name: site.member }));
 		const facts = await readBootFacts(site, operation, paths);
+		// `runsAction` marks the host on which etcd-deploy itself is running.
 		return facts.bootId === runnerBootId ? { ...facts, runsAction: true } : facts;
 	});
 	return { ...observed, boots: await Promise.all(boots) };
@@ -11685,6 +11711,7 @@ const locksOfOtherEtcds = ({ run, sites, observed }) => sites.flatMap((session) 
 	.filter(({ serviceName }) => [...run.locks].every((held) => held.target !== session.target || held.serviceName !== serviceName)));
 const restart_restartOrReboot = (operation) => (initialRun) => (0,run_observation/* withCluster */.Bq)(initialRun, async (observe) => {
 	const observation = await observe();
+	// `cleanupSites` are SSH sessions to the same hosts that survive a cancel.
 	const { sites, cleanupSites } = observation;
 	const { observed, plan, target } = await initialRun.group('Plan', async () => {
 		const observed = await withBootFacts(operation, observation);
@@ -11898,25 +11925,25 @@ const planRestoreKeys = (desired, observed, comparison) => {
 	const emptyPrefixes = surveys.filter(hasNoKeysInSnapshot);
 	const noKeys = (0,plan_findings/* when */.z)(emptyPrefixes.length > 0, emptyPrefixesFinding(emptyPrefixes));
 	const findings = [
-		...unresolvedLines.map(unclearPrefixFinding),
+		...unresolvedLines.map(ambiguousLineFinding),
 		...(emptyPrefixes.length === surveys.length ? noKeys : []),
 		...keysOverQuotaFindings(observed, surveys),
 	];
 	if (findings.length > 0)
 		return (0,blocked/* blocked */.Z5)(REFUSED, { findings });
-	const keysToWrite = groupIntoPlanLines(surveys.filter(({ writes }) => writes.size > 0)).flatMap((line) => {
-		const reason = describeKeysToWrite(line, overwrite);
-		return line.map(({ prefix, sha256 }) => ({
+	const keysToWrite = groupForDisplay(surveys.filter(({ writes }) => writes.size > 0)).flatMap((group) => {
+		const reason = describeKeysToWrite(group, overwrite);
+		return group.map(({ prefix, sha256: hashOfKeys }) => ({
 			member,
 			prefix,
 			snapshot: snapshot.sha256,
-			keys: sha256,
+			keys: hashOfKeys,
 			reason,
-			...(line.length > 1 && { among: line.length }),
+			...(group.length > 1 && { among: group.length }), // How many prefixes share this `reason`.
 		}));
 	});
 	const leaseNotes = leasedKeyNotes(surveys);
-	const isLeftOutOnRequest = desired.restore?.leases === 'revoke';
+	const omitsLeasedOnRequest = desired.restore?.leases === 'revoke';
 	const total = surveys.reduce((sum, { writes }) => sum + writes.size, 0);
 	const skipsVerify = !doAllMembersServe(desired, observed);
 	// A snapshot whose name has a cluster ID was already checked when it was chosen.
@@ -11930,13 +11957,13 @@ const planRestoreKeys = (desired, observed, comparison) => {
 			: `restore ${(0,src_text/* count */.U9)(total, 'key')} from ${snapshot.name} into ${(0,cluster_observed/* clusterNamed */.Q)(clusterId)}, without a restart`,
 		units: [],
 		clusterId,
-		notes: [...changedKeyNotes(surveys, overwrite), ...(isLeftOutOnRequest ? leaseNotes : [])],
+		notes: [...changedKeyNotes(surveys, overwrite), ...(omitsLeasedOnRequest ? leaseNotes : [])],
 		warnings: [
 			...(0,plan_findings/* when */.z)(isForeign, `${snapshot.name} is probably from another cluster: it has none of this one's members`),
 			...(0,plan_findings/* when */.z)(skipsVerify, 'not every member answers, so the run ends without a health check'),
 			...noKeys.map(({ problem }) => problem),
 			...(0,plan_findings/* when */.z)(total === 0 && desired.restore?.from.kind === 'latest', NOTHING_IN_LATEST),
-			...(isLeftOutOnRequest ? [] : leaseNotes),
+			...(omitsLeasedOnRequest ? [] : leaseNotes),
 		],
 	};
 	return (0,unfinished_restore/* withUnfinishedRestore */.kQ)(plan, observed);
@@ -11946,7 +11973,7 @@ const doAllMembersServe = (desired, observed) => {
 	return length === desired.members.length && length === observed.cluster?.members.length;
 };
 const hasNoKeysInSnapshot = ({ same, missing, different, leased, expired }) => same.count + missing.count + different.count + leased.count + expired.count === 0;
-const unclearPrefixFinding = ({ line, bothMatch, narrow, wide }) => {
+const ambiguousLineFinding = ({ line, bothMatch, narrow, wide }) => {
 	const [asNarrow, asWide] = [narrow, wide].map((prefixes) => JSON.stringify(prefixes));
 	return {
 		kind: 'unclear-prefix',
@@ -11979,13 +12006,13 @@ const keysOverQuotaFindings = (observed, surveys) => {
 		};
 	});
 };
-const MAX_LINES = 10;
-const groupIntoPlanLines = (surveys) => surveys.slice(0, MAX_LINES).map((survey, at) => (at < MAX_LINES - 1 ? [survey] : surveys.slice(at)));
-const describeKeysToWrite = (line, overwrite) => {
-	const total = (state) => line.reduce((sum, survey) => sum + survey[state].count, 0);
+const MAX_GROUPS = 10;
+const groupForDisplay = (surveys) => surveys.slice(0, MAX_GROUPS).map((survey, at) => (at < MAX_GROUPS - 1 ? [survey] : surveys.slice(at)));
+const describeKeysToWrite = (group, overwrite) => {
+	const total = (state) => group.reduce((sum, survey) => sum + survey[state].count, 0);
 	return `${total('missing')} missing${overwrite ? `, ${total('different')} with another value` : ''}`;
 };
-const keySamplesInState = (surveys, state) => groupIntoPlanLines(surveys.filter((survey) => survey[state].count > 0)).map((line) => (0,keys_keys/* listSample */.no)((0,keys_keys/* joinSamples */.Az)(line.map((survey) => survey[state]))));
+const keySamplesInState = (surveys, state) => groupForDisplay(surveys.filter((survey) => survey[state].count > 0)).map((group) => (0,keys_keys/* listSample */.no)((0,keys_keys/* joinSamples */.Az)(group.map((survey) => survey[state]))));
 const changedKeyNotes = (surveys, overwrite) => {
 	const label = overwrite
 		? 'values to replace'
@@ -13376,4 +13403,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '2746909fdaf29f1944311c0e679d7c75c746001393c4c03ebafc94c88740e4e0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '675baf631b4dcd5f7912b3bfe517637e1a4d758e1a9481a017f6b6e89247bcfc') throw new Error('etcd-deploy was updated during this run; run it again');

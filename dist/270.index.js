@@ -1192,8 +1192,8 @@ const RESTORE_CANCELLED_ENTRY = 'cancelled an unfinished restore';
 const ONLY_MEMBER_ENTRY = 'made the only member of its cluster';
 const ROLLED_BACK_ENTRY = 'reverted';
 const ALARM_DISARMED_ENTRY = 'alarm NOSPACE disarmed';
-const JOINS_ROLLOUT_ENTRY = 'joins during a staged rollout';
-const SETTINGS_ENDED_ENTRY = 'staged settings ended';
+const JOINS_ROLLOUT_ENTRY = 'joins during a staged rollout'; // Before a join, if `stop-after` is set.
+const SETTINGS_ENDED_ENTRY = 'staged settings ended'; // A `stop-after` rollout of settings is over.
 const ENTRIES_AFTER_STOP = [
 	ROLLOUT_ENTRY,
 	RESTARTED_ENTRY,
@@ -4545,11 +4545,11 @@ const findRemoval = (name) => {
 	if (removed !== undefined)
 		return { ...removed, instead: instead ?? '' };
 	const last = minorsWith(name).at(-1);
-	const since = last && KNOWN_MINORS[KNOWN_MINORS.indexOf(last) + 1];
-	if (name.startsWith(EXPERIMENTAL) && (since === undefined || since === EXPERIMENTAL_REMOVED_IN)) {
+	const removedIn = last && KNOWN_MINORS[KNOWN_MINORS.indexOf(last) + 1];
+	if (name.startsWith(EXPERIMENTAL) && (removedIn === undefined || removedIn === EXPERIMENTAL_REMOVED_IN)) {
 		return { since: EXPERIMENTAL_REMOVED_IN, instead: instead ?? `--${name.slice(EXPERIMENTAL.length)}` };
 	}
-	return since === undefined ? undefined : { since, instead: instead ?? '' };
+	return removedIn === undefined ? undefined : { since: removedIn, instead: instead ?? '' };
 };
 const removalFor = ({ name, value }) => {
 	const removal = findRemoval(name);
@@ -4578,9 +4578,10 @@ const explainUnknownFlag = (version, flag) => {
 			removalAdvice: removal.instead === '' ? 'leave it out' : `use ${removal.instead}`,
 		};
 	}
-	const since = catalogue/* FLAG_CATALOGUE */.de.get(flag.name)?.neverBackported && firstMinorWith(flag.name);
-	return since !== undefined && isBeforeMinor(version, since)
-		? { flag: `--${flag.name}`, why: `it was added in ${since}`, removalAdvice: '' }
+	// Only a flag that is known never to be backported is certain to be missing from every older minor.
+	const addedIn = catalogue/* FLAG_CATALOGUE */.de.get(flag.name)?.neverBackported && firstMinorWith(flag.name);
+	return addedIn !== undefined && isBeforeMinor(version, addedIn)
+		? { flag: `--${flag.name}`, why: `it was added in ${addedIn}`, removalAdvice: '' }
 		: undefined;
 };
 const unknownFlags = (version, flags) => flags.flatMap((given) => {
@@ -5115,7 +5116,9 @@ const RECOMMENDED_VERSION = '3.6.15';
 
 const FEATURE_GATES_FLAG = 'feature-gates';
 const TEMPORARY_SNAPSHOT_COUNT = { name: 'snapshot-count', value: '10' };
-const isRemovedFlag = (version, flag) => Boolean((0,_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_0__/* .explainUnknownFlag */ .cT)(version, flag)?.removalAdvice);
+const isRemovedFlag = (version, flag) => 
+// `removalAdvice` is empty if the flag is unknown because only a later release adds it.
+Boolean((0,_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_0__/* .explainUnknownFlag */ .cT)(version, flag)?.removalAdvice);
 const successorOf = (flag) => {
 	// The levels of single packages cannot be expressed as one level.
 	if (flag.name === 'log-package-levels')
@@ -9044,9 +9047,9 @@ const ONE_LEADER = (0,rule/* clusterRule */.pR)({
 		? [
 			(0,rule/* uncheckedPart */._D)({ kind: 'leader', subject: 'the leader' }, (0,reading/* unavailable */.hU)('they belong to different clusters')),
 		]
-		: (0,health_state/* describeStatusDenied */.Dj)(input.answers).map((names) => ({
+		: (0,health_state/* describeStatusDenied */.Dj)(input.answers).map((deniedMembers) => ({
 			kind: 'leader',
-			text: `whether ${names} agree on the leader and the raft term`,
+			text: `whether ${deniedMembers} agree on the leader and the raft term`,
 		})),
 });
 const isSplit = (input) => clusterIdConflicts(input).length > 0 || splitWithEqualIds(input).length > 0;
@@ -9150,6 +9153,12 @@ var src_text = __webpack_require__(48992);
 // EXTERNAL MODULE: ./src/health/certificate-expiry.ts
 var certificate_expiry = __webpack_require__(97621);
 ;// CONCATENATED MODULE: ./src/health/rules/certificates.ts
+// Health rules on TLS certificates. A rule's `reading` function selects the data to check: a value
+// (`readingOf`), the reason why it is missing (`unavailable`, reported as not checked), or undefined if the
+// rule does not apply. `evaluate` gets the values, as `member.reading` in a member rule, and returns
+// findings.
+// `certificateCheck` holds the certificate inputs and the current time. `rootCauseOf` marks a finding as the
+// cause of other findings, such as a member being down, which are then reported as its symptoms.
 
 
 
@@ -9214,6 +9223,7 @@ const VALID_CLIENT_CERTIFICATE = (0,rule/* clusterRule */.pR)({
 				severity: 'warning',
 				members: [],
 				cause: `client-cert expires in ${(0,src_text/* count */.U9)(days, 'day')}, and this check then fails`,
+				// `client-certificates` is the input with which etcd-deploy issues client certificates.
 				next: 'set client-cert and client-key to a new certificate, such as one from client-certificates',
 			},
 		];
@@ -9268,7 +9278,8 @@ const PEERS_ACCEPT_CERTIFICATES = (0,rule/* memberRule */.Rc)({
 		return tls && (0,reading/* readingOf */.MU)(tls);
 	},
 	evaluate: (members, { certificateCheck, members: all }) => {
-		// A running member that verifies no certificates accepts all of them.
+		// Only running members have `settings`, and `members` has those that verify their peers. If it has fewer,
+		// some running member accepts any certificate, so no certificate is rejected by all peers.
 		if (certificateCheck === undefined || members.length < all.filter(({ settings }) => settings).length)
 			return [];
 		const caPems = members.map(({ reading }) => reading.ca);
@@ -10586,6 +10597,7 @@ const stateFromMetricsPorts = (members) => {
 	const leaders = endpoints.filter(({ isLeader }) => isLeader);
 	// The metrics port does not say which member has raised an alarm.
 	const alarms = [...new Set(members.flatMap(({ check }) => check?.alarm || []))].map((alarm) => ({ memberId: '', alarm }));
+	// The cluster version (X.Y), if it is still below the minor version of a member's binary.
 	const [heldAt] = members.flatMap(({ report }) => report.ok ? ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_0__/* .minorIfBelow */ .UA)(report.value.clusterVersion ?? '', report.value.version) ?? []) : []);
 	return {
 		endpoints,
@@ -11635,16 +11647,18 @@ const slowDiskAdvice = (slowMembers, members, input) => {
 
 
 const slowRoundTrips = (metrics) => metrics.speed.roundTrips
-	.map(({ to, nowMs, sinceStart }) => ({ to, ms: nowMs ?? (sinceStart.medianMs ?? 0) / 2 }))
+	.map(({ to, nowMs: kernelMs, sinceStart }) => ({ to, ms: kernelMs ?? (sinceStart.medianMs ?? 0) / 2 }))
 	.filter(({ ms }) => ms > (0,_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_0__/* .roundTripLimitMs */ .RF)(metrics));
 const FAST_LINKS = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .memberRule */ .Rc)({
 	kind: 'slow-link',
 	title: 'The network is fast enough for the election timeout',
 	subject: 'network speed',
-	// The metrics lack the timeouts, and a cluster across regions may be tuned for long round trips.
+	// A cluster across regions may be tuned for long round trips, so etcd's default timeouts cannot be assumed.
+	// `knowsTimeouts` is true if the real ones were read from the member's settings and added to its metrics.
 	reading: ({ metrics, settingRisks }) => {
 		if (!metrics?.ok || metrics.value.knowsTimeouts)
 			return metrics;
+		// Report the rule as not checked. If reading the settings failed, `settingRisks` has the reason.
 		return settingRisks?.ok === false
 			? settingRisks
 			: { ok: false, reason: 'the election timeout is unknown' };
@@ -11909,11 +11923,13 @@ const findDowntimes = (journal) => {
 		if (!ongoingReason())
 			downtimes.push({ reason, from, to: Infinity, earliest });
 	};
-	// etcd-deploy's entries can be older than the unit's first start.
-	const firstStart = journal.events.find(({ type }) => type === 'started')?.at ?? Infinity;
+	// A boot without a preceding stop is a power loss only if the unit had started before. An earlier event
+	// does not show that, because etcd-deploy's own entries can precede the unit's first start.
+	const firstStartAt = journal.events.find(({ type }) => type === 'started')?.at ?? Infinity;
 	const firstRaftEvent = journal.events.find(({ type }) => /^(?:created|loaded|\w+-leader)$/.test(type));
 	for (const event of eventsSinceJoin(journal)) {
 		const { type, at, aliveAt } = event;
+		// An `unknown` downtime begins when raft loads its data, so like `no-leader` it ends with a leader.
 		const [ongoing, waitsForLeader] = [
 			ongoingReason(),
 			['no-leader', 'unknown'].includes(ongoingReason() ?? ''),
@@ -11924,10 +11940,11 @@ const findDowntimes = (journal) => {
 			begin('crash', at);
 		else if (type === 'booted' && ongoing === 'stop')
 			updateLast({ reason: 'reboot' });
-		else if (type === 'booted' && firstStart < at)
+		else if (type === 'booted' && firstStartAt < at)
 			begin('power-loss', at, aliveAt);
 		else if (type === 'started' && ongoing && !waitsForLeader)
 			updateLast({ to: at });
+		// Without an earlier downtime, the journal does not show the stop that preceded this start.
 		else if (type === 'loaded' && !ongoing)
 			begin(downtimes.length === 0 ? 'unknown' : 'no-leader', at);
 		else if (type === 'lost-leader' && !ongoing)
@@ -15192,10 +15209,10 @@ const parseRolloutEntry = (entry) => {
 };
 const lastRestart = (entries) => entries.findLast((entry) => startsWithAny(entry, roll_history/* ROLLOUT_ENTRY */.nX, roll_history/* RESTARTED_ENTRY */.W3))?.index ?? Infinity;
 const windowAt = ({ index }, entries) => {
-	const [first, ...others] = entries.filter((entry) => entry.index < index &&
+	const [oldest, ...later] = entries.filter((entry) => entry.index < index &&
 		startsWithAny(entry, roll_history/* BOOTSTRAPPED_ENTRY */.xo, roll_history/* ROLLOUT_ENTRY */.nX, roll_history/* JOINED_ENTRY */.lP, roll_history/* JOINS_ROLLOUT_ENTRY */.BH));
-	const isFirstChange = !others.some((entry) => parseRolloutEntry(entry)?.changes?.includes('version'));
-	const isPartial = first !== undefined && startsWithAny(first, roll_history/* JOINS_ROLLOUT_ENTRY */.BH) && isFirstChange;
+	const hasSameVersion = !later.some((entry) => parseRolloutEntry(entry)?.changes?.includes('version'));
+	const isPartial = oldest !== undefined && startsWithAny(oldest, roll_history/* JOINS_ROLLOUT_ENTRY */.BH) && hasSameVersion;
 	return { changedAt: index, start: index, isPartial };
 };
 const skipAcceptedCrashes = (window, entries) => {
@@ -15205,7 +15222,7 @@ const skipAcceptedCrashes = (window, entries) => {
 const releaseWindow = (entries, runningVersion) => {
 	let window = { ...WHOLE_JOURNAL, version: '' };
 	let wasReplacedOrRestored = false;
-	const isInWindow = (version) => version === window.version || (wasReplacedOrRestored && (0,cluster_version/* isDowngrade */.qk)([window.version], version));
+	const windowCovers = (version) => version === window.version || (wasReplacedOrRestored && (0,cluster_version/* isDowngrade */.qk)([window.version], version));
 	// No entry records when the member got this version, so any crash since the last entry may be on it.
 	const unrecordedWindow = (version, end) => {
 		const start = entries.findLast((entry) => entry.index < end && startsWithAny(entry, roll_history/* ROLLOUT_ENTRY */.nX, roll_history/* BOOTSTRAPPED_ENTRY */.xo));
@@ -15222,7 +15239,7 @@ const releaseWindow = (entries, runningVersion) => {
 		const { version, changes } = rollout;
 		// False if the member got its version before this restart. Undefined if the entry does not tell.
 		const setsVersion = changes?.includes('version');
-		if (version !== window.version && (setsVersion || !isInWindow(version))) {
+		if (version !== window.version && (setsVersion || !windowCovers(version))) {
 			if (setsVersion === false)
 				window = unrecordedWindow(version, entry.index);
 			else
@@ -15231,7 +15248,7 @@ const releaseWindow = (entries, runningVersion) => {
 		if (version === window.version)
 			wasReplacedOrRestored = false;
 	}
-	if (!isInWindow(runningVersion))
+	if (!windowCovers(runningVersion))
 		window = unrecordedWindow(runningVersion, Infinity);
 	return skipAcceptedCrashes(window, entries);
 };
@@ -15239,8 +15256,8 @@ const settingsWindow = (entries) => {
 	let window = { ...WHOLE_JOURNAL, state: 'unknown' };
 	for (const entry of entries) {
 		const rollout = parseRolloutEntry(entry);
-		// A new member gets the requested settings, which may be staged. One that replaces a member during a
-		// rollout takes over its window.
+		// The entry of a join does not tell whether the new member's settings are staged. A member that replaces
+		// another during a rollout takes over its window.
 		const mayBeStaged = rollout
 			? rollout.changes === undefined
 			: startsWithAny(entry, roll_history/* JOINED_ENTRY */.lP) && (window.state === 'settled' || window.changedAt === undefined);
@@ -16584,7 +16601,9 @@ const parseExpectedPlan = (text) => {
 		: (0,_parse_js__WEBPACK_IMPORTED_MODULE_1__/* .parseSha256 */ .tz)(text);
 };
 const readForgeInputs = (form, requested, env) => {
+	// The wrapper rejects the value `missing`, which workflows pass in place of an empty variable.
 	const given = form.parseOr('expect-plan', (0,_safeguards_js__WEBPACK_IMPORTED_MODULE_2__/* .rejectingMissingPlaceholder */ .V7)(parseExpectedPlan), '');
+	// Only operations that can change the cluster lock its hosts.
 	const changesNothing = requested !== undefined && (requested.mode === 'plan' || !_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .OPERATIONS */ .xb[requested.operation].locks);
 	const expectPlan = given === FROM_PULL_REQUEST && changesNothing ? '' : given;
 	const notify = form.parseOr('notify', (0,_parse_js__WEBPACK_IMPORTED_MODULE_1__/* .choiceParser */ .X7)('notify'), '');
@@ -25076,14 +25095,14 @@ const describeNewCa = ({ certificates: { caPem, caChange } }) => `the new CA (${
 
 
 const casInUse = (host) => {
-	const { files, adopted } = host;
+	const { files, adopted: otherToolsSetup } = host; // Its `layout.adopted` has the TLS files of that tool.
 	const ports = [
 		['client', files.serverCertificate, files.ca?.text ?? '', files.ca?.path],
 		[
 			'peer',
 			files.peerCertificate,
 			(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .peerCaOn */ .U$)(host),
-			(adopted?.layout.adopted?.files.peerCa ?? files.ca)?.path,
+			(otherToolsSetup?.layout.adopted?.files.peerCa ?? files.ca)?.path,
 		],
 	];
 	const found = ports.flatMap(([port, certificate, caPem, caPath = '']) => {
@@ -25094,7 +25113,8 @@ const casInUse = (host) => {
 			return [];
 		if ((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .bundleContains */ ._g)(caPem, ca.pem))
 			return { ca, path: caPath, isInCaFile: true };
-		// Only a predicted renewal has the field `names`. Its text is still that of the old certificate.
+		// To plan a run's later steps, the planner simulates the hosts after the earlier ones. A certificate that
+		// is yet to be issued then has the field `names` and only a stand-in text, so its chain is not reported.
 		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(!('names' in certificate), { ca, path: certificate.path, isInCaFile: false });
 	});
 	return [...new Map(found.map((one) => [one.path + one.ca.pem, one])).values()];
@@ -25102,7 +25122,8 @@ const casInUse = (host) => {
 const describeCaInUse = ({ ca, path }, now) => `the CA certificate ${(0,_pki_der_js__WEBPACK_IMPORTED_MODULE_2__/* .formatName */ .nD)(ca.subject)} in ${path} ${ca.notAfter < now ? 'expired' : 'expires'} at ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatTimestamp */ .Ey)(ca.notAfter)}`;
 const refusalOfExpiredCa = (desired, { hosts, cluster }, now) => {
 	const members = hosts.filter(({ hasMemberData }) => hasMemberData);
-	// A single member has no peers to reject, and in our layout a restart replaces its CA file.
+	// A single member has no peers to reject. It is not blocked if it still answers (`cluster` is set), or if
+	// etcd-deploy installed it, because a restart then replaces its CA file.
 	if (members.length === 1 && (cluster !== undefined || !members.some(_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP)))
 		return undefined;
 	const findings = members.map((host) => expiredCaFindings(desired, host, now));
@@ -27576,7 +27597,7 @@ const oldestAcceptedMinor = (desired, observed) => {
 };
 const versionsAfter = (before, stage, { target, rollout }, observed) => {
 	const names = stage.items.map(({ member }) => member);
-	const { version, isRetained } = target.release;
+	const { version, isRetained: keepsVersions } = target.release;
 	const withVersions = (members, versionOf) => new Map([...before, ...members.map((name) => [name, versionOf(name)])]);
 	const { kind } = stage;
 	// `take-out` removes members that are down, and `remove` serving ones. `force` is force-new-cluster.
@@ -27588,7 +27609,7 @@ const versionsAfter = (before, stage, { target, rollout }, observed) => {
 		return withVersions(names, (name) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .versionAtJoin */ .er)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, { name }), version));
 	// `roll` is a rolling restart. Members that `stop-after` leaves for a later run keep their version.
 	const upgraded = names.filter((name) => !rollout?.remaining.includes(name));
-	if (kind === 'roll' && version !== '' && !isRetained)
+	if (kind === 'roll' && version !== '' && !keepsVersions)
 		return withVersions(upgraded, () => version);
 	return STARTING_STAGES.includes(kind) ? before : undefined;
 };
@@ -28833,10 +28854,11 @@ const startDependents = {
 	label: { mark: '~', action: 'start the units that depend on etcd on', noun: 'host' },
 	writes: true,
 	finishesEarlierWork: true,
-	digestCovers: 'nothing',
+	digestCovers: 'nothing', // The hash by which a user approves a plan leaves this stage out.
 	plan: ({ observed: { hosts, cluster } }) => hosts
 		.filter(({ service }) => service.notedDependents && service.activeState === 'active')
-		// The units may need a working cluster. Confirming or rolling back a change starts them anyway.
+		// The units may need a working cluster. If an earlier run's change still awaits its confirmation or
+		// rollback (`unconfirmed`), that work starts them anyway.
 		.filter(({ unconfirmed }) => cluster !== undefined && !unconfirmed)
 		.map(({ member }) => ({
 		member,
@@ -28950,8 +28972,10 @@ const prepareNewLayout = {
 	description: 'Creates the user, binaries and certificates of a new layout alongside those in use.',
 	label: { mark: '+', action: ({ act }) => bootstrap/* PREPARATION_LABELS */.mK[act], noun: 'host' },
 	writes: true,
-	certifies: ({ act }) => act === 'place-certificates',
-	plan: ({ desired: { layout }, newLayoutHosts = [] }) => newLayoutHosts.flatMap((host) => (0,bootstrap/* preparationItems */.MQ)({ ...layout, dataDir: '', walDir: '' }, host)),
+	certifies: ({ act }) => act === 'place-certificates', // True if it issues a new key and certificate.
+	plan: ({ desired: { layout }, newLayoutHosts = [] }) => 
+	// The data and WAL directories are blanked so that the plan does not list them as directories to create.
+	newLayoutHosts.flatMap((host) => (0,bootstrap/* preparationItems */.MQ)({ ...layout, dataDir: '', walDir: '' }, host)),
 };
 
 ;// CONCATENATED MODULE: ./src/plan/stages/old-data.ts
@@ -28985,14 +29009,15 @@ const saveSnapshots = {
 	kind: 'save-snapshots',
 	description: 'Makes every member save a raft snapshot, so that restarts of etcd 3.6 cannot bring back removed members, and 3.7 can read the log.',
 	label: { mark: '+', action: 'save a raft snapshot of', noun: 'member', housekeeping: true },
-	writes: true,
+	writes: true, // It changes the hosts.
 	digestCovers: 'nothing',
 	plan: (facts) => {
 		const { desired, observed, membership, listedAtOldAddress } = facts;
 		// Enabling a downgrade makes the members save raft snapshots anyway.
 		const need = facts.enablesDowngrade ? undefined : (0,raft_snapshots/* raftSnapshotsNeeded */.Oh)(observed);
-		const reason = need?.reason ?? ((0,raft_snapshots/* oldWalPrecaution */.UV)(desired, observed, facts.upgrade) === 'save' && BEFORE_37);
-		// If this step changes the member list, the snapshots must be saved after that change.
+		// An upgrade to an early 3.7 release, which cannot read WAL entries of 3.5, may need them too.
+		const reason = need?.reason ?? ((0,raft_snapshots/* oldWalPrecaution */.UV)(desired, observed, facts.upgrade) === 'save' && BEFORE_V3_7);
+		// If this step changes the member list, or corrects an address in it, the snapshots must be saved later.
 		if (!reason || listedAtOldAddress || changesMemberList(membership) || (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed))
 			return [];
 		return desired.members.map(({ name }) => ({ member: name, reason }));
@@ -29028,7 +29053,7 @@ const lateSaveSnapshots = {
 };
 const changesMemberList = (membership) => membership !== undefined &&
 	(membership.joining.length > 0 || membership.leaving.some(({ isListed }) => isListed));
-const BEFORE_37 = 'a precaution, because this 3.7 release cannot read what 3.5 may have left in the log';
+const BEFORE_V3_7 = 'a precaution, because this 3.7 release cannot read what 3.5 may have left in the log';
 const AFTER_UPGRADE = 'a precaution, because etcd 3.6 can restart with an outdated member list';
 const AFTER_CHANGE = 'without it, restarts of etcd 3.6 could bring back the members from before this change';
 
@@ -30125,18 +30150,19 @@ const withAddressesOfUnit = (requested, { address, name, addressOptions }) => {
 	return { ...retained, ...detoursDuringChange({ address, ...addressOptions }, retained) };
 };
 const detoursDuringChange = (current, next) => {
-	// Each is undefined if the member binds its advertised address, and so needs no detour.
-	const [oldBind, newBind] = [(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .alternateBindAddress */ .AG)(current), (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .alternateBindAddress */ .AG)(next)];
-	// Any member that has an alternate bind address also listens on loopback.
+	// Each is undefined if the member binds its advertised address, and so needs no local route.
+	const [oldAlternate, newAlternate] = [(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .alternateBindAddress */ .AG)(current), (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .alternateBindAddress */ .AG)(next)];
+	// Any member that has an alternate bind address also listens on loopback. If its advertised address
+	// changes, the old and the new address may each need a route.
 	const viaLoopback = { to: current.address, via: _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .LOOPBACK */ .Ws };
 	if (current.address !== next.address)
-		return oldBind === undefined
+		return oldAlternate === undefined
 			? (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .localRoutesTo */ .x9)(next)
 			: { detours: [viaLoopback, ...((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .localRoutesTo */ .x9)(next).detours ?? [])] };
 	// Binding every address includes the advertised one, which then works before and after.
-	if (oldBind === undefined)
-		return newBind === _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .EVERY_ADDRESS */ .rI ? {} : (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .localRoutesTo */ .x9)(next);
-	return newBind === undefined ? {} : { detours: [viaLoopback] };
+	if (oldAlternate === undefined)
+		return newAlternate === _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .EVERY_ADDRESS */ .rI ? {} : (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .localRoutesTo */ .x9)(next);
+	return newAlternate === undefined ? {} : { detours: [viaLoopback] };
 };
 const withCurrentAddresses = (inputs, units) => ({
 	...inputs,
@@ -34477,7 +34503,8 @@ const withFailureExplained = async (run, sites, work) => {
 		const { kind, journal } = down.find((one) => one.member === culprit) ?? {};
 		// The journal of a clean stop explains nothing, and would push the results off a terminal's screen.
 		const isNoise = kind === 'stopped' && run.environment.isAtTerminal;
-		// systemd has replaced a crashed process, and the lines of the new one fill the end of the journal.
+		// Without a `kind`, the service is active: systemd has replaced the crashed process, and the lines of the
+		// new one fill the end of the journal.
 		const wasRestarted = kind === undefined && error.facts.kinds?.includes('crashed-since-change');
 		// A container has no status or journal in systemd.
 		if (site && !isNoise && (!site.discovery || site.discovery.serviceName))
@@ -42775,4 +42802,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '2746909fdaf29f1944311c0e679d7c75c746001393c4c03ebafc94c88740e4e0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '675baf631b4dcd5f7912b3bfe517637e1a4d758e1a9481a017f6b6e89247bcfc') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1416,4 +1416,4 @@ function defaultCallback(err) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '2746909fdaf29f1944311c0e679d7c75c746001393c4c03ebafc94c88740e4e0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '675baf631b4dcd5f7912b3bfe517637e1a4d758e1a9481a017f6b6e89247bcfc') throw new Error('etcd-deploy was updated during this run; run it again');

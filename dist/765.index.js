@@ -878,21 +878,22 @@ const observeV2Keys = async (desired, hosts, cluster) => {
 
 
 
-const observeUpgrade = async (desired, hosts, cluster, v2Keys) => {
-	// Without `version`, a deploy undoes a partial downgrade: the target is what the remaining members run.
-	const versionsWithMarker = hosts
+const observeUpgrade = async (desired, members, cluster, v2Keys) => {
+	// A deploy without the input `version` undoes an unfinished downgrade, which leaves marker files on the
+	// hosts. Its target is then the version of the members that were not downgraded yet.
+	const versionsToRestore = members
 		.filter(({ host }) => host.hasDowngradeMarker)
-		.map((observed) => memberVersion(observed, cluster));
-	const targets = desired.release.version === '' ? versionsWithMarker : [desired.release.version];
+		.map((entry) => memberVersion(entry, cluster));
+	const targets = desired.release.version === '' ? versionsToRestore : [desired.release.version];
 	const targetIsAbove = (minor) => targets.some((to) => (0,version/* compareMinors */.I2)(to, `${minor}.0`) > 0);
-	const hostsOn = (minor) => hosts.filter((observed) => observed.host.hasMemberData && (0,version/* minorOf */.Hs)(memberVersion(observed, cluster)) === minor);
+	const membersOn = (minor) => members.filter((entry) => entry.host.hasMemberData && (0,version/* minorOf */.Hs)(memberVersion(entry, cluster)) === minor);
 	const [on34, on35] = [
-		targetIsAbove('3.4') ? hostsOn('3.4') : [],
-		targetIsAbove('3.5') ? hostsOn('3.5') : [],
+		targetIsAbove('3.4') ? membersOn('3.4') : [],
+		targetIsAbove('3.5') ? membersOn('3.5') : [],
 	];
 	const isDown = ({ member }) => cluster?.statuses?.some((status) => status.member === member.name) === false;
 	// A member that failed to start on 3.6 has the new binary, but still the database of 3.5.
-	const withDatabaseOf35 = hosts.filter((observed) => observed.host.hasMemberData && on35.length > 0 && (on35.includes(observed) || isDown(observed)));
+	const withDatabaseOf35 = members.filter((entry) => entry.host.hasMemberData && on35.length > 0 && (on35.includes(entry) || isDown(entry)));
 	const [authentications, keys, v2Checks, storedMemberLists] = await Promise.all([
 		Promise.all(on34.map(isAuthenticationOn)),
 		v2Keys,
@@ -901,8 +902,8 @@ const observeUpgrade = async (desired, hosts, cluster, v2Keys) => {
 	]);
 	const authentication = authentications.find((answer) => answer !== undefined);
 	const v2 = [
-		...(targetIsAbove('3.5') ? on34.flatMap((observed) => v2DataEvidence(observed, true, keys) ?? []) : []),
-		...on35.map((observed, index) => v2DataEvidence(observed, false, keys) ?? v2Checks[index]),
+		...(targetIsAbove('3.5') ? on34.flatMap((entry) => v2DataEvidence(entry, true, keys) ?? []) : []),
+		...on35.map((entry, index) => v2DataEvidence(entry, false, keys) ?? v2Checks[index]),
 	];
 	if (authentication === undefined && v2.length === 0)
 		return undefined;
@@ -948,7 +949,8 @@ const retryAtCurrentAddress = async (member, site, { host, results }) => {
 	return { member: { ...member, clientUrl }, results: retried };
 };
 const observeExitReason = async (site, { service, process, deletedOpenFile, raftSnapshot, }) => {
-	// Until its first raft snapshot, etcd rebuilds a missing database (`isRewritable`) from the WAL.
+	// Without a process, `deletedOpenFile` is a database file that is missing although the WAL exists. Until
+	// its first raft snapshot, etcd rebuilds such a database (`isRewritable`) from the WAL.
 	if (process === undefined && deletedOpenFile && (raftSnapshot || !deletedOpenFile.isRewritable))
 		return { damaged: `${deletedOpenFile.path} is missing` };
 	const hasExited = service.activeState === 'failed' || service.subState.startsWith('auto-restart');
@@ -970,35 +972,35 @@ const observeServedCertificate = async (site, { address, clientUrl }) => {
 	}
 };
 const startObservation = async (desired, sites, adopted = []) => {
-	const hosts = await Promise.all((0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map((member, index) => observeHost(desired, member, sites, adopted[index])));
-	const answers = observeCluster(hosts);
+	const members = await Promise.all((0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map((member, index) => observeHost(desired, member, sites, adopted[index])));
+	const clusterObservation = observeCluster(members);
 	return {
-		observed: { hosts: hosts.map(({ host }) => host), cluster: answers.cluster, links: [] },
-		complete: () => completeObservation(desired, hosts, answers),
+		observed: { hosts: members.map(({ host }) => host), cluster: clusterObservation.cluster, links: [] },
+		complete: () => completeObservation(desired, members, clusterObservation),
 	};
 };
 const observe = async (desired, sites) => (await startObservation(desired, sites)).complete();
-const completeObservation = async (desired, hosts, { cluster, silent: silentMembers, serving }) => {
+const completeObservation = async (desired, members, { cluster, silent: silentMembers, serving }) => {
 	const pendingData = observeData(serving);
-	const pendingV2Keys = observeV2Keys(desired, hosts, cluster);
-	const metrics = Promise.all(hosts.map((observed) => (isActive(observed) ? observed.metrics : undefined)));
-	const pendingVersion = metrics.then((read) => observeClusterVersion(hosts, cluster, read));
-	const pendingUsers = Promise.all([metrics, pendingVersion]).then(([read, clusterVersion]) => (0,users/* observeUnmanagedUsers */.JF)(desired, { hosts, serving, metrics: read, cluster, clusterVersion }));
-	const hostsWithLayout = hosts.filter(({ site }) => (0,discovered/* isLayoutKnown */.s8)(site));
+	const pendingV2Keys = observeV2Keys(desired, members, cluster);
+	const metrics = Promise.all(members.map((entry) => (isActive(entry) ? entry.metrics : undefined)));
+	const pendingVersion = metrics.then((read) => observeClusterVersion(members, cluster, read));
+	const pendingUsers = Promise.all([metrics, pendingVersion]).then(([read, clusterVersion]) => (0,users/* observeUnmanagedUsers */.JF)(desired, { hosts: members, serving, metrics: read, cluster, clusterVersion }));
+	const membersWithLayout = members.filter(({ site }) => (0,discovered/* isLayoutKnown */.s8)(site));
 	const [networks, unresolvedNames, { data }, idsOutsideHosts, deniedAccess, upgrade, links, handshakes, exitReasons, reportedPeers, raftMembers,] = await Promise.all([
-		observeNetworks(desired, hosts, cluster),
-		observeUnresolvedNames(desired, hosts, cluster),
+		observeNetworks(desired, members, cluster),
+		observeUnresolvedNames(desired, members, cluster),
 		pendingData,
-		observeMembersOutsideHosts(hosts, { cluster, serving }),
-		pendingData.then(({ membersWithRootRole }) => observeAccess(hosts, membersWithRootRole)),
-		observeUpgrade(desired, hostsWithLayout, cluster, pendingV2Keys),
-		hosts.some((observed) => mayGetNewMember(desired, observed)) || movesToNewAddress(hosts, cluster)
-			? (0,observe_links/* observeLinks */.m2)(desired, hosts)
+		observeMembersOutsideHosts(members, { cluster, serving }),
+		pendingData.then(({ membersWithRootRole }) => observeAccess(members, membersWithRootRole)),
+		observeUpgrade(desired, membersWithLayout, cluster, pendingV2Keys),
+		members.some((entry) => mayGetNewMember(desired, entry)) || movesToNewAddress(members, cluster)
+			? (0,observe_links/* observeLinks */.m2)(desired, members)
 			: [],
-		Promise.all(hosts.map(servedCertificate)),
-		Promise.all(hosts.map(({ site, host }) => observeExitReason(site, host))),
-		metrics.then((first) => (0,observe_links/* waitForPeerLinks */.gN)(hosts, cluster, first.map((one) => one?.peers))),
-		Promise.all(hosts.map(({ site, host, raftSnapshot }) => {
+		Promise.all(members.map(servedCertificate)),
+		Promise.all(members.map(({ site, host }) => observeExitReason(site, host))),
+		metrics.then((first) => (0,observe_links/* waitForPeerLinks */.gN)(members, cluster, first.map((one) => one?.peers))),
+		Promise.all(members.map(({ site, host, raftSnapshot }) => {
 			const { version = host.binaries.etcd?.version ?? '' } = cluster?.statuses?.find(({ member }) => member === host.member) ?? {};
 			const source = { version, isRunning: host.process !== undefined, snapshotFile: raftSnapshot };
 			return (0,observe_raft_members/* observeRaftMembers */.z8)(site, source);
@@ -1007,16 +1009,17 @@ const completeObservation = async (desired, hosts, { cluster, silent: silentMemb
 	const fullCluster = cluster && {
 		...cluster,
 		...data,
+		// Members that are on none of the given hosts, but answer at their client URL.
 		...(idsOutsideHosts.length > 0 ? { answering: idsOutsideHosts } : {}),
 	};
 	// This must follow the link tests, because their temporary listeners would be mistaken for peers.
-	const peers = await (0,observe_links/* withoutDeadPeers */.aV)(hosts, fullCluster, reportedPeers);
+	const peers = await (0,observe_links/* withoutDeadPeers */.aV)(members, fullCluster, reportedPeers);
 	const v2Keys = await pendingV2Keys;
-	const offlineData = await (0,offline_data/* observeOfflineData */.E)(hosts, cluster);
+	const offlineData = await (0,offline_data/* observeOfflineData */.E)(members, cluster);
 	const clusterVersion = await pendingVersion;
-	const rejected = (0,observe_links/* mayBePartitioned */.gw)(hosts, cluster, peers) ? await (0,observe_raft_members/* observeRejectedAddresses */.Hi)(hosts) : [];
+	const rejected = (0,observe_links/* mayBePartitioned */.gw)(members, cluster, peers) ? await (0,observe_raft_members/* observeRejectedAddresses */.Hi)(members) : [];
 	return {
-		hosts: hosts.map(({ host }, index) => ({
+		hosts: members.map(({ host }, index) => ({
 			...host,
 			...(handshakes[index] ? { handshake: handshakes[index] } : {}),
 			...exitReasons[index],
@@ -1051,26 +1054,28 @@ const observeHost = async (desired, member, sites, adopted) => {
 	const [handshake, metrics] = [observeServedCertificate(site, member), (0,observe_links/* metricsForObservation */.Pz)(site)];
 	const commands = memberCommands(member);
 	const facts = withIdentity(await (0,host_facts/* readFacts */.M)(site, { ports, snapshotDir, commands }));
-	const observed = {
+	const entry = {
 		member,
 		site,
 		handshake,
 		metrics,
 		...facts,
+		// Recorded checksums show more reliably than file times whether the config and CA files have changed.
 		host: adopted
 			? (0,discovered/* withAdoptedFacts */.NF)(facts.host, (0,discovered/* withChecksumChanges */.LA)(adopted, facts.checksumChanges))
 			: await (0,discovered/* withDiscoveredFacts */.uh)(site, facts.host),
 		...(await retryAtCurrentAddress(member, site, facts)),
 	};
-	return { ...observed, results: await resultsAfterElection(observed) };
+	return { ...entry, results: await resultsAfterElection(entry) };
 };
 const isActive = ({ host }) => host.service.activeState === 'active';
-const servedCertificate = async (observed) => {
-	const { host, member, site } = observed;
+const servedCertificate = async (entry) => {
+	const { host, member, site } = entry;
 	if (host.process === undefined)
 		return undefined;
-	if (isActive(observed))
-		return (await observed.handshake) ?? observeServedCertificate(site, member);
+	if (isActive(entry))
+		return (await entry.handshake) ?? observeServedCertificate(site, member);
+	// Only the port of `clientUrl` is used, so the peer URL selects the peer port.
 	return observeServedCertificate(site, { address: (0,cluster_addresses/* peerAddressOf */.uN)(member), clientUrl: member.peerUrl });
 };
 const withIdentity = (facts) => {
@@ -1469,8 +1474,8 @@ const planDropIns = (desired, member, host, runningVersion) => {
 };
 const dropInFingerprint = ({ changes, findings, program }) => JSON.stringify([changes, findings, program]);
 const inputsAskForNewDropIn = (desired, { requested, baseline }) => dropInFingerprint(requested) !== dropInFingerprint(baseline) ||
-	// An upgrade across several releases lowers `--snapshot-count` for a while. If it stopped at an
-	// intermediate release, setting `version` to that release must remove the flag.
+	// An interrupted upgrade across several releases can leave a temporary `--snapshot-count` in the drop-in.
+	// Setting `version` must remove that flag, even if the member already runs that version.
 	(requested.removesSnapshotCount === true &&
 		desired.release.version !== '' &&
 		!desired.release.isRetained) ||
@@ -1489,14 +1494,14 @@ const settingsAfterRun = (desired, member, host, runningVersion) => {
 	const settings = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__/* .foreignSettings */ .UA)(files ? (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .startAfterDropIn */ .J)(start, dropInDir, files) : start);
 	return settings.all.map(({ name, value = '' }) => ({ name, value }));
 };
-const restartCausesOf = ({ layout, release: { version } }, host, runningVersion, dropIn) => {
+const restartCausesOf = ({ layout, release: { version } }, host, runningVersion, dropInPlan) => {
 	const installed = host.binaries.etcd?.version;
 	const { activeState, subState } = host.service;
 	const causes = new Map();
 	if (installed !== version)
 		causes.set('release', [`${runningVersion || 'etcd'} -> ${version}, in ${layout.binDir}`]);
-	if (dropIn?.files) {
-		const changes = dropIn.changes.join(', ') || `it starts ${dropIn.program}`;
+	if (dropInPlan?.files) {
+		const changes = dropInPlan.changes.join(', ') || `it starts ${dropInPlan.program}`;
 		causes.set('unit', [`${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn}: ${changes}`]);
 	}
 	if (activeState !== 'active')
@@ -1510,19 +1515,19 @@ const adoptedDataFindings = ({ layout }, { hasMemberData }) => (0,_findings_js__
 	problem: `holds no member data in ${layout.dataDir}`,
 	next: 'bring its disk back (is it mounted?)',
 });
-const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved = [] }) => {
+const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved: readdressed = [] }) => {
 	const { release } = desired;
 	const status = cluster?.statuses?.find((one) => one.member === member.name);
 	const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_19__/* .currentVersionOf */ .dd)(host, cluster);
 	const { requested, baseline } = planDropIns(desired, member, host, version || release.version);
 	const keepsRelease = version === release.version && host.binaries.etcd?.version === version;
-	const dropIn = keepsRelease && !inputsAskForNewDropIn(desired, { requested, baseline }) ? undefined : requested;
-	const restartCauses = restartCausesOf(desired, host, version, dropIn);
-	const addressReasons = moved.filter((one) => one.member.name === member.name).flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__/* .movedReason */ .aE);
+	const dropInPlan = keepsRelease && !inputsAskForNewDropIn(desired, { requested, baseline }) ? undefined : requested;
+	const restartCauses = restartCausesOf(desired, host, version, dropInPlan);
+	const addressReasons = readdressed.filter((one) => one.member.name === member.name).flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__/* .movedReason */ .aE);
 	if (addressReasons.length > 0)
 		restartCauses.set('address', addressReasons);
 	const restartBlockers = [...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_9__/* .pendingEditFindings */ .c2)(host), ...(0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .forceFlagFindings */ .ys)(desired, host)];
-	const remarks = (0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .dropInRemarks */ .q0)(host, version, dropIn ? undefined : baseline);
+	const dropInMessages = (0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .dropInRemarks */ .q0)(host, version, dropInPlan ? undefined : baseline);
 	const renewal = (0,_certificates_js__WEBPACK_IMPORTED_MODULE_14__/* .adoptedRenewal */ .Y)(desired, host, hosts, now);
 	const isActive = host.service.activeState === 'active';
 	// A member whose peers reject its certificate needs only a new one, and no restart, if its process is still
@@ -1543,7 +1548,7 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved =
 		down: !isActive || status === undefined,
 		isCertRejected,
 		isLeader: status?.isLeader ?? false,
-		linksFixedByRestart: undefined,
+		linksFixedByRestart: undefined, // The peer connections that a restart would repair.
 		version,
 		restartCauses,
 		fileFixReasons: [],
@@ -1551,33 +1556,33 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved =
 		renewalReasons: restartCauses.has('certificate') ? [] : renewal.renewalReasons,
 		findings: [
 			...adoptedDataFindings(desired, host),
-			...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .foreignDataFindings */ .jJ)(desired, member, host, cluster),
+			...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .foreignDataFindings */ .jJ)(desired, member, host, cluster), // Data that belongs to another cluster.
 			...(0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .layoutFindings */ .BE)(desired, host),
 			...renewal.findings,
-			...(dropIn?.findings ?? []),
+			...(dropInPlan?.findings ?? []),
 			...(restartCauses.size > 0 ? restartBlockers : []),
 		],
-		unit: dropIn?.files?.dropIn ?? host.adopted.override.unitText ?? '',
-		adoptedDropIn: { flags: requested.flags, config: dropIn?.files?.config },
+		unit: dropInPlan?.files?.dropIn ?? host.adopted.override.unitText ?? '',
+		adoptedDropIn: { flags: requested.flags, config: dropInPlan?.files?.config },
 		rewritesUnit: restartCauses.has('unit'),
 		warnings: [
 			...restartBlockers.map(({ problem, next, advisedFlags }) => ({
 				text: `${problem}; ${next}`,
 				advisedFlags,
 			})),
-			...remarks.warnings,
+			...dropInMessages.warnings,
 			...renewal.warnings,
 			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(desired.members.length === 1 &&
 				(0,_lone_member_js__WEBPACK_IMPORTED_MODULE_15__/* .flagsForPeers */ ._)(member, host) !== undefined &&
 				(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_21__/* .isPlainUrl */ .Aj)(member.peerUrl), `new members need it at ${member.peerUrl}, without TLS: let only them reach that port, or anyone can read and write all data`),
 			...(0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .adoptedUnitWarnings */ .hV)(desired, host),
 		].map(withMember),
-		notes: [...remarks.notes, ...renewal.notes].map(withMember),
+		notes: [...dropInMessages.notes, ...renewal.notes].map(withMember),
 	};
 };
-const dropInFileChanges = ({ member, adopted }, dropIn, config) => {
+const dropInFileChanges = ({ member, adopted }, dropInText, config) => {
 	const paths = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(adopted.layout);
-	const { unitText = '', config: copy } = adopted.override;
+	const { unitText: oldDropInText = '', config: oldConfig } = adopted.override;
 	const change = (path, before, after) => ({
 		member,
 		path,
@@ -1585,8 +1590,8 @@ const dropInFileChanges = ({ member, adopted }, dropIn, config) => {
 		after: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_10__/* .sha256 */ .sc)(after),
 	});
 	return [
-		{ ...change(paths.dropIn, unitText, dropIn), diff: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_10__/* .diffLines */ .Pp)(unitText, dropIn) },
-		...(config === undefined ? [] : [{ ...change(paths.config, copy?.lines ?? '', config), diff: [] }]),
+		{ ...change(paths.dropIn, oldDropInText, dropInText), diff: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_10__/* .diffLines */ .Pp)(oldDropInText, dropInText) },
+		...(config === undefined ? [] : [{ ...change(paths.config, oldConfig?.lines ?? '', config), diff: [] }]),
 	];
 };
 
@@ -2719,6 +2724,7 @@ const describeCurrentCluster = ({ desired, observed, limit: { rollout } }) => {
 	const { members, release } = desired;
 	if (rollout)
 		return `${rollout.updated.length} of ${(0,src_text/* count */.U9)(members.length, 'member')} with the requested version and settings`;
+	// `isRetained`: each member keeps the version that it has, usually because `version` is not set.
 	const version = release.isRetained ? (0,versions/* currentVersionsOf */.u7)(observed).join(' and ') : release.version;
 	return (0,cluster_desired/* describeCluster */.K$)({ ...desired, release: { ...release, version } });
 };
@@ -2743,7 +2749,7 @@ const planWithoutChanges = (assessment, { stages, units }) => {
 const planChange = (desired, observed, options, laterTargets = []) => {
 	const assessment = assessChange(desired, observed, options, laterTargets);
 	return (refusalOfImpossibleChange(assessment) ??
-		(0,rollout/* refusalOfPause */.O_)(assessment.limit.findings) ??
+		(0,rollout/* refusalOfPause */.O_)(assessment.limit.findings) ?? // `stop-after` cannot pause this change.
 		(0,blocked/* blockedIfAny */.mV)('the hosts are not ready for this change', assessment.readiness.findings) ??
 		planQuorumRepair(assessment) ??
 		refusalOfRelease(assessment) ??
@@ -2751,10 +2757,10 @@ const planChange = (desired, observed, options, laterTargets = []) => {
 		refusalOfSnapshot(assessment) ??
 		planAllowedChange(assessment));
 };
-const assessChange = (desired, observed, { now, moved = [] }, laterTargets) => {
+const assessChange = (desired, observed, { now, moved: readdressedMembers = [] }, laterTargets) => {
 	const releases = (0,release_upgrade/* laterReleases */.$A)(desired, laterTargets);
 	const trust = (0,certificates_trust/* checkTrust */.R)(desired, observed.hosts, now);
-	const allChanges = desired.members.map((member) => (0,change_member/* memberChange */.f)(desired, observed, member, { trust, now, moved }));
+	const allChanges = desired.members.map((member) => (0,change_member/* memberChange */.f)(desired, observed, member, { trust, now, moved: readdressedMembers }));
 	const { changes: withinLimit, ...limit } = (0,rollout/* limitRollout */.xU)(desired, observed, allChanges, releases);
 	const { changes, ...raftSnapshots } = (0,raft_snapshots/* limitChangesUntilRaftSnapshots */.hW)(desired, observed, withinLimit);
 	const restarting = changes.filter(({ restartCauses }) => restartCauses.size > 0);
@@ -2838,7 +2844,8 @@ const refusalOfRelease = (assessment) => {
 	]);
 };
 const enablesDowngrade = ({ releaseCheck }) => releaseCheck?.ok === true && releaseCheck.enablesDowngrade === true;
-const isMinorDowngradeStep = ({ desired, restarting, changes, releaseCheck }) => releaseCheck?.ok === true && (0,downgrade/* isMinorDowngrade */.ps)((0,release_upgrade/* versionChangeOf */.Iy)(desired, restarting, changes, false));
+const isMinorDowngradeStep = ({ desired, restarting, changes, releaseCheck }) => releaseCheck?.ok === true &&
+	(0,downgrade/* isMinorDowngrade */.ps)((0,release_upgrade/* versionChangeOf */.Iy)(desired, restarting, changes, /* isMinorUpgrade */ false));
 const refusalOfUnsafeChange = (assessment) => {
 	const { changes, restarting, quorumCheck, deadLinks, raftSnapshots } = assessment;
 	if (restarting.length === 0 && changes.every(({ renewalReasons }) => renewalReasons.length === 0))
@@ -2857,7 +2864,6 @@ const planAllowedChange = (assessment) => {
 	const clusterId = observed.cluster?.clusterId;
 	const isMinorUpgrade = releaseCheck?.ok === true && releaseCheck.isMinorUpgrade;
 	const upgrade = (0,release_upgrade/* versionChangeOf */.Iy)(desired, restarting, changes, isMinorUpgrade);
-	// `rollout` is set only if `stop-after` leaves members for a later run.
 	const { rollout } = assessment.limit;
 	const snapshotOn = (0,change/* snapshotBeforeRestarts */.cu)(assessment.snapshotOn);
 	// Each stage picks its own work. stages/change.ts turns the restarts in `changes` into the stage `roll`.
@@ -2896,7 +2902,7 @@ const planAllowedChange = (assessment) => {
 			restarting,
 			upgrade,
 			laterVersions: releases.map((target) => target.release.version),
-			raftSnapshots: (0,stage/* membersIn */.Jp)(stages, 'save-snapshots').length,
+			raftSnapshots: (0,stage/* membersIn */.Jp)(stages, 'save-snapshots').length, // The number of members that save one.
 			laterCaSteps: laterTargets.flatMap((target) => (0,ca_summary/* caSummary */.BN)(target) ?? []),
 		}),
 		...common,
@@ -2910,12 +2916,12 @@ const notesAndWarnings = (assessment, stages, upgrade) => {
 	const { desired, observed, laterTargets, changes, releaseCheck, raftSnapshots, staleAdvice } = assessment;
 	const inOurLayout = changes.flatMap(({ member, adoptedDropIn }) => (adoptedDropIn ? [] : member));
 	const environment = (0,checks_environment/* environmentNotesAndWarnings */.Xv)({ ...desired, members: inOurLayout }, observed);
-	const { clientEffects, ...knownChanges } = knownChangesFor(desired, observed, assessment.restarting);
+	const { clientEffects, ...behaviorChanges } = knownChangesFor(desired, observed, assessment.restarting);
 	const oldWal = (0,raft_snapshots/* oldWalPrecaution */.UV)(desired, observed, upgrade);
 	const notes = [
 		...(releaseCheck?.ok === true ? releaseCheck.notes : []),
 		...(typeof oldWal === 'object' ? [oldWal.note] : []),
-		...knownChanges.notes,
+		...behaviorChanges.notes,
 		...(0,release_upgrade/* snapshotCountNotes */.LL)(desired, assessment.releases, observed),
 		...(0,ca_summary/* caNotes */.Wd)(desired, laterTargets, assessment.trust),
 		...assessment.trust.notes,
@@ -2929,7 +2935,7 @@ const notesAndWarnings = (assessment, stages, upgrade) => {
 	const warnings = [
 		...(mixedVersions ? [`${mixedVersions}: to continue or undo it, set version`] : []),
 		...assessment.limit.warnings,
-		...knownChanges.warnings,
+		...behaviorChanges.warnings,
 		...(staleAdvice === undefined || enablesDowngrade(assessment)
 			? []
 			: [
@@ -3430,7 +3436,8 @@ const cannotStartFindings = (change) => (0,_findings_js__WEBPACK_IMPORTED_MODULE
 });
 const heldOnNewerVersionWarnings = ({ release }, held) => {
 	const newer = held.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isDowngrade */ .qk)([version], release.version));
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(newer.length > 0 && !release.isRetained, `stop-after keeps ${namesOf(newer).join(', ')} on a newer version than ${release.version}: to return all members to ${release.version}, deploy without stop-after`);
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(newer.length > 0 && !release.isRetained, // `isRetained`: each member keeps its version.
+	`stop-after keeps ${namesOf(newer).join(', ')} on a newer version than ${release.version}: to return all members to ${release.version}, deploy without stop-after`);
 };
 const cannotPauseFindings = (desired, observed, wanted) => {
 	const differences = wanted
@@ -3694,14 +3701,14 @@ const hasServiceUser = ({ desired }) => desired.layout.serviceUser !== 'root';
 const runsAsServiceUser = ({ desired: { layout, maxFsyncMs }, host, tasks }) => {
 	if (tasks.has('restore') || tasks.has('cancel-restore') || tasks.has('move-or-rewrite-data'))
 		return true;
-	// sh/inspect/sync-times.sh measures fsync as that user, and must succeed only if there is a limit.
+	// sh/inspect/sync-times.sh measures fsync as that user. The measurement is optional unless a limit is set.
 	if (tasks.has('bootstrap') && maxFsyncMs !== undefined)
 		return true;
 	if (layout.adopted)
 		return false;
-	// sh/install/directories.sh runs as that user in another tool's data directories, if non-root users can
-	// write to their parents.
-	const isDataExposed = (host.exposedParents ?? []).some(({ of }) => of === 'data' || of === 'wal');
+	// sh/install/directories.sh runs as that user in data directories that were taken over from another tool
+	// (`inheritsDirectories`), if non-root users can write to their parents (`exposedParents`).
+	const isDataExposed = (host.exposedParents ?? []).some(({ of: dir }) => dir === 'data' || dir === 'wal');
 	return layout.inheritsDirectories === true && isDataExposed;
 };
 const REQUIRED_BINARIES = [
@@ -3823,10 +3830,10 @@ const unsetCheck = {
 const arm64Check = {
 	name: 'etcd 3.4 on arm64',
 	blocks: ['bootstrap'],
-	find: ({ desired: { layout, release }, host: { machine, environment } }) => (0,findings/* when */.z)(!layout.adopted &&
+	find: ({ desired: { layout, release }, host: { machine, environment: configuredEnv } }) => (0,findings/* when */.z)(!layout.adopted &&
 		['aarch64', 'arm64'].includes(machine) &&
 		release.version.startsWith('3.4.') &&
-		!environment?.given.some(({ text }) => text.includes('ETCD_UNSUPPORTED_ARCH')), {
+		!configuredEnv?.given.some(({ text }) => text.includes('ETCD_UNSUPPORTED_ARCH')), {
 		kind: 'release-not-for-machine',
 		problem: `etcd ${release.version} does not start on arm64`,
 		next: 'set version to a release of 3.5 or later, or use an amd64 host',
@@ -3836,11 +3843,12 @@ const directoryAccessCheck = {
 	name: 'the service user reaches its files',
 	blocks: ['bootstrap', 'restart', 'install'],
 	find: ({ desired: { layout }, host: { capabilities }, tasks }) => {
-		// An interrupted run may have left the WAL directory owned by root. The next run transfers it to the
-		// service user.
+		// If `walDir` is itself the WAL directory (`isLogInWalDir`), an interrupted run may have left its parent
+		// owned by root. The next run transfers it to the service user.
 		const walParent = layout.isLogInWalDir ? (0,paths/* parentOf */.gN)(layout.walDir) : '';
+		// `closed` lists the directories that the service user cannot enter.
 		const inaccessible = (capabilities?.closed ?? []).filter(({ of: leadsTo, path }) => layout.adopted ? leadsTo === 'bin' && tasks.has('install') : path !== walParent);
-		return [...new Map(inaccessible.map(({ path, how }) => [path, how]))]
+		return [...new Map(inaccessible.map(({ path, how: modeAndOwner }) => [path, modeAndOwner]))]
 			.sort(([a], [b]) => a.length - b.length)
 			.map(([path, modeAndOwner]) => ({
 			kind: 'folder-closed',
@@ -5313,7 +5321,7 @@ const unitNeedsRestart = ({ unit }) => unit.some(({ needsNoRestart }) => needsNo
 const FIRST_WITH_ETCDUTL = { major: 3, minor: 5, patch: 0 };
 const releaseDifferences = ({ release, layout }, host) => {
 	if (release.isRetained === true)
-		return [];
+		return []; // Each member keeps the version that it has.
 	const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseVersion */ .ot)(release.version);
 	const withEtcdutl = version !== undefined && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .compareVersions */ .Zy)(version, FIRST_WITH_ETCDUTL) >= 0;
 	const names = ['etcd', 'etcdctl', ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(withEtcdutl, 'etcdutl')];
@@ -6059,12 +6067,12 @@ const refusalWithoutMoveData = (desired, observed) => {
 	const dataDirs = members
 		.filter(({ peerUrl }) => (0,member_list/* findListedMember */.TB)(cluster, peerUrl))
 		.flatMap((member) => currentDirectories((0,state_hosts/* hostOf */.w4)(observed, member))?.data ?? []);
-	// `hasMemberData` refers to the requested directory.
+	// The directories differ from each other, and some member has no data in the requested one.
 	const hasMixedDirs = new Set(dataDirs).size > 1 && neededMoves.some(({ member }) => !(0,state_hosts/* hostOf */.w4)(observed, member).hasMemberData);
 	if (!changesMembers && !hasMixedDirs)
 		return undefined;
 	const next = `the members have different directories: set move-data to true, which brings the data of all to ${layout.dataDir}`;
-	const findings = neededMoves.flatMap(({ member }) => (0,identity/* memberIdentityFindings */.Bp)(desired, member, (0,state_hosts/* hostOf */.w4)(observed, member), true).map((finding) => ({
+	const findings = neededMoves.flatMap(({ member }) => (0,identity/* memberIdentityFindings */.Bp)(desired, member, (0,state_hosts/* hostOf */.w4)(observed, member), /* isListKnown */ true).map((finding) => ({
 		about: (0,plan_plan/* aboutMembers */.zp)(member.name),
 		...finding,
 		...(hasMixedDirs && finding.advice?.set?.['move-data'] !== undefined && { next }),
@@ -6092,9 +6100,9 @@ const movesBetween = (from, to) => {
 };
 const planDataMoves = (desired, observed, dataMoves) => {
 	const cluster = observed.cluster;
-	const stoppedNames = dataMoves.map(({ member }) => member.name);
+	const namesToStop = dataMoves.map(({ member }) => member.name);
 	const namesWithMoves = dataMoves.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []));
-	const staying = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name, peerUrl }) => !stoppedNames.includes(name) && (0,member_list/* findListedMember */.TB)(cluster, peerUrl) !== undefined);
+	const staying = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name, peerUrl }) => !namesToStop.includes(name) && (0,member_list/* findListedMember */.TB)(cluster, peerUrl) !== undefined);
 	const hosts = dataMoves.map(({ member }) => (0,state_hosts/* hostOf */.w4)(observed, member));
 	const runningVersion = (0,cluster_version/* lowestVersion */.fN)(hosts.map((host) => (0,state_versions/* currentVersionOf */.dd)(host, observed.cluster)));
 	const findings = [
@@ -6117,7 +6125,7 @@ const planDataMoves = (desired, observed, dataMoves) => {
 		}),
 		...notInHostsDuringMoveFindings(desired, observed, cluster),
 		...(0,downtime/* downtimeFindings */.C)(desired.roll, {
-			members: stoppedNames,
+			members: namesToStop,
 			voters: (0,answers/* countVoters */.Tu)(cluster.members),
 			cause: 'must be stopped',
 		}),
@@ -6191,6 +6199,7 @@ const moveTargetExistsFindings = ({ member, moves }, { process, stoppedUnitDataD
 		next: `choose another directory, or rename what is in the way: ${(0,advised_command/* shell */.vf) `mv -T ${to} ${to}.kept-1`}`,
 	}));
 };
+// `stoppedUnitDataDirs` has the data directories of a stopped service; undefined if it runs or has no unit.
 const missingDataFindings = ({ layout }, { member, hasMemberData, stoppedUnitDataDirs }) => (0,plan_findings/* when */.z)(!hasMemberData && stoppedUnitDataDirs !== undefined && stoppedUnitDataDirs.length === 0, {
 	kind: 'no-data-to-move',
 	about: (0,plan_plan/* aboutMembers */.zp)(member),
@@ -6708,6 +6717,7 @@ const changeLayout = (input) => {
 	const { runDesired, currentLayoutDesired, needsLayoutFirst, target, observed, now } = input;
 	if (!isLayoutPending(runDesired, observed))
 		return undefined;
+	// TLS is enabled first, in the present layout, unless the members' files cannot be rewritten there.
 	if (!needsLayoutFirst && (0,tls_steps/* needsTlsBeforeLayout */.s2)(currentLayoutDesired, observed))
 		return undefined;
 	return stepFromPlannerResult(planNewLayout(targetWithRetainedFlags(target, input), runDesired, observed, now));
@@ -10523,9 +10533,9 @@ const manualRepairFindings = (desired, outdated) => outdated.map(({ member, says
 
 
 
-const memberChangeFindings = (desired, observed, { staying, joining, leaving, findings, serving = [], requestedVersion }) => {
+const memberChangeFindings = (desired, observed, { staying, joining, leaving, findings, serving: servingLeavers = [], requestedVersion }) => {
 	const newMembers = joining.map(({ member }) => member);
-	const existing = [...staying, ...serving];
+	const existing = [...staying, ...servingLeavers];
 	return [
 		...findings,
 		...quorumFindings(observed, { joining, leaving }),
@@ -10533,9 +10543,10 @@ const memberChangeFindings = (desired, observed, { staying, joining, leaving, fi
 		...(newMembers.some((member) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member).adopted)
 			? existing.flatMap((member) => trustFindings(desired, observed, member, adviceOnNewCa(existing, joining)))
 			: []),
-		...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_12__/* .linkFindings */ .To)({ ...desired, members: existing }, observed, new Map()),
+		...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_12__/* .linkFindings */ .To)({ ...desired, members: existing }, observed, /* fixedByRestart */ new Map()),
 		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .restartFindings */ .Es)(desired, observed),
 		...joining.flatMap(({ member, replaces, addedId }) => (0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__/* .newMemberFindings */ .vF)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .desiredFor */ .ER)(desired, member), observed, member, {
+			// A replaced member, or an interrupted run that already added this one (`addedId`), leaves files.
 			expectsFiles: (replaces ?? addedId) !== undefined,
 		})),
 		...staying.flatMap((member) => localPeerFindings(observed, member, newMembers)),
@@ -10645,9 +10656,8 @@ const joinReleaseFindings = (desired, requestedVersion) => {
 const planMembers = (requested, observed, change, now) => {
 	const { staying, joining, leaving } = change;
 	const refuse = (plan) => ({ plan, desired: requested });
-	// Leaving members serve until the new ones have joined.
-	const serving = leaving.flatMap(({ member, isServing, isInHosts }) => isServing && isInHosts ? [member] : []);
-	const oldNames = [...staying, ...serving].map(({ name }) => name);
+	const servingLeavers = leaving.flatMap(({ member, isServing, isInHosts }) => isServing && isInHosts ? [member] : []);
+	const oldNames = [...staying, ...servingLeavers].map(({ name }) => name);
 	const oldHosts = observed.hosts.filter(({ member }) => oldNames.includes(member));
 	const oldRelease = runningRelease(requested, { ...observed, hosts: oldHosts });
 	if (!oldRelease.ok)
@@ -10665,10 +10675,10 @@ const planMembers = (requested, observed, change, now) => {
 	const findings = [
 		...memberChangeFindings(desired, observed, {
 			...change,
-			serving,
+			serving: servingLeavers,
 			requestedVersion: requested.release.version,
 		}),
-		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .unverifiedMemberFindings */ .uP)(observed, [...staying, ...serving]),
+		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .unverifiedMemberFindings */ .uP)(observed, [...staying, ...servingLeavers]),
 		...joiners.flatMap(({ member, findings = [] }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutMembers */ .zp)(member.name), findings)),
 	];
 	if (findings.length > 0)
@@ -10683,7 +10693,7 @@ const planMembers = (requested, observed, change, now) => {
 			.map((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member))
 			.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_24__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_32__/* .staysInForeignLayout */ .m)(desired, host))),
 	];
-	const snapshotCandidates = (staying.length > 0 ? staying : serving).map(({ name }) => ({
+	const snapshotCandidates = (staying.length > 0 ? staying : servingLeavers).map(({ name }) => ({
 		member: name,
 		host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, { name }),
 		isLeader: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
@@ -10738,6 +10748,7 @@ const planJoinerHost = (desired, observed, { member, replaces, setup, joinFlags 
 		return { member, host, unit, differences: (0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .setupDifferences */ .My)(desired, member, setup) };
 	}
 	const flagOverrides = new Map(joinFlags.map(({ name, value }) => [name, value]));
+	// The final unit refuses to start without a WAL. The one for the first start cannot, as there is none yet.
 	const render = (requiresWal) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .renderUnit */ .Bl)(desired, member, { flagOverrides, requiresWal });
 	const unit = { member: member.name, firstStartText: render(false), text: render(true) };
 	const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_14__/* .differencesOf */ .g6)(desired, member, host, {
@@ -10764,7 +10775,7 @@ const versionForNewMembers = (requested, observed, { joining }, runningVersion) 
 		.filter(({ replaces }) => stopAfter !== undefined && replaces?.isListed)
 		.map(({ member }) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_34__/* .installedVersion */ .nU)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member)))
 		.filter((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(runningVersion));
-	// The `.0` release stands for a cluster version that is still at the minor version of `to`.
+	// Checks as if one member still ran X.Y.0 of `to`, which keeps the cluster version at X.Y.
 	const isSafe = (to) => (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .checkUpgrade */ .l2)({
 		from: [runningVersion, `${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(to)}.0`].map((version) => ({ member: '', version })),
 		to,
@@ -10862,16 +10873,16 @@ const FINISH_FIRST = 'some members have the new service-name already: first fini
 const adviseSeparateRuns = (desired, observed) => {
 	const { statuses = [] } = observed.cluster ?? {};
 	const serving = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name }) => statuses.some(({ member }) => member === name));
-	// `adopted` is a member's present layout. It is absent once the member has the requested one.
+	// During a layout change, `adopted` has a member's old layout, even if it is ours. It is absent afterwards.
 	const hasRequestedName = (member) => [undefined, desired.layout.serviceName].includes((0,hosts/* hostOf */.w4)(observed, member).adopted?.layout.serviceName);
 	if (serving.every(hasRequestedName) || !serving.some(hasRequestedName)) {
-		const isAdoptedCluster = observed.hosts.some((host) => (0,current_member/* managerOf */.dM)(host) === 'other-tool');
-		// The caller puts this after a clause about addresses and ports.
+		const isFromOtherTool = observed.hosts.some((host) => (0,current_member/* managerOf */.dM)(host) === 'other-tool');
+		// "The earlier ones" are the earlier addresses and ports, which the caller's message has just named.
 		const next = 'first deploy with the earlier ones, then change them in another run';
 		const changeLayoutLater = adviseChangingLayoutLater(desired, observed);
 		return {
 			members: changeLayoutLater,
-			urls: isAdoptedCluster ? { next, advice: plan/* KEEP_URLS_FIRST_ADVICE */.F1 } : changeLayoutLater,
+			urls: isFromOtherTool ? { next, advice: plan/* KEEP_URLS_FIRST_ADVICE */.F1 } : changeLayoutLater,
 		};
 	}
 	return {
@@ -11619,31 +11630,31 @@ const unsafeStartFindings = (survivors, { offlineData = [] }) => {
 		}),
 	];
 };
-const recordsStartOf = ({ members, published = [] }, memberId) => published.includes(memberId) ||
+const recordsStartOf = ({ members, published: startedIds = [] }, memberId) => startedIds.includes(memberId) ||
 	members.some(({ id, clientUrls }) => id === memberId && clientUrls.length > 0);
 const membersUnknownToOthers = ({ votersWithData }) => votersWithData
 	.filter((candidate) => {
 	const { memberId } = candidate.of;
 	// A member publishes its client URLs once it is up. A peer that was down may have missed that, so the
 	// peers are counted.
-	const listing = votersWithData.filter(({ members }) => members.some(({ id }) => id === memberId));
-	const aware = listing.filter((data) => recordsStartOf(data, memberId));
-	const unaware = listing.filter((data) => !aware.includes(data));
+	const peers = votersWithData.filter(({ members }) => members.some(({ id }) => id === memberId));
+	const sawStart = peers.filter((data) => recordsStartOf(data, memberId));
+	const missedStart = peers.filter((data) => !sawStart.includes(data));
 	// Members of the second bootstrap have recorded each other's start.
-	const knowEachOther = unaware.every((one) => unaware.every(({ of }) => recordsStartOf(one, of.memberId)));
-	return aware.includes(candidate) && knowEachOther && unaware.length >= aware.length;
+	const knowEachOther = missedStart.every((one) => missedStart.every(({ of }) => recordsStartOf(one, of.memberId)));
+	return sawStart.includes(candidate) && knowEachOther && missedStart.length >= sawStart.length;
 })
 	.map(({ member }) => member);
 const membersOfRivalQuorum = ({ votersWithData, clusterId }, offlineData) => {
-	const unlisted = offlineData.filter((entry) => entry.of.clusterId === clusterId && !votersWithData.includes(entry));
+	const dropped = offlineData.filter((entry) => entry.of.clusterId === clusterId && !votersWithData.includes(entry));
 	const voterIds = ({ members }) => members
 		.flatMap(({ id, isLearner }) => (isLearner ? [] : [id]))
 		.sort()
 		.join();
-	return unlisted
+	return dropped
 		.filter((entry) => {
 		const voters = voterIds(entry).split(',');
-		const agreeing = unlisted.filter((other) => voterIds(other) === voterIds(entry) && voters.includes(other.of.memberId));
+		const agreeing = dropped.filter((other) => voterIds(other) === voterIds(entry) && voters.includes(other.of.memberId));
 		return voters.includes(entry.of.memberId) && agreeing.length >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_20__/* .quorumOf */ .NI)(voters.length);
 	})
 		.map(({ member }) => member);
@@ -11696,7 +11707,7 @@ const planStart = (desired, observed, now) => {
 	return {
 		kind: 'ready',
 		clusterId,
-		units: [],
+		units: [], // No systemd unit is rewritten.
 		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_15__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__/* .NO_WORK */ .I, desired, observed, stopped, skipsVerify: true }),
 		summary: `start ${(0,_text_js__WEBPACK_IMPORTED_MODULE_22__/* .count */ .U9)(members.length, 'stopped member')} of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterNamed */ .Q)(clusterId)}`,
 		shortSummary: `start ${(0,_text_js__WEBPACK_IMPORTED_MODULE_22__/* .count */ .U9)(members.length, 'stopped member')}`,
@@ -11723,13 +11734,13 @@ const startedByDeploy = (desired, observed, now) => {
 	const decision = decideStart(desired, observed, now);
 	if (decision?.kind === 'blocked')
 		return [];
-	const restarted = blocksRestarts(desired, observed) ? [] : desired.members;
-	return (decision?.members ?? startableMembers(desired, observed, restarted, now)).map(({ name }) => name);
+	const candidates = blocksRestarts(desired, observed) ? [] : desired.members;
+	return (decision?.members ?? startableMembers(desired, observed, candidates, now)).map(({ name }) => name);
 };
 const decideStart = (desired, observed, now) => {
 	if (desired.etcd.clusterState === 'new' || hasConflictingEtcd(desired, observed))
 		return undefined;
-	const survivors = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_17__/* .findSurvivors */ .jD)(desired, observed);
+	const survivors = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_17__/* .findSurvivors */ .jD)(desired, observed); // Undefined if there is a quorum, or no readable data.
 	return survivors === undefined
 		? (decideStartBeforeReplacement(desired, observed, now) ??
 			decideStartWithoutRestart(desired, observed, now))
@@ -11802,7 +11813,7 @@ const decideStartBeforeReplacement = (desired, observed, now) => {
 const blocksRestarts = (desired, observed) => (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .restartFindings */ .Es)(desired, observed).length > 0;
 const decideStartWithoutRestart = (desired, observed, now) => {
 	const { cluster, hosts } = observed;
-	const hasUnconfirmedChange = hosts.some(({ unconfirmed }) => unconfirmed);
+	const hasUnconfirmedChange = hosts.some(({ unconfirmed }) => unconfirmed); // It may yet be rolled back.
 	const spansSeveralClusters = cluster?.elsewhere !== undefined;
 	if (cluster === undefined || spansSeveralClusters || hasUnconfirmedChange)
 		return undefined;
@@ -12081,7 +12092,7 @@ const neighbourFindings = ({ hosts, boots = [] }, rebooted) => {
 	const sharedHosts = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(boots, ({ bootId }) => bootId)
 		.map((sameBoot) => hosts.flatMap(({ member }) => (sameBoot.some((one) => one.member === member) ? member : [])))
 		.filter((names) => names.length > 1 && names.some((name) => rebooted.includes(name)));
-	const stoppedUnits = hosts.filter(({ member }) => rebooted.includes(member)).flatMap(otherEtcdUnits);
+	const unitsToBeStopped = hosts.filter(({ member }) => rebooted.includes(member)).flatMap(otherEtcdUnits);
 	return [
 		...sharedHosts.sort().map((names) => ({
 			kind: 'members-share-host',
@@ -12090,7 +12101,7 @@ const neighbourFindings = ({ hosts, boots = [] }, rebooted) => {
 			next: 'give each member a machine of its own, or use the restart operation',
 		})),
 		...hosts.flatMap(({ member, otherStoppedEtcds = [] }) => otherStoppedEtcds
-			.filter(({ name, enabled }) => enabled && stoppedUnits.includes(name))
+			.filter(({ name, enabled }) => enabled && unitsToBeStopped.includes(name))
 			.map(({ name }) => ({
 			kind: 'other-cluster-member-down',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(member),
@@ -12125,7 +12136,7 @@ const downServiceFindings = (desired, observed) => observed.hosts.flatMap((host)
 });
 const neighbourRemarks = (host, { services }) => {
 	const { member, otherRunningEtcds } = host;
-	// The plan has a line of its own for the units that depend on etcd, and the run starts them.
+	// The plan has a line of its own for the units that depend on etcd.
 	const others = services.filter(({ unit }) => !isStartedByRun(host, unit));
 	const describeServices = (start, label) => {
 		const units = others.flatMap((one) => (one.start === start ? one.unit : []));
@@ -12843,6 +12854,7 @@ const withoutOldUnit = (host, to) => {
 		...obsoleteFiles(host, to),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)((0,_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'other-tool', host.adopted.units[0]?.path),
 	];
+	// `given` has the configured variables. Each is set in `file`, which the unit or drop-in `by` refers to.
 	const given = (host.environment?.given ?? []).filter(({ file = '', by = '' }) => !removed.includes(file) && !removed.includes(by));
 	const dropIns = (host.service.dropIns ?? []).filter((path) => !removed.includes(path));
 	return { ...host, environment: { given }, service: { ...host.service, dropIns } };
@@ -13003,7 +13015,7 @@ const asInterim = (step) => ({
 const interimStep = (plan, desired) => asInterim(finalStep(plan, desired));
 const isReadyWithWork = ({ plan }) => plan.kind === 'ready' && !onlyCleansUp(plan);
 const isReadyWithoutWork = ({ plan }) => plan.kind === 'ready' && onlyCleansUp(plan);
-const onlyCleansUp = ({ stages }) => stages.every(({ kind }) => kind === 'finish-turns' || kind === 'verify');
+const onlyCleansUp = ({ stages }) => stages.every(({ kind }) => kind === 'finish-turns' || kind === 'verify'); // Outstanding hooks and checks.
 
 
 /***/ }),
@@ -15028,20 +15040,20 @@ const observedWithoutPasswordChecks = (observed) => {
 
 
 const STARTING_STAGES = [
-	'resume',
-	'force',
+	'resume', // Starts dependents that an earlier run left stopped.
+	'force', // Restarts the last member with `--force-new-cluster`.
 	'bootstrap',
 	'start',
 	'join',
-	'relocate',
-	'roll',
-	'finish-turns',
-	'restart',
+	'relocate', // Moves a member's data.
+	'roll', // The rolling restart of a deploy.
+	'finish-turns', // Finishes a member's restart that an earlier run began.
+	'restart', // The restart operation.
 	'reboot',
-	'restore-open',
+	'restore-open', // Starts the restored members, and disables etcd on hosts that leave.
 ];
 const membersLeftStopped = (stages) => {
-	// `restore-open` also covers the hosts that leave, but `verify` covers only those that stay.
+	// A restore's leaving hosts are those in `restore-open` that the final health check (`verify`) omits.
 	const staying = (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'verify');
 	const leaving = (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'restore-open').filter((name) => staying.length > 0 && !staying.includes(name));
 	return [...(0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'retire', 'shut-down'), ...leaving];
@@ -15589,4 +15601,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '2746909fdaf29f1944311c0e679d7c75c746001393c4c03ebafc94c88740e4e0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '675baf631b4dcd5f7912b3bfe517637e1a4d758e1a9481a017f6b6e89247bcfc') throw new Error('etcd-deploy was updated during this run; run it again');

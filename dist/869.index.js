@@ -19,7 +19,8 @@ exports.modules = {
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56622);
 // The context that the stages of a plan receive, and their helpers for working on several hosts at once. A
-// `Site` is an SSH session to a member's host, with the member's paths and ports there (its layout).
+// `Site` is an SSH session to a member's host, with the member's paths and ports there (its layout). An
+// `Engine` is a function that changes the members one at a time, such as a rolling restart.
 
 
 const itemsWithHosts = ({ hosts }, items) => items.map((item) => {
@@ -1237,4 +1238,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '2746909fdaf29f1944311c0e679d7c75c746001393c4c03ebafc94c88740e4e0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '675baf631b4dcd5f7912b3bfe517637e1a4d758e1a9481a017f6b6e89247bcfc') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,5 +1,6 @@
 // The context that the stages of a plan receive, and their helpers for working on several hosts at once. A
-// `Site` is an SSH session to a member's host, with the member's paths and ports there (its layout).
+// `Site` is an SSH session to a member's host, with the member's paths and ports there (its layout). An
+// `Engine` is a function that changes the members one at a time, such as a rolling restart.
 
 import type { Member } from '../cluster/member.js'
 import type { Observed } from '../cluster/observed.js'
@@ -119,7 +120,7 @@ export interface ApplyContext extends StageContext {
   readonly record: {
     snapshot(taken: Snapshot): void
     rollout(result: RolloutResult): void
-    /** From now on, `currentMember` of these members is at its requested address. */
+    /** Records that these members are being set up anew, so `currentMember` has their requested address. */
     joining(members: readonly string[]): void
     rolledBack(members: readonly string[]): void
     /** The time in which no member served, in milliseconds. */

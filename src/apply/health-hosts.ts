@@ -1,3 +1,6 @@
+// Host access for the check that a restart has not made a member less healthy. A member's health before the
+// restart is its baseline, which is saved in a marker file on its host, so that a later run can compare too.
+
 import { isLoopbackAddress } from '../cluster/addresses.js'
 import type { Member } from '../cluster/member.js'
 import type { HealthHosts, HostSample } from '../engine/driver.js'
@@ -11,11 +14,14 @@ import { failedReading } from '../health/reading.js'
 import { inspectMemberHost } from '../observe/health/host-readings.js'
 import { rejectIfLate } from '../time/abort.js'
 
-/** Two reads fit into the margin that the engine keeps before a rollback timer fires. */
+/**
+ * A timer on the host rolls back a change that is not confirmed in time. Two reads fit into the time that a
+ * rollout reserves before that timer fires (`ROLLBACK_MARGIN_MS`).
+ */
 const READ_MS = 6000
 
 /** Takes only the readings whose health rules can report an error for a serving member. Never rejects. */
-const readHostForGate = async (site: Site): Promise<HostSample> => {
+const readHostHealth = async (site: Site): Promise<HostSample> => {
   try {
     const host = await rejectIfLate(inspectMemberHost(site), READ_MS)
     const settings = host.process && knownSettings(host, site.discovery?.config)
@@ -31,19 +37,19 @@ const readHostForGate = async (site: Site): Promise<HostSample> => {
   }
 }
 
-/** Implements the engine's `HealthHosts` over SSH. `memberOf` returns a member at its current address. */
+/** Reads health and stores baselines over SSH. `memberOf` returns a member at its current address. */
 export const sshHealthHosts = (sites: readonly Site[], memberOf: (name: string) => Member): HealthHosts => {
   const siteOf = (name: string): Site => sites.find(({ member }) => member === name)!
   const probe = clientPortProbe(sites)
-  /** Members whose port is closed to the other hosts, so that there is nothing to compare. */
-  const closed = new Set<string>()
+  /** Members whose client port other hosts could not reach before the restart, and so need not after it. */
+  const firewalled = new Set<string>()
   return {
     load: async () => {
       const saved = await Promise.all(
         sites.map(async (site) => {
           // All ports are tested at once, so that firewalls that drop packets cost one timeout in total.
           const [baseline, port] = await Promise.all([loadBaseline(site), probe(memberOf(site.member))])
-          if (!baseline?.openEndpoints.length && port.ok && !port.value.isOpen) closed.add(site.member)
+          if (!baseline?.openEndpoints.length && port.ok && !port.value.isOpen) firewalled.add(site.member)
           return baseline ? [[site.member, baseline] as const] : []
         }),
       )
@@ -51,8 +57,8 @@ export const sshHealthHosts = (sites: readonly Site[], memberOf: (name: string) 
     },
     read: async (name) => {
       const [host, clientPort] = await Promise.all([
-        readHostForGate(siteOf(name)),
-        sites.length > 1 && !closed.has(name) ? probe(memberOf(name)) : undefined,
+        readHostHealth(siteOf(name)),
+        sites.length > 1 && !firewalled.has(name) ? probe(memberOf(name)) : undefined,
       ])
       return { ...host, readings: { ...host.readings, clientPort } }
     },

@@ -44,6 +44,7 @@ export class CrashWatch {
     return view
   }
 
+  /** `queryHosts` names the members on whose hosts systemd is queried. Undefined means all members. */
   async #query(driver: ClusterDriver, queryHosts: readonly string[] | undefined): Promise<ClusterView> {
     if (queryHosts === undefined) return this.#record(await driver.observe())
     const withoutStartTime = [...this.#watched].filter(

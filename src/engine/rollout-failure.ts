@@ -175,6 +175,7 @@ export interface StopReason extends Omit<NextStep, 'next'> {
 }
 
 // `nextRun: {}` advises repeating this run with the same inputs, and `nextRun: null` advises no command.
+// `fixFirst` is the specific advice that precedes "run again", and is empty if there is none.
 const FIX_AND_RESUME: NextStep = { next: `fix this problem and ${RUN_AGAIN}`, nextRun: {}, fixFirst: '' }
 
 /** Builds the failure to throw, which also lists the members that are done, rolled back and not touched. */

@@ -26,7 +26,7 @@ export interface Approval {
 }
 
 interface ApprovalRequest {
-  /** The subject of the plan comment. */
+  /** Identifies the pull request comment that shows the plan: the cluster name, then the operation. */
   readonly subject: string
   /** The cluster file and the files that it refers to, relative to the repository's root. */
   readonly files: readonly string[]
@@ -60,7 +60,10 @@ const resultOrRefusal = async <T>(
   }
 }
 
-/** Returns an approval only if every condition is verified. `unmet.next` is a fix that needs no review. */
+/**
+ * Returns an approval only if every condition is verified. A refusal has `unmet.next`, the advice for the
+ * user, if the problem can be fixed without a review.
+ */
 export const findApproval = (request: ApprovalRequest, access: ApiAccess): Promise<Approval | Refusal> =>
   resultOrRefusal(() => verify(request, access), access)
 

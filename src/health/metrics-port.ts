@@ -73,6 +73,7 @@ export const stateFromMetricsPorts = (members: readonly MetricsAnswers[]): Repor
   const alarms = [...new Set(members.flatMap(({ check }) => check?.alarm || []))].map(
     (alarm): AlarmEntry => ({ memberId: '', alarm }),
   )
+  // The cluster version (X.Y), if it is still below the minor version of a member's binary.
   const [heldAt] = members.flatMap(({ report }) =>
     report.ok ? (minorIfBelow(report.value.clusterVersion ?? '', report.value.version) ?? []) : [],
   )

@@ -11,6 +11,7 @@ type DeployEvent = 'changed' | 'rolled-back'
 type RaftEvent = 'created' | 'loaded' | 'lost-leader' | 'found-leader' | 'changed-leader'
 
 export interface JournalEvent {
+  /** `transfer`: a leader handed its leadership to this member. `raised` and `disarmed` refer to `alarm`. */
   readonly type: UnitEvent | DeployEvent | RaftEvent | 'transfer' | 'became-leader' | 'raised' | 'disarmed'
   readonly at: number
   /** For `booted`: the last time at which the host is known to have been up before this boot. */
@@ -19,9 +20,9 @@ export interface JournalEvent {
 }
 
 export interface MemberJournal {
-  /** The start of the last hour. */
+  /** The start of the period to report on: one hour before the journal was read. */
   readonly since: number
-  /** The time back to which etcd's log lines were read, at most `since`. Undefined if there are none. */
+  /** How far back etcd's log lines were read, but never before `since`. Undefined if there are no lines. */
   readonly loggedSince: number | undefined
   /** Oldest first. Events of systemd and etcd-deploy may be older than `since`. */
   readonly events: readonly JournalEvent[]
@@ -65,11 +66,13 @@ export const findDowntimes = (journal: MemberJournal): readonly Downtime[] => {
     if (ongoingReason() === 'no-leader') updateLast({ to: earliest ?? from })
     if (!ongoingReason()) downtimes.push({ reason, from, to: Infinity, earliest })
   }
-  // etcd-deploy's entries can be older than the unit's first start.
-  const firstStart = journal.events.find(({ type }) => type === 'started')?.at ?? Infinity
+  // A boot without a preceding stop is a power loss only if the unit had started before. An earlier event
+  // does not show that, because etcd-deploy's own entries can precede the unit's first start.
+  const firstStartAt = journal.events.find(({ type }) => type === 'started')?.at ?? Infinity
   const firstRaftEvent = journal.events.find(({ type }) => /^(?:created|loaded|\w+-leader)$/.test(type))
   for (const event of eventsSinceJoin(journal)) {
     const { type, at, aliveAt } = event
+    // An `unknown` downtime begins when raft loads its data, so like `no-leader` it ends with a leader.
     const [ongoing, waitsForLeader] = [
       ongoingReason(),
       ['no-leader', 'unknown'].includes(ongoingReason() ?? ''),
@@ -77,8 +80,9 @@ export const findDowntimes = (journal: MemberJournal): readonly Downtime[] => {
     if (type === 'stopping') begin('stop', at)
     else if (type === 'crashed') begin('crash', at)
     else if (type === 'booted' && ongoing === 'stop') updateLast({ reason: 'reboot' })
-    else if (type === 'booted' && firstStart < at) begin('power-loss', at, aliveAt)
+    else if (type === 'booted' && firstStartAt < at) begin('power-loss', at, aliveAt)
     else if (type === 'started' && ongoing && !waitsForLeader) updateLast({ to: at })
+    // Without an earlier downtime, the journal does not show the stop that preceded this start.
     else if (type === 'loaded' && !ongoing) begin(downtimes.length === 0 ? 'unknown' : 'no-leader', at)
     else if (type === 'lost-leader' && !ongoing) begin('no-leader', at)
     else if (type === 'found-leader' && waitsForLeader) updateLast({ to: at })

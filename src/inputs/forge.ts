@@ -21,7 +21,9 @@ export const readForgeInputs = (
   requested: OperationAndMode | undefined,
   env: { readonly GITHUB_ACTIONS?: string | undefined },
 ): { readonly expectPlan: string | undefined } => {
+  // The wrapper rejects the value `missing`, which workflows pass in place of an empty variable.
   const given = form.parseOr('expect-plan', rejectingMissingPlaceholder(parseExpectedPlan), '')
+  // Only operations that can change the cluster lock its hosts.
   const changesNothing =
     requested !== undefined && (requested.mode === 'plan' || !OPERATIONS[requested.operation].locks)
   const expectPlan = given === FROM_PULL_REQUEST && changesNothing ? '' : given

@@ -1,4 +1,7 @@
-/** Reads the keys of a snapshot or of a running cluster. Only one page is in memory. */
+/**
+ * Reads the keys of a running cluster, or of a snapshot that a temporary etcd serves, with etcdctl on a host.
+ * Keys are read in pages (batches of limited size), and only one page is in memory.
+ */
 import { ALL_KEYS, type KeyRange, type SnapshotContents, type StoredKey } from '../cluster/keys/keys.js'
 import { type StatusEntry, stepOnAuthenticationError } from '../cluster/status/answers.js'
 import { endpointStatus, type EtcdctlAccess, type EtcdctlResult } from '../etcd/api/etcdctl.js'
@@ -28,6 +31,7 @@ export interface KeyStore {
   readonly name: 'the snapshot' | 'the cluster'
   /** The host, for messages. */
   readonly where: string
+  /** Runs etcdctl with the given arguments and stdin. Cuts its output off at `MAX_ANSWER_BYTES`. */
   readonly etcdctl: DataEtcdctl
   /** The revision to read. "0" is the newest, which no compaction can remove between two pages. */
   readonly revision: string
@@ -67,6 +71,7 @@ const stdoutOrThrow = ({ name, where }: KeyStore, result: EtcdctlResult): string
     what: `cannot read the keys of ${name}`,
     where,
     why,
+    // Adds advice if etcd refused the login or its permissions.
     ...stepOnAuthenticationError(why),
   })
 }
@@ -95,8 +100,8 @@ interface Pages {
 }
 
 /**
- * Reads a page of each range, in as few transactions as etcd accepts. Returns undefined if an answer is too
- * long. Throws Failure.
+ * Reads a page of each range, in as few transactions as etcd accepts. `isByValue` sorts the keys by value.
+ * Returns undefined if an answer is too long. Throws Failure.
  */
 export const readPages = async (
   store: KeyStore,
@@ -143,17 +148,18 @@ const SNAPSHOT_MAX_TXN_OPS = 4096
  */
 export const examineSnapshotEtcd = async (
   session: HostSession,
-  { etcdctl, status, pages, bump }: ScratchEtcd,
+  { etcdctl, status, pages: bboltPages, bump: revisionBump }: ScratchEtcd,
 ): Promise<SnapshotServer> => {
-  const bucket = readDatabase(pages)
-  const compactRevBytes = bucket('meta')?.get('scheduledCompactRev')
+  const bucketNamed = readDatabase(bboltPages)
+  const compactRevBytes = bucketNamed('meta')?.get('scheduledCompactRev')
   const compactRevision =
     compactRevBytes && compactRevBytes.length >= 8 ? compactRevBytes.readBigInt64BE(0) : 0n
   // The revision comes from the file, because leases expire in the temporary etcd too. A compaction may have
   // removed the last change, and an empty store is at revision 1 (server/storage/mvcc/kvstore.go, restore).
   const lastChange = BigInt(parseSnapshotStatus(status).revision)
   const revision = String([lastChange, compactRevision, 1n].reduce((a, b) => (a > b ? a : b)))
-  const servedRevision = bump === '0' ? revision : String(lastChange + BigInt(bump))
+  // The temporary etcd serves a higher revision if the snapshot was restored with `--bump-revision`.
+  const servedRevision = revisionBump === '0' ? revision : String(lastChange + BigInt(revisionBump))
   const where = describeHost(session)
   const keys: KeyStore = {
     name: 'the snapshot',
@@ -182,11 +188,11 @@ export const examineSnapshotEtcd = async (
     hash,
     sizeBytes: dbSize,
     sizeInUseBytes: dbSizeInUse,
-    release: minorOfDatabase(pages),
+    release: minorOfDatabase(bboltPages),
     alarms: ['NOSPACE', 'CORRUPT'].filter((alarm) => errors.some((error) => error.includes(alarm))),
-    authState: authenticationInDatabase(pages) ?? { isOn: false, users: undefined, roles: undefined },
+    authState: authenticationInDatabase(bboltPages) ?? { isOn: false, users: undefined, roles: undefined },
     leases: leases.size,
-    members: membersInDatabase(pages, '').rows,
+    members: membersInDatabase(bboltPages, '').rows,
   }
   return { contents, keys }
 }
@@ -223,15 +229,16 @@ const fittingRanges = (ranges: readonly CountedRange[], limit: number): readonly
 export async function* scanKeys(store: KeyStore, options: ScanOptions): AsyncGenerator<StoredKey, undefined> {
   const { ranges, withValues, maxKeys = MAX_PAGE_KEYS } = options
   const remaining = ranges.map((range) => ({ ...range, total: Infinity }))
-  for (let limit = Math.min(FIRST_PAGE_KEYS, maxKeys); remaining.length > 0;) {
+  for (let pageLimit = Math.min(FIRST_PAGE_KEYS, maxKeys); remaining.length > 0;) {
     const isCounted = remaining[0]!.total < Infinity
     const candidates = remaining.slice(0, store.maxRanges)
-    const batch = isCounted ? fittingRanges(candidates, limit) : candidates.slice(0, limit)
-    const keysPerRange = isCounted ? limit : Math.floor(limit / batch.length)
-    const reply = await readPages(store, batch, { limit: keysPerRange, withValues })
+    const batch = isCounted ? fittingRanges(candidates, pageLimit) : candidates.slice(0, pageLimit)
+    const limitPerRange = isCounted ? pageLimit : Math.floor(pageLimit / batch.length)
+    const reply = await readPages(store, batch, { limit: limitPerRange, withValues })
     if (reply === undefined) {
-      if (limit === 1) throw valueTooLargeFailure(store)
-      limit = Math.ceil(limit / 16)
+      if (pageLimit === 1) throw valueTooLargeFailure(store)
+      // The answer was too long, so retry with a much smaller page.
+      pageLimit = Math.ceil(pageLimit / 16)
       continue
     }
     for (const [index, { total }] of reply.pages.entries()) remaining[index]!.total = total
@@ -240,11 +247,13 @@ export async function* scanKeys(store: KeyStore, options: ScanOptions): AsyncGen
       const range = remaining.shift()!
       const last = keys.at(-1)
       if (!hasMore || last === undefined) continue
+      // The rest of this range comes next. To keep the order, the later ranges of the batch are read again.
       remaining.unshift({ ...range, from: `${last.key}\0`, total: total - keys.length })
       break
     }
     const keyCount = reply.pages.reduce((sum, { keys }) => sum + keys.length, 0) || 1
-    limit = Math.min(maxKeys, 8 * limit, Math.ceil((keyCount * PAGE_BYTES) / reply.bytes))
+    // Aim for `PAGE_BYTES` at the average size of these keys, but grow at most eightfold in one step.
+    pageLimit = Math.min(maxKeys, 8 * pageLimit, Math.ceil((keyCount * PAGE_BYTES) / reply.bytes))
   }
 }
 

@@ -1,8 +1,12 @@
 /**
- * Builds `Observed`, the state of the hosts and the cluster. Start at `observe` or `startObservation`.
+ * Builds `Observed`, the state of all hosts and the cluster. Start at `observe` or `startObservation`.
  *
- * An `ObservedMember` bundles a `member` of the inputs, its `site` (an SSH session with the member's paths)
- * and the facts of its `host`. The paths (the layout) may be unknown if another tool installed the member.
+ * Each entry of `members` here is an `ObservedMember`, or one of its `HostWith...` extensions. It bundles a
+ * `member` of the inputs, its `site` (an SSH session with the member's paths), and the facts of its `host` (a
+ * `HostObserved`). Its `results` are the outputs of `etcdctl member list` and `endpoint status`.
+ *
+ * If another tool installed a member, it is either adopted (its systemd unit and paths, the layout, are
+ * known, so it can be changed) or only discovered (a search of the host found it, and its layout is unknown).
  */
 
 import { peerAddressOf } from '../cluster/addresses.js'
@@ -60,30 +64,28 @@ import { type HostWithRaftSnapshot, observeV2Keys } from './v2-keys.js'
  */
 export const observeUpgrade = async (
   desired: Pick<Desired, 'release'>,
-  hosts: readonly HostWithRaftSnapshot[],
+  members: readonly HostWithRaftSnapshot[],
   cluster: ClusterObserved | undefined,
   v2Keys?: Promise<V2Keys | undefined>,
 ): Promise<UpgradeFacts | undefined> => {
-  // Without `version`, a deploy undoes a partial downgrade: the target is what the remaining members run.
-  const versionsWithMarker = hosts
+  // A deploy without the input `version` undoes an unfinished downgrade, which leaves marker files on the
+  // hosts. Its target is then the version of the members that were not downgraded yet.
+  const versionsToRestore = members
     .filter(({ host }) => host.hasDowngradeMarker)
-    .map((observed) => memberVersion(observed, cluster))
-  const targets = desired.release.version === '' ? versionsWithMarker : [desired.release.version]
+    .map((entry) => memberVersion(entry, cluster))
+  const targets = desired.release.version === '' ? versionsToRestore : [desired.release.version]
   const targetIsAbove = (minor: string): boolean => targets.some((to) => compareMinors(to, `${minor}.0`) > 0)
-  const hostsOn = (minor: string): readonly HostWithRaftSnapshot[] =>
-    hosts.filter(
-      (observed) => observed.host.hasMemberData && minorOf(memberVersion(observed, cluster)) === minor,
-    )
+  const membersOn = (minor: string): readonly HostWithRaftSnapshot[] =>
+    members.filter((entry) => entry.host.hasMemberData && minorOf(memberVersion(entry, cluster)) === minor)
   const [on34, on35] = [
-    targetIsAbove('3.4') ? hostsOn('3.4') : [],
-    targetIsAbove('3.5') ? hostsOn('3.5') : [],
+    targetIsAbove('3.4') ? membersOn('3.4') : [],
+    targetIsAbove('3.5') ? membersOn('3.5') : [],
   ]
   const isDown = ({ member }: ObservedMember): boolean =>
     cluster?.statuses?.some((status) => status.member === member.name) === false
   // A member that failed to start on 3.6 has the new binary, but still the database of 3.5.
-  const withDatabaseOf35 = hosts.filter(
-    (observed) =>
-      observed.host.hasMemberData && on35.length > 0 && (on35.includes(observed) || isDown(observed)),
+  const withDatabaseOf35 = members.filter(
+    (entry) => entry.host.hasMemberData && on35.length > 0 && (on35.includes(entry) || isDown(entry)),
   )
   const [authentications, keys, v2Checks, storedMemberLists] = await Promise.all([
     Promise.all(on34.map(isAuthenticationOn)),
@@ -93,8 +95,8 @@ export const observeUpgrade = async (
   ])
   const authentication = authentications.find((answer) => answer !== undefined)
   const v2 = [
-    ...(targetIsAbove('3.5') ? on34.flatMap((observed) => v2DataEvidence(observed, true, keys) ?? []) : []),
-    ...on35.map((observed, index) => v2DataEvidence(observed, false, keys) ?? v2Checks[index]!),
+    ...(targetIsAbove('3.5') ? on34.flatMap((entry) => v2DataEvidence(entry, true, keys) ?? []) : []),
+    ...on35.map((entry, index) => v2DataEvidence(entry, false, keys) ?? v2Checks[index]!),
   ]
   if (authentication === undefined && v2.length === 0) return undefined
   return {
@@ -179,7 +181,8 @@ export const observeExitReason = async (
     raftSnapshot,
   }: Pick<HostObserved, 'service' | 'process' | 'deletedOpenFile' | 'raftSnapshot'>,
 ): Promise<Pick<HostObserved, 'keyPairError' | 'damaged'>> => {
-  // Until its first raft snapshot, etcd rebuilds a missing database (`isRewritable`) from the WAL.
+  // Without a process, `deletedOpenFile` is a database file that is missing although the WAL exists. Until
+  // its first raft snapshot, etcd rebuilds such a database (`isRewritable`) from the WAL.
   if (process === undefined && deletedOpenFile && (raftSnapshot || !deletedOpenFile.isRewritable))
     return { damaged: `${deletedOpenFile.path} is missing` }
   const hasExited = service.activeState === 'failed' || service.subState.startsWith('auto-restart')
@@ -220,7 +223,7 @@ export interface InitialObservation {
 
 /**
  * Reads all hosts in parallel, in one round trip each. `sites` has one entry for each member of `desired`, in
- * any order, and `adopted` is in the order of `hosts`. Changes nothing. Throws Failure if a host cannot be
+ * any order, and `adopted` is in the order of the inputs. Changes nothing. Throws Failure if a host cannot be
  * read.
  */
 export const startObservation = async (
@@ -228,15 +231,15 @@ export const startObservation = async (
   sites: readonly Site[],
   adopted: readonly (AdoptedHost | undefined)[] = [],
 ): Promise<InitialObservation> => {
-  const hosts = await Promise.all(
+  const members = await Promise.all(
     stayingAndLeavingMembers(desired).map((member, index) =>
       observeHost(desired, member, sites, adopted[index]),
     ),
   )
-  const answers = observeCluster(hosts)
+  const clusterObservation = observeCluster(members)
   return {
-    observed: { hosts: hosts.map(({ host }) => host), cluster: answers.cluster, links: [] },
-    complete: () => completeObservation(desired, hosts, answers),
+    observed: { hosts: members.map(({ host }) => host), cluster: clusterObservation.cluster, links: [] },
+    complete: () => completeObservation(desired, members, clusterObservation),
   }
 }
 
@@ -251,17 +254,17 @@ export const observe = async (desired: Desired, sites: readonly Site[]): Promise
  */
 const completeObservation = async (
   desired: Desired,
-  hosts: readonly Awaited<ReturnType<typeof observeHost>>[],
+  members: readonly Awaited<ReturnType<typeof observeHost>>[],
   { cluster, silent: silentMembers, serving }: ClusterObservation,
 ): Promise<Observed> => {
   const pendingData = observeData(serving)
-  const pendingV2Keys = observeV2Keys(desired, hosts, cluster)
-  const metrics = Promise.all(hosts.map((observed) => (isActive(observed) ? observed.metrics : undefined)))
-  const pendingVersion = metrics.then((read) => observeClusterVersion(hosts, cluster, read))
+  const pendingV2Keys = observeV2Keys(desired, members, cluster)
+  const metrics = Promise.all(members.map((entry) => (isActive(entry) ? entry.metrics : undefined)))
+  const pendingVersion = metrics.then((read) => observeClusterVersion(members, cluster, read))
   const pendingUsers = Promise.all([metrics, pendingVersion]).then(([read, clusterVersion]) =>
-    observeUnmanagedUsers(desired, { hosts, serving, metrics: read, cluster, clusterVersion }),
+    observeUnmanagedUsers(desired, { hosts: members, serving, metrics: read, cluster, clusterVersion }),
   )
-  const hostsWithLayout = hosts.filter(({ site }) => isLayoutKnown(site))
+  const membersWithLayout = members.filter(({ site }) => isLayoutKnown(site))
   const [
     networks,
     unresolvedNames,
@@ -275,26 +278,26 @@ const completeObservation = async (
     reportedPeers,
     raftMembers,
   ] = await Promise.all([
-    observeNetworks(desired, hosts, cluster),
-    observeUnresolvedNames(desired, hosts, cluster),
+    observeNetworks(desired, members, cluster),
+    observeUnresolvedNames(desired, members, cluster),
     pendingData,
-    observeMembersOutsideHosts(hosts, { cluster, serving }),
-    pendingData.then(({ membersWithRootRole }) => observeAccess(hosts, membersWithRootRole)),
-    observeUpgrade(desired, hostsWithLayout, cluster, pendingV2Keys),
-    hosts.some((observed) => mayGetNewMember(desired, observed)) || movesToNewAddress(hosts, cluster)
-      ? observeLinks(desired, hosts)
+    observeMembersOutsideHosts(members, { cluster, serving }),
+    pendingData.then(({ membersWithRootRole }) => observeAccess(members, membersWithRootRole)),
+    observeUpgrade(desired, membersWithLayout, cluster, pendingV2Keys),
+    members.some((entry) => mayGetNewMember(desired, entry)) || movesToNewAddress(members, cluster)
+      ? observeLinks(desired, members)
       : [],
-    Promise.all(hosts.map(servedCertificate)),
-    Promise.all(hosts.map(({ site, host }) => observeExitReason(site, host))),
+    Promise.all(members.map(servedCertificate)),
+    Promise.all(members.map(({ site, host }) => observeExitReason(site, host))),
     metrics.then((first) =>
       waitForPeerLinks(
-        hosts,
+        members,
         cluster,
         first.map((one) => one?.peers),
       ),
     ),
     Promise.all(
-      hosts.map(({ site, host, raftSnapshot }) => {
+      members.map(({ site, host, raftSnapshot }) => {
         const { version = host.binaries.etcd?.version ?? '' } =
           cluster?.statuses?.find(({ member }) => member === host.member) ?? {}
         const source = { version, isRunning: host.process !== undefined, snapshotFile: raftSnapshot }
@@ -305,16 +308,17 @@ const completeObservation = async (
   const fullCluster = cluster && {
     ...cluster,
     ...data,
+    // Members that are on none of the given hosts, but answer at their client URL.
     ...(idsOutsideHosts.length > 0 ? { answering: idsOutsideHosts } : {}),
   }
   // This must follow the link tests, because their temporary listeners would be mistaken for peers.
-  const peers = await withoutDeadPeers(hosts, fullCluster, reportedPeers)
+  const peers = await withoutDeadPeers(members, fullCluster, reportedPeers)
   const v2Keys = await pendingV2Keys
-  const offlineData = await observeOfflineData(hosts, cluster)
+  const offlineData = await observeOfflineData(members, cluster)
   const clusterVersion = await pendingVersion
-  const rejected = mayBePartitioned(hosts, cluster, peers) ? await observeRejectedAddresses(hosts) : []
+  const rejected = mayBePartitioned(members, cluster, peers) ? await observeRejectedAddresses(members) : []
   return {
-    hosts: hosts.map(({ host }, index) => ({
+    hosts: members.map(({ host }, index) => ({
       ...host,
       ...(handshakes[index] ? { handshake: handshakes[index] } : {}),
       ...exitReasons[index],
@@ -361,18 +365,19 @@ const observeHost = async (
   const [handshake, metrics] = [observeServedCertificate(site, member), metricsForObservation(site)]
   const commands = memberCommands(member)
   const facts = withIdentity(await readFacts(site, { ports, snapshotDir, commands }))
-  const observed = {
+  const entry = {
     member,
     site,
     handshake,
     metrics,
     ...facts,
+    // Recorded checksums show more reliably than file times whether the config and CA files have changed.
     host: adopted
       ? withAdoptedFacts(facts.host, withChecksumChanges(adopted, facts.checksumChanges))
       : await withDiscoveredFacts(site, facts.host),
     ...(await retryAtCurrentAddress(member, site, facts)),
   }
-  return { ...observed, results: await resultsAfterElection(observed) }
+  return { ...entry, results: await resultsAfterElection(entry) }
 }
 
 interface HostWithTlsCheck extends ObservedMember {
@@ -387,10 +392,11 @@ const isActive = ({ host }: Pick<ObservedMember, 'host'>): boolean => host.servi
  * because the client port opens only once it has joined (etcd server/embed/etcd.go). An active member is
  * checked again if the first attempt failed, because it may have joined since.
  */
-const servedCertificate = async (observed: HostWithTlsCheck): Promise<HandshakeFact | undefined> => {
-  const { host, member, site } = observed
+const servedCertificate = async (entry: HostWithTlsCheck): Promise<HandshakeFact | undefined> => {
+  const { host, member, site } = entry
   if (host.process === undefined) return undefined
-  if (isActive(observed)) return (await observed.handshake) ?? observeServedCertificate(site, member)
+  if (isActive(entry)) return (await entry.handshake) ?? observeServedCertificate(site, member)
+  // Only the port of `clientUrl` is used, so the peer URL selects the peer port.
   return observeServedCertificate(site, { address: peerAddressOf(member), clientUrl: member.peerUrl })
 }
 

@@ -4,6 +4,18 @@
  * lists the fields to publish. `field:Type` holds objects of another type here or in published-fields.ts, and
  * `*` is any key of a map. The names are released data, and docs/report.schema.json describes them.
  *
+ * released-names.ts maps many of them to their names in the code. These are the least obvious:
+ * - `hides`: a possible secret was left out. `remains`: the members' data on disk after a loss of quorum.
+ * - `fit`: how plausible one interpretation of an unclear line of key prefixes is.
+ * - `unprovenSwitch`, `unprovenUsers`: a run enabled authentication or changed users, and verified no login.
+ * - `offers`: the host's capabilities. `wire`: the result of a TLS handshake with the member.
+ * - `unitHolds`: directories with data that a stopped member's unit names.
+ * - `how`: a directory's mode and owner. `isEtcds`: that directory is etcd's own data-dir or wal-dir.
+ * - `of`: the configured directory that a parent directory leads to, or the IDs that data belongs to.
+ * - `perhaps`: further possible members, if the data is contradictory.
+ * - `withOtherPair`: members that are queried with a certificate that is not among their hosts' facts.
+ * - `fleeting`: paths that would not survive a reboot.
+ *
  * Do not add to this list: any other field goes into `replayData`, where a later release can still change it.
  */
 export const RECORDED_FIELDS = {

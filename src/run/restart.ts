@@ -34,6 +34,7 @@ const withBootFacts = async (
   const boots = sites.map(async (site) => {
     const paths = pathsNeededToStart(run.inputs.desired, hostOf(observed, { name: site.member }))
     const facts = await readBootFacts(site, operation, paths)
+    // `runsAction` marks the host on which etcd-deploy itself is running.
     return facts.bootId === runnerBootId ? { ...facts, runsAction: true as const } : facts
   })
   return { ...observed, boots: await Promise.all(boots) }
@@ -58,6 +59,7 @@ const restartOrReboot =
   (initialRun: Run): Promise<void> =>
     withCluster(initialRun, async (observe) => {
       const observation = await observe()
+      // `cleanupSites` are SSH sessions to the same hosts that survive a cancel.
       const { sites, cleanupSites } = observation
       const { observed, plan, target } = await initialRun.group('Plan', async () => {
         const observed = await withBootFacts(operation, observation)

@@ -1,4 +1,11 @@
-/** Decides whether an etcd release has a flag, from a table that is generated from etcd's binaries. */
+/**
+ * Decides whether an etcd release accepts a flag. There are two tables: flag-table.json is generated from
+ * etcd's binaries, and `FLAG_CATALOGUE` is written by hand, with replacements and rules for risky values.
+ * - `whyFlagNotInTable` checks only whether flag-table.json has the flag for that minor version.
+ * - `explainUnknownFlag` uses both tables to find a flag that was removed, or is added later. `unknownFlags`
+ *   formats its results for a list of flags.
+ * - `whyFlagUnknown` tries `explainUnknownFlag` and then `whyFlagNotInTable`, and returns one clause.
+ */
 import type { EtcdFlag } from '../../cluster/desired.js'
 import { compareVersions, minorOf, parseVersion } from '../../cluster/version.js'
 import { flagForVariable } from '../settings/environment.js'
@@ -42,11 +49,11 @@ export const findRemoval = (name: string): FlagRemoval | undefined => {
   const { removed, instead } = FLAG_CATALOGUE.get(name) ?? {}
   if (removed !== undefined) return { ...removed, instead: instead ?? '' }
   const last = minorsWith(name).at(-1)
-  const since = last && KNOWN_MINORS[KNOWN_MINORS.indexOf(last) + 1]
-  if (name.startsWith(EXPERIMENTAL) && (since === undefined || since === EXPERIMENTAL_REMOVED_IN)) {
+  const removedIn = last && KNOWN_MINORS[KNOWN_MINORS.indexOf(last) + 1]
+  if (name.startsWith(EXPERIMENTAL) && (removedIn === undefined || removedIn === EXPERIMENTAL_REMOVED_IN)) {
     return { since: EXPERIMENTAL_REMOVED_IN, instead: instead ?? `--${name.slice(EXPERIMENTAL.length)}` }
   }
-  return since === undefined ? undefined : { since, instead: instead ?? '' }
+  return removedIn === undefined ? undefined : { since: removedIn, instead: instead ?? '' }
 }
 
 /** Like `findRemoval`, but the removal of a single value applies only if the flag has that value. */
@@ -84,7 +91,7 @@ export interface UnknownFlag {
   readonly flag: string
   /** The reason: "removed in 3.5" or "it was added in 3.6". */
   readonly why: string
-  /** The advice, as a clause. Empty for a flag that comes only with a later minor. */
+  /** What to do about a removed flag, as a clause. Empty if the flag was not removed, but is added later. */
   readonly removalAdvice: string
 }
 
@@ -102,9 +109,10 @@ export const explainUnknownFlag = (version: string, flag: EtcdFlag): UnknownFlag
       removalAdvice: removal.instead === '' ? 'leave it out' : `use ${removal.instead}`,
     }
   }
-  const since = FLAG_CATALOGUE.get(flag.name)?.neverBackported && firstMinorWith(flag.name)
-  return since !== undefined && isBeforeMinor(version, since)
-    ? { flag: `--${flag.name}`, why: `it was added in ${since}`, removalAdvice: '' }
+  // Only a flag that is known never to be backported is certain to be missing from every older minor.
+  const addedIn = FLAG_CATALOGUE.get(flag.name)?.neverBackported && firstMinorWith(flag.name)
+  return addedIn !== undefined && isBeforeMinor(version, addedIn)
+    ? { flag: `--${flag.name}`, why: `it was added in ${addedIn}`, removalAdvice: '' }
     : undefined
 }
 
@@ -190,7 +198,7 @@ const suggestExperimentalName = (version: string, { name }: EtcdFlag): string =>
   return hasFlag(version, earlier) ? `: use --${earlier}` : ''
 }
 
-/** Checks whether a release accepts a flag, as far as the tables know. False without a release. */
+/** Checks whether a release accepts a flag, according to both tables. False without a release. */
 const hasFlag = (version: string, name: string): boolean =>
   minorOf(version) !== '' &&
   whyFlagNotInTable(version, name) === undefined &&

@@ -7,15 +7,18 @@ export const FEATURE_GATES_FLAG = 'feature-gates'
 
 /**
  * Makes members save a raft snapshot before a minor upgrade. A starting member replays its WAL from its
- * latest raft snapshot, and the new release may exit on old entries. One step of the upgrade adds this flag
- * to `etcd-args`, and etcd-deploy's test writes during that restart supply the 10 entries. The code in
- * ../drop-in/ compares flags with this object by identity and does not record it, so the next step restores
- * the earlier number.
+ * latest raft snapshot, and the new release may exit on old entries. So the upgrade first restarts the
+ * members with this flag. The 10 entries come from the writes with which etcd-deploy tests the cluster
+ * meanwhile.
+ *
+ * Pass this very object, not a copy. A systemd drop-in lists the flags that later deploys must retain, and
+ * ../drop-in/ omits this object from that list, so that the next restart has the earlier count again.
  */
 export const TEMPORARY_SNAPSHOT_COUNT: EtcdFlag = { name: 'snapshot-count', value: '10' }
 
-/** Checks whether etcd removed a flag or this value in `version` or earlier. Only removals have advice. */
+/** Checks whether etcd removed a flag or this value in `version` or earlier. */
 export const isRemovedFlag = (version: string, flag: EtcdFlag): boolean =>
+  // `removalAdvice` is empty if the flag is unknown because only a later release adds it.
   Boolean(explainUnknownFlag(version, flag)?.removalAdvice)
 
 /**

@@ -139,9 +139,9 @@ export const ONE_LEADER = clusterRule({
             unavailable('they belong to different clusters'),
           ),
         ]
-      : describeStatusDenied(input.answers).map((names) => ({
+      : describeStatusDenied(input.answers).map((deniedMembers) => ({
           kind: 'leader',
-          text: `whether ${names} agree on the leader and the raft term`,
+          text: `whether ${deniedMembers} agree on the leader and the raft term`,
         })),
 })
 

@@ -1,3 +1,10 @@
+// Health rules on TLS certificates. A rule's `reading` function selects the data to check: a value
+// (`readingOf`), the reason why it is missing (`unavailable`, reported as not checked), or undefined if the
+// rule does not apply. `evaluate` gets the values, as `member.reading` in a member rule, and returns
+// findings.
+// `certificateCheck` holds the certificate inputs and the current time. `rootCauseOf` marks a finding as the
+// cause of other findings, such as a member being down, which are then reported as its symptoms.
+
 import { lastFlag } from '../../cluster/desired.js'
 import { bareHost, canonicalAddress, isIpAddress, isPlainUrl, urlHostname } from '../../cluster/member.js'
 import { admitsName, ALLOWED_CN, commonNameIn } from '../../etcd/settings/peer-names.js'
@@ -70,6 +77,7 @@ export const VALID_CLIENT_CERTIFICATE: HealthRule = clusterRule({
         severity: 'warning',
         members: [],
         cause: `client-cert expires in ${count(days, 'day')}, and this check then fails`,
+        // `client-certificates` is the input with which etcd-deploy issues client certificates.
         next: 'set client-cert and client-key to a new certificate, such as one from client-certificates',
       },
     ]
@@ -131,7 +139,8 @@ export const PEERS_ACCEPT_CERTIFICATES: HealthRule = memberRule({
     return tls && readingOf(tls)
   },
   evaluate: (members, { certificateCheck, members: all }) => {
-    // A running member that verifies no certificates accepts all of them.
+    // Only running members have `settings`, and `members` has those that verify their peers. If it has fewer,
+    // some running member accepts any certificate, so no certificate is rejected by all peers.
     if (certificateCheck === undefined || members.length < all.filter(({ settings }) => settings).length)
       return []
     const caPems = members.map(({ reading }) => reading.ca)

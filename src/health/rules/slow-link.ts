@@ -3,21 +3,27 @@ import { type CheckedMember, type HealthRule, memberRule } from '../rule.js'
 import type { WindowedMetrics } from '../readings.js'
 import { shortMs } from '../format.js'
 
-/** Returns a member's slow round trips, as measured by the kernel or else by the median of etcd's probes. */
+/**
+ * Returns a member's slow round trips to its peers. Uses the kernel's current round trip time, or else the
+ * median of etcd's probes. That median is the upper bound of a histogram bucket, and each bucket is twice the
+ * previous one, so half of it is the lower bound.
+ */
 export const slowRoundTrips = (
   metrics: WindowedMetrics,
 ): readonly { readonly to: string; readonly ms: number }[] =>
   metrics.speed.roundTrips
-    .map(({ to, nowMs, sinceStart }) => ({ to, ms: nowMs ?? (sinceStart.medianMs ?? 0) / 2 }))
+    .map(({ to, nowMs: kernelMs, sinceStart }) => ({ to, ms: kernelMs ?? (sinceStart.medianMs ?? 0) / 2 }))
     .filter(({ ms }) => ms > roundTripLimitMs(metrics))
 
 export const FAST_LINKS: HealthRule = memberRule({
   kind: 'slow-link',
   title: 'The network is fast enough for the election timeout',
   subject: 'network speed',
-  // The metrics lack the timeouts, and a cluster across regions may be tuned for long round trips.
+  // A cluster across regions may be tuned for long round trips, so etcd's default timeouts cannot be assumed.
+  // `knowsTimeouts` is true if the real ones were read from the member's settings and added to its metrics.
   reading: ({ metrics, settingRisks }): CheckedMember['metrics'] => {
     if (!metrics?.ok || metrics.value.knowsTimeouts) return metrics
+    // Report the rule as not checked. If reading the settings failed, `settingRisks` has the reason.
     return settingRisks?.ok === false
       ? settingRisks
       : { ok: false, reason: 'the election timeout is unknown' }

@@ -24,7 +24,8 @@ import { snapshotsForPlan } from './snapshots.js'
 
 /**
  * Observes the reachable members, and plans and prints the backup: which member provides the snapshot, and
- * which snapshots and old data are deleted. Throws Failure if no member can provide it, or if the plan does
+ * which snapshots and old data are deleted. `initialRun` has the inputs as given, and `run` has them adjusted
+ * to the members that were found. Throws Failure if no member can provide the snapshot, or if the plan does
  * not match `expect-plan`.
  */
 const decideBackup = async (initialRun: Run, run: Run, sites: readonly Site[]) => {
@@ -32,11 +33,11 @@ const decideBackup = async (initialRun: Run, run: Run, sites: readonly Site[]) =
   const reached = members.filter(({ name }) => sites.some(({ member }) => member === name))
   // The input `snapshot` only applies to changes. A backup always takes one.
   const always = { ...snapshot, when: 'always' } as const
-  const reachedRun = withDesired(run, { ...desired, members: reached, snapshot: always })
-  const facts = await observeHosts(reachedRun, sites)
+  const runOnReached = withDesired(run, { ...desired, members: reached, snapshot: always })
+  const hostsAndCluster = await observeHosts(runOnReached, sites)
   return run.group('Plan', async () => {
-    const [compared, listing, oldData] = await Promise.all([
-      withSourceCompared(run, sites, facts),
+    const [withComparison, listing, oldData] = await Promise.all([
+      withSourceCompared(run, sites, hostsAndCluster),
       snapshotsForPlan(run, sites),
       desired.removeOldDataMs === undefined
         ? undefined
@@ -45,14 +46,18 @@ const decideBackup = async (initialRun: Run, run: Run, sites: readonly Site[]) =
             sites,
           ),
     ])
-    const observed = { ...compared, snapshots: listing, ...(oldData && { oldData }) }
+    const observed = { ...withComparison, snapshots: listing, ...(oldData && { oldData }) }
     return { observed, ...decideNextStep(run, observed) }
   })
 }
 
 /**
- * Compares the data of the backup's source with the others', and returns `observed` with `source`, and with
- * `cluster.divergence` if they differ. Members without a session are queried from the source's host.
+ * Compares the data of the member that provides the snapshot with the others'. Returns `observed` with the
+ * result in `source`, and with `cluster.divergence` if the data differs. Members without a session are
+ * queried from the provider's host.
+ *
+ * `kind: 'same'` means that the listed `members` agree with each other. In a diverged cluster, they are the
+ * majority, and the other members may differ.
  */
 const withSourceCompared = async (
   run: Run,
@@ -66,26 +71,27 @@ const withSourceCompared = async (
   const reached = desired.members.flatMap((member) =>
     sites.filter((site) => site.member === member.name).map((site) => ({ member, site })),
   )
-  const source = reached.find(({ member }) => member.name === name)
-  if (cluster === undefined || source === undefined) return observed
+  const provider = reached.find(({ member }) => member.name === name)
+  if (cluster === undefined || provider === undefined) return observed
   const agreeing = agreeingMajority(cluster)
+  // The observation has already compared the members' hashes, so another comparison would add nothing.
   if (agreeing && cluster.divergence?.shownBy === 'hashes')
     return { ...observed, source: { kind: 'same', members: agreeing } }
   const others = [
-    ...reached.filter((one) => one !== source).map(({ member, site }) => memberQueries(member, site)),
+    ...reached.filter((one) => one !== provider).map(({ member, site }) => memberQueries(member, site)),
     ...queriesForUnreached(
       cluster,
       reached.map(({ member }) => member),
-      source.site,
+      provider.site,
     ),
   ].filter((other) => agreeing?.includes(other.name) ?? true)
-  const compared = await compareSnapshotSource(
-    memberQueries(source.member, source.site),
+  const comparison = await compareSnapshotSource(
+    memberQueries(provider.member, provider.site),
     sortResponsiveFirst(others, cluster),
     { voters: countVoters(cluster.members) },
   )
-  if (compared.kind !== 'differ') return { ...observed, source: compared }
-  const diverged = { ...cluster, divergence: compared.divergence }
+  if (comparison.kind !== 'differ') return { ...observed, source: comparison }
+  const diverged = { ...cluster, divergence: comparison.divergence }
   const members = agreeingMajority(diverged)
   return { ...observed, cluster: diverged, ...(members && { source: { kind: 'same', members } }) }
 }
@@ -97,8 +103,8 @@ export const showBackupPlan = (initialRun: Run): Promise<void> =>
     : withLocatedMembers(initialRun, async (run, sites) => void (await decideBackup(initialRun, run, sites)))
 
 /**
- * Takes and verifies a snapshot on a healthy member's host, and deletes as planned. With `endpoints`, it goes
- * straight to the runner. Throws Failure.
+ * Takes and verifies a snapshot on a healthy member's host, and deletes as planned. With `endpoints`, the
+ * snapshot is downloaded straight to the machine that runs etcd-deploy. Throws Failure.
  */
 export const backup = (initialRun: Run): Promise<void> =>
   initialRun.inputs.desired.endpoints.length > 0

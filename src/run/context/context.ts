@@ -2,6 +2,12 @@
 // observation of the hosts, and a step has stages, such as a snapshot or a rolling restart. Rolling stages
 // use the engine, which changes one member at a time, in that member's "turn". Meanwhile, the write probe
 // keeps writing a key to measure write gaps: the times in which the cluster accepts no write.
+//
+// There is one write probe at a time. A `RolloutProbe` wraps it to report its measurements. It starts with
+// the engine, or earlier (`isEarly`) for the preparation: the snapshot and uploads that precede the restarts.
+// `preparationProbe` holds such an early probe until it hands the probe over to the engine.
+//
+// A `Site` is an SSH session to a member's host, with the member's paths and ports there.
 
 import type { WriteProbe } from '../../apply/write-probe.js'
 import type { ApplyContext, StageContext } from '../../apply/context.js'
@@ -61,6 +67,7 @@ export const rolloutListener = (
     const line = turnLine({
       member,
       spans,
+      // The epoch time at which `performance.now()`, the clock of the spans, was 0.
       clockZero: Date.now() - performance.now(),
       isRenewal: task.kind === 'renew',
       wasDown,
@@ -154,7 +161,7 @@ export const runEngineOverSsh = async <T>(
   {
     observed,
     turnMarkers,
-    cleanupSites: allSites,
+    cleanupSites,
     rolledBack = [],
     memberCas,
     requestMs,
@@ -167,12 +174,13 @@ export const runEngineOverSsh = async <T>(
   rules = DEFAULT_RULES,
 ): Promise<T> => {
   const { desired } = run.inputs
-  const cleanupSites = allSites.filter(({ member }) => desired.members.some(({ name }) => name === member))
-  const tls = await clientTls(run, memberCas, allSites)
-  const gateways = openGateways(desired, cleanupSites, tls)
-  const metricsClients = new Map(cleanupSites.map((site) => [site.member, keepAliveClient(site)]))
+  const memberSites = cleanupSites.filter(({ member }) => desired.members.some(({ name }) => name === member))
+  const tls = await clientTls(run, memberCas, cleanupSites)
+  // Connections to etcd's HTTP/JSON gateway, which stay open and so are faster than etcdctl.
+  const gateways = openGateways(desired, memberSites, tls)
+  const metricsClients = new Map(memberSites.map((site) => [site.member, keepAliveClient(site)]))
   const rolloutProbe =
-    runningProbe ?? (await startRolloutProbe(run, task, { sites: cleanupSites, tls, atOldAddresses }))
+    runningProbe ?? (await startRolloutProbe(run, task, { sites: memberSites, tls, atOldAddresses }))
   const writeProbe = rolloutProbe?.writeProbe
   const { listener, finish } = rolloutListener(run, writeProbe, task)
   // An open connection cannot verify a new certificate. The renewed member is therefore queried with etcdctl,
@@ -184,7 +192,7 @@ export const runEngineOverSsh = async <T>(
       down,
       atOldAddresses,
       requestMs,
-      sites: cleanupSites,
+      sites: memberSites,
       gatewayOf: (name) => (name === renewedMember ? undefined : gateways.readerFor(name)),
       metricsClientOf: (name) => metricsClients.get(name),
       run: { url: run.environment.runUrl, actor: run.environment.actor },
@@ -290,10 +298,10 @@ export const createApplyContext = (
 ): ApplyContext => {
   const { progress, inputs } = run
   // The observed address is outdated for a member that this step has restarted or set up again.
-  const restarted = new Set<string>()
+  const atRequestedAddress = new Set<string>()
   const withCurrentAddress = (member: Member): Member => {
     const host = observed.hosts.find((candidate) => candidate.member === member.name)
-    return host && !restarted.has(member.name) ? atCurrentAddress(member, host) : member
+    return host && !atRequestedAddress.has(member.name) ? atCurrentAddress(member, host) : member
   }
   const memberCas = observed.hosts.map(({ files }) => files.ca?.text ?? '')
   const requestMs = requestTimeoutMs(inputs.desired, observed.hosts)
@@ -313,7 +321,7 @@ export const createApplyContext = (
   })
   const stillAtOldAddresses = (members: readonly Member[]): readonly Member[] =>
     members.filter((member) => withCurrentAddress(member) !== member).map(withCurrentAddress)
-  const probeBeforeRestarts = preparationProbe(async () => {
+  const earlyProbe = preparationProbe(async () => {
     const { members } = inputs.desired
     const joining = membersIn(plan.stages, 'join')
     const serving = cleanupSites.filter(({ member }) => !joining.includes(member))
@@ -324,13 +332,15 @@ export const createApplyContext = (
   })
   return {
     ...createStageContext(run, { observed, hosts, cleanupSites }),
-    preparationProbe: probeBeforeRestarts,
+    preparationProbe: earlyProbe,
     hosts,
     plan,
     unchangedState,
     fileProvider: createFileProvider(run),
     restoreHook: (when, member) => runRestoreHook(run, when, member, observed),
     encrypt: (plain) => encryptStream(inputs.desired.snapshot.encryptTo, plain),
+    // The last parameter selects the members whose health is `checked`, and those that are known to be
+    // `down`.
     runEngine: (task, engine, rules, { checked: members, down } = { checked: inputs.desired.members }) => {
       const engineHosts = {
         observed,
@@ -340,7 +350,7 @@ export const createApplyContext = (
         requestMs,
         down,
         atOldAddresses: stillAtOldAddresses(members),
-        runningProbe: probeBeforeRestarts.handOver(),
+        runningProbe: earlyProbe.handOver(),
         turnMarkers: turnMarkersFor({ task, members: [...members, ...(down ?? [])] }),
       }
       const narrowedRun = withDesired(run, { ...inputs.desired, members })
@@ -352,9 +362,9 @@ export const createApplyContext = (
       },
       rollout: (result) => {
         progress.roll = result
-        for (const name of result.rolled) restarted.add(name)
+        for (const name of result.rolled) atRequestedAddress.add(name)
       },
-      joining: (members) => members.forEach((name) => restarted.add(name)),
+      joining: (members) => members.forEach((name) => atRequestedAddress.add(name)),
       downtime: (ms) => void (progress.downtimeMs = ms),
       rolledBack: (members) => void rolledBack.push(...members),
     },

@@ -120,7 +120,8 @@ export const withFailureExplained = async <T>(
     const { kind, journal } = down.find((one) => one.member === culprit) ?? {}
     // The journal of a clean stop explains nothing, and would push the results off a terminal's screen.
     const isNoise = kind === 'stopped' && run.environment.isAtTerminal
-    // systemd has replaced a crashed process, and the lines of the new one fill the end of the journal.
+    // Without a `kind`, the service is active: systemd has replaced the crashed process, and the lines of the
+    // new one fill the end of the journal.
     const wasRestarted = kind === undefined && error.facts.kinds?.includes('crashed-since-change')
     // A container has no status or journal in systemd.
     if (site && !isNoise && (!site.discovery || site.discovery.serviceName))

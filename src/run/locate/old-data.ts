@@ -29,7 +29,9 @@ export const findOldData = async (
     const session = sessions.find((one) => one.member === member.name)
     if (session === undefined) return []
     const { etcds: present, destroyed } = await searchHost(session, member, { withDestroyed: true })
-    // `etcds` are the candidates for the cluster. They omit a destroyed etcd whose service name is reused.
+    // The cluster is chosen among `etcds`: the present ones, plus each destroyed one whose service name has
+    // not been reused. `allEtcds` has every destroyed one, to tell which directories belong to other
+    // services.
     const etcds = withDestroyedEtcds(present, destroyed)
     return { member, session, etcds, allEtcds: [...present, ...destroyed] }
   })
@@ -38,14 +40,17 @@ export const findOldData = async (
   if (choice.kind === 'several')
     ci.warning(`no old data is listed: ${choice.facts.what}; ${choice.facts.next}`)
   const listings = hosts.map(async ({ session, etcds, allEtcds }, index) => {
-    // If no etcd matches, the host's address may have changed. Unless a port is set, its service name
-    // decides.
-    const matchesByName =
+    // If no etcd matches the inputs, the host's address may have changed. Then select the etcd with the
+    // requested service name, unless the inputs identify the cluster by a port.
+    const maySelectByName =
       choice.kind === 'none' && (explicitLayout.peerPort ?? explicitLayout.clientPort) === undefined
-    const named = etcds.find(({ serviceName }) => matchesByName && serviceName === desired.layout.serviceName)
+    const named = etcds.find(
+      ({ serviceName }) => maySelectByName && serviceName === desired.layout.serviceName,
+    )
     const selected = choice.kind === 'found' ? choice.etcds[index] : named
     const { serviceName, otherServiceDirs, dirs } = oldDataLocations(desired.layout, selected, allEtcds)
     const listed = await listOldData(session, { serviceName, directories: [...dirs, ...dataDirs] })
+    // Data is shared if another service has used the path that the directory had before it was renamed.
     const found = listed.map((one) =>
       otherServiceDirs.includes(formerPath(one.path)) ? { ...one, isShared: true as const } : one,
     )
@@ -56,6 +61,7 @@ export const findOldData = async (
   const results = (await Promise.all(listings.map((listing) => listing.catch(warn)))).flat()
   return {
     found: results.flatMap(({ found }) => found).sort((a, b) => Date.parse(b.time) - Date.parse(a.time)),
+    // By member, the service whose old data this run may delete.
     services: Object.fromEntries(
       results.filter((one) => one.isLocked).map((one) => [one.member, one.serviceName]),
     ),

@@ -3,7 +3,7 @@
 # 2. An offset that is a multiple of eight, and from there the last 256 KiB written to that file, in base64.
 # 3. The WAL and raft snapshot entries which show that a member has started, on one line.
 # 4. The newest WAL entries that set a member's peer URLs, on one line.
-# 5. The database pages that hold the member list.
+# 5. The database pages that hold the member list: a header line, then a line `NUMBER BASE64` for each page.
 
 . lib/database-pages.sh
 newest_wal=

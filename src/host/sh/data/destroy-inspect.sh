@@ -1,11 +1,13 @@
 # Prints what `destroy` needs to know about a member. Read-only. lib/destroy.sh sets the path variables from
 # the arguments: state directory, unit directory, service, data-dir, WAL directory or ''.
-# The last rows are database pages. The others are `NAME<TAB>BASE64`, and these names need an explanation:
+# The last rows are database pages (`NUMBER BASE64`). The others are `NAME<TAB>BASE64`:
+# - `unit`, `unit-text`: the unit file's path and text. `active`, `enabled`: the service runs, or is enabled.
 # - `fenced`: a drop-in blocks starts. `wanted`: the units that pull in the service.
-# - `moving`: a move of the data is unfinished. `ours`: a marker file or drop-in of etcd-deploy can be
-#   deleted.
+# - `dependent`: a running unit that depends on the service. `moving`: a move of the data is unfinished.
+# - `ours`: a marker file or drop-in of etcd-deploy can be deleted.
 # - `keeps-drop-in`: etcd-deploy's drop-in must stay, because it upgraded another tool's unit or enabled TLS.
-# - `fixed`: a data directory that cannot be renamed. `aside`: old data that an earlier run renamed.
+# - `data`: a data or WAL directory that exists. `fixed`: such a directory that cannot be renamed.
+# - `aside`: old data that an earlier run renamed. `address`: an address of the host, if it has no data.
 # - `note`: the marker file of a destroy or restore. `log`: the first bytes of the newest WAL file.
 
 . lib/destroy.sh

@@ -1,7 +1,11 @@
 # Records that a member is being destroyed, then disables and stops its service. A drop-in keeps it stopped,
 # because systemd starts even a disabled unit if another unit wants it.
-# Arguments: state directory, unit directory, service, data-dir, WAL directory or '', and the text of the
-# marker file that records the destroy.
+# Arguments: state directory, unit directory, service, data-dir, WAL directory or '', and the text that
+# describes the member. lib/destroy.sh shifts the first five, so the text is `$1`. It also sets `$user` (the
+# service user), `$drop_in_dir`, `$block_drop_in` (the drop-in's path) and `$destroyed_dir`.
+# Writes three files there: `user`, and the text as `member` and as `unfinished`, which destroy-data.sh
+# deletes last. Exits with 23 if the files or the drop-in cannot be installed, or the service cannot be
+# disabled.
 
 . lib/destroy.sh
 lock_state_dir

@@ -11,6 +11,7 @@
 
 state_dir=$1 rollback_unit=$2 unit_dir=$3 service=$4 seconds=$5
 shift 5
+# A change is unconfirmed while its backup `previous/` exists, and has no outcome until a rollback begins.
 . lib/member-change.sh
 . lib/move.sh
 . lib/dependents.sh
@@ -22,6 +23,7 @@ backup=$state_dir/previous
 has_unconfirmed_change && [ -z "$(read_outcome)" ] && systemctl is-active --quiet -- "$rollback_unit.timer" || exit 21
 trap 'systemctl start --no-block -- "$rollback_unit.service" 8<&- 9>&-' EXIT
 trap 'exit 143' INT TERM
+# The file `moves` has two lines: the service user, and the timestamp for the names of renamed directories.
 [ -f "$state_dir/next/moves" ] || exit 21
 
 require_unused_targets() { while [ $# -ge 2 ]; do [ ! -e "$2" ] || fail 22 "$2 already exists"; shift 2; done; }

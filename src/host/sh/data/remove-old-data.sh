@@ -1,5 +1,6 @@
 # Deletes a data directory that an earlier run renamed and kept. Arguments: state directory, that directory.
-# Exit codes: 21 a restore or a change is unfinished, 22 the path is not an old data directory.
+# Exit codes: 21 a restore or a change is unfinished (`restore` or `previous` exists in the state directory),
+# 22 the path is not an old data directory, 23 the deletion failed.
 
 . lib/stored-file.sh
 . lib/durable.sh

@@ -2,6 +2,7 @@
 # directory, so nothing is copied and a mount point stays in place.
 # Arguments: service, data-dir, wal-dir or '', ID of the removed member, timestamp, and `adopted` if another
 # tool installed the member, whose WAL files are then directly in wal-dir.
+# Exit codes: 23 the new name is taken, 29 a non-root user could redirect the path to the data.
 
 set -e
 service=$1 data_dir=$2 wal_dir=$3 suffix=removed-$4-$5 adopted=${6-}
@@ -30,7 +31,8 @@ for marker in "/var/lib/etcd-deploy/$service/health-before" "/var/lib/etcd-deplo
 done
 
 # `rename_with_suffix DIRECTORY NAME` enters the directory and renames NAME without following it, because the
-# service user could have replaced it with a symlink.
+# service user could have replaced it with a symlink. The `enter_` functions enter a path's parent and set
+# `$base_name` to its last component, or return 29 if the path is unsafe.
 rename_with_suffix() {
   status=0
   enter_private_parent "$1" || status=$?

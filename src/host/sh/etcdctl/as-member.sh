@@ -4,6 +4,7 @@
 #
 # With a directory, the program works in its subdirectory `scratch`. If the directory has a snapshot.db, the
 # program can read it as descriptor 6. Otherwise the snapshot.db that the program writes is moved there.
+# Exits with the status of the program, or with 126 if it cannot be run or has written no snapshot.
 
 pid=$1 uid=$2 gid=$3 groups=$4 container=$5 ca=$6 cert=$7 key=$8 private_dir=$9
 shift 9
@@ -16,6 +17,7 @@ exec 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
 cd /
 
 if [ -z "$container" ]; then
+  # This sets `$as_member` to the command prefix that switches to etcd's user and groups.
   set_as_member
   # To verify a snapshot, the program runs as the reserved UID 65533, which may lack access to the directory
   # of the binary. In that case, open the binary here and execute it through file descriptor 7.

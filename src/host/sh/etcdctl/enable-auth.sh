@@ -2,7 +2,10 @@
 # Arguments: state directory, the cluster's ID, seconds, the text of the timer's script (auth-timer.sh), then
 # etcdctl with its flags.
 # stdin is a line with the password of the login, which may be empty.
-# Exit codes 22 to 24: authentication was not changed.
+# Exit codes, all before authentication is changed: 22 the timer did not start, 23 no systemd-run, 24 no stdin
+# or a write failed.
+# lib/unverified-auth.sh sets `$timer_unit` and `$auth_dir`. The file `cluster` there holds the cluster's ID,
+# and exists until the logins are verified.
 
 state_dir=$1 cluster_id=$2 seconds=$3 timer_script=$4
 shift 4

@@ -3,6 +3,7 @@
 # - `confirm` stops the timer. Exit code 21 if the timer has started to disable authentication.
 # - `undo` makes the timer disable authentication now. Exit code 21 if there is no timer, or it fails.
 # - `forget` stops the timer unconditionally.
+# lib/unverified-auth.sh sets `$timer_unit`, and `$auth_dir`, whose file `undone` makes the timer act at once.
 
 state_dir=$1
 . lib/unverified-auth.sh

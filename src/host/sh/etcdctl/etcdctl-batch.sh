@@ -1,5 +1,5 @@
-# Runs the first etcdctl command and, if it succeeds, the others in parallel. Prints each one's exit status
-# and output as a row.
+# Runs the first etcdctl command and, if it succeeds, the others in parallel. Prints a row `etcdctl STATUS
+# STDOUT STDERR` for each, with both outputs in base64. A line on stdin is the password.
 # Arguments: for each command a timeout in seconds, an argument count, and the arguments.
 
 . lib/etcdctl-batch.sh

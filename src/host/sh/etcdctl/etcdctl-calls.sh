@@ -1,5 +1,5 @@
-# Runs the etcdctl calls on stdin one after another, and prints each one's exit status and output as a row.
-# Stops at the first failure.
+# Runs the etcdctl calls on stdin one after another, and stops at the first failure. Prints a row
+# `etcdctl STATUS STDOUT STDERR` for each, with both outputs in base64.
 # Arguments: timeout per call in seconds, the texts of logged-in.sh and stdin-as-file.sh, then the program.
 #
 # stdin has an empty line, then one line per call. Each field is `=` followed by base64: the user to log in as
@@ -17,6 +17,7 @@ run_call() (
   [ "$stdin_kind" = '=' ] || set -- sh -c "$stdin_file_script" sh "$@"
   [ "$user" = '=' ] || set -- sh -c "$login_script" sh "$(decoded "$user")" always "$@"
   # The dot keeps command substitution from stripping trailing newlines.
+  # run_first_etcdctl passes `$password` to the command as its stdin, whatever that text is.
   password=$(decoded "$input"; echo .)
   run_first_etcdctl "$timeout_seconds" $# "$@" || case $error_output in *"$(decoded "$ignored_error")"*) ;; *) exit 1 ;; esac
 )

@@ -1,6 +1,7 @@
 # Runs etcdctl with this script's stdin, and truncates long output.
 # Arguments: maximum bytes to print, timeout in seconds, then the program and its arguments.
 
+# This sets `$clean_env`, a command prefix that drops the inherited environment.
 . lib/etcdctl-environment.sh
 max_bytes=$1 seconds=$2
 shift 2

@@ -2,6 +2,7 @@
 # wait for that etcd to exit.
 # Arguments: the database, seconds, then the program and its arguments.
 
+# This sets `$clean_env`, a command prefix that drops the inherited environment.
 . lib/etcdctl-environment.sh
 database=$1 seconds=$2
 shift 2

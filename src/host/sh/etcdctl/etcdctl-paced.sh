@@ -6,6 +6,7 @@
 # sync, because Linux 4.13 and later report it on every open descriptor.
 
 . lib/durable.sh
+# This sets `$clean_env`, a command prefix that drops the inherited environment.
 . lib/etcdctl-environment.sh
 output_file=$1 seconds=$2
 shift 2

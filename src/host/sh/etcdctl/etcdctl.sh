@@ -1,5 +1,6 @@
 # Runs etcdctl or etcdutl with a time limit. Arguments: seconds, then the program and its arguments.
 
+# This sets `$clean_env`, a command prefix that drops the inherited environment.
 . lib/etcdctl-environment.sh
 seconds=$1
 shift

@@ -9,6 +9,7 @@ IFS= read -r password
 user=$1 login_mode=$2
 shift 2
 if [ "$login_mode" = if-refused ]; then
+  # The subshell exits with 99 if etcd demands a login.
   answer=$(
     { error_output=$("$@" 2>&1 >&3); } 3>&1
     status=$?

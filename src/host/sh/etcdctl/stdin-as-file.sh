@@ -1,6 +1,7 @@
 # Runs a program with a stdin that any user can reopen as /proc/self/fd/0, because etcdctl reads a key file
 # several times. The file is in memory, and is unlinked before it is written.
 # Arguments: the program and its arguments.
+# Exits with 126 if the file cannot be created.
 
 file=$(mktemp /run/etcd-deploy-XXXXXXXX) && exec 3<"$file" && rm -- "$file" &&
   cat >/proc/self/fd/3 && chmod 0444 /proc/self/fd/3 || exit 126

@@ -6,6 +6,7 @@
 # etcdctl connects before it prompts for the three parts of a transaction, and sends it at the last empty line
 # (etcdctl/ctlv3/command/txn_command.go).
 
+# This sets `$clean_env`, a command prefix that drops the inherited environment.
 . lib/etcdctl-environment.sh
 request=$1 seconds=$2
 shift 2

@@ -3,6 +3,7 @@
 # listed in `$unrecorded_binaries`, and inspect/facts.sh calls report_unrecorded_binary for each in parallel.
 
 . lib/unprivileged.sh
+# `$allow_arm64` is a variable assignment that etcd 3.4 needs on arm64. `version_line` skips its notices.
 . lib/unsupported-arch.sh
 # Runs an unverified binary as the user `nobody`, or as root if that user cannot read it.
 binary_version() {
@@ -10,6 +11,7 @@ binary_version() {
   is_readable_unprivileged "$1" || run_as=''
   $run_as env "$allow_arm64" timeout 10 "$1" --version </dev/null 2>/dev/null | version_line
 }
+# The release's `.manifest` has a line NAME SHA256 VERSION SIZE CTIME for each binary.
 release_dir=$(readlink -f -- "$bin_dir/etcd" 2>/dev/null) || release_dir=
 release_dir=${release_dir%/*}
 current_stats=$newline$(stat -L -c '%n %s %.9Z' -- "$bin_dir/etcd" "$bin_dir/etcdctl" "$bin_dir/etcdutl" 2>/dev/null)$newline

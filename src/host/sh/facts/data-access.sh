@@ -1,5 +1,7 @@
 # Checks whether file permissions explain why a member is stopped or in a restart loop. Prints `locked PATH
-# USER OWNER` for the first data path that the service user cannot access. Part of inspect/facts.sh.
+# USER OWNER` for the first data path that the service user cannot access. Part of inspect/facts.sh, which
+# sets the paths, and `$service_facts` to the output of `systemctl show`. `set_run_as` sets the prefix
+# `$run_as`.
 
 case $service_facts$newline in *"ActiveState=active$newline"*) is_active=yes ;; *) is_active=no ;; esac
 if [ $is_active = no ] && [ -f "$unit" ] && [ -d "$data_dir/member" ]; then

@@ -91,4 +91,5 @@ drop_ins "$service" ${loaded_drop_ins-} | while IFS= read -r env_source; do
   env_print_unit "$env_source"
   set +f
 done
+# Print the rows of KIND `process`. The rows above have `manager`, `unit`, `file` or `passed` as their source.
 . lib/environment-of-process.sh

@@ -1,11 +1,22 @@
-# Prints the member's files, its directories with their file systems, and the start of its WAL (`log`). Part
-# of inspect/facts.sh, which sets the paths. `abandoned` means that an earlier run left temporary files,
-# `unconfirmed` that a change can still be rolled back, and `moving` that this change moves the data. `folder`
-# is an existing data or WAL directory, `data` means that there is a WAL, and `downgrade` is a marker file.
+# Prints the member's files and directories. Part of inspect/facts.sh, which sets the paths. The rows are:
+# - `stat MODE OWNER TYPE PATH CTIME SIZE MTIME BIRTH-TIME` for each file and directory that exists
+# - `text LABEL BASE64`: the unit, the CA, the certificate, or the marker file of an unfinished bootstrap
+# - `kubernetes PATH`: a certificate of Kubernetes in ca-dir
+# - `abandoned`: an earlier run left temporary files. `downgrade`: the marker file of a version downgrade
+#   exists.
+# - `unconfirmed`: a change can still be rolled back. `moving`: that change moves the data.
+# - `folder PATH`: an existing directory of etcd's data or WAL
+# - `dir LABEL WRITABLE EMPTY` and `mount LABEL MOUNT-ID` for each configured directory
+# - `entry LABEL NAME`: up to five names in data-dir and in wal-dir
+# - `unmounted MOUNT-POINT`, `unmounted-snapshots MOUNT-POINT`: /etc/fstab has a disk for the data or for the
+#   snapshots that is not mounted
+# - `data`: a WAL exists. `log BASE64`: the start of that WAL.
+# - `snap NAME`, `raft BASE64`: the file name and the content of the newest raft snapshot
 
 # `report_file_content LABEL PATH` prints at most 256 KiB of a file in base64. No valid file is larger.
 report_file_content() {
   [ -f "$2" ] || return 0
+  # Take SIZE from the file's row in `$stats`, where it is the second field after the path.
   size=${stats#*"$tab$2$tab"} size=${size#*"$tab"} size=${size%%"$tab"*}
   printf 'text\t%s\t' "$1"
   # A file within the size limit is encoded directly, which saves a process.
@@ -29,9 +40,11 @@ each_temporary_path report_leftover
 [ ! -d "$state_dir/previous" ] || { [ ! -f "$state_dir/next/moves" ] && [ ! -f "$state_dir/previous/moves" ]; } || print_row moving yes
 for path in "$data_dir/member" "$data_dir/member/wal" ${wal_dir:+"$wal_dir" "$wal_dir/wal"}; do [ ! -e "$path" ] || print_row folder "$path"; done
 [ ! -f "$state_dir/downgrade" ] || print_row downgrade yes
+# Print the marker files and old data that earlier destroys, restores and other operations have left.
 . facts/history.sh
 
-# Describe each directory, and collect it or its nearest existing parent in "$@" for facts/storage.sh.
+# Describe each directory, and collect it or its nearest existing parent (`$nearest_dir`, which
+# find_nearest_dir sets) in "$@". facts/storage.sh prints their free space and mounts.
 set --
 for label in data wal bin ca unit temp state snapshot; do
   case $label in
@@ -74,6 +87,7 @@ for file; do
   print_base64 160 "$file"
   break
 done
+# Print `deleted PATH` if the database or the WAL has been deleted. This include reads `$oldest_wal`.
 . facts/deleted.sh
 # Raft snapshots are named TERM-INDEX.snap with fixed widths, so the newest sorts last.
 for file in "$data_dir"/member/snap/*-*.snap; do newest=${file##*/}; done

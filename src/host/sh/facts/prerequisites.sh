@@ -1,6 +1,8 @@
-# `report_prerequisites` checks the host's prerequisites: the systemd version, required programs, SELinux and
-# fapolicyd policies, and the service user's access to directories. Prints rows `offer KIND VALUE...`.
-# Needs `$bin_dir`, `$ca_dir`, `$data_dir`, `$wal_dir` and `$user`.
+# `report_prerequisites` checks the host's prerequisites. Needs `$bin_dir`, `$ca_dir`, `$data_dir`, `$wal_dir`
+# and `$user`. Each row that it prints is `offer`, followed by one of:
+# - `systemd VERSION`, `lacks PROGRAM`, or `selinux TYPE` with the type that new binaries would get
+# - `fapolicyd BIN-DIR NEAREST-EXISTING-DIRECTORY`, then `allowed DIRECTORY` where programs may run
+# - `closed-bin|closed-other DIRECTORY PERMISSIONS`: the service user cannot enter that directory
 
 . lib/systemd-version.sh
 

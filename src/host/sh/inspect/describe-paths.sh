@@ -6,10 +6,12 @@
 . lib/path-checks.sh
 . lib/user-owned-paths.sh
 . lib/unprivileged.sh
+# `$allow_arm64` is a variable assignment that etcd 3.4 needs on arm64. `version_line` skips its notices.
 . lib/unsupported-arch.sh
 
 content() { dd if="./$base_name" iflag=fullblock,nofollow,nonblock bs=262144 count=1; }
 while [ $# -ge 2 ]; do
+  # This enters the parent and sets `$base_name` to the last component, or returns 29 at an unsafe symlink.
   enter_parent_no_symlinks "$2"
   status=$?
   if [ $status -eq 29 ] || { [ $status -eq 0 ] && [ -L "./$base_name" ]; }; then echo unsafe

@@ -4,6 +4,9 @@
 # Arguments: service, bin-dir, ca-dir, data-dir, wal-dir or '', service user, ports ('2379 2380'), the path of
 # the bootstrap marker file, unit directory, temporary directory, snapshot-dir or '', then etcdctl commands
 # (each a timeout, an argument count and the arguments).
+# This file prints `clock NANOSECONDS` at the start and the end, `exposed|nested LABEL PERMISSIONS DIRECTORY`,
+# `init PROGRAM`, `machine ARCHITECTURE`, `show NAME=VALUE` for the service, and `etcdctl STATUS STDOUT
+# STDERR`.
 
 service=$1 bin_dir=$2 ca_dir=$3 data_dir=$4 wal_dir=$5 user=$6 ports=$7 bootstrap_marker=$8 unit_dir=$9 temp_dir=${10} snapshot_dir=${11-}
 state_dir=${bootstrap_marker%/*} mount_ids=

@@ -1,8 +1,11 @@
 # Prints what the journal shows about a member's recent past. Read-only. Each read starts at the newest entry
 # and has a fixed limit, so a larger journal costs no more.
 # Arguments: service, for how many seconds an event is recent, then the IDs of systemd's messages to print.
-# Rows: `since TIME`, `entry TIME BOOT-ID MESSAGE-ID RESULT TEXT`, `read` once all entries were read, `ended
-# BOOT-ID` and `alive BOOT-ID TIME` for an earlier boot, `line TEXT` from etcd's log, and `oldest TIME`.
+# The rows are tab-separated:
+# - `since SECONDS`: the start of the recent period
+# - `entry MICROSECONDS BOOT-ID MESSAGE-ID RESULT TEXT`, and `read` once all entries were read
+# - `ended BOOT-ID` for a boot that has ended recently, and `alive BOOT-ID MICROSECONDS` with its last entry
+# - `line TEXT` from etcd's log, and `oldest SECONDS` with the time of the oldest line that was read
 
 unit=$1.service window_start=$(($(date +%s) - $2))
 shift 2

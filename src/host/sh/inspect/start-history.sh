@@ -1,5 +1,6 @@
 # Prints a service's counter of automatic restarts, and the recent journal entries on its starts and failures
 # and on etcd-deploy's changes, from all boots. Read-only. Argument: service.
+# Each line is NAME=VALUE: `NOW` (epoch seconds), `NRestarts`, the fields of each entry, and finally `END`.
 
 printf 'NOW=%s\n' "$(date +%s)"
 systemctl show -p NRestarts -- "$1.service" || exit

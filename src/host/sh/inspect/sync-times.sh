@@ -1,7 +1,10 @@
 # Measures disk sync latency: writes 8 KiB blocks to a test file and syncs each, as etcd does with its WAL.
 # Prints dd's report of each write, which includes its duration.
 # Arguments: service user, directory to test, number of writes, timeout in seconds, `adopted` if another tool
-# installed the member (or ''), and the marker directory (lib/marked-directory.sh).
+# installed the member (or ''), and the marker directory. While the test file exists, `mark_directory` keeps a
+# symlink to the tested directory there, so that a later run can find the file after a power loss.
+# Exit codes: 21 the host cannot switch users, 28 the directory is missing, 29 a non-root user could redirect
+# its path. A timeout is not an error: the writes so far are the result.
 #
 # The writes run as the service user, so that a symlink in the tested directory cannot lead to root's files.
 # dd's times exclude opening the test file. No program may open the test file through /proc with O_CREAT,
@@ -13,7 +16,9 @@
 . lib/as-user.sh
 . lib/marked-directory.sh
 
+# This sets `$run_as`, the command prefix that switches to the service user.
 set_run_as "$1" || { echo 'the host has neither setpriv nor runuser' >&2; exit 21; }
+# Both functions leave the tested directory at `./$base_name`. For status 29, fail_not_private exits with 29.
 if [ -n "${5-}" ]; then enter_parent_no_symlinks "$2/."; else enter_private_parent "$2"; fi || { [ $? -ne 29 ] || fail_not_private; exit 28; }
 cd -P "./$base_name" || exit 28
 # On ext4, XFS, overlayfs and tmpfs, unlink the test file at once, so that a power loss leaves nothing behind.
@@ -24,6 +29,7 @@ clean_up() { durable_remove "$file" && unmark_directory "$directory"; }
 trap 'clean_up; exit 143' HUP INT TERM
 clean_up
 mark_directory "$directory"
+# In the inner shell, $1 is the test file, $2 the number of writes, and $3 is `rm` or the no-op `:`.
 # shellcheck disable=SC2016,SC2086 # expanded by that shell; word splitting is intended
 timeout "$4" nice -n 19 $run_as sh -c '
   exec 3>"$1"

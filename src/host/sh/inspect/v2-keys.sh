@@ -2,6 +2,7 @@
 # `name PATH` for the first few top-level entries, then `total TOP-LEVEL-ENTRIES KEYS`.
 # Arguments: seconds, the number of names, then the program and its arguments.
 
+# This sets `$clean_env`, a command prefix that drops the inherited environment.
 . lib/etcdctl-environment.sh
 seconds=$1 max_names=$2
 shift 2

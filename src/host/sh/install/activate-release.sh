@@ -1,5 +1,5 @@
 # Points the symlinks etcd, etcdctl and etcdutl in bin-dir at an installed release. Prints `changed` if
-# anything changed, and exits with 21 if the release is damaged.
+# anything changed. Exits with 21 if the release is damaged, and with 22 if a directory has a binary's name.
 # Arguments: bin-dir, name of its subdirectory of releases, name of the release.
 
 set -e

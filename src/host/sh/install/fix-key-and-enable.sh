@@ -8,6 +8,8 @@ service=$1 user=$2 key=$3
 . lib/with-group.sh
 
 status=0
+# This enters the key's directory and sets `$base_name`, or returns 29 if a non-root user can write to the
+# path.
 enter_private_parent "$key" || status=$?
 [ $status -ne 29 ] || fail_not_private
 if [ $status -eq 0 ] && [ -f "./$base_name" ]; then

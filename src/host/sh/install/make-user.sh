@@ -1,4 +1,5 @@
 # Creates a system user and its group. Prints `made` if the user was missing. Argument: the name.
+# Exits with 21 if the host has neither useradd nor adduser.
 
 set -e
 user=$1

@@ -1,8 +1,8 @@
 # Verifies the etcd release archive on stdin, and unpacks it into the host's directory of releases.
 # If stdin ends early, the rest of the archive is read from the parts that upload-part.sh has received.
 # Arguments: the directory of releases, the directory of this release, the archive's digest and size, version,
-# `yes` to record the digest of the etcd binary, the directory to work in, and the marker directory
-# (lib/marked-directory.sh).
+# `yes` to record the digest of the etcd binary, the directory to work in, and MARKER-DIR.
+# MARKER-DIR holds a symlink to each directory with temporary files, so that later runs can find leftovers.
 # Exit codes: 21 wrong digest, 22 wrong size, 23 a write failed, 24 a binary is missing, 25 etcd does not run,
 # 26 wrong version, 27 wrong architecture.
 

@@ -8,6 +8,10 @@
 #
 # `database_pages FILE quick` prints only the pages that lead to the buckets, including inline buckets, in one
 # pass. That also works on a busy database. A page may then be newer than the header, but never older.
+# The byte offsets used here: a page has its type at 8, element count at 10, overflow count at 12, and
+# elements of 16 bytes from 16. A branch element ends with its child page. A leaf element has four numbers:
+# flags (1 for a bucket), key position, key size and value size. A header has the page size at 24, root page
+# at 32, and transaction ID at 64.
 
 # `db_read_numbers SIZE OFFSET LENGTH` prints a range of the file as numbers of SIZE bytes each.
 db_read_numbers() { od -An -v -w16 -t "u$1" -j "$2" -N "$3" -- "$db_file" 2>/dev/null; }

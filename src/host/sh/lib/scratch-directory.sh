@@ -4,6 +4,7 @@
 # process group `$scratch_group` and deletes the directory. A lock marks the directory as in use, so unlocked
 # siblings are leftovers of a power loss, and are deleted. Later runs find them through MARKER-DIR.
 # `wait_while_heartbeats SECONDS` prints `ready`, and returns when stdin ends or is silent for that long.
+# The script exits with 23 if the directory cannot be created.
 
 . lib/path-checks.sh
 . lib/durable.sh

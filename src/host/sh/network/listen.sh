@@ -1,6 +1,7 @@
 # Listens on a port to test whether other hosts can connect, until stdin ends or for at most 20 s. Prints
 # `ready` once it listens.
 # Arguments: address to listen on, its port, the text to send to each client.
+# Exits with 21 if systemd-socket-activate is missing, and with 22 if it cannot listen.
 
 command -v systemd-socket-activate >/dev/null || { echo 'no systemd-socket-activate'; exit 21; }
 timeout 20 systemd-socket-activate --inetd --accept --listen="$1" echo "$3" >/dev/null 2>&1 &

@@ -1,5 +1,6 @@
-# Prints the data from which a cluster's last revision is determined. The first line has the marker files of
-# the latest destroy and the latest restore, in base64. The other lines are database pages. Read-only.
+# Prints the data from which a cluster's last revision is determined. Read-only. The first line is `notes`,
+# then the marker files of the latest destroy and the latest restore, in base64. The other lines are database
+# pages (`NUMBER<TAB>BASE64`), from the data that a destroy has renamed, or else from the current data.
 # Arguments: the service's state directory, the data directory, the cluster's ID.
 
 . lib/path-checks.sh

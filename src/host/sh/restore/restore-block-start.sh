@@ -2,6 +2,9 @@
 # keeps serving.
 # Arguments: state directory, service, service user, data-dir, WAL directory or '', and the text of the
 # restore's marker file.
+# lib/restore.sh shifts the first five arguments into variables, such as `$state_dir` and `$service`, so the
+# text is `$1`. It also sets `$block_drop_in`, the path of the systemd drop-in that blocks the start. The text
+# is JSON with the restore's phase, and is written to the file `restore`.
 
 set -e
 . lib/restore.sh

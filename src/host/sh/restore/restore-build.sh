@@ -3,6 +3,7 @@
 # directory that only root can enter, the cluster token, the restore tool, then that tool's flags.
 # stdin: CA, certificate and key for the temporary etcd that verifies the new data, a base64 line each.
 # lib/restore.sh shifts the first five arguments into variables, and sets `$new_data_dir` and `$new_wal_dir`.
+# Exit codes: 22 the restore tool failed, 23 the restore is already committed, 24 stdin was cut off.
 
 set -e
 . lib/restore.sh

@@ -2,6 +2,8 @@
 # `fixed` (a symlink or mount point, which cannot be renamed), `closed` (a directory that the service user
 # cannot write to), and `left` (the size of an earlier attempt's data).
 # Arguments: state directory, service, service user, data-dir, WAL directory or ''.
+# lib/restore.sh reads the arguments. It sets `$new_data_dir`, where a restore builds its data,
+# `$restore_lock`, and the prefix `$run_as`, which is `false` if the service user does not exist yet.
 
 . lib/restore.sh
 

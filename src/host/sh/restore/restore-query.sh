@@ -1,6 +1,9 @@
 # Runs etcdctl against the temporary etcd that serves the restored data before the service starts. If that
 # etcd has exited, prints the end of its log and exits with 22.
 # Arguments: state directory, service, service user, data-dir, WAL directory or '', seconds, etcdctl command.
+# lib/restore.sh shifts the first five arguments into variables, and sets `$new_data_dir`, which has the TLS
+# files. restore-temporary-etcd.sh has written that etcd's port to `restore-port`, and its output to
+# `restore-log`.
 
 . lib/restore.sh
 . lib/listens.sh

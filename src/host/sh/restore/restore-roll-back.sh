@@ -1,6 +1,8 @@
 # Rolls back a restore before its point of no return: deletes the new data, and restores the old.
 # Arguments: state directory, service, service user, data-dir, WAL directory or '', the suffix of the old
 # data, `start` if the member was running, and `keep` to keep the restore's marker file.
+# lib/restore.sh shifts the first five arguments into variables, so the last three are `$1` to `$3`. Exits
+# with 23 if the restore is committed, or if a directory is in the way of the old data.
 
 set -e
 . lib/restore.sh

@@ -2,6 +2,9 @@
 # of its `member` and WAL directories. Then prints `snapshot status` of the old database, if that is readable.
 # Arguments: state directory, service, service user, data-dir, WAL directory or '', the suffix, the binary
 # that runs `snapshot status` (etcdutl or etcdctl), and the timeout of that command in seconds.
+# lib/restore.sh shifts the first five arguments into variables, so the last three are `$1` to `$3`. Exits
+# with 23 if the data is in use, the new name is taken, or `$block_drop_in`, which keeps the service from
+# starting, is missing.
 
 set -e
 . lib/restore.sh

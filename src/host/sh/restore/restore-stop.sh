@@ -1,7 +1,7 @@
 # Stops the service for a restore, and kills etcd if it is still running a second after SIGTERM.
 # Arguments: state directory, service, service user, data-dir, WAL directory or '', then `kill`, or `wait` if
 # etcd must not be killed. lib/restore.sh shifts the first five, and sets `$block_drop_in` to the drop-in that
-# keeps the service from starting during the restore.
+# keeps the service from starting during the restore. Exits with 23 if that drop-in is missing.
 #
 # The cluster is unavailable during this step, and etcd may wait seconds for watches, or forever for a lost
 # peer. The kill loses nothing that a rollback needs: etcd syncs its WAL before it acknowledges a write, and

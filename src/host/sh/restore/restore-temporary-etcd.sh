@@ -3,6 +3,7 @@
 # Arguments: seconds without a heartbeat until it ends, state directory, service, service user, data-dir, WAL
 # directory or '', etcd, then etcd's flags. lib/restore.sh shifts the arguments before etcd, and sets
 # `$new_data_dir` and the prefix `$run_as`, which switches to the service user. Descriptor 9 is its lock.
+# Writes the port to `restore-port` and etcd's output to `restore-log`. Exits with 22 if etcd does not start.
 
 seconds=$1
 shift

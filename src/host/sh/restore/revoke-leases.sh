@@ -1,6 +1,8 @@
 # Revokes leases in the temporary etcd that serves the restored data. A lease may expire meanwhile, so
 # failures are only printed, and the caller must check which leases remain.
 # Arguments: state directory, service, service user, data-dir, WAL directory or '', etcdctl, then hex IDs.
+# lib/restore.sh shifts the first five arguments into variables, and sets `$new_data_dir`, which has the TLS
+# files.
 
 . lib/restore.sh
 etcdctl=$1

@@ -1,4 +1,4 @@
-# Prints the seconds since the marker file of a restore was written, and a second line if a snapshot of the
+# Prints the seconds since the marker file of a restore was written, and then `later` if a snapshot of the
 # restored cluster was taken after that. Read-only.
 # Arguments: the marker file, snapshot-dir, the cluster's ID.
 

@@ -1,7 +1,8 @@
 # Confirms a change to a member, so that it is no longer rolled back, and removes the rollback timer.
 # Arguments: state directory, rollback unit, unit directory, a line for the journal or '', and the content of
 # the marker file `turn` or ''. That file tells later runs that work remains on this member.
-# Prints `confirmed`, `reverted`, or nothing if no timer was set. Exits with 21 during a rollback.
+# Prints `confirmed`, `reverted`, or nothing if no timer was set. Exits with 21 during a rollback, and
+# with 23 if a write fails.
 
 state_dir=$1 rollback_unit=$2 unit_dir=$3 journal_line=$4 turn_marker=${5-}
 . lib/member-change.sh

@@ -1,5 +1,6 @@
 # Creates the empty, root-only directory `next/` in the state directory, into which the files for a member's
 # next change are uploaded. Also deletes the outcome of a finished earlier change. Argument: state directory.
+# Exit codes: 23 a write failed, 31 to 33 the state directory cannot be created or locked.
 
 state_dir=$1
 . lib/member-change.sh

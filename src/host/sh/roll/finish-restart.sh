@@ -1,8 +1,13 @@
 # Finishes the `restart` or `reboot` of one member: waits for the other services that ran before a reboot,
-# then marks the member as done in the progress file (lib/restart-progress.sh). If a service is still down,
-# the member is not marked as done, so that the next run checks the services again.
-# Arguments: state directory, service, `restart` or `reboot` (shifted by the include), seconds to wait.
-# Prints `UNIT<TAB>STATE` for each service that is not running. The state `ended` means that this is expected.
+# then marks the member as done. If a service is still down, it does not, so that the next run checks again.
+# Arguments: state directory, service, `restart` or `reboot`, seconds to wait. lib/restart-progress.sh shifts
+# the first three, so the seconds are `$1`, and sets `$state_dir` and `$progress_file`.
+# Prints `UNIT<TAB>STATE` for each service that is not running. STATE is `activating`, `inactive`, `failed`,
+# or `ended` for a service that need not run, such as a finished job. Exits with 23 if the write fails.
+#
+# begin-restart.sh wrote the progress file. Its first line is a fingerprint of the boot or of etcd's start
+# before the restart. Then come the line `open`, and `UNIT<TAB>boot|manual|transient` with how each service is
+# started. A file with only the first line means that the member is done.
 
 . lib/restart-progress.sh
 deadline=$(($(date +%s) + $1))

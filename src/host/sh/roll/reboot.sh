@@ -1,5 +1,6 @@
 # Asks systemd to reboot the host, unless it has already rebooted. Exits with 24 if no reboot is under way.
 # Arguments: state directory, service, `restart` or `reboot`, the old boot ID, and a line for the journal.
+# lib/restart-progress.sh shifts the first three into variables, and sets `$boot_id` to the current boot ID.
 
 . lib/restart-progress.sh
 . lib/dependents.sh

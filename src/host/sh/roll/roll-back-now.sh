@@ -21,4 +21,5 @@ fi
 lock_state_dir
 remove_rollback_timer "$rollback_unit" "$unit_dir"
 read_outcome
+# After the result, the file `outcome` has the start time of the etcd process that the rollback replaces.
 [ "$(read_outcome)" != reverted ] || await_restart "$(current_service "$service" "$state_dir")" "$(tail -n +2 -- "$state_dir/outcome")"

@@ -13,6 +13,7 @@ shift 8
 command -v systemd-run >/dev/null || fail 23 'systemd-run'
 lock_state_dir
 running_service=$(current_service "$service" "$state_dir")
+# This sets `$pid` and `$start_time` of the running etcd, or both to 0.
 read_main_process "$running_service"
 require_private "$unit_dir" "$bin_dir" "$bin_dir/$releases_name"
 require_private_parents() { while [ $# -ge 2 ]; do require_private "${2%/*}/"; shift 2; done; }
@@ -24,7 +25,9 @@ clean_up_and_exit() {
   exit "$1"
 }
 
-# Copies etcd's symlinks, the given files and the rollback script, then renames the copy to `previous/`.
+# Copies etcd's symlinks (`link-TOOL`), the given files and the rollback script (`revert`), then renames the
+# copy to `previous/`. The list `files` has NAME<TAB>PATH for each file, and `places` has the script's
+# settings.
 back_up_files() {
   durable_remove -r "$state_dir/.previous" "$state_dir/.done" "$state_dir/outcome" && mkdir -m 0700 -- "$new_backup" || return 1
   for tool in etcd etcdctl etcdutl; do

@@ -24,6 +24,7 @@ has_unconfirmed_change && [ "$(read_outcome)" != reverting ] && systemctl is-act
 [ -d "$staging_dir" ] || exit 22
 
 # The next two functions consume each file's four arguments, and collect the paths to sync or rename in "$@".
+# `set_temp_file PATH` sets `$temp_file` to a hidden name next to PATH.
 write_temp_files() {
   remaining=$#
   while [ "$remaining" -ge 4 ]; do

@@ -1,5 +1,6 @@
 # Writes or deletes the marker file `turn`, which tells later runs that a rolling operation has not finished
 # with a member. Arguments: the text of the file, or '' to delete it, then its paths.
+# Exits with 23 if a file cannot be written or deleted.
 
 . lib/path-checks.sh
 . lib/durable.sh

@@ -5,4 +5,5 @@ state_dir=$1
 . lib/dependents.sh
 
 require_private "$state_dir"
+# forget_dependents sets `$dependents_file`. The file with `-down` lists the units that failed to start again.
 forget_dependents "$2" && durable_remove "$dependents_file-down"

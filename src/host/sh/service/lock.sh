@@ -1,6 +1,7 @@
 # Locks a service against other runs of etcd-deploy while heartbeats arrive on stdin.
 # Arguments: directory, service, the holder (base64), seconds without a heartbeat until the lock is released.
-# Prints `ready` once it has the lock, or prints `locked-by HOLDER` and exits with 21.
+# Prints `ready` once it has the lock, or prints `locked-by HOLDER` and exits with 21. Exits with 22 if the
+# host has no flock, and with 23 if a lock file cannot be written.
 #
 # The directory is not /run/lock, where any user could take the lock or plant a link. Read access is enough to
 # lock a file, so the real lock is in a directory that only root can enter.

@@ -1,8 +1,12 @@
-# Starts the recorded units that depend on a service, waits until they run, and deletes the record. Prints
-# `UNIT<TAB>STATE` for each. Does nothing if the service is not active. Units that fail to start are listed in
-# the marker file `dependents-down`, and are retried whenever a run passes them as arguments.
-# Arguments: state directory, service, seconds to wait, then the units to wait for. Units that have been
-# deleted, or that somebody else stopped, are skipped.
+# Starts the systemd units that depend on etcd's service again, and waits until they run. systemd stops them
+# together with etcd, but does not start them. Does nothing if the service is not active.
+# Arguments: state directory, service, seconds to wait, then the units to wait for. Prints `UNIT<TAB>STATE`
+# for each of those, but skips a unit that has been deleted or is in neither of these lists in the state
+# directory:
+# - `dependents` (`$dependents_file`): the units that were running when a script stopped etcd, one per line.
+#   This script starts all of them, and finally deletes the list.
+# - `dependents-down`: `UNIT STATE` for each unit that an earlier run failed to start. Such a unit is retried
+#   only if it is an argument. This script updates the list.
 
 state_dir=$1 service=$2 deadline=$(($(date +%s) + $3))
 shift 3
@@ -13,12 +17,13 @@ require_private "$state_dir"
 [ "$(service_property "$service" ActiveState)" = active ] || exit 0
 start_dependents "$service"
 set_dependents_file "$service"
-# A transient unit renames the list of dependent units once etcd is active, which may be at any moment. Read
-# the old name before the new one, so that the list is not missed.
+# start_dependents has queued the starts, and a helper unit that renames `dependents` to `dependents-started`
+# so that no later run repeats them. That can happen at any moment, so read the old name before the new one.
 recorded=$(cat -- "$dependents_file" "$dependents_file-started" 2>/dev/null)
 failed_units=$(failed_dependents "$service")
 is_listed_in() { printf '%s\n' "$2" | cut -d' ' -f1 | grep -q -x -F -e "$1"; }
-# Start all units before waiting for any, because they share one timeout.
+# Retry the requested units that are only in `dependents-down`. Start all of them before waiting for any,
+# because they share one timeout.
 for unit; do
   if is_listed_in "$unit" "$failed_units" && ! is_listed_in "$unit" "$recorded"; then start_dependent "$unit"; fi
 done
@@ -34,6 +39,7 @@ for unit; do
     sleep 0.2
   done
   printf '%s\t%s\n' "$unit" "${current_state#*=}"
+  # Drop this unit's row from the failed units, and add a new row if the unit is not running.
   failed_units=$(
     printf '%s\n' "$failed_units" | while read -r failed_unit failed_state; do
       case $failed_unit in '' | "$unit") ;; *) printf '%s %s\n' "$failed_unit" "$failed_state" ;; esac

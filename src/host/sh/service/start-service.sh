@@ -5,6 +5,7 @@ set -e
 . lib/dependents.sh
 . lib/allow-start.sh
 
+# Remove the drop-in with which an earlier `destroy` may have blocked the start.
 allow_start "$1"
 durable_enable "$1" --no-reload
 # systemd loads a new unit by itself. A reload takes hundreds of milliseconds, so reload only a stale unit.

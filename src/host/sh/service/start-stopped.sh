@@ -2,11 +2,13 @@
 # ready, and then only until its process exists or systemd has given up.
 # Arguments: service, and `adopted` if another tool installed it, in which case it is not enabled.
 
+# An empty value makes lib/dependents.sh use the default state directory of the service.
 state_dir=
 . lib/member-change.sh
 . lib/dependents.sh
 . lib/allow-start.sh
 
+# Remove the drop-in with which an earlier `destroy` may have blocked the start.
 allow_start "$1"
 # Start the service even if enabling it fails. The next inspection of the host reports that it is not enabled.
 [ -n "${2-}" ] || durable_enable "$1" --no-reload 2>/dev/null

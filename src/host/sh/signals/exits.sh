@@ -1,6 +1,8 @@
 # Prints `restarts COUNT` with the number of recent automatic restarts, and `journal BASE64` for the last
 # process that exited. The journal is not read for a member that has been running without restarts. Part of
-# inspect/host-signals.sh, which sets the variables from the unit's properties.
+# inspect/host-signals.sh, which sets `$restarts` (NRestarts), `$invocation`, `$last_pid` (ExecMainPID),
+# `$result` and `$sub_state` from the unit's properties, and `$start_epoch` to the start time of the process
+# `$pid`.
 
 . lib/start-journal.sh
 exited_invocation=''

@@ -2,6 +2,8 @@
 # that etcd would not find again. Each check ends with a `read` row, so that a hung disk is not mistaken for a
 # passed check. inspect/host-signals.sh puts this code between single quotes, so the code must contain none.
 # Arguments: PID or 0, `container` or '', data-dir, WAL directory, unit file, binary, then etcd's other files.
+# Rows: `missing PATH`, `foreign|unreadable PATH UID`, `disk data|wal USAGE PATH`, `lost KIND PATH TARGET`,
+# `holder PID CGROUPS`, and `read files|disks|data|all`. The comments below explain them.
 
 pid=$1 container=$2 data_dir=$3 wal_dir=$4
 shift 4

@@ -10,4 +10,5 @@ if [ -s "$lock_file" ] && read -r holder <"$lock_file"; then
   flock -n -s 9 9<"$lock_file" 2>/dev/null
   [ $? -ne 1 ] || print_row locked "$holder"
 fi
+# The row is `turn FILE-NAME BASE64`, as in facts/history.sh. This file's name is also `turn`.
 [ ! -f "$turn_file" ] || print_row turn turn "$(run_with_timeout head -c 65536 -- "$turn_file" | base64 -w0)"

@@ -1,6 +1,7 @@
 # Finds the paths that a member uses, for inspect/host-signals.sh. Takes the flags from etcd-deploy's inputs
 # in "$@". Those inputs are optional in a health check, so the settings of the process `$pid`, or else of its
 # unit, take precedence. Sets `$data_dir` and `$wal_dir`, and replaces "$@" with the TLS and config files.
+# `$exec_start` is the unit's ExecStart property, as `systemctl show` prints it.
 
 data_dir='' wal_dir='' files='' config=''
 newline='

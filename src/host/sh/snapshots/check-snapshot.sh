@@ -1,5 +1,6 @@
 # Verifies a snapshot, and prints its SHA-256 and size. Exits with 22 if it is truncated or altered, which
-# etcd's own `snapshot status` does not notice. Argument: the snapshot as etcd sent it.
+# etcd's own `snapshot status` does not notice. Argument: the snapshot as etcd sent it. Exits with 23 for a
+# file error.
 
 . lib/path-checks.sh
 . lib/sha256.sh

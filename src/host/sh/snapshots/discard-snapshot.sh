@@ -1,5 +1,6 @@
-# Deletes an unfinished snapshot.
-# Arguments: the directory that prepare-snapshot.sh created, the marker directory (lib/marked-directory.sh).
+# Deletes an unfinished snapshot. Exits with 23 if the path is not such a temporary directory.
+# Arguments: the directory that prepare-snapshot.sh created, MARKER-DIR.
+# MARKER-DIR holds a symlink to each directory with temporary files, so that later runs can find leftovers.
 
 . lib/path-checks.sh
 . lib/durable.sh

@@ -6,6 +6,8 @@
 
 [ -e "$1" ] || exit 0
 for database in "$1/member/snap/db" "$1/snap/db"; do [ ! -f "$database" ] || set -- "$database"; done
+# This enters the parent and sets `$base_name`, or fails and sets `$unsafe_dir` to a directory that others
+# control.
 if ! enter_private_parent "$1"; then
   printf 'exposed\t%s\t%s\n' "$unsafe_dir" "$1"
 elif [ -f "./$base_name" ]; then

@@ -1,9 +1,10 @@
 # Renames a verified snapshot to the first free name, and deletes older snapshots. Prints that name, then the
 # deleted paths.
 # Arguments: snapshot directory, temporary directory with the snapshot, candidate names separated by spaces,
-# the metadata to store beside the snapshot, the marker directory (lib/marked-directory.sh), then the names of
-# the snapshots to delete.
-# The metadata file is hidden, so that users' scripts see only snapshots.
+# the metadata to store beside the snapshot, MARKER-DIR, then the names of the snapshots to delete.
+# The metadata is one line in `.NAME.info`, which is hidden so that users' scripts see only snapshots.
+# Exits with 23 if all names are taken or a write fails.
+# MARKER-DIR holds a symlink to each directory with temporary files, so that later runs can find leftovers.
 
 . lib/path-checks.sh
 . lib/durable.sh
@@ -19,7 +20,7 @@ printf '%s\n' "$metadata" >"$temp_dir/info" || exit 23
 durable_install "$temp_dir/info" "$snapshot_dir/.$name.info" "$temp_dir/snapshot.db" "$snapshot_dir/$name" || exit 23
 durable_remove -r "$temp_dir" && unmark_directory "$snapshot_dir"
 printf '%s\n' "$name"
-# Never delete a snapshot that an unfinished restore uses.
+# Never delete a snapshot that an unfinished restore uses. The file `.in-use` has its name.
 in_use=$(cat -- "$snapshot_dir/.in-use" 2>/dev/null)
 for old; do
   case $old in "$name" | "$in_use") continue ;; esac

@@ -1,5 +1,6 @@
 # Prints a line for each file that may be a snapshot: its size, its name and the metadata stored beside it,
 # followed by `in-use` if an unfinished restore needs it. Argument: the directory.
+# Exits with 23 if the directory cannot be entered, or its disk is not mounted.
 
 . lib/path-checks.sh
 . lib/unmounted.sh

@@ -1,6 +1,7 @@
 # Checks the free space, creates a private directory for a snapshot, and prints its path.
-# Arguments: snapshot directory, bytes needed, and the marker directory (lib/marked-directory.sh).
-# If space is short, prints the free bytes on stderr and exits with 21.
+# Arguments: snapshot directory, bytes needed, and MARKER-DIR.
+# If space is short, prints the free bytes on stderr and exits with 21. Exits with 23 for a file error.
+# MARKER-DIR holds a symlink to each directory with temporary files, so that later runs can find leftovers.
 
 . lib/path-checks.sh
 . lib/durable.sh

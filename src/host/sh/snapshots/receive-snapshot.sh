@@ -1,6 +1,8 @@
 # Stores a snapshot that only root can read, unless it is already there. The file is renamed into place once
 # its digest matches. Exits with 21 if space is short, and with 22 if the digest differs.
 # Arguments: path, size, SHA-256, and the file on this host to copy. Without that file, stdin is read.
+# Exits with 23 for a file error. `open_restore_source` sets `$source_path` to a safe path to the file to
+# copy.
 
 . lib/stored-file.sh
 . lib/durable.sh
