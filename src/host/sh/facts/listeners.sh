@@ -3,6 +3,7 @@
 # fallback, /proc/net/tcp, walks all connections, which is the slowest of all facts on a large machine.
 
 . lib/each-line.sh
+. lib/property.sh
 print_if_wanted() { # PORT INODE
   case " $ports " in *" $1 "*) echo "$1/$2" ;; esac
 }
@@ -37,11 +38,19 @@ if [ -n "$sockets" ]; then
       *) inodes="$inodes${inodes:+|}${row#*/}" other_sockets="$other_sockets $row" ;;
     esac
   done
-  # shellcheck disable=SC2010 # the link targets that ls shows are needed
-  [ -z "$inodes" ] || open_sockets=$(ls -l /proc/[0-9]*/fd 2>/dev/null | grep -E "^/proc/|socket:\[($inodes)\]")
+  if [ -n "$inodes" ]; then
+    # shellcheck disable=SC2010 # the link targets that ls shows are needed
+    open_sockets=$(ls -l /proc/[0-9]*/fd 2>/dev/null | grep -E "^/proc/|socket:\[($inodes)\]")
+    # A member in a restart loop may have started or exited since `$pid` was read. Its sockets then belong to
+    # the new main process, or are closed by now, and must not look like those of another program.
+    new_main_pid=$(service_property "$service" MainPID 2>/dev/null)
+    sockets=$(listening_sockets 2>/dev/null)
+  fi
   for other_socket in $other_sockets; do
+    case $newline$sockets$newline in *"$newline$other_socket$newline"*) ;; *) continue ;; esac
     owner_pid=0 command='' listed_pid=0
     each_line "$open_sockets" find_socket_owner
+    [ "$owner_pid" -eq 0 ] || [ "$owner_pid" != "$new_main_pid" ] || continue
     [ "$owner_pid" -eq 0 ] || read -r command <"/proc/$owner_pid/comm" || :
     print_row listener "${other_socket%/*}" "$owner_pid" "$command"
   done
