@@ -659,4 +659,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '675baf631b4dcd5f7912b3bfe517637e1a4d758e1a9481a017f6b6e89247bcfc') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd58d4bea405009da86bd801b13250590244320cd1fb41dfa132528ec658fa59c') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -179,7 +179,7 @@ const advance = (releases: readonly string[]): string => {
   return [
     newer.length === 0
       ? 'No release is newer than those in `BEST_PATCH`, which stay.'
-      : `Read etcd's changelogs up to ${newer.join(', ')}. Enter what they repair in src/etcd/releases/upgrade-rules.ts, and raise \`BEST_PATCH\` and \`RECOMMENDED\`.`,
+      : `Read etcd's changelogs up to ${newer.join(', ')}. Enter what they repair in src/etcd/releases/upgrade-rules.ts, and raise \`BEST_PATCH\` and \`RECOMMENDED_VERSION\`.`,
     ...(unknown.length === 0
       ? []
       : [`No upgrade rule is known yet for ${unknown.join(', ')}: see src/etcd/releases/upgrade-rules.ts.`]),

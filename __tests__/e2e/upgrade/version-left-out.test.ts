@@ -22,7 +22,7 @@ const STAYS = `keeping etcd ${INITIAL_VERSION}`
  * flag.
  */
 const LATER = [
-  { from: `RECOMMENDED = '${RECOMMENDED_VERSION}'`, to: "RECOMMENDED = '3.7.1'" },
+  { from: `RECOMMENDED_VERSION = '${RECOMMENDED_VERSION}'`, to: "RECOMMENDED_VERSION = '3.7.1'" },
   { from: `'3.6': '${BEST_PATCH['3.6']}',\n`, to: "'3.6': '3.6.99',\n" },
   { from: `"${INITIAL_VERSION}":{"amd64"`, to: '"3.5.99":{"amd64"' },
   {
