@@ -78,7 +78,7 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
         activeState: 'active',
         subState: 'running',
         ready: true,
-        armed: false,
+        hasRollbackTimer: false,
         reason: '',
       })
       expect(member.mainPid).toBeGreaterThan(1)

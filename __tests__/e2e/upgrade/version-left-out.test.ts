@@ -27,7 +27,7 @@ const LATER = [
   { from: `"${INITIAL_VERSION}":{"amd64"`, to: '"3.5.99":{"amd64"' },
   {
     from: "{ name: 'snapshot-count', value: '50000' }",
-    to: "{ name: 'snapshot-count', value: '12345', before: ['50000'] }",
+    to: "{ name: 'snapshot-count', value: '12345', formerDefaults: ['50000'] }",
   },
 ]
 
