@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, start, type RunResult } from '../../../lab/runner.js'
-import { partsOf } from '../support/findings.js'
+import { partsOf, reportOf } from '../support/findings.js'
 import { e2eLab, resetHosts } from '../support/lab.js'
 import { failed, refused } from '../support/refusal.js'
 import { passed } from '../support/shape.js'
@@ -50,7 +50,7 @@ describe('malicious or mistaken input', () => {
     expect(partsOf(result)).toBe('')
   })
 
-  test('health and plan warn about a member with an unauthenticated listener, but still pass', async () => {
+  test('health notes a member with an unauthenticated listener and plan warns, but both pass', async () => {
     onTestFinished(async () => {
       await lab.on(2, `rm -rf ${UNIT}.d; systemctl daemon-reload; systemctl restart etcd`)
       passed(await go({ operation: 'health' }))
@@ -66,11 +66,10 @@ describe('malicious or mistaken input', () => {
     }
     await expect.poll(() => put().catch(() => ''), { timeout: 60_000 }).toContain('revision')
     const says = new RegExp(`^${named(2)}: ETCD_LISTEN_CLIENT_HTTP_URLS=${OPEN} .*opens another port`)
-    for (const operation of ['health', 'plan']) {
-      const result = await go({ operation })
-      expect(result.outputs['failure']).toBe('')
-      expect(result.warnings).toContainEqual(expect.stringMatching(says))
-    }
+    const [health, plan] = [await go({ operation: 'health' }), await go({ operation: 'plan' })]
+    expect([health.outputs['failure'], plan.outputs['failure']]).toEqual(['', ''])
+    expect(reportOf(health).verdict?.notes).toContainEqual(expect.stringMatching(says))
+    expect(plan.warnings).toContainEqual(expect.stringMatching(says))
   })
 
   test('secrets in a hand-edited unit do not appear in the plan, report or log', async () => {
