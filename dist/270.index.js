@@ -640,6 +640,7 @@ const candidateSnapshotNames = (name) => {
 /* harmony export */   U7: function() { return /* binding */ withMembersReplaced; },
 /* harmony export */   Zu: function() { return /* binding */ isInputSet; },
 /* harmony export */   aH: function() { return /* binding */ layoutOf; },
+/* harmony export */   k_: function() { return /* binding */ isAdoptedCluster; },
 /* harmony export */   oK: function() { return /* binding */ DEFAULT_KEEP; },
 /* harmony export */   p3: function() { return /* binding */ lastFlag; }
 /* harmony export */ });
@@ -692,6 +693,7 @@ const desiredFor = (desired, member) => desired.adoptedLayouts
 	}
 	: desired;
 const describeCluster = ({ members, release }) => `${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(members.length, 'member')} with etcd ${release.version}`;
+const isAdoptedCluster = ({ adoptedLayouts }) => adoptedLayouts !== undefined;
 
 
 /***/ }),
@@ -42802,4 +42804,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd58d4bea405009da86bd801b13250590244320cd1fb41dfa132528ec658fa59c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '63cd1e9bf07fb50539cb09d77a31e53e8265ada90ee6758ec5db6a811b90b1a8') throw new Error('etcd-deploy was updated during this run; run it again');

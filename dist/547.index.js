@@ -1886,4 +1886,4 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd58d4bea405009da86bd801b13250590244320cd1fb41dfa132528ec658fa59c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '63cd1e9bf07fb50539cb09d77a31e53e8265ada90ee6758ec5db6a811b90b1a8') throw new Error('etcd-deploy was updated during this run; run it again');

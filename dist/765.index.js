@@ -2154,7 +2154,6 @@ const usesRequestedDirectories = (desired, member, settings) => {
 
 
 
-const isAdoptedCluster = ({ adoptedLayouts }) => adoptedLayouts !== undefined;
 const hostsOfMembers = (hosts) => hosts.filter(({ hasMemberData, process }) => hasMemberData || process !== undefined);
 const peerNameOn = ({ files }) => {
 	const subject = (0,_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectOfCertificate */ .Xz)(files.peerCertificate);
@@ -2179,7 +2178,7 @@ const withAllowedNames = (desired, value) => ({
 const nextCnChangeStep = (runDesired, { hosts, cluster }) => {
 	// A bootstrap restarts all its members at once, so it needs no intermediate step.
 	const isBootstrap = cluster === undefined && hosts.some(({ bootstrapMarker }) => bootstrapMarker);
-	if (runDesired.operation !== 'deploy' || isAdoptedCluster(runDesired) || isBootstrap)
+	if (runDesired.operation !== 'deploy' || (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdoptedCluster */ .k_)(runDesired) || isBootstrap)
 		return undefined;
 	const members = hostsOfMembers(hosts);
 	const [allowedNow, allowedAtEnd] = [members.flatMap(allowedNamesOn), requestedAllowedNames(runDesired)];
@@ -2244,7 +2243,7 @@ const adviceToAllow = (desired, value, purpose = '') => ({
 });
 const EMPTY_VALUE_CAVEAT = ', with nothing after the =, which lets every certificate of the CA impersonate a member';
 const peerNameFindings = (desired, { hosts }) => {
-	if (isAdoptedCluster(desired))
+	if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdoptedCluster */ .k_)(desired))
 		return adoptedPeerNameFindings(desired, hostsOfMembers(hosts));
 	const [allowed, name] = [requestedAllowedNames(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(desired.certificates.subject)];
 	const isFlagUnset = !desired.etcd.args.some((flag) => flag.name.startsWith('peer-cert-allowed-'));
@@ -2289,7 +2288,7 @@ const adoptedPeerNameFindings = (desired, members) => {
 };
 const multipleCnFindings = (runDesired, target) => {
 	const { version } = target.release;
-	const allowed = isAdoptedCluster(target) ? '' : requestedAllowedNames(target);
+	const allowed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdoptedCluster */ .k_)(target) ? '' : requestedAllowedNames(target);
 	const isList = allowed.includes(',') && allowed !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(target.certificates.subject);
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(isList && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .supportsAllowedCnList */ .qb)(version), {
 		kind: 'peer-name-list',
@@ -2303,11 +2302,11 @@ const clientNameFindings = (desired, { hosts }) => {
 	if (clients.length === 0)
 		return [];
 	const members = hostsOfMembers(hosts);
-	const requested = isAdoptedCluster(desired)
+	const requested = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdoptedCluster */ .k_)(desired)
 		? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz)
 		: requestedAllowedNames(desired);
 	const allowedValues = requested === '' ? [] : [requested ?? '', ...members.flatMap(allowedNamesOn)];
-	const memberNames = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!isAdoptedCluster(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))];
+	const memberNames = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdoptedCluster */ .k_)(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))];
 	const reservedNames = memberNames.filter((name = '') => allowedValues.some((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsNameExplicitly */ .Nd)(allowed, name)));
 	return (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .clientsNamed */ .wV)(clients, reservedNames).map(({ name }) => ({
 		kind: 'client-named-like-members',
@@ -3457,8 +3456,7 @@ const cannotPauseFindings = (desired, observed, wanted) => {
 	].map(cannotPauseFinding);
 };
 const changesUrls = ({ member, host, restartCauses }) => restartCauses.has('address') ||
-	(restartCauses.has('unit') &&
-		(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .atAddressIn */ .nK)((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)(host) ?? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host), member).clientUrl !== member.clientUrl);
+	(restartCauses.has('unit') && (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .atAddressIn */ .nK)((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .serviceSettings */ .xw)(host), member).clientUrl !== member.clientUrl);
 const changesAuthToken = (desired, { member, host, restartCauses, adoptedDropIn }) => {
 	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .knownSettings */ .Xd)(host);
 	if (!restartCauses.has('unit') || running === undefined)
@@ -7705,8 +7703,7 @@ const isVoterWithData = (observed, member) => {
 };
 const planCertificatesBeforeJoins = (requested, observed, now) => {
 	const { cluster, networks } = observed;
-	const isAdoptedCluster = requested.adoptedLayouts !== undefined;
-	if (cluster === undefined || networks === undefined || isAdoptedCluster)
+	if (cluster === undefined || networks === undefined || (0,cluster_desired/* isAdoptedCluster */.k_)(requested))
 		return undefined;
 	// This step removes no member, so it drops the two inputs that ask for removals.
 	const { leaving, prune, ...inputs } = requested;
@@ -10008,7 +10005,6 @@ const withRetainedSourceAddresses = (requested, observed) => {
 	};
 	return (0,cluster_desired/* withMembersReplaced */.U7)(requested, everyone.map(withSourceAddresses));
 };
-const isAdoptedCluster = ({ adoptedLayouts }) => adoptedLayouts !== undefined;
 const getsNewAddresses = (member, host) => !host.hasMemberData || !(0,read_unit/* hasAddressesOf */.m_)((0,current_member/* unitTextOf */.X7)(host), member);
 const networkFindings = (desired, observed) => {
 	const staysAdopted = (member) => (0,observed_host/* staysInForeignLayout */.m)(desired, (0,hosts/* hostOf */.w4)(observed, member));
@@ -10029,7 +10025,7 @@ const networkFindings = (desired, observed) => {
 	const links = observed.links.filter(({ to }) => moving.some(({ name }) => name === to));
 	return [
 		...(0,bootstrap/* reachabilityFindings */.ei)(desired.members, { ...observed, links }),
-		...(isAdoptedCluster(desired)
+		...((0,cluster_desired/* isAdoptedCluster */.k_)(desired)
 			? []
 			: findingsFor(inOurLayout, (member) => sourceAddressFindings(desired, observed, member, desired.members, { mayMove: true }))),
 	];
@@ -10102,13 +10098,13 @@ const joinSourceFindings = (desired, observed, existing, joining) => {
 		const route = rejectedRoute(observed, member, names, tlsJoiners);
 		// In an adopted cluster, new members get the settings of the old ones.
 		const settings = (0,settings_settings/* serviceSettings */.xw)(host);
-		const checksSource = isAdoptedCluster(desired)
+		const checksSource = (0,cluster_desired/* isAdoptedCluster */.k_)(desired)
 			? Boolean(settings?.value('peer-trusted-ca-file')) && !skipsSourceCheck(settings?.knownFlags ?? [])
 			: !skipsSourceCheck(desired.etcd.args);
 		if (route === undefined || names.length === 0 || !checksSource)
 			return [];
 		const finding = { kind: 'source-address-not-in-certificate', problem: describeRejection(route) };
-		if (isAdoptedCluster(desired))
+		if ((0,cluster_desired/* isAdoptedCluster */.k_)(desired))
 			return [{ ...finding, next: `first have the tool that set it up add ${route.from} to its certificate` }];
 		const [missingFromInputs] = sourceAddressFindings(desired, observed, member, joining);
 		return [
@@ -10125,7 +10121,7 @@ const joinSourceFindings = (desired, observed, existing, joining) => {
 	};
 	return [
 		...existing.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), checkExisting(member))),
-		...(isAdoptedCluster(desired) ? [] : joining).flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), sourceAddressFindings(desired, observed, member, existing))),
+		...((0,cluster_desired/* isAdoptedCluster */.k_)(desired) ? [] : joining).flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), sourceAddressFindings(desired, observed, member, existing))),
 	];
 };
 const adoptedAddressFindings = (member, host) => {
@@ -15601,4 +15597,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd58d4bea405009da86bd801b13250590244320cd1fb41dfa132528ec658fa59c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '63cd1e9bf07fb50539cb09d77a31e53e8265ada90ee6758ec5db6a811b90b1a8') throw new Error('etcd-deploy was updated during this run; run it again');

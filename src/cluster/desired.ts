@@ -392,3 +392,6 @@ export const desiredFor = (desired: Desired, member: Pick<Member, 'name' | 'clie
 
 export const describeCluster = ({ members, release }: Desired): string =>
   `${count(members.length, 'member')} with etcd ${release.version}`
+
+/** True if some member keeps, or will get, the layout of another tool. */
+export const isAdoptedCluster = ({ adoptedLayouts }: Desired): boolean => adoptedLayouts !== undefined

@@ -4,7 +4,13 @@
  * members allow both names, get certificates with the new name, and then allow only the new name. Each
  * observation shows which step is next.
  */
-import { type Desired, type DesiredCertificates, isInputSet, lastFlag } from '../../cluster/desired.js'
+import {
+  type Desired,
+  type DesiredCertificates,
+  isAdoptedCluster,
+  isInputSet,
+  lastFlag,
+} from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
@@ -32,9 +38,6 @@ import { onlyCleansUp } from '../step.js'
 import { subjectOfCertificate } from './predicted-certificate.js'
 
 type Subject = DesiredCertificates['subject']
-
-/** In an adopted cluster, the members keep the units and flags of the tool that installed them. */
-const isAdoptedCluster = ({ adoptedLayouts }: Desired): boolean => adoptedLayouts !== undefined
 
 const hostsOfMembers = (hosts: readonly HostObserved[]): readonly HostObserved[] =>
   hosts.filter(({ hasMemberData, process }) => hasMemberData || process !== undefined)

@@ -8,7 +8,7 @@ import type { Observed } from '../../cluster/observed.js'
 import type { TargetState } from '../../cluster/target.js'
 import { compareMinors, isDowngrade, minorOf } from '../../cluster/version.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
-import { atAddressIn, knownSettings, runningSettings, unitSettings } from '../../etcd/settings/settings.js'
+import { atAddressIn, knownSettings, serviceSettings, unitSettings } from '../../etcd/settings/settings.js'
 import { blockedIfAny } from '../blocked.js'
 import type { MemberChange } from '../changes.js'
 import { when } from '../findings.js'
@@ -161,8 +161,7 @@ const cannotPauseFindings = (
 /** The health checks use the requested URLs, at which a member that is held back would not answer. */
 const changesUrls = ({ member, host, restartCauses }: MemberChange): boolean =>
   restartCauses.has('address') ||
-  (restartCauses.has('unit') &&
-    atAddressIn(runningSettings(host) ?? unitSettings(host), member).clientUrl !== member.clientUrl)
+  (restartCauses.has('unit') && atAddressIn(serviceSettings(host), member).clientUrl !== member.clientUrl)
 
 const changesAuthToken = (
   desired: TargetState,

@@ -1,5 +1,5 @@
 /** Plans the certificate renewals, without a restart, that must precede a change of the member list. */
-import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
+import { type Desired, isAdoptedCluster, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { memberCertificateRequest } from '../../pki/issue.js'
@@ -62,8 +62,7 @@ export const planCertificatesBeforeJoins = (
   now: Date,
 ): PlannerResult | undefined => {
   const { cluster, networks } = observed
-  const isAdoptedCluster = requested.adoptedLayouts !== undefined
-  if (cluster === undefined || networks === undefined || isAdoptedCluster) return undefined
+  if (cluster === undefined || networks === undefined || isAdoptedCluster(requested)) return undefined
   // This step removes no member, so it drops the two inputs that ask for removals.
   const { leaving, prune, ...inputs } = requested
   const withLeaving = { ...inputs, members: stayingAndLeavingMembers(requested) }

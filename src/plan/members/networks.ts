@@ -14,6 +14,7 @@ import {
 import {
   type Desired,
   type EtcdFlag,
+  isAdoptedCluster,
   layoutOf,
   stayingAndLeavingMembers,
   withMembersReplaced,
@@ -62,8 +63,6 @@ export const withRetainedSourceAddresses = (requested: Desired, observed: Observ
   }
   return withMembersReplaced(requested, everyone.map(withSourceAddresses))
 }
-
-const isAdoptedCluster = ({ adoptedLayouts }: Desired): boolean => adoptedLayouts !== undefined
 
 const getsNewAddresses = (member: Member, host: HostObserved): boolean =>
   !host.hasMemberData || !hasAddressesOf(unitTextOf(host), member)
