@@ -6166,6 +6166,7 @@ const redactLine = (text) => text.trim() === '' ? text : text.slice(0, text.leng
 /* harmony export */   Mo: function() { return /* binding */ resolveSettings; },
 /* harmony export */   OJ: function() { return /* binding */ listensForPeersOf; },
 /* harmony export */   P5: function() { return /* binding */ settingsInConfig; },
+/* harmony export */   T7: function() { return /* binding */ currentFlags; },
 /* harmony export */   TX: function() { return /* binding */ mergeRepeated; },
 /* harmony export */   WO: function() { return /* binding */ execStart; },
 /* harmony export */   Xd: function() { return /* binding */ knownSettings; },
@@ -6337,6 +6338,7 @@ const knownSettings = (host, config) => {
 	const settings = runningSettings(config ? { ...host, config } : host);
 	return settings?.configFile?.isRead === false ? undefined : settings?.knownFlags;
 };
+const currentFlags = (host) => knownSettings(host) ?? unitSettings(host)?.knownFlags ?? [];
 const WILDCARD_ADDRESSES = ['0.0.0.0', '::'];
 const listensAt = (settings, target, to = 'peer') => {
 	const urls = settings.urls(`listen-${to}-urls`).map(hostAndPort);
@@ -21763,13 +21765,15 @@ const writeFailure = (probe, cause) => new _failure_js__WEBPACK_IMPORTED_MODULE_
 /* harmony import */ var _etcd_exit_reason_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(6193);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
 /* harmony import */ var _health_host_readings_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(85018);
-/* harmony import */ var _health_reading_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(81490);
+/* harmony import */ var _health_reading_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(81490);
 /* harmony import */ var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
 /* harmony import */ var _host_lock_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(62703);
 /* harmony import */ var _host_network_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(26256);
+/* harmony import */ var _host_rows_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(98621);
 /* harmony import */ var _host_service_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39609);
 /* harmony import */ var _host_turn_marker_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(66538);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(48992);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(48992);
+
 
 
 
@@ -21794,7 +21798,7 @@ const inspectMemberHost = async (site, files = {}) => {
 		sentMs,
 		receivedMs: Date.now(),
 	});
-	const rows = readingRows(stdout);
+	const rows = (0,_host_rows_js__WEBPACK_IMPORTED_MODULE_9__/* .rowsByKey */ .E)(stdout);
 	const [holder] = rows('locked');
 	const turnMarkers = (0,_host_turn_marker_js__WEBPACK_IMPORTED_MODULE_7__/* .parseTurnMarkers */ .Y4)(site.member, rows('turn'));
 	return { ...facts, readings, turnMarkers, ...(holder && { lockHolder: (0,_host_lock_js__WEBPACK_IMPORTED_MODULE_4__/* .parseLockHolder */ .$h)(holder[0] ?? '') }) };
@@ -21805,15 +21809,11 @@ const expectedPaths = ({ layout, discovery }) => [
 		{ name: 'wal-dir', value: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .walDirFlag */ .iE)(layout) },
 	]),
 ];
-const readingRows = (text) => {
-	const lines = text.split('\n').map((line) => line.split('\t'));
-	return (key) => lines.filter(([first]) => first === key).map((row) => row.slice(1));
-};
-const DISK_TIMED_OUT = (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .failedReading */ .yK)('the disk did not respond in time');
+const DISK_TIMED_OUT = (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_10__/* .failedReading */ .yK)('the disk did not respond in time');
 const parseHostReadings = (text, context) => {
-	const rows = readingRows(text);
+	const rows = (0,_host_rows_js__WEBPACK_IMPORTED_MODULE_9__/* .rowsByKey */ .E)(text);
 	const service = parseService(rows, context);
-	const unknownPaths = context.hasUnknownPaths && (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)("etcd's data-dir setting could not be read");
+	const unknownPaths = context.hasUnknownPaths && (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_10__/* .unavailable */ .hU)("etcd's data-dir setting could not be read");
 	return {
 		service,
 		restarts: service.ok ? parseRestarts(rows, service.value) : service,
@@ -21826,16 +21826,16 @@ const parseHostReadings = (text, context) => {
 };
 const wasPartRead = (rows, part) => rows('read').some(([name]) => name === part);
 const unitProperty = (rows, name) => rows('unit')
-	.map(([line = '']) => (0,_text_js__WEBPACK_IMPORTED_MODULE_10__/* .splitOnce */ .E2)(line, '='))
+	.map(([line = '']) => (0,_text_js__WEBPACK_IMPORTED_MODULE_11__/* .splitOnce */ .E2)(line, '='))
 	.find(([key]) => key === name)?.[1];
 const parseService = (rows, { serviceName, isInContainer }) => {
 	if (serviceName === undefined)
-		return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)('etcd is not a systemd service');
+		return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_10__/* .unavailable */ .hU)('etcd is not a systemd service');
 	if (!unitProperty(rows, 'ActiveState'))
-		return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .failedReading */ .yK)('systemd did not respond');
+		return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_10__/* .failedReading */ .yK)('systemd did not respond');
 	// The unit may have started a process since its state was read.
 	const outside = rows('holder').find(([, cgroups]) => !cgroups?.includes(`/${serviceName}.service`));
-	return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)({
+	return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_10__/* .readingOf */ .MU)({
 		...(outside && !isInContainer && { outsidePid: Number(outside[0]) }),
 		...(0,_host_service_js__WEBPACK_IMPORTED_MODULE_6__/* .parseServiceState */ .Et)(rows('unit').map(([line = '']) => line)),
 		name: serviceName,
@@ -21847,10 +21847,10 @@ const parseService = (rows, { serviceName, isInContainer }) => {
 	});
 };
 const parseRestarts = (rows, service) => unitProperty(rows, 'NRestarts') === undefined
-	? (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)('this needs systemd 235 or later')
-	: (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)({ service, recent: Number(rows('restarts')[0]?.[0]) || 0 });
+	? (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_10__/* .unavailable */ .hU)('this needs systemd 235 or later')
+	: (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_10__/* .readingOf */ .MU)({ service, recent: Number(rows('restarts')[0]?.[0]) || 0 });
 const parseBoot = (rows, service) => wasPartRead(rows, 'files')
-	? (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)({
+	? (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_10__/* .readingOf */ .MU)({
 		service,
 		missing: [...new Set(rows('missing').map(([path = '']) => path))],
 		unwritable: inaccessiblePaths(rows('foreign')),
@@ -21861,13 +21861,13 @@ const parseBoot = (rows, service) => wasPartRead(rows, 'files')
 const inaccessiblePaths = (rows) => [
 	...new Map(rows.map(([path = '', uid]) => [path, { path, uid: Number(uid) }])).values(),
 ];
-const NOT_RUNNING = (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)('no etcd process was found');
+const NOT_RUNNING = (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_10__/* .unavailable */ .hU)('no etcd process was found');
 const parseProcess = (rows, { serviceName, isInContainer }) => {
 	const pid = Number(rows('state')[0]?.[0]);
 	if (!(pid > 0))
 		return NOT_RUNNING;
 	const frozen = parseFrozen(rows);
-	return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)({
+	return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_10__/* .readingOf */ .MU)({
 		pid,
 		...(serviceName && !isInContainer && { serviceName }),
 		...(frozen && { frozen }),
@@ -21886,8 +21886,8 @@ const parseLostFiles = (rows) => {
 	if (!wasPartRead(rows, 'all'))
 		return DISK_TIMED_OUT;
 	if (!wasPartRead(rows, 'data'))
-		return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)("etcd's open files could not be inspected");
-	return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)(rows('lost').map(([kind, path = '', target = '']) => ({
+		return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_10__/* .unavailable */ .hU)("etcd's open files could not be inspected");
+	return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_10__/* .readingOf */ .MU)(rows('lost').map(([kind, path = '', target = '']) => ({
 		kind: kind === 'wal' || kind === 'snap-directory' ? kind : 'database',
 		path,
 		...(!['', path].includes(target) && !target.endsWith(' (deleted)') && { movedTo: target }),
@@ -21910,16 +21910,16 @@ const parseDisks = (rows) => {
 		};
 	});
 	if (disks[0]?.usedFor !== 'data')
-		return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)('the data directory was not found');
+		return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_10__/* .unavailable */ .hU)('the data directory was not found');
 	return disks.every(({ totalBytes }) => totalBytes > 0)
-		? (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)(disks)
-		: (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .unavailable */ .hU)('the file system does not report its size');
+		? (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_10__/* .readingOf */ .MU)(disks)
+		: (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_10__/* .unavailable */ .hU)('the file system does not report its size');
 };
 const parseClock = (rows, { sentMs, receivedMs }) => {
 	const hostMs = Number(rows('now')[0]?.[0]) * 1000;
 	if (!(hostMs > 0))
-		return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .failedReading */ .yK)('the host did not report its time');
-	return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_9__/* .readingOf */ .MU)({
+		return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_10__/* .failedReading */ .yK)('the host did not report its time');
+	return (0,_health_reading_js__WEBPACK_IMPORTED_MODULE_10__/* .readingOf */ .MU)({
 		clockSkewMs: hostMs + 500 - (sentMs + receivedMs) / 2,
 		clockErrorMs: 500 + Math.abs(receivedMs - sentMs) / 2,
 	});
@@ -31081,7 +31081,7 @@ const listItemLines = (item, commandFor) => [
 /* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48720);
 /* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(74445);
 /* harmony import */ var _publish_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(59834);
-/* harmony import */ var _recorded_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48227);
+/* harmony import */ var _recorded_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35156);
 /* harmony import */ var _status_table_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(49187);
 
 
@@ -32449,82 +32449,37 @@ const isObjectOrArray = (value) => typeof value === 'object' && value !== null;
 
 /***/ }),
 
-/***/ 48227:
+/***/ 35156:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-
-// EXPORTS
-__webpack_require__.d(__webpack_exports__, {
-  U: function() { return /* binding */ parseRecorded; },
-  P: function() { return /* binding */ recordedJson; }
-});
-
-// EXTERNAL MODULE: ./src/report/publish.ts + 2 modules
-var publish = __webpack_require__(59834);
-;// CONCATENATED MODULE: ./src/report/released-names.ts
-const RELEASED_FIELD_NAMES = {
-	adoptedLayouts: 'layouts',
-	explicitLayout: 'givenLayout',
-	forceNewCluster: 'force',
-	migrateLayout: 'ownLayout',
-	unsetInputs: 'leftOut',
-	deniedAccess: 'refused',
-	silentMembers: 'silent',
-	capabilities: 'offers',
-	connectedPeerIds: 'peers',
-	container: 'runBy',
-	dataIdentity: 'dataOf',
-	deletedOpenFile: 'deleted',
-	existingDataDirs: 'dataFolders',
-	exposedParents: 'exposed',
-	hasDowngradeMarker: 'downgradeNote',
-	hasLeftoverFiles: 'abandoned',
-	hasUnverifiedUsers: 'unprovenUsers',
-	inaccessibleData: 'locked',
-	isMovingData: 'moving',
-	keyPairError: 'pairRefused',
-	otherRunningEtcds: 'foreignEtcd',
-	otherStoppedEtcds: 'dormantEtcd',
-	stoppedUnitDataDirs: 'unitHolds',
-	unverifiedAuthClusterId: 'unprovenSwitch',
-};
-const NAMES_IN_CODE = Object.fromEntries(Object.entries(RELEASED_FIELD_NAMES).map(([inCode, released]) => [released, inCode]));
-const toReleasedNames = (facts) => renameFacts(facts, RELEASED_FIELD_NAMES);
-const fromReleasedNames = (facts) => renameFacts(facts, NAMES_IN_CODE);
-const renameFacts = (facts, names) => {
-	const { desired, observed } = facts;
-	const renameHost = (host) => renameFields({ ...host, ...(host.destination && { destination: renameHost(host.destination) }) }, names);
-	return {
-		...facts,
-		desired: renameFields(desired, names),
-		observed: renameFields({ ...observed, hosts: observed.hosts.map(renameHost) }, names),
-	};
-};
-const renameFields = (value, names) => Object.fromEntries(Object.entries(value).map(([name, field]) => [names[name] ?? name, field]));
-
-;// CONCATENATED MODULE: ./src/report/recorded.ts
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   P: function() { return /* binding */ recordedJson; },
+/* harmony export */   U: function() { return /* binding */ parseRecorded; }
+/* harmony export */ });
+/* harmony import */ var _publish_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(59834);
+/* harmony import */ var _released_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(12650);
 
 
 const REPLAY_DATA_VERSION = 1;
 const recordedJson = (facts) => {
-	const whole = toReleasedNames(facts);
-	const shown = (0,publish/* withoutInternalFields */.Xc)('Recorded', whole);
+	const whole = (0,_released_names_js__WEBPACK_IMPORTED_MODULE_1__/* .toReleasedNames */ .Bw)(facts);
+	const shown = (0,_publish_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutInternalFields */ .Xc)('Recorded', whole);
 	return { ...shown, replayData: { version: REPLAY_DATA_VERSION, ...missingFrom(shown, whole) } };
 };
 const parseRecorded = ({ replayData, ...shown }) => {
 	if (!replayData)
-		return withPodsMarked(fromReleasedNames(shown));
+		return withPodsMarked((0,_released_names_js__WEBPACK_IMPORTED_MODULE_1__/* .fromReleasedNames */ .Qw)(shown));
 	const { version, ...internal } = replayData;
 	if (version !== REPLAY_DATA_VERSION)
 		throw new Error(`its replay data has version ${version}, which needs a newer release of etcd-deploy`);
-	return fromReleasedNames(mergeMissing(shown, internal));
+	return (0,_released_names_js__WEBPACK_IMPORTED_MODULE_1__/* .fromReleasedNames */ .Qw)(mergeMissing(shown, internal));
 };
 const withPodsMarked = (facts) => {
 	const hosts = facts.observed.hosts.map((host) => /^the (?:static pod |container kubepods)/.test(host.container ?? '') ? { ...host, isPod: true } : host);
 	return { ...facts, observed: { ...facts.observed, hosts } };
 };
 const missingFrom = (part, whole) => {
-	if (!(0,publish/* isObjectOrArray */.Ev)(part) || !(0,publish/* isObjectOrArray */.Ev)(whole))
+	if (!(0,_publish_js__WEBPACK_IMPORTED_MODULE_0__/* .isObjectOrArray */ .Ev)(part) || !(0,_publish_js__WEBPACK_IMPORTED_MODULE_0__/* .isObjectOrArray */ .Ev)(whole))
 		return undefined;
 	const missing = Object.entries(whole)
 		.map(([name, value]) => [name, Object.hasOwn(part, name) ? missingFrom(part[name], value) : value])
@@ -32532,7 +32487,7 @@ const missingFrom = (part, whole) => {
 	return missing.length > 0 ? Object.fromEntries(missing) : undefined;
 };
 const mergeMissing = (part, missing) => {
-	if (!(0,publish/* isObjectOrArray */.Ev)(part) || !(0,publish/* isObjectOrArray */.Ev)(missing))
+	if (!(0,_publish_js__WEBPACK_IMPORTED_MODULE_0__/* .isObjectOrArray */ .Ev)(part) || !(0,_publish_js__WEBPACK_IMPORTED_MODULE_0__/* .isObjectOrArray */ .Ev)(missing))
 		return part;
 	if (Array.isArray(part))
 		return part.map((item, index) => mergeMissing(item, missing[index]));
@@ -32644,6 +32599,69 @@ const makeSecretRegistry = () => {
 		redactName: (shown) => nameRedactor(shown),
 	};
 };
+
+
+/***/ }),
+
+/***/ 12650:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   B_: function() { return /* binding */ fromRecordedObservation; },
+/* harmony export */   Bw: function() { return /* binding */ toReleasedNames; },
+/* harmony export */   Io: function() { return /* binding */ toRecordedObservation; },
+/* harmony export */   Qw: function() { return /* binding */ fromReleasedNames; }
+/* harmony export */ });
+/* unused harmony exports RELEASED_FIELD_NAMES, renameFields */
+const RELEASED_FIELD_NAMES = {
+	adoptedLayouts: 'layouts',
+	explicitLayout: 'givenLayout',
+	forceNewCluster: 'force',
+	migrateLayout: 'ownLayout',
+	unsetInputs: 'leftOut',
+	deniedAccess: 'refused',
+	silentMembers: 'silent',
+	capabilities: 'offers',
+	connectedPeerIds: 'peers',
+	container: 'runBy',
+	dataIdentity: 'dataOf',
+	deletedOpenFile: 'deleted',
+	existingDataDirs: 'dataFolders',
+	exposedParents: 'exposed',
+	hasDowngradeMarker: 'downgradeNote',
+	hasLeftoverFiles: 'abandoned',
+	hasUnverifiedUsers: 'unprovenUsers',
+	inaccessibleData: 'locked',
+	isMovingData: 'moving',
+	keyPairError: 'pairRefused',
+	otherRunningEtcds: 'foreignEtcd',
+	otherStoppedEtcds: 'dormantEtcd',
+	stoppedUnitDataDirs: 'unitHolds',
+	unverifiedAuthClusterId: 'unprovenSwitch',
+};
+const NAMES_IN_CODE = Object.fromEntries(Object.entries(RELEASED_FIELD_NAMES).map(([inCode, released]) => [released, inCode]));
+const toReleasedNames = (facts) => renameFacts(facts, RELEASED_FIELD_NAMES);
+const fromReleasedNames = (facts) => renameFacts(facts, NAMES_IN_CODE);
+const renameFacts = (facts, names) => {
+	const { desired, observed } = facts;
+	const renameHost = (host) => renameFields({ ...host, ...(host.destination && { destination: renameHost(host.destination) }) }, names);
+	return {
+		...facts,
+		desired: renameFields(desired, names),
+		observed: renameFields({ ...observed, hosts: observed.hosts.map(renameHost) }, names),
+	};
+};
+const renameFields = (value, names) => Object.fromEntries(Object.entries(value).map(([name, field]) => [names[name] ?? name, field]));
+const toRecordedObservation = ({ hosts, offlineData, ...others }) => ({
+	...others,
+	hosts: hosts.map(({ handshake, ...host }) => ({ ...host, ...(handshake && { wire: handshake }) })),
+	...(offlineData && { remains: offlineData }),
+});
+const fromRecordedObservation = ({ hosts, remains, ...others }) => ({
+	...others,
+	hosts: hosts.map(({ wire, ...host }) => ({ ...host, ...(wire && { handshake: wire }) })),
+	...(remains && { offlineData: remains }),
+});
 
 
 /***/ }),
@@ -42804,4 +42822,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '63cd1e9bf07fb50539cb09d77a31e53e8265ada90ee6758ec5db6a811b90b1a8') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e016eade7206bed4116d26b9e0d0c713d2cbb50f5d897bc333497916aa441aac') throw new Error('etcd-deploy was updated during this run; run it again');

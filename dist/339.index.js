@@ -745,4 +745,4 @@ var Decompress = /*#__PURE__*/ (function () {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '63cd1e9bf07fb50539cb09d77a31e53e8265ada90ee6758ec5db6a811b90b1a8') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e016eade7206bed4116d26b9e0d0c713d2cbb50f5d897bc333497916aa441aac') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -3403,7 +3403,7 @@ const needsChange = (change) => change.restartCauses.has('release') ||
 const inRolloutOrder = ({ release, etcd }, pending) => {
 	const distance = ({ version }) => version === release.version ? 0 : (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(release.version) ? 1 : 2;
 	const missingFlags = ({ host }) => {
-		const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .knownSettings */ .Xd)(host) ?? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host)?.knownFlags ?? [];
+		const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .currentFlags */ .T7)(host);
 		return etcd.args.filter(({ name, value }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)(settings, name) !== value).length;
 	};
 	return pending.toSorted((a, b) => distance(a) - distance(b) ||
@@ -12020,9 +12020,8 @@ const historiesOfUpdatedMembers = ({ hosts, settingsHistories: histories = [] },
 		return state === 'unknown' && isUpToDate && !isUntouched && wasChangedLater;
 	});
 };
-const flagsOn = (host) => (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .knownSettings */ .Xd)(host) ?? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(host)?.knownFlags ?? [];
 const hasFlagThatOthersLack = ({ hosts }, member, others, requested) => {
-	const has = (name, flag) => hosts.some((host) => host.member === name && (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__/* .lastFlag */ .p3)(flagsOn(host), flag.name) === flag.value);
+	const has = (name, flag) => hosts.some((host) => host.member === name && (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__/* .lastFlag */ .p3)((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .currentFlags */ .T7)(host), flag.name) === flag.value);
 	return requested.some((flag) => has(member, flag) && others.some((other) => !has(other, flag)));
 };
 const membersWithSettingsToRollOut = ({ stages, rollout }, observed, requested) => {
@@ -15597,4 +15596,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '63cd1e9bf07fb50539cb09d77a31e53e8265ada90ee6758ec5db6a811b90b1a8') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e016eade7206bed4116d26b9e0d0c713d2cbb50f5d897bc333497916aa441aac') throw new Error('etcd-deploy was updated during this run; run it again');

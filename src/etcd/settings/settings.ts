@@ -289,6 +289,10 @@ export const knownSettings = (
   return settings?.configFile?.isRead === false ? undefined : settings?.knownFlags
 }
 
+/** Returns the known settings of a host's running etcd, or else those that its unit would start it with. */
+export const currentFlags = (host: HostObserved): readonly EtcdFlag[] =>
+  knownSettings(host) ?? unitSettings(host)?.knownFlags ?? []
+
 const WILDCARD_ADDRESSES = ['0.0.0.0', '::']
 
 /**

@@ -18,6 +18,7 @@ import { unavailable, readingOf, failedReading } from '../../health/reading.js'
 import { fromBase64 } from '../../host/etcdctl.js'
 import { parseLockHolder } from '../../host/lock.js'
 import { queryHostReadings, type RunFiles, type RunningFacts } from '../../host/network.js'
+import { type Rows, rowsByKey, type RowsOf } from '../../host/rows.js'
 import { parseServiceState } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
 import { parseTurnMarkers } from '../../host/turn-marker.js'
@@ -50,7 +51,7 @@ export const inspectMemberHost = async (site: Site, files: RunFiles = {}): Promi
     sentMs,
     receivedMs: Date.now(),
   })
-  const rows = readingRows(stdout)
+  const rows = rowsByKey(stdout)
   const [holder] = rows('locked')
   const turnMarkers = parseTurnMarkers(site.member, rows('turn'))
   return { ...facts, readings, turnMarkers, ...(holder && { lockHolder: parseLockHolder(holder[0] ?? '') }) }
@@ -74,18 +75,10 @@ export interface HostSignalContext {
   readonly receivedMs: number
 }
 
-/** Returns the fields of all rows with a key. */
-type SignalRows = (key: string) => readonly (readonly string[])[]
-
-const readingRows = (text: string): SignalRows => {
-  const lines = text.split('\n').map((line) => line.split('\t'))
-  return (key) => lines.filter(([first]) => first === key).map((row) => row.slice(1))
-}
-
 const DISK_TIMED_OUT = failedReading('the disk did not respond in time')
 
 export const parseHostReadings = (text: string, context: HostSignalContext): HostReadings => {
-  const rows = readingRows(text)
+  const rows = rowsByKey(text)
   const service = parseService(rows, context)
   const unknownPaths = context.hasUnknownPaths && unavailable("etcd's data-dir setting could not be read")
   return {
@@ -99,15 +92,15 @@ export const parseHostReadings = (text: string, context: HostSignalContext): Hos
   }
 }
 
-const wasPartRead = (rows: SignalRows, part: string): boolean => rows('read').some(([name]) => name === part)
+const wasPartRead = (rows: RowsOf, part: string): boolean => rows('read').some(([name]) => name === part)
 
-const unitProperty = (rows: SignalRows, name: string): string | undefined =>
+const unitProperty = (rows: RowsOf, name: string): string | undefined =>
   rows('unit')
     .map(([line = '']) => splitOnce(line, '='))
     .find(([key]) => key === name)?.[1]
 
 const parseService = (
-  rows: SignalRows,
+  rows: RowsOf,
   { serviceName, isInContainer }: HostSignalContext,
 ): HostReadings['service'] => {
   if (serviceName === undefined) return unavailable('etcd is not a systemd service')
@@ -126,12 +119,12 @@ const parseService = (
   })
 }
 
-const parseRestarts = (rows: SignalRows, service: ServiceReading): HostReadings['restarts'] =>
+const parseRestarts = (rows: RowsOf, service: ServiceReading): HostReadings['restarts'] =>
   unitProperty(rows, 'NRestarts') === undefined
     ? unavailable('this needs systemd 235 or later')
     : readingOf({ service, recent: Number(rows('restarts')[0]?.[0]) || 0 })
 
-const parseBoot = (rows: SignalRows, service: ServiceReading): HostReadings['boot'] =>
+const parseBoot = (rows: RowsOf, service: ServiceReading): HostReadings['boot'] =>
   wasPartRead(rows, 'files')
     ? readingOf({
         service,
@@ -143,14 +136,14 @@ const parseBoot = (rows: SignalRows, service: ServiceReading): HostReadings['boo
     : DISK_TIMED_OUT
 
 /** Removes duplicates, because clients and peers can use the same file. */
-const inaccessiblePaths = (rows: ReturnType<SignalRows>): BootReading['unwritable'] => [
+const inaccessiblePaths = (rows: Rows): BootReading['unwritable'] => [
   ...new Map(rows.map(([path = '', uid]) => [path, { path, uid: Number(uid) }])).values(),
 ]
 
 const NOT_RUNNING = unavailable('no etcd process was found')
 
 const parseProcess = (
-  rows: SignalRows,
+  rows: RowsOf,
   { serviceName, isInContainer }: HostSignalContext,
 ): HostReadings['process'] => {
   const pid = Number(rows('state')[0]?.[0])
@@ -163,7 +156,7 @@ const parseProcess = (
   })
 }
 
-const parseFrozen = (rows: SignalRows): ProcessReading['frozen'] => {
+const parseFrozen = (rows: RowsOf): ProcessReading['frozen'] => {
   const file = rows('freezer')[0]?.[0]
   if (file)
     return unitProperty(rows, 'FreezerState') === 'frozen' ? { by: 'systemd' } : { by: 'cgroup', file }
@@ -171,7 +164,7 @@ const parseFrozen = (rows: SignalRows): ProcessReading['frozen'] => {
   return rows('state')[0]?.[1] === 'T' ? { by: 'signal' } : undefined
 }
 
-const parseLostFiles = (rows: SignalRows): HostReadings['lostFiles'] => {
+const parseLostFiles = (rows: RowsOf): HostReadings['lostFiles'] => {
   if (rows('state').length === 0) return NOT_RUNNING
   if (!wasPartRead(rows, 'all')) return DISK_TIMED_OUT
   if (!wasPartRead(rows, 'data')) return unavailable("etcd's open files could not be inspected")
@@ -184,7 +177,7 @@ const parseLostFiles = (rows: SignalRows): HostReadings['lostFiles'] => {
   )
 }
 
-const parseDisks = (rows: SignalRows): HostReadings['disks'] => {
+const parseDisks = (rows: RowsOf): HostReadings['disks'] => {
   if (!wasPartRead(rows, 'disks')) return DISK_TIMED_OUT
   const disks = rows('disk').map(([holds, figures = '', path = '']): DiskReading => {
     const [mode, ...numbers] = figures.split(' ')
@@ -206,7 +199,7 @@ const parseDisks = (rows: SignalRows): HostReadings['disks'] => {
 }
 
 /** The host prints its time in whole seconds, at an unknown moment while the command runs. */
-const parseClock = (rows: SignalRows, { sentMs, receivedMs }: HostSignalContext): HostReadings['clock'] => {
+const parseClock = (rows: RowsOf, { sentMs, receivedMs }: HostSignalContext): HostReadings['clock'] => {
   const hostMs = Number(rows('now')[0]?.[0]) * 1000
   if (!(hostMs > 0)) return failedReading('the host did not report its time')
   return readingOf({

@@ -8,7 +8,7 @@ import type { Observed } from '../../cluster/observed.js'
 import type { TargetState } from '../../cluster/target.js'
 import { compareMinors, isDowngrade, minorOf } from '../../cluster/version.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
-import { atAddressIn, knownSettings, serviceSettings, unitSettings } from '../../etcd/settings/settings.js'
+import { atAddressIn, currentFlags, knownSettings, serviceSettings } from '../../etcd/settings/settings.js'
 import { blockedIfAny } from '../blocked.js'
 import type { MemberChange } from '../changes.js'
 import { when } from '../findings.js'
@@ -81,7 +81,7 @@ const inRolloutOrder = (
   const distance = ({ version }: MemberChange): number =>
     version === release.version ? 0 : minorOf(version) === minorOf(release.version) ? 1 : 2
   const missingFlags = ({ host }: MemberChange): number => {
-    const settings = knownSettings(host) ?? unitSettings(host)?.knownFlags ?? []
+    const settings = currentFlags(host)
     return etcd.args.filter(({ name, value }) => lastFlag(settings, name) !== value).length
   }
   return pending.toSorted(

@@ -5,10 +5,9 @@
  * every host.
  */
 import { type EtcdFlag, lastFlag } from '../../cluster/desired.js'
-import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { RolloutChange, SettingsHistory } from '../../cluster/roll/history.js'
-import { knownSettings, unitSettings } from '../../etcd/settings/settings.js'
+import { currentFlags } from '../../etcd/settings/settings.js'
 import type { ReadyPlan } from '../plan.js'
 import type { RestartCause, Stage } from '../stage.js'
 
@@ -59,8 +58,6 @@ export const historiesOfUpdatedMembers = (
   })
 }
 
-const flagsOn = (host: HostObserved) => knownSettings(host) ?? unitSettings(host)?.knownFlags ?? []
-
 /** Checks whether `member` has one of the requested flags, and one of the `others` does not. */
 export const hasFlagThatOthersLack = (
   { hosts }: Observed,
@@ -69,7 +66,7 @@ export const hasFlagThatOthersLack = (
   requested: readonly EtcdFlag[],
 ): boolean => {
   const has = (name: string, flag: EtcdFlag): boolean =>
-    hosts.some((host) => host.member === name && lastFlag(flagsOn(host), flag.name) === flag.value)
+    hosts.some((host) => host.member === name && lastFlag(currentFlags(host), flag.name) === flag.value)
   return requested.some((flag) => has(member, flag) && others.some((other) => !has(other, flag)))
 }
 
