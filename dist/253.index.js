@@ -13001,4 +13001,4 @@ function dist_isCryptoKey(key) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e016eade7206bed4116d26b9e0d0c713d2cbb50f5d897bc333497916aa441aac') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '2c21977a6c540e0e6b2a124b0284399c119b4ededfbbf78f4c0dbbec6478a523') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -4578,19 +4578,28 @@ const previousMinor = (statuses) => {
 	return (0,cluster_version/* formatVersion */.qh)({ major, minor: minor - 1, patch: 0 });
 };
 const raftSnapshotFailure = (facts) => new src_failure/* Failure */.HR({ what: 'not every member has saved a raft snapshot', ...facts });
-const runEtcdctlAgainstMember = async ({ site, others }, command) => {
-	const runFrom = async (from) => (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(from, command), () => undefined);
-	let answer = await runFrom(site);
-	for (const other of others) {
+const runFromAnyHost = async ({ site, others }, command) => {
+	for (const from of [site, ...others]) {
+		const answer = (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(from, command), () => undefined);
 		if (answer.ok || !answer.reason.includes('unknown command'))
-			break;
-		answer = await runFrom(other);
+			return answer;
 	}
-	return answer;
+	return undefined;
+};
+const runDowngradeCommand = async (target, command) => {
+	const answer = await runFromAnyHost(target, command);
+	if (answer)
+		return answer;
+	throw new src_failure/* Failure */.HR({
+		what: 'etcdctl has no command downgrade, which this change needs',
+		where: [target.site, ...target.others].map(({ member }) => member).join(', '),
+		why: 'it is from before 3.6, although etcd was upgraded',
+		...(0,src_failure/* retryAfter */.P9)('replace etcdctl on each host with that of the running etcd release'),
+	});
 };
 const readStatuses = (targets) => Promise.all(targets.map(({ site, access }) => readStatusOn(site, access)));
 const enableBriefly = async (target, olderVersion) => {
-	const answer = await runEtcdctlAgainstMember(target, (0,api_etcdctl/* downgradeEnable */.Zr)(target.access, olderVersion));
+	const answer = await runDowngradeCommand(target, (0,api_etcdctl/* downgradeEnable */.Zr)(target.access, olderVersion));
 	if (answer.ok)
 		return;
 	throw raftSnapshotFailure({
@@ -4603,7 +4612,7 @@ const waitForClusterVersion = (context, targets, olderVersion) => waitForEachMem
 	what: 'the cluster version has not risen',
 	doing: 'waiting for the cluster version to be updated on',
 	check: async (target) => {
-		const answer = await runEtcdctlAgainstMember(target, (0,api_etcdctl/* downgradeValidate */.S$)(target.access, olderVersion));
+		const answer = await runDowngradeCommand(target, (0,api_etcdctl/* downgradeValidate */.S$)(target.access, olderVersion));
 		return answer.ok ? undefined : `its cluster version does not match its release yet: ${answer.reason}`;
 	},
 });
@@ -4639,7 +4648,7 @@ const cancelDowngrade = async ({ desired: { health }, signal }, targets) => {
 	let attempt = 0;
 	const cancel = async () => {
 		const target = targets[attempt++ % targets.length];
-		await runEtcdctlAgainstMember(target, (0,api_etcdctl/* downgradeCancel */.wI)(target.access));
+		await runFromAnyHost(target, (0,api_etcdctl/* downgradeCancel */.wI)(target.access));
 		const answers = await readStatuses(targets);
 		const statuses = answers.flatMap((answer) => (answer.ok ? [answer.value] : []));
 		const isQuorum = statuses.length > targets.length / 2;
@@ -4775,7 +4784,7 @@ const lowerStorageVersion = async (items, context) => {
 		if (member !== members[0] || isByHand)
 			return 'it has no downgrade enabled';
 		// etcd rejects this for some seconds after an upgrade or a cancel, until the cluster version has risen.
-		const answer = await runEtcdctlAgainstMember(member, (0,api_etcdctl/* downgradeEnable */.Zr)(member.access, `${minor}.0`));
+		const answer = await runDowngradeCommand(member, (0,api_etcdctl/* downgradeEnable */.Zr)(member.access, `${minor}.0`));
 		return answer.ok ? 'it has no downgrade enabled' : `etcd rejects the downgrade: ${answer.reason}`;
 	};
 	try {
@@ -13403,4 +13412,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e016eade7206bed4116d26b9e0d0c713d2cbb50f5d897bc333497916aa441aac') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '2c21977a6c540e0e6b2a124b0284399c119b4ededfbbf78f4c0dbbec6478a523') throw new Error('etcd-deploy was updated during this run; run it again');

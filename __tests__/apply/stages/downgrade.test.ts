@@ -89,3 +89,22 @@ describe('the temporary downgrade that makes members save a raft snapshot', () =
     expect(isEnabled()).toBe(true)
   })
 })
+
+describe('an etcdctl from before 3.6, which a manual upgrade has left,', () => {
+  const unknown = { code: 1, stderr: 'Error: unknown command "downgrade" for "etcdctl"' }
+
+  it.each(['save-snapshots', 'enable-downgrade'] as const)(
+    'ends %s at once if every host has it',
+    async (kind) => {
+      const { done, ran } = apply(kind, { script: answering(/ downgrade /, unknown) })
+      await expect(done).rejects.toThrow(/from before 3\.6.*replace etcdctl/s)
+      expect(ran(/^downgrade (?:validate|enable)/)).toHaveLength(kind === 'save-snapshots' ? 9 : 3)
+    },
+  )
+
+  it("is replaced by another host's", async () => {
+    const { done, ran } = apply('enable-downgrade', { script: answering(/^1 downgrade /, unknown) })
+    await done
+    expect(ran(/^downgrade enable/)).toEqual(['1 downgrade enable 3.5.0', '2 downgrade enable 3.5.0'])
+  })
+})

@@ -5,7 +5,6 @@ import { e2eLab, LATEST, missingIn } from '../support/lab.js'
 import { upgradeManually } from '../support/manual-upgrade.js'
 import { failed } from '../support/refusal.js'
 import { expectUndisturbed, watch } from '../support/roll-watch.js'
-import { reportedFailure } from './reported-failure.js'
 
 const [V35, V36, V37] = LATEST
 
@@ -19,8 +18,8 @@ describe.skipIf(missing.length > 0)(`three members on the current etcd minor ver
     return cluster.leave
   })
 
-  const rolled = async (what: string, version: string, inputs = {}) => {
-    const watched = await watch(cluster, () => cluster.go(version, inputs))
+  const rolled = async (what: string, version: string) => {
+    const watched = await watch(cluster, () => cluster.go(version))
     expectUndisturbed(what, watched)
     expect(watched.restarted).toHaveLength(3)
     expect(await cluster.versions()).toEqual(cluster.hosts.map(() => version))
@@ -37,26 +36,15 @@ describe.skipIf(missing.length > 0)(`three members on the current etcd minor ver
     await cluster.expectClean()
   })
 
-  test(`stay on ${V36} if ${V37} panics after a manual upgrade, and reach it with the advised --snapshot-count`, async () => {
+  test(`stay on ${V36} after a manual upgrade that left etcdctl, and reach ${V37} once it is replaced`, async () => {
     for (const host of cluster.hosts) await upgradeManually(cluster.lab, host, V36)
-    await cluster.onAll(
-      `timeout 60 sh -c 'until journalctl -u etcd | grep -q "updated storage version.*3.6"; do sleep 0.5; done'`,
-    )
 
     const before = await cluster.starts()
-    const result = failed(await cluster.go(V37))
-    expect(result.log).toMatch(/not start on 3\.7.*low --snapshot-count/)
-    expect(result.failure).toContain('unmarshal should never fail')
-    const { member, state, rolled: confirmed, reverted } = reportedFailure(cluster, result)
-    expect([reverted, confirmed]).toEqual([member, []])
-    expect(state).toContain(`is healthy with ${V36}`)
-    const after = await cluster.starts()
-    expect(cluster.hosts.filter((_, index) => after[index] !== before[index])).toEqual([member])
-    expect(await cluster.versions()).toEqual([V36, V36, V36])
+    expect(failed(await cluster.go(V37)).failure).toMatch(/from before 3\.6.*replace etcdctl/)
+    expect(await cluster.starts()).toEqual(before)
 
-    const advised = { 'etcd-args': '--snapshot-count=100' }
-    await rolled('a low snapshot count', V36, advised)
-    await rolled(`${V36} -> ${V37}`, V37, advised)
+    await cluster.onAll('rm /opt/kube/bin/etcdctl && install -m 755 /root/etcdctl /opt/kube/bin/etcdctl')
+    expect(await rolled(`${V36} -> ${V37}`, V37)).toContain('every member has saved a raft snapshot')
     await cluster.expectClean()
   })
 })

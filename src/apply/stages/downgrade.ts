@@ -22,7 +22,7 @@ import {
   etcdPollOptions,
   readStatuses,
   removeDowngradeMarkers,
-  runEtcdctlAgainstMember,
+  runDowngradeCommand,
   type QueriedMember,
   waitForClusterVersion,
   waitForEachMember,
@@ -47,7 +47,7 @@ export const lowerStorageVersion = async (items: readonly Item[], context: Apply
       return minorOf(storageVersion) === minor ? undefined : `its storage version is still ${storageVersion}`
     if (member !== members[0] || isByHand) return 'it has no downgrade enabled'
     // etcd rejects this for some seconds after an upgrade or a cancel, until the cluster version has risen.
-    const answer = await runEtcdctlAgainstMember(member, downgradeEnable(member.access, `${minor}.0`))
+    const answer = await runDowngradeCommand(member, downgradeEnable(member.access, `${minor}.0`))
     return answer.ok ? 'it has no downgrade enabled' : `etcd rejects the downgrade: ${answer.reason}`
   }
   try {

@@ -62,23 +62,33 @@ export const raftSnapshotFailure = (facts: Omit<FailureFacts, 'what'>): Failure 
 
 /**
  * Runs etcdctl against a member from its own host, or from the other hosts if that etcdctl does not know the
- * command. An upgrade by hand may have left an older etcdctl.
+ * command. Returns undefined if none does: an upgrade by hand may have left an older etcdctl.
  */
-export const runEtcdctlAgainstMember = async ({ site, others }: QueriedMember, command: EtcdctlCommand) => {
-  const runFrom = async (from: Site) => toAnswer(await runEtcdctl(from, command), () => undefined)
-  let answer = await runFrom(site)
-  for (const other of others) {
-    if (answer.ok || !answer.reason.includes('unknown command')) break
-    answer = await runFrom(other)
+const runFromAnyHost = async ({ site, others }: QueriedMember, command: EtcdctlCommand) => {
+  for (const from of [site, ...others]) {
+    const answer = toAnswer(await runEtcdctl(from, command), () => undefined)
+    if (answer.ok || !answer.reason.includes('unknown command')) return answer
   }
-  return answer
+  return undefined
+}
+
+/** Runs a subcommand of `etcdctl downgrade`. Throws Failure if no host has it, because waiting cannot help. */
+export const runDowngradeCommand = async (target: QueriedMember, command: EtcdctlCommand) => {
+  const answer = await runFromAnyHost(target, command)
+  if (answer) return answer
+  throw new Failure({
+    what: 'etcdctl has no command downgrade, which this change needs',
+    where: [target.site, ...target.others].map(({ member }) => member).join(', '),
+    why: 'it is from before 3.6, although etcd was upgraded',
+    ...retryAfter('replace etcdctl on each host with that of the running etcd release'),
+  })
 }
 
 export const readStatuses = (targets: readonly QueriedMember[]): Promise<readonly Answer<StatusEntry>[]> =>
   Promise.all(targets.map(({ site, access }) => readStatusOn(site, access)))
 
 const enableBriefly = async (target: QueriedMember, olderVersion: string): Promise<void> => {
-  const answer = await runEtcdctlAgainstMember(target, downgradeEnable(target.access, olderVersion))
+  const answer = await runDowngradeCommand(target, downgradeEnable(target.access, olderVersion))
   if (answer.ok) return
   throw raftSnapshotFailure({
     where: target.name,
@@ -100,7 +110,7 @@ export const waitForClusterVersion = (
     what: 'the cluster version has not risen',
     doing: 'waiting for the cluster version to be updated on',
     check: async (target) => {
-      const answer = await runEtcdctlAgainstMember(target, downgradeValidate(target.access, olderVersion))
+      const answer = await runDowngradeCommand(target, downgradeValidate(target.access, olderVersion))
       return answer.ok ? undefined : `its cluster version does not match its release yet: ${answer.reason}`
     },
   })
@@ -163,7 +173,7 @@ export const cancelDowngrade = async (
   /** Returns why the downgrade may still be enabled, or undefined once it is not. */
   const cancel = async (): Promise<string | undefined> => {
     const target = targets[attempt++ % targets.length]!
-    await runEtcdctlAgainstMember(target, downgradeCancel(target.access))
+    await runFromAnyHost(target, downgradeCancel(target.access))
     const answers = await readStatuses(targets)
     const statuses = answers.flatMap((answer) => (answer.ok ? [answer.value] : []))
     const isQuorum = statuses.length > targets.length / 2
