@@ -103,7 +103,10 @@ const failsAt = async (cause: Cause, place: Position): Promise<void> => {
   // The journal of the failed start is shown, and that of the rollback only if it failed too.
   expect(result.log.match(/^journalctl -u etcd on /gm)).toHaveLength(cause.stays ? 2 : 1)
   if (cause.stays) {
-    expect(state).toMatch(/was rolled back.*still not healthy.*no space left on device/)
+    // If the disk filled up in the middle of a WAL record, the next start fails earlier, at its repair.
+    expect(state).toMatch(
+      /was rolled back.*still not healthy.*(no space left on device|failed to repair WAL)/,
+    )
     await servesOn(
       lab,
       HOSTS.filter((host) => host !== member),
@@ -143,9 +146,11 @@ const diesPastReturn = async (cause: Cause): Promise<void> => {
   expect(state).toContain(`stays on ${VERSION}`)
   await lab.on(member, 'timeout 60 sh -c "until systemctl is-active -q etcd; do sleep 0.3; done"')
   const next = await run(inputs)
+  // The only change is that the member's soak is repeated, which removes its turn marker.
+  expect(next.log).toMatch(/the soak of \S+ is unfinished/)
   expect(next.outputs, shownLog(next)).toMatchObject({
     healthy: 'true',
-    changed: 'false',
+    changed: 'true',
     failure: '',
     version: VERSION,
   })
