@@ -21357,8 +21357,10 @@ const compareHashes = async (voters, queries, { revision, pace, pauseMs = PAUSE_
 		const latest = allAnswered
 			? revisions
 			: (await queryVoterStatuses(voters, queries)).map(({ status }) => status.revision);
+		const newest = (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .lowestRevision */ .cc)(latest) ?? revision;
 		const isUnclear = allAnswered && verdict.kind === 'unclear' && revision !== _query_js__WEBPACK_IMPORTED_MODULE_4__/* .LATEST_REVISION */ .gC;
-		revision = isUnclear ? _query_js__WEBPACK_IMPORTED_MODULE_4__/* .LATEST_REVISION */ .gC : ((0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .lowestRevision */ .cc)(latest) ?? revision);
+		const isStillOutdated = newest === revision && OUTDATED_REVISION.test(unknown);
+		revision = isUnclear || isStillOutdated ? _query_js__WEBPACK_IMPORTED_MODULE_4__/* .LATEST_REVISION */ .gC : newest;
 	}
 	const isExpected = unknown === COMPACTING || OUTDATED_REVISION.test(unknown) || isAccessDenied(unknown);
 	return isExpected ? { unknown } : { unknown, isUnexpected: true };
@@ -42822,4 +42824,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '2c21977a6c540e0e6b2a124b0284399c119b4ededfbbf78f4c0dbbec6478a523') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7a8d797aadecf1c3d220f0fdda817b94a17b3c59ae70a6f127c1cbc9d5f3fe58') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -15596,4 +15596,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '2c21977a6c540e0e6b2a124b0284399c119b4ededfbbf78f4c0dbbec6478a523') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7a8d797aadecf1c3d220f0fdda817b94a17b3c59ae70a6f127c1cbc9d5f3fe58') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -175,6 +175,18 @@ describe("the comparison of the members' data", () => {
     expect(asked).toEqual(['a hash 100', 'b hash 100', 'a hash 0', 'b hash 0'])
   })
 
+  it('compares an idle, fully compacted cluster whose release cannot hash its compact revision', async () => {
+    const member = { hashes: ['etcdserver: mvcc: required revision has been compacted', '7'] }
+    const { says, asked } = await compare(member, member)
+    expect(says).toBeUndefined()
+    expect(asked.filter((one) => one.includes('hash'))).toEqual([
+      'a hash 100',
+      'b hash 100',
+      'a hash 0',
+      'b hash 0',
+    ])
+  })
+
   it('queries the leader last, so that it cannot appear to lag behind the others', async () => {
     const { asked } = await compare({ statuses: [BIG] }, { statuses: [{ ...BIG, ...OTHER }] }, {})
     expect(asked.slice(0, 3)).toEqual(['b status', 'c status', 'a status'])

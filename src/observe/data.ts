@@ -141,9 +141,9 @@ interface HashOptions {
  * Compares the voters' key hashes, in up to five tries (after etcd tests/robustness/client/kvhash.go).
  * Returns a divergence if they differ three times in a row, or `unknown` if they cannot be compared.
  *
- * Retries use the newest common revision, or LATEST_REVISION if the members' compactions differ. etcd always
- * recomputes that hash, whereas at the compact revision a member returns a cached hash unless it has been
- * restarted (server/storage/mvcc/hash.go, HashByRev).
+ * Retries use the newest common revision, or LATEST_REVISION if the members' compactions differ or that
+ * revision is compacted. etcd always recomputes that hash. At the compact revision, 3.4 fails, and later
+ * releases return a cached hash unless they have been restarted (server/storage/mvcc/hash.go, HashByRev).
  */
 export const compareHashes = async (
   voters: readonly DataMember[],
@@ -175,8 +175,10 @@ export const compareHashes = async (
     const latest = allAnswered
       ? revisions
       : (await queryVoterStatuses(voters, queries)).map(({ status }) => status.revision)
+    const newest = lowestRevision(latest) ?? revision
     const isUnclear = allAnswered && verdict.kind === 'unclear' && revision !== LATEST_REVISION
-    revision = isUnclear ? LATEST_REVISION : (lowestRevision(latest) ?? revision)
+    const isStillOutdated = newest === revision && OUTDATED_REVISION.test(unknown)
+    revision = isUnclear || isStillOutdated ? LATEST_REVISION : newest
   }
   const isExpected = unknown === COMPACTING || OUTDATED_REVISION.test(unknown) || isAccessDenied(unknown)
   return isExpected ? { unknown } : { unknown, isUnexpected: true }
