@@ -20,4 +20,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7a8d797aadecf1c3d220f0fdda817b94a17b3c59ae70a6f127c1cbc9d5f3fe58') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '04338efa8543cd5f946142b7568b5afb6061e8d754cc428e82d1d1eaba4308c7') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -3831,18 +3831,22 @@ const retryRequest = async (engine, member, { phase, what, state, send }) => {
 	enterPhase(engine, member, phase);
 	const until = driver.now() + policy.timeoutMs;
 	const shouldStop = () => signal.aborted || driver.now() + members_RETRY_MS > until;
-	return retry(engine, send, { shouldStop, everyMs: members_RETRY_MS, wake: signal }).catch((cause) => {
+	let attempts = 0;
+	const call = () => send(attempts++);
+	return retry(engine, call, { shouldStop, everyMs: members_RETRY_MS, wake: signal }).catch((cause) => {
 		if (signal.aborted)
 			throw cancelledBefore(engine, `the change of ${member} was complete; ${state}`);
 		throw rolloutFailure(engine, { what, member, ...causeFacts(cause), state, cause });
 	});
 };
-const chooseCoordinator = async (engine, member) => {
+const chooseCoordinator = async (engine, member, earlierAttempts = 0) => {
 	const { view } = await observe(engine, []);
 	const serving = servingVoters(engine, view);
-	const others = serving.filter(({ name }) => name !== member);
 	const leader = findLeader(view)?.name;
-	const coordinator = others.find(({ name }) => name === leader) ?? others[0] ?? serving[0];
+	const others = serving
+		.filter(({ name }) => name !== member)
+		.toSorted((a, b) => Number(b.name === leader) - Number(a.name === leader));
+	const coordinator = others[earlierAttempts % others.length] ?? serving[0];
 	if (!coordinator)
 		throw new Error('no voting member is healthy');
 	return coordinator.name;
@@ -3922,7 +3926,7 @@ const joinMember = async (engine, member, before, beforePromotion) => {
 		phase: 'add',
 		what: `${member} could not be added to the member list`,
 		state: 'the cluster is unchanged',
-		send: async () => driver.addLearner(member, await chooseCoordinator(engine, member)),
+		send: async (attempts) => driver.addLearner(member, await chooseCoordinator(engine, member, attempts)),
 	});
 	engine.ids.set(member, id);
 	// An earlier run may have started it, and it may have copied a lot already.
@@ -3988,13 +3992,13 @@ const removeMember = async (engine, { member, unhealthy }) => {
 		phase: 'remove',
 		what: `${member} could not be removed from the member list`,
 		state: 'unless the answer was lost, it is still a member',
-		send: async () => {
+		send: async (attempts) => {
 			// Another member may have gone down since the last health check, especially before a retry.
 			const { view, leaderIndex } = await observe(engine);
 			const others = clusterCheckExcept(engine, [...unhealthy, member])(view, leaderIndex);
 			if (!others.ok)
 				throw new Error(others.reason);
-			return driver.remove(id, await chooseCoordinator(engine, member));
+			return driver.remove(id, await chooseCoordinator(engine, member, attempts));
 		},
 	});
 	engine.finishedMembers.push(member);
@@ -13412,4 +13416,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7a8d797aadecf1c3d220f0fdda817b94a17b3c59ae70a6f127c1cbc9d5f3fe58') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '04338efa8543cd5f946142b7568b5afb6061e8d754cc428e82d1d1eaba4308c7') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -25,7 +25,7 @@ const changing = (act: 'join' | 'remove', ...names: readonly string[]) => {
     return engine({ ...task, kind: act, members }, POLICY, all, run.signal, MEMBER_RULES)
   }
   const seats = () => cluster.hosts.map(({ seat }) => seat)
-  return { cluster, start, calls, seats, fourth: cluster.hosts[3]! }
+  return { cluster, start, calls, seats, driver: run.driver, fourth: cluster.hosts[3]! }
 }
 
 const unchanged: ViewChange = (view) => view
@@ -110,3 +110,22 @@ describe('the removal of members', () => {
     ])
   })
 })
+
+it.each([
+  ['join', 'voter'],
+  ['remove', 'out'],
+] as const)(
+  'another voter is asked to %s a member if the leader takes a peer for inactive',
+  async (act, seat) => {
+    const { start, fourth, driver } = changing(act, 'etcd-4')
+    const unlessLeader =
+      <T>(send: (member: string, coordinator: string) => Promise<T>) =>
+      (member: string, coordinator: string) =>
+        coordinator === 'etcd-1' ? rejecting('etcdserver: unhealthy cluster')() : send(member, coordinator)
+    await start(unchanged, {
+      addLearner: unlessLeader(driver.addLearner),
+      remove: unlessLeader(driver.remove),
+    })
+    expect(fourth.seat).toBe(seat)
+  },
+)

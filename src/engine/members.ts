@@ -39,7 +39,7 @@ export interface RetriedRequest<T> {
   /** The state of the cluster in that case. */
   readonly state: string
   /** Sends the request. It must be idempotent, because a response can be lost. */
-  readonly send: () => Promise<T>
+  readonly send: (earlierAttempts: number) => Promise<T>
 }
 
 /** The pause between attempts, each of which starts several processes on a host. */
@@ -59,7 +59,9 @@ export const retryRequest = async <T>(
   enterPhase(engine, member, phase)
   const until = driver.now() + policy.timeoutMs
   const shouldStop = () => signal.aborted || driver.now() + RETRY_MS > until
-  return retry(engine, send, { shouldStop, everyMs: RETRY_MS, wake: signal }).catch((cause: unknown) => {
+  let attempts = 0
+  const call = () => send(attempts++)
+  return retry(engine, call, { shouldStop, everyMs: RETRY_MS, wake: signal }).catch((cause: unknown) => {
     if (signal.aborted) throw cancelledBefore(engine, `the change of ${member} was complete; ${state}`)
     throw rolloutFailure(engine, { what, member, ...causeFacts(cause), state, cause })
   })
@@ -68,13 +70,23 @@ export const retryRequest = async <T>(
 /**
  * Returns the serving voter through which to change `member` in the member list. Prefers the leader, and
  * chooses `member` itself only if no other voter serves. Throws Error if no voter serves.
+ *
+ * With `earlierAttempts`, the voters take turns. A late timeout at a peer's former address can mark that peer
+ * as inactive until it reconnects, and the member with that mark rejects additions and removals
+ * (server/etcdserver/api/rafthttp/pipeline.go, server/etcdserver/server.go mayAddMember).
  */
-export const chooseCoordinator = async (engine: EngineState, member: string): Promise<string> => {
+export const chooseCoordinator = async (
+  engine: EngineState,
+  member: string,
+  earlierAttempts = 0,
+): Promise<string> => {
   const { view } = await observe(engine, [])
   const serving = servingVoters(engine, view)
-  const others = serving.filter(({ name }) => name !== member)
   const leader = findLeader(view)?.name
-  const coordinator = others.find(({ name }) => name === leader) ?? others[0] ?? serving[0]
+  const others = serving
+    .filter(({ name }) => name !== member)
+    .toSorted((a, b) => Number(b.name === leader) - Number(a.name === leader))
+  const coordinator = others[earlierAttempts % others.length] ?? serving[0]
   if (!coordinator) throw new Error('no voting member is healthy')
   return coordinator.name
 }
@@ -213,7 +225,7 @@ const joinMember = async (
     phase: 'add',
     what: `${member} could not be added to the member list`,
     state: 'the cluster is unchanged',
-    send: async () => driver.addLearner(member, await chooseCoordinator(engine, member)),
+    send: async (attempts) => driver.addLearner(member, await chooseCoordinator(engine, member, attempts)),
   })
   engine.ids.set(member, id)
   // An earlier run may have started it, and it may have copied a lot already.
@@ -297,12 +309,12 @@ const removeMember: MemberChange = async (engine, { member, unhealthy }) => {
     phase: 'remove',
     what: `${member} could not be removed from the member list`,
     state: 'unless the answer was lost, it is still a member',
-    send: async () => {
+    send: async (attempts) => {
       // Another member may have gone down since the last health check, especially before a retry.
       const { view, leaderIndex } = await observe(engine)
       const others = clusterCheckExcept(engine, [...unhealthy, member])(view, leaderIndex)
       if (!others.ok) throw new Error(others.reason)
-      return driver.remove(id, await chooseCoordinator(engine, member))
+      return driver.remove(id, await chooseCoordinator(engine, member, attempts))
     },
   })
   engine.finishedMembers.push(member)
