@@ -71,7 +71,7 @@ describe('reporting why a member is down', () => {
       passed(await run(inputs, cache.options))
       await Promise.all([1, 2].map((host) => lab.on(host, 'systemctl stop etcd')))
       const ill = failed(await run(health, cache.options))
-      expect(reportOf(ill).next).toContain(`deploy starts ${nameOf(1)}, ${nameOf(2)} `)
+      expect(reportOf(ill).next).toContain(`the deploy operation starts ${nameOf(1)}, ${nameOf(2)} `)
       passed(await run({ ...inputs, soak: '0s' }, cache.options))
     },
   )
