@@ -25,7 +25,9 @@ test('a deploy creates five members with the newest etcd release', { tags: ['lon
   const inputs = await lab.inputs(hosts, version)
   const result = await deployTwice({ lab, hosts, inputs, options: cache.options })
   const latencies = JSON.parse(result.outputs['latencies'] ?? '') as Record<string, number>
-  expect(Object.keys(latencies)).toEqual(lab.hosts.map(({ address }) => `https://${address}:2379`))
+  expect(Object.keys(latencies)).toEqual(
+    lab.hosts.slice(0, 5).map(({ address }) => `https://${address}:2379`),
+  )
   expect(result.outputs['version']).toBe(version)
   const url = `https://${lab.hosts[4]?.address}:2379`
   const list = (await lab.on(5, `${etcdctl({ url })} member list`)).trim().split('\n')
