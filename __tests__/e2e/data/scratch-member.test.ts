@@ -109,7 +109,7 @@ etcdctl del --prefix /registry/pods/19; etcdctl put /registry/pods/100 new; etcd
           hash: /"hash":(\d+)/.exec(hashed)?.[1],
           release: version.slice(0, 3),
           alarms: [],
-          access: { isOn: true },
+          authState: { isOn: true },
           leases: 1,
           members: [{ id: '8e9e05c52164694d' }],
         })
