@@ -35,7 +35,7 @@ afterAll(() => blankHosts(lab, HOSTS))
 const filledPage = (dir: string) => {
   const [root, patroni, app] = [1, 2, 3].map(() => randomBytes(12).toString('hex'))
   const blocksBelow = (heading: string, password = '') =>
-    readPage(PAGE.split(/^#+ /m).find((section) => section.startsWith(heading))!).blocks.map(({ text }) =>
+    readPage(PAGE.split(/^##+ /m).find((section) => section.startsWith(heading))!).blocks.map(({ text }) =>
       text
         .replaceAll(/10\.0\.0\.(\d)/g, (_, host: string) => lab.hosts[Number(host) - 1]!.address)
         .replaceAll(/\$\{\{ runner\.temp \}\}|\/etc(?=\/)/g, dir)
