@@ -31083,7 +31083,7 @@ const listItemLines = (item, commandFor) => [
 /* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48720);
 /* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(74445);
 /* harmony import */ var _publish_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(59834);
-/* harmony import */ var _recorded_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35156);
+/* harmony import */ var _recorded_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48227);
 /* harmony import */ var _status_table_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(49187);
 
 
@@ -32451,37 +32451,82 @@ const isObjectOrArray = (value) => typeof value === 'object' && value !== null;
 
 /***/ }),
 
-/***/ 35156:
+/***/ 48227:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   P: function() { return /* binding */ recordedJson; },
-/* harmony export */   U: function() { return /* binding */ parseRecorded; }
-/* harmony export */ });
-/* harmony import */ var _publish_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(59834);
-/* harmony import */ var _released_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(12650);
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  U: function() { return /* binding */ parseRecorded; },
+  P: function() { return /* binding */ recordedJson; }
+});
+
+// EXTERNAL MODULE: ./src/report/publish.ts + 2 modules
+var publish = __webpack_require__(59834);
+;// CONCATENATED MODULE: ./src/report/released-names.ts
+const RELEASED_FIELD_NAMES = {
+	adoptedLayouts: 'layouts',
+	explicitLayout: 'givenLayout',
+	forceNewCluster: 'force',
+	migrateLayout: 'ownLayout',
+	unsetInputs: 'leftOut',
+	deniedAccess: 'refused',
+	silentMembers: 'silent',
+	capabilities: 'offers',
+	connectedPeerIds: 'peers',
+	container: 'runBy',
+	dataIdentity: 'dataOf',
+	deletedOpenFile: 'deleted',
+	existingDataDirs: 'dataFolders',
+	exposedParents: 'exposed',
+	hasDowngradeMarker: 'downgradeNote',
+	hasLeftoverFiles: 'abandoned',
+	hasUnverifiedUsers: 'unprovenUsers',
+	inaccessibleData: 'locked',
+	isMovingData: 'moving',
+	keyPairError: 'pairRefused',
+	otherRunningEtcds: 'foreignEtcd',
+	otherStoppedEtcds: 'dormantEtcd',
+	stoppedUnitDataDirs: 'unitHolds',
+	unverifiedAuthClusterId: 'unprovenSwitch',
+};
+const NAMES_IN_CODE = Object.fromEntries(Object.entries(RELEASED_FIELD_NAMES).map(([inCode, released]) => [released, inCode]));
+const toReleasedNames = (facts) => renameFacts(facts, RELEASED_FIELD_NAMES);
+const fromReleasedNames = (facts) => renameFacts(facts, NAMES_IN_CODE);
+const renameFacts = (facts, names) => {
+	const { desired, observed } = facts;
+	const renameHost = (host) => renameFields({ ...host, ...(host.destination && { destination: renameHost(host.destination) }) }, names);
+	return {
+		...facts,
+		desired: renameFields(desired, names),
+		observed: renameFields({ ...observed, hosts: observed.hosts.map(renameHost) }, names),
+	};
+};
+const renameFields = (value, names) => Object.fromEntries(Object.entries(value).map(([name, field]) => [names[name] ?? name, field]));
+
+;// CONCATENATED MODULE: ./src/report/recorded.ts
 
 
 const REPLAY_DATA_VERSION = 1;
 const recordedJson = (facts) => {
-	const whole = (0,_released_names_js__WEBPACK_IMPORTED_MODULE_1__/* .toReleasedNames */ .Bw)(facts);
-	const shown = (0,_publish_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutInternalFields */ .Xc)('Recorded', whole);
+	const whole = toReleasedNames(facts);
+	const shown = (0,publish/* withoutInternalFields */.Xc)('Recorded', whole);
 	return { ...shown, replayData: { version: REPLAY_DATA_VERSION, ...missingFrom(shown, whole) } };
 };
 const parseRecorded = ({ replayData, ...shown }) => {
 	if (!replayData)
-		return withPodsMarked((0,_released_names_js__WEBPACK_IMPORTED_MODULE_1__/* .fromReleasedNames */ .Qw)(shown));
+		return withPodsMarked(fromReleasedNames(shown));
 	const { version, ...internal } = replayData;
 	if (version !== REPLAY_DATA_VERSION)
 		throw new Error(`its replay data has version ${version}, which needs a newer release of etcd-deploy`);
-	return (0,_released_names_js__WEBPACK_IMPORTED_MODULE_1__/* .fromReleasedNames */ .Qw)(mergeMissing(shown, internal));
+	return fromReleasedNames(mergeMissing(shown, internal));
 };
 const withPodsMarked = (facts) => {
 	const hosts = facts.observed.hosts.map((host) => /^the (?:static pod |container kubepods)/.test(host.container ?? '') ? { ...host, isPod: true } : host);
 	return { ...facts, observed: { ...facts.observed, hosts } };
 };
 const missingFrom = (part, whole) => {
-	if (!(0,_publish_js__WEBPACK_IMPORTED_MODULE_0__/* .isObjectOrArray */ .Ev)(part) || !(0,_publish_js__WEBPACK_IMPORTED_MODULE_0__/* .isObjectOrArray */ .Ev)(whole))
+	if (!(0,publish/* isObjectOrArray */.Ev)(part) || !(0,publish/* isObjectOrArray */.Ev)(whole))
 		return undefined;
 	const missing = Object.entries(whole)
 		.map(([name, value]) => [name, Object.hasOwn(part, name) ? missingFrom(part[name], value) : value])
@@ -32489,7 +32534,7 @@ const missingFrom = (part, whole) => {
 	return missing.length > 0 ? Object.fromEntries(missing) : undefined;
 };
 const mergeMissing = (part, missing) => {
-	if (!(0,_publish_js__WEBPACK_IMPORTED_MODULE_0__/* .isObjectOrArray */ .Ev)(part) || !(0,_publish_js__WEBPACK_IMPORTED_MODULE_0__/* .isObjectOrArray */ .Ev)(missing))
+	if (!(0,publish/* isObjectOrArray */.Ev)(part) || !(0,publish/* isObjectOrArray */.Ev)(missing))
 		return part;
 	if (Array.isArray(part))
 		return part.map((item, index) => mergeMissing(item, missing[index]));
@@ -32601,69 +32646,6 @@ const makeSecretRegistry = () => {
 		redactName: (shown) => nameRedactor(shown),
 	};
 };
-
-
-/***/ }),
-
-/***/ 12650:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B_: function() { return /* binding */ fromRecordedObservation; },
-/* harmony export */   Bw: function() { return /* binding */ toReleasedNames; },
-/* harmony export */   Io: function() { return /* binding */ toRecordedObservation; },
-/* harmony export */   Qw: function() { return /* binding */ fromReleasedNames; }
-/* harmony export */ });
-/* unused harmony exports RELEASED_FIELD_NAMES, renameFields */
-const RELEASED_FIELD_NAMES = {
-	adoptedLayouts: 'layouts',
-	explicitLayout: 'givenLayout',
-	forceNewCluster: 'force',
-	migrateLayout: 'ownLayout',
-	unsetInputs: 'leftOut',
-	deniedAccess: 'refused',
-	silentMembers: 'silent',
-	capabilities: 'offers',
-	connectedPeerIds: 'peers',
-	container: 'runBy',
-	dataIdentity: 'dataOf',
-	deletedOpenFile: 'deleted',
-	existingDataDirs: 'dataFolders',
-	exposedParents: 'exposed',
-	hasDowngradeMarker: 'downgradeNote',
-	hasLeftoverFiles: 'abandoned',
-	hasUnverifiedUsers: 'unprovenUsers',
-	inaccessibleData: 'locked',
-	isMovingData: 'moving',
-	keyPairError: 'pairRefused',
-	otherRunningEtcds: 'foreignEtcd',
-	otherStoppedEtcds: 'dormantEtcd',
-	stoppedUnitDataDirs: 'unitHolds',
-	unverifiedAuthClusterId: 'unprovenSwitch',
-};
-const NAMES_IN_CODE = Object.fromEntries(Object.entries(RELEASED_FIELD_NAMES).map(([inCode, released]) => [released, inCode]));
-const toReleasedNames = (facts) => renameFacts(facts, RELEASED_FIELD_NAMES);
-const fromReleasedNames = (facts) => renameFacts(facts, NAMES_IN_CODE);
-const renameFacts = (facts, names) => {
-	const { desired, observed } = facts;
-	const renameHost = (host) => renameFields({ ...host, ...(host.destination && { destination: renameHost(host.destination) }) }, names);
-	return {
-		...facts,
-		desired: renameFields(desired, names),
-		observed: renameFields({ ...observed, hosts: observed.hosts.map(renameHost) }, names),
-	};
-};
-const renameFields = (value, names) => Object.fromEntries(Object.entries(value).map(([name, field]) => [names[name] ?? name, field]));
-const toRecordedObservation = ({ hosts, offlineData, ...others }) => ({
-	...others,
-	hosts: hosts.map(({ handshake, ...host }) => ({ ...host, ...(handshake && { wire: handshake }) })),
-	...(offlineData && { remains: offlineData }),
-});
-const fromRecordedObservation = ({ hosts, remains, ...others }) => ({
-	...others,
-	hosts: hosts.map(({ wire, ...host }) => ({ ...host, ...(wire && { handshake: wire }) })),
-	...(remains && { offlineData: remains }),
-});
 
 
 /***/ }),
@@ -42824,4 +42806,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '04338efa8543cd5f946142b7568b5afb6061e8d754cc428e82d1d1eaba4308c7') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '72cc226eca2a46f87af3c8a58f7d6eb92ef5dd1b8ebedbf404abc1756ed274a5') throw new Error('etcd-deploy was updated during this run; run it again');

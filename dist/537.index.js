@@ -24,10 +24,8 @@ var error_layout = __webpack_require__(96216);
 var make_plan = __webpack_require__(59526);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/report/record-facts.ts
-var record_facts = __webpack_require__(21763);
-// EXTERNAL MODULE: ./src/report/released-names.ts
-var released_names = __webpack_require__(12650);
+// EXTERNAL MODULE: ./src/plan/record.ts
+var record = __webpack_require__(75406);
 // EXTERNAL MODULE: ./src/plan/steps/approval.ts + 1 modules
 var approval = __webpack_require__(46867);
 // EXTERNAL MODULE: ./src/plan/steps/deletions.ts
@@ -91,10 +89,9 @@ const jsonOrMissing = (value) => (value === undefined ? 'missing' : JSON.stringi
 var json = __webpack_require__(32794);
 // EXTERNAL MODULE: ./src/report/lines.ts + 1 modules
 var lines = __webpack_require__(98774);
-// EXTERNAL MODULE: ./src/report/recorded.ts
-var report_recorded = __webpack_require__(35156);
+// EXTERNAL MODULE: ./src/report/recorded.ts + 1 modules
+var report_recorded = __webpack_require__(48227);
 ;// CONCATENATED MODULE: ./src/report/replay.ts
-
 
 
 
@@ -120,7 +117,7 @@ const replay = (text) => {
 const replanAndCompare = ({ recorded, plan, planDigest: digest }) => {
 	const facts = (0,report_recorded/* parseRecorded */.U)(recorded);
 	const { now, hides: isPartial } = facts;
-	const [runDesired, observed] = [(0,record_facts/* recordedInputs */.K)(facts), (0,released_names/* fromRecordedObservation */.B_)(facts.observed)];
+	const [runDesired, observed] = [(0,record/* recordedInputs */.KQ)(facts), (0,record/* fromRecordedObservation */.B_)(facts.observed)];
 	const replanned = (0,make_plan/* planRun */.nY)(runDesired, observed, { now: new Date(now) });
 	// With `expect-plan`, the run made only the deletions that the digest approved, so the replay does too.
 	const approvedPlan = digest ? limitedByDigest(digest, replanned, runDesired, observed) : undefined;
@@ -833,4 +830,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { ho
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '04338efa8543cd5f946142b7568b5afb6061e8d754cc428e82d1d1eaba4308c7') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '72cc226eca2a46f87af3c8a58f7d6eb92ef5dd1b8ebedbf404abc1756ed274a5') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -119,6 +119,79 @@ const probePlainHttp = async (session, sockets) => {
 
 /***/ }),
 
+/***/ 75406:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   B_: function() { return /* binding */ fromRecordedObservation; },
+/* harmony export */   KQ: function() { return /* binding */ recordedInputs; },
+/* harmony export */   rO: function() { return /* binding */ recordFacts; }
+/* harmony export */ });
+/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
+/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79277);
+
+
+const recordFacts = (desired, observed, now) => {
+	const { roll, operation, mode, ...others } = withoutSecrets(desired);
+	const shown = {
+		desired: {
+			...others,
+			operation: (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationName */ .Xn)({ operation, mode }),
+			roll: { ...roll, beforeMember: hideHook(roll.beforeMember), afterMember: hideHook(roll.afterMember) },
+		},
+		observed: withoutSecrets(observed),
+	};
+	// No plan contains the hooks, so hiding them cannot change a replayed plan.
+	const hides = JSON.stringify([shown.observed, shown.desired.etcd]) !== JSON.stringify([observed, desired.etcd]);
+	return { now: now.toISOString(), ...shown, observed: toRecordedObservation(shown.observed), hides };
+};
+const recordedInputs = ({ desired }) => ({
+	...desired,
+	...(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationAndMode */ .SQ)(desired.operation, Boolean(desired.restore?.keys.length)),
+});
+const toRecordedObservation = ({ hosts, offlineData, ...others }) => ({
+	...others,
+	hosts: hosts.map(({ handshake, ...host }) => ({ ...host, ...(handshake && { wire: handshake }) })),
+	...(offlineData && { remains: offlineData }),
+});
+const fromRecordedObservation = ({ hosts, remains, ...others }) => ({
+	...others,
+	hosts: hosts.map(({ wire, ...host }) => ({ ...host, ...(wire && { handshake: wire }) })),
+	...(remains && { offlineData: remains }),
+});
+const hideHook = (command) => (command === '' ? '' : _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .NOT_SHOWN */ .a6);
+const withoutSecrets = (value) => hideSecretsIn(value, []);
+const hideSecretsIn = (value, path) => {
+	if (typeof value === 'string')
+		return hideSecretsInText(value, path);
+	if (Array.isArray(value)) {
+		const all = value;
+		return path.at(-1) === 'argv'
+			? hideSecretsInArguments(all)
+			: all.map((one) => hideSecretsIn(one, path));
+	}
+	if (typeof value !== 'object' || value === null)
+		return value;
+	return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, hideSecretsIn(inner, [...path, name])]));
+};
+const hideSecretsInText = (text, path) => {
+	if (text.startsWith('-----BEGIN CERTIFICATE-----'))
+		return text;
+	if (path.at(-1) === 'lines' && path.at(-2) === 'config')
+		return (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactConfigLines */ .Lt)(text);
+	const isUnit = path.at(-1) === 'unitText' || (path.at(-1) === 'text' && path.at(-2) === 'unit');
+	return isUnit ? (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactUnitLines */ .x)(text.split('\n')).join('\n') : (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactText */ .Rd)(text);
+};
+const hideSecretsInArguments = (args) => args.map((arg, index) => {
+	if (index === 0 || arg.startsWith('-'))
+		return (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactText */ .Rd)(arg);
+	const previous = args[index - 1] ?? '';
+	return previous.startsWith('-') && !previous.includes('=') ? (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactValue */ .FI)(previous, arg) : _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .NOT_SHOWN */ .a6;
+});
+
+
+/***/ }),
+
 /***/ 46867:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -335,70 +408,6 @@ const unfinishedTurnWarnings = (desired, observed) => (0,_state_unfinished_turns
 
 /***/ }),
 
-/***/ 21763:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   K: function() { return /* binding */ recordedInputs; },
-/* harmony export */   r: function() { return /* binding */ recordFacts; }
-/* harmony export */ });
-/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79277);
-/* harmony import */ var _released_names_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(12650);
-
-
-
-const recordFacts = (desired, observed, now) => {
-	const { roll, operation, mode, ...others } = withoutSecrets(desired);
-	const shown = {
-		desired: {
-			...others,
-			operation: (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationName */ .Xn)({ operation, mode }),
-			roll: { ...roll, beforeMember: hideHook(roll.beforeMember), afterMember: hideHook(roll.afterMember) },
-		},
-		observed: withoutSecrets(observed),
-	};
-	// No plan contains the hooks, so hiding them cannot change a replayed plan.
-	const hides = JSON.stringify([shown.observed, shown.desired.etcd]) !== JSON.stringify([observed, desired.etcd]);
-	return { now: now.toISOString(), ...shown, observed: (0,_released_names_js__WEBPACK_IMPORTED_MODULE_2__/* .toRecordedObservation */ .Io)(shown.observed), hides };
-};
-const recordedInputs = ({ desired }) => ({
-	...desired,
-	...(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationAndMode */ .SQ)(desired.operation, Boolean(desired.restore?.keys.length)),
-});
-const hideHook = (command) => (command === '' ? '' : _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .NOT_SHOWN */ .a6);
-const withoutSecrets = (value) => hideSecretsIn(value, []);
-const hideSecretsIn = (value, path) => {
-	if (typeof value === 'string')
-		return hideSecretsInText(value, path);
-	if (Array.isArray(value)) {
-		const all = value;
-		return path.at(-1) === 'argv'
-			? hideSecretsInArguments(all)
-			: all.map((one) => hideSecretsIn(one, path));
-	}
-	if (typeof value !== 'object' || value === null)
-		return value;
-	return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, hideSecretsIn(inner, [...path, name])]));
-};
-const hideSecretsInText = (text, path) => {
-	if (text.startsWith('-----BEGIN CERTIFICATE-----'))
-		return text;
-	if (path.at(-1) === 'lines' && path.at(-2) === 'config')
-		return (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactConfigLines */ .Lt)(text);
-	const isUnit = path.at(-1) === 'unitText' || (path.at(-1) === 'text' && path.at(-2) === 'unit');
-	return isUnit ? (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactUnitLines */ .x)(text.split('\n')).join('\n') : (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactText */ .Rd)(text);
-};
-const hideSecretsInArguments = (args) => args.map((arg, index) => {
-	if (index === 0 || arg.startsWith('-'))
-		return (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactText */ .Rd)(arg);
-	const previous = args[index - 1] ?? '';
-	return previous.startsWith('-') && !previous.includes('=') ? (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .redactValue */ .FI)(previous, arg) : _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_1__/* .NOT_SHOWN */ .a6;
-});
-
-
-/***/ }),
-
 /***/ 82759:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -468,8 +477,8 @@ var blocked = __webpack_require__(81199);
 var make_plan = __webpack_require__(59526);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/report/record-facts.ts
-var record_facts = __webpack_require__(21763);
+// EXTERNAL MODULE: ./src/plan/record.ts
+var record = __webpack_require__(75406);
 // EXTERNAL MODULE: ./src/plan/release/upgrade.ts
 var upgrade = __webpack_require__(77449);
 // EXTERNAL MODULE: ./src/plan/stage.ts
@@ -714,7 +723,7 @@ const publishPlan = (run, observed, proposal) => {
 	const withNotices = (0,host_notices/* withHostNotices */.m)(proposal.plan, runDesired, observed);
 	const plan = withOriginNotes(withNotices, { asked: runDesired, observed, origins });
 	progress.plan = (0,plan_plan/* shownPlan */.vJ)(plan);
-	progress.recorded = (0,record_facts/* recordFacts */.r)(runDesired, observed, startedAt); // For `etcd-deploy replay`.
+	progress.recorded = (0,record/* recordFacts */.rO)(runDesired, observed, startedAt); // For `etcd-deploy replay`.
 	for (const line of proposal.logLines)
 		ci.info(line);
 	const running = observed.cluster?.statuses?.map(({ version }) => version) ?? [];
@@ -1229,4 +1238,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '04338efa8543cd5f946142b7568b5afb6061e8d754cc428e82d1d1eaba4308c7') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '72cc226eca2a46f87af3c8a58f7d6eb92ef5dd1b8ebedbf404abc1756ed274a5') throw new Error('etcd-deploy was updated during this run; run it again');

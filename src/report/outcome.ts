@@ -12,7 +12,7 @@ import type { StatusDetails } from '../health/status.js'
 import type { HealthVerdict } from '../health/verdict.js'
 import type { Message } from '../message.js'
 import type { ShownPlan } from '../plan/plan.js'
-import type { RecordedFacts } from './record-facts.js'
+import type { RecordedFacts } from '../plan/record.js'
 import type { Stage } from '../plan/stage.js'
 
 /** The duration of one part of the run. */

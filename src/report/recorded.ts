@@ -1,4 +1,4 @@
-import type { RecordedFacts } from './record-facts.js'
+import type { RecordedFacts } from '../plan/record.js'
 import { isObjectOrArray, withoutInternalFields } from './publish.js'
 import { fromReleasedNames, toReleasedNames } from './released-names.js'
 

@@ -1,7 +1,11 @@
-/** Fields of `Desired` and `Observed` that the report's `recorded` has under their released names. */
+/**
+ * Fields of `Desired` and `Observed` that the report's `recorded` has under their released names. `wire` and
+ * `remains` are renamed earlier, in plan/record.ts, because the report's schema is generated from its types.
+ */
 import type { Desired } from '../cluster/desired.js'
-import type { HandshakeFact, HostObserved } from '../cluster/observed-host.js'
-import type { Observed, OfflineData } from '../cluster/observed.js'
+import type { HostObserved } from '../cluster/observed-host.js'
+import type { Observed } from '../cluster/observed.js'
+import type { RecordedFacts } from '../plan/record.js'
 
 type NewNames = Readonly<Record<string, string>>
 
@@ -39,19 +43,15 @@ const NAMES_IN_CODE: NewNames = Object.fromEntries(
   Object.entries(RELEASED_FIELD_NAMES).map(([inCode, released]) => [released, inCode]),
 )
 
-interface Facts {
-  readonly desired: object
-  readonly observed: RecordedObservation
-}
-
 /** The result is only for writing the report, because its type still has the names of the code. */
-export const toReleasedNames = <T extends Facts>(facts: T): T => renameFacts(facts, RELEASED_FIELD_NAMES)
+export const toReleasedNames = (facts: RecordedFacts): RecordedFacts =>
+  renameFacts(facts, RELEASED_FIELD_NAMES)
 
-export const fromReleasedNames = <T extends Facts>(facts: T): T => renameFacts(facts, NAMES_IN_CODE)
+export const fromReleasedNames = (facts: RecordedFacts): RecordedFacts => renameFacts(facts, NAMES_IN_CODE)
 
-const renameFacts = <T extends Facts>(facts: T, names: NewNames): T => {
+const renameFacts = (facts: RecordedFacts, names: NewNames): RecordedFacts => {
   const { desired, observed } = facts
-  const renameHost = <Host extends HostObserved>(host: Host): Host =>
+  const renameHost = <T extends HostObserved>(host: T): T =>
     renameFields({ ...host, ...(host.destination && { destination: renameHost(host.destination) }) }, names)
   return {
     ...facts,
@@ -62,29 +62,3 @@ const renameFacts = <T extends Facts>(facts: T, names: NewNames): T => {
 
 export const renameFields = <T extends object>(value: T, names: NewNames): T =>
   Object.fromEntries(Object.entries(value).map(([name, field]) => [names[name] ?? name, field])) as T
-
-interface RecordedHost extends HostObserved {
-  readonly handshake?: never
-  /** The result of a TLS handshake with the member. */
-  readonly wire?: HandshakeFact
-}
-
-/** An observation of the hosts and the cluster. Two fields have the names that reports were released with. */
-export type RecordedObservation = Omit<Observed, 'hosts' | 'offlineData'> & {
-  readonly hosts: readonly RecordedHost[]
-  /** The members' data after a loss of quorum; absent if there is a quorum, or no cluster yet. */
-  readonly remains?: readonly OfflineData[]
-}
-
-/** Renames `handshake` to `wire` and `offlineData` to `remains`, as reports have them. */
-export const toRecordedObservation = ({ hosts, offlineData, ...others }: Observed): RecordedObservation => ({
-  ...others,
-  hosts: hosts.map(({ handshake, ...host }) => ({ ...host, ...(handshake && { wire: handshake }) })),
-  ...(offlineData && { remains: offlineData }),
-})
-
-export const fromRecordedObservation = ({ hosts, remains, ...others }: RecordedObservation): Observed => ({
-  ...others,
-  hosts: hosts.map(({ wire, ...host }) => ({ ...host, ...(wire && { handshake: wire }) })),
-  ...(remains && { offlineData: remains }),
-})

@@ -13,7 +13,7 @@ import {
 import { searchCriteria } from '../../../src/plan/locate/search.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { shownPlan } from '../../../src/plan/plan.js'
-import { recordFacts } from '../../../src/report/record-facts.js'
+import { recordFacts } from '../../../src/plan/record.js'
 import { adoptedFilesAfterStep } from '../../../src/run/deploy/verify-settings.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { digestFor } from '../digest.fixture.js'

@@ -72,7 +72,7 @@ const runFromAnyHost = async ({ site, others }: QueriedMember, command: EtcdctlC
   return undefined
 }
 
-/** Runs a subcommand of `etcdctl downgrade`. Throws Failure if no host has it, because waiting cannot help. */
+/** Runs a subcommand of `etcdctl downgrade`. Throws Failure if no host's etcdctl has it. */
 export const runDowngradeCommand = async (target: QueriedMember, command: EtcdctlCommand) => {
   const answer = await runFromAnyHost(target, command)
   if (answer) return answer

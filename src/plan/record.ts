@@ -1,5 +1,6 @@
 import type { Desired } from '../cluster/desired.js'
-import type { Observed } from '../cluster/observed.js'
+import type { HostObserved, HandshakeFact } from '../cluster/observed-host.js'
+import type { Observed, OfflineData } from '../cluster/observed.js'
 import { operationAndMode, type OperationName, operationName } from '../cluster/operations.js'
 import {
   NOT_SHOWN,
@@ -8,10 +9,22 @@ import {
   redactValue,
   redactText,
 } from '../etcd/settings/redact.js'
-import { type RecordedObservation, toRecordedObservation } from './released-names.js'
 
 /** The inputs, with operation and mode in one word. */
 type RecordedDesired = Omit<Desired, 'operation' | 'mode'> & { readonly operation: OperationName }
+
+interface RecordedHost extends HostObserved {
+  readonly handshake?: never
+  /** The result of a TLS handshake with the member. */
+  readonly wire?: HandshakeFact
+}
+
+/** An observation of the hosts and the cluster. Two fields have the names that reports were released with. */
+type RecordedObservation = Omit<Observed, 'hosts' | 'offlineData'> & {
+  readonly hosts: readonly RecordedHost[]
+  /** The members' data after a loss of quorum; absent if there is a quorum, or no cluster yet. */
+  readonly remains?: readonly OfflineData[]
+}
 
 /** The facts from which a plan was made, without secrets. They are enough to make the same plan elsewhere. */
 export interface RecordedFacts {
@@ -47,6 +60,19 @@ export const recordFacts = (desired: Desired, observed: Observed, now: Date): Re
 export const recordedInputs = ({ desired }: Pick<RecordedFacts, 'desired'>): Desired => ({
   ...desired,
   ...operationAndMode(desired.operation, Boolean(desired.restore?.keys.length)),
+})
+
+/** Renames `handshake` to `wire` and `offlineData` to `remains`, as reports have them. */
+const toRecordedObservation = ({ hosts, offlineData, ...others }: Observed): RecordedObservation => ({
+  ...others,
+  hosts: hosts.map(({ handshake, ...host }) => ({ ...host, ...(handshake && { wire: handshake }) })),
+  ...(offlineData && { remains: offlineData }),
+})
+
+export const fromRecordedObservation = ({ hosts, remains, ...others }: RecordedObservation): Observed => ({
+  ...others,
+  hosts: hosts.map(({ wire, ...host }) => ({ ...host, ...(wire && { handshake: wire }) })),
+  ...(remains && { offlineData: remains }),
 })
 
 /** A hook's command may hold secrets. */
