@@ -151,7 +151,12 @@ export const repositoryOnAct = async (): Promise<Repository> => {
       await writeBelow(home, {
         'workflow.yml': withoutDeploymentKey(text),
         'secrets.yml': stringify({ ...secrets, GITHUB_TOKEN: TOKEN }),
-        'event.json': JSON.stringify({ repository: { default_branch: 'main' }, ...payload }),
+        // Without `ref`, act takes any branch that is at the current commit.
+        'event.json': JSON.stringify({
+          ref: 'refs/heads/main',
+          repository: { default_branch: 'main' },
+          ...payload,
+        }),
       })
       const texts = textOf(FLEET) + text
       const foreign = new Set(texts.match(/(?<=uses: actions\/)\S+/g))
