@@ -13001,4 +13001,4 @@ function dist_isCryptoKey(key) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '72cc226eca2a46f87af3c8a58f7d6eb92ef5dd1b8ebedbf404abc1756ed274a5') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '67a5bdd07b91e0eef7cc9e429986b08407c565e06db558a478103be2c14e7d4d') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -6165,7 +6165,7 @@ const observeOverSsh = async (targets, queryHosts) => {
 			...(0,src_failure/* retryAfter */.P9)('check the network between this machine and the hosts'),
 		});
 	}
-	const clusterVersion = highestVersion(observations.map((each) => each.clusterVersion));
+	const clusterVersion = (0,cluster_version/* highestVersion */.t)(observations.map((each) => each.clusterVersion));
 	const reports = await (0,observe_links/* withRaftStreamPeers */.Hi)(observations.map(({ view: { name, status, connectedPeerIds } }) => ({
 		name,
 		memberId: status?.memberId ?? '',
@@ -6190,11 +6190,6 @@ const reportedAlarms = (members) => {
 	const ready = reported.filter((member) => member.ready);
 	const alarms = (0,status_alarms/* parseAlarms */.ci)((ready.length > 0 ? ready : reported).flatMap(({ status }) => status?.errors ?? []));
 	return ready.length === 0 && alarms.length === 0 ? undefined : alarms;
-};
-const highestVersion = (versions) => {
-	const known = versions.map((text) => (0,cluster_version/* parseVersion */.ot)(text ?? '')).filter((version) => version !== undefined);
-	const last = known.sort(cluster_version/* compareVersions */.Zy).at(-1);
-	return last && (0,cluster_version/* formatVersion */.qh)(last);
 };
 const startQueries = (targets, member) => {
 	const status = readStatus(targets, member);
@@ -13416,4 +13411,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '72cc226eca2a46f87af3c8a58f7d6eb92ef5dd1b8ebedbf404abc1756ed274a5') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '67a5bdd07b91e0eef7cc9e429986b08407c565e06db558a478103be2c14e7d4d') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1725,7 +1725,8 @@ const mostCompleteList = (lists) => {
 /* harmony export */   jk: function() { return /* binding */ isNegotiatedVersion; },
 /* harmony export */   ot: function() { return /* binding */ parseVersion; },
 /* harmony export */   qh: function() { return /* binding */ formatVersion; },
-/* harmony export */   qk: function() { return /* binding */ isDowngrade; }
+/* harmony export */   qk: function() { return /* binding */ isDowngrade; },
+/* harmony export */   t: function() { return /* binding */ highestVersion; }
 /* harmony export */ });
 /* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47891);
 
@@ -1759,6 +1760,11 @@ const lowestVersion = (texts) => {
 	const versions = texts.map(parseVersion).filter((version) => version !== undefined);
 	const lowest = versions.sort(compareVersions)[0];
 	return lowest ? formatVersion(lowest) : (texts.find((text) => text !== '') ?? '');
+};
+const highestVersion = (versions) => {
+	const known = versions.map((text) => parseVersion(text ?? '')).filter((version) => version !== undefined);
+	const last = known.sort(compareVersions).at(-1);
+	return last && formatVersion(last);
 };
 
 
@@ -42806,4 +42812,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '72cc226eca2a46f87af3c8a58f7d6eb92ef5dd1b8ebedbf404abc1756ed274a5') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '67a5bdd07b91e0eef7cc9e429986b08407c565e06db558a478103be2c14e7d4d') throw new Error('etcd-deploy was updated during this run; run it again');

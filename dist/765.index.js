@@ -10841,7 +10841,13 @@ var present_members = __webpack_require__(78332);
 var dependents = __webpack_require__(13817);
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/cluster/version.ts
+var cluster_version = __webpack_require__(98898);
+// EXTERNAL MODULE: ./src/plan/state/versions.ts
+var versions = __webpack_require__(80572);
 ;// CONCATENATED MODULE: ./src/plan/new-layout/advice.ts
+
+
 
 
 
@@ -10852,17 +10858,25 @@ const currentServiceName = ({ layout }, { hosts }) => {
 		.map(({ adopted }) => (adopted?.layout ?? layout).serviceName);
 	return new Set(names).size === 1 ? names[0] : undefined;
 };
-const adviseChangingLayoutLater = (desired, observed) => {
+const inputsThatKeepLayout = (desired, observed) => {
 	const name = (0,cluster_desired/* isInputSet */.Zu)(desired, 'service-name') ? currentServiceName(desired, observed) : undefined;
-	const inputs = name
-		? `with service-name: ${name} and without layout, bin-dir, ca-dir and service-user`
-		: 'without layout, bin-dir, ca-dir, service-user and service-name';
 	return {
-		next: `first deploy ${inputs}, then change these in another run`,
-		advice: {
-			set: { layout: '', 'bin-dir': '', 'ca-dir': '', 'service-user': '', 'service-name': name ?? '' },
-			isFirst: true,
-		},
+		text: name
+			? `with service-name: ${name} and without layout, bin-dir, ca-dir and service-user`
+			: 'without layout, bin-dir, ca-dir, service-user and service-name',
+		set: { layout: '', 'bin-dir': '', 'ca-dir': '', 'service-user': '', 'service-name': name ?? '' },
+	};
+};
+const adviseChangingLayoutLater = (desired, observed) => {
+	const { text, set } = inputsThatKeepLayout(desired, observed);
+	return { next: `first deploy ${text}, then change these in another run`, advice: { set, isFirst: true } };
+};
+const adviseOneVersionFirst = (desired, observed) => {
+	const { text, set } = inputsThatKeepLayout(desired, observed);
+	const version = (0,cluster_version/* lowestVersion */.fN)([desired.release.version, (0,cluster_version/* highestVersion */.t)((0,versions/* currentVersionsOf */.u7)(observed)) ?? '']);
+	return {
+		next: `first complete or roll back the upgrade: deploy one version, such as ${version}, without stop-after, and ${text}; then change these in another run`,
+		advice: { set: { ...set, version, 'stop-after': '' }, isFirst: true },
 	};
 };
 const FINISH_FIRST = 'some members have the new service-name already: first finish that';
@@ -10939,7 +10953,7 @@ const clusterObstacles = (desired, observed) => {
 		...(0,findings/* when */.z)(new Set(statuses.map(({ version }) => version)).size > 1, {
 			kind: 'layout-with-releases',
 			problem: 'its members run different releases',
-			...changeLayoutLater,
+			...adviseOneVersionFirst(desired, observed),
 		}),
 	];
 	const findingsAbout = (subset) => [
@@ -15596,4 +15610,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '72cc226eca2a46f87af3c8a58f7d6eb92ef5dd1b8ebedbf404abc1756ed274a5') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '67a5bdd07b91e0eef7cc9e429986b08407c565e06db558a478103be2c14e7d4d') throw new Error('etcd-deploy was updated during this run; run it again');

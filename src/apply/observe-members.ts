@@ -1,7 +1,7 @@
 import type { Member } from '../cluster/member.js'
 import { parseAlarms } from '../cluster/status/alarms.js'
 import type { Answer, StatusEntry, AlarmEntry, MemberListed } from '../cluster/status/answers.js'
-import { compareVersions, formatVersion, parseVersion } from '../cluster/version.js'
+import { highestVersion } from '../cluster/version.js'
 import type { ClusterView, MemberView } from '../engine/driver.js'
 import { Failure, retryAfter, listOfProblems } from '../failure.js'
 import type { MemberState } from '../host/staged-files.js'
@@ -93,12 +93,6 @@ const reportedAlarms = (members: readonly MemberView[]): readonly AlarmEntry[] |
     (ready.length > 0 ? ready : reported).flatMap(({ status }) => status?.errors ?? []),
   )
   return ready.length === 0 && alarms.length === 0 ? undefined : alarms
-}
-
-const highestVersion = (versions: readonly (string | undefined)[]): string | undefined => {
-  const known = versions.map((text) => parseVersion(text ?? '')).filter((version) => version !== undefined)
-  const last = known.sort(compareVersions).at(-1)
-  return last && formatVersion(last)
 }
 
 interface PendingAnswers {

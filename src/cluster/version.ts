@@ -66,3 +66,10 @@ export const lowestVersion = (texts: readonly string[]): string => {
   const lowest = versions.sort(compareVersions)[0]
   return lowest ? formatVersion(lowest) : (texts.find((text) => text !== '') ?? '')
 }
+
+/** Returns the newest of several versions; undefined if none is valid. */
+export const highestVersion = (versions: readonly (string | undefined)[]): string | undefined => {
+  const known = versions.map((text) => parseVersion(text ?? '')).filter((version) => version !== undefined)
+  const last = known.sort(compareVersions).at(-1)
+  return last && formatVersion(last)
+}

@@ -201,6 +201,28 @@ it.each(['events', 'renamed'])(
   },
 )
 
+it.each([
+  ['no version', '', undefined, '3.5.33'],
+  ['the version of the paused rollout', '3.5.33', 1, '3.5.33'],
+  ['a further stage', '3.6.15', 1, '3.5.33'],
+  ['the old version', RUNS, 1, RUNS],
+])(
+  'layout: own on mixed versions with %s advises a first run that leaves one version',
+  (_, requested, stopAfter, version) => {
+    const plan = planFor({
+      versions: [RUNS, RUNS, '3.5.33'],
+      inputs: { release: release(requested), ...(stopAfter && { stopAfter }) },
+    })
+    expect(findingsOf(plan)).toMatchObject([
+      {
+        kind: 'layout-with-releases',
+        next: expect.stringContaining(version),
+        advice: { set: { layout: '', version, 'stop-after': '' }, isFirst: true },
+      },
+    ])
+  },
+)
+
 it('layout: own checks the directories whose owner changes, not those to which the data moves later', () => {
   const made: Case = {
     flags: '--wal-dir /srv/log/wal',

@@ -6,9 +6,11 @@
 import { type Desired, isInputSet, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
+import { highestVersion, lowestVersion } from '../../cluster/version.js'
 import { KEEP_URLS_FIRST_ADVICE, type RunRemedy } from '../plan.js'
 import { currentMemberOn, managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
+import { currentVersionsOf } from '../state/versions.js'
 
 /** Returns the name of the service that the members run in; undefined if only some were renamed. */
 const currentServiceName = ({ layout }: Desired, { hosts }: Observed): string | undefined => {
@@ -19,20 +21,34 @@ const currentServiceName = ({ layout }: Desired, { hosts }: Observed): string | 
 }
 
 /**
- * Advises a deploy that keeps the layout. If `service-name` is set, the advice sets it to the current name
+ * Returns the inputs of a deploy that keeps the layout. If `service-name` is set, they have the current name
  * instead of omitting it. That input selects the cluster, so omitting it could select another one.
  */
-export const adviseChangingLayoutLater = (desired: Desired, observed: Observed): RunRemedy => {
+const inputsThatKeepLayout = (desired: Desired, observed: Observed) => {
   const name = isInputSet(desired, 'service-name') ? currentServiceName(desired, observed) : undefined
-  const inputs = name
-    ? `with service-name: ${name} and without layout, bin-dir, ca-dir and service-user`
-    : 'without layout, bin-dir, ca-dir, service-user and service-name'
   return {
-    next: `first deploy ${inputs}, then change these in another run`,
-    advice: {
-      set: { layout: '', 'bin-dir': '', 'ca-dir': '', 'service-user': '', 'service-name': name ?? '' },
-      isFirst: true,
-    },
+    text: name
+      ? `with service-name: ${name} and without layout, bin-dir, ca-dir and service-user`
+      : 'without layout, bin-dir, ca-dir, service-user and service-name',
+    set: { layout: '', 'bin-dir': '', 'ca-dir': '', 'service-user': '', 'service-name': name ?? '' },
+  }
+}
+
+export const adviseChangingLayoutLater = (desired: Desired, observed: Observed): RunRemedy => {
+  const { text, set } = inputsThatKeepLayout(desired, observed)
+  return { next: `first deploy ${text}, then change these in another run`, advice: { set, isFirst: true } }
+}
+
+/**
+ * Advises a deploy that keeps the layout and leaves one version. With `stop-after` or without `version`, the
+ * versions would stay mixed. The advised version is the requested one, unless no member has got that far.
+ */
+export const adviseOneVersionFirst = (desired: Desired, observed: Observed): RunRemedy => {
+  const { text, set } = inputsThatKeepLayout(desired, observed)
+  const version = lowestVersion([desired.release.version, highestVersion(currentVersionsOf(observed)) ?? ''])
+  return {
+    next: `first complete or roll back the upgrade: deploy one version, such as ${version}, without stop-after, and ${text}; then change these in another run`,
+    advice: { set: { ...set, version, 'stop-after': '' }, isFirst: true },
   }
 }
 

@@ -28,7 +28,7 @@ import { findListedMember } from '../state/member-list.js'
 import { localDropIns } from '../state/old-unit.js'
 import { flagsToInherit, mayHoldSecret } from '../state/present-members.js'
 import { listUnits } from '../warnings/dependents.js'
-import { adviseChangingLayoutLater, adviseSeparateRuns } from './advice.js'
+import { adviseChangingLayoutLater, adviseOneVersionFirst, adviseSeparateRuns } from './advice.js'
 
 export const clusterObstacles = (desired: Desired, observed: Observed): readonly Finding[] => {
   const { members } = desired
@@ -55,7 +55,7 @@ export const clusterObstacles = (desired: Desired, observed: Observed): readonly
     ...when(new Set(statuses.map(({ version }) => version)).size > 1, {
       kind: 'layout-with-releases',
       problem: 'its members run different releases',
-      ...changeLayoutLater,
+      ...adviseOneVersionFirst(desired, observed),
     }),
   ]
   const findingsAbout = (subset: readonly Member[]): readonly Finding[] => [
