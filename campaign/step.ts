@@ -119,12 +119,11 @@ interface StepContext {
 const chooseFollowUp = async (
   cluster: Cluster,
   { step: { next }, record, earlier }: StepContext,
-  job: Job,
+  mayBeUpgraded: boolean,
 ): Promise<Step['next']> => {
   const allowed = operationsIn(record).map(({ allows }) => allows)
   if (next === 'same' || allowed.includes(undefined)) return 'same'
-  // A job whose `stop-after` was removed on advice may have completed the upgrade.
-  if (next === 'back') return allowed.includes('others') || job.inputs?.['stop-after'] === '' ? 'same' : next
+  if (next === 'back') return allowed.includes('others') || mayBeUpgraded ? 'same' : next
   // A run goes back by at most one minor version.
   const hasLowerMinor = minorOf(cluster.desired.inputs['version']!) < minorOf(earlier.inputs['version']!)
   if (next === 'downgrade' && hasLowerMinor) return 'same'
@@ -139,6 +138,7 @@ const chooseFollowUp = async (
 const runInterruptedJob = async (cluster: Cluster, context: StepContext, first: Job): Promise<void> => {
   const { step, record, earlier } = context
   const injection = { name: step.fault!, random: seededRandom(step.seed), point: step.point }
+  const wasPaused = isPaused(cluster.desired)
   const { job, result, point } = await runWithFaultAndAdvice(cluster, first, injection, earlier)
   if (point !== undefined) Object.assign(record, { fault: step.fault, point })
   const isDisrupted = point !== undefined
@@ -156,7 +156,9 @@ const runInterruptedJob = async (cluster: Cluster, context: StepContext, first: 
   if (job.mustFail?.test(failure)) return
   if (!isDisrupted && !isRefused(result)) throw new Violation('stuck', `${job.operation}: ${failure}`)
   if (!isDisrupted) return runUntilDone(cluster, job, { isDisrupted, earlier })
-  const next = (record.next = await chooseFollowUp(cluster, context, job))
+  // Advice may have completed the upgrade, by removing `stop-after` from this job or from one before it.
+  const mayBeUpgraded = job.inputs?.['stop-after'] === '' || (wasPaused && !isPaused(cluster.desired))
+  const next = (record.next = await chooseFollowUp(cluster, context, mayBeUpgraded))
   if (next === 'same') return runUntilDone(cluster, job, { isDisrupted, earlier })
   if (next === 'back') cluster.desired = rollBackTo(earlier, cluster.desired)
   const failed =
