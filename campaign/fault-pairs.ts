@@ -180,7 +180,8 @@ const inputsByMode = async (cluster: Cluster): Promise<Readonly<Record<string, T
   const { members, inputs } = cluster.desired
   return {
     root: {},
-    withoutRoot: { 'ssh-user': UNPRIVILEGED_USER, 'ca-key': '' },
+    // With another `service-name`, the check would refuse to assume the default metrics port.
+    withoutRoot: { 'ssh-user': UNPRIVILEGED_USER, 'ca-key': '', 'service-name': '' },
     endpoints: {
       ...Object.fromEntries([...sshInputs, 'ca-key'].map((input) => [input, ''])),
       endpoints: members.map((host) => cluster.endpointOf(host).url).join('\n'),
