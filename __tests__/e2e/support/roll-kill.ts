@@ -214,9 +214,9 @@ done
 flag=$(grep -o -e '--heartbeat-interval=[0-9]*' /etc/systemd/system/etcd.service)
 tr '\\0' ' ' </proc/$(systemctl show -P MainPID etcd)/cmdline | grep -q -e "$flag" || echo another unit runs`
 
-/** Prints the leftovers that a rolling change must not leave on a host. */
+/** Prints the leftovers of a rolling change on a host. The outcome and the record of data moves may stay. */
 export const LEFT = `
-ls -A ${STATE} | grep -vx outcome
+ls -A ${STATE} | grep -vx -e outcome -e data-folders
 find /etc/systemd/system /run/systemd/system /etc/kubernetes/ssl /opt/kube/bin /var/backups/etcd -name '*etcd-deploy*' -o -name '.upload-*' -o -name '.link-*'
 systemctl list-units --all --no-legend 'etcd-deploy*'
 true`
