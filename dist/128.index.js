@@ -20,4 +20,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '67a5bdd07b91e0eef7cc9e429986b08407c565e06db558a478103be2c14e7d4d') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0ce072040dd6bc141c27ccf8e275883940490541fe2e697b915f6210003c83ba') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -15218,30 +15218,34 @@ const parseRolloutEntry = (entry) => {
 	return { version, changes: changes?.split(',') };
 };
 const lastRestart = (entries) => entries.findLast((entry) => startsWithAny(entry, roll_history/* ROLLOUT_ENTRY */.nX, roll_history/* RESTARTED_ENTRY */.W3))?.index ?? Infinity;
-const windowAt = ({ index }, entries) => {
-	const [oldest, ...later] = entries.filter((entry) => entry.index < index &&
-		startsWithAny(entry, roll_history/* BOOTSTRAPPED_ENTRY */.xo, roll_history/* ROLLOUT_ENTRY */.nX, roll_history/* JOINED_ENTRY */.lP, roll_history/* JOINS_ROLLOUT_ENTRY */.BH));
-	const hasSameVersion = !later.some((entry) => parseRolloutEntry(entry)?.changes?.includes('version'));
-	const isPartial = oldest !== undefined && startsWithAny(oldest, roll_history/* JOINS_ROLLOUT_ENTRY */.BH) && hasSameVersion;
-	return { changedAt: index, start: index, isPartial };
+const windowFinder = (entries) => {
+	const oldest = entries.find((entry) => startsWithAny(entry, roll_history/* BOOTSTRAPPED_ENTRY */.xo, roll_history/* ROLLOUT_ENTRY */.nX, roll_history/* JOINED_ENTRY */.lP, roll_history/* JOINS_ROLLOUT_ENTRY */.BH));
+	const addedAt = oldest && startsWithAny(oldest, roll_history/* JOINS_ROLLOUT_ENTRY */.BH) ? oldest.index : Infinity;
+	const newVersionAt = entries.find((entry) => parseRolloutEntry(entry)?.changes?.includes('version'))?.index ?? Infinity;
+	return ({ index }) => ({
+		changedAt: index,
+		start: index,
+		isPartial: addedAt < index && index <= newVersionAt,
+	});
 };
 const skipAcceptedCrashes = (window, entries) => {
 	const accepted = entries.findLast((entry) => startsWithAny(entry, roll_history/* RESTARTED_ENTRY */.W3))?.index ?? -1;
 	return accepted > window.start ? { ...window, start: accepted, isPartial: false } : window;
 };
 const releaseWindow = (entries, runningVersion) => {
+	const windowAt = windowFinder(entries);
 	let window = { ...WHOLE_JOURNAL, version: '' };
+	let lastRecordedStart = -1;
 	let wasReplacedOrRestored = false;
 	const windowCovers = (version) => version === window.version || (wasReplacedOrRestored && (0,cluster_version/* isDowngrade */.qk)([window.version], version));
 	// No entry records when the member got this version, so any crash since the last entry may be on it.
-	const unrecordedWindow = (version, end) => {
-		const start = entries.findLast((entry) => entry.index < end && startsWithAny(entry, roll_history/* ROLLOUT_ENTRY */.nX, roll_history/* BOOTSTRAPPED_ENTRY */.xo));
-		return { start: start?.index ?? -1, isPartial: true, version };
-	};
+	const unrecordedWindow = (version) => ({ start: lastRecordedStart, isPartial: true, version });
 	for (const entry of entries) {
 		const rollout = parseRolloutEntry(entry);
-		if (startsWithAny(entry, roll_history/* BOOTSTRAPPED_ENTRY */.xo))
+		if (startsWithAny(entry, roll_history/* BOOTSTRAPPED_ENTRY */.xo)) {
 			window = { ...WHOLE_JOURNAL, version: '' };
+			lastRecordedStart = entry.index;
+		}
 		if (startsWithAny(entry, roll_history/* JOINED_ENTRY */.lP, roll_history/* RESTORED_ENTRY */.AZ))
 			wasReplacedOrRestored = true;
 		if (rollout === undefined)
@@ -15251,18 +15255,20 @@ const releaseWindow = (entries, runningVersion) => {
 		const setsVersion = changes?.includes('version');
 		if (version !== window.version && (setsVersion || !windowCovers(version))) {
 			if (setsVersion === false)
-				window = unrecordedWindow(version, entry.index);
+				window = unrecordedWindow(version);
 			else
-				window = { ...windowAt(entry, entries), version };
+				window = { ...windowAt(entry), version };
 		}
 		if (version === window.version)
 			wasReplacedOrRestored = false;
+		lastRecordedStart = entry.index;
 	}
 	if (!windowCovers(runningVersion))
-		window = unrecordedWindow(runningVersion, Infinity);
+		window = unrecordedWindow(runningVersion);
 	return skipAcceptedCrashes(window, entries);
 };
 const settingsWindow = (entries) => {
+	const windowAt = windowFinder(entries);
 	let window = { ...WHOLE_JOURNAL, state: 'unknown' };
 	for (const entry of entries) {
 		const rollout = parseRolloutEntry(entry);
@@ -15280,7 +15286,7 @@ const settingsWindow = (entries) => {
 		else if (rollout?.changes?.includes('staged-settings'))
 			window = { ...fromHere, state: 'staged' };
 		else if (mayBeStaged)
-			window = { ...windowAt(entry, entries), state: 'unknown' };
+			window = { ...windowAt(entry), state: 'unknown' };
 	}
 	return skipAcceptedCrashes(window, entries);
 };
@@ -19201,18 +19207,19 @@ const readClientCertificateRequests = (form, { requested, env, users = [] }) => 
 	const exposedDirs = [
 		...workspacesOf(env).map((path) => ({ path, label: "the CI system's workspace" })),
 		{ path: form.text('snapshot-download'), label: 'snapshot-download' },
-	].filter(({ path }) => path !== '');
-	clients.forEach(({ name, folder }, index) => {
+	].flatMap(({ path, label }) => (path === '' ? [] : { path: (0,external_node_path_.resolve)(path), label }));
+	const folders = new Set();
+	for (const { name, folder } of clients) {
 		rejectShellVariable(form, 'client-certificates', folder);
-		const exposedBy = exposedDirs.find((dir) => (0,paths/* isWithin */.UO)(folder, (0,external_node_path_.resolve)(dir.path)));
+		const exposedBy = exposedDirs.find((dir) => (0,paths/* isWithin */.UO)(folder, dir.path));
 		if (exposedBy !== undefined) {
 			const rule = `is inside ${exposedBy.label}, from which CI systems upload files and show them to others`;
 			reject(`${name}=${folder}`, `${rule}; choose a directory outside it`, EXAMPLE);
 		}
-		const earlier = clients.slice(0, index);
-		if (earlier.some((other) => other.folder === folder))
+		if (folders.has(folder))
 			reject(`${name}=${folder}`, 'has the same directory as another client', EXAMPLE);
-	});
+		folders.add(folder);
+	}
 	return clients;
 };
 const parseClientCertificateLine = (text, users) => {
@@ -42812,4 +42819,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '67a5bdd07b91e0eef7cc9e429986b08407c565e06db558a478103be2c14e7d4d') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0ce072040dd6bc141c27ccf8e275883940490541fe2e697b915f6210003c83ba') throw new Error('etcd-deploy was updated during this run; run it again');

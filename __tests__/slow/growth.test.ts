@@ -15,8 +15,8 @@ describe('parsing time grows linearly with the input', () => {
     (_, parser) => {
       const all = [...growths(parser)]
       // A parser that is slow for one character is usually slow for similar ones, so a sample is enough.
-      // Crafted inputs are all tested.
-      const some = all.filter(([title], at) => at % STEP === 0 || title.startsWith('["'))
+      // Crafted inputs and repeated samples are all tested.
+      const some = all.filter(([title], at) => at % STEP === 0 || /^(?:\["|sample )/.test(title))
       const tooFast = some.flatMap(([title, grow]) => {
         const found =
           growsTooFast(parser.read, grow) ??

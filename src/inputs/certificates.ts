@@ -51,18 +51,18 @@ export const readClientCertificateRequests = (
   const exposedDirs = [
     ...workspacesOf(env).map((path) => ({ path, label: "the CI system's workspace" })),
     { path: form.text('snapshot-download'), label: 'snapshot-download' },
-  ].filter(({ path }) => path !== '')
-  clients.forEach(({ name, folder }, index) => {
+  ].flatMap(({ path, label }) => (path === '' ? [] : { path: resolve(path), label }))
+  const folders = new Set<string>()
+  for (const { name, folder } of clients) {
     rejectShellVariable(form, 'client-certificates', folder)
-    const exposedBy = exposedDirs.find((dir) => isWithin(folder, resolve(dir.path)))
+    const exposedBy = exposedDirs.find((dir) => isWithin(folder, dir.path))
     if (exposedBy !== undefined) {
       const rule = `is inside ${exposedBy.label}, from which CI systems upload files and show them to others`
       reject(`${name}=${folder}`, `${rule}; choose a directory outside it`, EXAMPLE)
     }
-    const earlier = clients.slice(0, index)
-    if (earlier.some((other) => other.folder === folder))
-      reject(`${name}=${folder}`, 'has the same directory as another client', EXAMPLE)
-  })
+    if (folders.has(folder)) reject(`${name}=${folder}`, 'has the same directory as another client', EXAMPLE)
+    folders.add(folder)
+  }
   return clients
 }
 

@@ -51,19 +51,22 @@ export const lastRestart = (entries: readonly AuditEntry[]): number =>
   entries.findLast((entry) => startsWithAny(entry, ROLLOUT_ENTRY, RESTARTED_ENTRY))?.index ?? Infinity
 
 /**
- * Returns the window that begins at an entry. It is partial if the member was added during a rollout
- * (JOINS_ROLLOUT_ENTRY, unlike JOINED_ENTRY for any join) and has had no new version since: it may have
- * replaced a member that crashed with this change.
+ * Returns a function for the window that begins at an entry. It is partial if the member was added during a
+ * rollout (JOINS_ROLLOUT_ENTRY, unlike JOINED_ENTRY for any join) and has had no new version since: it may
+ * have replaced a member that crashed with this change.
  */
-const windowAt = ({ index }: AuditEntry, entries: readonly AuditEntry[]): CrashWindow => {
-  const [oldest, ...later] = entries.filter(
-    (entry) =>
-      entry.index < index &&
-      startsWithAny(entry, BOOTSTRAPPED_ENTRY, ROLLOUT_ENTRY, JOINED_ENTRY, JOINS_ROLLOUT_ENTRY),
+const windowFinder = (entries: readonly AuditEntry[]): ((entry: AuditEntry) => CrashWindow) => {
+  const oldest = entries.find((entry) =>
+    startsWithAny(entry, BOOTSTRAPPED_ENTRY, ROLLOUT_ENTRY, JOINED_ENTRY, JOINS_ROLLOUT_ENTRY),
   )
-  const hasSameVersion = !later.some((entry) => parseRolloutEntry(entry)?.changes?.includes('version'))
-  const isPartial = oldest !== undefined && startsWithAny(oldest, JOINS_ROLLOUT_ENTRY) && hasSameVersion
-  return { changedAt: index, start: index, isPartial }
+  const addedAt = oldest && startsWithAny(oldest, JOINS_ROLLOUT_ENTRY) ? oldest.index : Infinity
+  const newVersionAt =
+    entries.find((entry) => parseRolloutEntry(entry)?.changes?.includes('version'))?.index ?? Infinity
+  return ({ index }) => ({
+    changedAt: index,
+    start: index,
+    isPartial: addedAt < index && index <= newVersionAt,
+  })
 }
 
 const skipAcceptedCrashes = <T extends CrashWindow>(window: T, entries: readonly AuditEntry[]): T => {
@@ -79,32 +82,33 @@ export const releaseWindow = (
   entries: readonly AuditEntry[],
   runningVersion: string,
 ): CrashWindow & { readonly version: string } => {
+  const windowAt = windowFinder(entries)
   let window = { ...WHOLE_JOURNAL, version: '' }
+  let lastRecordedStart = -1
   let wasReplacedOrRestored = false
   const windowCovers = (version: string): boolean =>
     version === window.version || (wasReplacedOrRestored && isDowngrade([window.version], version))
   // No entry records when the member got this version, so any crash since the last entry may be on it.
-  const unrecordedWindow = (version: string, end: number) => {
-    const start = entries.findLast(
-      (entry) => entry.index < end && startsWithAny(entry, ROLLOUT_ENTRY, BOOTSTRAPPED_ENTRY),
-    )
-    return { start: start?.index ?? -1, isPartial: true, version }
-  }
+  const unrecordedWindow = (version: string) => ({ start: lastRecordedStart, isPartial: true, version })
   for (const entry of entries) {
     const rollout = parseRolloutEntry(entry)
-    if (startsWithAny(entry, BOOTSTRAPPED_ENTRY)) window = { ...WHOLE_JOURNAL, version: '' }
+    if (startsWithAny(entry, BOOTSTRAPPED_ENTRY)) {
+      window = { ...WHOLE_JOURNAL, version: '' }
+      lastRecordedStart = entry.index
+    }
     if (startsWithAny(entry, JOINED_ENTRY, RESTORED_ENTRY)) wasReplacedOrRestored = true
     if (rollout === undefined) continue
     const { version, changes } = rollout
     // False if the member got its version before this restart. Undefined if the entry does not tell.
     const setsVersion = changes?.includes('version')
     if (version !== window.version && (setsVersion || !windowCovers(version))) {
-      if (setsVersion === false) window = unrecordedWindow(version, entry.index)
-      else window = { ...windowAt(entry, entries), version }
+      if (setsVersion === false) window = unrecordedWindow(version)
+      else window = { ...windowAt(entry), version }
     }
     if (version === window.version) wasReplacedOrRestored = false
+    lastRecordedStart = entry.index
   }
-  if (!windowCovers(runningVersion)) window = unrecordedWindow(runningVersion, Infinity)
+  if (!windowCovers(runningVersion)) window = unrecordedWindow(runningVersion)
   return skipAcceptedCrashes(window, entries)
 }
 
@@ -118,6 +122,7 @@ export const releaseWindow = (
 export const settingsWindow = (
   entries: readonly AuditEntry[],
 ): CrashWindow & Pick<SettingsHistory, 'state'> => {
+  const windowAt = windowFinder(entries)
   let window: ReturnType<typeof settingsWindow> = { ...WHOLE_JOURNAL, state: 'unknown' }
   for (const entry of entries) {
     const rollout = parseRolloutEntry(entry)
@@ -131,7 +136,7 @@ export const settingsWindow = (
     if (endsStaging || rollout?.changes?.includes('settings')) window = { ...fromHere, state: 'settled' }
     else if (window.state === 'staged') continue
     else if (rollout?.changes?.includes('staged-settings')) window = { ...fromHere, state: 'staged' }
-    else if (mayBeStaged) window = { ...windowAt(entry, entries), state: 'unknown' }
+    else if (mayBeStaged) window = { ...windowAt(entry), state: 'unknown' }
   }
   return skipAcceptedCrashes(window, entries)
 }
