@@ -157,7 +157,9 @@ export class Cluster {
   putBack(host: Host): void {
     const restarts = restartsOnRollback(host)
     restoreFiles(host)
-    if (restarts) this.restart(host, 'us')
+    // A rollback of a repair restores the certificate with which the member was down already.
+    const undoesRepair = host.wasDownBefore && host.files.pair === 'refused'
+    if (restarts) this.restart(host, 'us', undoesRepair ? 'other' : 'us')
   }
 
   #voting(): Host[] {

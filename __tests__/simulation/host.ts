@@ -69,6 +69,8 @@ export interface Host {
   againAt: number | undefined
   timerAt: number | undefined
   notedPid: number
+  /** Whether others had taken the member down before its timer was armed. */
+  wasDownBefore: boolean
   /** Whether the host has rolled back since its timer was last armed. */
   putBack: boolean
   /** The number of entries in its WAL, and in the separate WAL of an `amnesia` build. */
@@ -116,6 +118,7 @@ export const createHost = (
   againAt: undefined,
   timerAt: undefined,
   notedPid: 0,
+  wasDownBefore: false,
   putBack: false,
   log: { main: 0, other: 0 },
   raft: freshRaft({ voters: [], learners: [] }),

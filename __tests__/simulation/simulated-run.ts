@@ -219,7 +219,10 @@ export const startRun = (
           cluster.violations.push(
             `one voter at a time: ${member} was armed while ${armed.name} was unconfirmed`,
           )
-        if (host.timerAt === undefined) host.notedPid = host.process?.pid ?? 0
+        if (host.timerAt === undefined) {
+          host.notedPid = host.process?.pid ?? 0
+          host.wasDownBefore = host.downBy === 'other'
+        }
         host.timerAt = cluster.now + seconds * 1000
         host.putBack = false
         return host.process?.pid ?? 0
