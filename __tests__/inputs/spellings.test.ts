@@ -102,12 +102,15 @@ const valueOf = ([input, , valueIn, more = {}]: Case, text: string): unknown => 
 
 describe('a list in a random format is parsed like the plain list, or is rejected', () => {
   it.each(LISTS.map((one) => [`${one[0]}: ${one[1][0] ?? ''}`, one] as const))('%s', (_, one) => {
-    const [, items] = one
+    const [input, items] = one
     const plain = valueOf(one, items.join('\n'))
     expect(plain).toBeDefined()
     fc.assert(
       fc.property(anySpelling, (spelled) => {
-        const value = valueOf(one, spelled(items))
+        const text = spelled(items)
+        // If lines with comments are folded, the keys after the first `#` are a comment, also for OpenSSH.
+        fc.pre(input !== 'ssh-known-hosts' || !/^.*#.*$/.test(text))
+        const value = valueOf(one, text)
         if (value !== undefined) expect(value).toEqual(plain)
       }),
       { numRuns: RUNS, seed: SEED },
