@@ -6,6 +6,7 @@ import { brokenSafety } from '../../invariants/outside.js'
 import { outsideClient } from './running-cluster.js'
 import { type Disturbance, disturbed, killing, recorded } from './kill-at.js'
 import { resetHosts, VERSION } from './lab.js'
+import { LIST_STATE_LEFTOVERS } from './leftovers.js'
 import { etcdctl } from './roll-faults.js'
 import { changes, type KillPoint, type Recorded } from './roll-kill-points.js'
 import { attend, type PollOptions } from './roll-watch.js'
@@ -214,9 +215,9 @@ done
 flag=$(grep -o -e '--heartbeat-interval=[0-9]*' /etc/systemd/system/etcd.service)
 tr '\\0' ' ' </proc/$(systemctl show -P MainPID etcd)/cmdline | grep -q -e "$flag" || echo another unit runs`
 
-/** Prints the leftovers of a rolling change on a host. The outcome and the record of data moves may stay. */
+/** Prints the leftovers of a rolling change on a host. */
 export const LEFT = `
-ls -A ${STATE} | grep -vx -e outcome -e data-folders
+${LIST_STATE_LEFTOVERS}
 find /etc/systemd/system /run/systemd/system /etc/kubernetes/ssl /opt/kube/bin /var/backups/etcd -name '*etcd-deploy*' -o -name '.upload-*' -o -name '.link-*'
 systemctl list-units --all --no-legend 'etcd-deploy*'
 true`

@@ -3,6 +3,7 @@ import { expect } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult, type StartOptions } from '../../../lab/runner.js'
 import { e2eLab, resetHosts } from './lab.js'
+import { LIST_STATE_LEFTOVERS } from './leftovers.js'
 import { type ClientTls, memberGateway } from './member-gateway.js'
 import { clientCertificate } from './openssl.js'
 import { queryStatus } from './sampler.js'
@@ -35,9 +36,9 @@ export interface RunningCluster {
   leave(): Promise<void>
 }
 
-/** Lists leftovers on a host. Only the releases, the outcome and the record of data moves may stay. */
+/** Lists leftovers on a host. The releases may stay. */
 const LEFT_OVER =
-  'ls -A /var/lib/etcd-deploy/etcd | grep -vx -e outcome -e data-folders; ls -A /etc/systemd/system /etc/systemd/system/*.wants /run/systemd/system /etc/kubernetes/ssl /opt/kube/bin | grep -i deploy; ' +
+  `${LIST_STATE_LEFTOVERS}; ls -A /etc/systemd/system /etc/systemd/system/*.wants /run/systemd/system /etc/kubernetes/ssl /opt/kube/bin | grep -i deploy; ` +
   'systemctl list-units --all --no-legend "etcd-deploy*"; systemctl list-timers --all --no-legend "*etcd*"; true'
 
 /** Returns a client that trusts the lab's CA, with a certificate that the action did not issue. */
