@@ -13001,4 +13001,4 @@ function dist_isCryptoKey(key) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0ce072040dd6bc141c27ccf8e275883940490541fe2e697b915f6210003c83ba') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f237521cb1163c466fe904456bf46c0e95327c8bcbec853fe55d65a61ee7cdd4') throw new Error('etcd-deploy was updated during this run; run it again');

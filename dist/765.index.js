@@ -13831,7 +13831,7 @@ const upgradePath = (desired, observed) => {
 };
 const addV2CleanupTarget = (path, desired, observed) => {
 	const versions = observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .currentVersionOf */ .dd)(host, observed.cluster));
-	const version = versions.find((one) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isDowngrade */ .qk)(versions, one)) ?? '';
+	const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .highestVersion */ .t)(versions) ?? '';
 	const isNeeded = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .hasOnlyLoggedV2Data */ .dJ)(observed.upgrade?.v2 ?? []) &&
 		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(version) === '3.5' &&
 		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(path[0].release.version) === '3.6' &&
@@ -15610,4 +15610,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0ce072040dd6bc141c27ccf8e275883940490541fe2e697b915f6210003c83ba') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f237521cb1163c466fe904456bf46c0e95327c8bcbec853fe55d65a61ee7cdd4') throw new Error('etcd-deploy was updated during this run; run it again');

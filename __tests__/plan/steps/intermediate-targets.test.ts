@@ -11,7 +11,7 @@ import { describeIntermediateStep } from '../../../src/plan/release/upgrade.js'
 import { targetPathTo } from '../../../src/plan/steps/intermediate-targets.js'
 import { planJson } from '../../../src/report/json.js'
 import { findingsOf } from '../acts.js'
-import { running } from '../change/fixtures.js'
+import { down, running, runningWith } from '../change/fixtures.js'
 import { digestFor } from '../digest.fixture.js'
 import { expectWording, finding, mentioning } from '../findings.js'
 import * as w from '../fixtures.js'
@@ -73,6 +73,15 @@ describe('the upgrade path to a release', () => {
         )
       }),
     )
+  })
+
+  it.each([0, 1, 2])('clears v2 content from the WAL first if the version on host %i is unknown', (index) => {
+    const v2 = [{ member: 'm', kind: 'found', reason: 'detected custom v2 content in WAL records' }] as const
+    const observed = runningWith(['3.5.33', '3.5.33', '3.5.33'], index, (host) => ({
+      ...down(host),
+      binaries: {},
+    }))
+    expect(versionsTo('3.6.14', { ...observed, upgrade: { v2 } })).toEqual(['3.5.33', '3.6.14'])
   })
 
   it('uses only intermediate releases with a pinned digest', () => {

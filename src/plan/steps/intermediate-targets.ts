@@ -5,7 +5,7 @@
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { TargetState, TargetCertificates } from '../../cluster/target.js'
-import { compareMinors, isDowngrade, minorOf } from '../../cluster/version.js'
+import { compareMinors, highestVersion, minorOf } from '../../cluster/version.js'
 import { TEMPORARY_SNAPSHOT_COUNT } from '../../etcd/releases/upgrade-flags.js'
 import { oldWalObstacle, MINOR_UPGRADES } from '../../etcd/releases/upgrade-rules.js'
 import { hasOnlyLoggedV2Data, checkUpgrade } from '../../etcd/releases/upgrade.js'
@@ -121,7 +121,7 @@ const upgradePath = (desired: TargetState, observed: Observed): TargetPath => {
  */
 const addV2CleanupTarget = (path: TargetPath, desired: TargetState, observed: Observed): TargetPath => {
   const versions = observed.hosts.map((host) => currentVersionOf(host, observed.cluster))
-  const version = versions.find((one) => !isDowngrade(versions, one)) ?? ''
+  const version = highestVersion(versions) ?? ''
   const isNeeded =
     hasOnlyLoggedV2Data(observed.upgrade?.v2 ?? []) &&
     minorOf(version) === '3.5' &&
