@@ -10844,7 +10844,7 @@ var cluster_desired = __webpack_require__(90672);
 // EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
 // EXTERNAL MODULE: ./src/plan/state/versions.ts
-var versions = __webpack_require__(80572);
+var state_versions = __webpack_require__(80572);
 ;// CONCATENATED MODULE: ./src/plan/new-layout/advice.ts
 
 
@@ -10873,9 +10873,11 @@ const adviseChangingLayoutLater = (desired, observed) => {
 };
 const adviseOneVersionFirst = (desired, observed) => {
 	const { text, set } = inputsThatKeepLayout(desired, observed);
-	const version = (0,cluster_version/* lowestVersion */.fN)([desired.release.version, (0,cluster_version/* highestVersion */.t)((0,versions/* currentVersionsOf */.u7)(observed)) ?? '']);
+	const versions = (0,state_versions/* currentVersionsOf */.u7)(observed);
+	const version = (0,cluster_version/* lowestVersion */.fN)([desired.release.version, (0,cluster_version/* highestVersion */.t)(versions) ?? '']);
+	const warning = (0,cluster_version/* compareMinors */.I2)(version, (0,cluster_version/* lowestVersion */.fN)(versions)) > 0 ? ' (which cannot be undone)' : '';
 	return {
-		next: `first complete or roll back the upgrade: deploy one version, such as ${version}, without stop-after, and ${text}; then change these in another run`,
+		next: `first complete or roll back the upgrade: deploy one version, such as ${version}${warning}, without stop-after, and ${text}; then change these in another run`,
 		advice: { set: { ...set, version, 'stop-after': '' }, isFirst: true },
 	};
 };
@@ -15610,4 +15612,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f237521cb1163c466fe904456bf46c0e95327c8bcbec853fe55d65a61ee7cdd4') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '9732b94852a5c72975c7cdaad8ebcae80a97fb99b3afbcdbf81da834f85ae8bb') throw new Error('etcd-deploy was updated during this run; run it again');

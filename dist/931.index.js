@@ -760,4 +760,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f237521cb1163c466fe904456bf46c0e95327c8bcbec853fe55d65a61ee7cdd4') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '9732b94852a5c72975c7cdaad8ebcae80a97fb99b3afbcdbf81da834f85ae8bb') throw new Error('etcd-deploy was updated during this run; run it again');

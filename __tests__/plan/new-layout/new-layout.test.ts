@@ -10,6 +10,7 @@ import { makePlan } from '../../../src/plan/make-plan.js'
 import { isLayoutPending, planNewLayout } from '../../../src/plan/new-layout/new-layout.js'
 import { fillUnsetInputs } from '../../../src/plan/unset-inputs/retained-inputs.js'
 import { findingsOf, readyOf } from '../acts.js'
+import { running } from '../change/fixtures.js'
 import { expectWording } from '../findings.js'
 import { deployedWith } from '../members/interrupted.js'
 import * as w from '../fixtures.js'
@@ -220,6 +221,26 @@ it.each([
         advice: { set: { layout: '', version, 'stop-after': '' }, isFirst: true },
       },
     ])
+
+    const advised = makePlan({ ...w.desired, release: release(version) }, running(RUNS, RUNS, '3.5.33'), {
+      now: w.now,
+    })
+    expect(readyOf(advised).upgrade?.to).toBe(version)
+    const repeated = planFor({ versions: [version, version, version] })
+    expect(readyOf(repeated).stages.map(({ kind }) => kind)).toContain('new-places')
+  },
+)
+
+it.each([
+  ['3.5.33', '3.6.15', '', true],
+  ['3.5.33', '3.6.15', '3.5.33', false],
+  [RUNS, '3.5.33', '', false],
+])(
+  'layout: own on %s and %s with version "%s" warns that the advised run is final: %s',
+  (old, upgraded, requested, isFinal) => {
+    const plan = planFor({ versions: [old, old, upgraded], inputs: { release: release(requested) } })
+    const { next = '' } = findingsOf(plan).find(({ kind }) => kind === 'layout-with-releases')!
+    expect(next.includes('cannot be undone')).toBe(isFinal)
   },
 )
 

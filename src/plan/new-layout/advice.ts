@@ -6,7 +6,7 @@
 import { type Desired, isInputSet, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
-import { highestVersion, lowestVersion } from '../../cluster/version.js'
+import { compareMinors, highestVersion, lowestVersion } from '../../cluster/version.js'
 import { KEEP_URLS_FIRST_ADVICE, type RunRemedy } from '../plan.js'
 import { currentMemberOn, managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
@@ -45,9 +45,11 @@ export const adviseChangingLayoutLater = (desired: Desired, observed: Observed):
  */
 export const adviseOneVersionFirst = (desired: Desired, observed: Observed): RunRemedy => {
   const { text, set } = inputsThatKeepLayout(desired, observed)
-  const version = lowestVersion([desired.release.version, highestVersion(currentVersionsOf(observed)) ?? ''])
+  const versions = currentVersionsOf(observed)
+  const version = lowestVersion([desired.release.version, highestVersion(versions) ?? ''])
+  const warning = compareMinors(version, lowestVersion(versions)) > 0 ? ' (which cannot be undone)' : ''
   return {
-    next: `first complete or roll back the upgrade: deploy one version, such as ${version}, without stop-after, and ${text}; then change these in another run`,
+    next: `first complete or roll back the upgrade: deploy one version, such as ${version}${warning}, without stop-after, and ${text}; then change these in another run`,
     advice: { set: { ...set, version, 'stop-after': '' }, isFirst: true },
   }
 }
