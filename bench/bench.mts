@@ -89,11 +89,12 @@ const compareOperations = async (
   process.env['E2E_TOOL_CACHE'] = toolCache
   const setting = { lab, load, otherDist }
   const figures = await measureOperations(options, setting, checkpoint)
-  const slower = await confirmedRegressions(figures, (parts) => {
+  const slower = await confirmedRegressions(figures, (parts, fewestRounds) => {
+    const rounds = Math.max(options.rounds, fewestRounds)
     console.error(`measuring again, to confirm a regression: ${parts.join('; ')}`)
     // The checkpoint returns the other parts from the first run.
-    return measureOperations(options, setting, (part, measure) =>
-      checkpoint(parts.includes(part) ? `${part}, second run` : part, measure),
+    return measureOperations({ ...options, rounds }, setting, (part, measure) =>
+      checkpoint(parts.includes(part) ? `${part}, second run of ${rounds} rounds` : part, measure),
     )
   })
   await rm(toolCache, { recursive: true, force: true })

@@ -72,13 +72,20 @@ const regressionsIn = (figures: Figures): readonly Pick<Comparison, 'title' | 'p
     ])
     .filter(({ ours, against }) => isRegression(ratios(ours, against)))
 
+/**
+ * The rounds of the second run. On a shared machine, the median of five ratios varies by 10% and more, so two
+ * such runs often report a case that is only 5% slower.
+ */
+const CONFIRMING_ROUNDS = 15
+
 /** Returns the titles of the cases that regress both in `first` and when their parts are measured again. */
 export const confirmedRegressions = async (
   first: Figures,
-  measureAgain: (parts: readonly string[]) => Promise<Figures>,
+  measureAgain: (parts: readonly string[], rounds: number) => Promise<Figures>,
 ): Promise<readonly string[]> => {
   const suspects = regressionsIn(first)
   if (suspects.length === 0) return []
-  const again = regressionsIn(await measureAgain([...new Set(suspects.map(({ part }) => part))]))
+  const parts = [...new Set(suspects.map(({ part }) => part))]
+  const again = regressionsIn(await measureAgain(parts, CONFIRMING_ROUNDS))
   return suspects.map(({ title }) => title).filter((title) => again.some((one) => one.title === title))
 }

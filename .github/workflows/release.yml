@@ -72,7 +72,7 @@ jobs:
     needs: due
     if: needs.due.outputs.tag != '' && (github.event.repository.visibility == 'public' || vars.FULL_CI == 'true')
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 90
     continue-on-error: true
     permissions:
       contents: read # to check out

@@ -91,12 +91,12 @@ describe('the regression gate of the benchmark', () => {
     changes: [{ ...result.changes![0]!, ours: add, against: fast }],
   })
 
-  it('measures the slower parts again, and lists only the cases that are slower in both runs', async () => {
+  it('measures the slower parts again in more rounds, and lists only the cases that are slower in both runs', async () => {
     const again = vi.fn(() => Promise.resolve(runWith(slow, slow, fast)))
     expect(await confirmedRegressions(runWith(slow, fast, slow), again)).toEqual([
       'run with nothing to change, 3 members',
     ])
-    expect(again.mock.calls).toEqual([[['3 members', 'membership changes']]])
+    expect(again.mock.calls).toEqual([[['3 members', 'membership changes'], 15]])
   })
 
   it("also lists a higher peak memory and a member's longer time unavailable", async () => {
