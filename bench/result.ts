@@ -16,7 +16,7 @@ export interface Result {
     readonly stolen?: number
     readonly node: string
   }
-  /** The etcd versions before and after the change of the patch release. */
+  /** The etcd versions before and after the patch upgrade. */
   readonly versions: readonly [string, string]
   /** The same for the minor upgrade; absent if it was not measured. */
   readonly minorVersions?: readonly [string, string]

@@ -158,12 +158,12 @@ type Headline = Readonly<Record<'fresh' | 'nothing' | 'upgrade' | 'unavailable' 
 const HEADLINES = {
   en: ({ fresh, nothing, upgrade, unavailable, gap }: Headline): readonly string[] => [
     `With three members and a small database, a new cluster takes ${fresh}, and a run with nothing to change takes ${nothing}.`,
-    `While clients write, watch and hold leases, a change of the patch release takes ${upgrade}, plus the time that it observes each restarted member (\`soak\`).`,
+    `While clients write, watch and hold leases, a patch upgrade takes ${upgrade}, plus the time that it observes each restarted member (\`soak\`).`,
     `Each member was unavailable for at most ${unavailable}, and the writes of a client with all endpoints paused for at most ${gap}.`,
   ],
   zh: ({ fresh, nothing, upgrade, unavailable, gap }: Headline): readonly string[] => [
     `三个成员且数据库较小时，新建集群需要 ${fresh}，无需改动的运行需要 ${nothing}。`,
-    `在客户端持续写入、watch 并持有租约时，更换补丁版本共需 ${upgrade}，另加每个成员一次 \`soak\` 等待。`,
+    `在客户端持续写入、watch 并持有租约时，补丁升级共需 ${upgrade}，另加每个成员一次 \`soak\` 等待。`,
     `每个成员不可用的时间最长为 ${unavailable}；配置了全部端点的客户端，写入中断最长为 ${gap}。`,
   ],
 } as const
@@ -201,7 +201,7 @@ const setup = ({ date, machine, versions, minorVersions = versions, rounds, upgr
     `- Date: ${date}, with ${rounds} rounds per operation${describeFewerRounds(upgrades, rounds)}`,
     `- Machine: ${machine.cores} cores and ${machine.memoryGib} GiB of memory`,
     ...(machine.processor ? [`- Processor: ${machine.processor}`, `- Disk: ${machine.disk}`] : []),
-    `- Software: Node.js ${machine.node}, etcd ${[...new Set([...versions, ...minorVersions])].join(' and ')}`,
+    `- Software: Node.js ${machine.node}, etcd ${new Intl.ListFormat('en').format(new Set([...versions, ...minorVersions]))}`,
     `- Load average at the start: ${machine.load}${machine.load > 1 ? ' (the machine was also doing other work)' : ''}`,
     ...(machine.stolen ? [`- CPU steal time: ${machine.stolen}%`] : []),
   ].join('\n')
