@@ -6,7 +6,6 @@ import { run } from '../../../lab/runner.js'
 import { adopt, underWrites } from '../support/adopted.js'
 import { disturbed, killing, recorded } from '../support/kill-at.js'
 import { e2eLab } from '../support/lab.js'
-import { LIST_STATE_LEFTOVERS } from '../support/leftovers.js'
 import { type KillPoint, oneOfEachKind, oneOfEachTurn } from '../support/roll-kill-points.js'
 import { notReached, type Victims } from '../support/roll-kill.js'
 import { caInputs, fireRollbackTimer, listedSchemes, overTls, plainAnswers } from '../support/to-tls.js'
@@ -20,7 +19,8 @@ const STATE = 'var/lib/etcd var/lib/etcd-deploy etc/etcd-deploy etc/systemd/syst
 const STOP = 'systemctl kill -s KILL etcd; systemctl stop etcd; cd /'
 const SAVE = `${STOP}; tar --ignore-failed-read --exclude='*.tmp' --sparse -cf /root/state.tar ${STATE}`
 const RESTORE_STATE = `systemctl stop 'etcd-deploy-*'; ${STOP}; rm -rf ${STATE}; tar -xf /root/state.tar; systemctl daemon-reload; systemctl reset-failed`
-const LEFT = `${LIST_STATE_LEFTOVERS}; systemctl list-units --all --no-legend 'etcd-deploy*'`
+const LEFT =
+  "ls -A /var/lib/etcd-deploy/etcd 2>/dev/null | grep -vx outcome; systemctl list-units --all --no-legend 'etcd-deploy*'"
 
 /** A cluster at the stage before `tls`, which is reset for each kill point. The next run requests `then`. */
 const tlsVictims = async (
