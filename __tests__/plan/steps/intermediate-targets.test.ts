@@ -8,9 +8,10 @@ import { checkUpgrade } from '../../../src/etcd/releases/upgrade.js'
 import { planRun } from '../../../src/plan/make-plan.js'
 import type { ReadyPlan } from '../../../src/plan/plan.js'
 import { describeIntermediateStep } from '../../../src/plan/release/upgrade.js'
+import { membersIn } from '../../../src/plan/stage.js'
 import { targetPathTo } from '../../../src/plan/steps/intermediate-targets.js'
 import { planJson } from '../../../src/report/json.js'
-import { findingsOf } from '../acts.js'
+import { findingsOf, readyOf } from '../acts.js'
 import { down, running, runningWith } from '../change/fixtures.js'
 import { digestFor } from '../digest.fixture.js'
 import { expectWording, finding, mentioning } from '../findings.js'
@@ -81,6 +82,9 @@ describe('the upgrade path to a release', () => {
       ...down(host),
       binaries: {},
     }))
+    const { plan, target } = planned(to('3.6.14'), { ...observed, upgrade: { v2 } })
+    expect(target.release.version).toBe('3.5.33')
+    expect(membersIn(readyOf(plan).stages, 'roll')).toHaveLength(3)
     expect(versionsTo('3.6.14', { ...observed, upgrade: { v2 } })).toEqual(['3.5.33', '3.6.14'])
   })
 
