@@ -24,8 +24,8 @@ export const COUNTING_DELAYS_MS = [400, 1000, 1500]
 /**
  * A TCP proxy that simulates a link with a round-trip time of `rttMs`. Each chunk arrives in order after half
  * of that time, and opening a connection takes one round trip. A half-close is delayed like data, and leaves
- * the other direction open. Data in flight is buffered without backpressure. `bytesPerMs` limits the
- * bandwidth toward the target.
+ * the other direction open. `bytesPerMs` limits the bandwidth toward the target. As on a real link, the excess
+ * waits in the sender's socket, so that the sender notices the limit.
  */
 export const delayProxy = async (
   target: { readonly host: string; readonly port: number },
@@ -48,8 +48,7 @@ export const delayProxy = async (
     // Data sent during the simulated handshake is held until the handshake ends.
     const there = line(rttMs / 2, connectedAt)
     const back = line(rttMs / 2, 0)
-    const toFar = (act: (socket: Socket) => void, bytes = 0) =>
-      there(() => void far.then(act), bytes / bytesPerMs)
+    const toFar = (act: (socket: Socket) => void) => there(() => void far.then(act))
     // The round trip that the server is answering. The first one opened the connection.
     let answering = trips.count + 2
     near.on('data', (piece) => {
@@ -57,7 +56,10 @@ export const delayProxy = async (
       toFar((socket) => {
         answering = Math.max(answering, trip)
         socket.write(piece)
-      }, piece.length)
+      })
+      if (bytesPerMs === Infinity) return
+      near.pause()
+      at(performance.now() + piece.length / bytesPerMs, () => near.resume())
     })
     near.on('end', () => toFar((socket) => socket.end()))
     // Forward a connection error to the other side as a reset.
@@ -85,17 +87,15 @@ export const delayProxy = async (
   }
 }
 
-/** Delays one direction by `delayMs`, in order. It is busy until `from`, and for `sendingMs` with each chunk. */
-const line = (delayMs: number, from: number): ((act: () => void, sendingMs?: number) => void) => {
-  let busyUntil = from
+/** Delays one direction by `delayMs`, in order. It is busy until `from`. */
+const line = (delayMs: number, from: number): ((act: () => void) => void) => {
   const underWay: { readonly due: number; readonly act: () => void }[] = []
   const deliver = (): void => {
     while (underWay[0] !== undefined && underWay[0].due <= performance.now()) underWay.shift()?.act()
     if (underWay[0] !== undefined) at(underWay[0].due, deliver)
   }
-  return (act, sendingMs = 0) => {
-    busyUntil = Math.max(performance.now(), busyUntil) + sendingMs
-    underWay.push({ due: busyUntil + delayMs, act })
+  return (act) => {
+    underWay.push({ due: Math.max(performance.now(), from) + delayMs, act })
     if (underWay.length === 1) deliver()
   }
 }

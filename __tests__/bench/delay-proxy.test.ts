@@ -13,14 +13,19 @@ afterEach(async () => {
 /**
  * Starts a server that calls `serve` for each connection, and returns a client connected through the proxy.
  */
-const behindProxy = async (serve: (socket: Socket) => void, rttMs = RTT): Promise<Socket> => {
+const behindProxy = async (
+  serve: (socket: Socket) => void,
+  rttMs = RTT,
+  bytesPerMs?: number,
+): Promise<Socket> => {
   const server = createServer({ allowHalfOpen: true }, (socket) => {
     socket.on('error', () => undefined)
     serve(socket)
   })
   server.listen(0, '127.0.0.1')
   await once(server, 'listening')
-  const proxy = await delayProxy({ host: '127.0.0.1', port: (server.address() as AddressInfo).port }, rttMs)
+  const target = { host: '127.0.0.1', port: (server.address() as AddressInfo).port }
+  const proxy = await delayProxy(target, rttMs, undefined, bytesPerMs)
   const client = connect({ host: '127.0.0.1', port: proxy.port, allowHalfOpen: true, noDelay: true })
   await once(client, 'connect')
   closing.push(
@@ -60,4 +65,12 @@ it('the delay proxy does not limit throughput', async () => {
     await sleep(5)
   }
   expect(await read(client, 300)).toHaveLength(300)
+})
+
+it('the delay proxy holds back a sender that exceeds its bandwidth', async () => {
+  const client = await behindProxy((socket) => socket.pipe(socket), 0, 1000)
+  // This is more than the kernel's socket buffers hold.
+  client.write(Buffer.alloc(64 << 20))
+  await read(client, 1 << 20)
+  expect(client.writableLength).toBeGreaterThan(0)
 })

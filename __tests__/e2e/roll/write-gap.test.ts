@@ -5,7 +5,7 @@ import { reportOf } from '../support/findings.js'
 import { OLD, RELEASES_THERE, VERSION } from '../support/lab.js'
 import { passed } from '../support/shape.js'
 
-/** At this rate, the SSH window of one upload holds four seconds of data. */
+/** At this rate, the socket buffers hold several seconds of an upload. */
 const BYTES_PER_MS = 500
 
 test("an upload that fills the runner's slow link causes neither a write gap nor a failed write", async () => {
