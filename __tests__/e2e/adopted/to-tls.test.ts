@@ -14,6 +14,7 @@ import { disturbed, killing } from '../support/kill-at.js'
 import { blankHosts, e2eLab, newestIn, VERSION } from '../support/lab.js'
 import { shownLog } from '../support/shape.js'
 import { caInputs, fireRollbackTimer, listedSchemes, overTls, plainAnswers } from '../support/to-tls.js'
+import { leaveUnusedSpace } from '../support/unused-space.js'
 
 type Texts = Readonly<Record<string, string>>
 
@@ -154,7 +155,13 @@ test(
     const { outputs } = await succeed('restore', { 'restore-from': snapshot, confirm: cluster.clusterId })
     expect(outputs['healthy']).toBe('true')
     expect(await overTls(cluster).etcdctl('get', 'state', '--print-value-only')).toBe('saved\n')
-    await succeed('defrag', { ...DOWNTIME, 'defrag-threshold': '0% 0MiB' })
+    await leaveUnusedSpace(lab.hosts[0]!.address, {
+      ca: await readFile(cluster.ca.certFile, 'utf8'),
+      cert: await readFile(cluster.client.certFile, 'utf8'),
+      key: await readFile(cluster.client.keyFile, 'utf8'),
+    })
+    const defragmented = await succeed('defrag', { ...DOWNTIME, 'defrag-threshold': '0% 0MiB' })
+    expect(defragmented.outputs['changed']).toBe('true')
     expect((await initFor(lab, cluster.inputs['hosts'])).stdout).toContain('its plan is empty')
     const three = { ...(await withHosts('host-names', MEMBERS)), tls: 'both' }
     await change(three)

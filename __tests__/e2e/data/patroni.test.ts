@@ -7,6 +7,7 @@ import { newestIn, VERSION } from '../support/lab.js'
 import { findPatroni, otherThan, type Patroni, startPatroni } from '../support/patroni.js'
 import { shownLog } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
+import { leaveUnusedSpace } from '../support/unused-space.js'
 
 type Texts = Readonly<Record<string, string>>
 
@@ -68,6 +69,7 @@ describe.skipIf(missing)(missing ? `${TITLE} (skipped: ${missing})` : TITLE, () 
     const hosts = [...members.map(addressOf), `${addressOf(3)} leave`].join('\n')
     await change('replaced member', { hosts })
     await change('renewal', { 'certificate-days': '365', 'renew-before': '90d' })
+    await leaveUnusedSpace(cluster.addresses[0]!, cluster.client)
     await change('defragmentation', { operation: 'defrag', 'defrag-threshold': '0% 0MiB' })
   })
 

@@ -6,6 +6,7 @@ import { reportOf } from '../support/findings.js'
 import { e2eLab, LATEST, missingIn, VERSION } from '../support/lab.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { passed } from '../support/shape.js'
+import { leaveUnusedSpace } from '../support/unused-space.js'
 import { SETTLE } from './fault-suite.js'
 
 const deploy = async (
@@ -42,6 +43,7 @@ test('health finds nothing after a deploy, an upgrade, a reboot, a defragmentati
   const upgraded = await cluster.go(LATEST[0])
   passed(upgraded)
   expect(await remembered(cluster), 'upgrade').toEqual([])
+  await leaveUnusedSpace(cluster.addresses[0]!, cluster.client)
   for (const inputs of [
     { operation: 'reboot', 'reboot-when': 'always' },
     { operation: 'defrag', 'defrag-threshold': '0% 0MiB' },
@@ -54,7 +56,7 @@ test('health finds nothing after a deploy, an upgrade, a reboot, a defragmentati
   ]) {
     const result = await cluster.go('', inputs)
     passed(result)
-    expect(result.outputs['changed']).toBe('true')
+    expect(result.outputs['changed'], inputs.operation).toBe('true')
     expect(await remembered(cluster), inputs.operation).toEqual([])
   }
 })

@@ -4,6 +4,7 @@ import { type RunResult, start } from '../../../lab/runner.js'
 import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { LATEST, missingIn, VERSION } from '../support/lab.js'
 import { passed, succeeded } from '../support/shape.js'
+import { leaveUnusedSpace } from '../support/unused-space.js'
 import type { Reported } from './modes.js'
 
 let cluster: RunningCluster
@@ -50,6 +51,7 @@ test('checks throughout a backup, a defragmentation and an upgrade pass, and rep
     ['', { operation: 'defrag', 'defrag-threshold': '0% 0MiB' }],
     [LATEST[1], { soak: '3s' }],
   ] as const
+  await leaveUnusedSpace(cluster.addresses[0]!, cluster.client)
   const kinds: string[] = []
   for (const [version, inputs] of runs) {
     let result: RunResult | undefined

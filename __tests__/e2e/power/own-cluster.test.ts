@@ -8,6 +8,8 @@ import { story } from '../smoke/story.js'
 import { reportOf } from '../support/findings.js'
 import { LATEST, missingIn, VERSION } from '../support/lab.js'
 import { ALL_ASIDE, killRun } from '../support/restoring.js'
+import { outsideClient } from '../support/running-cluster.js'
+import { leaveUnusedSpace } from '../support/unused-space.js'
 import { AUTHENTICATION, type PowerCluster, powerCluster } from './cluster.js'
 import { addDisks, expectDurable, usePowerLab } from './disks.js'
 
@@ -46,6 +48,7 @@ step('a reboot', async () => {
 })
 
 step('a defragmentation', async () => {
+  await leaveUnusedSpace(lab().hosts[0]!.address, await outsideClient(lab()))
   expect((await cluster.survive('defrag', { 'defrag-threshold': '0% 0MiB' })).outputs['changed']).toBe('true')
 })
 

@@ -12,6 +12,7 @@ import { failed } from '../support/refusal.js'
 import { attend, expectUndisturbed, watch } from '../support/roll-watch.js'
 import { passed, shownLog } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
+import { leaveUnusedSpace } from '../support/unused-space.js'
 import { startWriter, type Writer } from '../support/writers.js'
 
 const CA_FILE = '/etc/kubernetes/ssl/ca.pem'
@@ -112,8 +113,10 @@ const expectPause = async (): Promise<void> => {
   const health = await go({ operation: 'health', 'commit-probe': '3' })
   passed(health)
   expect(health.log).not.toContain('measured with etcdctl')
+  await leaveUnusedSpace(cluster.addresses[0]!, cluster.client)
   const defragmented = await go({ operation: 'defrag', 'defrag-threshold': '0% 0MiB' })
   passed(defragmented)
+  expect(defragmented.outputs['changed']).toBe('true')
   expect(defragmented.log).not.toContain('write probe uses etcdctl')
   expect(await cluster.starts()).toEqual(before)
 }
