@@ -14,6 +14,7 @@ beforeAll(async () => {
 })
 
 const HEALTH = { operation: 'health', 'ca-cert': '', 'ca-key': '' }
+const BACKUP = { operation: 'backup' }
 const kindsIn = ({ outputs }: RunResult): readonly string[] =>
   (JSON.parse(outputs['findings']!) as readonly Reported[]).map(({ kind }) => kind)
 const startCheck = async () =>
@@ -47,7 +48,7 @@ test('checks throughout a backup, a defragmentation and an upgrade pass, and rep
 }) => {
   if (missingIn(cluster.lab, [LATEST[1]]).length > 0) skip(`the mirror does not have ${LATEST[1]}`)
   const runs = [
-    ['', { operation: 'backup' }],
+    ['', BACKUP],
     ['', { operation: 'defrag', 'defrag-threshold': '0% 0MiB' }],
     [LATEST[1], { soak: '3s' }],
   ] as const
@@ -62,6 +63,7 @@ test('checks throughout a backup, a defragmentation and an upgrade pass, and rep
       kinds.push(...kindsIn(check))
     } while (result === undefined)
     succeeded(await running)
+    if (inputs !== BACKUP) expect(result.outputs['changed'], JSON.stringify(inputs)).toBe('true')
     expect(kindsIn(result)).not.toContain('maintenance')
   }
   expect(kinds).toContain('maintenance')
