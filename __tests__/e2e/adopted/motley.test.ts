@@ -16,6 +16,7 @@ import { initFor } from '../support/init.js'
 import { blankHosts, e2eLab, newestIn, VERSION } from '../support/lab.js'
 import { shownLog } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
+import { expectEveryDatabaseToShrink } from '../support/unused-space.js'
 
 /** The names of the members, by host. */
 const NAMES = ['m1', 'm2', 'm3']
@@ -48,8 +49,6 @@ interface Status {
   readonly leader: string
   readonly version: string
   readonly raftIndex: string
-  readonly dbSize: string
-  readonly dbSizeInUse: string
 }
 
 /** Returns the status of members. Its numbers are text, because IDs have 64 bits. */
@@ -154,19 +153,9 @@ test('on adopted hosts with different layouts, backup verifies a snapshot, snaps
 })
 
 test("on adopted hosts with different layouts, defrag shrinks every member's database", async () => {
-  for (let count = 0; count < 6; count++) await cluster.etcdctl('put', 'big', 'x'.repeat(100_000))
-  const revision = /"revision":(\d+)/.exec(await cluster.etcdctl('put', 'big', '', '-w', 'json'))![1]!
-  await cluster.etcdctl('compact', '--physical', revision)
-  // etcd counts pages as free only after later writes.
-  const mostInUse = async (): Promise<number> => {
-    await cluster.etcdctl('put', 'big', '')
-    return Math.max(...(await statuses()).map(({ dbSizeInUse }) => Number(dbSizeInUse)))
-  }
-  await expect.poll(mostInUse, { timeout: 60_000 }).toBeLessThan(200_000)
-  const sizes = async () => (await statuses()).map(({ dbSize }) => Number(dbSize))
-  expect(Math.min(...(await sizes()))).toBeGreaterThan(600_000)
-  await cluster.succeed('defrag', { ...NO_CA, 'defrag-threshold': '40% 0MiB' })
-  expect(Math.max(...(await sizes()))).toBeLessThan(300_000)
+  await expectEveryDatabaseToShrink(cluster.etcdctl, () =>
+    cluster.succeed('defrag', { ...NO_CA, 'defrag-threshold': '40% 0MiB' }),
+  )
 })
 
 test('a deploy applies a setting to members configured by flags, variables or a config file, while a client writes', async () => {

@@ -8,6 +8,7 @@ import { inShell } from '../support/in-shell.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { passed, shownLog } from '../support/shape.js'
+import { expectEveryDatabaseToShrink } from '../support/unused-space.js'
 
 type Texts = Readonly<Record<string, string>>
 const HOSTS = [1, 2, 3]
@@ -48,7 +49,6 @@ const operate = async (clusterId: string, etcdctl: LaidOut['etcdctl']): Promise<
     stdout: 'OK\n',
   })
 
-  for (let count = 0; count < 6; count++) await etcdctl('put', 'key', 'x'.repeat(100_000))
   const revision = /"revision":(\d+)/.exec(await etcdctl('put', 'key', 'small', '-w', 'json'))?.[1] ?? ''
   const { outputs, log } = await succeed('backup', { 'snapshot-verify': 'restore' })
   expect(outputs).toMatchObject({ 'cluster-id': clusterId, 'snapshot-revision': revision })
@@ -61,20 +61,10 @@ const operate = async (clusterId: string, etcdctl: LaidOut['etcdctl']): Promise<
     { path: outputs['snapshot'], clusterId, revision, proven: true },
   ])
 
-  await etcdctl('compact', '--physical', revision)
-  // etcd counts pages as free only after later writes.
-  const largest = async (field: string): Promise<number> => {
-    await etcdctl('put', 'key', 'small')
-    const status = await etcdctl('endpoint', 'status', '--cluster', '-w', 'json')
-    return Math.max(
-      ...[...status.matchAll(new RegExp(`"${field}":(\\d+)`, 'g'))].map(([, bytes]) => Number(bytes)),
-    )
-  }
-  await expect.poll(() => largest('dbSizeInUse'), { timeout: 60_000 }).toBeLessThan(200_000)
-  expect(await largest('dbSize')).toBeGreaterThan(600_000)
-  const defrag = await succeed('defrag', { 'defrag-threshold': '40% 0MiB', soak: '0s' })
-  expect(defrag.report).toMatchObject({ plan: { clusterId }, defragmented: [{}, {}, {}] })
-  expect(await largest('dbSize')).toBeLessThan(300_000)
+  await expectEveryDatabaseToShrink(etcdctl, async () => {
+    const { report } = await succeed('defrag', { 'defrag-threshold': '40% 0MiB', soak: '0s' })
+    expect(report).toMatchObject({ plan: { clusterId }, defragmented: [{}, {}, {}] })
+  })
   expect(await onAll('pgrep -x etcd')).toEqual(processes)
 }
 
