@@ -3,6 +3,7 @@ import { delimiter } from 'node:path'
 import { fetchBinaries } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
 import type { RunningCluster } from '../support/running-cluster.js'
+import { waitForClusterVersion } from '../support/cluster-version.js'
 import { endpointInputs } from '../support/endpoints.js'
 import { addHealthLogin } from '../support/example-settings.js'
 import { reportOf } from '../support/findings.js'
@@ -33,6 +34,7 @@ export type Check = (mode: Mode, more?: Readonly<Record<string, string>>) => Pro
 export const prepareChecks = async (cluster: RunningCluster, version: string): Promise<Check> => {
   const { lab, hosts, addresses } = cluster
   await addHealthLogin(lab, hosts)
+  await waitForClusterVersion(cluster)
   const ssh = { ...(await lab.inputs(hosts, '')), 'ca-cert': '', 'ca-key': '', 'download-base-url': '' }
   const health = { operation: 'health', 'health-timeout': '3s' }
   const inputs = {

@@ -1,7 +1,5 @@
 /** Makes the moves of the search over paused rollouts on hosts, and reads the hosts in the model's terms. */
-import { get } from 'node:https'
 import { join } from 'node:path'
-import { json } from 'node:stream/consumers'
 import { type Lab, mirrorDigests } from '../../../lab/lab.js'
 import { layOut } from '../../../lab/layouts/lay-out.js'
 import { run, type RunResult, type StartOptions } from '../../../lab/runner.js'
@@ -20,6 +18,7 @@ import type { RunRecord } from '../../plan/rollouts/record.js'
 import { bootstrapInputs, firstHosts, nightlyInputs } from '../../plan/rollouts/rollouts.js'
 import { crashEvidence } from '../../plan/rollouts/run.js'
 import type { State } from '../../plan/rollouts/sequence.js'
+import { readVersions } from '../support/cluster-version.js'
 import { outsideClient } from '../support/running-cluster.js'
 import { kindsOf } from '../support/findings.js'
 import { resetHosts } from '../support/lab.js'
@@ -92,10 +91,7 @@ const askMember = async (address: string, client: ClientTls) => {
   const { header, members } = (await ask('/v3/kv/range', { key: 'AA==' })
     .then(() => ask('/v3/cluster/member/list', {}))
     .finally(close)) as { header: { cluster_id: string }; members: { peerURLs: string[] }[] }
-  const { etcdcluster } = (await new Promise<unknown>((resolve, reject) => {
-    const options = { ...client, agent: false, signal: AbortSignal.timeout(10_000) }
-    get(`https://${address}:2379/version`, options, (reply) => resolve(json(reply))).on('error', reject)
-  })) as { etcdcluster: string }
+  const { etcdcluster } = await readVersions(address, client)
   return {
     id: BigInt(header.cluster_id).toString(16),
     addresses: members.map(({ peerURLs }) => new URL(peerURLs[0]!).hostname),
