@@ -1238,4 +1238,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '9732b94852a5c72975c7cdaad8ebcae80a97fb99b3afbcdbf81da834f85ae8bb') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '31959bb44e59c03137049e2a94c9550df63e7c755d2e6df3d3546c8db84f2640') throw new Error('etcd-deploy was updated during this run; run it again');

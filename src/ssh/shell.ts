@@ -42,6 +42,12 @@ const SURVIVE_TERM = 'trap : TERM; '
 /** Runs the script in a shell of its own, so that it may end with `exit`. */
 const SCRIPT = `(${LIFT_LIMIT}eval "$_c")`
 
+/**
+ * Must precede a write to /proc/self/fd/N in the same process. Shells and `tee` open it with O_CREAT, for
+ * which SELinux logs a denial unless the kernel has looked the name up before.
+ */
+const lookUpDescriptor = (descriptor: number): string => `[ -e /proc/self/fd/${descriptor} ]; `
+
 /** Prints the collected stderr in its frame. */
 const PRINT_STDERR = 'printf "%s %s %s%s%s" $_m ${#_e} $_m "$_e" $_m >&2'
 
@@ -65,7 +71,8 @@ const STREAM_WRAPPER =
  */
 const COUNTED_WRAPPER =
   `${SURVIVE_TERM}${UNPACK}${LIMIT_MEMORY}_e=$({ printf "%s * %s" $_m $_m >&3; _n=$(${LIFT_LIMIT}` +
-  `{ ${SCRIPT} 3>&-; printf :%s $?; } | tee /proc/self/fd/4 4>&1 >&3 | wc -c); ` +
+  `{ ${SCRIPT} 3>&-; printf :%s $?; } | ` +
+  `{ ${lookUpDescriptor(4)}exec tee /proc/self/fd/4; } 4>&1 >&3 | wc -c); ` +
   `printf :%s%s $_n $_m >&3; } 2>&1; printf .); ${PRINT_STDERR}`
 
 /**
@@ -115,7 +122,8 @@ export const WRAPPERS: Readonly<Record<FrameKind, string>> = {
  * pipe that is this shell's stdin, reopened for writing as descriptor 4.
  */
 const SUDO_RELAY =
-  'exec 4>/proc/self/fd/0; ({ while IFS= read -r _l; do [ "$_l" ] || exec cat; printf %s "$_l"; echo; done; ' +
+  `${lookUpDescriptor(0)}exec 4>/proc/self/fd/0; ` +
+  '({ while IFS= read -r _l; do [ "$_l" ] || exec cat; printf %s "$_l"; echo; done; ' +
   'kill -9 $$; } <&3 >&4 2>/dev/null &); exec "$@" 3<&- 4>&-'
 
 /** A clean environment keeps sudo's messages in English, and a login's TMOUT or xtrace from the relay. */

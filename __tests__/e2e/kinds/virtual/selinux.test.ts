@@ -1,6 +1,7 @@
 import { expect } from 'vitest'
 import { kindsOf } from '../../support/findings.js'
 import { failed } from '../../support/refusal.js'
+import { passed } from '../../support/shape.js'
 import { oneMemberLife, virtualMachine } from './one-member.js'
 
 const machine = virtualMachine('selinux')
@@ -19,6 +20,14 @@ step('a deploy is refused if the clock is an hour behind', async () => {
 })
 
 oneMemberLife(machine)
+
+step('authentication is enabled by a login that needs a password for sudo', async () => {
+  await lab().command('user', '1', 'deployer')
+  await on(`set -e; echo deployer:hunter2 | chpasswd; restorecon -R /home/deployer
+echo 'deployer ALL=(ALL) ALL' >/etc/sudoers.d/deployer`)
+  const login = { 'ssh-user': 'deployer', 'sudo-password': 'hunter2' }
+  passed(await go('deploy', { ...login, users: 'monitor: { root: true }', authentication: 'true' }))
+})
 
 step('SELinux has denied nothing to etcd or to the action', async () => {
   expect(await on('getenforce')).toBe('Enforcing')

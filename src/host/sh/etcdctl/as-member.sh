@@ -38,8 +38,9 @@ else
     # 5. The copies are in memory (/run), and are unlinked before anything is written to them.
     owner=65533:65533 fd=3
     for path in ${ca:+"$ca" "$cert" "$key"}; do
-      { copy=$(mktemp /run/etcd-deploy-XXXXXXXX) && eval "exec $fd<\"\$copy\"" && rm -- "$copy" &&
-        read_as_member "$path" >/proc/self/fd/$fd && chown 0:65533 /proc/self/fd/$fd &&
+      # shellcheck disable=SC2094 # the copy is unlinked as soon as it is open
+      { copy=$(mktemp /run/etcd-deploy-XXXXXXXX) && eval "exec $fd<\"\$copy\"" &&
+        { rm -- "$copy" && read_as_member "$path"; } >"$copy" && chown 0:65533 /proc/self/fd/$fd &&
         chmod 0440 /proc/self/fd/$fd; } || fail "cannot read $path in the container of etcd"
       fd=$((fd + 1))
     done

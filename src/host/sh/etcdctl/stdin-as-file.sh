@@ -3,6 +3,7 @@
 # Arguments: the program and its arguments.
 # Exits with 126 if the file cannot be created.
 
-file=$(mktemp /run/etcd-deploy-XXXXXXXX) && exec 3<"$file" && rm -- "$file" &&
-  cat >/proc/self/fd/3 && chmod 0444 /proc/self/fd/3 || exit 126
+# shellcheck disable=SC2094 # the file is unlinked as soon as it is open
+file=$(mktemp /run/etcd-deploy-XXXXXXXX) && exec 3<"$file" &&
+  { rm -- "$file" && cat; } >"$file" && chmod 0444 /proc/self/fd/3 || exit 126
 exec "$@" <&3 3<&-
