@@ -3073,4 +3073,4 @@ function trailingBytesSeen(data) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '31959bb44e59c03137049e2a94c9550df63e7c755d2e6df3d3546c8db84f2640') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b067528e0987060b7d3a3f24c6b1b2e12c5a7183e3ebdf7df3bb167c2beee65f') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -7488,9 +7488,12 @@ var plan_findings = __webpack_require__(77913);
 var other_etcds = __webpack_require__(70640);
 // EXTERNAL MODULE: ./src/plan/other-etcds/other-services.ts
 var other_services = __webpack_require__(81771);
+// EXTERNAL MODULE: ./src/plan/state/survivors.ts
+var state_survivors = __webpack_require__(19018);
 // EXTERNAL MODULE: ./src/plan/restore/old-cluster.ts
 var old_cluster = __webpack_require__(22552);
 ;// CONCATENATED MODULE: ./src/plan/restore/hosts.ts
+
 
 
 
@@ -7705,20 +7708,29 @@ const adoptedRestoreFindings = ({ desired, observed }, member, now) => {
 		...(0,plan_findings/* when */.z)(installed !== wanted, {
 			kind: 'restore-keeps-release',
 			problem: `has ${installed ? `etcd ${installed}` : 'no working etcd'} instead of ${wanted}, and a restore does not change the release of an adopted cluster`,
-			...adviceOnOtherRelease(observed, wanted),
+			...adviceOnOtherRelease(desired, observed),
 		}),
 	];
 };
-const adviceOnOtherRelease = ({ hosts }, wanted) => {
-	const releases = [...new Set(hosts.flatMap(({ binaries }) => binaries.etcd?.version || []))];
-	const version = releases.includes(wanted) ? wanted : (0,cluster_version/* lowestVersion */.fN)(releases);
+const adviceOnOtherRelease = (desired, observed) => {
+	const releases = [...new Set(observed.hosts.flatMap(({ binaries }) => binaries.etcd?.version || []))];
 	const manually = 'replace etcd and its tools on that host with that release';
-	return releases.length < 2
-		? { next: `leave version out and deploy it afterwards, or ${manually}`, advice: { set: { version: '' } } }
-		: {
-			next: `first deploy version ${version} without stop-after, so that all members have one release, and then restore without version; if the cluster cannot run, ${manually}`,
-			advice: { set: { operation: 'deploy', version, 'stop-after': '' }, isFirst: true },
+	if (releases.length < 2)
+		return {
+			next: `leave version out and deploy it afterwards, or ${manually}`,
+			advice: { set: { version: '' } },
 		};
+	// A deploy would need force-new-cluster, which may complete the upgrade that this restore is meant to undo.
+	const survivors = (0,state_survivors/* findSurvivors */.jD)(desired, observed);
+	if (survivors && !(0,state_survivors/* mayRegainQuorum */.dE)(survivors))
+		return { next: manually };
+	const version = releases.includes(desired.release.version)
+		? desired.release.version
+		: (0,cluster_version/* lowestVersion */.fN)(releases);
+	return {
+		next: `first deploy version ${version} without stop-after, so that all members have one release, and then restore without version; if the cluster cannot run, ${manually}`,
+		advice: { set: { operation: 'deploy', version, 'stop-after': '' }, isFirst: true },
+	};
 };
 const restoreSpaceFindings = ({ desired, observed, hostFacts }, member, { size }) => {
 	const [layout, host] = [(0,cluster_desired/* layoutOf */.aH)(desired, member), (0,state_hosts/* hostOf */.w4)(observed, member)];
@@ -13411,4 +13423,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '31959bb44e59c03137049e2a94c9550df63e7c755d2e6df3d3546c8db84f2640') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b067528e0987060b7d3a3f24c6b1b2e12c5a7183e3ebdf7df3bb167c2beee65f') throw new Error('etcd-deploy was updated during this run; run it again');

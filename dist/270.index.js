@@ -26321,7 +26321,7 @@ const REMEDIES = {
 	'restore-host-unseen': 'manual', // A host that takes part in the restore is not in `hosts`.
 	'restore-keeps-layout': 'run',
 	'restore-keeps-places': 'manual', // The inputs have other paths than the unit. A restore changes none.
-	'restore-keeps-release': 'run',
+	'restore-keeps-release': 'manual',
 	'restore-needs-service': 'manual',
 	'restore-record-unreadable': 'manual',
 	'snapshot-above-quota': 'manual',
@@ -27663,7 +27663,9 @@ const describeCompletedUpgrade = (upgrade) => {
 		: `removing ${removed.join(', ')} completes the upgrade to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to)}${describeUncertainty(upgrade)}: ${(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_1__/* .describePointOfNoReturn */ .yz)(to, 'after that')}`;
 };
 const completedUpgrades = (steps) => steps.flatMap(({ completesUpgrade }) => completesUpgrade ?? []);
-const holdsMembersBack = ({ stopAfter = Infinity, members }, { cluster }) => stopAfter === 'all-but-one' || stopAfter < Math.max(members.length, cluster?.members.length ?? 0);
+const holdsMembersBack = ({ stopAfter = Infinity, members }, { cluster, offlineData = [] }) => stopAfter === 'all-but-one' ||
+	stopAfter < members.length ||
+	(cluster ? [cluster] : offlineData).some((current) => stopAfter < current.members.length);
 const stopAfterExceededFinding = (upgrade, requestedVersion, undo) => {
 	const { from, to, removed } = upgrade;
 	if ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .compareMinors */ .I2)(requestedVersion, to) > 0 && removed.length === 0) {
@@ -42822,4 +42824,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '31959bb44e59c03137049e2a94c9550df63e7c755d2e6df3d3546c8db84f2640') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b067528e0987060b7d3a3f24c6b1b2e12c5a7183e3ebdf7df3bb167c2beee65f') throw new Error('etcd-deploy was updated during this run; run it again');

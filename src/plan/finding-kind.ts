@@ -263,7 +263,7 @@ const REMEDIES = {
   'restore-host-unseen': 'manual', // A host that takes part in the restore is not in `hosts`.
   'restore-keeps-layout': 'run',
   'restore-keeps-places': 'manual', // The inputs have other paths than the unit. A restore changes none.
-  'restore-keeps-release': 'run',
+  'restore-keeps-release': 'manual',
   'restore-needs-service': 'manual',
   'restore-record-unreadable': 'manual',
   'snapshot-above-quota': 'manual',

@@ -6,6 +6,7 @@ import {
   type Cluster,
   compareVersions,
   type EventName,
+  hasData,
   type Host,
   hostAt,
   isRunning,
@@ -118,14 +119,18 @@ const furtherMembers = (change: Change, before: Cluster, after: Cluster): readon
   return have.length > had.length ? have.filter((host) => !had.includes(host)) : []
 }
 
+/** A restore uses what the hosts have installed, whereas a new member gets what the other members run. */
+const showsOldRelease = (change: Change, host: Host, { inputs }: RunRecord): boolean =>
+  host.version === change.old && (hasData(host) || inputs['operation'] === 'restore')
+
 /**
- * If the last host with the old release is lost, and the cluster version does not show that release either,
- * only `version` can name it. New members otherwise get the release that all others run.
+ * If the last member with the old release is lost, only `version` or the cluster version can show that
+ * release. A rebuild cannot keep the cluster version, because that follows the only remaining member.
  */
-const isOldReleaseUnknown = (change: Change, { inputs, before }: RunRecord): boolean =>
-  before.minor === minorOf(change.new) &&
-  inputs['version'] !== change.old &&
-  memberHosts(before).every(({ version }) => version !== change.old)
+const isOldReleaseUnknown = (change: Change, run: RunRecord): boolean =>
+  (run.before.minor === minorOf(change.new) || run.actions.some(({ stage }) => stage === 'force')) &&
+  run.inputs['version'] !== change.old &&
+  !memberHosts(run.before).some((host) => showsOldRelease(change, host, run))
 
 const upgradesUnrequested = (change: Change, run: RunRecord): boolean =>
   change.old !== change.new &&
@@ -142,10 +147,12 @@ const hasJoinedWithChange = (change: Change, { actions }: RunRecord, host: numbe
 
 /**
  * A cluster may be beyond the limit already, because a lower number undoes nothing. No host records the
- * previous inputs, so a new member may get the change beyond the limit if the plan warns of that.
+ * previous inputs, so a new member may get the change beyond the limit if the plan warns of that. A restore
+ * cannot tell that a patch is paused if no host has the old one.
  */
 const exceedsLimit = (change: Change, run: RunRecord): boolean => {
-  const { before, after, messages } = run
+  const { inputs, before, after, messages } = run
+  if (inputs['operation'] === 'restore' && isOldReleaseUnknown(change, run)) return false
   const isAnnouncedJoin = (host: number): boolean =>
     hasJoinedWithChange(change, run, host) &&
     messages.some(

@@ -60,6 +60,8 @@ export const memberHosts = (cluster: Cluster): readonly Host[] =>
 
 export const isRunning = ({ status }: Host): boolean => status === 'running'
 
+export const hasData = ({ status }: Host): boolean => status === 'running' || status === 'stopped'
+
 export const hasQuorum = (cluster: Cluster): boolean =>
   memberHosts(cluster).filter(isRunning).length > cluster.members.length / 2
 

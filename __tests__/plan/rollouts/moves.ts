@@ -1,5 +1,5 @@
 /** The events and runs that the search tries in each state. */
-import { type Cluster, type EventName, type Host, isRunning, memberHosts } from './cluster.js'
+import { type Cluster, type EventName, hasData, type Host, isRunning, memberHosts } from './cluster.js'
 import { describeInputs, type RunInputs } from './inputs.js'
 import { type Change, hasChange, nightlyInputs, withoutChange } from './rollouts.js'
 
@@ -19,7 +19,6 @@ export const eventsIn = (cluster: Cluster, change: Change): readonly Move[] => {
   const members = memberHosts(cluster)
   const changed = members.filter((host) => hasChange(change, host))
   const unchanged = members.filter((host) => host.status !== 'blank' && !changed.includes(host)).reverse()
-  const hasData = (host: Host): boolean => isRunning(host) || host.status === 'stopped'
   const strike = (event: EventName, hosts: readonly Host[], canHappen = isRunning): readonly Move[] => {
     const host = hosts.find(canHappen)
     return host ? [{ event, host: host.number }] : []

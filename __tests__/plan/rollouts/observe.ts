@@ -16,6 +16,7 @@ import * as w from '../fixtures.js'
 import {
   type Cluster,
   compareVersions,
+  hasData,
   hasQuorum,
   type Host,
   hostAt,
@@ -116,8 +117,6 @@ const observeCluster = (cluster: Cluster, serving: readonly Host[]): ClusterObse
     ...(answering.length > 0 && { answering: answering.map(({ number }) => memberIdOf(number)) }),
   }
 }
-
-const hasData = ({ status }: Host): boolean => status === 'running' || status === 'stopped'
 
 const observeWithoutQuorum = (cluster: Cluster, hosts: readonly Host[]): Partial<Observed> => ({
   silentMembers: hosts

@@ -82,6 +82,29 @@ const ROUTES: Readonly<Record<string, readonly [Rollout, ...Step[]]>> = {
     FINISH,
   ],
   'a snapshot is restored to adopted members': [paused('3.5 to 3.6', '1', { layout: 'adopted' }), RESTORE],
+  'the last member without a patch loses its disk': [
+    paused('patch', 'all-but-one'),
+    ['lose disk', 3],
+    { version: '' },
+  ],
+  'the cluster is rebuilt from the upgraded member': [
+    paused('3.5 to 3.6', '1'),
+    ['lose disk', 2],
+    ['lose disk', 3],
+    { version: '', ...FINISH },
+  ],
+  'a snapshot is restored to the upgraded member alone': [
+    paused('3.5 to 3.6', '1'),
+    ['lose host', 2],
+    ['lose host', 3],
+    { ...RESTORE, hosts: '1', version: '3.6.15', 'stop-after': '1' },
+  ],
+  'adopted members without a quorum are restored with the old version': [
+    paused('3.5 to 3.6', '1', { layout: 'adopted' }),
+    ['lose disk', 2],
+    ['lose disk', 3],
+    { ...RESTORE, version: '3.5.33' },
+  ],
 }
 
 describe('a paused rollout violates no rule', () => {

@@ -128,12 +128,17 @@ export const describeCompletedUpgrade = (upgrade: CompletedUpgrade): string => {
 export const completedUpgrades = (steps: readonly StepPlan[]): readonly CompletedUpgrade[] =>
   steps.flatMap(({ completesUpgrade }) => completesUpgrade ?? [])
 
-/** Checks whether `stop-after` holds a member back, in the member list as it is or as it is requested. */
+/**
+ * Checks whether `stop-after` holds a member back, in the member list as it is or as it is requested. Without
+ * a quorum, only the members' databases have the current list.
+ */
 export const holdsMembersBack = (
   { stopAfter = Infinity, members }: Desired,
-  { cluster }: Observed,
+  { cluster, offlineData = [] }: Observed,
 ): boolean =>
-  stopAfter === 'all-but-one' || stopAfter < Math.max(members.length, cluster?.members.length ?? 0)
+  stopAfter === 'all-but-one' ||
+  stopAfter < members.length ||
+  (cluster ? [cluster] : offlineData).some((current) => stopAfter < current.members.length)
 
 /**
  * Returns the finding for a run that must not complete an upgrade, because it has `stop-after`. `undo` is the

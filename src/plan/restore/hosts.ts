@@ -28,9 +28,10 @@ import { unitForExistingMember } from '../differences/unit.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { otherEtcdsBeforeBootstrap } from '../other-etcds/other-etcds.js'
 import { otherServiceFindings } from '../other-etcds/other-services.js'
-import { aboutMembers, type Aspect, type Finding, type RunRemedy } from '../plan.js'
+import { aboutMembers, type Aspect, type Finding, type Remedy } from '../plan.js'
 import type { FirstStartHost } from '../stages/planned-work.js'
 import { hostOf } from '../state/hosts.js'
+import { findSurvivors, mayRegainQuorum } from '../state/survivors.js'
 import { restoreRecordOn, type RestoreSituation } from './old-cluster.js'
 
 /** A member of the restored cluster, with the files that its host lacks. */
@@ -319,22 +320,30 @@ const adoptedRestoreFindings = (
     ...when(installed !== wanted, {
       kind: 'restore-keeps-release',
       problem: `has ${installed ? `etcd ${installed}` : 'no working etcd'} instead of ${wanted}, and a restore does not change the release of an adopted cluster`,
-      ...adviceOnOtherRelease(observed, wanted),
+      ...adviceOnOtherRelease(desired, observed),
     }),
   ]
 }
 
 /** If a paused upgrade has left adopted members on several releases, no `version` matches them all. */
-const adviceOnOtherRelease = ({ hosts }: Observed, wanted: string): RunRemedy => {
-  const releases = [...new Set(hosts.flatMap(({ binaries }) => binaries.etcd?.version || []))]
-  const version = releases.includes(wanted) ? wanted : lowestVersion(releases)
+const adviceOnOtherRelease = (desired: Desired, observed: Observed): Remedy => {
+  const releases = [...new Set(observed.hosts.flatMap(({ binaries }) => binaries.etcd?.version || []))]
   const manually = 'replace etcd and its tools on that host with that release'
-  return releases.length < 2
-    ? { next: `leave version out and deploy it afterwards, or ${manually}`, advice: { set: { version: '' } } }
-    : {
-        next: `first deploy version ${version} without stop-after, so that all members have one release, and then restore without version; if the cluster cannot run, ${manually}`,
-        advice: { set: { operation: 'deploy', version, 'stop-after': '' }, isFirst: true },
-      }
+  if (releases.length < 2)
+    return {
+      next: `leave version out and deploy it afterwards, or ${manually}`,
+      advice: { set: { version: '' } },
+    }
+  // A deploy would need force-new-cluster, which may complete the upgrade that this restore is meant to undo.
+  const survivors = findSurvivors(desired, observed)
+  if (survivors && !mayRegainQuorum(survivors)) return { next: manually }
+  const version = releases.includes(desired.release.version)
+    ? desired.release.version
+    : lowestVersion(releases)
+  return {
+    next: `first deploy version ${version} without stop-after, so that all members have one release, and then restore without version; if the cluster cannot run, ${manually}`,
+    advice: { set: { operation: 'deploy', version, 'stop-after': '' }, isFirst: true },
+  }
 }
 
 /** The snapshot file that is sent to the host counts too if it is on the same disk as the data. */
