@@ -6620,6 +6620,7 @@ const copyEnvironmentFiles = async (context, { model, environmentFiles, flags, e
 
 
 
+
 const removeFaultyMembers = async (items, context) => {
 	const staying = membersBeforeJoin(context);
 	const statuses = context.observed.cluster?.statuses ?? [];
@@ -6651,7 +6652,7 @@ const joinMembers = async (items, context) => {
 	const joining = (0,apply_context/* hostsOfItems */.hP)(context, items);
 	context.record.joining(items.map(({ member }) => member));
 	// This journal entry tells later runs that the member belongs to a partial rollout, so its crashes count.
-	if (context.desired.stopAfter !== undefined)
+	if ((0,staged_settings/* joinsDuringRollout */.Uj)(context.desired, context.observed))
 		await Promise.all(joining.map((host) => context.audit(host, roll_history/* JOINS_ROLLOUT_ENTRY */.BH)));
 	const staying = membersBeforeJoin(context);
 	const changing = joining.map(({ member }) => ({ member, joiningPeerUrl: member.peerUrl }));
@@ -13423,4 +13424,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'b067528e0987060b7d3a3f24c6b1b2e12c5a7183e3ebdf7df3bb167c2beee65f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '25162c1f73ee88d9c239bbfe7e01005d9d3bd70d721852e0040b44d7d23d6eab') throw new Error('etcd-deploy was updated during this run; run it again');

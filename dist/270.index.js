@@ -1194,7 +1194,7 @@ const RESTORE_CANCELLED_ENTRY = 'cancelled an unfinished restore';
 const ONLY_MEMBER_ENTRY = 'made the only member of its cluster';
 const ROLLED_BACK_ENTRY = 'reverted';
 const ALARM_DISARMED_ENTRY = 'alarm NOSPACE disarmed';
-const JOINS_ROLLOUT_ENTRY = 'joins during a staged rollout'; // Before a join, if `stop-after` is set.
+const JOINS_ROLLOUT_ENTRY = 'joins during a staged rollout'; // Before a join, if a rollout is open.
 const SETTINGS_ENDED_ENTRY = 'staged settings ended'; // A `stop-after` rollout of settings is over.
 const ENTRIES_AFTER_STOP = [
 	ROLLOUT_ENTRY,
@@ -15218,6 +15218,7 @@ const parseRolloutEntry = (entry) => {
 	return { version, changes: changes?.split(',') };
 };
 const lastRestart = (entries) => entries.findLast((entry) => startsWithAny(entry, roll_history/* ROLLOUT_ENTRY */.nX, roll_history/* RESTARTED_ENTRY */.W3))?.index ?? Infinity;
+const lastStagedChange = (entries) => entries.findLast((entry) => startsWithAny(entry, roll_history/* JOINED_ENTRY */.lP) || parseRolloutEntry(entry)?.changes?.includes('staged-settings'))?.index ?? -1;
 const windowFinder = (entries) => {
 	const oldest = entries.find((entry) => startsWithAny(entry, roll_history/* BOOTSTRAPPED_ENTRY */.xo, roll_history/* ROLLOUT_ENTRY */.nX, roll_history/* JOINED_ENTRY */.lP, roll_history/* JOINS_ROLLOUT_ENTRY */.BH));
 	const addedAt = oldest && startsWithAny(oldest, roll_history/* JOINS_ROLLOUT_ENTRY */.BH) ? oldest.index : Infinity;
@@ -15284,7 +15285,7 @@ const settingsWindow = (entries) => {
 		else if (window.state === 'staged')
 			continue;
 		else if (rollout?.changes?.includes('staged-settings'))
-			window = { ...fromHere, state: 'staged' };
+			window = { ...(window.state === 'settled' ? fromHere : windowAt(entry)), state: 'staged' };
 		else if (mayBeStaged)
 			window = { ...windowAt(entry), state: 'unknown' };
 	}
@@ -15354,9 +15355,14 @@ const parseMemberHistory = (output, { member, version, service }) => {
 	};
 	const auditEntries = memberAuditEntries(entries, member, service);
 	const [release, settings] = [releaseWindow(auditEntries, version), settingsWindow(auditEntries)];
+	const crashedOnlyWithEarlierSettings = crashesAfter(settings.start) > 0 && crashesAfter(lastStagedChange(auditEntries)) === 0;
 	return {
 		release: { ...historyOf(release), version: release.version },
-		settings: { ...historyOf(settings), state: settings.state },
+		settings: {
+			...historyOf(settings),
+			state: settings.state,
+			...(crashedOnlyWithEarlierSettings && { crashedOnlyWithEarlierSettings }),
+		},
 		hasCrashedSinceRestart: crashesAfter(lastRestart(auditEntries)) > 0,
 	};
 };
@@ -42824,4 +42830,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'b067528e0987060b7d3a3f24c6b1b2e12c5a7183e3ebdf7df3bb167c2beee65f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '25162c1f73ee88d9c239bbfe7e01005d9d3bd70d721852e0040b44d7d23d6eab') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -745,4 +745,4 @@ var Decompress = /*#__PURE__*/ (function () {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'b067528e0987060b7d3a3f24c6b1b2e12c5a7183e3ebdf7df3bb167c2beee65f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '25162c1f73ee88d9c239bbfe7e01005d9d3bd70d721852e0040b44d7d23d6eab') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -489,7 +489,11 @@ const withMemberHistories = async (observed, sites, previous, draft) => {
 		? isUpgraded(version) || version === previous?.upgrade?.to
 		: crashes > 0);
 	const hasData = ({ member }) => observed.hosts.some((host) => host.member === member && host.hasMemberData);
-	const settingsHistories = replies.map(({ settings }) => settings).filter(hasData);
+	// A replacement inherits the staged settings' crashes from its host's journal, which blocks a later step.
+	const joining = draft.kind === 'ready' ? (0,stage/* membersIn */.Jp)((0,plan_plan/* allStages */.Dk)(draft), 'join') : [];
+	const settingsHistories = replies
+		.map(({ settings }) => settings)
+		.filter((history) => hasData(history) || (history.state === 'staged' && joining.includes(history.member)));
 	return { ...observed, ...(histories.length > 0 && { histories }), settingsHistories };
 };
 const dependsOnHistories = (plan) => plan.kind === 'ready' &&
@@ -830,4 +834,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { ho
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'b067528e0987060b7d3a3f24c6b1b2e12c5a7183e3ebdf7df3bb167c2beee65f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '25162c1f73ee88d9c239bbfe7e01005d9d3bd70d721852e0040b44d7d23d6eab') throw new Error('etcd-deploy was updated during this run; run it again');

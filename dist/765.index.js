@@ -3349,7 +3349,7 @@ const plannedWork = (desired, observed, { member, host, restartCauses, toolInsta
 /* harmony export */   O_: function() { return /* binding */ refusalOfPause; },
 /* harmony export */   nx: function() { return /* binding */ refusalIfStepCannotPause; },
 /* harmony export */   xU: function() { return /* binding */ limitRollout; },
-/* harmony export */   zF: function() { return /* binding */ withoutIneffectiveStopAfter; }
+/* harmony export */   yM: function() { return /* binding */ withEffectiveStopAfter; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98898);
@@ -3374,8 +3374,11 @@ const plannedWork = (desired, observed, { member, host, restartCauses, toolInsta
 
 
 
-const withoutIneffectiveStopAfter = (runDesired) => {
+const withEffectiveStopAfter = (runDesired) => {
 	const { stopAfter, ...unlimited } = runDesired;
+	// A step that starts a stopped member comes before the removals, and must not spare only a leaving member.
+	if (stopAfter === 'all-but-one' && runDesired.leaving?.length)
+		return { ...runDesired, stopAfter: runDesired.members.length - 1 };
 	return typeof stopAfter === 'number' && stopAfter >= runDesired.members.length ? unlimited : runDesired;
 };
 const limitRollout = (desired, observed, wanted, later) => {
@@ -8432,7 +8435,7 @@ const PHASES = [
 	{ plan: enableTls, applies: ['members', 'addresses', 'release', 'directories'] },
 ];
 const planNextStep = (inputs, observed, options) => {
-	const runDesired = (0,members_networks/* withRetainedSourceAddresses */.E7)((0,rollout/* withoutIneffectiveStopAfter */.zF)(inputs), observed);
+	const runDesired = (0,members_networks/* withRetainedSourceAddresses */.E7)((0,rollout/* withEffectiveStopAfter */.yM)(inputs), observed);
 	const otherOperation = planOtherOperation(runDesired, observed, options.now);
 	const planned = otherOperation ?? planDeployStep(runDesired, observed, options);
 	const marked = withPointOfNoReturn(planned, runDesired, observed, options.now);
@@ -11999,6 +12002,7 @@ const versionBeforeUpgrade = ({ from, to }) => {
 /* harmony export */   C9: function() { return /* binding */ hasFlagThatOthersLack; },
 /* harmony export */   CM: function() { return /* binding */ historiesOfUpdatedMembers; },
 /* harmony export */   Lz: function() { return /* binding */ membersWithSettingsToRollOut; },
+/* harmony export */   Uj: function() { return /* binding */ joinsDuringRollout; },
 /* harmony export */   _L: function() { return /* binding */ changesToRecord; },
 /* harmony export */   u0: function() { return /* binding */ endsStagedSettings; },
 /* harmony export */   vz: function() { return /* binding */ membersRestartedFor; }
@@ -12021,13 +12025,16 @@ const isStaged = ({ state }) => state === 'staged';
 const historiesOfUpdatedMembers = ({ hosts, settingsHistories: histories = [] }, next, later = []) => {
 	const nextHistories = histories.filter(({ member }) => next.includes(member));
 	const notReached = nextHistories.filter((history) => !isStaged(history));
-	// If every member is staged, an earlier rollout reached them all, but its run was interrupted before it
-	// recorded the end. A change of staged members is then a new rollout, not a rollback.
+	// If every member is staged, an earlier rollout reached them all without recording its end: its run was
+	// interrupted, or the other members have left. A change of staged members is then a new rollout, in which
+	// the crashes with the earlier settings do not count.
 	const followsUnrecordedEnd = nextHistories.length > 0 && histories.every(isStaged);
-	return histories.filter(({ member, state, upgradedAgoMs: settingsAgeMs = 0 }) => {
+	return histories.filter((history) => {
+		const { member, state, upgradedAgoMs: settingsAgeMs = 0 } = history;
 		const isUpToDate = !next.includes(member) && !later.includes(member);
+		const isInNewRollout = isUpToDate && followsUnrecordedEnd && !history.crashedOnlyWithEarlierSettings;
 		if (state === 'staged')
-			return notReached.length > 0 || (isUpToDate && followsUnrecordedEnd);
+			return notReached.length > 0 || isInNewRollout;
 		// Without our drop-in, a member that another tool installed has only the settings that it came with.
 		const isUntouched = hosts.some((host) => host.member === member && host.adopted && !host.adopted.override.unitText);
 		// If the journal does not show whether a member's settings are staged, their age decides: a rollout has
@@ -12054,6 +12061,7 @@ const membersWithSettingsToRollOut = ({ stages, rollout }, observed, requested) 
 };
 const hasStagedSettings = (plan, { settingsHistories = [] }) => membersRestartedFor(plan.stages, 'unit').length > 0 &&
 	(plan.rollout !== undefined || settingsHistories.some(isStaged));
+const joinsDuringRollout = ({ stopAfter }, { settingsHistories = [] }) => stopAfter !== undefined || settingsHistories.some(isStaged);
 const endsStagedSettings = (plan, observed) => plan.rollout === undefined && hasStagedSettings(plan, observed);
 const changesToRecord = (plan, observed, member) => {
 	if (membersRestartedFor(plan.stages, 'release').includes(member))
@@ -15612,4 +15620,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'b067528e0987060b7d3a3f24c6b1b2e12c5a7183e3ebdf7df3bb167c2beee65f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '25162c1f73ee88d9c239bbfe7e01005d9d3bd70d721852e0040b44d7d23d6eab') throw new Error('etcd-deploy was updated during this run; run it again');

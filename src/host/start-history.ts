@@ -2,6 +2,7 @@
 import {
   type CrashWindow,
   lastRestart,
+  lastStagedChange,
   type AuditEntry,
   releaseWindow,
   settingsWindow,
@@ -85,9 +86,15 @@ export const parseMemberHistory = (
   }
   const auditEntries = memberAuditEntries(entries, member, service)
   const [release, settings] = [releaseWindow(auditEntries, version), settingsWindow(auditEntries)]
+  const crashedOnlyWithEarlierSettings =
+    crashesAfter(settings.start) > 0 && crashesAfter(lastStagedChange(auditEntries)) === 0
   return {
     release: { ...historyOf(release), version: release.version },
-    settings: { ...historyOf(settings), state: settings.state },
+    settings: {
+      ...historyOf(settings),
+      state: settings.state,
+      ...(crashedOnlyWithEarlierSettings && { crashedOnlyWithEarlierSettings }),
+    },
     hasCrashedSinceRestart: crashesAfter(lastRestart(auditEntries)) > 0,
   }
 }

@@ -5,7 +5,7 @@
 import type { Desired } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
 import { nextCnChangeStep } from './certificates/common-name.js'
-import { withoutIneffectiveStopAfter } from './change/rollout.js'
+import { withEffectiveStopAfter } from './change/rollout.js'
 import { withRetainedSourceAddresses } from './members/networks.js'
 import * as changes from './phases/changes.js'
 import * as checks from './phases/checks.js'
@@ -62,7 +62,7 @@ const PHASES: readonly Phase[] = [
 
 /** Plans or refuses the next step of a run. Users and authentication change last, in the final step. */
 export const planNextStep = (inputs: Desired, observed: Observed, options: PlanOptions): PlanWithTarget => {
-  const runDesired = withRetainedSourceAddresses(withoutIneffectiveStopAfter(inputs), observed)
+  const runDesired = withRetainedSourceAddresses(withEffectiveStopAfter(inputs), observed)
   const otherOperation = planOtherOperation(runDesired, observed, options.now)
   const planned = otherOperation ?? planDeployStep(runDesired, observed, options)
   const marked = withPointOfNoReturn(planned, runDesired, observed, options.now)

@@ -191,8 +191,10 @@ const continueRollout = async (outcome: Outcome, intent: Intent): Promise<readon
     const prepared = advice.reinstall
       ? (await makeMove(state, { event: 'lose host', host: advice.reinstall })).state
       : state
+    // A user who decides to go back does not repeat the stage that was refused.
+    const remaining = advice.goal === 'back' && goal !== 'back' ? [] : pending
     const next = {
-      pending: [advice.inputs, ...(advice.isFirst ? [run.inputs] : []), ...pending],
+      pending: [advice.inputs, ...(advice.isFirst ? [run.inputs] : []), ...remaining],
       goal: advice.goal ?? (advice.isFirst || pending.length > 0 ? goal : goalOf(state, advice.inputs)),
       advice: advice.text,
       runs: intent.runs,

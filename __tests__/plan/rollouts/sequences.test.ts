@@ -82,6 +82,40 @@ const ROUTES: Readonly<Record<string, readonly [Rollout, ...Step[]]>> = {
     FINISH,
   ],
   'a snapshot is restored to adopted members': [paused('3.5 to 3.6', '1', { layout: 'adopted' }), RESTORE],
+  'a member that crashed with a staged setting loses its disk': [
+    paused('setting', '1'),
+    ['crash', 1],
+    ['lose disk', 1],
+    FINISH,
+  ],
+  'an adopted member that crashed with a staged setting loses its host': [
+    paused('setting', '1', { layout: 'adopted' }),
+    ['crash', 1],
+    ['lose host', 1],
+    {},
+  ],
+  'a finishing run replaces a host whose member crashed with a staged setting': [
+    paused('setting', 'all-but-one'),
+    ['crash', 1],
+    ['lose host', 1],
+    { hosts: '1,2 leave,3', ...FINISH },
+  ],
+  'a user rolls a setting back after a crash, and the member without it leaves': [
+    paused('setting', 'all-but-one'),
+    ['crash', 1],
+    ['lose disk', 1],
+    { hosts: '1,2,3 leave', 'etcd-args': '', ...FINISH },
+  ],
+  'a member leaves during a stage that also starts a stopped member': [
+    paused('setting', '1', { size: 5 }),
+    ['stop', 1],
+    { hosts: '1,2,3,4,5 leave', 'stop-after': 'all-but-one' },
+  ],
+  'a user rolls back while the old members are to leave': [
+    paused('3.5 to 3.6', '3', { size: 5 }),
+    ['crash and stop', 1],
+    { hosts: '1,2,3,4 leave,5 leave' },
+  ],
   'the last member without a patch loses its disk': [
     paused('patch', 'all-but-one'),
     ['lose disk', 3],

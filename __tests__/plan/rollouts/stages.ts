@@ -2,7 +2,11 @@
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import type { PlannedUnit, ReadyPlan } from '../../../src/plan/plan.js'
-import { endsStagedSettings, changesToRecord } from '../../../src/plan/release/staged-settings.js'
+import {
+  endsStagedSettings,
+  changesToRecord,
+  joinsDuringRollout,
+} from '../../../src/plan/release/staged-settings.js'
 import type { Stage, StageKind } from '../../../src/plan/stage.js'
 import {
   auditEntries,
@@ -93,7 +97,9 @@ const removeMember: Effect = (cluster, host) => ({
 })
 
 const join: Effect = (cluster, host, work) => {
-  const announced = work.target.stopAfter ? audited(host, work, 'joins during a staged rollout') : host
+  const announced = joinsDuringRollout(work.target, work.observed)
+    ? audited(host, work, 'joins during a staged rollout')
+    : host
   const started = restarted(work.unit?.adoptedSetup ? announced : withUnit(announced, work))
   return withMember(cluster, audited(started, work, 'joined the cluster as member 1'))
 }

@@ -23,6 +23,7 @@ import type { Site } from '../../host/site.js'
 import { layoutInUnit } from '../../plan/bootstrap/evidence.js'
 import { type Item, membersIn, type StageItems } from '../../plan/stage.js'
 import { ourMemberHoldsData } from '../../plan/state/current-member.js'
+import { joinsDuringRollout } from '../../plan/release/staged-settings.js'
 import { hostOf } from '../../plan/state/hosts.js'
 import { findListedMember } from '../../plan/state/member-list.js'
 import { memberOfListEntry, peerUrlsAfterMove } from '../../plan/state/moved-members.js'
@@ -103,7 +104,7 @@ export const joinMembers = async (
   const joining = hostsOfItems(context, items)
   context.record.joining(items.map(({ member }) => member))
   // This journal entry tells later runs that the member belongs to a partial rollout, so its crashes count.
-  if (context.desired.stopAfter !== undefined)
+  if (joinsDuringRollout(context.desired, context.observed))
     await Promise.all(joining.map((host) => context.audit(host, JOINS_ROLLOUT_ENTRY)))
   const staying = membersBeforeJoin(context)
   const changing = joining.map(({ member }) => ({ member, joiningPeerUrl: member.peerUrl }))

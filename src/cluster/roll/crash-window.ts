@@ -50,6 +50,13 @@ const parseRolloutEntry = (entry: AuditEntry) => {
 export const lastRestart = (entries: readonly AuditEntry[]): number =>
   entries.findLast((entry) => startsWithAny(entry, ROLLOUT_ENTRY, RESTARTED_ENTRY))?.index ?? Infinity
 
+/** Returns the position at which the member last got staged settings or was replaced; -1 if unknown. */
+export const lastStagedChange = (entries: readonly AuditEntry[]): number =>
+  entries.findLast(
+    (entry) =>
+      startsWithAny(entry, JOINED_ENTRY) || parseRolloutEntry(entry)?.changes?.includes('staged-settings'),
+  )?.index ?? -1
+
 /**
  * Returns a function for the window that begins at an entry. It is partial if the member was added during a
  * rollout (JOINS_ROLLOUT_ENTRY, unlike JOINED_ENTRY for any join) and has had no new version since: it may
@@ -135,7 +142,8 @@ export const settingsWindow = (
     const fromHere = { changedAt: entry.index, start: entry.index, isPartial: false }
     if (endsStaging || rollout?.changes?.includes('settings')) window = { ...fromHere, state: 'settled' }
     else if (window.state === 'staged') continue
-    else if (rollout?.changes?.includes('staged-settings')) window = { ...fromHere, state: 'staged' }
+    else if (rollout?.changes?.includes('staged-settings'))
+      window = { ...(window.state === 'settled' ? fromHere : windowAt(entry)), state: 'staged' }
     else if (mayBeStaged) window = { ...windowAt(entry), state: 'unknown' }
   }
   return skipAcceptedCrashes(window, entries)

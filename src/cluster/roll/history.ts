@@ -28,6 +28,8 @@ export interface SettingsHistory extends MemberHistory {
    * `unknown`: the journal is incomplete, the member has joined since, or etcd-deploy before 1.3.0 wrote it.
    */
   readonly state: 'staged' | 'settled' | 'unknown'
+  /** Set if all `crashes` came before the member last got settings, by a restart or a replacement. */
+  readonly crashedOnlyWithEarlierSettings?: true
 }
 
 /** What a plan shows about one member while a rollout is unfinished. */
@@ -53,7 +55,7 @@ export const RESTORE_CANCELLED_ENTRY = 'cancelled an unfinished restore'
 export const ONLY_MEMBER_ENTRY = 'made the only member of its cluster'
 export const ROLLED_BACK_ENTRY = 'reverted'
 export const ALARM_DISARMED_ENTRY = 'alarm NOSPACE disarmed'
-export const JOINS_ROLLOUT_ENTRY = 'joins during a staged rollout' // Before a join, if `stop-after` is set.
+export const JOINS_ROLLOUT_ENTRY = 'joins during a staged rollout' // Before a join, if a rollout is open.
 export const SETTINGS_ENDED_ENTRY = 'staged settings ended' // A `stop-after` rollout of settings is over.
 
 /** The entries that a run writes after it has stopped a member. They distinguish its work from an outage. */

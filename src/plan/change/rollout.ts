@@ -16,9 +16,12 @@ import { aboutInput, aboutMembers, type BlockedPlan, type Finding, type Rollout 
 import { membersIn, membersInNewLayout, type Stage } from '../stage.js'
 import { isDowngradeEnabled } from '../state/versions.js'
 
-/** Removes a `stop-after` that includes every member. Any other limit holds at least one member back. */
-export const withoutIneffectiveStopAfter = (runDesired: Desired): Desired => {
+/** Removes a `stop-after` that includes every member. Any other limit holds back a member that stays. */
+export const withEffectiveStopAfter = (runDesired: Desired): Desired => {
   const { stopAfter, ...unlimited } = runDesired
+  // A step that starts a stopped member comes before the removals, and must not spare only a leaving member.
+  if (stopAfter === 'all-but-one' && runDesired.leaving?.length)
+    return { ...runDesired, stopAfter: runDesired.members.length - 1 }
   return typeof stopAfter === 'number' && stopAfter >= runDesired.members.length ? unlimited : runDesired
 }
 

@@ -4,7 +4,7 @@
  * records in the journal that its settings are staged, and the run that ends the rollout records the end on
  * every host.
  */
-import { type EtcdFlag, lastFlag } from '../../cluster/desired.js'
+import { type Desired, type EtcdFlag, lastFlag } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { RolloutChange, SettingsHistory } from '../../cluster/roll/history.js'
 import { currentFlags } from '../../etcd/settings/settings.js'
@@ -41,12 +41,15 @@ export const historiesOfUpdatedMembers = (
 ): readonly SettingsHistory[] => {
   const nextHistories = histories.filter(({ member }) => next.includes(member))
   const notReached = nextHistories.filter((history) => !isStaged(history))
-  // If every member is staged, an earlier rollout reached them all, but its run was interrupted before it
-  // recorded the end. A change of staged members is then a new rollout, not a rollback.
+  // If every member is staged, an earlier rollout reached them all without recording its end: its run was
+  // interrupted, or the other members have left. A change of staged members is then a new rollout, in which
+  // the crashes with the earlier settings do not count.
   const followsUnrecordedEnd = nextHistories.length > 0 && histories.every(isStaged)
-  return histories.filter(({ member, state, upgradedAgoMs: settingsAgeMs = 0 }) => {
+  return histories.filter((history) => {
+    const { member, state, upgradedAgoMs: settingsAgeMs = 0 } = history
     const isUpToDate = !next.includes(member) && !later.includes(member)
-    if (state === 'staged') return notReached.length > 0 || (isUpToDate && followsUnrecordedEnd)
+    const isInNewRollout = isUpToDate && followsUnrecordedEnd && !history.crashedOnlyWithEarlierSettings
+    if (state === 'staged') return notReached.length > 0 || isInNewRollout
     // Without our drop-in, a member that another tool installed has only the settings that it came with.
     const isUntouched = hosts.some(
       (host) => host.member === member && host.adopted && !host.adopted.override.unitText,
@@ -91,6 +94,10 @@ export const membersWithSettingsToRollOut = (
 export const hasStagedSettings = (plan: Step, { settingsHistories = [] }: Observed): boolean =>
   membersRestartedFor(plan.stages, 'unit').length > 0 &&
   (plan.rollout !== undefined || settingsHistories.some(isStaged))
+
+/** Checks whether a member that joins now may replace one that has crashed in an unfinished rollout. */
+export const joinsDuringRollout = ({ stopAfter }: Desired, { settingsHistories = [] }: Observed): boolean =>
+  stopAfter !== undefined || settingsHistories.some(isStaged)
 
 /** Checks whether a step completes staged settings, or rolls them back. */
 export const endsStagedSettings = (plan: Step, observed: Observed): boolean =>

@@ -53,7 +53,11 @@ export const withMemberHistories = async (
     )
   const hasData = ({ member }: MemberHistory): boolean =>
     observed.hosts.some((host) => host.member === member && host.hasMemberData)
-  const settingsHistories = replies.map(({ settings }) => settings).filter(hasData)
+  // A replacement inherits the staged settings' crashes from its host's journal, which blocks a later step.
+  const joining = draft.kind === 'ready' ? membersIn(allStages(draft), 'join') : []
+  const settingsHistories = replies
+    .map(({ settings }) => settings)
+    .filter((history) => hasData(history) || (history.state === 'staged' && joining.includes(history.member)))
   return { ...observed, ...(histories.length > 0 && { histories }), settingsHistories }
 }
 
