@@ -151,15 +151,19 @@ const hasJoinedWithChange = (change: Change, { actions }: RunRecord, host: numbe
  * cannot tell that a patch is paused if no host has the old one.
  */
 const exceedsLimit = (change: Change, run: RunRecord): boolean => {
-  const { inputs, before, after, messages } = run
+  const { inputs, before, after, actions, messages } = run
   if (inputs['operation'] === 'restore' && isOldReleaseUnknown(change, run)) return false
   const isAnnouncedJoin = (host: number): boolean =>
     hasJoinedWithChange(change, run, host) &&
     messages.some(
       ({ text }) => text.includes('stop-after does not limit new members') && text.includes(nameOf(host)),
     )
+  // A repair's restarts come before the joins, and need to stay within the limit only until then.
+  const afterRestarts = actions.slice(actions.findLastIndex(({ stage }) => stage === 'roll') + 1)
+  const joinsLater = (host: number): boolean =>
+    isAnnouncedJoin(host) && afterRestarts.some((action) => action.stage === 'join' && action.host === host)
   return (
-    changedMembers(change, after).length > (limitOf(run) ?? Infinity) &&
+    changedMembers(change, after).filter((host) => !joinsLater(host)).length > (limitOf(run) ?? Infinity) &&
     !furtherMembers(change, before, after).every(isAnnouncedJoin)
   )
 }

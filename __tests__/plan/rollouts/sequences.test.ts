@@ -111,6 +111,11 @@ const ROUTES: Readonly<Record<string, readonly [Rollout, ...Step[]]>> = {
     ['stop', 1],
     { hosts: '1,2,3,4,5 leave', 'stop-after': 'all-but-one' },
   ],
+  'a member joins after a stage that also starts a stopped member': [
+    paused('setting', '1', { size: 5 }),
+    ['stop', 1],
+    { hosts: '1,2,3,4,5,6', 'stop-after': '2' },
+  ],
   'a user rolls back while the old members are to leave': [
     paused('3.5 to 3.6', '3', { size: 5 }),
     ['crash and stop', 1],
