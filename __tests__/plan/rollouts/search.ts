@@ -28,7 +28,7 @@ const journalKey = ({ journal }: Host): readonly string[] => {
 }
 
 /** Two states are equal if they differ only in which host has which member. */
-export const stateKey = ({ rollout, cluster, crashes }: State): string => {
+export const stateKey = ({ rollout, cluster, crashes, wasSettingCompleted }: State): string => {
   const hostKey = (host: Host): string =>
     [
       host.status,
@@ -40,7 +40,11 @@ export const stateKey = ({ rollout, cluster, crashes }: State): string => {
       crashes[host.number],
       ...journalKey(host),
     ].join()
-  return [describeRollout(rollout), cluster.minor, ...memberHosts(cluster).map(hostKey).sort()].join('|')
+  return [
+    describeRollout(rollout),
+    wasSettingCompleted ? 'ended' : cluster.minor,
+    ...memberHosts(cluster).map(hostKey).sort(),
+  ].join('|')
 }
 
 /** Tries the sequences of up to `length` moves, each of which `tries` accepts in its state. */

@@ -38,6 +38,8 @@ export interface State {
   readonly moves: readonly Move[]
   readonly cluster: Cluster
   readonly crashes: Crashes
+  /** Set if all members had the setting during a run, even if that run then took it from some. */
+  readonly wasSettingCompleted?: true
 }
 
 export interface Violation {
@@ -70,7 +72,8 @@ export const pausedState = async (rollout: Rollout): Promise<State> => {
 }
 
 /** A stage with the previous value of a setting begins another rollout, in the opposite direction. */
-const hasEnded = ({ rollout: { change }, cluster }: State): boolean =>
+const hasEnded = ({ rollout: { change }, cluster, wasSettingCompleted }: State): boolean =>
+  wasSettingCompleted === true ||
   hasReached(change, 'forward', cluster) ||
   hasReached(change, 'back', cluster) ||
   memberHosts(cluster).some((host) => change.previous !== undefined && hasFlag(host, change.previous))
@@ -99,6 +102,10 @@ export const makeMove = async (before: State, move: Move): Promise<Outcome> => {
     ...('run' in move
       ? { cluster: run!.after, crashes: crashesAfterRun(change, before.crashes, run!) }
       : afterEvent(before, move)),
+    ...(change.setting &&
+      run?.actions.some(({ after }) => hasReached(change, 'forward', after)) && {
+        wasSettingCompleted: true as const,
+      }),
   }
   const { cluster, crashes } = state
   const evidence =
