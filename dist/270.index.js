@@ -15285,6 +15285,7 @@ const settingsWindow = (entries) => {
 		else if (window.state === 'staged')
 			continue;
 		else if (rollout?.changes?.includes('staged-settings'))
+			// A member that joined during this rollout may have replaced one that crashed with these settings.
 			window = { ...(window.state === 'settled' ? fromHere : windowAt(entry)), state: 'staged' };
 		else if (mayBeStaged)
 			window = { ...windowAt(entry), state: 'unknown' };
@@ -42830,4 +42831,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '25162c1f73ee88d9c239bbfe7e01005d9d3bd70d721852e0040b44d7d23d6eab') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '4d71fca4e9ed9f54c19aaee163f275f0d144ad0bc0ad2563b9ba9fe04fc2aa8e') throw new Error('etcd-deploy was updated during this run; run it again');

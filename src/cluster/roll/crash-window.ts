@@ -143,6 +143,7 @@ export const settingsWindow = (
     if (endsStaging || rollout?.changes?.includes('settings')) window = { ...fromHere, state: 'settled' }
     else if (window.state === 'staged') continue
     else if (rollout?.changes?.includes('staged-settings'))
+      // A member that joined during this rollout may have replaced one that crashed with these settings.
       window = { ...(window.state === 'settled' ? fromHere : windowAt(entry)), state: 'staged' }
     else if (mayBeStaged) window = { ...windowAt(entry), state: 'unknown' }
   }
