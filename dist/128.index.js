@@ -20,4 +20,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '4d71fca4e9ed9f54c19aaee163f275f0d144ad0bc0ad2563b9ba9fe04fc2aa8e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '04399f2615c4b0c5b4136bf125ac4ceef92ccf39d0de59c4e68fa4197bbf567b') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -15218,7 +15218,8 @@ const parseRolloutEntry = (entry) => {
 	return { version, changes: changes?.split(',') };
 };
 const lastRestart = (entries) => entries.findLast((entry) => startsWithAny(entry, roll_history/* ROLLOUT_ENTRY */.nX, roll_history/* RESTARTED_ENTRY */.W3))?.index ?? Infinity;
-const lastStagedChange = (entries) => entries.findLast((entry) => startsWithAny(entry, roll_history/* JOINED_ENTRY */.lP) || parseRolloutEntry(entry)?.changes?.includes('staged-settings'))?.index ?? -1;
+const firstFurtherChange = (entries, { changedAt = Infinity }) => entries.find((entry) => entry.index > changedAt &&
+	(startsWithAny(entry, roll_history/* JOINED_ENTRY */.lP) || parseRolloutEntry(entry)?.changes?.includes('staged-settings')))?.index ?? -1;
 const windowFinder = (entries) => {
 	const oldest = entries.find((entry) => startsWithAny(entry, roll_history/* BOOTSTRAPPED_ENTRY */.xo, roll_history/* ROLLOUT_ENTRY */.nX, roll_history/* JOINED_ENTRY */.lP, roll_history/* JOINS_ROLLOUT_ENTRY */.BH));
 	const addedAt = oldest && startsWithAny(oldest, roll_history/* JOINS_ROLLOUT_ENTRY */.BH) ? oldest.index : Infinity;
@@ -15356,13 +15357,13 @@ const parseMemberHistory = (output, { member, version, service }) => {
 	};
 	const auditEntries = memberAuditEntries(entries, member, service);
 	const [release, settings] = [releaseWindow(auditEntries, version), settingsWindow(auditEntries)];
-	const crashedOnlyWithEarlierSettings = crashesAfter(settings.start) > 0 && crashesAfter(lastStagedChange(auditEntries)) === 0;
+	const crashedOnlyWithFirstSettings = crashesAfter(settings.start) > 0 && crashesAfter(firstFurtherChange(auditEntries, settings)) === 0;
 	return {
 		release: { ...historyOf(release), version: release.version },
 		settings: {
 			...historyOf(settings),
 			state: settings.state,
-			...(crashedOnlyWithEarlierSettings && { crashedOnlyWithEarlierSettings }),
+			...(crashedOnlyWithFirstSettings && { crashedOnlyWithFirstSettings }),
 		},
 		hasCrashedSinceRestart: crashesAfter(lastRestart(auditEntries)) > 0,
 	};
@@ -42831,4 +42832,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '4d71fca4e9ed9f54c19aaee163f275f0d144ad0bc0ad2563b9ba9fe04fc2aa8e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '04399f2615c4b0c5b4136bf125ac4ceef92ccf39d0de59c4e68fa4197bbf567b') throw new Error('etcd-deploy was updated during this run; run it again');

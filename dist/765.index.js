@@ -12026,13 +12026,13 @@ const historiesOfUpdatedMembers = ({ hosts, settingsHistories: histories = [] },
 	const nextHistories = histories.filter(({ member }) => next.includes(member));
 	const notReached = nextHistories.filter((history) => !isStaged(history));
 	// If every member is staged, an earlier rollout reached them all without recording its end: its run was
-	// interrupted, or the other members have left. A change of staged members is then a new rollout, in which
-	// the crashes with the earlier settings do not count.
+	// interrupted, or the other members have left. A change of staged members is then a new rollout. Every
+	// crash counts for it, except one that is known to be with the earlier rollout's settings.
 	const followsUnrecordedEnd = nextHistories.length > 0 && histories.every(isStaged);
 	return histories.filter((history) => {
 		const { member, state, upgradedAgoMs: settingsAgeMs = 0 } = history;
 		const isUpToDate = !next.includes(member) && !later.includes(member);
-		const isInNewRollout = isUpToDate && followsUnrecordedEnd && !history.crashedOnlyWithEarlierSettings;
+		const isInNewRollout = isUpToDate && followsUnrecordedEnd && !history.crashedOnlyWithFirstSettings;
 		if (state === 'staged')
 			return notReached.length > 0 || isInNewRollout;
 		// Without our drop-in, a member that another tool installed has only the settings that it came with.
@@ -15620,4 +15620,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '4d71fca4e9ed9f54c19aaee163f275f0d144ad0bc0ad2563b9ba9fe04fc2aa8e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '04399f2615c4b0c5b4136bf125ac4ceef92ccf39d0de59c4e68fa4197bbf567b') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,8 +1,8 @@
 /** Reads from a host's journal whether its member has crashed since its version or settings last changed. */
 import {
   type CrashWindow,
+  firstFurtherChange,
   lastRestart,
-  lastStagedChange,
   type AuditEntry,
   releaseWindow,
   settingsWindow,
@@ -86,14 +86,14 @@ export const parseMemberHistory = (
   }
   const auditEntries = memberAuditEntries(entries, member, service)
   const [release, settings] = [releaseWindow(auditEntries, version), settingsWindow(auditEntries)]
-  const crashedOnlyWithEarlierSettings =
-    crashesAfter(settings.start) > 0 && crashesAfter(lastStagedChange(auditEntries)) === 0
+  const crashedOnlyWithFirstSettings =
+    crashesAfter(settings.start) > 0 && crashesAfter(firstFurtherChange(auditEntries, settings)) === 0
   return {
     release: { ...historyOf(release), version: release.version },
     settings: {
       ...historyOf(settings),
       state: settings.state,
-      ...(crashedOnlyWithEarlierSettings && { crashedOnlyWithEarlierSettings }),
+      ...(crashedOnlyWithFirstSettings && { crashedOnlyWithFirstSettings }),
     },
     hasCrashedSinceRestart: crashesAfter(lastRestart(auditEntries)) > 0,
   }

@@ -50,11 +50,15 @@ const parseRolloutEntry = (entry: AuditEntry) => {
 export const lastRestart = (entries: readonly AuditEntry[]): number =>
   entries.findLast((entry) => startsWithAny(entry, ROLLOUT_ENTRY, RESTARTED_ENTRY))?.index ?? Infinity
 
-/** Returns the position at which the member last got staged settings or was replaced; -1 if unknown. */
-export const lastStagedChange = (entries: readonly AuditEntry[]): number =>
-  entries.findLast(
+/** Returns where in its window the member first got further staged settings or was replaced; -1 if never. */
+export const firstFurtherChange = (
+  entries: readonly AuditEntry[],
+  { changedAt = Infinity }: CrashWindow,
+): number =>
+  entries.find(
     (entry) =>
-      startsWithAny(entry, JOINED_ENTRY) || parseRolloutEntry(entry)?.changes?.includes('staged-settings'),
+      entry.index > changedAt &&
+      (startsWithAny(entry, JOINED_ENTRY) || parseRolloutEntry(entry)?.changes?.includes('staged-settings')),
   )?.index ?? -1
 
 /**

@@ -42,13 +42,13 @@ export const historiesOfUpdatedMembers = (
   const nextHistories = histories.filter(({ member }) => next.includes(member))
   const notReached = nextHistories.filter((history) => !isStaged(history))
   // If every member is staged, an earlier rollout reached them all without recording its end: its run was
-  // interrupted, or the other members have left. A change of staged members is then a new rollout, in which
-  // the crashes with the earlier settings do not count.
+  // interrupted, or the other members have left. A change of staged members is then a new rollout. Every
+  // crash counts for it, except one that is known to be with the earlier rollout's settings.
   const followsUnrecordedEnd = nextHistories.length > 0 && histories.every(isStaged)
   return histories.filter((history) => {
     const { member, state, upgradedAgoMs: settingsAgeMs = 0 } = history
     const isUpToDate = !next.includes(member) && !later.includes(member)
-    const isInNewRollout = isUpToDate && followsUnrecordedEnd && !history.crashedOnlyWithEarlierSettings
+    const isInNewRollout = isUpToDate && followsUnrecordedEnd && !history.crashedOnlyWithFirstSettings
     if (state === 'staged') return notReached.length > 0 || isInNewRollout
     // Without our drop-in, a member that another tool installed has only the settings that it came with.
     const isUntouched = hosts.some(
