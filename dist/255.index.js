@@ -7490,7 +7490,7 @@ var other_etcds = __webpack_require__(70640);
 // EXTERNAL MODULE: ./src/plan/other-etcds/other-services.ts
 var other_services = __webpack_require__(81771);
 // EXTERNAL MODULE: ./src/plan/state/survivors.ts
-var state_survivors = __webpack_require__(19018);
+var survivors = __webpack_require__(19018);
 // EXTERNAL MODULE: ./src/plan/restore/old-cluster.ts
 var old_cluster = __webpack_require__(22552);
 ;// CONCATENATED MODULE: ./src/plan/restore/hosts.ts
@@ -7722,8 +7722,7 @@ const adviceOnOtherRelease = (desired, observed) => {
 			advice: { set: { version: '' } },
 		};
 	// A deploy would need force-new-cluster, which may complete the upgrade that this restore is meant to undo.
-	const survivors = (0,state_survivors/* findSurvivors */.jD)(desired, observed);
-	if (survivors && !(0,state_survivors/* mayRegainQuorum */.dE)(survivors))
+	if ((0,survivors/* survivorsOfLostQuorum */.OZ)(desired, observed))
 		return { next: manually };
 	const version = releases.includes(desired.release.version)
 		? desired.release.version
@@ -13424,4 +13423,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '04399f2615c4b0c5b4136bf125ac4ceef92ccf39d0de59c4e68fa4197bbf567b') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'fc8f793885f723a331fa1212a13b51bbf153ff9807d74ec683cd5d54da47373b') throw new Error('etcd-deploy was updated during this run; run it again');

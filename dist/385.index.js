@@ -2168,4 +2168,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '04399f2615c4b0c5b4136bf125ac4ceef92ccf39d0de59c4e68fa4197bbf567b') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'fc8f793885f723a331fa1212a13b51bbf153ff9807d74ec683cd5d54da47373b') throw new Error('etcd-deploy was updated during this run; run it again');

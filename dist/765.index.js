@@ -11379,8 +11379,8 @@ const otherServiceFindings = (desired, member, host) => {
 
 const DOCS = 'docs/lost-quorum.md';
 const recoveryOptions = (desired, observed) => {
-	const survivors = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_4__/* .findSurvivors */ .jD)(desired, observed);
-	if (survivors === undefined || (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_4__/* .mayRegainQuorum */ .dE)(survivors))
+	const survivors = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_4__/* .survivorsOfLostQuorum */ .OZ)(desired, observed);
+	if (survivors === undefined)
 		return [];
 	const { votersWithData, missing, unstarted } = survivors;
 	const [newest, ...others] = votersWithData;
@@ -12903,8 +12903,8 @@ const oldUnitWarnings = (host, to, unit) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   OZ: function() { return /* binding */ survivorsOfLostQuorum; },
 /* harmony export */   ZA: function() { return /* binding */ whyNotForceable; },
-/* harmony export */   dE: function() { return /* binding */ mayRegainQuorum; },
 /* harmony export */   dd: function() { return /* binding */ hasDataForQuorum; },
 /* harmony export */   jD: function() { return /* binding */ findSurvivors; },
 /* harmony export */   yf: function() { return /* binding */ hasNewerLog; }
@@ -12981,6 +12981,10 @@ const mayRegainQuorum = (survivors) => {
 	const { votersWithData, unreadableHosts, answeringOutsiders, quorum } = survivors;
 	return (hasDataForQuorum(survivors) ||
 		votersWithData.length + unreadableHosts.length + answeringOutsiders.length >= quorum);
+};
+const survivorsOfLostQuorum = (desired, observed) => {
+	const survivors = findSurvivors(desired, observed);
+	return survivors && !mayRegainQuorum(survivors) ? survivors : undefined;
 };
 const hasNewerLog = (one, other) => compareLogs(one, other) > 0;
 const chooseClusterId = (offlineData, preferred = '') => {
@@ -15620,4 +15624,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '04399f2615c4b0c5b4136bf125ac4ceef92ccf39d0de59c4e68fa4197bbf567b') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'fc8f793885f723a331fa1212a13b51bbf153ff9807d74ec683cd5d54da47373b') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -226,6 +226,28 @@ describe('a restore is refused', () => {
     peerCaPem: '',
   }
   const theirs = { all: w.but(holding(OLD_ID), { adopted }), desired: { layout } }
+  const withRelease = (version: string) => ({
+    ...theirs,
+    first: { binaries: { etcd: { sha256: '', version }, etcdctl: { sha256: '', version: '' } } },
+  })
+  /** Only the first member has its data. */
+  const afterQuorumLoss = (changes: Changes) => {
+    const found = situation(changes)
+    const offlineData = [
+      {
+        member: w.names[0]!,
+        of: { clusterId: OLD_ID, memberId: 'a1' },
+        members: [],
+        last: { term: '2', index: '9' },
+      },
+    ]
+    const hosts = found.observed.hosts.map((host, index) => ({ ...host, hasMemberData: index === 0 }))
+    return preflightFindings(
+      { ...found, observed: { ...found.observed, hosts, offlineData } },
+      snapshot,
+      w.now,
+    )
+  }
   const CASES: [string, readonly Finding[]][] = [
     ['confirm-missing', identityFindings(situation({ confirm: '' }))],
     ['confirm-missing', identityFindings(interrupted(['begun'], { confirm: '' }))],
@@ -256,15 +278,8 @@ describe('a restore is refused', () => {
       'restore-keeps-places',
       preflight({ desired: { layout: { ...w.desired.layout, dataDir: '/srv/etcd' } } }),
     ],
-    [
-      'restore-keeps-release',
-      preflight({
-        ...theirs,
-        first: {
-          binaries: { etcd: { sha256: '', version: '3.5.30' }, etcdctl: { sha256: '', version: '' } },
-        },
-      }),
-    ],
+    ['restore-keeps-release', preflight(withRelease('3.5.30'))],
+    ['restore-keeps-release', afterQuorumLoss(withRelease('3.5.30'))],
     [
       'restore-keeps-release',
       preflight({ ...theirs, desired: { layout, release: { ...w.desired.release, version: '3.6.15' } } }),
@@ -305,6 +320,10 @@ describe('a restore is refused', () => {
   it.each(CASES)('with the problem kind %s (%#)', (kind, findings) =>
     expect([...new Set(findings.map((one) => one.kind))]).toEqual([kind]),
   )
+  it('without a quorum only until an adopted member has the release of the others', () => {
+    expect(afterQuorumLoss(withRelease('3.5.30'))[0]).not.toHaveProperty('advice')
+    expect(afterQuorumLoss(withRelease(w.desired.release.version))).toEqual([])
+  })
   it('with the expected wording', () =>
     expectWording(
       'restore',

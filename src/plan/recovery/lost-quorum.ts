@@ -5,13 +5,7 @@ import { count } from '../../text.js'
 import { blocked } from '../blocked.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan, bringsMembersBack } from '../plan.js'
 import { databaseAheadFinding } from '../state/database-ahead.js'
-import {
-  type Survivors,
-  findSurvivors,
-  mayRegainQuorum,
-  hasNewerLog,
-  whyNotForceable,
-} from '../state/survivors.js'
+import { type Survivors, survivorsOfLostQuorum, hasNewerLog, whyNotForceable } from '../state/survivors.js'
 
 const DOCS = 'docs/lost-quorum.md'
 
@@ -23,8 +17,8 @@ export const recoveryOptions = (
   desired: Pick<Desired, 'members' | 'leaving' | 'layout' | 'adoptedLayouts'>,
   observed: Observed,
 ): readonly Finding[] => {
-  const survivors = findSurvivors(desired, observed)
-  if (survivors === undefined || mayRegainQuorum(survivors)) return []
+  const survivors = survivorsOfLostQuorum(desired, observed)
+  if (survivors === undefined) return []
   const { votersWithData, missing, unstarted } = survivors
   const [newest, ...others] = votersWithData
   const ahead =

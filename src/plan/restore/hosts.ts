@@ -31,7 +31,7 @@ import { otherServiceFindings } from '../other-etcds/other-services.js'
 import { aboutMembers, type Aspect, type Finding, type Remedy } from '../plan.js'
 import type { FirstStartHost } from '../stages/planned-work.js'
 import { hostOf } from '../state/hosts.js'
-import { findSurvivors, mayRegainQuorum } from '../state/survivors.js'
+import { survivorsOfLostQuorum } from '../state/survivors.js'
 import { restoreRecordOn, type RestoreSituation } from './old-cluster.js'
 
 /** A member of the restored cluster, with the files that its host lacks. */
@@ -335,8 +335,7 @@ const adviceOnOtherRelease = (desired: Desired, observed: Observed): Remedy => {
       advice: { set: { version: '' } },
     }
   // A deploy would need force-new-cluster, which may complete the upgrade that this restore is meant to undo.
-  const survivors = findSurvivors(desired, observed)
-  if (survivors && !mayRegainQuorum(survivors)) return { next: manually }
+  if (survivorsOfLostQuorum(desired, observed)) return { next: manually }
   const version = releases.includes(desired.release.version)
     ? desired.release.version
     : lowestVersion(releases)

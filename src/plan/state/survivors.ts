@@ -126,12 +126,18 @@ export const hasDataForQuorum = ({ votersWithData, quorum, majorities }: Survivo
  * Checks whether the quorum might still return. Unreadable data and members that answer elsewhere count as
  * present, so that nobody is advised to give them up.
  */
-export const mayRegainQuorum = (survivors: Survivors): boolean => {
+const mayRegainQuorum = (survivors: Survivors): boolean => {
   const { votersWithData, unreadableHosts, answeringOutsiders, quorum } = survivors
   return (
     hasDataForQuorum(survivors) ||
     votersWithData.length + unreadableHosts.length + answeringOutsiders.length >= quorum
   )
+}
+
+/** Returns the survivors only if the quorum cannot return without a rebuild, a restore or a lost member. */
+export const survivorsOfLostQuorum: typeof findSurvivors = (desired, observed) => {
+  const survivors = findSurvivors(desired, observed)
+  return survivors && !mayRegainQuorum(survivors) ? survivors : undefined
 }
 
 /** A log whose end is unknown is behind every other log. */
