@@ -1,12 +1,20 @@
 /** A sample of the search over paused rollouts. slow/paused-rollouts.test.ts runs the search itself. */
 import { describe, expect, it } from 'vitest'
-import type { EventName } from './cluster.js'
+import { type EventName, memberHosts } from './cluster.js'
 import { drawSequence } from './draw.js'
 import type { RunInputs } from './inputs.js'
 import { type Move, OTHER_FLAG } from './moves.js'
-import { CHANGES, describeRollout, firstHosts, nightlyInputs, type Rollout, ROLLOUTS } from './rollouts.js'
+import {
+  CHANGES,
+  describeRollout,
+  firstHosts,
+  hasChange,
+  nightlyInputs,
+  type Rollout,
+  ROLLOUTS,
+} from './rollouts.js'
 import { describeViolations } from './search.js'
-import { pausedState, tryMove, type Violation } from './sequence.js'
+import { movesIn, pausedState, tryMove, type Violation } from './sequence.js'
 
 it('violates no rule of paused rollouts in ten random sequences', { timeout: 300_000 }, async () => {
   const violations: Violation[] = []
@@ -160,6 +168,16 @@ describe('a paused rollout violates no rule', () => {
     }
     expect(describeViolations(violations)).toBe('')
   })
+})
+
+it('the search ends a rollout once the only member without the setting has left', async () => {
+  const rollout = paused('setting', 'all-but-one', { size: 5 })
+  const nightly = nightlyInputs(rollout.change, firstHosts(5), rollout.stopAfter)
+  const run = { ...nightly, hosts: '1,2,3,4,5 leave', 'etcd-args': '' }
+  const { state } = await tryMove(await pausedState(rollout), { run })
+  // The run has removed member 5, and then begun a rollout in the opposite direction.
+  expect(memberHosts(state.cluster).filter((host) => hasChange(rollout.change, host))).toHaveLength(1)
+  expect(movesIn(state)).toEqual([])
 })
 
 const isEvent = (step: Step): step is readonly [EventName, number] => Array.isArray(step)
