@@ -5394,18 +5394,21 @@ const pruneOldReleases = async (items, { cleanupSites, say, signal }) => {
 };
 const resolveUnconfirmedChanges = async (_, context) => context.record.rolledBack(await context.runEngine(unconfirmedChangesTask(context), resolveUnconfirmedEngine));
 const applyRollingRestart = async (_, context) => {
+	const { plan, observed, desired } = context;
+	if ((0,staged_settings/* followsUnrecordedEnd */.dZ)(plan, observed, desired.etcd.args))
+		await recordEndOfStagedSettings(context);
 	const result = await context
 		.runEngine(rollingRestartTask(context), withDependentUnitChecks(context, rollingRestartEngine))
 		.catch((error) => {
 		throw withDowngradeState(error, context);
 	});
 	context.record.rollout(result);
-	// The journal entry tells later runs that a rollout of settings in parts (`stop-after`) is over.
-	if ((0,staged_settings/* endsStagedSettings */.u0)(context.plan, context.observed))
-		await Promise.all(context.hosts.map((host) => context.audit(host, roll_history/* SETTINGS_ENDED_ENTRY */.kX)));
+	if ((0,staged_settings/* endsStagedSettings */.u0)(plan, observed))
+		await recordEndOfStagedSettings(context);
 	if (result.rolled.length === 0)
 		context.say('no member needed a restart');
 };
+const recordEndOfStagedSettings = (context) => Promise.all(context.hosts.map((host) => context.audit(host, roll_history/* SETTINGS_ENDED_ENTRY */.kX)));
 const stageFilesForRestarts = async (items, context) => {
 	await (0,apply_context/* awaitAllThenThrowFirst */.DP)((0,apply_context/* itemsWithHosts */._n)(context, items).map(({ item, host }) => (0,apply_context/* logDuration */.NQ)(context, host, 'new files staged', () => stageMember(item, context, host))));
 };
@@ -13423,4 +13426,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'fc8f793885f723a331fa1212a13b51bbf153ff9807d74ec683cd5d54da47373b') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7e904ae9c4b716dc5a08f87e525a2a8d1924663ed59227309ed4a2c5d6bfb1d4') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -15218,8 +15218,6 @@ const parseRolloutEntry = (entry) => {
 	return { version, changes: changes?.split(',') };
 };
 const lastRestart = (entries) => entries.findLast((entry) => startsWithAny(entry, roll_history/* ROLLOUT_ENTRY */.nX, roll_history/* RESTARTED_ENTRY */.W3))?.index ?? Infinity;
-const firstFurtherChange = (entries, { changedAt = Infinity }) => entries.find((entry) => entry.index > changedAt &&
-	(startsWithAny(entry, roll_history/* JOINED_ENTRY */.lP) || parseRolloutEntry(entry)?.changes?.includes('staged-settings')))?.index ?? -1;
 const windowFinder = (entries) => {
 	const oldest = entries.find((entry) => startsWithAny(entry, roll_history/* BOOTSTRAPPED_ENTRY */.xo, roll_history/* ROLLOUT_ENTRY */.nX, roll_history/* JOINED_ENTRY */.lP, roll_history/* JOINS_ROLLOUT_ENTRY */.BH));
 	const addedAt = oldest && startsWithAny(oldest, roll_history/* JOINS_ROLLOUT_ENTRY */.BH) ? oldest.index : Infinity;
@@ -15357,14 +15355,9 @@ const parseMemberHistory = (output, { member, version, service }) => {
 	};
 	const auditEntries = memberAuditEntries(entries, member, service);
 	const [release, settings] = [releaseWindow(auditEntries, version), settingsWindow(auditEntries)];
-	const crashedOnlyWithFirstSettings = crashesAfter(settings.start) > 0 && crashesAfter(firstFurtherChange(auditEntries, settings)) === 0;
 	return {
 		release: { ...historyOf(release), version: release.version },
-		settings: {
-			...historyOf(settings),
-			state: settings.state,
-			...(crashedOnlyWithFirstSettings && { crashedOnlyWithFirstSettings }),
-		},
+		settings: { ...historyOf(settings), state: settings.state },
 		hasCrashedSinceRestart: crashesAfter(lastRestart(auditEntries)) > 0,
 	};
 };
@@ -42832,4 +42825,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'fc8f793885f723a331fa1212a13b51bbf153ff9807d74ec683cd5d54da47373b') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7e904ae9c4b716dc5a08f87e525a2a8d1924663ed59227309ed4a2c5d6bfb1d4') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -12004,6 +12004,7 @@ const versionBeforeUpgrade = ({ from, to }) => {
 /* harmony export */   Lz: function() { return /* binding */ membersWithSettingsToRollOut; },
 /* harmony export */   Uj: function() { return /* binding */ joinsDuringRollout; },
 /* harmony export */   _L: function() { return /* binding */ changesToRecord; },
+/* harmony export */   dZ: function() { return /* binding */ followsUnrecordedEnd; },
 /* harmony export */   u0: function() { return /* binding */ endsStagedSettings; },
 /* harmony export */   vz: function() { return /* binding */ membersRestartedFor; }
 /* harmony export */ });
@@ -12023,18 +12024,11 @@ const membersRestartedFor = (stages, cause) => stages.flatMap((stage) => stage.k
 const membersRestartedForSettings = (stages) => membersRestartedFor(stages, 'unit').filter((member) => !membersRestartedFor(stages, 'release').includes(member));
 const isStaged = ({ state }) => state === 'staged';
 const historiesOfUpdatedMembers = ({ hosts, settingsHistories: histories = [] }, next, later = []) => {
-	const nextHistories = histories.filter(({ member }) => next.includes(member));
-	const notReached = nextHistories.filter((history) => !isStaged(history));
-	// If every member is staged, an earlier rollout reached them all without recording its end: its run was
-	// interrupted, or the other members have left. A change of staged members is then a new rollout. Every
-	// crash counts for it, except one that is known to be with the earlier rollout's settings.
-	const followsUnrecordedEnd = nextHistories.length > 0 && histories.every(isStaged);
-	return histories.filter((history) => {
-		const { member, state, upgradedAgoMs: settingsAgeMs = 0 } = history;
-		const isUpToDate = !next.includes(member) && !later.includes(member);
-		const isInNewRollout = isUpToDate && followsUnrecordedEnd && !history.crashedOnlyWithFirstSettings;
+	const notReached = histories.filter((history) => next.includes(history.member) && !isStaged(history));
+	return histories.filter(({ member, state, upgradedAgoMs: settingsAgeMs = 0 }) => {
 		if (state === 'staged')
-			return notReached.length > 0 || isInNewRollout;
+			return notReached.length > 0;
+		const isUpToDate = !next.includes(member) && !later.includes(member);
 		// Without our drop-in, a member that another tool installed has only the settings that it came with.
 		const isUntouched = hosts.some((host) => host.member === member && host.adopted && !host.adopted.override.unitText);
 		// If the journal does not show whether a member's settings are staged, their age decides: a rollout has
@@ -12063,6 +12057,17 @@ const hasStagedSettings = (plan, { settingsHistories = [] }) => membersRestarted
 	(plan.rollout !== undefined || settingsHistories.some(isStaged));
 const joinsDuringRollout = ({ stopAfter }, { settingsHistories = [] }) => stopAfter !== undefined || settingsHistories.some(isStaged);
 const endsStagedSettings = (plan, observed) => plan.rollout === undefined && hasStagedSettings(plan, observed);
+const followsUnrecordedEnd = ({ stages, rollout }, observed, requested) => {
+	const { settingsHistories: histories = [] } = observed;
+	const changing = membersRestartedForSettings(stages);
+	const members = histories.map(({ member }) => member);
+	return (rollout?.updated.length === 0 &&
+		changing.length > 0 &&
+		histories.some(isStaged) &&
+		histories.every((history) => isStaged(history) || changing.includes(history.member)) &&
+		// A rollout whose flag is still on its way to other members has not ended.
+		!members.some((member) => hasFlagThatOthersLack(observed, member, members, requested)));
+};
 const changesToRecord = (plan, observed, member) => {
 	if (membersRestartedFor(plan.stages, 'release').includes(member))
 		return ['version'];
@@ -15624,4 +15629,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'fc8f793885f723a331fa1212a13b51bbf153ff9807d74ec683cd5d54da47373b') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7e904ae9c4b716dc5a08f87e525a2a8d1924663ed59227309ed4a2c5d6bfb1d4') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -145,8 +145,6 @@ describe('a change of settings', () => {
   const lacking = (...indexes: number[]) =>
     changed(Object.fromEntries(indexes.map((index) => [index, otherSettings])))
   const staged = [BOOTSTRAP, STAGE, CRASH]
-  /** All members have had staged settings. The first then crashed with those of a second rollout. */
-  const afterUnrecordedEnd = (event: string): Journals => [[STAGE, STAGE, CRASH, event], [STAGE], [STAGE]]
 
   it.each<[string, Journals, Observed]>([
     ['the first member has crashed', [staged], lacking(1, 2)],
@@ -156,16 +154,13 @@ describe('a change of settings', () => {
     ['only the last member is left', [staged, [BOOTSTRAP, STAGE]], lacking(2)],
     ['1.2.0 staged it', [[BOOTSTRAP, OLD_FORMAT, CRASH]], lacking(1, 2)],
     ['the journal has only the crash', [[CRASH]], lacking(1, 2)],
-    ['the end of an earlier rollout was not recorded', [staged, [STAGE], [STAGE]], lacking(1, 2)],
-    ['it follows such a rollout, and the member was replaced', afterUnrecordedEnd(JOIN), lacking(1, 2)],
     [
-      'it follows such a rollout, and the member got further settings',
-      afterUnrecordedEnd(STAGE),
-      lacking(1, 2),
-    ],
-    [
-      'it follows such a rollout, and began with a replacement',
-      [[STAGE, JOIN, CRASH, JOIN], [STAGE], [STAGE]],
+      'it follows an earlier rollout',
+      [
+        [STAGE, ENDED, STAGE, CRASH],
+        [STAGE, ENDED],
+        [STAGE, ENDED],
+      ],
       lacking(1, 2),
     ],
   ])('is refused if %s', async (_, journals, observed) => {
@@ -181,11 +176,6 @@ describe('a change of settings', () => {
     ['it rolls the crashed member back', [staged], lacking(0)],
     ['it rolls two members back', [staged, staged], lacking(0, 1)],
     ['it finishes an interrupted rollback', [[...staged, STAGE], staged], lacking(1)],
-    [
-      'it finishes a rollback after the unchanged members left',
-      [[...staged, JOIN], [STAGE], [STAGE]],
-      lacking(1, 2),
-    ],
     [
       'it rolls back what 1.2.0 staged',
       [

@@ -1,7 +1,6 @@
 /** Reads from a host's journal whether its member has crashed since its version or settings last changed. */
 import {
   type CrashWindow,
-  firstFurtherChange,
   lastRestart,
   type AuditEntry,
   releaseWindow,
@@ -86,15 +85,9 @@ export const parseMemberHistory = (
   }
   const auditEntries = memberAuditEntries(entries, member, service)
   const [release, settings] = [releaseWindow(auditEntries, version), settingsWindow(auditEntries)]
-  const crashedOnlyWithFirstSettings =
-    crashesAfter(settings.start) > 0 && crashesAfter(firstFurtherChange(auditEntries, settings)) === 0
   return {
     release: { ...historyOf(release), version: release.version },
-    settings: {
-      ...historyOf(settings),
-      state: settings.state,
-      ...(crashedOnlyWithFirstSettings && { crashedOnlyWithFirstSettings }),
-    },
+    settings: { ...historyOf(settings), state: settings.state },
     hasCrashedSinceRestart: crashesAfter(lastRestart(auditEntries)) > 0,
   }
 }

@@ -46,6 +46,15 @@ test('the last stage of a setting records the end of the rollout, as the model p
   await replay({ start, outcomes: [finished] }, context)
 })
 
+test('a rollout first records the end of one that a removal completed, as the model predicts', async (context) => {
+  const change = CHANGES['setting']!
+  const start = await pausedState({ change, size: 3, layout: 'own', stopAfter: 'all-but-one' })
+  const nightly = nightlyInputs(change, start.cluster.members, '1')
+  const next = await tryMove(start, { run: { ...nightly, hosts: '1,2,3 leave', 'etcd-args': '' } })
+  expect(predictedHosts(next.state).hosts[1]!.entries.at(-1)).toContain('staged settings ended')
+  await replay({ start, outcomes: [next] }, context)
+})
+
 const selected = process.env['SEQUENCES']?.split(',').map(Number)
 
 for (const number of selected ?? Array.from({ length: 20 }, (_, index) => index + 1)) {

@@ -14,7 +14,7 @@ import {
   ROLLOUTS,
 } from './rollouts.js'
 import { describeViolations } from './search.js'
-import { movesIn, pausedState, tryMove, type Violation } from './sequence.js'
+import { makeMove, movesIn, type Outcome, pausedState, tryMove, type Violation } from './sequence.js'
 
 it('violates no rule of paused rollouts in ten random sequences', { timeout: 300_000 }, async () => {
   const violations: Violation[] = []
@@ -114,6 +114,12 @@ const ROUTES: Readonly<Record<string, readonly [Rollout, ...Step[]]>> = {
     ['lose disk', 1],
     { hosts: '1,2,3 leave', 'etcd-args': '', ...FINISH },
   ],
+  'a user rolls further settings back after a crash, and the member without any leaves': [
+    paused('setting', 'all-but-one', { size: 5 }),
+    { 'etcd-args': BOTH_FLAGS },
+    ['crash and stop', 1],
+    { hosts: '1,2,3,4,5 leave', 'etcd-args': '' },
+  ],
   'a member leaves during a stage that also starts a stopped member': [
     paused('setting', '1', { size: 5 }),
     ['stop', 1],
@@ -154,30 +160,54 @@ const ROUTES: Readonly<Record<string, readonly [Rollout, ...Step[]]>> = {
   ],
 }
 
+const isEvent = (step: Step): step is readonly [EventName, number] => Array.isArray(step)
+
+/** Returns the outcome of the last step, with the violations of all steps. */
+const follow = async (
+  makeStep: typeof tryMove,
+  rollout: Rollout,
+  steps: readonly Step[],
+): Promise<Outcome> => {
+  const nightly = nightlyInputs(rollout.change, firstHosts(rollout.size), rollout.stopAfter)
+  let outcome: Outcome = { state: await pausedState(rollout), run: undefined, violations: [] }
+  for (const step of steps) {
+    const move: Move = isEvent(step) ? { event: step[0], host: step[1] } : { run: { ...nightly, ...step } }
+    const next = await makeStep(outcome.state, move)
+    outcome = { ...next, violations: [...outcome.violations, ...next.violations] }
+  }
+  return outcome
+}
+
 describe('a paused rollout violates no rule', () => {
   it.each(Object.entries(ROUTES))('if %s', async (_, [rollout, ...steps]) => {
-    const nightly = nightlyInputs(rollout.change, firstHosts(rollout.size), rollout.stopAfter)
-    const asMove = (step: Step): Move =>
-      isEvent(step) ? { event: step[0], host: step[1] } : { run: { ...nightly, ...step } }
-    const violations: Violation[] = []
-    let state = await pausedState(rollout)
-    for (const step of steps) {
-      const outcome = await tryMove(state, asMove(step))
-      violations.push(...outcome.violations)
-      state = outcome.state
-    }
-    expect(describeViolations(violations)).toBe('')
+    expect(describeViolations((await follow(tryMove, rollout, steps)).violations)).toBe('')
   })
 })
 
-it('the search ends a rollout once the only member without the setting has left', async () => {
+describe('once the only member without a staged setting has left', () => {
   const rollout = paused('setting', 'all-but-one', { size: 5 })
-  const nightly = nightlyInputs(rollout.change, firstHosts(5), rollout.stopAfter)
-  const run = { ...nightly, hosts: '1,2,3,4,5 leave', 'etcd-args': '' }
-  const { state } = await tryMove(await pausedState(rollout), { run })
-  // The run has removed member 5, and then begun a rollout in the opposite direction.
-  expect(memberHosts(state.cluster).filter((host) => hasChange(rollout.change, host))).toHaveLength(1)
-  expect(movesIn(state)).toEqual([])
-})
+  // A removed flag looks like a rollback, so only the journals can show that it is being rolled out.
+  const withoutSetting = { hosts: '1,2,3,4', 'etcd-args': '', 'stop-after': '1' }
+  const firstStage = { ...withoutSetting, hosts: '1,2,3,4,5 leave' }
+  const finish = async (...steps: Step[]) =>
+    (await follow(makeMove, rollout, [...steps, { ...withoutSetting, ...FINISH }])).run!
 
-const isEvent = (step: Step): step is readonly [EventName, number] => Array.isArray(step)
+  it('the search ends, even if the same run takes the setting from some members', async () => {
+    const { state } = await follow(makeMove, rollout, [firstStage])
+    expect(memberHosts(state.cluster).filter((host) => hasChange(rollout.change, host))).toHaveLength(3)
+    expect(movesIn(state)).toEqual([])
+  })
+
+  it.each<[string, Step[]]>([
+    ['at once', []],
+    ['after a replacement', [['lose disk', 1], withoutSetting]],
+    ['after further settings', [{ ...withoutSetting, 'etcd-args': OTHER_FLAG }, withoutSetting]],
+  ])('a crash blocks the next rollout %s', async (_, steps) => {
+    const { end, messages } = await finish(firstStage, ['crash', 1], ...steps)
+    expect([end, ...messages.map(({ kind }) => kind)]).toEqual(['refused', 'crashed-since-change'])
+  })
+
+  it('a crash with the earlier setting does not block the next rollout', async () => {
+    expect((await finish(['crash', 1], firstStage)).end).toBe('passed')
+  })
+})

@@ -5,6 +5,7 @@ import type { PlannedUnit, ReadyPlan } from '../../../src/plan/plan.js'
 import {
   endsStagedSettings,
   changesToRecord,
+  followsUnrecordedEnd,
   joinsDuringRollout,
 } from '../../../src/plan/release/staged-settings.js'
 import type { Stage, StageKind } from '../../../src/plan/stage.js'
@@ -179,7 +180,10 @@ export const applyStep = (start: Cluster, step: PlannedStep): readonly Action[] 
       const unit = plan.units.find(({ member }) => member === item.member)
       const work = { ...step, item, unit, version: target.release.version, time: nextTime(before) }
       const isLast = item === items.at(-1)
-      let after = effect(before, host, work)
+      const endsEarlierRollout =
+        kind === 'roll' && item === items[0] && followsUnrecordedEnd(plan, observed, target.etcd.args)
+      const ready = endsEarlierRollout ? withSettingsEnded(before, work) : before
+      let after = effect(ready, hostAt(ready, host.number), work)
       if (kind === 'roll' && isLast && endsStagedSettings(plan, observed))
         after = withSettingsEnded(after, work)
       if (!isDowngrading && (isLast || !TOGETHER.includes(kind))) after = withClusterVersionUpdated(after)

@@ -14,7 +14,7 @@ import { correctKeyAndEnableService, ensureDirectories, putUnit } from '../../ho
 import { pruneReleases, tryFlags } from '../../host/release.js'
 import { stageNext, type StagedFiles } from '../../host/staged-files.js'
 import type { Site } from '../../host/site.js'
-import { endsStagedSettings } from '../../plan/release/staged-settings.js'
+import { endsStagedSettings, followsUnrecordedEnd } from '../../plan/release/staged-settings.js'
 import { membersIn, type Renewal, type StageItems } from '../../plan/stage.js'
 import { OpenFailure } from '../../ssh/host-session.js'
 import { httpsStatus, type TlsClient, servedSerial, verifyServer } from '../../ssh/tls.js'
@@ -265,17 +265,21 @@ export const resolveUnconfirmedChanges = async (_: unknown, context: ApplyContex
 
 /** Restarts members with their staged files, one at a time between health checks. Throws Failure. */
 export const applyRollingRestart = async (_: unknown, context: ApplyContext): Promise<void> => {
+  const { plan, observed, desired } = context
+  if (followsUnrecordedEnd(plan, observed, desired.etcd.args)) await recordEndOfStagedSettings(context)
   const result = await context
     .runEngine(rollingRestartTask(context), withDependentUnitChecks(context, rollingRestartEngine))
     .catch((error: unknown) => {
       throw withDowngradeState(error, context)
     })
   context.record.rollout(result)
-  // The journal entry tells later runs that a rollout of settings in parts (`stop-after`) is over.
-  if (endsStagedSettings(context.plan, context.observed))
-    await Promise.all(context.hosts.map((host) => context.audit(host, SETTINGS_ENDED_ENTRY)))
+  if (endsStagedSettings(plan, observed)) await recordEndOfStagedSettings(context)
   if (result.rolled.length === 0) context.say('no member needed a restart')
 }
+
+/** Tells later runs that a rollout of settings in parts (`stop-after`) is over. */
+const recordEndOfStagedSettings = (context: ApplyContext): Promise<unknown> =>
+  Promise.all(context.hosts.map((host) => context.audit(host, SETTINGS_ENDED_ENTRY)))
 
 type StagingItem = StageItems['staging']
 

@@ -50,17 +50,6 @@ const parseRolloutEntry = (entry: AuditEntry) => {
 export const lastRestart = (entries: readonly AuditEntry[]): number =>
   entries.findLast((entry) => startsWithAny(entry, ROLLOUT_ENTRY, RESTARTED_ENTRY))?.index ?? Infinity
 
-/** Returns where in its window the member first got further staged settings or was replaced; -1 if never. */
-export const firstFurtherChange = (
-  entries: readonly AuditEntry[],
-  { changedAt = Infinity }: CrashWindow,
-): number =>
-  entries.find(
-    (entry) =>
-      entry.index > changedAt &&
-      (startsWithAny(entry, JOINED_ENTRY) || parseRolloutEntry(entry)?.changes?.includes('staged-settings')),
-  )?.index ?? -1
-
 /**
  * Returns a function for the window that begins at an entry. It is partial if the member was added during a
  * rollout (JOINS_ROLLOUT_ENTRY, unlike JOINED_ENTRY for any join) and has had no new version since: it may

@@ -28,8 +28,6 @@ export interface SettingsHistory extends MemberHistory {
    * `unknown`: the journal is incomplete, the member has joined since, or etcd-deploy before 1.3.0 wrote it.
    */
   readonly state: 'staged' | 'settled' | 'unknown'
-  /** Set if all `crashes` came with its first staged settings, before further settings or a replacement. */
-  readonly crashedOnlyWithFirstSettings?: true
 }
 
 /** What a plan shows about one member while a rollout is unfinished. */

@@ -39,17 +39,10 @@ export const historiesOfUpdatedMembers = (
   next: readonly string[],
   later: readonly string[] = [],
 ): readonly SettingsHistory[] => {
-  const nextHistories = histories.filter(({ member }) => next.includes(member))
-  const notReached = nextHistories.filter((history) => !isStaged(history))
-  // If every member is staged, an earlier rollout reached them all without recording its end: its run was
-  // interrupted, or the other members have left. A change of staged members is then a new rollout. Every
-  // crash counts for it, except one that is known to be with the earlier rollout's settings.
-  const followsUnrecordedEnd = nextHistories.length > 0 && histories.every(isStaged)
-  return histories.filter((history) => {
-    const { member, state, upgradedAgoMs: settingsAgeMs = 0 } = history
+  const notReached = histories.filter((history) => next.includes(history.member) && !isStaged(history))
+  return histories.filter(({ member, state, upgradedAgoMs: settingsAgeMs = 0 }) => {
+    if (state === 'staged') return notReached.length > 0
     const isUpToDate = !next.includes(member) && !later.includes(member)
-    const isInNewRollout = isUpToDate && followsUnrecordedEnd && !history.crashedOnlyWithFirstSettings
-    if (state === 'staged') return notReached.length > 0 || isInNewRollout
     // Without our drop-in, a member that another tool installed has only the settings that it came with.
     const isUntouched = hosts.some(
       (host) => host.member === member && host.adopted && !host.adopted.override.unitText,
@@ -102,6 +95,29 @@ export const joinsDuringRollout = ({ stopAfter }: Desired, { settingsHistories =
 /** Checks whether a step completes staged settings, or rolls them back. */
 export const endsStagedSettings = (plan: Step, observed: Observed): boolean =>
   plan.rollout === undefined && hasStagedSettings(plan, observed)
+
+/**
+ * Checks whether a step begins a rollout that would leave every member staged. The earlier rollout then has
+ * no recorded end, because its run was interrupted or the members that it spared have left. That end must be
+ * recorded first, or the following stages would look like a rollback.
+ */
+export const followsUnrecordedEnd = (
+  { stages, rollout }: Step,
+  observed: Observed,
+  requested: readonly EtcdFlag[],
+): boolean => {
+  const { settingsHistories: histories = [] } = observed
+  const changing = membersRestartedForSettings(stages)
+  const members = histories.map(({ member }) => member)
+  return (
+    rollout?.updated.length === 0 &&
+    changing.length > 0 &&
+    histories.some(isStaged) &&
+    histories.every((history) => isStaged(history) || changing.includes(history.member)) &&
+    // A rollout whose flag is still on its way to other members has not ended.
+    !members.some((member) => hasFlagThatOthersLack(observed, member, members, requested))
+  )
+}
 
 /** Returns what the journal records about the restart of a member. */
 export const changesToRecord = (plan: Step, observed: Observed, member: string): readonly RolloutChange[] => {
