@@ -1845,6 +1845,7 @@ asn1.fromDer = function(bytes, options) {
 	bytes = forge.util.createBuffer(bytes);
   }
 
+  var input = bytes.bytes();
   var byteCount = bytes.length();
   var value = _fromDer(bytes, bytes.length(), 0, options);
   if(options.parseAllBytes && bytes.length() !== 0) {
@@ -1853,8 +1854,16 @@ asn1.fromDer = function(bytes, options) {
 	error.remaining = bytes.length();
 	throw error;
   }
+  // only check what was parsed
+  _checkBinaryString(input.slice(0, byteCount - bytes.length()));
   return value;
 };
+
+function _checkBinaryString(str) {
+  if(/[\u0100-\uffff]/.test(str)) {
+	throw new Error('ASN.1 data contains a character above 0xFF.');
+  }
+}
 
 function _fromDer(bytes, remaining, depth, options) {
 
@@ -1865,6 +1874,9 @@ function _fromDer(bytes, remaining, depth, options) {
 
   // temporary storage for consumption calculations
   var start;
+
+  // where this object starts
+  var objectStart = bytes.read;
 
   // minimum length for ASN.1 DER structure is 2
   _checkBufferLength(bytes, remaining, 2);
@@ -1879,6 +1891,10 @@ function _fromDer(bytes, remaining, depth, options) {
 
   // get the type (bits 1-5)
   var type = b1 & 0x1F;
+  if(type === 0x1F) {
+	// the tag number is in the next bytes, which would be read as the length
+	throw new Error('ASN.1 tag numbers above 30 are not supported.');
+  }
 
   // get the variable value length and adjust remaining bytes
   start = bytes.length();
@@ -2016,6 +2032,11 @@ function _fromDer(bytes, remaining, depth, options) {
 	}
 
 	if(type === asn1.Type.BMPSTRING) {
+	  // characters have two bytes, reading half of one would read the first
+	  // byte of the next object
+	  if(length % 2 !== 0) {
+		throw new Error('Invalid BMPString; the length must be even.');
+	  }
 	  value = '';
 	  for(; length > 0; length -= 2) {
 		_checkBufferLength(bytes, remaining, 2);
@@ -2033,8 +2054,23 @@ function _fromDer(bytes, remaining, depth, options) {
 	bitStringContents: bitStringContents
   };
 
-  // create and return asn1 object
-  return asn1.create(tagClass, type, constructed, value, asn1Options);
+  // create asn1 object
+  var obj = asn1.create(tagClass, type, constructed, value, asn1Options);
+
+  // keep the received bytes of a SEQUENCE, since a signature covers them and
+  // toDer may encode the object in another way (not enumerable, so objects
+  // look and compare the same)
+  if(constructed && tagClass === asn1.Class.UNIVERSAL &&
+	type === asn1.Type.SEQUENCE) {
+	var objectEnd = bytes.read;
+	bytes.read = objectStart;
+	Object.defineProperty(obj, 'receivedBytes', {
+	  value: bytes.bytes(objectEnd - objectStart)
+	});
+	bytes.read = objectEnd;
+  }
+
+  return obj;
 }
 
 asn1.toDer = function(obj) {
@@ -2081,10 +2117,12 @@ asn1.toDer = function(obj) {
 		value.putInt16(obj.value.charCodeAt(i));
 	  }
 	} else {
+	  _checkBinaryString(obj.value);
 	  // ensure integer is minimally-encoded
 	  // TODO: should all leading bytes be stripped vs just one?
 	  // .. ex '00 00 01' => '01'?
-	  if(obj.type === asn1.Type.INTEGER &&
+	  if(obj.tagClass === asn1.Class.UNIVERSAL &&
+		obj.type === asn1.Type.INTEGER &&
 		obj.value.length > 1 &&
 		// leading 0x00 for positive integer
 		((obj.value.charCodeAt(0) === 0 &&
@@ -2234,15 +2272,42 @@ asn1.derToOid = function(bytes) {
   return oid;
 };
 
+function _isTimeInRange(year, month, day, hours, minutes, seconds) {
+  if(!(year >= 0 && month >= 0 && month <= 11 && day >= 1 &&
+	hours >= 0 && hours <= 23 && minutes >= 0 && minutes <= 59 &&
+	seconds >= 0 && seconds <= 60)) {
+	return false;
+  }
+  // day 0 of the next month is the last day of the month
+  var last = new Date(0);
+  last.setUTCFullYear(year, month + 1, 0);
+  return day <= last.getUTCDate();
+}
+
+function _getTimeOffset(str) {
+  var m = /([+-])(\d\d)'?(\d\d)'?$/.exec(str);
+  if(!m) {
+	return null;
+  }
+  var hours = parseInt(m[2], 10);
+  var minutes = parseInt(m[3], 10);
+  if(hours > 23 || minutes > 59) {
+	return NaN;
+  }
+  return (hours * 60 + minutes) * (m[1] === '+' ? 60000 : -60000);
+}
+
 asn1.utcTimeToDate = function(utc) {
   /* The following formats can be used:
 
 	YYMMDDhhmmZ
-	YYMMDDhhmm+hh'mm'
-	YYMMDDhhmm-hh'mm'
+	YYMMDDhhmm+hhmm
+	YYMMDDhhmm-hhmm
 	YYMMDDhhmmssZ
-	YYMMDDhhmmss+hh'mm'
-	YYMMDDhhmmss-hh'mm'
+	YYMMDDhhmmss+hhmm
+	YYMMDDhhmmss-hhmm
+
+	The offset can also be written as hh'mm'.
 
 	Where:
 
@@ -2254,8 +2319,7 @@ asn1.utcTimeToDate = function(utc) {
 	ss are the seconds (00 to 59)
 	Z indicates that local time is GMT, + indicates that local time is
 	later than GMT, and - indicates that local time is earlier than GMT
-	hh' is the absolute value of the offset from GMT in hours
-	mm' is the absolute value of the offset from GMT in minutes */
+	the offset is the difference from GMT in hours and minutes */
   var date = new Date();
 
   // if YY >= 50 use 19xx, if YY < 50 use 20xx
@@ -2281,6 +2345,10 @@ asn1.utcTimeToDate = function(utc) {
 	}
   }
 
+  if(!_isTimeInRange(year, MM, DD, hh, mm, ss)) {
+	return new Date(NaN);
+  }
+
   // update date
   date.setUTCFullYear(year, MM, DD);
   date.setUTCHours(hh, mm, ss, 0);
@@ -2289,20 +2357,9 @@ asn1.utcTimeToDate = function(utc) {
 	// get +/- after end of time
 	c = utc.charAt(end);
 	if(c === '+' || c === '-') {
-	  // get hours+minutes offset
-	  var hhoffset = parseInt(utc.substr(end + 1, 2), 10);
-	  var mmoffset = parseInt(utc.substr(end + 4, 2), 10);
-
-	  // calculate offset in milliseconds
-	  var offset = hhoffset * 60 + mmoffset;
-	  offset *= 60000;
-
 	  // apply offset
-	  if(c === '+') {
-		date.setTime(+date - offset);
-	  } else {
-		date.setTime(+date + offset);
-	  }
+	  var offset = _getTimeOffset(utc.substr(end));
+	  date.setTime(offset === null ? NaN : +date - offset);
 	}
   }
 
@@ -2316,10 +2373,12 @@ asn1.generalizedTimeToDate = function(gentime) {
 	YYYYMMDDHHMMSS.fff
 	YYYYMMDDHHMMSSZ
 	YYYYMMDDHHMMSS.fffZ
-	YYYYMMDDHHMMSS+hh'mm'
-	YYYYMMDDHHMMSS.fff+hh'mm'
-	YYYYMMDDHHMMSS-hh'mm'
-	YYYYMMDDHHMMSS.fff-hh'mm'
+	YYYYMMDDHHMMSS+hhmm
+	YYYYMMDDHHMMSS.fff+hhmm
+	YYYYMMDDHHMMSS-hhmm
+	YYYYMMDDHHMMSS.fff-hhmm
+
+	The offset can also be written as hh'mm'.
 
 	Where:
 
@@ -2332,8 +2391,7 @@ asn1.generalizedTimeToDate = function(gentime) {
 	.fff is the second fraction, accurate to three decimal places
 	Z indicates that local time is GMT, + indicates that local time is
 	later than GMT, and - indicates that local time is earlier than GMT
-	hh' is the absolute value of the offset from GMT in hours
-	mm' is the absolute value of the offset from GMT in minutes */
+	the offset is the difference from GMT in hours and minutes */
   var date = new Date();
 
   var YYYY = parseInt(gentime.substr(0, 4), 10);
@@ -2350,27 +2408,21 @@ asn1.generalizedTimeToDate = function(gentime) {
 	isUTC = true;
   }
 
-  var end = gentime.length - 5, c = gentime.charAt(end);
-  if(c === '+' || c === '-') {
-	// get hours+minutes offset
-	var hhoffset = parseInt(gentime.substr(end + 1, 2), 10);
-	var mmoffset = parseInt(gentime.substr(end + 4, 2), 10);
-
-	// calculate offset in milliseconds
-	offset = hhoffset * 60 + mmoffset;
-	offset *= 60000;
-
-	// apply offset
-	if(c === '+') {
-	  offset *= -1;
-	}
-
+  var gmtOffset = _getTimeOffset(gentime);
+  if(gmtOffset !== null) {
+	offset = -gmtOffset;
 	isUTC = true;
+  }
+
+  if(!_isTimeInRange(YYYY, MM, DD, hh, mm, ss)) {
+	return new Date(NaN);
   }
 
   // check for second fraction
   if(gentime.charAt(14) === '.') {
-	fff = parseFloat(gentime.substr(14), 10) * 1000;
+	// digits only, since parseFloat also reads exponents
+	var fraction = /^\.\d+/.exec(gentime.substr(14));
+	fff = fraction ? parseFloat(fraction[0]) * 1000 : NaN;
   }
 
   if(isUTC) {
@@ -4225,6 +4277,12 @@ util.decode64 = function(input) {
 	enc3 = _base64Idx[input.charCodeAt(i++) - 43];
 	enc4 = _base64Idx[input.charCodeAt(i++) - 43];
 
+	// '=' has index 64, and can only be the last one or two of 4 characters
+	if(enc1 === 64 || enc2 === 64 ||
+	  (enc3 === 64 && enc4 !== 64 && enc4 !== undefined)) {
+	  throw new Error('Invalid base64 data; misplaced "=".');
+	}
+
 	output += String.fromCharCode((enc1 << 2) | (enc2 >> 4));
 	if(enc3 !== 64) {
 	  // decoded at least 2 bytes
@@ -4719,16 +4777,27 @@ util.bytesFromIPv4 = function(ip) {
   }
   var b = util.createBuffer();
   for(var i = 0; i < ip.length; ++i) {
-	var num = parseInt(ip[i], 10);
-	if(isNaN(num)) {
+	// decimal without leading zeros, which others read as octal
+	if(!/^(0|[1-9][0-9]{0,2})$/.test(ip[i]) || ip[i] > 255) {
 	  return null;
 	}
-	b.putByte(num);
+	b.putByte(parseInt(ip[i], 10));
   }
   return b.getBytes();
 };
 
 util.bytesFromIPv6 = function(ip) {
+  // 8 groups, or up to 7 and one '::'
+  var groups = '[0-9a-fA-F]{1,4}(:[0-9a-fA-F]{1,4})*';
+  if(!new RegExp('^(' + groups + ')?(::(' + groups + ')?)?$').test(ip)) {
+	return null;
+  }
+  var count = ip.split(':').filter(function(e) {
+	return e.length > 0;
+  }).length;
+  if(ip.indexOf('::') === -1 ? count !== 8 : count > 7) {
+	return null;
+  }
   var blanks = 0;
   ip = ip.split(':').filter(function(e) {
 	if(e.length === 0) ++blanks;
@@ -4736,8 +4805,8 @@ util.bytesFromIPv6 = function(ip) {
   });
   var zeros = (8 - ip.length + blanks) * 2;
   var b = util.createBuffer();
-  for(var i = 0; i < 8; ++i) {
-	if(!ip[i] || ip[i].length === 0) {
+  for(var i = 0; i < ip.length; ++i) {
+	if(ip[i].length === 0) {
 	  b.fillWithByte(0, zeros);
 	  zeros = 0;
 	  continue;
@@ -38260,6 +38329,14 @@ function chain(...args) {
 	const decode = args.map((x) => x.decode).reduce(wrap, id);
 	return { encode, decode };
 }
+// Every byte chain starts with an allocating link (radix2 / radixBaseN / checksum), so decode
+// returns fresh ArrayBuffer-backed bytes even though Coder<F, T> can't express broad-in / narrow-out.
+function bytesChain(...args) {
+	// The constraint above checks the bytes -> string shape; widening here only adds the
+	// fresh-output guarantee for decode() that the single-parameter Coder<F, T> can't carry.
+	const res = chain(...args);
+	return res;
+}
 function normalize(fn) {
 	afn(fn);
 	return { encode: (from) => from, decode: (to) => fn(to) };
@@ -38504,13 +38581,13 @@ function checksum(len, fn) {
 }
 // RFC 4648 aka RFC 3548
 // ---------------------
-const base16 = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => chain(radix2(4), alphabet('0123456789ABCDEF')))));
-const base32 = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => chain(radix2(5), alphabet('ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'), padding(5)))));
-const base32nopad = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => chain(radix2(5), alphabet('ABCDEFGHIJKLMNOPQRSTUVWXYZ234567')))));
-const base32hex = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => chain(radix2(5), alphabet('0123456789ABCDEFGHIJKLMNOPQRSTUV'), padding(5)))));
-const base32hexnopad = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => chain(radix2(5), alphabet('0123456789ABCDEFGHIJKLMNOPQRSTUV')))));
+const base16 = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => bytesChain(radix2(4), alphabet('0123456789ABCDEF')))));
+const base32 = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => bytesChain(radix2(5), alphabet('ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'), padding(5)))));
+const base32nopad = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => bytesChain(radix2(5), alphabet('ABCDEFGHIJKLMNOPQRSTUVWXYZ234567')))));
+const base32hex = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => bytesChain(radix2(5), alphabet('0123456789ABCDEFGHIJKLMNOPQRSTUV'), padding(5)))));
+const base32hexnopad = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => bytesChain(radix2(5), alphabet('0123456789ABCDEFGHIJKLMNOPQRSTUV')))));
 const BASE32_CROCKFORD_ASCII = /^[\x00-\x7f]*$/;
-const base32crockford = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => chain(radix2(5), alphabet('0123456789ABCDEFGHJKMNPQRSTVWXYZ'), normalize((s) => {
+const base32crockford = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => bytesChain(radix2(5), alphabet('0123456789ABCDEFGHJKMNPQRSTVWXYZ'), normalize((s) => {
 	astr('base32crockford.decode', s);
 	const upper = s.toUpperCase();
 	if (s !== upper && !BASE32_CROCKFORD_ASCII.test(s))
@@ -38536,20 +38613,20 @@ const decodeBase64Builtin = (s, isUrl) => {
 		throw new Error('invalid base64');
 	return Uint8Array.fromBase64(s, { alphabet, lastChunkHandling: 'strict' });
 };
-const base64Fallback = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => chain(radix2(6), alphabet('ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'), padding(6)))));
-const base64urlFallback = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => chain(radix2(6), alphabet('ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'), padding(6)))));
+const base64Fallback = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => bytesChain(radix2(6), alphabet('ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'), padding(6)))));
+const base64urlFallback = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => bytesChain(radix2(6), alphabet('ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'), padding(6)))));
 // prettier-ignore
 const base64 = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => hasBase64Builtin ? {
 	encode(b) { abytes(b); return b.toBase64(); },
 	decode(s) { return decodeBase64Builtin(s, false); },
 } : base64Fallback)));
-const base64nopad = /* @__PURE__ */ freeze(() => chain(radix2(6), alphabet('ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/')));
+const base64nopad = /* @__PURE__ */ freeze(() => bytesChain(radix2(6), alphabet('ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/')));
 // prettier-ignore
 const base64url = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => hasBase64Builtin ? {
 	encode(b) { abytes(b); return b.toBase64({ alphabet: 'base64url' }); },
 	decode(s) { return decodeBase64Builtin(s, true); },
 } : base64urlFallback)));
-const base64urlnopad = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => chain(radix2(6), alphabet('ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_')))));
+const base64urlnopad = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => bytesChain(radix2(6), alphabet('ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_')))));
 // baseN radix code (base58, base36)
 // ---------------------------------
 // Base conversion 256 <-> BASE done on 16-bit limbs, five baseN digits (one divmod by
@@ -38747,7 +38824,7 @@ const createBase58check = (sha256) => {
 	// Validate the hash function at construction time so wrong inputs fail before returning a coder.
 	afn(sha256);
 	const _sha256 = sha256;
-	return chain(checksum(4, (data) => _sha256(_sha256(data))), base58);
+	return bytesChain(checksum(4, (data) => _sha256(_sha256(data))), base58);
 };
 const base58check = (/* unused pure expression or super */ null && (createBase58check));
 // BIP 173 character table.
@@ -39085,7 +39162,7 @@ const utf8 = /* @__PURE__ */ (/* unused pure expression or super */ null && (fre
 		decode: typeof TextEncoder === 'function' ? utf8Builtin.decode : utf8Fallback.decode,
 	};
 })));
-const hexFallback = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => chain(radix2(4), 
+const hexFallback = /* @__PURE__ */ (/* unused pure expression or super */ null && (freeze(() => bytesChain(radix2(4), 
 // Case-insensitive decode via table aliases instead of a toLowerCase pass.
 alphabet('0123456789abcdef', { A: 'a', B: 'b', C: 'c', D: 'd', E: 'e', F: 'f' }), normalize((s) => {
 	// astr first: same non-string message as the native path, and no `s.length`
@@ -39136,4 +39213,4 @@ module.exports = {"rE":"1.17.0"};
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7e904ae9c4b716dc5a08f87e525a2a8d1924663ed59227309ed4a2c5d6bfb1d4') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a998b0ad37f7a3e79ba863b7c5048080e2c8a891578541704cdd955c9520b9d0') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -431,4 +431,4 @@ function wrapAnsi(string, columns, options) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7e904ae9c4b716dc5a08f87e525a2a8d1924663ed59227309ed4a2c5d6bfb1d4') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a998b0ad37f7a3e79ba863b7c5048080e2c8a891578541704cdd955c9520b9d0') throw new Error('etcd-deploy was updated during this run; run it again');
