@@ -12,55 +12,28 @@ export interface Parsed {
   readonly tasks: readonly Task[]
 }
 
-interface GanttTask {
-  readonly task: string
-  readonly section: string
-  readonly startTime: Date
-  readonly endTime: Date
+/** A task's start and end are the text of the diagram, such as `2026-01-01 00:00:08.230`. */
+interface GanttModel {
+  readonly sections: readonly { readonly text: string }[]
+  readonly tasks: readonly { text: string; section: number; start: string; end: string }[]
 }
 
 /** The part of mermaid's API that is used here. Its own types are not installed when the project is checked. */
 interface Mermaid {
-  readonly parse: (text: string) => Promise<unknown>
-  readonly mermaidAPI: {
-    readonly getDiagramFromText: (text: string) => Promise<{
-      readonly type: string
-      readonly db: { readonly getTasks?: () => readonly GanttTask[] }
-    }>
-  }
+  readonly prepare: (text: string) => Promise<{ diagramType: string; parse: { model: GanttModel } }>
 }
 
-let loading: Promise<Mermaid> | undefined
-
-/**
- * Loads mermaid, whose label sanitizer needs a DOM at import time. The globals are removed afterwards,
- * because other libraries would assume a browser.
- */
-const load = async (): Promise<Mermaid> => {
-  const { Window } = (await import(resolveMermaidModule('happy-dom'))) as {
-    Window: new () => { readonly document: unknown }
-  }
-  const window = new Window()
-  Object.assign(globalThis, { window, document: window.document })
-  try {
-    return ((await import(resolveMermaidModule('mermaid'))) as { default: Mermaid }).default
-  } finally {
-    for (const name of ['window', 'document']) Reflect.deleteProperty(globalThis, name)
-  }
-}
-
-/** Parses a diagram with mermaid, and throws if it is invalid. Only the `MERMAID_SHARDS` may call this. */
+/** Parses a Gantt chart with mermaid, and throws if it is invalid. Only the `MERMAID_SHARDS` may call this. */
 export const parseDiagram = async (text: string): Promise<Parsed> => {
-  const mermaid = await (loading ??= load())
-  await mermaid.parse(text)
-  const { type, db } = await mermaid.mermaidAPI.getDiagramFromText(text)
-  const tasks = db.getTasks?.() ?? []
+  const { prepare } = (await import(resolveMermaidModule('mermaid'))) as Mermaid
+  const { diagramType, parse } = await prepare(text)
+  const { sections, tasks } = parse.model
   return {
-    kind: type,
-    tasks: tasks.map(({ task, section, startTime, endTime }) => ({
-      section,
-      name: task.trim(),
-      ms: endTime.getTime() - startTime.getTime(),
+    kind: diagramType,
+    tasks: tasks.map((task) => ({
+      section: sections[task.section]!.text,
+      name: task.text.trim(),
+      ms: Date.parse(`${task.end}Z`) - Date.parse(`${task.start}Z`),
     })),
   }
 }
