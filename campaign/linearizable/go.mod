@@ -1,5 +1,5 @@
 module linearizable
 
-go 1.21
+go 1.27.0
 
 require github.com/anishathalye/porcupine v1.3.1

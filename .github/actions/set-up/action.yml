@@ -15,6 +15,12 @@ runs:
       with:
         node-version: ${{ inputs.node }}
         cache: npm
+    # Ansible, the reference for the inventory parsers, needs a newer Python than the runner's own.
+    - name: Set up Python
+      if: inputs.full == 'true'
+      uses: actions/setup-python@6d4fd22b20465ccc0f7354476588e8df7c9ca0e0 # v7.1.0
+      with:
+        python-version: '3.15'
     - name: Restore the tools and the lab
       uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
