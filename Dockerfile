@@ -1,6 +1,6 @@
 # The bundle as a container image: the plugin of Woodpecker and Drone, and the image of the GitLab component.
 # Needs nothing but this repository: docker build -t etcd-deploy .
-FROM node:24.21.0-bookworm-slim
+FROM node:26.15.1-bookworm-slim
 
 LABEL org.opencontainers.image.title="etcd-deploy" \
       org.opencontainers.image.description="Deploys a TLS etcd cluster over SSH, and fails unless every endpoint is healthy" \

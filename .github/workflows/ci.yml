@@ -33,7 +33,7 @@ jobs:
       - name: Set up Node
         uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 20
+          node-version: 26
           cache: npm
       - name: Lint
         run: script/lint
@@ -52,7 +52,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: ${{ fromJSON((github.event.repository.visibility == 'public' || vars.FULL_CI == 'true') && '[20, 24]' || '[24]') }}
+        node: ${{ fromJSON((github.event.repository.visibility == 'public' || vars.FULL_CI == 'true') && '[20, 24, 26]' || '[24]') }}
     steps:
       - name: Check out
         uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -86,7 +86,7 @@ jobs:
       - name: Set up Node
         uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 20
+          node-version: 26
           cache: npm
       - name: List the shards
         id: list
@@ -191,7 +191,7 @@ jobs:
       - name: Set up Node
         uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 20
+          node-version: 26
           cache: npm
       - name: Simulate 100,000 rolling restarts and certificate renewals
         run: |

@@ -33,7 +33,7 @@ const jobsStartedBy = (event: string, context: Context): readonly string[] =>
 const DUE = { 'needs.due.outputs.tag': 'v1.0.0' }
 const DEPENDABOT = { 'github.actor': 'dependabot[bot]' }
 const FULL = { 'vars.FULL_CI': 'true' }
-const FULL_CI = ['ci/lint', 'ci/test 20,24', 'ci/choose', 'ci/shard']
+const FULL_CI = ['ci/lint', 'ci/test 20,24,26', 'ci/choose', 'ci/shard']
 const SCANS = ['codeql/analyze', 'scorecard/scorecard']
 
 describe.each(['private', 'internal'])('the CI jobs of a %s repository', (visibility) => {
