@@ -1,4 +1,5 @@
 import { PassThrough } from 'node:stream'
+import { text } from 'node:stream/consumers'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { Cancelled, terminalPrompt } from '../../src/init/dialog.js'
 
@@ -14,7 +15,7 @@ const typed = async (pieces: readonly string[], kind?: 'secret') => {
     await new Promise(setImmediate)
     await vi.advanceTimersByTimeAsync(1000)
   }
-  return { answer: await answer, shown: String(output.read()) }
+  return { answer: await answer, shown: await text(output.end()) }
 }
 
 it.each([
