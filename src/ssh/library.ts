@@ -10,7 +10,7 @@ export const CHACHA = 'chacha20-poly1305@openssh.com'
 let chaChaStarted: Promise<boolean> | undefined
 
 /**
- * Loads ssh2's ciphers, and resolves with whether `CHACHA` works. Node reserves 10 GB of address space for
+ * Loads ssh2's ciphers, and resolves with whether `CHACHA` works. Node 20 reserves 10 GB of address space for
  * WebAssembly, which `ulimit -v` may forbid. ssh2 would then fail every connection, so this has to be called
  * before any other part of it is loaded.
  */

@@ -1,12 +1,18 @@
+import { existsSync } from 'node:fs'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
+import { nodeBinary } from '../../../lab/node-binary.js'
 import { run } from '../../../lab/runner.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { passed, shownLog } from '../support/shape.js'
 import { SSHD_ANEW } from './sshd.js'
+
+/** Later versions of Node reserve less address space for WebAssembly if there is a limit. */
+const NODE20 = nodeBinary(20)
+beforeEach(({ skip }) => skip(!existsSync(NODE20), 'Node 20 is missing: run script/setup full on x86-64'))
 
 let lab: Lab
 let tempDir: string
@@ -24,9 +30,8 @@ afterAll(async () => {
 /** Runs the action on host 1 with this much address space. */
 const runWithin = async (gigabytes: number, more: Readonly<Record<string, string>>) => {
   const node = join(tempDir, 'node')
-  const program = process.env['E2E_NODE'] ?? process.execPath
   // Unlike dash, bash passes on variables with a hyphen in their name.
-  await writeFile(node, `#!/bin/bash\nulimit -v ${gigabytes * 1024 * 1024}\nexec '${program}' "$@"\n`, {
+  await writeFile(node, `#!/bin/bash\nulimit -v ${gigabytes * 1024 * 1024}\nexec '${NODE20}' "$@"\n`, {
     mode: 0o755,
   })
   return run({ ...(await lab.inputs([1], VERSION)), ...more }, { node })
