@@ -50,8 +50,10 @@ test('a rollout first records the end of one that a removal completed, as the mo
   const change = CHANGES['setting']!
   const start = await pausedState({ change, size: 3, layout: 'own', stopAfter: 'all-but-one' })
   const nightly = nightlyInputs(change, start.cluster.members, '1')
-  const next = await tryMove(start, { run: { ...nightly, hosts: '1,2,3 leave', 'etcd-args': '' } })
-  expect(predictedHosts(next.state).hosts[1]!.entries.at(-1)).toContain('staged settings ended')
+  const run = { ...nightly, hosts: '1,2,3 leave', 'etcd-args': '', 'allow-downtime': 'true' }
+  const next = await tryMove(start, { run })
+  for (const { entries } of predictedHosts(next.state).hosts.slice(0, 2))
+    expect(entries).toContain('staged settings ended service=etcd')
   await replay({ start, outcomes: [next] }, context)
 })
 

@@ -131,10 +131,11 @@ const EFFECTS: Partial<Record<StageKind, Effect>> = {
     withMember(cluster, audited(restarted(host), work, 'restored backup.db as cluster 1')),
 }
 
+/** Every listed host gets the entry, even one that has just left. */
 const withSettingsEnded = (cluster: Cluster, work: Work): Cluster => ({
   ...cluster,
   hosts: cluster.hosts.map((host) =>
-    work.target.members.some(({ name }) => numberOf(name) === host.number)
+    work.observed.hosts.some(({ member }) => numberOf(member) === host.number)
       ? audited(host, work, 'staged settings ended')
       : host,
   ),
