@@ -16,6 +16,8 @@ export const RULES: Readonly<Record<string, readonly Edit[]>> = {
   gate: [
     ['src/engine/gates.ts', /\bok: false/g, 'ok: true'],
     ['src/engine/gates.ts', /if \(!\w+\.ok\)/g, 'if (false)'],
+    // The comparison with the member's earlier health would stop the rollout too.
+    ['src/engine/regression-gate.ts', /\w+\.health !== undefined/g, 'false'],
   ],
   /** A host rolls a change back by itself if the run does not confirm it. */
   'timed-revert': [['src/host/sh.json', /--on-active=\S+/g, '--on-active=1d']],
