@@ -2,17 +2,13 @@ import { existsSync } from 'node:fs'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { nodeBinary } from '../../../lab/node-binary.js'
 import { run } from '../../../lab/runner.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { passed, shownLog } from '../support/shape.js'
 import { SSHD_ANEW } from './sshd.js'
-
-/** Later versions of Node reserve less address space for WebAssembly if there is a limit. */
-const NODE20 = nodeBinary(20)
-beforeEach(({ skip }) => skip(!existsSync(NODE20), 'Node 20 is missing: run script/setup full on x86-64'))
 
 let lab: Lab
 let tempDir: string
@@ -28,10 +24,14 @@ afterAll(async () => {
 })
 
 /** Runs the action on host 1 with this much address space. */
-const runWithin = async (gigabytes: number, more: Readonly<Record<string, string>>) => {
+const runWithin = async (
+  gigabytes: number,
+  more: Readonly<Record<string, string>>,
+  program = process.env['E2E_NODE'] ?? process.execPath,
+) => {
   const node = join(tempDir, 'node')
   // Unlike dash, bash passes on variables with a hyphen in their name.
-  await writeFile(node, `#!/bin/bash\nulimit -v ${gigabytes * 1024 * 1024}\nexec '${NODE20}' "$@"\n`, {
+  await writeFile(node, `#!/bin/bash\nulimit -v ${gigabytes * 1024 * 1024}\nexec '${program}' "$@"\n`, {
     mode: 0o755,
   })
   return run({ ...(await lab.inputs([1], VERSION)), ...more }, { node })
@@ -45,11 +45,18 @@ test('a deploy succeeds under ulimit -v without mentioning WebAssembly in the lo
   expect(shownLog(result)).not.toMatch(/wasm|WebAssembly/i)
 })
 
-test('a run advises raising ulimit -v if a host offers only ChaCha20, and connects with a higher limit or with AES', async () => {
+test('a run advises raising ulimit -v if a host offers only ChaCha20, and connects with a higher limit or with AES', async ({
+  skip,
+}) => {
+  // Later versions of Node reserve less address space for WebAssembly if there is a limit.
+  const node20 = nodeBinary(20)
+  skip(!existsSync(node20), 'Node 20 is missing: run script/setup full on x86-64')
   const plan = { operation: 'plan' }
   await allowCiphers('chacha20-poly1305@openssh.com')
-  expect((await runWithin(4, plan)).outputs['failure']).toContain('raise ulimit -v on this machine to 12 GB')
-  expect((await runWithin(12, plan)).outputs['failure']).toBe('')
+  expect((await runWithin(4, plan, node20)).outputs['failure']).toContain(
+    'raise ulimit -v on this machine to 12 GB',
+  )
+  expect((await runWithin(12, plan, node20)).outputs['failure']).toBe('')
   await allowCiphers('chacha20-poly1305@openssh.com,aes256-gcm@openssh.com')
-  expect((await runWithin(4, plan)).outputs['failure']).toBe('')
+  expect((await runWithin(4, plan, node20)).outputs['failure']).toBe('')
 })
