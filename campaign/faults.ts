@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type Fate, openGates } from '../lab/gate.js'
 import { cancel, type RunResult, type StartedRun } from '../lab/runner.js'
 import type { Cluster } from './cluster.js'
+import { faultPointChooser } from './fault-point.js'
 import { powerOn } from './hosts.js'
 import { type Job, runJob, startJob, WITHOUT_PLAN } from './jobs.js'
 import type { Random } from './random.js'
@@ -73,22 +74,6 @@ export const FAULTS = {
 
 export type FaultName = keyof typeof FAULTS
 
-/** Read-only commands. They are frequent, and a fault at any of them falls between the same two changes. */
-const READ_ONLY_COMMAND = /^(?:read|look|list|check|have etcd|run etcdctl .*(?:endpoint|list|status))/
-
-/** The approximate number of modifying commands that each operation sends to a host after planning. */
-const COMMAND_COUNTS: Readonly<Record<string, number>> = {
-  deploy: 9,
-  restore: 12,
-  backup: 3,
-  defrag: 3,
-  restart: 5,
-  reboot: 5,
-  destroy: 3,
-}
-/** A run that adds members has this text in its plan, and sends this many more commands to a new host. */
-const JOINING = { planText: 'a new member votes once it has caught up', commands: 12 }
-
 /** Log texts that show that planning is over. A backup prints no plan digest. */
 const PLANNING_DONE_TEXTS = ['plan digest', '::group::Take a snapshot']
 
@@ -116,23 +101,14 @@ export const runJobWithFault = async (
   const fault: Fault = FAULTS[name]
   const { members, leaving } = cluster.desired
   const hosts = [...members, ...leaving]
-  // Most commands come once for each member, and some only once.
-  const chosenOccurrence = random.pick('turn', [...hosts.map(() => 1), ...hosts.map((_, at) => at + 1)])
-  // The probability rises with each command, so that late commands are hit as often as early ones.
-  let left: number | undefined
-  const chanceOf = (command: string): number => {
-    left ??=
-      (COMMAND_COUNTS[job.operation] ?? 1) + 1 + (run.log().includes(JOINING.planText) ? JOINING.commands : 0)
-    return READ_ONLY_COMMAND.test(command) ? 0.4 / Math.max(left, 2) : 1 / Math.max(--left, 2)
-  }
-  const isChosen = (command: string, occurrence: number): boolean =>
-    fixedPoint === undefined
-      ? occurrence === chosenOccurrence && random.fraction(command) < chanceOf(command)
-      : fixedPoint === `${command} #${occurrence}`
   const gates = await openGates(cluster.lab, hosts)
   // A power loss must not undo what the campaign itself has done on the hosts.
   await cluster.lab.command('flush', 'all')
   const run = await startJob(cluster, job, name === 'killed' ? { post: false } : {})
+  const isChosen =
+    fixedPoint === undefined
+      ? faultPointChooser({ operation: job.operation, hostCount: hosts.length, random, log: () => run.log() })
+      : (command: string, occurrence: number): boolean => fixedPoint === `${command} #${occurrence}`
   const occurrences = new Map<string, number>()
   let point: string | undefined
   let undone: Promise<unknown> | undefined
