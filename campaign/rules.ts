@@ -25,7 +25,8 @@ export const RULES: Readonly<Record<string, readonly Edit[]>> = {
   'bootstrap-guard': [['src/etcd/unit/unit.ts', /`AssertPathExists=.*`,/g, '']],
   /** A restore raises the revision above all that clients have seen. */
   'revision-bump': [
-    ['src/apply/stages/restore.ts', /--bump-revision=\$\{\w+\}/g, '--bump-revision=1'],
+    // The restored members and the hash that they must match both depend on this number.
+    ['src/cluster/data/restore-record.ts', /return String\(.* \+ 1n\) \* \w+\)$/gm, "return '1'"],
     ['src/apply/trial-start.ts', /BigInt\(\w+\) <= BigInt\(\w+\)/g, 'false'],
   ],
   /** Members of etcd 3.6 save raft snapshots after a change of members. */
