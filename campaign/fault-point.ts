@@ -1,9 +1,12 @@
 /** Chooses the command of a run at which a fault is injected. */
 import type { Random } from './random.js'
 
-/** Read-only commands. They are frequent, and a fault at any of them falls between the same two changes. */
-const READ_ONLY_COMMAND =
-  /^(?:ask|inspect|read|look|list|check|have etcd|run etcd[cu]tl .*(?:endpoint|list|status))/
+/**
+ * Reads, and the writes that measure the write gap. They are frequent, and a fault at any of them falls between
+ * the same two changes.
+ */
+const MINOR_COMMAND =
+  /^(?:ask|inspect|read|look|list|check|have etcd|run etcd[cu]tl .*(?:endpoint|list|status|put|lease))/
 
 /** The approximate number of modifying commands that each operation sends to a host after planning. */
 const COMMAND_COUNTS: Readonly<Record<string, number>> = {
@@ -18,8 +21,8 @@ const COMMAND_COUNTS: Readonly<Record<string, number>> = {
 /** A run that adds members has this text in its plan, and sends this many more commands to a new host. */
 export const JOINING = { planText: 'a new member votes once it has caught up', commands: 12 }
 
-/** In a rolling restart, each member's turn begins with this command, and has this many modifying ones. */
-export const TURN = { firstCommand: 'set the rollback timer', commands: 5 }
+/** In a rolling restart, each member's turn begins with this command, and has up to this many modifying ones. */
+export const TURN = { firstCommand: 'set the rollback timer', commands: 6 }
 const PLANNED_RESTARTS = /\brestart (\d+) of \d+ members?\b/
 /**
  * The share of rolling restarts whose fault waits for a member's turn. An upgrade first sends the release and
@@ -49,7 +52,7 @@ export const faultPointChooser = ({ operation, hostCount, random, log }: PointOp
   // The probability rises with each command, so that late commands are hit as often as early ones.
   const draw = (command: string, expectedCommands: number): boolean => {
     left ??= expectedCommands + 1
-    const chance = READ_ONLY_COMMAND.test(command) ? 0.4 / Math.max(left, 2) : 1 / Math.max(--left, 2)
+    const chance = MINOR_COMMAND.test(command) ? 0.4 / Math.max(left, 2) : 1 / Math.max(--left, 2)
     return random.fraction(command) < chance
   }
   return (command: string, occurrence: number): boolean => {

@@ -5,7 +5,7 @@ import { seededRandom } from '../../campaign/random.js'
 
 const onEachHost = (...commands: string[]) => commands.flatMap((command) => [command, command, command])
 
-/** The commands of a patch upgrade of three members, without most repeated reads. */
+/** The commands of a patch upgrade of three members with authentication, without most repeated reads. */
 const PREPARATION = [
   ...onEachHost('create directories', 'look for etcd', 'send etcd', 'send a part of etcd'),
   'run etcdctl endpoint health',
@@ -20,9 +20,12 @@ const PREPARATION = [
 ]
 const ONE_TURN = [
   'set the rollback timer',
+  'run etcdctl put',
   'put the new files of the member in place',
   'inspect etcd',
+  'run etcdctl put',
   'restart etcd',
+  'run etcdctl put',
   'inspect etcd',
   'read what runs',
   'confirm the change',
@@ -60,7 +63,9 @@ describe.for([
   it('reach each modifying command of each turn', () => {
     const rarelyHit = commands.filter(
       (command, at) =>
-        ONE_TURN.includes(command) && !/^(inspect|read)/.test(command) && shareWithin(indexes, at, 1) < 0.01,
+        ONE_TURN.includes(command) &&
+        !/^(inspect|read|run)/.test(command) &&
+        shareWithin(indexes, at, 1) < 0.01,
     )
     expect(rarelyHit).toEqual([])
   })
