@@ -15217,7 +15217,7 @@ const parseRolloutEntry = (entry) => {
 	const [version = '', changes] = entry.what.slice(roll_history/* ROLLOUT_ENTRY */.nX.length + 1).split(' changes=');
 	return { version, changes: changes?.split(',') };
 };
-const lastRestart = (entries) => entries.findLast((entry) => startsWithAny(entry, roll_history/* ROLLOUT_ENTRY */.nX, roll_history/* RESTARTED_ENTRY */.W3))?.index ?? Infinity;
+const lastRestart = (entries) => entries.findLast((entry) => startsWithAny(entry, ...roll_history/* ENTRIES_AFTER_STOP */.HW))?.index ?? Infinity;
 const windowFinder = (entries) => {
 	const oldest = entries.find((entry) => startsWithAny(entry, roll_history/* BOOTSTRAPPED_ENTRY */.xo, roll_history/* ROLLOUT_ENTRY */.nX, roll_history/* JOINED_ENTRY */.lP, roll_history/* JOINS_ROLLOUT_ENTRY */.BH));
 	const addedAt = oldest && startsWithAny(oldest, roll_history/* JOINS_ROLLOUT_ENTRY */.BH) ? oldest.index : Infinity;
@@ -42825,4 +42825,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a998b0ad37f7a3e79ba863b7c5048080e2c8a891578541704cdd955c9520b9d0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8405c3c20df4a59cfffbb5f08b7f55478989ab018545c94a4c46e68ad270a596') throw new Error('etcd-deploy was updated during this run; run it again');

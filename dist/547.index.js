@@ -1886,4 +1886,4 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a998b0ad37f7a3e79ba863b7c5048080e2c8a891578541704cdd955c9520b9d0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8405c3c20df4a59cfffbb5f08b7f55478989ab018545c94a4c46e68ad270a596') throw new Error('etcd-deploy was updated during this run; run it again');

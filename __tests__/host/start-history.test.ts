@@ -142,14 +142,23 @@ it("the time of a member's upgrade is its first restart with that version, after
   expect(historyOf(0, entries).upgradedAgoMs).toBe(2 * 3_600_000)
 })
 
-it('a run ignores crashes from before its own restart of the member', () => {
-  const since = (entries: readonly string[]) =>
+describe.for([
+  'rolled, serves 3.6.15 changes=settings',
+  'restarted, and healthy again',
+  'rebooted, and healthy again',
+  'data moved: /var/lib/etcd/member to /srv/etcd/member',
+  'started where its data had been moved',
+  'joined the cluster as member 8e9e05c52164694d',
+  'restored etcd.db as cluster 5eaa2f7e9f274f6d',
+])('after a run has recorded "%s", the crash gate', (entry) => {
+  const hasCrashed = (entries: readonly string[]) =>
     parseMemberHistory(journalOutput(0, entries), SUBJECT)!.hasCrashedSinceRestart
-  const crashedOnce = [...UPGRADED, ...crashed('a')]
-  expect(since(crashedOnce)).toBe(true)
-  expect(since([...crashedOnce, audit('etcd-1: rolled, serves 3.6.15 changes=settings service=etcd')])).toBe(
-    false,
-  )
+  const restart = [...started('b'), audit(`etcd-1: ${entry} service=etcd`)]
+
+  it('ignores an earlier crash', () =>
+    expect(hasCrashed([...UPGRADED, ...crashed('a'), ...restart])).toBe(false))
+
+  it('counts a later crash', () => expect(hasCrashed([...restart, ...crashed('b')])).toBe(true))
 })
 
 it("parsing a member's crash history rejects incomplete output", () => {

@@ -108,6 +108,14 @@ describe('moving the WAL to a separate disk', () => {
     await moved({ 'wal-dir': 'none' })
   })
 
+  test('is not stopped by crashes from before the move', async () => {
+    passed(await cluster.go(VERSION, { operation: 'restart' }))
+    for (const host of [1, 2, 3])
+      await cluster.lab.on(host, 'systemctl kill -s KILL etcd; sleep 1; systemctl restart etcd')
+    await moved({ 'wal-dir': '/srv/after-crash' })
+    await moved({ 'wal-dir': 'none' })
+  })
+
   test('can be combined with a change of the client port', { tags: ['long'] }, async () => {
     for (const more of [
       { 'wal-dir': '/srv/other', 'client-port': '2479' },

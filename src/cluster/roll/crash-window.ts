@@ -7,6 +7,7 @@
 import { isDowngrade } from '../version.js'
 import {
   BOOTSTRAPPED_ENTRY,
+  ENTRIES_AFTER_STOP,
   JOINED_ENTRY,
   JOINS_ROLLOUT_ENTRY,
   RESTARTED_ENTRY,
@@ -46,9 +47,9 @@ const parseRolloutEntry = (entry: AuditEntry) => {
   return { version, changes: changes?.split(',') }
 }
 
-/** Returns the position of the last recorded restart. Without one, Infinity: no crash comes after it. */
+/** Returns the position of the last start by any run. Without one, Infinity: no crash comes after it. */
 export const lastRestart = (entries: readonly AuditEntry[]): number =>
-  entries.findLast((entry) => startsWithAny(entry, ROLLOUT_ENTRY, RESTARTED_ENTRY))?.index ?? Infinity
+  entries.findLast((entry) => startsWithAny(entry, ...ENTRIES_AFTER_STOP))?.index ?? Infinity
 
 /**
  * Returns a function for the window that begins at an entry. It is partial if the member was added during a
