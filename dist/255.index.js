@@ -508,7 +508,6 @@ const watchActions = (driver, onAction) => {
 		now: () => driver.now(),
 		say: (line) => driver.say(line),
 		writeGap: () => driver.writeGap(),
-		rememberRestart: (member) => driver.rememberRestart(member),
 		observe: (queryHosts) => driver.observe(queryHosts),
 		runHook: (when, member) => driver.runHook(when, member),
 		...(driver.hasCrashed && { hasCrashed: driver.hasCrashed.bind(driver) }),
@@ -518,6 +517,7 @@ const watchActions = (driver, onAction) => {
 		startRollbackTimer: action(driver.startRollbackTimer),
 		swapFiles: action(driver.swapFiles),
 		restart: action(driver.restart),
+		rememberRestart: action(driver.rememberRestart),
 		confirmChange: action(driver.confirmChange),
 		rollBack: action(driver.rollBack),
 		requireRoomToDefragment: action(driver.requireRoomToDefragment),
@@ -563,8 +563,7 @@ const callKeepingCachedView = async (engine, call) => {
 	const { cachedView, driver } = engine;
 	const began = driver.now();
 	const result = await call();
-	if (driver.now() - began <= CACHE_VALID_MS)
-		engine.cachedView = cachedView;
+	engine.cachedView = driver.now() - began <= CACHE_VALID_MS ? cachedView : undefined;
 	return result;
 };
 const markConfirmedInCache = (engine, member) => {
@@ -2045,7 +2044,8 @@ const gateAfter = async (engine, { member, unhealthy }) => {
 		return;
 	if (waited.cancelled)
 		throw cancelledBefore(engine, 'the next member was touched');
-	const itself = engine.task.kind === 'remove' ? '' : ` (${member} itself is healthy)`;
+	const isOtherToBlame = engine.task.kind !== 'remove' && waited.verdict.member !== member;
+	const itself = isOtherToBlame ? ` (${member} itself is healthy)` : '';
 	throw rolloutFailure(engine, {
 		what: `the cluster is not healthy after ${member} was ${wordingFor(engine.task).pastTense}${itself}`,
 		...failedCheckFacts(waited.verdict),
@@ -3937,7 +3937,8 @@ const joinMember = async (engine, member, before, beforePromotion) => {
 		what: `${member} could not be promoted to a voter`,
 		state: STILL_A_LEARNER,
 		send: async () => {
-			await beforePromotion?.(member);
+			if (beforePromotion)
+				await callKeepingCachedView(engine, () => beforePromotion(member));
 			const coordinator = await chooseCoordinator(engine, member);
 			await assertCaughtUp(engine, member);
 			await driver.promote(member, id, coordinator);
@@ -3965,7 +3966,7 @@ const createDataMoveEngine = (move) => defineEngine(async (engine) => {
 	await takeTurns(engine, (turn) => changeMemberWithChecks(engine, turn, async (_, { member }) => {
 		enterPhase(engine, member, 'move');
 		try {
-			await move(member, () => chooseCoordinator(engine, member));
+			await move(member);
 		}
 		catch (cause) {
 			throw rolloutFailure(engine, {
@@ -13426,4 +13427,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8405c3c20df4a59cfffbb5f08b7f55478989ab018545c94a4c46e68ad270a596') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '91c9d3efc5293d0f5ca940039552d48d485c3305bf6a5ede63761ed4e45b1e11') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -278,4 +278,4 @@ class XzReadableStream extends ReadableStream {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8405c3c20df4a59cfffbb5f08b7f55478989ab018545c94a4c46e68ad270a596') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '91c9d3efc5293d0f5ca940039552d48d485c3305bf6a5ede63761ed4e45b1e11') throw new Error('etcd-deploy was updated during this run; run it again');

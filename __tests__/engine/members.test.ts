@@ -53,18 +53,21 @@ describe('a new member', () => {
     expect(fourth.seat).toBe('learner')
   })
 
-  it('stays a learner if it falls behind again before its promotion', async () => {
-    const { start, fourth, cluster } = changing('join', 'etcd-4')
-    let attempts = 0
-    const beforePromotion = async () => {
-      cluster.advance(1_000)
-      if (++attempts === 1) throw new Error('no answer')
-    }
-    const { facts } = await failureOf(
-      start((view) => (attempts > 0 ? lagging(view) : view), {}, beforePromotion),
-    )
-    expect([facts.why, fourth.seat]).toEqual([expect.stringContaining('has applied 1 of'), 'learner'])
-  })
+  it.for([1, 2])(
+    'stays a learner if it falls behind again before attempt %i to promote it',
+    async (attempt) => {
+      const { start, fourth, cluster } = changing('join', 'etcd-4')
+      let attempts = 0
+      const beforePromotion = async () => {
+        cluster.advance(1_000)
+        if (++attempts < attempt) throw new Error('no answer')
+      }
+      const { facts } = await failureOf(
+        start((view) => (attempts > 0 ? lagging(view) : view), {}, beforePromotion),
+      )
+      expect([facts.why, fourth.seat]).toEqual([expect.stringContaining('has applied 1 of'), 'learner'])
+    },
+  )
 
   it('stays a learner if its host cannot be prepared for the promotion', async () => {
     const { start, fourth } = changing('join', 'etcd-4')

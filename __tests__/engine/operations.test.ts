@@ -28,6 +28,15 @@ describe.each(['roll', 'restart', 'reboot', 'defragment', 'move'] as const)('the
     expect(events).toEqual(['before etcd-2'])
   })
 
+  it('stops at a member that is unhealthy after its change, also without hooks', async () => {
+    const { start, showAfter, outages } = operationOn(act)
+    showAfter(`${act === 'roll' ? 'restart' : act} etcd-2`, notReady('etcd-2'))
+    const { facts } = await failureOf(start({ driver: { runHook: () => Promise.resolve(false) } }))
+    expect(outages()).toHaveLength(1)
+    expect(facts.where).toBe('etcd-2')
+    expect(facts.what).not.toContain('itself is healthy')
+  })
+
   it('leaves a member untouched after a cancel during before-member', async () => {
     const { start, after, cancel, events } = operationOn(act)
     after('before etcd-2', cancel)

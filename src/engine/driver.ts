@@ -151,7 +151,7 @@ export interface ClusterDriver {
    * or an earlier failure, and the restart counter is reset.
    */
   restart(member: string): Promise<void>
-  /** Records that the member was restarted without `restart`, so that it is queried at its new URLs. */
+  /** Records a restart that did not use `restart`, so that the member is observed anew, at its new URLs. */
   rememberRestart(member: string): void
   /**
    * Confirms the change: stops the timer, makes the swap final and writes `journalEntry` to the host's

@@ -19,6 +19,7 @@ import { takeTurns, changeMemberWithChecks, refuseDowntime, type MemberChange } 
 import { findLeader, findMember, isOutsideCluster } from './view.js'
 import { retry, type WaitResult, waitFor, whyUnhealthy } from './wait.js'
 import {
+  callKeepingCachedView,
   enterPhase,
   servingVoters,
   observe,
@@ -236,7 +237,7 @@ const joinMember = async (
     what: `${member} could not be promoted to a voter`,
     state: STILL_A_LEARNER,
     send: async () => {
-      await beforePromotion?.(member)
+      if (beforePromotion) await callKeepingCachedView(engine, () => beforePromotion(member))
       const coordinator = await chooseCoordinator(engine, member)
       await assertCaughtUp(engine, member)
       await driver.promote(member, id, coordinator)
@@ -259,22 +260,19 @@ const soakNewVoter = async (engine: EngineState, member: string): Promise<void> 
   })
 }
 
-/** Moves a follower's data. `coordinator` returns the member that changes to the member list are sent to. */
-export type MoveMember = (member: string, coordinator: () => Promise<string>) => Promise<void>
-
 /**
  * Returns the engine that calls `move` for one member at a time between health checks. A leader first
  * transfers leadership. A cluster with one or two voters needs `allow-downtime`. The engine needs
  * `MEMBER_RULES` and throws RolloutFailure; a new run continues from there.
  */
-export const createDataMoveEngine = (move: MoveMember) =>
+export const createDataMoveEngine = (move: (member: string) => Promise<void>) =>
   defineEngine<RolloutResult>(async (engine) => {
     refuseDowntime(engine)
     await takeTurns(engine, (turn) =>
       changeMemberWithChecks(engine, turn, async (_, { member }) => {
         enterPhase(engine, member, 'move')
         try {
-          await move(member, () => chooseCoordinator(engine, member))
+          await move(member)
         } catch (cause) {
           throw rolloutFailure(engine, {
             what: `${member} could not be moved`,

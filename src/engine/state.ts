@@ -191,7 +191,6 @@ const watchActions = (driver: ClusterDriver, onAction: () => void): ClusterDrive
     now: () => driver.now(),
     say: (line) => driver.say(line),
     writeGap: () => driver.writeGap(),
-    rememberRestart: (member) => driver.rememberRestart(member),
     observe: (queryHosts) => driver.observe(queryHosts),
     runHook: (when, member) => driver.runHook(when, member),
     ...(driver.hasCrashed && { hasCrashed: driver.hasCrashed.bind(driver) }),
@@ -201,6 +200,7 @@ const watchActions = (driver: ClusterDriver, onAction: () => void): ClusterDrive
     startRollbackTimer: action(driver.startRollbackTimer),
     swapFiles: action(driver.swapFiles),
     restart: action(driver.restart),
+    rememberRestart: action(driver.rememberRestart),
     confirmChange: action(driver.confirmChange),
     rollBack: action(driver.rollBack),
     requireRoomToDefragment: action(driver.requireRoomToDefragment),
@@ -265,7 +265,7 @@ export const observe = async (
 const CACHE_VALID_MS = 500
 
 /**
- * Runs `call`, and keeps the cached observation if the call took at most half a second, because a new
+ * Runs `call`, and keeps the cached observation only if the call took at most half a second. A new
  * observation puts load on every member. The call must leave the members running as they are. Do not use this
  * right before a restart, which needs a fresh observation.
  */
@@ -273,7 +273,7 @@ export const callKeepingCachedView = async <T>(engine: EngineState, call: () => 
   const { cachedView, driver } = engine
   const began = driver.now()
   const result = await call()
-  if (driver.now() - began <= CACHE_VALID_MS) engine.cachedView = cachedView
+  engine.cachedView = driver.now() - began <= CACHE_VALID_MS ? cachedView : undefined
   return result
 }
 

@@ -344,7 +344,8 @@ const gateAfter = async (engine: EngineState, { member, unhealthy }: Turn): Prom
   })
   if (waited.verdict.ok) return
   if (waited.cancelled) throw cancelledBefore(engine, 'the next member was touched')
-  const itself = engine.task.kind === 'remove' ? '' : ` (${member} itself is healthy)`
+  const isOtherToBlame = engine.task.kind !== 'remove' && waited.verdict.member !== member
+  const itself = isOtherToBlame ? ` (${member} itself is healthy)` : ''
   throw rolloutFailure(engine, {
     what: `the cluster is not healthy after ${member} was ${wordingFor(engine.task).pastTense}${itself}`,
     ...failedCheckFacts(waited.verdict),
