@@ -2,6 +2,9 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { faultPointChooser, JOINING, TURN } from '../../campaign/fault-point.js'
 import { seededRandom } from '../../campaign/random.js'
+import type { Desired } from '../../src/cluster/desired.js'
+import { makePlan } from '../../src/plan/make-plan.js'
+import * as w from '../plan/fixtures.js'
 
 const onEachHost = (...commands: string[]) => commands.flatMap((command) => [command, command, command])
 
@@ -48,9 +51,15 @@ const chosenIndexes = (commands: readonly string[], plan: string, operation = 'd
 const shareWithin = (indexes: readonly number[], from: number, length: number) =>
   indexes.filter((index) => index >= from && index < from + length).length / SEEDS
 
+/** The planner's own summary, so that a change of its wording cannot turn the aim off unnoticed. */
+const upgradeSummary = (more: Partial<Desired>): string => {
+  const desired = { ...w.desired, release: { ...w.desired.release, version: '3.6.15' }, ...more }
+  return makePlan(desired, w.convergedState, { now: w.now }).summary
+}
+
 describe.for([
-  { turns: 3, plan: 'upgrade cluster f97d from 3.5.16 to 3.5.30: restart 3 of 3 members, one at a time' },
-  { turns: 1, plan: 'upgrade cluster f97d from 3.5.30 to 3.6.15: restart 1 of 3 members; stop-after leaves' },
+  { turns: 3, plan: upgradeSummary({}) },
+  { turns: 1, plan: upgradeSummary({ stopAfter: 1 }) },
 ])('the faults of an upgrade with $turns restarts', ({ turns, plan }) => {
   const commands = [...PREPARATION, ...Array.from({ length: turns }, () => ONE_TURN).flat(), ...END]
   const indexes = chosenIndexes(commands, plan)
