@@ -20,4 +20,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '91c9d3efc5293d0f5ca940039552d48d485c3305bf6a5ede63761ed4e45b1e11') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a1a2287614b8f7c9c18b7bea998a3bfd293f564c0e91e33c5f5a373c93e097d7') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -2044,8 +2044,9 @@ const gateAfter = async (engine, { member, unhealthy }) => {
 		return;
 	if (waited.cancelled)
 		throw cancelledBefore(engine, 'the next member was touched');
-	const isOtherToBlame = engine.task.kind !== 'remove' && waited.verdict.member !== member;
-	const itself = isOtherToBlame ? ` (${member} itself is healthy)` : '';
+	// A removal and a data move have no separate health check of the member.
+	const hasOwnCheck = engine.task.kind !== 'remove' && engine.task.kind !== 'move';
+	const itself = hasOwnCheck && waited.verdict.member !== member ? ` (${member} itself is healthy)` : '';
 	throw rolloutFailure(engine, {
 		what: `the cluster is not healthy after ${member} was ${wordingFor(engine.task).pastTense}${itself}`,
 		...failedCheckFacts(waited.verdict),
@@ -13427,4 +13428,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '91c9d3efc5293d0f5ca940039552d48d485c3305bf6a5ede63761ed4e45b1e11') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a1a2287614b8f7c9c18b7bea998a3bfd293f564c0e91e33c5f5a373c93e097d7') throw new Error('etcd-deploy was updated during this run; run it again');

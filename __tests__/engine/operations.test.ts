@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterDriver } from '../../src/engine/driver.js'
 import { rulesForFrozenMembers } from '../../src/engine/restart.js'
-import { notReady, operationOn, rejecting, withMember } from './operations.fixture.js'
+import { notReady, operationOn, rejecting, type ViewChange, withMember } from './operations.fixture.js'
 import { failureOf } from './rolling.fixture.js'
 
 const ALL = ['etcd-2', 'etcd-3', 'etcd-1']
@@ -35,6 +35,13 @@ describe.each(['roll', 'restart', 'reboot', 'defragment', 'move'] as const)('the
     expect(outages()).toHaveLength(1)
     expect(facts.where).toBe('etcd-2')
     expect(facts.what).not.toContain('itself is healthy')
+  })
+
+  it('does not call an unhealthy member healthy if another one fails first', async () => {
+    const { start, showAfter } = operationOn(act)
+    const bothFail: ViewChange = (view) => notReady('etcd-1')(notReady('etcd-2')(view))
+    showAfter(`${act === 'roll' ? 'restart' : act} etcd-2`, bothFail)
+    expect((await failureOf(start())).facts.what).not.toContain('itself is healthy')
   })
 
   it('leaves a member untouched after a cancel during before-member', async () => {

@@ -344,8 +344,9 @@ const gateAfter = async (engine: EngineState, { member, unhealthy }: Turn): Prom
   })
   if (waited.verdict.ok) return
   if (waited.cancelled) throw cancelledBefore(engine, 'the next member was touched')
-  const isOtherToBlame = engine.task.kind !== 'remove' && waited.verdict.member !== member
-  const itself = isOtherToBlame ? ` (${member} itself is healthy)` : ''
+  // A removal and a data move have no separate health check of the member.
+  const hasOwnCheck = engine.task.kind !== 'remove' && engine.task.kind !== 'move'
+  const itself = hasOwnCheck && waited.verdict.member !== member ? ` (${member} itself is healthy)` : ''
   throw rolloutFailure(engine, {
     what: `the cluster is not healthy after ${member} was ${wordingFor(engine.task).pastTense}${itself}`,
     ...failedCheckFacts(waited.verdict),
