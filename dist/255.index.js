@@ -73,7 +73,7 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 /***/ }),
 
-/***/ 82073:
+/***/ 80070:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -2756,6 +2756,8 @@ const tryKeyAndCertificate = async (site, { etcd, caPem, certificatePem, private
 	return stdout.trim() === 'accepted' ? { kind: 'accepted' } : { kind: 'refused', output: stderr };
 };
 
+// EXTERNAL MODULE: ./src/etcd/unit/parse-unit.ts
+var parse_unit = __webpack_require__(75341);
 ;// CONCATENATED MODULE: ./src/apply/release.ts
 
 
@@ -2763,7 +2765,9 @@ const tryKeyAndCertificate = async (site, { etcd, caPem, certificatePem, private
 
 
 
+
 const etcdBinary = (layout, release) => release ? `${(0,host_release/* releasePath */.bD)({ binDir: layout.binDir, ...release })}/etcd` : (0,cluster_paths/* toolPath */.Ou)(layout, 'etcd');
+const flagsToTry = ({ text, flags }) => flags?.map(({ name, value }) => `--${name}=${value}`) ?? ((0,parse_unit/* parseExecStart */.z2)(text) ?? []).slice(1);
 const MIN_UPLOAD_BYTES_PER_S = 50_000;
 const sendRelease = async (context, host, isMissing = false) => {
 	const [{ desired, fileProvider, say, debug, activity }, { member, machine, site }] = [context, host];
@@ -3134,13 +3138,17 @@ const prepareHosts = async (items, context) => {
 			await perform(host, 'remove-old-unit');
 			await perform(host, 'write-unit');
 		};
+		const unitWritten = writeUnit();
 		const activate = async () => {
+			// A later run rewrites an adopted member's drop-in only while that member still has another release.
+			if (site.layout.adopted)
+				await unitWritten;
 			if (release)
 				await (0,host_release/* activateRelease */.jD)(site, { binDir: site.layout.binDir, ...release });
 		};
 		await (0,apply_context/* awaitAll */.AV)([
 			activate(),
-			writeUnit(),
+			unitWritten,
 			...(installsCertificates ? [requireEtcdAcceptsFirstPair(context, host, release)] : []),
 		], { where: member.name, signal });
 	};
@@ -3185,9 +3193,16 @@ const PREPARATIONS = {
 		]);
 	}),
 	'write-unit': withDurationLogged('write unit', async (_, { site, unit }) => {
-		const path = (0,cluster_paths/* unitPath */._c)(site.layout);
-		const content = unit().firstStartText ?? unit().text;
-		await (0,files/* putFiles */.po)(site, [{ path, mode: '644', owner: 'root', group: 'root', content }]);
+		const { layout } = site;
+		const { text, firstStartText = text, config } = unit();
+		const { dropIn, config: configPath } = (0,cluster_paths/* overridePaths */.zY)(layout);
+		const [path, group] = [layout.adopted ? dropIn : (0,cluster_paths/* unitPath */._c)(layout), layout.adopted?.serviceGroup ?? ''];
+		await (0,files/* putFiles */.po)(site, [
+			...(config === undefined
+				? []
+				: [{ path: configPath, mode: '640', owner: 'root', group, content: config }]),
+			{ path, mode: '644', owner: 'root', group: 'root', content: firstStartText },
+		]);
 	}),
 };
 
@@ -4243,8 +4258,6 @@ const verifyAfterRestarts = async (engine) => {
 	await requireSameData(engine, 'after the rolling restart');
 };
 
-// EXTERNAL MODULE: ./src/etcd/unit/parse-unit.ts
-var parse_unit = __webpack_require__(75341);
 // EXTERNAL MODULE: ./src/host/as-member.ts
 var as_member = __webpack_require__(2831);
 ;// CONCATENATED MODULE: ./src/host/adopted-pairs.ts
@@ -5255,7 +5268,6 @@ const downloadSnapshot = async ({ desired: { snapshot: policy }, say, warn, acti
 
 
 
-
 const PEER_TEST_PATH = '/version';
 const newCertificateCheck = (options) => async (name, { peers, serves }) => {
 	const { sites, pairsOf } = options;
@@ -5429,11 +5441,11 @@ const stageMember = async ({ parts }, context, host) => {
 const stageFiles = async (context, host, parts, release) => {
 	const { desired, fileProvider } = context;
 	const { member, site } = host;
-	const { text: unit, config, flags } = host.unit();
+	const { text: unit, config } = host.unit();
 	await (0,host_release/* tryFlags */.VI)(site, {
 		binary: etcdBinary(site.layout, release),
 		version: desired.release.version,
-		flags: flags?.map(({ name, value }) => `--${name}=${value}`) ?? ((0,parse_unit/* parseExecStart */.z2)(unit) ?? []).slice(1),
+		flags: flagsToTry(host.unit()),
 	});
 	const renewsAdopted = parts.includes('certificate') && site.layout.adopted !== undefined;
 	const pair = parts.includes('certificate') && !renewsAdopted ? await fileProvider.certificateFor(member) : undefined;
@@ -7494,12 +7506,185 @@ var plan_findings = __webpack_require__(77913);
 var other_etcds = __webpack_require__(70640);
 // EXTERNAL MODULE: ./src/plan/other-etcds/other-services.ts
 var other_services = __webpack_require__(81771);
-// EXTERNAL MODULE: ./src/plan/state/survivors.ts
-var survivors = __webpack_require__(19018);
+// EXTERNAL MODULE: ./src/etcd/drop-in/drop-in.ts + 3 modules
+var drop_in = __webpack_require__(2674);
+// EXTERNAL MODULE: ./src/etcd/unit/foreign-start.ts
+var foreign_start = __webpack_require__(55640);
+// EXTERNAL MODULE: ./src/plan/adopted/differences.ts
+var differences = __webpack_require__(52851);
+// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
+var releases_release = __webpack_require__(20532);
+// EXTERNAL MODULE: ./src/etcd/releases/upgrade-rules.ts
+var upgrade_rules = __webpack_require__(77559);
+// EXTERNAL MODULE: ./src/etcd/releases/upgrade.ts
+var releases_upgrade = __webpack_require__(74593);
+// EXTERNAL MODULE: ./src/plan/release/point-of-no-return.ts
+var point_of_no_return = __webpack_require__(66128);
 // EXTERNAL MODULE: ./src/plan/restore/old-cluster.ts
 var old_cluster = __webpack_require__(22552);
-;// CONCATENATED MODULE: ./src/plan/restore/hosts.ts
+;// CONCATENATED MODULE: ./src/plan/restore/release.ts
 
+
+
+
+
+
+
+
+
+
+const hasUnitInUse = (host) => host.service.unit !== undefined && !(0,bootstrap_evidence/* hasRetiredUnit */.YC)(host);
+const minorBeforeRestore = ({ desired, observed }, snapshot) => {
+	const hosts = observed.hosts.map((host) => (hasUnitInUse(host) ? host : { ...host, binaries: {} }));
+	const { minor, isMinorGuessed } = (0,point_of_no_return/* oldestAcceptedMinor */.U7)(desired, { ...observed, hosts });
+	return minor === '' || isMinorGuessed ? snapshot.minor : minor;
+};
+const installedRelease = ({ desired, observed }, snapshot) => {
+	// A destroy removes the unit, but leaves the release that ran the renamed data directory ("old data").
+	const ranOldData = (version) => snapshot.isOldData === true && (0,cluster_version/* minorOf */.Hs)(version) === snapshot.minor && (0,releases_upgrade/* canBumpRevision */.qK)(version);
+	const hosts = desired.members.map((member) => (0,state_hosts/* hostOf */.w4)(observed, member));
+	const installed = (hosts.some(hasUnitInUse) ? hosts.filter(hasUnitInUse) : hosts).flatMap(({ service, binaries }) => {
+		const version = binaries.etcd?.version;
+		return version && (service.unit !== undefined || ranOldData(version)) ? version : [];
+	});
+	const compatible = installed.filter((version) => (0,cluster_version/* compareMinors */.I2)(version, `${snapshot.minor}.0`) >= 0);
+	return (0,cluster_version/* lowestVersion */.fN)(compatible.length > 0 ? compatible : installed);
+};
+const restoreVersion = (situation, snapshot) => {
+	const { release, minor } = snapshot;
+	const installed = installedRelease(situation, snapshot);
+	// An upgrade is paused if the cluster and the snapshot are still at one minor version, and the installed
+	// release is of a later one. Staying at the earlier one needs a known patch of it. Only `version` gives an
+	// adopted cluster a release that none of its members has.
+	const wouldUpgrade = minor === minorBeforeRestore(situation, snapshot) &&
+		minor in upgrade_rules/* BEST_PATCH */.Gd &&
+		(0,cluster_version/* compareMinors */.I2)(installed, `${minor}.0`) > 0 &&
+		!situation.desired.layout.adopted;
+	// In a paused upgrade, the member that took the snapshot may run a later minor version than its data has.
+	// Its release would complete the upgrade.
+	const isReleaseUsable = (0,releases_upgrade/* canBumpRevision */.qK)(release) && ['', (0,cluster_version/* minorOf */.Hs)(release)].includes(minor);
+	return (situation.desired.release.version ||
+		(0,old_cluster/* uncommittedRestore */.On)(situation)?.version ||
+		(!wouldUpgrade && installed) ||
+		(isReleaseUsable && release) ||
+		(upgrade_rules/* BEST_PATCH */.Gd[minor] ?? releases_release/* RECOMMENDED_VERSION */.zG));
+};
+const upgradeCompletedByRestore = (situation, snapshot) => {
+	const [from, to] = [minorBeforeRestore(situation, snapshot), situation.desired.release.version];
+	return from !== '' && (0,cluster_version/* compareMinors */.I2)(to, `${from}.0`) > 0 ? { from, to, removed: [] } : undefined;
+};
+const stopAfterFindings = (situation, snapshot) => {
+	const { desired, observed } = situation;
+	if (!(0,point_of_no_return/* holdsMembersBack */.Bt)(desired, observed))
+		return [];
+	const { version } = desired.release;
+	const withoutVersion = { ...desired, release: { ...desired.release, version: '' } };
+	const fallback = restoreVersion({ ...situation, desired: withoutVersion }, snapshot);
+	// To undo the upgrade, advise the release chosen without `version`, or a patch of it that can restore.
+	const undoVersion = (0,releases_upgrade/* canBumpRevision */.qK)(fallback) ? fallback : (upgrade_rules/* BEST_PATCH */.Gd[(0,cluster_version/* minorOf */.Hs)(fallback)] ?? fallback);
+	const canDowngrade = (0,cluster_version/* isDowngrade */.qk)([version], undoVersion);
+	const undoAdvice = canDowngrade ? `restore with version ${undoVersion}` : undefined;
+	const upgrade = upgradeCompletedByRestore(situation, snapshot);
+	if (upgrade) {
+		const advice = (0,cluster_version/* minorOf */.Hs)(undoVersion) === upgrade.from ? undoAdvice : undefined;
+		return [(0,point_of_no_return/* stopAfterExceededFinding */.Xf)(upgrade, version, advice)];
+	}
+	// A patch upgrade is refused only if it can be undone by a restore with the installed release.
+	return (0,plan_findings/* when */.z)(canDowngrade && undoVersion === installedRelease(situation, snapshot), {
+		kind: 'stage-cannot-pause',
+		about: (0,plan/* aboutInput */.qj)('stop-after'),
+		problem: `cannot pause a restore, which would upgrade every member to ${version}`,
+		next: `to complete the upgrade, run without stop-after; to undo it, ${undoAdvice}`,
+		advice: { set: { 'stop-after': '' } },
+	});
+};
+const nextMinor = (minor) => `3.${Number(minor.split('.')[1]) + 1}`;
+const releaseFindings = (version, { minor }) => {
+	const adviceForMinor = (targetMinor) => `set version to ${upgrade_rules/* BEST_PATCH */.Gd[targetMinor] ?? targetMinor}` +
+		(targetMinor === '3.5' && minor === '3.4'
+			? `; ${upgrade_rules/* BEST_PATCH */.Gd[minor]} would do too, but 3.4 is at its end of life`
+			: '');
+	const about = (0,plan/* aboutInput */.qj)('version');
+	const minorsAhead = (0,cluster_version/* parseVersion */.ot)(`${minor}.0`) ? (0,cluster_version/* compareMinors */.I2)(version, `${minor}.0`) : 0;
+	if (minorsAhead < 0) {
+		const problem = `etcd ${version} is older than the snapshot, which comes from etcd ${minor}`;
+		return [{ kind: 'snapshot-too-new', about, problem, next: adviceForMinor(minor) }];
+	}
+	if (minorsAhead > 1) {
+		const problem = `etcd ${version} would skip a minor release: the snapshot comes from etcd ${minor}`;
+		const next = nextMinor(minor) in upgrade_rules/* BEST_PATCH */.Gd
+			? adviceForMinor(nextMinor(minor))
+			: `restore it manually with etcd ${minor}, upgrade that cluster to 3.3 or later, and take a new snapshot`;
+		return [{ kind: 'snapshot-too-old', about, problem, next }];
+	}
+	return (0,plan_findings/* when */.z)(!(0,releases_upgrade/* canBumpRevision */.qK)(version), {
+		kind: 'release-cannot-bump',
+		about,
+		problem: `etcd ${version} cannot raise the revision of a snapshot, so clients would see it go backwards`,
+		next: adviceForMinor((0,cluster_version/* minorOf */.Hs)(version) === '3.4' && minor === '3.4' ? '3.5' : (0,cluster_version/* minorOf */.Hs)(version)),
+	});
+};
+
+;// CONCATENATED MODULE: ./src/plan/restore/adopted-release.ts
+
+
+
+
+
+
+
+const lacksRelease = (host, version) => (0,adopted/* isAdopted */.YP)(host) && host.binaries.etcd?.version !== version;
+const planDropInForRelease = (host, version) => (0,drop_in/* planDropIn */.A)((0,adopted/* startConfigOf */.uk)(host), {
+	dropInDir: dropInDirOf(host),
+	runningVersion: host.binaries.etcd?.version || version,
+	version,
+	program: `${host.adopted.layout.binDir}/etcd`,
+});
+const dropInDirOf = ({ adopted }) => (0,cluster_paths/* parentOf */.gN)((0,cluster_paths/* overridePaths */.zY)(adopted.layout).dropIn);
+const flagsOfNextStart = (host, { files }) => {
+	const start = (0,adopted/* startConfigOf */.uk)(host);
+	const { units } = files ? (0,drop_in/* startAfterDropIn */.J)(start, dropInDirOf(host), files) : start;
+	return (0,foreign_start/* execStartFlags */.ZX)(start, (0,foreign_start/* parseStartLine */.oy)(units)).flatMap(({ name, value }) => value === undefined ? [] : { name, value });
+};
+const planReleaseChange = (host, version) => {
+	const { member, binaries, adopted } = host;
+	const plan = planDropInForRelease(host, version);
+	const { dropIn: text = '', config } = plan.files ?? {};
+	const difference = (aspect, detail) => ({
+		member,
+		aspect,
+		fixedBy: 'start',
+		detail,
+	});
+	const changes = plan.changes.join(', ') || `it starts ${plan.program}`;
+	return {
+		differences: [
+			difference('release', `${binaries.etcd?.version || 'etcd'} -> ${version}, in ${adopted.layout.binDir}`),
+			...(0,plan_findings/* when */.z)(text !== '', difference('unit', `${(0,cluster_paths/* overridePaths */.zY)(adopted.layout).dropIn}: ${changes}`)),
+		],
+		dropIn: { member, text, config, flags: flagsOfNextStart(host, plan) },
+		files: text === '' ? [] : (0,differences/* dropInFileChanges */.Qk)(host, text, config),
+	};
+};
+const releaseChangeFindings = ({ desired, observed: { hosts } }, host, snapshot) => {
+	const { version } = desired.release;
+	if (!lacksRelease(host, version))
+		return [];
+	const installed = host.binaries.etcd?.version ?? '';
+	const canKeep = snapshot !== undefined &&
+		installed !== '' &&
+		hosts.every(({ binaries }) => binaries.etcd?.version === installed) &&
+		releaseFindings(installed, snapshot).length === 0;
+	return planDropInForRelease(host, version).findings.map(({ problem }) => ({
+		kind: 'restore-keeps-release',
+		problem: `has ${installed ? `etcd ${installed}` : 'no working etcd'}, and cannot be given ${version}: ${problem}`,
+		...(canKeep
+			? { next: `set version to ${installed}`, advice: { set: { version: installed } } }
+			: { next: 'correct that on the host, or restore to blank hosts' }),
+	}));
+};
+
+;// CONCATENATED MODULE: ./src/plan/restore/hosts.ts
 
 
 
@@ -7532,8 +7717,11 @@ const planRestoredHost = ({ desired, observed }, member, now) => {
 	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	const currentUnit = host.service.unit?.text ?? '';
 	const unchanged = { member, host, unit: currentUnit, quota: (0,settings_quota/* quotaFor */.Sv)(nextStartValue(host, settings_quota/* QUOTA_FLAG */.EM)) };
-	if ((0,cluster_desired/* layoutOf */.aH)(desired, member).adopted)
-		return { ...unchanged, differences: [], hasOtherCa: false };
+	if ((0,cluster_desired/* layoutOf */.aH)(desired, member).adopted) {
+		const { version } = desired.release;
+		const releaseChange = lacksRelease(host, version) ? planReleaseChange(host, version) : undefined;
+		return { ...unchanged, releaseChange, differences: releaseChange?.differences ?? [], hasOtherCa: false };
+	}
 	const keepsAddress = nextStartValue(host, 'advertise-client-urls') === member.clientUrl && (0,read_unit/* hasAddressesOf */.m_)(currentUnit, member);
 	const keepsUnit = !hasOutdatedRetiredUnit(desired, host) &&
 		desired.etcd.args.length === 0 &&
@@ -7611,6 +7799,8 @@ const existingUnitFindings = ({ desired, observed }, { member, host, unit }) => 
 	: [];
 const restoreHostFindings = (situation, snapshot, now) => {
 	const { desired, observed } = situation;
+	// For a member that is not adopted, `ourLayoutRestoreFindings` checks the installation.
+	const getsOtherRelease = (member) => lacksRelease((0,state_hosts/* hostOf */.w4)(observed, member), desired.release.version);
 	const checkStayingMember = (member) => [
 		...((0,cluster_desired/* layoutOf */.aH)(desired, member).adopted
 			? adoptedRestoreFindings(situation, member, now)
@@ -7619,8 +7809,9 @@ const restoreHostFindings = (situation, snapshot, now) => {
 			desired: (0,cluster_desired/* desiredFor */.ER)(desired, member),
 			observed,
 			host: (0,state_hosts/* hostOf */.w4)(observed, member),
-			tasks: new Set(['restore']),
+			tasks: new Set(['restore', ...(0,plan_findings/* when */.z)(getsOtherRelease(member), 'install')]),
 		}),
+		...releaseChangeFindings(situation, (0,state_hosts/* hostOf */.w4)(observed, member), snapshot),
 		...restoreSpaceFindings(situation, member, snapshot),
 	];
 	return [
@@ -7703,7 +7894,6 @@ const adoptedRestoreFindings = ({ desired, observed }, member, now) => {
 		const next = 'restore without this host, then add it with deploy';
 		return [{ kind: 'restore-needs-service', problem, next }];
 	}
-	const [installed, wanted] = [host.binaries.etcd?.version ?? '', desired.release.version];
 	return [
 		...(0,checks/* checkHost */.RC)({ desired: (0,cluster_desired/* desiredFor */.ER)(desired, member), observed, host, tasks: new Set(['start']) }),
 		...(0,plan_findings/* when */.z)(hasExpiredCertificate(host, now), {
@@ -7711,31 +7901,7 @@ const adoptedRestoreFindings = ({ desired, observed }, member, now) => {
 			problem: 'its certificate has expired, so the restored members could not connect',
 			next: 'renew it first',
 		}),
-		...(0,plan_findings/* when */.z)(installed !== wanted, {
-			kind: 'restore-keeps-release',
-			problem: `has ${installed ? `etcd ${installed}` : 'no working etcd'} instead of ${wanted}, and a restore does not change the release of an adopted cluster`,
-			...adviceOnOtherRelease(desired, observed),
-		}),
 	];
-};
-const adviceOnOtherRelease = (desired, observed) => {
-	const releases = [...new Set(observed.hosts.flatMap(({ binaries }) => binaries.etcd?.version || []))];
-	const manually = 'replace etcd and its tools on that host with that release';
-	if (releases.length < 2)
-		return {
-			next: `leave version out and deploy it afterwards, or ${manually}`,
-			advice: { set: { version: '' } },
-		};
-	// A deploy would need force-new-cluster, which may complete the upgrade that this restore is meant to undo.
-	if ((0,survivors/* survivorsOfLostQuorum */.OZ)(desired, observed))
-		return { next: manually };
-	const version = releases.includes(desired.release.version)
-		? desired.release.version
-		: (0,cluster_version/* lowestVersion */.fN)(releases);
-	return {
-		next: `first deploy version ${version} without stop-after, so that all members have one release, and then restore without version; if the cluster cannot run, ${manually}`,
-		advice: { set: { operation: 'deploy', version, 'stop-after': '' }, isFirst: true },
-	};
 };
 const restoreSpaceFindings = ({ desired, observed, hostFacts }, member, { size }) => {
 	const [layout, host] = [(0,cluster_desired/* layoutOf */.aH)(desired, member), (0,state_hosts/* hostOf */.w4)(observed, member)];
@@ -8091,7 +8257,7 @@ const restoreBinDirOn = async (context, host) => {
 };
 const restoreBinariesOn = async (context, host) => {
 	const clientTools = (0,as_member/* clientToolsOf */.KS)(host.site);
-	if (clientTools) {
+	if (clientTools && !isPlannedAfterCommit(context, host, 'install-release')) {
 		const { etcd, etcdctl, etcdutl } = clientTools.programs;
 		return { etcd, etcdctl, tool: etcdutl || etcdctl };
 	}
@@ -8115,7 +8281,7 @@ const prepareRestoreHosts = (items, context) => awaitOnEachHost(context, (0,appl
 	const release = isPlannedAfterCommit(context, host, 'install-release')
 		? await sendRelease(context, host)
 		: undefined;
-	const flags = ((0,parse_unit/* parseExecStart */.z2)(host.unit().text) ?? []).slice(1);
+	const flags = flagsToTry(host.unit());
 	await (0,host_release/* tryFlags */.VI)(site, { binary: etcdBinary(layout, release), version: desired.release.version, flags });
 	if (isPlannedAfterCommit(context, host, 'place-certificates'))
 		await requireEtcdAcceptsNewPair(context, host, await fileProvider.certificateFor(member), {
@@ -9070,8 +9236,6 @@ const runRestoreHook = (run, when, member, observed) => {
 	return runMemberHook(run, when, member, { step: 'restore', version });
 };
 
-// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
-var releases_release = __webpack_require__(20532);
 // EXTERNAL MODULE: ./src/pki/issue.ts
 var issue = __webpack_require__(79863);
 // EXTERNAL MODULE: ./src/pki/new-ca.ts
@@ -12052,8 +12216,6 @@ const leasedKeyNotes = (surveys) => [
 	...keySamplesInState(surveys, 'expired').map((keys) => `keys whose lease has ended are not restored: ${keys}`),
 ];
 
-// EXTERNAL MODULE: ./src/etcd/releases/upgrade-rules.ts
-var upgrade_rules = __webpack_require__(77559);
 ;// CONCATENATED MODULE: ./src/plan/restore/binaries.ts
 
 
@@ -12441,117 +12603,6 @@ const planAndWriteKeys = async ({ run, ...hosts }, { member, site }, snapshot, {
 var data_history = __webpack_require__(1907);
 // EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
 var other_etcds_neighbours = __webpack_require__(54374);
-// EXTERNAL MODULE: ./src/etcd/releases/upgrade.ts
-var releases_upgrade = __webpack_require__(74593);
-// EXTERNAL MODULE: ./src/plan/release/point-of-no-return.ts
-var point_of_no_return = __webpack_require__(66128);
-;// CONCATENATED MODULE: ./src/plan/restore/release.ts
-
-
-
-
-
-
-
-
-
-
-const hasUnitInUse = (host) => host.service.unit !== undefined && !(0,bootstrap_evidence/* hasRetiredUnit */.YC)(host);
-const minorBeforeRestore = ({ desired, observed }, snapshot) => {
-	const hosts = observed.hosts.map((host) => (hasUnitInUse(host) ? host : { ...host, binaries: {} }));
-	const { minor, isMinorGuessed } = (0,point_of_no_return/* oldestAcceptedMinor */.U7)(desired, { ...observed, hosts });
-	return minor === '' || isMinorGuessed ? snapshot.minor : minor;
-};
-const installedRelease = ({ desired, observed }, snapshot) => {
-	// A destroy removes the unit, but leaves the release that ran the renamed data directory ("old data").
-	const ranOldData = (version) => snapshot.isOldData === true && (0,cluster_version/* minorOf */.Hs)(version) === snapshot.minor && (0,releases_upgrade/* canBumpRevision */.qK)(version);
-	const hosts = desired.members.map((member) => (0,state_hosts/* hostOf */.w4)(observed, member));
-	const installed = (hosts.some(hasUnitInUse) ? hosts.filter(hasUnitInUse) : hosts).flatMap(({ service, binaries }) => {
-		const version = binaries.etcd?.version;
-		return version && (service.unit !== undefined || ranOldData(version)) ? version : [];
-	});
-	const compatible = installed.filter((version) => (0,cluster_version/* compareMinors */.I2)(version, `${snapshot.minor}.0`) >= 0);
-	return (0,cluster_version/* lowestVersion */.fN)(compatible.length > 0 ? compatible : installed);
-};
-const restoreVersion = (situation, snapshot) => {
-	const { release, minor } = snapshot;
-	const installed = installedRelease(situation, snapshot);
-	// An upgrade is paused if the cluster and the snapshot are still at one minor version, and the installed
-	// release is of a later one. Staying at the earlier one needs a known patch of it, and a cluster that
-	// another tool did not set up, because a restore cannot replace that tool's binaries.
-	const wouldUpgrade = minor === minorBeforeRestore(situation, snapshot) &&
-		minor in upgrade_rules/* BEST_PATCH */.Gd &&
-		(0,cluster_version/* compareMinors */.I2)(installed, `${minor}.0`) > 0 &&
-		!situation.desired.layout.adopted;
-	// In a paused upgrade, the member that took the snapshot may run a later minor version than its data has.
-	// Its release would complete the upgrade.
-	const isReleaseUsable = (0,releases_upgrade/* canBumpRevision */.qK)(release) && ['', (0,cluster_version/* minorOf */.Hs)(release)].includes(minor);
-	return (situation.desired.release.version ||
-		(0,old_cluster/* uncommittedRestore */.On)(situation)?.version ||
-		(!wouldUpgrade && installed) ||
-		(isReleaseUsable && release) ||
-		(upgrade_rules/* BEST_PATCH */.Gd[minor] ?? releases_release/* RECOMMENDED_VERSION */.zG));
-};
-const upgradeCompletedByRestore = (situation, snapshot) => {
-	const [from, to] = [minorBeforeRestore(situation, snapshot), situation.desired.release.version];
-	return from !== '' && (0,cluster_version/* compareMinors */.I2)(to, `${from}.0`) > 0 ? { from, to, removed: [] } : undefined;
-};
-const stopAfterFindings = (situation, snapshot) => {
-	const { desired, observed } = situation;
-	if (!(0,point_of_no_return/* holdsMembersBack */.Bt)(desired, observed))
-		return [];
-	const { version } = desired.release;
-	const withoutVersion = { ...desired, release: { ...desired.release, version: '' } };
-	const fallback = restoreVersion({ ...situation, desired: withoutVersion }, snapshot);
-	// To undo the upgrade, advise the release chosen without `version`, or a patch of it that can restore.
-	const undoVersion = (0,releases_upgrade/* canBumpRevision */.qK)(fallback) ? fallback : (upgrade_rules/* BEST_PATCH */.Gd[(0,cluster_version/* minorOf */.Hs)(fallback)] ?? fallback);
-	const canDowngrade = (0,cluster_version/* isDowngrade */.qk)([version], undoVersion) && !desired.layout.adopted;
-	const undoAdvice = canDowngrade ? `restore with version ${undoVersion}` : undefined;
-	const upgrade = upgradeCompletedByRestore(situation, snapshot);
-	if (upgrade) {
-		const advice = (0,cluster_version/* minorOf */.Hs)(undoVersion) === upgrade.from ? undoAdvice : undefined;
-		return [(0,point_of_no_return/* stopAfterExceededFinding */.Xf)(upgrade, version, advice)];
-	}
-	// A patch upgrade is refused only if it can be undone by a restore with the installed release.
-	return (0,plan_findings/* when */.z)(canDowngrade && undoVersion === installedRelease(situation, snapshot), {
-		kind: 'stage-cannot-pause',
-		about: (0,plan/* aboutInput */.qj)('stop-after'),
-		problem: `cannot pause a restore, which would upgrade every member to ${version}`,
-		next: `to complete the upgrade, run without stop-after; to undo it, ${undoAdvice}`,
-		advice: { set: { 'stop-after': '' } },
-	});
-};
-const nextMinor = (minor) => `3.${Number(minor.split('.')[1]) + 1}`;
-const releaseFindings = (version, { minor }, isAdopted = false) => {
-	// A restore does not replace another tool's binaries, and a deploy cannot while the cluster is down.
-	const advice = (release) => isAdopted
-		? `replace etcd and its tools on each host with those of ${release} and run again, or restore to blank hosts with version: ${release}`
-		: `set version to ${release}`;
-	const adviceForMinor = (targetMinor) => advice(upgrade_rules/* BEST_PATCH */.Gd[targetMinor] ?? targetMinor) +
-		(targetMinor === '3.5' && minor === '3.4'
-			? `; ${upgrade_rules/* BEST_PATCH */.Gd[minor]} would do too, but 3.4 is at its end of life`
-			: '');
-	const about = (0,plan/* aboutInput */.qj)('version');
-	const minorsAhead = (0,cluster_version/* parseVersion */.ot)(`${minor}.0`) ? (0,cluster_version/* compareMinors */.I2)(version, `${minor}.0`) : 0;
-	if (minorsAhead < 0) {
-		const problem = `etcd ${version} is older than the snapshot, which comes from etcd ${minor}`;
-		return [{ kind: 'snapshot-too-new', about, problem, next: adviceForMinor(minor) }];
-	}
-	if (minorsAhead > 1) {
-		const problem = `etcd ${version} would skip a minor release: the snapshot comes from etcd ${minor}`;
-		const next = nextMinor(minor) in upgrade_rules/* BEST_PATCH */.Gd
-			? adviceForMinor(nextMinor(minor))
-			: `restore it manually with etcd ${minor}, upgrade that cluster to 3.3 or later, and take a new snapshot`;
-		return [{ kind: 'snapshot-too-old', about, problem, next }];
-	}
-	return (0,plan_findings/* when */.z)(!(0,releases_upgrade/* canBumpRevision */.qK)(version), {
-		kind: 'release-cannot-bump',
-		about,
-		problem: `etcd ${version} cannot raise the revision of a snapshot, so clients would see it go backwards`,
-		next: adviceForMinor((0,cluster_version/* minorOf */.Hs)(version) === '3.4' && minor === '3.4' ? '3.5' : (0,cluster_version/* minorOf */.Hs)(version)),
-	});
-};
-
 // EXTERNAL MODULE: ./src/plan/certificates/common-name.ts
 var common_name = __webpack_require__(77251);
 // EXTERNAL MODULE: ./src/plan/checks/empty-hosts.ts
@@ -12790,10 +12841,9 @@ const preflightFindings = (situation, snapshot, now) => {
 	const { desired, observed } = situation;
 	// Reuse deploy's check of `etcd-args`, which adds its findings to a plan: here an empty one.
 	const flagCheck = (0,release_and_token/* blockNewUnsafeFlags */.BU)((0,blocked/* blocked */.Z5)('', {}), { ...desired, operation: 'deploy' }, observed);
-	const hasAdoptedMember = observed.hosts.some(({ adopted }) => adopted);
 	const keepsOtherToolUnits = desired.adoptedLayouts !== undefined;
 	return [
-		...releaseFindings(desired.release.version, snapshot, hasAdoptedMember),
+		...releaseFindings(desired.release.version, snapshot),
 		...stopAfterFindings(situation, snapshot),
 		...(0,release_and_token/* unknownFlagFindings */.z$)(desired, desired.release.version),
 		...(keepsOtherToolUnits
@@ -12819,7 +12869,8 @@ const planRestore = (situation, verified, now) => {
 	if (refusal)
 		return refusal;
 	const allNames = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map(({ name }) => name);
-	const isUnprepared = ({ member, host, differences }) => !(0,cluster_desired/* layoutOf */.aH)(desired, member).adopted && differences.length + (0,differences_differences/* directoryDifferences */.C6)(desired, host).length > 0;
+	const isUnprepared = ({ member, host, differences }) => differences.length > 0 ||
+		(!(0,cluster_desired/* layoutOf */.aH)(desired, member).adopted && (0,differences_differences/* directoryDifferences */.C6)(desired, host).length > 0);
 	const clusterId = (0,old_cluster/* oldClusterId */.Rk)(situation);
 	const isServing = situation.observed.cluster?.statuses?.some(({ isLeader }) => isLeader) ?? false;
 	const effects = clientEffects(verified.clients, situation.restoreRequest, isServing);
@@ -12851,10 +12902,12 @@ const readyRestorePlan = ({ desired, observed }, firstStartHosts, restore, hasAl
 		? { member: desired.members[0].name, reason: 'the first backup of the restored cluster' }
 		: undefined;
 	const skipsVerify = !hasAllMembers;
+	const files = firstStartHosts.flatMap(({ releaseChange }) => releaseChange?.files ?? []);
 	return {
 		kind: 'ready',
 		stages: (0,planners/* planStages */.VC)({ ...planned_work/* NO_WORK */.I, desired, observed, firstStartHosts, restore, snapshotOn, skipsVerify }),
-		units: firstStartHosts.map(({ member, unit }) => ({ member: member.name, text: unit })),
+		...(files.length > 0 && { files }),
+		units: firstStartHosts.map(({ member, unit, releaseChange }) => releaseChange?.dropIn ?? { member: member.name, text: unit }),
 	};
 };
 const snapshotQuotaFindings = (hosts, { sizeInUseBytes, alarms }) => hosts
@@ -12896,7 +12949,8 @@ const inputNotes = (situation, hosts) => {
 		...(0,plan_findings/* when */.z)(Boolean(destroyed?.unitText) && hosts.every(({ host }) => host.service.unit === undefined), `cluster ${destroyed?.clusterId} was destroyed on these hosts: the members get its directories and ports unless inputs set others, but not its etcd-args`),
 		...(0,plan_findings/* when */.z)((0,old_cluster/* uncommittedRestore */.On)(situation) !== undefined, 'an earlier restore was interrupted before it was committed: this one takes its place'),
 		...(0,plan_findings/* when */.z)(id !== '' && situation.restoreRequest.confirm === '', `the restore needs confirm: ${id}`),
-		...(0,plan_findings/* when */.z)(hosts.some(({ unit, host }) => unit === host.service.unit?.text), 'existing members keep their settings: only a deploy changes those'),
+		...(0,plan_findings/* when */.z)(hosts.some(({ unit, host }) => unit === host.service.unit?.text) &&
+			hosts.every(({ releaseChange }) => !releaseChange?.files.length), 'existing members keep their settings: only a deploy changes those'),
 		...(0,plan_findings/* when */.z)(hosts.some(({ hasOtherCa }) => hasOtherCa), 'the members keep their CA, which is not ca-cert: only a deploy changes it'),
 		'the cluster gets a new ID from a random token: update expect-cluster-id wherever it is set',
 	];
@@ -12960,6 +13014,7 @@ const stateBeforeRestore = (situation, name, { token, now }) => {
 
 
 
+
 const planResumedRestore = (situation, record, now) => {
 	const refusal = refusalOfRestore((0,old_cluster/* continuedIdentityFindings */.s5)(situation, record));
 	if (refusal)
@@ -12977,7 +13032,10 @@ const planResumedRestore = (situation, record, now) => {
 		: [
 			...otherInputFindings(situation, record, pending),
 			...certificateFindings(desired, hosts),
-			...hosts.flatMap((one) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(one.member.name), existingUnitFindings(situation, one))),
+			...hosts.flatMap((one) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(one.member.name), [
+				...existingUnitFindings(situation, one),
+				...releaseChangeFindings(situation, one.host),
+			])),
 		];
 	if (findings.length > 0)
 		return (0,blocked/* blocked */.Z5)('an earlier restore must be finished first', { findings });
@@ -13149,10 +13207,11 @@ const compareKeys = async ({ run, desired, observed, sites }, scratch, counter) 
 const makeRestoreSource = async (situation, { snapshot, contents, copyToHosts, protectFromDeletion }, copies) => {
 	const { run, desired } = situation;
 	const { session: site, path } = copies[0];
+	const hosts = planRestoredHosts(situation, run.startedAt);
 	return {
 		contents,
 		protectFromDeletion,
-		quota: Math.min(...planRestoredHosts(situation, run.startedAt).map(({ quota }) => quota)),
+		quota: Math.min(...hosts.map(({ quota }) => quota)),
 		trialPems: await createTrialCredentials(run, desired),
 		copyToHosts: async () => {
 			if (copies.length > 1)
@@ -13160,8 +13219,8 @@ const makeRestoreSource = async (situation, { snapshot, contents, copyToHosts, p
 			return copies.map((copy) => copy.path);
 		},
 		readBumpedContents: (bumpRevisionBy, binDir) => {
-			// A member that another tool installed keeps its own binaries.
-			const binaries = site.discovery ? 'installed' : { folder: binDir };
+			// The binaries of a member that another tool installed need not be in one directory.
+			const binaries = site.discovery && !(0,stages_bootstrap/* needsRelease */.Do)(hosts[0]) ? 'installed' : { folder: binDir };
 			const toOpen = { path, bumpRevisionBy, binaries, skipHash: !snapshot.hasHash };
 			return withScratchMember(run, site, toOpen, (scratch) => Promise.resolve(scratch.contents));
 		},
@@ -13183,6 +13242,7 @@ const createTrialCredentials = async (run, { members, certificates }) => {
 };
 
 ;// CONCATENATED MODULE: ./src/run/restore/restore.ts
+
 
 
 
@@ -13362,6 +13422,13 @@ const factsForSnapshotChoice = (situation) => {
 };
 const isSameRestore = (...records) => new Set(records.map(({ snapshot, members, version, revokesLeases }) => JSON.stringify([snapshot.sha256, members, version, revokesLeases]))).size === 1;
 const suffixHasMemberId = (suffix) => !suffix.startsWith('removed-unknown-');
+const withBinariesInBinDir = (site) => {
+	const [{ discovery, layout }, tools] = [site, (0,as_member/* clientToolsOf */.KS)(site)];
+	if (!discovery || !tools)
+		return site;
+	const { programs } = (0,scratch_member/* unprivilegedTools */.AA)(layout.binDir);
+	return { ...site, discovery: { ...discovery, toolsOrReason: { ...tools, programs } } };
+};
 const applyRestore = async (situation, plan, prepared) => {
 	const { desired, observed, sites } = situation;
 	const { clusterId: expectClusterId, token } = prepared.record;
@@ -13374,12 +13441,17 @@ const applyRestore = async (situation, plan, prepared) => {
 	const checks = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites });
 	const unchangedState = unchangedStateOfRestore(situation);
 	const base = createApplyContext(run, plan, { ...situation, rolledBack: [], unchangedState });
+	const withNewRelease = (0,stage/* membersIn */.Jp)(plan.stages, 'fetch');
 	// The restored members have the addresses in `hosts`, whatever the old ones had.
 	const context = {
 		...base,
 		verify: checks.verify,
 		restore: state,
-		hosts: base.hosts.map((host) => ({ ...host, currentMember: host.member })),
+		hosts: base.hosts.map((host) => ({
+			...host,
+			currentMember: host.member,
+			site: withNewRelease.includes(host.member.name) ? withBinariesInBinDir(host.site) : host.site,
+		})),
 	};
 	await signCertificatesInAdvance(run, plan.stages, context);
 	const reversible = plan.stages.filter(({ kind }) => prepared.source && restore/* REVERSIBLE_STAGES */.kd.includes(kind));
@@ -13428,4 +13500,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a1a2287614b8f7c9c18b7bea998a3bfd293f564c0e91e33c5f5a373c93e097d7') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ec945f348f9124b42817c7ea9d7e4c135d5fedb5aa787f59df2200106e1f24b6') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -278,4 +278,4 @@ class XzReadableStream extends ReadableStream {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a1a2287614b8f7c9c18b7bea998a3bfd293f564c0e91e33c5f5a373c93e097d7') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ec945f348f9124b42817c7ea9d7e4c135d5fedb5aa787f59df2200106e1f24b6') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -3830,8 +3830,8 @@ const unsetCheck = {
 };
 const arm64Check = {
 	name: 'etcd 3.4 on arm64',
-	blocks: ['bootstrap'],
-	find: ({ desired: { layout, release }, host: { machine, environment: configuredEnv } }) => (0,findings/* when */.z)(!layout.adopted &&
+	blocks: ['bootstrap', 'install'],
+	find: ({ desired: { layout, release }, host: { machine, environment: configuredEnv }, tasks }) => (0,findings/* when */.z)(tasks.has(layout.adopted ? 'restore' : 'bootstrap') &&
 		['aarch64', 'arm64'].includes(machine) &&
 		release.version.startsWith('3.4.') &&
 		!configuredEnv?.given.some(({ text }) => text.includes('ETCD_UNSUPPORTED_ARCH')), {
@@ -3894,13 +3894,14 @@ const fapolicydCheck = {
 		const allows = (directory) => allowed.some((start) => `${directory}/`.startsWith(start));
 		const create = (0,advised_command/* shell */.vf) `install -d ${binDir}`;
 		const rule = `allow perm=any all : dir=${binDir}/`;
+		const testsRelease = tasks.has('restore') && (!desired.layout.adopted || tasks.has('install'));
 		return [
 			...(0,findings/* when */.z)(tasks.has('install') && !allows(binDir), {
 				kind: 'fapolicyd-denies',
 				problem: `fapolicyd is running, and has no rule that allows binaries in ${binDir}`,
 				next: `run there: ${(0,advised_command/* inSequence */.dp)(create, (0,advised_command/* shell */.vf) `echo ${rule} >>/etc/fapolicyd/rules.d/29-etcd.rules && fagenrules && systemctl restart fapolicyd`)}`,
 			}),
-			...(0,findings/* when */.z)(tasks.has('restore') && !desired.layout.adopted && allows(binDir) && !allows(nearest), {
+			...(0,findings/* when */.z)(testsRelease && allows(binDir) && !allows(nearest), {
 				kind: 'fapolicyd-denies',
 				problem: `${binDir} does not exist, so the snapshot would be tested in ${nearest}, where fapolicyd allows no binaries`,
 				next: `run there: ${create}`,
@@ -15629,4 +15630,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a1a2287614b8f7c9c18b7bea998a3bfd293f564c0e91e33c5f5a373c93e097d7') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ec945f348f9124b42817c7ea9d7e4c135d5fedb5aa787f59df2200106e1f24b6') throw new Error('etcd-deploy was updated during this run; run it again');

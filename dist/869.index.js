@@ -969,7 +969,8 @@ const adoptedFilesAfterStep = ({ operation, roll }, { plan, observed }, name) =>
 	if ((0,stage/* membersIn */.Jp)(plan.stages, 'restart', 'reboot').includes(name))
 		return adopted;
 	const lines = plan.units.find(({ member }) => member === name)?.config;
-	if (adopted === undefined || lines === undefined || !(0,stage/* membersIn */.Jp)(plan.stages, 'roll').includes(name))
+	const isRewritten = (0,stage/* membersIn */.Jp)(plan.stages, 'roll', 'restore-install').includes(name);
+	if (adopted === undefined || lines === undefined || !isRewritten)
 		return adopted?.configChangedSince ? undefined : adopted;
 	return { ...adopted, override: { config: { path: (0,paths/* overridePaths */.zY)(adopted.layout).config, lines } } };
 };
@@ -1238,4 +1239,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a1a2287614b8f7c9c18b7bea998a3bfd293f564c0e91e33c5f5a373c93e097d7') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ec945f348f9124b42817c7ea9d7e4c135d5fedb5aa787f59df2200106e1f24b6') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,9 +1,11 @@
 import type { Layout } from '../cluster/desired.js'
 import { toolPath } from '../cluster/paths.js'
 import { timeForBytes } from '../cluster/sizes.js'
+import { parseExecStart } from '../etcd/unit/parse-unit.js'
 import { ensureDirectories } from '../host/files.js'
 import { activateRelease, isReleaseInstalled, releasePath, uploadArchive } from '../host/release.js'
 import { MARKER_DIR } from '../host/temporary.js'
+import type { PlannedUnit } from '../plan/plan.js'
 import { formatByteProgress } from '../time/format.js'
 import type { ApplyContext, HostContext } from './context.js'
 
@@ -19,6 +21,10 @@ export interface StoredRelease {
  */
 export const etcdBinary = (layout: Pick<Layout, 'binDir' | 'adopted'>, release?: StoredRelease): string =>
   release ? `${releasePath({ binDir: layout.binDir, ...release })}/etcd` : toolPath(layout, 'etcd')
+
+/** Returns the flags of a planned unit or drop-in, which the release must accept. */
+export const flagsToTry = ({ text, flags }: PlannedUnit): readonly string[] =>
+  flags?.map(({ name, value }) => `--${name}=${value}`) ?? (parseExecStart(text) ?? []).slice(1)
 
 /** An upload slower than this counts as stalled. */
 const MIN_UPLOAD_BYTES_PER_S = 50_000

@@ -224,7 +224,7 @@ export interface PlannedUnit {
   readonly text: string
   /** The copy of a config file that the drop-in names. It may hold secrets. */
   readonly config?: string | undefined
-  /** The flags that the drop-in adds, which the release must accept. */
+  /** The flags that the release must accept: at least those that the drop-in adds. */
   readonly flags?: readonly EtcdFlag[]
   /** Replaces the unit texts for a member that joins in another tool's layout. */
   readonly adoptedSetup?: MemberSetup

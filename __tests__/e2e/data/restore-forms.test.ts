@@ -3,8 +3,8 @@ import type { Lab } from '../../../lab/lab.js'
 import type { FormName } from '../../../lab/layouts/lay-out.js'
 import { longUnless } from '../../long.js'
 import { adopt, type Adopted, CHANGEABLE, UNIFORM } from '../support/adopted.js'
-import { advisedInputs, kindsOf } from '../support/findings.js'
-import { blankHosts, e2eLab, LATEST } from '../support/lab.js'
+import { kindsOf } from '../support/findings.js'
+import { blankHosts, e2eLab } from '../support/lab.js'
 import { type Texts, withLogin, type WithLogin } from './with-login.js'
 
 const HOSTS = [1, 2, 3]
@@ -52,13 +52,6 @@ const testForm = (name: FormName): void => {
     })
     return
   }
-
-  if (name === 'kubespray')
-    test('is refused for a restore with another etcd version, and the plan passes with the advised inputs', async () => {
-      const asked = { 'restore-from': snapshot, confirm, version: LATEST[0] }
-      const advised = advisedInputs(await cluster.refusal('plan-restore', asked), 'restore-keeps-release')
-      await cluster.succeed('plan-restore', { ...asked, ...advised })
-    })
 
   /** Restores the first snapshot, and checks that the members have only its data, at a higher revision. */
   const restore = async (inputs: Texts): Promise<void> => {

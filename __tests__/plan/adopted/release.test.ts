@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { flagsToTry } from '../../../src/apply/release.js'
 import { type Desired, RETAINED_INPUTS, type RetainedInput } from '../../../src/cluster/desired.js'
 import type { EnvironmentRow } from '../../../src/cluster/facts/service.js'
 import type { Member } from '../../../src/cluster/member.js'
@@ -14,6 +15,8 @@ import { searchCriteria } from '../../../src/plan/locate/search.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { shownPlan } from '../../../src/plan/plan.js'
 import { recordFacts } from '../../../src/plan/record.js'
+import { planRestore, preflightFindings } from '../../../src/plan/restore/restore.js'
+import { membersIn } from '../../../src/plan/stage.js'
 import { adoptedFilesAfterStep } from '../../../src/run/deploy/verify-settings.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { digestFor } from '../digest.fixture.js'
@@ -31,6 +34,7 @@ import {
   runningHost,
   observedState,
 } from '../fixtures.js'
+import { proven, situation as restoreSituation } from '../restore/fixtures.js'
 
 const RUNS = '3.5.30'
 const LINE = '/usr/bin/etcd --data-dir /srv/kv'
@@ -174,6 +178,36 @@ describe('the restart operation after a manual edit of an adopted service', () =
         members[0]!.name,
       )?.config?.path
     expect([checked(''), checked('./edit')]).toEqual(['/etc/kv.yml', undefined])
+  })
+})
+
+describe('a restore of adopted members', () => {
+  const restoreOf = (made: Service, version: string) => {
+    const [inputs, observed] = situation(three(made), { operation: 'restore', ...release(version) })
+    const seen = { ...restoreSituation(), desired: inputs, observed }
+    const snapshot = { ...proven.snapshot, minor: '3.5', release: RUNS }
+    expect(preflightFindings(seen, snapshot, now)).toEqual([])
+    return { inputs, observed, plan: readyOf(planRestore(seen, { ...proven, snapshot }, now)) }
+  }
+
+  test('writes no file if they have the release', () => {
+    const { plan } = restoreOf({}, RUNS)
+    expect([plan.files, membersIn(plan.stages, 'fetch', 'restore-install')]).toEqual([undefined, []])
+  })
+
+  test("shows the drop-in for another release, and tries that release with the other tool's flags", () => {
+    const line = `${LINE} --max-wals=7 --name=%H $MORE`
+    const { plan } = restoreOf({ line, isStopped: true, host: { process: undefined } }, '3.5.33')
+    expect(plan.files?.[0]?.diff.join('\n')).toContain(`ExecStart=${OURS}`)
+    expect(flagsToTry(plan.units[0]!)).toEqual(['--data-dir=/srv/kv', '--max-wals=7'])
+  })
+
+  test('verifies the settings of the config file that it has written', () => {
+    const config = 'data-dir: /srv/kv\nfeature-gates: InitialCorruptCheck=true\n'
+    const made = { line: '/usr/bin/etcd --config-file=/etc/kv.yml', config, installed: '3.6.15' }
+    const { inputs, observed, plan } = restoreOf(made, '3.5.33')
+    const verified = adoptedFilesAfterStep(inputs, { plan, observed }, members[0]!.name)
+    expect(verified?.override.config?.lines).toContain('experimental-initial-corrupt-check')
   })
 })
 

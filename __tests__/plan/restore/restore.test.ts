@@ -205,6 +205,7 @@ describe('a restore is refused', () => {
   const file = { path: '', mode: '', owner: '', group: '' }
   const layout = {
     ...w.desired.layout,
+    binDir: '/opt/etcd-deploy/etcd',
     adopted: {
       program: '/usr/bin/etcd',
       serviceGroup: 'etcd',
@@ -220,7 +221,7 @@ describe('a restore is refused', () => {
   }
   const adopted = {
     layout,
-    units: [],
+    units: [{ path: '/etc/systemd/system/etcd.service', unitText: '[Service]\nExecStart=/opt/start.sh\n' }],
     program: { path: '/usr/bin/etcd', version: '' },
     override: {},
     peerCaPem: '',
@@ -230,24 +231,6 @@ describe('a restore is refused', () => {
     ...theirs,
     first: { binaries: { etcd: { sha256: '', version }, etcdctl: { sha256: '', version: '' } } },
   })
-  /** Only the first member has its data. */
-  const afterQuorumLoss = (changes: Changes) => {
-    const found = situation(changes)
-    const offlineData = [
-      {
-        member: w.names[0]!,
-        of: { clusterId: OLD_ID, memberId: 'a1' },
-        members: [],
-        last: { term: '2', index: '9' },
-      },
-    ]
-    const hosts = found.observed.hosts.map((host, index) => ({ ...host, hasMemberData: index === 0 }))
-    return preflightFindings(
-      { ...found, observed: { ...found.observed, hosts, offlineData } },
-      snapshot,
-      w.now,
-    )
-  }
   const CASES: [string, readonly Finding[]][] = [
     ['confirm-missing', identityFindings(situation({ confirm: '' }))],
     ['confirm-missing', identityFindings(interrupted(['begun'], { confirm: '' }))],
@@ -271,7 +254,7 @@ describe('a restore is refused', () => {
     ['snapshot-too-new', releaseFindings('3.4.40', { minor: '3.5' })],
     ['snapshot-too-old', releaseFindings('3.7.1', { minor: '3.5' })],
     ['release-cannot-bump', releaseFindings('3.5.9', { minor: '' })],
-    ['release-cannot-bump', releaseFindings('3.4.23', { minor: '3.4' }, true)],
+    ['release-cannot-bump', releaseFindings('3.4.23', { minor: '3.4' })],
     ['not-ours-to-change', unchangeableFindings(situation({ first: { container: 'the container etcd' } }))],
     ['restore-keeps-layout', unchangeableFindings(situation({ first: { adopted } }))],
     [
@@ -279,7 +262,6 @@ describe('a restore is refused', () => {
       preflight({ desired: { layout: { ...w.desired.layout, dataDir: '/srv/etcd' } } }),
     ],
     ['restore-keeps-release', preflight(withRelease('3.5.30'))],
-    ['restore-keeps-release', afterQuorumLoss(withRelease('3.5.30'))],
     [
       'restore-keeps-release',
       preflight({ ...theirs, desired: { layout, release: { ...w.desired.release, version: '3.6.15' } } }),
@@ -320,9 +302,32 @@ describe('a restore is refused', () => {
   it.each(CASES)('with the problem kind %s (%#)', (kind, findings) =>
     expect([...new Set(findings.map((one) => one.kind))]).toEqual([kind]),
   )
-  it('without a quorum only until an adopted member has the release of the others', () => {
-    expect(afterQuorumLoss(withRelease('3.5.30'))[0]).not.toHaveProperty('advice')
-    expect(afterQuorumLoss(withRelease(w.desired.release.version))).toEqual([])
+  it('after the commit too, if a drop-in can no longer start the release of an adopted member', () => {
+    const findings = rest(withRelease('3.5.30')).filter(({ kind }) => kind === 'restore-keeps-release')
+    expect(findings.map(({ next }) => next)).toEqual(['correct that on the host, or restore to blank hosts'])
+  })
+  it('unless it has the advised version, if a script starts the adopted members', () => {
+    const withVersion = (version: string) =>
+      preflight({ ...theirs, desired: { layout, release: { ...w.desired.release, version } } })
+    expect(withVersion('3.6.15')[0]?.advice).toEqual({ set: { version: '3.6.14' } })
+    expect(withVersion('3.6.14')).toEqual([])
+  })
+  it('only if an adopted member lacks the space for a release that it does not have', () => {
+    const binDir = { ...dataDir, availableBytes: 1024 ** 2 }
+    const kindsWith = (version: string) =>
+      preflight({ ...theirs, first: { ...withRelease(version).first, binDir } }).map(({ kind }) => kind)
+    expect(kindsWith('3.6.13')).toContain('no-space')
+    expect(kindsWith('3.6.14')).toEqual([])
+  })
+  it('if it would take an adopted member on arm64 back to 3.4', () => {
+    const kindsOn = (machine: string) =>
+      preflight({
+        ...theirs,
+        first: { machine },
+        desired: { layout, release: { ...w.desired.release, version: '3.4.45' } },
+      }).map(({ kind }) => kind)
+    expect(kindsOn('aarch64')).toContain('release-not-for-machine')
+    expect(kindsOn('x86_64')).not.toContain('release-not-for-machine')
   })
   it('with the expected wording', () =>
     expectWording(

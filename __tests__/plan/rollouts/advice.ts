@@ -52,7 +52,6 @@ const PHRASES: readonly Phrase[] = [
         .join(),
     }),
   },
-  { pattern: /leave version out/, set: () => ({ version: '' }) },
 ]
 
 const inputsNamedIn = (clause: string): RunInputs => ({

@@ -89,7 +89,6 @@ const ROUTES: Readonly<Record<string, readonly [Rollout, ...Step[]]>> = {
     ['lose disk', 1],
     FINISH,
   ],
-  'a snapshot is restored to adopted members': [paused('3.5 to 3.6', '1', { layout: 'adopted' }), RESTORE],
   'a member that crashed with a staged setting loses its disk': [
     paused('setting', '1'),
     ['crash', 1],
@@ -152,12 +151,6 @@ const ROUTES: Readonly<Record<string, readonly [Rollout, ...Step[]]>> = {
     ['lose host', 3],
     { ...RESTORE, hosts: '1', version: '3.6.15', 'stop-after': '1' },
   ],
-  'adopted members without a quorum are restored with the old version': [
-    paused('3.5 to 3.6', '1', { layout: 'adopted' }),
-    ['lose disk', 2],
-    ['lose disk', 3],
-    { ...RESTORE, version: '3.5.33' },
-  ],
 }
 
 const isEvent = (step: Step): step is readonly [EventName, number] => Array.isArray(step)
@@ -181,6 +174,21 @@ const follow = async (
 describe('a paused rollout violates no rule', () => {
   it.each(Object.entries(ROUTES))('if %s', async (_, [rollout, ...steps]) => {
     expect(describeViolations((await follow(tryMove, rollout, steps)).violations)).toBe('')
+  })
+})
+
+describe('a restore of an adopted cluster in a paused upgrade', () => {
+  const lose = (...hosts: number[]) => hosts.map((host): Step => ['lose disk', host])
+  it.each<[string, Step[], string, string]>([
+    ['rolls it back', [], '', '3.5.33'],
+    ['rolls it back without a quorum', lose(2, 3), '', '3.5.33'],
+    ['rolls it back without data', lose(1, 2, 3), '', '3.5.33'],
+    ['completes it with the new version', lose(2, 3), '3.6.15', '3.6.15'],
+  ])('%s', async (_, events, version, expected) => {
+    const rollout = paused('3.5 to 3.6', '1', { layout: 'adopted' })
+    const { state, run, violations } = await follow(tryMove, rollout, [...events, { ...RESTORE, version }])
+    expect([run!.end, describeViolations(violations)]).toEqual(['passed', ''])
+    expect(memberHosts(state.cluster).map((host) => host.version)).toEqual([expected, expected, expected])
   })
 })
 

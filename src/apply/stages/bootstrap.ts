@@ -1,4 +1,4 @@
-import { tlsFilePaths, unitPath } from '../../cluster/paths.js'
+import { overridePaths, tlsFilePaths, unitPath } from '../../cluster/paths.js'
 import { BOOTSTRAPPED_ENTRY } from '../../cluster/roll/history.js'
 import { thenRunAgain } from '../../engine/rollout-failure.js'
 import { Failure, errorSentence, nextStepOf } from '../../failure.js'
@@ -181,13 +181,16 @@ export const prepareHosts = async (
       await perform(host, 'remove-old-unit')
       await perform(host, 'write-unit')
     }
+    const unitWritten = writeUnit()
     const activate = async (): Promise<void> => {
+      // A later run rewrites an adopted member's drop-in only while that member still has another release.
+      if (site.layout.adopted) await unitWritten
       if (release) await activateRelease(site, { binDir: site.layout.binDir, ...release })
     }
     await awaitAll(
       [
         activate(),
-        writeUnit(),
+        unitWritten,
         ...(installsCertificates ? [requireEtcdAcceptsFirstPair(context, host, release)] : []),
       ],
       { where: member.name, signal },
@@ -260,8 +263,15 @@ const PREPARATIONS: Readonly<Record<Exclude<Preparation, 'install-release'>, Hos
   ),
 
   'write-unit': withDurationLogged('write unit', async (_, { site, unit }) => {
-    const path = unitPath(site.layout)
-    const content = unit().firstStartText ?? unit().text
-    await putFiles(site, [{ path, mode: '644', owner: 'root', group: 'root', content }])
+    const { layout } = site
+    const { text, firstStartText = text, config } = unit()
+    const { dropIn, config: configPath } = overridePaths(layout)
+    const [path, group] = [layout.adopted ? dropIn : unitPath(layout), layout.adopted?.serviceGroup ?? '']
+    await putFiles(site, [
+      ...(config === undefined
+        ? []
+        : [{ path: configPath, mode: '640', owner: 'root', group, content: config }]),
+      { path, mode: '644', owner: 'root', group: 'root', content: firstStartText },
+    ])
   }),
 }

@@ -8,7 +8,6 @@ import { isPlainUrl, type Member, portOf } from '../../cluster/member.js'
 import { SETTINGS_ENDED_ENTRY } from '../../cluster/roll/history.js'
 import { type VerifyCertificate, RENEW_RULES, createRenewalEngine } from '../../engine/renew.js'
 import { resolveUnconfirmedEngine, rollingRestartEngine } from '../../engine/rolling-restart.js'
-import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { errorClause, Failure, errorSentence } from '../../failure.js'
 import { correctKeyAndEnableService, ensureDirectories, putUnit } from '../../host/files.js'
 import { pruneReleases, tryFlags } from '../../host/release.js'
@@ -29,7 +28,7 @@ import {
 } from '../context.js'
 import { withDependentUnitChecks } from '../dependents.js'
 import { requireEtcdAcceptsCurrentPair, requireEtcdAcceptsNewPair } from '../check-key-pair.js'
-import { etcdBinary, sendRelease, installRelease, type StoredRelease } from '../release.js'
+import { etcdBinary, flagsToTry, sendRelease, installRelease, type StoredRelease } from '../release.js'
 import { correctAndCheckServing } from '../serving.js'
 import { unconfirmedChangesTask, renewalTask, rollingRestartTask } from '../tasks.js'
 import { withDowngradeState } from './downgrade.js'
@@ -330,11 +329,11 @@ const stageFiles = async (
 ): Promise<void> => {
   const { desired, fileProvider } = context
   const { member, site } = host
-  const { text: unit, config, flags } = host.unit()
+  const { text: unit, config } = host.unit()
   await tryFlags(site, {
     binary: etcdBinary(site.layout, release),
     version: desired.release.version,
-    flags: flags?.map(({ name, value }) => `--${name}=${value}`) ?? (parseExecStart(unit) ?? []).slice(1),
+    flags: flagsToTry(host.unit()),
   })
   const renewsAdopted = parts.includes('certificate') && site.layout.adopted !== undefined
   const pair =

@@ -13,7 +13,7 @@ import { RESTORED_ENTRY } from '../../cluster/roll/history.js'
 import { timeForDatabase } from '../../cluster/sizes.js'
 import { toAnswer } from '../../etcd/api/replies.js'
 import { parseSnapshotStatus, snapshotTool } from '../../etcd/storage/data.js'
-import { parseExecStart, parseUnit } from '../../etcd/unit/parse-unit.js'
+import { parseUnit } from '../../etcd/unit/parse-unit.js'
 import { errorSentence, Failure } from '../../failure.js'
 import { clientToolsOf } from '../../host/as-member.js'
 import { ensureDirectories, ensureUser } from '../../host/files.js'
@@ -45,7 +45,7 @@ import {
 } from '../context.js'
 import { startDiskCheck } from '../disk.js'
 import { requireEtcdAcceptsNewPair } from '../check-key-pair.js'
-import { etcdBinary, sendRelease } from '../release.js'
+import { etcdBinary, flagsToTry, sendRelease } from '../release.js'
 import type { RestoreSource, RestoreContext } from '../restore-state.js'
 import { waitUntilActive } from '../serving.js'
 import { newStartQueue } from '../start-queue.js'
@@ -99,7 +99,7 @@ const restoreBinDirOn = async (context: RestoreContext, host: HostContext): Prom
 /** `tool` is the path of the binary that works on snapshot files. */
 const restoreBinariesOn = async (context: RestoreContext, host: HostContext) => {
   const clientTools = clientToolsOf(host.site)
-  if (clientTools) {
+  if (clientTools && !isPlannedAfterCommit(context, host, 'install-release')) {
     const { etcd, etcdctl, etcdutl } = clientTools.programs
     return { etcd, etcdctl, tool: etcdutl || etcdctl }
   }
@@ -128,7 +128,7 @@ export const prepareRestoreHosts: Executor = (items, context) =>
     const release = isPlannedAfterCommit(context, host, 'install-release')
       ? await sendRelease(context, host)
       : undefined
-    const flags = (parseExecStart(host.unit().text) ?? []).slice(1)
+    const flags = flagsToTry(host.unit())
     await tryFlags(site, { binary: etcdBinary(layout, release), version: desired.release.version, flags })
     if (isPlannedAfterCommit(context, host, 'place-certificates'))
       await requireEtcdAcceptsNewPair(context, host, await fileProvider.certificateFor(member), {

@@ -184,13 +184,16 @@ const unsetCheck: HostCheck = {
   },
 }
 
-/** Checks that etcd 3.4 gets the variable without which it exits on arm64. This action's unit lacks it. */
+/**
+ * Checks that etcd 3.4 gets the variable without which it exits on arm64. This action's unit lacks it, and so
+ * may the unit of an adopted member that a restore takes back to 3.4.
+ */
 const arm64Check: HostCheck = {
   name: 'etcd 3.4 on arm64',
-  blocks: ['bootstrap'],
-  find: ({ desired: { layout, release }, host: { machine, environment: configuredEnv } }) =>
+  blocks: ['bootstrap', 'install'],
+  find: ({ desired: { layout, release }, host: { machine, environment: configuredEnv }, tasks }) =>
     when(
-      !layout.adopted &&
+      tasks.has(layout.adopted ? 'restore' : 'bootstrap') &&
         ['aarch64', 'arm64'].includes(machine) &&
         release.version.startsWith('3.4.') &&
         !configuredEnv?.given.some(({ text }) => text.includes('ETCD_UNSUPPORTED_ARCH')),
@@ -278,13 +281,14 @@ const fapolicydCheck: HostCheck = {
     const allows = (directory: string): boolean => allowed.some((start) => `${directory}/`.startsWith(start))
     const create = shell`install -d ${binDir}`
     const rule = `allow perm=any all : dir=${binDir}/`
+    const testsRelease = tasks.has('restore') && (!desired.layout.adopted || tasks.has('install'))
     return [
       ...when(tasks.has('install') && !allows(binDir), {
         kind: 'fapolicyd-denies',
         problem: `fapolicyd is running, and has no rule that allows binaries in ${binDir}`,
         next: `run there: ${inSequence(create, shell`echo ${rule} >>/etc/fapolicyd/rules.d/29-etcd.rules && fagenrules && systemctl restart fapolicyd`)}`,
       }),
-      ...when(tasks.has('restore') && !desired.layout.adopted && allows(binDir) && !allows(nearest), {
+      ...when(testsRelease && allows(binDir) && !allows(nearest), {
         kind: 'fapolicyd-denies',
         problem: `${binDir} does not exist, so the snapshot would be tested in ${nearest}, where fapolicyd allows no binaries`,
         next: `run there: ${create}`,

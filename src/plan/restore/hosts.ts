@@ -8,10 +8,8 @@ import type { ChosenSnapshot } from '../../cluster/data/snapshots.js'
 import { type Desired, desiredFor, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import type { Observed } from '../../cluster/observed.js'
 import { parentOf, walDirFlag } from '../../cluster/paths.js'
 import { inMebibytes, spaceForScratch } from '../../cluster/sizes.js'
-import { lowestVersion } from '../../cluster/version.js'
 import { QUOTA_FLAG, quotaFor } from '../../etcd/settings/quota.js'
 import { unitSettings } from '../../etcd/settings/settings.js'
 import { directoryInputs } from '../../etcd/unit/found-start.js'
@@ -28,16 +26,23 @@ import { unitForExistingMember } from '../differences/unit.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { otherEtcdsBeforeBootstrap } from '../other-etcds/other-etcds.js'
 import { otherServiceFindings } from '../other-etcds/other-services.js'
-import { aboutMembers, type Aspect, type Finding, type Remedy } from '../plan.js'
+import { aboutMembers, type Aspect, type Finding } from '../plan.js'
 import type { FirstStartHost } from '../stages/planned-work.js'
 import { hostOf } from '../state/hosts.js'
-import { survivorsOfLostQuorum } from '../state/survivors.js'
+import {
+  lacksRelease,
+  planReleaseChange,
+  type ReleaseChange,
+  releaseChangeFindings,
+} from './adopted-release.js'
 import { restoreRecordOn, type RestoreSituation } from './old-cluster.js'
 
 /** A member of the restored cluster, with the files that its host lacks. */
 export interface RestoredHost extends FirstStartHost {
   /** The text of the unit that it starts with. */
   readonly unit: string
+  /** Absent unless the member is adopted and gets another release. */
+  readonly releaseChange?: ReleaseChange | undefined
   /** True if the host's CA file differs from `ca-cert`, so its TLS files are not changed. */
   readonly hasOtherCa: boolean
   /** The quota of its database in bytes. */
@@ -70,7 +75,11 @@ export const planRestoredHost = (
   const host = hostOf(observed, member)
   const currentUnit = host.service.unit?.text ?? ''
   const unchanged = { member, host, unit: currentUnit, quota: quotaFor(nextStartValue(host, QUOTA_FLAG)) }
-  if (layoutOf(desired, member).adopted) return { ...unchanged, differences: [], hasOtherCa: false }
+  if (layoutOf(desired, member).adopted) {
+    const { version } = desired.release
+    const releaseChange = lacksRelease(host, version) ? planReleaseChange(host, version) : undefined
+    return { ...unchanged, releaseChange, differences: releaseChange?.differences ?? [], hasOtherCa: false }
+  }
   const keepsAddress =
     nextStartValue(host, 'advertise-client-urls') === member.clientUrl && hasAddressesOf(currentUnit, member)
   const keepsUnit =
@@ -195,6 +204,9 @@ export const restoreHostFindings = (
   now: Date,
 ): readonly Finding[] => {
   const { desired, observed } = situation
+  // For a member that is not adopted, `ourLayoutRestoreFindings` checks the installation.
+  const getsOtherRelease = (member: Member): boolean =>
+    lacksRelease(hostOf(observed, member), desired.release.version)
   const checkStayingMember = (member: Member): readonly HostFinding[] => [
     ...(layoutOf(desired, member).adopted
       ? adoptedRestoreFindings(situation, member, now)
@@ -203,8 +215,9 @@ export const restoreHostFindings = (
       desired: desiredFor(desired, member),
       observed,
       host: hostOf(observed, member),
-      tasks: new Set(['restore']),
+      tasks: new Set(['restore', ...when(getsOtherRelease(member), 'install' as const)]),
     }),
+    ...releaseChangeFindings(situation, hostOf(observed, member), snapshot),
     ...restoreSpaceFindings(situation, member, snapshot),
   ]
   return [
@@ -309,7 +322,6 @@ const adoptedRestoreFindings = (
     const next = 'restore without this host, then add it with deploy'
     return [{ kind: 'restore-needs-service', problem, next }]
   }
-  const [installed, wanted] = [host.binaries.etcd?.version ?? '', desired.release.version]
   return [
     ...checkHost({ desired: desiredFor(desired, member), observed, host, tasks: new Set(['start']) }),
     ...when(hasExpiredCertificate(host, now), {
@@ -317,32 +329,7 @@ const adoptedRestoreFindings = (
       problem: 'its certificate has expired, so the restored members could not connect',
       next: 'renew it first',
     }),
-    ...when(installed !== wanted, {
-      kind: 'restore-keeps-release',
-      problem: `has ${installed ? `etcd ${installed}` : 'no working etcd'} instead of ${wanted}, and a restore does not change the release of an adopted cluster`,
-      ...adviceOnOtherRelease(desired, observed),
-    }),
   ]
-}
-
-/** If a paused upgrade has left adopted members on several releases, no `version` matches them all. */
-const adviceOnOtherRelease = (desired: Desired, observed: Observed): Remedy => {
-  const releases = [...new Set(observed.hosts.flatMap(({ binaries }) => binaries.etcd?.version || []))]
-  const manually = 'replace etcd and its tools on that host with that release'
-  if (releases.length < 2)
-    return {
-      next: `leave version out and deploy it afterwards, or ${manually}`,
-      advice: { set: { version: '' } },
-    }
-  // A deploy would need force-new-cluster, which may complete the upgrade that this restore is meant to undo.
-  if (survivorsOfLostQuorum(desired, observed)) return { next: manually }
-  const version = releases.includes(desired.release.version)
-    ? desired.release.version
-    : lowestVersion(releases)
-  return {
-    next: `first deploy version ${version} without stop-after, so that all members have one release, and then restore without version; if the cluster cannot run, ${manually}`,
-    advice: { set: { operation: 'deploy', version, 'stop-after': '' }, isFirst: true },
-  }
 }
 
 /** The snapshot file that is sent to the host counts too if it is on the same disk as the data. */

@@ -53,8 +53,8 @@ export const restoreVersion = (situation: RestoreSituation, snapshot: ChosenSnap
   const { release, minor } = snapshot
   const installed = installedRelease(situation, snapshot)
   // An upgrade is paused if the cluster and the snapshot are still at one minor version, and the installed
-  // release is of a later one. Staying at the earlier one needs a known patch of it, and a cluster that
-  // another tool did not set up, because a restore cannot replace that tool's binaries.
+  // release is of a later one. Staying at the earlier one needs a known patch of it. Only `version` gives an
+  // adopted cluster a release that none of its members has.
   const wouldUpgrade =
     minor === minorBeforeRestore(situation, snapshot) &&
     minor in BEST_PATCH &&
@@ -93,7 +93,7 @@ export const stopAfterFindings = (
   const fallback = restoreVersion({ ...situation, desired: withoutVersion }, snapshot)
   // To undo the upgrade, advise the release chosen without `version`, or a patch of it that can restore.
   const undoVersion = canBumpRevision(fallback) ? fallback : (BEST_PATCH[minorOf(fallback)] ?? fallback)
-  const canDowngrade = isDowngrade([version], undoVersion) && !desired.layout.adopted
+  const canDowngrade = isDowngrade([version], undoVersion)
   const undoAdvice = canDowngrade ? `restore with version ${undoVersion}` : undefined
   const upgrade = upgradeCompletedByRestore(situation, snapshot)
   if (upgrade) {
@@ -116,15 +116,9 @@ const nextMinor = (minor: string): string => `3.${Number(minor.split('.')[1]) + 
 export const releaseFindings = (
   version: string,
   { minor }: Pick<ChosenSnapshot, 'minor'>,
-  isAdopted = false,
 ): readonly Finding[] => {
-  // A restore does not replace another tool's binaries, and a deploy cannot while the cluster is down.
-  const advice = (release: string): string =>
-    isAdopted
-      ? `replace etcd and its tools on each host with those of ${release} and run again, or restore to blank hosts with version: ${release}`
-      : `set version to ${release}`
   const adviceForMinor = (targetMinor: string): string =>
-    advice(BEST_PATCH[targetMinor] ?? targetMinor) +
+    `set version to ${BEST_PATCH[targetMinor] ?? targetMinor}` +
     (targetMinor === '3.5' && minor === '3.4'
       ? `; ${BEST_PATCH[minor]} would do too, but 3.4 is at its end of life`
       : '')

@@ -89,10 +89,9 @@ export const preflightFindings = (
   const { desired, observed } = situation
   // Reuse deploy's check of `etcd-args`, which adds its findings to a plan: here an empty one.
   const flagCheck = blockNewUnsafeFlags(blocked('', {}), { ...desired, operation: 'deploy' }, observed)
-  const hasAdoptedMember = observed.hosts.some(({ adopted }) => adopted)
   const keepsOtherToolUnits = desired.adoptedLayouts !== undefined
   return [
-    ...releaseFindings(desired.release.version, snapshot, hasAdoptedMember),
+    ...releaseFindings(desired.release.version, snapshot),
     ...stopAfterFindings(situation, snapshot),
     ...unknownFlagFindings(desired, desired.release.version),
     ...(keepsOtherToolUnits
@@ -135,7 +134,8 @@ export const planRestore = (situation: RestoreSituation, verified: VerifiedSnaps
   if (refusal) return refusal
   const allNames = stayingAndLeavingMembers(desired).map(({ name }) => name)
   const isUnprepared = ({ member, host, differences }: RestoredHost): boolean =>
-    !layoutOf(desired, member).adopted && differences.length + directoryDifferences(desired, host).length > 0
+    differences.length > 0 ||
+    (!layoutOf(desired, member).adopted && directoryDifferences(desired, host).length > 0)
   const clusterId = oldClusterId(situation)
   const isServing = situation.observed.cluster?.statuses?.some(({ isLeader }) => isLeader) ?? false
   const effects = clientEffects(verified.clients, situation.restoreRequest, isServing)
@@ -177,10 +177,14 @@ export const readyRestorePlan = (
     ? { member: desired.members[0]!.name, reason: 'the first backup of the restored cluster' }
     : undefined
   const skipsVerify = !hasAllMembers
+  const files = firstStartHosts.flatMap(({ releaseChange }) => releaseChange?.files ?? [])
   return {
     kind: 'ready',
     stages: planStages({ ...NO_WORK, desired, observed, firstStartHosts, restore, snapshotOn, skipsVerify }),
-    units: firstStartHosts.map(({ member, unit }) => ({ member: member.name, text: unit })),
+    ...(files.length > 0 && { files }),
+    units: firstStartHosts.map(
+      ({ member, unit, releaseChange }) => releaseChange?.dropIn ?? { member: member.name, text: unit },
+    ),
   }
 }
 
@@ -259,7 +263,8 @@ const inputNotes = (situation: RestoreSituation, hosts: readonly RestoredHost[])
     ),
     ...when(id !== '' && situation.restoreRequest.confirm === '', `the restore needs confirm: ${id}`),
     ...when(
-      hosts.some(({ unit, host }) => unit === host.service.unit?.text),
+      hosts.some(({ unit, host }) => unit === host.service.unit?.text) &&
+        hosts.every(({ releaseChange }) => !releaseChange?.files.length),
       'existing members keep their settings: only a deploy changes those',
     ),
     ...when(

@@ -3,6 +3,7 @@ import { isRestoreUnfinished, type RestoreRecord } from '../../cluster/data/rest
 import { blocked } from '../blocked.js'
 import { when, withSubject } from '../findings.js'
 import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
+import { releaseChangeFindings } from './adopted-release.js'
 import { certificateFindings, existingUnitFindings } from './hosts.js'
 import {
   asksForSameRestore,
@@ -30,7 +31,10 @@ export const planResumedRestore = (situation: RestoreSituation, record: RestoreR
         ...otherInputFindings(situation, record, pending),
         ...certificateFindings(desired, hosts),
         ...hosts.flatMap((one) =>
-          withSubject(aboutMembers(one.member.name), existingUnitFindings(situation, one)),
+          withSubject(aboutMembers(one.member.name), [
+            ...existingUnitFindings(situation, one),
+            ...releaseChangeFindings(situation, one.host),
+          ]),
         ),
       ]
   if (findings.length > 0) return blocked('an earlier restore must be finished first', { findings })

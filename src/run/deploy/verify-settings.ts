@@ -46,7 +46,8 @@ export const adoptedFilesAfterStep = (
   const adopted = observed.hosts.find(({ member }) => member === name)?.adopted
   if (membersIn(plan.stages, 'restart', 'reboot').includes(name)) return adopted
   const lines = plan.units.find(({ member }) => member === name)?.config
-  if (adopted === undefined || lines === undefined || !membersIn(plan.stages, 'roll').includes(name))
+  const isRewritten = membersIn(plan.stages, 'roll', 'restore-install').includes(name)
+  if (adopted === undefined || lines === undefined || !isRewritten)
     return adopted?.configChangedSince ? undefined : adopted
   return { ...adopted, override: { config: { path: overridePaths(adopted.layout).config, lines } } }
 }

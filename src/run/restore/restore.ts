@@ -20,10 +20,11 @@ import {
 import { unitSettings } from '../../etcd/settings/settings.js'
 import { authenticationInDatabase } from '../../etcd/storage/database.js'
 import { Failure, nextStepOf, NOTHING_CHANGED, type StateFacts } from '../../failure.js'
+import { clientToolsOf } from '../../host/as-member.js'
 import { readMemberPages } from '../../host/data.js'
 import { readTimeSinceRestore } from '../../host/history.js'
 import { readRestoreHostFacts } from '../../host/restore.js'
-import { withScratchDir } from '../../host/scratch-member.js'
+import { unprivilegedTools, withScratchDir } from '../../host/scratch-member.js'
 import type { Site } from '../../host/site.js'
 import { readPastRevision } from '../../observe/past-revision.js'
 import { blockedFailure } from '../../plan/blocked.js'
@@ -265,6 +266,14 @@ const isSameRestore = (...records: readonly SharedRecord[]): boolean =>
 /** The suffix of a host's old data directory contains no member ID if the host had no data. */
 const suffixHasMemberId = (suffix: string): boolean => !suffix.startsWith('removed-unknown-')
 
+/** An adopted member's first backup must be tested with its new release, not with the one that was found. */
+const withBinariesInBinDir = (site: Site): Site => {
+  const [{ discovery, layout }, tools] = [site, clientToolsOf(site)]
+  if (!discovery || !tools) return site
+  const { programs } = unprivilegedTools(layout.binDir)
+  return { ...site, discovery: { ...discovery, toolsOrReason: { ...tools, programs } } }
+}
+
 /**
  * Applies the stages of a restore, then runs the final checks and issues any client certificates. Skips both
  * if the plan has no health check, because it covers only some of the members. Throws Failure.
@@ -285,12 +294,17 @@ const applyRestore = async (
   const checks = finalChecks(run, { plan, observed, sites })
   const unchangedState = unchangedStateOfRestore(situation)
   const base = createApplyContext(run, plan, { ...situation, rolledBack: [], unchangedState })
+  const withNewRelease = membersIn(plan.stages, 'fetch')
   // The restored members have the addresses in `hosts`, whatever the old ones had.
   const context = {
     ...base,
     verify: checks.verify,
     restore: state,
-    hosts: base.hosts.map((host) => ({ ...host, currentMember: host.member })),
+    hosts: base.hosts.map((host) => ({
+      ...host,
+      currentMember: host.member,
+      site: withNewRelease.includes(host.member.name) ? withBinariesInBinDir(host.site) : host.site,
+    })),
   }
   await signCertificatesInAdvance(run, plan.stages, context)
   const reversible = plan.stages.filter(({ kind }) => prepared.source && REVERSIBLE_STAGES.includes(kind))

@@ -128,18 +128,19 @@ export const makeRestoreSource = async (
 ): Promise<RestoreSource> => {
   const { run, desired } = situation
   const { session: site, path } = copies[0]!
+  const hosts = planRestoredHosts(situation, run.startedAt)
   return {
     contents,
     protectFromDeletion,
-    quota: Math.min(...planRestoredHosts(situation, run.startedAt).map(({ quota }) => quota)),
+    quota: Math.min(...hosts.map(({ quota }) => quota)),
     trialPems: await createTrialCredentials(run, desired),
     copyToHosts: async () => {
       if (copies.length > 1) await copyToHosts(copies.slice(1))
       return copies.map((copy) => copy.path)
     },
     readBumpedContents: (bumpRevisionBy, binDir) => {
-      // A member that another tool installed keeps its own binaries.
-      const binaries = site.discovery ? 'installed' : { folder: binDir }
+      // The binaries of a member that another tool installed need not be in one directory.
+      const binaries = site.discovery && !needsRelease(hosts[0]!) ? 'installed' : { folder: binDir }
       const toOpen = { path, bumpRevisionBy, binaries, skipHash: !snapshot.hasHash } as const
       return withScratchMember(run, site, toOpen, (scratch) => Promise.resolve(scratch.contents))
     },

@@ -8,7 +8,8 @@ link_release() {
   cd -- "$1"
   _bin_dir=$1 _releases=$2 _release=$3
   set --
-  for name in etcd etcdctl etcdutl; do
+  # etcd comes last, because a later run may take its version as evidence that all three were switched.
+  for name in etcdctl etcdutl etcd; do
     target=$_releases/$_release/$name
     if [ ! -e "$target" ]; then
       case $(readlink -- "$name" || :) in "$_releases"/*) durable_remove "$name"; echo changed ;; esac
