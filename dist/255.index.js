@@ -9034,8 +9034,8 @@ const applyStageGroup = ({ title, parallel }, stages, context, execute) => {
 
 // EXTERNAL MODULE: ./src/plan/data/backup.ts
 var backup = __webpack_require__(87924);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
-var make_plan = __webpack_require__(59526);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 27 modules
+var make_plan = __webpack_require__(70777);
 ;// CONCATENATED MODULE: ./src/apply/turn-markers.ts
 // Stores the marker files of unfinished turns on the hosts. A turn is one member's part of a rollout.
 
@@ -13500,4 +13500,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ec945f348f9124b42817c7ea9d7e4c135d5fedb5aa787f59df2200106e1f24b6') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ad81eca8c046941e104405d9b790cfc4f0148aee160af78bbbbefd5aae38dd78') throw new Error('etcd-deploy was updated during this run; run it again');

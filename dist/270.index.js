@@ -2672,7 +2672,7 @@ const clusterNamesToComplete = (env) => {
 const runCommandLine = async (commandLine) => {
 	const { command, argument } = commandLine;
 	if (command === 'replay') {
-		const { replayFile } = await Promise.all(/* import() | planner */[__webpack_require__.e(765), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 30050));
+		const { replayFile } = await Promise.all(/* import() | planner */[__webpack_require__.e(190), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 30050));
 		process.exitCode = replayFile(argument || undefined);
 	}
 	else if (command === 'etcdctl') {
@@ -2680,7 +2680,7 @@ const runCommandLine = async (commandLine) => {
 		await etcdctlCommand(commandLine);
 	}
 	else if (command === 'init') {
-		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(765), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 87009));
+		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(190), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 87009));
 		const { findRoute } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 61118));
 		const { findLoginForInit } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 91828));
 		process.exitCode = await init(commandLine, {
@@ -36145,7 +36145,7 @@ const isClusterStopped = async ({ inputs: { desired } }, sites) => {
 /* harmony export */ });
 // The bundler puts the planner into files of its own, which a health check does not load. A static import
 // from the code that loads it would undo that.
-const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require__.e(765), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 2473));
+const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require__.e(190), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 2473));
 
 
 /***/ }),
@@ -36158,7 +36158,7 @@ const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require_
 /* harmony export */ });
 // The bundler puts the executors into separate files, which neither a health check nor a deploy with nothing
 // to change loads. The deploy loop calls this loader, so it cannot be in lazy.ts, which loads that loop.
-const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(765), __webpack_require__.e(869), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 80070));
+const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(190), __webpack_require__.e(869), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 80070));
 
 
 /***/ }),
@@ -36718,7 +36718,7 @@ const withLostQuorumAdvice = async (run, sites, check) => {
 		// The advice needs the members' data, which is not read at the paths that a search has found.
 		if (sites.some(({ discovery }) => discovery))
 			throw error;
-		const { lostQuorumAdvice } = await Promise.all(/* import() | planner */[__webpack_require__.e(765), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 39998));
+		const { lostQuorumAdvice } = await Promise.all(/* import() | planner */[__webpack_require__.e(190), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 39998));
 		throw error.withFacts(await lostQuorumAdvice(run, sites, error.facts).catch(() => ({})));
 	}
 };
@@ -42825,4 +42825,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ec945f348f9124b42817c7ea9d7e4c135d5fedb5aa787f59df2200106e1f24b6') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ad81eca8c046941e104405d9b790cfc4f0148aee160af78bbbbefd5aae38dd78') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1434,8 +1434,8 @@ var src_message = __webpack_require__(9568);
 var new_ca = __webpack_require__(9731);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
-var make_plan = __webpack_require__(59526);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 27 modules
+var make_plan = __webpack_require__(70777);
 // EXTERNAL MODULE: ./src/plan/other-etcds/advice.ts
 var advice = __webpack_require__(92982);
 // EXTERNAL MODULE: ./src/plan/state/adopted.ts
@@ -2168,4 +2168,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ec945f348f9124b42817c7ea9d7e4c135d5fedb5aa787f59df2200106e1f24b6') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ad81eca8c046941e104405d9b790cfc4f0148aee160af78bbbbefd5aae38dd78') throw new Error('etcd-deploy was updated during this run; run it again');

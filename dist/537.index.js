@@ -20,8 +20,8 @@ var failure = __webpack_require__(1633);
 var source = __webpack_require__(70756);
 // EXTERNAL MODULE: ./src/report/error-layout.ts + 2 modules
 var error_layout = __webpack_require__(96216);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
-var make_plan = __webpack_require__(59526);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 27 modules
+var make_plan = __webpack_require__(70777);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/record.ts
@@ -353,8 +353,8 @@ const createLoopGuard = () => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
-var make_plan = __webpack_require__(59526);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 27 modules
+var make_plan = __webpack_require__(70777);
 // EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
 ;// CONCATENATED MODULE: ./src/run/deploy/settle.ts
@@ -834,4 +834,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { ho
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ec945f348f9124b42817c7ea9d7e4c135d5fedb5aa787f59df2200106e1f24b6') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ad81eca8c046941e104405d9b790cfc4f0148aee160af78bbbbefd5aae38dd78') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -473,8 +473,8 @@ __webpack_require__.d(__webpack_exports__, {
 var external_node_crypto_ = __webpack_require__(77598);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
-var make_plan = __webpack_require__(59526);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 27 modules
+var make_plan = __webpack_require__(70777);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/record.ts
@@ -770,8 +770,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./package.json
 var package_0 = __webpack_require__(8330);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
-var make_plan = __webpack_require__(59526);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 27 modules
+var make_plan = __webpack_require__(70777);
 // EXTERNAL MODULE: ./src/plan/steps/approval.ts + 1 modules
 var approval = __webpack_require__(46867);
 // EXTERNAL MODULE: ./src/plan/steps/deletions.ts
@@ -1239,4 +1239,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ec945f348f9124b42817c7ea9d7e4c135d5fedb5aa787f59df2200106e1f24b6') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ad81eca8c046941e104405d9b790cfc4f0148aee160af78bbbbefd5aae38dd78') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,9 +1,13 @@
 /** A sample of the search over paused rollouts. slow/paused-rollouts.test.ts runs the search itself. */
 import { describe, expect, it } from 'vitest'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { now } from '../fixtures.js'
+import { adviceOf } from './advice.js'
 import { type EventName, memberHosts } from './cluster.js'
 import { drawSequence } from './draw.js'
 import type { RunInputs } from './inputs.js'
 import { type Move, OTHER_FLAG } from './moves.js'
+import { observe } from './observe.js'
 import {
   CHANGES,
   describeRollout,
@@ -189,6 +193,31 @@ describe('a restore of an adopted cluster in a paused upgrade', () => {
     const { state, run, violations } = await follow(tryMove, rollout, [...events, { ...RESTORE, version }])
     expect([run!.end, describeViolations(violations)]).toEqual(['passed', ''])
     expect(memberHosts(state.cluster).map((host) => host.version)).toEqual([expected, expected, expected])
+  })
+})
+
+describe('the run that a refusal advises doing first', () => {
+  // The model cannot apply these changes, so the advised run is only planned.
+  it.each<[string, RunInputs]>([
+    ['a data move', { 'wal-dir': '/srv/wal', 'move-data': 'true' }],
+    ['a new common name', { 'certificate-subject': 'CN=other' }],
+  ])('adds no member without a version, if %s cannot pause', async (_, change) => {
+    const rollout = paused('3.5 to 3.6', '1')
+    const { state, run } = await follow(makeMove, rollout, [{ ...change, hosts: '1,2,3,4' }])
+    const { inputs } = adviceOf(rollout.change, run!).find(({ isFirst }) => isFirst)!
+    const { desired, observed } = observe(state.cluster, inputs)
+    expect(makePlan(desired, observed, { now })).toMatchObject({ kind: 'ready' })
+  })
+
+  it.each<[string, RunInputs, string[] | undefined]>([
+    ['nothing else', {}, undefined],
+    ['the members', { hosts: '1,2,3,4' }, ['hosts']],
+    ['the peer URLs', { 'peer-port': '2390' }, ['hosts', 'client-port', 'peer-port']],
+  ])('accepts a crash on the present cluster, if the refused run changes %s', async (_, change, asBefore) => {
+    const { run } = await follow(makeMove, paused('setting', '1'), [['crash', 1], { ...change, ...FINISH }])
+    expect(run!.messages.map(({ advice }) => advice)).toEqual([
+      { set: { operation: 'restart' }, isFirst: true, asBefore },
+    ])
   })
 })
 

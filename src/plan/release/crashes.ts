@@ -161,17 +161,11 @@ const crashFindings = (
 
 /**
  * Advises how to accept or undo a crash. `advice` is a run that comes first (`isFirst`), with the inputs in
- * `asBefore` set back. The restart operation needs every member to be up, and every host to have a member.
+ * `asBefore` set back. The restart operation needs every member to be up.
  */
 const crashRemedy = (member: string, rollBack: string, plan: ReadyPlan, observed: Observed): RunRemedy => {
   const next = crashAdvice(member, rollBack)
-  if (!isAnyStatusMissing(observed))
-    return membersIn(plan.stages, 'join', 'remove').length === 0
-      ? { next, advice: ACCEPT_CRASH }
-      : {
-          next: `${next}; for the restart, list the present members in hosts`,
-          advice: { ...ACCEPT_CRASH, asBefore: ['hosts'] },
-        }
+  if (!isAnyStatusMissing(observed)) return { next, advice: ACCEPT_CRASH }
   if (plan.completesUpgrade?.removed.length)
     return {
       next: `find the cause in the journal of ${member}; then roll back by ${rollBack} and removing stop-after, and repeat the upgrade once all members are up`,

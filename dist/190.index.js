@@ -1,6 +1,6 @@
 "use strict";
-exports.id = 765;
-exports.ids = [765];
+exports.id = 190;
+exports.ids = [190];
 exports.modules = {
 
 /***/ 1907:
@@ -5842,7 +5842,7 @@ const searchCriteria = (desired, observed, explicit) => {
 
 /***/ }),
 
-/***/ 59526:
+/***/ 70777:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -5910,6 +5910,57 @@ const withRecordedArgs = (plan, runDesired, { hosts }) => {
 var blocked = __webpack_require__(81199);
 // EXTERNAL MODULE: ./src/plan/checks/empty-hosts.ts
 var empty_hosts = __webpack_require__(32354);
+// EXTERNAL MODULE: ./src/plan/plan.ts
+var plan_plan = __webpack_require__(48720);
+// EXTERNAL MODULE: ./src/plan/state/member-list.ts
+var member_list = __webpack_require__(98872);
+// EXTERNAL MODULE: ./src/plan/state/versions.ts
+var state_versions = __webpack_require__(80572);
+;// CONCATENATED MODULE: ./src/plan/first-run-advice.ts
+
+
+
+
+const restartOfPresentMembers = (finding, desired, cluster) => {
+	const differences = (0,member_list/* membershipDifferences */.j6)(desired, cluster).map(({ kind }) => kind);
+	if (differences.length === 0)
+		return finding;
+	const next = `${finding.next}; for the restart, list the present members in hosts`;
+	return differences.includes('peer-url-differs')
+		? {
+			...finding,
+			next: `${next}, with their present addresses and ports`,
+			advice: { ...finding.advice, ...plan_plan/* KEEP_URLS_FIRST_ADVICE */.F1 },
+		}
+		: { ...finding, next, advice: { ...finding.advice, asBefore: ['hosts'] } };
+};
+const deployWithoutNewMembers = (finding, desired, cluster) => {
+	const all = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired);
+	const present = all.filter(({ name }) => cluster.members.some((listed) => listed.name === name));
+	if (present.length === all.length)
+		return finding;
+	return {
+		...finding,
+		next: `${finding.next}; in that run, list only the present members in hosts`,
+		advice: { ...finding.advice, onlyHosts: present.map(({ address }) => address) },
+	};
+};
+const withHostsForFirstRun = (plan, desired, observed) => {
+	const { cluster } = observed;
+	if (plan.kind === 'ready' || cluster === undefined)
+		return plan;
+	const hasMixedReleases = (0,state_versions/* currentVersionsOf */.u7)(observed).length > 1;
+	const findings = plan.findings.map((finding) => {
+		const { set = {}, isFirst = false } = finding.advice ?? {};
+		if (isFirst && set['operation'] === 'restart')
+			return restartOfPresentMembers(finding, desired, cluster);
+		if (isFirst && set['version'] === '' && hasMixedReleases)
+			return deployWithoutNewMembers(finding, desired, cluster);
+		return finding;
+	});
+	return { ...plan, findings };
+};
+
 // EXTERNAL MODULE: ./src/plan/guards/guards.ts + 1 modules
 var guards = __webpack_require__(38491);
 // EXTERNAL MODULE: ./src/plan/guards/unfinished-restore.ts
@@ -5926,8 +5977,6 @@ var members_networks = __webpack_require__(91455);
 var data_history = __webpack_require__(1907);
 // EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/plan/plan.ts
-var plan_plan = __webpack_require__(48720);
 ;// CONCATENATED MODULE: ./src/plan/bootstrap/cluster-state.ts
 
 
@@ -5999,12 +6048,8 @@ var planned_work = __webpack_require__(32459);
 var planners = __webpack_require__(27191);
 // EXTERNAL MODULE: ./src/plan/state/hosts.ts
 var state_hosts = __webpack_require__(7234);
-// EXTERNAL MODULE: ./src/plan/state/member-list.ts
-var member_list = __webpack_require__(98872);
 // EXTERNAL MODULE: ./src/plan/state/moved-members.ts
 var moved_members = __webpack_require__(65644);
-// EXTERNAL MODULE: ./src/plan/state/versions.ts
-var state_versions = __webpack_require__(80572);
 // EXTERNAL MODULE: ./src/plan/unset-inputs/release-and-token.ts
 var release_and_token = __webpack_require__(18860);
 // EXTERNAL MODULE: ./src/plan/members/plan-members.ts
@@ -8653,6 +8698,7 @@ const withWeaknessWarnings = (plan, desired, observed) => {
 
 
 
+
 const makePlan = (runDesired, observed, options) => planRun(runDesired, observed, options).plan;
 const planRun = (runDesired, unsorted, options) => {
 	const observed = (0,downgrade/* withLeftoverDowngradeCancelled */.eQ)(sortObserved(runDesired, unsorted));
@@ -8694,6 +8740,7 @@ const PASSES = [
 	// Any step may complete an upgrade, create a cluster or remove a member, so these passes need all steps.
 	ifReady(refuseCompletionWithStopAfter),
 	empty_hosts/* blockEmptyHosts */.k,
+	withHostsForFirstRun,
 	// Advice for adopted members comes last, because it completes the findings and warnings of every step.
 	(plan, _, observed) => (0,hidden_edits/* withHiddenEditFindings */.X)(plan, observed),
 	withRecordedArgs,
@@ -11971,12 +12018,7 @@ const crashFindings = ({ history, change, rollBack }, plan, observed) => {
 const crashRemedy = (member, rollBack, plan, observed) => {
 	const next = (0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .crashAdvice */ .M1)(member, rollBack);
 	if (!isAnyStatusMissing(observed))
-		return (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)(plan.stages, 'join', 'remove').length === 0
-			? { next, advice: _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ACCEPT_CRASH */ .nR }
-			: {
-				next: `${next}; for the restart, list the present members in hosts`,
-				advice: { ..._cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ACCEPT_CRASH */ .nR, asBefore: ['hosts'] },
-			};
+		return { next, advice: _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ACCEPT_CRASH */ .nR };
 	if (plan.completesUpgrade?.removed.length)
 		return {
 			next: `find the cause in the journal of ${member}; then roll back by ${rollBack} and removing stop-after, and repeat the upgrade once all members are up`,
@@ -15630,4 +15672,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ec945f348f9124b42817c7ea9d7e4c135d5fedb5aa787f59df2200106e1f24b6') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ad81eca8c046941e104405d9b790cfc4f0148aee160af78bbbbefd5aae38dd78') throw new Error('etcd-deploy was updated during this run; run it again');
