@@ -1405,6 +1405,8 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Qk: function() { return /* binding */ dropInFileChanges; },
 /* harmony export */   SM: function() { return /* binding */ adoptedChange; },
+/* harmony export */   pD: function() { return /* binding */ describeNewRelease; },
+/* harmony export */   q0: function() { return /* binding */ describeNewDropIn; },
 /* harmony export */   zG: function() { return /* binding */ settingsAfterRun; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(90672);
@@ -1455,7 +1457,7 @@ const planDropIns = (desired, member, host, runningVersion) => {
 	const { layout, release, etcd } = desired;
 	const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startConfigOf */ .uk)(host);
 	const common = {
-		dropInDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn),
+		dropInDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dir,
 		runningVersion,
 		adviceSuffix: (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .migrationAdviceSuffix */ .eN)(host),
 	};
@@ -1490,20 +1492,20 @@ const settingsAfterRun = (desired, member, host, runningVersion) => {
 	if (files === undefined && running !== undefined)
 		return running.knownFlags;
 	const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startConfigOf */ .uk)(host);
-	const dropInDir = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(desired.layout).dropIn);
+	const dropInDir = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(desired.layout).dir;
 	const settings = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__/* .foreignSettings */ .UA)(files ? (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .startAfterDropIn */ .J)(start, dropInDir, files) : start);
 	return settings.all.map(({ name, value = '' }) => ({ name, value }));
 };
+const describeNewRelease = ({ binDir }, from, to) => `${from || 'etcd'} -> ${to}, in ${binDir}`;
+const describeNewDropIn = (layout, { changes, program }) => `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn}: ${changes.join(', ') || `it starts ${program}`}`;
 const restartCausesOf = ({ layout, release: { version } }, host, runningVersion, dropInPlan) => {
 	const installed = host.binaries.etcd?.version;
 	const { activeState, subState } = host.service;
 	const causes = new Map();
 	if (installed !== version)
-		causes.set('release', [`${runningVersion || 'etcd'} -> ${version}, in ${layout.binDir}`]);
-	if (dropInPlan?.files) {
-		const changes = dropInPlan.changes.join(', ') || `it starts ${dropInPlan.program}`;
-		causes.set('unit', [`${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn}: ${changes}`]);
-	}
+		causes.set('release', [describeNewRelease(layout, runningVersion, version)]);
+	if (dropInPlan?.files)
+		causes.set('unit', [describeNewDropIn(layout, dropInPlan)]);
 	if (activeState !== 'active')
 		causes.set('process', [`${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} is ${activeState} (${subState})`]);
 	else if (installed === version && runningVersion !== version)
@@ -15672,4 +15674,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ad81eca8c046941e104405d9b790cfc4f0148aee160af78bbbbefd5aae38dd78') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '51f2ae0bb6021574446e9e93782f01825651c14c6d85530239cb1936fc46390e') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -3182,27 +3182,12 @@ const PREPARATIONS = {
 		}
 	},
 	'place-certificates': withDurationLogged('install certificates', async ({ desired, fileProvider }, { member, site }) => {
-		const { serviceUser } = site.layout;
-		const paths = (0,cluster_paths/* tlsFilePaths */.kT)(site.layout);
-		const { certificatePem, privateKeyPem } = await fileProvider.certificateFor(member);
-		// Key and certificate go in one call: etcd reads both at each handshake, and they must match.
-		await (0,files/* putFiles */.po)(site, [
-			{ path: paths.ca, mode: '644', owner: 'root', group: 'root', content: desired.certificates.caPem },
-			{ path: paths.serverKey, mode: '600', owner: serviceUser, group: '', content: privateKeyPem() },
-			{ path: paths.serverCertificate, mode: '644', owner: 'root', group: 'root', content: certificatePem },
-		]);
+		const pair = await fileProvider.certificateFor(member);
+		await (0,staged_files/* putMemberFiles */.Zd)(site, { ca: desired.certificates.caPem, pair });
 	}),
 	'write-unit': withDurationLogged('write unit', async (_, { site, unit }) => {
-		const { layout } = site;
 		const { text, firstStartText = text, config } = unit();
-		const { dropIn, config: configPath } = (0,cluster_paths/* overridePaths */.zY)(layout);
-		const [path, group] = [layout.adopted ? dropIn : (0,cluster_paths/* unitPath */._c)(layout), layout.adopted?.serviceGroup ?? ''];
-		await (0,files/* putFiles */.po)(site, [
-			...(config === undefined
-				? []
-				: [{ path: configPath, mode: '640', owner: 'root', group, content: config }]),
-			{ path, mode: '644', owner: 'root', group: 'root', content: firstStartText },
-		]);
+		await (0,staged_files/* putMemberFiles */.Zd)(site, { unit: firstStartText, config });
 	}),
 };
 
@@ -4941,7 +4926,6 @@ var old_unit = __webpack_require__(28903);
 
 
 
-
 const new_layout_UNTOUCHED = 'the members run as before';
 const prepareNewLayout = async (items, context) => {
 	const hosts = context.hosts.filter(({ member }) => items.some((item) => item.member === member.name));
@@ -4958,8 +4942,7 @@ const stageNewLayout = async ({ desired, observed }, { member, site, unit }) => 
 	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	if (!(0,adopted/* isAdopted */.YP)(host))
 		throw new Error(`${member.name} has no layout to leave`);
-	const flags = ((0,parse_unit/* parseExecStart */.z2)(unit().text) ?? []).slice(1);
-	await (0,host_release/* tryFlags */.VI)(site, { binary: etcdBinary(layout), version: release.version, flags });
+	await (0,host_release/* tryFlags */.VI)(site, { binary: etcdBinary(layout), version: release.version, flags: flagsToTry(unit()) });
 	await stageUnitMigration(site, {
 		from: host.adopted.layout,
 		unit: unit().text,
@@ -7635,15 +7618,14 @@ const releaseFindings = (version, { minor }) => {
 
 const lacksRelease = (host, version) => (0,adopted/* isAdopted */.YP)(host) && host.binaries.etcd?.version !== version;
 const planDropInForRelease = (host, version) => (0,drop_in/* planDropIn */.A)((0,adopted/* startConfigOf */.uk)(host), {
-	dropInDir: dropInDirOf(host),
+	dropInDir: (0,cluster_paths/* overridePaths */.zY)(host.adopted.layout).dir,
 	runningVersion: host.binaries.etcd?.version || version,
 	version,
 	program: `${host.adopted.layout.binDir}/etcd`,
 });
-const dropInDirOf = ({ adopted }) => (0,cluster_paths/* parentOf */.gN)((0,cluster_paths/* overridePaths */.zY)(adopted.layout).dropIn);
 const flagsOfNextStart = (host, { files }) => {
 	const start = (0,adopted/* startConfigOf */.uk)(host);
-	const { units } = files ? (0,drop_in/* startAfterDropIn */.J)(start, dropInDirOf(host), files) : start;
+	const { units } = files ? (0,drop_in/* startAfterDropIn */.J)(start, (0,cluster_paths/* overridePaths */.zY)(host.adopted.layout).dir, files) : start;
 	return (0,foreign_start/* execStartFlags */.ZX)(start, (0,foreign_start/* parseStartLine */.oy)(units)).flatMap(({ name, value }) => value === undefined ? [] : { name, value });
 };
 const planReleaseChange = (host, version) => {
@@ -7656,11 +7638,10 @@ const planReleaseChange = (host, version) => {
 		fixedBy: 'start',
 		detail,
 	});
-	const changes = plan.changes.join(', ') || `it starts ${plan.program}`;
 	return {
 		differences: [
-			difference('release', `${binaries.etcd?.version || 'etcd'} -> ${version}, in ${adopted.layout.binDir}`),
-			...(0,plan_findings/* when */.z)(text !== '', difference('unit', `${(0,cluster_paths/* overridePaths */.zY)(adopted.layout).dropIn}: ${changes}`)),
+			difference('release', (0,differences/* describeNewRelease */.pD)(adopted.layout, binaries.etcd?.version, version)),
+			...(0,plan_findings/* when */.z)(text !== '', difference('unit', (0,differences/* describeNewDropIn */.q0)(adopted.layout, plan))),
 		],
 		dropIn: { member, text, config, flags: flagsOfNextStart(host, plan) },
 		files: text === '' ? [] : (0,differences/* dropInFileChanges */.Qk)(host, text, config),
@@ -13500,4 +13481,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ad81eca8c046941e104405d9b790cfc4f0148aee160af78bbbbefd5aae38dd78') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '51f2ae0bb6021574446e9e93782f01825651c14c6d85530239cb1936fc46390e') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1114,6 +1114,7 @@ const unitPath = (layout, unitDir = UNIT_DIR) => `${unitDir}/${unitName(layout)}
 const adoptedBinDir = (serviceName) => `/opt/etcd-deploy/${serviceName}`;
 const adoptedTlsDir = (serviceName) => `/etc/etcd-deploy/${serviceName}/tls`;
 const overridePaths = (layout, unitDir = UNIT_DIR) => ({
+	dir: `${unitPath(layout, unitDir)}.d`,
 	// systemd applies drop-ins in the order of their names, and `systemctl edit` writes override.conf.
 	dropIn: `${unitPath(layout, unitDir)}.d/zz-etcd-deploy.conf`,
 	config: `${unitPath(layout, unitDir)}.d/zz-etcd-deploy.yml`,
@@ -12692,7 +12693,7 @@ const ensureDirectories = async (site) => {
 	const { binDir, caDir, dataDir, walDir, serviceUser, serviceName } = site.layout;
 	const { adopted, inheritsDirectories, isLogInWalDir } = site.layout;
 	// Another tool's directories stay as they are.
-	const rootDirs = [binDir, adopted ? (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)({ serviceName }).dropIn) : caDir];
+	const rootDirs = [binDir, adopted ? (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)({ serviceName }).dir : caDir];
 	const dataDirs = (adopted ? [] : [dataDir, walDir])
 		.filter((path) => path !== '')
 		.sort((a, b) => a.length - b.length);
@@ -15046,6 +15047,7 @@ const queryFreeSpace = async (session, directory) => {
 /* harmony export */   C5: function() { return /* binding */ replaceableFiles; },
 /* harmony export */   Ev: function() { return /* binding */ swapStaged; },
 /* harmony export */   Qf: function() { return /* binding */ clearStaged; },
+/* harmony export */   Zd: function() { return /* binding */ putMemberFiles; },
 /* harmony export */   _4: function() { return /* binding */ rollbackUnitName; },
 /* harmony export */   _u: function() { return /* binding */ readMemberState; },
 /* harmony export */   cT: function() { return /* binding */ stageNext; },
@@ -15109,16 +15111,27 @@ const readMemberState = async (site, timeoutMs, roots = HOST_DIRS) => {
 	const lines = stdout.split('\n');
 	return { ...(0,_service_js__WEBPACK_IMPORTED_MODULE_6__/* .parseServiceState */ .Et)(lines), unconfirmed: lines.includes('Unconfirmed=yes') };
 };
-const stageNext = async (site, { release, unit, config, ca, pair }, roots = HOST_DIRS) => {
+const contentsOf = ({ unit, config, ca, pair }) => ({
+	unit,
+	config,
+	'ca.pem': ca,
+	'etcd-key.pem': pair?.privateKeyPem(),
+	'etcd.pem': pair?.certificatePem,
+});
+const putMemberFiles = async (site, files) => {
+	const contents = contentsOf(files);
+	await (0,_files_js__WEBPACK_IMPORTED_MODULE_3__/* .putFiles */ .po)(site, replaceableFiles(site.layout).flatMap(({ name, path, mode, owner: userAndGroup }) => {
+		const [owner = '', group = ''] = userAndGroup.split(':');
+		const content = contents[name];
+		return content === undefined ? [] : { path, mode, owner, group, content };
+	}));
+};
+const stageNext = async (site, { release, ...files }, roots = HOST_DIRS) => {
 	const stateDir = memberStateDir(site.layout, roots);
 	const file = (name, content) => content === undefined ? [] : [(0,_files_js__WEBPACK_IMPORTED_MODULE_3__/* .rootOnlyFile */ .Xp)(`${stateDir}/next/${name}`, content)];
 	await runStagingScript(site, stateDir, 'prepare the change of the member', _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['create-staging']);
 	await (0,_files_js__WEBPACK_IMPORTED_MODULE_3__/* .putFiles */ .po)(site, [
-		...file('unit', unit),
-		...file('config', config),
-		...file('ca.pem', ca),
-		...file('etcd-key.pem', pair?.privateKeyPem()),
-		...file('etcd.pem', pair?.certificatePem),
+		...Object.entries(contentsOf(files)).flatMap(([name, content]) => file(name, content)),
 		...file('release', release && `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .releaseName */ ["do"])(release.version, release.sha256)}\n`),
 	]);
 };
@@ -42825,4 +42838,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ad81eca8c046941e104405d9b790cfc4f0148aee160af78bbbbefd5aae38dd78') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '51f2ae0bb6021574446e9e93782f01825651c14c6d85530239cb1936fc46390e') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -745,4 +745,4 @@ var Decompress = /*#__PURE__*/ (function () {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ad81eca8c046941e104405d9b790cfc4f0148aee160af78bbbbefd5aae38dd78') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '51f2ae0bb6021574446e9e93782f01825651c14c6d85530239cb1936fc46390e') throw new Error('etcd-deploy was updated during this run; run it again');

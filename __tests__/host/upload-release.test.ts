@@ -9,7 +9,7 @@ import { sandbox } from './sandbox.js'
 // slow/host-release.test.ts uploads real releases.
 describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a release archive under $name', ({ argv }) => {
   const packed = (tools: readonly string[]) => {
-    const { site, put, path } = sandbox(argv)
+    const { site, put, path, stub } = sandbox(argv)
     for (const tool of tools) put(`release/${tool}`, '#!/bin/sh\necho etcd Version: 3.5.30\n', 0o755)
     mkdirSync(path('bin'))
     execFileSync('tar', ['-czf', 'release.tar.gz', 'release'], { cwd: path('') })
@@ -23,7 +23,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a release archive under 
       arch: 'amd64',
       timeoutMs: 30_000,
     }
-    return { site, path, release }
+    return { site, path, stub, release }
   }
 
   it.each([
@@ -35,5 +35,13 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a release archive under 
     await expect(uploadArchive(site, { ...release, ...change })).rejects.toThrow(why)
     await expect(activateRelease(site, { ...release, ...change })).rejects.toThrow('is not there')
     expect(readdirSync(path('bin'), { recursive: true })).toEqual(['.etcd'])
+  })
+
+  it.each(['etcdctl', 'etcdutl'])('does not switch etcd before %s', async (tool) => {
+    const { site, path, stub, release } = packed(['etcd', 'etcdctl', 'etcdutl'])
+    await uploadArchive(site, release)
+    stub('mv', `case $* in *' ${tool}') echo 'cannot rename' >&2; exit 1 ;; esac; exec /bin/mv "$@"`)
+    await expect(activateRelease(site, release)).rejects.toThrow('cannot rename')
+    expect(readdirSync(path('bin'))).not.toContain('etcd')
   })
 })

@@ -36,6 +36,7 @@ export const adoptedTlsDir = (serviceName: string): string => `/etc/etcd-deploy/
 
 /** Returns the paths of the files with which we override another tool's unit. */
 export const overridePaths = (layout: Pick<Layout, 'serviceName'>, unitDir = UNIT_DIR) => ({
+  dir: `${unitPath(layout, unitDir)}.d`,
   // systemd applies drop-ins in the order of their names, and `systemctl edit` writes override.conf.
   dropIn: `${unitPath(layout, unitDir)}.d/zz-etcd-deploy.conf`,
   config: `${unitPath(layout, unitDir)}.d/zz-etcd-deploy.yml`,

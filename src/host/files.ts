@@ -104,7 +104,7 @@ export const ensureDirectories = async (site: Site): Promise<readonly string[]> 
   const { binDir, caDir, dataDir, walDir, serviceUser, serviceName } = site.layout
   const { adopted, inheritsDirectories, isLogInWalDir } = site.layout
   // Another tool's directories stay as they are.
-  const rootDirs = [binDir, adopted ? parentOf(overridePaths({ serviceName }).dropIn) : caDir]
+  const rootDirs = [binDir, adopted ? overridePaths({ serviceName }).dir : caDir]
   const dataDirs = (adopted ? [] : [dataDir, walDir])
     .filter((path) => path !== '')
     .sort((a, b) => a.length - b.length)

@@ -127,6 +127,28 @@ export interface StagedFiles {
   readonly pair?: { readonly certificatePem: string; readonly privateKeyPem: () => string }
 }
 
+/** Returns the contents by the names in `replaceableFiles`. */
+const contentsOf = ({ unit, config, ca, pair }: StagedFiles) => ({
+  unit,
+  config,
+  'ca.pem': ca,
+  'etcd-key.pem': pair?.privateKeyPem(),
+  'etcd.pem': pair?.certificatePem,
+})
+
+/** Writes files to their final paths, for a member that needs no rollback. Throws Failure. */
+export const putMemberFiles = async (site: Site, files: Omit<StagedFiles, 'release'>): Promise<void> => {
+  const contents = contentsOf(files)
+  await putFiles(
+    site,
+    replaceableFiles(site.layout).flatMap(({ name, path, mode, owner: userAndGroup }) => {
+      const [owner = '', group = ''] = userAndGroup.split(':')
+      const content = contents[name]
+      return content === undefined ? [] : { path, mode, owner, group, content }
+    }),
+  )
+}
+
 /**
  * Writes a member's new files into `next/` of its state directory, readable only by root, for `swapStaged` to
  * install. Removes what an earlier run staged, and does not touch the running member. The release must be
@@ -134,7 +156,7 @@ export interface StagedFiles {
  */
 export const stageNext = async (
   site: Site,
-  { release, unit, config, ca, pair }: StagedFiles,
+  { release, ...files }: StagedFiles,
   roots = HOST_DIRS,
 ): Promise<void> => {
   const stateDir = memberStateDir(site.layout, roots)
@@ -142,11 +164,7 @@ export const stageNext = async (
     content === undefined ? [] : [rootOnlyFile(`${stateDir}/next/${name}`, content)]
   await runStagingScript(site, stateDir, 'prepare the change of the member', sh['create-staging'])
   await putFiles(site, [
-    ...file('unit', unit),
-    ...file('config', config),
-    ...file('ca.pem', ca),
-    ...file('etcd-key.pem', pair?.privateKeyPem()),
-    ...file('etcd.pem', pair?.certificatePem),
+    ...Object.entries(contentsOf(files)).flatMap(([name, content]) => file(name, content)),
     ...file('release', release && `${releaseName(release.version, release.sha256)}\n`),
   ])
 }

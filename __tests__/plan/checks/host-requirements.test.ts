@@ -196,6 +196,16 @@ describe('the checks of host requirements', () => {
     expect(kinds).toEqual(WORKS.map((work) => [work, stops.includes(work) ? [kind] : []]))
   })
 
+  it('apply fapolicyd to the restore of an adopted member only if it installs a release', () => {
+    const capabilities = { lacks: [], closed: [], ...fapolicyd([`${BIN}/`], '/opt') }
+    const host = { ...w.runningHost(member), capabilities }
+    const kindsFor = (...tasks: HostTask[]) =>
+      checkHost({ desired: adopted, observed: w.observedState([host]), host, tasks: new Set(tasks) }).map(
+        ({ kind }) => kind,
+      )
+    expect([kindsFor('restore'), kindsFor('restore', 'install')]).toEqual([[], ['fapolicyd-denies']])
+  })
+
   it('have the expected wording for each unmet requirement', () =>
     expectWording(
       'needs',

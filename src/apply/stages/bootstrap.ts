@@ -1,4 +1,3 @@
-import { overridePaths, tlsFilePaths, unitPath } from '../../cluster/paths.js'
 import { BOOTSTRAPPED_ENTRY } from '../../cluster/roll/history.js'
 import { thenRunAgain } from '../../engine/rollout-failure.js'
 import { Failure, errorSentence, nextStepOf } from '../../failure.js'
@@ -7,13 +6,13 @@ import {
   putUnit,
   removeRetiredUnit,
   ensureDirectories,
-  putFiles,
   writeBootstrapMarker,
   ensureUser,
 } from '../../host/files.js'
 import { finishBootstrap } from '../../host/loaded-files.js'
 import { activateRelease } from '../../host/release.js'
 import { enableAndStart } from '../../host/service.js'
+import { putMemberFiles } from '../../host/staged-files.js'
 import { UNKNOWN_MEMBER_ID } from '../../plan/changes.js'
 import { replacedUnits } from '../../plan/other-etcds/retired-units.js'
 import type { StageItems, Preparation } from '../../plan/stage.js'
@@ -250,28 +249,13 @@ const PREPARATIONS: Readonly<Record<Exclude<Preparation, 'install-release'>, Hos
   'place-certificates': withDurationLogged(
     'install certificates',
     async ({ desired, fileProvider }, { member, site }) => {
-      const { serviceUser } = site.layout
-      const paths = tlsFilePaths(site.layout)
-      const { certificatePem, privateKeyPem } = await fileProvider.certificateFor(member)
-      // Key and certificate go in one call: etcd reads both at each handshake, and they must match.
-      await putFiles(site, [
-        { path: paths.ca, mode: '644', owner: 'root', group: 'root', content: desired.certificates.caPem },
-        { path: paths.serverKey, mode: '600', owner: serviceUser, group: '', content: privateKeyPem() },
-        { path: paths.serverCertificate, mode: '644', owner: 'root', group: 'root', content: certificatePem },
-      ])
+      const pair = await fileProvider.certificateFor(member)
+      await putMemberFiles(site, { ca: desired.certificates.caPem, pair })
     },
   ),
 
   'write-unit': withDurationLogged('write unit', async (_, { site, unit }) => {
-    const { layout } = site
     const { text, firstStartText = text, config } = unit()
-    const { dropIn, config: configPath } = overridePaths(layout)
-    const [path, group] = [layout.adopted ? dropIn : unitPath(layout), layout.adopted?.serviceGroup ?? '']
-    await putFiles(site, [
-      ...(config === undefined
-        ? []
-        : [{ path: configPath, mode: '640', owner: 'root', group, content: config }]),
-      { path, mode: '644', owner: 'root', group: 'root', content: firstStartText },
-    ])
+    await putMemberFiles(site, { unit: firstStartText, config })
   }),
 }

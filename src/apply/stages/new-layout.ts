@@ -1,4 +1,3 @@
-import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { ensureDirectories, ensureUser } from '../../host/files.js'
 import { stageUnitMigration } from '../../host/unit-migration.js'
 import { tryFlags } from '../../host/release.js'
@@ -7,7 +6,7 @@ import { isAdopted } from '../../plan/state/adopted.js'
 import { hostOf } from '../../plan/state/hosts.js'
 import { obsoleteFiles } from '../../plan/state/old-unit.js'
 import { type ApplyContext, type HostContext, onAllHosts } from '../context.js'
-import { etcdBinary } from '../release.js'
+import { etcdBinary, flagsToTry } from '../release.js'
 import { prepareHosts } from './bootstrap.js'
 
 const UNTOUCHED = 'the members run as before'
@@ -41,11 +40,9 @@ export const stageNewLayout = async (
   const [{ layout }, { release }] = [site, desired]
   const host = hostOf(observed, member)
   if (!isAdopted(host)) throw new Error(`${member.name} has no layout to leave`)
-  const flags = (parseExecStart(unit().text) ?? []).slice(1)
-  await tryFlags(site, { binary: etcdBinary(layout), version: release.version, flags })
+  await tryFlags(site, { binary: etcdBinary(layout), version: release.version, flags: flagsToTry(unit()) })
   await stageUnitMigration(site, {
     from: host.adopted.layout,
-
     unit: unit().text,
     obsolete: obsoleteFiles(host, layout),
   })

@@ -3,10 +3,10 @@
  * drop-in of ours applies both the release and the settings; the fields `unit` and `override.unitText` hold
  * its text. `release.isRetained` means that each member keeps its version, usually as none was requested.
  */
-import { type EtcdFlag, isInputSet } from '../../cluster/desired.js'
+import { type EtcdFlag, isInputSet, type Layout } from '../../cluster/desired.js'
 import { isPlainUrl, type Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
-import { parentOf, overridePaths, unitName } from '../../cluster/paths.js'
+import { overridePaths, unitName } from '../../cluster/paths.js'
 import type { TargetState } from '../../cluster/target.js'
 import { type DropInPlan, planDropIn, startAfterDropIn } from '../../etcd/drop-in/drop-in.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
@@ -39,7 +39,7 @@ const planDropIns = (desired: TargetState, member: Member, host: AdoptedMember, 
   const { layout, release, etcd } = desired
   const start = startConfigOf(host)
   const common = {
-    dropInDir: parentOf(overridePaths(layout).dropIn),
+    dropInDir: overridePaths(layout).dir,
     runningVersion,
     adviceSuffix: migrationAdviceSuffix(host),
   }
@@ -98,10 +98,16 @@ export const settingsAfterRun = (
   const running = runningSettings(host)
   if (files === undefined && running !== undefined) return running.knownFlags
   const start = startConfigOf(host)
-  const dropInDir = parentOf(overridePaths(desired.layout).dropIn)
+  const dropInDir = overridePaths(desired.layout).dir
   const settings = foreignSettings(files ? startAfterDropIn(start, dropInDir, files) : start)
   return settings.all.map(({ name, value = '' }) => ({ name, value }))
 }
+
+export const describeNewRelease = ({ binDir }: Layout, from: string | undefined, to: string): string =>
+  `${from || 'etcd'} -> ${to}, in ${binDir}`
+
+export const describeNewDropIn = (layout: Layout, { changes, program }: DropInPlan): string =>
+  `${overridePaths(layout).dropIn}: ${changes.join(', ') || `it starts ${program}`}`
 
 /**
  * Returns the reasons to restart an adopted member, keyed by what the restart changes: release, unit or
@@ -116,12 +122,8 @@ const restartCausesOf = (
   const installed = host.binaries.etcd?.version
   const { activeState, subState } = host.service
   const causes = new Map<RestartCause, readonly string[]>()
-  if (installed !== version)
-    causes.set('release', [`${runningVersion || 'etcd'} -> ${version}, in ${layout.binDir}`])
-  if (dropInPlan?.files) {
-    const changes = dropInPlan.changes.join(', ') || `it starts ${dropInPlan.program}`
-    causes.set('unit', [`${overridePaths(layout).dropIn}: ${changes}`])
-  }
+  if (installed !== version) causes.set('release', [describeNewRelease(layout, runningVersion, version)])
+  if (dropInPlan?.files) causes.set('unit', [describeNewDropIn(layout, dropInPlan)])
   if (activeState !== 'active') causes.set('process', [`${unitName(layout)} is ${activeState} (${subState})`])
   else if (installed === version && runningVersion !== version)
     causes.set('process', [`its binary is ${version}, which it does not run yet`])

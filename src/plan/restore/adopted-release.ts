@@ -5,10 +5,10 @@
 import type { ChosenSnapshot } from '../../cluster/data/snapshots.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { overridePaths, parentOf } from '../../cluster/paths.js'
+import { overridePaths } from '../../cluster/paths.js'
 import { type DropInPlan, planDropIn, startAfterDropIn } from '../../etcd/drop-in/drop-in.js'
 import { execStartFlags, parseStartLine } from '../../etcd/unit/foreign-start.js'
-import { dropInFileChanges } from '../adopted/differences.js'
+import { describeNewDropIn, describeNewRelease, dropInFileChanges } from '../adopted/differences.js'
 import { type HostFinding, when } from '../findings.js'
 import type { Difference, FileChange, PlannedUnit } from '../plan.js'
 import { type AdoptedMember, isAdopted, startConfigOf } from '../state/adopted.js'
@@ -28,13 +28,11 @@ export const lacksRelease = (host: HostObserved, version: string): host is Adopt
 /** The new drop-in keeps the overrides that the current one has recorded. */
 const planDropInForRelease = (host: AdoptedMember, version: string): DropInPlan =>
   planDropIn(startConfigOf(host), {
-    dropInDir: dropInDirOf(host),
+    dropInDir: overridePaths(host.adopted.layout).dir,
     runningVersion: host.binaries.etcd?.version || version,
     version,
     program: `${host.adopted.layout.binDir}/etcd`,
   })
-
-const dropInDirOf = ({ adopted }: AdoptedMember): string => parentOf(overridePaths(adopted.layout).dropIn)
 
 /**
  * Returns the known flags of the member's next start. The release must accept the other tool's flags too,
@@ -42,7 +40,7 @@ const dropInDirOf = ({ adopted }: AdoptedMember): string => parentOf(overridePat
  */
 const flagsOfNextStart = (host: AdoptedMember, { files }: DropInPlan): readonly EtcdFlag[] => {
   const start = startConfigOf(host)
-  const { units } = files ? startAfterDropIn(start, dropInDirOf(host), files) : start
+  const { units } = files ? startAfterDropIn(start, overridePaths(host.adopted.layout).dir, files) : start
   return execStartFlags(start, parseStartLine(units)).flatMap(({ name, value }) =>
     value === undefined ? [] : { name, value },
   )
@@ -58,11 +56,10 @@ export const planReleaseChange = (host: AdoptedMember, version: string): Release
     fixedBy: 'start',
     detail,
   })
-  const changes = plan.changes.join(', ') || `it starts ${plan.program}`
   return {
     differences: [
-      difference('release', `${binaries.etcd?.version || 'etcd'} -> ${version}, in ${adopted.layout.binDir}`),
-      ...when(text !== '', difference('unit', `${overridePaths(adopted.layout).dropIn}: ${changes}`)),
+      difference('release', describeNewRelease(adopted.layout, binaries.etcd?.version, version)),
+      ...when(text !== '', difference('unit', describeNewDropIn(adopted.layout, plan))),
     ],
     dropIn: { member, text, config, flags: flagsOfNextStart(host, plan) },
     files: text === '' ? [] : dropInFileChanges(host, text, config),
