@@ -3073,4 +3073,4 @@ function trailingBytesSeen(data) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '51f2ae0bb6021574446e9e93782f01825651c14c6d85530239cb1936fc46390e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '9a281bc9d3b096edce00317926211c1b7358191cc5647ecb3f948c6087bea3a2') throw new Error('etcd-deploy was updated during this run; run it again');

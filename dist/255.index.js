@@ -7537,12 +7537,12 @@ const restoreVersion = (situation, snapshot) => {
 	const { release, minor } = snapshot;
 	const installed = installedRelease(situation, snapshot);
 	// An upgrade is paused if the cluster and the snapshot are still at one minor version, and the installed
-	// release is of a later one. Staying at the earlier one needs a known patch of it. Only `version` gives an
-	// adopted cluster a release that none of its members has.
+	// release is of a later one. Staying at the earlier one needs a known patch of it. Only `version` undoes an
+	// upgrade that another tool has made.
 	const wouldUpgrade = minor === minorBeforeRestore(situation, snapshot) &&
 		minor in upgrade_rules/* BEST_PATCH */.Gd &&
 		(0,cluster_version/* compareMinors */.I2)(installed, `${minor}.0`) > 0 &&
-		!situation.desired.layout.adopted;
+		!situation.observed.hosts.some(({ adopted }) => adopted?.program.version === installed);
 	// In a paused upgrade, the member that took the snapshot may run a later minor version than its data has.
 	// Its release would complete the upgrade.
 	const isReleaseUsable = (0,releases_upgrade/* canBumpRevision */.qK)(release) && ['', (0,cluster_version/* minorOf */.Hs)(release)].includes(minor);
@@ -13481,4 +13481,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '51f2ae0bb6021574446e9e93782f01825651c14c6d85530239cb1936fc46390e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '9a281bc9d3b096edce00317926211c1b7358191cc5647ecb3f948c6087bea3a2') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { now } from '../fixtures.js'
 import { adviceOf } from './advice.js'
-import { type EventName, memberHosts } from './cluster.js'
+import { type EventName, memberHosts, minorOf } from './cluster.js'
 import { drawSequence } from './draw.js'
-import type { RunInputs } from './inputs.js'
+import { nameOf, type RunInputs } from './inputs.js'
 import { type Move, OTHER_FLAG } from './moves.js'
 import { observe } from './observe.js'
 import {
@@ -193,6 +193,14 @@ describe('a restore of an adopted cluster in a paused upgrade', () => {
     const { state, run, violations } = await follow(tryMove, rollout, [...events, { ...RESTORE, version }])
     expect([run!.end, describeViolations(violations)]).toEqual(['passed', ''])
     expect(memberHosts(state.cluster).map((host) => host.version)).toEqual([expected, expected, expected])
+  })
+
+  it('rolls it back if only upgraded members are left', async () => {
+    const rollout = paused('3.5 to 3.6', '1', { layout: 'adopted' })
+    const steps = [...lose(2, 3), { ...RESTORE, hosts: '1', 'gone-members': [2, 3].map(nameOf).join() }]
+    const { state, run } = await follow(tryMove, rollout, steps)
+    expect(run!.end).toBe('passed')
+    expect(memberHosts(state.cluster).map((host) => minorOf(host.version))).toEqual(['3.5'])
   })
 })
 

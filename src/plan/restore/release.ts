@@ -53,13 +53,13 @@ export const restoreVersion = (situation: RestoreSituation, snapshot: ChosenSnap
   const { release, minor } = snapshot
   const installed = installedRelease(situation, snapshot)
   // An upgrade is paused if the cluster and the snapshot are still at one minor version, and the installed
-  // release is of a later one. Staying at the earlier one needs a known patch of it. Only `version` gives an
-  // adopted cluster a release that none of its members has.
+  // release is of a later one. Staying at the earlier one needs a known patch of it. Only `version` undoes an
+  // upgrade that another tool has made.
   const wouldUpgrade =
     minor === minorBeforeRestore(situation, snapshot) &&
     minor in BEST_PATCH &&
     compareMinors(installed, `${minor}.0`) > 0 &&
-    !situation.desired.layout.adopted
+    !situation.observed.hosts.some(({ adopted }) => adopted?.program.version === installed)
   // In a paused upgrade, the member that took the snapshot may run a later minor version than its data has.
   // Its release would complete the upgrade.
   const isReleaseUsable = canBumpRevision(release) && ['', minorOf(release)].includes(minor)
