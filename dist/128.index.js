@@ -20,4 +20,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '9a281bc9d3b096edce00317926211c1b7358191cc5647ecb3f948c6087bea3a2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a3ac4682dbacc2f4f57d53f0ac0cc267239155fa22f0dbb1da1e85ca81e22900') throw new Error('etcd-deploy was updated during this run; run it again');

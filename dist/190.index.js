@@ -5936,14 +5936,15 @@ const restartOfPresentMembers = (finding, desired, cluster) => {
 		}
 		: { ...finding, next, advice: { ...finding.advice, asBefore: ['hosts'] } };
 };
-const deployWithoutNewMembers = (finding, desired, cluster) => {
+const deployOfPresentMembers = (finding, desired, cluster) => {
 	const all = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired);
 	const present = all.filter(({ name }) => cluster.members.some((listed) => listed.name === name));
-	if (present.length === all.length)
+	const hasLeaving = present.some((member) => !desired.members.includes(member));
+	if (!hasLeaving && desired.members.every((member) => present.includes(member)))
 		return finding;
 	return {
 		...finding,
-		next: `${finding.next}; in that run, list only the present members in hosts`,
+		next: `${finding.next}; in that run, list only the present members in hosts${hasLeaving ? ', without leave' : ''}`,
 		advice: { ...finding.advice, onlyHosts: present.map(({ address }) => address) },
 	};
 };
@@ -5957,7 +5958,7 @@ const withHostsForFirstRun = (plan, desired, observed) => {
 		if (isFirst && set['operation'] === 'restart')
 			return restartOfPresentMembers(finding, desired, cluster);
 		if (isFirst && set['version'] === '' && hasMixedReleases)
-			return deployWithoutNewMembers(finding, desired, cluster);
+			return deployOfPresentMembers(finding, desired, cluster);
 		return finding;
 	});
 	return { ...plan, findings };
@@ -15674,4 +15675,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '9a281bc9d3b096edce00317926211c1b7358191cc5647ecb3f948c6087bea3a2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a3ac4682dbacc2f4f57d53f0ac0cc267239155fa22f0dbb1da1e85ca81e22900') throw new Error('etcd-deploy was updated during this run; run it again');

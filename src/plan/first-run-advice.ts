@@ -22,14 +22,15 @@ const restartOfPresentMembers = (finding: Finding, desired: Desired, cluster: Cl
     : { ...finding, next, advice: { ...finding.advice, asBefore: ['hosts'] } }
 }
 
-/** While the members run different releases, a new member's release must be set in `version`. */
-const deployWithoutNewMembers = (finding: Finding, desired: Desired, cluster: ClusterObserved): Finding => {
+/** While the members run different releases, adding or removing one needs `version`. */
+const deployOfPresentMembers = (finding: Finding, desired: Desired, cluster: ClusterObserved): Finding => {
   const all = stayingAndLeavingMembers(desired)
   const present = all.filter(({ name }) => cluster.members.some((listed) => listed.name === name))
-  if (present.length === all.length) return finding
+  const hasLeaving = present.some((member) => !desired.members.includes(member))
+  if (!hasLeaving && desired.members.every((member) => present.includes(member))) return finding
   return {
     ...finding,
-    next: `${finding.next}; in that run, list only the present members in hosts`,
+    next: `${finding.next}; in that run, list only the present members in hosts${hasLeaving ? ', without leave' : ''}`,
     advice: { ...finding.advice, onlyHosts: present.map(({ address }) => address) },
   }
 }
@@ -43,7 +44,7 @@ export const withHostsForFirstRun = (plan: Plan, desired: Desired, observed: Obs
     const { set = {}, isFirst = false } = finding.advice ?? {}
     if (isFirst && set['operation'] === 'restart') return restartOfPresentMembers(finding, desired, cluster)
     if (isFirst && set['version'] === '' && hasMixedReleases)
-      return deployWithoutNewMembers(finding, desired, cluster)
+      return deployOfPresentMembers(finding, desired, cluster)
     return finding
   })
   return { ...plan, findings }

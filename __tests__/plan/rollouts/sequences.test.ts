@@ -206,12 +206,14 @@ describe('a restore of an adopted cluster in a paused upgrade', () => {
 
 describe('the run that a refusal advises doing first', () => {
   // The model cannot apply these changes, so the advised run is only planned.
+  const DATA_MOVE = { 'wal-dir': '/srv/wal', 'move-data': 'true' }
   it.each<[string, RunInputs]>([
-    ['a data move', { 'wal-dir': '/srv/wal', 'move-data': 'true' }],
-    ['a new common name', { 'certificate-subject': 'CN=other' }],
-  ])('adds no member without a version, if %s cannot pause', async (_, change) => {
+    ['a data move with a new member', { ...DATA_MOVE, hosts: '1,2,3,4' }],
+    ['a data move with a leaving member', { ...DATA_MOVE, hosts: '1,2,3 leave' }],
+    ['a new common name with a new member', { 'certificate-subject': 'CN=other', hosts: '1,2,3,4' }],
+  ])('keeps the members, if it has no version because %s cannot pause', async (_, change) => {
     const rollout = paused('3.5 to 3.6', '1')
-    const { state, run } = await follow(makeMove, rollout, [{ ...change, hosts: '1,2,3,4' }])
+    const { state, run } = await follow(makeMove, rollout, [change])
     const { inputs } = adviceOf(rollout.change, run!).find(({ isFirst }) => isFirst)!
     const { desired, observed } = observe(state.cluster, inputs)
     expect(makePlan(desired, observed, { now })).toMatchObject({ kind: 'ready' })
