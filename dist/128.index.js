@@ -20,4 +20,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a3ac4682dbacc2f4f57d53f0ac0cc267239155fa22f0dbb1da1e85ca81e22900') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ae8b0d1a36ee32e9f615ea1340fe2b93b1971424392aa3d81de43422240e34d5') throw new Error('etcd-deploy was updated during this run; run it again');

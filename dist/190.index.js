@@ -12050,12 +12050,14 @@ const versionBeforeUpgrade = ({ from, to }) => {
 /* harmony export */   Lz: function() { return /* binding */ membersWithSettingsToRollOut; },
 /* harmony export */   Uj: function() { return /* binding */ joinsDuringRollout; },
 /* harmony export */   _L: function() { return /* binding */ changesToRecord; },
+/* harmony export */   _c: function() { return /* binding */ membersWithNewUnit; },
 /* harmony export */   dZ: function() { return /* binding */ followsUnrecordedEnd; },
 /* harmony export */   u0: function() { return /* binding */ endsStagedSettings; },
 /* harmony export */   vz: function() { return /* binding */ membersRestartedFor; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90672);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74445);
 /*
  * Settings are "staged" while `stop-after` has given them to only some members. Units cannot show that,
  * because a member also differs from the others before a rollback, and after a manual edit. So a restart
@@ -12064,9 +12066,15 @@ const versionBeforeUpgrade = ({ from, to }) => {
  */
 
 
+
 const membersRestartedFor = (stages, cause) => stages.flatMap((stage) => stage.kind === 'roll'
 	? stage.items.filter(({ parts: causes }) => causes.includes(cause)).map(({ member }) => member)
 	: []);
+const membersWithNewUnit = (stages) => [
+	...membersRestartedFor(stages, 'unit'),
+	...membersRestartedFor(stages, 'layout'),
+	...(0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'relocate'),
+];
 const membersRestartedForSettings = (stages) => membersRestartedFor(stages, 'unit').filter((member) => !membersRestartedFor(stages, 'release').includes(member));
 const isStaged = ({ state }) => state === 'staged';
 const historiesOfUpdatedMembers = ({ hosts, settingsHistories: histories = [] }, next, later = []) => {
@@ -12084,11 +12092,11 @@ const historiesOfUpdatedMembers = ({ hosts, settingsHistories: histories = [] },
 	});
 };
 const hasFlagThatOthersLack = ({ hosts }, member, others, requested) => {
-	const has = (name, flag) => hosts.some((host) => host.member === name && (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__/* .lastFlag */ .p3)((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .currentFlags */ .T7)(host), flag.name) === flag.value);
+	const has = (name, flag) => hosts.some((host) => host.member === name && (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .lastFlag */ .p3)((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .currentFlags */ .T7)(host), flag.name) === flag.value);
 	return requested.some((flag) => has(member, flag) && others.some((other) => !has(other, flag)));
 };
 const membersWithSettingsToRollOut = ({ stages, rollout }, observed, requested) => {
-	const changing = membersRestartedFor(stages, 'unit');
+	const changing = membersWithNewUnit(stages);
 	const outdated = [...changing, ...(rollout?.remaining ?? [])];
 	const updated = historiesOfUpdatedMembers(observed, membersRestartedForSettings(stages), outdated);
 	return (observed.settingsHistories ?? []).filter((history) => {
@@ -15675,4 +15683,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a3ac4682dbacc2f4f57d53f0ac0cc267239155fa22f0dbb1da1e85ca81e22900') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ae8b0d1a36ee32e9f615ea1340fe2b93b1971424392aa3d81de43422240e34d5') throw new Error('etcd-deploy was updated during this run; run it again');

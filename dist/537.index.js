@@ -447,6 +447,8 @@ var start_history = __webpack_require__(33555);
 var point_of_no_return = __webpack_require__(66128);
 // EXTERNAL MODULE: ./src/plan/release/staged-settings.ts
 var staged_settings = __webpack_require__(21745);
+// EXTERNAL MODULE: ./src/plan/state/current-member.ts
+var current_member = __webpack_require__(68763);
 // EXTERNAL MODULE: ./src/plan/state/versions.ts
 var versions = __webpack_require__(80572);
 // EXTERNAL MODULE: ./src/report/upgrade-evidence.ts
@@ -458,6 +460,7 @@ var host_collector = __webpack_require__(46902);
 ;// CONCATENATED MODULE: ./src/run/deploy/upgrade-evidence.ts
 // A rollout of a new version or new settings can pause after some members (the input `stop-after`). This file
 // gathers the evidence for continuing it: whether the updated members have crashed, and their health.
+
 
 
 
@@ -488,7 +491,7 @@ const withMemberHistories = async (observed, sites, previous, draft) => {
 		.filter(({ member, version, crashes = 0 }) => versions.some((current) => current.member === member && current.version === version)
 		? isUpgraded(version) || version === previous?.upgrade?.to
 		: crashes > 0);
-	const hasData = ({ member }) => observed.hosts.some((host) => host.member === member && host.hasMemberData);
+	const hasData = ({ member }) => observed.hosts.some((host) => host.member === member && (host.hasMemberData || (0,current_member/* ourMemberHoldsData */.fm)(host)));
 	// A replacement inherits the staged settings' crashes from its host's journal, which blocks a later step.
 	const joining = draft.kind === 'ready' ? (0,stage/* membersIn */.Jp)((0,plan_plan/* allStages */.Dk)(draft), 'join') : [];
 	const settingsHistories = replies
@@ -500,7 +503,7 @@ const dependsOnHistories = (plan) => plan.kind === 'ready' &&
 	[
 		...(plan.remaining ?? []),
 		...(0,staged_settings/* membersRestartedFor */.vz)((0,plan_plan/* allStages */.Dk)(plan), 'release'),
-		...(0,staged_settings/* membersRestartedFor */.vz)((0,plan_plan/* allStages */.Dk)(plan), 'unit'),
+		...(0,staged_settings/* membersWithNewUnit */._c)((0,plan_plan/* allStages */.Dk)(plan)),
 		...(0,stage/* membersIn */.Jp)((0,plan_plan/* allStages */.Dk)(plan), 'remove'),
 	].length > 0;
 const readHistory = (site, version) => (0,start_history/* readMemberHistory */.D3)(site, version).catch((error) => {
@@ -834,4 +837,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { ho
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a3ac4682dbacc2f4f57d53f0ac0cc267239155fa22f0dbb1da1e85ca81e22900') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ae8b0d1a36ee32e9f615ea1340fe2b93b1971424392aa3d81de43422240e34d5') throw new Error('etcd-deploy was updated during this run; run it again');

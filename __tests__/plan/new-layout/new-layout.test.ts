@@ -106,6 +106,26 @@ it('layout: own installs files at the new paths, restarts each member once, and 
   `)
 })
 
+it('layout: own does not give other members a staged setting with which one has crashed', () => {
+  const hosts = [theirs({ flags: '--max-txn-ops=256' })[0]!, ...theirs({}).slice(1)]
+  const etcd = { ...asked.etcd, args: [{ name: 'max-txn-ops', value: '256' }] }
+  const statuses = w.names.map((member, index) => ({
+    member,
+    version: RUNS,
+    storageVersion: '',
+    isLeader: index === 0,
+  }))
+  const planAfter = (crashes: number) => {
+    const observed = w.observedState(hosts, {
+      cluster: { ...w.cluster, statuses },
+      settingsHistories: [{ member: w.names[0]!, version: RUNS, state: 'staged', crashes }],
+    })
+    return makePlan(fillUnsetInputs({ ...asked, etcd }, observed), observed, { now: w.now })
+  }
+  expect(planAfter(0).kind).toBe('ready')
+  expect(findingsOf(planAfter(1)).map(({ kind }) => kind)).toEqual(['crashed-since-change'])
+})
+
 it('layout: own keeps flags, listeners and priority, adds no tuning, and later runs preserve them', () => {
   const { units } = readyOf(
     planFor({ flags: '--heartbeat-interval 250 --proxy=off --experimental-initial-corrupt-check' }),

@@ -9,7 +9,7 @@ import type { Observed } from '../../cluster/observed.js'
 import type { RolloutChange, SettingsHistory } from '../../cluster/roll/history.js'
 import { currentFlags } from '../../etcd/settings/settings.js'
 import type { ReadyPlan } from '../plan.js'
-import type { RestartCause, Stage } from '../stage.js'
+import { membersIn, type RestartCause, type Stage } from '../stage.js'
 
 /** Returns the members that a rolling restart (the stage `roll`) restarts for this cause. */
 export const membersRestartedFor = (stages: readonly Stage[], cause: RestartCause): readonly string[] =>
@@ -18,6 +18,13 @@ export const membersRestartedFor = (stages: readonly Stage[], cause: RestartCaus
       ? stage.items.filter(({ parts: causes }) => causes.includes(cause)).map(({ member }) => member)
       : [],
   )
+
+/** Returns the members that get all requested settings. A data move and a new layout write the unit too. */
+export const membersWithNewUnit = (stages: readonly Stage[]): readonly string[] => [
+  ...membersRestartedFor(stages, 'unit'),
+  ...membersRestartedFor(stages, 'layout'),
+  ...membersIn(stages, 'relocate'),
+]
 
 /** Omits members that also get a new release, which may change their unit too and counts as an upgrade. */
 const membersRestartedForSettings = (stages: readonly Stage[]): readonly string[] =>
@@ -72,7 +79,7 @@ export const membersWithSettingsToRollOut = (
   observed: Observed,
   requested: readonly EtcdFlag[],
 ): readonly SettingsHistory[] => {
-  const changing = membersRestartedFor(stages, 'unit')
+  const changing = membersWithNewUnit(stages)
   const outdated = [...changing, ...(rollout?.remaining ?? [])]
   const updated = historiesOfUpdatedMembers(observed, membersRestartedForSettings(stages), outdated)
   return (observed.settingsHistories ?? []).filter((history) => {

@@ -13,8 +13,13 @@ import type { Site } from '../../host/site.js'
 import { type MemberHistories, readMemberHistory } from '../../host/start-history.js'
 import { allStages, type Plan, type ReadyPlan, stepsIn } from '../../plan/plan.js'
 import { completedUpgrades } from '../../plan/release/point-of-no-return.js'
-import { historiesOfUpdatedMembers, membersRestartedFor } from '../../plan/release/staged-settings.js'
+import {
+  historiesOfUpdatedMembers,
+  membersRestartedFor,
+  membersWithNewUnit,
+} from '../../plan/release/staged-settings.js'
 import { membersIn } from '../../plan/stage.js'
+import { ourMemberHoldsData } from '../../plan/state/current-member.js'
 import { currentVersionOf } from '../../plan/state/versions.js'
 import { evidenceLines } from '../../report/upgrade-evidence.js'
 import { assessHealth } from '../health/check.js'
@@ -52,7 +57,7 @@ export const withMemberHistories = async (
         : crashes > 0,
     )
   const hasData = ({ member }: MemberHistory): boolean =>
-    observed.hosts.some((host) => host.member === member && host.hasMemberData)
+    observed.hosts.some((host) => host.member === member && (host.hasMemberData || ourMemberHoldsData(host)))
   // A replacement inherits the staged settings' crashes from its host's journal, which blocks a later step.
   const joining = draft.kind === 'ready' ? membersIn(allStages(draft), 'join') : []
   const settingsHistories = replies
@@ -66,7 +71,7 @@ const dependsOnHistories = (plan: Plan): boolean =>
   [
     ...(plan.remaining ?? []),
     ...membersRestartedFor(allStages(plan), 'release'),
-    ...membersRestartedFor(allStages(plan), 'unit'),
+    ...membersWithNewUnit(allStages(plan)),
     ...membersIn(allStages(plan), 'remove'),
   ].length > 0
 
