@@ -3477,7 +3477,7 @@ const cannotPauseFinding = (change) => ({
 	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutInput */ .qj)('stop-after'),
 	problem: `cannot pause ${change}`,
 	next: 'make that change first, in a run without stop-after and without a new version',
-	advice: { set: { 'stop-after': '', version: '' }, isFirst: true },
+	advice: _plan_js__WEBPACK_IMPORTED_MODULE_3__/* .WITHOUT_VERSION_FIRST_ADVICE */ .A4,
 });
 const DOWNGRADE_CANNOT_PAUSE = {
 	kind: 'stage-cannot-pause',
@@ -5912,8 +5912,12 @@ const withRecordedArgs = (plan, runDesired, { hosts }) => {
 var blocked = __webpack_require__(81199);
 // EXTERNAL MODULE: ./src/plan/checks/empty-hosts.ts
 var empty_hosts = __webpack_require__(32354);
+// EXTERNAL MODULE: ./src/cluster/member.ts
+var cluster_member = __webpack_require__(16918);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
+// EXTERNAL MODULE: ./src/plan/state/current-member.ts
+var current_member = __webpack_require__(68763);
 // EXTERNAL MODULE: ./src/plan/state/member-list.ts
 var member_list = __webpack_require__(98872);
 // EXTERNAL MODULE: ./src/plan/state/versions.ts
@@ -5923,44 +5927,75 @@ var state_versions = __webpack_require__(80572);
 
 
 
-const restartOfPresentMembers = (finding, desired, cluster) => {
-	const differences = (0,member_list/* membershipDifferences */.j6)(desired, cluster).map(({ kind }) => kind);
+
+
+const ROLL_BACK_SETTINGS_FIRST_ADVICE = {
+	set: { 'stop-after': '' },
+	asBefore: ['client-port', 'peer-port', 'etcd-args', 'hardening', 'local-http-listener', 'metrics-urls'],
+	isFirst: true,
+};
+const withAdvice = (finding, clause, advice) => ({
+	...finding,
+	next: `${finding.next}; ${clause}`,
+	advice,
+});
+const isPartlyMoved = ({ hosts }) => {
+	const locations = hosts.flatMap((host) => {
+		const current = (0,current_member/* currentMemberOn */.Pv)(host);
+		if (host.destination)
+			return 'old layout';
+		if (current === undefined || !(0,current_member/* ourMemberHoldsData */.fm)(host))
+			return [];
+		const ports = [current.clientUrls, current.peerUrls].map(([url = '']) => URL.canParse(url) && (0,cluster_member/* portOf */.HM)(url));
+		return JSON.stringify([current.dataDir, current.walDir, ports]);
+	});
+	return new Set(locations).size > 1;
+};
+const withPossibleRestart = (finding, desired, observed) => {
+	const { version } = desired.release;
+	const differences = (0,member_list/* membershipDifferences */.j6)(desired, observed.cluster).map(({ kind }) => kind);
+	const changesUrls = differences.includes('peer-url-differs');
+	const changesVersion = version !== '' && (0,state_versions/* currentVersionsOf */.u7)(observed).some((other) => other !== version);
+	// A member that is frozen instead would block a deploy too.
+	const canDeployFirst = finding.kind === 'crashed-since-change';
+	// Some members may have their new address already, so the earlier `hosts` may no longer fit.
+	if (canDeployFirst && changesVersion && (changesUrls || isPartlyMoved(observed))) {
+		const clause = 'before the restart, give the members their new addresses, ports and paths in a run without version and stop-after';
+		return withAdvice(finding, clause, plan_plan/* WITHOUT_VERSION_FIRST_ADVICE */.A4);
+	}
+	// A run that finishes the move would also roll out the staged settings.
+	if (canDeployFirst && isPartlyMoved(observed)) {
+		const clause = 'while the members differ in their ports or paths, only a rollback works, with the previous ports';
+		return withAdvice(finding, clause, ROLL_BACK_SETTINGS_FIRST_ADVICE);
+	}
 	if (differences.length === 0)
 		return finding;
-	const next = `${finding.next}; for the restart, list the present members in hosts`;
-	return differences.includes('peer-url-differs')
-		? {
-			...finding,
-			next: `${next}, with their present addresses and ports`,
-			advice: { ...finding.advice, ...plan_plan/* KEEP_URLS_FIRST_ADVICE */.F1 },
-		}
-		: { ...finding, next, advice: { ...finding.advice, asBefore: ['hosts'] } };
+	const clause = 'for the restart, list the present members in hosts';
+	return changesUrls
+		? withAdvice(finding, `${clause}, with their present addresses and ports`, {
+			...finding.advice,
+			...plan_plan/* KEEP_URLS_FIRST_ADVICE */.F1,
+		})
+		: withAdvice(finding, clause, { ...finding.advice, asBefore: ['hosts'] });
 };
-const deployOfPresentMembers = (finding, desired, cluster) => {
-	const all = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired);
-	const present = all.filter(({ name }) => cluster.members.some((listed) => listed.name === name));
+const withPresentMembers = (finding, desired, observed) => {
+	const present = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name }) => observed.cluster.members.some((listed) => listed.name === name));
 	const hasLeaving = present.some((member) => !desired.members.includes(member));
-	if (!hasLeaving && desired.members.every((member) => present.includes(member)))
+	const hasJoining = desired.members.some((member) => !present.includes(member));
+	if ((0,state_versions/* currentVersionsOf */.u7)(observed).length < 2 || !(hasLeaving || hasJoining))
 		return finding;
-	return {
-		...finding,
-		next: `${finding.next}; in that run, list only the present members in hosts${hasLeaving ? ', without leave' : ''}`,
-		advice: { ...finding.advice, onlyHosts: present.map(({ address }) => address) },
-	};
+	const clause = `in that run, list only the present members in hosts${hasLeaving ? ', without leave' : ''}`;
+	return withAdvice(finding, clause, { ...finding.advice, onlyHosts: present.map(({ address }) => address) });
 };
-const withHostsForFirstRun = (plan, desired, observed) => {
+const firstRunSets = ({ advice }, input, value) => advice?.isFirst === true && advice.set?.[input] === value;
+const withWorkingFirstRun = (plan, desired, observed) => {
 	const { cluster } = observed;
 	if (plan.kind === 'ready' || cluster === undefined)
 		return plan;
-	const hasMixedReleases = (0,state_versions/* currentVersionsOf */.u7)(observed).length > 1;
-	const findings = plan.findings.map((finding) => {
-		const { set = {}, isFirst = false } = finding.advice ?? {};
-		if (isFirst && set['operation'] === 'restart')
-			return restartOfPresentMembers(finding, desired, cluster);
-		if (isFirst && set['version'] === '' && hasMixedReleases)
-			return deployOfPresentMembers(finding, desired, cluster);
-		return finding;
-	});
+	const known = { ...observed, cluster };
+	const findings = plan.findings
+		.map((one) => firstRunSets(one, 'operation', 'restart') ? withPossibleRestart(one, desired, known) : one)
+		.map((one) => (firstRunSets(one, 'version', '') ? withPresentMembers(one, desired, known) : one));
 	return { ...plan, findings };
 };
 
@@ -6015,8 +6050,6 @@ const refusalOfClusterState = ({ etcd, health }, observed, situation) => {
 var bootstrap_evidence = __webpack_require__(29733);
 // EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/cluster/member.ts
-var cluster_member = __webpack_require__(16918);
 // EXTERNAL MODULE: ./src/cluster/paths.ts
 var paths = __webpack_require__(5778);
 // EXTERNAL MODULE: ./src/cluster/status/answers.ts
@@ -6285,8 +6318,6 @@ const planAddressCorrection = (desired, observed, moved) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/plan/state/current-member.ts
-var current_member = __webpack_require__(68763);
 ;// CONCATENATED MODULE: ./src/plan/members/unfinished.ts
 
 
@@ -8743,7 +8774,7 @@ const PASSES = [
 	// Any step may complete an upgrade, create a cluster or remove a member, so these passes need all steps.
 	ifReady(refuseCompletionWithStopAfter),
 	empty_hosts/* blockEmptyHosts */.k,
-	withHostsForFirstRun,
+	withWorkingFirstRun,
 	// Advice for adopted members comes last, because it completes the findings and warnings of every step.
 	(plan, _, observed) => (0,hidden_edits/* withHiddenEditFindings */.X)(plan, observed),
 	withRecordedArgs,
@@ -12309,7 +12340,7 @@ const missingPathFindings = ({ layout }, { hasMemberData, deletedOpenFile }, { m
 	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!hasMemberData && !deletedOpenFile, {
 		kind: 'data-missing',
 		problem: `its data is not in ${layout.dataDir}`,
-		next: 'correct data-dir and wal-dir, or leave them out; if the data is gone, take a backup, and replace the member',
+		next: 'correct data-dir and wal-dir, or leave them out; if a deploy has moved the data of only some members, run it again; if the data is gone, take a backup, and replace the member',
 	}),
 	...missing
 		.filter((path) => hasMemberData || ![layout.dataDir, layout.walDir].includes(path))
@@ -15683,4 +15714,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ae8b0d1a36ee32e9f615ea1340fe2b93b1971424392aa3d81de43422240e34d5') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '3bea68f945561e9b6f6370ce1e72946324331a9686d13a7cc3de5bf0b34026ed') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -39213,4 +39213,4 @@ module.exports = {"rE":"1.17.0"};
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ae8b0d1a36ee32e9f615ea1340fe2b93b1971424392aa3d81de43422240e34d5') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '3bea68f945561e9b6f6370ce1e72946324331a9686d13a7cc3de5bf0b34026ed') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -27389,6 +27389,7 @@ const touchesMembers = (plan) => planKind(plan) === 'bootstrap' || plan.stages.s
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   A4: function() { return /* binding */ WITHOUT_VERSION_FIRST_ADVICE; },
 /* harmony export */   AZ: function() { return /* binding */ describeRemaining; },
 /* harmony export */   Dk: function() { return /* binding */ allStages; },
 /* harmony export */   Dw: function() { return /* binding */ ABOUT_CLUSTER; },
@@ -27413,6 +27414,10 @@ const touchesMembers = (plan) => planKind(plan) === 'bootstrap' || plan.stages.s
 const KEEP_URLS_FIRST_ADVICE = {
 	asBefore: ['hosts', 'client-port', 'peer-port'], // These inputs get their earlier values back.
 	isFirst: true, // The refused run is repeated afterwards.
+};
+const WITHOUT_VERSION_FIRST_ADVICE = {
+	set: { 'stop-after': '', version: '' },
+	isFirst: true,
 };
 const MIGRATE_LAYOUT_FIRST_ADVICE = { set: { layout: 'own' }, ...KEEP_URLS_FIRST_ADVICE };
 const DEPLOY_FIRST_ADVICE = { set: { operation: 'deploy' }, isFirst: true };
@@ -42838,4 +42843,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ae8b0d1a36ee32e9f615ea1340fe2b93b1971424392aa3d81de43422240e34d5') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '3bea68f945561e9b6f6370ce1e72946324331a9686d13a7cc3de5bf0b34026ed') throw new Error('etcd-deploy was updated during this run; run it again');

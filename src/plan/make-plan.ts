@@ -12,7 +12,7 @@ import { withHiddenEditFindings } from './adopted/hidden-edits.js'
 import { withRecordedArgs } from './adopted/recorded-args.js'
 import { describeFinding } from './blocked.js'
 import { blockEmptyHosts } from './checks/empty-hosts.js'
-import { withHostsForFirstRun } from './first-run-advice.js'
+import { withWorkingFirstRun } from './first-run-advice.js'
 import { refusalByGuards } from './guards/guards.js'
 import { withUnfinishedRestore } from './guards/unfinished-restore.js'
 import { membersWithOutdatedList } from './members/outdated-list.js'
@@ -104,7 +104,7 @@ const PASSES: readonly Pass[] = [
   // Any step may complete an upgrade, create a cluster or remove a member, so these passes need all steps.
   ifReady(refuseCompletionWithStopAfter),
   blockEmptyHosts,
-  withHostsForFirstRun,
+  withWorkingFirstRun,
   // Advice for adopted members comes last, because it completes the findings and warnings of every step.
   (plan, _, observed) => withHiddenEditFindings(plan, observed),
   withRecordedArgs,

@@ -57,6 +57,12 @@ export const KEEP_URLS_FIRST_ADVICE: AdvisedRun = {
   isFirst: true, // The refused run is repeated afterwards.
 }
 
+/** Advises a first run in which each member keeps its release. */
+export const WITHOUT_VERSION_FIRST_ADVICE: AdvisedRun = {
+  set: { 'stop-after': '', version: '' },
+  isFirst: true,
+}
+
 /** Only a member in this action's layout can get another address or port. */
 export const MIGRATE_LAYOUT_FIRST_ADVICE: AdvisedRun = { set: { layout: 'own' }, ...KEEP_URLS_FIRST_ADVICE }
 

@@ -72,7 +72,16 @@ const adviceAsData = (change: Change, { inputs, before }: RunRecord, message: Me
   const { text, advice } = message
   if (advice === undefined) return []
   const { set, asBefore = [], onlyHosts, isFirst = false } = advice
-  const earlier: RunInputs = { hosts: before.members.join(), version: change.old }
+  const earlier: RunInputs = {
+    hosts: before.members.join(),
+    version: change.old,
+    'etcd-args': change.previous ?? '',
+    'client-port': '2379',
+    'peer-port': '2380',
+    hardening: '',
+    'local-http-listener': '',
+    'metrics-urls': '',
+  }
   if (asBefore.some((input) => !(input in earlier))) throw new Error(`the model cannot follow: ${text}`)
   const advised = {
     ...inputs,

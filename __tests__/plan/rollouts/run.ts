@@ -77,6 +77,10 @@ const planStep = async (cluster: Cluster, inputs: RunInputs, previous?: ReadyPla
   return completed === observed ? step : planWithHistories(cluster, inputs, completed)
 }
 
+/** Plans a run without applying it. */
+export const firstPlan = async (cluster: Cluster, inputs: RunInputs): Promise<Plan> =>
+  (await planStep(cluster, inputs)).plan
+
 /** A plan takes milliseconds, and many states differ only in their journals. */
 const planKey = ({ hosts, members, minor }: Cluster, inputs: RunInputs): string =>
   JSON.stringify([hosts.map(hostKey), members, minor, describeInputs(inputs)])

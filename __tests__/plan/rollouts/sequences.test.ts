@@ -1,13 +1,10 @@
 /** A sample of the search over paused rollouts. slow/paused-rollouts.test.ts runs the search itself. */
 import { describe, expect, it } from 'vitest'
-import { makePlan } from '../../../src/plan/make-plan.js'
-import { now } from '../fixtures.js'
 import { adviceOf } from './advice.js'
-import { type EventName, memberHosts, minorOf } from './cluster.js'
+import { type EventName, hostAt, memberHosts, minorOf, withHost } from './cluster.js'
 import { drawSequence } from './draw.js'
 import { nameOf, type RunInputs } from './inputs.js'
 import { type Move, OTHER_FLAG } from './moves.js'
-import { observe } from './observe.js'
 import {
   CHANGES,
   describeRollout,
@@ -16,7 +13,9 @@ import {
   nightlyInputs,
   type Rollout,
   ROLLOUTS,
+  withoutChange,
 } from './rollouts.js'
+import { firstPlan, runOperation } from './run.js'
 import { describeViolations } from './search.js'
 import { makeMove, movesIn, type Outcome, pausedState, tryMove, type Violation } from './sequence.js'
 
@@ -215,8 +214,7 @@ describe('the run that a refusal advises doing first', () => {
     const rollout = paused('3.5 to 3.6', '1')
     const { state, run } = await follow(makeMove, rollout, [change])
     const { inputs } = adviceOf(rollout.change, run!).find(({ isFirst }) => isFirst)!
-    const { desired, observed } = observe(state.cluster, inputs)
-    expect(makePlan(desired, observed, { now })).toMatchObject({ kind: 'ready' })
+    expect(await firstPlan(state.cluster, inputs)).toMatchObject({ kind: 'ready' })
   })
 
   it.each<[string, RunInputs, string[] | undefined]>([
@@ -228,6 +226,47 @@ describe('the run that a refusal advises doing first', () => {
     expect(run!.messages.map(({ advice }) => advice)).toEqual([
       { set: { operation: 'restart' }, isFirst: true, asBefore },
     ])
+  })
+
+  describe.each<[string, RunInputs, string, string]>([
+    ['data move', { 'data-dir': '/srv/etcd', 'move-data': 'true' }, '/var/lib/etcd', '/srv/etcd'],
+    ['change of the client port', { 'client-port': '2389' }, ':2379', ':2389'],
+  ])('after a crash and an interrupted %s', (_, change, before, after) => {
+    it.each(['3.5 to 3.6', 'setting'])('is a deploy, not a restart, in the rollout %s', async (name) => {
+      const rollout = paused(name, '1')
+      const { state } = await follow(makeMove, rollout, [['crash', 1]])
+      const host = hostAt(state.cluster, 1)
+      const cluster = withHost(state.cluster, { ...host, unit: host.unit.replaceAll(before, after) })
+      const inputs = { ...nightlyInputs(rollout.change, cluster.members, ''), ...change }
+      const refused = await runOperation(cluster, inputs)
+      const advised = adviceOf(rollout.change, refused).find(({ isFirst }) => isFirst)!.inputs
+      expect(advised).toMatchObject({
+        operation: 'deploy',
+        ...(name === 'setting' ? { 'etcd-args': '' } : { version: '' }),
+      })
+      expect(await firstPlan(cluster, advised)).toMatchObject({ kind: 'ready' })
+    })
+  })
+
+  it('changes the addresses without a version, because some members may have them already', async () => {
+    const steps: Step[] = [['crash', 1], { 'peer-port': '2390', ...FINISH }]
+    const { state, run } = await follow(makeMove, paused('3.5 to 3.6', '1'), steps)
+    const { inputs } = adviceOf(state.rollout.change, run!).find(({ isFirst }) => isFirst)!
+    expect(inputs).toMatchObject({ operation: 'deploy', version: '', 'peer-port': '2390' })
+    expect(await firstPlan(state.cluster, inputs)).toMatchObject({ kind: 'ready' })
+  })
+})
+
+it('a crash keeps a data move from giving staged settings to further members', async () => {
+  const rollout = paused('setting', '1')
+  const change = { 'data-dir': '/srv/etcd', 'move-data': 'true' }
+  const { state } = await follow(makeMove, rollout, [['crash', 1]])
+  const inputs = { ...nightlyInputs(rollout.change, state.cluster.members, ''), ...change }
+  expect(await firstPlan(state.cluster, inputs)).toMatchObject({
+    findings: [{ kind: 'crashed-since-change' }],
+  })
+  expect(await firstPlan(state.cluster, withoutChange(rollout.change, inputs))).toMatchObject({
+    kind: 'ready',
   })
 })
 

@@ -12,7 +12,14 @@ import { atAddressIn, currentFlags, knownSettings, serviceSettings } from '../..
 import { blockedIfAny } from '../blocked.js'
 import type { MemberChange } from '../changes.js'
 import { when } from '../findings.js'
-import { aboutInput, aboutMembers, type BlockedPlan, type Finding, type Rollout } from '../plan.js'
+import {
+  aboutInput,
+  aboutMembers,
+  type BlockedPlan,
+  type Finding,
+  type Rollout,
+  WITHOUT_VERSION_FIRST_ADVICE,
+} from '../plan.js'
 import { membersIn, membersInNewLayout, type Stage } from '../stage.js'
 import { isDowngradeEnabled } from '../state/versions.js'
 
@@ -185,7 +192,7 @@ const cannotPauseFinding = (change: string): Finding => ({
   about: aboutInput('stop-after'),
   problem: `cannot pause ${change}`,
   next: 'make that change first, in a run without stop-after and without a new version',
-  advice: { set: { 'stop-after': '', version: '' }, isFirst: true },
+  advice: WITHOUT_VERSION_FIRST_ADVICE,
 })
 
 const DOWNGRADE_CANNOT_PAUSE: Finding = {

@@ -79,7 +79,7 @@ const missingPathFindings = (
   ...when(!hasMemberData && !deletedOpenFile, {
     kind: 'data-missing',
     problem: `its data is not in ${layout.dataDir}`,
-    next: 'correct data-dir and wal-dir, or leave them out; if the data is gone, take a backup, and replace the member',
+    next: 'correct data-dir and wal-dir, or leave them out; if a deploy has moved the data of only some members, run it again; if the data is gone, take a backup, and replace the member',
   }),
   ...missing
     .filter((path) => hasMemberData || ![layout.dataDir, layout.walDir].includes(path))
