@@ -15714,4 +15714,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '3bea68f945561e9b6f6370ce1e72946324331a9686d13a7cc3de5bf0b34026ed') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c5c93269664547aef9746b6916250c06bdc670b1075d64d86f1121e02dead69b') throw new Error('etcd-deploy was updated during this run; run it again');

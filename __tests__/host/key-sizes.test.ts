@@ -28,10 +28,10 @@ describe.each(SHELLS)('key sizes read from the database file under $name', ({ ar
   const dataDir = privateDirectory('key-sizes-')
   mkdirSync(`${dataDir}/member/snap`, { recursive: true })
   afterAll(() => rmSync(dataDir, { recursive: true }))
-  const read = async (file: Buffer) => {
+  const read = async (file: Buffer, session = localSession(argv)) => {
     writeFileSync(`${dataDir}/member/snap/db`, file)
     const [reader, lines] = [keySizesReader(file.length), [] as string[]]
-    await streamKeySizes(siteOf(localSession(argv), { dataDir }), file.length, (line) => {
+    await streamKeySizes(siteOf(session, { dataDir }), file.length, (line) => {
       lines.push(line)
       reader.take(line)
     })
@@ -130,6 +130,34 @@ describe.each(SHELLS)('key sizes read from the database file under $name', ({ ar
       historyBytes: 0,
       estimates: [expect.stringContaining('could not be read')],
     })
+  })
+
+  describe('while etcd commits between all reads, and reuses the root page as the newest leaf', () => {
+    // The root is page 6, and the newest leaf is page 3.
+    const intact = boltFile(['a', 'b', 'c', 'd'].map((key) => ({ key, valueBytes: 500, lease: 0 })))
+    const reused = Buffer.from(intact)
+    intact.copy(reused, 6 * 4096 + 8, 3 * 4096 + 8, 4 * 4096)
+
+    /** Each attempt reads the transaction ID twice. The stub gives every read of the file another one. */
+    const readWithReuse = (lastReusedRead: number) => {
+      const stubs = `${dataDir}/busy-${lastReusedRead}`
+      mkdirSync(stubs)
+      for (let number = 1; number <= 200; number++) {
+        const file = Buffer.from(number > 10 && number <= lastReusedRead ? reused : intact)
+        for (const metaPage of [0, 4096]) file.writeUInt32LE(100 + number, metaPage + 64)
+        writeFileSync(`${stubs}/${number}`, file)
+      }
+      writeFileSync(`${stubs}/dd`, `#!/bin/sh\ncd ${stubs}; echo >>reads; exec cat $(wc -l <reads)\n`, {
+        mode: 0o755,
+      })
+      return read(intact, localSession(argv, { PATH: `${stubs}:${process.env['PATH']}` }))
+    }
+
+    it('come from an attempt that found the root', async () =>
+      expect((await readWithReuse(55)).contents).toMatchObject({ keys: 4 }))
+
+    it('are not reported if the root does not come back', () =>
+      expect(readWithReuse(200)).rejects.toThrow('changed faster than'))
   })
 
   it.skipIf(!existsSync('/proc/self/autogroup'))(

@@ -39,7 +39,10 @@ export const streamKeySizes = async (
     timeoutMs: timeForBytes(dbSize, MIN_BYTES_PER_SECOND),
   })
   if (result.code === 0) return
-  throw commandFailure(site, 'could not read the database', result, { 22: { why: 'the file is damaged' } })
+  throw commandFailure(site, 'could not read the database', result, {
+    22: { why: 'the file is damaged' },
+    23: { why: 'the file changed faster than its busy host could read it' },
+  })
 }
 
 const READ_MS = 15_000

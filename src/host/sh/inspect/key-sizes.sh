@@ -1,6 +1,7 @@
 # Prints the name and the size of every revision of every key in an etcd database, and never a value. The
 # database may be in use. Read-only, and sends no request to etcd. Argument: the database.
-# Exits with 21 if it is missing, and 22 if it is invalid. src/etcd/storage/key-sizes.ts parses the lines:
+# Exits with 21 if it is missing, 22 if it is invalid, and 23 if it changes too fast to be read.
+# src/etcd/storage/key-sizes.ts parses the lines:
 #
 #   start                                          discard all earlier lines: the scan starts over
 #   row REVISION VALUE-BYTES LEASE KEY-BYTES SKIP KEY    KEY is base64, and begins after SKIP bytes
@@ -145,6 +146,7 @@ function read_node(bucket, offset, end, depth, is_edge, first,  type, count, i, 
     if (data_end > end || !is_valid_key_size(bucket, sizes[i])) return ++bad_reads
   }
   if (first != "" && (count == 0 || revision_at(starts[0]) != first)) return ++bad_reads
+  if (bucket == "key" && depth == 0 && count) root_revision = read_big_endian(starts[0] + 1, 7)
   for (i = 0; i < count; i++) {
     if (type == 2) read_row(bucket, starts[i], sizes[i], ends[i])
     else if (bucket != "key" && bucket != "lease") { if (++other_branch_pages < 1000) read_page(bucket, children[i], depth + 1) }
@@ -200,16 +202,19 @@ function pages_in_file(  command, bytes) {
   return bytes / page_size
 }
 # Reads the pages that a commit replaces. Returns whether no commit happened during the read.
-function read_right_edge(  txid, tries) {
+function read_right_edge(  txid, tries, lowest_revision, has_root) {
   for (tries = 1; tries <= 30; tries++) {
-    print "start"; bad_reads = 0; split("", QUEUED); split("", LEVEL)
+    print "start"; bad_reads = root_revision = 0; split("", QUEUED); split("", LEVEL)
     txid = newest_txid(); read_bucket_list(); read_bucket("alarm"); read_bucket("lease"); read_bucket("key")
     if (!("key" in ROOT)) bad_reads++
     if (newest_txid() == txid) return 1
     # A very busy etcd commits during every attempt. Then accept pages that are consistent with their parents.
-    if (tries > 15 && !bad_reads) break
+    # The root has no parent, but a page that has taken its place begins with a later revision.
+    if (root_revision && (!lowest_revision || root_revision < lowest_revision)) lowest_revision = root_revision
+    has_root = ("key" in ROOT) && (!ROOT["key"] || root_revision && root_revision == lowest_revision)
+    if (has_root && tries > (bad_reads ? 25 : 15)) return 0
   }
-  return 0
+  exit 23
 }
 function compaction_revisions() { return sprintf("%.0f %.0f", COMPACTION["scheduledCompactRev"], COMPACTION["finishedCompactRev"]) }
 
