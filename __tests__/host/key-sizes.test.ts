@@ -1,8 +1,10 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { afterAll, describe, expect, it } from 'vitest'
+import { DEFAULT_TIMEOUTS } from '../../src/etcd/api/vital-signs.js'
 import { keySizesReader } from '../../src/etcd/storage/key-sizes.js'
 import { streamKeySizes } from '../../src/host/diagnosis.js'
+import { measureDatabase } from '../../src/observe/health/examine.js'
 import { boltFile, type Revision, VALUE_BYTE } from '../etcd/bolt-file.js'
 import { BIG_ENDIAN_SNAPSHOT } from '../etcd/snapshot.fixture.js'
 import { localSession, SHELLS } from './local-session.js'
@@ -28,10 +30,10 @@ describe.each(SHELLS)('key sizes read from the database file under $name', ({ ar
   const dataDir = privateDirectory('key-sizes-')
   mkdirSync(`${dataDir}/member/snap`, { recursive: true })
   afterAll(() => rmSync(dataDir, { recursive: true }))
-  const read = async (file: Buffer, session = localSession(argv)) => {
+  const read = async (file: Buffer) => {
     writeFileSync(`${dataDir}/member/snap/db`, file)
     const [reader, lines] = [keySizesReader(file.length), [] as string[]]
-    await streamKeySizes(siteOf(session, { dataDir }), file.length, (line) => {
+    await streamKeySizes(siteOf(localSession(argv), { dataDir }), file.length, (line) => {
       lines.push(line)
       reader.take(line)
     })
@@ -139,7 +141,7 @@ describe.each(SHELLS)('key sizes read from the database file under $name', ({ ar
     intact.copy(reused, 6 * 4096 + 8, 3 * 4096 + 8, 4 * 4096)
 
     /** Each attempt reads the transaction ID twice. The stub gives every read of the file another one. */
-    const readWithReuse = (lastReusedRead: number) => {
+    const measureWithReuse = (lastReusedRead: number) => {
       const stubs = `${dataDir}/busy-${lastReusedRead}`
       mkdirSync(stubs)
       for (let number = 1; number <= 200; number++) {
@@ -150,14 +152,20 @@ describe.each(SHELLS)('key sizes read from the database file under $name', ({ ar
       writeFileSync(`${stubs}/dd`, `#!/bin/sh\ncd ${stubs}; echo >>reads; exec cat $(wc -l <reads)\n`, {
         mode: 0o755,
       })
-      return read(intact, localSession(argv, { PATH: `${stubs}:${process.env['PATH']}` }))
+      writeFileSync(`${dataDir}/member/snap/db`, intact)
+      const site = siteOf(localSession(argv, { PATH: `${stubs}:${process.env['PATH']}` }), { dataDir })
+      const member = { name: 'etcd-1', role: 'follower', dbSize: intact.length, ...DEFAULT_TIMEOUTS } as const
+      return measureDatabase(site, member, () => {})
     }
 
     it('come from an attempt that found the root', async () =>
-      expect((await readWithReuse(55)).contents).toMatchObject({ keys: 4 }))
+      expect(await measureWithReuse(55)).toMatchObject({ ok: true, value: { keys: 4 } }))
 
-    it('are not reported if the root does not come back', () =>
-      expect(readWithReuse(200)).rejects.toThrow('changed faster than'))
+    it('are missing, with a reason, if the root does not come back', async () =>
+      expect(await measureWithReuse(200)).toEqual({
+        ok: false,
+        reason: expect.stringContaining('changed faster than'),
+      }))
   })
 
   it.skipIf(!existsSync('/proc/self/autogroup'))(

@@ -326,6 +326,21 @@ describe("a new layout for members that have this action's unit", () => {
     expect(isLayoutPending({ ...renamed, members: [one, two], leaving: [three] }, observed)).toBe(false)
   })
 
+  it('advises a rollback, not a restart, if it is half done and a staged setting has crashed', () => {
+    const previous = { ...renamed, release: release(RUNS) }
+    const staged = { ...previous, etcd: { ...renamed.etcd, args: [{ name: 'max-txn-ops', value: '256' }] } }
+    const hosts = [deployedWith(staged, w.runningHost)(one), hasOldName(two), hasOldName(three)]
+    const observed: Observed = {
+      ...withMembers(w.members, hosts),
+      settingsHistories: [{ member: one.name, version: RUNS, state: 'staged', crashes: 1 }],
+    }
+    const [finding] = findingsOf(makePlan(staged, observed, { now: w.now }))
+    expect(finding).toMatchObject({ kind: 'crashed-since-change', advice: { isFirst: true } })
+    expect(finding!.advice!.set).toEqual({ 'stop-after': '' })
+    expect(finding!.advice!.asBefore).toContain('etcd-args')
+    expect(makePlan(previous, observed, { now: w.now })).toMatchObject({ kind: 'ready' })
+  })
+
   it.each<[string, (host: HostObserved) => Partial<HostObserved>]>([
     ['service-name-in-use', ({ service, destination }) => ({ destination: { ...destination!, service } })],
     ['unit-would-come-back', () => ({ hiddenUnit: '/usr/lib/systemd/system/etcd.service' })],
