@@ -8,6 +8,7 @@ import { type Bundle, type Bundles, expectRolled, inTurn } from './bundles.js'
 import { timed } from './cases.js'
 import { prepareClients, withClients } from './clients.js'
 import { etcdctlFor, floorOf } from './floor.js'
+import { withDatabasesInMemory } from './page-cache.js'
 import type { Upgrade, UpgradeCase } from './result.js'
 import { stopsGracefully, UPGRADES, VERSION } from './versions.js'
 
@@ -47,7 +48,10 @@ export const measureUpgrades = async (
   const byBundle = async (by: Bundle): Promise<Upgrade> => {
     await deploy(by)
     const inputs = { ...(await lab.inputs(HOSTS, to)), soak: '0s', snapshot: 'always' }
-    const { result, felt, fastGapAt } = await withClients(clients, () => bundles.act(inputs, by))
+    const measure = () => withClients(clients, () => bundles.act(inputs, by))
+    const { result, felt, fastGapAt } = await (upgrade.databaseMb > 0
+      ? withDatabasesInMemory(lab, HOSTS, measure)
+      : measure())
     expectRolled(result, HOSTS.length)
     const round = { by, ...upgrade, tookMs: result.tookMs, ...felt, gapStage: stageAt(result, fastGapAt) }
     if (by !== 'ours' || upgrade.databaseMb > 0) return round

@@ -1,0 +1,36 @@
+/** Keeps the members' databases in the page cache, as on a host with enough memory. */
+import { execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { join } from 'node:path'
+import { createInterface } from 'node:readline'
+import type { Lab } from '../lab/lab.js'
+
+const TOOLS = join(import.meta.dirname, '../script/lib/tools')
+const DATABASE = 'var/lib/etcd/member/snap/db'
+
+/**
+ * Runs `work` while the databases of `hosts` are locked in memory. Some virtual machines evict idle pages
+ * within seconds, although they have free memory. A measurement then depends on what was evicted last.
+ */
+export const withDatabasesInMemory = async <T>(
+  lab: Lab,
+  hosts: readonly number[],
+  work: () => Promise<T>,
+): Promise<T> => {
+  const vmtouch = execFileSync(TOOLS, ['path', 'vmtouch'], { encoding: 'utf8' }).trim()
+  const files = hosts.map((host) => join(lab.dir, 'hosts', String(host), 'root', DATABASE))
+  // setpriv releases the memory if the benchmark is killed. Without stdbuf, vmtouch buffers its only line.
+  const command = ['--pdeathsig=KILL', 'stdbuf', '-oL', vmtouch, '-l', '-m', '100G', ...files]
+  const locker = spawn('setpriv', command, { stdio: ['ignore', 'pipe', 'pipe'] })
+  const closed = once(locker, 'close')
+  try {
+    // vmtouch only warns about a file that it cannot open, so any other line is a failure.
+    const lines = [locker.stderr, locker.stdout].map((input) => once(createInterface({ input }), 'line'))
+    const [line] = await Promise.race([...lines, closed])
+    if (!String(line).startsWith('LOCKED ')) throw new Error(`cannot lock the databases in memory: ${line}`)
+    return await work()
+  } finally {
+    locker.kill()
+    await closed
+  }
+}
