@@ -17,6 +17,7 @@ import { lastRelease } from './last-release.js'
 import { measureLatency } from './latency.js'
 import { machineSpecs } from './machine.js'
 import { measureOperations } from './operations.js'
+import { findVmtouch } from './page-cache.js'
 import type { Result } from './result.js'
 import { tablesOf } from './tables.js'
 import { avoidableLossesIn, writeErrorsIn } from './upgrade-figures.js'
@@ -36,7 +37,10 @@ interface OtherBundle {
 
 const main = async (): Promise<void> => {
   const [load = 0] = loadavg()
-  const options = await withAvailableUpgrades(readOptions(process.argv.slice(2), process.env))
+  const requested = readOptions(process.argv.slice(2), process.env)
+  // The first large database comes an hour into a long run, so fail now.
+  if (requested.upgrades.some(({ databaseMb }) => databaseMb > 0)) findVmtouch()
+  const options = await withAvailableUpgrades(requested)
   const hasOperations =
     [options.cases, options.changes, options.rtts, options.upgrades].flat().length > 0 || options.restore
   const other = await otherBundle(
