@@ -3073,4 +3073,4 @@ function trailingBytesSeen(data) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c5c93269664547aef9746b6916250c06bdc670b1075d64d86f1121e02dead69b') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '11bb89106fa7beb6ffca3d14857f1a6f99dade6fa13fcddf6ff5edfed309aa81') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -23,7 +23,7 @@ body:
     attributes:
       label: etcd-deploy version
       description: The tag or commit after `@` in `uses:`, or the output of `etcd-deploy --version`
-      placeholder: v1.2.0
+      placeholder: v1.3.0
     validations:
       required: true
   - type: input
