@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 
 /** The release to compare with in a checkout that has no tags. */
-const BEFORE_ANY_TAG = '1.2.0'
+const BEFORE_ANY_TAG = '1.3.0'
 
 /**
  * Returns the newest tag vX.Y.Z before the checked-out commit. A tag of that commit itself does not count,

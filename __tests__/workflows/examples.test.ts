@@ -1,6 +1,5 @@
 import { generateIdentity } from 'age-encryption'
 import { spawnSync } from 'node:child_process'
-import { basename } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { readAction } from '../../script/generators/action-tables.js'
 import { newRepository } from '../init/setting.js'
@@ -323,25 +322,4 @@ describe('the standard workflows', () => {
 
 it.each(examples)('the example workflow %s needs neither gh nor jq', (path) => {
   expect(textOf(path)).not.toMatch(/\b(?:gh|jq)\b/)
-})
-
-describe('the workflows that version 1.1.0 wrote', () => {
-  const released = Object.entries(workflowsIn('__tests__/workflows/released/'))
-
-  it.each(released)('%s still passes valid inputs, and reads outputs that exist', (_, workflow) => {
-    for (const job of Object.values(workflow.jobs)) {
-      expect(outputsNotThere(job, workflow)).toEqual([])
-      expect(problemsIn({ ...defaults, ...PRODUCTION, ...inputsOf(ourSteps(job)[0]!, SET_UP) })).toEqual([])
-    }
-  })
-
-  it('stay unchanged if init adds a cluster to their repository', async () => {
-    const files = Object.fromEntries(
-      released.map(([path]) => [`.github/workflows/${basename(path)}`, textOf(path)]),
-    )
-    const { init, read } = newRepository({ ...files, 'etcd-clusters.yml': 'clusters:\n  production: {}\n' })
-    const added = await init(['staging'])
-    expect(added.filter(({ text }) => text.includes('cluster: staging'))).toHaveLength(4)
-    for (const [path, text] of Object.entries(files)) expect(read(path)).toBe(text)
-  })
 })

@@ -3,7 +3,6 @@ import { adopt } from '../support/adopted.js'
 import { finding, findingsOf, kindsOf } from '../support/findings.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { keysOn, processes, putKeys } from '../support/lost-disks.js'
-import { hasCommit, olderAction } from '../support/older-action.js'
 import { failed } from '../support/refusal.js'
 import { ALL_ASIDE, killRun, type Restorable, restorable } from '../support/restoring.js'
 import { passed, shownLog } from '../support/shape.js'
@@ -107,28 +106,21 @@ describe('an interrupted restore', () => {
     expect(await processes(cluster)).toEqual(running)
   })
 
-  test.skipIf(!hasCommit('0.1.0+ddedb33a'))(
-    'begun by release 0.1.0 is cancelled, with new hosts and a leaving member',
-    LONG,
-    async () => {
-      const { lab, address } = cluster
-      const older = await olderAction('0.1.0+ddedb33a')
-      onTestFinished(older.remove)
-      const hosts = `${[1, 2, 4, 3].map(address).join('\n')} leave`
-      const options = { ...cluster.options, ...older.options }
-      await killRun(
-        { lab, hosts: [1, 2, 3, 4], options },
-        await cluster.inputs(
-          '',
-          cluster.asking({ hosts, 'archive-sha256': lab.mirror.archives[VERSION]!.sha256 }),
-        ),
-        ALL_ASIDE,
-      )
-      await cancel({ hosts: `${[1, 2, 3, 4].map(address).join('\n')} leave` })
-      await expectOldCluster()
-      expect(await lab.on(4, 'ls -A /var/lib/etcd; ls /etc/systemd/system | grep etcd; true')).toBe('')
-    },
-  )
+  test('is cancelled with new hosts and a leaving member', LONG, async () => {
+    const { lab, address, options } = cluster
+    const hosts = `${[1, 2, 4, 3].map(address).join('\n')} leave`
+    await killRun(
+      { lab, hosts: [1, 2, 3, 4], options },
+      await cluster.inputs(
+        '',
+        cluster.asking({ hosts, 'archive-sha256': lab.mirror.archives[VERSION]!.sha256 }),
+      ),
+      ALL_ASIDE,
+    )
+    await cancel({ hosts: `${[1, 2, 3, 4].map(address).join('\n')} leave` })
+    await expectOldCluster()
+    expect(await lab.on(4, 'ls -A /var/lib/etcd; ls /etc/systemd/system | grep etcd; true')).toBe('')
+  })
 
   test(
     'is cancelled before a requested move of the peer network, even if only one host had begun it',

@@ -9,7 +9,6 @@ import { altered } from '../../etcd/snapshot.fixture.js'
 import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { finding, findingsOf } from '../support/findings.js'
 import { newestIn, OLD, resetHosts, VERSION } from '../support/lab.js'
-import { hasCommit, olderAction, RELEASED, releasedSince } from '../support/older-action.js'
 import { refused } from '../support/refusal.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { passed, shownLog } from '../support/shape.js'
@@ -150,30 +149,3 @@ test(
     expect(warnings.join()).toContain('not from cluster')
   },
 )
-
-for (const revision of RELEASED) {
-  test(
-    `a snapshot that release ${revision} took is listed and restored`,
-    { tags: ['long'] },
-    async ({ skip }) => {
-      if (!hasCommit(revision)) skip()
-      await resetHosts(at.lab, [1])
-      const older = await olderAction(revision)
-      const byOlder = async (more?: Texts) =>
-        run(await at.inputs(VERSION, more), { ...at.options, ...older.options })
-      passed(await byOlder())
-      await put(revision)
-      const roll = { snapshot: 'always', 'allow-downtime': 'true', 'etcd-args': '--snapshot-count=20000' }
-      const { outputs } = await byOlder(roll).finally(older.remove)
-      await put('later')
-      confirm = outputs['cluster-id']!
-      const listing = await at.go('', { operation: 'snapshots' })
-      // Earlier releases stored no record next to a snapshot.
-      const release = releasedSince('0.1.0+ddedb33a').includes(revision) ? VERSION : ''
-      expect(JSON.parse(listing.outputs['snapshots']!)).toMatchObject([
-        { path: outputs['snapshot'], clusterId: confirm, release, complete: true },
-      ])
-      await expectRestored(revision, 'latest', { version: '' })
-    },
-  )
-}

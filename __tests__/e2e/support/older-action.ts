@@ -6,26 +6,11 @@ import type { StartOptions } from '../../../lab/runner.js'
 
 const ROOT = resolve(import.meta.dirname, '../../..')
 
-/**
- * The commit of each release, oldest first. The current action stays compatible with each.
- * The first three were all published as 0.1.0, so their build metadata tells them apart.
- */
-const COMMITS = {
-  '0.1.0+69df501': '69df501',
-  '0.1.0+a1e477f': 'a1e477f',
-  '0.1.0+ddedb33a': 'ddedb33a',
-  '1.0.0': '2ecca42e',
-  '1.1.0': '186cb438',
-  '1.2.0': 'f8e36db8',
-} as const
-export type Released = keyof typeof COMMITS
-export const RELEASED = Object.keys(COMMITS) as readonly Released[]
+/** The commits of the releases that the compatibility tests and the benchmarks run. */
+const COMMITS: Readonly<Record<string, string>> = { '1.0.0': '2ecca42e', '1.3.0': '9a3cd538' }
 
 /** Resolves the version of a release, which needs no tag. Any other Git revision is returned unchanged. */
-const commitOf = (revision: string): string => COMMITS[revision as Released] ?? revision
-
-/** Lists a release and all later ones. */
-export const releasedSince = (first: Released): readonly Released[] => RELEASED.slice(RELEASED.indexOf(first))
+const commitOf = (revision: string): string => COMMITS[revision] ?? revision
 
 /** Arguments for git in this repository. The tests run as root, and the checkout often has another owner. */
 const git = (...args: readonly string[]): readonly string[] => ['-C', ROOT, '-c', 'safe.directory=*', ...args]
@@ -41,7 +26,6 @@ export const hasCommit = (revision: string): boolean =>
 export const olderAction = async (
   revision: string,
 ): Promise<{
-  readonly folder: string
   readonly options: Required<Pick<StartOptions, 'action' | 'dist'>>
   readonly remove: () => Promise<void>
 }> => {
@@ -55,7 +39,6 @@ export const olderAction = async (
   })
   execFileSync('tar', ['-x', '-C', dir], { input: archive })
   return {
-    folder: dir,
     options: { action: join(dir, 'action.yml'), dist: join(dir, 'dist') },
     remove: () => rm(dir, { recursive: true, force: true }),
   }

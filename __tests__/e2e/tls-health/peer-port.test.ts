@@ -1,10 +1,8 @@
 import { get } from 'node:https'
-import { describe, expect, onTestFinished, test } from 'vitest'
-import { run } from '../../../lab/runner.js'
+import { describe, expect, test } from 'vitest'
 import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { kindsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
-import { olderAction } from '../support/older-action.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { passed, shownLog } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
@@ -65,15 +63,13 @@ describe('the peer port', () => {
   })
 
   test(
-    "keeps accepting client certificates if an earlier release allowed them, until the flag from the plan's warning is set",
+    "keeps accepting client certificates if its unit allows them, until the flag from the plan's warning is set",
     { tags: ['long'] },
     async () => {
-      const older = await olderAction('0.1.0+ddedb33a')
-      onTestFinished(older.remove)
       const named = { 'certificate-subject': 'CN=etcd' }
       passed(await cluster.go(VERSION, named))
-      const opened = await run(await cluster.inputs(VERSION), { ...cluster.options, ...older.options })
-      expect(opened.exitCode, shownLog(opened)).toBe(0)
+      const withoutFlag = String.raw`sed -zi 's/ \\\n *--peer-cert-allowed-cn=etcd//' /etc/systemd/system/etcd.service`
+      await cluster.onAll(`${withoutFlag} && systemctl daemon-reload && systemctl restart etcd`)
       expect(await servesClient()).toEqual(thrice(true))
       const plan = async () => reportOf(await cluster.go(VERSION, { operation: 'plan' })).plan
       expect(await plan()).toMatchObject({ stages: [] })
