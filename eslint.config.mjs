@@ -175,7 +175,7 @@ const NESTED_LITERAL = {
 
 const restrictSyntax = (...more) => ({ 'no-restricted-syntax': ['error', NESTED_LITERAL, ...more] })
 
-const LAYOUT = '/^(layouts?|givenLayout)$/'
+const LAYOUT = '/^(layout|adoptedLayouts|explicitLayout)$/'
 
 /** The ways to the layout in `Desired`, which is right for only some members of another tool's cluster. */
 const CLUSTER_LAYOUT = [

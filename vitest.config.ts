@@ -19,7 +19,7 @@ const withoutHosts = (own: Own): Project => ({
     // No test mocks a module or leaves anything behind in its process, so files share what was imported: to import it costs more than most tests.
     isolate: false,
     globalSetup: ['__tests__/fresh-host-scripts.ts'],
-    setupFiles: ['__tests__/seed.ts', '__tests__/load-yaml.ts', '__tests__/after-each-file.ts'],
+    setupFiles: ['__tests__/seed.ts', '__tests__/after-each-file.ts'],
     // Shells and servers are waited for much of the time; on two cores vitest itself would have one worker.
     maxWorkers: Math.max(3, availableParallelism()),
     // A bound for what hangs, not for what is slow: real shells take their time on a busy machine.

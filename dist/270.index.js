@@ -6511,8 +6511,9 @@ const withoutPlainUrls = ({ name, value }) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   o: function() { return /* binding */ yaml; }
 /* harmony export */ });
+let library;
 // eslint-disable-next-line @typescript-eslint/no-require-imports -- import() is asynchronous
-const yaml = () => __webpack_require__(38815);
+const yaml = () => (library ??= __webpack_require__(38815));
 
 
 /***/ }),
@@ -42846,4 +42847,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '11bb89106fa7beb6ffca3d14857f1a6f99dade6fa13fcddf6ff5edfed309aa81') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ff3893e55016b63f28192f32d18be6728761b202e7ac1f484f5cdd9141cdef35') throw new Error('etcd-deploy was updated during this run; run it again');
