@@ -3961,9 +3961,9 @@ const accountCheck = {
 			return (0,findings/* when */.z)(!tasks.has('bootstrap'), missingUserFinding(user, dataDir));
 		if (host.account === undefined || layout.adopted)
 			return [];
-		const { uid, nameOfUid, groupExists, isUnfinished } = host.account;
+		const { uid, nameOfUid, groupExists } = host.account;
 		return [
-			...(0,findings/* when */.z)(!groupExists && !(isUnfinished && tasks.has('bootstrap')), {
+			...(0,findings/* when */.z)(!groupExists, {
 				kind: 'group-missing',
 				problem: `there is a user ${user}, but no group ${user}, which the unit also needs: systemd would not start it`,
 				next: `run ${(0,advised_command/* shell */.vf) `groupadd --system ${user}`} there, or choose another service-user`,
@@ -5406,10 +5406,7 @@ const differencesOf = (desired, member, host, { phase, unit: wanted, now, report
 		return [{ member: member.name, aspect, fixedBy, detail }];
 	});
 };
-const userDifferences = ({ layout: { serviceUser } }, { userExists, account }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(serviceUser !== 'root' && (!userExists || account?.isUnfinished === true), {
-	aspect: 'user',
-	detail: userExists ? `the user ${serviceUser} has no group yet` : `there is no user ${serviceUser}`,
-});
+const userDifferences = ({ layout: { serviceUser } }, { userExists }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(serviceUser !== 'root' && !userExists, { aspect: 'user', detail: `there is no user ${serviceUser}` });
 const bootDifferences = ({ layout }, { service: { unitFileState } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(unitFileState !== 'enabled', {
 	aspect: 'boot',
 	detail: `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} is ${unitFileState || 'not there'}, not enabled`,
@@ -6521,13 +6518,7 @@ const planLayoutRestarts = (target, observed, now) => {
 		warnings: changes.flatMap(({ warnings }) => warnings),
 	};
 };
-const withServiceUser = ({ account, ...host }) => ({
-	...host,
-	userExists: true,
-	...(account && {
-		account: { ...account, groupExists: account.groupExists || account.isUnfinished === true },
-	}),
-});
+const withServiceUser = (host) => ({ ...host, userExists: true });
 const planLayoutChange = (target, observed, member, now) => {
 	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	if (!(0,state_adopted/* isAdopted */.YP)(host) || host.destination === undefined)
@@ -13352,8 +13343,6 @@ const parseDigest = (digest) => {
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
-  dr: function() { return /* binding */ digestedFacts; },
-  ns: function() { return /* binding */ digestedStages; },
   Gb: function() { return /* binding */ planDigest; },
   Mr: function() { return /* binding */ restoreInputsDigest; },
   Y3: function() { return /* binding */ workFingerprint; },
@@ -13479,13 +13468,13 @@ const planDigest = (plan, target, inputs, origin = NO_ORIGIN) => {
 		return '';
 	const { snapshotCount, oldData } = (0,deletions/* deletionsOf */.Ne)(plan);
 	return (0,digest_format/* formatDigest */.MO)({
-		work: workHash(digestedFacts(plan, target, inputs), inputs.runDesired),
+		work: workHash(plan, target, inputs),
 		snapshots: Math.min(snapshotCount, digest_format/* MAX_SNAPSHOTS */.Vb).toString(16),
 		oldData: (0,deletions/* oldDataHash */.gu)(oldData),
 		...origin,
 	});
 };
-const workHash = (facts, { removeOldDataMs }) => (0,canonical_json/* hashOf */.q)({ ...facts, removeOldDataMs });
+const workHash = (plan, target, inputs) => (0,canonical_json/* hashOf */.q)({ ...digestedFacts(plan, target, inputs), removeOldDataMs: inputs.runDesired.removeOldDataMs });
 const restoreInputsDigest = (desired) => (0,canonical_json/* hashOf */.q)(digestedRestoreInputs(desired));
 const DIGEST_SCHEMA = 2;
 const digestedFacts = (plan, target, { runDesired, hosts }) => ({
@@ -13509,8 +13498,8 @@ const digestedFacts = (plan, target, { runDesired, hosts }) => ({
 	stages: workFingerprint(digestedStages(plan)),
 });
 const digestedStages = ({ stages }) => {
-	// Published versions of etcd-deploy hash `finish-turns` (finishing an interrupted member) in `restart` and
-	// `reboot`. Only those operations have the stage `forget-turns`, which deletes their progress markers.
+	// The digests of `restart` and `reboot` cover `finish-turns` (finishing an interrupted member). Only those
+	// operations have the stage `forget-turns`, which deletes their progress markers.
 	const isRestart = (0,plan_stage/* membersIn */.Jp)(stages, 'forget-turns').length > 0;
 	return stages.filter(({ kind }) => planners/* STAGES */.an[kind].digestCovers !== 'nothing' || (isRestart && kind === 'finish-turns'));
 };
@@ -15714,4 +15703,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ff3893e55016b63f28192f32d18be6728761b202e7ac1f484f5cdd9141cdef35') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a20b47e751f90f98d7a47f464e41f17bb87d0964afd9dca203243a9548a48bac') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -8253,8 +8253,7 @@ const prepareRestoreHosts = (items, context) => awaitOnEachHost(context, (0,appl
 	const { desired, fileProvider } = context;
 	const { site, member } = host;
 	const { layout } = site;
-	const { userExists, account } = (0,state_hosts/* hostOf */.w4)(context.observed, member);
-	if (!userExists || account?.isUnfinished)
+	if (!(0,state_hosts/* hostOf */.w4)(context.observed, member).userExists)
 		await (0,files/* ensureUser */.yw)(site, layout.serviceUser);
 	await (0,files/* ensureDirectories */.m5)(site);
 	if (desired.maxFsyncMs !== undefined)
@@ -13481,4 +13480,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ff3893e55016b63f28192f32d18be6728761b202e7ac1f484f5cdd9141cdef35') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a20b47e751f90f98d7a47f464e41f17bb87d0964afd9dca203243a9548a48bac') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -26,8 +26,8 @@ var make_plan = __webpack_require__(70777);
 var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/record.ts
 var record = __webpack_require__(75406);
-// EXTERNAL MODULE: ./src/plan/steps/approval.ts + 1 modules
-var approval = __webpack_require__(46867);
+// EXTERNAL MODULE: ./src/plan/steps/approval.ts
+var approval = __webpack_require__(13192);
 // EXTERNAL MODULE: ./src/plan/steps/deletions.ts
 var steps_deletions = __webpack_require__(5516);
 // EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
@@ -837,4 +837,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { ho
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ff3893e55016b63f28192f32d18be6728761b202e7ac1f484f5cdd9141cdef35') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a20b47e751f90f98d7a47f464e41f17bb87d0964afd9dca203243a9548a48bac') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -278,4 +278,4 @@ class XzReadableStream extends ReadableStream {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ff3893e55016b63f28192f32d18be6728761b202e7ac1f484f5cdd9141cdef35') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a20b47e751f90f98d7a47f464e41f17bb87d0964afd9dca203243a9548a48bac') throw new Error('etcd-deploy was updated during this run; run it again');

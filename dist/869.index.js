@@ -192,85 +192,25 @@ const hideSecretsInArguments = (args) => args.map((arg, index) => {
 
 /***/ }),
 
-/***/ 46867:
+/***/ 13192:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-
-// EXPORTS
-__webpack_require__.d(__webpack_exports__, {
-  n: function() { return /* binding */ approvedDeletions; }
-});
-
-// EXTERNAL MODULE: ./src/plan/steps/deletions.ts
-var deletions = __webpack_require__(5516);
-// EXTERNAL MODULE: ./src/plan/steps/digest-format.ts
-var digest_format = __webpack_require__(47443);
-// EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
-var steps_digest = __webpack_require__(29453);
-// EXTERNAL MODULE: ./src/plan/differences/text-diff.ts
-var text_diff = __webpack_require__(29529);
-// EXTERNAL MODULE: ./src/plan/stage.ts
-var stage = __webpack_require__(74445);
-// EXTERNAL MODULE: ./src/plan/steps/canonical-json.ts
-var canonical_json = __webpack_require__(77552);
-;// CONCATENATED MODULE: ./src/plan/steps/legacy-digest.ts
-
-
-
-
-
-const MAX_DELETIONS = 1000;
-const USUAL_DELETIONS = 10;
-const deletionsInLegacyDigest = (digest, plan, digestedFacts, observed) => {
-	const planned = (0,deletions/* deletionsOf */.Ne)(plan);
-	const candidateCounts = (most) => (0,stage/* membersIn */.Jp)(plan.stages, 'snapshot').length > 0
-		? [planned.snapshotCount, ...Array(most + 1).keys()]
-		: [0];
-	for (const [index, members] of memberRowsChoices(plan, observed).entries()) {
-		// Only the first two choices are likely, so only they get the full search.
-		const counts = candidateCounts(index < 2 ? planned.snapshotCount + MAX_DELETIONS : USUAL_DELETIONS);
-		for (const oldData of (0,deletions/* possibleEarlierRemovals */.zS)(planned.oldData, observed)) {
-			const stages = (0,steps_digest/* workFingerprint */.Y3)(withHousekeeping((0,steps_digest/* digestedStages */.ns)(plan), members, oldData));
-			// Serialize once, and insert each count. A count of 0 was hashed without its key.
-			const [head, tail] = (0,canonical_json/* canonicalJson */.d)({ ...digestedFacts, stages, deletions: 0 }).split('"deletions":0,');
-			const snapshotCount = counts.find((n) => (0,text_diff/* sha256 */.sc)(`${head}${n > 0 ? `"deletions":${n},` : ''}${tail}`) === digest);
-			if (snapshotCount !== undefined)
-				return { snapshotCount, oldData };
-		}
-	}
-	return undefined;
-};
-const memberRowsChoices = (plan, { upgrade }) => [
-	(0,stage/* membersIn */.Jp)(plan.stages, 'member-rows'),
-	...(plan.upgrade?.minor && upgrade?.rows
-		? upgrade.rows.reduce((subsets, { member }) => [...subsets, ...subsets.map((subset) => [...subset, member])], [[]])
-		: []),
-];
-const withHousekeeping = (work, members, oldData) => {
-	const position = work.findIndex(({ kind }) => kind === 'snapshot' || kind === 'staging');
-	const items = members.map((member) => ({ member, reason: '' }));
-	const stages = [
-		...work.toSpliced(position, 0, { kind: 'member-rows', items }),
-		{ kind: 'remove-old-data', items: oldData },
-	];
-	return stages.filter((stage) => stage.items.length > 0);
-};
-
-;// CONCATENATED MODULE: ./src/plan/steps/approval.ts
-
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   n: function() { return /* binding */ approvedDeletions; }
+/* harmony export */ });
+/* harmony import */ var _deletions_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5516);
+/* harmony import */ var _digest_format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(47443);
+/* harmony import */ var _digest_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(29453);
 
 
 
 const approvedDeletions = (digest, { plan, target }, runDesired, observed) => {
-	const facts = (0,steps_digest/* digestedFacts */.dr)(plan, target, { runDesired, hosts: observed.hosts });
-	const expectedHash = (0,steps_digest/* workHash */.uc)(facts, runDesired);
-	// A digest from 1.1.0 or earlier may be just this hash. Do not parse it: its last digits may form a valid
-	// checksum by chance, once in 65,536 times.
-	const parts = digest === expectedHash ? undefined : (0,digest_format/* parseDigest */.m)(digest);
-	if (parts?.work !== (0,digest_format/* toDigestPart */.nD)('work', expectedHash))
-		return deletionsInLegacyDigest(digest, plan, facts, observed);
+	const work = (0,_digest_js__WEBPACK_IMPORTED_MODULE_2__/* .workHash */ .uc)(plan, target, { runDesired, hosts: observed.hosts });
+	const parts = (0,_digest_format_js__WEBPACK_IMPORTED_MODULE_1__/* .parseDigest */ .m)(digest);
+	if (parts?.work !== (0,_digest_format_js__WEBPACK_IMPORTED_MODULE_1__/* .toDigestPart */ .nD)('work', work))
+		return undefined;
 	// More directories may have expired since the approval, so look for the subset that was approved.
-	const oldData = (0,deletions/* possibleEarlierRemovals */.zS)((0,deletions/* deletionsOf */.Ne)(plan).oldData, observed).find((removals) => (0,digest_format/* toDigestPart */.nD)('oldData', (0,deletions/* oldDataHash */.gu)(removals)) === parts.oldData);
+	const oldData = (0,_deletions_js__WEBPACK_IMPORTED_MODULE_0__/* .possibleEarlierRemovals */ .zS)((0,_deletions_js__WEBPACK_IMPORTED_MODULE_0__/* .deletionsOf */ .Ne)(plan).oldData, observed).find((removals) => (0,_digest_format_js__WEBPACK_IMPORTED_MODULE_1__/* .toDigestPart */ .nD)('oldData', (0,_deletions_js__WEBPACK_IMPORTED_MODULE_0__/* .oldDataHash */ .gu)(removals)) === parts.oldData);
 	// No subset matches if another run has deleted some of those directories. Then none is deleted.
 	return { snapshotCount: parseInt(parts.snapshots, 16), oldData: oldData ?? [] };
 };
@@ -314,7 +254,7 @@ const refusedDigestFailure = (plan, digest, desired) => {
 		kinds: [_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .PLAN_NOT_APPROVED */ .mB],
 	});
 };
-const UNKNOWN_CAUSE = 'expect-plan is mistyped or comes from etcd-deploy 1.1.0 or earlier, so it does not show whether the inputs, the cluster or the update of etcd-deploy changed the plan';
+const UNKNOWN_CAUSE = 'expect-plan is mistyped or is not a plan digest, because its checksum does not match';
 const INPUT_PARTS = [
 	['version', 'version'],
 	['hosts', 'hosts'],
@@ -772,8 +712,8 @@ __webpack_require__.d(__webpack_exports__, {
 var package_0 = __webpack_require__(8330);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 27 modules
 var make_plan = __webpack_require__(70777);
-// EXTERNAL MODULE: ./src/plan/steps/approval.ts + 1 modules
-var approval = __webpack_require__(46867);
+// EXTERNAL MODULE: ./src/plan/steps/approval.ts
+var approval = __webpack_require__(13192);
 // EXTERNAL MODULE: ./src/plan/steps/deletions.ts
 var deletions = __webpack_require__(5516);
 // EXTERNAL MODULE: ./src/plan/steps/canonical-json.ts
@@ -1239,4 +1179,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ff3893e55016b63f28192f32d18be6728761b202e7ac1f484f5cdd9141cdef35') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a20b47e751f90f98d7a47f464e41f17bb87d0964afd9dca203243a9548a48bac') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -2,7 +2,6 @@ import { posix } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { readPage, slugOf, type Page } from './markdown.js'
 import { projectFiles, projectPages, textOf } from './pages.js'
-import { POINTERS, RELEASED_REFERENCES } from './released-references.js'
 
 /** Returns the links of a page whose target file or heading does not exist. */
 const brokenLinks = (
@@ -91,14 +90,6 @@ describe('references to the documentation in messages, inputs and workflows', ()
 
   it('point to pages and headings that exist', () => {
     expect([...current].filter((reference) => !resolves(reference))).toEqual([])
-  })
-
-  it('lead to the instructions instead of a pointer to them', () => {
-    expect(POINTERS.filter((pointer) => current.has(pointer))).toEqual([])
-  })
-
-  it('still resolve if a release printed them or wrote them into a repository', () => {
-    expect(RELEASED_REFERENCES.filter((reference) => !resolves(reference))).toEqual([])
   })
 })
 

@@ -20,7 +20,7 @@ describe.each(SHELLS)('the run lock on a host under $name', ({ argv }) => {
   const session = () => localSession(argv)
   const take = (on = session(), serviceName = 'etcd'): Promise<HeldLock> =>
     holdLock(on, { serviceName, info, directory: tempDir })
-  const content = (): string => readFileSync(join(tempDir, 'etcd-deploy-etcd.lock'), 'utf8')
+  const content = (): string => readFileSync(join(tempDir, 'etcd-deploy/etcd.lock'), 'utf8')
 
   it('rejects a second run and reports which run holds the lock', async () => {
     const lock = await take()

@@ -9,9 +9,6 @@ import { privateDirectory } from './private-directory.js'
 
 const canMount = spawnSync('unshare', ['--mount', 'true']).status === 0
 
-/** The user that useradd has written when it is interrupted before the group. */
-const UNFINISHED = 'etcd:x:990:970::/nonexistent:/usr/sbin/nologin'
-
 describe.skipIf(!canMount).each(SHELLS)('the service user under $name', ({ argv }) => {
   let etc: string
   beforeEach(() => {
@@ -59,19 +56,8 @@ describe.skipIf(!canMount).each(SHELLS)('the service user under $name', ({ argv 
     expect(entry('passwd')![3]).toBe('970')
   })
 
-  it('gets its missing group if an earlier release was interrupted', async () => {
-    appendFileSync(`${etc}/passwd`, `${UNFINISHED}\n`)
-    expect(await observed()).toMatchObject({ groupExists: false, isUnfinished: true })
-    await ensureUser(session(), 'etcd')
-    expect(entry('group')).toEqual(['etcd', 'x', '970', ''])
-    expect(await observed()).toEqual({ uid: '990', nameOfUid: 'etcd', groupExists: true })
-  })
-
-  it.each([
-    ['has another login group', UNFINISHED.replace('970', '100')],
-    ['has a home directory', UNFINISHED.replace('/nonexistent', '/var/lib/etcd')],
-  ])('gets no group if it %s, because somebody else created it', async (_, line) => {
-    appendFileSync(`${etc}/passwd`, `${line}\n`)
+  it('is reported and left alone if it exists without its group', async () => {
+    appendFileSync(`${etc}/passwd`, 'etcd:x:990:970::/nonexistent:/usr/sbin/nologin\n')
     expect(await observed()).toEqual({ uid: '990', nameOfUid: 'etcd', groupExists: false })
     expect(await ensureUser(session(), 'etcd')).toBe(false)
     expect(entry('group')).toBeUndefined()

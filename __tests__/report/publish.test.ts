@@ -83,10 +83,8 @@ describe("internal fields of a run's results", () => {
 })
 
 describe('replaying a JSON report', () => {
-  it('reproduces the plan and digest in a report of 1.1.0', () =>
-    expect(replay(textOf('__tests__/report/report-1.1.0.json')).lines.at(-1)).toBe(
-      'The plan is the same as in the report.',
-    ))
+  it('reproduces the plan in a report without replayData', () =>
+    expect(replay(textOf('__tests__/report/report-1.1.0.json'))).toMatchObject({ same: true }))
 
   it('refuses replay data of a later version', () => {
     const report = reportOf(outcome({ plan, recorded: facts() }))

@@ -1,7 +1,6 @@
 /**
  * Locks are `flock`s held by an open SSH channel with a heartbeat, so that they end with the runner. Their
- * files are in a directory that only root can read. The lock files of earlier versions are held too
- * (sh/service/lock.sh). A lost lock ends the run like a cancellation.
+ * files are in a directory that only root can read. A lost lock ends the run like a cancellation.
  */
 import { Readable } from 'node:stream'
 import { describeLockHolder, type LockHolder, type LockInfo } from '../cluster/lock-holder.js'

@@ -20,10 +20,7 @@ import { parseTurnMarkers } from './turn-marker.js'
 export const parseAccount = (row: readonly string[] | undefined): AccountFact | undefined => {
   const [uid = '', nameOfUid = '', group = ''] = row ?? []
   if (!/^\d+$/.test(uid)) return undefined
-  // `unfinished` means that the group is missing, and that a deploy can add it.
-  return group === 'unfinished'
-    ? { uid, nameOfUid, groupExists: false, isUnfinished: true }
-    : { uid, nameOfUid, groupExists: group !== 'no' }
+  return { uid, nameOfUid, groupExists: group !== 'no' }
 }
 
 const VARIABLE_SOURCES = ['manager', 'passed', 'unit', 'file', 'process'] as const

@@ -128,22 +128,16 @@ test('a rolling change refuses paths that other users can modify, and the advise
 })
 
 test("a local user's file locks cannot block a deploy or a rollback, and a failed rollback is retried", async () => {
-  // Recreate the lock file of an earlier release, and make the state directories world-readable.
-  await lab.on(
-    1,
-    'rm -f /run/etcd-deploy-etcd.lock; touch /run/etcd-deploy-etcd.lock; chmod 644 /run/etcd-deploy-etcd.lock; ' +
-      'chmod 755 /var/lib/etcd-deploy /var/lib/etcd-deploy/etcd; rm -f /tmp/lock-run /tmp/lock-state',
-  )
-  await keepAs('mallory', 'lock-run', 'exec 9</run/etcd-deploy-etcd.lock; flock 9')
+  await lab.on(1, 'chmod 755 /var/lib/etcd-deploy /var/lib/etcd-deploy/etcd; rm -f /tmp/lock-state')
   await keepAs('mallory', 'lock-state', 'exec 9</var/lib/etcd-deploy/etcd; flock 9')
-  await until('[ -e /tmp/lock-run ] && [ -e /tmp/lock-state ]')
+  await until('[ -e /tmp/lock-state ]')
   passed(await run(await inputs(1, change()), cache.options))
   expect(
     await lab.on(
       1,
-      'stat -c %a /run/etcd-deploy /run/etcd-deploy/etcd.lock /run/etcd-deploy-etcd.lock /var/lib/etcd-deploy /var/lib/etcd-deploy/etcd',
+      'stat -c %a /run/etcd-deploy /run/etcd-deploy/etcd.lock /var/lib/etcd-deploy /var/lib/etcd-deploy/etcd',
     ),
-  ).toBe('700\n600\n600\n700\n700\n')
+  ).toBe('700\n600\n700\n700\n')
 
   const text = await lab.on(1, 'cat /etc/systemd/system/etcd.service')
   const dying = await start(await inputs(1, { ...change(), soak: '10m' }), { ...cache.options, post: false })

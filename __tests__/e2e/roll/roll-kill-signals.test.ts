@@ -12,10 +12,7 @@ import { shareUntilFailure } from '../support/shared-set-up.js'
 import { shownLog } from '../support/shape.js'
 
 const HOSTS = [1, 2, 3]
-/** A run holds both its own lock and that of earlier releases. */
-const LOCK = '/run/etcd-deploy/etcd.lock'
-const OLD_LOCK = '/run/etcd-deploy-etcd.lock'
-const tried = (lock: string): string => `flock -n ${lock} true || echo locked`
+const TRY_LOCK = 'flock -n /run/etcd-deploy/etcd.lock true || echo locked'
 
 /** On a busy machine the few seconds that a cancel allows may be too short, so the test tries again. */
 const TRIES = 2
@@ -32,9 +29,9 @@ describe('a rolling change cancelled while it updates the second member', () => 
 
   const pids = (): Promise<readonly string[]> =>
     Promise.all(HOSTS.map(async (host) => (await lab.on(host, 'pidof etcd || true')).trim()))
-  /** Returns for each host whether its locks are held. */
+  /** Returns for each host whether its lock is held. */
   const locked = async (): Promise<readonly string[]> =>
-    Promise.all(HOSTS.map((host) => lab.on(host, `${tried(OLD_LOCK)}; ${tried(LOCK)}`)))
+    Promise.all(HOSTS.map((host) => lab.on(host, TRY_LOCK)))
 
   interface Ended {
     readonly result: RunResult

@@ -142,13 +142,6 @@ describe('the host checks', () => {
     },
   )
 
-  it('accept a half-created service user only for a bootstrap, which completes it', () => {
-    const account = { uid: '998', nameOfUid: 'etcd', groupExists: false, isUnfinished: true } as const
-    const kindsFor = (work: HostTask) =>
-      checkHost(asked(work, () => ({ userExists: true, account }))).map(({ kind }) => kind)
-    expect([kindsFor('bootstrap'), kindsFor('restart')]).toEqual([[], ['group-missing']])
-  })
-
   it('never advise changing the UID of root', () => {
     const account = { uid: '0', nameOfUid: 'root', groupExists: true }
     expect(checkHost(asked('restart', () => ({ account })))).toMatchObject([

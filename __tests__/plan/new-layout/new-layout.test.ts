@@ -418,11 +418,3 @@ describe("a new layout for members that have this action's unit", () => {
     expect(adviceIfFirst(hasNewName(one))).toEqual([{ onlyHosts: [one.address, two.address], isFirst: true }])
   })
 })
-
-it('layout: own completes a service user that an interrupted run left without its group', () => {
-  const account = { uid: '998', nameOfUid: 'etcd', groupExists: false, isUnfinished: true } as const
-  const { stages } = readyOf(planFor({ destination: { userExists: true, account } }))
-  expect(stages.find(({ kind }) => kind === 'new-places')?.items).toContainEqual(
-    expect.objectContaining({ act: 'create-user', reason: 'the user etcd has no group yet' }),
-  )
-})

@@ -5,6 +5,7 @@ import { findingsOf, readyOf, stagesOf } from '../acts.js'
 import { type Change, changed, cluster, runs, service, statuses } from '../change/fixtures.js'
 import { digestFor } from '../digest.fixture.js'
 import { mentioning } from '../findings.js'
+import { withoutCa } from '../steps/housekeeping.fixture.js'
 import {
   one,
   two,
@@ -112,6 +113,11 @@ describe('the plan of a restart or reboot', () => {
       digest(ALWAYS, {}),
     ]
     expect(new Set(all).size).toBe(all.length)
+  })
+
+  it('has the digest of 1.3.0 if it finishes an interrupted member', () => {
+    const plan = planFor(ALWAYS, { 0: noted({ isOpen: true }) })
+    expect(digestFor(plan, withoutCa(ALWAYS)).slice(0, 40)).toBe('c5837ce6c4e0836a1535fce6585d20ed0942597c')
   })
 })
 

@@ -121,8 +121,7 @@ export const prepareRestoreHosts: Executor = (items, context) =>
     const { desired, fileProvider } = context
     const { site, member } = host
     const { layout } = site
-    const { userExists, account } = hostOf(context.observed, member)
-    if (!userExists || account?.isUnfinished) await ensureUser(site, layout.serviceUser)
+    if (!hostOf(context.observed, member).userExists) await ensureUser(site, layout.serviceUser)
     await ensureDirectories(site)
     if (desired.maxFsyncMs !== undefined) await startDiskCheck(context, host)()
     const release = isPlannedAfterCommit(context, host, 'install-release')

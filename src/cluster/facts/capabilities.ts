@@ -33,6 +33,4 @@ export interface AccountFact {
   readonly nameOfUid: string
   /** True if a group has the user's name. */
   readonly groupExists: boolean
-  /** An earlier release was interrupted between creating the user and its group. A retry adds the group. */
-  readonly isUnfinished?: true
 }

@@ -47,9 +47,9 @@ export const accountCheck: HostCheck = {
     // A bootstrap creates the user.
     if (!host.userExists) return when(!tasks.has('bootstrap'), missingUserFinding(user, dataDir))
     if (host.account === undefined || layout.adopted) return []
-    const { uid, nameOfUid, groupExists, isUnfinished } = host.account
+    const { uid, nameOfUid, groupExists } = host.account
     return [
-      ...when(!groupExists && !(isUnfinished && tasks.has('bootstrap')), {
+      ...when(!groupExists, {
         kind: 'group-missing',
         problem: `there is a user ${user}, but no group ${user}, which the unit also needs: systemd would not start it`,
         next: `run ${shell`groupadd --system ${user}`} there, or choose another service-user`,

@@ -318,12 +318,9 @@ export const differencesOf = (
 
 const userDifferences = (
   { layout: { serviceUser } }: TargetState,
-  { userExists, account }: HostObserved,
+  { userExists }: HostObserved,
 ): readonly HostDifference[] =>
-  when(serviceUser !== 'root' && (!userExists || account?.isUnfinished === true), {
-    aspect: 'user',
-    detail: userExists ? `the user ${serviceUser} has no group yet` : `there is no user ${serviceUser}`,
-  })
+  when(serviceUser !== 'root' && !userExists, { aspect: 'user', detail: `there is no user ${serviceUser}` })
 
 const bootDifferences = (
   { layout }: TargetState,

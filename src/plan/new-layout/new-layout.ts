@@ -127,14 +127,8 @@ const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Pla
   }
 }
 
-/** Returns the host as it will be once this step has created the service user, or completed its group. */
-const withServiceUser = ({ account, ...host }: HostObserved): HostObserved => ({
-  ...host,
-  userExists: true,
-  ...(account && {
-    account: { ...account, groupExists: account.groupExists || account.isUnfinished === true },
-  }),
-})
+/** Returns the host as it will be once this step has created the service user. */
+const withServiceUser = (host: HostObserved): HostObserved => ({ ...host, userExists: true })
 
 /** Returns undefined if the member keeps its layout. */
 const planLayoutChange = (

@@ -8,8 +8,7 @@ import type { Observed } from '../../cluster/observed.js'
 import type { ReadyPlan } from '../plan.js'
 import { type Deletions, deletionsOf, possibleEarlierRemovals, oldDataHash } from './deletions.js'
 import { toDigestPart, parseDigest } from './digest-format.js'
-import { digestedFacts, type FirstStepTarget, workHash } from './digest.js'
-import { deletionsInLegacyDigest } from './legacy-digest.js'
+import { type FirstStepTarget, workHash } from './digest.js'
 
 /** Returns what a plan may delete if `digest` (from `expect-plan`) approves it; undefined if it does not. */
 export const approvedDeletions = (
@@ -18,13 +17,9 @@ export const approvedDeletions = (
   runDesired: Desired,
   observed: Observed,
 ): Deletions | undefined => {
-  const facts = digestedFacts(plan, target, { runDesired, hosts: observed.hosts })
-  const expectedHash = workHash(facts, runDesired)
-  // A digest from 1.1.0 or earlier may be just this hash. Do not parse it: its last digits may form a valid
-  // checksum by chance, once in 65,536 times.
-  const parts = digest === expectedHash ? undefined : parseDigest(digest)
-  if (parts?.work !== toDigestPart('work', expectedHash))
-    return deletionsInLegacyDigest(digest, plan, facts, observed)
+  const work = workHash(plan, target, { runDesired, hosts: observed.hosts })
+  const parts = parseDigest(digest)
+  if (parts?.work !== toDigestPart('work', work)) return undefined
   // More directories may have expired since the approval, so look for the subset that was approved.
   const oldData = possibleEarlierRemovals(deletionsOf(plan).oldData, observed).find(
     (removals) => toDigestPart('oldData', oldDataHash(removals)) === parts.oldData,

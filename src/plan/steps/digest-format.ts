@@ -34,7 +34,7 @@ export const formatDigest = (parts: DigestParts): string => {
   return (text + sha256(text)).slice(0, LENGTH)
 }
 
-/** Returns undefined for a mistyped digest, or a single SHA-256 from etcd-deploy 1.1.0 or earlier. */
+/** Returns undefined if the checksum does not match, as in a mistyped digest. */
 export const parseDigest = (digest: string): DigestParts | undefined => {
   let end = 0
   const parts = Object.fromEntries(

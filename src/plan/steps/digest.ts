@@ -34,16 +34,16 @@ export const planDigest = (
   if (plan.kind === 'blocked') return ''
   const { snapshotCount, oldData } = deletionsOf(plan)
   return formatDigest({
-    work: workHash(digestedFacts(plan, target, inputs), inputs.runDesired),
+    work: workHash(plan, target, inputs),
     snapshots: Math.min(snapshotCount, MAX_SNAPSHOTS).toString(16),
     oldData: oldDataHash(oldData),
     ...origin,
   })
 }
 
-/** Returns the `work` part of a digest, from the result of `digestedFacts`. */
-export const workHash = (facts: object, { removeOldDataMs }: Desired): string =>
-  hashOf({ ...facts, removeOldDataMs })
+/** Returns the `work` part of a digest. */
+export const workHash = (plan: ReadyPlan, target: FirstStepTarget, inputs: PlanInputs): string =>
+  hashOf({ ...digestedFacts(plan, target, inputs), removeOldDataMs: inputs.runDesired.removeOldDataMs })
 
 /**
  * Returns the SHA-256 of the settings in the inputs. The plan of an interrupted restore changes as it makes
@@ -54,8 +54,8 @@ export const restoreInputsDigest = (desired: Desired): string => hashOf(digested
 /** Raising this voids every approval. */
 const DIGEST_SCHEMA = 2
 
-/** A new fact must be absent by default, or digests from earlier versions of etcd-deploy become invalid. */
-export const digestedFacts = (
+/** A new fact must be absent by default, or it voids the digests that users have already approved. */
+const digestedFacts = (
   plan: ReadyPlan,
   target: FirstStepTarget,
   { runDesired, hosts }: PlanInputs,
@@ -80,9 +80,9 @@ export const digestedFacts = (
   stages: workFingerprint(digestedStages(plan)),
 })
 
-export const digestedStages = ({ stages }: ReadyPlan): readonly Stage[] => {
-  // Published versions of etcd-deploy hash `finish-turns` (finishing an interrupted member) in `restart` and
-  // `reboot`. Only those operations have the stage `forget-turns`, which deletes their progress markers.
+const digestedStages = ({ stages }: ReadyPlan): readonly Stage[] => {
+  // The digests of `restart` and `reboot` cover `finish-turns` (finishing an interrupted member). Only those
+  // operations have the stage `forget-turns`, which deletes their progress markers.
   const isRestart = membersIn(stages, 'forget-turns').length > 0
   return stages.filter(
     ({ kind }) => STAGES[kind].digestCovers !== 'nothing' || (isRestart && kind === 'finish-turns'),

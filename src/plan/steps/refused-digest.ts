@@ -30,8 +30,7 @@ export const refusedDigestFailure = (plan: ReadyPlan, digest: string, desired: D
   })
 }
 
-const UNKNOWN_CAUSE =
-  'expect-plan is mistyped or comes from etcd-deploy 1.1.0 or earlier, so it does not show whether the inputs, the cluster or the update of etcd-deploy changed the plan'
+const UNKNOWN_CAUSE = 'expect-plan is mistyped or is not a plan digest, because its checksum does not match'
 
 const INPUT_PARTS = [
   ['version', 'version'],

@@ -21,7 +21,7 @@ lock_state_dir
 require_private "$unit_dir"
 backup=$state_dir/previous
 has_unconfirmed_change && [ -z "$(read_outcome)" ] && systemctl is-active --quiet -- "$rollback_unit.timer" || exit 21
-trap 'systemctl start --no-block -- "$rollback_unit.service" 8<&- 9>&-' EXIT
+trap 'systemctl start --no-block -- "$rollback_unit.service" 9>&-' EXIT
 trap 'exit 143' INT TERM
 # The file `moves` has two lines: the service user, and the timestamp for the names of renamed directories.
 [ -f "$state_dir/next/moves" ] || exit 21
@@ -30,8 +30,8 @@ require_unused_targets() { while [ $# -ge 2 ]; do [ ! -e "$2" ] || fail 22 "$2 a
 require_writable_sources() { while [ $# -ge 2 ]; do [ ! -e "$1" ] || [ -w "$1" ] || fail 22 "$1 is on a read-only file system"; shift 2; done; }
 # Refuse to move from a read-only file system: after a failed move, the member must be able to start there.
 require_writable_sources "$@"
-# Require unused destinations only if the member is running. An older version of etcd-deploy may have partly
-# moved a stopped member without recording it.
+# Require unused destinations only if the member is running. A stopped member's data may be partly moved,
+# without a record of that move.
 [ "$(main_start_time "$service")" = 0 ] || require_unused_targets "$@"
 # `swapped` tells a rollback that the change has begun, and `arrived` that the move is complete.
 { : >"$backup/swapped" && sync_new_file "$backup/swapped" && durable_rename "$state_dir/next/moves" "$backup/moves"; } || exit 1

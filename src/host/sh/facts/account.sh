@@ -1,11 +1,10 @@
 # Prints `user UID NAME GROUP` if the service user `$user` exists. NAME is the first user with that UID, which
-# stat shows as the owner of files. GROUP is whether the user's group exists: `yes`, `no`, or `unfinished` if
-# it is missing and make-user.sh can add it.
+# stat shows as the owner of files. GROUP is whether the user's group exists: `yes` or `no`.
 
 . lib/service-account.sh
 
 if account_uid=$(id -u -- "$user" 2>/dev/null); then
   passwd_entry=$(grep -m 1 "^[^:]*:[^:]*:$account_uid:" /etc/passwd) || passwd_entry=
-  if has_group; then group=yes; elif missing_login_group >/dev/null; then group=unfinished; else group=no; fi
+  if has_group; then group=yes; else group=no; fi
   print_row user "$account_uid" "${passwd_entry%%:*}" "$group"
 fi

@@ -7,15 +7,12 @@ user=$1
 . lib/service-account.sh
 
 add_group() {
-  if command -v groupadd >/dev/null; then groupadd --system ${1:+--gid "$1"} -- "$user" >&2
-  else addgroup -S ${1:+-g "$1"} "$user" >&2; fi
+  if command -v groupadd >/dev/null; then groupadd --system -- "$user" >&2
+  else addgroup -S "$user" >&2; fi
   sync_paths /etc/group /etc/gshadow /etc
 }
 
-if id -u -- "$user" >/dev/null 2>&1; then
-  if gid=$(missing_login_group); then add_group "$gid"; fi
-  exit 0
-fi
+if id -u -- "$user" >/dev/null 2>&1; then exit 0; fi
 shell=/usr/sbin/nologin
 [ -x "$shell" ] || shell=/sbin/nologin
 [ -x "$shell" ] || shell=/bin/false

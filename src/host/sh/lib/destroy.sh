@@ -29,7 +29,7 @@ prepare_directory_access() {
   if [ $_status -eq 29 ]; then
     { [ "$(id -u -- "${user:-root}")" != 0 ] && set_run_as "$user"; } || fail_not_private
     cd / && user_prefix=$run_as dir_path=${1%/}
-    exec 8>&- 9>&-
+    exec 9>&-
   else
     { [ $_status -eq 0 ] && [ -d "./$base_name" ]; } || exit 0
     cd -P "./$base_name" || exit

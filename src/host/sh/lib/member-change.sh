@@ -17,20 +17,6 @@ lock_state_dir() {
   command -v flock >/dev/null || fail 31 'flock'
   make_state_dir "$state_dir" && exec 9>>"${state_dir%/*}/.${state_dir##*/}.lock" || exit 33
   flock -w 60 9 || fail 32 'locked'
-  # Also lock the state directory itself, because earlier versions of etcd-deploy use that lock instead of the
-  # lock file. Any user could hold a lock on the directory, so wait for it only while systemd shows a rollback
-  # in progress. If the caller is the rollback itself ($1 is `revert`), wait a second at most.
-  exec 8<"$state_dir"
-  tries=0
-  until flock -n 8; do
-    tries=$((tries + 1))
-    if [ "${1-}" = revert ]; then [ $tries -lt 5 ] || break
-    else
-      [ "$(service_property "etcd-deploy-revert-${state_dir##*/}" ActiveState)" = activating ] || break
-      [ $tries -lt 300 ] || fail 32 'locked'
-    fi
-    sleep 0.2
-  done
 }
 read_outcome() { head -n 1 -- "$state_dir/outcome" 2>/dev/null || :; }
 write_outcome() { printf '%s\n' "$@" | durable_write "$state_dir/outcome"; }
@@ -72,7 +58,7 @@ remove_rollback_timer() {
   [ -e "$_file" ] || { durable_remove "$_link" "$_file.part"; return 0; }
   durable_remove "$_link" "$_file" "$_file.part"
   [ "${3-}" = detached ] || { unload_deleted_unit "$1"; return; }
-  (exec </dev/null >/dev/null 2>&1 8<&- 9>&-; unload_deleted_unit "$1") &
+  (exec </dev/null >/dev/null 2>&1 9>&-; unload_deleted_unit "$1") &
 }
 # Reloads systemd if it still has a deleted service loaded, as it does if a target wanted that service.
 unload_deleted_unit() { [ "$(service_property "$1" LoadState)" = not-found ] || systemctl daemon-reload; }

@@ -16,7 +16,6 @@
 # A move to another disk copies to TO.moving, verifies the copy, renames FROM to FROM.moved-TIMESTAMP and the
 # copy to TO, and prints the new name of the original.
 run_move_step() (
-  exec 8<&-
   action=$1 from=$2 to=$3
   { IFS= read -r user && IFS= read -r timestamp; } <"$state_dir/previous/moves" || exit 1
   set_run_as "$user" || fail 1 'the host has neither setpriv nor runuser'

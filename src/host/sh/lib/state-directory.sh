@@ -1,5 +1,5 @@
 # `make_state_dir DIRECTORY` creates etcd-deploy's root-only state directory for a service. It also restricts
-# an existing one and its parent, which earlier versions left world-readable. Needs lib/path-checks.sh.
+# an existing one and its parent, which may be world-readable. Needs lib/path-checks.sh.
 
 . lib/durable.sh
 

@@ -11,7 +11,7 @@ require_private "$state_dir" "$unit_dir"
 { [ ! -f "$state_dir/next/moves" ] && [ ! -f "$state_dir/previous/moves" ]; } || flock "${state_dir%/*}/.${state_dir##*/}.lock" true
 if has_unconfirmed_change; then
   # Run the rollback script directly if its unit file is empty, which systemd treats as masked. A power loss
-  # could cause that under earlier releases.
+  # can empty a unit file that was not synced.
   if [ -s "$unit_dir/$rollback_unit.service" ]; then systemctl start -- "$rollback_unit.service" 2>/dev/null
   else sh "$state_dir/previous/revert" >/dev/null
   fi

@@ -25,7 +25,7 @@ state_dir=$(cd -- "$(dirname -- "$0")/.." && pwd) || exit 1
 . lib/dependents.sh
 
 # Only a run of etcd-deploy or another rollback can hold this lock.
-lock_state_dir revert
+lock_state_dir
 backup=$state_dir/previous
 has_unconfirmed_change || exit 0
 { IFS= read -r service; IFS= read -r bin_dir; IFS= read -r unit_dir; IFS= read -r start_before_change; } <"$backup/places" ||
