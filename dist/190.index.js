@@ -12614,7 +12614,7 @@ const asksForSameRestore = ({ restoreFromKey, restoreRequest: { confirm } }, rec
 const REPEAT_WITHIN_MS = 24 * 3_600_000;
 const isRepeatOf = (situation, record) => {
 	const { restoreRequest, hostFacts } = situation;
-	// Older etcd-deploy releases did not record `confirm`, but required it to replace a cluster.
+	// If the record lacks `confirm`, the restore had it exactly if it replaced a cluster.
 	const hadConfirm = (record.confirm ?? record.oldClusterId) !== '';
 	const participants = hostFacts.filter((facts) => facts.record?.token === record.token);
 	const hasLaterBackup = participants.some((facts) => facts.record?.phase === 'done' && facts.sinceRestore?.hasBackup);
@@ -12688,7 +12688,7 @@ const identityFindings = (situation) => {
 };
 const continuedIdentityFindings = ({ desired }, { clusterId, oldClusterId: oldId, snapshot, expectClusterId }) => {
 	const expected = desired.health.expectClusterId;
-	// On blank hosts the input only selected the snapshot, and earlier releases did not record it.
+	// On blank hosts the input only selected the snapshot, and the record may lack it.
 	const oldIds = oldId === '' ? [snapshot.clusterId, expectClusterId ?? expected] : [oldId];
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(!['', clusterId, ...oldIds].includes(expected), {
 		kind: 'unexpected-cluster',
@@ -14363,7 +14363,7 @@ const releaseOfBootstrap = (desired, { hosts }) => {
 			: undefined;
 		return version === undefined ? [] : [{ member, version }];
 	});
-	// Older releases of this action wrote no version into the marker. Their members run what is installed.
+	// If the markers have no version, the members run what is installed.
 	const startVersions = fromMarkers.length > 0 ? fromMarkers : hosts.flatMap(installedVersionIfHasData);
 	const [version, ...others] = new Set(startVersions.map((entry) => entry.version));
 	if (others.length > 0) {
@@ -15703,4 +15703,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a20b47e751f90f98d7a47f464e41f17bb87d0964afd9dca203243a9548a48bac') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'dd5ef91312852deb9c261f386cdd85cfa82dae3b412c6c02b8b337c9c27a1bcd') throw new Error('etcd-deploy was updated during this run; run it again');

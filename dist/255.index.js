@@ -10134,7 +10134,7 @@ const planDestroy = (desired, found) => {
 	const act = removeData ? 'delete' : 'set-aside';
 	const destructions = found.flatMap(({ member, home, isOurUnit, ...state }) => {
 		const paths = [...state.data, ...state.oldData.filter(willDelete)];
-		// An older etcd-deploy only disabled another tool's unit, so a destroyed member may still be startable.
+		// A destroyed member can still start if another tool's unit is only disabled, and not blocked.
 		// `unit` is the path of the unit file, or empty if there is none.
 		const canStart = state.unit !== '' && state.recordedClusterId !== '' && !state.isStartBlocked;
 		const hasWorkLeft = paths.length > 0 || isOurUnit || canStart || state.isActive || state.isEnabled || state.hasOurFiles;
@@ -13480,4 +13480,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a20b47e751f90f98d7a47f464e41f17bb87d0964afd9dca203243a9548a48bac') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'dd5ef91312852deb9c261f386cdd85cfa82dae3b412c6c02b8b337c9c27a1bcd') throw new Error('etcd-deploy was updated during this run; run it again');

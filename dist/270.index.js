@@ -18106,7 +18106,7 @@ const readMembers = (form, requested, ssh, ports) => {
 	const { values: lines, errors, count } = (0,_list_js__WEBPACK_IMPORTED_MODULE_2__/* .parseList */ .E1)(form.text('hosts'), _parse_host_js__WEBPACK_IMPORTED_MODULE_3__/* .parseHostLine */ .O2);
 	for (const error of errors)
 		form.reject('hosts', error);
-	// Only a warning, because released versions accept a list of any length.
+	// Only a warning, because a larger cluster works, and may already exist.
 	if (count > _inventory_model_js__WEBPACK_IMPORTED_MODULE_1__/* .INVENTORY_LIMITS */ .Yv.members)
 		form.warn(`hosts has ${count} members, but etcd advises at most 7; check that this is the right list`);
 	const hasNoClash = [
@@ -33180,7 +33180,6 @@ const rowFromVerdict = (endpoint) => ({
 	dbSize: endpoint.version === '' ? '' : (0,cluster_sizes/* inMebibytes */.Ko)(endpoint.dbSize),
 });
 const readLatencyCell = (endpoint) => {
-	// The report of an older release has only `tookMs`.
 	const { tookMs, latencyMs = tookMs, latencyMethod } = endpoint;
 	if (latencyMs === undefined)
 		return '';
@@ -42844,4 +42843,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a20b47e751f90f98d7a47f464e41f17bb87d0964afd9dca203243a9548a48bac') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'dd5ef91312852deb9c261f386cdd85cfa82dae3b412c6c02b8b337c9c27a1bcd') throw new Error('etcd-deploy was updated during this run; run it again');

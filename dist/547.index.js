@@ -969,7 +969,7 @@ const savedPathsOf = (records, input) => [
 		.flat()),
 ];
 const readSaved = (records, input) => savedPathsOf(records, input).flatMap((path) => {
-	// Up to 1.2.0, `init` also recorded the path of a pipe from `@<(command)`.
+	// A record may have the path of a pipe from `@<(command)`.
 	const text = (0,files/* isPlainFile */.Dn)(path) ? (0,identities/* readFileIfExists */.QD)(path) : undefined;
 	return text === undefined ? [] : { path, text };
 });
@@ -1886,4 +1886,4 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a20b47e751f90f98d7a47f464e41f17bb87d0964afd9dca203243a9548a48bac') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'dd5ef91312852deb9c261f386cdd85cfa82dae3b412c6c02b8b337c9c27a1bcd') throw new Error('etcd-deploy was updated during this run; run it again');

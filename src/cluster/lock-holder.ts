@@ -6,7 +6,7 @@ export interface LockInfo {
   readonly actor: string
   /** ISO 8601. */
   readonly since: string
-  /** Absent in the locks of version 1.1.0 and earlier. */
+  /** Absent if the lock file does not record it. */
   readonly operation?: string
 }
 

@@ -28,7 +28,7 @@ export const readBranch = async ({ api, path }: Repository, name: string): Promi
   return branch && { ...branch, tip: branch.commit?.sha ?? branch.commit?.id }
 }
 
-/** Only warns: GitHub Free has no protection in private repositories, and 1.1.0 did not require any. */
+/** Only warns, because GitHub Free has no branch protection in private repositories. */
 export const protectionWarning = async (
   { api, path }: Repository,
   { base, number }: PullRequest,

@@ -73,7 +73,7 @@ const ownLogin = async (api: Api, url: string, env: NodeJS.ProcessEnv): Promise<
   return `${(reply?.data?.viewer?.login ?? 'github-actions').replace(/\[bot\]$/, '')}[bot]`
 }
 
-/** The start of a comment or issue about `subject`, such as "production plan". Compatible with 1.1.0. */
+/** The start of a comment or issue about `subject`, such as "production plan". Never change it. */
 export const markerOf = (subject: string): string => `<!-- etcd ${subject}:`
 
 /** Anyone can quote a marker, so it must be at the very start of a post by the token's own account. */

@@ -42,7 +42,7 @@ const percentOf = (part: number, whole: number): string => `${Math.round((100 * 
 export const describePrefix = ({ prefix, isRest }: PrefixUsage): string =>
   prefix === '' ? `(${isRest ? 'other' : 'all'} keys)` : `${prefix}${isRest ? ' (the rest)' : ''}`
 
-/** Returns the kind under which `diagnose` lists a health finding. Some have an older, released name. */
+/** Returns the kind under which `diagnose` lists a health finding. Some differ from the rule's kind. */
 const diagnosisKind = ({ kind, alarm }: HealthFinding): string => {
   if (kind === 'down') return 'member-down'
   if (kind === 'leader') return 'no-leader'

@@ -153,7 +153,7 @@ export const auditLine = (
     .replace(/\p{Cc}+/gu, ' ')
 }
 
-/** Reads a line of `auditLine`. Releases before 1.3.0 wrote no service. */
+/** Reads a line of `auditLine`. A stored entry may lack the service. */
 export const parseAuditLine = (
   line: string,
 ): { readonly member: string; readonly what: string; readonly service: string | undefined } | undefined => {

@@ -99,7 +99,7 @@ export interface SnapshotToStore {
 }
 
 /**
- * Formats a record as `name=value` fields, of which earlier releases skip those that they do not know.
+ * Formats a record as `name=value` fields. A reader skips the fields that it does not know.
  * `proven` means that a test restore matched the member's data, and `given` is when `snapshot-keep` was set.
  */
 const recordLine = (record: SnapshotToStore['record']): string => {

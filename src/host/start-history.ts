@@ -102,7 +102,7 @@ const parseFields = (text: string): Fields =>
 
 /**
  * Returns the audit entries of this member. Members of two clusters on one host can have the same name.
- * Entries from before 1.3.0 have no service name, so they count only until the first entry for this service.
+ * Entries without a service name count only until the first entry for this service.
  */
 const memberAuditEntries = (
   entries: readonly Fields[],

@@ -38,7 +38,7 @@ export const readMembers = (
   }
   const { values: lines, errors, count } = parseList(form.text('hosts'), parseHostLine)
   for (const error of errors) form.reject('hosts', error)
-  // Only a warning, because released versions accept a list of any length.
+  // Only a warning, because a larger cluster works, and may already exist.
   if (count > INVENTORY_LIMITS.members)
     form.warn(`hosts has ${count} members, but etcd advises at most 7; check that this is the right list`)
   const hasNoClash = [

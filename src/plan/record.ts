@@ -19,7 +19,7 @@ interface RecordedHost extends HostObserved {
   readonly wire?: HandshakeFact
 }
 
-/** An observation of the hosts and the cluster. Two fields have the names that reports were released with. */
+/** An observation of the hosts and the cluster. Two fields have other names in reports than in the code. */
 type RecordedObservation = Omit<Observed, 'hosts' | 'offlineData'> & {
   readonly hosts: readonly RecordedHost[]
   /** The members' data after a loss of quorum; absent if there is a quorum, or no cluster yet. */

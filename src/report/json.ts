@@ -55,7 +55,7 @@ export interface PlanDocument
   readonly first?: boolean
   /** The first step changes members, addresses or directories, or prepares for that. Another look follows. */
   readonly anew?: true
-  /** Members that were to be restarted next. Only reports of earlier versions have it. */
+  /** Members that were to be restarted next. It is no longer written, but stored reports may have it. */
   readonly restartsNext?: readonly string[]
 }
 
@@ -74,9 +74,9 @@ export interface LaterLeg {
 
 /** A problem that must be fixed before the first change. */
 export type FindingDocument = FindingDetails & {
-  /** The stable kebab-case name of the rule that found it. Only reports of earlier versions lack it. */
+  /** The stable kebab-case name of the rule that found it. A stored report may lack it. */
   readonly kind?: string
-  /** `run`: follow `advice`. `wait`: run again later. `manual`: a person must act. Old reports lack it. */
+  /** `run`: follow `advice`. `wait`: run again later. `manual`: a person must act. May be absent. */
   readonly remedy?: RemedyKind
   /** Member name, or what else it is about: several names, `the cluster`, an input. */
   readonly member: string
@@ -217,9 +217,9 @@ export interface ReportDocument {
 
 interface VerdictDocument extends ReportedState, Omit<RulesVerdict, 'problems' | 'findings' | 'rules'> {
   readonly problems: readonly string[]
-  /** Absent in reports of earlier releases. */
+  /** A stored report may lack it. */
   readonly findings?: RulesVerdict['findings']
-  /** Absent in reports of earlier releases. */
+  /** A stored report may lack it. */
   readonly rules?: RulesVerdict['rules']
 }
 

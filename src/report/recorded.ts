@@ -4,7 +4,7 @@ import { fromReleasedNames, toReleasedNames } from './released-names.js'
 
 /** The facts from which a plan was made, without secrets. They are enough to make the same plan elsewhere. */
 export interface Recorded extends RecordedFacts {
-  /** Further facts for `replay`. It is opaque: any release may change its contents. Older reports lack it. */
+  /** Further facts for `replay`. It is opaque: any release may change its contents. It may be absent. */
   readonly replayData?: ReplayData
 }
 
@@ -32,7 +32,7 @@ export const parseRecorded = ({ replayData, ...shown }: Recorded): RecordedFacts
   return fromReleasedNames(mergeMissing(shown, internal) as RecordedFacts)
 }
 
-/** Reports of 1.1.0 and earlier have no `isPod`. Their `container` has a fixed beginning for a pod. */
+/** A report without `replayData` has no `isPod`. Its `container` has a fixed beginning for a pod. */
 const withPodsMarked = (facts: RecordedFacts): RecordedFacts => {
   const hosts = facts.observed.hosts.map((host) =>
     /^the (?:static pod |container kubepods)/.test(host.container ?? '') ? { ...host, isPod: true } : host,

@@ -32,7 +32,7 @@ export const savedPathsOf = (records: readonly KeyRecord[], input: SavedInput): 
 /** Reads the saved files of an input that exist. Throws Failure if a file cannot be read. */
 export const readSaved = (records: readonly KeyRecord[], input: SavedInput): readonly SavedFile[] =>
   savedPathsOf(records, input).flatMap((path) => {
-    // Up to 1.2.0, `init` also recorded the path of a pipe from `@<(command)`.
+    // A record may have the path of a pipe from `@<(command)`.
     const text = isPlainFile(path) ? readFileIfExists(path) : undefined
     return text === undefined ? [] : { path, text }
   })

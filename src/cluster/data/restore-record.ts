@@ -21,16 +21,16 @@ export interface RestoreRecord {
   readonly clusterId: string
   /** The ID of the cluster that it replaces; empty if there was none. */
   readonly oldClusterId: string
-  /** The input `confirm`; absent in the records of earlier releases. */
+  /** The input `confirm`. A stored record may lack it. */
   readonly confirm?: string
   /** `restore-from` as JSON, or the digest of a file on the runner. */
   readonly from: string
   readonly snapshot: ChosenSnapshot
   /** The digest of the plan, so that its approval also covers the run that continues it. */
   readonly digest: string
-  /** The digest of the settings that were approved with it; absent in the records of earlier releases. */
+  /** The digest of the settings that were approved with it. A stored record may lack it. */
   readonly settings?: string
-  /** The input `expect-cluster-id`; absent in the records of earlier releases. */
+  /** The input `expect-cluster-id`. A stored record may lack it. */
   readonly expectClusterId?: string
   /** X.Y.Z of the restored members. */
   readonly version: string

@@ -38,8 +38,8 @@ const startsWithAny = ({ what }: AuditEntry, ...texts: readonly string[]): boole
   texts.some((text) => `${what} `.startsWith(`${text} `))
 
 /**
- * Parses an entry such as "rolled, serves 3.6.5 changes=version,settings". `changes` is undefined before
- * etcd-deploy 1.3.0, and if a run confirmed the change of an earlier run.
+ * Parses an entry such as "rolled, serves 3.6.5 changes=version,settings". `changes` is undefined if the
+ * entry lacks that field, as it does if a run confirmed the change of an earlier run.
  */
 const parseRolloutEntry = (entry: AuditEntry) => {
   if (!startsWithAny(entry, ROLLOUT_ENTRY)) return undefined

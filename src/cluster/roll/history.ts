@@ -25,7 +25,7 @@ export interface MemberHistory {
 export interface SettingsHistory extends MemberHistory {
   /**
    * `staged`: the input `stop-after` has given them to only some members. `settled`: no such rollout is open.
-   * `unknown`: the journal is incomplete, the member has joined since, or etcd-deploy before 1.3.0 wrote it.
+   * `unknown`: the journal is incomplete, the member has joined since, or its entries lack `changes=`.
    */
   readonly state: 'staged' | 'settled' | 'unknown'
 }

@@ -16,7 +16,7 @@ type FlagLookup = (name: string) => string | undefined
 export interface FlagRule {
   /**
    * `refused` stops the run before any connection. `refused-if-new` stops it unless the members already run
-   * with the flag, which an earlier etcd-deploy may have allowed. `warned` lets it continue.
+   * with the flag. `warned` lets it continue.
    */
   readonly verdict: 'refused' | 'refused-if-new' | 'warned'
   /** The reason, as a clause that follows the flag in a message. */

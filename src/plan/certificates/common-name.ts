@@ -121,9 +121,9 @@ export const nextCnChangeStep = (
 
 /**
  * Returns the subject that members keep until all allow the new name: the most frequent one that all allow
- * and trust. There may be none, because older releases of this action could issue a name that the flag
- * rejects. The new subject with the allowed name is used then. Returns undefined if no name is allowed by
- * every member, as after an edit of one unit.
+ * and trust. There may be none, because installed certificates can have a name that the flag rejects. The
+ * new subject with the allowed name is used then. Returns undefined if no name is allowed by every member, as
+ * after an edit of one unit.
  */
 const interimSubject = (
   { certificates }: Desired,

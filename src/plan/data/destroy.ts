@@ -108,7 +108,7 @@ export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[])
   const act = removeData ? ('delete' as const) : ('set-aside' as const)
   const destructions = found.flatMap(({ member, home, isOurUnit, ...state }) => {
     const paths = [...state.data, ...state.oldData.filter(willDelete)]
-    // An older etcd-deploy only disabled another tool's unit, so a destroyed member may still be startable.
+    // A destroyed member can still start if another tool's unit is only disabled, and not blocked.
     // `unit` is the path of the unit file, or empty if there is none.
     const canStart = state.unit !== '' && state.recordedClusterId !== '' && !state.isStartBlocked
     const hasWorkLeft =

@@ -37,7 +37,7 @@ const directoriesOfEtcd = (etcd: EtcdCandidate): readonly string[] => {
 /**
  * Returns the paths next to which a member's etcd (`own`) may have old data. `etcds` are all etcds of the
  * host, including destroyed ones. On a host without another etcd, the directories from the inputs are
- * included, because older releases of etcd-deploy did not record where data came from.
+ * included, because old data may have no record of where it came from.
  */
 export const oldDataLocations = (
   layout: Layout,

@@ -19,7 +19,7 @@ export type BlockingWork = TimedWork | 'restore'
  */
 export type UnfinishedWork = BlockingWork | 'bootstrap' | 'downgrade' | 'user-change' | 'stopped-dependents'
 
-/** Finding kinds are public, and `restore` and `destroy` were released with the second spelling. */
+/** Finding kinds are public, and `restore` and `destroy` report the second spelling. */
 const unconfirmedKind = (operation: Operation): KindWithAdvisedRun =>
   operation !== 'restore' && operation !== 'destroy' ? 'unconfirmed-change' : 'change-unconfirmed'
 

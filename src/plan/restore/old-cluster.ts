@@ -75,7 +75,7 @@ const REPEAT_WITHIN_MS = 24 * 3_600_000
  */
 const isRepeatOf = (situation: RestoreSituation, record: RestoreRecord): boolean => {
   const { restoreRequest, hostFacts } = situation
-  // Older etcd-deploy releases did not record `confirm`, but required it to replace a cluster.
+  // If the record lacks `confirm`, the restore had it exactly if it replaced a cluster.
   const hadConfirm = (record.confirm ?? record.oldClusterId) !== ''
   const participants = hostFacts.filter((facts) => facts.record?.token === record.token)
   const hasLaterBackup = participants.some(
@@ -184,7 +184,7 @@ export const continuedIdentityFindings = (
   { clusterId, oldClusterId: oldId, snapshot, expectClusterId }: RestoreRecord,
 ): readonly Finding[] => {
   const expected = desired.health.expectClusterId
-  // On blank hosts the input only selected the snapshot, and earlier releases did not record it.
+  // On blank hosts the input only selected the snapshot, and the record may lack it.
   const oldIds = oldId === '' ? [snapshot.clusterId, expectClusterId ?? expected] : [oldId]
   return when(!['', clusterId, ...oldIds].includes(expected), {
     kind: 'unexpected-cluster',

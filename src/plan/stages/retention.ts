@@ -70,8 +70,8 @@ export const planRetention = (
 }
 
 /**
- * Returns a snapshot whose record is missing or empty, and may have held a newer `snapshot-keep`. Older
- * versions of etcd-deploy did not fsync the record. Snapshots from before the first record never had one.
+ * Returns a snapshot whose record is missing or empty, and may have held a newer `snapshot-keep`. A power
+ * loss can drop a record that was not synced. Snapshots from before the first record never had one.
  */
 const snapshotWithLostRecord = (
   ofCluster: readonly StoredSnapshot[],

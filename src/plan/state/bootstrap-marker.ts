@@ -34,10 +34,7 @@ export const sameMarker = (a: string, b: string): boolean => withoutVersion(a) =
 
 export const describeMarker = (text: string): string => text.trim().split(/\s+/).join(' ')
 
-/**
- * Returns the etcd version in a bootstrap marker, X.Y.Z; undefined if it has none, like the markers of older
- * releases of this action.
- */
+/** Returns the etcd version in a bootstrap marker, X.Y.Z; undefined if the marker has none. */
 export const versionInMarker = (text: string): string | undefined => {
   const version = parseVersion(restOfLine(text, VERSION) ?? '')
   return version && formatVersion(version)

@@ -212,7 +212,7 @@ const releaseOfBootstrap = (desired: Desired, { hosts }: Observed): ResolvedRele
         : undefined
     return version === undefined ? [] : [{ member, version }]
   })
-  // Older releases of this action wrote no version into the marker. Their members run what is installed.
+  // If the markers have no version, the members run what is installed.
   const startVersions = fromMarkers.length > 0 ? fromMarkers : hosts.flatMap(installedVersionIfHasData)
   const [version, ...others] = new Set(startVersions.map((entry) => entry.version))
   if (others.length > 0) {

@@ -98,7 +98,6 @@ const rowFromVerdict = (endpoint: EndpointHealth): MemberRow => ({
 })
 
 const readLatencyCell = (endpoint: EndpointHealth): string => {
-  // The report of an older release has only `tookMs`.
   const { tookMs, latencyMs = tookMs, latencyMethod } = endpoint
   if (latencyMs === undefined) return ''
   if (!hasServedRead(endpoint)) return `failed after ${formatDuration(latencyMs)}`
