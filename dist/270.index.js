@@ -1799,8 +1799,8 @@ var table = __webpack_require__(85541);
 var src_failure = __webpack_require__(1633);
 // EXTERNAL MODULE: ./src/inputs/forge.ts
 var forge = __webpack_require__(51966);
-// EXTERNAL MODULE: ./src/inputs/read.ts + 6 modules
-var read = __webpack_require__(23475);
+// EXTERNAL MODULE: ./src/inputs/read.ts + 7 modules
+var read = __webpack_require__(51679);
 // EXTERNAL MODULE: ./src/inputs/secrets.ts
 var inputs_secrets = __webpack_require__(73332);
 // EXTERNAL MODULE: ./src/inputs/source.ts + 1 modules
@@ -5023,6 +5023,49 @@ const flagsForGate = (gate) => {
 	return (0,_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__/* .isGoFalse */ .MS)(value) && (0,_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .gateName */ .h2)(gate) !== 'AllBeta' ? [] : undefined;
 };
 const translateIfTooNew = (version, flag) => (isTooNew(version, flag) && translateForDowngrade(version, flag)) || [flag];
+
+
+/***/ }),
+
+/***/ 48969:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   F: function() { return /* binding */ describeMissingFixes; },
+/* harmony export */   S: function() { return /* binding */ releaseWarning; }
+/* harmony export */ });
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98898);
+/* harmony import */ var _release_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(20532);
+/* harmony import */ var _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77559);
+
+
+
+const ETCD_CHANGELOGS = 'https://github.com/etcd-io/etcd/tree/main/CHANGELOG';
+const releaseWarning = (version) => {
+	const minor = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_2__/* .minorOf */ .Hs)(version);
+	if (minor === '3.4') {
+		return 'etcd 3.4 is at its end of life and gets no more security fixes; 3.5 and later do';
+	}
+	const best = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .BEST_PATCH */ .Gd[minor];
+	// If no better release is built in, only the plan that installs this release warns (release-advice.ts).
+	const isBestBuiltIn = version === best && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_2__/* .compareMinors */ .I2)(version, _release_js__WEBPACK_IMPORTED_MODULE_0__/* .RECOMMENDED_VERSION */ .zG) >= 0;
+	if (best === undefined || isBestBuiltIn)
+		return undefined;
+	return (0,_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .missingFixes */ .Wj)(version).every((fix) => (0,_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .missingFixes */ .Wj)(best).includes(fix))
+		? describeMissingFixes(version)
+		: `etcd ${version} lacks fixes for security or data safety; use ${best} or later: ${ETCD_CHANGELOGS}`;
+};
+const describeMissingFixes = (version) => {
+	const fixes = (0,_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .missingFixes */ .Wj)(version);
+	if (fixes.length === 0)
+		return undefined;
+	const fixed = fixes
+		.map((fix) => fix.in[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_2__/* .minorOf */ .Hs)(version)])
+		.reduce((newest, patch) => ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isDowngrade */ .qk)([patch], newest) ? patch : newest));
+	return (`etcd ${version} lacks fixes for security or data safety: ${fixes.map(({ bug }) => bug).join('; ')}. ` +
+		`To get them, set version to ${fixed}. Its checksums are not built in, so also set archive-sha256 from ` +
+		`https://github.com/etcd-io/etcd/releases/download/v${fixed}/SHA256SUMS`);
+};
 
 
 /***/ }),
@@ -16313,43 +16356,25 @@ const etcdLoginOf = ({ desired, secrets, }) => desired.etcdUser === undefined
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   FN: function() { return /* binding */ describeMissingFixes; },
-/* harmony export */   SN: function() { return /* binding */ releaseWarning; },
-/* harmony export */   iJ: function() { return /* binding */ readRelease; },
 /* harmony export */   se: function() { return /* binding */ readEtcdInputs; },
 /* harmony export */   xH: function() { return /* binding */ readPorts; }
 /* harmony export */ });
 /* unused harmony export readMetricsUrls */
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77030);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(10682);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(50163);
-/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15927);
-/* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(78766);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(24984);
-/* harmony import */ var _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(20532);
-/* harmony import */ var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77559);
-/* harmony import */ var _etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(61314);
-/* harmony import */ var _form_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(72639);
-/* harmony import */ var _layout_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(39967);
-/* harmony import */ var _list_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(34233);
-/* harmony import */ var _mirror_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(95754);
-/* harmony import */ var _parse_release_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(88982);
-/* harmony import */ var _parse_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(13718);
-/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(85541);
-
-
-
-
-
-
-
+/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77030);
+/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(16918);
+/* harmony import */ var _etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(50163);
+/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(15927);
+/* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(78766);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(24984);
+/* harmony import */ var _etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61314);
+/* harmony import */ var _form_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(72639);
+/* harmony import */ var _layout_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(39967);
+/* harmony import */ var _list_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(34233);
+/* harmony import */ var _parse_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(13718);
+/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(85541);
 
 
 
@@ -16365,45 +16390,45 @@ const etcdLoginOf = ({ desired, secrets, }) => desired.etcdUser === undefined
 
 
 const METRICS_INPUT = 'metrics-urls';
-const METRICS_URL_EXAMPLE = `http://${_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .ADDRESS_PLACEHOLDER */ .$D}:2381`;
+const METRICS_URL_EXAMPLE = `http://${_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .ADDRESS_PLACEHOLDER */ .$D}:2381`;
 const readMetricsUrls = (form, ports, members) => {
-	if ((0,_layout_js__WEBPACK_IMPORTED_MODULE_12__/* .isSetToNone */ ._K)(form, METRICS_INPUT))
+	if ((0,_layout_js__WEBPACK_IMPORTED_MODULE_8__/* .isSetToNone */ ._K)(form, METRICS_INPUT))
 		return [];
 	const reject = (value, rule) => form.reject(METRICS_INPUT, { value, rule, example: METRICS_URL_EXAMPLE });
-	const { values, errors } = (0,_list_js__WEBPACK_IMPORTED_MODULE_13__/* .parseList */ .E1)(form.parse(METRICS_INPUT, _table_js__WEBPACK_IMPORTED_MODULE_17__/* .good */ .uw) ?? '', parseMetricsUrl);
+	const { values, errors } = (0,_list_js__WEBPACK_IMPORTED_MODULE_9__/* .parseList */ .E1)(form.parse(METRICS_INPUT, _table_js__WEBPACK_IMPORTED_MODULE_11__/* .good */ .uw) ?? '', parseMetricsUrl);
 	for (const one of errors)
 		form.reject(METRICS_INPUT, one);
 	const urls = [...new Set(values)];
-	const memberWithDnsName = members.find((member) => (0,node_net__WEBPACK_IMPORTED_MODULE_1__.isIP)((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_18__/* .localAddress */ .q8)(member)) === 0);
+	const memberWithDnsName = members.find((member) => (0,node_net__WEBPACK_IMPORTED_MODULE_0__.isIP)((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_12__/* .localAddress */ .q8)(member)) === 0);
 	const accepted = urls.flatMap((url) => {
-		const parts = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .splitListenUrl */ .Hv)(url);
+		const parts = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .splitListenUrl */ .Hv)(url);
 		if (parts === undefined)
 			return [];
 		// `readPorts` reports a clash with the default URL.
-		const problem = url === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .METRICS_URL */ ._O
+		const problem = url === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .METRICS_URL */ ._O
 			? undefined
 			: (whyCannotListen(parts, ports, memberWithDnsName) ?? whyNotForAllMembers(parts, members));
 		if (problem !== undefined)
 			reject(url, problem);
 		return problem === undefined ? [{ ...parts, url }] : [];
 	});
-	for (const one of accepted.filter(_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .isWildcardUrl */ .IX)) {
+	for (const one of accepted.filter(_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .isWildcardUrl */ .IX)) {
 		const clashing = accepted.find(({ url, port }) => port === one.port && url !== one.url);
 		if (clashing)
 			reject(one.url, `takes the port of ${clashing.url} on every address; remove the other one`);
 	}
-	return accepted.length === 1 && accepted[0]?.url === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .METRICS_URL */ ._O ? [] : accepted.map(({ url }) => url);
+	return accepted.length === 1 && accepted[0]?.url === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .METRICS_URL */ ._O ? [] : accepted.map(({ url }) => url);
 };
 const INVALID_URL = 'is not http:// or https:// with an address and a port, and nothing after them';
 const parseMetricsUrl = (text) => {
 	const url = text.replace(/\/$/, '');
-	return (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .splitListenUrl */ .Hv)(url) === undefined ? (0,_table_js__WEBPACK_IMPORTED_MODULE_17__/* .bad */ .MB)(url, INVALID_URL, METRICS_URL_EXAMPLE) : (0,_table_js__WEBPACK_IMPORTED_MODULE_17__/* .good */ .uw)(url);
+	return (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .splitListenUrl */ .Hv)(url) === undefined ? (0,_table_js__WEBPACK_IMPORTED_MODULE_11__/* .bad */ .MB)(url, INVALID_URL, METRICS_URL_EXAMPLE) : (0,_table_js__WEBPACK_IMPORTED_MODULE_11__/* .good */ .uw)(url);
 };
 const whyNotForAllMembers = ({ host }, members) => {
-	const owner = members.find((member) => [member.address, member.peer].includes((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_19__/* .bareHost */ .n0)(host)));
+	const owner = members.find((member) => [member.address, member.peer].includes((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .bareHost */ .n0)(host)));
 	return owner === undefined || members.length === 1
 		? undefined
-		: `has the address of ${owner.name}, where no other member can listen; ${_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .ADDRESS_PLACEHOLDER */ .$D} expands to the address of each member`;
+		: `has the address of ${owner.name}, where no other member can listen; ${_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .ADDRESS_PLACEHOLDER */ .$D} expands to the address of each member`;
 };
 const whyCannotListen = (url, { client, peer }, dnsMember) => {
 	const { scheme, host, port } = url;
@@ -16412,27 +16437,27 @@ const whyCannotListen = (url, { client, peer }, dnsMember) => {
 	if (port === client || port === peer) {
 		return `has the port of ${port === client ? 'client-port' : 'peer-port'}; each needs its own`;
 	}
-	if (host === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .ADDRESS_PLACEHOLDER */ .$D && dnsMember !== undefined) {
+	if (host === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .ADDRESS_PLACEHOLDER */ .$D && dnsMember !== undefined) {
 		return `cannot be used for ${dnsMember.name}, because etcd listens only on IP addresses, and ${dnsMember.address} is a name`;
 	}
-	if (host !== _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .ADDRESS_PLACEHOLDER */ .$D && (0,node_net__WEBPACK_IMPORTED_MODULE_1__.isIP)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_19__/* .bareHost */ .n0)(host)) === 0) {
-		return `does not contain an IP address, and etcd listens on nothing else; ${_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .ADDRESS_PLACEHOLDER */ .$D} expands to the address of each member`;
+	if (host !== _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .ADDRESS_PLACEHOLDER */ .$D && (0,node_net__WEBPACK_IMPORTED_MODULE_0__.isIP)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .bareHost */ .n0)(host)) === 0) {
+		return `does not contain an IP address, and etcd listens on nothing else; ${_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .ADDRESS_PLACEHOLDER */ .$D} expands to the address of each member`;
 	}
-	const takesDefaultPort = port === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .METRICS_PORT */ .Ip && ((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .isWildcardUrl */ .IX)(url) || (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .isLoopbackMetricsUrl */ .WD)(url));
+	const takesDefaultPort = port === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .METRICS_PORT */ .Ip && ((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .isWildcardUrl */ .IX)(url) || (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .isLoopbackMetricsUrl */ .WD)(url));
 	return scheme === 'https' && takesDefaultPort
 		? 'uses port 2381 of loopback, where this action reads the state of members without TLS; use another port'
 		: undefined;
 };
 const readPorts = (form) => {
-	const client = form.parse('client-port', (0,_parse_js__WEBPACK_IMPORTED_MODULE_16__/* .portParser */ .di)('2379'));
-	const peer = form.parse('peer-port', (0,_parse_js__WEBPACK_IMPORTED_MODULE_16__/* .portParser */ .di)('2380'));
+	const client = form.parse('client-port', (0,_parse_js__WEBPACK_IMPORTED_MODULE_10__/* .portParser */ .di)('2379'));
+	const peer = form.parse('peer-port', (0,_parse_js__WEBPACK_IMPORTED_MODULE_10__/* .portParser */ .di)('2380'));
 	if (client !== undefined && client === peer) {
 		const rule = 'is also client-port; each needs its own';
 		form.reject('peer-port', { value: String(peer), rule, example: '2380' });
 	}
 	for (const { input, port, example } of portInputs({ client, peer })) {
 		const rule = 'is the port on which etcd serves its metrics';
-		if (port === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .METRICS_PORT */ .Ip)
+		if (port === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .METRICS_PORT */ .Ip)
 			form.reject(input, { value: String(port), rule, example });
 	}
 	return { client, peer };
@@ -16442,19 +16467,19 @@ const portInputs = ({ client, peer }) => [
 	{ input: 'peer-port', port: peer, example: '2380' },
 ];
 const readEtcdInputs = (form, { ports, user, members, version, writesUnits, allowsDowngrade = false }) => {
-	const localHttpListener = form.parse('local-http-listener', _parse_js__WEBPACK_IMPORTED_MODULE_16__/* .parseBoolean */ .yG);
-	const hardening = form.parse('hardening', _parse_js__WEBPACK_IMPORTED_MODULE_16__/* .parseBoolean */ .yG);
+	const localHttpListener = form.parse('local-http-listener', _parse_js__WEBPACK_IMPORTED_MODULE_10__/* .parseBoolean */ .yG);
+	const hardening = form.parse('hardening', _parse_js__WEBPACK_IMPORTED_MODULE_10__/* .parseBoolean */ .yG);
 	// The hardened unit gives etcd the capability to bind ports below 1024.
 	if (hardening === false && user !== undefined && user !== 'root')
 		checkLowPorts(form, ports, user);
 	const metricsUrls = readMetricsUrls(form, ports, members);
-	const etcd = (0,_form_js__WEBPACK_IMPORTED_MODULE_11__/* .ifComplete */ .vJ)({
+	const etcd = (0,_form_js__WEBPACK_IMPORTED_MODULE_7__/* .ifComplete */ .vJ)({
 		clientPort: ports.client,
 		peerPort: ports.peer,
-		clusterToken: form.parseOr('cluster-token', _parse_js__WEBPACK_IMPORTED_MODULE_16__/* .parseClusterToken */ .xZ, ''),
-		clusterState: form.parse('cluster-state', (0,_parse_js__WEBPACK_IMPORTED_MODULE_16__/* .choiceParser */ .X7)('cluster-state')),
+		clusterToken: form.parseOr('cluster-token', _parse_js__WEBPACK_IMPORTED_MODULE_10__/* .parseClusterToken */ .xZ, ''),
+		clusterState: form.parse('cluster-state', (0,_parse_js__WEBPACK_IMPORTED_MODULE_10__/* .choiceParser */ .X7)('cluster-state')),
 		localHttpListener,
-		keepProxy: form.parse('keep-proxy', _parse_js__WEBPACK_IMPORTED_MODULE_16__/* .parseBoolean */ .yG),
+		keepProxy: form.parse('keep-proxy', _parse_js__WEBPACK_IMPORTED_MODULE_10__/* .parseBoolean */ .yG),
 		hardening,
 		args: readEtcdArgs(form, version, { writesUnits, allowsDowngrade }),
 	});
@@ -16462,16 +16487,16 @@ const readEtcdInputs = (form, { ports, user, members, version, writesUnits, allo
 };
 const FLAG_EXAMPLE = '--heartbeat-interval=200';
 const readEtcdArgs = (form, version, { writesUnits, allowsDowngrade }) => {
-	const { values: parsed, errors } = (0,_list_js__WEBPACK_IMPORTED_MODULE_13__/* .parseList */ .E1)(form.text('etcd-args'), _parse_js__WEBPACK_IMPORTED_MODULE_16__/* .parseEtcdFlag */ .mG, _list_js__WEBPACK_IMPORTED_MODULE_13__/* .BETWEEN_FLAGS */ .Ds);
+	const { values: parsed, errors } = (0,_list_js__WEBPACK_IMPORTED_MODULE_9__/* .parseList */ .E1)(form.text('etcd-args'), _parse_js__WEBPACK_IMPORTED_MODULE_10__/* .parseEtcdFlag */ .mG, _list_js__WEBPACK_IMPORTED_MODULE_9__/* .BETWEEN_FLAGS */ .Ds);
 	const values = allowsDowngrade ? parsed.flatMap((flag) => argsForOlderMinor(form, version, flag)) : parsed;
 	for (const error of errors)
 		form.reject('etcd-args', error);
 	const names = new Set();
 	const refusedNames = new Set();
 	const flagErrors = values.flatMap((flag) => {
-		const check = writesUnits ? (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_5__/* .checkFlag */ .hw)(version, flag, values) : undefined;
+		const check = writesUnits ? (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_3__/* .checkFlag */ .hw)(version, flag, values) : undefined;
 		// The plan warns about insecure flags itself, for each member that will have them.
-		if (check?.verdict === 'warned' && (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_4__/* .weaknessOf */ .v0)(flag) === undefined)
+		if (check?.verdict === 'warned' && (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__/* .weaknessOf */ .v0)(flag) === undefined)
 			form.warn(`etcd-args: ${check.flag} ${check.clause}`);
 		if (check?.verdict === 'refused') {
 			refusedNames.add(flag.name);
@@ -16479,7 +16504,7 @@ const readEtcdArgs = (form, version, { writesUnits, allowsDowngrade }) => {
 		}
 		if (check?.verdict === 'refused-if-new') {
 			// The error is waived if the members turn out to have the flag already.
-			const rule = `${(0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_4__/* .clauseWithFix */ .T2)(check)}; only a cluster that runs with it already keeps it`;
+			const rule = `${(0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__/* .clauseWithFix */ .T2)(check)}; only a cluster that runs with it already keeps it`;
 			form.rejectTentatively('etcd-args', { value: check.flag, rule, example: FLAG_EXAMPLE });
 		}
 		const isRepeated = names.has(flag.name);
@@ -16489,16 +16514,16 @@ const readEtcdArgs = (form, version, { writesUnits, allowsDowngrade }) => {
 	for (const error of flagErrors)
 		form.reject('etcd-args', { ...error, example: FLAG_EXAMPLE });
 	const allowed = writesUnits ? values.filter(({ name }) => !refusedNames.has(name)) : [];
-	const rejected = (0,_etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_10__/* .rejectedArgs */ ._J)(version, allowed);
+	const rejected = (0,_etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_6__/* .rejectedArgs */ ._J)(version, allowed);
 	for (const { shown, problem, next } of rejected)
 		form.reject('etcd-args', { value: shown, rule: `${problem}; ${next}`, example: '' });
 	return errors.length + flagErrors.length + rejected.length === 0 ? values : undefined;
 };
 const argsForOlderMinor = (form, version, flag) => {
-	const older = (0,_etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_7__/* .isTooNew */ .lA)(version, flag) ? (0,_etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_7__/* .translateForDowngrade */ .P4)(version, flag) : undefined;
+	const older = (0,_etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_5__/* .isTooNew */ .lA)(version, flag) ? (0,_etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_5__/* .translateForDowngrade */ .P4)(version, flag) : undefined;
 	if (older === undefined)
 		return [flag];
-	const written = older.map(_etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_3__/* .flagAsArgument */ .w3).join(' ');
+	const written = older.map(_etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_1__/* .flagAsArgument */ .w3).join(' ');
 	form.warn(written === ''
 		? `etcd-args: --${flag.name} is left out, because etcd ${version} needs none: remove it before the next run`
 		: `etcd-args: --${flag.name} is given to etcd ${version} as ${written}: write that before the next run`);
@@ -16510,98 +16535,6 @@ const checkLowPorts = (form, ports, user) => {
 			continue;
 		const rule = `is below 1024, where ${user} (service-user) may listen only with hardening set to true`;
 		form.reject(input, { value: String(port), rule, example });
-	}
-};
-const ETCD_CHANGELOGS = 'https://github.com/etcd-io/etcd/tree/main/CHANGELOG';
-const releaseWarning = (version) => {
-	const minor = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .minorOf */ .Hs)(version);
-	if (minor === '3.4') {
-		return 'etcd 3.4 is at its end of life and gets no more security fixes; 3.5 and later do';
-	}
-	const best = _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_9__/* .BEST_PATCH */ .Gd[minor];
-	// If no better release is built in, only the plan that installs this release warns (release-advice.ts).
-	const isBestBuiltIn = version === best && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .compareMinors */ .I2)(version, _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_8__/* .RECOMMENDED_VERSION */ .zG) >= 0;
-	if (best === undefined || isBestBuiltIn)
-		return undefined;
-	return (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_9__/* .missingFixes */ .Wj)(version).every((fix) => (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_9__/* .missingFixes */ .Wj)(best).includes(fix))
-		? describeMissingFixes(version)
-		: `etcd ${version} lacks fixes for security or data safety; use ${best} or later: ${ETCD_CHANGELOGS}`;
-};
-const describeMissingFixes = (version) => {
-	const fixes = (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_9__/* .missingFixes */ .Wj)(version);
-	if (fixes.length === 0)
-		return undefined;
-	const fixed = fixes
-		.map((fix) => fix.in[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .minorOf */ .Hs)(version)])
-		.reduce((newest, patch) => ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .isDowngrade */ .qk)([patch], newest) ? patch : newest));
-	return (`etcd ${version} lacks fixes for security or data safety: ${fixes.map(({ bug }) => bug).join('; ')}. ` +
-		`To get them, set version to ${fixed}. Its checksums are not built in, so also set archive-sha256 from ` +
-		`https://github.com/etcd-io/etcd/releases/download/v${fixed}/SHA256SUMS`);
-};
-const readRelease = (form, requested) => {
-	const version = form.parseOr('version', _parse_release_js__WEBPACK_IMPORTED_MODULE_15__/* .parseVersionInput */ .gX, '');
-	const mirror = form.parse('download-base-url', _mirror_js__WEBPACK_IMPORTED_MODULE_14__/* .parseBaseUrl */ .Q2);
-	const downloadBaseUrl = mirror && (0,_etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_8__/* .publicUrl */ .x6)(mirror);
-	const archive = form.parseOr('archive', _table_js__WEBPACK_IMPORTED_MODULE_17__/* .good */ .uw, '');
-	const archiveSha256 = readDigests(form, version ?? '');
-	if (archive)
-		checkArchive(form, archive, version ?? '');
-	if (version !== undefined && version !== '' && (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_2__/* .operationNeeds */ .pn)(requested)?.configuresMembers !== false) {
-		const advice = releaseWarning(version);
-		if (advice !== undefined)
-			form.warn(advice);
-	}
-	// A check downloads at most etcdctl, for `endpoints`, and that download itself warns if it has no digest.
-	const isCheck = requested !== undefined && (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_2__/* .isHealthCheck */ .v9)(requested.operation);
-	const isPlainHttp = mirror?.startsWith('http:') && !archive;
-	if (isPlainHttp && !isCheck && archiveSha256?.length === 0) {
-		form.warn(`download-base-url is ${downloadBaseUrl}, without TLS: only a pinned digest or archive-sha256 protects the ` +
-			'download from others on the network; a SHA256SUMS from the same mirror does not');
-	}
-	if (isPlainHttp && (!isCheck || form.isSet('endpoints')) && mirror !== downloadBaseUrl)
-		form.warn('download-base-url sends its login without TLS, so others on the network can read it');
-	return (0,_form_js__WEBPACK_IMPORTED_MODULE_11__/* .ifComplete */ .vJ)({ version, downloadBaseUrl, archive, archiveSha256 });
-};
-const readDigests = (form, version) => {
-	const { values, errors } = (0,_list_js__WEBPACK_IMPORTED_MODULE_13__/* .parseList */ .E1)(form.text('archive-sha256'), (0,_parse_release_js__WEBPACK_IMPORTED_MODULE_15__/* .archiveDigestParser */ .AY)(version));
-	for (const error of errors)
-		form.reject('archive-sha256', error);
-	const ambiguous = (0,_parse_release_js__WEBPACK_IMPORTED_MODULE_15__/* .ambiguousReleases */ .NW)(values);
-	for (const name of ambiguous)
-		form.reject('archive-sha256', { value: name, rule: 'has more than one digest', example: '' });
-	return errors.length + ambiguous.length === 0 ? values : undefined;
-};
-const ARCHIVE_EXAMPLE = 'dist/etcd-v{version}-linux-{arch}.tar.gz';
-const checkArchive = (form, archive, version) => {
-	const reject = (rule) => form.reject('archive', { value: archive, rule, example: ARCHIVE_EXAMPLE });
-	if (/\p{Cc}/u.test(archive))
-		return reject('contains a line break or another control character; set only one path');
-	const rest = archive.replaceAll('{arch}', '').replaceAll('{version}', '');
-	if (rest.includes('{') && rest.lastIndexOf('}') > rest.indexOf('{'))
-		return reject('contains something in braces other than {version} and {arch}');
-	if (archive.includes('{version}') && version === '')
-		return;
-	const path = archive.replaceAll('{version}', version);
-	if (path.includes('{arch}')) {
-		const found = _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_8__/* .ARCHITECTURES */ .Xe.filter((arch) => pathKind(path.replaceAll('{arch}', arch)) === 'file');
-		if (found.length === 0)
-			reject(`is not on this machine for any of ${_etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_8__/* .ARCHITECTURES */ .Xe.join(', ')}`);
-		return;
-	}
-	const kind = pathKind(path);
-	if (kind === 'none')
-		reject('is not on this machine; put it there first');
-	if (kind === 'other')
-		reject('is not a regular file');
-};
-const pathKind = (path) => {
-	try {
-		const stats = (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.statSync)(path, { throwIfNoEntry: false });
-		return stats === undefined ? 'none' : stats.isFile() ? 'file' : 'other';
-	}
-	catch {
-		// A file in place of a directory, a missing permission or too long a name all count as missing.
-		return 'none';
 	}
 };
 
@@ -19014,7 +18947,7 @@ const parsePrefixes = (text) => {
 
 /***/ }),
 
-/***/ 23475:
+/***/ 51679:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -19425,6 +19358,93 @@ const invalidInputsFailure = (form, { problems: sourceProblems, fallbackFiles, c
 	}));
 };
 
+// EXTERNAL MODULE: external "node:fs"
+var external_node_fs_ = __webpack_require__(73024);
+// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
+var release = __webpack_require__(20532);
+// EXTERNAL MODULE: ./src/etcd/releases/release-warning.ts
+var release_warning = __webpack_require__(48969);
+// EXTERNAL MODULE: ./src/inputs/mirror.ts
+var inputs_mirror = __webpack_require__(95754);
+// EXTERNAL MODULE: ./src/inputs/parse-release.ts
+var parse_release = __webpack_require__(88982);
+;// CONCATENATED MODULE: ./src/inputs/release.ts
+
+
+
+
+
+
+
+
+
+const readRelease = (form, requested) => {
+	const version = form.parseOr('version', parse_release/* parseVersionInput */.gX, '');
+	const mirror = form.parse('download-base-url', inputs_mirror/* parseBaseUrl */.Q2);
+	const downloadBaseUrl = mirror && (0,release/* publicUrl */.x6)(mirror);
+	const archive = form.parseOr('archive', table/* good */.uw, '');
+	const archiveSha256 = readDigests(form, version ?? '');
+	if (archive)
+		checkArchive(form, archive, version ?? '');
+	if (version !== undefined && version !== '' && (0,operations/* operationNeeds */.pn)(requested)?.configuresMembers !== false) {
+		const advice = (0,release_warning/* releaseWarning */.S)(version);
+		if (advice !== undefined)
+			form.warn(advice);
+	}
+	// A check downloads at most etcdctl, for `endpoints`, and that download itself warns if it has no digest.
+	const isCheck = requested !== undefined && (0,operations/* isHealthCheck */.v9)(requested.operation);
+	const isPlainHttp = mirror?.startsWith('http:') && !archive;
+	if (isPlainHttp && !isCheck && archiveSha256?.length === 0) {
+		form.warn(`download-base-url is ${downloadBaseUrl}, without TLS: only a pinned digest or archive-sha256 protects the ` +
+			'download from others on the network; a SHA256SUMS from the same mirror does not');
+	}
+	if (isPlainHttp && (!isCheck || form.isSet('endpoints')) && mirror !== downloadBaseUrl)
+		form.warn('download-base-url sends its login without TLS, so others on the network can read it');
+	return (0,inputs_form/* ifComplete */.vJ)({ version, downloadBaseUrl, archive, archiveSha256 });
+};
+const readDigests = (form, version) => {
+	const { values, errors } = (0,list/* parseList */.E1)(form.text('archive-sha256'), (0,parse_release/* archiveDigestParser */.AY)(version));
+	for (const error of errors)
+		form.reject('archive-sha256', error);
+	const ambiguous = (0,parse_release/* ambiguousReleases */.NW)(values);
+	for (const name of ambiguous)
+		form.reject('archive-sha256', { value: name, rule: 'has more than one digest', example: '' });
+	return errors.length + ambiguous.length === 0 ? values : undefined;
+};
+const ARCHIVE_EXAMPLE = 'dist/etcd-v{version}-linux-{arch}.tar.gz';
+const checkArchive = (form, archive, version) => {
+	const reject = (rule) => form.reject('archive', { value: archive, rule, example: ARCHIVE_EXAMPLE });
+	if (/\p{Cc}/u.test(archive))
+		return reject('contains a line break or another control character; set only one path');
+	const rest = archive.replaceAll('{arch}', '').replaceAll('{version}', '');
+	if (rest.includes('{') && rest.lastIndexOf('}') > rest.indexOf('{'))
+		return reject('contains something in braces other than {version} and {arch}');
+	if (archive.includes('{version}') && version === '')
+		return;
+	const path = archive.replaceAll('{version}', version);
+	if (path.includes('{arch}')) {
+		const found = release/* ARCHITECTURES */.Xe.filter((arch) => pathKind(path.replaceAll('{arch}', arch)) === 'file');
+		if (found.length === 0)
+			reject(`is not on this machine for any of ${release/* ARCHITECTURES */.Xe.join(', ')}`);
+		return;
+	}
+	const kind = pathKind(path);
+	if (kind === 'none')
+		reject('is not on this machine; put it there first');
+	if (kind === 'other')
+		reject('is not a regular file');
+};
+const pathKind = (path) => {
+	try {
+		const stats = (0,external_node_fs_.statSync)(path, { throwIfNoEntry: false });
+		return stats === undefined ? 'none' : stats.isFile() ? 'file' : 'other';
+	}
+	catch {
+		// A file in place of a directory, a missing permission or too long a name all count as missing.
+		return 'none';
+	}
+};
+
 // EXTERNAL MODULE: ./src/inputs/restore.ts + 1 modules
 var restore = __webpack_require__(49319);
 // EXTERNAL MODULE: ./src/inputs/safeguards.ts
@@ -19676,6 +19696,7 @@ const readUserInputs = (form, requested) => {
 
 
 
+
 const readDefragPolicy = (form, requested) => {
 	const recoverSpace = form.parse('recover-space', parse/* parseBoolean */.yG);
 	if (recoverSpace === true && requested !== undefined && requested.operation !== 'defrag')
@@ -19858,7 +19879,7 @@ const readDesired = (form, env, now, hasKeyring = false) => {
 	const { certificates, ...credentials } = readCertificateInputs(form, certificateContext);
 	checkCaNames(form, { requested, members, certificates, now });
 	const layout = (0,inputs_layout/* readLayout */.T4)(form, requested);
-	const release = (0,etcd/* readRelease */.iJ)(form, requested);
+	const release = readRelease(form, requested);
 	const specific = (0,restore/* readOperationSpecificInputs */.Nt)(form, requested, members);
 	const desired = (0,inputs_form/* ifComplete */.vJ)({
 		operation: requested?.operation,
@@ -34752,6 +34773,8 @@ __webpack_require__.d(__webpack_exports__, {
 var operations = __webpack_require__(10682);
 // EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags = __webpack_require__(25813);
+// EXTERNAL MODULE: ./src/etcd/releases/release-warning.ts
+var release_warning = __webpack_require__(48969);
 // EXTERNAL MODULE: ./src/health/advice.ts
 var advice = __webpack_require__(16888);
 // EXTERNAL MODULE: ./src/cluster/group-by.ts
@@ -34815,8 +34838,6 @@ const recoveredFinding = (failed, waitedMs) => {
 
 // EXTERNAL MODULE: ./src/health/evaluate.ts + 19 modules
 var health_evaluate = __webpack_require__(54908);
-// EXTERNAL MODULE: ./src/inputs/etcd.ts
-var etcd = __webpack_require__(16911);
 // EXTERNAL MODULE: ./src/observe/health/probe.ts
 var probe = __webpack_require__(34737);
 // EXTERNAL MODULE: ./src/report/lines.ts + 1 modules
@@ -34976,7 +34997,7 @@ const versionAdvisories = ({ endpoints }, operation) => {
 	const versions = new Set(endpoints.map(({ version }) => version).filter(Boolean));
 	return operations/* OPERATIONS */.xb[operation].configuresMembers
 		? []
-		: [...versions].flatMap((version) => (0,etcd/* releaseWarning */.SN)(version) ?? []);
+		: [...versions].flatMap((version) => (0,release_warning/* releaseWarning */.S)(version) ?? []);
 };
 
 
@@ -42843,4 +42864,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'dd5ef91312852deb9c261f386cdd85cfa82dae3b412c6c02b8b337c9c27a1bcd') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7fbb80467b508022cf77f8da4ae9aa51483857f0b352d71cd40001ad02c04a62') throw new Error('etcd-deploy was updated during this run; run it again');

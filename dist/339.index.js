@@ -745,4 +745,4 @@ var Decompress = /*#__PURE__*/ (function () {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'dd5ef91312852deb9c261f386cdd85cfa82dae3b412c6c02b8b337c9c27a1bcd') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7fbb80467b508022cf77f8da4ae9aa51483857f0b352d71cd40001ad02c04a62') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -675,8 +675,8 @@ var empty_items = __webpack_require__(75705);
 var list = __webpack_require__(34233);
 // EXTERNAL MODULE: ./src/inputs/parse-host.ts
 var parse_host = __webpack_require__(49329);
-// EXTERNAL MODULE: ./src/inputs/read.ts + 6 modules
-var read = __webpack_require__(23475);
+// EXTERNAL MODULE: ./src/inputs/read.ts + 7 modules
+var read = __webpack_require__(51679);
 // EXTERNAL MODULE: ./src/inputs/secrets.ts
 var secrets = __webpack_require__(73332);
 // EXTERNAL MODULE: ./src/inputs/tilde.ts
@@ -2168,4 +2168,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'dd5ef91312852deb9c261f386cdd85cfa82dae3b412c6c02b8b337c9c27a1bcd') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7fbb80467b508022cf77f8da4ae9aa51483857f0b352d71cd40001ad02c04a62') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -560,8 +560,8 @@ var lines = __webpack_require__(98774);
 var plan_steps = __webpack_require__(20973);
 // EXTERNAL MODULE: ./src/run/deploy/expected-plan.ts + 1 modules
 var expected_plan = __webpack_require__(12346);
-// EXTERNAL MODULE: ./src/inputs/etcd.ts
-var etcd = __webpack_require__(16911);
+// EXTERNAL MODULE: ./src/etcd/releases/release-warning.ts
+var release_warning = __webpack_require__(48969);
 // EXTERNAL MODULE: ./src/plan/state/versions.ts
 var versions = __webpack_require__(80572);
 ;// CONCATENATED MODULE: ./src/run/deploy/release-advice.ts
@@ -571,12 +571,12 @@ var versions = __webpack_require__(80572);
 const releaseAdvice = (runDesired, observed, { plan, target }) => {
 	const versionInput = runDesired.release.version;
 	const version = versionInput || target.release.version;
-	const outdatedWarning = (0,etcd/* releaseWarning */.SN)(version);
+	const outdatedWarning = (0,release_warning/* releaseWarning */.S)(version);
 	// If the input `version` is set, its validation has already printed this warning.
 	if (outdatedWarning !== undefined)
 		return versionInput === '' ? outdatedWarning : undefined;
 	const isNew = installs(plan, version) && !(0,versions/* currentVersionsOf */.u7)(observed).includes(version);
-	return isNew ? (0,etcd/* describeMissingFixes */.FN)(version) : undefined;
+	return isNew ? (0,release_warning/* describeMissingFixes */.F)(version) : undefined;
 };
 const installs = (plan, version) => plan.kind !== 'blocked' &&
 	(0,plan_plan/* allStages */.Dk)(plan).some((stage) => stage.kind === 'fetch' && stage.items.some((item) => item.version === version));
@@ -1179,4 +1179,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'dd5ef91312852deb9c261f386cdd85cfa82dae3b412c6c02b8b337c9c27a1bcd') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7fbb80467b508022cf77f8da4ae9aa51483857f0b352d71cd40001ad02c04a62') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -28,8 +28,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./src/failure.ts
 var src_failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/inputs/read.ts + 6 modules
-var inputs_read = __webpack_require__(23475);
+// EXTERNAL MODULE: ./src/inputs/read.ts + 7 modules
+var inputs_read = __webpack_require__(51679);
 // EXTERNAL MODULE: ./src/report/error-layout.ts + 2 modules
 var error_layout = __webpack_require__(96216);
 // EXTERNAL MODULE: ./src/report/markdown.ts
@@ -1001,4 +1001,4 @@ const failureResult = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'dd5ef91312852deb9c261f386cdd85cfa82dae3b412c6c02b8b337c9c27a1bcd') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7fbb80467b508022cf77f8da4ae9aa51483857f0b352d71cd40001ad02c04a62') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -5,7 +5,7 @@ import { databaseQuota, gatewayIsOff, TUNING } from '../../src/etcd/flags/flags.
 import digests from '../../src/etcd/releases/release-digests.json'
 import { pinnedDigest, RECOMMENDED_VERSION } from '../../src/etcd/releases/release.js'
 import { BEST_PATCH, MINOR_UPGRADES } from '../../src/etcd/releases/upgrade-rules.js'
-import { releaseWarning } from '../../src/inputs/etcd.js'
+import { releaseWarning } from '../../src/etcd/releases/release-warning.js'
 import { desiredOf } from './desired.fixture.js'
 
 describe('the recommended release', () => {

@@ -1,11 +1,8 @@
-/** Reads the inputs about etcd itself: ports, metrics URLs, extra flags, and the release to install. */
-import { statSync } from 'node:fs'
+/** Reads the inputs about etcd itself: ports, metrics URLs and extra flags. */
 import { isIP } from 'node:net'
 import { localAddress } from '../cluster/addresses.js'
-import type { DesiredEtcd, EtcdFlag, DesiredRelease } from '../cluster/desired.js'
+import type { DesiredEtcd, EtcdFlag } from '../cluster/desired.js'
 import { bareHost, type Member } from '../cluster/member.js'
-import { type OperationAndMode, isHealthCheck, operationNeeds } from '../cluster/operations.js'
-import { compareMinors, isDowngrade, minorOf } from '../cluster/version.js'
 import { flagAsArgument } from '../etcd/drop-in/text.js'
 import { clauseWithFix, weaknessOf } from '../etcd/flags/catalogue.js'
 import { checkFlag } from '../etcd/flags/check-flag.js'
@@ -19,15 +16,11 @@ import {
   METRICS_PORT,
 } from '../etcd/flags/flags.js'
 import { isTooNew, translateForDowngrade } from '../etcd/releases/downgrade-flags.js'
-import { ARCHITECTURES, publicUrl, RECOMMENDED_VERSION } from '../etcd/releases/release.js'
-import { missingFixes, BEST_PATCH } from '../etcd/releases/upgrade-rules.js'
 import { rejectedArgs } from '../etcd/validation/validate.js'
 import { type Form, ifComplete } from './form.js'
 import { isSetToNone } from './layout.js'
 import { parseList, BETWEEN_FLAGS } from './list.js'
-import { parseBaseUrl } from './mirror.js'
 import type { Ports } from './members.js'
-import { archiveDigestParser, ambiguousReleases, parseVersionInput } from './parse-release.js'
 import { parseBoolean, choiceParser, portParser, parseEtcdFlag, parseClusterToken } from './parse.js'
 import { bad, good } from './table.js'
 
@@ -230,116 +223,5 @@ const checkLowPorts = (form: Form, ports: Ports, user: string): void => {
     if (port === undefined || port >= 1024) continue
     const rule = `is below 1024, where ${user} (service-user) may listen only with hardening set to true`
     form.reject(input, { value: String(port), rule, example })
-  }
-}
-
-const ETCD_CHANGELOGS = 'https://github.com/etcd-io/etcd/tree/main/CHANGELOG'
-
-/**
- * Returns a warning if a release is at its end of life, or if a later patch has important fixes. BEST_PATCH
- * is the best patch of each minor whose checksums are built in. The warning advises that patch if it has any
- * of the missing fixes, and otherwise a later one.
- */
-export const releaseWarning = (version: string): string | undefined => {
-  const minor = minorOf(version)
-  if (minor === '3.4') {
-    return 'etcd 3.4 is at its end of life and gets no more security fixes; 3.5 and later do'
-  }
-  const best = BEST_PATCH[minor]
-  // If no better release is built in, only the plan that installs this release warns (release-advice.ts).
-  const isBestBuiltIn = version === best && compareMinors(version, RECOMMENDED_VERSION) >= 0
-  if (best === undefined || isBestBuiltIn) return undefined
-  return missingFixes(version).every((fix) => missingFixes(best).includes(fix))
-    ? describeMissingFixes(version)
-    : `etcd ${version} lacks fixes for security or data safety; use ${best} or later: ${ETCD_CHANGELOGS}`
-}
-
-export const describeMissingFixes = (version: string): string | undefined => {
-  const fixes = missingFixes(version)
-  if (fixes.length === 0) return undefined
-  const fixed = fixes
-    .map((fix) => fix.in[minorOf(version)]!)
-    .reduce((newest, patch) => (isDowngrade([patch], newest) ? patch : newest))
-  return (
-    `etcd ${version} lacks fixes for security or data safety: ${fixes.map(({ bug }) => bug).join('; ')}. ` +
-    `To get them, set version to ${fixed}. Its checksums are not built in, so also set archive-sha256 from ` +
-    `https://github.com/etcd-io/etcd/releases/download/v${fixed}/SHA256SUMS`
-  )
-}
-
-/**
- * Reads which release to run and where it comes from. An archive must exist. Warns of a download without TLS
- * or digest, and of a `version` that lacks fixes if the operation configures members.
- */
-export const readRelease = (
-  form: Form,
-  requested: OperationAndMode | undefined,
-): DesiredRelease | undefined => {
-  const version = form.parseOr('version', parseVersionInput, '')
-  const mirror = form.parse('download-base-url', parseBaseUrl)
-  const downloadBaseUrl = mirror && publicUrl(mirror)
-  const archive = form.parseOr('archive', good, '')
-  const archiveSha256 = readDigests(form, version ?? '')
-  if (archive) checkArchive(form, archive, version ?? '')
-  if (version !== undefined && version !== '' && operationNeeds(requested)?.configuresMembers !== false) {
-    const advice = releaseWarning(version)
-    if (advice !== undefined) form.warn(advice)
-  }
-  // A check downloads at most etcdctl, for `endpoints`, and that download itself warns if it has no digest.
-  const isCheck = requested !== undefined && isHealthCheck(requested.operation)
-  const isPlainHttp = mirror?.startsWith('http:') && !archive
-  if (isPlainHttp && !isCheck && archiveSha256?.length === 0) {
-    form.warn(
-      `download-base-url is ${downloadBaseUrl}, without TLS: only a pinned digest or archive-sha256 protects the ` +
-        'download from others on the network; a SHA256SUMS from the same mirror does not',
-    )
-  }
-  if (isPlainHttp && (!isCheck || form.isSet('endpoints')) && mirror !== downloadBaseUrl)
-    form.warn('download-base-url sends its login without TLS, so others on the network can read it')
-  return ifComplete<DesiredRelease>({ version, downloadBaseUrl, archive, archiveSha256 })
-}
-
-const readDigests = (form: Form, version: string): DesiredRelease['archiveSha256'] | undefined => {
-  const { values, errors } = parseList(form.text('archive-sha256'), archiveDigestParser(version))
-  for (const error of errors) form.reject('archive-sha256', error)
-  const ambiguous = ambiguousReleases(values)
-  for (const name of ambiguous)
-    form.reject('archive-sha256', { value: name, rule: 'has more than one digest', example: '' })
-  return errors.length + ambiguous.length === 0 ? values : undefined
-}
-
-const ARCHIVE_EXAMPLE = 'dist/etcd-v{version}-linux-{arch}.tar.gz'
-
-/**
- * Reports an `archive` that is malformed or names no file on the runner. With `{arch}`, one architecture is
- * enough. `{version}` is tried only for `version`, if set; intermediate releases are checked later.
- */
-const checkArchive = (form: Form, archive: string, version: string): void => {
-  const reject = (rule: string): void =>
-    form.reject('archive', { value: archive, rule, example: ARCHIVE_EXAMPLE })
-  if (/\p{Cc}/u.test(archive))
-    return reject('contains a line break or another control character; set only one path')
-  const rest = archive.replaceAll('{arch}', '').replaceAll('{version}', '')
-  if (rest.includes('{') && rest.lastIndexOf('}') > rest.indexOf('{'))
-    return reject('contains something in braces other than {version} and {arch}')
-  if (archive.includes('{version}') && version === '') return
-  const path = archive.replaceAll('{version}', version)
-  if (path.includes('{arch}')) {
-    const found = ARCHITECTURES.filter((arch) => pathKind(path.replaceAll('{arch}', arch)) === 'file')
-    if (found.length === 0) reject(`is not on this machine for any of ${ARCHITECTURES.join(', ')}`)
-    return
-  }
-  const kind = pathKind(path)
-  if (kind === 'none') reject('is not on this machine; put it there first')
-  if (kind === 'other') reject('is not a regular file')
-}
-
-const pathKind = (path: string): 'file' | 'other' | 'none' => {
-  try {
-    const stats = statSync(path, { throwIfNoEntry: false })
-    return stats === undefined ? 'none' : stats.isFile() ? 'file' : 'other'
-  } catch {
-    // A file in place of a directory, a missing permission or too long a name all count as missing.
-    return 'none'
   }
 }

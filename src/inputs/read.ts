@@ -25,7 +25,7 @@ import { checkCaNames, readCertificateInputs } from './certificates.js'
 import { checkSnapshotDownload, type WorkspaceEnvironment } from './destinations.js'
 import { reportEmptyItems } from './empty-items.js'
 import { readEtcdUser } from './etcd-login.js'
-import { readEtcdInputs, readPorts, readRelease } from './etcd.js'
+import { readEtcdInputs, readPorts } from './etcd.js'
 import { readForgeInputs } from './forge.js'
 import { ifComplete, type Form, createForm, rejectInvalidUtf8, rejectMisplacedSecrets } from './form.js'
 import {
@@ -51,6 +51,7 @@ import {
   parseEndpoint,
 } from './parse.js'
 import { invalidInputsFailure } from './refusal.js'
+import { readRelease } from './release.js'
 import { readGoneMembers, readOperationSpecificInputs } from './restore.js'
 import { readExpectedClusterId, rejectingMissingPlaceholder, reportEmptyGuards } from './safeguards.js'
 import { gatherSecrets, type Secrets } from './secrets.js'

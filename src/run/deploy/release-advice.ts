@@ -1,7 +1,7 @@
 /** Warns if the planned etcd release lacks important fixes. */
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
-import { describeMissingFixes, releaseWarning } from '../../inputs/etcd.js'
+import { describeMissingFixes, releaseWarning } from '../../etcd/releases/release-warning.js'
 import { allStages, type Plan } from '../../plan/plan.js'
 import type { PlanWithTarget } from '../../plan/step.js'
 import { currentVersionsOf } from '../../plan/state/versions.js'

@@ -5,6 +5,7 @@
  */
 import { OPERATIONS, type Operation } from '../../cluster/operations.js'
 import { databaseQuota } from '../../etcd/flags/flags.js'
+import { releaseWarning } from '../../etcd/releases/release-warning.js'
 import { isBlockedByAuthentication, healthAdvice, alarmWarnings } from '../../health/advice.js'
 import { toAttempt, withAttempts } from '../../health/attempts.js'
 import { withSkippedChecks, evaluateHealth } from '../../health/evaluate.js'
@@ -17,7 +18,6 @@ import type {
   SignalSource,
 } from '../../health/readings.js'
 import type { HealthVerdict } from '../../health/verdict.js'
-import { releaseWarning } from '../../inputs/etcd.js'
 import { waitHealthy } from '../../observe/health/probe.js'
 import { verdictLines } from '../../report/lines.js'
 import { untilAborted, waitAtMost } from '../../time/abort.js'
