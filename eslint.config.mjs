@@ -9,7 +9,7 @@ const MODULES = {
   cluster: [],
   ci: [],
   forge: ['ci', 'runner'],
-  etcd: ['cluster'],
+  etcd: ['cluster', 'pki'],
   pki: ['cluster'],
   ssh: ['cluster'],
   health: ['cluster', 'etcd', 'pki'],

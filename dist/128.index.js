@@ -20,4 +20,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7fbb80467b508022cf77f8da4ae9aa51483857f0b352d71cd40001ad02c04a62') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '61469d393c23abe7672996a8213205a7bfaa832ef85f5eaa9bf098de17a3f306') throw new Error('etcd-deploy was updated during this run; run it again');

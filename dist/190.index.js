@@ -493,12 +493,12 @@ var host_facts = __webpack_require__(38001);
 var host_service = __webpack_require__(39609);
 // EXTERNAL MODULE: ./src/ssh/tls.ts
 var tls = __webpack_require__(30979);
-// EXTERNAL MODULE: ./src/cluster/auth/access.ts
-var access = __webpack_require__(90863);
 // EXTERNAL MODULE: ./src/cluster/status/alarms.ts
 var status_alarms = __webpack_require__(1991);
 // EXTERNAL MODULE: ./src/cluster/status/raft-members.ts
 var raft_members = __webpack_require__(94772);
+// EXTERNAL MODULE: ./src/etcd/common-name.ts
+var common_name = __webpack_require__(34293);
 // EXTERNAL MODULE: ./src/time/poll.ts
 var poll = __webpack_require__(99136);
 // EXTERNAL MODULE: ./src/observe/query.ts
@@ -626,7 +626,7 @@ const routeFromOwnHost = ({ member, site }) => ({
 const observeAccess = async (hosts, membersWithRootRole = []) => {
 	const byName = new Map();
 	for (const observed of hosts.filter(({ host }) => host.service.activeState === 'active')) {
-		const user = observed.site.login?.user ?? (0,access/* commonNameOf */.K)(observed.host.files.serverCertificate?.text ?? '');
+		const user = observed.site.login?.user ?? (0,common_name/* commonNameOf */.K)(observed.host.files.serverCertificate?.text ?? '');
 		byName.set(user, [...(byName.get(user) ?? []), observed]);
 	}
 	const refusals = await Promise.all([...byName].map(async ([user, group]) => {
@@ -9732,6 +9732,7 @@ const joiningFlags = (present, joining) => joining.map((_, index) => {
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87357);
+/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(729);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55640);
 /* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(59164);
@@ -9741,6 +9742,7 @@ const joiningFlags = (present, joining) => joining.map((_, index) => {
 /* harmony import */ var _pki_reissue_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48436);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(77913);
 /* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(56266);
+
 
 
 
@@ -9894,9 +9896,9 @@ const certificateRequestForNewMember = (desired, { member: from, host, second },
 		...sans,
 	];
 	const request = (0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_9__/* .requestLike */ .f)(modelCert, { replace: new Map(droppedSans.map((name) => [name, ''])), add });
-	const secondName = secondCert?.subject.find(([type]) => type === 'CN')?.[1];
+	const secondName = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_15__/* .commonNameIn */ .cp)(secondCert?.subject ?? []);
 	// X.509 limits a common name to 64 characters.
-	const commonName = (text) => renamedForMember(text, secondName ?? text, from, member).slice(0, 64);
+	const commonName = (text) => renamedForMember(text, secondName || text, from, member).slice(0, 64);
 	return {
 		...request,
 		subject: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isInputSet */ .Zu)(desired, 'certificate-subject')
@@ -15703,4 +15705,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7fbb80467b508022cf77f8da4ae9aa51483857f0b352d71cd40001ad02c04a62') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '61469d393c23abe7672996a8213205a7bfaa832ef85f5eaa9bf098de17a3f306') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -12591,11 +12591,14 @@ var empty_hosts = __webpack_require__(32354);
 var networks = __webpack_require__(91455);
 // EXTERNAL MODULE: ./src/plan/unset-inputs/release-and-token.ts
 var release_and_token = __webpack_require__(18860);
-// EXTERNAL MODULE: ./src/cluster/auth/access.ts
-var access = __webpack_require__(90863);
+// EXTERNAL MODULE: ./src/etcd/common-name.ts
+var etcd_common_name = __webpack_require__(34293);
+// EXTERNAL MODULE: ./src/etcd/settings/peer-names.ts
+var peer_names = __webpack_require__(729);
 // EXTERNAL MODULE: ./src/plan/checks/authentication.ts
 var authentication = __webpack_require__(16905);
 ;// CONCATENATED MODULE: ./src/plan/restore/access.ts
+
 
 
 
@@ -12641,10 +12644,10 @@ const mayAcceptMemberCertificates = ({ desired, observed }, users) => desired.me
 	// In etcd-deploy's layout, the restore replaces a certificate that has another subject.
 	const retained = host.adopted ? [host.files.serverCertificate, host.files.peerCertificate] : [];
 	const names = [
-		...retained.map((file) => (0,access/* commonNameOf */.K)(file?.text ?? '')),
-		...desired.certificates.subject.flatMap(([type, value]) => (0,plan_findings/* when */.z)(type === 'CN', value)),
+		...retained.map((file) => (0,etcd_common_name/* commonNameOf */.K)(file?.text ?? '')),
+		(0,peer_names/* commonNameIn */.cp)(desired.certificates.subject),
 	];
-	return names.some((name) => users?.has(Buffer.from(name).toString('latin1')) ?? true);
+	return names.some((name) => name !== '' && (users?.has(Buffer.from(name).toString('latin1')) ?? true));
 });
 const lockedOutFindings = (situation, { isOn, users }, refusal) => {
 	const { etcdUser } = situation.desired;
@@ -12752,8 +12755,6 @@ const outsiderFindings = ({ desired, restoreRequest }, found) => found
 		};
 });
 
-// EXTERNAL MODULE: ./src/etcd/settings/peer-names.ts
-var peer_names = __webpack_require__(729);
 ;// CONCATENATED MODULE: ./src/plan/restore/peer-names.ts
 
 
@@ -13480,4 +13481,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7fbb80467b508022cf77f8da4ae9aa51483857f0b352d71cd40001ad02c04a62') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '61469d393c23abe7672996a8213205a7bfaa832ef85f5eaa9bf098de17a3f306') throw new Error('etcd-deploy was updated during this run; run it again');

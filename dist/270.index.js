@@ -462,25 +462,13 @@ const locallyReachableAddress = (detours, address) => detours?.find(({ to }) => 
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   K: function() { return /* binding */ commonNameOf; },
 /* harmony export */   n: function() { return /* binding */ withLoginDialTimeout; }
 /* harmony export */ });
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
-/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
-
 const MAX_LOGIN_MS = 5000;
 const withLoginDialTimeout = (argv) => {
 	const parseMs = (arg = '') => Number.parseInt(arg.slice(arg.indexOf('=') + 1)) || 0;
 	const wanted = Math.min(MAX_LOGIN_MS, parseMs(argv.find((arg) => arg.startsWith('--command-timeout='))));
 	return argv.map((arg) => arg.startsWith('--dial-timeout=') && parseMs(arg) < wanted ? `--dial-timeout=${wanted}ms` : arg);
-};
-const commonNameOf = (pem) => {
-	try {
-		return /^CN=(.*)$/m.exec(new node_crypto__WEBPACK_IMPORTED_MODULE_0__.X509Certificate(pem).subject)?.[1] ?? '';
-	}
-	catch {
-		return '';
-	}
 };
 
 
@@ -3485,6 +3473,21 @@ const parseSocketRoundTrips = (text) => {
 	}
 	return new Map([...best].map(([to, { ms }]) => [(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .canonicalAddress */ .Z5)(to), ms]));
 };
+
+
+/***/ }),
+
+/***/ 34293:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   K: function() { return /* binding */ commonNameOf; }
+/* harmony export */ });
+/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
+/* harmony import */ var _settings_peer_names_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(729);
+
+
+const commonNameOf = (pem) => (0,_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_1__/* .commonNameIn */ .cp)((0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .readCertificate */ .w$)(pem)?.subject ?? []);
 
 
 /***/ }),
@@ -12078,10 +12081,10 @@ const uncheckedItems = ({ unchecked = [] }) => (0,_cluster_group_by_js__WEBPACK_
 /* harmony export */   rv: function() { return /* binding */ withClientFiles; }
 /* harmony export */ });
 /* unused harmony export tlsPaths */
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(90863);
-/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57568);
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90863);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(57568);
 
 
 
@@ -12089,7 +12092,7 @@ const uncheckedItems = ({ unchecked = [] }) => (0,_cluster_group_by_js__WEBPACK_
 const processArguments = ({ pid, uid, gid, groups, container }) => [pid, uid, gid, groups, container].map(String);
 const asMemberPrefix = ({ process, tls }, snapshotDir = '') => {
 	const { ca = '', certificate = '', key = '' } = tls ?? {};
-	return ['sh', '-c', _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['as-member'], 'sh', ...processArguments(process), ca, certificate, key, snapshotDir];
+	return ['sh', '-c', _scripts_js__WEBPACK_IMPORTED_MODULE_1__.sh['as-member'], 'sh', ...processArguments(process), ca, certificate, key, snapshotDir];
 };
 const tlsPaths = ({ process, tls }) => {
 	if (tls === undefined)
@@ -12107,7 +12110,7 @@ const clientToolsOf = ({ discovery }) => typeof discovery?.toolsOrReason === 'ob
 const canQuery = ({ discovery }) => typeof discovery?.toolsOrReason !== 'string';
 const clientFiles = (site) => {
 	const tools = clientToolsOf(site);
-	const { ca, serverCertificate: certificate, serverKey: key } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(site.layout);
+	const { ca, serverCertificate: certificate, serverKey: key } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(site.layout);
 	return tools ? tlsPaths(tools) : { ca, certificate, key };
 };
 const withClientFiles = (argv, { ca, certificate, key, skipsVerify }) => /^--endpoints=(?!http:)/.test(argv[1] ?? '')
@@ -12116,7 +12119,7 @@ const withClientFiles = (argv, { ca, certificate, key, skipsVerify }) => /^--end
 		: [`--cacert=${ca}`, ...(certificate === '' ? [] : [`--cert=${certificate}`, `--key=${key}`])]))
 	: argv;
 const withDetours = (detours, arg) => arg.startsWith('--endpoints=')
-	? detours.reduce((text, { to, via }) => text.replaceAll(`//${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .urlHost */ .cz)(to)}:`, `//${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .urlHost */ .cz)(via)}:`), arg)
+	? detours.reduce((text, { to, via }) => text.replaceAll(`//${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_2__/* .urlHost */ .cz)(to)}:`, `//${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_2__/* .urlHost */ .cz)(via)}:`), arg)
 	: arg;
 const restoreRequestedEndpoint = ({ detours }, [, arg = ''], json) => {
 	if (detours === undefined)
@@ -12129,7 +12132,7 @@ const toolCommand = ({ layout, discovery, detours }, [name, ...originalArgs]) =>
 	const args = originalArgs.map((arg, index) => (index === 0 && detours ? withDetours(detours, arg) : arg));
 	const tool = name === 'etcdutl' ? name : 'etcdctl';
 	if (discovery === undefined)
-		return [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .toolPath */ .Ou)(layout, tool), ...args];
+		return [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, tool), ...args];
 	const { toolsOrReason: tools } = discovery;
 	if (typeof tools === 'string')
 		return ['sh', '-c', 'printf "Error: %s\\n" "$0" >&2; exit 127', tools];
@@ -12139,7 +12142,7 @@ const toolCommand = ({ layout, discovery, detours }, [name, ...originalArgs]) =>
 		return [...asMemberPrefix(tools), ...program, ...args];
 	// as-member.sh opens an existing snapshot as descriptor 6, and collects a new one from snapshot.db.
 	const snapshot = action === 'save' ? 'snapshot.db' : '/proc/self/fd/6';
-	return [...asMemberPrefix(tools, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(file)), ...program, ...args.slice(0, -1), snapshot];
+	return [...asMemberPrefix(tools, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(file)), ...program, ...args.slice(0, -1), snapshot];
 };
 const loginPrefix = ({ login }, argv, isPasswordVerified) => {
 	if (!login || !argv[1]?.startsWith('--endpoints=') || argv.some((arg) => arg.startsWith('--user=')))
@@ -12150,7 +12153,7 @@ const loginPrefix = ({ login }, argv, isPasswordVerified) => {
 const withLoginScript = ({ user }, when) => [
 	'sh',
 	'-c',
-	_scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['logged-in'],
+	_scripts_js__WEBPACK_IMPORTED_MODULE_1__.sh['logged-in'],
 	'sh',
 	user,
 	when,
@@ -12158,7 +12161,7 @@ const withLoginScript = ({ user }, when) => [
 const passwordLine = ({ login }) => (login ? `${login.password()}\n` : '');
 const commandOnHost = (site, argv, isPasswordVerified = false) => [
 	...loginPrefix(site, argv, isPasswordVerified),
-	...toolCommand(site, withClientFiles(site.login ? (0,_cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_0__/* .withLoginDialTimeout */ .n)(argv) : argv, clientFiles(site))),
+	...toolCommand(site, withClientFiles(site.login ? (0,_cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_3__/* .withLoginDialTimeout */ .n)(argv) : argv, clientFiles(site))),
 ];
 
 
@@ -23209,13 +23212,13 @@ const sendRpc = async (session, { method, request, reply }, token, timeoutMs) =>
 /* harmony export */   bY: function() { return /* binding */ queryAccounts; },
 /* harmony export */   cG: function() { return /* binding */ queryAuthEnabled; }
 /* harmony export */ });
-/* harmony import */ var _cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(90863);
-/* harmony import */ var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(46501);
+/* harmony import */ var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(46501);
 /* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(49427);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51286);
+/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43941);
-/* harmony import */ var _etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(70333);
+/* harmony import */ var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43941);
+/* harmony import */ var _etcd_api_users_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(70333);
+/* harmony import */ var _etcd_common_name_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34293);
 /* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(729);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(1633);
@@ -23243,7 +23246,7 @@ const mayHave34 = (hosts, cluster, clusterVersion = '') => [
 ].some((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(version) === '3.4');
 const observeUnmanagedUsers = async (desired, { hosts: members, serving, metrics, cluster, clusterVersion }) => {
 	const hosts = members.map(({ host }) => host);
-	if (desired.operation !== 'deploy' || (0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .managesUsers */ .F8)(desired) || !hosts.some(({ process }) => process))
+	if (desired.operation !== 'deploy' || (0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .managesUsers */ .F8)(desired) || !hosts.some(({ process }) => process))
 		return {};
 	const hasUsersReports = metrics.flatMap((one) => one?.hasUsers ?? []);
 	if (!(hasUsersReports.length > 0 ? hasUsersReports.includes(true) : mayIssueNewName(desired, hosts)))
@@ -23266,12 +23269,12 @@ const observeUnmanagedUsers = async (desired, { hosts: members, serving, metrics
 const mayIssueNewName = (desired, hosts) => {
 	const { clients = [], subject } = desired.certificates;
 	const getsNewName = (host) => !(0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_11__/* .staysInForeignLayout */ .m)(desired, host) &&
-		(!host.hasMemberData || (0,_cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_0__/* .commonNameOf */ .K)(host.files.serverCertificate?.text ?? '') !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__/* .commonNameIn */ .cp)(subject));
+		(!host.hasMemberData || (0,_etcd_common_name_js__WEBPACK_IMPORTED_MODULE_4__/* .commonNameOf */ .K)(host.files.serverCertificate?.text ?? '') !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__/* .commonNameIn */ .cp)(subject));
 	return clients.length > 0 || hosts.some(getsNewName);
 };
 const withObservedUsers = async (desired, { sites, observed }, passwords) => {
 	const { cluster, hosts, silentMembers = [] } = observed;
-	if (!(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .managesUsers */ .F8)(desired) || cluster === undefined)
+	if (!(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .managesUsers */ .F8)(desired) || cluster === undefined)
 		return observed;
 	const isLearner = (name) => cluster.members.some((row) => row.name === name && row.isLearner);
 	const [serving] = (0,_gateway_js__WEBPACK_IMPORTED_MODULE_9__/* .memberSites */ .$f)({ members: [...desired.members, ...(desired.leaving ?? [])] }, sites).flatMap(({ member, site }) => {
@@ -23288,8 +23291,8 @@ const withObservedUsers = async (desired, { sites, observed }, passwords) => {
 	try {
 		const names = relevantUserNames(desired, hosts);
 		const { roleNames, ...accounts } = await queryUsers(run, { names, isOn34 });
-		const relevantRoles = new Set([...accounts.users.flatMap(({ roles }) => roles), ...names.map(_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .roleOfUser */ .dV)]);
-		const roles = await queryRoles(run, roleNames.filter((role) => role !== _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl && relevantRoles.has(role)));
+		const relevantRoles = new Set([...accounts.users.flatMap(({ roles }) => roles), ...names.map(_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .roleOfUser */ .dV)]);
+		const roles = await queryRoles(run, roleNames.filter((role) => role !== _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .ROOT */ .Dl && relevantRoles.has(role)));
 		const declared = (desired.users ?? []).filter(({ name }) => accounts.isOn && name !== desired.etcdUser);
 		const passwordsToTest = new Map(declared.flatMap(({ name }) => (passwords.has(name) ? [[name, passwords.get(name)]] : [])));
 		const users = await comparePasswords(run, accounts.users, passwordsToTest);
@@ -23303,10 +23306,10 @@ const relevantUserNames = ({ users = [], etcdUser, certificates }, hosts) => {
 	const names = [
 		...users.map(({ name }) => name),
 		...(certificates.clients ?? []).flatMap(({ name, usesPassword }) => (usesPassword ? name : [])),
-		_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl,
+		_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .ROOT */ .Dl,
 		etcdUser ?? '',
-		...certificates.subject.flatMap(([type, value]) => (type === 'CN' ? value : [])),
-		...hosts.flatMap(({ files }) => [files.serverCertificate, files.peerCertificate].map((file) => (0,_cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_0__/* .commonNameOf */ .K)(file?.text ?? ''))),
+		(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__/* .commonNameIn */ .cp)(certificates.subject),
+		...hosts.flatMap(({ files }) => [files.serverCertificate, files.peerCertificate].map((file) => (0,_etcd_common_name_js__WEBPACK_IMPORTED_MODULE_4__/* .commonNameOf */ .K)(file?.text ?? ''))),
 	];
 	return [...new Set(names)].filter((name) => name !== '').sort();
 };
@@ -23320,7 +23323,7 @@ const membersWithOtherPair = (sites) => sites.flatMap((site) => {
 const stdoutOrThrow = (result) => {
 	if (result?.code === 0)
 		return result.stdout;
-	throw new Error(result ? (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .etcdctlError */ .W3)(result) : 'etcdctl did not run');
+	throw new Error(result ? (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .etcdctlError */ .W3)(result) : 'etcdctl did not run');
 };
 const INVALID_LOGIN = {
 	args: ['member', 'list'],
@@ -23330,15 +23333,15 @@ const INVALID_LOGIN = {
 const AUTH_STATUS = { args: ['auth', 'status'] };
 const queryAuthEnabled = async (run) => {
 	const [login] = await run([INVALID_LOGIN]);
-	return (login && (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .parseAuthenticationStatus */ .s_)(login)) ?? (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseAuthStatus */ .Ih)(stdoutOrThrow(login));
+	return (login && (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .parseAuthenticationStatus */ .s_)(login)) ?? (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_3__/* .parseAuthStatus */ .Ih)(stdoutOrThrow(login));
 };
 const accountCalls = (names) => [
 	{ args: ['user', 'list'] },
 	...names.map((name) => ({ args: ['user', 'get', '--', name], toleratedError: 'user name not found' })),
 ];
 const parseAccountResults = (names, [list, ...userResults]) => {
-	const all = (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseUserNames */ .TN)(stdoutOrThrow(list));
-	const users = names.flatMap((name, index) => all.includes(name) ? { name, roles: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseRoleNames */ .kJ)(stdoutOrThrow(userResults[index])) } : []);
+	const all = (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUserNames */ .TN)(stdoutOrThrow(list));
+	const users = names.flatMap((name, index) => all.includes(name) ? { name, roles: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_3__/* .parseRoleNames */ .kJ)(stdoutOrThrow(userResults[index])) } : []);
 	return { names: all, users };
 };
 const queryAccounts = async (run, names) => parseAccountResults(names, await run(accountCalls(names)));
@@ -23348,12 +23351,12 @@ const queryUsers = async (run, { names, isOn34 }) => {
 		{ args: ['role', 'list'] },
 		...accountCalls(names),
 	]);
-	const isOn = (isOn34 && status && (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .parseAuthenticationStatus */ .s_)(status)) || (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseAuthStatus */ .Ih)(stdoutOrThrow(status));
-	return { isOn, roleNames: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseRoleNames */ .kJ)(stdoutOrThrow(roleList)), ...parseAccountResults(names, accounts) };
+	const isOn = (isOn34 && status && (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .parseAuthenticationStatus */ .s_)(status)) || (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_3__/* .parseAuthStatus */ .Ih)(stdoutOrThrow(status));
+	return { isOn, roleNames: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_3__/* .parseRoleNames */ .kJ)(stdoutOrThrow(roleList)), ...parseAccountResults(names, accounts) };
 };
 const queryRoles = async (run, names) => {
 	const answers = await run(names.map((role) => ({ args: ['role', 'get', '--', role] })));
-	return names.map((name, index) => ({ name, permissions: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parsePermissions */ .cv)(stdoutOrThrow(answers[index])) }));
+	return names.map((name, index) => ({ name, permissions: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_3__/* .parsePermissions */ .cv)(stdoutOrThrow(answers[index])) }));
 };
 const comparePasswords = async (run, users, passwords) => {
 	const names = users.map(({ name }) => name).filter((name) => passwords.has(name));
@@ -23367,7 +23370,7 @@ const comparePasswords = async (run, users, passwords) => {
 		if (!names.includes(user.name))
 			return user;
 		const answer = answers[names.indexOf(user.name)];
-		const refusal = answer && answer.code !== 0 ? (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__/* .authenticationRefusal */ .dz)(answer.stderr) : undefined;
+		const refusal = answer && answer.code !== 0 ? (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .authenticationRefusal */ .dz)(answer.stderr) : undefined;
 		if (refusal?.cause === 'password')
 			return { ...user, password: refusal.message.endsWith('was given') ? 'none' : 'different' };
 		stdoutOrThrow(answer);
@@ -30372,9 +30375,9 @@ const missingUserWarnings = (desired, { authConfigs, currentAuth, willAuthBeOn }
 /* harmony export */   nh: function() { return /* binding */ authConfigOfRunningMember; },
 /* harmony export */   u0: function() { return /* binding */ lockOutFindings; }
 /* harmony export */ });
-/* harmony import */ var _cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(90863);
-/* harmony import */ var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(46501);
+/* harmony import */ var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(46501);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+/* harmony import */ var _etcd_common_name_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(34293);
 /* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(15927);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25813);
 /* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87357);
@@ -30420,7 +30423,7 @@ const authConfigsOf = (desired, observed) => desired.members.map((member) => {
 	const isUserKnown = acceptsCnLogin && (isNew || !usesUnknownCertificate);
 	const cnOf = (certificate) => isNew || (certificate && 'subject' in certificate)
 		? (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(desired.certificates.subject)
-		: (0,_cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_0__/* .commonNameOf */ .K)(certificate?.text ?? '');
+		: (0,_etcd_common_name_js__WEBPACK_IMPORTED_MODULE_1__/* .commonNameOf */ .K)(certificate?.text ?? '');
 	return {
 		member: member.name,
 		acceptsCnLogin,
@@ -30437,7 +30440,7 @@ const deployUserNames = ({ etcdUser }, authConfigs) => etcdUser === undefined
 const neededUsers = (desired, authConfigs) => {
 	const { users = [], etcdUser } = desired;
 	const deployUsers = deployUserNames(desired, authConfigs);
-	return [...new Set([_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl, ...deployUsers])]
+	return [...new Set([_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .ROOT */ .Dl, ...deployUsers])]
 		.filter((name) => !users.some((user) => user.name === name))
 		.map((name) => ({
 		name,
@@ -30477,7 +30480,7 @@ const lockOutFindings = (desired, auth) => {
 			problem: `takes the role root from ${name}, the name (CN) in the members' certificates, as which this action logs in`,
 			next: 'give it root: true, or give the client another name',
 		})),
-		...changes.flatMap(({ user, account }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(currentAuth.isOn && account === 'replace' && [_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl, ...deployUsers].includes(user), {
+		...changes.flatMap(({ user, account }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(currentAuth.isOn && account === 'replace' && [_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .ROOT */ .Dl, ...deployUsers].includes(user), {
 			kind: 'user-takes-no-password',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('users'),
 			problem: `asks for a password for ${user}, which was added without one, and cannot be added again while authentication is on`,
@@ -30486,7 +30489,7 @@ const lockOutFindings = (desired, auth) => {
 		...(currentAuth.isOn && etcdUser === undefined ? newNameFindings(authConfigs, currentAuth) : []),
 	];
 };
-const newNameFindings = (authConfigs, { users }) => authConfigs.flatMap(({ member, etcdctlUser, isNew }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isNew && !users.some(({ name, roles }) => name === etcdctlUser && roles.includes(_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl)), {
+const newNameFindings = (authConfigs, { users }) => authConfigs.flatMap(({ member, etcdctlUser, isNew }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isNew && !users.some(({ name, roles }) => name === etcdctlUser && roles.includes(_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .ROOT */ .Dl)), {
 	kind: 'new-name-without-root',
 	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(member),
 	...(etcdctlUser === ''
@@ -30495,8 +30498,8 @@ const newNameFindings = (authConfigs, { users }) => authConfigs.flatMap(({ membe
 			next: 'keep the CN in certificate-subject, or set etcd-user and etcd-password',
 		}
 		: {
-			problem: `would get a certificate for ${(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .showName */ .$i)(etcdctlUser)}, which is not an etcd user with the role root, so this action would be locked out`,
-			next: `first deploy with the earlier certificate-subject, and with ${(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .showName */ .$i)(etcdctlUser)}: { root: true } in users`,
+			problem: `would get a certificate for ${(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .showName */ .$i)(etcdctlUser)}, which is not an etcd user with the role root, so this action would be locked out`,
+			next: `first deploy with the earlier certificate-subject, and with ${(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .showName */ .$i)(etcdctlUser)}: { root: true } in users`,
 		}),
 }));
 
@@ -33928,6 +33931,8 @@ var issue = __webpack_require__(79863);
 var trust = __webpack_require__(69818);
 // EXTERNAL MODULE: ./src/runner/files.ts
 var runner_files = __webpack_require__(40869);
+// EXTERNAL MODULE: ./src/etcd/common-name.ts
+var common_name = __webpack_require__(34293);
 // EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags = __webpack_require__(25813);
 // EXTERNAL MODULE: ./src/etcd/settings/peer-names.ts
@@ -33936,8 +33941,6 @@ var peer_names = __webpack_require__(729);
 var settings = __webpack_require__(42445);
 // EXTERNAL MODULE: ./src/host/network.ts
 var network = __webpack_require__(26256);
-// EXTERNAL MODULE: ./src/pki/certificate.ts
-var certificate = __webpack_require__(14839);
 // EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
 ;// CONCATENATED MODULE: ./src/run/certificates/client-names.ts
@@ -33948,15 +33951,14 @@ var findings = __webpack_require__(77913);
 
 
 
-const commonNameInPem = (pem) => (0,peer_names/* commonNameIn */.cp)((0,certificate/* readCertificate */.w$)(pem)?.subject ?? []);
 const clientsNamedLikeMember = async (site, clients) => {
 	const foundPem = site.discovery?.pems.certificate;
-	if (foundPem !== undefined && (0,peer_names/* clientsNamed */.wV)(clients, [commonNameInPem(foundPem)]).length === 0)
+	if (foundPem !== undefined && (0,peer_names/* clientsNamed */.wV)(clients, [(0,common_name/* commonNameOf */.K)(foundPem)]).length === 0)
 		return [];
 	const facts = await (0,network/* readRunningFacts */.je)(site);
 	const config = site.discovery?.config;
 	const allowed = (0,settings/* runningSettings */.t)({ ...facts, ...(config && { config }) })?.value(peer_names/* ALLOWED_CN */.Dz) ?? '';
-	return (0,peer_names/* clientsNamed */.wV)(clients, [commonNameInPem(foundPem ?? facts.pems.certificate)]).map(({ name }) => ({
+	return (0,peer_names/* clientsNamed */.wV)(clients, [(0,common_name/* commonNameOf */.K)(foundPem ?? facts.pems.certificate)]).map(({ name }) => ({
 		name,
 		isLimited: (0,peer_names/* admitsNameExplicitly */.Nd)(allowed, name),
 	}));
@@ -36582,12 +36584,12 @@ var state_of_run = __webpack_require__(32120);
 var certificate_expiry = __webpack_require__(97621);
 // EXTERNAL MODULE: ./src/run/backup/snapshots.ts
 var snapshots = __webpack_require__(38941);
-// EXTERNAL MODULE: ./src/cluster/auth/access.ts
-var access = __webpack_require__(90863);
 // EXTERNAL MODULE: ./src/cluster/auth/users.ts
 var users = __webpack_require__(46501);
 // EXTERNAL MODULE: ./src/etcd/api/etcdctl.ts
 var api_etcdctl = __webpack_require__(50322);
+// EXTERNAL MODULE: ./src/etcd/common-name.ts
+var common_name = __webpack_require__(34293);
 // EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings = __webpack_require__(42445);
 // EXTERNAL MODULE: ./src/failure.ts
@@ -36639,7 +36641,7 @@ const readAuth = async ({ certificates: { clients = [] } }, runCalls, readAuthCo
 };
 const readAuthConfig = async (site) => {
 	const facts = await (0,network/* readRunningFacts */.je)(site);
-	const name = (0,access/* commonNameOf */.K)(site.discovery?.pems.certificate ?? facts.pems.certificate);
+	const name = (0,common_name/* commonNameOf */.K)(site.discovery?.pems.certificate ?? facts.pems.certificate);
 	return (0,client_auth/* authConfigOfRunningMember */.nh)(site.member, name, (0,settings/* knownSettings */.Xd)(facts, site.discovery?.config));
 };
 const startReadingAuth = ({ inputs: { desired } }, sites) => {
@@ -36656,7 +36658,7 @@ const readAuthFromRunner = ({ inputs: { desired } }, { etcdctl, etcdctlAs, endpo
 		const { argv, timeoutMs } = (0,api_etcdctl/* etcdctlCall */.wd)(target, args);
 		return (login ? etcdctlAs(login) : etcdctl)(argv, timeoutMs);
 	}));
-	return readAuth(desired, runCalls, async () => (await endpointCertificates).map(({ certificate }, at) => (0,client_auth/* authConfigOfRunningMember */.nh)(desired.endpoints[at], (0,access/* commonNameOf */.K)(certificate))));
+	return readAuth(desired, runCalls, async () => (await endpointCertificates).map(({ certificate }, at) => (0,client_auth/* authConfigOfRunningMember */.nh)(desired.endpoints[at], (0,common_name/* commonNameOf */.K)(certificate))));
 };
 const issueCheckedCertificates = async (run, sites, auth) => {
 	for (const warning of requireNoAuthBypass(run.inputs.desired, auth))
@@ -42864,4 +42866,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7fbb80467b508022cf77f8da4ae9aa51483857f0b352d71cd40001ad02c04a62') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '61469d393c23abe7672996a8213205a7bfaa832ef85f5eaa9bf098de17a3f306') throw new Error('etcd-deploy was updated during this run; run it again');

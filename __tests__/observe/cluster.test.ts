@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest'
-import { commonNameOf } from '../../src/cluster/auth/access.js'
 import type { HostObserved } from '../../src/cluster/observed-host.js'
 import type { Site } from '../../src/host/site.js'
 import {
@@ -240,8 +239,4 @@ describe("the check that etcd authentication accepts the members' certificates",
     ['a member that times out', 'Error: context deadline exceeded'],
     ['a file permission error on the key', 'open /etc/kubernetes/ssl/etcd-key.pem: permission denied'],
   ])('infers no refusal from %s', async (_, says) => expect((await asked([etcd, says])).refused).toEqual([]))
-
-  it('reads the common name, or an empty string if there is no certificate', () => {
-    expect([etcd, '', 'x', pem('a b=c')].map(commonNameOf)).toEqual(['etcd', '', '', 'a b=c'])
-  })
 })

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { commonNameOf } from '../../src/cluster/auth/access.js'
+import { commonNameOf } from '../../src/etcd/common-name.js'
 import type { RequestedClient, Desired } from '../../src/cluster/desired.js'
 import { checkClientNames } from '../../src/run/certificates/client-names.js'
 import type { HostSession } from '../../src/ssh/host-session.js'

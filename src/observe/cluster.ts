@@ -1,4 +1,3 @@
-import { commonNameOf } from '../cluster/auth/access.js'
 import type { Member } from '../cluster/member.js'
 import type { ClusterObserved, MemberStatus, SilentMember, AccessRefused } from '../cluster/observed.js'
 import { parseAlarms } from '../cluster/status/alarms.js'
@@ -6,6 +5,7 @@ import type { Answer, MemberListed, StatusEntry } from '../cluster/status/answer
 import { mostCompleteList } from '../cluster/status/raft-members.js'
 import { electionTimeoutMs, memberList, type EtcdctlCommand } from '../etcd/api/etcdctl.js'
 import { toAnswer, parseMemberList } from '../etcd/api/replies.js'
+import { commonNameOf } from '../etcd/common-name.js'
 import { etcdctlOn, runEtcdctl } from '../host/etcdctl.js'
 import type { CommandResult } from '../ssh/host-session.js'
 import { pollUntil } from '../time/poll.js'

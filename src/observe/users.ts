@@ -1,5 +1,4 @@
 /** Reads the users of a running cluster, and whether authentication is enabled. */
-import { commonNameOf } from '../cluster/auth/access.js'
 import {
   managesUsers,
   roleOfUser,
@@ -15,6 +14,7 @@ import { minorOf } from '../cluster/version.js'
 import type { EtcdctlResult } from '../etcd/api/etcdctl.js'
 import { etcdctlError, parseAuthenticationStatus } from '../etcd/api/replies.js'
 import { parseAuthStatus, parsePermissions, parseRoleNames, parseUserNames } from '../etcd/api/users.js'
+import { commonNameOf } from '../etcd/common-name.js'
 import { commonNameIn } from '../etcd/settings/peer-names.js'
 import { atCurrentAddress } from '../etcd/settings/settings.js'
 import { errorClause } from '../failure.js'
@@ -144,7 +144,7 @@ const relevantUserNames = (
     ...(certificates.clients ?? []).flatMap(({ name, usesPassword }) => (usesPassword ? name : [])),
     ROOT,
     etcdUser ?? '',
-    ...certificates.subject.flatMap(([type, value]) => (type === 'CN' ? value : [])),
+    commonNameIn(certificates.subject),
     ...hosts.flatMap(({ files }) =>
       [files.serverCertificate, files.peerCertificate].map((file) => commonNameOf(file?.text ?? '')),
     ),

@@ -1,5 +1,5 @@
 import { generateKeyPairSync } from 'node:crypto'
-import { commonNameOf } from '../../../src/cluster/auth/access.js'
+import { commonNameOf } from '../../../src/etcd/common-name.js'
 import { containsPem, containsPrivateKey, looksSecret } from '../../../src/inputs/looks-secret.js'
 import { cleanPem, pemLayers } from '../../../src/inputs/secret-text.js'
 import { secretTexts } from '../../../src/inputs/secrets.js'

@@ -1,5 +1,4 @@
 /** etcd's authentication state. A snapshot includes it, so a restore resets it together with the keys. */
-import { X509Certificate } from 'node:crypto'
 
 /** A digest of each user or role, by its name in latin1; undefined if there are too many to read. */
 export type DigestsByName = ReadonlyMap<string, string> | undefined
@@ -33,13 +32,4 @@ export const withLoginDialTimeout = (argv: readonly string[]): readonly string[]
   return argv.map((arg) =>
     arg.startsWith('--dial-timeout=') && parseMs(arg) < wanted ? `--dial-timeout=${wanted}ms` : arg,
   )
-}
-
-/** Returns a certificate's common name, which is its etcd user. Empty if it has none or is invalid. */
-export const commonNameOf = (pem: string): string => {
-  try {
-    return /^CN=(.*)$/m.exec(new X509Certificate(pem).subject)?.[1] ?? ''
-  } catch {
-    return ''
-  }
 }

@@ -23,6 +23,7 @@ import { bareHost, isIpAddress, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { parentOf, withoutTrailingSlashes } from '../../cluster/paths.js'
 import { isEveryAddress, socketsOf } from '../../etcd/settings/in-force.js'
+import { commonNameIn } from '../../etcd/settings/peer-names.js'
 import { knownSettings } from '../../etcd/settings/settings.js'
 import { foreignSettings, parseStartLine } from '../../etcd/unit/foreign-start.js'
 import { etcdCommand } from '../../etcd/unit/found-start.js'
@@ -266,10 +267,10 @@ export const certificateRequestForNewMember = (
     ...sans,
   ]
   const request = requestLike(modelCert, { replace: new Map(droppedSans.map((name) => [name, ''])), add })
-  const secondName = secondCert?.subject.find(([type]) => type === 'CN')?.[1]
+  const secondName = commonNameIn(secondCert?.subject ?? [])
   // X.509 limits a common name to 64 characters.
   const commonName = (text: string): string =>
-    renamedForMember(text, secondName ?? text, from, member).slice(0, 64)
+    renamedForMember(text, secondName || text, from, member).slice(0, 64)
   return {
     ...request,
     subject: isInputSet(desired, 'certificate-subject')

@@ -1,8 +1,10 @@
 /** Checks how restoring a whole cluster changes etcd's authentication. */
-import { type AuthState, type DigestsByName, commonNameOf } from '../../cluster/auth/access.js'
+import type { AuthState, DigestsByName } from '../../cluster/auth/access.js'
 import { type Bytes, listSample, NO_KEYS, sampleWithKey } from '../../cluster/keys/keys.js'
 import { isPlainUrl } from '../../cluster/member.js'
 import type { AuthenticationRefusal } from '../../cluster/status/answers.js'
+import { commonNameOf } from '../../etcd/common-name.js'
+import { commonNameIn } from '../../etcd/settings/peer-names.js'
 import { ignoresCertificateNames } from '../checks/authentication.js'
 import { when } from '../findings.js'
 import { ABOUT_CLUSTER, type Finding } from '../plan.js'
@@ -76,9 +78,9 @@ const mayAcceptMemberCertificates = (
     const retained = host.adopted ? [host.files.serverCertificate, host.files.peerCertificate] : []
     const names = [
       ...retained.map((file) => commonNameOf(file?.text ?? '')),
-      ...desired.certificates.subject.flatMap(([type, value]) => when(type === 'CN', value)),
+      commonNameIn(desired.certificates.subject),
     ]
-    return names.some((name) => users?.has(Buffer.from(name).toString('latin1')) ?? true)
+    return names.some((name) => name !== '' && (users?.has(Buffer.from(name).toString('latin1')) ?? true))
   })
 
 /**

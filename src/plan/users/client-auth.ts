@@ -1,9 +1,9 @@
 /** Determines the user that etcd-deploy logs in as, and what would lock out that user or a declared one. */
-import { commonNameOf } from '../../cluster/auth/access.js'
 import { ROOT, type AuthObserved, showName } from '../../cluster/auth/users.js'
 import { type Desired, desiredFor, type EtcdFlag, lastFlag } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
+import { commonNameOf } from '../../etcd/common-name.js'
 import { isOnValue } from '../../etcd/flags/catalogue.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { socketsOf } from '../../etcd/settings/in-force.js'

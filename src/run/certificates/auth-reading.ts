@@ -2,10 +2,10 @@
  * Reads whether etcd's authentication is enabled and which users exist, to check that a new client
  * certificate cannot bypass it. A deploy checks this in its plan, but `health` has no plan.
  */
-import { commonNameOf } from '../../cluster/auth/access.js'
 import { hasClientsWithoutCn } from '../../cluster/auth/users.js'
 import type { Desired } from '../../cluster/desired.js'
 import { etcdctlCall } from '../../etcd/api/etcdctl.js'
+import { commonNameOf } from '../../etcd/common-name.js'
 import { knownSettings } from '../../etcd/settings/settings.js'
 import { errorClause, Failure } from '../../failure.js'
 import { canQuery } from '../../host/as-member.js'

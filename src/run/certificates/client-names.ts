@@ -1,10 +1,10 @@
 /** Checks that a client certificate's common name grants no unintended access, such as a member's. */
 import type { Desired } from '../../cluster/desired.js'
+import { commonNameOf } from '../../etcd/common-name.js'
 import { gatewayIsOff } from '../../etcd/flags/flags.js'
 import {
   ALLOWED_CN,
   clientsNamed,
-  commonNameIn,
   IMPERSONATES_MEMBER,
   admitsNameExplicitly,
 } from '../../etcd/settings/peer-names.js'
@@ -12,21 +12,18 @@ import { runningSettings } from '../../etcd/settings/settings.js'
 import { Failure } from '../../failure.js'
 import { readRunningFacts } from '../../host/network.js'
 import type { Site } from '../../host/site.js'
-import { readCertificate } from '../../pki/certificate.js'
 import { when } from '../../plan/findings.js'
 
 type Clients = NonNullable<Desired['certificates']['clients']>
 
-const commonNameInPem = (pem: string): string => commonNameIn(readCertificate(pem)?.subject ?? [])
-
 /** Returns the clients with the member's common name. `isLimited`: its peer port allows only that name. */
 const clientsNamedLikeMember = async (site: Site, clients: Clients) => {
   const foundPem = site.discovery?.pems.certificate
-  if (foundPem !== undefined && clientsNamed(clients, [commonNameInPem(foundPem)]).length === 0) return []
+  if (foundPem !== undefined && clientsNamed(clients, [commonNameOf(foundPem)]).length === 0) return []
   const facts = await readRunningFacts(site)
   const config = site.discovery?.config
   const allowed = runningSettings({ ...facts, ...(config && { config }) })?.value(ALLOWED_CN) ?? ''
-  return clientsNamed(clients, [commonNameInPem(foundPem ?? facts.pems.certificate)]).map(({ name }) => ({
+  return clientsNamed(clients, [commonNameOf(foundPem ?? facts.pems.certificate)]).map(({ name }) => ({
     name,
     isLimited: admitsNameExplicitly(allowed, name),
   }))
