@@ -189,7 +189,7 @@ inputs:
     description: >-
       The etcd version to run, as `X.Y.Z` (3.4.0 or later). An upgrade across several minor versions goes through each
       of them in one run. If omitted, an existing cluster keeps its version and a new one gets the release that this
-      version of the action recommends, 3.6.15.
+      version of the action recommends, 3.6.18.
   download-base-url:
     description: >-
       Base URL from which the runner downloads etcd releases, through `HTTPS_PROXY` if it is set. A mirror must use the

@@ -63,7 +63,7 @@ const compare = async (name: FleetCase, rounds: number, ...sides: (() => Promise
 
 /** Writes a cluster file with three-member clusters, one known_hosts file, and a report for each cluster. */
 const writeFleet = async (dir: string, size: number): Promise<void> => {
-  const lines = ['defaults:', '  version: 3.6.15', "  ssh-known-hosts: '@known_hosts'", 'clusters:']
+  const lines = ['defaults:', '  version: 3.6.18', "  ssh-known-hosts: '@known_hosts'", 'clusters:']
   const keys: string[] = []
   const keyStart = Buffer.from('\0\0\0\x0bssh-ed25519\0\0\0\x20', 'latin1')
   for (let n = 0; n < size; n++) {

@@ -6,7 +6,7 @@ export const VERSION = '3.5.30'
 /** The measured upgrades, from and to. Debian packages both 3.5 releases, so they need no access to GitHub. */
 export const UPGRADES = {
   patch: ['3.5.16', VERSION],
-  minor: [VERSION, '3.6.15'],
+  minor: [VERSION, '3.6.18'],
 } as const
 
 /**

@@ -66,7 +66,7 @@ const NEXT_OPERATIONS = [
 
 /** What follows an interruption. Repeated entries are proportionally more likely. */
 const FOLLOW_UPS = ['same', 'same', 'same', 'same', 'back', 'other'] as const
-/** Only 3.5 has several patch releases on the mirror. */
+/** 3.5 has the most patch releases on the mirror. */
 const MINORS = ['3.5', '3.5', '3.6', '3.7']
 const SIZES = [1, 2, 3, 3, 3, 4, 5]
 const FAULT_NAMES = Object.keys(FAULTS) as readonly FaultName[]

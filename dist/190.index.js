@@ -2124,19 +2124,20 @@ const usesRequestedDirectories = (desired, member, settings) => {
 /* harmony export */   t9: function() { return /* binding */ peerNameOn; },
 /* harmony export */   yA: function() { return /* binding */ isNameRejected; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90672);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(729);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
-/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52787);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81199);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48720);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
-/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(78332);
-/* harmony import */ var _step_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(55409);
-/* harmony import */ var _predicted_certificate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(62218);
+/* harmony import */ var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77559);
+/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(729);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52787);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(7234);
+/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(78332);
+/* harmony import */ var _step_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(55409);
+/* harmony import */ var _predicted_certificate_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(62218);
 /*
  * The peer port tells members from clients by the members' common name. A member reads the allowed names only
  * at startup, but reads its certificate at each handshake. A new name therefore takes three steps: the
@@ -2156,44 +2157,45 @@ const usesRequestedDirectories = (desired, member, settings) => {
 
 
 
+
 const hostsOfMembers = (hosts) => hosts.filter(({ hasMemberData, process }) => hasMemberData || process !== undefined);
 const peerNameOn = ({ files }) => {
-	const subject = (0,_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectOfCertificate */ .Xz)(files.peerCertificate);
-	return subject && (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject);
+	const subject = (0,_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_8__/* .subjectOfCertificate */ .Xz)(files.peerCertificate);
+	return subject && (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(subject);
 };
-const allowedNamesOn = (host) => [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host)].flatMap((settings) => settings?.value(_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz) || []);
+const allowedNamesOn = (host) => [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .runningSettings */ .t)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .unitSettings */ .Ys)(host)].flatMap((settings) => settings?.value(_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz) || []);
 const isNameRejected = (host, hosts) => {
 	const others = hostsOfMembers(hosts).filter(({ member }) => member !== host.member);
 	const rejects = (other) => allowedNamesOn(other).length > 0 &&
-		!allowedNamesOn(other).some((one) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(one, peerNameOn(host) ?? ''));
-	const trusts = (other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(host.files.peerCertificate?.text ?? '', (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .peerCaOn */ .U$)(other));
+		!allowedNamesOn(other).some((one) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(one, peerNameOn(host) ?? ''));
+	const trusts = (other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(host.files.peerCertificate?.text ?? '', (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .peerCaOn */ .U$)(other));
 	return others.every(rejects) && others.some(trusts);
 };
-const requestedAllowedNames = (desired) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)(desired, desired.members[0]), _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz) ?? '';
+const requestedAllowedNames = (desired) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)(desired, desired.members[0]), _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz) ?? '';
 const withAllowedNames = (desired, value) => ({
 	...desired,
 	etcd: {
 		...desired.etcd,
-		args: [...desired.etcd.args.filter(({ name }) => name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz), { name: _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz, value }],
+		args: [...desired.etcd.args.filter(({ name }) => name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz), { name: _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz, value }],
 	},
 });
 const nextCnChangeStep = (runDesired, { hosts, cluster }) => {
 	// A bootstrap restarts all its members at once, so it needs no intermediate step.
 	const isBootstrap = cluster === undefined && hosts.some(({ bootstrapMarker }) => bootstrapMarker);
-	if (runDesired.operation !== 'deploy' || (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdoptedCluster */ .k_)(runDesired) || isBootstrap)
+	if (runDesired.operation !== 'deploy' || (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdoptedCluster */ .k_)(runDesired) || isBootstrap)
 		return undefined;
 	const members = hostsOfMembers(hosts);
 	const [allowedNow, allowedAtEnd] = [members.flatMap(allowedNamesOn), requestedAllowedNames(runDesired)];
 	if (allowedNow.length === 0 && allowedAtEnd === '')
 		return undefined;
-	const isAllowedNow = (name) => allowedNow.every((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, name));
+	const isAllowedNow = (name) => allowedNow.every((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(allowed, name));
 	// An intermediate step never allows a name that is rejected now.
 	const namesInUse = members.flatMap((host) => peerNameOn(host) ?? []).filter(isAllowedNow);
 	const allowedMeanwhile = (...names) => allowedAtEnd === '' || allowedNow.length === 0
 		? ''
-		: (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .allowedCnValue */ .Xm)([...allowedAtEnd.split(','), ...namesInUse, ...names]);
-	if (isAllowedNow((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(runDesired.certificates.subject))) {
-		const areAllAllowedAtEnd = namesInUse.every((name) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowedAtEnd, name));
+		: (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .allowedCnValue */ .Xm)([...allowedAtEnd.split(','), ...namesInUse, ...names]);
+	if (isAllowedNow((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(runDesired.certificates.subject))) {
+		const areAllAllowedAtEnd = namesInUse.every((name) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(allowedAtEnd, name));
 		return areAllAllowedAtEnd
 			? undefined
 			: { kind: 'renew', desired: withAllowedNames(runDesired, allowedMeanwhile()) };
@@ -2202,16 +2204,16 @@ const nextCnChangeStep = (runDesired, { hosts, cluster }) => {
 	if (subject === undefined)
 		return undefined;
 	const withOldSubject = { ...runDesired, certificates: { ...runDesired.certificates, subject } };
-	return { kind: 'admit', desired: withAllowedNames(withOldSubject, allowedMeanwhile((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))) };
+	return { kind: 'admit', desired: withAllowedNames(withOldSubject, allowedMeanwhile((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(subject))) };
 };
 const interimSubject = ({ certificates }, members, isAllowedNow) => {
 	const subjects = members
 		.flatMap(({ files }) => files.peerCertificate ?? [])
-		.filter(({ text }) => members.every(({ files: { ca } }) => ca === undefined || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(text, ca.text)))
-		.map((file) => (0,_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectOfCertificate */ .Xz)(file) ?? [])
-		.filter((subject) => isAllowedNow((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject)) && (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_2__/* .checkSubject */ .jj)(subject).length === 0);
+		.filter(({ text }) => members.every(({ files: { ca } }) => ca === undefined || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(text, ca.text)))
+		.map((file) => (0,_predicted_certificate_js__WEBPACK_IMPORTED_MODULE_8__/* .subjectOfCertificate */ .Xz)(file) ?? [])
+		.filter((subject) => isAllowedNow((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(subject)) && (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_3__/* .checkSubject */ .jj)(subject).length === 0);
 	if (subjects[0])
-		return (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_6__/* .mostCommon */ .fA)(subjects, subjects[0]);
+		return (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_7__/* .mostCommon */ .fA)(subjects, subjects[0]);
 	const allRestrictNames = members.length > 1 && members.every((host) => allowedNamesOn(host).length > 0);
 	const name = allRestrictNames ? allowedNamesOn(members[0])[0]?.split(',').find(isAllowedNow) : undefined;
 	const others = certificates.subject.filter(([attribute]) => attribute !== 'CN');
@@ -2220,13 +2222,13 @@ const interimSubject = ({ certificates }, members, isAllowedNow) => {
 const explainCnChangeStep = (plan, { kind }, runDesired) => {
 	if (plan.kind === 'blocked')
 		return plan;
-	const name = describeName((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(runDesired.certificates.subject));
-	if (kind === 'admit' && (0,_step_js__WEBPACK_IMPORTED_MODULE_11__/* .onlyCleansUp */ ._E)(plan)) {
-		const problem = `has ${name}, which members reject because of a --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz} that is not in their units`;
+	const name = describeName((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(runDesired.certificates.subject));
+	if (kind === 'admit' && (0,_step_js__WEBPACK_IMPORTED_MODULE_12__/* .onlyCleansUp */ ._E)(plan)) {
+		const problem = `has ${name}, which members reject because of a --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz} that is not in their units`;
 		const next = 'remove that setting (see systemctl cat of the service), or keep the present common name';
-		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blocked */ .Z5)(COMMON_NAMES_REFUSED, {
+		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .blocked */ .Z5)(COMMON_NAMES_REFUSED, {
 			findings: [
-				{ kind: 'peer-name-set-elsewhere', about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('certificate-subject'), problem, next },
+				{ kind: 'peer-name-set-elsewhere', about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('certificate-subject'), problem, next },
 			],
 		});
 	}
@@ -2239,64 +2241,64 @@ const describeName = (name) => (name === '' ? 'no common name' : `the common nam
 const COMMON_NAMES_REFUSED = 'the names in certificates do not match those that the peer port allows';
 const asInputText = (flags) => flags.map(({ name, value }) => `--${name}=${value}`).join('\n');
 const adviceToAllow = (desired, value, purpose = '') => ({
-	next: `set --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${value} in etcd-args${purpose}`,
-	advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz],
+	next: `set --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz}=${value} in etcd-args${purpose}`,
+	advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz],
 	advice: { set: { 'etcd-args': asInputText(withAllowedNames(desired, value).etcd.args) } },
 });
 const EMPTY_VALUE_CAVEAT = ', with nothing after the =, which lets every certificate of the CA impersonate a member';
 const peerNameFindings = (desired, { hosts }) => {
-	if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdoptedCluster */ .k_)(desired))
+	if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdoptedCluster */ .k_)(desired))
 		return adoptedPeerNameFindings(desired, hostsOfMembers(hosts));
-	const [allowed, name] = [requestedAllowedNames(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(desired.certificates.subject)];
+	const [allowed, name] = [requestedAllowedNames(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(desired.certificates.subject)];
 	const isFlagUnset = !desired.etcd.args.some((flag) => flag.name.startsWith('peer-cert-allowed-'));
-	const canBeWritten = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .isValidAllowedCn */ .Wl)(name) && !/\s/.test(name);
+	const canBeWritten = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .isValidAllowedCn */ .Wl)(name) && !/\s/.test(name);
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, name), {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(!(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(allowed, name), {
 			kind: 'peer-name-not-allowed',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('etcd-args'),
-			problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${allowed} the members would reject each other, because their certificates have ${describeName(name)}`,
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('etcd-args'),
+			problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz}=${allowed} the members would reject each other, because their certificates have ${describeName(name)}`,
 			...(canBeWritten ? adviceToAllow(desired, name) : adviceToAllow(desired, '', EMPTY_VALUE_CAVEAT)),
 		}),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(desired.etcd.membersOnly === true && isFlagUnset && allowed === '', {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(desired.etcd.membersOnly === true && isFlagUnset && allowed === '', {
 			kind: 'peer-name-missing',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('certificate-subject'),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('certificate-subject'),
 			problem: `has ${name === '' ? 'no common name' : 'a comma in its common name'}, so the peer port could no longer tell members from clients`,
 			...adviceToAllow(desired, '', `${EMPTY_VALUE_CAVEAT}; or give the subject a CN without a comma`),
 		}),
 	];
 };
 const adoptedPeerNameFindings = (desired, members) => {
-	const requestedValue = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz);
+	const requestedValue = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz);
 	const names = [...new Set(members.flatMap((host) => peerNameOn(host) ?? []))];
-	const rejectedNames = names.filter((name) => requestedValue !== undefined && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(requestedValue, name));
-	const newName = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(desired.certificates.subject);
-	const isRenamed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isInputSet */ .Zu)(desired, 'certificate-subject') && names.some((name) => name !== newName);
-	const rejectingValue = [...members.flatMap(allowedNamesOn), requestedValue ?? ''].find((allowed) => !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, newName));
+	const rejectedNames = names.filter((name) => requestedValue !== undefined && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(requestedValue, name));
+	const newName = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(desired.certificates.subject);
+	const isRenamed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isInputSet */ .Zu)(desired, 'certificate-subject') && names.some((name) => name !== newName);
+	const rejectingValue = [...members.flatMap(allowedNamesOn), requestedValue ?? ''].find((allowed) => !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(allowed, newName));
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(rejectedNames.length > 0, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(rejectedNames.length > 0, {
 			kind: 'peer-name-not-allowed',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('etcd-args'),
-			problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${requestedValue} the members would reject each other, because their certificates have ${rejectedNames.map(describeName).join(' and ')}`,
-			next: `name every member's common name there, with commas between them (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .NAME_LISTS_SINCE */ .DR} or later), or leave the flag out`,
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('etcd-args'),
+			problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz}=${requestedValue} the members would reject each other, because their certificates have ${rejectedNames.map(describeName).join(' and ')}`,
+			next: `name every member's common name there, with commas between them (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .NAME_LISTS_SINCE */ .DR} or later), or leave the flag out`,
 		}),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(isRenamed && rejectingValue !== undefined, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(isRenamed && rejectingValue !== undefined, {
 			kind: 'peer-name-not-allowed',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('certificate-subject'),
-			problem: `has ${describeName(newName)}, which members with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${rejectingValue} reject`,
-			next: `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .NAME_LISTS_SINCE */ .DR} or later)`,
-			advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz],
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('certificate-subject'),
+			problem: `has ${describeName(newName)}, which members with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz}=${rejectingValue} reject`,
+			next: `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .NAME_LISTS_SINCE */ .DR} or later)`,
+			advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz],
 		}),
 	];
 };
 const multipleCnFindings = (runDesired, target) => {
 	const { version } = target.release;
-	const allowed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdoptedCluster */ .k_)(target) ? '' : requestedAllowedNames(target);
-	const isList = allowed.includes(',') && allowed !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(target.certificates.subject);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(isList && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .supportsAllowedCnList */ .qb)(version), {
+	const allowed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdoptedCluster */ .k_)(target) ? '' : requestedAllowedNames(target);
+	const isList = allowed.includes(',') && allowed !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(target.certificates.subject);
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(isList && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .supportsAllowedCnList */ .qb)(version), {
 		kind: 'peer-name-list',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('version'),
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('version'),
 		problem: `the peer port must allow several common names (${allowed}), and etcd ${version} takes only one`,
-		...adviceToAllow(runDesired, '', `${EMPTY_VALUE_CAVEAT}, and set it to the members' name in a deploy after that; or first upgrade to ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .NAME_LISTS_SINCE */ .DR} or later with the present certificate-subject`),
+		...adviceToAllow(runDesired, '', `${EMPTY_VALUE_CAVEAT}, and set it to the members' name in a deploy after that; or first upgrade to ${_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .BEST_PATCH */ .Gd['3.5']} or later with the present certificate-subject`),
 	});
 };
 const clientNameFindings = (desired, { hosts }) => {
@@ -2304,18 +2306,18 @@ const clientNameFindings = (desired, { hosts }) => {
 	if (clients.length === 0)
 		return [];
 	const members = hostsOfMembers(hosts);
-	const requested = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdoptedCluster */ .k_)(desired)
-		? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz)
+	const requested = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdoptedCluster */ .k_)(desired)
+		? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz)
 		: requestedAllowedNames(desired);
 	const allowedValues = requested === '' ? [] : [requested ?? '', ...members.flatMap(allowedNamesOn)];
-	const memberNames = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdoptedCluster */ .k_)(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))];
-	const reservedNames = memberNames.filter((name = '') => allowedValues.some((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsNameExplicitly */ .Nd)(allowed, name)));
-	return (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .clientsNamed */ .wV)(clients, reservedNames).map(({ name }) => ({
+	const memberNames = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdoptedCluster */ .k_)(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(subject))];
+	const reservedNames = memberNames.filter((name = '') => allowedValues.some((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsNameExplicitly */ .Nd)(allowed, name)));
+	return (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .clientsNamed */ .wV)(clients, reservedNames).map(({ name }) => ({
 		kind: 'client-named-like-members',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('client-certificates'),
-		problem: `${name} ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .IMPERSONATES_MEMBER */ .Sj}`,
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('client-certificates'),
+		problem: `${name} ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .IMPERSONATES_MEMBER */ .Sj}`,
 		next: `give the client another name; or ${adviceToAllow(desired, '', EMPTY_VALUE_CAVEAT).next}`,
-		advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz],
+		advisedFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz],
 	}));
 };
 
@@ -13916,13 +13918,23 @@ const upgradePath = (desired, observed) => {
 	const isAhead = from.some((member) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .compareMinors */ .I2)(member.version, next) > 0);
 	if (directCheck.ok || isAhead || directCheck.path.at(-1) !== version)
 		return [desired];
-	const [first, ...others] = directCheck.path.slice(1, -1).map((release, index, between) => ({
+	const newest = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .highestVersion */ .t)(from.map((member) => member.version)) ?? '';
+	const between = directCheck.path
+		.slice(1, -1)
+		.map((release) => (canReplace(newest, release, version) ? newest : release));
+	const [first, ...others] = between.map((release, index) => ({
 		...onVersion(desired, release),
 		...(needsFreshWal(release, between[index + 1] ?? version) && {
 			etcd: withFrequentRaftSnapshots(desired.etcd),
 		}),
 	}));
 	return first === undefined ? [desired] : [first, ...others, desired];
+};
+const canReplace = (running, intermediate, final) => {
+	const [, next = ''] = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .pathBetween */ .yV)(running, final);
+	return ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(running) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(intermediate) &&
+		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isDowngrade */ .qk)([intermediate], running) &&
+		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .compareMinors */ .I2)(next, running) > 0);
 };
 const addV2CleanupTarget = (path, desired, observed) => {
 	const versions = observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .currentVersionOf */ .dd)(host, observed.cluster));
@@ -14759,6 +14771,8 @@ var observed = __webpack_require__(96556);
 var answers = __webpack_require__(51286);
 // EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
+// EXTERNAL MODULE: ./src/etcd/releases/upgrade-rules.ts
+var upgrade_rules = __webpack_require__(77559);
 // EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
 // EXTERNAL MODULE: ./src/plan/adopted/unmanaged.ts
@@ -14913,6 +14927,7 @@ const jwtEffects = ({ authConfigs, currentAuth, willAuthBeOn, changes, }) => (0,
 
 
 
+
 const planAuthenticationRollback = (observed) => {
 	const { hosts, cluster, silentMembers = [] } = observed;
 	const unverified = hosts.flatMap(({ member, unverifiedAuthClusterId, dataIdentity }) => {
@@ -14995,7 +15010,7 @@ const planUsers = (desired, observed) => {
 			kind: 'release-before-users',
 			about: (0,plan/* aboutInput */.qj)('version'),
 			problem: `the members of etcd ${version} can end up with different data once authentication is on`,
-			next: `set version to ${FIRST_SAFE_RELEASE} or later${desired.stopAfter === undefined ? '' : ', without stop-after'}; the same run then sets up the users`,
+			next: `set version to ${upgrade_rules/* BEST_PATCH */.Gd['3.5']} or later${desired.stopAfter === undefined ? '' : ', without stop-after'}; the same run then sets up the users`,
 		}),
 		...missingBinaryFindings(observed, work),
 		...(0,client_auth/* lockOutFindings */.u0)(desired, auth),
@@ -15705,4 +15720,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '61469d393c23abe7672996a8213205a7bfaa832ef85f5eaa9bf098de17a3f306') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ad7386936618ad23e39a66460361b00c9c6e879f3d3894ace032cf828fca1e6e') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -9989,8 +9989,8 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, rolledBa
 	};
 };
 
-// EXTERNAL MODULE: ./src/run/deploy/decide.ts + 2 modules
-var decide = __webpack_require__(66394);
+// EXTERNAL MODULE: ./src/run/deploy/decide.ts + 1 modules
+var decide = __webpack_require__(32384);
 // EXTERNAL MODULE: ./src/cluster/data/old-data.ts
 var old_data = __webpack_require__(23703);
 ;// CONCATENATED MODULE: ./src/observe/old-data.ts
@@ -13481,4 +13481,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '61469d393c23abe7672996a8213205a7bfaa832ef85f5eaa9bf098de17a3f306') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ad7386936618ad23e39a66460361b00c9c6e879f3d3894ace032cf828fca1e6e') throw new Error('etcd-deploy was updated during this run; run it again');

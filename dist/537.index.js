@@ -431,8 +431,8 @@ const describeClients = ({ addresses, programs }, members) => {
 	return [...others, ...localClients].join(', ') || 'only members';
 };
 
-// EXTERNAL MODULE: ./src/run/deploy/decide.ts + 2 modules
-var decide = __webpack_require__(66394);
+// EXTERNAL MODULE: ./src/run/deploy/decide.ts + 1 modules
+var decide = __webpack_require__(32384);
 // EXTERNAL MODULE: ./src/run/deploy/final-checks.ts + 2 modules
 var final_checks = __webpack_require__(85532);
 // EXTERNAL MODULE: ./src/cluster/version.ts
@@ -837,4 +837,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { ho
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '61469d393c23abe7672996a8213205a7bfaa832ef85f5eaa9bf098de17a3f306') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ad7386936618ad23e39a66460361b00c9c6e879f3d3894ace032cf828fca1e6e') throw new Error('etcd-deploy was updated during this run; run it again');

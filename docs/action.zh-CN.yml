@@ -109,7 +109,7 @@ inputs:
   # 版本与二进制包
   version: >-
     要运行的 etcd 版本，`X.Y.Z`，3.4.0 或更高。高出多个次版本时，会在同一次运行中逐个次版本升级。不填时，已有集群保持成员当前运行的版本，新集群使用本 action
-    推荐的版本 3.6.15。
+    推荐的版本 3.6.18。
   download-base-url: >-
     runner 下载 etcd 二进制包的地址；设置了 `HTTPS_PROXY` 时经由该代理。镜像的目录结构须与上游一致：`BASE/vX.Y.Z/etcd-vX.Y.Z-linux-ARCH.tar.gz` 和
     `BASE/vX.Y.Z/SHA256SUMS`。已知版本的 SHA-256 内置在 action 中，镜像无法篡改。镜像需要登录时，写成 `https://USER:PASSWORD@HOST/PATH`，登录信息会被屏蔽。

@@ -31,7 +31,7 @@ body:
     attributes:
       label: etcd version
       description: The version that was running and the version that you requested
-      placeholder: 3.5.30 to 3.6.15
+      placeholder: 3.5.30 to 3.6.18
     validations:
       required: true
   - type: input

@@ -29,7 +29,7 @@ const EXPRESSIONS: Texts = {
 
 /** Replaces /opt/packages, where the examples expect a release archive. */
 const packages = mkdtempSync(join(tmpdir(), 'etcd-deploy-packages-'))
-writeFileSync(join(packages, 'etcd-v3.6.15-linux-amd64.tar.gz'), 'archive')
+writeFileSync(join(packages, 'etcd-v3.6.18-linux-amd64.tar.gz'), 'archive')
 afterAll(() => rmSync(packages, { recursive: true }))
 
 interface Reading {

@@ -1,11 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { compareVersions, minorOf, parseVersion } from '../../src/cluster/version.js'
+import { isNewerThanTable } from '../../src/etcd/flags/check-flag.js'
 import { databaseQuota, gatewayIsOff, TUNING } from '../../src/etcd/flags/flags.js'
 import digests from '../../src/etcd/releases/release-digests.json'
-import { pinnedDigest, RECOMMENDED_VERSION } from '../../src/etcd/releases/release.js'
-import { BEST_PATCH, MINOR_UPGRADES } from '../../src/etcd/releases/upgrade-rules.js'
 import { releaseWarning } from '../../src/etcd/releases/release-warning.js'
+import { newestPinned, pinnedDigest, RECOMMENDED_VERSION } from '../../src/etcd/releases/release.js'
+import { BEST_PATCH, missingFixes } from '../../src/etcd/releases/upgrade-rules.js'
+import { pathBetween } from '../../src/etcd/releases/upgrade.js'
 import { desiredOf } from './desired.fixture.js'
 
 describe('the recommended release', () => {
@@ -20,37 +22,48 @@ describe('the recommended release', () => {
     ))
 })
 
-describe(`the digests of releases, last compared with the published ones on ${digests.checked}`, () => {
-  it('include every recommended patch release for amd64 and arm64', () => {
-    const sound = Object.values(BEST_PATCH).filter((release) => minorOf(release) !== '3.4')
-    expect(sound).toHaveLength(3)
-    for (const release of sound)
-      for (const arch of ['amd64', 'arm64'] as const)
-        expect(pinnedDigest(release, arch), `${release} ${arch}`).toMatch(/^[0-9a-f]{64}$/)
-  })
+describe('the releases that etcd-deploy chooses or recommends', () => {
+  const patchesOf = (...minors: readonly string[]): readonly string[] =>
+    minors.flatMap((minor) => Array.from({ length: 50 }, (_, patch) => `${minor}.${patch}`))
+  const maintained = patchesOf('3.5', '3.6', '3.7')
 
-  it('include every release that a warning recommends without a link to its checksums', () => {
-    const releases = ['3.5', '3.6', '3.7'].flatMap((minor) =>
-      Array.from({ length: 40 }, (_, patch) => `${minor}.${patch}`),
-    )
-    const warnings = [
-      ...releases.map((release) => releaseWarning(release)?.replace(`etcd ${release} `, '')),
-      ...MINOR_UPGRADES.filter(({ from }) => from !== '3.4').flatMap(({ advice, oldWal }) => [
-        advice,
-        oldWal?.warning,
-      ]),
-    ]
-    const named = new Set(
-      warnings.flatMap((warning = '') =>
-        (warning.match(/\b3\.\d+\.\d+/g) ?? []).filter((one) => !warning.includes(`/v${one}/SHA256SUMS`)),
+  it.each<[string, readonly (string | undefined)[]]>([
+    ['a new cluster', [RECOMMENDED_VERSION]],
+    ['refusals and restores', ['3.5', '3.6', '3.7'].map((minor) => BEST_PATCH[minor])],
+    [
+      'the steps of an upgrade',
+      patchesOf('3.4', '3.5', '3.6').flatMap((from) => pathBetween(from, '3.7.99').slice(1, -1)),
+    ],
+    [
+      'warnings',
+      maintained.flatMap(
+        (release) =>
+          releaseWarning(release)
+            ?.match(/(?<= )3\.\d+\.\d+/g)
+            ?.slice(1) ?? [],
       ),
-    )
-    // A warning mentions 3.7.0 as a release to avoid.
-    named.delete('3.7.0')
-    expect(named).toContain(RECOMMENDED_VERSION)
-    expect([...named].filter((release) => pinnedDigest(release, 'arm64') === undefined)).toEqual([])
+    ],
+    ['a release without a checksum', maintained.map((release) => newestPinned(release, 'amd64'))],
+  ])('for %s have every known fix, a built-in checksum and no warning', (_, releases) => {
+    expect(releases).not.toEqual([])
+    for (const release of new Set(releases.map(String))) {
+      expect(missingFixes(release), release).toEqual([])
+      expect(releaseWarning(release), release).toBeUndefined()
+      for (const arch of ['amd64', 'arm64', 'ppc64le'] as const)
+        expect(pinnedDigest(release, arch), `${release} ${arch}`).toMatch(/^[0-9a-f]{64}$/)
+    }
   })
 
+  it('are in the table of flags, so that their flags are checked before a run', () =>
+    expect(['3.5', '3.6', '3.7'].map((minor) => BEST_PATCH[minor]!).filter(isNewerThanTable)).toEqual([]))
+
+  it('get no exemption from the warning about missing fixes', () =>
+    expect(maintained.filter((release) => releaseWarning(release) !== undefined)).toEqual(
+      maintained.filter((release) => missingFixes(release).length > 0),
+    ))
+})
+
+describe(`the digests of releases, last compared with the published ones on ${digests.checked}`, () => {
   it('are unique hexadecimal SHA-256 values, sorted by newest release first', () => {
     const releases = Object.entries(digests.sha256)
     const all = releases.flatMap(([, of]) => Object.values(of))

@@ -51,11 +51,11 @@ it.each([
 )
 
 it('init does not repeat values from defaults, and overrides those that differ', async () => {
-  const defaults = "defaults:\n  version: 3.6.15\n  ssh-user: ops\n  ca-cert: '@ca.pem'\n  data-dir: /srv\n"
+  const defaults = "defaults:\n  version: 3.6.18\n  ssh-user: ops\n  ca-cert: '@ca.pem'\n  data-dir: /srv\n"
   const { root, init, read, request } = newRepository({ [FILE]: defaults, 'ca.pem': ca.certPem })
   expect(await request()).toMatchObject({
     givenInputs: { 'ssh-user': 'ops' },
-    inherited: { version: '3.6.15' },
+    inherited: { version: '3.6.18' },
   })
   await init([], { 'data-dir': '' })
   expect(read(FILE).slice(defaults.length)).not.toMatch(/version|ca-cert/)

@@ -17,7 +17,7 @@ import { answering } from './answers.js'
 export const FOR_BLANK_HOSTS: InputTexts = {
   ...NEW_CLUSTER,
   hosts: '192.168.1.1\n192.168.1.2\n192.168.1.3',
-  version: '3.6.15',
+  version: '3.6.18',
   'ssh-user': 'root',
   'ssh-private-key': sshKey,
   'ssh-known-hosts': anyHost,

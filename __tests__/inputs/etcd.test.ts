@@ -299,16 +299,16 @@ describe('validation of the release inputs', () => {
   it('normalizes the version, the base URL and the digest', () => {
     const { desired, warnings } = readWith({
       ...deploy,
-      version: 'v3.6.15',
+      version: 'v3.6.18',
       'download-base-url': 'https://mirror.example.com/etcd//',
       archive: `${tempDir}/etcd-{arch}.tar.gz`,
       'archive-sha256': `SHA256:${'AB'.repeat(32)}`,
     })
     expect(desired.release).toEqual({
-      version: '3.6.15',
+      version: '3.6.18',
       downloadBaseUrl: 'https://mirror.example.com/etcd',
       archive: `${tempDir}/etcd-{arch}.tar.gz`,
-      archiveSha256: [{ version: '3.6.15', arch: '', sha256: DIGEST }],
+      archiveSha256: [{ version: '3.6.18', arch: '', sha256: DIGEST }],
     })
     expect(warnings).toEqual([])
   })
@@ -323,19 +323,19 @@ describe('validation of the release inputs', () => {
   })
 
   it.each([
-    ['3.6.15', undefined],
+    ['3.5.37', undefined],
     ['3.6.18', undefined],
-    ['3.7.3', undefined],
+    ['3.7.5', undefined],
     ['3.8.0', undefined],
-    ['3.6.14', expect.stringMatching(/^etcd 3.6.14 lacks .*; use 3.6.15 or later: https:/)],
-    ['3.7.4', expect.stringMatching(/^etcd 3.7.4 lacks .*: a power failure .* set version to 3.7.5\. /)],
-    ['3.5.33', expect.stringMatching(/^etcd 3.5.33 lacks .*: a snapshot that .* set version to 3.5.37\. /)],
+    ['3.5.33', expect.stringMatching(/^etcd 3.5.33 lacks .*; use 3.5.37 or later: https:/)],
+    ['3.6.15', expect.stringMatching(/^etcd 3.6.15 lacks .*; use 3.6.18 or later: https:/)],
+    ['3.7.3', expect.stringMatching(/^etcd 3.7.3 lacks .*; use 3.7.5 or later: https:/)],
     [
       '3.5.2',
-      'etcd 3.5.2 lacks fixes for security or data safety; use 3.5.33 or later: ' +
+      'etcd 3.5.2 lacks fixes for security or data safety; use 3.5.37 or later: ' +
         'https://github.com/etcd-io/etcd/tree/main/CHANGELOG',
     ],
-    ['3.4.45', 'etcd 3.4 is at its end of life and gets no more security fixes; 3.5 and later do'],
+    ['3.4.45', 'etcd 3.4 is at its end of life and gets no more security fixes; use 3.5.37 or later'],
   ])(
     'warns only about a release that lacks fixes or is at its end of life: %s gives %s',
     (version, warning) => {

@@ -81,7 +81,7 @@ describe('replaying a JSON report', () => {
 
   it('reproduces an upgrade across several minor versions', () => {
     const { same, lines } = replay(reportOf(running('3.4.23', '3.4.23', '3.4.23')))
-    expect(lines.join('\n')).toMatch(/then, in the same run: upgrade it from 3\.5\.33 to 3\.6\.14/)
+    expect(lines.join('\n')).toMatch(/then, in the same run: upgrade it from 3\.5\.37 to 3\.6\.14/)
     expect(lines.at(-1)).toBe(SAME)
     expect(same).toBe(true)
   })

@@ -32,9 +32,9 @@ describe('the overview of a plan', () => {
 
   it('covers all steps of an upgrade, and ends with the warnings', () => {
     expect(pageOf(upgrade).split('### Changes')[0]).toMatchInlineSnapshot(`
-      "## ✅ etcd plan: upgrade cluster cdf818194e3a8c32 from 3.5.16 to 3.5.33: restart 3 of 3 members, one at a time; then to 3.6.14 in the same way
+      "## ✅ etcd plan: upgrade cluster cdf818194e3a8c32 from 3.5.16 to 3.5.37: restart 3 of 3 members, one at a time; then to 3.6.14 in the same way
 
-      - **Version:** 3.5.16 -> 3.5.33 -> 3.6.14
+      - **Version:** 3.5.16 -> 3.5.37 -> 3.6.14
       - **Cannot be undone:** once the last member runs 3.6.14, none can downgrade to 3.5 except with allow-downgrade
       - **Restarts in all 2 steps:** etcd-10.0.0.2 (2 times), etcd-10.0.0.3 (2 times), etcd-10.0.0.1 (2 times)
       - **Quorum:** 3 voters, 1 down at a time, quorum 2 held
@@ -97,7 +97,7 @@ describe('the overview of a plan', () => {
     const answers = answersOf(planned(old, { stopAfter: 'all-but-one' }).plan)
     expect(answers).toMatchObject({
       'Left for a later run (stop-after)': three,
-      'To undo': 'deploy version 3.5.33 without stop-after',
+      'To undo': 'deploy version 3.5.37 without stop-after',
     })
     expect(answers).not.toHaveProperty('Cannot be undone')
     expect(answers['On failure']).toMatch(/is rolled back$/)

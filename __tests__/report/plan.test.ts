@@ -79,8 +79,8 @@ describe('rendered plans', () => {
       'two minors',
       'change',
       [
-        'Version: 3.4.23 -> 3.5.33 -> 3.6.14',
-        '2. then, in the same run: upgrade it from 3.5.33 to 3.6.14: restart all 3 members, one at a time',
+        'Version: 3.4.23 -> 3.5.37 -> 3.6.14',
+        '2. then, in the same run: upgrade it from 3.5.37 to 3.6.14: restart all 3 members, one at a time',
       ],
     ],
     ['renewal', 'change', ['Restarts: none', '~ renew certificate of all 3 members, one at a time']],
@@ -125,7 +125,7 @@ describe('rendered plans', () => {
 
   it('show each later step under a heading', () => {
     expect(pageOf(PLANS['two minors'])).toMatch(
-      /#### Step 2: upgrade it from 3\.5\.33 to 3\.6\.14: restart all 3 members/,
+      /#### Step 2: upgrade it from 3\.5\.37 to 3\.6\.14: restart all 3 members/,
     )
   })
 

@@ -107,29 +107,29 @@ describe('planning an upgrade across several minor versions', () => {
   it('treats the next step as approved, and keeps the whole plan as the plan of the run', () => {
     const { run, lines, done } = first()
     const shown = { ...run.progress }
-    const { plan, target } = decideNextStep(run, all('3.5.33'), done)
+    const { plan, target } = decideNextStep(run, all('3.5.37'), done)
     expect(target.release.version).toBe('3.6.14')
     expect(plan.steps).toBeUndefined()
     expect(run.progress).toEqual(shown)
-    expect(lines.join('\n')).toMatch(/from 3\.5\.33 to 3\.6\.14/)
+    expect(lines.join('\n')).toMatch(/from 3\.5\.37 to 3\.6\.14/)
   })
 
   it('refuses work that was not in the approved plan, and reports the progress so far', () => {
     const { run, done } = first()
-    const disabled = all('3.5.33').hosts.map((host) => ({
+    const disabled = all('3.5.37').hosts.map((host) => ({
       ...host,
       service: { ...host.service, unitFileState: 'disabled' },
     }))
-    expect(() => decideNextStep(run, { ...all('3.5.33'), hosts: disabled }, done)).toThrow(
-      /not in the plan approved by expect-plan.*every member runs etcd 3\.5\.33; nothing was changed since/,
+    expect(() => decideNextStep(run, { ...all('3.5.37'), hosts: disabled }, done)).toThrow(
+      /not in the plan approved by expect-plan.*every member runs etcd 3\.5\.37; nothing was changed since/,
     )
   })
 
   it('reports the progress so far if a later step is blocked', () => {
     const { run, done } = first()
     const v2 = [{ member: 'etcd-1', kind: 'found', reason: 'detected custom content in v2store' }] as const
-    expect(() => decideNextStep(run, { ...all('3.5.33'), upgrade: { v2 } }, done)).toThrow(
-      /the earlier steps are done, and every member runs etcd 3\.5\.33; nothing was changed since/,
+    expect(() => decideNextStep(run, { ...all('3.5.37'), upgrade: { v2 } }, done)).toThrow(
+      /the earlier steps are done, and every member runs etcd 3\.5\.37; nothing was changed since/,
     )
     // A replay needs the plan that was blocked.
     expect(run.progress.plan?.kind).toBe('blocked')
@@ -137,7 +137,7 @@ describe('planning an upgrade across several minor versions', () => {
 
   it('refuses the original digest when a later run resumes the upgrade, and gives the likely reason', () => {
     const { run } = runOf({ expectPlan })
-    expect(() => decideNextStep(run, all('3.5.33'))).toThrow(/an earlier run did some or all of the work/)
+    expect(() => decideNextStep(run, all('3.5.37'))).toThrow(/an earlier run did some or all of the work/)
   })
 })
 
@@ -197,36 +197,16 @@ describe('planning a deploy without version and cluster-token', () => {
     expect(given.warnings).toEqual([])
   })
 
-  const warningsFor = (version: string, observed: Observed): readonly string[] => {
-    const { run, warnings } = runOf({ release: { ...w.desired.release, version } })
-    decideNextStep(run, observed)
-    return warnings.filter((warning) => warning.includes('lacks fixes'))
-  }
-
-  it.each(['', '3.6.15'])(
-    'warns about fixes that the default release lacks when a cluster is created with version "%s"',
-    (version) => {
-      expect(warningsFor(version, w.freshState)).toEqual([
-        'etcd 3.6.15 lacks fixes for security or data safety: a power failure after a defragmentation can bring the old database back; ' +
-          'a read with an empty range end can show keys that its user may not read. To get them, set version to 3.6.18. ' +
-          'Its checksums are not built in, so also set archive-sha256 from https://github.com/etcd-io/etcd/releases/download/v3.6.18/SHA256SUMS',
-      ])
-    },
-  )
-
-  it('warns about fixes that the default release lacks in the upgrade to it, but not afterwards', () => {
-    expect(warningsFor(RECOMMENDED_VERSION, running('3.6.12', '3.6.12', '3.6.12'))).toHaveLength(1)
-    for (const version of ['', RECOMMENDED_VERSION])
-      expect(
-        warningsFor(version, running(RECOMMENDED_VERSION, RECOMMENDED_VERSION, RECOMMENDED_VERSION)),
-      ).toEqual([])
-    expect(warningsFor(RECOMMENDED_VERSION, running(RECOMMENDED_VERSION, '3.6.12', '3.6.12'))).toEqual([])
+  it('creates a cluster without a warning', () => {
+    const { run, warnings } = runOf(LEFT_OUT)
+    expect(decideNextStep(run, w.freshState).target.release.version).toBe(RECOMMENDED_VERSION)
+    expect(warnings).toEqual([])
   })
 
-  it('does not repeat the release warning of input validation, and gives none for a release with all fixes', () => {
-    expect(warningsFor('3.6.14', w.freshState)).toEqual([])
-    expect(warningsFor('3.6.18', w.freshState)).toEqual([])
-    expect(warningsFor('3.7.3', w.freshState)).toEqual([expect.stringContaining('set version to 3.7.5')])
+  it('keeps a release that was once the default, and warns about its missing fixes', () => {
+    const { run, warnings } = runOf(LEFT_OUT)
+    expect(planKind(decideNextStep(run, running('3.6.15', '3.6.15', '3.6.15')).plan)).toBe('none')
+    expect(warnings).toEqual([expect.stringMatching(/^etcd 3\.6\.15 lacks fixes.*; use 3\.6\.18 or later/)])
   })
 })
 

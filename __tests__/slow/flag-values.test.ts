@@ -116,7 +116,7 @@ afterAll(() => void collector.close())
 
 for (const version of KNOWN_RELEASES) {
   const archive = archivesHere().get(version)
-  const options = { ...longUnless(['3.5.33', '3.6.15'].includes(version)), timeout: 900_000 }
+  const options = { ...longUnless(['3.5.37', '3.6.18'].includes(version)), timeout: 900_000 }
 
   describe.skipIf(archive === undefined)(
     `flag validation compared with the binary of etcd ${version}`,

@@ -18,7 +18,7 @@ import { SAMPLES } from '../etcd/config-keys.fixture.js'
 import { longUnless } from '../long.js'
 
 /** The release whose flags are checked in every run. The check starts etcd once per flag. */
-const USUAL = '3.7.1'
+const USUAL = '3.7.5'
 const MISSING = "the lab's mirror does not have it"
 
 const archives = archivesHere()

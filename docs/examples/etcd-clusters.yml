@@ -8,13 +8,13 @@ defaults:
 clusters:
   staging:
     hosts: [192.168.2.1, 192.168.2.2, 192.168.2.3]
-    version: 3.6.15
+    version: 3.6.18
     ssh-known-hosts: '@staging/known_hosts'
     ca-cert: '@staging/ca.pem'
 
   production:
     wave: 2 # fleet-wide runs deploy this cluster only after staging succeeds
     hosts: [192.168.1.1, 192.168.1.2, 192.168.1.3]
-    version: 3.6.15
+    version: 3.6.18
     ssh-known-hosts: '@production/known_hosts'
     ca-cert: '@production/ca.pem'

@@ -6,7 +6,7 @@ import { run, type RunResult } from '../../lab/runner.js'
 import { RECOMMENDED_VERSION } from '../../src/etcd/releases/release.js'
 import { drawPage } from './draw-page.js'
 
-const FROM = '3.5.33'
+const FROM = '3.5.37'
 const TO = RECOMMENDED_VERSION
 /** The width of a README on GitHub, in pixels. */
 const README_WIDTH = 830

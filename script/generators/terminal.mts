@@ -7,7 +7,7 @@ import { labUp } from '../../lab/lab.js'
 import { RECOMMENDED_VERSION } from '../../src/etcd/releases/release.js'
 import { firstDayPicture } from './terminal-picture.js'
 
-const FROM = '3.5.33'
+const FROM = '3.5.37'
 const FILE = join(import.meta.dirname, '../../docs/pictures/terminal.svg')
 
 const lab = await labUp(process.env['PICTURES_LAB'] ?? 'pictures', 3, [FROM, RECOMMENDED_VERSION])

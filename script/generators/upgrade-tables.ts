@@ -102,7 +102,7 @@ const releases = (): string =>
         .map(([minor, release]) => [
           release,
           `used for upgrades through ${minor}`,
-          'the newest release with built-in checksums for amd64 and arm64',
+          'has every known fix, and built-in checksums for amd64, arm64 and ppc64le',
         ]),
     ],
   )

@@ -41,7 +41,7 @@ const OPERATION_HELP: Readonly<Record<Operation, OperationHelp>> = {
   },
   deploy: {
     summary: 'creates, changes or upgrades the cluster, one member at a time',
-    examples: ['', 'production --version 3.6.15'],
+    examples: ['', 'production --version 3.6.18'],
   },
   backup: {
     summary: 'takes and verifies a snapshot, and deletes the oldest ones',

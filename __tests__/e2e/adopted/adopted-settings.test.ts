@@ -12,7 +12,7 @@ import { longUnless } from '../../long.js'
 import { makeCa } from '../../pki/openssl.js'
 import { adopt, type Adopted, CHANGEABLE } from '../support/adopted.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
-import { blankHosts, e2eLab } from '../support/lab.js'
+import { blankHosts, e2eLab, LATEST } from '../support/lab.js'
 import { shownLog } from '../support/shape.js'
 
 type Texts = Readonly<Record<string, string>>
@@ -233,10 +233,10 @@ for (const name of ['kubespray', 'config-file'] as const) {
           : `printf 'experimental-%s\\n' 'initial-corrupt-check: true' 'corrupt-check-time: 3600000000000' >>/etc/etcd/prod.yml`,
       )
       await cluster.start()
-      await cluster.underWrites(() => cluster.succeed('deploy', { version: '3.7.1' }))
+      await cluster.underWrites(() => cluster.succeed('deploy', { version: LATEST[2] }))
       await expectInEffect(
         cluster,
-        '"3.7.1"',
+        `"${LATEST[2]}"`,
         'InitialCorruptCheck=true',
         '"corrupt-check-time-interval":"1h0m0s"',
       )

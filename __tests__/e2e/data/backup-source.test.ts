@@ -3,13 +3,14 @@ import type { RunResult } from '../../../lab/runner.js'
 import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { fill } from '../support/fill.js'
 import { kindsOf, reportOf } from '../support/findings.js'
+import { BEST_OF_35 } from '../support/lab.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { shownLog } from '../support/shape.js'
 import { startWriter } from '../support/writers.js'
 
 const DIR = '/var/backups/etcd'
 /** etcdutl 3.5 does not detect a record that etcd cannot read. */
-const [FOUNDED, NEWER] = ['3.5.30', '3.5.33']
+const [FOUNDED, NEWER] = ['3.5.30', BEST_OF_35]
 
 let at: RunningCluster
 const go = (operation: string, more: Readonly<Record<string, string>> = {}): Promise<RunResult> =>

@@ -89,7 +89,7 @@ describe.each([
   ['3.4.23', ''],
   [VERSION, '--log-outputs=systemd/journal'],
   [LATEST[1], ''],
-  ['3.7.1', '--log-format=console'],
+  [LATEST[2], '--log-format=console'],
 ])('etcd %s %s', (version, flag) => {
   test(
     'health reports a lost leader, a burst of elections and a cleared alarm',

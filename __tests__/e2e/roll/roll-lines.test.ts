@@ -1,14 +1,15 @@
 /** @module-tag long */
 import { beforeEach, describe, expect, test } from 'vitest'
 import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
-import { e2eLab, LATEST, missingIn } from '../support/lab.js'
+import { e2eLab, EARLY_37, LATEST, missingIn } from '../support/lab.js'
 import { upgradeManually } from '../support/manual-upgrade.js'
 import { failed } from '../support/refusal.js'
 import { expectUndisturbed, watch } from '../support/roll-watch.js'
 
-const [V35, V36, V37] = LATEST
+const [V35, V36] = LATEST
+const V37 = EARLY_37
 
-const missing = missingIn(await e2eLab(), LATEST)
+const missing = missingIn(await e2eLab(), [V35, V36, V37])
 const why = missing.length > 0 ? ` (skipped: this machine cannot have etcd ${missing.join(', ')})` : ''
 
 describe.skipIf(missing.length > 0)(`three members on the current etcd minor versions${why}`, () => {

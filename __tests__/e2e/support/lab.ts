@@ -12,14 +12,18 @@ export const VERSION = '3.5.30'
 export const BEST_OF_35 = SOUND_OF['3.5'] ?? ''
 /** The release that a bootstrap installs, and the newest one that VERSION may be upgraded to. */
 const NEWEST = SOUND_OF['3.6'] ?? ''
-/**
- * One release of each current minor version. The last is older than 3.7.4, so it cannot read WAL entries of
- * 3.5.
- */
-export const LATEST = [BEST_OF_35, NEWEST, '3.7.1'] as const
+/** The recommended release of each current minor version. */
+export const LATEST = [BEST_OF_35, NEWEST, SOUND_OF['3.7'] ?? ''] as const
+/** A release older than 3.7.4, which cannot read WAL entries of 3.5. */
+export const EARLY_37 = '3.7.1'
 
 /** The releases on the mirror. A `?` marks those that are optional on this machine. */
-export const RELEASES = [OLD, '3.5.16', VERSION, ...LATEST.map((version) => `${version}?`)] as const
+export const RELEASES = [
+  OLD,
+  '3.5.16',
+  VERSION,
+  ...[...LATEST, EARLY_37].map((version) => `${version}?`),
+] as const
 
 /** What the smoke tests use. None is compiled for them, so they need no Go. */
 export const SMOKE_RELEASES = ['3.5.16', VERSION, `${NEWEST}?`] as const

@@ -3,9 +3,9 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { fetchBinaries } from '../../../lab/lab.js'
 import { adopt } from '../support/adopted.js'
-import { blankHosts, e2eLab, LATEST, missingIn } from '../support/lab.js'
+import { blankHosts, e2eLab, EARLY_37, LATEST, missingIn } from '../support/lab.js'
 
-const [V35, V36, V37] = LATEST
+const [V35, V36] = LATEST
 const HOSTS = [1, 2, 3]
 
 test(
@@ -13,7 +13,7 @@ test(
   { timeout: 10 * 60_000 },
   async ({ skip }) => {
     const lab = await e2eLab()
-    skip(missingIn(lab, LATEST).length > 0)
+    skip(missingIn(lab, [V35, V36, EARLY_37]).length > 0)
     const cluster = await adopt(lab, 'kubespray', HOSTS, V35)
     try {
       for (const host of HOSTS) {
@@ -24,10 +24,10 @@ test(
         }
         await lab.on(host, 'systemctl restart etcd')
       }
-      const { outputs, log } = await cluster.succeed('deploy', { version: V37 })
+      const { outputs, log } = await cluster.succeed('deploy', { version: EARLY_37 })
       expect(log).toContain('every member has saved a raft snapshot')
       const endpoints = JSON.parse(outputs['endpoints']!) as readonly { version: string }[]
-      expect(endpoints.map(({ version }) => version)).toEqual(HOSTS.map(() => V37))
+      expect(endpoints.map(({ version }) => version)).toEqual(HOSTS.map(() => EARLY_37))
     } finally {
       await blankHosts(lab, HOSTS)
     }

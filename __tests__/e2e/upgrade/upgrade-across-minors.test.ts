@@ -3,7 +3,7 @@ import { mirrorDigests } from '../../../lab/lab.js'
 import { start } from '../../../lab/runner.js'
 import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
-import { LATEST, missingIn, OLD, resetHosts } from '../support/lab.js'
+import { LATEST, missingIn, OLD, resetHosts, VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 import { expectUndisturbed, watch } from '../support/roll-watch.js'
@@ -102,5 +102,21 @@ describe('an upgrade that is killed between two minors', { tags: ['long'] }, () 
     passed(again)
     expect(again.log).not.toContain(`fetch etcd ${BETWEEN}`)
     expect(await serves()).toContain(`/v${NEWEST}-`)
+  })
+})
+
+describe('upgrading three members from 3.5 to 3.7 under writes', { tags: ['long'] }, () => {
+  test('passes through the recommended releases in one run, and no write fails or is lost', async (context) => {
+    if (missing.length > 0) return context.skip()
+    const fresh = await runningCluster(3, VERSION)
+    context.onTestFinished(fresh.leave)
+    const watched = await watch(fresh, () => fresh.go(NEWEST, { 'archive-sha256': digests() }))
+    passed(watched.result)
+    expectUndisturbed(`${VERSION} -> ${NEWEST}`, { ...watched, leader: -1 })
+    expect(watched.result.log).not.toContain('lacks fixes')
+    for (const journal of await fresh.onAll('journalctl -q -t etcd-deploy -o cat'))
+      for (const version of LATEST) expect(journal).toContain(`rolled, serves ${version}`)
+    expect(await fresh.versions()).toEqual(fresh.hosts.map(() => NEWEST))
+    await fresh.expectClean()
   })
 })

@@ -297,7 +297,7 @@ describe('a deploy with stop-after and several steps', () => {
       'upgrades all members to the required patch first',
       { size: [3, 3], runs: '3.5.16' },
       1,
-      [NEW, OLD, OLD],
+      [NEW, '3.5.37', '3.5.37'],
     ],
     ['adds members first', { size: [3, 5], runs: OLD }, 3, [NEW, NEW, NEW, OLD, OLD]],
     ['removes members first', { size: [5, 3], runs: OLD }, 'all-but-one', [NEW, NEW, OLD]],
@@ -315,17 +315,17 @@ describe('a deploy with stop-after and several steps', () => {
   it('shows that only the last rolling restart is limited', () => {
     const { steps } = readyOf(planOf(running('3.5.16', '3.5.16', '3.5.16'), asking(1)))
     expect(steps?.map(({ summary }) => summary)).toEqual([
-      mentioning('3.5.16 to 3.5.33', '3 of 3'),
+      mentioning('3.5.16 to 3.5.37', '3 of 3'),
       mentioning('remove the temporary --snapshot-count', 'all 3'),
-      mentioning('3.5.33 to 3.6.14', '1 of 3'),
+      mentioning('3.5.37 to 3.6.14', '1 of 3'),
     ])
   })
 
   it('has a title that names each rolling restart with the members that it covers', () =>
     expect(planOf(running('3.5.16', '3.5.16', '3.5.16'), asking(1)).summary.split('; then ')).toEqual([
-      mentioning('3.5.16 to 3.5.33', '3 of 3'),
+      mentioning('3.5.16 to 3.5.37', '3 of 3'),
       mentioning('remove the temporary --snapshot-count', 'all 3'),
-      mentioning('3.5.33 to 3.6.14', '1 of 3', 'stop-after leaves'),
+      mentioning('3.5.37 to 3.6.14', '1 of 3', 'stop-after leaves'),
     ]))
 
   it("adds no step to reset snapshot-count if etcd-args asks for the upgrade's temporary value", async () => {

@@ -50,7 +50,7 @@ describe('v2 API requests in the raft log that block an upgrade to 3.6', () => {
 
   it('are also cleared before an upgrade to 3.7', () => {
     const plan = makePlan(asking('3.7.1'), withV2Data(all('3.5.33'), IN_WAL), options)
-    expect(versionsOf(plan)).toEqual(['3.5.33', '3.6.15', '3.7.1'])
+    expect(versionsOf(plan)).toEqual(['3.5.33', '3.6.18', '3.7.1'])
   })
 
   it('are cleared without an archive of the running release', () => {
@@ -76,7 +76,7 @@ describe('v2 API requests in the raft log that block an upgrade to 3.6', () => {
     const [, version = ''] =
       /first deploy (\S+)$/.exec(adviceOf(makePlan(asking('3.6.14'), mixed, options))) ?? []
     const [, back] = afterRun([asking(version), mixed])
-    expect(versionsOf(makePlan(asking('3.6.14'), back, options))).toEqual(['3.5.33', '3.6.14'])
+    expect(versionsOf(makePlan(asking('3.6.14'), back, options))).toEqual(['3.5.37', '3.6.14'])
   })
 })
 
@@ -176,12 +176,12 @@ it('a flag that replaces an experimental one is advised for after a stop at 3.6,
   ]
   const [refusal, ...others] = findingsOf(makePlan(asking('3.7.1', [gate]), all('3.5.16'), options))
   expect([refusal?.advice, others]).toEqual([
-    { set: { version: '3.6.15' }, asBefore: ['etcd-args'], isFirst: true },
+    { set: { version: '3.6.18' }, asBefore: ['etcd-args'], isFirst: true },
     [],
   ])
   expect(refusal?.next).not.toContain('leave it out')
-  expect(makePlan(asking('3.6.15', [old]), all('3.5.16'), options).kind).toBe('ready')
-  expect(makePlan(asking('3.7.1', [gate]), all('3.6.15'), options).kind).toBe('ready')
+  expect(makePlan(asking('3.6.18', [old]), all('3.5.16'), options).kind).toBe('ready')
+  expect(makePlan(asking('3.7.1', [gate]), all('3.6.18'), options).kind).toBe('ready')
 })
 
 it('an upgrade to 3.5 mentions the new freelist type, unless etcd-args sets one', () => {

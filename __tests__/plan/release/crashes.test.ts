@@ -25,6 +25,7 @@ describe('a plan after a crash of an upgraded member', () => {
     ['the second member of a minor upgrade', NEW, [NEW, OLD, OLD]],
     ['the rest of a patch upgrade', OLD, [OLD, '3.5.30', '3.5.30']],
     ['the next release of the same run', NEW, [OLD, OLD, OLD]],
+    ['the rest of an intermediate step on a former default release', '3.7.3', ['3.6.15', OLD, OLD]],
   ])('refuses %s', (_, version, versions) => {
     expect(findingsOf(planFor(version, versions, CRASHED))).toEqual([
       finding('crashed-since-change', first, versions[0]!, '2 h ago', 'oom-kill'),

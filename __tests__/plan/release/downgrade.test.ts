@@ -11,7 +11,7 @@ import { expectWording } from '../findings.js'
 import { planOf, rows, stopped } from '../members/fixtures.js'
 import * as w from '../fixtures.js'
 
-const [V35, V36, V37] = ['3.5.33', '3.6.14', '3.7.1']
+const [V35, V36, V37] = ['3.5.37', '3.6.14', '3.7.1']
 const ENABLED = { storageVersion: '3.5.0', downgradeTo: '3.5.0' }
 const LOWERED = { storageVersion: '3.5.0' }
 
@@ -83,7 +83,7 @@ describe('allow-downgrade', () => {
     expect(notes).toContain(
       'snapshots that were taken on 3.6 can be restored as a whole only with 3.6: take a backup after this run',
     )
-    expect(summary).toMatch(/^downgrade cluster \w+ from 3\.6\.14 to 3\.5\.33: restart 3 of 3/)
+    expect(summary).toMatch(/^downgrade cluster \w+ from 3\.6\.14 to 3\.5\.37: restart 3 of 3/)
   })
 
   it('does not save raft snapshots first, because enabling the downgrade saves them', () => {

@@ -10,7 +10,7 @@ it.each<[runs: string, minor: string, taken: string, asked: string, opens: strin
   ['3.5.33', '3.6', '3.6.15', '', 'installed'],
   ['3.6.14', '3.7', '3.7.1', '3.6.14', '3.7.1'],
   ['3.6.14', '3.7', '3.7.1', '3.7.2', '3.7.2'],
-  ['3.6.14', '3.7', '', '', '3.7.3'],
+  ['3.6.14', '3.7', '', '', '3.7.5'],
 ])(
   'on etcd %s, a snapshot from %j (%j) with the version input %j is opened by the binaries: %s',
   (runs, minor, release, version, opens) => {

@@ -38,7 +38,7 @@ const restoring = (
 describe('a restore during a paused upgrade', () => {
   it.each([
     [[NEW, OLD, OLD], OLD],
-    [[NEW, NEW, LOST], OLD],
+    [[NEW, NEW, LOST], '3.5.37'],
     [[OLD, '3.5.30', OLD], '3.5.30'],
   ])('upgrades no member of %j without version', (versions, expected) => {
     const { version, findings, plan } = restoring(versions, { stopAfter: 1 })

@@ -13,11 +13,11 @@ export interface Change {
 }
 
 export const CHANGES: Readonly<Record<string, Change>> = {
-  '3.4 to 3.5': { old: '3.4.23', new: '3.5.33' },
-  '3.5 to 3.6': { old: '3.5.33', new: '3.6.15' },
-  '3.6 to 3.7': { old: '3.6.15', new: '3.7.1' },
-  patch: { old: '3.5.30', new: '3.5.33' },
-  setting: { old: '3.6.15', new: '3.6.15', setting: '--max-txn-ops=256' },
+  '3.4 to 3.5': { old: '3.4.23', new: '3.5.37' },
+  '3.5 to 3.6': { old: '3.5.37', new: '3.6.18' },
+  '3.6 to 3.7': { old: '3.6.18', new: '3.7.5' },
+  patch: { old: '3.5.30', new: '3.5.37' },
+  setting: { old: '3.6.18', new: '3.6.18', setting: '--max-txn-ops=256' },
 }
 
 export interface Rollout {

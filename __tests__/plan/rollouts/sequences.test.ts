@@ -60,7 +60,7 @@ const ROUTES: Readonly<Record<string, readonly [Rollout, ...Step[]]>> = {
   'a user goes back after the last old member is lost': [
     paused('3.5 to 3.6', 'all-but-one'),
     ['lose host', 3],
-    { version: '3.5.33', ...FINISH },
+    { version: '3.5.37', ...FINISH },
   ],
   'the old members leave': [paused('3.5 to 3.6', '3', { size: 5 }), { hosts: '1,2,3,4 leave,5 leave' }],
   'a snapshot is restored without a version': [paused('3.5 to 3.6', '1'), RESTORE],
@@ -152,7 +152,7 @@ const ROUTES: Readonly<Record<string, readonly [Rollout, ...Step[]]>> = {
     paused('3.5 to 3.6', '1'),
     ['lose host', 2],
     ['lose host', 3],
-    { ...RESTORE, hosts: '1', version: '3.6.15', 'stop-after': '1' },
+    { ...RESTORE, hosts: '1', version: '3.6.18', 'stop-after': '1' },
   ],
 }
 
@@ -183,10 +183,10 @@ describe('a paused rollout violates no rule', () => {
 describe('a restore of an adopted cluster in a paused upgrade', () => {
   const lose = (...hosts: number[]) => hosts.map((host): Step => ['lose disk', host])
   it.each<[string, Step[], string, string]>([
-    ['rolls it back', [], '', '3.5.33'],
-    ['rolls it back without a quorum', lose(2, 3), '', '3.5.33'],
-    ['rolls it back without data', lose(1, 2, 3), '', '3.5.33'],
-    ['completes it with the new version', lose(2, 3), '3.6.15', '3.6.15'],
+    ['rolls it back', [], '', '3.5.37'],
+    ['rolls it back without a quorum', lose(2, 3), '', '3.5.37'],
+    ['rolls it back without data', lose(1, 2, 3), '', '3.5.37'],
+    ['completes it with the new version', lose(2, 3), '3.6.18', '3.6.18'],
   ])('%s', async (_, events, version, expected) => {
     const rollout = paused('3.5 to 3.6', '1', { layout: 'adopted' })
     const { state, run, violations } = await follow(tryMove, rollout, [...events, { ...RESTORE, version }])

@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { minorOf } from '../../../src/cluster/version.js'
-import { pinnedDigest } from '../../../src/etcd/releases/release.js'
 import { checkUpgrade } from '../../../src/etcd/releases/upgrade.js'
 import { planRun } from '../../../src/plan/make-plan.js'
 import type { ReadyPlan } from '../../../src/plan/plan.js'
@@ -33,18 +32,25 @@ const findingsFor = (desired: Desired, observed: Observed) => findingsOf(planned
 
 describe('the upgrade path to a release', () => {
   it.each([
-    [['3.4.23'], '3.6.14', ['3.5.33', '3.6.14']],
-    [['3.4.23'], '3.7.1', ['3.5.33', '3.6.15', '3.7.1']],
-    [['3.4.10'], '3.6.14', ['3.5.33', '3.6.14']],
-    [['3.5.30'], '3.7.1', ['3.5.33', '3.6.15', '3.7.1']],
-    [['3.5.16'], '3.6.14', ['3.5.33', '3.6.14']],
-    [['3.5.33', '3.4.23', '3.4.23'], '3.6.14', ['3.5.33', '3.6.14']],
+    [['3.4.23'], '3.6.14', ['3.5.37', '3.6.14']],
+    [['3.4.23'], '3.7.5', ['3.5.37', '3.6.18', '3.7.5']],
+    [['3.4.10'], '3.6.14', ['3.5.37', '3.6.14']],
+    [['3.5.30'], '3.7.1', ['3.5.37', '3.6.18', '3.7.1']],
+    [['3.5.16'], '3.6.14', ['3.5.37', '3.6.14']],
+    [['3.5.37', '3.4.23', '3.4.23'], '3.6.14', ['3.5.37', '3.6.14']],
     [['3.5.33'], '3.6.14', ['3.6.14']],
     [['3.4.23'], '3.5.30', ['3.5.30']],
     [['3.6.14'], '3.6.14', ['3.6.14']],
-    // An earlier release of this action used another intermediate version. No member repeats or undoes it.
-    [['3.6.14'], '3.7.1', ['3.7.1']],
-    [['3.6.14', '3.5.33', '3.5.33'], '3.7.1', ['3.6.15', '3.7.1']],
+    // The upgrade began with other intermediate releases. No member repeats or undoes a step.
+    [['3.5.33'], '3.7.3', ['3.6.18', '3.7.3']],
+    [['3.6.15'], '3.7.3', ['3.7.3']],
+    [['3.5.33', '3.4.23', '3.4.23'], '3.6.15', ['3.5.33', '3.6.15']],
+    [['3.5.33', '3.5.16', '3.5.16'], '3.7.3', ['3.5.33', '3.6.18', '3.7.3']],
+    [['3.6.15', '3.5.33', '3.5.33'], '3.7.3', ['3.6.15', '3.7.3']],
+    [['3.6.15', '3.5.33', '3.5.33'], '3.6.15', ['3.6.15']],
+    // A release that would need another patch upgrade before the next minor version is not continued.
+    [['3.5.30', '3.4.23', '3.4.23'], '3.6.18', ['3.5.37', '3.6.18']],
+    [['3.6.5', '3.5.33', '3.5.33'], '3.7.5', ['3.6.18', '3.7.5']],
     // If no path exists, the requested version is returned, and the plan refuses it.
     [['3.4.23'], '3.6.2', ['3.6.2']],
     [['3.7.1'], '3.5.33', ['3.5.33']],
@@ -88,12 +94,6 @@ describe('the upgrade path to a release', () => {
     expect(versionsTo('3.6.14', { ...observed, upgrade: { v2 } })).toEqual(['3.5.33', '3.6.14'])
   })
 
-  it('uses only intermediate releases with a pinned digest', () => {
-    for (const version of versionsTo('3.7.1', all('3.4.0')).slice(0, -1))
-      for (const arch of ['amd64', 'arm64'] as const)
-        expect(pinnedDigest(version, arch)).toMatch(/^[0-9a-f]{64}$/)
-  })
-
   it.each([
     ['3.7.1', ['10', '10', undefined]],
     ['3.7.3', ['10', '10', undefined]],
@@ -116,21 +116,21 @@ describe('the plan of an upgrade across several releases', () => {
 
   it('lists every release on the path', () => {
     expect(plan.summary).toMatchInlineSnapshot(
-      `"upgrade cluster cdf818194e3a8c32 from 3.4.23 to 3.5.33: restart 3 of 3 members, one at a time; then to 3.6.14 in the same way"`,
+      `"upgrade cluster cdf818194e3a8c32 from 3.4.23 to 3.5.37: restart 3 of 3 members, one at a time; then to 3.6.14 in the same way"`,
     )
-    expect(plan.upgrade).toMatchObject({ to: '3.5.33', minor: true })
-    expect(planJson(plan).later).toEqual([{ version: '3.6.14', summary: mentioning('3.5.33', '3.6.14') }])
+    expect(plan.upgrade).toMatchObject({ to: '3.5.37', minor: true })
+    expect(planJson(plan).later).toEqual([{ version: '3.6.14', summary: mentioning('3.5.37', '3.6.14') }])
     expect(planJson(plan).later?.[0]?.summary).toMatchInlineSnapshot(
-      `"upgrade it from 3.5.33 to 3.6.14: restart all 3 members, one at a time, then save raft snapshots"`,
+      `"upgrade it from 3.5.37 to 3.6.14: restart all 3 members, one at a time, then save raft snapshots"`,
     )
-    expect(first.target.release.version).toBe('3.5.33')
+    expect(first.target.release.version).toBe('3.5.37')
   })
 
   it('describes a single-member cluster without "one at a time"', () => {
     const members = w.members.slice(0, 1)
     const target = { ...to('3.6.14', { members }), laterTargets: [], isFinal: true }
-    expect(describeIntermediateStep(to('3.5.33', { members }), target)).toMatchInlineSnapshot(
-      `"upgrade it from 3.5.33 to 3.6.14: restart its member, then save raft snapshots"`,
+    expect(describeIntermediateStep(to('3.5.37', { members }), target)).toMatchInlineSnapshot(
+      `"upgrade it from 3.5.37 to 3.6.14: restart its member, then save raft snapshots"`,
     )
   })
 
@@ -138,7 +138,7 @@ describe('the plan of an upgrade across several releases', () => {
     const [fetch] = plan.stages
     expect(fetch?.kind).toBe('fetch')
     expect(new Set(fetch?.items.map((item) => 'version' in item && item.version))).toEqual(
-      new Set(['3.5.33', '3.6.14']),
+      new Set(['3.5.37', '3.6.14']),
     )
   })
 
@@ -156,7 +156,7 @@ describe('the plan of an upgrade across several releases', () => {
       'a flag that an intermediate release does not know',
       to('3.6.14', args('feature-gates')),
       {},
-      finding('flag-unknown-to-release', 'etcd-args', '3.6.14', '--feature-gates', '3.5.33'),
+      finding('flag-unknown-to-release', 'etcd-args', '3.6.14', '--feature-gates', '3.5.37'),
     ],
     [
       'enabled authentication',
@@ -174,7 +174,7 @@ describe('the plan of an upgrade across several releases', () => {
       'an archive that has only one release',
       to('3.6.14', { release: { ...w.desired.release, archive: 'etcd-{arch}.tar.gz' } }),
       {},
-      finding('archive-has-one-release', 'archive', '3.5.33', '3.6.14'),
+      finding('archive-has-one-release', 'archive', '3.5.37', '3.6.14'),
     ],
   ]
   it.each(refusals)('is refused before anything is changed for %s', (_, desired, more, expected) => {

@@ -41,6 +41,12 @@ describe('a bootstrap without version', () => {
       begun('3.5.33'),
     ],
     [
+      'uses the version in the marker file if the default has been raised since',
+      w.observedState(w.hostsOf(waiting('3.6.15'), marked('3.6.15'), marked('3.6.15'))),
+      '3.6.15',
+      begun('3.6.15'),
+    ],
+    [
       'uses the version in the marker file if members are waiting',
       w.observedState(w.hostsOf(waiting('3.5.33'), marked('3.5.33'), marked('3.5.33'))),
       '3.5.33',

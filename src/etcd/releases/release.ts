@@ -99,7 +99,5 @@ export const digestInSums = (sums: string, fileName: string): string | undefined
 /**
  * The release for a new cluster if `version` is not set: the best patch of a minor that other projects have
  * run for a while. An existing cluster is never upgraded to it unasked, so a newer etcd-deploy may raise it.
- * 3.6.17 would be safer, as it refuses `--force-new-cluster` on a WAL that lacks entries, but its digest for
- * arm64 is not known (December 2026).
  */
-export const RECOMMENDED_VERSION = '3.6.15'
+export const RECOMMENDED_VERSION = '3.6.18'

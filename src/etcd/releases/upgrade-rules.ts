@@ -35,7 +35,7 @@ export const FIXES: readonly Fix[] = [
   {
     bug: 'a power failure after a defragmentation can bring the old database back',
     in: { '3.5': '3.5.37', '3.6': '3.6.18', '3.7': '3.7.5' },
-    source: 'the source of 3.5.37, 3.6.18 and 3.7.5, server/storage/backend',
+    source: 'etcd pull requests 23096, 23097, 23098',
   },
   {
     bug: "etcd's own users can get around their permissions (CVE-2026-33413, CVE-2026-33343)",
@@ -55,12 +55,17 @@ export const FIXES: readonly Fix[] = [
   {
     bug: 'a read with an empty range end can show keys that its user may not read',
     in: { '3.5': '3.5.37', '3.6': '3.6.18', '3.7': '3.7.5' },
-    source: 'seen with 3.5.30; repaired in the source of 3.5.37, 3.6.18 and 3.7.5',
+    source: 'etcd pull requests 23026, 22867, 23024',
   },
   {
     bug: 'reads can be stale after a change of the leader',
     in: { '3.5': '3.5.28', '3.6': '3.6.9' },
     source: 'etcd pull requests 21387, 21421, 21378, 21417',
+  },
+  {
+    bug: 'members can take minutes to notice a peer that has gone silent',
+    in: { '3.5': '3.5.37', '3.6': '3.6.18', '3.7': '3.7.5' },
+    source: 'etcd pull requests 23081, 23080, 23079',
   },
 ]
 
@@ -78,15 +83,14 @@ export const missingFixes = (release: string): readonly Fix[] =>
  */
 
 /**
- * The release at which an upgrade over several minors stops in each minor: the newest one with pinned digests
- * for amd64 and arm64 (release-digests.json). Later ones fix more (see FIXES): 3.5.37, 3.6.18, 3.7.5
- * (December 2026). 3.4 has no pinned digest, and is only upgraded from.
+ * The release of each minor that advice recommends, and that an upgrade over several minors passes through.
+ * It must have all FIXES, and pinned digests (release-digests.json). 3.4 has none, and is only upgraded from.
  */
 export const BEST_PATCH: Readonly<Record<string, string>> = {
   '3.4': '3.4.45',
-  '3.5': '3.5.33',
-  '3.6': '3.6.15',
-  '3.7': '3.7.3',
+  '3.5': '3.5.37',
+  '3.6': '3.6.18',
+  '3.7': '3.7.5',
 }
 
 /** Log entries of older minors that keep a release from starting until a newer raft snapshot exists. */
@@ -134,7 +138,7 @@ export const MINOR_UPGRADES: readonly MinorUpgrade[] = [
     minimumFrom: '3.5.26',
     why: 'members that were removed long ago can reappear in 3.6 (etcd issue 20967, repaired by 3.5.26)',
     recommendedFrom: '3.5.32',
-    advice: 'the upgrade guide of etcd 3.6 asks for 3.5.32 or later on all members',
+    advice: `the upgrade guide of etcd 3.6 asks for 3.5.32 or later on all members, such as ${BEST_PATCH['3.5']}`,
     minimumTo: '3.6.5',
     minimumToWhy:
       'may not start on the log of a member that was promoted from a learner (fixed in 3.6.1 to 3.6.5)',

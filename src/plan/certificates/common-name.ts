@@ -14,6 +14,7 @@ import {
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
+import { BEST_PATCH } from '../../etcd/releases/upgrade-rules.js'
 import {
   admitsName,
   ALLOWED_CN,
@@ -246,7 +247,7 @@ export const multipleCnFindings = (runDesired: Desired, target: Desired): readon
     ...adviceToAllow(
       runDesired,
       '',
-      `${EMPTY_VALUE_CAVEAT}, and set it to the members' name in a deploy after that; or first upgrade to ${NAME_LISTS_SINCE} or later with the present certificate-subject`,
+      `${EMPTY_VALUE_CAVEAT}, and set it to the members' name in a deploy after that; or first upgrade to ${BEST_PATCH['3.5']} or later with the present certificate-subject`,
     ),
   })
 }

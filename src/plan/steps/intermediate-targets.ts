@@ -5,10 +5,10 @@
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { TargetState, TargetCertificates } from '../../cluster/target.js'
-import { compareMinors, highestVersion, minorOf } from '../../cluster/version.js'
+import { compareMinors, highestVersion, isDowngrade, minorOf } from '../../cluster/version.js'
 import { TEMPORARY_SNAPSHOT_COUNT } from '../../etcd/releases/upgrade-flags.js'
 import { oldWalObstacle, MINOR_UPGRADES } from '../../etcd/releases/upgrade-rules.js'
-import { hasOnlyLoggedV2Data, checkUpgrade } from '../../etcd/releases/upgrade.js'
+import { hasOnlyLoggedV2Data, checkUpgrade, pathBetween } from '../../etcd/releases/upgrade.js'
 import { otherCasInAll, isTrustedBy } from '../../pki/trust.js'
 import { hasTemporarySnapshotCount } from '../release/raft-snapshots.js'
 import { incompleteMemberListFindings, lowestReportedVersion } from '../release/upgrade.js'
@@ -105,13 +105,31 @@ const upgradePath = (desired: TargetState, observed: Observed): TargetPath => {
   // A member that is past the next release would need a downgrade, which a person must decide on.
   const isAhead = from.some((member) => compareMinors(member.version, next) > 0)
   if (directCheck.ok || isAhead || directCheck.path.at(-1) !== version) return [desired]
-  const [first, ...others] = directCheck.path.slice(1, -1).map((release, index, between) => ({
+  const newest = highestVersion(from.map((member) => member.version)) ?? ''
+  const between = directCheck.path
+    .slice(1, -1)
+    .map((release) => (canReplace(newest, release, version) ? newest : release))
+  const [first, ...others] = between.map((release, index) => ({
     ...onVersion(desired, release),
     ...(needsFreshWal(release, between[index + 1] ?? version) && {
       etcd: withFrequentRaftSnapshots(desired.etcd),
     }),
   }))
   return first === undefined ? [desired] : [first, ...others, desired]
+}
+
+/**
+ * Checks whether `running`, which some members have reached, can replace the later patch `intermediate` on
+ * the way to `final`. An interrupted step then ends on the release that it began with, even if BEST_PATCH has
+ * been raised since: it needs no other archive or second restart, and crashes on that release still block it.
+ */
+const canReplace = (running: string, intermediate: string, final: string): boolean => {
+  const [, next = ''] = pathBetween(running, final)
+  return (
+    minorOf(running) === minorOf(intermediate) &&
+    isDowngrade([intermediate], running) &&
+    compareMinors(next, running) > 0
+  )
 }
 
 /**

@@ -6,6 +6,7 @@ import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { authenticationRefusal } from '../../cluster/status/answers.js'
 import type { Target } from '../../cluster/target.js'
 import { isDowngrade, lowestVersion } from '../../cluster/version.js'
+import { BEST_PATCH } from '../../etcd/releases/upgrade-rules.js'
 import { count } from '../../text.js'
 import { containerFindings } from '../adopted/unmanaged.js'
 import { blocked } from '../blocked.js'
@@ -147,7 +148,7 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
       kind: 'release-before-users',
       about: aboutInput('version'),
       problem: `the members of etcd ${version} can end up with different data once authentication is on`,
-      next: `set version to ${FIRST_SAFE_RELEASE} or later${desired.stopAfter === undefined ? '' : ', without stop-after'}; the same run then sets up the users`,
+      next: `set version to ${BEST_PATCH['3.5']} or later${desired.stopAfter === undefined ? '' : ', without stop-after'}; the same run then sets up the users`,
     }),
     ...missingBinaryFindings(observed, work),
     ...lockOutFindings(desired, auth),

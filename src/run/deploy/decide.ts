@@ -6,6 +6,7 @@
 import { randomBytes } from 'node:crypto'
 import type { Observed } from '../../cluster/observed.js'
 import type { Target } from '../../cluster/target.js'
+import { releaseWarning } from '../../etcd/releases/release-warning.js'
 import { blockedFailure, describeStateBeforeStep, unapprovedStepFailure } from '../../plan/blocked.js'
 import { firstStep, planRun } from '../../plan/make-plan.js'
 import { type ReadyPlan, type RunStep, shownPlan, stepsIn } from '../../plan/plan.js'
@@ -23,7 +24,6 @@ import { overviewLines, planDetailLines, planLines } from '../../report/lines.js
 import { mergeMessages, stageLines } from '../../report/plan-steps.js'
 import type { Run } from '../run.js'
 import { approvedPlan, digestOfRun } from './expected-plan.js'
-import { releaseAdvice } from './release-advice.js'
 
 /** The step to apply next: the first one of `plan`. */
 export interface Decision {
@@ -116,7 +116,8 @@ export const publishPlan = (run: Run, observed: Observed, proposal: PlanWithTarg
   const versionOrigin = origins?.['version']
   if (plan.kind === 'blocked' && versionOrigin && staleVersionAdvice(runDesired.release.version, running))
     ci.info(`version comes from ${versionOrigin}`)
-  const advice = releaseAdvice(runDesired, observed, proposal)
+  // If `version` is set, its validation has already printed this warning.
+  const advice = runDesired.release.version === '' ? releaseWarning(target.release.version) : undefined
   if (advice !== undefined) ci.warning(advice)
   if (plan.kind === 'blocked') {
     for (const warning of unfinishedTurnWarnings(runDesired, observed)) ci.warning(warning)

@@ -1,6 +1,6 @@
 "use strict";
-exports.id = 869;
-exports.ids = [869];
+exports.id = 799;
+exports.ids = [799];
 exports.modules = {
 
 /***/ 98655:
@@ -398,7 +398,7 @@ const credentialsFor = async (run, stages, state) => {
 
 /***/ }),
 
-/***/ 66394:
+/***/ 32384:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -411,6 +411,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: external "node:crypto"
 var external_node_crypto_ = __webpack_require__(77598);
+// EXTERNAL MODULE: ./src/etcd/releases/release-warning.ts
+var release_warning = __webpack_require__(48969);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 27 modules
@@ -560,27 +562,6 @@ var lines = __webpack_require__(98774);
 var plan_steps = __webpack_require__(20973);
 // EXTERNAL MODULE: ./src/run/deploy/expected-plan.ts + 1 modules
 var expected_plan = __webpack_require__(12346);
-// EXTERNAL MODULE: ./src/etcd/releases/release-warning.ts
-var release_warning = __webpack_require__(48969);
-// EXTERNAL MODULE: ./src/plan/state/versions.ts
-var versions = __webpack_require__(80572);
-;// CONCATENATED MODULE: ./src/run/deploy/release-advice.ts
-
-
-
-const releaseAdvice = (runDesired, observed, { plan, target }) => {
-	const versionInput = runDesired.release.version;
-	const version = versionInput || target.release.version;
-	const outdatedWarning = (0,release_warning/* releaseWarning */.S)(version);
-	// If the input `version` is set, its validation has already printed this warning.
-	if (outdatedWarning !== undefined)
-		return versionInput === '' ? outdatedWarning : undefined;
-	const isNew = installs(plan, version) && !(0,versions/* currentVersionsOf */.u7)(observed).includes(version);
-	return isNew ? (0,release_warning/* describeMissingFixes */.F)(version) : undefined;
-};
-const installs = (plan, version) => plan.kind !== 'blocked' &&
-	(0,plan_plan/* allStages */.Dk)(plan).some((stage) => stage.kind === 'fetch' && stage.items.some((item) => item.version === version));
-
 ;// CONCATENATED MODULE: ./src/run/deploy/decide.ts
 
 
@@ -670,7 +651,8 @@ const publishPlan = (run, observed, proposal) => {
 	const versionOrigin = origins?.['version'];
 	if (plan.kind === 'blocked' && versionOrigin && (0,upgrade/* staleVersionAdvice */.Gd)(runDesired.release.version, running))
 		ci.info(`version comes from ${versionOrigin}`);
-	const advice = releaseAdvice(runDesired, observed, proposal);
+	// If `version` is set, its validation has already printed this warning.
+	const advice = runDesired.release.version === '' ? (0,release_warning/* releaseWarning */.S)(target.release.version) : undefined;
 	if (advice !== undefined)
 		ci.warning(advice);
 	if (plan.kind === 'blocked') {
@@ -1179,4 +1161,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '61469d393c23abe7672996a8213205a7bfaa832ef85f5eaa9bf098de17a3f306') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ad7386936618ad23e39a66460361b00c9c6e879f3d3894ace032cf828fca1e6e') throw new Error('etcd-deploy was updated during this run; run it again');
