@@ -8,6 +8,8 @@ branding:
 # The runner passes a `default:` as if the user had set it, which would override etcd-clusters.yml. Inputs that can be
 # set in that file therefore declare their default in the last sentence of the description. script/generate derives the
 # runtime defaults, the CLI help and docs/inputs.md from this file, and docs/inputs.zh-CN.md from docs/action.zh-CN.yml.
+#
+# A safeguard is refused if it is empty. Its default `(omitted)` lets the action tell an omitted input from an empty one.
 inputs:
   # Operation and target
   operation:
@@ -54,6 +56,7 @@ inputs:
       Expected cluster ID, in hexadecimal as in the `cluster-id` output. The run fails if it finds a different cluster.
       `none` overrides an ID in the cluster file, for a health check without root, which cannot read the ID.
       `snapshots` ignores this input and lists the files of all clusters with their IDs.
+    default: (omitted)
 
   # SSH
   ssh-user:
@@ -208,6 +211,7 @@ inputs:
       `X.Y.Z/ARCH DIGEST` per line, or paste the output of `sha256sum`. This input takes precedence over the built-in
       checksums and SHA256SUMS. If omitted, known releases are verified against the built-in checksums, and other
       releases against the mirror's SHA256SUMS, with a warning.
+    default: (omitted)
 
   # Layout on the hosts
   layout:
@@ -271,6 +275,7 @@ inputs:
     description: >-
       Whether `deploy` may bootstrap a cluster. `auto` bootstraps only if no host has data and no peer port responds.
       `new` fails if a cluster already exists. `existing` never bootstraps. Default: `auto`.
+    default: (omitted)
   local-http-listener:
     description: >-
       Adds a listener without TLS at `http://127.0.0.1:CLIENT-PORT`. This exposes the data to every local user on the
@@ -300,6 +305,7 @@ inputs:
     description: >-
       Fails the health check if an endpoint takes longer than this, for example `500ms`. The limit applies to the
       `latencies` output. There is no limit by default.
+    default: (omitted)
   fail-on:
     description: >-
       The severity of a finding that fails `health` and `status`: `error` or `warning`. The advisory about a newer etcd
@@ -314,6 +320,7 @@ inputs:
       Highest acceptable fsync latency (p99) of a new member's WAL disk, for example `20ms`. `deploy` measures each new
       member's disk while it uploads the release, warns above 10 ms, and refuses a disk that exceeds this limit. There
       is no limit by default.
+    default: (omitted)
 
   # Changing a running cluster
   allow-downtime:
@@ -333,11 +340,13 @@ inputs:
       the requested version and settings, and restarts no others. The number is a total, so repeating a run changes
       nothing, and a lower number undoes nothing. A `deploy` or `restore` that would complete a minor upgrade in spite of
       the limit is refused. By default, all members are changed.
+    default: (omitted)
   max-write-gap:
     description: >-
       Stops a rolling restart before the next member if writes were interrupted for longer than this, for example `2s`.
       Requires `canary`. The limit does not apply to the snapshot and upload before the restarts. There is no limit by
       default.
+    default: (omitted)
   canary:
     description: >-
       Runs a write probe during rolling restarts and their preparation. The probe repeatedly writes a leased key and
@@ -364,10 +373,11 @@ inputs:
   expect-plan:
     description: >-
       Digest of an approved plan, from the `plan-digest` output. An operation that makes changes fails if its current
-      plan has other work, and deletes no more than the approved plan. In a workflow, an empty value allows any plan, so
-      end the expression with `|| 'missing'`. With `pull-request`, the digest comes from the plan comment of the merged
-      pull request, if a second person approved after that comment was last changed. A plan with `pull-request`
-      fails if that deploy would reject the existing approvals. Both need `github-token`.
+      plan has other work, and deletes no more than the approved plan. An empty value is refused, and `none` allows any
+      plan. With `pull-request`, the digest comes from the plan comment of the merged pull request, if a second person
+      approved after that comment was last changed. A plan with `pull-request` fails if that deploy would reject the
+      existing approvals. Both need `github-token`.
+    default: (omitted)
 
   # Snapshots
   snapshot:
@@ -392,8 +402,8 @@ inputs:
     description: >-
       The age recipients (`age1…`, one per line) to encrypt the downloaded snapshot for, so that you can upload it as an
       artifact. With `hosts`, unencrypted data never reaches the runner's disk. With `endpoints`, it is written only to
-      an unlinked temporary file. In a workflow, an empty value disables encryption, so end the expression with
-      `|| 'missing'`.
+      an unlinked temporary file. An empty value is refused, and `none` disables encryption.
+    default: (omitted)
   snapshot-verify:
     description: >-
       How a new snapshot is verified. `digest` verifies its checksum. `restore` also runs a test restore into a
@@ -403,6 +413,7 @@ inputs:
     description: >-
       Fails `health` if the cluster's newest complete snapshot in `snapshot-dir` is older than this, for example `48h`.
       There is no limit by default.
+    default: (omitted)
 
   # Restore and destroy
   restore-from:
@@ -424,7 +435,8 @@ inputs:
     description: >-
       Key prefixes for the `restore-keys` operation, one per line or as a JSON list. The operation writes the matching
       keys that are in the snapshot but missing from the cluster. If this input is set, `restore` behaves like
-      `restore-keys`.
+      `restore-keys`. An empty value is refused.
+    default: (omitted)
   restore-overwrite:
     description: >-
       Makes `restore-keys` also overwrite keys whose values differ from the snapshot. Default: `false`.

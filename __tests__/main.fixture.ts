@@ -8,7 +8,7 @@ import { runCommandLine } from '../src/commands.js'
 import { variableOf, type InputName } from '../src/inputs/table.js'
 import * as operations from '../src/run/operations.js'
 import type { Run } from '../src/run/run.js'
-import { deploy, defaults, type Texts } from './inputs/setting.js'
+import { asActionInputs, deploy, defaults, setIn, type Texts } from './inputs/setting.js'
 
 export const SECRET = 'correcthorsebattery'
 
@@ -22,9 +22,7 @@ export interface Invocation {
 /** The environment of a step on GitHub. */
 export const onGitHub = (texts: Texts = {}): NodeJS.ProcessEnv => ({
   GITHUB_ACTIONS: 'true',
-  ...Object.fromEntries(
-    Object.entries({ ...deploy, ...texts }).map(([name, text]) => [`INPUT_${name.toUpperCase()}`, text]),
-  ),
+  ...asActionInputs({ ...setIn(deploy), ...texts }),
 })
 
 /** The inputs of a deploy as variables for the CLI. */

@@ -1791,8 +1791,8 @@ var forge = __webpack_require__(51966);
 var read = __webpack_require__(51679);
 // EXTERNAL MODULE: ./src/inputs/secrets.ts
 var inputs_secrets = __webpack_require__(73332);
-// EXTERNAL MODULE: ./src/inputs/source.ts + 1 modules
-var inputs_source = __webpack_require__(70756);
+// EXTERNAL MODULE: ./src/inputs/source.ts + 2 modules
+var inputs_source = __webpack_require__(74540);
 // EXTERNAL MODULE: ./src/run-environment.ts
 var run_environment = __webpack_require__(58830);
 // EXTERNAL MODULE: ./src/report/redact.ts
@@ -2448,10 +2448,10 @@ const commandBuilder = ({ flags, source, env, redact }) => ({ set = {}, asBefore
 		// A value from a host must not make the command read a local file, and a masked value is useless.
 		if (!command_line_arguments/* INPUT_FLAGS */.$S.includes(name) || value.startsWith('@') || value.includes('***'))
 			return undefined;
-		// Only an explicit empty option overrides a value from the cluster file or a variable.
+		// Only an explicit option overrides a value from the cluster file or a variable.
 		const isSetElsewhere = name in source.clusterFileLines || name in source.variables;
 		if (value !== '' || isSetElsewhere)
-			options.set(name, [value]);
+			options.set(name, [value || clearingValueOf(name)]);
 		else
 			options.delete(name);
 	}
@@ -2462,6 +2462,7 @@ const commandBuilder = ({ flags, source, env, redact }) => ({ set = {}, asBefore
 	const cluster = source.cluster ? [source.cluster.name] : [];
 	return (0,advised_command/* shell */.vf) `etcd-deploy ${[operation, ...cluster, ...args]}`;
 };
+const clearingValueOf = (name) => ((0,table/* isInputName */.wp)(name) && (0,table/* specOf */.rI)(name).guard?.optOut) || '';
 const FOR_ONE_OPERATION = /^(?:allow-.*|confirm|version|gone-members|cancel-restore|health-timeout)$/;
 const carriesOver = (name, from, to) => {
 	if (name === 'operation' || name === 'cluster')
@@ -16556,7 +16557,7 @@ const parseExpectedPlan = (text) => {
 };
 const readForgeInputs = (form, requested, env) => {
 	// The wrapper rejects the value `missing`, which workflows pass in place of an empty variable.
-	const given = form.parseOr('expect-plan', (0,_safeguards_js__WEBPACK_IMPORTED_MODULE_2__/* .rejectingMissingPlaceholder */ .V7)(parseExpectedPlan), '');
+	const given = form.parseOr('expect-plan', (0,_safeguards_js__WEBPACK_IMPORTED_MODULE_2__/* .rejectingMissingPlaceholder */ .V)(parseExpectedPlan), '');
 	// Only operations that can change the cluster lock its hosts.
 	const changesNothing = requested !== undefined && (requested.mode === 'plan' || !_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .OPERATIONS */ .xb[requested.operation].locks);
 	const expectPlan = given === FROM_PULL_REQUEST && changesNothing ? '' : given;
@@ -19328,7 +19329,7 @@ var forge = __webpack_require__(51966);
 var inputs_members = __webpack_require__(5018);
 ;// CONCATENATED MODULE: ./src/inputs/refusal.ts
 
-const invalidInputsFailure = (form, { problems: sourceProblems, fallbackFiles, clusterFileLines }) => {
+const invalidInputsFailure = (form, { problems: sourceProblems, fallbackFiles, clusterFileLines, emptyVariables }) => {
 	// A cluster without TLS needs no CA, so a missing CA is usually not reported. It is reported if the SSH key
 	// is missing too, because the job then probably received none of its secrets.
 	const lacksSshKey = [...form.problems, ...form.tentativeProblems].some(({ input, value }) => input === 'ssh-private-key' && value === '');
@@ -19339,7 +19340,8 @@ const invalidInputsFailure = (form, { problems: sourceProblems, fallbackFiles, c
 	const formProblems = [...form.problems, ...tentativeProblems].filter(({ input, value }) => value !== '' || !hasSourceProblem(input));
 	const isUnconfigured = !form.isSet('hosts') && sourceProblems.length === 0 && Object.keys(clusterFileLines).length === 0;
 	return (0,table/* inputFailure */.vQ)([...sourceProblems, ...formProblems].map(({ input, rule, ...problem }) => {
-		const located = clusterFileLines[input] === undefined ? input : `${clusterFileLines[input]}: ${input}`;
+		const named = emptyVariables[input] === undefined ? input : `${input} (${emptyVariables[input]})`;
+		const located = clusterFileLines[input] === undefined ? named : `${clusterFileLines[input]}: ${named}`;
 		return {
 			...problem,
 			input: fallbackFiles[input] === undefined ? located : `${input}, which is ${fallbackFiles[input]},`,
@@ -19735,7 +19737,7 @@ const readHealthPolicy = (form) => {
 	const policy = (0,inputs_form/* ifComplete */.vJ)({
 		timeoutMs: form.parse('health-timeout', (0,parse/* durationUpTo */.TH)(24 * HOUR_MS, '60s')),
 		commitProbe: form.parse('commit-probe', (0,parse/* integerParser */.o4)(0, 10_000, '100')),
-		expectClusterId: (0,safeguards/* readExpectedClusterId */.oH)(form),
+		expectClusterId: form.parseOr('expect-cluster-id', parse/* parseClusterId */.Hy, ''),
 	});
 	if (policy === undefined || maxLatency === undefined || failOn === undefined)
 		return undefined;
@@ -19774,7 +19776,7 @@ const readSnapshotPolicy = (form) => {
 		const rule = 'is inside data-dir, which only etcd may use, and would be lost with it';
 		form.reject('snapshot-dir', { value: dir, rule, example: '/var/backups/etcd' });
 	}
-	const encryptTo = form.parseList('snapshot-encrypt-to', (0,safeguards/* rejectingMissingPlaceholder */.V7)(parse/* parseAgeRecipient */.Ak));
+	const encryptTo = form.parseList('snapshot-encrypt-to', (0,safeguards/* rejectingMissingPlaceholder */.V)(parse/* parseAgeRecipient */.Ak));
 	const isPostQuantum = (key) => ['age1pq1', 'age1tagpq1'].some((start) => key.startsWith(start));
 	if (new Set(encryptTo?.map(isPostQuantum)).size > 1) {
 		// age itself rejects such a mix.
@@ -19850,7 +19852,7 @@ const readSshAccess = (form, defaults, context, now) => {
 const readDesired = (form, env, now, hasKeyring = false) => {
 	const operationName = form.parse('operation', (0,parse/* oneOf */.yL)(operations/* OPERATION_VALUES */.zh));
 	const requested = operationName && (0,operations/* operationAndMode */.SQ)(operationName, form.isSet('restore-keys'));
-	(0,safeguards/* reportEmptyGuards */.Oz)(form, requested, env);
+	(0,safeguards/* reportEmptyGuards */.O)(form, requested);
 	const sshDefaults = (0,inputs_ssh/* readSshDefaults */.Bf)(form);
 	const ports = (0,etcd/* readPorts */.xH)(form);
 	const hosts = (0,inputs_members/* readMembers */.m)(form, requested, sshDefaults, ports);
@@ -19909,11 +19911,11 @@ const readDesired = (form, env, now, hasKeyring = false) => {
 	(0,inputs_form/* rejectInvalidUtf8 */["in"])(form);
 	return { desired, ...connection, ...credentials };
 };
-const readInputs = (read, env, now, { problems = [], wording, fallbackFiles = {}, variables = {}, keyring, empty, clusterFileLines = {}, setByInvocation = [], cluster, } = {}) => {
+const readInputs = (read, env, now, { problems = [], wording, fallbackFiles = {}, variables = {}, keyring, empty, emptyVariables = {}, clusterFileLines = {}, setByInvocation = [], cluster, } = {}) => {
 	const form = (0,inputs_form/* createForm */.DG)(read, wording, empty, Object.keys(clusterFileLines));
 	const { desired, sshProxy, waitMs, authority, issuer, client } = readDesired(form, env, now, !!keyring);
 	if (desired === undefined || problems.length + form.problems.length > 0)
-		throw invalidInputsFailure(form, { problems, fallbackFiles, clusterFileLines });
+		throw invalidInputsFailure(form, { problems, fallbackFiles, clusterFileLines, emptyVariables });
 	const [missingCa, missingKey] = ['ca-cert', 'ca-key'].map((name) => form.tentativeProblems.find(({ input }) => input === name));
 	return Object.freeze({
 		...(missingCa && { missingCa: (0,table/* renderProblem */.yM)(missingCa) }),
@@ -20204,65 +20206,60 @@ const readOperationSpecificInputs = (form, requested, members = []) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Oz: function() { return /* binding */ reportEmptyGuards; },
-/* harmony export */   V7: function() { return /* binding */ rejectingMissingPlaceholder; },
-/* harmony export */   oH: function() { return /* binding */ readExpectedClusterId; }
+/* harmony export */   O: function() { return /* binding */ reportEmptyGuards; },
+/* harmony export */   V: function() { return /* binding */ rejectingMissingPlaceholder; }
 /* harmony export */ });
-/* unused harmony exports GUARD_INPUTS, unexpandedVariableOf */
 /* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _list_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(34233);
-/* harmony import */ var _parse_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(13718);
-/* harmony import */ var _source_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(70756);
+/* harmony import */ var _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(20532);
+/* harmony import */ var _list_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(34233);
+/* harmony import */ var _parse_release_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(88982);
 /* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(85541);
 
 
 
 
 
-const GUARD_INPUTS = [
-	'restore-keys',
-	'expect-plan',
-	'snapshot-encrypt-to',
-	'expect-cluster-id',
-];
-const unexpandedVariableOf = (input) => (0,_table_js__WEBPACK_IMPORTED_MODULE_4__/* .variableOf */ .Qn)(input, 'UNEXPANDED_');
-const reportEmptyGuards = (form, requested, env) => {
-	const risks = {
-		'restore-keys': requested?.operation === 'restore' && 'the whole cluster would be replaced',
-		'expect-plan': requested?.mode === 'do' && _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .OPERATIONS */ .xb[requested.operation].locks && 'any plan would be applied',
-		'snapshot-encrypt-to': form.isSet('snapshot-download') && 'the copy would not be encrypted',
-		'expect-cluster-id': 'any cluster would be accepted',
-	};
-	for (const input of GUARD_INPUTS) {
-		if (!risks[input])
+const reportEmptyGuards = (form, requested) => {
+	if (requested === undefined)
+		return;
+	for (const input of _table_js__WEBPACK_IMPORTED_MODULE_4__/* .GUARD_INPUTS */ .G7) {
+		if (!lacksValue(input, form) || !isNeeded(input, form, requested))
 			continue;
-		const rule = `is given, but empty, so ${risks[input]}; if that is what you want, omit it`;
-		const variable = form.isSet(input) ? undefined : emptyVariableOf(input, env);
-		if (variable !== undefined)
-			form.warn(`${input} (${variable}) ${rule}`);
-		// Scripts leave this flag empty until the cluster exists, and an empty flag already causes a warning.
-		if (input === 'expect-cluster-id')
-			continue;
-		if (form.isSetEmpty(input) || hasOnlyEmptyItems(form.text(input)))
-			form.reject(input, { value: '', rule, example: '' });
+		const { risk, optOut } = (0,_table_js__WEBPACK_IMPORTED_MODULE_4__/* .specOf */ .rI)(input).guard;
+		const rule = `is given, but empty, so ${risk}; check the variable or output that it comes from, or set it to ${optOut} if you want that`;
+		form.reject(input, { value: '', rule, example: '' });
 	}
 };
-const emptyVariableOf = (input, env) => {
-	const isEmpty = (variable) => env[variable]?.trim() === '';
-	// The GitLab component sets a variable for every input, also for those that the user omits.
-	const setsEveryInput = _table_js__WEBPACK_IMPORTED_MODULE_4__/* .INPUT_NAMES */ .Qh.filter((name) => (0,_table_js__WEBPACK_IMPORTED_MODULE_4__/* .variableOf */ .Qn)(name) in env).length > _table_js__WEBPACK_IMPORTED_MODULE_4__/* .INPUT_NAMES */ .Qh.length / 2;
-	const isOmitted = setsEveryInput && !env[unexpandedVariableOf(input)];
-	return [...(0,_source_js__WEBPACK_IMPORTED_MODULE_3__/* .pluginVariables */ .bM)(input), ...(isOmitted ? [] : [(0,_table_js__WEBPACK_IMPORTED_MODULE_4__/* .variableOf */ .Qn)(input)])].find(isEmpty);
+const lacksValue = (input, form) => {
+	// Its parser reports an empty flag, and its other values may all create a cluster.
+	if (input === 'cluster-state')
+		return form.isSetEmpty(input) && !['', 'existing'].includes(form.text(input));
+	if (!form.isSet(input))
+		return form.isSetEmpty(input);
+	return (0,_list_js__WEBPACK_IMPORTED_MODULE_2__/* .itemsWithEmpty */ .m4)(form.text(input)).every((item) => item === '');
 };
-const hasOnlyEmptyItems = (text) => {
-	const items = (0,_list_js__WEBPACK_IMPORTED_MODULE_1__/* .itemsWithEmpty */ .m4)(text);
-	return items.length > 0 && items.every((item) => item === '');
+const isNeeded = (input, form, { operation, mode }) => {
+	if (input === 'restore-keys')
+		return operation === 'restore';
+	if (!(0,_table_js__WEBPACK_IMPORTED_MODULE_4__/* .specOf */ .rI)(input).usedBy.includes(operation))
+		return false;
+	if (input === 'snapshot-encrypt-to')
+		return form.isSet('snapshot-download');
+	if (input === 'archive-sha256')
+		return asksForUnpinnedRelease(form);
+	if (input !== 'expect-plan')
+		return true;
+	// A backup's plan limits only deletions, and every scheduled backup makes those of the cluster file.
+	const setsRetention = ['snapshot-keep', 'remove-old-data'].some((retention) => form.isSet(retention) && !form.isFromFile(retention));
+	return mode === 'do' && (_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .OPERATIONS */ .xb[operation].reportsChange || setsRetention);
+};
+const asksForUnpinnedRelease = (form) => {
+	const version = (0,_parse_release_js__WEBPACK_IMPORTED_MODULE_3__/* .parseVersionInput */ .gX)(form.text('version'));
+	return (version.ok &&
+		['amd64', 'arm64'].some((arch) => (0,_etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_1__/* .pinnedDigest */ .tN)(version.value, arch) === undefined));
 };
 const rejectingMissingPlaceholder = (parse) => (text) => text === 'missing' ? (0,_table_js__WEBPACK_IMPORTED_MODULE_4__/* .bad */ .MB)(text, FALLBACK_RULE, '') : parse(text);
 const FALLBACK_RULE = 'is the fallback for an empty value; check that the variable or output it reads is set and available to this step';
-const readExpectedClusterId = (form) => form.text('expect-cluster-id').toLowerCase() === 'none'
-	? ''
-	: form.parseOr('expect-cluster-id', _parse_js__WEBPACK_IMPORTED_MODULE_2__/* .parseClusterId */ .Hy, '');
 
 
 /***/ }),
@@ -20477,7 +20474,7 @@ const makeUnprintable = (fields) => {
 
 /***/ }),
 
-/***/ 70756:
+/***/ 74540:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -20486,7 +20483,6 @@ __webpack_require__.d(__webpack_exports__, {
   DD: function() { return /* binding */ collectInputTexts; },
   jt: function() { return /* binding */ decodeUtf8OrUtf16; },
   $k: function() { return /* binding */ inputReaderFor; },
-  bM: function() { return /* binding */ pluginVariables; },
   Gu: function() { return /* binding */ readTextFile; },
   ms: function() { return /* binding */ userKnownHosts; }
 });
@@ -20534,6 +20530,24 @@ const secretOnCommandLine = (name) => ({
 
 // EXTERNAL MODULE: ./src/inputs/tilde.ts
 var tilde = __webpack_require__(39039);
+;// CONCATENATED MODULE: ./src/inputs/variables.ts
+
+const actionVariable = (name) => `INPUT_${name.toUpperCase()}`;
+const PLUGIN = 'PLUGIN_';
+const pluginVariables = (name) => [
+	...new Set([(0,table/* variableOf */.Qn)(name, PLUGIN), `${PLUGIN}${name.toUpperCase()}`]),
+];
+const emptyVariableOf = (guard, { env, plugin }) => {
+	const isEmpty = (variable) => env[variable]?.trim() === '';
+	if (actionVariable(guard) in env)
+		return [actionVariable(guard)].find(isEmpty);
+	// The GitLab component sets a variable for every input, also for those that the user omits. It cannot pass
+	// `OMITTED` instead, because a pipeline may combine it with the image of an earlier release.
+	const setsEveryInput = table/* INPUT_NAMES */.Qh.filter((name) => (0,table/* variableOf */.Qn)(name) in env).length > table/* INPUT_NAMES */.Qh.length / 2;
+	const isOmitted = setsEveryInput && !env[(0,table/* unexpandedVariableOf */.uf)(guard)];
+	return [...(plugin ? pluginVariables(guard) : []), ...(isOmitted ? [] : [(0,table/* variableOf */.Qn)(guard)])].find(isEmpty);
+};
+
 ;// CONCATENATED MODULE: ./src/inputs/source.ts
 
 
@@ -20546,12 +20560,13 @@ var tilde = __webpack_require__(39039);
 
 
 
-const inputReaderFor = (texts) => (name) => (Object.hasOwn(texts, name) ? (texts[name] ?? '') : '').trim();
+
+const inputReaderFor = (texts) => (name) => {
+	const text = (Object.hasOwn(texts, name) ? (texts[name] ?? '') : '').trim();
+	const isDisabled = (0,table/* isInputName */.wp)(name) && (0,table/* specOf */.rI)(name).guard?.optOut === 'none' && /^none$/i.test(text);
+	return isDisabled ? '' : text;
+};
 const RUNNER_PATHS = (0,table/* inputsOfType */.$f)('local-path');
-const PLUGIN = 'PLUGIN_';
-const pluginVariables = (name) => [
-	...new Set([(0,table/* variableOf */.Qn)(name, PLUGIN), `${PLUGIN}${name.toUpperCase()}`]),
-];
 const NON_INPUT_VARIABLE = /^ETCD_DEPLOY_(?:RESULTS_DIR|DEBUG|PLANS_FOR|MEMBER|ENDPOINT|STEP|OUTPUT_\w+)$/;
 const collectInputTexts = (options) => {
 	const { env, fallbacks = {} } = options;
@@ -20583,12 +20598,21 @@ const collectInputTexts = (options) => {
 		return [name, RUNNER_PATHS.has(name) ? (0,tilde/* expandTilde */.X)(text.trim(), env) : text];
 	}));
 	const read = inputReaderFor(texts);
+	const emptyVariables = table/* GUARD_INPUTS */.G7.flatMap((name) => {
+		const isOverridden = options.commandLine.flags.has(name) || Boolean(given[name]?.trim());
+		const variable = isOverridden ? undefined : emptyVariableOf(name, options);
+		return variable === undefined ? [] : [[name, variable]];
+	});
 	return {
 		read,
 		problems: [...problems, ...unknownFlagsAndSettings(options)],
 		fallbackFiles,
 		variables,
-		empty: blanks.map(({ name }) => name).filter((name) => read(name) === ''),
+		empty: [
+			...blanks.map(({ name }) => name).filter((name) => read(name) === ''),
+			...emptyVariables.map(([name]) => name),
+		],
+		emptyVariables: Object.fromEntries(emptyVariables.filter(([name, one]) => one !== actionVariable(name))),
 		inventoryWarnings: hosts.warnings,
 		warnings: [
 			...hosts.warnings,
@@ -20669,12 +20693,12 @@ const readInvocationTexts = ({ env, commandLine, plugin }, collector) => {
 		const flags = commandLine.flags.get(name);
 		if (flags !== undefined)
 			return flags.map((value) => flagText(name, value)).join('\n');
-		const input = env[`INPUT_${name.toUpperCase()}`];
+		const input = env[actionVariable(name)];
 		if (input === undefined)
 			return pluginSetting(name) ?? etcdDeployVariable(name);
 		return input.trim() !== '' || table/* DEFAULTED_BY_RUNNER */.ek.has(name) ? input : undefined;
 	};
-	const texts = Object.fromEntries(table/* INPUT_NAMES */.Qh.map((name) => [name, textOf(name)]).filter(([, text]) => text !== undefined));
+	const texts = Object.fromEntries(table/* INPUT_NAMES */.Qh.map((name) => [name, textOf(name)]).filter(([name, text]) => text !== undefined && !(table/* GUARD_INPUTS */.G7.includes(name) && text.trim() === table/* OMITTED */.vX)));
 	return { texts, variables };
 };
 const loadFileAndCluster = ({ env, readFile, where, ...preselected }, read, problems) => {
@@ -42853,4 +42877,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ad7386936618ad23e39a66460361b00c9c6e879f3d3894ace032cf828fca1e6e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '3ebbd1edc515088ff1a6d6a8a0a33c09a76331d1bb8752282cc4925a530c277c') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -146,8 +146,8 @@ var clusters_file = __webpack_require__(62493);
 var mirror = __webpack_require__(95754);
 // EXTERNAL MODULE: ./src/inputs/parse.ts
 var parse = __webpack_require__(13718);
-// EXTERNAL MODULE: ./src/inputs/source.ts + 1 modules
-var inputs_source = __webpack_require__(70756);
+// EXTERNAL MODULE: ./src/inputs/source.ts + 2 modules
+var inputs_source = __webpack_require__(74540);
 // EXTERNAL MODULE: ./src/inputs/table.ts
 var table = __webpack_require__(85541);
 // EXTERNAL MODULE: external "node:util"
@@ -2168,4 +2168,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ad7386936618ad23e39a66460361b00c9c6e879f3d3894ace032cf828fca1e6e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '3ebbd1edc515088ff1a6d6a8a0a33c09a76331d1bb8752282cc4925a530c277c') throw new Error('etcd-deploy was updated during this run; run it again');

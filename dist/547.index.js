@@ -688,8 +688,8 @@ const suggestCommandWithDashes = (args) => {
 var read = __webpack_require__(51679);
 // EXTERNAL MODULE: ./src/inputs/secrets.ts
 var secrets = __webpack_require__(73332);
-// EXTERNAL MODULE: ./src/inputs/source.ts + 1 modules
-var inputs_source = __webpack_require__(70756);
+// EXTERNAL MODULE: ./src/inputs/source.ts + 2 modules
+var inputs_source = __webpack_require__(74540);
 // EXTERNAL MODULE: ./src/inputs/table.ts
 var table = __webpack_require__(85541);
 // EXTERNAL MODULE: ./src/run-environment.ts
@@ -1366,7 +1366,7 @@ const makeMidRunPrompt = (ci, prompt) => {
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_memoize_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(89710);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _inputs_source_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(70756);
+/* harmony import */ var _inputs_source_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74540);
 /* harmony import */ var _ssh_agent_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63263);
 /* harmony import */ var _ssh_keyring_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(23103);
 /* harmony import */ var _ssh_private_key_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63907);
@@ -1886,4 +1886,4 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ad7386936618ad23e39a66460361b00c9c6e879f3d3894ace032cf828fca1e6e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '3ebbd1edc515088ff1a6d6a8a0a33c09a76331d1bb8752282cc4925a530c277c') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -48,8 +48,8 @@ var operations = __webpack_require__(10682);
 var port = __webpack_require__(27549);
 // EXTERNAL MODULE: ./src/command-line/arguments.ts + 1 modules
 var command_line_arguments = __webpack_require__(31842);
-// EXTERNAL MODULE: ./src/inputs/source.ts + 1 modules
-var inputs_source = __webpack_require__(70756);
+// EXTERNAL MODULE: ./src/inputs/source.ts + 2 modules
+var inputs_source = __webpack_require__(74540);
 // EXTERNAL MODULE: ./src/inputs/table.ts
 var table = __webpack_require__(85541);
 // EXTERNAL MODULE: ./src/cluster/memoize.ts
@@ -1001,4 +1001,4 @@ const failureResult = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ad7386936618ad23e39a66460361b00c9c6e879f3d3894ace032cf828fca1e6e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '3ebbd1edc515088ff1a6d6a8a0a33c09a76331d1bb8752282cc4925a530c277c') throw new Error('etcd-deploy was updated during this run; run it again');

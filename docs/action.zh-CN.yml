@@ -185,7 +185,7 @@ inputs:
   reboot-when: >-
     `reboot` 重启哪些主机。`needed`：需要重启的主机，例如内核更新之后。设置了 `before-member` 时，在它执行之后才询问每台主机，因此可以在其中安装更新。`always`：所有主机。
   reboot-timeout: '`reboot` 等待一台主机关机并重新启动的最长时间。超时则本次运行停止。'
-  expect-plan: 已审批计划的 digest，来自输出 `plan-digest`。当前计划要做的工作与它不同时，会做出变更的操作将失败；删除的内容不会超出已审批的计划。在工作流中，空值会放行任何计划，因此请在表达式末尾加上 `|| 'missing'`。设为 `pull-request` 时，digest 取自已合并的拉取请求中的计划评论，前提是另一个人在该评论最后一次修改之后批准了它。计划操作设为 `pull-request` 时，如果该部署会拒绝现有的批准，计划就会失败。两者都需要 `github-token`。
+  expect-plan: 已审批计划的 digest，来自输出 `plan-digest`。当前计划要做的工作与它不同时，会做出变更的操作将失败；删除的内容不会超出已审批的计划。空值会被拒绝；`none` 表示放行任何计划。设为 `pull-request` 时，digest 取自已合并的拉取请求中的计划评论，前提是另一个人在该评论最后一次修改之后批准了它。计划操作设为 `pull-request` 时，如果该部署会拒绝现有的批准，计划就会失败。两者都需要 `github-token`。
 
   # 快照
   snapshot: '`deploy` 何时创建快照。`auto`：改变版本之前，以及增减成员之前。`always`：其他滚动更新之前也创建。`never`：不创建。'
@@ -194,7 +194,7 @@ inputs:
     在该目录中保留的本集群快照数量。新快照通过校验后，才会删除旧快照。不填时，沿用上一次为本集群给出的数量；如果没有，`backup` 保留 5 个，其他操作不会删除 `backup` 创建的快照。
   snapshot-download: 将快照复制到 runner 上的这个目录，路径见输出 `snapshot-file`。目录位于 git 仓库内时，快照会被加入该目录的 `.gitignore`。不填时，快照只保存在主机上。`backup` 使用 `endpoints` 时必填。
   snapshot-encrypt-to: >-
-    age 公钥（`age1…`，每行一个）。runner 上的快照副本会用它们加密，从不以明文落盘，因此可以作为构件（artifact）上传。使用 `endpoints` 时，快照在加密之前保存在一个没有名字的临时文件中。在工作流中，空值表示不加密，因此请在表达式末尾加上 `|| 'missing'`。
+    age 公钥（`age1…`，每行一个）。runner 上的快照副本会用它们加密，从不以明文落盘，因此可以作为构件（artifact）上传。使用 `endpoints` 时，快照在加密之前保存在一个没有名字的临时文件中。空值会被拒绝；`none` 表示不加密。
   snapshot-verify: >-
     `digest`：校验快照是否完整送达。`restore`：另外在其主机上以低优先级恢复出一个临时成员，核对其数据与来源成员一致；需要能再容纳一份数据库的空间。
   max-snapshot-age: 本集群在 `snapshot-dir` 中最新的完整快照超过此时长时，`health` 失败，例如 `48h`。默认不限制。
@@ -207,7 +207,7 @@ inputs:
     Secret。用于解密 `restore-from` 文件的 age 私钥，即 `age-keygen` 写出的文本（也接受 base64 编码）。解密后的快照从不写入 runner 的磁盘。
   allow-unhashed-snapshot: >-
     `true`：允许 `restore` 使用末尾没有 etcd 校验值的数据库，例如 `member/snap/db` 的副本。这类文件即使损坏也可能无法发现。
-  restore-keys: 操作 `restore-keys` 使用的 key 前缀，每行一个，或写成 JSON 列表。只写入这些前缀下快照中有而集群中没有的 key。设置后，`restore` 的行为与之相同。
+  restore-keys: 操作 `restore-keys` 使用的 key 前缀，每行一个，或写成 JSON 列表。只写入这些前缀下快照中有而集群中没有的 key。设置后，`restore` 的行为与之相同。空值会被拒绝。
   restore-overwrite: '`true`：`restore-keys` 也会覆盖与快照不同的值。'
   restore-leases: >-
     如何处理快照中带租约（lease）的 key，例如锁和 leader key。`keep`：恢复它们（恢复部分 key 时，要求其租约仍然存在）。`revoke`：不恢复；`restore` 在允许客户端连接之前撤销这些租约。不填时，`restore`

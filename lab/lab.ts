@@ -92,7 +92,7 @@ export const labUp = async (
       'ca-key': await readFile(facts.ca.keyFile, 'utf8'),
       version,
       'download-base-url': facts.mirror.url,
-      'archive-sha256': facts.mirror.archives[version]?.sha256 ?? '',
+      'archive-sha256': facts.mirror.archives[version]?.sha256 ?? (version && 'none'),
     }),
   }
 }

@@ -329,10 +329,10 @@ spec:
       default: ""
     expect-plan:
       description: Digest of an approved plan, from the `plan-digest` output. An operation that makes changes fails if its
-        current plan has other work, and deletes no more than the approved plan. In a workflow, an empty value allows
-        any plan, so end the expression with `|| 'missing'`. With `pull-request`, the digest comes from the plan comment
-        of the merged pull request, if a second person approved after that comment was last changed. A plan with
-        `pull-request` fails if that deploy would reject the existing approvals. Both need `github-token`.
+        current plan has other work, and deletes no more than the approved plan. An empty value is refused, and `none`
+        allows any plan. With `pull-request`, the digest comes from the plan comment of the merged pull request, if a
+        second person approved after that comment was last changed. A plan with `pull-request` fails if that deploy
+        would reject the existing approvals. Both need `github-token`.
       default: ""
     snapshot:
       description: "When `deploy` takes a snapshot. `auto` takes a snapshot before a version change and before members are
@@ -355,8 +355,7 @@ spec:
     snapshot-encrypt-to:
       description: The age recipients (`age1…`, one per line) to encrypt the downloaded snapshot for, so that you can upload
         it as an artifact. With `hosts`, unencrypted data never reaches the runner's disk. With `endpoints`, it is
-        written only to an unlinked temporary file. In a workflow, an empty value disables encryption, so end the
-        expression with `|| 'missing'`.
+        written only to an unlinked temporary file. An empty value is refused, and `none` disables encryption.
       default: ""
     snapshot-verify:
       description: "How a new snapshot is verified. `digest` verifies its checksum. `restore` also runs a test restore into a
@@ -381,7 +380,7 @@ spec:
     restore-keys:
       description: Key prefixes for the `restore-keys` operation, one per line or as a JSON list. The operation writes the
         matching keys that are in the snapshot but missing from the cluster. If this input is set, `restore` behaves
-        like `restore-keys`.
+        like `restore-keys`. An empty value is refused.
       default: ""
     restore-overwrite:
       description: "Makes `restore-keys` also overwrite keys whose values differ from the snapshot. Default: `false`."
@@ -532,11 +531,18 @@ spec:
     ETCD_DEPLOY_CONFIRM: '$[[ inputs.confirm ]]'
     ETCD_DEPLOY_GONE_MEMBERS: '$[[ inputs.gone-members ]]'
     ETCD_DEPLOY_SUMMARY: '$[[ inputs.summary ]]'
-    # These distinguish an omitted input from one whose variable is empty, which causes a warning.
-    UNEXPANDED_RESTORE_KEYS: { value: '$[[ inputs.restore-keys ]]', expand: false }
+    # These distinguish an omitted input from one whose variable is empty, which is refused.
+    UNEXPANDED_EXPECT_CLUSTER_ID: { value: '$[[ inputs.expect-cluster-id ]]', expand: false }
+    UNEXPANDED_ARCHIVE_SHA256: { value: '$[[ inputs.archive-sha256 ]]', expand: false }
+    UNEXPANDED_CLUSTER_STATE: { value: '$[[ inputs.cluster-state ]]', expand: false }
+    UNEXPANDED_MAX_LATENCY: { value: '$[[ inputs.max-latency ]]', expand: false }
+    UNEXPANDED_MAX_FSYNC: { value: '$[[ inputs.max-fsync ]]', expand: false }
+    UNEXPANDED_STOP_AFTER: { value: '$[[ inputs.stop-after ]]', expand: false }
+    UNEXPANDED_MAX_WRITE_GAP: { value: '$[[ inputs.max-write-gap ]]', expand: false }
     UNEXPANDED_EXPECT_PLAN: { value: '$[[ inputs.expect-plan ]]', expand: false }
     UNEXPANDED_SNAPSHOT_ENCRYPT_TO: { value: '$[[ inputs.snapshot-encrypt-to ]]', expand: false }
-    UNEXPANDED_EXPECT_CLUSTER_ID: { value: '$[[ inputs.expect-cluster-id ]]', expand: false }
+    UNEXPANDED_MAX_SNAPSHOT_AGE: { value: '$[[ inputs.max-snapshot-age ]]', expand: false }
+    UNEXPANDED_RESTORE_KEYS: { value: '$[[ inputs.restore-keys ]]', expand: false }
   script:
     - etcd-deploy
   cache:

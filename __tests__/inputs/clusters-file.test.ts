@@ -8,7 +8,7 @@ import { parseProgramArguments } from '../../src/command-line/arguments.js'
 import { isFileKey, parseClustersFile } from '../../src/inputs/clusters-file.js'
 import { readInputs } from '../../src/inputs/read.js'
 import { collectInputTexts, readTextFile } from '../../src/inputs/source.js'
-import { MASKED_INPUTS, renderProblem } from '../../src/inputs/table.js'
+import { GUARD_INPUTS, MASKED_INPUTS, OMITTED, renderProblem } from '../../src/inputs/table.js'
 import { ACTION_YML, deploy, now, problemsIn } from './setting.js'
 
 const problemsOf = (text: string, isPullRequest = false): readonly string[] =>
@@ -210,7 +210,13 @@ describe('cluster file validation', () => {
 
 it('action.yml has no default that would override the cluster file', () => {
   const { inputs } = readActionAsRunner(ACTION_YML)
-  expect(Object.keys(inputs).filter((name) => isFileKey(name) && 'default' in inputs[name]!)).toEqual([])
+  const withDefault = Object.keys(inputs).filter((name) => isFileKey(name) && 'default' in inputs[name]!)
+  expect(withDefault.filter((name) => inputs[name]!.default !== OMITTED)).toEqual([])
+})
+
+it('action.yml marks exactly the guards as omitted by default', () => {
+  const { inputs } = readActionAsRunner(ACTION_YML)
+  expect(Object.keys(inputs).filter((name) => inputs[name]!.default === OMITTED)).toEqual(GUARD_INPUTS)
 })
 
 describe('a run with a cluster file', () => {

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
-import { readAction } from '../../script/generators/action-tables.js'
+import { readAction, readActionAsRunner } from '../../script/generators/action-tables.js'
 import { Failure } from '../../src/failure.js'
 import { type Inputs, readInputs, type RunnerEnvironment } from '../../src/inputs/read.js'
-import { inputReaderFor } from '../../src/inputs/source.js'
+import { collectInputTexts, inputReaderFor } from '../../src/inputs/source.js'
 import { now } from '../pki/now.js'
 import { makeCa } from '../pki/openssl.js'
 import { openSshKey, parsed } from '../ssh/keys.js'
@@ -17,6 +17,21 @@ export { now }
 export const defaults: Texts = Object.fromEntries(
   Object.entries(readAction(ACTION_YML).inputs).map(([name, input]) => [name, input.default ?? '']),
 )
+
+/** Returns the inputs that differ from `defaults`, which are those that a user would write. */
+export const setIn = (texts: Texts): Texts =>
+  Object.fromEntries(Object.entries(texts).filter(([name, text]) => text !== defaults[name]))
+
+const { inputs: declared } = readActionAsRunner(ACTION_YML)
+
+/** Returns the variables that a runner sets for a step's `with:`. Only an absent key gets its default. */
+export const asActionInputs = (given: Texts): Texts =>
+  Object.fromEntries(
+    Object.entries(declared).map(([name, input]) => [
+      `INPUT_${name.toUpperCase()}`,
+      given[name] ?? input.default ?? '',
+    ]),
+  )
 
 export const ca = makeCa()
 export const otherCa = makeCa({ subject: '/CN=other' })
@@ -65,5 +80,19 @@ export const problemsIn = (texts: Texts, env: RunnerEnvironment = {}, at: Date =
     if (!(error instanceof Failure)) throw error
     const [, ...lines] = error.message.replace(/\.$/, '').split('\n')
     return lines.map((line) => line.replace(/^- /, ''))
+  }
+}
+
+/** Returns the problems of a workflow's step with these inputs, as the runner passes them. */
+export const problemsOfStep = (texts: Texts): readonly string[] => {
+  const env = asActionInputs(texts)
+  const commandLine = { flags: new Map(), errors: [] }
+  const source = collectInputTexts({ env, commandLine, plugin: false, readFile: () => '' })
+  try {
+    readInputs(source.read, {}, now, source)
+    return []
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error
+    return error.facts.whatInParts?.items ?? []
   }
 }

@@ -7,7 +7,7 @@ import { parseProgramArguments } from '../../src/command-line/arguments.js'
 import { readInputs } from '../../src/inputs/read.js'
 import { collectInputTexts, readTextFile, type Source } from '../../src/inputs/source.js'
 import { MASKED_INPUTS, INPUT_NAMES, renderProblem, variableOf } from '../../src/inputs/table.js'
-import { ACTION_YML, deploy, now } from './setting.js'
+import { ACTION_YML, deploy, now, setIn } from './setting.js'
 
 interface Given {
   readonly env?: Record<string, string>
@@ -180,9 +180,11 @@ it.each([
 )
 
 describe('a flag with an empty value', () => {
-  const env = Object.fromEntries(Object.entries(deploy).map(([name, text]) => [variableOf(name), text]))
-  const reading = (typed: string, more = {}) => {
-    const source = sourceOf({ env: { ...env, ...more }, words: typed.split(' '), files: { empty: '\n' } })
+  const env = Object.fromEntries(
+    Object.entries(setIn(deploy)).map(([name, text]) => [variableOf(name), text]),
+  )
+  const reading = (typed: string) => {
+    const source = sourceOf({ env, words: typed.split(' '), files: { empty: '\n' } })
     return () => readInputs(source.read, {}, now, source)
   }
 
@@ -191,22 +193,20 @@ describe('a flag with an empty value', () => {
     ['restore --restore-from=latest --confirm=1 --restore-keys=@empty', 'restore-keys'],
     ['plan-restore --restore-from=latest --restore-keys=', 'restore-keys'],
     ['deploy --expect-plan=', 'expect-plan'],
+    ['deploy --expect-cluster-id=', 'expect-cluster-id'],
     ['backup --snapshot-download=copies --snapshot-encrypt-to=@empty', 'snapshot-encrypt-to'],
   ])('is rejected if omitting it would be more dangerous: %s', (typed, input) =>
     expect(reading(typed)).toThrow(`- ${input} is given, but empty`),
   )
 
   it.each([
-    'deploy --etcd-args= --wal-dir= --expect-cluster-id= --restore-keys=',
+    'deploy --etcd-args= --wal-dir= --restore-keys=',
     'plan --expect-plan=',
     'backup --snapshot-encrypt-to=',
     'restore --restore-from=latest --restore-keys= --restore-keys=/a/',
   ])('is otherwise treated as omitted, for scripts that pass every flag: %s', (typed) =>
     expect(reading(typed)).not.toThrow(),
   )
-
-  it('differs from an empty variable, which is accepted because GitLab sets one for every input', () =>
-    expect(reading('restore --restore-from=latest', { ETCD_DEPLOY_RESTORE_KEYS: '' })).not.toThrow())
 
   it('causes a warning', () =>
     expect(sourceOf({ words: ['--etcd-args', ''] }).warnings).toEqual(['--etcd-args is given, but empty']))

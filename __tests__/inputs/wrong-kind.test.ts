@@ -1,25 +1,14 @@
 /** A value of the wrong kind gives one error, not one for each of its words or lines. */
 import { expect, it } from 'vitest'
-import { Failure } from '../../src/failure.js'
-import { readInputs } from '../../src/inputs/read.js'
-import { collectInputTexts } from '../../src/inputs/source.js'
-import { deploy, healthByEndpoints, knownHost, now, problemsIn, readWith, type Texts } from './setting.js'
-
-/** Reads the inputs as a workflow's step does, which includes the search for an inventory. */
-const problemsOfStep = (texts: Texts): readonly string[] => {
-  const env = Object.fromEntries(
-    Object.entries(texts).map(([name, text]) => [`INPUT_${name.toUpperCase()}`, text]),
-  )
-  const commandLine = { flags: new Map(), errors: [] }
-  const source = collectInputTexts({ env, commandLine, plugin: false, readFile: () => '' })
-  try {
-    readInputs(source.read, {}, now, source)
-    return []
-  } catch (error) {
-    if (!(error instanceof Failure)) throw error
-    return error.facts.whatInParts?.items ?? []
-  }
-}
+import {
+  deploy,
+  healthByEndpoints,
+  knownHost,
+  problemsIn,
+  problemsOfStep,
+  readWith,
+  setIn,
+} from './setting.js'
 
 const NO_OUTPUTS = `╷
 │ Warning: No outputs found
@@ -52,7 +41,7 @@ const TERRAFORM_FORMS = [
 
 it.each(TERRAFORM_FORMS)('Terraform output with %s gives one error in hosts', (_, text, fix) => {
   for (const hosts of [text, text.replaceAll('\n', '\r\n')]) {
-    const problems = problemsOfStep({ ...deploy, hosts })
+    const problems = problemsOfStep({ ...setIn(deploy), hosts })
     expect(problems).toEqual([expect.stringContaining(fix)])
     expect(problems.join()).not.toContain('hunter22')
   }
@@ -60,20 +49,20 @@ it.each(TERRAFORM_FORMS)('Terraform output with %s gives one error in hosts', (_
 
 it.each(TERRAFORM_FORMS)('Terraform output with %s gives one error in other lists', (_, text, fix) => {
   const one = [expect.stringContaining(fix)]
-  expect(problemsOfStep({ ...healthByEndpoints, endpoints: text })).toEqual(one)
-  expect(problemsOfStep({ ...deploy, 'certificate-sans': text })).toEqual(one)
+  expect(problemsOfStep({ ...setIn(healthByEndpoints), endpoints: text })).toEqual(one)
+  expect(problemsOfStep({ ...setIn(deploy), 'certificate-sans': text })).toEqual(one)
 })
 
 it('any other text in hosts gives one error if most of its items are invalid', () => {
   const page =
     '<html>\n<head><title>502 Bad Gateway</title></head>\n<body>\n<h1>502 Bad Gateway</h1>\n<hr>\n<p>Try again in a few minutes</p>\n</body>\n</html>'
-  expect(problemsOfStep({ ...deploy, hosts: page })).toEqual([
+  expect(problemsOfStep({ ...setIn(deploy), hosts: page })).toEqual([
     expect.stringMatching(/^hosts "<html>" .*; 8 of 8 items are invalid, so this may be the wrong value/),
   ])
 })
 
 it('a few mistakes in hosts are still reported one by one', () => {
-  expect(problemsOfStep({ ...deploy, hosts: '10.0.0.256\n10.0.0.257\n10.0.0.258' })).toHaveLength(3)
+  expect(problemsOfStep({ ...setIn(deploy), hosts: '10.0.0.256\n10.0.0.257\n10.0.0.258' })).toHaveLength(3)
 })
 
 const SHA256 = `SHA256:${'YTwA'.repeat(10)}abc`

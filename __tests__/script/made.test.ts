@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parseAllDocuments } from 'yaml'
-import { readActionAsRunner } from '../../script/generators/action-tables.js'
+import { readActionWithoutPlaceholders } from '../../script/generators/action-tables.js'
 import { NOT_ON_GITLAB } from '../../script/generators/gitlab-template.js'
 import { SECRET_INPUTS, variableOf } from '../../src/inputs/table.js'
 
 const file = (name: string): string => readFileSync(new URL(`../../${name}`, import.meta.url), 'utf8')
 const yaml = file('action.yml')
-const { inputs, outputs } = readActionAsRunner(yaml)
+const { inputs, outputs } = readActionWithoutPlaceholders(yaml)
 
 describe('node24/action.yml', () => {
   it('differs from action.yml only in the runtime and the paths of the bundles', () => {

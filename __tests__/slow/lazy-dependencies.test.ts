@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { Encrypter, generateIdentity, identityToRecipient } from 'age-encryption'
 import { expect, it, onTestFinished } from 'vitest'
 import { SNAPSHOT } from '../etcd/snapshot.fixture.js'
-import { anyHost, defaults, sshKey, type Texts } from '../inputs/setting.js'
+import { anyHost, asActionInputs, sshKey, type Texts } from '../inputs/setting.js'
 import { makeArchive, withTempDir, withServer } from '../runner/mirror.fixture.js'
 import { startServer } from '../ssh/server.js'
 import { pathOf, textOf } from '../workflows/workflow.js'
@@ -20,11 +20,8 @@ const runBundle = (cwd: string, args: readonly string[], variables: Texts = {}):
   })
 
 const runAction = (cwd: string, inputs: Texts, env: Texts = {}): Promise<string> => {
-  const variables = Object.entries({ ...defaults, ...inputs }).map(
-    ([name, text]) => [`INPUT_${name.toUpperCase()}`, text] as const,
-  )
   return runBundle(cwd, [], {
-    ...Object.fromEntries(variables),
+    ...asActionInputs(inputs),
     GITHUB_ACTIONS: 'true',
     RUNNER_TEMP: cwd,
     ...env,

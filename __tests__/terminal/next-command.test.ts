@@ -8,7 +8,7 @@ import { commandBuilder } from '../../src/terminal/next-command.js'
 
 const commandAfter = (words: readonly string[], run: AdvisedRun): string | undefined => {
   const commandLine = parseProgramArguments(words)
-  const readFile = (): string => 'clusters: { prod: { hosts: 127.0.0.1, layout: own } }'
+  const readFile = (): string => 'clusters: { prod: { hosts: 127.0.0.1, layout: own, stop-after: 1 } }'
   const source = collectInputTexts({ env: {}, commandLine, plugin: false, readFile, where: 'ci' })
   return commandBuilder({ flags: commandLine.flags, source, env: {}, redact: makeRedactor(['hunter22']) })(
     run,
@@ -21,6 +21,7 @@ it.each<[string, AdvisedRun, string | undefined]>([
   ['deploy prod --yes --soak=1s', { set: { prune: 'true' } }, 'deploy prod --soak 1s --prune'],
   ['plan prod --version 3.6.1', { set: { version: '3.5.30' } }, 'plan prod --version 3.5.30'],
   ['deploy prod --tls on', { set: { tls: '', layout: '' } }, 'deploy prod --layout='],
+  ['deploy prod', { set: { 'stop-after': '' } }, 'deploy prod --stop-after none'],
   ['health prod --version 3.6.1 --fail-on warning --ssh-user me', DEPLOY, 'deploy prod --ssh-user me'],
   ['health prod --health-timeout 5s', DEPLOY, 'deploy prod'],
   [

@@ -1,9 +1,9 @@
-/** CI systems pass an unset variable or a dropped output as an empty string, which means "omitted". */
+/** CI systems pass an unset variable or a dropped output as an empty string. */
 import { readdirSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { newRepository } from '../init/setting.js'
-import { deploy, problemsIn } from '../inputs/setting.js'
+import { deploy, problemsIn, problemsOfStep, setIn } from '../inputs/setting.js'
 import { emptyValues, failsJob, isReached } from './empty-values.js'
 import {
   environmentOf,
@@ -25,8 +25,8 @@ const checkInputs = (step: Step, job: Job): readonly Check[] =>
     // The fleet's read-only job shares its steps with the jobs that deploy.
     .filter(([input]) => SAFEGUARDS.includes(input) && job.env?.['STAGE'] !== 'read')
     .map(([input, text]) => {
-      const inputs = { ...deploy, 'snapshot-download': 'out', [input]: expand(text, emptyValues(job)) }
-      return [input, !isReached(step, job) || problemsIn(inputs).some((line) => line.startsWith(input))]
+      const inputs = { ...setIn(deploy), 'snapshot-download': 'out', [input]: expand(text, emptyValues(job)) }
+      return [input, !isReached(step, job) || problemsOfStep(inputs).some((line) => line.startsWith(input))]
     })
 
 const checkUpload = (step: Step, job: Job): readonly Check[] => {
@@ -56,7 +56,7 @@ const checkWorkflow = (workflow: Workflow): readonly Check[] =>
       ...job.steps.flatMap((step) => [...checkInputs(step, job), ...checkUpload(step, job)]),
     ])
 
-/** The CLI refuses an empty flag, but treats an empty variable or component input as omitted. */
+/** An empty flag is refused, whereas the component cannot tell an empty input from an omitted one. */
 const checkPipeline = (text: string): readonly Check[] => [
   ...[...text.matchAll(/\S*(?:expect.plan|snapshot.encrypt.to)\b.*/gi)].map(([use]): Check => [
     'flag',

@@ -195,7 +195,7 @@ describe('a workflow that changes a cluster', () => {
       const digest = step.with?.['expect-plan']
       if (canPlan) expect(digest).toBeDefined()
       if (digest !== undefined && isReached(step, job))
-        expect(expand(digest, emptyValues(job))).toMatch(/^(?:missing|pull-request)$/)
+        expect(expand(digest, emptyValues(job))).toMatch(/^(?:|missing|pull-request)$/)
     }
   })
 

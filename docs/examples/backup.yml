@@ -63,8 +63,7 @@ jobs:
           client-cert: ${{ secrets.CLIENT_CERT }}
           client-key: ${{ secrets.CLIENT_KEY }}
           snapshot-download: etcd-backup
-          # An empty value would disable encryption. The fallback makes the step fail instead.
-          snapshot-encrypt-to: ${{ vars.SNAPSHOT_ENCRYPT_TO || 'missing' }}
+          snapshot-encrypt-to: ${{ vars.SNAPSHOT_ENCRYPT_TO }}
 
       - name: Fail if the snapshot is not encrypted
         if: ${{ !endsWith(steps.etcd.outputs.snapshot-file, '.age') }}

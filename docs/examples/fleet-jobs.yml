@@ -49,6 +49,7 @@ on:
       restore-keys:
         description: Passed to the action's `restore-keys` input.
         type: string
+        default: (omitted)
       force-new-cluster:
         description: Passed to the action's `force-new-cluster` input.
         type: string
@@ -172,7 +173,7 @@ jobs:
     env:
       STAGE: read
       OPERATION: ${{ needs.clusters.outputs.first }}
-      DIGEST: ''
+      DIGEST: none
     steps: &one-cluster
       - *check-out-file
 
@@ -183,8 +184,7 @@ jobs:
           operation: ${{ env.OPERATION }}
           config: ${{ inputs.config }}
           cluster: ${{ matrix.cluster }}
-          # An empty value would allow any plan, whereas the action rejects a value that is not a digest.
-          expect-plan: ${{ env.STAGE == 'change' && (env.DIGEST || 'missing') || '' }}
+          expect-plan: ${{ env.DIGEST }}
           confirm: ${{ inputs.confirm }}
           restore-from: ${{ inputs.restore-from }}
           restore-keys: ${{ inputs.restore-keys }}

@@ -76,8 +76,7 @@ jobs:
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
           snapshot-verify: restore
           snapshot-download: etcd-backup
-          # An empty value would disable encryption. The fallback makes the step fail instead.
-          snapshot-encrypt-to: ${{ vars.SNAPSHOT_ENCRYPT_TO || 'missing' }}
+          snapshot-encrypt-to: ${{ vars.SNAPSHOT_ENCRYPT_TO }}
 
       - name: Fail if the snapshot is not encrypted
         if: ${{ !endsWith(steps.etcd.outputs.snapshot-file, '.age') }}

@@ -124,8 +124,7 @@ jobs:
         uses: your-org/etcd-deploy@v1
         with:
           operation: restore
-          # An empty digest would allow any plan. The fallback makes the step fail instead.
-          expect-plan: ${{ needs.plan.outputs.digest || 'missing' }}
+          expect-plan: ${{ needs.plan.outputs.digest }}
           restore-from: ${{ inputs.restore-from }}
           snapshot-identity: ${{ secrets.SNAPSHOT_IDENTITY }}
           confirm: ${{ inputs.confirm }}

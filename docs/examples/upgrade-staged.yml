@@ -49,7 +49,7 @@ jobs:
           operation: plan
           cluster: production
           # A number that includes every member overrides the limit in etcd-clusters.yml.
-          stop-after: ${{ inputs.stage == 'all' && '99' || inputs.stage }}
+          stop-after: ${{ inputs.stage == 'all' && 'none' || inputs.stage }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
 
   deploy:
@@ -71,9 +71,8 @@ jobs:
         with:
           operation: deploy
           cluster: production
-          stop-after: ${{ inputs.stage == 'all' && '99' || inputs.stage }}
-          # An empty digest would allow any plan. The fallback makes the step fail instead.
-          expect-plan: ${{ needs.plan.outputs.digest || 'missing' }}
+          stop-after: ${{ inputs.stage == 'all' && 'none' || inputs.stage }}
+          expect-plan: ${{ needs.plan.outputs.digest }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
           ca-key: ${{ secrets.CA_KEY }}
 

@@ -1,4 +1,4 @@
-import { type Described, readAction, readActionAsRunner, readGroups } from './action-tables.js'
+import { type Described, readAction, readActionWithoutPlaceholders, readGroups } from './action-tables.js'
 
 /** Generates src/inputs/action.json: the parts of action.yml that the bundle needs outside GitHub Actions. */
 export const actionJson = (yaml: string): string => {
@@ -12,7 +12,7 @@ export const actionJson = (yaml: string): string => {
     name,
     description: text,
   }))
-  const defaultedByRunner = Object.entries(readActionAsRunner(yaml).inputs)
+  const defaultedByRunner = Object.entries(readActionWithoutPlaceholders(yaml).inputs)
     .filter(([, input]) => input.default !== undefined)
     .map(([name]) => name)
   const made = { description, names, defaultedByRunner, inputs: listed, outputs: described }

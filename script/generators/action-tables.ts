@@ -36,9 +36,22 @@ const ENGLISH: Translation = {
 /** action.yml as a runner reads it: only inputs with `default:` have a default. */
 export const readActionAsRunner = (yaml: string): ActionFile => parse(yaml) as ActionFile
 
+/** Reads action.yml without the default that only marks a guard as omitted. */
+export const readActionWithoutPlaceholders = (yaml: string): ActionFile => {
+  const action = readActionAsRunner(yaml)
+  const inputs = Object.entries({ ...action.inputs }).map(
+    ([name, input]) =>
+      [name, input.default === OMITTED ? { description: input.description } : input] as const,
+  )
+  return { ...action, inputs: Object.fromEntries(inputs) }
+}
+
+/** `OMITTED` of src/inputs/table.ts, which cannot be loaded before action.json is generated. */
+const OMITTED = '(omitted)'
+
 /** Reads action.yml with all defaults, including those stated in the last sentence of a description. */
 export const readAction = (yaml: string): ActionFile => {
-  const action = readActionAsRunner(yaml)
+  const action = readActionWithoutPlaceholders(yaml)
   const inputs = Object.entries({ ...action.inputs }).map(([name, input]) => {
     const [, description, text] = /^([^]*) Default: `([^`]+)`\.$/.exec(input.description) ?? []
     return [name, description && text ? { description, default: text } : input] as const

@@ -1,13 +1,14 @@
 import { stringify } from 'yaml'
-import { GUARD_INPUTS, unexpandedVariableOf } from '../../src/inputs/safeguards.js'
 import {
   CREDENTIAL_INPUTS,
+  GUARD_INPUTS,
   MASKED_INPUTS,
   type InputName,
   inputsWhere,
+  unexpandedVariableOf,
   variableOf,
 } from '../../src/inputs/table.js'
-import { type Described, readActionAsRunner } from './action-tables.js'
+import { type Described, readActionWithoutPlaceholders } from './action-tables.js'
 
 /** The inputs that only the GitLab component has. `image` is required, so it has no default. */
 const JOB: Readonly<Record<string, Described>> = {
@@ -36,7 +37,7 @@ const VERBATIM: readonly string[] = inputsWhere(
 
 /** templates/etcd-deploy.yml: the GitLab component, with the inputs of action.yml. */
 export const gitlabTemplate = (yaml: string): string => {
-  const { inputs } = readActionAsRunner(yaml)
+  const { inputs } = readActionWithoutPlaceholders(yaml)
   // A component's input cannot hold several lines, so credentials come from the project's variables.
   const handed = Object.entries(inputs).filter(
     ([name]) => isOffered(name) && !CREDENTIAL_INPUTS.includes(name as InputName),
@@ -63,7 +64,7 @@ export const gitlabTemplate = (yaml: string): string => {
 }
 
 const unexpandedGuards = [
-  '    # These distinguish an omitted input from one whose variable is empty, which causes a warning.',
+  '    # These distinguish an omitted input from one whose variable is empty, which is refused.',
   ...GUARD_INPUTS.map(
     (name) => `    ${unexpandedVariableOf(name)}: { value: '$[[ inputs.${name} ]]', expand: false }`,
   ),

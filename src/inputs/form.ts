@@ -25,7 +25,7 @@ export interface Form {
   text(input: InputName): string
   /** Checks whether an input is not empty, before any default from `text` applies. */
   isSet(input: InputName): boolean
-  /** Checks whether a flag or a file sets an input to the empty string, which differs from omitting it. */
+  /** Checks whether an input is given but empty, which differs from omitting it. */
   isSetEmpty(input: InputName): boolean
   /** Checks whether an input comes from etcd-clusters.yml, and is therefore set for every operation. */
   isFromFile(input: InputName): boolean

@@ -53,7 +53,7 @@ import {
 import { invalidInputsFailure } from './refusal.js'
 import { readRelease } from './release.js'
 import { readGoneMembers, readOperationSpecificInputs } from './restore.js'
-import { readExpectedClusterId, rejectingMissingPlaceholder, reportEmptyGuards } from './safeguards.js'
+import { rejectingMissingPlaceholder, reportEmptyGuards } from './safeguards.js'
 import { gatherSecrets, type Secrets } from './secrets.js'
 import type { ReadInput, Source } from './source.js'
 import { readProxyCommand, checkSshCertificate, readSsh, readSshDefaults, type SshContext } from './ssh.js'
@@ -122,7 +122,7 @@ export const readHealthPolicy = (form: Form): HealthPolicy | undefined => {
   const policy = ifComplete<Omit<HealthPolicy, 'maxLatencyMs' | 'failsOnWarning'>>({
     timeoutMs: form.parse('health-timeout', durationUpTo(24 * HOUR_MS, '60s')),
     commitProbe: form.parse('commit-probe', integerParser(0, 10_000, '100')),
-    expectClusterId: readExpectedClusterId(form),
+    expectClusterId: form.parseOr('expect-cluster-id', parseClusterId, ''),
   })
   if (policy === undefined || maxLatency === undefined || failOn === undefined) return undefined
   return {
@@ -290,8 +290,8 @@ export interface InputOrigins {
   readonly variables?: Readonly<Partial<Record<string, string>>>
   /** The SSH keys that were found. The key search itself reports missing keys. */
   readonly keyring?: Keyring | undefined
-  /** The inputs that a flag or a file sets to the empty string. */
   readonly empty?: Source['empty']
+  readonly emptyVariables?: Source['emptyVariables']
   /** The file and line of each input that came from etcd-clusters.yml. */
   readonly clusterFileLines?: Readonly<Partial<Record<string, string>>>
   /** The inputs that the invocation sets, as opposed to the cluster file. */
@@ -332,7 +332,7 @@ const readSshAccess = (form: Form, defaults: SshDefaults, context: SshContext, n
 export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKeyring = false) => {
   const operationName = form.parse('operation', oneOf(OPERATION_VALUES))
   const requested = operationName && operationAndMode(operationName, form.isSet('restore-keys'))
-  reportEmptyGuards(form, requested, env)
+  reportEmptyGuards(form, requested)
   const sshDefaults = readSshDefaults(form)
   const ports = readPorts(form)
   const hosts = readMembers(form, requested, sshDefaults, ports)
@@ -407,6 +407,7 @@ export const readInputs = (
     variables = {},
     keyring,
     empty,
+    emptyVariables = {},
     clusterFileLines = {},
     setByInvocation = [],
     cluster,
@@ -415,7 +416,7 @@ export const readInputs = (
   const form = createForm(read, wording, empty, Object.keys(clusterFileLines))
   const { desired, sshProxy, waitMs, authority, issuer, client } = readDesired(form, env, now, !!keyring)
   if (desired === undefined || problems.length + form.problems.length > 0)
-    throw invalidInputsFailure(form, { problems, fallbackFiles, clusterFileLines })
+    throw invalidInputsFailure(form, { problems, fallbackFiles, clusterFileLines, emptyVariables })
   const [missingCa, missingKey] = ['ca-cert', 'ca-key'].map((name) =>
     form.tentativeProblems.find(({ input }) => input === name),
   )

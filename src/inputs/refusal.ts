@@ -9,6 +9,8 @@ interface InputSources {
   readonly fallbackFiles: Readonly<Partial<Record<string, string>>>
   /** By input name, the line in etcd-clusters.yml that set the input. */
   readonly clusterFileLines: Readonly<Partial<Record<string, string>>>
+  /** By input name, the empty variable that was meant to supply the input. */
+  readonly emptyVariables: Readonly<Partial<Record<string, string>>>
 }
 
 /**
@@ -17,7 +19,7 @@ interface InputSources {
  */
 export const invalidInputsFailure = (
   form: Form,
-  { problems: sourceProblems, fallbackFiles, clusterFileLines }: InputSources,
+  { problems: sourceProblems, fallbackFiles, clusterFileLines, emptyVariables }: InputSources,
 ): Failure => {
   // A cluster without TLS needs no CA, so a missing CA is usually not reported. It is reported if the SSH key
   // is missing too, because the job then probably received none of its secrets.
@@ -39,7 +41,8 @@ export const invalidInputsFailure = (
     !form.isSet('hosts') && sourceProblems.length === 0 && Object.keys(clusterFileLines).length === 0
   return inputFailure(
     [...sourceProblems, ...formProblems].map(({ input, rule, ...problem }) => {
-      const located = clusterFileLines[input] === undefined ? input : `${clusterFileLines[input]}: ${input}`
+      const named = emptyVariables[input] === undefined ? input : `${input} (${emptyVariables[input]})`
+      const located = clusterFileLines[input] === undefined ? named : `${clusterFileLines[input]}: ${named}`
       return {
         ...problem,
         input: fallbackFiles[input] === undefined ? located : `${input}, which is ${fallbackFiles[input]},`,

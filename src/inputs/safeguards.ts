@@ -1,70 +1,53 @@
 /** Keeps an empty variable from silently disabling an input that protects the cluster or its data. */
 import { type OperationAndMode, OPERATIONS } from '../cluster/operations.js'
+import { pinnedDigest } from '../etcd/releases/release.js'
 import type { Form } from './form.js'
 import { itemsWithEmpty } from './list.js'
-import { parseClusterId } from './parse.js'
-import { pluginVariables } from './source.js'
-import { bad, INPUT_NAMES, type InputName, type Parser, variableOf } from './table.js'
+import { parseVersionInput } from './parse-release.js'
+import { bad, GUARD_INPUTS, type InputName, type Parser, specOf } from './table.js'
 
-type Environment = Readonly<Partial<Record<string, string>>>
-
-export const GUARD_INPUTS = [
-  'restore-keys',
-  'expect-plan',
-  'snapshot-encrypt-to',
-  'expect-cluster-id',
-] as const
-
-/** The GitLab component passes each guard a second time in this variable, as the user wrote it. */
-export const unexpandedVariableOf = (input: InputName): string => variableOf(input, 'UNEXPANDED_')
-
-/**
- * Reports each guard input that is set but empty, if that disables a safeguard of this run. An empty flag is
- * an error, which catches `--expect-plan "$DIGEST"` with an unset variable. An empty variable is only a
- * warning, because some pipelines leave it empty on purpose.
- */
-export const reportEmptyGuards = (
-  form: Form,
-  requested: OperationAndMode | undefined,
-  env: Environment,
-): void => {
-  const risks = {
-    'restore-keys': requested?.operation === 'restore' && 'the whole cluster would be replaced',
-    'expect-plan':
-      requested?.mode === 'do' && OPERATIONS[requested.operation].locks && 'any plan would be applied',
-    'snapshot-encrypt-to': form.isSet('snapshot-download') && 'the copy would not be encrypted',
-    'expect-cluster-id': 'any cluster would be accepted',
-  }
+/** Reports each guard that is given but empty, if that disables a safeguard of this run. */
+export const reportEmptyGuards = (form: Form, requested: OperationAndMode | undefined): void => {
+  if (requested === undefined) return
   for (const input of GUARD_INPUTS) {
-    if (!risks[input]) continue
-    const rule = `is given, but empty, so ${risks[input]}; if that is what you want, omit it`
-    const variable = form.isSet(input) ? undefined : emptyVariableOf(input, env)
-    if (variable !== undefined) form.warn(`${input} (${variable}) ${rule}`)
-    // Scripts leave this flag empty until the cluster exists, and an empty flag already causes a warning.
-    if (input === 'expect-cluster-id') continue
-    if (form.isSetEmpty(input) || hasOnlyEmptyItems(form.text(input)))
-      form.reject(input, { value: '', rule, example: '' })
+    if (!lacksValue(input, form) || !isNeeded(input, form, requested)) continue
+    const { risk, optOut } = specOf(input).guard!
+    const rule = `is given, but empty, so ${risk}; check the variable or output that it comes from, or set it to ${optOut} if you want that`
+    form.reject(input, { value: '', rule, example: '' })
   }
 }
 
-/** Returns the variable in which the user set an input to an empty value, if there is one. */
-const emptyVariableOf = (input: InputName, env: Environment): string | undefined => {
-  const isEmpty = (variable: string): boolean => env[variable]?.trim() === ''
-  // The GitLab component sets a variable for every input, also for those that the user omits.
-  const setsEveryInput = INPUT_NAMES.filter((name) => variableOf(name) in env).length > INPUT_NAMES.length / 2
-  const isOmitted = setsEveryInput && !env[unexpandedVariableOf(input)]
-  return [...pluginVariables(input), ...(isOmitted ? [] : [variableOf(input)])].find(isEmpty)
+/** An empty variable is harmless if the cluster file has a value that protects the run. */
+const lacksValue = (input: InputName, form: Form): boolean => {
+  // Its parser reports an empty flag, and its other values may all create a cluster.
+  if (input === 'cluster-state') return form.isSetEmpty(input) && !['', 'existing'].includes(form.text(input))
+  if (!form.isSet(input)) return form.isSetEmpty(input)
+  return itemsWithEmpty(form.text(input)).every((item) => item === '')
 }
 
-const hasOnlyEmptyItems = (text: string): boolean => {
-  const items = itemsWithEmpty(text)
-  return items.length > 0 && items.every((item) => item === '')
+/** Checks whether a value of a guard would protect this run. */
+const isNeeded = (input: InputName, form: Form, { operation, mode }: OperationAndMode): boolean => {
+  if (input === 'restore-keys') return operation === 'restore'
+  if (!specOf(input).usedBy.includes(operation)) return false
+  if (input === 'snapshot-encrypt-to') return form.isSet('snapshot-download')
+  if (input === 'archive-sha256') return asksForUnpinnedRelease(form)
+  if (input !== 'expect-plan') return true
+  // A backup's plan limits only deletions, and every scheduled backup makes those of the cluster file.
+  const setsRetention = (['snapshot-keep', 'remove-old-data'] as const).some(
+    (retention) => form.isSet(retention) && !form.isFromFile(retention),
+  )
+  return mode === 'do' && (OPERATIONS[operation].reportsChange || setsRetention)
 }
 
-/**
- * Wraps a parser so that it explains the value `missing`. GitHub passes an empty input like an omitted one,
- * so workflows write `${{ VALUE || 'missing' }}` to fail instead.
- */
+const asksForUnpinnedRelease = (form: Form): boolean => {
+  const version = parseVersionInput(form.text('version'))
+  return (
+    version.ok &&
+    (['amd64', 'arm64'] as const).some((arch) => pinnedDigest(version.value, arch) === undefined)
+  )
+}
+
+/** Wraps a parser so that it explains the value `missing`, which workflows pass in place of an empty one. */
 export const rejectingMissingPlaceholder =
   <T>(parse: Parser<T>): Parser<T> =>
   (text) =>
@@ -72,9 +55,3 @@ export const rejectingMissingPlaceholder =
 
 const FALLBACK_RULE =
   'is the fallback for an empty value; check that the variable or output it reads is set and available to this step'
-
-/** `none` overrides the cluster file on purpose, so it causes no warning, unlike an empty value. */
-export const readExpectedClusterId = (form: Form): string | undefined =>
-  form.text('expect-cluster-id').toLowerCase() === 'none'
-    ? ''
-    : form.parseOr('expect-cluster-id', parseClusterId, '')

@@ -30,8 +30,12 @@ import {
   VARIABLE_PREFIX,
   variableOf,
   FILE_CONTENT_INPUTS,
+  GUARD_INPUTS,
+  OMITTED,
+  specOf,
 } from './table.js'
 import { expandTilde } from './tilde.js'
+import { actionVariable, emptyVariableOf, PLUGIN, pluginVariables } from './variables.js'
 
 /** Returns the trimmed text of an input with its line ends, or an empty string if it is not set. */
 export type ReadInput = (name: InputName) => string
@@ -45,8 +49,10 @@ export interface Source {
   readonly fallbackFiles: Readonly<Partial<Record<string, string>>>
   /** By input name, the ETCD_DEPLOY_* variable that supplied the input. */
   readonly variables: Readonly<Partial<Record<string, string>>>
-  /** The inputs that a flag or a file sets to the empty string. An empty variable is treated as not set. */
+  /** The inputs that are given but empty. An empty variable is treated as not set, except for a guard. */
   readonly empty: readonly InputName[]
+  /** By the name of a guard, the empty variable that was meant to supply it, outside the action. */
+  readonly emptyVariables: Readonly<Partial<Record<string, string>>>
   /** Warnings about empty flags and files, single-run inputs in the cluster file, and unknown variables. */
   readonly warnings: readonly string[]
   /** Warnings about what is ignored in an Ansible inventory. They are in `warnings` too. */
@@ -61,11 +67,17 @@ export interface Source {
   readonly setByInvocation: readonly InputName[]
 }
 
-/** Returns a reader of inputs from a record: trimmed, as in CI systems, and empty if missing. */
+/**
+ * Returns a reader of inputs from a record: trimmed, as in CI systems, and empty if missing. A guard that is
+ * `none` is empty too.
+ */
 export const inputReaderFor =
   (texts: Readonly<Partial<Record<string, string>>>) =>
-  (name: string): string =>
-    (Object.hasOwn(texts, name) ? (texts[name] ?? '') : '').trim()
+  (name: string): string => {
+    const text = (Object.hasOwn(texts, name) ? (texts[name] ?? '') : '').trim()
+    const isDisabled = isInputName(name) && specOf(name).guard?.optOut === 'none' && /^none$/i.test(text)
+    return isDisabled ? '' : text
+  }
 
 /** A file on this machine that supplies an input that is not set. */
 export interface FallbackFile {
@@ -97,14 +109,6 @@ export interface KnownInputs {
 }
 
 const RUNNER_PATHS = inputsOfType('local-path')
-
-/** The prefix of the variables that hold a plugin's settings. */
-const PLUGIN = 'PLUGIN_'
-
-/** Returns the variables of a setting: Woodpecker replaces the hyphens of its name, and Drone keeps them. */
-export const pluginVariables = (name: InputName): readonly string[] => [
-  ...new Set([variableOf(name, PLUGIN), `${PLUGIN}${name.toUpperCase()}`]),
-]
 
 /** The ETCD_DEPLOY_* variables that are not inputs: settings, variables for hooks, and outputs. */
 const NON_INPUT_VARIABLE = /^ETCD_DEPLOY_(?:RESULTS_DIR|DEBUG|PLANS_FOR|MEMBER|ENDPOINT|STEP|OUTPUT_\w+)$/
@@ -158,12 +162,21 @@ export const collectInputTexts = (options: SourceOptions): Source => {
     }),
   )
   const read = inputReaderFor(texts)
+  const emptyVariables = GUARD_INPUTS.flatMap((name) => {
+    const isOverridden = options.commandLine.flags.has(name) || Boolean(given[name]?.trim())
+    const variable = isOverridden ? undefined : emptyVariableOf(name, options)
+    return variable === undefined ? [] : [[name, variable] as const]
+  })
   return {
     read,
     problems: [...problems, ...unknownFlagsAndSettings(options)],
     fallbackFiles,
     variables,
-    empty: blanks.map(({ name }) => name).filter((name) => read(name) === ''),
+    empty: [
+      ...blanks.map(({ name }) => name).filter((name) => read(name) === ''),
+      ...emptyVariables.map(([name]) => name),
+    ],
+    emptyVariables: Object.fromEntries(emptyVariables.filter(([name, one]) => one !== actionVariable(name))),
     inventoryWarnings: hosts.warnings,
     warnings: [
       ...hosts.warnings,
@@ -254,12 +267,14 @@ const readInvocationTexts = ({ env, commandLine, plugin }: SourceOptions, collec
   const textOf = (name: InputName): string | undefined => {
     const flags = commandLine.flags.get(name)
     if (flags !== undefined) return flags.map((value) => flagText(name, value)).join('\n')
-    const input = env[`INPUT_${name.toUpperCase()}`]
+    const input = env[actionVariable(name)]
     if (input === undefined) return pluginSetting(name) ?? etcdDeployVariable(name)
     return input.trim() !== '' || DEFAULTED_BY_RUNNER.has(name) ? input : undefined
   }
   const texts: Texts = Object.fromEntries(
-    INPUT_NAMES.map((name) => [name, textOf(name)] as const).filter(([, text]) => text !== undefined),
+    INPUT_NAMES.map((name) => [name, textOf(name)] as const).filter(
+      ([name, text]) => text !== undefined && !(GUARD_INPUTS.includes(name) && text.trim() === OMITTED),
+    ),
   )
   return { texts, variables }
 }

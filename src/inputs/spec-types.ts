@@ -43,6 +43,11 @@ export interface InputSpec {
   readonly commonOptionOf?: true | readonly Operation[]
   /** If the input is omitted, an existing cluster keeps its setting and a new one gets this default. */
   readonly retained?: { readonly newClusterDefault?: string }
+  /**
+   * The input is a safeguard, so an empty value is refused. `risk` is what would happen without a value, and
+   * `optOut` is the value that accepts this. The default in action.yml must be `OMITTED`.
+   */
+  readonly guard?: { readonly risk: string; readonly optOut: 'none' | 'auto' | '(omitted)' }
   /** A value can be right for only one cluster, so `--all` refuses it. */
   readonly isClusterSpecific?: true
   /** An operation outside `usedBy` warns that it ignores the input. */

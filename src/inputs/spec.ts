@@ -4,6 +4,7 @@
  * - `usedBy`: the operations that read the input.
  * - `inClusterFile`: whether etcd-clusters.yml may set it. With a `warning`, it may, but should not.
  * - `commonOptionOf`: the operations whose help lists it under "Common options"; `true` for all of `usedBy`.
+ * - `guard`: the input is a safeguard, so an empty value is refused.
  * - `retained`: if the input is omitted, an existing cluster retains its setting.
  */
 import { type Operation, OPERATIONS } from '../cluster/operations.js'
@@ -41,6 +42,7 @@ export const INPUTS = {
     usedBy: [...USING_ETCD_LOGIN, 'destroy'],
     inClusterFile: true,
     isClusterSpecific: true,
+    guard: { risk: 'any cluster would be accepted', optOut: 'none' },
   },
 
   // SSH
@@ -115,7 +117,12 @@ export const INPUTS = {
   version: { type: 'text', usedBy: DOWNLOADING, inClusterFile: true, commonOptionOf: ['deploy'] },
   'download-base-url': { type: 'text', usedBy: DOWNLOADING, inClusterFile: true, mayLookLikeKey: true },
   archive: { type: 'local-path', usedBy: DOWNLOADING, inClusterFile: true, mayLookLikeKey: true },
-  'archive-sha256': { type: 'digest', usedBy: DOWNLOADING, inClusterFile: true },
+  'archive-sha256': {
+    type: 'digest',
+    usedBy: DOWNLOADING,
+    inClusterFile: true,
+    guard: { risk: "only the mirror's own checksums would verify the release", optOut: 'none' },
+  },
 
   // Layout on the hosts
   layout: { type: ['own'], usedBy: ['deploy'], inClusterFile: true },
@@ -158,7 +165,12 @@ export const INPUTS = {
   },
   'peer-port': { type: 'number', usedBy: ALL, inClusterFile: true, retained: { newClusterDefault: '2380' } },
   'cluster-token': { type: 'text', usedBy: ['deploy'], inClusterFile: true, mayLookLikeKey: true },
-  'cluster-state': { type: ['auto', 'new', 'existing'], usedBy: ['deploy'], inClusterFile: true },
+  'cluster-state': {
+    type: ['auto', 'new', 'existing'],
+    usedBy: ['deploy'],
+    inClusterFile: true,
+    guard: { risk: 'an empty cluster could be created', optOut: 'auto' },
+  },
   'local-http-listener': {
     type: 'boolean',
     usedBy: CONFIGURING,
@@ -187,10 +199,16 @@ export const INPUTS = {
     usedBy: [...ROLLING, ...CHECKS, ...RESTORES],
     inClusterFile: true,
     commonOptionOf: CHECKS,
+    guard: { risk: 'any latency would pass', optOut: 'none' },
   },
   'fail-on': { type: ['error', 'warning'], usedBy: CHECKS, inClusterFile: true, commonOptionOf: true },
   'commit-probe': { type: 'number', usedBy: CHECKS, inClusterFile: true, commonOptionOf: true },
-  'max-fsync': { type: 'duration', usedBy: CONFIGURING, inClusterFile: true },
+  'max-fsync': {
+    type: 'duration',
+    usedBy: CONFIGURING,
+    inClusterFile: true,
+    guard: { risk: 'any disk would be accepted', optOut: 'none' },
+  },
 
   // Changing a running cluster
   'allow-downtime': {
@@ -206,8 +224,18 @@ export const INPUTS = {
     inClusterFile: true,
     commonOptionOf: ['defrag', 'restart', 'reboot'],
   },
-  'stop-after': { type: 'text', usedBy: ['deploy', 'restore'], inClusterFile: true },
-  'max-write-gap': { type: 'duration', usedBy: ROLLING, inClusterFile: true },
+  'stop-after': {
+    type: 'text',
+    usedBy: ['deploy', 'restore'],
+    inClusterFile: true,
+    guard: { risk: 'every member would be changed', optOut: 'none' },
+  },
+  'max-write-gap': {
+    type: 'duration',
+    usedBy: ROLLING,
+    inClusterFile: true,
+    guard: { risk: 'no interruption of writes would stop the run', optOut: 'none' },
+  },
   canary: { type: 'boolean', usedBy: ROLLING, inClusterFile: true },
   'before-member': {
     type: 'command',
@@ -241,6 +269,7 @@ export const INPUTS = {
     inClusterFile: false,
     commonOptionOf: ['deploy'],
     isClusterSpecific: true,
+    guard: { risk: 'any plan would be applied', optOut: 'none' },
   },
 
   // Snapshots
@@ -264,6 +293,7 @@ export const INPUTS = {
     usedBy: SNAPSHOTTING,
     inClusterFile: true,
     commonOptionOf: ['backup'],
+    guard: { risk: 'the copy would not be encrypted', optOut: 'none' },
   },
   'snapshot-verify': {
     type: ['digest', 'restore'],
@@ -277,6 +307,7 @@ export const INPUTS = {
     inClusterFile: true,
     commonOptionOf: true,
     warnIfUnused: true,
+    guard: { risk: 'missing backups would go unnoticed', optOut: 'none' },
   },
 
   // Restore and destroy
@@ -304,6 +335,8 @@ export const INPUTS = {
     warnIfUnused: true,
     mayLookLikeKey: true,
     hasLiteralDollar: true,
+    // `none` is a valid key prefix.
+    guard: { risk: 'the whole cluster would be replaced', optOut: '(omitted)' },
   },
   'restore-overwrite': {
     type: 'boolean',

@@ -38,6 +38,15 @@ export const CREDENTIAL_INPUTS: readonly InputName[] = [...SECRET_INPUTS, ...inp
 /** The inputs that hold the contents of a file, which is never one short word. */
 export const FILE_CONTENT_INPUTS = inputsOfType('private-key', 'certificate', 'known-hosts')
 
+/** The inputs that are refused if they are empty, because that would disable a safeguard. */
+export const GUARD_INPUTS = inputsWhere(({ guard }) => guard !== undefined)
+
+/**
+ * The value of a guard that is omitted. A runner passes an omitted input as an empty one, unless it has a
+ * default, so this is the default of every guard in action.yml.
+ */
+export const OMITTED = '(omitted)'
+
 /** The prefix of the variables that hold inputs outside of GitHub. */
 export const VARIABLE_PREFIX = 'ETCD_DEPLOY_'
 
@@ -47,6 +56,9 @@ export const PLANNED_OPERATION_VARIABLE = `${VARIABLE_PREFIX}PLANS_FOR`
 /** Returns the environment variable of an input: `ssh-port` -> `ETCD_DEPLOY_SSH_PORT`. */
 export const variableOf = (name: string, prefix = VARIABLE_PREFIX): string =>
   `${prefix}${name.toUpperCase().replaceAll('-', '_')}`
+
+/** The GitLab component passes each guard a second time in this variable, as the user wrote it. */
+export const unexpandedVariableOf = (input: InputName): string => variableOf(input, 'UNEXPANDED_')
 
 /** The built-in default of each input, or an empty string. */
 export const DEFAULTS: ReadonlyMap<string, string> = new Map(

@@ -43,9 +43,9 @@ export const commandBuilder =
     for (const [name, value] of Object.entries(changes)) {
       // A value from a host must not make the command read a local file, and a masked value is useless.
       if (!INPUT_FLAGS.includes(name) || value.startsWith('@') || value.includes('***')) return undefined
-      // Only an explicit empty option overrides a value from the cluster file or a variable.
+      // Only an explicit option overrides a value from the cluster file or a variable.
       const isSetElsewhere = name in source.clusterFileLines || name in source.variables
-      if (value !== '' || isSetElsewhere) options.set(name, [value])
+      if (value !== '' || isSetElsewhere) options.set(name, [value || clearingValueOf(name)])
       else options.delete(name)
     }
     // The key belongs to the login that the advice replaces.
@@ -57,6 +57,9 @@ export const commandBuilder =
     const cluster = source.cluster ? [source.cluster.name] : []
     return shell`etcd-deploy ${[operation, ...cluster, ...args]}`
   }
+
+/** Returns the value of an option that disables an input. A guard must not be empty. */
+const clearingValueOf = (name: string): string => (isInputName(name) && specOf(name).guard?.optOut) || ''
 
 /**
  * These options do not carry over to another operation. Consent applies to one operation only. `version`

@@ -100,7 +100,7 @@ describe('a deploy of an etcd release that is unavailable or invalid', () => {
     expect(asPage.failure).toContain('a web page')
 
     mirror.sums(wrong)
-    const unpinned = { 'archive-sha256': '', version: NO_RELEASE, 'download-base-url': mirror.url }
+    const unpinned = { 'archive-sha256': 'none', version: NO_RELEASE, 'download-base-url': mirror.url }
     const listed = await refused(lab, await alone(1, unpinned), [1])
     expect(listed.failure).toContain(`expected ${wrong} (${mirror.url}/v${NO_RELEASE}/SHA256SUMS)`)
     expect(listed.warnings.join()).toContain(`No checksum is pinned for etcd ${NO_RELEASE}`)
@@ -133,7 +133,7 @@ describe('a deploy of an etcd release that is unavailable or invalid', () => {
       run(await alone(3, foreign)),
       run(await alone(4, corrupt)),
       run(
-        await alone(5, { 'archive-sha256': '', version: NO_RELEASE, 'download-base-url': mirror.url }),
+        await alone(5, { 'archive-sha256': 'none', version: NO_RELEASE, 'download-base-url': mirror.url }),
         fresh,
       ),
     ])

@@ -3,7 +3,13 @@ import { basename, join } from 'node:path'
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
-import { MASKED_INPUTS, type InputName, variableOf } from '../../../src/inputs/table.js'
+import {
+  CREDENTIAL_INPUTS,
+  INPUT_NAMES,
+  MASKED_INPUTS,
+  type InputName,
+  variableOf,
+} from '../../../src/inputs/table.js'
 import { OUTPUT_NAMES } from '../../../src/report/outputs.js'
 import { longUnless } from '../../long.js'
 import {
@@ -61,6 +67,11 @@ interface System {
   readonly page: string
 }
 
+/** The GitLab component passes an empty variable for each omitted input, also for the safeguards. */
+const OMITTED_IN_COMPONENT = Object.fromEntries(
+  INPUT_NAMES.filter((name) => !CREDENTIAL_INPUTS.includes(name)).map((name) => [name, '']),
+)
+
 const SYSTEMS: Readonly<Record<string, System>> = {
   GitLab: {
     page: 'https://gitlab.test/-/jobs/7',
@@ -71,8 +82,7 @@ const SYSTEMS: Readonly<Record<string, System>> = {
         CI: 'true',
         GITLAB_CI: 'true',
         CI_JOB_URL: 'https://gitlab.test/-/jobs/7',
-        ...variables(texts),
-        ETCD_DEPLOY_MAX_LATENCY: '',
+        ...variables({ ...OMITTED_IN_COMPONENT, ...texts }),
         ETCD_DEPLOY_CA_KEY: base64(texts['ca-key'] ?? ''),
         ETCD_DEPLOY_SSH_PRIVATE_KEY: await fileOf(
           'ETCD_DEPLOY_SSH_PRIVATE_KEY',

@@ -19,7 +19,7 @@ describe('beginner mistakes that only the hosts or the mirror reveal', () => {
   })
 
   test('reports the requested URL and a fix for a version that does not exist', async () => {
-    const inputs = { ...(await lab.inputs([5], VERSION)), version: '3.6.41', 'archive-sha256': '' }
+    const inputs = { ...(await lab.inputs([5], VERSION)), version: '3.6.41', 'archive-sha256': 'none' }
     const { failure } = await refused(lab, inputs, [5])
     for (const fact of [
       'etcd 3.6.41 was not found',

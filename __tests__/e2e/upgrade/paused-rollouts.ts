@@ -118,7 +118,8 @@ export const pauseOnHosts = async (lab: Lab, end: State, options: StartOptions) 
       ...(survivor && { 'force-new-cluster': `etcd-${addressOf(numberOf(survivor))}`, confirm: clusterId }),
       ...(operation === 'restore' && { 'restore-from': snapshot, confirm: clusterId }),
     }
-    return run({ ...common, ...keptKey, ...withAddresses(inputs, addressOf), ...onHosts }, options)
+    const limit = inputs['stop-after'] === '' && { 'stop-after': 'none' }
+    return run({ ...common, ...keptKey, ...withAddresses(inputs, addressOf), ...onHosts, ...limit }, options)
   }
 
   await resetHosts(lab)

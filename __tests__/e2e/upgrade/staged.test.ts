@@ -172,7 +172,7 @@ describe.for([
         await runScheduledJobs(cluster, '1', 1)
         await deployStage(cluster, 'all-but-one', [1, size - 1])
         await runScheduledJobs(cluster, 'all-but-one', size - 1)
-        await deployStage(cluster, '', [size - 1, size])
+        await deployStage(cluster, 'none', [size - 1, size])
         await clients.expectUndisturbed()
       })
     },

@@ -6,7 +6,7 @@ import { parseProgramArguments } from '../../../src/command-line/arguments.js'
 import { readInputs } from '../../../src/inputs/read.js'
 import { collectInputTexts, readTextFile, type Source } from '../../../src/inputs/source.js'
 import { renderProblem } from '../../../src/inputs/table.js'
-import { deploy, now, type Texts } from '../setting.js'
+import { deploy, now, setIn, type Texts } from '../setting.js'
 import { fixtureText, LOGINS, loginsIn } from './fixtures.js'
 
 const PASSWORD = 'hunter2'
@@ -225,7 +225,7 @@ describe('an invalid inventory', () => {
   })
 
   it.each(['deploy', 'health'])('is reported once with the other problems of %s', (operation) => {
-    const source = sourceOf({ ...deploy, operation, hosts: '[web]\na', 'ssh-port': 'x' })
+    const source = sourceOf({ ...setIn(deploy), operation, hosts: '[web]\na', 'ssh-port': 'x' })
     expect(() => readInputs(source.read, {}, now, source)).toThrow(
       /2 invalid inputs[^]*no group etcd[^]*ssh-port/,
     )
