@@ -39,6 +39,7 @@ export const OWN_SETTINGS: Texts = {
   'local-http-listener': 'false',
   'metrics-urls': 'none',
   'keep-proxy': 'false',
+  'etcd-args': 'none',
   'certificate-mode': 'per-member',
   'certificate-key': 'ecdsa-p256',
   'certificate-sans': 'none',

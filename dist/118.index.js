@@ -3073,4 +3073,4 @@ function trailingBytesSeen(data) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '3ebbd1edc515088ff1a6d6a8a0a33c09a76331d1bb8752282cc4925a530c277c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7221830020da1796f08bcf7b63cfb557fbfacd86bf1355dd91593f206e115c5a') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -7705,7 +7705,7 @@ const planRestoredHost = ({ desired, observed }, member, now) => {
 	}
 	const keepsAddress = nextStartValue(host, 'advertise-client-urls') === member.clientUrl && (0,read_unit/* hasAddressesOf */.m_)(currentUnit, member);
 	const keepsUnit = !hasOutdatedRetiredUnit(desired, host) &&
-		desired.etcd.args.length === 0 &&
+		!(0,cluster_desired/* setsEtcdArgs */.FT)(desired.etcd) &&
 		nextStartValue(host, 'name') === member.name &&
 		keepsAddress &&
 		nextStartValue(host, 'listen-peer-urls')?.endsWith(`:${desired.etcd.peerPort}`) === true;
@@ -9014,8 +9014,8 @@ const applyStageGroup = ({ title, parallel }, stages, context, execute) => {
 
 // EXTERNAL MODULE: ./src/plan/data/backup.ts
 var backup = __webpack_require__(87924);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 27 modules
-var make_plan = __webpack_require__(70777);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 28 modules
+var make_plan = __webpack_require__(10006);
 ;// CONCATENATED MODULE: ./src/apply/turn-markers.ts
 // Stores the marker files of unfinished turns on the hosts. A turn is one member's part of a rollout.
 
@@ -12927,7 +12927,7 @@ const inputNotes = (situation, hosts) => {
 	const id = (0,old_cluster/* oldClusterId */.Rk)(situation);
 	const destroyed = (0,data_history/* firstDestroyedMember */.O)(situation.observed.hosts);
 	return [
-		...(0,plan_findings/* when */.z)(Boolean(destroyed?.unitText) && hosts.every(({ host }) => host.service.unit === undefined), `cluster ${destroyed?.clusterId} was destroyed on these hosts: the members get its directories and ports unless inputs set others, but not its etcd-args`),
+		...(0,plan_findings/* when */.z)(Boolean(destroyed?.unitText) && hosts.every(({ host }) => host.service.unit === undefined), `cluster ${destroyed?.clusterId} was destroyed on these hosts: the members get its directories, ports and etcd-args unless inputs set others`),
 		...(0,plan_findings/* when */.z)((0,old_cluster/* uncommittedRestore */.On)(situation) !== undefined, 'an earlier restore was interrupted before it was committed: this one takes its place'),
 		...(0,plan_findings/* when */.z)(id !== '' && situation.restoreRequest.confirm === '', `the restore needs confirm: ${id}`),
 		...(0,plan_findings/* when */.z)(hosts.some(({ unit, host }) => unit === host.service.unit?.text) &&
@@ -13481,4 +13481,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '3ebbd1edc515088ff1a6d6a8a0a33c09a76331d1bb8752282cc4925a530c277c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7221830020da1796f08bcf7b63cfb557fbfacd86bf1355dd91593f206e115c5a') throw new Error('etcd-deploy was updated during this run; run it again');

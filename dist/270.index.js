@@ -622,6 +622,7 @@ const candidateSnapshotNames = (name) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $A: function() { return /* binding */ RETAINED_INPUTS; },
 /* harmony export */   ER: function() { return /* binding */ desiredFor; },
+/* harmony export */   FT: function() { return /* binding */ setsEtcdArgs; },
 /* harmony export */   Jr: function() { return /* binding */ requestedFlagValues; },
 /* harmony export */   K$: function() { return /* binding */ describeCluster; },
 /* harmony export */   KB: function() { return /* binding */ stayingAndLeavingMembers; },
@@ -638,6 +639,7 @@ const candidateSnapshotNames = (name) => {
 
 const lastFlag = (flags, name) => flags.findLast((flag) => flag.name === name)?.value;
 const requestedFlagValues = ({ args, inherited }, flag) => (inherited ?? [{ flags: [] }]).flatMap(({ flags }) => lastFlag([...flags, ...args], flag) ?? []);
+const setsEtcdArgs = ({ args, clearsArgs, areArgsRetained }) => clearsArgs === true || (args.length > 0 && !areArgsRetained);
 const DEFAULT_KEEP = 5;
 const RETAINED_INPUTS = [
 	'bin-dir',
@@ -2662,7 +2664,7 @@ const clusterNamesToComplete = (env) => {
 const runCommandLine = async (commandLine) => {
 	const { command, argument } = commandLine;
 	if (command === 'replay') {
-		const { replayFile } = await Promise.all(/* import() | planner */[__webpack_require__.e(190), __webpack_require__.e(799), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 30050));
+		const { replayFile } = await Promise.all(/* import() | planner */[__webpack_require__.e(309), __webpack_require__.e(799), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 30050));
 		process.exitCode = replayFile(argument || undefined);
 	}
 	else if (command === 'etcdctl') {
@@ -2670,7 +2672,7 @@ const runCommandLine = async (commandLine) => {
 		await etcdctlCommand(commandLine);
 	}
 	else if (command === 'init') {
-		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(190), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 87009));
+		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(309), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 87009));
 		const { findRoute } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 61118));
 		const { findLoginForInit } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 91828));
 		process.exitCode = await init(commandLine, {
@@ -3587,7 +3589,7 @@ const mergeWithRecordedOverrides = ({ units }, originalSettings, requested) => {
 	const args = requested.args?.filter((flag) => flag !== upgrade_flags/* TEMPORARY_SNAPSHOT_COUNT */.Lb) ?? [];
 	return {
 		program: requested.program ?? recorded.program,
-		args: args.length > 0
+		args: args.length > 0 || requested.clearsArgs
 			? [...recordedDisablingFlags(recorded.args ?? [], originalSettings, requested), ...args]
 			: recorded.args,
 		peerFlags: requested.peerFlags ?? recorded.peerFlags,
@@ -16464,6 +16466,7 @@ const readEtcdInputs = (form, { ports, user, members, version, writesUnits, allo
 	if (hardening === false && user !== undefined && user !== 'root')
 		checkLowPorts(form, ports, user);
 	const metricsUrls = readMetricsUrls(form, ports, members);
+	const clearsArgs = form.text('etcd-args').toLowerCase() === 'none';
 	const etcd = (0,_form_js__WEBPACK_IMPORTED_MODULE_7__/* .ifComplete */ .vJ)({
 		clientPort: ports.client,
 		peerPort: ports.peer,
@@ -16472,7 +16475,8 @@ const readEtcdInputs = (form, { ports, user, members, version, writesUnits, allo
 		localHttpListener,
 		keepProxy: form.parse('keep-proxy', _parse_js__WEBPACK_IMPORTED_MODULE_10__/* .parseBoolean */ .yG),
 		hardening,
-		args: readEtcdArgs(form, version, { writesUnits, allowsDowngrade }),
+		args: clearsArgs ? [] : readEtcdArgs(form, version, { writesUnits, allowsDowngrade }),
+		...(clearsArgs && { clearsArgs }),
 	});
 	return etcd && metricsUrls.length > 0 ? { ...etcd, metricsUrls } : etcd;
 };
@@ -26224,6 +26228,7 @@ const REMEDIES = {
 	'flag-unknown-to-release': 'manual',
 	'flag-unsafe': 'manual',
 	'flag-value-rejected': 'manual',
+	'flags-ambiguous': 'manual', // `etcd-args` is omitted, and the members have different flags.
 	'force-flag-left': 'manual', // A member still starts with `--force-new-cluster`.
 	'identity-flag-differs': 'manual',
 	'listener-taken': 'manual',
@@ -30557,7 +30562,7 @@ const riskySettings = (desired, host, keepsUnit = false) => [
 				? 'it stays until you remove it from etcd-args, which restarts the members'
 				: keepsUnit
 					? 'remove it where it is set, then run the restart operation'
-					: 'the next deploy that restarts the member removes the flag'),
+					: 'to remove it, deploy with etcd-args set to your other flags, or to none'),
 	})),
 	...variableRisks(desired, host),
 ];
@@ -36197,7 +36202,7 @@ const isClusterStopped = async ({ inputs: { desired } }, sites) => {
 /* harmony export */ });
 // The bundler puts the planner into files of its own, which a health check does not load. A static import
 // from the code that loads it would undo that.
-const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require__.e(190), __webpack_require__.e(799), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 2473));
+const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require__.e(309), __webpack_require__.e(799), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 2473));
 
 
 /***/ }),
@@ -36210,7 +36215,7 @@ const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require_
 /* harmony export */ });
 // The bundler puts the executors into separate files, which neither a health check nor a deploy with nothing
 // to change loads. The deploy loop calls this loader, so it cannot be in lazy.ts, which loads that loop.
-const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(190), __webpack_require__.e(799), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 80070));
+const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(309), __webpack_require__.e(799), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 80070));
 
 
 /***/ }),
@@ -36770,7 +36775,7 @@ const withLostQuorumAdvice = async (run, sites, check) => {
 		// The advice needs the members' data, which is not read at the paths that a search has found.
 		if (sites.some(({ discovery }) => discovery))
 			throw error;
-		const { lostQuorumAdvice } = await Promise.all(/* import() | planner */[__webpack_require__.e(190), __webpack_require__.e(799), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 39998));
+		const { lostQuorumAdvice } = await Promise.all(/* import() | planner */[__webpack_require__.e(309), __webpack_require__.e(799), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 39998));
 		throw error.withFacts(await lostQuorumAdvice(run, sites, error.facts).catch(() => ({})));
 	}
 };
@@ -42877,4 +42882,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '3ebbd1edc515088ff1a6d6a8a0a33c09a76331d1bb8752282cc4925a530c277c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7221830020da1796f08bcf7b63cfb557fbfacd86bf1355dd91593f206e115c5a') throw new Error('etcd-deploy was updated during this run; run it again');

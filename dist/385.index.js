@@ -1434,8 +1434,8 @@ var src_message = __webpack_require__(9568);
 var new_ca = __webpack_require__(9731);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 27 modules
-var make_plan = __webpack_require__(70777);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 28 modules
+var make_plan = __webpack_require__(10006);
 // EXTERNAL MODULE: ./src/plan/other-etcds/advice.ts
 var advice = __webpack_require__(92982);
 // EXTERNAL MODULE: ./src/plan/state/adopted.ts
@@ -2168,4 +2168,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '3ebbd1edc515088ff1a6d6a8a0a33c09a76331d1bb8752282cc4925a530c277c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7221830020da1796f08bcf7b63cfb557fbfacd86bf1355dd91593f206e115c5a') throw new Error('etcd-deploy was updated during this run; run it again');

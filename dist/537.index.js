@@ -20,8 +20,8 @@ var failure = __webpack_require__(1633);
 var source = __webpack_require__(74540);
 // EXTERNAL MODULE: ./src/report/error-layout.ts + 2 modules
 var error_layout = __webpack_require__(96216);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 27 modules
-var make_plan = __webpack_require__(70777);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 28 modules
+var make_plan = __webpack_require__(10006);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/record.ts
@@ -353,8 +353,8 @@ const createLoopGuard = () => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 27 modules
-var make_plan = __webpack_require__(70777);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 28 modules
+var make_plan = __webpack_require__(10006);
 // EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
 ;// CONCATENATED MODULE: ./src/run/deploy/settle.ts
@@ -837,4 +837,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { ho
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '3ebbd1edc515088ff1a6d6a8a0a33c09a76331d1bb8752282cc4925a530c277c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7221830020da1796f08bcf7b63cfb557fbfacd86bf1355dd91593f206e115c5a') throw new Error('etcd-deploy was updated during this run; run it again');

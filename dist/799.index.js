@@ -415,8 +415,8 @@ var external_node_crypto_ = __webpack_require__(77598);
 var release_warning = __webpack_require__(48969);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 27 modules
-var make_plan = __webpack_require__(70777);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 28 modules
+var make_plan = __webpack_require__(10006);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/record.ts
@@ -692,8 +692,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./package.json
 var package_0 = __webpack_require__(8330);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 27 modules
-var make_plan = __webpack_require__(70777);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 28 modules
+var make_plan = __webpack_require__(10006);
 // EXTERNAL MODULE: ./src/plan/steps/approval.ts
 var approval = __webpack_require__(13192);
 // EXTERNAL MODULE: ./src/plan/steps/deletions.ts
@@ -1161,4 +1161,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '3ebbd1edc515088ff1a6d6a8a0a33c09a76331d1bb8752282cc4925a530c277c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7221830020da1796f08bcf7b63cfb557fbfacd86bf1355dd91593f206e115c5a') throw new Error('etcd-deploy was updated during this run; run it again');

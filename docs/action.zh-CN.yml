@@ -157,7 +157,7 @@ inputs:
     `true`：允许 etcd 从 systemd 或 drop-in 继承代理变量（`HTTPS_PROXY` 等），并通过该代理连接其他成员。默认由 unit 文件清除这些变量（`UnsetEnvironment=`）。
   etcd-args: >-
     额外的 etcd 启动参数，每行一个，`--flag=value`。它们会覆盖默认的调优参数（`--snapshot-count=50000`、`--auto-compaction-mode=periodic`、`--auto-compaction-retention=1`、`--max-request-bytes=10485760`、`--quota-backend-bytes=8589934592`）。由其他输入控制的参数、可能使
-    etcd 暴露或危及数据的参数，以及该版本不支持的参数都会被拒绝。成员已在使用的有风险的参数可以保留。
+    etcd 暴露或危及数据的参数，以及该版本不支持的参数都会被拒绝。成员已在使用的有风险的参数可以保留。该列表会替换上一次的列表，`none` 表示移除其中的全部参数。不填时，已有集群保留现有参数。
 
   # 健康检查
   health-timeout: 等待成员恢复健康的最长时间，例如 `60s`。

@@ -296,6 +296,8 @@ inputs:
       `--auto-compaction-mode=periodic`, `--auto-compaction-retention=1`, `--max-request-bytes=10485760`,
       `--quota-backend-bytes=8589934592`). A flag is rejected if another input controls it, if it exposes etcd or puts
       data at risk, or if the etcd version does not support it. Members that already run with a risky flag can keep it.
+      The list replaces the previous one, and `none` removes all of its flags. If omitted, an existing cluster keeps its
+      flags.
 
   # Health
   health-timeout:

@@ -42,7 +42,8 @@ const planWith = async (
   observed: Observed,
   asked: Partial<Desired> = {},
 ): Promise<Plan> => {
-  const plan = (from: Observed): Plan => makePlan({ ...w.desired, ...asked }, from, { now: w.now })
+  const etcd = { ...w.desired.etcd, clearsArgs: true } as const
+  const plan = (from: Observed): Plan => makePlan({ ...w.desired, etcd, ...asked }, from, { now: w.now })
   const sites = w.names.map((member, index) => siteWith(member, journals[index] ?? [BOOTSTRAP]))
   return plan(await withMemberHistories(observed, sites, undefined, plan(observed)))
 }

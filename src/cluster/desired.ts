@@ -182,7 +182,15 @@ export interface DesiredEtcd {
   /** The user's own flags; they override kubeasz's tuning values. */
   // The input `etcd-args`. etcd-deploy's default flags come from the installer kubeasz.
   readonly args: readonly EtcdFlag[]
+  /** `etcd-args` is `none`. Otherwise, an empty `args` means that the cluster keeps its flags. */
+  readonly clearsArgs?: true
+  /** `etcd-args` is omitted, and `args` was read from the members' units. */
+  readonly areArgsRetained?: true
 }
+
+/** Checks whether the user has set `etcd-args`, to flags or to `none`. */
+export const setsEtcdArgs = ({ args, clearsArgs, areArgsRetained }: DesiredEtcd): boolean =>
+  clearsArgs === true || (args.length > 0 && !areArgsRetained)
 
 export interface HealthPolicy {
   /** Milliseconds; undefined: no limit. */

@@ -146,6 +146,7 @@ export const readEtcdInputs = (
   // The hardened unit gives etcd the capability to bind ports below 1024.
   if (hardening === false && user !== undefined && user !== 'root') checkLowPorts(form, ports, user)
   const metricsUrls = readMetricsUrls(form, ports, members)
+  const clearsArgs = form.text('etcd-args').toLowerCase() === 'none'
   const etcd = ifComplete<DesiredEtcd>({
     clientPort: ports.client,
     peerPort: ports.peer,
@@ -154,7 +155,8 @@ export const readEtcdInputs = (
     localHttpListener,
     keepProxy: form.parse('keep-proxy', parseBoolean),
     hardening,
-    args: readEtcdArgs(form, version, { writesUnits, allowsDowngrade }),
+    args: clearsArgs ? [] : readEtcdArgs(form, version, { writesUnits, allowsDowngrade }),
+    ...(clearsArgs && { clearsArgs }),
   })
   return etcd && metricsUrls.length > 0 ? { ...etcd, metricsUrls } : etcd
 }

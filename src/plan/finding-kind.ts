@@ -116,6 +116,7 @@ const REMEDIES = {
   'flag-unknown-to-release': 'manual',
   'flag-unsafe': 'manual',
   'flag-value-rejected': 'manual',
+  'flags-ambiguous': 'manual', // `etcd-args` is omitted, and the members have different flags.
   'force-flag-left': 'manual', // A member still starts with `--force-new-cluster`.
   'identity-flag-differs': 'manual',
   'listener-taken': 'manual',

@@ -11,6 +11,7 @@ import { ALLOWED_CN } from '../etcd/settings/peer-names.js'
 import { withHiddenEditFindings } from './adopted/hidden-edits.js'
 import { withRecordedArgs } from './adopted/recorded-args.js'
 import { describeFinding } from './blocked.js'
+import { refuseAmbiguousArgs, withRetainedArgsWarning } from './change/omitted-args.js'
 import { blockEmptyHosts } from './checks/empty-hosts.js'
 import { withWorkingFirstRun } from './first-run-advice.js'
 import { refusalByGuards } from './guards/guards.js'
@@ -95,17 +96,19 @@ const PASSES: readonly Pass[] = [
   (plan, _, observed) => withUnfinishedRestore(plan, observed),
   // Warnings and notes, in the order in which they are printed. They must be on the first step before it is
   // copied into `steps`.
+  ifReady(withRetainedArgsWarning),
   ifReady(withDroppedFlagWarnings),
   ifReady(withWeaknessWarnings),
   ifReady(withClientNotes),
   ifReady((plan, runDesired, observed, { target, options }) =>
     planRemainingSteps(runDesired, { plan, target, observed }, options),
   ),
-  // Any step may complete an upgrade, create a cluster or remove a member, so these passes need all steps.
+  // Any step may complete an upgrade or change flags or members, so these passes need all steps.
   ifReady(refuseCompletionWithStopAfter),
+  ifReady(refuseAmbiguousArgs),
   blockEmptyHosts,
   withWorkingFirstRun,
-  // Advice for adopted members comes last, because it completes the findings and warnings of every step.
+  // These come last, because they complete the findings and warnings of every step.
   (plan, _, observed) => withHiddenEditFindings(plan, observed),
   withRecordedArgs,
 ]

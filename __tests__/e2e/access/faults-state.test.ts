@@ -131,12 +131,12 @@ describe('interrupted bootstraps', () => {
     expect(flag.log).toMatch(/systemctl status etcd on etcd-/)
     expect(flag.log).toMatch(new RegExp(`\\| .*${START_FAILURE.source}`))
 
-    // With the flag corrected, a problem on one host stops only that member.
+    // With the flag removed, a problem on one host stops only that member.
     await lab.on(
       2,
       `mkdir -p /etc/systemd/system/etcd.service.d && printf '[Service]\\nExecStartPre=/bin/sh -c "echo no luck today; exit 3"\\n' >/etc/systemd/system/etcd.service.d/broken.conf`,
     )
-    const host = failed(await run(inputs))
+    const host = failed(await run({ ...inputs, 'etcd-args': 'none' }))
     expect(host.failure).toMatch(new RegExp(`^${nameOf(2)} \\(root@.*: etcd did not start`))
     expect(host.failure).toContain('other members were started')
     expect(host.log).toContain(`systemctl status etcd on ${nameOf(2)}:`)

@@ -159,7 +159,7 @@ test('docs/members.md: the first example replaces a member, after docs/secrets.m
   expect(latencies).not.toContain(withLabAddresses('192.168.1.3'))
 })
 
-test('docs/settings.md: the example sets two flags, and a deploy without them removes them again', async () => {
+test('docs/settings.md: the example sets two flags, which stay if the key is deleted, and none removes them', async () => {
   const before = readFileSync(clusterFile(), 'utf8')
   const flags = (): Promise<string> => lab.on(1, 'tr "\\0" " " </proc/$(pgrep -x etcd)/cmdline')
   const example = parse(blocksOf('docs/settings.md', 'yaml')[0]!) as Context
@@ -168,7 +168,11 @@ test('docs/settings.md: the example sets two flags, and a deploy without them re
   expect(await flags()).toMatch(/--heartbeat-interval=200 .*--election-timeout=2000/)
   writeFileSync(clusterFile(), before)
   await paste(`${firstCliExample('docs/settings.md')!} --soak 0s`)
+  expect(await flags()).toContain('--heartbeat-interval=200')
+  setInClusterFile('etcd-args', 'none')
+  await paste(`${firstCliExample('docs/settings.md')!} --soak 0s`)
   expect(await flags()).not.toContain('--heartbeat-interval')
+  writeFileSync(clusterFile(), before)
 })
 
 test('docs/lost-quorum.md: the example rebuilds the cluster from the member that kept its data', async () => {

@@ -11,6 +11,7 @@ import { shownLog } from '../support/shape.js'
 type Texts = Readonly<Record<string, string>>
 
 const ON = { 'etcd-args': '--enable-v2=true' }
+const NO_FLAGS = { 'etcd-args': 'none' }
 const ALLOW = { 'allow-v2-loss': 'true' }
 const ALONE = { 'allow-downtime': 'true', soak: '0s' }
 const KEYS = '3 keys of the v2 API (/flag, /service)'
@@ -78,17 +79,17 @@ test('v2 keys block an upgrade to 3.6 until the advice is followed, even with th
   await v2(...FILL)
   const toDelete = (...facts: readonly string[]) =>
     finding('release-unreachable', undefined, 'rm --recursive', ...facts)
-  expect(await refusal(newest, ALLOW)).toEqual([toDelete(KEYS)])
+  expect(await refusal(newest, { ...NO_FLAGS, ...ALLOW })).toEqual([toDelete(KEYS)])
 
   const FRESH_LOG = { 'etcd-args': '--snapshot-count=1' }
   expect(await refusal(BEST_OF_35, FRESH_LOG)).toEqual([finding('v2-switched-off', undefined, KEYS)])
   expect((await succeed(BEST_OF_35, { ...FRESH_LOG, ...ALLOW })).log).toContain(`no longer serve ${KEYS}`)
   expect(unchecked(await succeed(BEST_OF_35, { operation: 'backup' }))).toContain(KEYS)
-  expect(await refusal(newest, {})).toEqual([toDelete('--enable-v2=true')])
+  expect(await refusal(newest, NO_FLAGS)).toEqual([toDelete('--enable-v2=true')])
 
   await succeed(BEST_OF_35, ON)
   await v2('rm --recursive /service', 'rm --recursive /flag')
-  expect((await succeed(newest, {})).log).toContain('the log has requests of the v2 API')
+  expect((await succeed(newest, NO_FLAGS)).log).toContain('the log has requests of the v2 API')
   expect(await lab.on(1, 'systemctl cat etcd')).toContain('--snapshot-count=50000')
 }, 400_000)
 

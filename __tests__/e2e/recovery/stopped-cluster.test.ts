@@ -70,7 +70,7 @@ describe('a stopped cluster of three', () => {
     expect(await cluster.onAll('tr "\\0" "\\n" </proc/$(pidof etcd)/cmdline | grep snapshot-count')).toEqual(
       cluster.hosts.map(() => '--snapshot-count=20000'),
     )
-    await expectBack(await cluster.go(VERSION), id)
+    await expectBack(await cluster.go(VERSION, { 'etcd-args': 'none' }), id)
   })
 
   test('is started on its old client port, and moves to a new one in the same run', async () => {

@@ -81,6 +81,7 @@ test('a crash with staged settings blocks further members, but not their rollbac
   expect(kindsOf(refused)).toEqual([CRASHED])
   expect(refused.summary).toContain('The rollout so far')
   expect(refused.summary).toMatch(new RegExp(`${cluster.name(1)} \\| ${NEW} \\| .* ago \\| 1 crash`))
+  expect(kindsOf(await cluster.go(NEW, { 'etcd-args': '' }))).toEqual(['flags-ambiguous'])
   passed(await cluster.go(NEW))
 
   passed(await cluster.go(NEW, { ...setting(202), 'stop-after': '1' }))

@@ -338,7 +338,8 @@ describe("a new layout for members that have this action's unit", () => {
     expect(finding).toMatchObject({ kind: 'crashed-since-change', advice: { isFirst: true } })
     expect(finding!.advice!.set).toEqual({ 'stop-after': '' })
     expect(finding!.advice!.asBefore).toContain('etcd-args')
-    expect(makePlan(previous, observed, { now: w.now })).toMatchObject({ kind: 'ready' })
+    const withoutFlags = { ...previous, etcd: { ...previous.etcd, clearsArgs: true as const } }
+    expect(makePlan(withoutFlags, observed, { now: w.now })).toMatchObject({ kind: 'ready' })
   })
 
   it.each<[string, (host: HostObserved) => Partial<HostObserved>]>([

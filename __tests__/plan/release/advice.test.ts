@@ -94,6 +94,15 @@ describe('an adopted cluster with the v2 API and earlier etcd-args', () => {
   const [, tuned] = run(withV2Data(found, IN_WAL), '3.5.33', [QUOTA])
   const advice = adviceOf(makePlan(asking('3.6.14', [], inputs), tuned, options))
 
+  it('loses those flags with etcd-args: none', () => {
+    const omitting = asking('3.5.33', [], inputs)
+    const clearing = { ...omitting, etcd: { ...omitting.etcd, clearsArgs: true as const } }
+    const hasQuota = (desired: typeof omitting): boolean[] =>
+      afterRun([desired, tuned])[1].hosts.map((host) => JSON.stringify(host.adopted).includes(QUOTA.value))
+    expect(hasQuota(omitting)).not.toContain(false)
+    expect(hasQuota(clearing)).not.toContain(true)
+  })
+
   it('gets advice that lists the flags currently in effect', () => {
     expect(advice).toBe(
       'if nothing needs it, first deploy 3.5.33 with --enable-v2=false in etcd-args; etcd-args replaces the flags of the earlier run, so also list --quota-backend-bytes=4294967296',

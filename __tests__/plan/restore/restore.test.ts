@@ -76,6 +76,15 @@ describe('the plan of a restore', () => {
       { desired: { etcd: { ...w.desired.etcd, args: [{ name: 'snapshot-count', value: '9' }] } } },
       WITH_FILES,
     ],
+    [
+      'flags that come from the units',
+      {
+        desired: {
+          etcd: { ...w.desired.etcd, args: [{ name: 'max-wals', value: '9' }], areArgsRetained: true },
+        },
+      },
+      PLAIN,
+    ],
     ['blank hosts', { all: w.bareHost, confirm: '' }, `fetch ${WITH_FILES}`],
   ])('has the expected steps for %s', (_, changes, stages) => {
     expect([

@@ -46,7 +46,7 @@ describe('a risky setting that was added to a member by hand', () => {
     const [warning] = warnings(runningWith(flag))
     expect(warning).toMatch(new RegExp(`^${second}: its etcd runs with ${flag}`))
     expect(warning).toContain(says)
-    expect(warning).toMatch(/; the next deploy that restarts the member removes the flag$/)
+    expect(warning).toMatch(/; to remove it, deploy with etcd-args set to your other flags, or to none$/)
   })
 
   it.each([

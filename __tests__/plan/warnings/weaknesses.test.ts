@@ -48,7 +48,8 @@ it.each<[string, Desired]>([
 it('a plan warns about a risky flag only if the members will have it after the run', () => {
   const weak = withEtcd({ ...SAFE.etcd, args: [{ name: 'max-wals', value: '0' }] })
   expect(warnings(SAFE, weak)).toEqual([mentioning('--max-wals=0 keeps all old files')])
-  expect(warnings(weak, SAFE)).toEqual([])
+  expect(warnings(weak, SAFE)).toEqual([mentioning('--max-wals=0 keeps all old files')])
+  expect(warnings(weak, withEtcd({ ...SAFE.etcd, clearsArgs: true }))).toEqual([])
 })
 
 it('a plan does not warn about metrics on loopback or with TLS', () => {

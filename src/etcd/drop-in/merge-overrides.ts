@@ -33,7 +33,7 @@ export const mergeWithRecordedOverrides = (
   return {
     program: requested.program ?? recorded.program,
     args:
-      args.length > 0
+      args.length > 0 || requested.clearsArgs
         ? [...recordedDisablingFlags(recorded.args ?? [], originalSettings, requested), ...args]
         : recorded.args,
     peerFlags: requested.peerFlags ?? recorded.peerFlags,

@@ -18,6 +18,8 @@ export interface DropInOverrides {
   readonly program?: string | undefined
   /** `etcd-args`. A list that is not empty replaces the recorded one. */
   readonly args?: readonly EtcdFlag[] | undefined
+  /** `etcd-args` is `none`, so an empty list replaces it too. */
+  readonly clearsArgs?: true | undefined
   /** The value of `--listen-metrics-urls`. */
   readonly metricsUrls?: string | undefined
   readonly localHttpListener?: boolean | undefined

@@ -105,9 +105,9 @@ const planCluster = (input: ChangeInput): PlanWithTarget => {
     return refuse(blocked('version is not set, and the hosts do not show which release to keep', resolved))
   const { release } = resolved
   const logLines = when(resolved.logLine !== '' && input.runDesired.release.version === '', resolved.logLine)
-  // The flags were checked with the inputs if `version` is set. Otherwise the release is known only now.
+  // The flags were checked with the inputs, unless they or the release come from the cluster.
   const versions = release.isRetained ? currentVersionsOf(observed) : [release.version]
-  for (const version of target.release.version === '' ? versions : []) {
+  for (const version of target.release.version === '' || target.etcd.areArgsRetained ? versions : []) {
     const findings = unknownFlagFindings(target, version)
     if (findings.length > 0)
       return refuse(blocked(`etcd ${version} would not start with etcd-args`, { findings }))

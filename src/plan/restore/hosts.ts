@@ -5,7 +5,13 @@
  */
 import { shell } from '../../advised-command.js'
 import type { ChosenSnapshot } from '../../cluster/data/snapshots.js'
-import { type Desired, desiredFor, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
+import {
+  type Desired,
+  desiredFor,
+  stayingAndLeavingMembers,
+  layoutOf,
+  setsEtcdArgs,
+} from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { parentOf, walDirFlag } from '../../cluster/paths.js'
@@ -84,7 +90,7 @@ export const planRestoredHost = (
     nextStartValue(host, 'advertise-client-urls') === member.clientUrl && hasAddressesOf(currentUnit, member)
   const keepsUnit =
     !hasOutdatedRetiredUnit(desired, host) &&
-    desired.etcd.args.length === 0 &&
+    !setsEtcdArgs(desired.etcd) &&
     nextStartValue(host, 'name') === member.name &&
     keepsAddress &&
     nextStartValue(host, 'listen-peer-urls')?.endsWith(`:${desired.etcd.peerPort}`) === true

@@ -255,7 +255,7 @@ const inputNotes = (situation: RestoreSituation, hosts: readonly RestoredHost[])
   return [
     ...when(
       Boolean(destroyed?.unitText) && hosts.every(({ host }) => host.service.unit === undefined),
-      `cluster ${destroyed?.clusterId} was destroyed on these hosts: the members get its directories and ports unless inputs set others, but not its etcd-args`,
+      `cluster ${destroyed?.clusterId} was destroyed on these hosts: the members get its directories, ports and etcd-args unless inputs set others`,
     ),
     ...when(
       uncommittedRestore(situation) !== undefined,

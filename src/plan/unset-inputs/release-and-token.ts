@@ -38,7 +38,13 @@ export const unknownFlagFindings = (
     const why = whyFlagUnknown(version, flag)
     if (why === undefined) return []
     const problem = `--${flag.name} ${why}`
-    return [{ kind: 'flag-unknown-to-release', about: aboutInput('etcd-args'), problem, next }]
+    const remedy = etcd.areArgsRetained
+      ? {
+          next: 'set etcd-args without that flag, or to none if there is no other',
+          advisedFlags: [flag.name],
+        }
+      : { next }
+    return [{ kind: 'flag-unknown-to-release', about: aboutInput('etcd-args'), problem, ...remedy }]
   })
 
 /**

@@ -24,6 +24,7 @@ import {
   type PresentUnit,
 } from '../state/present-members.js'
 import { withRetainedAddresses } from './retained-addresses.js'
+import { retainedArgs } from './retained-args.js'
 import { retainedCertificateSettings } from './retained-certificates.js'
 import { peerPortRestriction } from './peer-port-restriction.js'
 
@@ -56,6 +57,7 @@ export const fillUnsetInputs = (inputs: Desired, observed: Observed): Desired =>
     layout: retainedLayout(inputs, present, unused),
     etcd: {
       ...retainedSettings(resolved, present, unused.metricsPort),
+      ...retainedArgs(inputs, present),
       ...inheritedSettings(resolved, observed, present),
       ...peerPortRestriction(certificates, observed.hosts, present),
     },
@@ -85,7 +87,7 @@ export const fillUnsetInputsFromUnits = (inputs: Desired, unitTexts: readonly st
 }
 
 /**
- * Copies the member names, certificate settings and inherited flags from `found` into `inputs`, so that they
+ * Copies the member names, certificate settings and flags from `found` into `inputs`, so that they
  * stay the same for the rest of a run. A later observation could miss the name of a member that is being
  * replaced, mistake a removed member's address for an extra SAN, or miss a flag that an upgrade overrides
  * temporarily.
@@ -96,7 +98,11 @@ export const withInputsFixedForRun = (inputs: Desired, found: Desired): Desired 
   return {
     ...withMemberNames(inputs, names),
     certificates,
-    etcd: { ...inputs.etcd, ...(etcd.inherited && { inherited: etcd.inherited }) },
+    etcd: {
+      ...inputs.etcd,
+      ...(etcd.inherited && { inherited: etcd.inherited }),
+      ...(etcd.areArgsRetained && { args: etcd.args, areArgsRetained: true }),
+    },
     unsetInputs: (inputs.unsetInputs ?? []).filter((input) => !input.startsWith('certificate-')),
   }
 }

@@ -1,5 +1,5 @@
 /**
- * `etcd-args` is the complete list of a cluster's extra flags, so a run removes any flag that it omits. That
+ * `etcd-args` is the complete list of a cluster's extra flags, so a list removes any flag that it lacks. That
  * is easy to miss in a copied workflow, or if a cluster's list replaces the list in `defaults`.
  */
 import { type Desired, desiredFor, type EtcdFlag } from '../../cluster/desired.js'
@@ -64,7 +64,7 @@ export const withDroppedFlagWarnings = (
   runDesired: Desired,
   observed: Observed,
 ): ReadyPlan => {
-  if (runDesired.operation !== 'deploy' || plan.stages.length === 0) return plan
+  if (runDesired.operation !== 'deploy' || plan.stages.length === 0 || runDesired.etcd.clearsArgs) return plan
   const warnings = runDesired.members.flatMap((member) =>
     flagsDroppedFrom(runDesired, observed, member).map(({ name, value, after }) => {
       const effect = after === undefined ? 'drops it' : `sets it back to ${redactValue(`--${name}`, after)}`

@@ -41,7 +41,7 @@ export const riskySettings = (desired: Desired, host: HostSettings, keepsUnit = 
         ? 'it stays until you remove it from etcd-args, which restarts the members'
         : keepsUnit
           ? 'remove it where it is set, then run the restart operation'
-          : 'the next deploy that restarts the member removes the flag'),
+          : 'to remove it, deploy with etcd-args set to your other flags, or to none'),
   })),
   ...variableRisks(desired, host),
 ]

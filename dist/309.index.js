@@ -1,6 +1,6 @@
 "use strict";
-exports.id = 190;
-exports.ids = [190];
+exports.id = 309;
+exports.ids = [309];
 exports.modules = {
 
 /***/ 1907:
@@ -1467,6 +1467,7 @@ const planDropIns = (desired, member, host, runningVersion) => {
 		version: release.version,
 		program: host.binaries.etcd?.version === release.version ? undefined : `${layout.binDir}/etcd`,
 		args: etcd.args,
+		clearsArgs: etcd.clearsArgs,
 		peerFlags: desired.members.length === 1 ? (0,_lone_member_js__WEBPACK_IMPORTED_MODULE_15__/* .flagsForPeers */ ._)(member, host) : undefined,
 		tls: (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__/* .tlsRequestFor */ .E8)(desired, host),
 		metricsUrls: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isInputSet */ .Zu)(desired, 'metrics-urls') ? metricsUrls() : undefined,
@@ -5843,7 +5844,7 @@ const searchCriteria = (desired, observed, explicit) => {
 
 /***/ }),
 
-/***/ 70777:
+/***/ 10006:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -5866,31 +5867,30 @@ var peer_names = __webpack_require__(729);
 var hidden_edits = __webpack_require__(6651);
 // EXTERNAL MODULE: ./src/etcd/drop-in/text.ts
 var drop_in_text = __webpack_require__(50163);
-// EXTERNAL MODULE: ./src/etcd/settings/redact.ts
-var redact = __webpack_require__(79277);
 // EXTERNAL MODULE: ./src/etcd/unit/foreign-start.ts
 var foreign_start = __webpack_require__(55640);
 // EXTERNAL MODULE: ./src/plan/state/adopted.ts
 var state_adopted = __webpack_require__(56266);
+// EXTERNAL MODULE: ./src/plan/unset-inputs/retained-args.ts
+var retained_args = __webpack_require__(47147);
 ;// CONCATENATED MODULE: ./src/plan/adopted/recorded-args.ts
 
 
 
 
+
 const withRecordedArgs = (plan, runDesired, { hosts }) => {
-	if (runDesired.etcd.args.length > 0 || runDesired.migrateLayout)
+	if ((0,cluster_desired/* setsEtcdArgs */.FT)(runDesired.etcd))
 		return plan;
-	const recorded = hosts
+	// A migration turns the flags of a drop-in into inherited ones, which `etcd-args` does not replace.
+	const inDropIns = (runDesired.migrateLayout ? [] : hosts)
 		.filter(state_adopted/* isAdopted */.YP)
 		.flatMap((host) => (0,drop_in_text/* readDropIn */.zO)((0,state_adopted/* startConfigOf */.uk)(host).units.find(foreign_start/* isOurOverrideFile */.bA)?.text ?? '').args ?? []);
 	const withOtherFlags = (advice, advisedFlags) => {
-		const others = recorded
-			.filter(({ name }) => advisedFlags?.includes(name) === false)
-			.map(({ name, value }) => `--${name}=${(0,redact/* redactValue */.FI)(`--${name}`, value)}`);
+		const others = [...runDesired.etcd.args, ...inDropIns].filter(({ name }) => advisedFlags?.includes(name) === false);
 		if (others.length === 0)
 			return advice;
-		const list = [...new Set(others)].join(' and ');
-		return `${advice}; etcd-args replaces the flags of the earlier run, so also list ${list}`;
+		return `${advice}; etcd-args replaces the flags of the earlier run, so also list ${(0,retained_args/* describeFlags */.Jv)(others)}`;
 	};
 	if (plan.kind === 'blocked')
 		return {
@@ -5909,12 +5909,55 @@ const withRecordedArgs = (plan, runDesired, { hosts }) => {
 
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
+// EXTERNAL MODULE: ./src/plan/plan.ts
+var plan_plan = __webpack_require__(48720);
+// EXTERNAL MODULE: ./src/plan/release/staged-settings.ts
+var staged_settings = __webpack_require__(21745);
+// EXTERNAL MODULE: ./src/plan/state/present-members.ts
+var present_members = __webpack_require__(78332);
+;// CONCATENATED MODULE: ./src/plan/change/omitted-args.ts
+
+
+
+
+
+
+const refuseAmbiguousArgs = (plan, desired, observed) => {
+	if (desired.operation !== 'deploy' || (0,cluster_desired/* setsEtcdArgs */.FT)(desired.etcd))
+		return plan;
+	const members = (0,retained_args/* argsByMember */.Z7)(desired, (0,present_members/* presentMembers */.P6)(desired, observed.hosts));
+	const sorted = (args) => JSON.stringify(args.toSorted((a, b) => a.name.localeCompare(b.name)));
+	if (new Set(members.map(({ args }) => sorted(args))).size < 2)
+		return plan;
+	const others = members.filter(({ args }) => sorted(args) !== sorted(desired.etcd.args));
+	const isPaused = observed.settingsHistories?.some(({ state }) => state === 'staged') === true;
+	const rewritten = (0,staged_settings/* membersWithNewUnit */._c)((0,plan_plan/* allStages */.Dk)(plan));
+	const isAmbiguous = isPaused || 2 * others.length >= members.length;
+	if (!isAmbiguous || !others.some(({ member }) => rewritten.includes(member)))
+		return plan;
+	const each = members.map(({ member, args }) => `${member} has ${(0,retained_args/* describeFlags */.Jv)(args) || 'none'}`);
+	return (0,blocked/* blocked */.Z5)('etcd-args is not set, and the members have different flags', {
+		findings: [
+			{
+				kind: 'flags-ambiguous',
+				about: (0,plan_plan/* aboutInput */.qj)('etcd-args'),
+				problem: each.join('; '),
+				next: 'set etcd-args to the flags that every member should have, or to none; to start a stopped member and change no flags, set stop-after to 0',
+			},
+		],
+	});
+};
+const withRetainedArgsWarning = (plan, { operation, etcd }) => {
+	if (operation !== 'deploy' || !etcd.areArgsRetained)
+		return plan;
+	const warning = `etcd-args is not set, so the members keep ${(0,retained_args/* describeFlags */.Jv)(etcd.args)}; list the flags that you want there, or set it to none to remove them`;
+	return { ...plan, warnings: [...(plan.warnings ?? []), warning] };
+};
+
 // EXTERNAL MODULE: ./src/plan/checks/empty-hosts.ts
 var empty_hosts = __webpack_require__(32354);
 // EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/plan/plan.ts
-var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/state/current-member.ts
 var current_member = __webpack_require__(68763);
 // EXTERNAL MODULE: ./src/plan/state/member-list.ts
@@ -6588,8 +6631,6 @@ var addresses = __webpack_require__(52718);
 var in_force = __webpack_require__(87357);
 // EXTERNAL MODULE: ./src/plan/state/added-tls.ts
 var added_tls = __webpack_require__(38451);
-// EXTERNAL MODULE: ./src/plan/state/present-members.ts
-var present_members = __webpack_require__(78332);
 // EXTERNAL MODULE: ./src/plan/unset-inputs/retained-inputs.ts + 2 modules
 var retained_inputs = __webpack_require__(47837);
 ;// CONCATENATED MODULE: ./src/plan/phases/parts.ts
@@ -6702,7 +6743,7 @@ const inCurrentLayout = (desired, { hosts }) => {
 	const [template] = adopted;
 	if (template === undefined || hosts.some((host) => (0,current_member/* managerOf */.dM)(host) === 'etcd-deploy'))
 		return undefined;
-	const { inherited, ...etcd } = desired.etcd;
+	const { inherited, clearsArgs, ...etcd } = desired.etcd;
 	const withRunningUrls = (members) => members.map((member) => withCurrentListeners(member, adopted.find((host) => host.member === member.name) ?? template));
 	const appliesNow = (input) => (0,cluster_desired/* isInputSet */.Zu)(desired, input) && (input.startsWith('certificate-') || input === 'local-http-listener');
 	return withCurrent('layout', desired, {
@@ -8414,9 +8455,9 @@ const planCluster = (input) => {
 		return refuse((0,blocked/* blocked */.Z5)('version is not set, and the hosts do not show which release to keep', resolved));
 	const { release } = resolved;
 	const logLines = (0,plan_findings/* when */.z)(resolved.logLine !== '' && input.runDesired.release.version === '', resolved.logLine);
-	// The flags were checked with the inputs if `version` is set. Otherwise the release is known only now.
+	// The flags were checked with the inputs, unless they or the release come from the cluster.
 	const versions = release.isRetained ? (0,state_versions/* currentVersionsOf */.u7)(observed) : [release.version];
-	for (const version of target.release.version === '' ? versions : []) {
+	for (const version of target.release.version === '' || target.etcd.areArgsRetained ? versions : []) {
 		const findings = (0,release_and_token/* unknownFlagFindings */.z$)(target, version);
 		if (findings.length > 0)
 			return refuse((0,blocked/* blocked */.Z5)(`etcd ${version} would not start with etcd-args`, { findings }));
@@ -8726,6 +8767,7 @@ const withWeaknessWarnings = (plan, desired, observed) => {
 
 
 
+
 const makePlan = (runDesired, observed, options) => planRun(runDesired, observed, options).plan;
 const planRun = (runDesired, unsorted, options) => {
 	const observed = (0,downgrade/* withLeftoverDowngradeCancelled */.eQ)(sortObserved(runDesired, unsorted));
@@ -8760,15 +8802,17 @@ const PASSES = [
 	(plan, _, observed) => (0,unfinished_restore/* withUnfinishedRestore */.kQ)(plan, observed),
 	// Warnings and notes, in the order in which they are printed. They must be on the first step before it is
 	// copied into `steps`.
+	ifReady(withRetainedArgsWarning),
 	ifReady(dropped_flags/* withDroppedFlagWarnings */.W),
 	ifReady(withWeaknessWarnings),
 	ifReady(withClientNotes),
 	ifReady((plan, runDesired, observed, { target, options }) => planRemainingSteps(runDesired, { plan, target, observed }, options)),
-	// Any step may complete an upgrade, create a cluster or remove a member, so these passes need all steps.
+	// Any step may complete an upgrade or change flags or members, so these passes need all steps.
 	ifReady(refuseCompletionWithStopAfter),
+	ifReady(refuseAmbiguousArgs),
 	empty_hosts/* blockEmptyHosts */.k,
 	withWorkingFirstRun,
-	// Advice for adopted members comes last, because it completes the findings and warnings of every step.
+	// These come last, because they complete the findings and warnings of every step.
 	(plan, _, observed) => (0,hidden_edits/* withHiddenEditFindings */.X)(plan, observed),
 	withRecordedArgs,
 ];
@@ -13407,7 +13451,10 @@ const digestedWrittenInputs = (plan, { runDesired, hosts }) => {
 	};
 };
 const digestedRestoreInputs = (desired) => ({
-	etcd: desired.etcd,
+	// Retained flags are no input, and the restore itself rewrites the units that they come from.
+	etcd: desired.etcd.areArgsRetained
+		? { ...desired.etcd, args: [], areArgsRetained: undefined }
+		: desired.etcd,
 	layout: desired.layout,
 	leftOut: desired.unsetInputs,
 	// A restore may be finished without a lost host, and compares its members by itself.
@@ -14251,7 +14298,13 @@ const unknownFlagFindings = ({ etcd }, version, next = 'correct it, or leave it 
 	if (why === undefined)
 		return [];
 	const problem = `--${flag.name} ${why}`;
-	return [{ kind: 'flag-unknown-to-release', about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('etcd-args'), problem, next }];
+	const remedy = etcd.areArgsRetained
+		? {
+			next: 'set etcd-args without that flag, or to none if there is no other',
+			advisedFlags: [flag.name],
+		}
+		: { next };
+	return [{ kind: 'flag-unknown-to-release', about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('etcd-args'), problem, ...remedy }];
 });
 const blockNewUnsafeFlags = (plan, desired, observed) => {
 	const findings = desired.operation === 'deploy' ? newUnsafeFlagFindings(desired, observed) : [];
@@ -14428,6 +14481,63 @@ const flagReader = (host) => {
 
 /***/ }),
 
+/***/ 47147:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Jv: function() { return /* binding */ describeFlags; },
+/* harmony export */   Z7: function() { return /* binding */ argsByMember; },
+/* harmony export */   k7: function() { return /* binding */ retainedArgs; }
+/* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(90672);
+/* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(78766);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75127);
+/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(729);
+/* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79277);
+/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(78332);
+
+
+
+
+
+
+
+const retainedArgs = (inputs, present) => {
+	if (inputs.etcd.args.length > 0 || inputs.etcd.clearsArgs)
+		return {};
+	const lists = argsByMember(inputs, present).map(({ args }) => args);
+	const args = (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_4__/* .mostCommon */ .fA)(lists, lists[0] ?? []);
+	return args.length === 0 ? {} : { args, areArgsRetained: true };
+};
+const argsByMember = (inputs, present) => {
+	const members = present.filter(({ hasOurUnit }) => hasOurUnit);
+	const canBeKept = (flag, _, all) => (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_0__/* .checkFlag */ .hw)('', flag, all)?.verdict !== 'refused-if-new' ||
+		members.every(({ settings }) => settings.value(flag.name) === flag.value);
+	return members.map((unit) => ({ member: unit.host.member, args: argsIn(unit, inputs).filter(canBeKept) }));
+};
+const argsIn = ({ settings, inherited, host }, inputs) => {
+	const flags = settings.knownFlags.map(({ name, value }) => ({ name, value }));
+	const isAddedByUnit = ({ name, value }) => {
+		if (name === 'client-cert-auth' || inherited?.flags.some((flag) => flag.name === name))
+			return true;
+		if (name === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb.name && value === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .TEMPORARY_SNAPSHOT_COUNT */ .Lb.value)
+			return true;
+		// This flag follows the members' common name. The unit then has it last, with one name.
+		if (name === _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_5__/* .ALLOWED_CN */ .Dz)
+			return ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .isInputSet */ .Zu)(inputs, 'certificate-subject') || (flags.at(-1)?.name === name && !value.includes(',')));
+		const tuning = inherited ? undefined : _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .TUNING */ .oT.find((flag) => flag.name === name);
+		return tuning !== undefined && [tuning.value, ...(tuning.formerDefaults ?? [])].includes(value);
+	};
+	// `etcd-args` refuses the flags of other inputs, and those that only an edit can have added.
+	const version = host.binaries.etcd?.version ?? '';
+	return flags.filter((flag) => !isAddedByUnit(flag) && (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_0__/* .checkFlag */ .hw)(version, flag, flags)?.verdict !== 'refused');
+};
+const describeFlags = (flags) => [...new Set(flags.map(({ name, value }) => `--${name}=${(0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_3__/* .redactValue */ .FI)(`--${name}`, value)}`))].join(' and ');
+
+
+/***/ }),
+
 /***/ 47837:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -14456,6 +14566,8 @@ var neighbours = __webpack_require__(54374);
 var present_members = __webpack_require__(78332);
 // EXTERNAL MODULE: ./src/plan/unset-inputs/retained-addresses.ts
 var retained_addresses = __webpack_require__(4880);
+// EXTERNAL MODULE: ./src/plan/unset-inputs/retained-args.ts
+var retained_args = __webpack_require__(47147);
 // EXTERNAL MODULE: ./src/cluster/addresses.ts
 var addresses = __webpack_require__(52718);
 // EXTERNAL MODULE: ./src/pki/certificate.ts
@@ -14595,6 +14707,7 @@ const canRestrictPeerPort = (host) => !host.hasMemberData &&
 
 
 
+
 const fillUnsetInputs = (inputs, observed) => {
 	const present = (0,present_members/* presentMembers */.P6)(inputs, observed.hosts);
 	const units = observed.hosts.map((host) => present.find((one) => one.host === host));
@@ -14608,6 +14721,7 @@ const fillUnsetInputs = (inputs, observed) => {
 		layout: retainedLayout(inputs, present, unused),
 		etcd: {
 			...retainedSettings(resolved, present, unused.metricsPort),
+			...(0,retained_args/* retainedArgs */.k7)(inputs, present),
 			...inheritedSettings(resolved, observed, present),
 			...peerPortRestriction(certificates, observed.hosts, present),
 		},
@@ -14633,7 +14747,11 @@ const withInputsFixedForRun = (inputs, found) => {
 	return {
 		...withMemberNames(inputs, names),
 		certificates,
-		etcd: { ...inputs.etcd, ...(etcd.inherited && { inherited: etcd.inherited }) },
+		etcd: {
+			...inputs.etcd,
+			...(etcd.inherited && { inherited: etcd.inherited }),
+			...(etcd.areArgsRetained && { args: etcd.args, areArgsRetained: true }),
+		},
 		unsetInputs: (inputs.unsetInputs ?? []).filter((input) => !input.startsWith('certificate-')),
 	};
 };
@@ -15292,7 +15410,7 @@ const flagsDroppedFrom = (runDesired, observed, member) => {
 	});
 };
 const withDroppedFlagWarnings = (plan, runDesired, observed) => {
-	if (runDesired.operation !== 'deploy' || plan.stages.length === 0)
+	if (runDesired.operation !== 'deploy' || plan.stages.length === 0 || runDesired.etcd.clearsArgs)
 		return plan;
 	const warnings = runDesired.members.flatMap((member) => flagsDroppedFrom(runDesired, observed, member).map(({ name, value, after }) => {
 		const effect = after === undefined ? 'drops it' : `sets it back to ${(0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(`--${name}`, after)}`;
@@ -15720,4 +15838,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '3ebbd1edc515088ff1a6d6a8a0a33c09a76331d1bb8752282cc4925a530c277c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7221830020da1796f08bcf7b63cfb557fbfacd86bf1355dd91593f206e115c5a') throw new Error('etcd-deploy was updated during this run; run it again');
