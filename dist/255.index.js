@@ -2412,7 +2412,7 @@ var links = __webpack_require__(19180);
 // EXTERNAL MODULE: ./src/plan/members/outdated-list.ts
 var outdated_list = __webpack_require__(45612);
 // EXTERNAL MODULE: ./src/plan/plan.ts
-var plan = __webpack_require__(48720);
+var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/recovery/start-at-new-address.ts
 var start_at_new_address = __webpack_require__(68107);
 // EXTERNAL MODULE: ./src/plan/release/crashes.ts
@@ -2508,7 +2508,7 @@ const unconfirmedChangesTask = (input) => {
 			...member,
 			needsChange: member.needsChange || isHeldBack(input.plan, member.name),
 		})),
-		...((0,plan/* bringsMembersBack */.U1)(input.plan) ? { kind: 'renew' } : {}),
+		...((0,plan_plan/* bringsMembersBack */.U1)(input.plan) ? { kind: 'renew' } : {}),
 	};
 };
 const renewalTask = ({ desired: { members }, observed, }, renewals) => ({
@@ -2687,6 +2687,8 @@ var host_release = __webpack_require__(87790);
 var host_service = __webpack_require__(39609);
 // EXTERNAL MODULE: ./src/plan/changes.ts
 var changes = __webpack_require__(51766);
+// EXTERNAL MODULE: ./src/plan/checks/file-ownership.ts
+var file_ownership = __webpack_require__(58399);
 // EXTERNAL MODULE: ./src/plan/other-etcds/retired-units.ts
 var retired_units = __webpack_require__(95747);
 // EXTERNAL MODULE: ./src/plan/state/bootstrap-marker.ts
@@ -3041,6 +3043,7 @@ const timeoutFailure = ({ member, site }, names, timeoutMs) => new src_failure/*
 
 
 
+
 const startNewCluster = async (items, context) => {
 	const { desired, say, signal } = context;
 	const starting = (0,apply_context/* hostsOfItems */.hP)(context, items);
@@ -3143,8 +3146,10 @@ const prepareHosts = async (items, context) => {
 			// A later run rewrites an adopted member's drop-in only while that member still has another release.
 			if (site.layout.adopted)
 				await unitWritten;
-			if (release)
-				await (0,host_release/* activateRelease */.jD)(site, { binDir: site.layout.binDir, ...release });
+			if (!release)
+				return;
+			const kept = (0,file_ownership/* reusableTools */.rQ)(site.layout, release.version, (0,state_hosts/* hostOf */.w4)(observed, member));
+			await (0,host_release/* activateRelease */.jD)(site, { binDir: site.layout.binDir, ...release }, kept);
 		};
 		await (0,apply_context/* awaitAll */.AV)([
 			activate(),
@@ -3181,9 +3186,11 @@ const PREPARATIONS = {
 			say(`${member.name}: ${hidden ? `kept ${unit}, because it hides ${hidden}` : `removed ${unit}`}`);
 		}
 	},
-	'place-certificates': withDurationLogged('install certificates', async ({ desired, fileProvider }, { member, site }) => {
-		const pair = await fileProvider.certificateFor(member);
-		await (0,staged_files/* putMemberFiles */.Zd)(site, { ca: desired.certificates.caPem, pair });
+	'place-certificates': withDurationLogged('install certificates', async ({ desired, observed, fileProvider }, { member, site }) => {
+		const [ca, pair] = [desired.certificates.caPem, await fileProvider.certificateFor(member)];
+		// Other software may read the same CA file, so it keeps its bytes, owner and mode.
+		const keepsCa = (0,file_ownership/* hasReusableCaFile */.Wg)(site.layout, ca, (0,state_hosts/* hostOf */.w4)(observed, member));
+		await (0,staged_files/* putMemberFiles */.Zd)(site, keepsCa ? { pair } : { ca, pair });
 	}),
 	'write-unit': withDurationLogged('write unit', async (_, { site, unit }) => {
 		const { text, firstStartText = text, config } = unit();
@@ -7575,7 +7582,7 @@ const stopAfterFindings = (situation, snapshot) => {
 	// A patch upgrade is refused only if it can be undone by a restore with the installed release.
 	return (0,plan_findings/* when */.z)(canDowngrade && undoVersion === installedRelease(situation, snapshot), {
 		kind: 'stage-cannot-pause',
-		about: (0,plan/* aboutInput */.qj)('stop-after'),
+		about: (0,plan_plan/* aboutInput */.qj)('stop-after'),
 		problem: `cannot pause a restore, which would upgrade every member to ${version}`,
 		next: `to complete the upgrade, run without stop-after; to undo it, ${undoAdvice}`,
 		advice: { set: { 'stop-after': '' } },
@@ -7587,7 +7594,7 @@ const releaseFindings = (version, { minor }) => {
 		(targetMinor === '3.5' && minor === '3.4'
 			? `; ${upgrade_rules/* BEST_PATCH */.Gd[minor]} would do too, but 3.4 is at its end of life`
 			: '');
-	const about = (0,plan/* aboutInput */.qj)('version');
+	const about = (0,plan_plan/* aboutInput */.qj)('version');
 	const minorsAhead = (0,cluster_version/* parseVersion */.ot)(`${minor}.0`) ? (0,cluster_version/* compareMinors */.I2)(version, `${minor}.0`) : 0;
 	if (minorsAhead < 0) {
 		const problem = `etcd ${version} is older than the snapshot, which comes from etcd ${minor}`;
@@ -7742,7 +7749,7 @@ const certificateFindings = ({ certificates, mode }, hosts) => {
 			return [];
 		return {
 			kind: 'certificate-needed',
-			about: (0,plan/* aboutMembers */.zp)(member.name),
+			about: (0,plan_plan/* aboutMembers */.zp)(member.name),
 			problem: `needs a new certificate: ${tlsDifference.detail}`,
 			next: otherCaHost
 				? `set ca-cert to the CA file of ${otherCaHost.member.name}: a restore does not change the CA`
@@ -7752,7 +7759,7 @@ const certificateFindings = ({ certificates, mode }, hosts) => {
 };
 const unchangeableFindings = ({ desired, observed, }) => observed.hosts.flatMap((host) => {
 	const { member, container, adopted } = host;
-	return (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member), [
+	return (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(member), [
 		...(0,remarks/* unsafeDataDirectoryFindings */.oD)(host),
 		...(0,plan_findings/* when */.z)(container !== undefined, {
 			kind: 'not-ours-to-change',
@@ -7773,7 +7780,7 @@ const ownershipFindings = ({ desired, observed }) => (0,cluster_desired/* stayin
 	if (!desired.members.includes(member) && !host.hasMemberData)
 		return [];
 	const findings = (0,other_services/* otherServiceFindings */.Q)((0,cluster_desired/* desiredFor */.ER)(desired, member), member, host);
-	return (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), findings);
+	return (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(member.name), findings);
 });
 const existingUnitFindings = ({ desired, observed }, { member, host, unit }) => unit === host.service.unit?.text
 	? environment/* settingsCheck */.O0.find({ desired: (0,cluster_desired/* desiredFor */.ER)(desired, member), observed, host, tasks: new Set(['start']) })
@@ -7796,7 +7803,7 @@ const restoreHostFindings = (situation, snapshot, now) => {
 		...restoreSpaceFindings(situation, member, snapshot),
 	];
 	return [
-		...(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), [
+		...(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(member.name), [
 			...restoreDirectoryFindings(situation, member),
 			...(desired.members.includes(member) ? checkStayingMember(member) : []),
 		])),
@@ -10087,7 +10094,7 @@ const isPlainPath = (path) => /^\/./.test(path) && !/[$%\p{Cc}]|\/\.\.(?:\/|$)/u
 const serviceAndDirectoriesOf = (member, etcd) => {
 	const { serviceName, running, owner } = etcd;
 	const settings = (0,found_start/* startSettings */.Y_)(etcd);
-	const refusal = { about: (0,plan/* aboutMembers */.zp)(member), next: 'remove it with the tool that set it up' };
+	const refusal = { about: (0,plan_plan/* aboutMembers */.zp)(member), next: 'remove it with the tool that set it up' };
 	if (!serviceName || settings === undefined)
 		return {
 			...refusal,
@@ -10166,7 +10173,7 @@ const clusterIdToDestroy = (found, confirm) => {
 	const ids = inWals.length > 0 ? inWals : found.flatMap(({ recordedClusterId }) => recordedClusterId || []);
 	return ids.includes(confirm) ? confirm : (ids[0] ?? '');
 };
-const destroyFindings = (toDestroy, clusterId) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(toDestroy.member), [
+const destroyFindings = (toDestroy, clusterId) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(toDestroy.member), [
 	...toDestroy.unrenamable.map((path) => ({
 		kind: 'destroy-fixed-data',
 		problem: `${(0,src_text/* visibleLine */.P8)(path)} cannot be renamed: it is a link or a mount point, is read-only, or another user controls the path to it`,
@@ -10422,7 +10429,7 @@ const planBackupFromEndpoints = (observed, directory) => {
 const endpointFindings = ({ verdict, cluster, denial }, hasSource) => {
 	const finding = (kind, problem, next = '') => ({
 		kind,
-		about: plan/* ABOUT_CLUSTER */.Dw,
+		about: plan_plan/* ABOUT_CLUSTER */.Dw,
 		problem,
 		next,
 	});
@@ -12146,7 +12153,7 @@ const ambiguousLineFinding = ({ line, bothMatch, narrow, wide }) => {
 	const [asNarrow, asWide] = [narrow, wide].map((prefixes) => JSON.stringify(prefixes));
 	return {
 		kind: 'unclear-prefix',
-		about: (0,plan/* aboutInput */.qj)('restore-keys'),
+		about: (0,plan_plan/* aboutInput */.qj)('restore-keys'),
 		problem: bothMatch
 			? `the line ${(0,keys_keys/* showPrefix */.a0)(line)} can be read in two ways, and the snapshot has keys for both`
 			: `the snapshot has no key that begins with ${narrow.map(keys_keys/* showPrefix */.a0).join(' or ')}, and a part of that line would match other keys`,
@@ -12155,7 +12162,7 @@ const ambiguousLineFinding = ({ line, bothMatch, narrow, wide }) => {
 };
 const emptyPrefixesFinding = (surveys) => ({
 	kind: 'no-such-keys',
-	about: (0,plan/* aboutInput */.qj)('restore-keys'),
+	about: (0,plan_plan/* aboutInput */.qj)('restore-keys'),
 	problem: `the snapshot has no key that begins with ${(0,keys_keys/* listSample */.no)((0,keys_keys/* joinSamples */.Az)(surveys.map(({ prefix }) => ({ count: 1, names: [(0,keys_keys/* showPrefix */.a0)(prefix)] }))))}`,
 	next: 'check the prefix, or set restore-from to a time before the keys were deleted',
 });
@@ -12169,7 +12176,7 @@ const keysOverQuotaFindings = (observed, surveys) => {
 			return [];
 		return {
 			kind: 'keys-exceed-quota',
-			about: (0,plan/* aboutMembers */.zp)(member),
+			about: (0,plan_plan/* aboutMembers */.zp)(member),
 			problem: `the keys need up to ${(0,cluster_sizes/* inMebibytes */.Ko)(neededBytes)}, and its database has ${(0,cluster_sizes/* inMebibytes */.Ko)(dbSize)} of its quota of ${(0,cluster_sizes/* inMebibytes */.Ko)(quota)}`,
 			next: 'run the defrag operation, raise --quota-backend-bytes in etcd-args, or restore fewer keys',
 		};
@@ -12587,6 +12594,8 @@ var other_etcds_neighbours = __webpack_require__(54374);
 var common_name = __webpack_require__(77251);
 // EXTERNAL MODULE: ./src/plan/checks/empty-hosts.ts
 var empty_hosts = __webpack_require__(32354);
+// EXTERNAL MODULE: ./src/plan/checks/foreign-files.ts + 1 modules
+var foreign_files = __webpack_require__(48775);
 // EXTERNAL MODULE: ./src/plan/members/networks.ts + 1 modules
 var networks = __webpack_require__(91455);
 // EXTERNAL MODULE: ./src/plan/unset-inputs/release-and-token.ts
@@ -12658,7 +12667,7 @@ const lockedOutFindings = (situation, { isOn, users }, refusal) => {
 		: 'has no user for the certificates of the members';
 	return (0,plan_findings/* when */.z)(isOn && isRefused, {
 		kind: 'authentication',
-		about: plan/* ABOUT_CLUSTER */.Dw,
+		about: plan_plan/* ABOUT_CLUSTER */.Dw,
 		problem: `authentication is on in the snapshot, and ${why}; the restored cluster could not be checked`,
 		next: `set etcd-user and etcd-password to a user with the role root, with the password that it had when the snapshot was taken${isOurs ? '; or omit both, and set certificate-subject: CN=root' : ''}`,
 	});
@@ -12742,7 +12751,7 @@ const oldMembersNotInHosts = (situation, inSnapshot) => {
 const outsiderFindings = ({ desired, restoreRequest }, found) => found
 	.filter((row) => row.isReachable || !(isInGoneMembers(restoreRequest.gone, row) || row.ranOnHosts))
 	.map((row) => {
-	const about = (0,plan/* aboutMembers */.zp)(row.name || row.id);
+	const about = (0,plan_plan/* aboutMembers */.zp)(row.name || row.id);
 	const problem = `is an old member at ${(0,src_text/* visibleLine */.P8)(row.peerUrls.join(', '))} whose host is not listed in hosts`;
 	const next = 'add its host to hosts, marked leave if it is not to be a member';
 	return row.isReachable
@@ -12782,6 +12791,7 @@ const withPeerNamesAllowed = ({ certificates, adoptedLayouts }, hosts) => {
 };
 
 ;// CONCATENATED MODULE: ./src/plan/restore/restore.ts
+
 
 
 
@@ -12875,7 +12885,11 @@ const planRestore = (situation, verified, now) => {
 		notes: [...lossNotes(situation, verified, now), ...inputNotes(situation, hosts)],
 		warnings: restoreWarnings(situation, verified),
 	};
-	return (0,empty_hosts/* blockEmptyHosts */.k)(plan, desired);
+	return (0,foreign_files/* blockForeignFiles */.b)((0,empty_hosts/* blockEmptyHosts */.k)(plan, desired), {
+		target: desired,
+		observed: situation.observed,
+		now,
+	});
 };
 const readyRestorePlan = ({ desired, observed }, firstStartHosts, restore, hasAllMembers = true) => {
 	const backsUp = hasAllMembers && restore.opening.length > 0 && desired.snapshot.when !== 'never';
@@ -12895,7 +12909,7 @@ const snapshotQuotaFindings = (hosts, { sizeInUseBytes, alarms }) => hosts
 	.filter(({ quota }) => sizeInUseBytes >= quota && !alarms.includes('NOSPACE'))
 	.map(({ member, quota }) => ({
 	kind: 'snapshot-above-quota',
-	about: (0,plan/* aboutMembers */.zp)(member.name),
+	about: (0,plan_plan/* aboutMembers */.zp)(member.name),
 	problem: `has a quota of ${(0,cluster_sizes/* inMebibytes */.Ko)(quota)}, and the snapshot holds ${(0,cluster_sizes/* inMebibytes */.Ko)(sizeInUseBytes)}`,
 	next: 'raise --quota-backend-bytes',
 }));
@@ -12906,7 +12920,7 @@ const emptySnapshotFindings = (situation, verified) => {
 	const problem = ['latest', 'time'].includes(situation.restoreRequest.from.kind) &&
 		describeLossToEmptySnapshot(situation, verified);
 	const next = 'set it to the name of an earlier snapshot, or to this name if the cluster is to be empty';
-	return problem ? [{ kind: 'snapshot-empty', about: (0,plan/* aboutInput */.qj)('restore-from'), problem, next }] : [];
+	return problem ? [{ kind: 'snapshot-empty', about: (0,plan_plan/* aboutInput */.qj)('restore-from'), problem, next }] : [];
 };
 const lossNotes = (situation, { snapshot, contents: { revision, keys }, loss }, now) => {
 	const minutes = Math.max(0, Math.round((now.getTime() - Date.parse(snapshot.time)) / 60_000));
@@ -12996,6 +13010,7 @@ const stateBeforeRestore = (situation, name, { token, now }) => {
 
 
 
+
 const planResumedRestore = (situation, record, now) => {
 	const refusal = refusalOfRestore((0,old_cluster/* continuedIdentityFindings */.s5)(situation, record));
 	if (refusal)
@@ -13013,7 +13028,7 @@ const planResumedRestore = (situation, record, now) => {
 		: [
 			...otherInputFindings(situation, record, pending),
 			...certificateFindings(desired, hosts),
-			...hosts.flatMap((one) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(one.member.name), [
+			...hosts.flatMap((one) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(one.member.name), [
 				...existingUnitFindings(situation, one),
 				...releaseChangeFindings(situation, one.host),
 			])),
@@ -13026,7 +13041,7 @@ const planResumedRestore = (situation, record, now) => {
 	// service cannot start before that), and to start etcd on the new data (`opening`).
 	const remaining = { unprepared: [], building: [], stopping: [], closed: pending, opening: toStart };
 	const hasAllMembers = missing.length === 0;
-	return {
+	const plan = {
 		...readyRestorePlan(situation, hosts, { sha256: snapshot.sha256, ...remaining }, hasAllMembers),
 		clusterId,
 		summary: isDone
@@ -13038,11 +13053,12 @@ const planResumedRestore = (situation, record, now) => {
 			...missing.map((name) => `${name} is not started, because its host is not listed or has lost its disk: replace it with deploy`),
 		],
 	};
+	return (0,foreign_files/* blockForeignFiles */.b)(plan, { target: desired, observed: situation.observed, now });
 };
 const otherInputFindings = (situation, record, pending) => {
 	const otherInput = (input, problem) => ({
 		kind: 'restore-has-other-inputs',
-		about: (0,plan/* aboutInput */.qj)(input),
+		about: (0,plan_plan/* aboutInput */.qj)(input),
 		problem,
 		next: 'run it again with its own inputs; another restore can follow',
 	});
@@ -13481,4 +13497,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7221830020da1796f08bcf7b63cfb557fbfacd86bf1355dd91593f206e115c5a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd2cf1b53cf5d1c848086df37f51aede4d6b324d81adf0a5c64d28a38548ed025') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -315,8 +315,10 @@ const reloadUnits = async (session) => {
 /* harmony import */ var _find_etcds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(30277);
 /* harmony import */ var _parse_facts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34368);
 /* harmony import */ var _raft_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(90217);
+/* harmony import */ var _rows_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98621);
 /* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(15687);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(57568);
+
 
 
 
@@ -370,11 +372,18 @@ const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.n
 	if (host.unsearched && !host.hasMemberData)
 		throw (0,_find_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .incompleteSearchFailure */ .bP)(site, host.unsearched);
 	return {
-		host,
+		host: { ...host, ...parseForeignEntries((0,_rows_js__WEBPACK_IMPORTED_MODULE_8__/* .rowsByKey */ .E)(stdout)) },
 		results: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .batchResults */ .Hu)(site, commands, (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .batchRows */ .e1)(stdout)),
 		checksumChanges: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_4__/* .extractChecksumChanges */ .Qm)(stdout),
 		walHead: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_4__/* .extractWalHead */ .KI)(stdout),
 		raftSnapshot: (0,_raft_members_js__WEBPACK_IMPORTED_MODULE_5__/* .extractRaftSnapshot */ .tc)(stdout),
+	};
+};
+const parseForeignEntries = (rowsOf) => {
+	const foreignEntries = rowsOf('foreign-entry').map(([path = '', version = '']) => ({ path, version }));
+	return {
+		...(foreignEntries.length > 0 && { foreignEntries }),
+		...(rowsOf('older-ca').length > 0 && { hasOlderCaFile: true }),
 	};
 };
 
@@ -4114,7 +4123,7 @@ const DIRECTORY_NAMES = {
 };
 const sharedCaFileCheck = {
 	name: 'CA file of Kubernetes',
-	blocks: ['bootstrap', 'restart'],
+	blocks: ['restart'], // foreign-files.ts covers new members, together with their other files.
 	find: ({ desired: { layout, certificates }, host: { files, kubernetesCertificates = [] } }) => {
 		const kubernetesFile = kubernetesCertificates.find((path) => (0,paths/* parentOf */.gN)(path) === layout.caDir);
 		if (kubernetesFile === undefined || layout.adopted || !files.ca || certificates.caPem === '')
@@ -4206,6 +4215,356 @@ const describeMembershipEffect = (stages) => {
 	const removed = (0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'take-out', 'remove').filter((name) => !joining.includes(name));
 	return removed.length > 0 ? `remove ${removed.join(', ')}` : undefined;
 };
+
+
+/***/ }),
+
+/***/ 58399:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Fj: function() { return /* binding */ ownershipOn; },
+/* harmony export */   It: function() { return /* binding */ TOOLS; },
+/* harmony export */   MN: function() { return /* binding */ foreignEntryAt; },
+/* harmony export */   Wg: function() { return /* binding */ hasReusableCaFile; },
+/* harmony export */   ay: function() { return /* binding */ factsAtTargetPaths; },
+/* harmony export */   rQ: function() { return /* binding */ reusableTools; }
+/* harmony export */ });
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
+/* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39876);
+/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25427);
+/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14839);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+/* harmony import */ var _other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(54374);
+/* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(68763);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(7234);
+/* harmony import */ var _links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
+
+
+
+
+
+
+
+
+
+const TOOLS = ['etcd', 'etcdctl', 'etcdutl'];
+const factsAtTargetPaths = (host) => host.destination ?? host;
+const foreignEntryAt = ({ foreignEntries = [] }, path) => foreignEntries.find((entry) => entry.path === path);
+const reusableTools = (layout, version, host) => TOOLS.filter((tool) => foreignEntryAt(factsAtTargetPaths(host), (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, tool))?.version === version);
+const hasReusableCaFile = (layout, caPem, host) => {
+	const file = factsAtTargetPaths(host).files.ca;
+	if (file?.path !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).ca || !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .sameCaBundle */ .L6)(file.text, caPem))
+		return false;
+	const mode = Number.parseInt(file.mode, 8);
+	const isReadable = file.owner === layout.serviceUser || (file.owner === 'root' && (mode & 0o004) !== 0);
+	return isReadable && (mode & 0o022) === 0;
+};
+const ownershipOn = (desired, observed, member) => {
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w4)(observed, member);
+	const { layout, certificates } = desired;
+	const isMember = isMemberHost(observed, member);
+	const inUse = directoriesInUse(layout, host);
+	// Only etcd-deploy uses these directories, which is why a refusal advises them.
+	const isOurBinDir = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .isWithin */ .UO)(layout.binDir, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(layout.serviceName)));
+	const isOurCaDir = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .isWithin */ .UO)(layout.caDir, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)((0,_other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_5__/* .separateCaDir */ .P6)(layout.serviceName)));
+	const ownsCaDir = isOurCaDir || (isMember && inUse.caDir === layout.caDir);
+	// A retired member may have run the binaries of the tool that first installed it.
+	const ranForeignEtcd = (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .unitRequiresWal */ .hk)((0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .unitTextOf */ .X7)(host), layout) && foreignEntryAt(host, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd')) !== undefined;
+	const leftovers = ownsCaDir ? undefined : leftoverTlsFiles(layout, certificates.caPem, host);
+	// Our certificate next to it does not make a CA file ours, because a member may have shared that file.
+	const sharesCaFile = factsAtTargetPaths(host).hasOlderCaFile === true &&
+		!isOurCaDir &&
+		(!ownsCaDir || host.bootstrapMarker !== undefined);
+	return {
+		unit: isMember || (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurUnit */ .ru)((0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .unitTextOf */ .X7)(host)),
+		binaries: isOurBinDir || ((isMember || ranForeignEtcd) && inUse.binDir === layout.binDir),
+		ca: !sharesCaFile && (leftovers?.ca ?? true),
+		pair: leftovers?.pair ?? true,
+	};
+};
+const isMemberHost = (observed, member) => {
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w4)(observed, member);
+	const current = (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .currentMemberOn */ .Pv)(host);
+	if (current === undefined)
+		return false;
+	if (current.holdsData || host.hasMemberData)
+		return true;
+	return current.managedBy === 'etcd-deploy'
+		? host.service.unitFileState === 'enabled'
+		: observed.cluster !== undefined && (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__/* .hasAddressesOf */ .m_)((0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .unitTextOf */ .X7)(host), member);
+};
+const directoriesInUse = (layout, host) => {
+	if (host.adopted)
+		return {
+			binDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(host.adopted.program.path),
+			caDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(host.files.serverCertificate?.path ?? ''),
+		};
+	const { binDir = layout.binDir, caDir = layout.caDir, hasOurTlsPaths } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__/* .inputsFromUnit */ .Ae)((0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .unitTextOf */ .X7)(host));
+	return { binDir, caDir: hasOurTlsPaths ? caDir : layout.caDir };
+};
+const ourUnitsOn = (host) => [
+	(0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .unitTextOf */ .X7)(host),
+	...[host.destroyed, ...(host.destroyedOthers ?? []), ...(host.otherStoppedEtcds ?? [])].map((service) => service?.unitText ?? ''),
+].filter(_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurUnit */ .ru);
+const leftoverTlsFiles = (layout, caPem, host) => {
+	const { ca, serverCertificate, serverKey } = factsAtTargetPaths(host).files;
+	const units = ourUnitsOn(host);
+	const isInUnit = units.some((text) => (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__/* .inputsFromUnit */ .Ae)(text).caDir === layout.caDir);
+	if (serverCertificate === undefined)
+		return { ca: false, pair: isInUnit };
+	const certificate = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__/* .readCertificate */ .w$)(serverCertificate.text);
+	const covers = (address) => certificate !== undefined && (0,_links_js__WEBPACK_IMPORTED_MODULE_7__/* .coversAddress */ .x1)(certificate, address);
+	const hasOurLink = host.binaries.etcd !== undefined && !foreignEntryAt(host, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd'));
+	const wasIssuedForCluster = (units.length > 0 || hasOurLink || host.destination !== undefined) &&
+		serverKey?.mode === '600' &&
+		(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(serverCertificate.text, caPem);
+	// Every member certificate of ours has these two names (`memberCertificateRequest`).
+	const pair = covers('localhost') && covers('127.0.0.1') && (isInUnit || wasIssuedForCluster);
+	return {
+		pair,
+		ca: pair && (isInUnit || host.hasMemberData) && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(serverCertificate.text, ca?.text ?? ''),
+	};
+};
+
+
+/***/ }),
+
+/***/ 48775:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  b: function() { return /* binding */ blockForeignFiles; }
+});
+
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/cluster/paths.ts
+var paths = __webpack_require__(5778);
+// EXTERNAL MODULE: ./src/pki/trust.ts
+var trust = __webpack_require__(69818);
+// EXTERNAL MODULE: ./src/text.ts
+var src_text = __webpack_require__(48992);
+// EXTERNAL MODULE: ./src/plan/blocked.ts
+var blocked = __webpack_require__(81199);
+// EXTERNAL MODULE: ./src/plan/differences/differences.ts
+var differences = __webpack_require__(30612);
+// EXTERNAL MODULE: ./src/plan/findings.ts
+var findings = __webpack_require__(77913);
+// EXTERNAL MODULE: ./src/plan/stage.ts
+var stage = __webpack_require__(74445);
+// EXTERNAL MODULE: ./src/plan/state/hosts.ts
+var hosts = __webpack_require__(7234);
+// EXTERNAL MODULE: ./src/plan/checks/file-ownership.ts
+var file_ownership = __webpack_require__(58399);
+// EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
+var neighbours = __webpack_require__(54374);
+// EXTERNAL MODULE: ./src/plan/plan.ts
+var plan = __webpack_require__(48720);
+// EXTERNAL MODULE: ./src/plan/state/current-member.ts
+var current_member = __webpack_require__(68763);
+// EXTERNAL MODULE: ./src/plan/state/member-list.ts
+var member_list = __webpack_require__(98872);
+;// CONCATENATED MODULE: ./src/plan/checks/foreign-file-advice.ts
+
+
+
+
+
+
+const FREE_VALUES = {
+	'ca-dir': neighbours/* separateCaDir */.P6,
+	'bin-dir': neighbours/* separateBinDir */.sn,
+	'service-name': (serviceName) => `${serviceName}-cluster`,
+};
+const conflictFindings = (refused) => refused.conflicts.map((conflict) => ({
+	kind: 'file-in-the-way',
+	about: (0,plan/* aboutMembers */.zp)(conflict.member.name),
+	problem: conflict.problem,
+	...remedyFor(conflict, refused),
+}));
+const MOVE_AWAY = 'move it away if nothing uses it';
+const remedyFor = ({ member, input }, refused) => {
+	const { conflicts, target, observed, stages } = refused;
+	if (input === undefined)
+		return { next: 'move these files away, or use another host' };
+	const has = (kind) => (0,stage/* membersIn */.Jp)(stages, kind).length > 0;
+	const value = FREE_VALUES[input](target.layout.serviceName);
+	const setInput = { next: `set ${input} to ${value}, or ${MOVE_AWAY}`, advice: { set: { [input]: value } } };
+	const moveMembersAfter = (first) => ({
+		next: `${MOVE_AWAY}; otherwise ${first}, move the other members with a deploy that sets ${input} to ${value}, and then add this host with that ${input}`,
+	});
+	if (has('new-places'))
+		return setInput;
+	// The paths are fixed once a bootstrap has started members, or a restore is committed.
+	if (has('guard'))
+		return observed.hosts.some((host) => (0,current_member/* ourMemberHoldsData */.fm)(host))
+			? { next: `${MOVE_AWAY}, or use another host` }
+			: setInput;
+	if (has('restore-open')) {
+		if (!has('restore-build'))
+			return { next: `${MOVE_AWAY}, so that the restore can finish` };
+		// A restore keeps the paths in the members' units.
+		const foreignUnits = conflicts.filter((one) => one.input === 'service-name').map((one) => one.member.name);
+		const hasUnits = observed.hosts.some((host) => host.service.unit && !foreignUnits.includes(host.member));
+		return hasUnits ? moveMembersAfter('restore without this host') : setInput;
+	}
+	if (has('force'))
+		return moveMembersAfter('rebuild without this host');
+	return isListed(member, observed)
+		? moveMembersAfter('remove this member (leave it out of hosts, and set prune to true)')
+		: { ...moveMembersAfter('leave the new hosts out'), ...runBeforeJoin(refused) };
+};
+const isListed = ({ peerUrl }, { cluster }) => cluster !== undefined && (0,member_list/* findListedMember */.TB)(cluster, peerUrl) !== undefined;
+const runBeforeJoin = ({ conflicts, target, observed, stages }) => {
+	const omitted = conflicts.flatMap(({ input }) => (input === 'ca-dir' || input === 'bin-dir') && !(0,desired/* isInputSet */.Zu)(target, input) ? [input] : []);
+	const present = target.members.filter((member) => isListed(member, observed));
+	const changing = (0,stage/* membersIn */.Jp)(stages, 'take-out', 'remove', 'join');
+	const onlyAdds = changing.length === target.members.length - present.length;
+	if (!onlyAdds || omitted.length < conflicts.length)
+		return {};
+	const set = Object.fromEntries(omitted.map((input) => [input, FREE_VALUES[input](target.layout.serviceName)]));
+	return { advice: { set, onlyHosts: present.map(({ address }) => address), isFirst: true } };
+};
+
+;// CONCATENATED MODULE: ./src/plan/checks/foreign-files.ts
+/*
+ * No run replaces a file that is neither the member's nor left by etcd-deploy, or takes over a directory with
+ * such files. The rule is checked on the planned stages, so it holds whichever planner made them.
+ */
+
+
+
+
+
+
+
+
+
+
+
+const WRITES = {
+	'install-release': ['missing-tools', 'directories'],
+	'place-certificates': ['ca', 'pair', 'directories'],
+	'write-unit': ['unit', 'directories'],
+	release: ['release'],
+	ca: ['ca'],
+	certificate: ['pair'],
+	unit: ['unit'],
+	tools: ['release'],
+	certificates: ['pair'],
+	'late-certificates': ['pair'],
+	correct: ['pair'],
+};
+const blockForeignFiles = (plan, planned) => {
+	if (plan.kind === 'blocked')
+		return plan;
+	const { target, observed } = planned;
+	const conflicts = target.members.flatMap((member) => conflictsOn({ ...planned, target: (0,desired/* desiredFor */.ER)(target, member) }, member, plan.stages));
+	const findings = conflictFindings({ conflicts, target, observed, stages: plan.stages });
+	return (0,blocked/* blockedIfAny */.mV)('this run would replace files that etcd-deploy did not install', findings) ?? plan;
+};
+const plannedWrites = (stages, { name }) => stages
+	.flatMap((stage) => stage.items.flatMap((item) => {
+	if (item.member !== name)
+		return [];
+	return 'act' in item ? [item.act] : 'parts' in item ? item.parts : [stage.kind];
+}))
+	.flatMap((work) => WRITES[work] ?? []);
+const writesOfRejoin = ({ target, observed, now }, member) => {
+	const host = (0,hosts/* hostOf */.w4)(observed, member);
+	return [
+		...(0,findings/* when */.z)((0,differences/* releaseDifferences */.mR)(target, host).length > 0, 'install-release'),
+		...(0,findings/* when */.z)((0,differences/* certificateDifferences */.G)(target, member, host, now).length > 0, 'place-certificates'),
+		'write-unit',
+	].flatMap((work) => WRITES[work]);
+};
+const conflictsOn = (planned, member, stages) => {
+	const { target, observed } = planned;
+	// Another tool's layout gets our files only in our own directories. members/copy-model.ts checks its joins.
+	if (target.layout.adopted)
+		return [];
+	const rejoins = (0,stage/* membersIn */.Jp)(stages, 'force').some((survivor) => survivor !== member.name);
+	const writes = new Set(rejoins ? writesOfRejoin(planned, member) : plannedWrites(stages, member));
+	if (writes.size === 0)
+		return [];
+	const host = (0,hosts/* hostOf */.w4)(observed, member);
+	const owns = (0,file_ownership/* ownershipOn */.Fj)(target, observed, member);
+	const from = (input, problems) => problems.map((problem) => ({ member, input, problem }));
+	return [
+		...from('ca-dir', writes.has('ca') ? caProblems(target, host, owns.ca) : []),
+		...from('ca-dir', writes.has('pair') && !owns.pair ? pairProblems(target, host) : []),
+		...from('bin-dir', owns.binaries ? [] : binaryProblems(planned, host, writes)),
+		...from('service-name', writes.has('unit') && !owns.unit ? unitProblems(target, host) : []),
+		...from(undefined, writes.has('directories') && !owns.unit ? directoryProblems(target, host) : []),
+	];
+};
+const NOT_A_FILE = 'is a broken link, or not a regular file';
+const caProblems = ({ layout, certificates: { caPem } }, host, isOurs) => {
+	const facts = (0,file_ownership/* factsAtTargetPaths */.ay)(host);
+	const [path, file] = [(0,paths/* tlsFilePaths */.kT)(layout).ca, facts.files.ca];
+	if ((0,file_ownership/* foreignEntryAt */.MN)(facts, path))
+		return (0,findings/* when */.z)(!isOurs, `${path} ${NOT_A_FILE}`);
+	if (file === undefined || caPem === '' || (0,file_ownership/* hasReusableCaFile */.Wg)(layout, caPem, host))
+		return [];
+	const [surplus, lacking] = [(0,trust/* caNamesMissingFrom */.p6)(file.text, caPem), (0,trust/* caNamesMissingFrom */.p6)(caPem, file.text)];
+	const [kubernetesFile] = facts.kubernetesCertificates ?? [];
+	// A member may have shared this file from the start.
+	if (kubernetesFile !== undefined && surplus.length + lacking.length > 0)
+		return [
+			`${path} has other CAs than ca-cert, and Kubernetes reads it too: it is next to ${kubernetesFile}`,
+		];
+	if (isOurs)
+		return [];
+	if ((0,trust/* sameCaBundle */.L6)(file.text, caPem))
+		return [
+			`${path} has the CAs of ca-cert, but with mode 0${file.mode} and owner ${file.owner}, ${layout.serviceUser} may not be able to read it, or other users can change it`,
+		];
+	if (surplus.length > 0)
+		return [`${path} has a CA that is not in ca-cert (${(0,src_text/* visibleLine */.P8)(surplus.slice(0, 3).join('; '))})`];
+	return [`${path} does not have the same certificates as ca-cert, or cannot be read`];
+};
+const pairProblems = ({ layout }, host) => {
+	const facts = (0,file_ownership/* factsAtTargetPaths */.ay)(host);
+	return ['serverCertificate', 'serverKey'].flatMap((role) => {
+		const path = (0,paths/* tlsFilePaths */.kT)(layout)[role];
+		if ((0,file_ownership/* foreignEntryAt */.MN)(facts, path))
+			return `${path} ${NOT_A_FILE}`;
+		return (0,findings/* when */.z)(facts.files[role] !== undefined, `${path} exists, and nothing shows that etcd-deploy issued it`);
+	});
+};
+const binaryProblems = ({ target: { layout, release }, finalVersion }, host, writes) => {
+	// An upgrade later in this run would replace even the tools that fit the first step.
+	const version = finalVersion || release.version;
+	const replacesAll = writes.has('release') || (writes.has('unit') && version !== release.version);
+	if (!replacesAll && !writes.has('missing-tools'))
+		return [];
+	const kept = replacesAll ? [] : (0,file_ownership/* reusableTools */.rQ)(layout, version, host);
+	return file_ownership/* TOOLS */.It.filter((tool) => !kept.includes(tool))
+		.flatMap((tool) => (0,file_ownership/* foreignEntryAt */.MN)((0,file_ownership/* factsAtTargetPaths */.ay)(host), (0,paths/* toolPath */.Ou)(layout, tool)) ?? [])
+		.map(({ path, version: found }) => `${path} exists${found && ` (version ${found})`}, and would be replaced with that of etcd ${version}`);
+};
+const unitProblems = ({ layout }, host) => {
+	const [path, name] = [(0,paths/* unitPath */._c)(layout), (0,paths/* unitName */.Cq)(layout)];
+	const { unit, loadState, needsReload } = host.service;
+	if ((0,file_ownership/* foreignEntryAt */.MN)(host, path))
+		return [`${path} ${NOT_A_FILE}`];
+	if (unit !== undefined)
+		return [`${path} exists, and etcd-deploy did not write it`];
+	// Until it reloads, systemd also lists a unit whose file was deleted.
+	const isElsewhere = needsReload
+		? host.otherStoppedEtcds?.some((other) => other.name === name)
+		: loadState !== 'not-found';
+	return (0,findings/* when */.z)(isElsewhere, `${name} is installed, for example by a package, and ${path} would override it`);
+};
+const ETCD_ENTRY = /^(?:member|wal)$|\.(?:wal|tmp|broken)$/;
+const directoryProblems = ({ layout }, host) => ['dataDir', 'walDir'].flatMap((key) => {
+	const { entries = [], mode, owner } = host[key] ?? {};
+	const others = entries.filter((entry) => !ETCD_ENTRY.test(entry));
+	return (0,findings/* when */.z)(others.length > 0 && !host.hasMemberData && (mode !== '700' || owner !== layout.serviceUser), `${layout[key]} has other files (${others.join(', ')}), and would become private to ${layout.serviceUser}`);
+});
 
 
 /***/ }),
@@ -5183,10 +5542,11 @@ const planOldDataRemoval = ({ removeOldDataMs: maxAgeMs }, observed) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   C6: function() { return /* binding */ directoryDifferences; },
+/* harmony export */   G: function() { return /* binding */ certificateDifferences; },
 /* harmony export */   g6: function() { return /* binding */ differencesOf; },
 /* harmony export */   mR: function() { return /* binding */ releaseDifferences; }
 /* harmony export */ });
-/* unused harmony exports certificateDifferences, processDifferences */
+/* unused harmony export processDifferences */
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98898);
 /* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
@@ -6051,6 +6411,8 @@ var outdated_list = __webpack_require__(45612);
 var common_name = __webpack_require__(77251);
 // EXTERNAL MODULE: ./src/plan/change/rollout.ts
 var rollout = __webpack_require__(42185);
+// EXTERNAL MODULE: ./src/plan/checks/foreign-files.ts + 1 modules
+var foreign_files = __webpack_require__(48775);
 // EXTERNAL MODULE: ./src/plan/members/networks.ts + 1 modules
 var members_networks = __webpack_require__(91455);
 // EXTERNAL MODULE: ./src/cluster/data/history.ts
@@ -8514,6 +8876,7 @@ var v2_keys = __webpack_require__(29126);
 
 
 
+
 const PHASES = [
 	// Interrupted work comes first, because it makes members look lost, or locks this run out.
 	{ plan: finishDataMoves },
@@ -8565,7 +8928,12 @@ const planDeployStep = (runDesired, observed, options) => {
 		if (!step)
 			continue;
 		const checked = withPeerNamesChecked(step, runDesired, observed, cnChangeStep);
-		return withStopAfterChecked(checked, runDesired, observed, cnChangeStep);
+		const { plan, ...rest } = withStopAfterChecked(checked, runDesired, observed, cnChangeStep);
+		const finalVersion = runDesired.release.version;
+		return {
+			...rest,
+			plan: (0,foreign_files/* blockForeignFiles */.b)(plan, { target: rest.target, observed, now: options.now, finalVersion }),
+		};
 	}
 	throw new Error('bootstrapOrRestart or enableTls must return a step, even an empty one');
 };
@@ -11286,6 +11654,7 @@ const listenerObstacles = (host) => (0,foreign_start/* foreignSettings */.UA)((0
 /* harmony export */   P6: function() { return /* binding */ separateCaDir; },
 /* harmony export */   ic: function() { return /* binding */ findMatchingService; },
 /* harmony export */   qF: function() { return /* binding */ freePathsAndPorts; },
+/* harmony export */   sn: function() { return /* binding */ separateBinDir; },
 /* harmony export */   vD: function() { return /* binding */ etcdsOn; }
 /* harmony export */ });
 /* unused harmony export otherClustersOn */
@@ -11376,6 +11745,7 @@ const peerPortOfServiceToRename = (desired, hosts) => {
 	return etcdsMatchingInputs(desired, notRenamed).find(isToRename)?.peerPorts[0];
 };
 const separateCaDir = (serviceName) => `/etc/etcd-deploy/${serviceName}`;
+const separateBinDir = (serviceName) => `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(serviceName)}/bin`;
 const freePathsAndPorts = (desired, hosts, assumesDefaultsTaken) => {
 	const { layout, etcd } = desired;
 	// Another tool's cluster may be the one that the user means. So it is avoided only if this cluster is
@@ -11408,7 +11778,7 @@ const freePathsAndPorts = (desired, hosts, assumesDefaultsTaken) => {
 	const name = layout.serviceName;
 	// A name with the prefix `etcd-` is used as it is, except that /var/lib/etcd-deploy is our state directory.
 	return {
-		binDir: freePath('binDir', `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(name)}/bin`),
+		binDir: freePath('binDir', separateBinDir(name)),
 		caDir: freePath('caDir', separateCaDir(name)),
 		dataDir: freePath('dataDir', `/var/lib/${/^etcd-(?!deploy$)/.test(name) ? name : `etcd-${name}`}`),
 		metricsPort: otherClusters.length === 0
@@ -15838,4 +16208,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7221830020da1796f08bcf7b63cfb557fbfacd86bf1355dd91593f206e115c5a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd2cf1b53cf5d1c848086df37f51aede4d6b324d81adf0a5c64d28a38548ed025') throw new Error('etcd-deploy was updated during this run; run it again');

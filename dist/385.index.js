@@ -1652,6 +1652,9 @@ const NEW_CLUSTER = {
 const directoriesToOmit = (plan, userInputs) => plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'place-of-other-cluster')
 	? ['bin-dir', 'ca-dir'].filter((name) => userInputs[name] === undefined)
 	: [];
+const advisedDirectories = (plan, userInputs) => Object.fromEntries((plan.kind === 'blocked' ? plan.findings : [])
+	.flatMap(({ kind, advice }) => (kind === 'file-in-the-way' ? Object.entries(advice?.set ?? {}) : []))
+	.filter(([name]) => name in NEW_CLUSTER && !(name in userInputs)));
 const RECONFIGURING_INPUTS = [...desired/* RETAINED_INPUTS */.$A, 'etcd-args', 'layout'];
 const surveyHosts = async ({ givenInputs, inherited }, sessions, environment) => {
 	const { env, dialog } = environment;
@@ -1677,6 +1680,9 @@ const surveyHosts = async ({ givenInputs, inherited }, sessions, environment) =>
 	const takenDirs = detected.clusterExists ? [] : directoriesToOmit(result.plan, userInputs);
 	if (takenDirs.length > 0)
 		result = await planWithout(takenDirs);
+	const freeDirs = detected.clusterExists ? {} : advisedDirectories(result.plan, userInputs);
+	if (Object.keys(freeDirs).length > 0)
+		result = await planWith({ ...result.inputs, ...freeDirs });
 	// Drop inherited inputs, then the detected version (which may be a distribution's build), until the plan is
 	// empty: `init` must not change a running cluster.
 	for (const names of detected.clusterExists ? [RECONFIGURING_INPUTS, ['version']] : []) {
@@ -2168,4 +2174,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7221830020da1796f08bcf7b63cfb557fbfacd86bf1355dd91593f206e115c5a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd2cf1b53cf5d1c848086df37f51aede4d6b324d81adf0a5c64d28a38548ed025') throw new Error('etcd-deploy was updated during this run; run it again');

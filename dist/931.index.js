@@ -760,4 +760,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7221830020da1796f08bcf7b63cfb557fbfacd86bf1355dd91593f206e115c5a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd2cf1b53cf5d1c848086df37f51aede4d6b324d81adf0a5c64d28a38548ed025') throw new Error('etcd-deploy was updated during this run; run it again');

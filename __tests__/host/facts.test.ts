@@ -67,6 +67,28 @@ describe.each(SHELLS)("gathering a host's facts under $name", ({ argv }) => {
     expect(Math.abs(facts.clockSkewMs)).toBeLessThanOrEqual(facts.clockErrorMs + 2)
   })
 
+  it('lists the entries that etcd-deploy never creates, with the versions of binaries', async () => {
+    const { binDir, caDir } = layout()
+    chmodSync(tempDir, 0o755)
+    put(join(binDir, '.etcd/v3.6.1-ab/etcd'), "#!/bin/sh\necho 'etcd Version: 3.6.1'\n", 0o755)
+    symlinkSync('.etcd/v3.6.1-ab/etcd', join(binDir, 'etcd'))
+    symlinkSync('.etcd/deleted/etcdutl', join(binDir, 'etcdutl'))
+    put(join(caDir, 'etcd.pem'), 'a file')
+    expect((await read()).foreignEntries).toBeUndefined()
+
+    put(join(binDir, 'etcdctl'), '#!/bin/sh\necho "etcdctl $1: 3.5.9"\n', 0o755)
+    rmSync(join(binDir, 'etcdutl'))
+    symlinkSync('/no/such/etcdutl', join(binDir, 'etcdutl'))
+    symlinkSync('/no/such/ca.pem', join(caDir, 'ca.pem'))
+    mkdirSync(join(caDir, 'etcd-key.pem'))
+    expect((await read()).foreignEntries).toEqual([
+      { path: join(binDir, 'etcdctl'), version: '3.5.9' },
+      { path: join(binDir, 'etcdutl'), version: '' },
+      { path: join(caDir, 'ca.pem'), version: '' },
+      { path: join(caDir, 'etcd-key.pem'), version: '' },
+    ])
+  })
+
   it('lists the addresses that a host can bind, or returns undefined if it cannot list them all', async () => {
     const seenWith = async (script: string) => {
       put(join(tempDir, 'stub/ip'), `#!/bin/sh\n${script}\n`, 0o755)

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { parseExecStart } from '../../src/etcd/unit/parse-unit.js'
 import type { InputTexts } from '../../src/init/types.js'
-import { directoriesToOmit, NEW_CLUSTER } from '../../src/init/survey.js'
+import { advisedDirectories, directoriesToOmit, NEW_CLUSTER } from '../../src/init/survey.js'
 import { wantedUnit } from '../../src/plan/differences/unit.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { fillUnsetInputs } from '../../src/plan/unset-inputs/retained-inputs.js'
@@ -37,4 +37,11 @@ describe('init for a second cluster on the same hosts', () => {
     const wanted = { 'bin-dir': '/usr/local/bin' }
     expect(directoriesToOmit(planWith(wanted), wanted)).toEqual(['ca-dir'])
   })
+})
+
+it('chooses a free bin-dir if the hosts have another etcdctl, unless the user has set it', () => {
+  const host = w.but(w.bareHost, { foreignEntries: [{ path: '/opt/kube/bin/etcdctl', version: '3.3.1' }] })
+  const plan = makePlan(w.desired, w.observedState(w.hostsOf(host)), { now: w.now })
+  expect(advisedDirectories(plan, {})).toEqual({ 'bin-dir': '/opt/etcd-deploy/etcd/bin' })
+  expect(advisedDirectories(plan, { 'bin-dir': '/opt/kube/bin' })).toEqual({})
 })

@@ -7,7 +7,7 @@ import type { TurnMarker } from './roll/turn.js'
 import type { HostHistory } from './data/history.js'
 import type { AdoptedFile, Desired, Layout } from './desired.js'
 import type { EtcdStart, ForeignEtcdFact, DormantEtcdFact, UnexplainedData } from './facts/etcds.js'
-import type { ExposedFact, FileAtPath, DirectoryFact } from './facts/files.js'
+import type { ExposedFact, FileAtPath, ForeignEntry, DirectoryFact } from './facts/files.js'
 import type { AccountFact, HostCapabilities } from './facts/capabilities.js'
 import type { PathFact } from './facts/paths.js'
 import type { ServiceFact, ProcessFact, BinaryFact, ListenerFact, EnvironmentFact } from './facts/service.js'
@@ -108,6 +108,10 @@ export interface HostObserved extends HostHistory {
   readonly files: Readonly<Record<FileRole, FileAtPath | undefined>>
   /** The paths of the API server's and the kubelet's certificates in `ca-dir`; absent if it has none. */
   readonly kubernetesCertificates?: readonly string[]
+  /** Entries at the member's paths that etcd-deploy never creates; absent if there are none. */
+  readonly foreignEntries?: readonly ForeignEntry[]
+  /** `ca.pem` was there before etcd-deploy. Not read for a member that runs, once its bootstrap is done. */
+  readonly hasOlderCaFile?: true
   readonly dataDir: DirectoryFact
   /** The data directory holds an etcd member (a WAL), wherever `wal-dir` puts it. */
   readonly hasMemberData: boolean

@@ -8,6 +8,7 @@ import { batchRows, type TimedCommand, batchResults, batchArguments } from './et
 import { incompleteSearchFailure } from './find-etcds.js'
 import { extractChecksumChanges, extractWalHead, parseFacts } from './parse-facts.js'
 import { extractRaftSnapshot } from './raft-members.js'
+import { rowsByKey, type RowsOf } from './rows.js'
 import { runScript } from './run-script.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
@@ -91,10 +92,19 @@ export const readFacts = async (
   // Without a complete search, a host without data would look blank and might get a second etcd.
   if (host.unsearched && !host.hasMemberData) throw incompleteSearchFailure(site, host.unsearched)
   return {
-    host,
+    host: { ...host, ...parseForeignEntries(rowsByKey(stdout)) },
     results: batchResults(site, commands, batchRows(stdout)),
     checksumChanges: extractChecksumChanges(stdout),
     walHead: extractWalHead(stdout),
     raftSnapshot: extractRaftSnapshot(stdout),
+  }
+}
+
+/** Parses the rows of sh/facts/foreign-entries.sh. */
+const parseForeignEntries = (rowsOf: RowsOf): Pick<HostObserved, 'foreignEntries' | 'hasOlderCaFile'> => {
+  const foreignEntries = rowsOf('foreign-entry').map(([path = '', version = '']) => ({ path, version }))
+  return {
+    ...(foreignEntries.length > 0 && { foreignEntries }),
+    ...(rowsOf('older-ca').length > 0 && { hasOlderCaFile: true }),
   }
 }

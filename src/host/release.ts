@@ -7,7 +7,7 @@
 import { randomBytes } from 'node:crypto'
 import { createReadStream, type ReadStream } from 'node:fs'
 import { Readable } from 'node:stream'
-import { releaseName, RELEASE_STORE, STATE_DIR, parentOf } from '../cluster/paths.js'
+import { releaseName, RELEASE_STORE, STATE_DIR, parentOf, type Tool } from '../cluster/paths.js'
 import { Failure, RETRY } from '../failure.js'
 import type { HostSession } from '../ssh/host-session.js'
 import { explainExecError, nonEmptyLines } from './etcdctl.js'
@@ -141,13 +141,17 @@ const uploadFailures = ({ binDir, arch }: ReleaseArchive, errorLine: string): Fa
 /**
  * Points the links `bin-dir/{etcd,etcdctl,etcdutl}` at an unpacked release, each with one rename. Removes the
  * link to etcdutl if the release has none. A regular file in a link's place is kept as `.etcd/replaced/NAME`.
- * Running processes keep their binary. Returns true if anything changed.
+ * The tools in `kept` are skipped. Running processes keep their binary. Returns true if anything changed.
  */
-export const activateRelease = async (session: HostSession, release: ReleaseLocation): Promise<boolean> => {
+export const activateRelease = async (
+  session: HostSession,
+  release: ReleaseLocation,
+  kept: readonly Tool[] = [],
+): Promise<boolean> => {
   const { stdout } = await runScript(session, {
     label: `switch to etcd ${release.version}`,
     script: sh['activate-release'],
-    args: [release.binDir, RELEASE_STORE, releaseName(release.version, release.sha256)],
+    args: [release.binDir, RELEASE_STORE, releaseName(release.version, release.sha256), kept.join(' ')],
     timeoutMs: 30_000,
     failures: ({ stderr }) => ({
       21: {

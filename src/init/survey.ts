@@ -51,6 +51,14 @@ export const directoriesToOmit = (plan: Plan, userInputs: InputTexts): readonly 
     ? (['bin-dir', 'ca-dir'] as const).filter((name) => userInputs[name] === undefined)
     : []
 
+/** Returns the free directories that a plan advises in place of those of NEW_CLUSTER that hold other files. */
+export const advisedDirectories = (plan: Plan, userInputs: InputTexts): InputTexts =>
+  Object.fromEntries(
+    (plan.kind === 'blocked' ? plan.findings : [])
+      .flatMap(({ kind, advice }) => (kind === 'file-in-the-way' ? Object.entries(advice?.set ?? {}) : []))
+      .filter(([name]) => name in NEW_CLUSTER && !(name in userInputs)),
+  )
+
 /**
  * The inputs that could change a running cluster if it inherited them from the section `defaults` of
  * etcd-clusters.yml. Omitting them is safe, because the cluster then retains its own settings.
@@ -90,6 +98,8 @@ export const surveyHosts = async (
     planWith({ ...result.inputs, ...Object.fromEntries(names.map((name) => [name, ''])) })
   const takenDirs = detected.clusterExists ? [] : directoriesToOmit(result.plan, userInputs)
   if (takenDirs.length > 0) result = await planWithout(takenDirs)
+  const freeDirs = detected.clusterExists ? {} : advisedDirectories(result.plan, userInputs)
+  if (Object.keys(freeDirs).length > 0) result = await planWith({ ...result.inputs, ...freeDirs })
   // Drop inherited inputs, then the detected version (which may be a distribution's build), until the plan is
   // empty: `init` must not change a running cluster.
   for (const names of detected.clusterExists ? [RECONFIGURING_INPUTS, ['version'] as const] : []) {

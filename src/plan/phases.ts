@@ -6,6 +6,7 @@ import type { Desired } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
 import { nextCnChangeStep } from './certificates/common-name.js'
 import { withEffectiveStopAfter } from './change/rollout.js'
+import { blockForeignFiles } from './checks/foreign-files.js'
 import { withRetainedSourceAddresses } from './members/networks.js'
 import * as changes from './phases/changes.js'
 import * as checks from './phases/checks.js'
@@ -78,7 +79,12 @@ const planDeployStep = (runDesired: Desired, observed: Observed, options: PlanOp
     const step = planPhase(phase, state)
     if (!step) continue
     const checked = checks.withPeerNamesChecked(step, runDesired, observed, cnChangeStep)
-    return checks.withStopAfterChecked(checked, runDesired, observed, cnChangeStep)
+    const { plan, ...rest } = checks.withStopAfterChecked(checked, runDesired, observed, cnChangeStep)
+    const finalVersion = runDesired.release.version
+    return {
+      ...rest,
+      plan: blockForeignFiles(plan, { target: rest.target, observed, now: options.now, finalVersion }),
+    }
   }
   throw new Error('bootstrapOrRestart or enableTls must return a step, even an empty one')
 }

@@ -164,7 +164,7 @@ describe('the host checks', () => {
     await expectWording('checks-shared', checkHost({ ...work, tasks: new Set(['restart', 'install']) }))
   })
 
-  it.each(['bootstrap', 'restart'] as const)(
+  it.each(['restart'] as const)(
     'refuse to change a CA file that Kubernetes uses, in a %s',
     (work) => {
       const [ours, other] = [w.testCa.certPem, w.otherCa.certPem]

@@ -14,6 +14,7 @@ import { activateRelease } from '../../host/release.js'
 import { enableAndStart } from '../../host/service.js'
 import { putMemberFiles } from '../../host/staged-files.js'
 import { UNKNOWN_MEMBER_ID } from '../../plan/changes.js'
+import { hasReusableCaFile, reusableTools } from '../../plan/checks/file-ownership.js'
 import { replacedUnits } from '../../plan/other-etcds/retired-units.js'
 import type { StageItems, Preparation } from '../../plan/stage.js'
 import { bootstrapMarker } from '../../plan/state/bootstrap-marker.js'
@@ -184,7 +185,9 @@ export const prepareHosts = async (
     const activate = async (): Promise<void> => {
       // A later run rewrites an adopted member's drop-in only while that member still has another release.
       if (site.layout.adopted) await unitWritten
-      if (release) await activateRelease(site, { binDir: site.layout.binDir, ...release })
+      if (!release) return
+      const kept = reusableTools(site.layout, release.version, hostOf(observed, member))
+      await activateRelease(site, { binDir: site.layout.binDir, ...release }, kept)
     }
     await awaitAll(
       [
@@ -248,9 +251,11 @@ const PREPARATIONS: Readonly<Record<Exclude<Preparation, 'install-release'>, Hos
 
   'place-certificates': withDurationLogged(
     'install certificates',
-    async ({ desired, fileProvider }, { member, site }) => {
-      const pair = await fileProvider.certificateFor(member)
-      await putMemberFiles(site, { ca: desired.certificates.caPem, pair })
+    async ({ desired, observed, fileProvider }, { member, site }) => {
+      const [ca, pair] = [desired.certificates.caPem, await fileProvider.certificateFor(member)]
+      // Other software may read the same CA file, so it keeps its bytes, owner and mode.
+      const keepsCa = hasReusableCaFile(site.layout, ca, hostOf(observed, member))
+      await putMemberFiles(site, keepsCa ? { pair } : { ca, pair })
     },
   ),
 

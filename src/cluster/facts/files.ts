@@ -41,6 +41,13 @@ export interface FileAtPath extends FileFact {
   readonly obstacle?: 'content' | 'link' | 'name-taken'
 }
 
+/** A binary that is not our link, or something other than a file in the place of the unit or a TLS file. */
+export interface ForeignEntry {
+  readonly path: string
+  /** The version that a binary reports; empty if it is unknown. */
+  readonly version: string
+}
+
 export interface DirectoryFact {
   readonly exists: boolean
   /** True if it is missing, or holds only `lost+found` and files that this action left or set aside. */

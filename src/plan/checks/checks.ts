@@ -247,7 +247,7 @@ const DIRECTORY_NAMES: Readonly<Record<ExposedFact['of'], (desired: Desired) => 
  */
 const sharedCaFileCheck: HostCheck = {
   name: 'CA file of Kubernetes',
-  blocks: ['bootstrap', 'restart'],
+  blocks: ['restart'], // foreign-files.ts covers new members, together with their other files.
   find: ({ desired: { layout, certificates }, host: { files, kubernetesCertificates = [] } }) => {
     const kubernetesFile = kubernetesCertificates.find((path) => parentOf(path) === layout.caDir)
     if (kubernetesFile === undefined || layout.adopted || !files.ca || certificates.caPem === '') return []

@@ -150,6 +150,9 @@ export const peerPortOfServiceToRename = (
 /** Returns the directory for a service's certificates if the default one is in use. */
 export const separateCaDir = (serviceName: string): string => `/etc/etcd-deploy/${serviceName}`
 
+/** Returns the directory for a service's binaries if the default one is in use. */
+export const separateBinDir = (serviceName: string): string => `${adoptedBinDir(serviceName)}/bin`
+
 type FreePathsAndPorts = Pick<Layout, 'binDir' | 'caDir' | 'dataDir'> & { readonly metricsPort: number }
 
 /**
@@ -195,7 +198,7 @@ export const freePathsAndPorts = (
   const name = layout.serviceName
   // A name with the prefix `etcd-` is used as it is, except that /var/lib/etcd-deploy is our state directory.
   return {
-    binDir: freePath('binDir', `${adoptedBinDir(name)}/bin`),
+    binDir: freePath('binDir', separateBinDir(name)),
     caDir: freePath('caDir', separateCaDir(name)),
     dataDir: freePath('dataDir', `/var/lib/${/^etcd-(?!deploy$)/.test(name) ? name : `etcd-${name}`}`),
     metricsPort:

@@ -17,6 +17,7 @@ import { fileTimestamp } from '../../time/format.js'
 import { blockedIfAny, blocked } from '../blocked.js'
 import { multipleCnFindings, peerNameFindings } from '../certificates/common-name.js'
 import { blockEmptyHosts } from '../checks/empty-hosts.js'
+import { blockForeignFiles } from '../checks/foreign-files.js'
 import { directoryDifferences } from '../differences/differences.js'
 import { when } from '../findings.js'
 import { networkFindings, withRetainedSourceAddresses } from '../members/networks.js'
@@ -159,7 +160,11 @@ export const planRestore = (situation: RestoreSituation, verified: VerifiedSnaps
     notes: [...lossNotes(situation, verified, now), ...inputNotes(situation, hosts)],
     warnings: restoreWarnings(situation, verified),
   }
-  return blockEmptyHosts(plan, desired)
+  return blockForeignFiles(blockEmptyHosts(plan, desired), {
+    target: desired,
+    observed: situation.observed,
+    now,
+  })
 }
 
 /**

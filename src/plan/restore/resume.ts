@@ -1,6 +1,7 @@
 /** Resumes a restore that was interrupted after its commit, when it could no longer be rolled back. */
 import { isRestoreUnfinished, type RestoreRecord } from '../../cluster/data/restore-record.js'
 import { blocked } from '../blocked.js'
+import { blockForeignFiles } from '../checks/foreign-files.js'
 import { when, withSubject } from '../findings.js'
 import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
 import { releaseChangeFindings } from './adopted-release.js'
@@ -44,7 +45,7 @@ export const planResumedRestore = (situation: RestoreSituation, record: RestoreR
   // service cannot start before that), and to start etcd on the new data (`opening`).
   const remaining = { unprepared: [], building: [], stopping: [], closed: pending, opening: toStart }
   const hasAllMembers = missing.length === 0
-  return {
+  const plan = {
     ...readyRestorePlan(situation, hosts, { sha256: snapshot.sha256, ...remaining }, hasAllMembers),
     clusterId,
     summary: isDone
@@ -62,6 +63,7 @@ export const planResumedRestore = (situation: RestoreSituation, record: RestoreR
       ),
     ],
   }
+  return blockForeignFiles(plan, { target: desired, observed: situation.observed, now })
 }
 
 /** Reports inputs that differ from the committed restore's, and hosts that now hold another cluster. */

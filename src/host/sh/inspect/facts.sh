@@ -75,6 +75,7 @@ print_service_fact() {
 each_line "$service_facts" print_service_fact
 
 report_member() {
+. facts/foreign-entries.sh
 . facts/process.sh
 . facts/files.sh
 . lib/as-user.sh
