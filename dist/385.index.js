@@ -101,7 +101,7 @@ const writeNewFiles = (files, changed) => {
 
 /***/ }),
 
-/***/ 87009:
+/***/ 48542:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -237,9 +237,10 @@ const insertIntoFlowMap = (text, map, addition) => {
 var advised_command = __webpack_require__(81367);
 ;// CONCATENATED MODULE: ./src/init/workflow-steps.ts
 
+
 const PROPOSED = 'proposed';
-const MERGE_STEP = `- name: Merge the pull request into ${PROPOSED}/
-  id: merge
+const mergeStep = (condition) => `- name: Merge the pull request into ${PROPOSED}/
+  id: merge${condition ? `\n  if: ${condition}` : ''}
   shell: bash
   env:
     HEAD_SHA: \${{ github.event.pull_request.head.sha }}
@@ -249,8 +250,21 @@ const MERGE_STEP = `- name: Merge the pull request into ${PROPOSED}/
     git worktree add --force --detach ${PROPOSED}
     git -C ${PROPOSED} -c core.hooksPath=/dev/null -c user.name=plan -c user.email=plan@localhost \\
       merge --no-commit --no-ff "$HEAD_SHA"`;
-const mergeAndCompareStep = (paths) => `${MERGE_STEP}
+const HEAD_REPOSITORY = 'github.event.pull_request.head.repo.full_name';
+const NOT_A_FORK = `${HEAD_REPOSITORY} == github.repository`;
+const mergeAndCompareStep = (paths) => `${mergeStep(NOT_A_FORK)}
     ${(0,advised_command/* shell */.vf) `git -C ${PROPOSED} diff --cached --quiet -- ${paths}`} || echo changed=true >>"$GITHUB_OUTPUT"`;
+const refuseForkStep = (paths) => `- name: Refuse a fork's changes to the cluster
+  if: ${HEAD_REPOSITORY} != github.repository
+  shell: bash
+  env:
+    HEAD_SHA: \${{ github.event.pull_request.head.sha }}
+    TOKEN: \${{ github.token }}
+  run: |
+    login="!f() { echo username=x-access-token; echo password=\\$TOKEN; }; f"
+    git -c credential.helper= -c credential.helper="$login" fetch --quiet origin "$HEAD_SHA"
+    git diff --quiet "HEAD...$HEAD_SHA" -- ${paths.map(src_text/* shellWord */.r7).join(' ')} ||
+      { echo '::error::A fork gets no plan. Propose this change from a branch of this repository.'; exit 1; }`;
 const heartbeatStep = (secret) => `- run: test -z "$URL" || curl -fsS --max-time 10 --retry 3 -o /dev/null --config - <<<"url = $URL"
   env: { URL: '\${{ secrets.${secret} }}' }`;
 
@@ -264,7 +278,6 @@ const CHECKOUT = 'actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7
 const TOKEN = { 'github-token': '${{ github.token }}' };
 const LATEST_COMMIT = 'ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run';
 const ON_DEFAULT_BRANCH = 'github.ref_name == github.event.repository.default_branch';
-const FALLBACK_COMMENT = '# An empty digest would allow any plan. The fallback makes the step fail instead.';
 const readOnlyEnvironment = (environment) => `${environment}-read`;
 const inCapitals = (name) => name.toUpperCase().replace(/[.-]/g, '_');
 const secretPrefix = (environment) => `${inCapitals(environment)}_`;
@@ -308,9 +321,6 @@ const renderJob = (settings, clusterInputs, spec) => {
 		...Object.fromEntries(clusters_file/* COMMAND_INPUTS */.GP.flatMap((name) => (clusterInputs[name] ? [[name, clusterInputs[name]]] : []))),
 		...Object.fromEntries(secrets.map((name) => [name, `\${{ secrets.${secretName(settings, name)} }}`])),
 	};
-	const inputLines = toYaml(inputs, 'block')
-		.trimEnd()
-		.replace(/^expect-plan: \$/m, `${FALLBACK_COMMENT}\n$&`);
 	const steps = [
 		`- uses: ${CHECKOUT}`,
 		...indented(checkout.length === 0
@@ -322,7 +332,7 @@ const renderJob = (settings, clusterInputs, spec) => {
 			...(spec.condition ? [`if: ${spec.condition}`] : []),
 			`uses: ${actionRef}${howToPin(actionRef)}`,
 			'with:',
-			...indented([inputLines]),
+			...indented([toYaml(inputs, 'block').trimEnd()]),
 		]),
 		...after,
 	];
@@ -374,6 +384,17 @@ const mergeTrigger = ({ server }) => server === 'gitea'
 		condition: `${ON_DEFAULT_BRANCH} && (github.event.pull_request.merged || github.event_name == 'workflow_dispatch')`,
 	}
 	: { on: ['push:'], condition: ON_DEFAULT_BRANCH };
+const MANUAL_RUN = [
+	'workflow_dispatch:',
+	'  inputs:',
+	'    cluster-state:',
+	'      description: Choose new to create an empty cluster on hosts without data',
+	'      type: choice',
+	'      options: [existing, new]',
+	'      default: existing',
+];
+const CLUSTER_STATE = { 'cluster-state': "${{ inputs.cluster-state || 'existing' }}" };
+const REVIEWED_OR_BOOTSTRAP = "${{ inputs.cluster-state == 'new' && needs.plan.outputs.kind == 'bootstrap' && needs.plan.outputs.digest || 'pull-request' }}";
 const deployWorkflow = (settings) => {
 	const isReviewed = settings.ci === 'github-review';
 	const trigger = mergeTrigger(settings);
@@ -384,9 +405,10 @@ const deployWorkflow = (settings) => {
 			`if: ${trigger.condition}`,
 			'outputs:',
 			'  kind: ${{ steps.etcd.outputs.plan-kind }}',
-			...(isReviewed ? [] : ['  digest: ${{ steps.etcd.outputs.plan-digest }}']),
+			'  digest: ${{ steps.etcd.outputs.plan-digest }}',
 		],
 		checkout: [LATEST_COMMIT],
+		inputs: CLUSTER_STATE,
 	};
 	const deploy = {
 		id: 'deploy',
@@ -395,11 +417,11 @@ const deployWorkflow = (settings) => {
 		...(isReviewed
 			? {
 				permissions: ['pull-requests: read # to read the plan comment and the reviews'],
-				inputs: { 'expect-plan': 'pull-request' },
+				inputs: { ...CLUSTER_STATE, 'expect-plan': REVIEWED_OR_BOOTSTRAP },
 			}
 			: {
 				checkout: [LATEST_COMMIT],
-				inputs: { 'expect-plan': "${{ needs.plan.outputs.digest || 'missing' }}" },
+				inputs: { ...CLUSTER_STATE, 'expect-plan': '${{ needs.plan.outputs.digest }}' },
 			}),
 	};
 	return {
@@ -415,45 +437,61 @@ const deployWorkflow = (settings) => {
 						? 'That job starts without approval.'
 						: "That job waits for the environment's required reviewers, if any. A pending approval blocks only this workflow.",
 				]),
+			`Only a manual run with cluster-state set to new creates the cluster${isReviewed ? ', and it needs no pull request' : ''}.`,
 			'A failure opens an issue, which the next successful run closes.',
 		],
 		group: isReviewed ? 'deploy-reviewed' : 'deploy',
-		on: [...trigger.on, branchFilter(settings), pathFilter(settings), 'workflow_dispatch:'],
+		on: [...trigger.on, branchFilter(settings), pathFilter(settings), ...MANUAL_RUN],
 		jobs: [plan, deploy].map((job) => withIssue(settings, job)),
 	};
 };
 const planWorkflow = (settings) => {
 	// A required check must report on every pull request, and have a name that no other job has.
 	const isRequired = settings.ci === 'github-review';
+	const mayBeQueued = isRequired && settings.server !== 'gitea';
+	const paths = clusterPaths(settings);
 	const shouldRun = isRequired
 		? "(steps.merge.outputs.changed || steps.merge.outcome == 'failure')"
 		: "steps.merge.outcome != 'skipped'";
 	return {
 		about: [
-			'Plans the result of merging a pull request. Pull requests from forks are skipped.',
+			'Plans the result of merging a pull request. Pull requests from forks get no plan.',
 			'Posts the plan as one comment, and updates it on each push.',
 			...(isRequired
-				? ['Make this job a required check. It passes if the cluster has no changed files.']
+				? [
+					'Make this job a required check. It passes without a plan only if the cluster has no changed files.',
+				]
 				: []),
 			`This workflow runs from the default branch, with access to secrets, so never execute files in ${PROPOSED}/.`,
 			...(settings.server === 'gitea'
 				? []
 				: ['In a public repository, an Actions policy must allow the pull_request_target event.']),
 		],
-		group: 'plan/${{ github.event.pull_request.number }}',
-		on: [ON_PULL_REQUEST, branchFilter(settings), ...(isRequired ? [] : [pathFilter(settings)])],
+		group: `plan/\${{ github.event.pull_request.number${mayBeQueued ? ' || github.run_id' : ''} }}`,
+		on: [
+			ON_PULL_REQUEST,
+			branchFilter(settings),
+			...(isRequired ? [] : [pathFilter(settings)]),
+			...(mayBeQueued
+				? ['merge_group: # a merge queue waits for the check, and a skipped job passes it']
+				: []),
+		],
 		jobs: [
 			{
 				id: 'plan',
 				...(isRequired && { name: `etcd ${settings.cluster} plan` }),
 				minutes: 10,
-				lines: ['if: github.event.pull_request.head.repo.full_name == github.repository'],
+				lines: [
+					...(isRequired ? [] : [`if: ${NOT_A_FORK}`]),
+					...(mayBeQueued ? ["if: github.event_name != 'merge_group'"] : []),
+				],
 				permissions: ['pull-requests: write # to post the plan'],
 				checkout: [LATEST_COMMIT, "fetch-depth: 0 # includes the pull request's branch"],
-				before: [isRequired ? mergeAndCompareStep(clusterPaths(settings)) : MERGE_STEP],
+				before: isRequired ? [refuseForkStep(paths), mergeAndCompareStep(paths)] : [mergeStep()],
 				condition: `\${{ !cancelled() && ${shouldRun} }} # a conflict must withdraw the old plan`,
 				inputs: {
 					config: external_node_path_.posix.join(PROPOSED, fromRoot(settings, settings.configPath)),
+					'cluster-state': 'existing',
 					...(isRequired && { 'expect-plan': 'pull-request' }),
 					notify: 'comment',
 					...TOKEN,
@@ -735,29 +773,25 @@ const workflowDirectory = ({ root, server }) => (server === 'gitea' ? giteaDirec
 
 
 
-const CI_CHOICES = {
-	github: "an environment's required reviewers approve each deploy",
-	'github-review': 'a pull request review approves it (needs no GitHub Enterprise)',
-	none: 'no workflows; you deploy with the CLI',
-};
 const ON_GITHUB = {
 	heading: 'init can write workflows to plan, deploy, check health and back up:',
-	choices: CI_CHOICES,
-	suggested: command_line_arguments/* INIT_FLAGS */.jQ.ci.default,
+	choices: {
+		'github-review': 'a second person approves each deploy in its pull request',
+		github: 'required reviewers approve it (public repository or Enterprise)',
+		none: 'no workflows; you deploy with the CLI',
+	},
+	ifAlone: 'If you work alone and cannot use required reviewers, there is no approval gate:',
 };
 const ON_GITEA = {
 	heading: 'Gitea and Forgejo have no environments, so init can write these workflows:',
-	choices: {
-		...CI_CHOICES,
-		github: 'a merge deploys without approval',
-		'github-review': 'a pull request review approves each deploy',
-	},
-	suggested: 'github-review',
+	choices: { ...ON_GITHUB.choices, github: 'a merge deploys without approval' },
+	ifAlone: 'If you work alone, there is no approval gate:',
 };
-const askCi = async (given, dialog, { heading, choices, suggested }) => {
+const askCi = async (given, dialog, { heading, choices, ifAlone }) => {
+	const suggested = command_line_arguments/* INIT_FLAGS */.jQ.ci.default;
 	if (given === undefined && dialog.prompt) {
 		const lines = Object.entries(choices).map(([name, meaning]) => `  ${name.padEnd(15)}${meaning}`);
-		dialog.print([heading, ...lines].join('\n'));
+		dialog.print([heading, ...lines, ifAlone, `keep ${suggested}, and deploy from your terminal.`].join('\n'));
 	}
 	const check = (answer) => {
 		if (!Object.hasOwn(choices, answer))
@@ -782,7 +816,7 @@ const askJobSettings = async ({ flags }, { cluster, root, remotes, others }, dia
 	const server = detectServer(root, actionRef, remotes);
 	if (server === 'enterprise' && ci !== 'none')
 		dialog.print('Warning: no remote is on github.com, so init assumes GitHub Enterprise Server. On Gitea or Forgejo, ' +
-			'these workflows would deploy without approval: give the full URL of this action instead (--uses).');
+			'these workflows are unsafe: give the full URL of this action instead (--uses).');
 	if (server === 'gitea' && !isKnownGitea && ci === 'github')
 		ci = await askCi(givenCi, dialog, ON_GITEA);
 	const runsOn = await askFor('runs-on', 'Label of a runner that reaches the hosts', /^\w[\w.-]*(?:, *\w[\w.-]*)*$/, 'a label of letters, digits, dots and dashes, or several with commas');
@@ -1208,7 +1242,64 @@ const terminalSteps = (request, survey, clusters) => {
 	].join('\n');
 };
 
+;// CONCATENATED MODULE: ./src/init/github-commands.ts
+
+const REPOSITORY = 'repos/{owner}/{repo}';
+const DEFAULT_BRANCH = (0,advised_command/* shell */.vf) `$(gh api ${REPOSITORY} --jq .default_branch)`;
+const ADMIN_ROLE_ID = 5;
+const postJson = (path, body) => (0,advised_command/* shell */.vf) `echo ${JSON.stringify(body)} | gh api --silent --method POST ${`${REPOSITORY}/${path}`} --input -`;
+const createEnvironment = (name, reviewer) => {
+	const path = `${REPOSITORY}/environments/${name}`;
+	const policy = ` -F 'deployment_branch_policy[protected_branches]=false' -F 'deployment_branch_policy[custom_branch_policies]=true'`;
+	const reviewers = ` -f 'reviewers[][type]=User' -F "reviewers[][id]=$(gh api user --jq .id)"`;
+	return [
+		`${(0,advised_command/* shell */.vf) `gh api --silent --method PUT ${path}`}${policy}${reviewer === 'user' ? reviewers : ''}`,
+		`${(0,advised_command/* shell */.vf) `gh api --silent --method POST ${`${path}/deployment-branch-policies`}`} -f "name=${DEFAULT_BRANCH}"`,
+	];
+};
+const allowPlanEvents = (cluster, workflow) => [
+	(0,advised_command/* shell */.vf) `gh api ${REPOSITORY} --jq .private | grep -q true ||`,
+	postJson('actions/policies', {
+		name: `etcd ${cluster} plan`,
+		enforcement: 'active',
+		conditions: { workflow_path: { include: [workflow], exclude: [] } },
+		rules: [
+			{
+				type: 'restrict_action_events',
+				parameters: { allowed_events: ['pull_request_target', 'merge_group'] },
+			},
+		],
+	}),
+];
+const protectDefaultBranch = (cluster) => postJson('rulesets', {
+	name: `etcd ${cluster}`,
+	target: 'branch',
+	enforcement: 'active',
+	conditions: { ref_name: { include: ['~DEFAULT_BRANCH'], exclude: [] } },
+	bypass_actors: [{ actor_type: 'RepositoryRole', actor_id: ADMIN_ROLE_ID, bypass_mode: 'pull_request' }],
+	rules: [
+		{
+			type: 'pull_request',
+			parameters: {
+				required_approving_review_count: 1,
+				dismiss_stale_reviews_on_push: true,
+				require_last_push_approval: true,
+				require_code_owner_review: false,
+				required_review_thread_resolution: false,
+			},
+		},
+		{
+			type: 'required_status_checks',
+			parameters: {
+				strict_required_status_checks_policy: true,
+				required_status_checks: [{ context: `etcd ${cluster} plan` }],
+			},
+		},
+	],
+});
+
 ;// CONCATENATED MODULE: ./src/init/setup-steps.ts
+
 
 
 
@@ -1224,7 +1315,7 @@ const setupFile = (request, survey, files) => {
 			? [{ text: ['Authorize the new SSH key on the hosts:'], commands: authorizeKey(request, survey) }]
 			: []),
 		...(server === 'gitea' ? giteaSteps : gitHubSteps)(request, secretFiles(request, survey, files.keys)),
-		...lastSteps(request, files),
+		...lastSteps(request, survey, files),
 	];
 	const lines = steps.flatMap(({ text, commands = [] }, index) => [
 		'',
@@ -1251,38 +1342,42 @@ const secretFiles = (request, { inputs }, keys) => {
 			: ['Replace PATH/TO/... with your own files; see', manualPageUrl(request, 'secrets.md')],
 	};
 };
+const untilFailure = (commands) => commands.map((command, index) => (index < commands.length - 1 ? `${command} &&` : command));
 const gitHubSteps = (request, { inputs, pathOf, advice }) => {
-	const { environment, ci } = request;
-	const environmentCommands = (name, secrets) => [
-		(0,advised_command/* shell */.vf) `gh api --silent --method PUT ${`repos/{owner}/{repo}/environments/${name}`}`,
-		...secrets.map((input) => `${(0,advised_command/* shell */.vf) `gh secret set ${secretName(request, input)} --env ${name}`} <${pathOf(input)}`),
-	];
+	const { environment, ci, server, cluster, root, workflowPath } = request;
+	const readOnly = readOnlyEnvironment(environment);
+	const storeSecrets = (name, secrets) => secrets.map((input) => `${(0,advised_command/* shell */.vf) `gh secret set ${secretName(request, input)} --env ${name}`} <${pathOf(input)}`);
+	const planWorkflow = (0,external_node_path_.relative)(root, workflowPaths(workflowPath).plan).replaceAll('\\', '/');
 	return [
 		{
-			text: ['Store the secrets. This replaces existing secrets with the same names.', ...advice],
-			commands: [
-				...environmentCommands(environment, secretInputs(inputs, 'changes')),
-				...environmentCommands(readOnlyEnvironment(environment), secretInputs(inputs, 'read-only')),
+			text: [
+				'Create two environments that only your default branch can use, and store',
+				'the secrets. This replaces the rules and secrets that have the same names.',
+				...(ci === 'github' ? [`You become the reviewer who approves each deploy to ${environment}.`] : []),
+				...advice,
+				'If GitHub rejects a rule, no secret is stored. A private repository has no',
+				`environments on GitHub Free${ci === 'github' ? ', and no reviewers without Enterprise' : ''}. See`,
+				manualPageUrl(request, 'workflows.md#choose-an-approval-gate'),
 			],
+			commands: untilFailure([
+				...createEnvironment(environment, ci === 'github' ? 'user' : 'none'),
+				...createEnvironment(readOnly, 'none'),
+				...storeSecrets(environment, secretInputs(inputs, 'changes')),
+				...storeSecrets(readOnly, secretInputs(inputs, 'read-only')),
+			]),
 		},
 		{
-			text: [
-				'In Settings > Environments, restrict both to your default branch.',
-				...(ci === 'github-review'
-					? []
-					: [
-						`Add required reviewers to ${environment}, or deploys need no approval.`,
-						'If your GitHub plan lacks that setting, see',
-						manualPageUrl(request, 'workflows.md'),
-					]),
-			],
+			text: ['Install git and curl on the runner. Enable issues for alerts:'],
+			commands: [(0,advised_command/* shell */.vf) `gh repo edit --enable-issues`],
 		},
-		{
-			text: [
-				'Install git and curl on the runner, and enable issues for alerts.',
-				'In a public repository, allow pull_request_target in an Actions policy.',
-			],
-		},
+		...(server === 'github.com'
+			? [
+				{
+					text: ['Allow the plan workflow to run. This changes only a public repository:'],
+					commands: allowPlanEvents(cluster, planWorkflow),
+				},
+			]
+			: []),
 	];
 };
 const giteaSteps = (request, { inputs, pathOf, advice }) => [
@@ -1309,45 +1404,43 @@ const giteaSteps = (request, { inputs, pathOf, advice }) => [
 		],
 	},
 ];
+const WORKING_ALONE = [
+	'You cannot approve your own pull request. If you work alone, skip this step,',
+	'and deploy each change from your terminal before you push it.',
+];
 const protectionSteps = ({ ci, server, cluster }) => {
-	const protect = 'In Settings > Branches, protect your default branch';
+	const protect = 'In Settings > Branches, protect your default branch.';
 	if (ci !== 'github-review')
 		return server === 'gitea'
-			? [{ text: [`${protect}.`, 'The workflow deploys each merge without approval.'] }]
+			? [{ text: [protect, 'The workflow deploys each merge without approval.'] }]
 			: [];
-	const rules = server === 'gitea'
-		? [
-			'"Dismiss stale approvals"',
-			'"Block merge if pull request is outdated"',
-			`"Enable Status Check", with the pattern: etcd ${cluster} plan / *`,
-		]
-		: [
-			'"Dismiss stale pull request approvals when new commits are pushed"',
-			'"Require approval of the most recent reviewable push"',
-			'"Require branches to be up to date before merging"',
-			`"Require status checks to pass", with the check: etcd ${cluster} plan`,
+	if (server !== 'gitea')
+		return [
+			{
+				text: [
+					'Protect your default branch. Every pull request then needs an approval,',
+					`an up-to-date branch, and the check: etcd ${cluster} plan`,
+					...WORKING_ALONE,
+				],
+				commands: [protectDefaultBranch(cluster)],
+			},
 		];
-	// Gitea has no rule for the most recent push.
-	const caveat = server === 'gitea'
-		? [
-			'Let the author update an outdated branch. If a reviewer updates it and then',
-			'approves, the server allows the merge, but the deploy is refused.',
-		]
-		: [];
-	return [
-		{
-			text: [
-				`${protect}.`,
-				'Require one approval, and enable:',
-				...rules.map((rule) => `- ${rule}`),
-				...caveat,
-			],
-		},
+	const text = [
+		protect,
+		'Require one approval, and enable:',
+		'- "Dismiss stale approvals"',
+		'- "Block merge if pull request is outdated"',
+		`- "Enable Status Check", with the pattern: etcd ${cluster} plan / *`,
+		// Gitea has no rule for the most recent push.
+		'Let the author update an outdated branch. If a reviewer updates it and then',
+		'approves, the server allows the merge, but the deploy is refused.',
+		...WORKING_ALONE,
 	];
+	return [{ text }];
 };
 const howToDeploy = ({ ci, server, branches, workflowPath }) => {
 	if (ci === 'github-review')
-		return ['Deploy from your terminal first. Later changes need an approved pull request.'];
+		return ['From then on, a change is deployed when its approved pull request is merged.'];
 	if (server !== 'gitea')
 		return [`A push to ${branches.join(' or ')} then deploys.`];
 	return [
@@ -1355,8 +1448,18 @@ const howToDeploy = ({ ci, server, branches, workflowPath }) => {
 		'Starting that workflow manually cancels an earlier manual run.',
 	];
 };
-const lastSteps = (request, { toCommit }) => {
-	const { actionRef, root, workflowPath } = request;
+const createStep = ({ server, workflowPath }) => ({
+	text: [
+		'Create the cluster, unless etcd-deploy deploy has done so. No push or merge',
+		'creates one, so the deploy workflow fails until then. To create it there:',
+		server === 'gitea'
+			? `run ${(0,external_node_path_.basename)(workflowPath)} manually, and set cluster-state to new.`
+			: (0,advised_command/* shell */.vf) `gh workflow run ${(0,external_node_path_.basename)(workflowPath)} -f cluster-state=new`,
+	],
+});
+const lastSteps = (request, survey, { toCommit }) => {
+	const { actionRef, root, server, workflowPath } = request;
+	const backup = (0,external_node_path_.basename)(workflowPaths(workflowPath).backup);
 	return [
 		...(actionRef.startsWith('your-org/')
 			? [{ text: ['In the files to commit, replace your-org with the owner of this action.'] }]
@@ -1369,13 +1472,15 @@ const lastSteps = (request, { toCommit }) => {
 				...howToDeploy(request),
 			],
 		},
+		...(survey.isNewCluster ? [createStep(request)] : []),
 		// Protection would reject that push, and the plan's check cannot run before its workflow exists.
 		...protectionSteps(request),
 		{
 			text: [
-				`When the cluster is up, run ${(0,external_node_path_.basename)(workflowPaths(workflowPath).backup)} once.`,
+				`When the cluster is up, run ${backup} once.`,
 				'The health check fails until there is a backup.',
 			],
+			commands: server === 'gitea' ? [] : [(0,advised_command/* shell */.vf) `gh workflow run ${backup}`],
 		},
 	];
 };
@@ -2174,4 +2279,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd2cf1b53cf5d1c848086df37f51aede4d6b324d81adf0a5c64d28a38548ed025') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'dfc57e97d8a9bdda9077a7ba5af659dff2d17b6f5ee818ee5a821840ada64d8a') throw new Error('etcd-deploy was updated during this run; run it again');

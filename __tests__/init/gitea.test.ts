@@ -35,7 +35,7 @@ describe('init for Gitea and Forgejo', () => {
   it('requires an approved pull request by default', async () => {
     const { request, init } = newRepository()
     expect(stepsFor(await request(ON_GITEA))).toContain('Dismiss stale approvals')
-    expect((await init([ON_GITEA]))[0]?.text).toContain('expect-plan: pull-request')
+    expect((await init([ON_GITEA]))[0]?.text).toMatch(/expect-plan: .*pull-request/)
   })
 
   it('says that a merge deploys without approval with --ci github', async () => {

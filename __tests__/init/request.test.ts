@@ -179,6 +179,12 @@ describe('reading the flags and answers for init', () => {
     expect(dialog.shown).toContain('  wave 1: staging')
   })
 
+  it('suggests the pull request review, and says that a sole maintainer may have no approval gate', async () => {
+    const dialog = answering(['', '', '', ''])
+    expect(await request(['eu', ...FLAGS, '--ssh-user=root'], dialog)).toMatchObject({ ci: 'github-review' })
+    expect(dialog.shown.join()).toMatch(/work alone.*no approval gate/)
+  })
+
   it('asks for the workflows again on Gitea, where no environment can require an approval', async () => {
     const dialog = answering(['github', 'https://git.example.org/a/b@v1', '', '', ''])
     expect(await request(['eu', ...FLAGS, '--ssh-user=root'], dialog)).toMatchObject({ ci: 'github-review' })

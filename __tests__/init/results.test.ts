@@ -75,24 +75,36 @@ it.each([
   },
 )
 
-it("the next steps after init --ci github-review ask for the branch rule that excludes the last pusher's approval", () => {
-  expect(nextSteps({ ...request, ci: 'github-review' }, findings(), [])).toContain(
-    'Require approval of the most recent reviewable push',
-  )
-})
+it.each(['github.com', 'gitea'] as const)(
+  'the next steps on %s tell a sole maintainer how to deploy',
+  (server) => {
+    expect(nextSteps({ ...request, server, ci: 'github-review' }, findings(), [])).toMatch(
+      /If you work alone[^]*from your terminal/,
+    )
+  },
+)
 
 it.each([
-  ['github.com', /up to date before merging[^]*the check: etcd eu plan\n/],
+  ['github.com', /up-to-date branch, and the check: etcd eu plan\n[^]*\/rulesets/],
   ['gitea', /pull request is outdated[^]*the pattern: etcd eu plan \/ \*\n/],
 ] as const)(
   "the next steps on %s require an updated branch and the plan's check, after the first push",
   (server, rules) => {
     const steps = nextSteps({ ...request, server, ci: 'github-review' }, findings(), [])
     const [before, after] = steps.split('Commit these files')
-    expect(before).not.toMatch(/protect/i)
+    expect(before).not.toMatch(/protect |rulesets/i)
     expect(after).toMatch(rules)
   },
 )
+
+it.each([
+  ['github.com', 'gh workflow run etcd-eu.yml -f cluster-state=new\n'],
+  ['gitea', 'run etcd-eu.yml manually, and set cluster-state to new'],
+] as const)('the next steps on %s say how to create a new cluster without the CLI', (server, advice) => {
+  const asked = { ...request, server, workflowPath: '/repo/etcd-eu.yml' }
+  expect(nextSteps(asked, findings(), [])).toContain(advice)
+  expect(nextSteps(asked, { ...findings(), isNewCluster: false }, [])).not.toContain('cluster-state')
+})
 
 it('init does not overwrite the setup instructions that an earlier run saved', () => {
   const save = () => setupFile(request, findings(), { keys: [], toCommit: [] })
@@ -186,7 +198,7 @@ it('the next steps after init store user-passwords in both environments', () => 
   const asked = { ...request, inputFilePaths: { 'user-passwords': '/me/words' } }
   const steps = nextSteps(asked, { ...findings(), inputs: { 'user-passwords': 'app=secret' } }, [])
   expect(steps.match(/USER_PASSWORDS .*/g)).toEqual([
-    'USER_PASSWORDS --env etcd <~/words',
+    'USER_PASSWORDS --env etcd <~/words &&',
     'USER_PASSWORDS --env etcd-read <~/words',
   ])
 })

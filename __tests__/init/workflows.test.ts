@@ -6,7 +6,16 @@ import type { NewFile } from '../../src/init/files.js'
 import { findTool } from '../e2e/support/tools.js'
 import { ca, defaults, problemsIn, sshKey } from '../inputs/setting.js'
 import { describedInputs } from '../workflows/described.js'
-import { environmentOf, inputsOf, namesUsed, ourSteps, pathOf, type Workflow } from '../workflows/workflow.js'
+import {
+  environmentOf,
+  expand,
+  holds,
+  inputsOf,
+  namesUsed,
+  ourSteps,
+  pathOf,
+  type Workflow,
+} from '../workflows/workflow.js'
 import { newRepository } from './setting.js'
 
 const parsed = (files: readonly NewFile[]) => files.map(({ text }) => parse(text) as Workflow)
@@ -71,7 +80,7 @@ describe('the workflows that init writes', () => {
 
   it('run no code from a pull request, even if the action is in the repository', async () => {
     const [, workflow] = parsed(
-      await newRepository().init(['eu', '--uses=./action', '--config=etcd/all.yml']),
+      await newRepository().init(['eu', '--ci=github', '--uses=./action', '--config=etcd/all.yml']),
     )
     const job = workflow!.jobs['plan']!
     expect(workflow!.on).toEqual({
@@ -85,6 +94,16 @@ describe('the workflows that init writes', () => {
       [undefined, undefined],
       [undefined, 'proposed/etcd/all.yml'],
     ])
+  })
+
+  it('report the required check in a merge queue, without planning or canceling another entry', async () => {
+    const [, workflow] = parsed(await newRepository().init(['eu', '--ci=github-review']))
+    const inQueue = (run: string) => (name: string) =>
+      ({ 'github.event_name': 'merge_group', 'github.run_id': run })[name] ?? ''
+    expect(workflow!.on).toHaveProperty('merge_group')
+    expect(holds(workflow!.jobs['plan']!.if, inQueue('1'))).toBe(false)
+    const [first, second] = ['1', '2'].map((run) => expand(workflow!.concurrency!.group, inQueue(run)))
+    expect(first).not.toBe(second)
   })
 
   it('contain the command inputs, because a cluster file with commands cannot be planned in a pull request', async () => {
@@ -149,7 +168,7 @@ describe.each([
   it.skipIf('missing' in tool)('reports no problems in the workflows that init writes', async () => {
     const { root, init } = newRepository()
     const files = [
-      ...(await init(['production'])),
+      ...(await init(['production', '--ci=github'])),
       ...(await init(['123', '--ci=github-review', '--runs-on=self-hosted, linux', '--config=etcd/all.yml'], {
         'etcd-password': 'secret',
         'ssh-proxy-command': 'nc %h %p',

@@ -1,7 +1,7 @@
 /** Runs the shell steps of the generated workflows with real bash, git and curl. */
 import { execFile, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -23,6 +23,17 @@ const stepOf = (file: string, part: string): Step =>
   Object.values(example(file).jobs)
     .flatMap(({ steps }) => steps)
     .find(({ run }) => run?.includes(part))!
+
+const commitIn = (dir: string, files: Context): string => {
+  const git = gitIn(dir)
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(dir, name)), { recursive: true })
+    writeFileSync(join(dir, name), text, { mode: 0o755 })
+  }
+  git('add', ...Object.keys(files))
+  git('commit', '-m', 'change')
+  return git('rev-parse', 'HEAD')
+}
 
 const runStep = (step: Step, context: Context = {}) => {
   const own = Object.entries(step.env ?? {}).map(
@@ -50,15 +61,7 @@ describe('the merge step of the plan workflow', () => {
    */
   const propose = (proposed: Context) => {
     const git = gitIn(cwd)
-    const commit = (files: Context): string => {
-      for (const [name, text] of Object.entries(files)) {
-        mkdirSync(dirname(join(cwd, name)), { recursive: true })
-        writeFileSync(join(cwd, name), text, { mode: 0o755 })
-      }
-      git('add', ...Object.keys(files))
-      git('commit', '-m', 'change')
-      return git('rev-parse', 'HEAD')
-    }
+    const commit = (files: Context): string => commitIn(cwd, files)
     git('init', '-b', 'main')
     commit({ file: fileWith('3.5.16', 5) })
     git('switch', '-c', 'topic')
@@ -102,6 +105,71 @@ describe('the merge step of the plan workflow', () => {
     }
     const action = example('plan-reviewed').jobs['plan']!.steps.at(-1)!
     expect(holds(action.if, (name) => context[name]!)).toBe(isPlanned)
+  })
+})
+
+describe("the required check of a fork's pull request", () => {
+  const TOKEN = 'ghs_token'
+
+  /** Serves a repository as a private one, over git's dumb HTTP protocol. Returns its URL. */
+  const serve = async (repository: string): Promise<string> => {
+    gitIn(repository)('update-server-info')
+    const server = createServer(({ url = '', headers }, response) => {
+      const path = join(repository, '.git', url.split('?')[0]!)
+      if (headers.authorization !== `Basic ${btoa(`x-access-token:${TOKEN}`)}`)
+        response.writeHead(401, { 'www-authenticate': 'Basic' }).end()
+      else if (existsSync(path)) response.end(readFileSync(path))
+      else response.writeHead(404).end()
+    })
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    onTestFinished(() => void server.close())
+    return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  }
+
+  /** Runs the job after its checkout, for a fork that predates a change to the cluster on main. */
+  const check = async (proposed: Context, token = TOKEN) => {
+    const origin = mkdtempSync(join(tmpdir(), 'etcd-deploy-origin-'))
+    onTestFinished(() => rmSync(origin, { recursive: true }))
+    const git = gitIn(origin)
+    git('init', '-b', 'main')
+    commitIn(origin, { 'etcd-clusters.yml': 'old' })
+    git('switch', '--detach')
+    const head = commitIn(origin, proposed)
+    git('update-ref', 'refs/pull/5/head', head)
+    git('switch', 'main')
+    commitIn(origin, { 'etcd-clusters.yml': 'new' })
+    gitIn(cwd)('clone', '--no-local', origin, '.')
+    gitIn(cwd)('remote', 'set-url', 'origin', await serve(origin))
+
+    const context: Context = {
+      'github.event_name': 'pull_request_target',
+      'github.repository': 'org/repo',
+      'github.event.pull_request.head.repo.full_name': 'stranger/repo',
+      'github.event.pull_request.head.sha': head,
+      'github.token': token,
+    }
+    const runs = (each: Pick<Step, 'if'>): boolean => holds(each.if, (name) => context[name] ?? '')
+    const job = example('plan-reviewed').jobs['plan']!
+    const steps = runs(job) ? job.steps.slice(1).filter(runs) : []
+    expect(steps.filter(({ uses }) => uses)).toEqual([])
+    const results = []
+    for (const step of steps) results.push(await runStep(step, context))
+    expect(readdirSync(cwd).sort()).toEqual(['.git', 'etcd-clusters.yml'])
+    expect(readFileSync(join(cwd, '.git/config'), 'utf8')).not.toContain(token)
+    return { passed: results.every(({ passed }) => passed), log: results.map(({ log }) => log).join('') }
+  }
+
+  it.each(['etcd-clusters.yml', 'production/known_hosts'])('fails if it changes %s', async (path) => {
+    const { passed, log } = await check({ [path]: 'theirs' })
+    expect([passed, log]).toEqual([false, expect.stringMatching(/^::error::.*branch of this repository/)])
+  })
+
+  it('passes if it changes only other files', async () => {
+    expect(await check({ 'staging/ca.pem': 'theirs' })).toEqual({ passed: true, log: '' })
+  })
+
+  it('fails if its commits cannot be fetched', async () => {
+    expect(await check({ 'staging/ca.pem': 'theirs' }, 'expired')).toMatchObject({ passed: false })
   })
 })
 

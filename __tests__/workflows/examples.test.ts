@@ -265,7 +265,7 @@ function usedBy(job: Job): Readonly<Record<string, string>> {
       : {}),
     ...(commands.includes('"notify":"issue"') ? { issues: 'write' } : {}),
     ...(commands.includes('actions/checkout') ? { contents: 'read' } : {}),
-    ...(commands.includes('"expect-plan":"pull-request"') ? { 'pull-requests': 'read' } : {}),
+    ...(/"expect-plan":"[^"]*pull-request/.test(commands) ? { 'pull-requests': 'read' } : {}),
     ...(commands.includes('"notify":"comment"') ? { 'pull-requests': 'write' } : {}),
   }
 }

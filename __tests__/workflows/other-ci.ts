@@ -18,6 +18,7 @@ interface GitLabJob {
   readonly when?: string
   readonly allow_failure?: boolean
   readonly hooks?: { readonly pre_get_sources_script: readonly string[] }
+  readonly before_script?: readonly string[]
   readonly script?: readonly string[]
 }
 

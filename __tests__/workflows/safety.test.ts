@@ -8,13 +8,24 @@ import { tmpdir } from 'node:os'
 import { basename, join, posix } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { parse } from 'yaml'
-import { isOperationName, operationAndMode, OPERATIONS } from '../../src/cluster/operations.js'
-import { renderWorkflows } from '../../src/init/workflows.js'
 import { readPage } from '../docs/markdown.js'
-import { projectFiles, projectPages } from '../docs/pages.js'
+import { projectFiles } from '../docs/pages.js'
 import { emptyValues, isReached } from './empty-values.js'
 import { gitIn } from './git.js'
 import { gitLabJobs, otherCiBlock } from './other-ci.js'
+import {
+  calledBy,
+  cases,
+  changesOf,
+  examples,
+  generated,
+  isOurs,
+  lookup,
+  reusable,
+  stepsOf,
+  subjects,
+  triggersOf,
+} from './subjects.js'
 import {
   type Context,
   environmentOf,
@@ -24,7 +35,6 @@ import {
   type Step,
   textOf,
   type Workflow,
-  workflowsIn,
 } from './workflow.js'
 
 const INDEX = 'docs/examples/README.md'
@@ -36,83 +46,6 @@ const TABLE = new Map(
     readPage(links).links.map((link) => [posix.join('docs/examples', link), approval] as const),
   ),
 )
-
-interface Subject {
-  readonly name: string
-  readonly workflow: Workflow
-  /** What a user reads with the workflow: its header, or the section of its page. */
-  readonly description: string
-}
-
-const headerOf = (text: string): string => text.split('\nname: ')[0]!
-
-const examples = Object.entries(workflowsIn('docs/examples/')).map(([name, workflow]) => ({
-  name,
-  workflow,
-  description: headerOf(textOf(name)),
-}))
-
-const generated = (['github.com', 'enterprise', 'gitea'] as const).flatMap((server) =>
-  (['github', 'github-review'] as const).flatMap((ci) => {
-    const repository = { root: '/', configPath: '/etcd-clusters.yml', branches: ['main', 'master'] }
-    const jobs = {
-      cluster: 'eu',
-      environment: 'etcd-eu',
-      runsOn: 'self-hosted',
-      actionRef: 'a/etcd-deploy@v1',
-    }
-    return Object.entries(renderWorkflows({ ci, server, ...repository, ...jobs }, {})).map(
-      ([purpose, text]) => ({
-        name: `the ${purpose} workflow of init --ci ${ci} on ${server}`,
-        workflow: parse(text) as Workflow,
-        description: headerOf(text),
-      }),
-    )
-  }),
-)
-
-const inPages = [...projectPages().keys()].flatMap((path) =>
-  textOf(path)
-    .split(/^## /m)
-    .flatMap((section) =>
-      readPage(section)
-        .blocks.filter(({ text }) => /^jobs:/m.test(text))
-        .map(({ text }) => parse(text) as Workflow)
-        .map((workflow) => ({ name: `${path} "${workflow.name}"`, workflow, description: section })),
-    ),
-)
-
-const reusable = '.github/workflows/fleet.yml'
-const subjects: readonly Subject[] = [
-  ...examples,
-  ...generated,
-  ...inPages,
-  { name: reusable, workflow: parse(textOf(reusable)) as Workflow, description: headerOf(textOf(reusable)) },
-]
-
-const cases = (list: readonly Subject[]) => list.map((each) => [each.name, each] as const)
-const lookup = (context: Context) => (name: string) => context[name] ?? ''
-const triggersOf = ({ on }: Workflow) =>
-  (typeof on === 'string' ? { [on]: null } : on) as Readonly<Record<string, object | null>>
-const calledBy = (job: Job): string | undefined => (job as { uses?: string }).uses
-const stepsOf = (job: Job): readonly Step[] => (calledBy(job) ? [] : job.steps)
-const isOurs = ({ uses }: Step): boolean => /etcd-deploy(?:@|$)/.test(uses ?? '')
-
-/** An operation that a user selects can be any. */
-const isChange = (step: Step, job: Job): boolean => {
-  const word = step.with?.['operation'] ?? 'deploy'
-  if (word.startsWith('${{')) return job.env?.['STAGE'] !== 'read'
-  if (!isOperationName(word)) return false
-  const { operation, mode } = operationAndMode(word, false)
-  return mode === 'do' && OPERATIONS[operation].reportsChange
-}
-
-const changesOf = (workflow: Workflow) =>
-  Object.values(workflow.jobs).flatMap((job) =>
-    stepsOf(job)
-      .filter((step) => isOurs(step) && isChange(step, job))
-      .map((step) => ({ job, step })),
-  )
 
 const changingJobs = (workflow: Workflow): readonly Job[] => [
   ...changesOf(workflow).map(({ job }) => job),
@@ -135,6 +68,9 @@ const eventOn = (branch: string, event: string, more: Context = {}): Context => 
   ...more,
 })
 
+const isReviewed = (step: Step): boolean =>
+  expand(step.with?.['expect-plan'] ?? '', () => '') === 'pull-request'
+
 const approvalOf = (workflow: Workflow): string => {
   const call = Object.values(workflow.jobs).map(calledBy).find(Boolean)
   if (call) return approvalOf(parse(textOf(`docs/examples/${basename(call)}`)) as Workflow)
@@ -142,7 +78,7 @@ const approvalOf = (workflow: Workflow): string => {
   if (change === undefined) return 'Not needed'
   const digest = change.step.with?.['expect-plan']
   if (digest === undefined) return 'None'
-  if (digest === 'pull-request') return 'Pull request review'
+  if (isReviewed(change.step)) return 'Pull request review'
   if (digest.includes('inputs.digest')) return 'Second run'
   return environmentOf(change.job) ? 'Required reviewers' : 'None'
 }
@@ -201,9 +137,7 @@ describe('a workflow that changes a cluster', () => {
 
   it.each(cases(changing))('applies no outdated cluster file: %s', (_, { workflow }) => {
     // With a pull request's approval, the action itself compares the commit with the branch.
-    const unchecked = changesOf(workflow).filter(
-      ({ step }) => step.with?.['cluster'] && step.with['expect-plan'] !== 'pull-request',
-    )
+    const unchecked = changesOf(workflow).filter(({ step }) => step.with?.['cluster'] && !isReviewed(step))
     // Without a ref, a re-run or a late approval checks out the commit that started the run.
     for (const { job } of unchecked)
       expect(job.steps.find(({ uses }) => uses?.startsWith('actions/checkout@'))?.with?.['ref']).toMatch(
@@ -272,6 +206,11 @@ describe.each(cases(subjects))('%s', (_, { workflow, description }) => {
   })
 })
 
+it("the timer's commands name the branch, because their token cannot look it up", () => {
+  const commands = textOf('docs/workflows.md').match(/(?<=\* )gh workflow run .*/g)
+  expect(commands).toEqual([expect.stringContaining(' --ref '), expect.stringContaining(' --ref ')])
+})
+
 it.each(['README.md', 'README.zh-CN.md', 'docs/cli.md'])(
   'the install command of %s allows its Git URL, which npm 12 refuses by default',
   (path) => {
@@ -317,6 +256,23 @@ describe.each([
       expect(rules).toEqual([
         { if: expect.stringMatching(/^\$CI_COMMIT_BRANCH == \$CI_DEFAULT_BRANCH(?: && [^|]+)?$/) as string },
       ])
+  })
+
+  it('creates a cluster only if a person asks for it', () => {
+    const { include = [] } = parse(text) as { include?: readonly { inputs: Context }[] }
+    const stateOf = ({ before_script = [] }: (typeof jobs)[number], NEW_CLUSTERS: string): string =>
+      spawnSync('sh', ['-ec', [...before_script, 'printenv ETCD_DEPLOY_CLUSTER_STATE'].join('\n')], {
+        env: { PATH: process.env['PATH'], CLUSTER: 'eu', NEW_CLUSTERS },
+        encoding: 'utf8',
+      }).stdout.trim()
+    const scripted = jobs.filter(({ script }) => /etcd-deploy (?:plan|deploy) /.test(script.join()))
+    const states = [
+      ...include.map(({ inputs }) => inputs['cluster-state']),
+      ...scripted.map((job) => stateOf(job, '')),
+    ]
+    expect(new Set(states)).toEqual(new Set(['existing']))
+    for (const job of scripted)
+      expect([stateOf(job, 'us eu'), stateOf(job, 'eu-2')]).toEqual(['new', 'existing'])
   })
 
   it('has the approval that the table and its description state', () => {
@@ -374,6 +330,10 @@ describe('the Woodpecker pipeline', () => {
     expect(text).not.toContain('${')
   })
 
+  it('plans and creates no cluster', () => {
+    expect(text.match(/cluster-state:? existing/g)).toHaveLength(steps.length)
+  })
+
   it('does not deploy in a restarted pipeline', () => {
     expect(commands).not.toEqual([])
     expect(digestsOfDeploys(commands, { CI_PIPELINE_PARENT: '7' })).toEqual([])
@@ -382,6 +342,12 @@ describe('the Woodpecker pipeline', () => {
 
 describe('the Jenkins pipeline', () => {
   const { text, section } = otherCiBlock('Jenkins')
+
+  it('plans and creates no cluster', () => {
+    expect(text.match(/index\.js .*/g)).toEqual(
+      Array(2).fill(expect.stringContaining('--cluster-state existing')),
+    )
+  })
 
   it('deploys only the latest commit of main', () => {
     expect(text).toMatch(/^if \(env\.BRANCH_NAME == 'main'\) \{\n +git .*branch: 'main'.*(?:\n .*)+\n\}$/)

@@ -98,10 +98,20 @@ export const holds = (condition: string | undefined, valueOf: Lookup): boolean =
 export const expand = (text: string, valueOf: Lookup): string =>
   text.replace(/\$\{\{(.*?)\}\}/g, (_, expression: string) => String(evaluate(expression, valueOf) ?? ''))
 
-/** Expands the expressions in a text. Throws for a name that the context lacks. Earlier steps have passed. */
+const USUAL_RUN: Context = {
+  'job.status': 'success',
+  'inputs.cluster-state': '',
+  'needs.plan.outputs.kind': 'change',
+  'needs.plan.outputs.digest': '',
+}
+
+/**
+ * Expands the expressions in a text. Throws for a name that the context lacks. By default, earlier steps have
+ * passed, and nobody has asked for a new cluster.
+ */
 export const filledIn = (text: string, context: Context): string =>
   expand(text, (name) => {
-    const value = { 'job.status': 'success', ...context }[name]
+    const value = { ...USUAL_RUN, ...context }[name]
     if (value === undefined) throw new Error(`nothing is known of ${name}`)
     return value
   })

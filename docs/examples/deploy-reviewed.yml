@@ -1,5 +1,6 @@
 # After a merge, applies the plan that the plan workflow posted on the pull request.
 # Fails if the plan is stale, or if no second person with write access approved the pull request after it was posted.
+# Only a manual run with cluster-state set to new creates the cluster, and it needs no pull request.
 # A failure opens an issue, which the next successful run closes.
 name: etcd production deploy
 on:
@@ -7,6 +8,12 @@ on:
     branches: [main]
     paths: [etcd-clusters.yml, production/**]
   workflow_dispatch:
+    inputs:
+      cluster-state:
+        description: Choose new to create an empty cluster on hosts without data
+        type: choice
+        options: [existing, new]
+        default: existing
 permissions: {}
 concurrency:
   group: etcd-production/deploy-reviewed
@@ -17,6 +24,7 @@ jobs:
     if: github.ref_name == github.event.repository.default_branch
     outputs:
       kind: ${{ steps.etcd.outputs.plan-kind }}
+      digest: ${{ steps.etcd.outputs.plan-digest }}
     runs-on: self-hosted
     timeout-minutes: 10
     environment: { name: etcd-production-read, deployment: false }
@@ -35,6 +43,7 @@ jobs:
           operation: plan
           cluster: production
           config: ${{ job.status == 'success' && 'etcd-clusters.yml' || 'an-earlier-step-failed' }}
+          cluster-state: ${{ inputs.cluster-state || 'existing' }}
           notify: issue
           github-token: ${{ github.token }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
@@ -59,7 +68,8 @@ jobs:
           operation: deploy
           cluster: production
           config: ${{ job.status == 'success' && 'etcd-clusters.yml' || 'an-earlier-step-failed' }}
-          expect-plan: pull-request
+          cluster-state: ${{ inputs.cluster-state || 'existing' }}
+          expect-plan: ${{ inputs.cluster-state == 'new' && needs.plan.outputs.kind == 'bootstrap' && needs.plan.outputs.digest || 'pull-request' }}
           notify: issue
           github-token: ${{ github.token }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}

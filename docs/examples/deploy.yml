@@ -1,5 +1,6 @@
 # Creates a plan after each merge. If there are changes, a second job applies them, or fails if the plan is stale.
 # That job waits for the environment's required reviewers, if any. A pending approval blocks only this workflow.
+# Only a manual run with cluster-state set to new creates the cluster.
 # A failure opens an issue, which the next successful run closes.
 name: etcd production deploy
 on:
@@ -7,6 +8,12 @@ on:
     branches: [main]
     paths: [etcd-clusters.yml, production/**]
   workflow_dispatch:
+    inputs:
+      cluster-state:
+        description: Choose new to create an empty cluster on hosts without data
+        type: choice
+        options: [existing, new]
+        default: existing
 permissions: {}
 concurrency:
   group: etcd-production/deploy
@@ -36,6 +43,7 @@ jobs:
           operation: plan
           cluster: production
           config: ${{ job.status == 'success' && 'etcd-clusters.yml' || 'an-earlier-step-failed' }}
+          cluster-state: ${{ inputs.cluster-state || 'existing' }}
           notify: issue
           github-token: ${{ github.token }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
@@ -61,8 +69,8 @@ jobs:
           operation: deploy
           cluster: production
           config: ${{ job.status == 'success' && 'etcd-clusters.yml' || 'an-earlier-step-failed' }}
-          # An empty digest would allow any plan. The fallback makes the step fail instead.
-          expect-plan: ${{ needs.plan.outputs.digest || 'missing' }}
+          cluster-state: ${{ inputs.cluster-state || 'existing' }}
+          expect-plan: ${{ needs.plan.outputs.digest }}
           notify: issue
           github-token: ${{ github.token }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}

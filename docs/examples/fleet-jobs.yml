@@ -40,6 +40,10 @@ on:
         type: number
         default: 60
       # Inputs for a single run, which do not belong in the cluster file.
+      cluster-state:
+        description: Passed to the action's `cluster-state` input. Pass `new` only if a person has asked for an empty cluster.
+        type: string
+        default: existing
       confirm:
         description: Passed to the action's `confirm` input.
         type: string
@@ -185,6 +189,7 @@ jobs:
           config: ${{ inputs.config }}
           cluster: ${{ matrix.cluster }}
           expect-plan: ${{ env.DIGEST }}
+          cluster-state: ${{ inputs.cluster-state || 'existing' }}
           confirm: ${{ inputs.confirm }}
           restore-from: ${{ inputs.restore-from }}
           restore-keys: ${{ inputs.restore-keys }}

@@ -24,6 +24,11 @@ on:
       cluster:
         description: Cluster name; leave empty for all clusters
         type: string
+      cluster-state:
+        description: Choose new to create that cluster, empty, on hosts without data
+        type: choice
+        options: [existing, new]
+        default: existing
       allow-downgrade:
         description: Allow a downgrade by one minor version
         type: boolean
@@ -45,6 +50,7 @@ jobs:
     with:
       operation: ${{ inputs.operation || (github.event_name == 'push' && 'deploy' || 'health') }}
       cluster: ${{ inputs.cluster }}
+      cluster-state: ${{ inputs.cluster-state || 'existing' }}
       allow-downgrade: ${{ inputs.allow-downgrade || false }}
       # Needs access to the hosts. GitHub-hosted runners can only reach public addresses.
       runs-on: self-hosted

@@ -1,4 +1,4 @@
-# Plans the result of merging a pull request. Pull requests from forks are skipped.
+# Plans the result of merging a pull request. Pull requests from forks get no plan.
 # Posts the plan as one comment, and updates it on each push.
 # This workflow runs from the default branch, with access to secrets, so never execute files in proposed/.
 # In a public repository, an Actions policy must allow the pull_request_target event.
@@ -45,6 +45,7 @@ jobs:
           operation: plan
           cluster: production
           config: proposed/etcd-clusters.yml
+          cluster-state: existing
           notify: comment
           github-token: ${{ github.token }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}

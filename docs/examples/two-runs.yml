@@ -20,6 +20,11 @@ on:
       digest:
         description: For deploy and restore, the digest of the plan that you approve
         type: string
+      cluster-state:
+        description: For plan and deploy, choose new to create an empty cluster on hosts without data
+        type: choice
+        options: [existing, new]
+        default: existing
       restore-from:
         description: For a restore, latest, a time such as 2026-12-24T03:00Z, or the name of a snapshot on the hosts
         type: string
@@ -62,6 +67,7 @@ jobs:
         with:
           operation: ${{ inputs.operation }}
           expect-plan: ${{ inputs.digest }}
+          cluster-state: ${{ inputs.cluster-state || 'existing' }}
           restore-from: ${{ inputs.restore-from }}
           confirm: ${{ inputs.confirm }}
           cluster: production

@@ -48,6 +48,7 @@ jobs:
         with:
           operation: plan
           cluster: production
+          cluster-state: existing
           # A number that includes every member overrides the limit in etcd-clusters.yml.
           stop-after: ${{ inputs.stage == 'all' && 'none' || inputs.stage }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
@@ -71,6 +72,7 @@ jobs:
         with:
           operation: deploy
           cluster: production
+          cluster-state: existing
           stop-after: ${{ inputs.stage == 'all' && 'none' || inputs.stage }}
           expect-plan: ${{ needs.plan.outputs.digest }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}

@@ -39,10 +39,10 @@ export const CLI_FLAGS = {
 /** Flags that only `init` has. Each takes a value. */
 export const INIT_FLAGS = {
   ci: {
-    type: ['github', 'github-review', 'none'],
+    type: ['github-review', 'github', 'none'],
     description:
-      "The workflows to write: github (an environment's required reviewers approve deploys), github-review (a pull request review approves them) or none.",
-    default: 'github',
+      "The workflows to write: github-review (a pull request review approves deploys), github (an environment's required reviewers approve them) or none.",
+    default: 'github-review',
   },
   wave: {
     type: 'number',

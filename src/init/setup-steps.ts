@@ -6,6 +6,7 @@ import type { InputName } from '../inputs/table.js'
 import { formatTarget } from '../ssh/known-hosts.js'
 import type { InitRequest, InputTexts } from './types.js'
 import { firstUnused, isTaken, type NewFile } from './files.js'
+import { allowPlanEvents, createEnvironment, protectDefaultBranch } from './github-commands.js'
 import { KEY_FILE_NAMES } from './key-records.js'
 import { manualPageUrl } from './repository.js'
 import { type SurveyResult, KEYS_EXPOSED, shellPath } from './results.js'
@@ -28,7 +29,7 @@ export const setupFile = (request: InitRequest, survey: SurveyResult, files: Wri
       ? [{ text: ['Authorize the new SSH key on the hosts:'], commands: authorizeKey(request, survey) }]
       : []),
     ...(server === 'gitea' ? giteaSteps : gitHubSteps)(request, secretFiles(request, survey, files.keys)),
-    ...lastSteps(request, files),
+    ...lastSteps(request, survey, files),
   ]
   const lines = steps.flatMap(({ text, commands = [] }, index) => [
     '',
@@ -70,40 +71,48 @@ const secretFiles = (
   }
 }
 
+/** A terminal continues after a pasted command fails, unless the commands are chained. */
+const untilFailure = (commands: readonly string[]): readonly string[] =>
+  commands.map((command, index) => (index < commands.length - 1 ? `${command} &&` : command))
+
 const gitHubSteps = (request: InitRequest, { inputs, pathOf, advice }: SecretFiles): readonly Step[] => {
-  const { environment, ci } = request
-  const environmentCommands = (name: string, secrets: readonly InputName[]): readonly string[] => [
-    shell`gh api --silent --method PUT ${`repos/{owner}/{repo}/environments/${name}`}`,
-    ...secrets.map(
+  const { environment, ci, server, cluster, root, workflowPath } = request
+  const readOnly = readOnlyEnvironment(environment)
+  const storeSecrets = (name: string, secrets: readonly InputName[]): readonly string[] =>
+    secrets.map(
       (input) => `${shell`gh secret set ${secretName(request, input)} --env ${name}`} <${pathOf(input)}`,
-    ),
-  ]
+    )
+  const planWorkflow = relative(root, workflowPaths(workflowPath).plan).replaceAll('\\', '/')
   return [
     {
-      text: ['Store the secrets. This replaces existing secrets with the same names.', ...advice],
-      commands: [
-        ...environmentCommands(environment, secretInputs(inputs, 'changes')),
-        ...environmentCommands(readOnlyEnvironment(environment), secretInputs(inputs, 'read-only')),
+      text: [
+        'Create two environments that only your default branch can use, and store',
+        'the secrets. This replaces the rules and secrets that have the same names.',
+        ...(ci === 'github' ? [`You become the reviewer who approves each deploy to ${environment}.`] : []),
+        ...advice,
+        'If GitHub rejects a rule, no secret is stored. A private repository has no',
+        `environments on GitHub Free${ci === 'github' ? ', and no reviewers without Enterprise' : ''}. See`,
+        manualPageUrl(request, 'workflows.md#choose-an-approval-gate'),
       ],
+      commands: untilFailure([
+        ...createEnvironment(environment, ci === 'github' ? 'user' : 'none'),
+        ...createEnvironment(readOnly, 'none'),
+        ...storeSecrets(environment, secretInputs(inputs, 'changes')),
+        ...storeSecrets(readOnly, secretInputs(inputs, 'read-only')),
+      ]),
     },
     {
-      text: [
-        'In Settings > Environments, restrict both to your default branch.',
-        ...(ci === 'github-review'
-          ? []
-          : [
-              `Add required reviewers to ${environment}, or deploys need no approval.`,
-              'If your GitHub plan lacks that setting, see',
-              manualPageUrl(request, 'workflows.md'),
-            ]),
-      ],
+      text: ['Install git and curl on the runner. Enable issues for alerts:'],
+      commands: [shell`gh repo edit --enable-issues`],
     },
-    {
-      text: [
-        'Install git and curl on the runner, and enable issues for alerts.',
-        'In a public repository, allow pull_request_target in an Actions policy.',
-      ],
-    },
+    ...(server === 'github.com'
+      ? [
+          {
+            text: ['Allow the plan workflow to run. This changes only a public repository:'],
+            commands: allowPlanEvents(cluster, planWorkflow),
+          },
+        ]
+      : []),
   ]
 }
 
@@ -132,49 +141,46 @@ const giteaSteps = (request: InitRequest, { inputs, pathOf, advice }: SecretFile
   },
 ]
 
+const WORKING_ALONE = [
+  'You cannot approve your own pull request. If you work alone, skip this step,',
+  'and deploy each change from your terminal before you push it.',
+]
+
 /** With these branch protection rules, the server blocks a merge whose deploy would be refused. */
 const protectionSteps = ({ ci, server, cluster }: InitRequest): readonly Step[] => {
-  const protect = 'In Settings > Branches, protect your default branch'
+  const protect = 'In Settings > Branches, protect your default branch.'
   if (ci !== 'github-review')
     return server === 'gitea'
-      ? [{ text: [`${protect}.`, 'The workflow deploys each merge without approval.'] }]
+      ? [{ text: [protect, 'The workflow deploys each merge without approval.'] }]
       : []
-  const rules =
-    server === 'gitea'
-      ? [
-          '"Dismiss stale approvals"',
-          '"Block merge if pull request is outdated"',
-          `"Enable Status Check", with the pattern: etcd ${cluster} plan / *`,
-        ]
-      : [
-          '"Dismiss stale pull request approvals when new commits are pushed"',
-          '"Require approval of the most recent reviewable push"',
-          '"Require branches to be up to date before merging"',
-          `"Require status checks to pass", with the check: etcd ${cluster} plan`,
-        ]
-  // Gitea has no rule for the most recent push.
-  const caveat =
-    server === 'gitea'
-      ? [
-          'Let the author update an outdated branch. If a reviewer updates it and then',
-          'approves, the server allows the merge, but the deploy is refused.',
-        ]
-      : []
-  return [
-    {
-      text: [
-        `${protect}.`,
-        'Require one approval, and enable:',
-        ...rules.map((rule) => `- ${rule}`),
-        ...caveat,
-      ],
-    },
+  if (server !== 'gitea')
+    return [
+      {
+        text: [
+          'Protect your default branch. Every pull request then needs an approval,',
+          `an up-to-date branch, and the check: etcd ${cluster} plan`,
+          ...WORKING_ALONE,
+        ],
+        commands: [protectDefaultBranch(cluster)],
+      },
+    ]
+  const text = [
+    protect,
+    'Require one approval, and enable:',
+    '- "Dismiss stale approvals"',
+    '- "Block merge if pull request is outdated"',
+    `- "Enable Status Check", with the pattern: etcd ${cluster} plan / *`,
+    // Gitea has no rule for the most recent push.
+    'Let the author update an outdated branch. If a reviewer updates it and then',
+    'approves, the server allows the merge, but the deploy is refused.',
+    ...WORKING_ALONE,
   ]
+  return [{ text }]
 }
 
 const howToDeploy = ({ ci, server, branches, workflowPath }: InitRequest): readonly string[] => {
   if (ci === 'github-review')
-    return ['Deploy from your terminal first. Later changes need an approved pull request.']
+    return ['From then on, a change is deployed when its approved pull request is merged.']
   if (server !== 'gitea') return [`A push to ${branches.join(' or ')} then deploys.`]
   return [
     `A merge into ${branches.join(' or ')} then deploys. After a direct push, run ${basename(workflowPath)}.`,
@@ -182,8 +188,24 @@ const howToDeploy = ({ ci, server, branches, workflowPath }: InitRequest): reado
   ]
 }
 
-const lastSteps = (request: InitRequest, { toCommit }: WrittenFiles): readonly Step[] => {
-  const { actionRef, root, workflowPath } = request
+/** The command is part of the text, because a user who has deployed already must not paste it. */
+const createStep = ({ server, workflowPath }: InitRequest): Step => ({
+  text: [
+    'Create the cluster, unless etcd-deploy deploy has done so. No push or merge',
+    'creates one, so the deploy workflow fails until then. To create it there:',
+    server === 'gitea'
+      ? `run ${basename(workflowPath)} manually, and set cluster-state to new.`
+      : shell`gh workflow run ${basename(workflowPath)} -f cluster-state=new`,
+  ],
+})
+
+const lastSteps = (
+  request: InitRequest,
+  survey: SurveyResult,
+  { toCommit }: WrittenFiles,
+): readonly Step[] => {
+  const { actionRef, root, server, workflowPath } = request
+  const backup = basename(workflowPaths(workflowPath).backup)
   return [
     ...(actionRef.startsWith('your-org/')
       ? [{ text: ['In the files to commit, replace your-org with the owner of this action.'] }]
@@ -196,13 +218,15 @@ const lastSteps = (request: InitRequest, { toCommit }: WrittenFiles): readonly S
         ...howToDeploy(request),
       ],
     },
+    ...(survey.isNewCluster ? [createStep(request)] : []),
     // Protection would reject that push, and the plan's check cannot run before its workflow exists.
     ...protectionSteps(request),
     {
       text: [
-        `When the cluster is up, run ${basename(workflowPaths(workflowPath).backup)} once.`,
+        `When the cluster is up, run ${backup} once.`,
         'The health check fails until there is a backup.',
       ],
+      commands: server === 'gitea' ? [] : [shell`gh workflow run ${backup}`],
     },
   ]
 }

@@ -8,38 +8,37 @@ import type { Remotes } from './repository.js'
 import { detectServer } from './server.js'
 import { secretPrefix } from './workflows.js'
 
-type Choices = Readonly<Record<InitRequest['ci'], string>>
-
-const CI_CHOICES: Choices = {
-  github: "an environment's required reviewers approve each deploy",
-  'github-review': 'a pull request review approves it (needs no GitHub Enterprise)',
-  none: 'no workflows; you deploy with the CLI',
+interface CiQuestion {
+  readonly heading: string
+  readonly choices: Readonly<Record<InitRequest['ci'], string>>
+  readonly ifAlone: string
 }
 
-const ON_GITHUB = {
+const ON_GITHUB: CiQuestion = {
   heading: 'init can write workflows to plan, deploy, check health and back up:',
-  choices: CI_CHOICES,
-  suggested: INIT_FLAGS.ci.default,
+  choices: {
+    'github-review': 'a second person approves each deploy in its pull request',
+    github: 'required reviewers approve it (public repository or Enterprise)',
+    none: 'no workflows; you deploy with the CLI',
+  },
+  ifAlone: 'If you work alone and cannot use required reviewers, there is no approval gate:',
 }
 
-const ON_GITEA = {
+const ON_GITEA: CiQuestion = {
   heading: 'Gitea and Forgejo have no environments, so init can write these workflows:',
-  choices: {
-    ...CI_CHOICES,
-    github: 'a merge deploys without approval',
-    'github-review': 'a pull request review approves each deploy',
-  },
-  suggested: 'github-review',
+  choices: { ...ON_GITHUB.choices, github: 'a merge deploys without approval' },
+  ifAlone: 'If you work alone, there is no approval gate:',
 }
 
 const askCi = async (
   given: string | undefined,
   dialog: Dialog,
-  { heading, choices, suggested }: { heading: string; choices: Choices; suggested: string },
+  { heading, choices, ifAlone }: CiQuestion,
 ): Promise<InitRequest['ci']> => {
+  const suggested = INIT_FLAGS.ci.default
   if (given === undefined && dialog.prompt) {
     const lines = Object.entries(choices).map(([name, meaning]) => `  ${name.padEnd(15)}${meaning}`)
-    dialog.print([heading, ...lines].join('\n'))
+    dialog.print([heading, ...lines, ifAlone, `keep ${suggested}, and deploy from your terminal.`].join('\n'))
   }
   const check = (answer: string): void => {
     if (!Object.hasOwn(choices, answer))
@@ -85,7 +84,7 @@ export const askJobSettings = async (
   if (server === 'enterprise' && ci !== 'none')
     dialog.print(
       'Warning: no remote is on github.com, so init assumes GitHub Enterprise Server. On Gitea or Forgejo, ' +
-        'these workflows would deploy without approval: give the full URL of this action instead (--uses).',
+        'these workflows are unsafe: give the full URL of this action instead (--uses).',
     )
   if (server === 'gitea' && !isKnownGitea && ci === 'github') ci = await askCi(givenCi, dialog, ON_GITEA)
   const runsOn = await askFor(

@@ -3,6 +3,7 @@
  * environment variables.
  */
 import { shell } from '../advised-command.js'
+import { shellWord } from '../text.js'
 
 /** The directory that holds the result of merging a pull request. */
 export const PROPOSED = 'proposed'
@@ -12,8 +13,8 @@ export const PROPOSED = 'proposed'
  * missing. Hooks are disabled because a reused runner may have a core.hooksPath inside the work tree.
  * The trap keeps the next step from planning a half-merged tree.
  */
-export const MERGE_STEP = `- name: Merge the pull request into ${PROPOSED}/
-  id: merge
+export const mergeStep = (condition?: string): string => `- name: Merge the pull request into ${PROPOSED}/
+  id: merge${condition ? `\n  if: ${condition}` : ''}
   shell: bash
   env:
     HEAD_SHA: \${{ github.event.pull_request.head.sha }}
@@ -24,9 +25,31 @@ export const MERGE_STEP = `- name: Merge the pull request into ${PROPOSED}/
     git -C ${PROPOSED} -c core.hooksPath=/dev/null -c user.name=plan -c user.email=plan@localhost \\
       merge --no-commit --no-ff "$HEAD_SHA"`
 
-/** The merge step, with the output `changed` if the pull request changes one of `paths`. */
-export const mergeAndCompareStep = (paths: readonly string[]): string => `${MERGE_STEP}
+const HEAD_REPOSITORY = 'github.event.pull_request.head.repo.full_name'
+
+export const NOT_A_FORK = `${HEAD_REPOSITORY} == github.repository`
+
+/** The merge step of a required check. Sets the output `changed` if one of `paths` has changed. */
+export const mergeAndCompareStep = (paths: readonly string[]): string => `${mergeStep(NOT_A_FORK)}
     ${shell`git -C ${PROPOSED} diff --cached --quiet -- ${paths}`} || echo changed=true >>"$GITHUB_OUTPUT"`
+
+/**
+ * A skipped job passes a required check, so a fork needs a step that fails. The step writes none of the
+ * fork's files to the work tree. The checkout has fetched no fork, and has left no credentials.
+ */
+export const refuseForkStep = (
+  paths: readonly string[],
+): string => `- name: Refuse a fork's changes to the cluster
+  if: ${HEAD_REPOSITORY} != github.repository
+  shell: bash
+  env:
+    HEAD_SHA: \${{ github.event.pull_request.head.sha }}
+    TOKEN: \${{ github.token }}
+  run: |
+    login="!f() { echo username=x-access-token; echo password=\\$TOKEN; }; f"
+    git -c credential.helper= -c credential.helper="$login" fetch --quiet origin "$HEAD_SHA"
+    git diff --quiet "HEAD...$HEAD_SHA" -- ${paths.map(shellWord).join(' ')} ||
+      { echo '::error::A fork gets no plan. Propose this change from a branch of this repository.'; exit 1; }`
 
 /** Runs only after success, so the monitor also notices a failure that could not open an issue. */
 export const heartbeatStep = (

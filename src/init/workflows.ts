@@ -6,7 +6,14 @@ import { containsMirrorLogin } from '../inputs/mirror.js'
 import type { InputName } from '../inputs/table.js'
 import type { InitRequest, InputTexts } from './types.js'
 import type { NewFile } from './files.js'
-import { heartbeatStep, MERGE_STEP, mergeAndCompareStep, PROPOSED } from './workflow-steps.js'
+import {
+  heartbeatStep,
+  mergeAndCompareStep,
+  mergeStep,
+  NOT_A_FORK,
+  PROPOSED,
+  refuseForkStep,
+} from './workflow-steps.js'
 
 export type WorkflowSettings = Pick<
   InitRequest,
@@ -21,8 +28,6 @@ const LATEST_COMMIT =
   'ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run'
 
 const ON_DEFAULT_BRANCH = 'github.ref_name == github.event.repository.default_branch'
-
-const FALLBACK_COMMENT = '# An empty digest would allow any plan. The fallback makes the step fail instead.'
 
 /** The environment for read-only jobs has no required reviewers. */
 export const readOnlyEnvironment = (environment: string): string => `${environment}-read`
@@ -109,9 +114,6 @@ const renderJob = (settings: WorkflowSettings, clusterInputs: InputTexts, spec: 
     ),
     ...Object.fromEntries(secrets.map((name) => [name, `\${{ secrets.${secretName(settings, name)} }}`])),
   }
-  const inputLines = toYaml(inputs, 'block')
-    .trimEnd()
-    .replace(/^expect-plan: \$/m, `${FALLBACK_COMMENT}\n$&`)
   const steps = [
     `- uses: ${CHECKOUT}`,
     ...indented(
@@ -125,7 +127,7 @@ const renderJob = (settings: WorkflowSettings, clusterInputs: InputTexts, spec: 
       ...(spec.condition ? [`if: ${spec.condition}`] : []),
       `uses: ${actionRef}${howToPin(actionRef)}`,
       'with:',
-      ...indented([inputLines]),
+      ...indented([toYaml(inputs, 'block').trimEnd()]),
     ]),
     ...after,
   ]
@@ -207,6 +209,23 @@ const mergeTrigger = ({ server }: WorkflowSettings) =>
       }
     : { on: ['push:'], condition: ON_DEFAULT_BRANCH }
 
+/** Hosts without data may have lost it, so only a person can ask for an empty cluster. */
+const MANUAL_RUN = [
+  'workflow_dispatch:',
+  '  inputs:',
+  '    cluster-state:',
+  '      description: Choose new to create an empty cluster on hosts without data',
+  '      type: choice',
+  '      options: [existing, new]',
+  '      default: existing',
+]
+
+const CLUSTER_STATE = { 'cluster-state': "${{ inputs.cluster-state || 'existing' }}" }
+
+/** No pull request can plan a bootstrap, so the run that asks for one applies its own plan. */
+const REVIEWED_OR_BOOTSTRAP =
+  "${{ inputs.cluster-state == 'new' && needs.plan.outputs.kind == 'bootstrap' && needs.plan.outputs.digest || 'pull-request' }}"
+
 const deployWorkflow = (settings: WorkflowSettings): WorkflowSpec => {
   const isReviewed = settings.ci === 'github-review'
   const trigger = mergeTrigger(settings)
@@ -217,9 +236,10 @@ const deployWorkflow = (settings: WorkflowSettings): WorkflowSpec => {
       `if: ${trigger.condition}`,
       'outputs:',
       '  kind: ${{ steps.etcd.outputs.plan-kind }}',
-      ...(isReviewed ? [] : ['  digest: ${{ steps.etcd.outputs.plan-digest }}']),
+      '  digest: ${{ steps.etcd.outputs.plan-digest }}',
     ],
     checkout: [LATEST_COMMIT],
+    inputs: CLUSTER_STATE,
   }
   const deploy: JobSpec = {
     id: 'deploy',
@@ -228,11 +248,11 @@ const deployWorkflow = (settings: WorkflowSettings): WorkflowSpec => {
     ...(isReviewed
       ? {
           permissions: ['pull-requests: read # to read the plan comment and the reviews'],
-          inputs: { 'expect-plan': 'pull-request' },
+          inputs: { ...CLUSTER_STATE, 'expect-plan': REVIEWED_OR_BOOTSTRAP },
         }
       : {
           checkout: [LATEST_COMMIT],
-          inputs: { 'expect-plan': "${{ needs.plan.outputs.digest || 'missing' }}" },
+          inputs: { ...CLUSTER_STATE, 'expect-plan': '${{ needs.plan.outputs.digest }}' },
         }),
   }
   return {
@@ -248,10 +268,11 @@ const deployWorkflow = (settings: WorkflowSettings): WorkflowSpec => {
               ? 'That job starts without approval.'
               : "That job waits for the environment's required reviewers, if any. A pending approval blocks only this workflow.",
           ]),
+      `Only a manual run with cluster-state set to new creates the cluster${isReviewed ? ', and it needs no pull request' : ''}.`,
       'A failure opens an issue, which the next successful run closes.',
     ],
     group: isReviewed ? 'deploy-reviewed' : 'deploy',
-    on: [...trigger.on, branchFilter(settings), pathFilter(settings), 'workflow_dispatch:'],
+    on: [...trigger.on, branchFilter(settings), pathFilter(settings), ...MANUAL_RUN],
     jobs: [plan, deploy].map((job) => withIssue(settings, job)),
   }
 }
@@ -259,35 +280,50 @@ const deployWorkflow = (settings: WorkflowSettings): WorkflowSpec => {
 const planWorkflow = (settings: WorkflowSettings): WorkflowSpec => {
   // A required check must report on every pull request, and have a name that no other job has.
   const isRequired = settings.ci === 'github-review'
+  const mayBeQueued = isRequired && settings.server !== 'gitea'
+  const paths = clusterPaths(settings)
   const shouldRun = isRequired
     ? "(steps.merge.outputs.changed || steps.merge.outcome == 'failure')"
     : "steps.merge.outcome != 'skipped'"
   return {
     about: [
-      'Plans the result of merging a pull request. Pull requests from forks are skipped.',
+      'Plans the result of merging a pull request. Pull requests from forks get no plan.',
       'Posts the plan as one comment, and updates it on each push.',
       ...(isRequired
-        ? ['Make this job a required check. It passes if the cluster has no changed files.']
+        ? [
+            'Make this job a required check. It passes without a plan only if the cluster has no changed files.',
+          ]
         : []),
       `This workflow runs from the default branch, with access to secrets, so never execute files in ${PROPOSED}/.`,
       ...(settings.server === 'gitea'
         ? []
         : ['In a public repository, an Actions policy must allow the pull_request_target event.']),
     ],
-    group: 'plan/${{ github.event.pull_request.number }}',
-    on: [ON_PULL_REQUEST, branchFilter(settings), ...(isRequired ? [] : [pathFilter(settings)])],
+    group: `plan/\${{ github.event.pull_request.number${mayBeQueued ? ' || github.run_id' : ''} }}`,
+    on: [
+      ON_PULL_REQUEST,
+      branchFilter(settings),
+      ...(isRequired ? [] : [pathFilter(settings)]),
+      ...(mayBeQueued
+        ? ['merge_group: # a merge queue waits for the check, and a skipped job passes it']
+        : []),
+    ],
     jobs: [
       {
         id: 'plan',
         ...(isRequired && { name: `etcd ${settings.cluster} plan` }),
         minutes: 10,
-        lines: ['if: github.event.pull_request.head.repo.full_name == github.repository'],
+        lines: [
+          ...(isRequired ? [] : [`if: ${NOT_A_FORK}`]),
+          ...(mayBeQueued ? ["if: github.event_name != 'merge_group'"] : []),
+        ],
         permissions: ['pull-requests: write # to post the plan'],
         checkout: [LATEST_COMMIT, "fetch-depth: 0 # includes the pull request's branch"],
-        before: [isRequired ? mergeAndCompareStep(clusterPaths(settings)) : MERGE_STEP],
+        before: isRequired ? [refuseForkStep(paths), mergeAndCompareStep(paths)] : [mergeStep()],
         condition: `\${{ !cancelled() && ${shouldRun} }} # a conflict must withdraw the old plan`,
         inputs: {
           config: posix.join(PROPOSED, fromRoot(settings, settings.configPath)),
+          'cluster-state': 'existing',
           ...(isRequired && { 'expect-plan': 'pull-request' }),
           notify: 'comment',
           ...TOKEN,

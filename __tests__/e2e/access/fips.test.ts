@@ -69,7 +69,7 @@ test.each([
     const words = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)
     await call(process.execPath, [BUNDLE, 'init', ...words], options)
     const steps = await readFile(join(keys, 'setup-main.txt'), 'utf8')
-    await call('sh', ['-ec', steps.match(/^ {5}(?!gh )\S.*/gm)!.join('\n')], options)
+    await call('sh', ['-ec', steps.match(/^ {5}(?!.*\bgh )\S.*/gm)!.join('\n')], options)
     expect(await readFile(join(keys, 'etcd-deploy.pub'), 'utf8')).toMatch(new RegExp(`^${type} `))
     const result = await plan(host, { 'ssh-private-key': await readFile(join(keys, 'etcd-deploy'), 'utf8') })
     expect(result.exitCode, shownLog(result)).toBe(0)

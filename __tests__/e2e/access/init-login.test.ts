@@ -40,6 +40,6 @@ test('init, its setup steps and later commands use the keys that ~/.ssh/config h
   expect(await cli('plan')).toContain('plan digest: ')
 
   const steps = readFileSync(join(home, 'keys/setup-main.txt'), 'utf8')
-  await sh(steps.match(/^ {5}(?!gh )\S.*/gm)!.join('\n'))
+  await sh(steps.match(/^ {5}(?!.*\bgh )\S.*/gm)!.join('\n'))
   expect(await cli('plan --ssh-private-key @../keys/etcd-deploy')).toContain('plan digest: ')
 })

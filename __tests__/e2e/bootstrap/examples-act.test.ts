@@ -20,6 +20,7 @@ import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 const OLDER = '3.5.16'
 const HOSTS = [1, 2, 3]
 const COMMENTS = 'issues/5/comments'
+const NEW_CLUSTER = { inputs: { 'cluster-state': 'new' } }
 const EXAMPLES = [
   'deploy',
   'deploy-reviewed',
@@ -75,7 +76,7 @@ describeOnAct('the examples on nektos/act', () => {
   /** Leaves the branch `topic` behind main, which has upgraded the cluster. */
   const deployAndUpgrade = async (): Promise<void> => {
     await commit('main', older)
-    const first = await run('deploy', 'push')
+    const first = await run('deploy-reviewed', 'workflow_dispatch', { payload: NEW_CLUSTER })
     expect(first.summaryOf('deploy')).toMatch(/^#+ \S/)
     expect(first.log).toContain('Success - Post your-org/etcd-deploy@v1')
     repository.git('branch', 'topic')
@@ -137,6 +138,38 @@ describeOnAct('the examples on nektos/act', () => {
     await run('health', 'schedule', { writes: updateOf(1003) })
     expect(repository.github.issues.map(({ state }) => state)).toEqual(['closed', 'closed', 'closed'])
   }
+
+  it(
+    'create no cluster after a push or in a manual run with its defaults',
+    { timeout: 600_000 },
+    async () => {
+      await commit('main', older, { soak: '2s' })
+      for (const [name, event] of [
+        ['deploy-reviewed', 'push'],
+        ['deploy', 'workflow_dispatch'],
+      ] as const) {
+        const { jobs, log } = await run(name, event, { passed: false, writes: ['POST issues'] })
+        expect([jobs, log]).toEqual([
+          { plan: 'failure' },
+          expect.stringContaining('cluster-state is existing'),
+        ])
+        repository.github.issues.length = 0
+      }
+    },
+  )
+
+  it("fail the required check only for a fork that changes the cluster's files", async () => {
+    await repository.commit('main', { 'notes.txt': 'ours' })
+    repository.git('branch', 'fork')
+    for (const [path, passed] of [
+      ['notes.txt', true],
+      ['production/ca.pem', false],
+    ] as const) {
+      const payload = pullRequestEvent(await repository.commit('fork', { [path]: 'theirs' }), 'stranger/repo')
+      const { jobs } = await run('plan-reviewed', 'pull_request_target', { passed, payload })
+      expect(jobs).toEqual({ plan: passed ? 'success' : 'failure' })
+    }
+  })
 
   it(
     'plan and merge a pull request that is behind main, then report a missed backup and an outage',

@@ -41,8 +41,9 @@ describe('the example workflows, run with their own inputs', () => {
     lab = await e2eLab()
     cache = await makeToolCache()
     await resetHosts(lab)
-    const planned = await runJob(jobOf('deploy', 'plan'), { version: OLDER })
-    const more = { 'needs.plan.outputs.digest': planned.outputs['plan-digest']! }
+    const asked = { 'inputs.cluster-state': 'new' }
+    const planned = await runJob(jobOf('deploy', 'plan'), { version: OLDER, more: asked })
+    const more = { ...asked, 'needs.plan.outputs.digest': planned.outputs['plan-digest']! }
     passed(await runJob(jobOf('deploy', 'deploy'), { version: OLDER, more }))
     await addHealthLogin(lab, HOSTS)
   })

@@ -14,6 +14,7 @@ import { TOKEN } from '../../forge/github-server.js'
 import { describedInputs } from '../../workflows/described.js'
 import { environmentOf, inputsOf, namesUsed, ourSteps, type Workflow } from '../../workflows/workflow.js'
 import { adopt } from '../support/adopted.js'
+import { kindsOf } from '../support/findings.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { passed, shownLog } from '../support/shape.js'
 
@@ -177,10 +178,18 @@ const setUpAtTerminal = async (): Promise<void> => {
   expect(ending.slice(-2)).toEqual(['  etcd-deploy deploy', '  etcd-deploy status'])
   const steps = readFileSync(join(keys, 'setup-production.txt'), 'utf8')
   await promisify(execFile)('sh', ['-ec', steps.match(/^ {5}\S.*/gm)!.join('\n')], { cwd: repository, env })
-  const planned = await runJob('etcd-production.yml', 'plan')
+  for (const file of ['etcd-production.yml', 'etcd-production-plan.yml'])
+    expect(kindsOf(await runJob(file, 'plan')), file).toEqual(['ruled-out-by-inputs'])
+  const asked = { 'inputs.cluster-state': 'new' }
+  const planned = await runJob('etcd-production.yml', 'plan', asked)
   expect(planned.exitCode, shownLog(planned)).toBe(0)
-  const approved = { 'needs.plan.outputs.digest': planned.outputs['plan-digest']! }
-  passed(await runJob('etcd-production.yml', 'deploy', approved))
+  passed(
+    await runJob('etcd-production.yml', 'deploy', {
+      ...asked,
+      'needs.plan.outputs.kind': planned.outputs['plan-kind']!,
+      'needs.plan.outputs.digest': planned.outputs['plan-digest']!,
+    }),
+  )
 }
 
 let setUp: Promise<void> | undefined

@@ -86,6 +86,7 @@ test('the manual setup ends in a healthy cluster, whose keys the CLI finds', asy
     const asked = inputsOf(ourSteps(job)[0]!, {
       ...secretsOf(job, github),
       'github.token': TOKEN,
+      'inputs.cluster-state': 'new',
       ...context,
     })
     return run({ ...release, ...asked, config })

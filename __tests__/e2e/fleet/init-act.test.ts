@@ -29,6 +29,7 @@ describeOnAct('the workflows that init writes, on nektos/act', () => {
       const init = (name: Name) => {
         const flags = {
           cluster: name,
+          ci: 'github',
           hosts: lab.hosts[HOST_OF[name] - 1]!.address,
           'keys-dir': join(home, name),
           workflow: `.github/workflows/${name}.yml`,
@@ -59,7 +60,7 @@ describeOnAct('the workflows that init writes, on nektos/act', () => {
       for (const name of NAMES) await init(name)
       await repository.commit('main', {})
       for (const name of NAMES) {
-        const run = await start(name, '', 'push')
+        const run = await start(name, '', 'workflow_dispatch', { inputs: { 'cluster-state': 'new' } })
         expect(run.jobs, run.log).toEqual({ plan: 'success', deploy: 'success' })
       }
       // Without a difference, no job waits for a reviewer.

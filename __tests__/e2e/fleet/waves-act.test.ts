@@ -68,7 +68,7 @@ describeOnAct('the workflow for fleets on nektos/act', () => {
     return repository.commit('main', { 'etcd-clusters.yml': stringify(file) })
   }
 
-  const start = (event: string, chosen?: { operation: string; cluster?: string }, caller = CALLER) =>
+  const start = (event: string, chosen?: Readonly<Record<string, string>>, caller = CALLER) =>
     repository.run(
       caller,
       event,
@@ -98,10 +98,13 @@ describeOnAct('the workflow for fleets on nektos/act', () => {
   const isTuned = async (name: Name): Promise<boolean> =>
     (await lab.on(HOST_OF[name], 'systemctl cat etcd')).includes('20000')
 
-  /** A merge creates all three, the first wave before the second. */
+  /** A merge creates nothing. A manual run creates all three, the first wave before the second. */
   const createAll = async (): Promise<void> => {
     await describeClusters()
-    const run = await start('push')
+    const merged = await start('push')
+    expect(merged.log).toContain('cluster-state is existing')
+    expect(merged.jobs).not.toHaveProperty('approve')
+    const run = await start('workflow_dispatch', { operation: 'deploy', 'cluster-state': 'new' })
     expect(run.passed, run.log).toBe(true)
     expect(run.jobs).toEqual({
       ...planned,

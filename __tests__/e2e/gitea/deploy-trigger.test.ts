@@ -99,6 +99,16 @@ test.each(['merge', 'rebase', 'rebase-merge', 'squash', 'fast-forward-only'])(
   },
 )
 
+test('on Gitea, a manual run of the deploy workflow asks for a new cluster only if the user does', async () => {
+  const { call, runner } = await repositoryWithWorkflowFor('gitea')
+  const dispatch = async (inputs: object): Promise<unknown> => {
+    await call('POST', 'actions/workflows/deploy.yml/dispatches', { ref: 'main', inputs })
+    return (await runner.nextTask()).context.event
+  }
+  expect(await dispatch({})).toMatchObject({ inputs: { 'cluster-state': 'existing' } })
+  expect(await dispatch({ 'cluster-state': 'new' })).toMatchObject({ inputs: { 'cluster-state': 'new' } })
+})
+
 test('on Gitea, the deploy workflow skips other files, a pull request that is closed unmerged, and other branches', async () => {
   const { call, runner, propose, merge, isPlanned } = await repositoryWithWorkflowFor('gitea')
   await merge(await propose('notes.txt'))

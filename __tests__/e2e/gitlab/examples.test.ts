@@ -57,7 +57,11 @@ test('the GitLab example deploys the plan of the default branch, and nothing wit
   expect(unprotected.jobs, unprotected.log).toEqual({ 'etcd-plan': 'FAIL' })
   expect(unprotected.log).toMatch(/variable\s[^]*ETCD_DEPLOY_SSH_PRIVATE_KEY[^]*protected/)
 
-  const withoutCaKey = await project.run({ ...variables, ETCD_DEPLOY_CA_KEY: {} }, '--shell-isolation')
+  const unasked = await run()
+  expect(unasked.jobs, unasked.log).toEqual({ 'etcd-plan': 'FAIL' })
+
+  const asNew = '--variable=ETCD_DEPLOY_CLUSTER_STATE=new'
+  const withoutCaKey = await project.run({ ...variables, ETCD_DEPLOY_CA_KEY: {} }, '--shell-isolation', asNew)
   expect(withoutCaKey.jobs, withoutCaKey.log).toEqual({ 'etcd-plan': 'PASS', 'etcd-deploy': 'FAIL' })
   expect(withoutCaKey.log).toMatch(/ca-key is empty[^]*protected[^]*ETCD_DEPLOY_CA_KEY/)
 
@@ -66,7 +70,7 @@ test('the GitLab example deploys the plan of the default branch, and nothing wit
   expect(withoutPlan.log).toContain('expect-plan is given, but empty')
   expect(await etcdOf('production')).toBe('')
 
-  const created = await run()
+  const created = await run(asNew)
   expect(created.jobs, created.log).toEqual({ 'etcd-plan': 'PASS', 'etcd-deploy': 'PASS' })
   expect(created.log).not.toContain('but empty')
   const running = await etcdOf('production')
@@ -96,14 +100,16 @@ test('the GitLab fleet example deploys its plans in waves, but only on the defau
     ...(await clusterFile()),
   })
 
+  const options = ['--manual=approve', `--variable=NEW_CLUSTERS=${NAMES.join(' ')}`]
+
   await project.commit('try-something')
-  const onBranch = await project.run(variables, '--manual=approve')
+  const onBranch = await project.run(variables, ...options)
   // gitlab-ci-local ignores the rules of `workflow`, so it still plans here. The overview finds no clusters.
   expect(onBranch.jobs, onBranch.log).toEqual({ ...PLANNED, overview: 'FAIL' })
   expect(await Promise.all(NAMES.map(etcdOf))).toEqual(['', '', ''])
 
   await project.commit('main')
-  const { jobs, log } = await project.run(variables, '--manual=approve')
+  const { jobs, log } = await project.run(variables, ...options)
   expect(jobs, log).toEqual({
     ...PLANNED,
     approve: 'PASS',

@@ -8,6 +8,11 @@ workflow:
   rules:
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
 
+variables:
+  NEW_CLUSTERS:
+    description: The clusters that this pipeline creates, empty, on hosts without data, separated by spaces
+    value: ''
+
 stages: [plan, approve, wave-1, wave-2, overview]
 
 default:
@@ -20,6 +25,10 @@ default:
 .wave-2: &wave-2 { CLUSTER: [production] }
 
 .cluster:
+  # Hosts without data may have lost it, so only a person can ask for an empty cluster.
+  before_script:
+    - export ETCD_DEPLOY_CLUSTER_STATE=existing
+    - case " $NEW_CLUSTERS " in *" $CLUSTER "*) ETCD_DEPLOY_CLUSTER_STATE=new ;; esac
   # The overview job evaluates this report, so a failure is ignored here.
   after_script:
     - etcd-deploy status "$CLUSTER" --results-dir "reports/$CLUSTER/$CI_JOB_STAGE-status" || true
