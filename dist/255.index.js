@@ -13353,14 +13353,15 @@ const refuseRestoreOnFindings = (situation, findings) => {
 	if (refusal)
 		publishRestorePlan(situation, refusal);
 };
-const publishAndCheckApproval = (situation, plan, resumed) => situation.run.group('Plan', () => {
+const publishAndCheckApproval = (situation, plan, resumed) => situation.run.group('Plan', async () => {
 	const { run, observed, desired } = situation;
 	const { expectPlan } = desired;
 	const published = publishRestorePlan(situation, plan);
 	const isStillApproved = expectPlan === resumed?.digest && [undefined, situation.inputsDigest].includes(resumed.settings);
 	if (!isStillApproved && !(0,expected_plan/* approvedPlan */.X)(run, observed, { plan: published.plan, target: desired }))
 		throw (0,refused_digest/* refusedDigestFailure */.r)(published.plan, published.digest, desired);
-	return Promise.resolve({ ...published, digest: expectPlan || published.digest });
+	await run.terminal?.checkNewHosts(run, published.plan, observed);
+	return { ...published, digest: expectPlan || published.digest };
 });
 const recordRestoreForReport = ({ progress }, record) => {
 	const { snapshot, revision } = record;
@@ -13497,4 +13498,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'dfc57e97d8a9bdda9077a7ba5af659dff2d17b6f5ee818ee5a821840ada64d8a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8b028d425931fdbb4de6e5d9223266168fd8ba0d304875a05dbd12e66db0d14e') throw new Error('etcd-deploy was updated during this run; run it again');

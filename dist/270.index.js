@@ -2345,6 +2345,8 @@ const withApprovedDigest = async ({ ci, inputs, signal }, source) => {
 
 // EXTERNAL MODULE: ./src/run/operations.ts + 8 modules
 var run_operations = __webpack_require__(20665);
+// EXTERNAL MODULE: ./src/run/pull-request.ts + 1 modules
+var pull_request = __webpack_require__(11222);
 // EXTERNAL MODULE: ./src/run/run.ts
 var run_run = __webpack_require__(19240);
 ;// CONCATENATED MODULE: ./src/job-operation.ts
@@ -2358,7 +2360,8 @@ var run_run = __webpack_require__(19240);
 
 
 
-const runOperation = async (job, { yes }) => {
+
+const runOperation = async (job, { yes, flags }) => {
 	const { system, environment, startedAt, ci, maskSecret, source } = job;
 	let run;
 	const isAtTerminal = (0,port/* isStartedAtTerminal */.hv)(process.env);
@@ -2379,22 +2382,16 @@ const runOperation = async (job, { yes }) => {
 	const { signal, abort } = cancellation;
 	const start = (inputs, log = ci) => (run = (0,run_run/* newRun */.uH)({ ci: log, inputs, environment, startedAt, signal, abort, maskSecret }));
 	const perform = async () => {
-		const clusterName = source.cluster?.name;
 		if ((0,port/* isInCi */._F)(process.env)) {
 			const given = readJobInputs(job);
+			(0,pull_request/* requireReviewedDestinations */.E)(given.desired, source, process.env);
 			const inputs = given.desired.expectPlan === forge/* FROM_PULL_REQUEST */.L
 				? await withApprovedDigest(start(given), source)
 				: given;
 			return (0,run_operations/* performOperation */.R)(start(inputs), inputs.desired);
 		}
-		const parse = (found, keyring) => readJobInputs({ ...job, source: found }, keyring);
-		if (clusterName !== undefined) {
-			const { performOnConfiguredCluster } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 82387));
-			return performOnConfiguredCluster({ ...job, clusterName, isApproved: yes, signal, start, parse });
-		}
-		const { readWithFoundKeys } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 35993));
-		const { inputs, log } = await readWithFoundKeys({ ...job, signal, parse });
-		return (0,run_operations/* performOperation */.R)(start(inputs, log), inputs.desired);
+		const { withTerminalHooks } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 12001));
+		return withTerminalHooks({ ci, source, flags, start }, (startWithHooks) => performOutsideCi(job, { isApproved: yes, signal, start: startWithHooks }));
 	};
 	let failure;
 	try {
@@ -2410,6 +2407,17 @@ const runOperation = async (job, { yes }) => {
 			printMemberStates();
 	}
 	return { run, failure, signal };
+};
+const performOutsideCi = async (job, options) => {
+	const clusterName = job.source.cluster?.name;
+	const parse = (found, keyring) => readJobInputs({ ...job, source: found }, keyring);
+	if (clusterName !== undefined) {
+		const { performOnConfiguredCluster } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 82387));
+		return performOnConfiguredCluster({ ...job, ...options, clusterName, parse });
+	}
+	const { readWithFoundKeys } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 35993));
+	const { inputs, log } = await readWithFoundKeys({ ...job, ...options, parse });
+	return (0,run_operations/* performOperation */.R)(options.start(inputs, log), inputs.desired);
 };
 const isExpectedError = (error) => error instanceof src_failure/* Failure */.HR || (error instanceof Error && error.name === 'AbortError');
 
@@ -2672,9 +2680,9 @@ const runCommandLine = async (commandLine) => {
 		await etcdctlCommand(commandLine);
 	}
 	else if (command === 'init') {
-		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(309), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 48542));
+		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(309), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 49947));
 		const { findRoute } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 61118));
-		const { findLoginForInit } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 91828));
+		const { findLoginForInit } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 38570));
 		process.exitCode = await init(commandLine, {
 			findRoute: (read) => findRoute(read, process.env),
 			findLogin: findLoginForInit,
@@ -37216,6 +37224,283 @@ const performOperation = (run, { operation, mode }) => {
 
 /***/ }),
 
+/***/ 11222:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  E: function() { return /* binding */ requireReviewedDestinations; }
+});
+
+// EXTERNAL MODULE: external "node:fs"
+var external_node_fs_ = __webpack_require__(73024);
+// EXTERNAL MODULE: ./src/cluster/addresses.ts
+var cluster_addresses = __webpack_require__(52718);
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/failure.ts
+var failure = __webpack_require__(1633);
+// EXTERNAL MODULE: ./src/inputs/chosen-cluster.ts
+var chosen_cluster = __webpack_require__(81476);
+// EXTERNAL MODULE: external "node:child_process"
+var external_node_child_process_ = __webpack_require__(31421);
+// EXTERNAL MODULE: external "node:path"
+var external_node_path_ = __webpack_require__(76760);
+// EXTERNAL MODULE: ./src/inputs/clusters-file.ts
+var clusters_file = __webpack_require__(62493);
+// EXTERNAL MODULE: ./src/inputs/source.ts + 2 modules
+var inputs_source = __webpack_require__(74540);
+;// CONCATENATED MODULE: ./src/inputs/default-branch.ts
+
+
+
+
+
+
+const MAX_OUTPUT_BYTES = 5 * 1024 * 1024;
+const git = (root, args, input = '') => (0,external_node_child_process_.execFileSync)('git', ['-C', root, ...args], {
+	env: { PATH: process.env['PATH'], HOME: process.env['HOME'] },
+	input,
+	stdio: 'pipe',
+	timeout: 10_000,
+	maxBuffer: MAX_OUTPUT_BYTES,
+});
+const workTreeOf = (path) => {
+	const parent = (0,external_node_path_.dirname)(path);
+	if (parent === path)
+		throw new Error('it is in no git repository');
+	return (0,external_node_fs_.existsSync)((0,external_node_path_.join)(parent, '.git')) ? parent : workTreeOf(parent);
+};
+const openBranch = (path, branch) => {
+	const root = workTreeOf((0,external_node_path_.resolve)(path));
+	// Unlike rev-parse, show-ref does not fall back to a tag of that name, which any author could push.
+	const commit = git(root, ['show-ref', '--verify', '--hash', `refs/remotes/origin/${branch}`]);
+	return (file) => {
+		const name = `${commit.toString().trim()}:${(0,external_node_path_.relative)(root, (0,external_node_path_.resolve)(file))}\n`;
+		const output = git(root, ['cat-file', '--batch=%(objecttype)', '--follow-symlinks'], name);
+		const header = 'blob\n';
+		if (output.toString('latin1', 0, header.length) !== header)
+			throw new Error(`it has no file ${file}`);
+		return (0,inputs_source/* decodeUtf8OrUtf16 */.jt)(output.subarray(header.length, -1));
+	};
+};
+const readOnDefaultBranch = (source, path, name, branch) => {
+	const what = `cannot read ${path} on the default branch`;
+	let readFile;
+	try {
+		readFile = openBranch(path, branch);
+	}
+	catch (cause) {
+		throw new failure/* Failure */.HR({
+			what,
+			why: `git does not find origin/${branch} in the checkout`,
+			next: 'install git, and fetch the default branch before this step, such as with fetch-depth: 0 in actions/checkout',
+			cause,
+		});
+	}
+	const file = (0,clusters_file/* parseClustersFile */.JG)(path, textOrEmpty(() => readFile(path)));
+	const cluster = file.clusters.find((one) => one.name === name);
+	if (cluster === undefined) {
+		throw new failure/* Failure */.HR({
+			what,
+			why: `origin/${branch} has no such file with the cluster ${name}`,
+			next: 'plan the new cluster at a terminal, and merge it without this plan',
+		});
+	}
+	const { read } = (0,inputs_source/* collectInputTexts */.DD)({
+		env: {},
+		commandLine: { flags: new Map(), errors: [] },
+		plugin: false,
+		readFile,
+		file,
+		cluster,
+	});
+	// The workflow and the runner supply the same values for every branch.
+	const isFromJob = (input) => source.setByInvocation.includes(input) || (input in source.fallbackFiles && read(input) === '');
+	return (input) => (isFromJob(input) ? source.read(input) : read(input));
+};
+const textOrEmpty = (read) => {
+	try {
+		return read();
+	}
+	catch {
+		return '';
+	}
+};
+
+// EXTERNAL MODULE: ./src/inputs/etcd.ts
+var etcd = __webpack_require__(16911);
+// EXTERNAL MODULE: ./src/inputs/form.ts
+var inputs_form = __webpack_require__(72639);
+// EXTERNAL MODULE: ./src/inputs/members.ts
+var members = __webpack_require__(5018);
+// EXTERNAL MODULE: ./src/inputs/mirror.ts
+var mirror = __webpack_require__(95754);
+// EXTERNAL MODULE: ./src/inputs/parse-host.ts
+var parse_host = __webpack_require__(49329);
+// EXTERNAL MODULE: ./src/inputs/parse.ts
+var parse = __webpack_require__(13718);
+// EXTERNAL MODULE: ./src/inputs/ssh.ts
+var ssh = __webpack_require__(18043);
+// EXTERNAL MODULE: ./src/ssh/known-hosts.ts
+var known_hosts = __webpack_require__(62979);
+// EXTERNAL MODULE: ./src/text.ts
+var src_text = __webpack_require__(48992);
+;// CONCATENATED MODULE: ./src/run/pull-request.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const ETCD_PASSWORDS = ['etcd-password', 'user-passwords'];
+const PASSWORDS = ['sudo-password', ...ETCD_PASSWORDS, 'snapshot-identity'];
+const UNSENT = { state: 'no host was contacted' };
+const requireReviewedDestinations = (desired, source, env) => {
+	const { clustersFile, cluster, read } = source;
+	if (!(0,chosen_cluster/* isForPullRequest */.wx)(env) || clustersFile === undefined || cluster === undefined)
+		return;
+	const passwords = PASSWORDS.filter((name) => read(name) !== '');
+	// A mirror's login is part of its URL, so only a URL from one of the cluster's files can be redirected.
+	const hasMirrorLogin = 'download-base-url' in source.clusterFileLines &&
+		(0,mirror/* containsMirrorLogin */.We)('download-base-url', read('download-base-url'));
+	if (passwords.length === 0 && !hasMirrorLogin)
+		return;
+	const { branch, isMerged } = describePullRequest(env);
+	if (isMerged)
+		return;
+	const secrets = [...passwords, ...(hasMirrorLogin ? ["the mirror's login"] : [])].join(', ');
+	const what = `a pull request may send ${secrets} only to destinations that are on the default branch`;
+	let reviewed;
+	try {
+		reviewed = readOnDefaultBranch(source, clustersFile.path, cluster.name, branch);
+	}
+	catch (error) {
+		if (!(error instanceof failure/* Failure */.HR))
+			throw error;
+		throw new failure/* Failure */.HR({ what, why: (0,failure/* errorClause */.Y7)(error), ...UNSENT, next: error.facts.next, cause: error });
+	}
+	const known = destinationsIn(reviewed);
+	const objections = [
+		...(passwords.length > 0 ? sshObjections(desired, known) : []),
+		...(passwords.some((name) => ETCD_PASSWORDS.includes(name))
+			? [...addressObjections(desired, known), ...clientObjections(desired, read, reviewed)]
+			: []),
+		...(hasMirrorLogin ? mirrorObjections(read, reviewed) : []),
+	];
+	if (objections.length === 0)
+		return;
+	const problems = new Map(objections.map((one) => [`${one.what} (${one.next})`, one]));
+	throw new failure/* Failure */.HR({ what, ...UNSENT, next: failure/* FIX_LISTED_PROBLEMS */.LR, each: [...problems.keys()], problems });
+};
+const describePullRequest = (env) => {
+	const path = env['GITHUB_EVENT_PATH'];
+	const event = (path ? (0,src_text/* jsonFields */.yX)((0,external_node_fs_.readFileSync)(path, 'utf8')) : {});
+	// The variables are those of GitLab, Woodpecker and Drone.
+	const branch = event.repository?.default_branch ??
+		(env['CI_DEFAULT_BRANCH'] || env['CI_REPO_DEFAULT_BRANCH'] || env['DRONE_REPO_BRANCH'] || 'HEAD');
+	return { branch, isMerged: event.pull_request?.merged === true && event.pull_request.base?.ref === branch };
+};
+const destinationsIn = (read) => {
+	const form = (0,inputs_form/* createForm */.DG)(read);
+	const defaults = (0,ssh/* readSshDefaults */.Bf)(form);
+	const hosts = (0,members/* readMembers */.m)(form, { operation: 'deploy', mode: 'plan' }, defaults, (0,etcd/* readPorts */.xH)(form));
+	return {
+		user: defaults.user,
+		members: hosts ? (0,cluster_desired/* stayingAndLeavingMembers */.KB)(hosts) : [],
+		jumps: (form.parseList('ssh-jump', parse_host/* parseSshTarget */.vW) ?? []).flatMap((jump) => (0,members/* resolveTarget */.u)(jump, defaults) ?? []),
+		hostKeys: (0,known_hosts/* parseKnownHosts */.uJ)((0,ssh/* cleanKnownHosts */.yw)(read('ssh-known-hosts'))).entries,
+		acceptsNewKeys: read('ssh-host-key-checking').toLowerCase() === 'accept-new',
+		endpoints: form.parseList('endpoints', parse/* parseEndpoint */.Bk) ?? [],
+	};
+};
+const MERGE_WITHOUT_PLAN = 'plan the change at a terminal, and merge it without this plan';
+const sshObjections = (desired, known) => {
+	const logins = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map(({ ssh }) => ssh);
+	if (logins.length === 0)
+		return [];
+	// The owner of an ordinary account could replace sudo there, and read the password.
+	const users = [known.user, ...known.members.map(({ ssh }) => ssh.user)];
+	return [
+		...[...desired.ssh.jumps, ...logins].flatMap((target) => hostKeyObjection(desired, known, target) ?? []),
+		...logins
+			.filter(({ user }) => !users.includes(user))
+			.map(({ user }) => ({
+			what: `the SSH user ${user} is new`,
+			next: 'first merge a pull request that sets ssh-user to it, and keeps the present login of each host with ssh=USER@HOST',
+		})),
+	];
+};
+const hostKeyObjection = ({ ssh }, known, target) => {
+	const { host, port } = target;
+	const { entries } = (0,known_hosts/* parseKnownHosts */.uJ)(ssh.knownHosts);
+	const accepted = entries.filter(({ blob }) => (0,known_hosts/* checkHostKey */.Ex)(entries, host, port, blob).kind === 'known');
+	const isReviewed = ssh.hostKeyChecking === 'accept-new' && isUnlisted(entries, target)
+		? isAcceptedWithoutKey(ssh.jumps, known, target)
+		: accepted.every(({ blob }) => (0,known_hosts/* checkHostKey */.Ex)(known.hostKeys, host, port, blob).kind === 'known');
+	if (isReviewed)
+		return undefined;
+	const isListed = (0,known_hosts/* knownKeyTypes */.C2)(known.hostKeys, host, port).length > 0;
+	return isListed
+		? {
+			what: `the host keys of ${host} have changed, or are no longer checked`,
+			next: `if the host was reinstalled, verify its new keys; then ${MERGE_WITHOUT_PLAN}`,
+		}
+		: {
+			what: `the host key of ${host} is new`,
+			next: 'first merge a pull request that only adds the key to ssh-known-hosts, then update this one',
+		};
+};
+const isUnlisted = (entries, { host, port }) => (0,known_hosts/* checkHostKey */.Ex)(entries, host, port, Buffer.alloc(0)).kind === 'unknown';
+const isAcceptedWithoutKey = (jumps, known, target) => known.acceptsNewKeys &&
+	isUnlisted(known.hostKeys, target) &&
+	jumps.map(known_hosts/* formatTarget */.P4).join() === known.jumps.map(known_hosts/* formatTarget */.P4).join() &&
+	[...known.jumps, ...known.members.map(({ ssh }) => ssh)].map(known_hosts/* formatTarget */.P4).includes((0,known_hosts/* formatTarget */.P4)(target));
+const addressObjections = (desired, known) => {
+	const addresses = known.members.flatMap(({ address, listen = [], ssh }) => [address, ssh.host, ...listen]);
+	const isKnown = (address) => [...addresses, cluster_addresses/* EVERY_ADDRESS */.rI].includes(address) ||
+		(0,cluster_addresses/* isLoopbackAddress */.Ow)(address) ||
+		(0,known_hosts/* knownKeyTypes */.C2)(known.hostKeys, address, 22).length > 0;
+	return [
+		...(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap(({ address, listen = [], ssh }) => [address, ...listen]
+			.filter((one) => one !== ssh.host && !isKnown(one))
+			.map((one) => ({
+			what: `the address ${one} is new`,
+			next: "first merge a pull request that only adds its host's key to ssh-known-hosts under that address, then update this one",
+		}))),
+		...desired.endpoints
+			.filter((url) => !known.endpoints.includes(url))
+			.map((url) => ({ what: `the endpoint ${url} is new`, next: MERGE_WITHOUT_PLAN })),
+	];
+};
+const clientObjections = ({ endpoints, mode }, read, reviewed) => {
+	const inputs = endpoints.length > 0 || mode !== 'plan'
+		? ['ca-cert', 'download-base-url', 'archive', 'archive-sha256']
+		: [];
+	return inputs
+		.filter((name) => read(name).replaceAll('\r', '') !== reviewed(name).replaceAll('\r', ''))
+		.map((name) => ({ what: `${name} has changed`, next: MERGE_WITHOUT_PLAN }));
+};
+const mirrorObjections = (read, reviewed) => {
+	const [proposed, known] = [read, reviewed].map((one) => (0,parse/* parseHttpUrl */.f$)(one('download-base-url'))?.origin);
+	return proposed === known
+		? []
+		: [{ what: 'the mirror is new', next: 'pass download-base-url as an input, and not in a file' }];
+};
+
+
+/***/ }),
+
 /***/ 79371:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -37681,6 +37966,7 @@ const MACHINES = {
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
+  bN: function() { return /* binding */ sshOptions; },
   uA: function() { return /* binding */ withLocatedMembers; },
   X6: function() { return /* binding */ withLocks; },
   ZV: function() { return /* binding */ withReachableHosts; },
@@ -42882,4 +43168,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'dfc57e97d8a9bdda9077a7ba5af659dff2d17b6f5ee818ee5a821840ada64d8a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8b028d425931fdbb4de6e5d9223266168fd8ba0d304875a05dbd12e66db0d14e') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -6419,35 +6419,86 @@ var members_networks = __webpack_require__(91455);
 var data_history = __webpack_require__(1907);
 // EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
+// EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
+var neighbours = __webpack_require__(54374);
 ;// CONCATENATED MODULE: ./src/plan/bootstrap/cluster-state.ts
 
 
 
 
-const refusalOfClusterState = ({ etcd, health }, observed, situation) => {
-	const refuse = (summary, next) => (0,blocked/* blocked */.Z5)(summary, {
-		findings: situation.evidence.map(({ member, clause }) => ({
-			kind: 'ruled-out-by-inputs',
-			about: (0,plan_plan/* aboutMembers */.zp)(member),
-			problem: clause,
-			next,
-		})),
-	});
-	if (situation.kind === 'existing') {
-		return etcd.clusterState === 'new'
-			? refuse('cluster-state is new, but there is a cluster already', 'set cluster-state to auto, or give other hosts')
+
+const RUN_AS_NEW = 
+// eslint-disable-next-line no-restricted-syntax -- the advice is for both the CLI and workflows
+'deploy once with cluster-state set to new (--cluster-state new in the CLI, or the input cluster-state in a workflow)';
+const RESTORE = 'if these hosts are meant for a cluster that already existed, run the restore operation (docs/restore.md), or list its present hosts too';
+const refusalOfClusterState = (desired, observed, { kind, evidence }) => {
+	const { clusterState } = desired.etcd;
+	if (kind === 'existing') {
+		const next = 'set cluster-state to existing, or give other hosts';
+		return clusterState === 'new'
+			? refuse('cluster-state is new, but there is a cluster already', evidence, { next })
 			: undefined;
 	}
-	const actualState = situation.kind === 'fresh' ? 'there is no cluster' : 'its bootstrap was never finished';
-	if (etcd.clusterState === 'existing') {
-		return refuse(`cluster-state is existing, but ${actualState}`, 'set cluster-state to auto to bootstrap, or check hosts');
+	// Only a run that was allowed to bootstrap writes markers.
+	const hasBegun = observed.hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined);
+	const actualState = hasBegun ? 'its bootstrap was never finished' : 'there is no cluster';
+	const { expectClusterId } = desired.health;
+	if (expectClusterId !== '' && observed.cluster === undefined)
+		return refusalOfExpectedId(expectClusterId, observed, evidence, actualState);
+	// Members that all have data may have served clients, and finishing their bootstrap creates nothing.
+	if (clusterState === 'existing' && evidence.some((host) => host.kind !== 'started')) {
+		const remedy = hasBegun
+			? { next: `to finish it, ${RUN_AS_NEW}`, advice: { set: { 'cluster-state': 'new' } } }
+			: RESTORE_OR_START_AGAIN;
+		return refuse(`cluster-state is existing, but ${actualState}`, evidence, remedy);
 	}
-	if (health.expectClusterId === '' || observed.cluster !== undefined)
-		return undefined;
-	const destroyed = (0,data_history/* firstDestroyedMember */.O)(observed.hosts);
-	return destroyed?.clusterId === health.expectClusterId
-		? refuse(`expect-cluster-id is set to cluster ${destroyed.clusterId}, which was destroyed`, `run the restore operation to bring it back, or leave expect-cluster-id out to bootstrap an empty cluster; unless it was deleted, its last data is in ${(0,src_text/* visibleLine */.P8)(destroyed.dataDir)}/member.removed-${destroyed.clusterId}-*`)
-		: refuse(`expect-cluster-id is set to cluster ${health.expectClusterId}, but ${actualState}`, 'leave expect-cluster-id out to bootstrap, or check hosts');
+	return clusterState === 'auto' && !hasBegun ? refusalOfFormerCluster(observed, evidence) : undefined;
+};
+const RESTORE_OR_START_AGAIN = { next: `${RESTORE}; to create an empty cluster, ${RUN_AS_NEW}` };
+const refuse = (summary, evidence, remedy) => (0,blocked/* blocked */.Z5)(summary, {
+	findings: evidence.map(({ member, clause }) => ({
+		kind: 'ruled-out-by-inputs',
+		about: (0,plan_plan/* aboutMembers */.zp)(member),
+		problem: clause,
+		...remedy,
+	})),
+});
+const refusalOfExpectedId = (expected, { hosts }, evidence, actualState) => {
+	const destroyed = (0,data_history/* firstDestroyedMember */.O)(hosts);
+	const startAgain = `to create an empty cluster, remove expect-cluster-id, and ${RUN_AS_NEW}`;
+	return destroyed?.clusterId === expected
+		? refuse(`expect-cluster-id is set to cluster ${expected}, which was destroyed`, evidence, {
+			next: `run the restore operation to bring it back; unless it was deleted, its last data is in ${(0,src_text/* visibleLine */.P8)(destroyed.dataDir)}/member.removed-${expected}-*; ${startAgain}`,
+		})
+		: refuse(`expect-cluster-id is set to cluster ${expected}, but ${actualState}`, evidence, {
+			next: `${RESTORE}; ${startAgain}`,
+		});
+};
+const refusalOfFormerCluster = (observed, evidence) => {
+	const withTraces = evidence.flatMap((entry) => {
+		const host = observed.hosts.find(({ member }) => member === entry.member);
+		const trace = host && traceOfFormerCluster(host, observed);
+		return trace ? { ...entry, clause: `${entry.clause}, but ${trace}` } : [];
+	});
+	return withTraces.length === 0
+		? undefined
+		: refuse('the hosts had a cluster before, and no empty one is bootstrapped in its place', withTraces, RESTORE_OR_START_AGAIN);
+};
+const traceOfFormerCluster = (host, { snapshots }) => {
+	const { member, destroyed, destroyedOthers, oldData = [], stateDir, files } = host;
+	if (destroyed)
+		return `cluster ${destroyed.clusterId} was destroyed there`;
+	if (oldData[0])
+		return `has old data in ${(0,src_text/* visibleLine */.P8)(oldData[0])}`;
+	// The clusters on a host share snapshot-dir by default.
+	const hasOtherCluster = (0,neighbours/* etcdsOn */.vD)(host).length > 0 || destroyedOthers !== undefined;
+	const snapshot = hasOtherCluster ? undefined : snapshots?.found.find((one) => one.member === member);
+	if (snapshot)
+		return `has a snapshot of cluster ${snapshot.clusterId}: ${(0,src_text/* visibleLine */.P8)(snapshot.path)}`;
+	// A bootstrap creates the state directory before its marker, and installs the certificate after it.
+	return stateDir?.exists && files.serverCertificate
+		? "has a former member's state directory and certificate"
+		: undefined;
 };
 
 // EXTERNAL MODULE: ./src/plan/bootstrap/evidence.ts
@@ -7735,7 +7786,7 @@ var dependents = __webpack_require__(13817);
 // EXTERNAL MODULE: ./src/plan/restart/start-obstacles.ts
 var start_obstacles = __webpack_require__(35000);
 // EXTERNAL MODULE: ./src/plan/restart/neighbours.ts
-var neighbours = __webpack_require__(50295);
+var restart_neighbours = __webpack_require__(50295);
 ;// CONCATENATED MODULE: ./src/plan/restart/restart.ts
 
 
@@ -7823,7 +7874,7 @@ const plannedRestartStages = (desired, observed, toRestart) => {
 const clusterStateFindings = (desired, observed) => [
 	...wholeClusterFindings(desired, observed, { work: 'restart members one at a time', done: 'restarted' }),
 	...(0,alarms/* alarmFindings */.u)(observed.cluster),
-	...(0,neighbours/* downServiceFindings */.AC)(desired, observed),
+	...(0,restart_neighbours/* downServiceFindings */.AC)(desired, observed),
 	...observed.hosts.flatMap(({ member }) => (0,plan_findings/* when */.z)((0,restart_turns/* bootFactsOf */.Js)(observed, member).isShuttingDown, {
 		kind: 'host-shutting-down',
 		about: (0,plan_plan/* aboutMembers */.zp)(member),
@@ -7839,10 +7890,10 @@ const restartBlockers = (desired, observed, toRestart, now) => {
 	const runningNames = observed.hosts.flatMap(({ member, process }) => process && toRestart.includes(member) ? member : []);
 	return [
 		...runningNames.flatMap((name) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(name), (0,start_obstacles/* restartObstacleFindings */.b)(desired, observed, name, now))),
-		...(reboot ? (0,neighbours/* neighbourFindings */.so)(observed, toRestart) : []),
+		...(reboot ? (0,restart_neighbours/* neighbourFindings */.so)(observed, toRestart) : []),
 		...observed.hosts
 			.filter(({ member }) => toRestart.includes(member) && roll.beforeMember === '')
-			.flatMap((host) => (0,neighbours/* disabledServiceFindings */.c4)(desired, host, (0,restart_turns/* bootFactsOf */.Js)(observed, host.member))),
+			.flatMap((host) => (0,restart_neighbours/* disabledServiceFindings */.c4)(desired, host, (0,restart_turns/* bootFactsOf */.Js)(observed, host.member))),
 		...(0,links/* linkFindings */.To)(desired, observed, new Map(), (0,checks_frozen/* frozenHosts */.c6)(observed).map(({ member }) => member)),
 		...(0,risks/* membersNearQuota */.oq)(observed).map((name) => ({
 			kind: 'near-quota',
@@ -7872,7 +7923,7 @@ const restartRemarks = (desired, observed, turns) => {
 	const hostsToRestart = observed.hosts.filter(({ member }) => hasTurn(member));
 	const skipped = observed.hosts.flatMap(({ member }) => hasTurn(member) ? [] : (0,restart_turns/* bootFactsOf */.Js)(observed, member));
 	const serviceRemarks = reboot
-		? hostsToRestart.map((host) => (0,neighbours/* neighbourRemarks */.HT)(host, (0,restart_turns/* bootFactsOf */.Js)(observed, host.member)))
+		? hostsToRestart.map((host) => (0,restart_neighbours/* neighbourRemarks */.HT)(host, (0,restart_turns/* bootFactsOf */.Js)(observed, host.member)))
 		: [];
 	const neededSnapshots = turns.length > 0 ? (0,raft_snapshots/* raftSnapshotsNeeded */.Oh)(observed) : undefined;
 	const obstacle = neededSnapshots && (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed);
@@ -8485,6 +8536,7 @@ var other_etcds = __webpack_require__(70640);
 
 
 
+
 const reportLostMembers = (desired, observed, evidence) => {
 	const { cluster } = observed;
 	const survivors = cluster === undefined ? (0,state_survivors/* findSurvivors */.jD)(desired, observed) : undefined;
@@ -8550,7 +8602,7 @@ const adviceToHostWithoutData = (remaining, { layout }, { evidence, listed, isRu
 	const mayBeNew = evidence.kind !== 'lost' && listed === undefined;
 	const restoreDisk = `bring its disk back (is it mounted?) and run ${(0,advised_command/* shell */.vf) `systemctl start ${serviceName}`} there${mayBeNew ? ', or leave it out of hosts if it was never a member' : ''}`;
 	if (remaining === 'none') {
-		return `${restoreDisk}; otherwise restore a snapshot (docs/restore.md); only if you no longer need any of the cluster's data, delete /etc/systemd/system/${serviceName}.service on all hosts, and the next run bootstraps an empty cluster`;
+		return `${restoreDisk}; otherwise restore a snapshot (docs/restore.md); only if you no longer need any of the cluster's data, delete /etc/systemd/system/${serviceName}.service on all hosts, and ${RUN_AS_NEW}`;
 	}
 	return remaining === 'minority'
 		? `${restoreDisk}; if it is permanently lost, see docs/lost-quorum.md`
@@ -16208,4 +16260,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'dfc57e97d8a9bdda9077a7ba5af659dff2d17b6f5ee818ee5a821840ada64d8a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8b028d425931fdbb4de6e5d9223266168fd8ba0d304875a05dbd12e66db0d14e') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -3,6 +3,131 @@ exports.id = 385;
 exports.ids = [385];
 exports.modules = {
 
+/***/ 96794:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   G: function() { return /* binding */ addCluster; },
+/* harmony export */   v: function() { return /* binding */ setClusterInput; }
+/* harmony export */ });
+/* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57975);
+/* harmony import */ var node_util__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_util__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var _etcd_settings_yaml_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(90851);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+/* harmony import */ var _inputs_clusters_file_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(62493);
+/* harmony import */ var _inputs_table_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(85541);
+
+
+
+
+
+const LISTS = ['hosts', 'etcd-args', 'certificate-sans'];
+const addCluster = (file, name, values, wave) => {
+	const entry = Object.fromEntries(Object.entries(values).map(([key, text]) => {
+		const lines = text.split('\n');
+		return [key, LISTS.includes(key) && text !== '' && !lines.includes('') ? lines : text];
+	}));
+	const before = (0,_inputs_clusters_file_js__WEBPACK_IMPORTED_MODULE_3__/* .parseClustersFile */ .JG)(file.path, file.text);
+	const text = withEntry(file.text, name, { wave, ...entry });
+	const after = (0,_inputs_clusters_file_js__WEBPACK_IMPORTED_MODULE_3__/* .parseClustersFile */ .JG)(file.path, text);
+	// Problems that disappear are ignored: a file without clusters is invalid until the first one is added.
+	if (after.problems.length > 0 && before.problems.length > 0)
+		throw (0,_inputs_table_js__WEBPACK_IMPORTED_MODULE_4__/* .inputFailure */ .vQ)(before.problems);
+	const cluster = after.clusters.at(-1);
+	const isSame = after.problems.length === 0 &&
+		(0,node_util__WEBPACK_IMPORTED_MODULE_0__.isDeepStrictEqual)(after.clusters.slice(0, -1).map(comparable), before.clusters.map(comparable)) &&
+		Object.entries(values).every(([key, value]) => cluster && comparable(cluster).texts[key] === value);
+	if (cluster?.name === name && isSame)
+		return { text, cluster };
+	throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
+		what: `cannot add ${name} to ${file.path}`,
+		why: 'the entry cannot be inserted without changing the meaning of the file',
+		next: 'write another file with --config, and copy the cluster from there',
+	});
+};
+const setClusterInput = (file, name, input, word) => {
+	const expected = (0,_inputs_clusters_file_js__WEBPACK_IMPORTED_MODULE_3__/* .parseClustersFile */ .JG)(file.path, file.text)
+		.clusters.map(comparable)
+		.map((one) => (one.name === name ? { ...one, texts: { ...one.texts, [input]: word } } : one));
+	const text = withInput(file.text, name, input, word) ?? '';
+	const after = (0,_inputs_clusters_file_js__WEBPACK_IMPORTED_MODULE_3__/* .parseClustersFile */ .JG)(file.path, text);
+	if (after.problems.length === 0 && (0,node_util__WEBPACK_IMPORTED_MODULE_0__.isDeepStrictEqual)(after.clusters.map(comparable), expected))
+		return text;
+	throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({ what: `${input} cannot be set for ${name} alone` });
+};
+const comparable = ({ name, wave, values }) => ({
+	name,
+	wave,
+	texts: Object.fromEntries([...values].map(([key, { text }]) => [key, text])),
+});
+const pairIn = (map, name) => {
+	const { isMap, isScalar } = (0,_etcd_settings_yaml_js__WEBPACK_IMPORTED_MODULE_1__/* .yaml */ .o)();
+	return isMap(map) ? map.items.find(({ key }) => isScalar(key) && key.value === name) : undefined;
+};
+const lineStartIn = (text, offset) => text.slice(0, offset).lastIndexOf('\n') + 1;
+const lineEndOf = (text) => (text.includes('\r\n') ? '\r\n' : '\n');
+const withInput = (text, name, input, word) => {
+	const { isMap, parseDocument } = (0,_etcd_settings_yaml_js__WEBPACK_IMPORTED_MODULE_1__/* .yaml */ .o)();
+	const top = parseDocument(text, { schema: 'failsafe' }).contents;
+	const { key, value: entry } = pairIn(pairIn(top, 'clusters')?.value, name) ?? {};
+	if (key === undefined || !isMap(entry))
+		return undefined;
+	const old = pairIn(entry, input)?.value?.range;
+	if (old)
+		return `${text.slice(0, old[0])}${word}${text.slice(old[1])}`;
+	if (entry.flow)
+		return insertIntoFlowMap(text, entry, { [input]: word });
+	const [firstKey] = entry.items[0].key.range;
+	const indent = ' '.repeat(firstKey - lineStartIn(text, firstKey));
+	const at = text.indexOf('\n', key.range[1]) + 1;
+	return `${text.slice(0, at)}${indent}${input}: ${word}${lineEndOf(text)}${text.slice(at)}`;
+};
+const withEntry = (text, name, entry) => {
+	const { isMap, isScalar, parseDocument, stringify } = (0,_etcd_settings_yaml_js__WEBPACK_IMPORTED_MODULE_1__/* .yaml */ .o)();
+	const top = parseDocument(text).contents;
+	const pairs = isMap(top) ? top.items : [];
+	const index = pairs.findIndex(({ key }) => isScalar(key) && key.value === 'clusters');
+	const clusters = pairs[index]?.value;
+	if (isMap(clusters) && clusters.flow)
+		return insertIntoFlowMap(text, clusters, { [name]: entry });
+	if (isMap(top) && top.flow)
+		return insertIntoFlowMap(text, top, { clusters: { [name]: entry } });
+	const columnOf = ({ range: [start] }) => text.slice(lineStartIn(text, start), start).replace('\uFEFF', '').length;
+	const margin = pairs[0] ? columnOf(pairs[0].key) : 0;
+	const firstCluster = isMap(clusters) ? clusters.items[0] : undefined;
+	const indent = firstCluster ? columnOf(firstCluster.key) - margin : 2;
+	const nextPair = index < 0 ? undefined : pairs[index + 1];
+	const sectionEnd = nextPair
+		? lineStartIn(text, nextPair.key.range[0])
+		: (/^\.\.\.(?=\s|$)/m.exec(text)?.index ?? text.length);
+	const head = index < 0
+		? text.slice(0, sectionEnd)
+		: withoutTrailingComments(text.slice(0, sectionEnd), margin + indent);
+	const lineEnd = lineEndOf(text);
+	const lines = stringify({ clusters: { [name]: entry } }, { indent, lineWidth: 0, singleQuote: true })
+		.split('\n')
+		.slice(index < 0 ? 0 : 1, -1)
+		.map((line) => `${' '.repeat(margin)}${line}${lineEnd}`);
+	const gap = /^\uFEFF?$/.test(head) || head.endsWith('\n') ? '' : lineEnd;
+	return `${head}${gap}${lines.join('')}${text.slice(head.length)}`;
+};
+const withoutTrailingComments = (text, column) => {
+	const lines = text.split(/(?<=\n)/);
+	const last = lines.findLastIndex((line) => {
+		const content = line.trimStart();
+		return content !== '' && !(content.startsWith('#') && line.length - content.length <= column);
+	});
+	return lines.slice(0, last + 1).join('');
+};
+const insertIntoFlowMap = (text, map, addition) => {
+	const last = map.items.at(-1);
+	const at = last ? (last.value ?? last.key).range[1] : map.range[0] + 1;
+	return `${text.slice(0, at)}${last ? ', ' : ''}${JSON.stringify(addition).slice(1, -1)}${text.slice(at)}`;
+};
+
+
+/***/ }),
+
 /***/ 73649:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -101,7 +226,7 @@ const writeNewFiles = (files, changed) => {
 
 /***/ }),
 
-/***/ 48542:
+/***/ 49947:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -132,109 +257,1772 @@ var init_files = __webpack_require__(73649);
 var key_records = __webpack_require__(37802);
 // EXTERNAL MODULE: ./src/init/log-in.ts
 var log_in = __webpack_require__(17538);
+// EXTERNAL MODULE: ./src/init/repository.ts
+var repository = __webpack_require__(46700);
 // EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __webpack_require__(73024);
 // EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
-// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
-var release = __webpack_require__(20532);
+// EXTERNAL MODULE: ./src/cluster/paths.ts
+var paths = __webpack_require__(5778);
+// EXTERNAL MODULE: ./src/command-line/arguments.ts + 1 modules
+var command_line_arguments = __webpack_require__(31842);
 // EXTERNAL MODULE: ./src/git.ts
 var git = __webpack_require__(71243);
+// EXTERNAL MODULE: ./src/inputs/looks-secret.ts
+var looks_secret = __webpack_require__(77190);
 // EXTERNAL MODULE: ./src/inputs/clusters-file.ts
 var clusters_file = __webpack_require__(62493);
-// EXTERNAL MODULE: ./src/inputs/mirror.ts
-var mirror = __webpack_require__(95754);
-// EXTERNAL MODULE: ./src/inputs/parse.ts
-var parse = __webpack_require__(13718);
+// EXTERNAL MODULE: ./src/inputs/empty-items.ts
+var empty_items = __webpack_require__(75705);
+// EXTERNAL MODULE: ./src/inputs/list.ts
+var list = __webpack_require__(34233);
+// EXTERNAL MODULE: ./src/inputs/parse-host.ts
+var parse_host = __webpack_require__(49329);
+// EXTERNAL MODULE: ./src/inputs/read.ts + 7 modules
+var read = __webpack_require__(51679);
+// EXTERNAL MODULE: ./src/inputs/secrets.ts
+var secrets = __webpack_require__(73332);
 // EXTERNAL MODULE: ./src/inputs/source.ts + 2 modules
 var inputs_source = __webpack_require__(74540);
 // EXTERNAL MODULE: ./src/inputs/table.ts
 var table = __webpack_require__(85541);
-// EXTERNAL MODULE: external "node:util"
-var external_node_util_ = __webpack_require__(57975);
-// EXTERNAL MODULE: ./src/etcd/settings/yaml.ts
-var yaml = __webpack_require__(90851);
-;// CONCATENATED MODULE: ./src/init/add-cluster.ts
+// EXTERNAL MODULE: ./src/inputs/tilde.ts
+var tilde = __webpack_require__(39039);
+// EXTERNAL MODULE: ./src/ssh/private-key.ts
+var private_key = __webpack_require__(63907);
+// EXTERNAL MODULE: ./src/inputs/hosts-text.ts + 7 modules
+var hosts_text = __webpack_require__(98102);
+;// CONCATENATED MODULE: ./src/init/hosts-answer.ts
 
 
 
 
-
-const LISTS = ['hosts', 'etcd-args', 'certificate-sans'];
-const addCluster = (file, name, values, wave) => {
-	const entry = Object.fromEntries(Object.entries(values).map(([key, text]) => {
-		const lines = text.split('\n');
-		return [key, LISTS.includes(key) && text !== '' && !lines.includes('') ? lines : text];
-	}));
-	const before = (0,clusters_file/* parseClustersFile */.JG)(file.path, file.text);
-	const text = withEntry(file.text, name, { wave, ...entry });
-	const after = (0,clusters_file/* parseClustersFile */.JG)(file.path, text);
-	// Problems that disappear are ignored: a file without clusters is invalid until the first one is added.
-	if (after.problems.length > 0 && before.problems.length > 0)
-		throw (0,table/* inputFailure */.vQ)(before.problems);
-	const cluster = after.clusters.at(-1);
-	const isSame = after.problems.length === 0 &&
-		(0,external_node_util_.isDeepStrictEqual)(after.clusters.slice(0, -1).map(comparable), before.clusters.map(comparable)) &&
-		Object.entries(values).every(([key, value]) => cluster && comparable(cluster).texts[key] === value);
-	if (cluster?.name === name && isSame)
-		return { text, cluster };
-	throw new src_failure/* Failure */.HR({
-		what: `cannot add ${name} to ${file.path}`,
-		why: 'the entry cannot be inserted without changing the meaning of the file',
-		next: 'write another file with --config, and copy the cluster from there',
-	});
+const parseHostsAnswer = (answer, inputs, resolvePath) => {
+	const part = answer.startsWith('@') ? readHostsFile(resolvePath(answer.slice(1))) : { text: answer };
+	const hosts = (0,hosts_text/* hostsAsList */.G)([part], { label: 'hosts', given: (0,inputs_source/* inputReaderFor */.$k)(inputs), readFile: inputs_source/* readTextFile */.Gu });
+	if (hosts.problems.length > 0)
+		throw new src_failure/* Failure */.HR({ what: hosts.problems.map(table/* renderProblem */.yM).join('\n  ') });
+	return hosts;
 };
-const comparable = ({ name, wave, values }) => ({
-	name,
-	wave,
-	texts: Object.fromEntries([...values].map(([key, { text }]) => [key, text])),
+const readHostsFile = (path) => {
+	try {
+		return { path, text: (0,inputs_source/* readTextFile */.Gu)(path) };
+	}
+	catch (error) {
+		const { code = (0,src_failure/* errorSentence */.O8)(error) } = error;
+		throw new src_failure/* Failure */.HR({ what: `cannot read ${path}`, why: code === 'ENOENT' ? 'it does not exist' : code });
+	}
+};
+
+;// CONCATENATED MODULE: ./src/init/server.ts
+
+
+const GITHUB_DIRECTORY = '.github/workflows';
+const hasFiles = (directory) => {
+	try {
+		return (0,external_node_fs_.readdirSync)(directory).length > 0;
+	}
+	catch {
+		return false;
+	}
+};
+const giteaDirectory = (root) => ['.forgejo/workflows', '.gitea/workflows'].find((directory) => hasFiles((0,external_node_path_.join)(root, directory)));
+const detectServer = (root, actionRef, { host }) => {
+	// GitHub does not accept a URL in a step's `uses:`.
+	if (actionRef.includes('://') || (host !== 'github.com' && giteaDirectory(root)))
+		return 'gitea';
+	return host === 'other' ? 'enterprise' : 'github.com';
+};
+const workflowDirectory = ({ root, server }) => (server === 'gitea' ? giteaDirectory(root) : undefined) ?? GITHUB_DIRECTORY;
+
+// EXTERNAL MODULE: ./src/init/workflows.ts + 1 modules
+var workflows = __webpack_require__(4381);
+;// CONCATENATED MODULE: ./src/init/workflow-questions.ts
+
+
+
+
+
+
+const ON_GITHUB = {
+	heading: 'init can write workflows to plan, deploy, check health and back up:',
+	choices: {
+		'github-review': 'a second person approves each deploy in its pull request',
+		github: 'required reviewers approve it (public repository or Enterprise)',
+		none: 'no workflows; you deploy with the CLI',
+	},
+	ifAlone: 'If you work alone and cannot use required reviewers, there is no approval gate:',
+};
+const ON_GITEA = {
+	heading: 'Gitea and Forgejo have no environments, so init can write these workflows:',
+	choices: { ...ON_GITHUB.choices, github: 'a merge deploys without approval' },
+	ifAlone: 'If you work alone, there is no approval gate:',
+};
+const askCi = async (given, dialog, { heading, choices, ifAlone }) => {
+	const suggested = command_line_arguments/* INIT_FLAGS */.jQ.ci.default;
+	if (given === undefined && dialog.prompt) {
+		const lines = Object.entries(choices).map(([name, meaning]) => `  ${name.padEnd(15)}${meaning}`);
+		dialog.print([heading, ...lines, ifAlone, `keep ${suggested}, and deploy from your terminal.`].join('\n'));
+	}
+	const check = (answer) => {
+		if (!Object.hasOwn(choices, answer))
+			throw new src_failure/* Failure */.HR({ what: 'ci must be github, github-review or none' });
+	};
+	return (await (0,init_dialog/* askQuestion */.e$)(dialog, { text: 'Workflows', given, suggested, check }));
+};
+const askJobSettings = async ({ flags }, { cluster, root, remotes, others }, dialog) => {
+	const givenCi = flags.get('ci')?.at(-1);
+	const isKnownGitea = detectServer(root, flags.get('uses')?.at(-1) ?? '', remotes) === 'gitea';
+	let ci = await askCi(givenCi, dialog, isKnownGitea ? ON_GITEA : ON_GITHUB);
+	const askFor = (flag, text, pattern, expected) => (0,init_dialog/* askQuestion */.e$)(ci === 'none' ? { ...dialog, prompt: undefined } : dialog, {
+		text,
+		given: flags.get(flag)?.at(-1) ?? (flag === 'environment' ? `etcd-${cluster}` : undefined),
+		suggested: command_line_arguments/* INIT_FLAGS */.jQ[flag].default,
+		check: (answer) => {
+			if (!pattern.test(answer))
+				throw new src_failure/* Failure */.HR({ what: `${flag} must be ${expected}` });
+		},
+	});
+	const actionRef = await askFor('uses', 'Repository and version of this action', /^(?:[\w.:-]+\/[\w./:-]+@[\w./-]+|\.\/[\w./-]*)$/, 'OWNER/REPO@REF');
+	const server = detectServer(root, actionRef, remotes);
+	if (server === 'enterprise' && ci !== 'none')
+		dialog.print('Warning: no remote is on github.com, so init assumes GitHub Enterprise Server. On Gitea or Forgejo, ' +
+			'these workflows are unsafe: give the full URL of this action instead (--uses).');
+	if (server === 'gitea' && !isKnownGitea && ci === 'github')
+		ci = await askCi(givenCi, dialog, ON_GITEA);
+	const runsOn = await askFor('runs-on', 'Label of a runner that reaches the hosts', /^\w[\w.-]*(?:, *\w[\w.-]*)*$/, 'a label of letters, digits, dots and dashes, or several with commas');
+	const environment = await askFor('environment', 'GitHub environment for the secrets', /^\w[\w.-]*$/, 'one word of letters, digits, dots and dashes');
+	if (server === 'gitea' && ci !== 'none')
+		checkSecretPrefix((0,workflows/* secretPrefix */.$N)(environment), others);
+	return { ci, server, actionRef, runsOn, environment };
+};
+const checkSecretPrefix = (prefix, others) => {
+	const next = 'choose another prefix for their names (--environment)';
+	if (/^(?:\d|GITEA_|GITHUB_|FORGEJO_)/.test(prefix))
+		throw new src_failure/* Failure */.HR({ what: `the names of secrets must not start with ${prefix}`, next });
+	const other = others.find(({ name }) => (0,workflows/* secretPrefix */.$N)(`etcd-${name}`) === prefix);
+	if (other)
+		throw new src_failure/* Failure */.HR({ what: `this cluster would share its secrets with the cluster ${other.name}`, next });
+};
+const FLEET_WAVES = 5;
+const askWave = async ({ flags }, others, dialog) => {
+	const given = flags.get('wave')?.at(-1);
+	if (given === undefined && others.length === 0)
+		return undefined;
+	const waves = [...new Set(others.map(({ wave }) => wave))].sort((a, b) => a - b);
+	if (given === undefined && dialog.prompt) {
+		dialog.print('deploy --all starts with the lowest wave, and changes the clusters of a wave');
+		dialog.print('at the same time. You can reorder the waves in the cluster file later.');
+		for (const wave of waves)
+			dialog.print(`  wave ${wave}: ${others.flatMap((one) => (one.wave === wave ? one.name : [])).join(', ')}`);
+	}
+	const next = (waves.at(-1) ?? 0) + (waves.length < FLEET_WAVES ? 1 : 0);
+	const answer = await (0,init_dialog/* askQuestion */.e$)(dialog, {
+		text: 'Wave of this cluster',
+		given,
+		suggested: String(Math.min(next, clusters_file/* MAX_WAVE */.be)),
+		check: (text) => {
+			if (!/^[1-9]\d*$/.test(text) || Number(text) > clusters_file/* MAX_WAVE */.be)
+				throw new src_failure/* Failure */.HR({ what: `wave must be a whole number from 1 to ${clusters_file/* MAX_WAVE */.be}` });
+		},
+	});
+	return Number(answer);
+};
+
+;// CONCATENATED MODULE: ./src/init/request.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const parseInputs = (texts, env) => (0,read/* readInputs */.Ko)((name) => (texts[name] ?? table/* DEFAULTS */.zY.get(name) ?? '').trim(), env, new Date(), {
+	wording: table/* GENERIC_WORDING */.h8,
+	// `init` finds its own SSH keys, so a passphrase or a certificate needs no `ssh-private-key`.
+	keyring: () => undefined,
 });
-const withEntry = (text, name, entry) => {
-	const { isMap, isScalar, parseDocument, stringify } = (0,yaml/* yaml */.o)();
-	const top = parseDocument(text).contents;
-	const pairs = isMap(top) ? top.items : [];
-	const index = pairs.findIndex(({ key }) => isScalar(key) && key.value === 'clusters');
-	const clusters = pairs[index]?.value;
-	if (isMap(clusters) && clusters.flow)
-		return insertIntoFlowMap(text, clusters, { [name]: entry });
-	if (isMap(top) && top.flow)
-		return insertIntoFlowMap(text, top, { clusters: { [name]: entry } });
-	const lineStart = (offset) => text.slice(0, offset).lastIndexOf('\n') + 1;
-	const columnOf = ({ range: [start] }) => text.slice(lineStart(start), start).replace('\uFEFF', '').length;
-	const margin = pairs[0] ? columnOf(pairs[0].key) : 0;
-	const firstCluster = isMap(clusters) ? clusters.items[0] : undefined;
-	const indent = firstCluster ? columnOf(firstCluster.key) - margin : 2;
-	const nextPair = index < 0 ? undefined : pairs[index + 1];
-	const sectionEnd = nextPair
-		? lineStart(nextPair.key.range[0])
-		: (/^\.\.\.(?=\s|$)/m.exec(text)?.index ?? text.length);
-	const head = index < 0
-		? text.slice(0, sectionEnd)
-		: withoutTrailingComments(text.slice(0, sectionEnd), margin + indent);
-	const lineEnd = text.includes('\r\n') ? '\r\n' : '\n';
-	const lines = stringify({ clusters: { [name]: entry } }, { indent, lineWidth: 0, singleQuote: true })
-		.split('\n')
-		.slice(index < 0 ? 0 : 1, -1)
-		.map((line) => `${' '.repeat(margin)}${line}${lineEnd}`);
-	const gap = /^\uFEFF?$/.test(head) || head.endsWith('\n') ? '' : lineEnd;
-	return `${head}${gap}${lines.join('')}${text.slice(head.length)}`;
-};
-const withoutTrailingComments = (text, column) => {
-	const lines = text.split(/(?<=\n)/);
-	const last = lines.findLastIndex((line) => {
-		const content = line.trimStart();
-		return content !== '' && !(content.startsWith('#') && line.length - content.length <= column);
+const parseForSurvey = (texts, env) => parseInputs({
+	...texts,
+	operation: 'health',
+	'ssh-host-key-checking': 'accept-new',
+	'client-certificates': '',
+	'ca-key': texts['ca-cert'] ? (texts['ca-key'] ?? '') : '',
+}, env);
+const readInitRequest = async (commandLine, environment) => {
+	const { dialog, env, cwd } = environment;
+	const { cluster: name, config, ...flagInputs } = readGivenInputs(commandLine, environment);
+	if (dialog.prompt === undefined && !flagInputs.hosts)
+		throw new src_failure/* Failure */.HR({
+			what: 'init cannot ask questions without a terminal',
+			next: 'add --hosts ADDRESS,ADDRESS,ADDRESS',
+		});
+	const location = await askCluster(commandLine, { name, config }, environment);
+	const { inherited } = location;
+	const presetInputs = { ...inherited, ...flagInputs };
+	const hosts = await askHosts(flagInputs.hosts, presetInputs, environment);
+	const route = await environment.findRoute?.((0,inputs_source/* inputReaderFor */.$k)({ ...presetInputs, hosts }));
+	const memberHops = route?.hops.slice(-(0,list/* parseList */.E1)(hosts, parse_host/* parseHostLine */.O2).count) ?? [];
+	const [firstUser, ...otherUsers] = new Set(memberHops.map(({ target }) => target.user));
+	const user = await (0,init_dialog/* askQuestion */.e$)(dialog, {
+		text: 'SSH user (root, or one with sudo)',
+		given: flagInputs['ssh-user'],
+		suggested: inherited['ssh-user'] ?? (otherUsers.length === 0 ? firstUser : undefined) ?? (0,table/* defaultOf */.HA)('ssh-user'),
+		check: (answer) => {
+			const parsed = (0,parse_host/* parseLoginName */.O5)(answer);
+			if (!parsed.ok)
+				throw parseFailure('ssh-user', parsed.errors);
+		},
 	});
-	return lines.slice(0, last + 1).join('');
+	const key = flagInputs['ssh-private-key'] || !dialog.prompt
+		? { isGiven: 'ssh-private-key' in flagInputs }
+		: { isGiven: false, file: await askKeyFile(environment, memberHops.at(-1)?.identityFiles) };
+	const withAnswers = { ...flagInputs, hosts, 'ssh-user': user };
+	// `ssh-user` takes precedence over ~/.ssh/config, so the default must not replace each host's own user.
+	const hasUserPerHost = otherUsers.length > 0 && user === (0,table/* defaultOf */.HA)('ssh-user') && !presetInputs['ssh-user'];
+	// The host keys in `defaults` must not replace those of ~/.ssh/known_hosts.
+	const read = (0,inputs_source/* inputReaderFor */.$k)({
+		...inherited,
+		'ssh-known-hosts': '',
+		...withAnswers,
+		...(hasUserPerHost && { 'ssh-user': '' }),
+	});
+	const login = await environment.findLogin?.(read, key, { ...environment, prompt: dialog.prompt });
+	for (const warning of login?.warnings ?? [])
+		dialog.print(`Warning: ${warning}`);
+	// A runner has no ~/.ssh/config, so the route must be written to the cluster file.
+	const routeInputs = ['hosts', 'ssh-jump', 'ssh-proxy-command'].filter((name) => login?.texts[name]);
+	if (routeInputs.length > 0)
+		dialog.print(`${routeInputs.join(' and ')}: as in ~/.ssh/config.`);
+	const givenInputs = { ...withAnswers, ...login?.texts };
+	(0,secrets/* secretTexts */.V)((name) => givenInputs[name] ?? '').forEach(environment.maskSecret);
+	const [firstMember] = parseForSurvey(withInheritedLogin(givenInputs, inherited), env).desired.members;
+	const flagFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) => value.startsWith('@') && more.length === 0
+		? [[name, (0,external_node_path_.resolve)(cwd, (0,tilde/* expandTilde */.X)(value.slice(1), env))]]
+		: []);
+	const inputFiles = [...flagFiles, ...(key.file ? [['ssh-private-key', key.file]] : [])];
+	const otherClusters = (0,repository/* existingClusters */.jo)(location.configPath);
+	const wave = await askWave(commandLine, otherClusters, dialog);
+	const remotes = await (0,repository/* readRemotes */.OC)(location.root, dialog.print);
+	const jobs = await askJobSettings(commandLine, { ...location, remotes, others: otherClusters }, dialog);
+	const address = firstMember?.address ?? '';
+	return {
+		givenInputs,
+		login,
+		inputFilePaths: Object.fromEntries(inputFiles.filter(([, path]) => (0,init_files/* isPlainFile */.Dn)(path))),
+		...location,
+		home: (0,tilde/* expandTilde */.X)('~', env),
+		branches: remotes.branches,
+		wave,
+		...jobs,
+		...(await askPaths(commandLine, { ...location, ...jobs, address }, environment)),
+	};
 };
-const insertIntoFlowMap = (text, map, addition) => {
-	const last = map.items.at(-1);
-	const at = last ? (last.value ?? last.key).range[1] : map.range[0] + 1;
-	return `${text.slice(0, at)}${last ? ', ' : ''}${JSON.stringify(addition).slice(1, -1)}${text.slice(at)}`;
+const askHosts = async (given, inputs, environment) => {
+	const convert = (answer) => parseHostsAnswer(answer, inputs, (path) => absolutePath(path, environment));
+	const answer = await (0,init_dialog/* askQuestion */.e$)(environment.dialog, {
+		text: 'Addresses of the hosts, with commas, or @INVENTORY',
+		kind: 'list',
+		given,
+		suggested: '',
+		check: (typed) => checkHostsAnswer(convert(typed).text),
+	});
+	const { text, warnings } = convert(answer);
+	for (const warning of warnings)
+		environment.dialog.print(`Warning: ${warning}`);
+	return text;
+};
+const withInheritedLogin = (given, inherited) => ({
+	...Object.fromEntries(Object.entries(inherited).filter(([name]) => /^(?:ssh-|etcd-user$|client-cert$)/.test(name))),
+	...given,
+	'ssh-known-hosts': [inherited['ssh-known-hosts'], given['ssh-known-hosts']].filter(Boolean).join('\n'),
+});
+const askCluster = async ({ flags }, given, environment) => {
+	const cwd = (0,git/* realPath */.Ye)(environment.cwd);
+	const root = (0,git/* repositoryRoot */.Hn)(cwd) ?? cwd;
+	const configPath = given.config ? (0,external_node_path_.resolve)(cwd, given.config) : (0,repository/* defaultConfigPath */.jE)(cwd, root);
+	if ((0,external_node_path_.relative)(root, configPath).startsWith('..'))
+		throw new src_failure/* Failure */.HR({
+			what: `${configPath} is outside the repository ${root}, so no workflow could read it`,
+			next: 'choose a file inside it (--config)',
+		});
+	const others = (0,repository/* clusterNamesIn */.Ce)(configPath);
+	const nameInEnvironment = /^etcd-(\w[\w.-]*)$/.exec(flags.get('environment')?.at(-1) ?? '')?.[1];
+	const cluster = await (0,init_dialog/* askQuestion */.e$)(environment.dialog, {
+		text: 'Name of the cluster, such as production',
+		given: given.name,
+		suggested: (0,init_files/* firstUnused */.Nr)(nameInEnvironment ?? 'main', (name) => others.some((one) => one.toLowerCase() === name.toLowerCase())),
+		check: (name) => (0,repository/* checkNewName */.UL)(name, others),
+	});
+	const inherited = (0,repository/* inheritedInputs */.qM)(configPath, cluster, environment.env);
+	return { cluster, inherited, cwd, root, configPath };
+};
+const readGivenInputs = (commandLine, { env, dialog, maskSecret }) => {
+	const flags = new Map([...commandLine.flags].filter(([name]) => !Object.hasOwn(command_line_arguments/* INIT_FLAGS */.jQ, name)));
+	const source = (0,inputs_source/* collectInputTexts */.DD)({
+		env,
+		commandLine: { flags, errors: commandLine.errors },
+		plugin: false,
+		readFile: inputs_source/* readTextFile */.Gu,
+	});
+	(0,secrets/* secretTexts */.V)(source.read).forEach(maskSecret);
+	const isNonDefault = (name) => (source.read(name) || (table/* NEW_CLUSTER_DEFAULTS */.vI[name] ?? '')) !== (0,table/* defaultOf */.HA)(name);
+	const unsupported = [
+		['--json', commandLine.json, 'it makes no report'],
+		['--results-dir', commandLine.resultsDir !== '', 'it makes no report'],
+		['--yes', commandLine.yes, 'without a terminal it asks nothing, and host keys are never accepted unseen'],
+		['--exit-code', commandLine.exitCode, 'use plan for that'],
+		['operation', isNonDefault('operation'), 'it writes a workflow for each'],
+		[
+			'ssh-host-key-checking',
+			isNonDefault('ssh-host-key-checking'),
+			'every host key must be known or confirmed',
+		],
+	];
+	const problems = [
+		...source.problems,
+		...unsupported.flatMap(([input, isSet, why]) => isSet ? [{ input, value: '', rule: `does not apply to init: ${why}`, example: '' }] : []),
+	];
+	if (problems.length > 0)
+		throw (0,table/* inputFailure */.vQ)(problems);
+	for (const warning of source.warnings)
+		dialog.print(`Warning: ${warning}`);
+	const names = table/* INPUT_NAMES */.Qh.filter((name) => flags.has(name) || name in source.variables || isNonDefault(name));
+	const isForOneRun = (name) => !(0,clusters_file/* isFileKey */.eF)(name) && !key_records/* CLI_CREDENTIALS */.En.includes(name) && !['operation', 'cluster', 'config'].includes(name);
+	for (const name of names.filter(isForOneRun))
+		dialog.print(`Warning: ${name} is for one run, so init writes it nowhere`);
+	return Object.fromEntries(names.map((name) => [name, source.read(name)]));
+};
+const parseFailure = (input, errors) => new src_failure/* Failure */.HR({
+	what: errors
+		.map((error) => (0,table/* renderProblem */.yM)({
+		...error,
+		input,
+		value: error.secret || (0,looks_secret/* looksSecret */.n0)(error.value) ? table/* SECRET */.bB : error.value,
+	}))
+		.join('\n  '),
+});
+const checkHostsAnswer = (text) => {
+	const { values, errors } = (0,list/* parseList */.E1)(text, parse_host/* parseHostLine */.O2);
+	if (errors.length > 0)
+		throw parseFailure('hosts', errors);
+	if (values.length === 0)
+		throw new src_failure/* Failure */.HR({ what: 'hosts is empty (example: 192.168.1.1, 192.168.1.2, 192.168.1.3)' });
+	// An empty item is an error here, because the file that `init` writes would hide it from later runs.
+	const empty = (0,empty_items/* describeEmptyItems */.nQ)('hosts', text);
+	if (empty !== undefined)
+		throw new src_failure/* Failure */.HR({ what: `hosts is incomplete: ${empty}`, next: empty_items/* EMPTY_ITEM_ADVICE */.B2 });
+	const duplicate = values.find(({ address }, index) => values.findIndex((one) => one.address === address) < index);
+	if (duplicate)
+		throw new src_failure/* Failure */.HR({ what: `${duplicate.address} is listed more than once` });
+	if (values.some(({ leaves }) => leaves))
+		throw new src_failure/* Failure */.HR({
+			what: 'init describes a cluster as it is',
+			next: 'omit leave here, and add it to the file afterwards',
+		});
+};
+const absolutePath = (path, { env, cwd }) => (0,external_node_path_.resolve)(cwd, (0,tilde/* expandTilde */.X)(/^(['"])(.+)\1$/.exec(path)?.[2] ?? path.replaceAll('\\ ', ' '), env));
+const AGENT = 'agent';
+const NO_KEY = 'none';
+const askKeyFile = async (environment, identityFiles = []) => {
+	const hasAgent = Boolean(environment.env['SSH_AUTH_SOCK']);
+	const isPath = (answer) => answer !== NO_KEY && !(hasAgent && answer === AGENT);
+	const firstExisting = [...identityFiles, ...key_records/* DEFAULT_KEY_FILES */.QS].find((path) => (0,external_node_fs_.existsSync)(absolutePath(path, environment)));
+	const answer = await (0,init_dialog/* askQuestion */.e$)(environment.dialog, {
+		text: 'File of the private key that you log in with, or none',
+		suggested: hasAgent ? AGENT : (firstExisting ?? ''),
+		check: (path) => {
+			if (isPath(path))
+				checkKeyFile(absolutePath(path, environment));
+		},
+	});
+	return isPath(answer) ? absolutePath(answer, environment) : undefined;
+};
+const checkKeyFile = (path) => {
+	let text;
+	try {
+		text = (0,inputs_source/* readTextFile */.Gu)(path);
+	}
+	catch (error) {
+		const { code = (0,src_failure/* errorSentence */.O8)(error) } = error;
+		// The path is not repeated, because somebody may have pasted the key itself.
+		throw new src_failure/* Failure */.HR({
+			what: 'cannot read that file',
+			why: { ENOENT: 'it does not exist', EISDIR: 'it is a directory' }[code] ?? code,
+		});
+	}
+	const key = (0,private_key/* checkPrivateKey */.f)(text);
+	if (!key.ok && key.kind !== 'needs-passphrase')
+		throw new src_failure/* Failure */.HR({ what: 'cannot use that file', why: key.problem });
+};
+const askPaths = async ({ flags }, { root, cluster, ci, server, address }, environment) => {
+	const { dialog, cwd, env } = environment;
+	const directory = workflowDirectory({ root, server });
+	const defaultPath = (0,external_node_path_.join)(root, directory, `etcd-${cluster}.yml`);
+	// The server runs only YAML files in that directory, so a bare name means a file there.
+	const workflowAt = (path) => /^[\w-]+$/.test(path) ? (0,external_node_path_.join)((0,external_node_path_.dirname)(defaultPath), `${path}.yml`) : absolutePath(path, environment);
+	const findTakenPath = (path) => ci === 'none' ? undefined : Object.values((0,workflows/* workflowPaths */.wP)(workflowAt(path))).find(init_files/* isTaken */.Ck);
+	const suggested = (0,external_node_path_.relative)((0,git/* realPath */.Ye)(cwd), defaultPath);
+	const workflow = await (0,init_dialog/* askQuestion */.e$)(dialog, {
+		text: `${(0,external_node_path_.basename)(findTakenPath(defaultPath) ?? defaultPath)} exists. Another name for the workflow that deploys`,
+		given: flags.get('workflow')?.at(-1) ?? (findTakenPath(defaultPath) ? undefined : suggested),
+		suggested,
+		check: (path) => {
+			const taken = findTakenPath(path);
+			if (taken)
+				throw new src_failure/* Failure */.HR({
+					what: `${taken} exists, and init does not overwrite files`,
+					next: 'choose another name (--workflow)',
+				});
+		},
+	});
+	const workflowPath = workflowAt(workflow);
+	if (ci !== 'none' && (0,git/* realPath */.Ye)((0,external_node_path_.dirname)(workflowPath)) !== (0,git/* realPath */.Ye)((0,external_node_path_.dirname)(defaultPath)))
+		dialog.print(`Warning: the server looks for this repository's workflows only in ${directory}`);
+	const configDir = absolutePath(env['XDG_CONFIG_HOME'] || '~/.config', environment);
+	const keysAnswer = await (0,init_dialog/* askQuestion */.e$)(dialog, {
+		text: 'Directory for keys, outside the repository',
+		given: flags.get('keys-dir')?.at(-1),
+		suggested: (0,init_files/* firstUnused */.Nr)((0,external_node_path_.join)(configDir, 'etcd-deploy', address)),
+		check: (path) => checkKeysDir(absolutePath(path, environment), workflowPath),
+	});
+	return { workflowPath, keysDir: absolutePath(keysAnswer, environment) };
+};
+const checkKeysDir = (directory, workflowPath) => {
+	const project = /^(.+)\/\.\w+\/workflows$/.exec((0,git/* realPath */.Ye)((0,external_node_path_.dirname)(workflowPath)))?.[1];
+	const root = (0,git/* repositoryRoot */.Hn)(directory) ?? project;
+	if (root === undefined || !(0,paths/* isWithin */.UO)((0,git/* realPath */.Ye)(directory), root))
+		return;
+	throw new src_failure/* Failure */.HR({
+		what: `${directory} is inside the repository ${root}, where keys could be committed`,
+		next: 'choose a directory outside it (--keys-dir)',
+	});
 };
 
 // EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
+// EXTERNAL MODULE: external "node:crypto"
+var external_node_crypto_ = __webpack_require__(77598);
+;// CONCATENATED MODULE: ./src/ssh/new-key.ts
+
+
+const createSshKey = (type, comment) => {
+	const pair = type === 'ecdsa' ? (0,external_node_crypto_.generateKeyPairSync)('ec', { namedCurve: 'P-256' }) : (0,external_node_crypto_.generateKeyPairSync)('ed25519');
+	const privateKey = (0,private_key/* fromPkcs8 */.i)(pair.privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(), '') ?? '';
+	const check = (0,private_key/* checkPrivateKey */.f)(privateKey);
+	if (!check.ok)
+		throw new Error(`unreachable: a new key is unusable: ${check.problem}`);
+	return {
+		privateKey: `${privateKey.trimEnd()}\n`,
+		publicKey: `${check.key.type} ${check.key.key.getPublicSSH().toString('base64')} ${comment}\n`,
+	};
+};
+
+;// CONCATENATED MODULE: ./src/init/results.ts
+
+
+
+
+
+
+
+
+const keyFiles = ({ keysDir, givenInputs }, { inputs, isNewCluster }, keyType) => {
+	const sshKey = isNewCluster ? createSshKey(keyType, 'etcd-deploy') : undefined;
+	return Object.entries({
+		[key_records/* KEY_FILE_NAMES */._Q['ssh-known-hosts']]: inputs['ssh-known-hosts'],
+		[key_records/* KEY_FILE_NAMES */._Q['ca-cert']]: inputs['ca-cert'],
+		[key_records/* KEY_FILE_NAMES */._Q['ca-key']]: givenInputs['ca-key'] ? undefined : inputs['ca-key'],
+		[key_records/* KEY_FILE_NAMES */._Q['ssh-private-key']]: sshKey?.privateKey,
+		[`${key_records/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`]: sshKey?.publicKey,
+	}).flatMap(([name, text]) => text ? [{ path: (0,external_node_path_.join)(keysDir, name), text: `${text.trimEnd()}\n`, isPrivate: true }] : []);
+};
+const KEYS_EXPOSED = 'Anyone who can push a branch can read the SSH key and the CA key.';
+const shellPath = (path, home) => path.startsWith(`${home}/`) ? (0,advised_command/* shell */.vf) `~/${path.slice(home.length + 1)}` : (0,advised_command/* shell */.vf) `${path}`;
+const pathsToCommit = (request, publicFiles) => {
+	const { cwd, configPath, workflowPath, ci } = request;
+	const { dir, name, ext } = (0,external_node_path_.parse)(workflowPath);
+	return [
+		(0,external_node_path_.relative)(cwd, configPath),
+		...new Set(publicFiles.map(({ path }) => `${(0,external_node_path_.relative)(cwd, (0,external_node_path_.dirname)(path)) || '.'}/`)),
+		...(ci === 'none' ? [] : [(0,external_node_path_.relative)(cwd, (0,external_node_path_.join)(dir, `${name}*${ext}`))]),
+	];
+};
+const ignoredFilesWarning = async ({ cwd }, files) => {
+	const paths = files.map(({ path }) => (0,external_node_path_.relative)(cwd, path));
+	const ignored = await (0,git/* queryGit */.x6)(cwd, '-c', 'core.quotePath=false', 'check-ignore', '--', ...paths);
+	if (!ignored)
+		return [];
+	return [
+		'Warning: Git ignores some of these files. They contain no secret, so add them:',
+		`  ${(0,advised_command/* shell */.vf) `git add --force ${ignored.split('\n')}`}`,
+	];
+};
+const keysAdvice = ({ keysDir, home, server }, { isNewCluster }, setup) => [
+	...(isNewCluster
+		? [
+			'The CLI reads the new keys from here. Copy them to your password manager:',
+			`  ${shellPath(keysDir, home)}`,
+		]
+		: []),
+	...(setup ? ['To set up the workflows, follow the steps in:', `  ${shellPath(setup.path, home)}`] : []),
+	...(setup && server === 'gitea'
+		? [`Warning: Gitea and Forgejo have no environments. ${KEYS_EXPOSED}`]
+		: []),
+];
+const terminalSteps = (request, survey, clusters) => {
+	const { cluster, configPath, cwd } = request;
+	const isConfigDiscovered = configPath.endsWith(clusters_file/* CLUSTERS_FILE */.ZW) && !(0,external_node_path_.relative)((0,external_node_path_.dirname)(configPath), cwd).startsWith('..');
+	const commands = clusters_file/* COMMAND_INPUTS */.GP.filter((name) => request.givenInputs[name]);
+	const args = [
+		...(clusters > 1 ? [cluster] : []),
+		...(isConfigDiscovered ? [] : [`--config=${(0,external_node_path_.relative)(cwd, configPath)}`]),
+		...commands.map((name) => `--${name}=${request.givenInputs[name]}`),
+	];
+	const command = (operation) => `  ${(0,advised_command/* shell */.vf) `etcd-deploy ${[operation, ...args]}`}`;
+	const recorded = new Set(key_records/* RECORDED_INPUTS */.hh.filter((name) => request.inputFilePaths[name]));
+	const notStored = [
+		...key_records/* CLI_CREDENTIALS */.En.filter((name) => request.givenInputs[name] && !recorded.has(name)).map((name) => `${name} was not stored. Set ${(0,table/* variableOf */.Qn)(name)}, or add --${name} @FILE.`),
+		...((0,workflows/* hasMirrorLogin */.dU)(request.givenInputs)
+			? [`The mirror's login was not stored. Set ${(0,table/* variableOf */.Qn)('download-base-url')} to the full URL.`]
+			: []),
+	];
+	if (!survey.isNewCluster)
+		return ['To check the cluster:', command('status'), ...notStored].join('\n');
+	return [
+		'To create the cluster from this terminal and check it:',
+		command('deploy'),
+		command('status'),
+		...notStored,
+	].join('\n');
+};
+
+;// CONCATENATED MODULE: ./src/init/github-commands.ts
+
+const REPOSITORY = 'repos/{owner}/{repo}';
+const DEFAULT_BRANCH = (0,advised_command/* shell */.vf) `$(gh api ${REPOSITORY} --jq .default_branch)`;
+const ADMIN_ROLE_ID = 5;
+const postJson = (path, body) => (0,advised_command/* shell */.vf) `echo ${JSON.stringify(body)} | gh api --silent --method POST ${`${REPOSITORY}/${path}`} --input -`;
+const createEnvironment = (name, reviewer) => {
+	const path = `${REPOSITORY}/environments/${name}`;
+	const policy = ` -F 'deployment_branch_policy[protected_branches]=false' -F 'deployment_branch_policy[custom_branch_policies]=true'`;
+	const reviewers = ` -f 'reviewers[][type]=User' -F "reviewers[][id]=$(gh api user --jq .id)"`;
+	return [
+		`${(0,advised_command/* shell */.vf) `gh api --silent --method PUT ${path}`}${policy}${reviewer === 'user' ? reviewers : ''}`,
+		`${(0,advised_command/* shell */.vf) `gh api --silent --method POST ${`${path}/deployment-branch-policies`}`} -f "name=${DEFAULT_BRANCH}"`,
+	];
+};
+const allowPlanEvents = (cluster, workflow) => [
+	(0,advised_command/* shell */.vf) `gh api ${REPOSITORY} --jq .private | grep -q true ||`,
+	postJson('actions/policies', {
+		name: `etcd ${cluster} plan`,
+		enforcement: 'active',
+		conditions: { workflow_path: { include: [workflow], exclude: [] } },
+		rules: [
+			{
+				type: 'restrict_action_events',
+				parameters: { allowed_events: ['pull_request_target', 'merge_group'] },
+			},
+		],
+	}),
+];
+const protectDefaultBranch = (cluster) => postJson('rulesets', {
+	name: `etcd ${cluster}`,
+	target: 'branch',
+	enforcement: 'active',
+	conditions: { ref_name: { include: ['~DEFAULT_BRANCH'], exclude: [] } },
+	bypass_actors: [{ actor_type: 'RepositoryRole', actor_id: ADMIN_ROLE_ID, bypass_mode: 'pull_request' }],
+	rules: [
+		{
+			type: 'pull_request',
+			parameters: {
+				required_approving_review_count: 1,
+				dismiss_stale_reviews_on_push: true,
+				require_last_push_approval: true,
+				require_code_owner_review: false,
+				required_review_thread_resolution: false,
+			},
+		},
+		{
+			type: 'required_status_checks',
+			parameters: {
+				strict_required_status_checks_policy: true,
+				required_status_checks: [{ context: `etcd ${cluster} plan` }],
+			},
+		},
+	],
+});
+
+;// CONCATENATED MODULE: ./src/init/setup-steps.ts
+
+
+
+
+
+
+
+
+
+const setupFile = (request, survey, files) => {
+	const { cluster, keysDir, root, home, server } = request;
+	const steps = [
+		...(survey.isNewCluster
+			? [{ text: ['Authorize the new SSH key on the hosts:'], commands: authorizeKey(request, survey) }]
+			: []),
+		...(server === 'gitea' ? giteaSteps : gitHubSteps)(request, secretFiles(request, survey, files.keys)),
+		...lastSteps(request, survey, files),
+	];
+	const lines = steps.flatMap(({ text, commands = [] }, index) => [
+		'',
+		`${index + 1}. ${text.join('\n   ')}`,
+		...commands.map((command) => `     ${command}`),
+	]);
+	const name = (0,init_files/* firstUnused */.Nr)((0,external_node_path_.join)(keysDir, `setup-${cluster}`), (path) => (0,init_files/* isTaken */.Ck)(`${path}.txt`));
+	const heading = [
+		`Set up the workflows of the cluster ${cluster}.`,
+		`Run the commands in ${shellPath(root, home)}`,
+	];
+	return { path: `${name}.txt`, text: `${[...heading, ...lines].join('\n')}\n`, isPrivate: true };
+};
+const secretFiles = (request, { inputs }, keys) => {
+	const { keysDir, inputFilePaths, home } = request;
+	const fileNames = key_records/* KEY_FILE_NAMES */._Q;
+	const knownPath = (input) => keys.find(({ path }) => path === (0,external_node_path_.join)(keysDir, fileNames[input] ?? input))?.path ??
+		(input === 'ssh-private-key' ? undefined : inputFilePaths[input]);
+	return {
+		inputs,
+		pathOf: (input) => shellPath(knownPath(input) ?? `PATH/TO/${input}`, home),
+		advice: (0,workflows/* secretInputs */._y)(inputs, 'changes').every(knownPath)
+			? []
+			: ['Replace PATH/TO/... with your own files; see', (0,repository/* manualPageUrl */.fX)(request, 'secrets.md')],
+	};
+};
+const untilFailure = (commands) => commands.map((command, index) => (index < commands.length - 1 ? `${command} &&` : command));
+const gitHubSteps = (request, { inputs, pathOf, advice }) => {
+	const { environment, ci, server, cluster, root, workflowPath } = request;
+	const readOnly = (0,workflows/* readOnlyEnvironment */.OK)(environment);
+	const storeSecrets = (name, secrets) => secrets.map((input) => `${(0,advised_command/* shell */.vf) `gh secret set ${(0,workflows/* secretName */.Gf)(request, input)} --env ${name}`} <${pathOf(input)}`);
+	const planWorkflow = (0,external_node_path_.relative)(root, (0,workflows/* workflowPaths */.wP)(workflowPath).plan).replaceAll('\\', '/');
+	return [
+		{
+			text: [
+				'Create two environments that only your default branch can use, and store',
+				'the secrets. This replaces the rules and secrets that have the same names.',
+				...(ci === 'github' ? [`You become the reviewer who approves each deploy to ${environment}.`] : []),
+				...advice,
+				'If GitHub rejects a rule, no secret is stored. A private repository has no',
+				`environments on GitHub Free${ci === 'github' ? ', and no reviewers without Enterprise' : ''}. See`,
+				(0,repository/* manualPageUrl */.fX)(request, 'workflows.md#choose-an-approval-gate'),
+			],
+			commands: untilFailure([
+				...createEnvironment(environment, ci === 'github' ? 'user' : 'none'),
+				...createEnvironment(readOnly, 'none'),
+				...storeSecrets(environment, (0,workflows/* secretInputs */._y)(inputs, 'changes')),
+				...storeSecrets(readOnly, (0,workflows/* secretInputs */._y)(inputs, 'read-only')),
+			]),
+		},
+		{
+			text: ['Install git and curl on the runner. Enable issues for alerts:'],
+			commands: [(0,advised_command/* shell */.vf) `gh repo edit --enable-issues`],
+		},
+		...(server === 'github.com'
+			? [
+				{
+					text: ['Allow the plan workflow to run. This changes only a public repository:'],
+					commands: allowPlanEvents(cluster, planWorkflow),
+				},
+			]
+			: []),
+	];
+};
+const giteaSteps = (request, { inputs, pathOf, advice }) => [
+	{
+		text: [
+			KEYS_EXPOSED,
+			'The server sends every secret to every job, so use a separate repository',
+			'that only the administrators of the cluster can write to. See',
+			(0,repository/* manualPageUrl */.fX)(request, 'other-ci.md'),
+		],
+	},
+	{
+		text: [
+			'In Settings > Actions > Secrets, add the contents of these files:',
+			...(0,workflows/* secretInputs */._y)(inputs, 'changes').map((input) => `- ${(0,workflows/* secretName */.Gf)(request, input)}: ${pathOf(input)}`),
+			...advice,
+		],
+	},
+	{
+		text: [
+			'Install git and curl on the runner, and enable issues for alerts.',
+			'Make the repository of this action public, because jobs cannot clone',
+			'another private repository.',
+		],
+	},
+];
+const WORKING_ALONE = [
+	'You cannot approve your own pull request. If you work alone, skip this step,',
+	'and deploy each change from your terminal before you push it.',
+];
+const protectionSteps = ({ ci, server, cluster }) => {
+	const protect = 'In Settings > Branches, protect your default branch.';
+	if (ci !== 'github-review')
+		return server === 'gitea'
+			? [{ text: [protect, 'The workflow deploys each merge without approval.'] }]
+			: [];
+	if (server !== 'gitea')
+		return [
+			{
+				text: [
+					'Protect your default branch. Every pull request then needs an approval,',
+					`an up-to-date branch, and the check: etcd ${cluster} plan`,
+					...WORKING_ALONE,
+				],
+				commands: [protectDefaultBranch(cluster)],
+			},
+		];
+	const text = [
+		protect,
+		'Require one approval, and enable:',
+		'- "Dismiss stale approvals"',
+		'- "Block merge if pull request is outdated"',
+		`- "Enable Status Check", with the pattern: etcd ${cluster} plan / *`,
+		// Gitea has no rule for the most recent push.
+		'Let the author update an outdated branch. If a reviewer updates it and then',
+		'approves, the server allows the merge, but the deploy is refused.',
+		...WORKING_ALONE,
+	];
+	return [{ text }];
+};
+const howToDeploy = ({ ci, server, branches, workflowPath }) => {
+	if (ci === 'github-review')
+		return ['From then on, a change is deployed when its approved pull request is merged.'];
+	if (server !== 'gitea')
+		return [`A push to ${branches.join(' or ')} then deploys.`];
+	return [
+		`A merge into ${branches.join(' or ')} then deploys. After a direct push, run ${(0,external_node_path_.basename)(workflowPath)}.`,
+		'Starting that workflow manually cancels an earlier manual run.',
+	];
+};
+const createStep = ({ server, workflowPath }) => ({
+	text: [
+		'Create the cluster, unless etcd-deploy deploy has done so. No push or merge',
+		'creates one, so the deploy workflow fails until then. To create it there:',
+		server === 'gitea'
+			? `run ${(0,external_node_path_.basename)(workflowPath)} manually, and set cluster-state to new.`
+			: (0,advised_command/* shell */.vf) `gh workflow run ${(0,external_node_path_.basename)(workflowPath)} -f cluster-state=new`,
+	],
+});
+const lastSteps = (request, survey, { toCommit }) => {
+	const { actionRef, root, server, workflowPath } = request;
+	const backup = (0,external_node_path_.basename)((0,workflows/* workflowPaths */.wP)(workflowPath).backup);
+	return [
+		...(actionRef.startsWith('your-org/')
+			? [{ text: ['In the files to commit, replace your-org with the owner of this action.'] }]
+			: []),
+		{
+			text: [
+				'Commit these files, including any that .gitignore excludes, and push them.',
+				'If your default branch is already protected, use a pull request.',
+				...toCommit.map(({ path }) => `- ${(0,external_node_path_.relative)(root, path)}`),
+				...howToDeploy(request),
+			],
+		},
+		...(survey.isNewCluster ? [createStep(request)] : []),
+		// Protection would reject that push, and the plan's check cannot run before its workflow exists.
+		...protectionSteps(request),
+		{
+			text: [
+				`When the cluster is up, run ${backup} once.`,
+				'The health check fails until there is a backup.',
+			],
+			commands: server === 'gitea' ? [] : [(0,advised_command/* shell */.vf) `gh workflow run ${backup}`],
+		},
+	];
+};
+const sshOptionPath = (path) => {
+	const escaped = path.replaceAll('%', '%%').replace(/["\\]/g, '\\$&');
+	return /[\s']/.test(path) ? `"${escaped}"` : escaped;
+};
+const authorizeKey = ({ keysDir, inputFilePaths, home, login }, { desired, inputs }) => {
+	const { jumps } = desired.ssh;
+	const userKey = inputFilePaths['ssh-private-key'];
+	const proxy = inputs['ssh-proxy-command'];
+	// The commands normally `cd` to the key directory. That would break a proxy command that is a script in the
+	// repository, so use absolute paths then, unless ssh-copy-id's `eval` would misread their characters.
+	const usesAbsolutePaths = Boolean(proxy) && !/[$`"\\]/.test(keysDir);
+	const keyFile = (name) => (usesAbsolutePaths ? (0,external_node_path_.join)(keysDir, name) : name);
+	const hopAt = (target) => login?.hops.find((hop) => (0,known_hosts/* formatTarget */.P4)(hop.target) === (0,known_hosts/* formatTarget */.P4)(target));
+	// ssh passes no options to a jump host, and finds its key only under its alias.
+	const jumpTo = (target) => (0,known_hosts/* formatTarget */.P4)({ ...target, host: hopAt(target)?.alias ?? target.host });
+	const command = (target, through) => {
+		const { user, host, port } = target;
+		const keys = new Set([...(userKey ? [(0,external_node_path_.resolve)(userKey)] : []), ...(hopAt(target)?.identityFiles ?? [])]);
+		const route = through.length > 0 ? `ProxyJump=${through.map(jumpTo).join(',')}` : proxy && `ProxyCommand=${proxy}`;
+		const options = [
+			`UserKnownHostsFile=${sshOptionPath(keyFile(key_records/* KEY_FILE_NAMES */._Q['ssh-known-hosts']))}`,
+			...[...keys].map((path) => `IdentityFile=${sshOptionPath(path)}`),
+			port !== 22 && `Port=${port}`,
+			route,
+		].flatMap((option) => (option ? ['-o', option] : []));
+		const publicKey = keyFile(`${key_records/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`);
+		// Without -f, ssh-copy-id mistakes a login with the user's own key for the new key, and skips the host.
+		return (0,advised_command/* shell */.vf) `ssh-copy-id ${['-f', '-i', publicKey, ...options, `${user}@${host}`]}`;
+	};
+	const copyCommands = [
+		...jumps.map((jump, index) => command(jump, jumps.slice(0, index))),
+		...desired.members.map(({ ssh }) => command(ssh, jumps)),
+	];
+	return [
+		(0,advised_command/* shell */.vf) `mkdir -p ~/.ssh`,
+		...(usesAbsolutePaths ? copyCommands : [`cd ${shellPath(keysDir, home)}`, ...copyCommands, 'cd -']),
+	];
+};
+
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
+var release = __webpack_require__(20532);
+// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
+var settings_settings = __webpack_require__(42445);
+// EXTERNAL MODULE: ./src/etcd/unit/found-start.ts
+var found_start = __webpack_require__(59164);
+// EXTERNAL MODULE: ./src/host/facts.ts
+var facts = __webpack_require__(38001);
+// EXTERNAL MODULE: ./src/inputs/parse-release.ts
+var parse_release = __webpack_require__(88982);
+// EXTERNAL MODULE: ./src/message.ts
+var src_message = __webpack_require__(9568);
+// EXTERNAL MODULE: ./src/pki/new-ca.ts
+var new_ca = __webpack_require__(9731);
+// EXTERNAL MODULE: ./src/plan/blocked.ts
+var blocked = __webpack_require__(81199);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 28 modules
+var make_plan = __webpack_require__(10006);
+// EXTERNAL MODULE: ./src/plan/other-etcds/advice.ts
+var advice = __webpack_require__(92982);
+// EXTERNAL MODULE: ./src/plan/plan-kind.ts
+var plan_kind = __webpack_require__(93095);
+// EXTERNAL MODULE: ./src/plan/state/adopted.ts
+var adopted = __webpack_require__(56266);
+// EXTERNAL MODULE: ./src/plan/state/versions.ts
+var versions = __webpack_require__(80572);
+// EXTERNAL MODULE: ./src/run/locate/for-changes.ts + 1 modules
+var for_changes = __webpack_require__(38470);
+// EXTERNAL MODULE: ./src/run/locate/sites.ts
+var locate_sites = __webpack_require__(33680);
+// EXTERNAL MODULE: ./src/cluster/addresses.ts
+var addresses = __webpack_require__(52718);
+// EXTERNAL MODULE: ./src/cluster/member.ts
+var cluster_member = __webpack_require__(16918);
+;// CONCATENATED MODULE: ./src/init/aliases.ts
+
+
+const withoutSshAlias = async (member, all, { findRoute, dialog }) => {
+	const { address: alias, ssh } = member;
+	// A HostName on loopback, or one that several hosts share, is a forwarded port instead of the host itself.
+	const isForwarded = (0,addresses/* isLoopbackAddress */.Ow)(ssh.host) || all.filter((one) => one.ssh.host === ssh.host).length > 1;
+	if ((0,cluster_member/* isIpAddress */.oX)(alias) || alias === ssh.host || isForwarded)
+		return member;
+	// With a proxy command, the lookup skips the jump hosts, which do not matter here.
+	const texts = { hosts: alias, 'ssh-proxy-command': 'unused' };
+	const route = await findRoute?.((input) => texts[input] ?? '');
+	if (route?.hops.at(-1)?.target.host !== ssh.host)
+		return member;
+	dialog.print(`${alias} is an SSH alias, so its member will advertise ${ssh.host}.`);
+	return {
+		...member,
+		address: ssh.host,
+		name: member.name === (0,cluster_member/* defaultMemberName */.f6)(alias) ? alias : member.name,
+	};
+};
+
+// EXTERNAL MODULE: ./src/etcd/flags/check-flag.ts + 1 modules
+var check_flag = __webpack_require__(78766);
+// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
+var flags_flags = __webpack_require__(25813);
+// EXTERNAL MODULE: ./src/etcd/settings/redact.ts
+var settings_redact = __webpack_require__(79277);
+// EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
+var in_force = __webpack_require__(87357);
+// EXTERNAL MODULE: ./src/etcd/unit/read-unit.ts
+var read_unit = __webpack_require__(39876);
+// EXTERNAL MODULE: ./src/etcd/unit/unit.ts
+var unit_unit = __webpack_require__(25427);
+// EXTERNAL MODULE: ./src/pki/certificate.ts
+var pki_certificate = __webpack_require__(14839);
+// EXTERNAL MODULE: ./src/pki/issue.ts
+var issue = __webpack_require__(79863);
+// EXTERNAL MODULE: ./src/plan/state/current-member.ts
+var current_member = __webpack_require__(68763);
+;// CONCATENATED MODULE: ./src/init/describe.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const otherEtcdServices = (hosts) => {
+	const units = hosts.flatMap(({ otherRunningEtcds, otherStoppedEtcds = [] }) => [
+		...otherRunningEtcds
+			.filter(({ container, byHand }) => container === undefined && !byHand)
+			.map(({ unit }) => unit),
+		...otherStoppedEtcds
+			.filter((etcd) => etcd.kind === 'unit' && etcd.dataIn.length > 0 && (0,found_start/* locationsOf */.Ue)(etcd))
+			.map(({ name }) => name),
+	]);
+	return [...new Set(units.flatMap((unit) => /^([\w.@-]+)\.service$/.exec(unit)?.[1] ?? []))].sort();
+};
+const inputsForMembers = (desired, hosts, login) => {
+	const described = desired.members.flatMap((member, index) => {
+		const host = hosts[index];
+		const settings = host && (0,settings_settings/* serviceSettings */.xw)(host);
+		return settings ? [{ name: member.name, ...inputsForMember(desired, member, host, settings) }] : [];
+	});
+	const inexpressibleFacts = [...new Set(described.flatMap((one) => one.inexpressibleFacts))].map((fact) => {
+		const names = described.filter((one) => one.inexpressibleFacts.includes(fact)).map(({ name }) => name);
+		return `${names.join(', ')}: ${fact}`;
+	});
+	const inputs = {
+		hosts: desired.members.map((member, index) => hostLine(member, hosts[index], login)).join('\n'),
+		'allow-even-members': String(desired.members.length % 2 === 0),
+	};
+	for (const input of table/* INPUT_NAMES */.Qh) {
+		const values = described.flatMap((member) => member.inputs[input] ?? []);
+		const frequency = (value) => values.filter((other) => other === value).length;
+		const [common] = values.toSorted((a, b) => frequency(b) - frequency(a));
+		if (common === undefined)
+			continue;
+		inputs[input] = common;
+		const differing = described
+			.filter((member) => (member.inputs[input] ?? common) !== common)
+			.map(({ name }) => name);
+		if (differing.length > 0)
+			inexpressibleFacts.push(`${differing.join(', ')}: ${input} differs from that of the other members`);
+	}
+	return { inputs, inexpressibleFacts };
+};
+const hostLine = (member, host, login) => {
+	const settings = (host && (0,settings_settings/* serviceSettings */.xw)(host)) ?? (0,settings_settings/* resolveSettings */.Mo)({ argv: [] });
+	const addressing = addressingOf(member, host ? (0,current_member/* unitTextOf */.X7)(host) : '', settings);
+	const { address } = addressing;
+	const foundName = /^[\w.:-]+$/.exec(settings.value('name'))?.[0];
+	const name = member.name === (0,cluster_member/* defaultMemberName */.f6)(member.address) ? (foundName ?? member.name) : member.name;
+	const target = (0,known_hosts/* formatTarget */.P4)(member.ssh);
+	return [
+		address,
+		...(name === (0,cluster_member/* defaultMemberName */.f6)(address) ? [] : [`name=${name}`]),
+		...(target === (0,known_hosts/* formatTarget */.P4)({ ...login, host: address }) ? [] : [`ssh=${target}`]),
+		...((0,addresses/* formatAddressOptions */.Qt)(addressing) === '' ? [] : [(0,addresses/* formatAddressOptions */.Qt)(addressing)]),
+	].join(' ');
+};
+const addressingOf = (member, unit, settings) => {
+	const [client, peer] = ['advertise-client-urls', 'initial-advertise-peer-urls'].map((flag) => (0,read_unit/* mainUrl */.FI)(flag, settings)?.address);
+	if ((0,unit_unit/* isOurUnit */.ru)(unit))
+		return { address: client ?? member.address, ...(0,read_unit/* inputsFromUnit */.Ae)(unit).addressOptions };
+	if (peer === undefined)
+		return member;
+	const areBothRoutable = client !== undefined && [client, peer].every((one) => !(0,addresses/* isLoopbackAddress */.Ow)(one) && !(0,in_force/* isEveryAddress */.SW)(one));
+	return { address: areBothRoutable ? client : peer, peer, ...(member.listen && { listen: member.listen }) };
+};
+const inputsForMember = (desired, member, host, settings) => {
+	const ca = host.files.ca?.text ? { 'ca-cert': host.files.ca.text } : {};
+	const unit = (0,current_member/* unitTextOf */.X7)(host);
+	if ((0,current_member/* managerOf */.dM)(host) !== 'etcd-deploy')
+		return { inputs: ca, inexpressibleFacts: [] };
+	const { inputs, inexpressibleFacts } = etcdArgsInput(desired, member, settings);
+	return {
+		inputs: {
+			...inputs,
+			...ca,
+			...certificateLifetimeInputs(desired, host),
+			'keep-proxy': String((0,read_unit/* inputsFromUnit */.Ae)(unit).keepProxy),
+		},
+		inexpressibleFacts,
+	};
+};
+const etcdArgsInput = (desired, member, settings) => {
+	const withoutArgs = { ...desired, etcd: { ...desired.etcd, args: [], localHttpListener: false } };
+	const standardNames = new Set([flags_flags/* TOKEN_FLAG */.TL, ...(0,flags_flags/* memberFlags */.mR)(withoutArgs, member).map(({ name }) => name)]);
+	const flags = settings.configFile
+		? [{ name: 'config-file', value: settings.configFile.path }]
+		: settings.knownFlags.filter(({ name }) => settings.get(name).from === 'flag');
+	const extraFlags = flags.filter(({ name, value }) => !standardNames.has(name) ||
+		(!desired.etcd.inherited && flags_flags/* TUNING */.oT.some((flag) => flag.name === name && flag.value !== value)));
+	const lines = [];
+	const inexpressibleFacts = [];
+	for (const flag of extraFlags) {
+		const name = `--${flag.name}`;
+		const line = `${name}=${flag.value}`;
+		if ((0,settings_redact/* redactValue */.FI)(name, flag.value) !== flag.value)
+			inexpressibleFacts.push(`${name} may contain a secret`);
+		else if (/\p{Cc}/u.test(line) || (0,check_flag/* checkFlag */.hw)('', flag, extraFlags)?.verdict === 'refused')
+			inexpressibleFacts.push(`etcd-args does not accept ${name}`);
+		else
+			lines.push(line);
+	}
+	return { inputs: { 'etcd-args': lines.join('\n') }, inexpressibleFacts };
+};
+const certificateLifetimeInputs = ({ certificates }, { files }) => {
+	const ca = (0,pki_certificate/* readCertificate */.w$)(files.ca?.text ?? '');
+	const certificate = (0,pki_certificate/* readCertificate */.w$)(files.serverCertificate?.text ?? '');
+	// A certificate that expires with its CA was shortened, so it does not show the requested lifetime.
+	if (!ca || !certificate || certificate.notAfter >= ca.notAfter)
+		return {};
+	const days = Math.max(1, Math.round((certificate.notAfter.getTime() - certificate.notBefore.getTime()) / issue/* DAY_MS */.sO));
+	return {
+		'certificate-days': String(days),
+		// Short-lived certificates are renewed in the last third of their life.
+		...(days * issue/* DAY_MS */.sO <= certificates.renewBeforeMs && { 'renew-before': `${(days * 24) / 3}h` }),
+	};
+};
+
+;// CONCATENATED MODULE: ./src/init/survey.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const NEW_CLUSTER = {
+	'bin-dir': '/usr/local/bin',
+	'ca-dir': '/etc/etcd/pki',
+	'certificate-subject': 'CN=etcd',
+};
+const directoriesToOmit = (plan, userInputs) => plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'place-of-other-cluster')
+	? ['bin-dir', 'ca-dir'].filter((name) => userInputs[name] === undefined)
+	: [];
+const advisedDirectories = (plan, userInputs) => Object.fromEntries((plan.kind === 'blocked' ? plan.findings : [])
+	.flatMap(({ kind, advice }) => (kind === 'file-in-the-way' ? Object.entries(advice?.set ?? {}) : []))
+	.filter(([name]) => name in NEW_CLUSTER && !(name in userInputs)));
+const RECONFIGURING_INPUTS = [...desired/* RETAINED_INPUTS */.$A, 'etcd-args', 'layout'];
+const surveyHosts = async ({ givenInputs, inherited }, sessions, environment) => {
+	const { env, dialog } = environment;
+	const planWith = async (inputs) => {
+		// Traces of a former cluster stop the first deploy, but not `init`: a restore needs its files too.
+		const texts = { ...(!detected.clusterExists && { 'cluster-state': 'new' }), ...inputs, operation: 'plan' };
+		const parsed = parseAfterLogin(() => parseInputs(texts, env));
+		const { desired, observed } = await observeAsDeploy(parsed, sessions, environment);
+		const plan = (0,make_plan/* makePlan */.Cs)(desired, observed, { now: new Date() });
+		return { inputs, desired, plan, warnings: parsed.warnings, clusterId: observed.cluster?.clusterId ?? '' };
+	};
+	const givenWithLogin = { ...withInheritedLogin(givenInputs, inherited), ...givenInputs };
+	const detected = await detectClusterInputs(givenWithLogin, sessions, environment);
+	const userInputs = { ...inherited, ...givenInputs };
+	const initialInputs = detected.clusterExists
+		? { ...inherited, ...(detected.version && { version: detected.version }), ...detected.inputs }
+		: {
+			...NEW_CLUSTER,
+			...userInputs,
+			...(await caForNewCluster(userInputs, environment)),
+			...detected.inputs,
+		};
+	let result = await planWith(initialInputs);
+	const planWithout = (names) => planWith({ ...result.inputs, ...Object.fromEntries(names.map((name) => [name, ''])) });
+	const takenDirs = detected.clusterExists ? [] : directoriesToOmit(result.plan, userInputs);
+	if (takenDirs.length > 0)
+		result = await planWithout(takenDirs);
+	const freeDirs = detected.clusterExists ? {} : advisedDirectories(result.plan, userInputs);
+	if (Object.keys(freeDirs).length > 0)
+		result = await planWith({ ...result.inputs, ...freeDirs });
+	// Drop inherited inputs, then the detected version (which may be a distribution's build), until the plan is
+	// empty: `init` must not change a running cluster.
+	for (const names of detected.clusterExists ? [RECONFIGURING_INPUTS, ['version']] : []) {
+		const droppable = names.filter((name) => initialInputs[name] && !(name in detected.inputs));
+		const isPlanEmpty = result.plan.kind === 'ready' && result.plan.stages.length === 0;
+		if (!isPlanEmpty && droppable.length > 0)
+			result = await planWithout(droppable);
+	}
+	const { inputs, desired, plan, warnings, clusterId } = result;
+	if (plan.kind === 'blocked')
+		throw (0,blocked/* blockedFailure */.Lg)(plan, { state: 'a deploy would be refused' });
+	for (const warning of new Set([...warnings, ...(plan.warnings ?? []).map(src_message/* renderMessage */.e4)]))
+		dialog.print(`Warning: ${warning}`);
+	return {
+		isNewCluster: !detected.clusterExists,
+		inputs: {
+			'expect-cluster-id': clusterId,
+			// A cluster that is stopped reports no ID, and needs this guard against a bootstrap instead.
+			...(clusterId === '' && (0,plan_kind/* planKind */.yM)(plan) !== 'bootstrap' && { 'cluster-state': 'existing' }),
+			...(!detected.clusterExists && { version: release/* RECOMMENDED_VERSION */.zG }),
+			...inputs,
+		},
+		desired,
+		plan,
+	};
+};
+const observeAsDeploy = (inputs, sessions, { dialog }) => (0,for_changes/* createMemberFinder */.T)({ inputs, ci: { warning: (message) => dialog.print(`Warning: ${(0,src_message/* renderMessage */.e4)(message)}`) } }, (0,locate_sites/* withEtcdLogin */.oX)(sessions, inputs))();
+const caForNewCluster = async (given, { maskSecret }) => {
+	if (given['ca-cert'] || given['ca-key'] || given['ca-sign-command'])
+		return {};
+	const { certificatePem, privateKeyPem } = await (0,new_ca/* createCa */.x)(new Date());
+	maskSecret(privateKeyPem());
+	return { 'ca-cert': certificatePem, 'ca-key': privateKeyPem() };
+};
+const detectClusterInputs = async (given, sessions, environment) => {
+	const { env, dialog } = environment;
+	const login = {
+		user: given['ssh-user'] ?? (0,table/* defaultOf */.HA)('ssh-user'),
+		port: Number(given['ssh-port'] ?? (0,table/* defaultOf */.HA)('ssh-port')),
+	};
+	const requested = parseAfterLogin(() => parseForSurvey(given, env)).desired;
+	const factsRequest = { ports: [requested.etcd.clientPort, requested.etcd.peerPort] };
+	const observe = (serviceOn) => Promise.all(sessions.map(async (session, index) => {
+		const layout = { ...requested.layout, serviceName: serviceOn(index) ?? requested.layout.serviceName };
+		return (await (0,facts/* readFacts */.M)((0,locate_sites/* makeSite */.KK)(session, { ...requested, layout }), factsRequest)).host;
+	}));
+	// First observation: of the default service, to learn which etcd services the hosts have.
+	const initialFacts = await observe(() => undefined);
+	const services = etcdServicesOn(initialFacts);
+	const servicesByHost = initialFacts.map((host) => etcdServicesOn([host]));
+	// Some tools name the service after its member. With one on each host, there is nothing to choose.
+	const isNamedPerHost = services.length > 1 && servicesByHost.every((names) => names.length <= 1);
+	const service = given['service-name'] ??
+		(isNamedPerHost ? undefined : await chooseService(filterByPorts(services, given, initialFacts), dialog));
+	const givenWithService = {
+		...(service &&
+			(paths/* SERVICE_NAME */.OX.test(service) ? { 'service-name': service } : portInputs(service, initialFacts))),
+		...given,
+	};
+	// Second observation: of the chosen service, to learn the members' names and addresses for `hosts`.
+	const serviceFacts = await observe((index) => service ?? servicesByHost[index]?.[0]);
+	const hostsInput = (members) => inputsForMembers({ ...requested, members }, serviceFacts, login).inputs.hosts ?? '';
+	// Third observation: of the whole cluster, from which the other inputs are derived.
+	const surveyInputs = parseAfterLogin(() => parseForSurvey({ ...givenWithService, hosts: hostsInput(requested.members) }, env));
+	const { desired, sites, observed } = await observeAsDeploy(surveyInputs, sessions, environment);
+	const hasEtcd = (host) => host && (host.container ?? (0,settings_settings/* serviceSettings */.xw)(host));
+	const resolvedMembers = requested.members.map(async (member, index) => hasEtcd(observed.hosts[index]) ? member : withoutSshAlias(member, requested.members, environment));
+	const hosts = hostsInput(await Promise.all(resolvedMembers));
+	const etcdHost = observed.hosts.find(hasEtcd);
+	if (etcdHost === undefined)
+		return { clusterExists: false, inputs: { hosts } };
+	const { inputs: foundInputs, inexpressibleFacts } = inputsForMembers(desired, observed.hosts, login);
+	dialog.print(`Found etcd as ${etcdHost.container ?? (0,paths/* unitName */.Cq)(sites[observed.hosts.indexOf(etcdHost)].layout)}.`);
+	if (inexpressibleFacts.length > 0)
+		dialog.print(['No input can describe this:', ...inexpressibleFacts].join('\n  - '));
+	const inputs = { ...foundInputs, ...(services.length > 1 ? givenWithService : given), hosts };
+	const [version = '', ...otherVersions] = new Set(observed.hosts.map((host) => (0,versions/* currentVersionOf */.dd)(host, observed.cluster)));
+	const isOneVersion = otherVersions.length === 0 && version !== '' && (0,parse_release/* parseVersionInput */.gX)(version).ok;
+	if (inputs['ca-cert'] || (0,adopted/* runsWithoutCa */.PZ)(observed.hosts))
+		return { clusterExists: true, inputs, ...(isOneVersion && { version }) };
+	throw new src_failure/* Failure */.HR({
+		what: 'the inputs cannot describe this cluster',
+		why: 'no member has a CA certificate',
+		next: 'pass the CA of its certificates as --ca-cert @FILE to see what a deploy would do; see docs/existing-clusters.md',
+	});
+};
+const etcdServicesOn = (hosts) => [
+	...new Set([
+		...(hosts.some(settings_settings/* serviceSettings */.xw) ? [(0,table/* defaultOf */.HA)('service-name')] : []),
+		...otherEtcdServices(hosts),
+	]),
+];
+const portInputs = (service, hosts) => {
+	const unit = (0,paths/* unitName */.Cq)({ serviceName: service });
+	const [found] = hosts.flatMap(({ otherRunningEtcds, otherStoppedEtcds = [] }) => [
+		...otherRunningEtcds.filter((etcd) => etcd.unit === unit),
+		...otherStoppedEtcds.filter(({ name }) => name === unit),
+	]);
+	// A service that is not among the other etcds is the one that was observed.
+	const settings = found ? (0,found_start/* startSettings */.Y_)(found) : hosts.map(settings_settings/* serviceSettings */.xw).find(Boolean);
+	const [client, peer] = settings ? (0,advice/* presentPorts */._4)((0,found_start/* locationsFromSettings */.mf)(settings)) : [];
+	return { ...(client && { 'client-port': String(client) }), ...(peer && { 'peer-port': String(peer) }) };
+};
+const filterByPorts = (services, given, hosts) => {
+	const inputs = ['client-port', 'peer-port'].filter((name) => given[name]);
+	const matching = services.filter((service) => inputs.every((name) => portInputs(service, hosts)[name] === given[name]));
+	return matching.length > 0 ? matching : services;
+};
+const chooseService = async (names, dialog) => {
+	if (names.length < 2)
+		return names[0];
+	return (0,init_dialog/* askQuestion */.e$)(dialog, {
+		text: `Which service is the cluster? (${names.join(', ')})`,
+		suggested: '',
+		check: (name) => {
+			if (!names.includes(name))
+				throw new src_failure/* Failure */.HR({
+					what: `the hosts have several etcd services: ${names.join(', ')}`,
+					next: `choose one (${names.every((one) => paths/* SERVICE_NAME */.OX.test(one)) ? '--service-name' : '--peer-port'})`,
+				});
+		},
+	});
+};
+const parseAfterLogin = (parse) => {
+	try {
+		return parse();
+	}
+	catch (cause) {
+		if (!(cause instanceof src_failure/* Failure */.HR))
+			throw cause;
+		throw new src_failure/* Failure */.HR({
+			what: 'a deploy would reject the inputs for these hosts',
+			next: 'set other values with flags',
+			each: cause.facts.whatInParts?.items ?? cause.facts.each,
+			cause,
+		});
+	}
+};
+
+;// CONCATENATED MODULE: ./src/init/init.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const EXIT = { done: 0, failed: 1, badInput: 2, cancelled: 130 };
+const init = async (commandLine, ssh) => {
+	const { stdin, stdout, stderr, env } = process;
+	const secrets = (0,redact/* makeSecretRegistry */.yK)();
+	for (const stream of [stdout, stderr])
+		stream.on('error', () => undefined);
+	const [wrapOut, wrapErr] = await Promise.all([(0,wrap/* wrapperFor */.f)(stdout, env), (0,wrap/* wrapperFor */.f)(stderr, env)]);
+	const printTo = (stream, wrap) => (text) => void stream.write(`${wrap((0,src_text/* escapeForLog */.zB)(secrets.redact(text)))}\n`);
+	const isInteractive = stdin.isTTY && stderr.isTTY;
+	// The conversation is on standard error, so that it stays visible if the result is redirected to a file.
+	const dialog = {
+		print: printTo(stderr, wrapErr),
+		prompt: isInteractive ? (0,init_dialog/* terminalPrompt */.l7)(stdin, stderr) : undefined,
+	};
+	const environment = { env, dialog, cwd: process.cwd(), maskSecret: secrets.add, ...ssh };
+	let request;
+	try {
+		request = await readInitRequest(commandLine, environment);
+		printTo(stdout, wrapOut)(await surveyAndWriteFiles(request, environment));
+		return EXIT.done;
+	}
+	catch (error) {
+		if (!(error instanceof src_failure/* Failure */.HR))
+			throw error;
+		const failure = request ? error.withState('no file was written and no host was changed') : error;
+		printTo(stderr, wrapErr)(`Error: ${(0,error_layout/* layOutError */.B)(failure, secrets.redact)}`);
+		if (error instanceof init_dialog/* Cancelled */.cJ)
+			return EXIT.cancelled;
+		return request ? EXIT.failed : EXIT.badInput;
+	}
+};
+const surveyAndWriteFiles = async (answers, environment) => {
+	const { env, dialog } = environment;
+	const { hops = [], keyring } = answers.login ?? {};
+	const inputs = {
+		...parseForSurvey(withInheritedLogin(answers.givenInputs, answers.inherited), env),
+		...(keyring && { keyring }),
+	};
+	dialog.print(`Inspecting ${(0,src_text/* count */.U9)(inputs.desired.members.length, 'host')} (read-only).`);
+	const { sessions, knownHosts, keyType, sudoPassword } = await (0,log_in/* logInConfirmingHostKeys */.g)(inputs, environment);
+	const request = {
+		...answers,
+		givenInputs: { ...answers.givenInputs, ...(sudoPassword && { 'sudo-password': sudoPassword }) },
+	};
+	let survey;
+	try {
+		survey = await surveyHosts({ ...request, givenInputs: { ...request.givenInputs, 'ssh-known-hosts': knownHosts } }, sessions, environment);
+	}
+	finally {
+		await Promise.all(sessions.map((session) => session.close()));
+	}
+	const { config, files: publicFiles } = (0,repository/* repositoryFiles */.gF)(request, survey.inputs);
+	const toCommit = [...publicFiles, ...(0,workflows/* workflowFiles */.BF)(request, survey.inputs)];
+	const keys = keyFiles(request, survey, keyType);
+	const setup = request.ci === 'none' ? undefined : setupFile(request, survey, { keys, toCommit: [config, ...toCommit] });
+	(0,init_files/* writeNewFiles */.zn)([...toCommit, ...keys, ...(setup ? [setup] : [])], config);
+	const hosts = survey.desired.members.map(({ address }) => address);
+	const identityFiles = Object.fromEntries(hops.map((hop) => [(0,known_hosts/* formatTarget */.P4)(hop.target), hop.identityFiles]));
+	(0,key_records/* writeKeyRecord */.Ic)({
+		hosts,
+		user: request.givenInputs['ssh-user'],
+		folder: request.keysDir,
+		files: request.inputFilePaths,
+		identityFiles,
+	}, env, dialog.print);
+	return [
+		'',
+		...firstRunLines(survey),
+		'',
+		'Files to commit:',
+		...pathsToCommit(request, publicFiles).map((path) => `  ${path}`),
+		...(await ignoredFilesWarning(request, [config, ...toCommit])),
+		...keysAdvice(request, survey, setup),
+		'',
+		terminalSteps(request, survey, (0,repository/* clusterNamesIn */.Ce)(config.path).length),
+	].join('\n');
+};
+const firstRunLines = ({ isNewCluster, plan }) => {
+	if (isNewCluster)
+		return [`The hosts are ready for a new cluster. The first deploy's plan: ${plan.summary}.`];
+	if (plan.stages.length === 0)
+		return ['The file describes the cluster as it runs: its plan is empty.'];
+	return [
+		'The file does not describe the cluster exactly. The first deploy would CHANGE the cluster:',
+		...(0,lines/* planLines */.HN)(plan),
+	];
+};
+
+
+/***/ }),
+
+/***/ 37802:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   En: function() { return /* binding */ CLI_CREDENTIALS; },
+/* harmony export */   Ic: function() { return /* binding */ writeKeyRecord; },
+/* harmony export */   N0: function() { return /* binding */ keyRecordsDirectory; },
+/* harmony export */   QS: function() { return /* binding */ DEFAULT_KEY_FILES; },
+/* harmony export */   _Q: function() { return /* binding */ KEY_FILE_NAMES; },
+/* harmony export */   hh: function() { return /* binding */ RECORDED_INPUTS; }
+/* harmony export */ });
+/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
+/* harmony import */ var _durable_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(29788);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
+/* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39039);
+/* harmony import */ var _files_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(73649);
+
+
+
+
+
+
+const KEY_FILE_NAMES = {
+	'ssh-private-key': 'etcd-deploy',
+	'ssh-certificate': 'etcd-deploy-cert.pub',
+	'ssh-known-hosts': 'known_hosts',
+	'sudo-password': 'sudo-password',
+	'ca-cert': 'ca.pem',
+	'ca-key': 'ca-key.pem',
+	'client-cert': 'client.pem',
+	'client-key': 'client-key.pem',
+	'etcd-password': 'etcd-password',
+	'user-passwords': 'user-passwords',
+};
+const DEFAULT_KEY_FILES = ['~/.ssh/id_ed25519', '~/.ssh/id_ecdsa', '~/.ssh/id_rsa'];
+const RECORDED_INPUTS = [
+	'ssh-private-key',
+	'ssh-certificate',
+	'sudo-password',
+	'ca-key',
+	'client-cert',
+	'client-key',
+	'etcd-password',
+	'user-passwords',
+];
+const CLI_CREDENTIALS = [
+	...RECORDED_INPUTS.filter((name) => name !== 'client-cert'),
+	'ssh-passphrase',
+];
+const keyRecordsDirectory = (env) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)((0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__/* .expandTilde */ .X)(env['XDG_CONFIG_HOME'] || '~/.config', env), 'etcd-deploy');
+const writeKeyRecord = ({ hosts, user, folder, files, identityFiles }, env, print) => {
+	const directory = keyRecordsDirectory(env);
+	let path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(directory, `${hosts[0]}.json`);
+	for (let number = 2; (0,_files_js__WEBPACK_IMPORTED_MODULE_5__/* .isTaken */ .Ck)(path); number++)
+		path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(directory, `${hosts[0]}-${number}.json`);
+	const record = {
+		hosts,
+		user,
+		folder,
+		files: Object.fromEntries(RECORDED_INPUTS.map((name) => [name, files[name]])),
+		identityFiles,
+	};
+	try {
+		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)(directory, { recursive: true, mode: 0o700 });
+		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, `${JSON.stringify(record, undefined, 2)}\n`, { flag: 'wx', mode: 0o600 });
+		(0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncFile */ .gD)(path);
+	}
+	catch (error) {
+		print(`Warning: later commands will not find the keys in ${folder} by themselves: ${(0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .errorSentence */ .O8)(error)}`);
+	}
+};
+
+
+/***/ }),
+
+/***/ 17538:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   M: function() { return /* binding */ knownHostsFor; },
+/* harmony export */   g: function() { return /* binding */ logInConfirmingHostKeys; }
+/* harmony export */ });
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+/* harmony import */ var _runner_shell_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(40924);
+/* harmony import */ var _ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52335);
+/* harmony import */ var _ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(62979);
+/* harmony import */ var _ssh_session_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2673);
+/* harmony import */ var _ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52354);
+/* harmony import */ var _ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96451);
+/* harmony import */ var _ssh_failure_kinds_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(26262);
+/* harmony import */ var _dialog_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(67024);
+
+
+
+
+
+
+
+
+
+
+const logInConfirmingHostKeys = async ({ desired, secrets, commands, keyring }, { env, dialog, maskSecret }) => {
+	const { members, ssh } = desired;
+	const auth = {
+		privateKey: secrets.sshPrivateKey,
+		passphrase: secrets.sshPassphrase,
+		certificate: secrets.sshCertificate,
+		agentSocket: env['SSH_AUTH_SOCK'],
+		keyring,
+	};
+	const start = (line) => (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_2__/* .startLocalCommand */ .hj)(line, { env: (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_2__/* .environmentWithCredentials */ .O8)(env) });
+	const proxy = commands.sshProxy === '' ? undefined : { command: commands.sshProxy, start };
+	let { sudoPassword } = secrets;
+	// Created outside the loop, so that no host gets a wrong password twice.
+	let sudoLogins = (0,_ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__/* .createSudoLogins */ .o)(sudoPassword);
+	let { knownHosts } = ssh;
+	let keyType = 'ed25519';
+	for (;;) {
+		try {
+			const sessions = await (0,_ssh_session_js__WEBPACK_IMPORTED_MODULE_5__/* .openAllSessions */ .J_)(members, {
+				auth,
+				sudoLogins,
+				proxy,
+				knownHosts,
+				hostKeyChecking: 'strict',
+				jumps: ssh.jumps,
+				onGreeting: (greeting) => {
+					if ((0,_ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .lacksEd25519 */ .GZ)(greeting))
+						keyType = 'ecdsa';
+				},
+			});
+			return {
+				sessions,
+				keyType,
+				sudoPassword,
+				knownHosts: knownHostsFor([...ssh.jumps, ...members.map((member) => member.ssh)], knownHosts),
+			};
+		}
+		catch (error) {
+			const keys = unknownKeysIn(error);
+			if (keys.length > 0) {
+				await confirmKeys(keys, dialog);
+				knownHosts = [knownHosts, ...keys.map(({ line }) => line)].join('\n');
+				continue;
+			}
+			if (!(0,_ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_6__/* .isSudoPasswordRequired */ .ek)(error))
+				throw error;
+			sudoPassword = await askSudoPassword(dialog);
+			if (sudoPassword === '')
+				throw error;
+			maskSecret(sudoPassword);
+			sudoLogins = (0,_ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__/* .createSudoLogins */ .o)(sudoPassword);
+		}
+	}
+};
+const askSudoPassword = (dialog) => (0,_dialog_js__WEBPACK_IMPORTED_MODULE_9__/* .askQuestion */ .e$)(dialog, {
+	text: 'Password for sudo on the hosts (it is not stored)',
+	kind: 'secret',
+	suggested: '',
+	check: () => undefined,
+});
+const unknownKeysIn = (error) => (0,_ssh_failure_kinds_js__WEBPACK_IMPORTED_MODULE_8__/* .connectProblems */ .Hl)(error).flatMap((problem) => problem.kind === 'host-key' && problem.verdict.kind === 'unknown' ? [problem] : []);
+const SHOW_FINGERPRINTS = (0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -`;
+const confirmKeys = async (keys, dialog) => {
+	dialog.print('These host keys are not known yet:');
+	for (const { line, key } of keys)
+		dialog.print(`  ${line.split(' ')[0]}  ${key.type}  ${key.fingerprint}`);
+	dialog.print(`Compare them with what this prints on each host's own console:\n  ${SHOW_FINGERPRINTS}`);
+	if (dialog.prompt === undefined) {
+		dialog.print(['Their lines for known_hosts:', ...keys.map(({ line }) => line)].join('\n'));
+		throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
+			what: 'host keys cannot be confirmed without a terminal',
+			next: 'if the fingerprints match, add the lines above to a file, and pass it as --ssh-known-hosts @FILE',
+		});
+	}
+	const answer = await (0,_dialog_js__WEBPACK_IMPORTED_MODULE_9__/* .askQuestion */ .e$)(dialog, {
+		text: 'Do all of them match? (yes/no)',
+		suggested: '',
+		check: (text) => {
+			if (!/^(?:y|yes|no?)$/i.test(text))
+				throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what: 'type yes or no' });
+		},
+	});
+	if (!/^y/i.test(answer))
+		throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
+			what: 'the host keys were not confirmed',
+			next: 'check the addresses, and find out who answers there',
+		});
+};
+const knownHostsFor = (targets, knownHosts) => {
+	const { entries } = (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .parseKnownHosts */ .uJ)(knownHosts);
+	const lines = targets.flatMap(({ host, port }) => {
+		const listed = entries.filter(({ matches }) => matches((0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .knownHostsName */ .on)(host, port)) || matches((0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .knownHostsName */ .on)(host, 22)));
+		return listed
+			.filter(({ blob }) => (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .checkHostKey */ .Ex)(listed, host, port, blob).kind === 'known')
+			.map(({ blob }) => `${(0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .knownHostsLine */ .TZ)(host, port, blob)}\n`);
+	});
+	return [...new Set(lines)].join('');
+};
+
+
+/***/ }),
+
+/***/ 46700:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Ce: function() { return /* binding */ clusterNamesIn; },
+/* harmony export */   OC: function() { return /* binding */ readRemotes; },
+/* harmony export */   UL: function() { return /* binding */ checkNewName; },
+/* harmony export */   Xg: function() { return /* binding */ readConfig; },
+/* harmony export */   fX: function() { return /* binding */ manualPageUrl; },
+/* harmony export */   gF: function() { return /* binding */ repositoryFiles; },
+/* harmony export */   jE: function() { return /* binding */ defaultConfigPath; },
+/* harmony export */   jo: function() { return /* binding */ existingClusters; },
+/* harmony export */   qM: function() { return /* binding */ inheritedInputs; }
+/* harmony export */ });
+/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
+/* harmony import */ var _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(20532);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
+/* harmony import */ var _git_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(71243);
+/* harmony import */ var _inputs_clusters_file_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(62493);
+/* harmony import */ var _inputs_mirror_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(95754);
+/* harmony import */ var _inputs_parse_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(13718);
+/* harmony import */ var _inputs_source_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(74540);
+/* harmony import */ var _inputs_table_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(85541);
+/* harmony import */ var _add_cluster_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(96794);
+/* harmony import */ var _files_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(73649);
+/* harmony import */ var _workflows_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(4381);
+
+
+
+
+
+
+
+
+
+
+
+
+
+const defaultConfigPath = (directory, root) => {
+	const path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(directory, _inputs_clusters_file_js__WEBPACK_IMPORTED_MODULE_5__/* .CLUSTERS_FILE */ .ZW);
+	return directory === root || (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(path) ? path : defaultConfigPath((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(directory), root);
+};
+const ORIGIN = 'refs/remotes/origin/';
+const readRemotes = async (root, print) => {
+	const usualBranches = ['main', 'master'];
+	const urls = (0,_git_js__WEBPACK_IMPORTED_MODULE_4__/* .repositoryRoot */ .Hn)(root) === undefined ? '' : await (0,_git_js__WEBPACK_IMPORTED_MODULE_4__/* .queryGit */ .x6)(root, 'remote', '--verbose');
+	if (urls === undefined)
+		print(`Warning: git cannot read ${root}, so init assumes that its default branch is main or master`);
+	const head = urls === undefined ? '' : await (0,_git_js__WEBPACK_IMPORTED_MODULE_4__/* .queryGit */ .x6)(root, 'symbolic-ref', `${ORIGIN}HEAD`);
+	return {
+		branches: head?.startsWith(ORIGIN) ? [head.slice(ORIGIN.length)] : usualBranches,
+		host: !urls ? 'none' : /\bgithub\.com[:/]/i.test(urls) ? 'github.com' : 'other',
+	};
+};
+const readConfig = (path) => {
+	if (!(0,_files_js__WEBPACK_IMPORTED_MODULE_11__/* .isTaken */ .Ck)(path))
+		return { path, text: '', encoding: 'utf8' };
+	let bytes;
+	try {
+		// Throws for a file that is too large or binary.
+		(0,_inputs_source_js__WEBPACK_IMPORTED_MODULE_8__/* .readTextFile */ .Gu)(path);
+		bytes = (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.readFileSync)(path);
+	}
+	catch (cause) {
+		const { code = (0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .errorSentence */ .O8)(cause) } = cause;
+		throw new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({ what: `cannot read ${path}`, why: code, cause });
+	}
+	const encoding = bytes[0] === 0xff ? 'utf16le' : 'utf8';
+	const text = bytes.toString(encoding);
+	if (!text.includes('\0') && Buffer.from(text, encoding).equals(bytes))
+		return { path, text, encoding };
+	throw new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({ what: `cannot extend ${path} in the encoding that it has`, next: 'save it as UTF-8' });
+};
+const existingClusters = (path) => (0,_inputs_clusters_file_js__WEBPACK_IMPORTED_MODULE_5__/* .parseClustersFile */ .JG)(path, readConfig(path).text).clusters;
+const clusterNamesIn = (path) => existingClusters(path).map(({ name }) => name);
+const checkNewName = (name, others) => {
+	const next = 'choose another name (--cluster)';
+	if (!_inputs_table_js__WEBPACK_IMPORTED_MODULE_9__/* .CLUSTER_NAME */ .H9.test(name))
+		throw new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({ what: 'the name of a cluster has up to 63 letters, digits, ".", "_" or "-"', next });
+	if (name === 'defaults')
+		throw new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({ what: 'defaults is a word of the file itself', next });
+	const environments = (cluster) => [
+		cluster.toLowerCase(),
+		(0,_workflows_js__WEBPACK_IMPORTED_MODULE_12__/* .readOnlyEnvironment */ .OK)(cluster.toLowerCase()),
+	];
+	const other = others.find((one) => environments(one).some((its) => environments(name).includes(its)));
+	if (other === undefined)
+		return;
+	throw new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({
+		what: other.toLowerCase() === name.toLowerCase()
+			? `the file already has a cluster named ${other}, and init replaces none`
+			: `${name} would share a GitHub environment with the cluster ${other}`,
+		next,
+	});
+};
+const inheritedInputs = (path, name, env) => {
+	const { cluster } = (0,_add_cluster_js__WEBPACK_IMPORTED_MODULE_10__/* .addCluster */ .G)(readConfig(path), name, { hosts: '' });
+	const source = (0,_inputs_source_js__WEBPACK_IMPORTED_MODULE_8__/* .collectInputTexts */ .DD)({
+		env: { HOME: env['HOME'] },
+		commandLine: { flags: new Map(), errors: [] },
+		plugin: false,
+		readFile: _inputs_source_js__WEBPACK_IMPORTED_MODULE_8__/* .readTextFile */ .Gu,
+		file: { path, clusters: [cluster], problems: [] },
+		cluster,
+	});
+	if (source.problems.length > 0)
+		throw (0,_inputs_table_js__WEBPACK_IMPORTED_MODULE_9__/* .inputFailure */ .vQ)(source.problems);
+	return Object.fromEntries(_inputs_clusters_file_js__WEBPACK_IMPORTED_MODULE_5__/* .FILE_KEYS */ .AH.filter((key) => key in source.clusterFileLines).map((key) => [key, source.read(key)]));
+};
+const PUBLIC_FILES = {
+	'ssh-known-hosts': 'known_hosts',
+	'ca-cert': 'ca.pem',
+	'client-cert': 'client.pem',
+};
+const splitActionRef = (text) => {
+	const [, server, repository, ref] = /^(\w+:\/\/[^/]+\/)?([^/@]+\/[^/@]+)(?:\/[^@]*)?@(.+)$/.exec(text) ?? [];
+	return { server, repository, ref };
+};
+const schemaUrl = ({ actionRef, root, configPath }) => {
+	const schema = 'docs/clusters.schema.json';
+	if (actionRef.startsWith('./'))
+		return (0,node_path__WEBPACK_IMPORTED_MODULE_1__.relative)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(configPath), (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(root, actionRef, schema));
+	const { server, repository, ref } = splitActionRef(actionRef);
+	return server
+		? `${server}${repository}/raw/${ref}/${schema}`
+		: `https://raw.githubusercontent.com/${repository}/${ref}/${schema}`;
+};
+const manualPageUrl = ({ actionRef }, page) => {
+	if (actionRef.startsWith('./'))
+		return (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(actionRef, 'docs', page);
+	const { server, repository, ref } = splitActionRef(actionRef);
+	return server
+		? `${server}${repository}/src/${ref}/docs/${page}`
+		: `https://github.com/${repository}/blob/${ref}/docs/${page}`;
+};
+const repositoryFiles = (request, inputs) => {
+	const { cluster, configPath, inherited, cwd } = request;
+	const directory = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(configPath);
+	const files = [];
+	const values = {};
+	for (const name of new Set(['hosts', 'version', ..._inputs_clusters_file_js__WEBPACK_IMPORTED_MODULE_5__/* .FILE_KEYS */ .AH])) {
+		const given = inputs[name]?.trim();
+		const text = given && (0,_inputs_mirror_js__WEBPACK_IMPORTED_MODULE_6__/* .containsMirrorLogin */ .We)(name, given) ? (0,_etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_2__/* .publicUrl */ .x6)((0,_inputs_parse_js__WEBPACK_IMPORTED_MODULE_7__/* .parseHttpUrl */ .f$)(given)?.href ?? '') : given;
+		// A certificate for the user's personal key is of no use to anybody else.
+		if (text === undefined || name === 'ssh-certificate' || _inputs_clusters_file_js__WEBPACK_IMPORTED_MODULE_5__/* .COMMAND_INPUTS */ .GP.includes(name))
+			continue;
+		if (text === (inherited[name] ?? _inputs_table_js__WEBPACK_IMPORTED_MODULE_9__/* .DEFAULTS */ .zY.get(name)))
+			continue;
+		const file = text && PUBLIC_FILES[name];
+		if (file)
+			files.push({ path: (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(directory, cluster, file), text: `${text}\n`, isPrivate: false });
+		const isRelative = text !== '' && (0,_inputs_table_js__WEBPACK_IMPORTED_MODULE_9__/* .specOf */ .rI)(name).type === 'local-path' && !(0,node_path__WEBPACK_IMPORTED_MODULE_1__.isAbsolute)(text);
+		values[name] = file
+			? `@${cluster}/${file}`
+			: isRelative
+				? (0,node_path__WEBPACK_IMPORTED_MODULE_1__.relative)(directory, (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)(cwd, text)) || '.'
+				: text;
+	}
+	const old = readConfig(configPath);
+	const text = old.text || `# yaml-language-server: $schema=${schemaUrl(request)}\n`;
+	return { config: { ...old, text: (0,_add_cluster_js__WEBPACK_IMPORTED_MODULE_10__/* .addCluster */ .G)({ ...old, text }, cluster, values, request.wave).text }, files };
+};
+
+
+/***/ }),
+
+/***/ 4381:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  dU: function() { return /* binding */ hasMirrorLogin; },
+  OK: function() { return /* binding */ readOnlyEnvironment; },
+  _y: function() { return /* binding */ secretInputs; },
+  Gf: function() { return /* binding */ secretName; },
+  $N: function() { return /* binding */ secretPrefix; },
+  BF: function() { return /* binding */ workflowFiles; },
+  wP: function() { return /* binding */ workflowPaths; }
+});
+
+// UNUSED EXPORTS: renderWorkflows
+
+// EXTERNAL MODULE: external "node:path"
+var external_node_path_ = __webpack_require__(76760);
+// EXTERNAL MODULE: ./src/etcd/settings/yaml.ts
+var yaml = __webpack_require__(90851);
+// EXTERNAL MODULE: ./src/inputs/clusters-file.ts
+var clusters_file = __webpack_require__(62493);
+// EXTERNAL MODULE: ./src/inputs/mirror.ts
+var mirror = __webpack_require__(95754);
+// EXTERNAL MODULE: ./src/advised-command.ts
+var advised_command = __webpack_require__(81367);
+// EXTERNAL MODULE: ./src/text.ts
+var src_text = __webpack_require__(48992);
 ;// CONCATENATED MODULE: ./src/init/workflow-steps.ts
 
 
@@ -562,1682 +2350,6 @@ const workflowFiles = (request, inputs) => {
 	}));
 };
 
-;// CONCATENATED MODULE: ./src/init/repository.ts
-
-
-
-
-
-
-
-
-
-
-
-
-
-const defaultConfigPath = (directory, root) => {
-	const path = (0,external_node_path_.join)(directory, clusters_file/* CLUSTERS_FILE */.ZW);
-	return directory === root || (0,external_node_fs_.existsSync)(path) ? path : defaultConfigPath((0,external_node_path_.dirname)(directory), root);
-};
-const ORIGIN = 'refs/remotes/origin/';
-const readRemotes = async (root, print) => {
-	const usualBranches = ['main', 'master'];
-	const urls = (0,git/* repositoryRoot */.Hn)(root) === undefined ? '' : await (0,git/* queryGit */.x6)(root, 'remote', '--verbose');
-	if (urls === undefined)
-		print(`Warning: git cannot read ${root}, so init assumes that its default branch is main or master`);
-	const head = urls === undefined ? '' : await (0,git/* queryGit */.x6)(root, 'symbolic-ref', `${ORIGIN}HEAD`);
-	return {
-		branches: head?.startsWith(ORIGIN) ? [head.slice(ORIGIN.length)] : usualBranches,
-		host: !urls ? 'none' : /\bgithub\.com[:/]/i.test(urls) ? 'github.com' : 'other',
-	};
-};
-const readConfig = (path) => {
-	if (!(0,init_files/* isTaken */.Ck)(path))
-		return { path, text: '', encoding: 'utf8' };
-	let bytes;
-	try {
-		// Throws for a file that is too large or binary.
-		(0,inputs_source/* readTextFile */.Gu)(path);
-		bytes = (0,external_node_fs_.readFileSync)(path);
-	}
-	catch (cause) {
-		const { code = (0,src_failure/* errorSentence */.O8)(cause) } = cause;
-		throw new src_failure/* Failure */.HR({ what: `cannot read ${path}`, why: code, cause });
-	}
-	const encoding = bytes[0] === 0xff ? 'utf16le' : 'utf8';
-	const text = bytes.toString(encoding);
-	if (!text.includes('\0') && Buffer.from(text, encoding).equals(bytes))
-		return { path, text, encoding };
-	throw new src_failure/* Failure */.HR({ what: `cannot extend ${path} in the encoding that it has`, next: 'save it as UTF-8' });
-};
-const existingClusters = (path) => (0,clusters_file/* parseClustersFile */.JG)(path, readConfig(path).text).clusters;
-const clusterNamesIn = (path) => existingClusters(path).map(({ name }) => name);
-const checkNewName = (name, others) => {
-	const next = 'choose another name (--cluster)';
-	if (!table/* CLUSTER_NAME */.H9.test(name))
-		throw new src_failure/* Failure */.HR({ what: 'the name of a cluster has up to 63 letters, digits, ".", "_" or "-"', next });
-	if (name === 'defaults')
-		throw new src_failure/* Failure */.HR({ what: 'defaults is a word of the file itself', next });
-	const environments = (cluster) => [
-		cluster.toLowerCase(),
-		readOnlyEnvironment(cluster.toLowerCase()),
-	];
-	const other = others.find((one) => environments(one).some((its) => environments(name).includes(its)));
-	if (other === undefined)
-		return;
-	throw new src_failure/* Failure */.HR({
-		what: other.toLowerCase() === name.toLowerCase()
-			? `the file already has a cluster named ${other}, and init replaces none`
-			: `${name} would share a GitHub environment with the cluster ${other}`,
-		next,
-	});
-};
-const inheritedInputs = (path, name, env) => {
-	const { cluster } = addCluster(readConfig(path), name, { hosts: '' });
-	const source = (0,inputs_source/* collectInputTexts */.DD)({
-		env: { HOME: env['HOME'] },
-		commandLine: { flags: new Map(), errors: [] },
-		plugin: false,
-		readFile: inputs_source/* readTextFile */.Gu,
-		file: { path, clusters: [cluster], problems: [] },
-		cluster,
-	});
-	if (source.problems.length > 0)
-		throw (0,table/* inputFailure */.vQ)(source.problems);
-	return Object.fromEntries(clusters_file/* FILE_KEYS */.AH.filter((key) => key in source.clusterFileLines).map((key) => [key, source.read(key)]));
-};
-const PUBLIC_FILES = {
-	'ssh-known-hosts': 'known_hosts',
-	'ca-cert': 'ca.pem',
-	'client-cert': 'client.pem',
-};
-const splitActionRef = (text) => {
-	const [, server, repository, ref] = /^(\w+:\/\/[^/]+\/)?([^/@]+\/[^/@]+)(?:\/[^@]*)?@(.+)$/.exec(text) ?? [];
-	return { server, repository, ref };
-};
-const schemaUrl = ({ actionRef, root, configPath }) => {
-	const schema = 'docs/clusters.schema.json';
-	if (actionRef.startsWith('./'))
-		return (0,external_node_path_.relative)((0,external_node_path_.dirname)(configPath), (0,external_node_path_.join)(root, actionRef, schema));
-	const { server, repository, ref } = splitActionRef(actionRef);
-	return server
-		? `${server}${repository}/raw/${ref}/${schema}`
-		: `https://raw.githubusercontent.com/${repository}/${ref}/${schema}`;
-};
-const manualPageUrl = ({ actionRef }, page) => {
-	if (actionRef.startsWith('./'))
-		return (0,external_node_path_.join)(actionRef, 'docs', page);
-	const { server, repository, ref } = splitActionRef(actionRef);
-	return server
-		? `${server}${repository}/src/${ref}/docs/${page}`
-		: `https://github.com/${repository}/blob/${ref}/docs/${page}`;
-};
-const repositoryFiles = (request, inputs) => {
-	const { cluster, configPath, inherited, cwd } = request;
-	const directory = (0,external_node_path_.dirname)(configPath);
-	const files = [];
-	const values = {};
-	for (const name of new Set(['hosts', 'version', ...clusters_file/* FILE_KEYS */.AH])) {
-		const given = inputs[name]?.trim();
-		const text = given && (0,mirror/* containsMirrorLogin */.We)(name, given) ? (0,release/* publicUrl */.x6)((0,parse/* parseHttpUrl */.f$)(given)?.href ?? '') : given;
-		// A certificate for the user's personal key is of no use to anybody else.
-		if (text === undefined || name === 'ssh-certificate' || clusters_file/* COMMAND_INPUTS */.GP.includes(name))
-			continue;
-		if (text === (inherited[name] ?? table/* DEFAULTS */.zY.get(name)))
-			continue;
-		const file = text && PUBLIC_FILES[name];
-		if (file)
-			files.push({ path: (0,external_node_path_.join)(directory, cluster, file), text: `${text}\n`, isPrivate: false });
-		const isRelative = text !== '' && (0,table/* specOf */.rI)(name).type === 'local-path' && !(0,external_node_path_.isAbsolute)(text);
-		values[name] = file
-			? `@${cluster}/${file}`
-			: isRelative
-				? (0,external_node_path_.relative)(directory, (0,external_node_path_.resolve)(cwd, text)) || '.'
-				: text;
-	}
-	const old = readConfig(configPath);
-	const text = old.text || `# yaml-language-server: $schema=${schemaUrl(request)}\n`;
-	return { config: { ...old, text: addCluster({ ...old, text }, cluster, values, request.wave).text }, files };
-};
-
-// EXTERNAL MODULE: ./src/cluster/paths.ts
-var paths = __webpack_require__(5778);
-// EXTERNAL MODULE: ./src/command-line/arguments.ts + 1 modules
-var command_line_arguments = __webpack_require__(31842);
-// EXTERNAL MODULE: ./src/inputs/looks-secret.ts
-var looks_secret = __webpack_require__(77190);
-// EXTERNAL MODULE: ./src/inputs/empty-items.ts
-var empty_items = __webpack_require__(75705);
-// EXTERNAL MODULE: ./src/inputs/list.ts
-var list = __webpack_require__(34233);
-// EXTERNAL MODULE: ./src/inputs/parse-host.ts
-var parse_host = __webpack_require__(49329);
-// EXTERNAL MODULE: ./src/inputs/read.ts + 7 modules
-var read = __webpack_require__(51679);
-// EXTERNAL MODULE: ./src/inputs/secrets.ts
-var secrets = __webpack_require__(73332);
-// EXTERNAL MODULE: ./src/inputs/tilde.ts
-var tilde = __webpack_require__(39039);
-// EXTERNAL MODULE: ./src/ssh/private-key.ts
-var private_key = __webpack_require__(63907);
-// EXTERNAL MODULE: ./src/inputs/hosts-text.ts + 7 modules
-var hosts_text = __webpack_require__(98102);
-;// CONCATENATED MODULE: ./src/init/hosts-answer.ts
-
-
-
-
-const parseHostsAnswer = (answer, inputs, resolvePath) => {
-	const part = answer.startsWith('@') ? readHostsFile(resolvePath(answer.slice(1))) : { text: answer };
-	const hosts = (0,hosts_text/* hostsAsList */.G)([part], { label: 'hosts', given: (0,inputs_source/* inputReaderFor */.$k)(inputs), readFile: inputs_source/* readTextFile */.Gu });
-	if (hosts.problems.length > 0)
-		throw new src_failure/* Failure */.HR({ what: hosts.problems.map(table/* renderProblem */.yM).join('\n  ') });
-	return hosts;
-};
-const readHostsFile = (path) => {
-	try {
-		return { path, text: (0,inputs_source/* readTextFile */.Gu)(path) };
-	}
-	catch (error) {
-		const { code = (0,src_failure/* errorSentence */.O8)(error) } = error;
-		throw new src_failure/* Failure */.HR({ what: `cannot read ${path}`, why: code === 'ENOENT' ? 'it does not exist' : code });
-	}
-};
-
-;// CONCATENATED MODULE: ./src/init/server.ts
-
-
-const GITHUB_DIRECTORY = '.github/workflows';
-const hasFiles = (directory) => {
-	try {
-		return (0,external_node_fs_.readdirSync)(directory).length > 0;
-	}
-	catch {
-		return false;
-	}
-};
-const giteaDirectory = (root) => ['.forgejo/workflows', '.gitea/workflows'].find((directory) => hasFiles((0,external_node_path_.join)(root, directory)));
-const detectServer = (root, actionRef, { host }) => {
-	// GitHub does not accept a URL in a step's `uses:`.
-	if (actionRef.includes('://') || (host !== 'github.com' && giteaDirectory(root)))
-		return 'gitea';
-	return host === 'other' ? 'enterprise' : 'github.com';
-};
-const workflowDirectory = ({ root, server }) => (server === 'gitea' ? giteaDirectory(root) : undefined) ?? GITHUB_DIRECTORY;
-
-;// CONCATENATED MODULE: ./src/init/workflow-questions.ts
-
-
-
-
-
-
-const ON_GITHUB = {
-	heading: 'init can write workflows to plan, deploy, check health and back up:',
-	choices: {
-		'github-review': 'a second person approves each deploy in its pull request',
-		github: 'required reviewers approve it (public repository or Enterprise)',
-		none: 'no workflows; you deploy with the CLI',
-	},
-	ifAlone: 'If you work alone and cannot use required reviewers, there is no approval gate:',
-};
-const ON_GITEA = {
-	heading: 'Gitea and Forgejo have no environments, so init can write these workflows:',
-	choices: { ...ON_GITHUB.choices, github: 'a merge deploys without approval' },
-	ifAlone: 'If you work alone, there is no approval gate:',
-};
-const askCi = async (given, dialog, { heading, choices, ifAlone }) => {
-	const suggested = command_line_arguments/* INIT_FLAGS */.jQ.ci.default;
-	if (given === undefined && dialog.prompt) {
-		const lines = Object.entries(choices).map(([name, meaning]) => `  ${name.padEnd(15)}${meaning}`);
-		dialog.print([heading, ...lines, ifAlone, `keep ${suggested}, and deploy from your terminal.`].join('\n'));
-	}
-	const check = (answer) => {
-		if (!Object.hasOwn(choices, answer))
-			throw new src_failure/* Failure */.HR({ what: 'ci must be github, github-review or none' });
-	};
-	return (await (0,init_dialog/* askQuestion */.e$)(dialog, { text: 'Workflows', given, suggested, check }));
-};
-const askJobSettings = async ({ flags }, { cluster, root, remotes, others }, dialog) => {
-	const givenCi = flags.get('ci')?.at(-1);
-	const isKnownGitea = detectServer(root, flags.get('uses')?.at(-1) ?? '', remotes) === 'gitea';
-	let ci = await askCi(givenCi, dialog, isKnownGitea ? ON_GITEA : ON_GITHUB);
-	const askFor = (flag, text, pattern, expected) => (0,init_dialog/* askQuestion */.e$)(ci === 'none' ? { ...dialog, prompt: undefined } : dialog, {
-		text,
-		given: flags.get(flag)?.at(-1) ?? (flag === 'environment' ? `etcd-${cluster}` : undefined),
-		suggested: command_line_arguments/* INIT_FLAGS */.jQ[flag].default,
-		check: (answer) => {
-			if (!pattern.test(answer))
-				throw new src_failure/* Failure */.HR({ what: `${flag} must be ${expected}` });
-		},
-	});
-	const actionRef = await askFor('uses', 'Repository and version of this action', /^(?:[\w.:-]+\/[\w./:-]+@[\w./-]+|\.\/[\w./-]*)$/, 'OWNER/REPO@REF');
-	const server = detectServer(root, actionRef, remotes);
-	if (server === 'enterprise' && ci !== 'none')
-		dialog.print('Warning: no remote is on github.com, so init assumes GitHub Enterprise Server. On Gitea or Forgejo, ' +
-			'these workflows are unsafe: give the full URL of this action instead (--uses).');
-	if (server === 'gitea' && !isKnownGitea && ci === 'github')
-		ci = await askCi(givenCi, dialog, ON_GITEA);
-	const runsOn = await askFor('runs-on', 'Label of a runner that reaches the hosts', /^\w[\w.-]*(?:, *\w[\w.-]*)*$/, 'a label of letters, digits, dots and dashes, or several with commas');
-	const environment = await askFor('environment', 'GitHub environment for the secrets', /^\w[\w.-]*$/, 'one word of letters, digits, dots and dashes');
-	if (server === 'gitea' && ci !== 'none')
-		checkSecretPrefix(secretPrefix(environment), others);
-	return { ci, server, actionRef, runsOn, environment };
-};
-const checkSecretPrefix = (prefix, others) => {
-	const next = 'choose another prefix for their names (--environment)';
-	if (/^(?:\d|GITEA_|GITHUB_|FORGEJO_)/.test(prefix))
-		throw new src_failure/* Failure */.HR({ what: `the names of secrets must not start with ${prefix}`, next });
-	const other = others.find(({ name }) => secretPrefix(`etcd-${name}`) === prefix);
-	if (other)
-		throw new src_failure/* Failure */.HR({ what: `this cluster would share its secrets with the cluster ${other.name}`, next });
-};
-const FLEET_WAVES = 5;
-const askWave = async ({ flags }, others, dialog) => {
-	const given = flags.get('wave')?.at(-1);
-	if (given === undefined && others.length === 0)
-		return undefined;
-	const waves = [...new Set(others.map(({ wave }) => wave))].sort((a, b) => a - b);
-	if (given === undefined && dialog.prompt) {
-		dialog.print('deploy --all starts with the lowest wave, and changes the clusters of a wave');
-		dialog.print('at the same time. You can reorder the waves in the cluster file later.');
-		for (const wave of waves)
-			dialog.print(`  wave ${wave}: ${others.flatMap((one) => (one.wave === wave ? one.name : [])).join(', ')}`);
-	}
-	const next = (waves.at(-1) ?? 0) + (waves.length < FLEET_WAVES ? 1 : 0);
-	const answer = await (0,init_dialog/* askQuestion */.e$)(dialog, {
-		text: 'Wave of this cluster',
-		given,
-		suggested: String(Math.min(next, clusters_file/* MAX_WAVE */.be)),
-		check: (text) => {
-			if (!/^[1-9]\d*$/.test(text) || Number(text) > clusters_file/* MAX_WAVE */.be)
-				throw new src_failure/* Failure */.HR({ what: `wave must be a whole number from 1 to ${clusters_file/* MAX_WAVE */.be}` });
-		},
-	});
-	return Number(answer);
-};
-
-;// CONCATENATED MODULE: ./src/init/request.ts
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-const parseInputs = (texts, env) => (0,read/* readInputs */.Ko)((name) => (texts[name] ?? table/* DEFAULTS */.zY.get(name) ?? '').trim(), env, new Date(), {
-	wording: table/* GENERIC_WORDING */.h8,
-	// `init` finds its own SSH keys, so a passphrase or a certificate needs no `ssh-private-key`.
-	keyring: () => undefined,
-});
-const parseForSurvey = (texts, env) => parseInputs({
-	...texts,
-	operation: 'health',
-	'ssh-host-key-checking': 'accept-new',
-	'client-certificates': '',
-	'ca-key': texts['ca-cert'] ? (texts['ca-key'] ?? '') : '',
-}, env);
-const readInitRequest = async (commandLine, environment) => {
-	const { dialog, env, cwd } = environment;
-	const { cluster: name, config, ...flagInputs } = readGivenInputs(commandLine, environment);
-	if (dialog.prompt === undefined && !flagInputs.hosts)
-		throw new src_failure/* Failure */.HR({
-			what: 'init cannot ask questions without a terminal',
-			next: 'add --hosts ADDRESS,ADDRESS,ADDRESS',
-		});
-	const location = await askCluster(commandLine, { name, config }, environment);
-	const { inherited } = location;
-	const presetInputs = { ...inherited, ...flagInputs };
-	const hosts = await askHosts(flagInputs.hosts, presetInputs, environment);
-	const route = await environment.findRoute?.((0,inputs_source/* inputReaderFor */.$k)({ ...presetInputs, hosts }));
-	const memberHops = route?.hops.slice(-(0,list/* parseList */.E1)(hosts, parse_host/* parseHostLine */.O2).count) ?? [];
-	const [firstUser, ...otherUsers] = new Set(memberHops.map(({ target }) => target.user));
-	const user = await (0,init_dialog/* askQuestion */.e$)(dialog, {
-		text: 'SSH user (root, or one with sudo)',
-		given: flagInputs['ssh-user'],
-		suggested: inherited['ssh-user'] ?? (otherUsers.length === 0 ? firstUser : undefined) ?? (0,table/* defaultOf */.HA)('ssh-user'),
-		check: (answer) => {
-			const parsed = (0,parse_host/* parseLoginName */.O5)(answer);
-			if (!parsed.ok)
-				throw parseFailure('ssh-user', parsed.errors);
-		},
-	});
-	const key = flagInputs['ssh-private-key'] || !dialog.prompt
-		? { isGiven: 'ssh-private-key' in flagInputs }
-		: { isGiven: false, file: await askKeyFile(environment, memberHops.at(-1)?.identityFiles) };
-	const withAnswers = { ...flagInputs, hosts, 'ssh-user': user };
-	// `ssh-user` takes precedence over ~/.ssh/config, so the default must not replace each host's own user.
-	const hasUserPerHost = otherUsers.length > 0 && user === (0,table/* defaultOf */.HA)('ssh-user') && !presetInputs['ssh-user'];
-	// The host keys in `defaults` must not replace those of ~/.ssh/known_hosts.
-	const read = (0,inputs_source/* inputReaderFor */.$k)({
-		...inherited,
-		'ssh-known-hosts': '',
-		...withAnswers,
-		...(hasUserPerHost && { 'ssh-user': '' }),
-	});
-	const login = await environment.findLogin?.(read, key, { ...environment, prompt: dialog.prompt });
-	for (const warning of login?.warnings ?? [])
-		dialog.print(`Warning: ${warning}`);
-	// A runner has no ~/.ssh/config, so the route must be written to the cluster file.
-	const routeInputs = ['hosts', 'ssh-jump', 'ssh-proxy-command'].filter((name) => login?.texts[name]);
-	if (routeInputs.length > 0)
-		dialog.print(`${routeInputs.join(' and ')}: as in ~/.ssh/config.`);
-	const givenInputs = { ...withAnswers, ...login?.texts };
-	(0,secrets/* secretTexts */.V)((name) => givenInputs[name] ?? '').forEach(environment.maskSecret);
-	const [firstMember] = parseForSurvey(withInheritedLogin(givenInputs, inherited), env).desired.members;
-	const flagFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) => value.startsWith('@') && more.length === 0
-		? [[name, (0,external_node_path_.resolve)(cwd, (0,tilde/* expandTilde */.X)(value.slice(1), env))]]
-		: []);
-	const inputFiles = [...flagFiles, ...(key.file ? [['ssh-private-key', key.file]] : [])];
-	const otherClusters = existingClusters(location.configPath);
-	const wave = await askWave(commandLine, otherClusters, dialog);
-	const remotes = await readRemotes(location.root, dialog.print);
-	const jobs = await askJobSettings(commandLine, { ...location, remotes, others: otherClusters }, dialog);
-	const address = firstMember?.address ?? '';
-	return {
-		givenInputs,
-		login,
-		inputFilePaths: Object.fromEntries(inputFiles.filter(([, path]) => (0,init_files/* isPlainFile */.Dn)(path))),
-		...location,
-		home: (0,tilde/* expandTilde */.X)('~', env),
-		branches: remotes.branches,
-		wave,
-		...jobs,
-		...(await askPaths(commandLine, { ...location, ...jobs, address }, environment)),
-	};
-};
-const askHosts = async (given, inputs, environment) => {
-	const convert = (answer) => parseHostsAnswer(answer, inputs, (path) => absolutePath(path, environment));
-	const answer = await (0,init_dialog/* askQuestion */.e$)(environment.dialog, {
-		text: 'Addresses of the hosts, with commas, or @INVENTORY',
-		kind: 'list',
-		given,
-		suggested: '',
-		check: (typed) => checkHostsAnswer(convert(typed).text),
-	});
-	const { text, warnings } = convert(answer);
-	for (const warning of warnings)
-		environment.dialog.print(`Warning: ${warning}`);
-	return text;
-};
-const withInheritedLogin = (given, inherited) => ({
-	...Object.fromEntries(Object.entries(inherited).filter(([name]) => /^(?:ssh-|etcd-user$|client-cert$)/.test(name))),
-	...given,
-	'ssh-known-hosts': [inherited['ssh-known-hosts'], given['ssh-known-hosts']].filter(Boolean).join('\n'),
-});
-const askCluster = async ({ flags }, given, environment) => {
-	const cwd = (0,git/* realPath */.Ye)(environment.cwd);
-	const root = (0,git/* repositoryRoot */.Hn)(cwd) ?? cwd;
-	const configPath = given.config ? (0,external_node_path_.resolve)(cwd, given.config) : defaultConfigPath(cwd, root);
-	if ((0,external_node_path_.relative)(root, configPath).startsWith('..'))
-		throw new src_failure/* Failure */.HR({
-			what: `${configPath} is outside the repository ${root}, so no workflow could read it`,
-			next: 'choose a file inside it (--config)',
-		});
-	const others = clusterNamesIn(configPath);
-	const nameInEnvironment = /^etcd-(\w[\w.-]*)$/.exec(flags.get('environment')?.at(-1) ?? '')?.[1];
-	const cluster = await (0,init_dialog/* askQuestion */.e$)(environment.dialog, {
-		text: 'Name of the cluster, such as production',
-		given: given.name,
-		suggested: (0,init_files/* firstUnused */.Nr)(nameInEnvironment ?? 'main', (name) => others.some((one) => one.toLowerCase() === name.toLowerCase())),
-		check: (name) => checkNewName(name, others),
-	});
-	const inherited = inheritedInputs(configPath, cluster, environment.env);
-	return { cluster, inherited, cwd, root, configPath };
-};
-const readGivenInputs = (commandLine, { env, dialog, maskSecret }) => {
-	const flags = new Map([...commandLine.flags].filter(([name]) => !Object.hasOwn(command_line_arguments/* INIT_FLAGS */.jQ, name)));
-	const source = (0,inputs_source/* collectInputTexts */.DD)({
-		env,
-		commandLine: { flags, errors: commandLine.errors },
-		plugin: false,
-		readFile: inputs_source/* readTextFile */.Gu,
-	});
-	(0,secrets/* secretTexts */.V)(source.read).forEach(maskSecret);
-	const isNonDefault = (name) => (source.read(name) || (table/* NEW_CLUSTER_DEFAULTS */.vI[name] ?? '')) !== (0,table/* defaultOf */.HA)(name);
-	const unsupported = [
-		['--json', commandLine.json, 'it makes no report'],
-		['--results-dir', commandLine.resultsDir !== '', 'it makes no report'],
-		['--yes', commandLine.yes, 'without a terminal it asks nothing, and host keys are never accepted unseen'],
-		['--exit-code', commandLine.exitCode, 'use plan for that'],
-		['operation', isNonDefault('operation'), 'it writes a workflow for each'],
-		[
-			'ssh-host-key-checking',
-			isNonDefault('ssh-host-key-checking'),
-			'every host key must be known or confirmed',
-		],
-	];
-	const problems = [
-		...source.problems,
-		...unsupported.flatMap(([input, isSet, why]) => isSet ? [{ input, value: '', rule: `does not apply to init: ${why}`, example: '' }] : []),
-	];
-	if (problems.length > 0)
-		throw (0,table/* inputFailure */.vQ)(problems);
-	for (const warning of source.warnings)
-		dialog.print(`Warning: ${warning}`);
-	const names = table/* INPUT_NAMES */.Qh.filter((name) => flags.has(name) || name in source.variables || isNonDefault(name));
-	const isForOneRun = (name) => !(0,clusters_file/* isFileKey */.eF)(name) && !key_records/* CLI_CREDENTIALS */.En.includes(name) && !['operation', 'cluster', 'config'].includes(name);
-	for (const name of names.filter(isForOneRun))
-		dialog.print(`Warning: ${name} is for one run, so init writes it nowhere`);
-	return Object.fromEntries(names.map((name) => [name, source.read(name)]));
-};
-const parseFailure = (input, errors) => new src_failure/* Failure */.HR({
-	what: errors
-		.map((error) => (0,table/* renderProblem */.yM)({
-		...error,
-		input,
-		value: error.secret || (0,looks_secret/* looksSecret */.n0)(error.value) ? table/* SECRET */.bB : error.value,
-	}))
-		.join('\n  '),
-});
-const checkHostsAnswer = (text) => {
-	const { values, errors } = (0,list/* parseList */.E1)(text, parse_host/* parseHostLine */.O2);
-	if (errors.length > 0)
-		throw parseFailure('hosts', errors);
-	if (values.length === 0)
-		throw new src_failure/* Failure */.HR({ what: 'hosts is empty (example: 192.168.1.1, 192.168.1.2, 192.168.1.3)' });
-	// An empty item is an error here, because the file that `init` writes would hide it from later runs.
-	const empty = (0,empty_items/* describeEmptyItems */.nQ)('hosts', text);
-	if (empty !== undefined)
-		throw new src_failure/* Failure */.HR({ what: `hosts is incomplete: ${empty}`, next: empty_items/* EMPTY_ITEM_ADVICE */.B2 });
-	const duplicate = values.find(({ address }, index) => values.findIndex((one) => one.address === address) < index);
-	if (duplicate)
-		throw new src_failure/* Failure */.HR({ what: `${duplicate.address} is listed more than once` });
-	if (values.some(({ leaves }) => leaves))
-		throw new src_failure/* Failure */.HR({
-			what: 'init describes a cluster as it is',
-			next: 'omit leave here, and add it to the file afterwards',
-		});
-};
-const absolutePath = (path, { env, cwd }) => (0,external_node_path_.resolve)(cwd, (0,tilde/* expandTilde */.X)(/^(['"])(.+)\1$/.exec(path)?.[2] ?? path.replaceAll('\\ ', ' '), env));
-const AGENT = 'agent';
-const NO_KEY = 'none';
-const askKeyFile = async (environment, identityFiles = []) => {
-	const hasAgent = Boolean(environment.env['SSH_AUTH_SOCK']);
-	const isPath = (answer) => answer !== NO_KEY && !(hasAgent && answer === AGENT);
-	const firstExisting = [...identityFiles, ...key_records/* DEFAULT_KEY_FILES */.QS].find((path) => (0,external_node_fs_.existsSync)(absolutePath(path, environment)));
-	const answer = await (0,init_dialog/* askQuestion */.e$)(environment.dialog, {
-		text: 'File of the private key that you log in with, or none',
-		suggested: hasAgent ? AGENT : (firstExisting ?? ''),
-		check: (path) => {
-			if (isPath(path))
-				checkKeyFile(absolutePath(path, environment));
-		},
-	});
-	return isPath(answer) ? absolutePath(answer, environment) : undefined;
-};
-const checkKeyFile = (path) => {
-	let text;
-	try {
-		text = (0,inputs_source/* readTextFile */.Gu)(path);
-	}
-	catch (error) {
-		const { code = (0,src_failure/* errorSentence */.O8)(error) } = error;
-		// The path is not repeated, because somebody may have pasted the key itself.
-		throw new src_failure/* Failure */.HR({
-			what: 'cannot read that file',
-			why: { ENOENT: 'it does not exist', EISDIR: 'it is a directory' }[code] ?? code,
-		});
-	}
-	const key = (0,private_key/* checkPrivateKey */.f)(text);
-	if (!key.ok && key.kind !== 'needs-passphrase')
-		throw new src_failure/* Failure */.HR({ what: 'cannot use that file', why: key.problem });
-};
-const askPaths = async ({ flags }, { root, cluster, ci, server, address }, environment) => {
-	const { dialog, cwd, env } = environment;
-	const directory = workflowDirectory({ root, server });
-	const defaultPath = (0,external_node_path_.join)(root, directory, `etcd-${cluster}.yml`);
-	// The server runs only YAML files in that directory, so a bare name means a file there.
-	const workflowAt = (path) => /^[\w-]+$/.test(path) ? (0,external_node_path_.join)((0,external_node_path_.dirname)(defaultPath), `${path}.yml`) : absolutePath(path, environment);
-	const findTakenPath = (path) => ci === 'none' ? undefined : Object.values(workflowPaths(workflowAt(path))).find(init_files/* isTaken */.Ck);
-	const suggested = (0,external_node_path_.relative)((0,git/* realPath */.Ye)(cwd), defaultPath);
-	const workflow = await (0,init_dialog/* askQuestion */.e$)(dialog, {
-		text: `${(0,external_node_path_.basename)(findTakenPath(defaultPath) ?? defaultPath)} exists. Another name for the workflow that deploys`,
-		given: flags.get('workflow')?.at(-1) ?? (findTakenPath(defaultPath) ? undefined : suggested),
-		suggested,
-		check: (path) => {
-			const taken = findTakenPath(path);
-			if (taken)
-				throw new src_failure/* Failure */.HR({
-					what: `${taken} exists, and init does not overwrite files`,
-					next: 'choose another name (--workflow)',
-				});
-		},
-	});
-	const workflowPath = workflowAt(workflow);
-	if (ci !== 'none' && (0,git/* realPath */.Ye)((0,external_node_path_.dirname)(workflowPath)) !== (0,git/* realPath */.Ye)((0,external_node_path_.dirname)(defaultPath)))
-		dialog.print(`Warning: the server looks for this repository's workflows only in ${directory}`);
-	const configDir = absolutePath(env['XDG_CONFIG_HOME'] || '~/.config', environment);
-	const keysAnswer = await (0,init_dialog/* askQuestion */.e$)(dialog, {
-		text: 'Directory for keys, outside the repository',
-		given: flags.get('keys-dir')?.at(-1),
-		suggested: (0,init_files/* firstUnused */.Nr)((0,external_node_path_.join)(configDir, 'etcd-deploy', address)),
-		check: (path) => checkKeysDir(absolutePath(path, environment), workflowPath),
-	});
-	return { workflowPath, keysDir: absolutePath(keysAnswer, environment) };
-};
-const checkKeysDir = (directory, workflowPath) => {
-	const project = /^(.+)\/\.\w+\/workflows$/.exec((0,git/* realPath */.Ye)((0,external_node_path_.dirname)(workflowPath)))?.[1];
-	const root = (0,git/* repositoryRoot */.Hn)(directory) ?? project;
-	if (root === undefined || !(0,paths/* isWithin */.UO)((0,git/* realPath */.Ye)(directory), root))
-		return;
-	throw new src_failure/* Failure */.HR({
-		what: `${directory} is inside the repository ${root}, where keys could be committed`,
-		next: 'choose a directory outside it (--keys-dir)',
-	});
-};
-
-// EXTERNAL MODULE: external "node:crypto"
-var external_node_crypto_ = __webpack_require__(77598);
-;// CONCATENATED MODULE: ./src/ssh/new-key.ts
-
-
-const createSshKey = (type, comment) => {
-	const pair = type === 'ecdsa' ? (0,external_node_crypto_.generateKeyPairSync)('ec', { namedCurve: 'P-256' }) : (0,external_node_crypto_.generateKeyPairSync)('ed25519');
-	const privateKey = (0,private_key/* fromPkcs8 */.i)(pair.privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(), '') ?? '';
-	const check = (0,private_key/* checkPrivateKey */.f)(privateKey);
-	if (!check.ok)
-		throw new Error(`unreachable: a new key is unusable: ${check.problem}`);
-	return {
-		privateKey: `${privateKey.trimEnd()}\n`,
-		publicKey: `${check.key.type} ${check.key.key.getPublicSSH().toString('base64')} ${comment}\n`,
-	};
-};
-
-;// CONCATENATED MODULE: ./src/init/results.ts
-
-
-
-
-
-
-
-
-const keyFiles = ({ keysDir, givenInputs }, { inputs, isNewCluster }, keyType) => {
-	const sshKey = isNewCluster ? createSshKey(keyType, 'etcd-deploy') : undefined;
-	return Object.entries({
-		[key_records/* KEY_FILE_NAMES */._Q['ssh-known-hosts']]: inputs['ssh-known-hosts'],
-		[key_records/* KEY_FILE_NAMES */._Q['ca-cert']]: inputs['ca-cert'],
-		[key_records/* KEY_FILE_NAMES */._Q['ca-key']]: givenInputs['ca-key'] ? undefined : inputs['ca-key'],
-		[key_records/* KEY_FILE_NAMES */._Q['ssh-private-key']]: sshKey?.privateKey,
-		[`${key_records/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`]: sshKey?.publicKey,
-	}).flatMap(([name, text]) => text ? [{ path: (0,external_node_path_.join)(keysDir, name), text: `${text.trimEnd()}\n`, isPrivate: true }] : []);
-};
-const KEYS_EXPOSED = 'Anyone who can push a branch can read the SSH key and the CA key.';
-const shellPath = (path, home) => path.startsWith(`${home}/`) ? (0,advised_command/* shell */.vf) `~/${path.slice(home.length + 1)}` : (0,advised_command/* shell */.vf) `${path}`;
-const pathsToCommit = (request, publicFiles) => {
-	const { cwd, configPath, workflowPath, ci } = request;
-	const { dir, name, ext } = (0,external_node_path_.parse)(workflowPath);
-	return [
-		(0,external_node_path_.relative)(cwd, configPath),
-		...new Set(publicFiles.map(({ path }) => `${(0,external_node_path_.relative)(cwd, (0,external_node_path_.dirname)(path)) || '.'}/`)),
-		...(ci === 'none' ? [] : [(0,external_node_path_.relative)(cwd, (0,external_node_path_.join)(dir, `${name}*${ext}`))]),
-	];
-};
-const ignoredFilesWarning = async ({ cwd }, files) => {
-	const paths = files.map(({ path }) => (0,external_node_path_.relative)(cwd, path));
-	const ignored = await (0,git/* queryGit */.x6)(cwd, '-c', 'core.quotePath=false', 'check-ignore', '--', ...paths);
-	if (!ignored)
-		return [];
-	return [
-		'Warning: Git ignores some of these files. They contain no secret, so add them:',
-		`  ${(0,advised_command/* shell */.vf) `git add --force ${ignored.split('\n')}`}`,
-	];
-};
-const keysAdvice = ({ keysDir, home, server }, { isNewCluster }, setup) => [
-	...(isNewCluster
-		? [
-			'The CLI reads the new keys from here. Copy them to your password manager:',
-			`  ${shellPath(keysDir, home)}`,
-		]
-		: []),
-	...(setup ? ['To set up the workflows, follow the steps in:', `  ${shellPath(setup.path, home)}`] : []),
-	...(setup && server === 'gitea'
-		? [`Warning: Gitea and Forgejo have no environments. ${KEYS_EXPOSED}`]
-		: []),
-];
-const terminalSteps = (request, survey, clusters) => {
-	const { cluster, configPath, cwd } = request;
-	const isConfigDiscovered = configPath.endsWith(clusters_file/* CLUSTERS_FILE */.ZW) && !(0,external_node_path_.relative)((0,external_node_path_.dirname)(configPath), cwd).startsWith('..');
-	const commands = clusters_file/* COMMAND_INPUTS */.GP.filter((name) => request.givenInputs[name]);
-	const args = [
-		...(clusters > 1 ? [cluster] : []),
-		...(isConfigDiscovered ? [] : [`--config=${(0,external_node_path_.relative)(cwd, configPath)}`]),
-		...commands.map((name) => `--${name}=${request.givenInputs[name]}`),
-	];
-	const command = (operation) => `  ${(0,advised_command/* shell */.vf) `etcd-deploy ${[operation, ...args]}`}`;
-	const recorded = new Set(key_records/* RECORDED_INPUTS */.hh.filter((name) => request.inputFilePaths[name]));
-	const notStored = [
-		...key_records/* CLI_CREDENTIALS */.En.filter((name) => request.givenInputs[name] && !recorded.has(name)).map((name) => `${name} was not stored. Set ${(0,table/* variableOf */.Qn)(name)}, or add --${name} @FILE.`),
-		...(hasMirrorLogin(request.givenInputs)
-			? [`The mirror's login was not stored. Set ${(0,table/* variableOf */.Qn)('download-base-url')} to the full URL.`]
-			: []),
-	];
-	if (!survey.isNewCluster)
-		return ['To check the cluster:', command('status'), ...notStored].join('\n');
-	return [
-		'To create the cluster from this terminal and check it:',
-		command('deploy'),
-		command('status'),
-		...notStored,
-	].join('\n');
-};
-
-;// CONCATENATED MODULE: ./src/init/github-commands.ts
-
-const REPOSITORY = 'repos/{owner}/{repo}';
-const DEFAULT_BRANCH = (0,advised_command/* shell */.vf) `$(gh api ${REPOSITORY} --jq .default_branch)`;
-const ADMIN_ROLE_ID = 5;
-const postJson = (path, body) => (0,advised_command/* shell */.vf) `echo ${JSON.stringify(body)} | gh api --silent --method POST ${`${REPOSITORY}/${path}`} --input -`;
-const createEnvironment = (name, reviewer) => {
-	const path = `${REPOSITORY}/environments/${name}`;
-	const policy = ` -F 'deployment_branch_policy[protected_branches]=false' -F 'deployment_branch_policy[custom_branch_policies]=true'`;
-	const reviewers = ` -f 'reviewers[][type]=User' -F "reviewers[][id]=$(gh api user --jq .id)"`;
-	return [
-		`${(0,advised_command/* shell */.vf) `gh api --silent --method PUT ${path}`}${policy}${reviewer === 'user' ? reviewers : ''}`,
-		`${(0,advised_command/* shell */.vf) `gh api --silent --method POST ${`${path}/deployment-branch-policies`}`} -f "name=${DEFAULT_BRANCH}"`,
-	];
-};
-const allowPlanEvents = (cluster, workflow) => [
-	(0,advised_command/* shell */.vf) `gh api ${REPOSITORY} --jq .private | grep -q true ||`,
-	postJson('actions/policies', {
-		name: `etcd ${cluster} plan`,
-		enforcement: 'active',
-		conditions: { workflow_path: { include: [workflow], exclude: [] } },
-		rules: [
-			{
-				type: 'restrict_action_events',
-				parameters: { allowed_events: ['pull_request_target', 'merge_group'] },
-			},
-		],
-	}),
-];
-const protectDefaultBranch = (cluster) => postJson('rulesets', {
-	name: `etcd ${cluster}`,
-	target: 'branch',
-	enforcement: 'active',
-	conditions: { ref_name: { include: ['~DEFAULT_BRANCH'], exclude: [] } },
-	bypass_actors: [{ actor_type: 'RepositoryRole', actor_id: ADMIN_ROLE_ID, bypass_mode: 'pull_request' }],
-	rules: [
-		{
-			type: 'pull_request',
-			parameters: {
-				required_approving_review_count: 1,
-				dismiss_stale_reviews_on_push: true,
-				require_last_push_approval: true,
-				require_code_owner_review: false,
-				required_review_thread_resolution: false,
-			},
-		},
-		{
-			type: 'required_status_checks',
-			parameters: {
-				strict_required_status_checks_policy: true,
-				required_status_checks: [{ context: `etcd ${cluster} plan` }],
-			},
-		},
-	],
-});
-
-;// CONCATENATED MODULE: ./src/init/setup-steps.ts
-
-
-
-
-
-
-
-
-
-const setupFile = (request, survey, files) => {
-	const { cluster, keysDir, root, home, server } = request;
-	const steps = [
-		...(survey.isNewCluster
-			? [{ text: ['Authorize the new SSH key on the hosts:'], commands: authorizeKey(request, survey) }]
-			: []),
-		...(server === 'gitea' ? giteaSteps : gitHubSteps)(request, secretFiles(request, survey, files.keys)),
-		...lastSteps(request, survey, files),
-	];
-	const lines = steps.flatMap(({ text, commands = [] }, index) => [
-		'',
-		`${index + 1}. ${text.join('\n   ')}`,
-		...commands.map((command) => `     ${command}`),
-	]);
-	const name = (0,init_files/* firstUnused */.Nr)((0,external_node_path_.join)(keysDir, `setup-${cluster}`), (path) => (0,init_files/* isTaken */.Ck)(`${path}.txt`));
-	const heading = [
-		`Set up the workflows of the cluster ${cluster}.`,
-		`Run the commands in ${shellPath(root, home)}`,
-	];
-	return { path: `${name}.txt`, text: `${[...heading, ...lines].join('\n')}\n`, isPrivate: true };
-};
-const secretFiles = (request, { inputs }, keys) => {
-	const { keysDir, inputFilePaths, home } = request;
-	const fileNames = key_records/* KEY_FILE_NAMES */._Q;
-	const knownPath = (input) => keys.find(({ path }) => path === (0,external_node_path_.join)(keysDir, fileNames[input] ?? input))?.path ??
-		(input === 'ssh-private-key' ? undefined : inputFilePaths[input]);
-	return {
-		inputs,
-		pathOf: (input) => shellPath(knownPath(input) ?? `PATH/TO/${input}`, home),
-		advice: secretInputs(inputs, 'changes').every(knownPath)
-			? []
-			: ['Replace PATH/TO/... with your own files; see', manualPageUrl(request, 'secrets.md')],
-	};
-};
-const untilFailure = (commands) => commands.map((command, index) => (index < commands.length - 1 ? `${command} &&` : command));
-const gitHubSteps = (request, { inputs, pathOf, advice }) => {
-	const { environment, ci, server, cluster, root, workflowPath } = request;
-	const readOnly = readOnlyEnvironment(environment);
-	const storeSecrets = (name, secrets) => secrets.map((input) => `${(0,advised_command/* shell */.vf) `gh secret set ${secretName(request, input)} --env ${name}`} <${pathOf(input)}`);
-	const planWorkflow = (0,external_node_path_.relative)(root, workflowPaths(workflowPath).plan).replaceAll('\\', '/');
-	return [
-		{
-			text: [
-				'Create two environments that only your default branch can use, and store',
-				'the secrets. This replaces the rules and secrets that have the same names.',
-				...(ci === 'github' ? [`You become the reviewer who approves each deploy to ${environment}.`] : []),
-				...advice,
-				'If GitHub rejects a rule, no secret is stored. A private repository has no',
-				`environments on GitHub Free${ci === 'github' ? ', and no reviewers without Enterprise' : ''}. See`,
-				manualPageUrl(request, 'workflows.md#choose-an-approval-gate'),
-			],
-			commands: untilFailure([
-				...createEnvironment(environment, ci === 'github' ? 'user' : 'none'),
-				...createEnvironment(readOnly, 'none'),
-				...storeSecrets(environment, secretInputs(inputs, 'changes')),
-				...storeSecrets(readOnly, secretInputs(inputs, 'read-only')),
-			]),
-		},
-		{
-			text: ['Install git and curl on the runner. Enable issues for alerts:'],
-			commands: [(0,advised_command/* shell */.vf) `gh repo edit --enable-issues`],
-		},
-		...(server === 'github.com'
-			? [
-				{
-					text: ['Allow the plan workflow to run. This changes only a public repository:'],
-					commands: allowPlanEvents(cluster, planWorkflow),
-				},
-			]
-			: []),
-	];
-};
-const giteaSteps = (request, { inputs, pathOf, advice }) => [
-	{
-		text: [
-			KEYS_EXPOSED,
-			'The server sends every secret to every job, so use a separate repository',
-			'that only the administrators of the cluster can write to. See',
-			manualPageUrl(request, 'other-ci.md'),
-		],
-	},
-	{
-		text: [
-			'In Settings > Actions > Secrets, add the contents of these files:',
-			...secretInputs(inputs, 'changes').map((input) => `- ${secretName(request, input)}: ${pathOf(input)}`),
-			...advice,
-		],
-	},
-	{
-		text: [
-			'Install git and curl on the runner, and enable issues for alerts.',
-			'Make the repository of this action public, because jobs cannot clone',
-			'another private repository.',
-		],
-	},
-];
-const WORKING_ALONE = [
-	'You cannot approve your own pull request. If you work alone, skip this step,',
-	'and deploy each change from your terminal before you push it.',
-];
-const protectionSteps = ({ ci, server, cluster }) => {
-	const protect = 'In Settings > Branches, protect your default branch.';
-	if (ci !== 'github-review')
-		return server === 'gitea'
-			? [{ text: [protect, 'The workflow deploys each merge without approval.'] }]
-			: [];
-	if (server !== 'gitea')
-		return [
-			{
-				text: [
-					'Protect your default branch. Every pull request then needs an approval,',
-					`an up-to-date branch, and the check: etcd ${cluster} plan`,
-					...WORKING_ALONE,
-				],
-				commands: [protectDefaultBranch(cluster)],
-			},
-		];
-	const text = [
-		protect,
-		'Require one approval, and enable:',
-		'- "Dismiss stale approvals"',
-		'- "Block merge if pull request is outdated"',
-		`- "Enable Status Check", with the pattern: etcd ${cluster} plan / *`,
-		// Gitea has no rule for the most recent push.
-		'Let the author update an outdated branch. If a reviewer updates it and then',
-		'approves, the server allows the merge, but the deploy is refused.',
-		...WORKING_ALONE,
-	];
-	return [{ text }];
-};
-const howToDeploy = ({ ci, server, branches, workflowPath }) => {
-	if (ci === 'github-review')
-		return ['From then on, a change is deployed when its approved pull request is merged.'];
-	if (server !== 'gitea')
-		return [`A push to ${branches.join(' or ')} then deploys.`];
-	return [
-		`A merge into ${branches.join(' or ')} then deploys. After a direct push, run ${(0,external_node_path_.basename)(workflowPath)}.`,
-		'Starting that workflow manually cancels an earlier manual run.',
-	];
-};
-const createStep = ({ server, workflowPath }) => ({
-	text: [
-		'Create the cluster, unless etcd-deploy deploy has done so. No push or merge',
-		'creates one, so the deploy workflow fails until then. To create it there:',
-		server === 'gitea'
-			? `run ${(0,external_node_path_.basename)(workflowPath)} manually, and set cluster-state to new.`
-			: (0,advised_command/* shell */.vf) `gh workflow run ${(0,external_node_path_.basename)(workflowPath)} -f cluster-state=new`,
-	],
-});
-const lastSteps = (request, survey, { toCommit }) => {
-	const { actionRef, root, server, workflowPath } = request;
-	const backup = (0,external_node_path_.basename)(workflowPaths(workflowPath).backup);
-	return [
-		...(actionRef.startsWith('your-org/')
-			? [{ text: ['In the files to commit, replace your-org with the owner of this action.'] }]
-			: []),
-		{
-			text: [
-				'Commit these files, including any that .gitignore excludes, and push them.',
-				'If your default branch is already protected, use a pull request.',
-				...toCommit.map(({ path }) => `- ${(0,external_node_path_.relative)(root, path)}`),
-				...howToDeploy(request),
-			],
-		},
-		...(survey.isNewCluster ? [createStep(request)] : []),
-		// Protection would reject that push, and the plan's check cannot run before its workflow exists.
-		...protectionSteps(request),
-		{
-			text: [
-				`When the cluster is up, run ${backup} once.`,
-				'The health check fails until there is a backup.',
-			],
-			commands: server === 'gitea' ? [] : [(0,advised_command/* shell */.vf) `gh workflow run ${backup}`],
-		},
-	];
-};
-const sshOptionPath = (path) => {
-	const escaped = path.replaceAll('%', '%%').replace(/["\\]/g, '\\$&');
-	return /[\s']/.test(path) ? `"${escaped}"` : escaped;
-};
-const authorizeKey = ({ keysDir, inputFilePaths, home, login }, { desired, inputs }) => {
-	const { jumps } = desired.ssh;
-	const userKey = inputFilePaths['ssh-private-key'];
-	const proxy = inputs['ssh-proxy-command'];
-	// The commands normally `cd` to the key directory. That would break a proxy command that is a script in the
-	// repository, so use absolute paths then, unless ssh-copy-id's `eval` would misread their characters.
-	const usesAbsolutePaths = Boolean(proxy) && !/[$`"\\]/.test(keysDir);
-	const keyFile = (name) => (usesAbsolutePaths ? (0,external_node_path_.join)(keysDir, name) : name);
-	const hopAt = (target) => login?.hops.find((hop) => (0,known_hosts/* formatTarget */.P4)(hop.target) === (0,known_hosts/* formatTarget */.P4)(target));
-	// ssh passes no options to a jump host, and finds its key only under its alias.
-	const jumpTo = (target) => (0,known_hosts/* formatTarget */.P4)({ ...target, host: hopAt(target)?.alias ?? target.host });
-	const command = (target, through) => {
-		const { user, host, port } = target;
-		const keys = new Set([...(userKey ? [(0,external_node_path_.resolve)(userKey)] : []), ...(hopAt(target)?.identityFiles ?? [])]);
-		const route = through.length > 0 ? `ProxyJump=${through.map(jumpTo).join(',')}` : proxy && `ProxyCommand=${proxy}`;
-		const options = [
-			`UserKnownHostsFile=${sshOptionPath(keyFile(key_records/* KEY_FILE_NAMES */._Q['ssh-known-hosts']))}`,
-			...[...keys].map((path) => `IdentityFile=${sshOptionPath(path)}`),
-			port !== 22 && `Port=${port}`,
-			route,
-		].flatMap((option) => (option ? ['-o', option] : []));
-		const publicKey = keyFile(`${key_records/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`);
-		// Without -f, ssh-copy-id mistakes a login with the user's own key for the new key, and skips the host.
-		return (0,advised_command/* shell */.vf) `ssh-copy-id ${['-f', '-i', publicKey, ...options, `${user}@${host}`]}`;
-	};
-	const copyCommands = [
-		...jumps.map((jump, index) => command(jump, jumps.slice(0, index))),
-		...desired.members.map(({ ssh }) => command(ssh, jumps)),
-	];
-	return [
-		(0,advised_command/* shell */.vf) `mkdir -p ~/.ssh`,
-		...(usesAbsolutePaths ? copyCommands : [`cd ${shellPath(keysDir, home)}`, ...copyCommands, 'cd -']),
-	];
-};
-
-// EXTERNAL MODULE: ./src/cluster/desired.ts
-var desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
-var settings_settings = __webpack_require__(42445);
-// EXTERNAL MODULE: ./src/etcd/unit/found-start.ts
-var found_start = __webpack_require__(59164);
-// EXTERNAL MODULE: ./src/host/facts.ts
-var facts = __webpack_require__(38001);
-// EXTERNAL MODULE: ./src/inputs/parse-release.ts
-var parse_release = __webpack_require__(88982);
-// EXTERNAL MODULE: ./src/message.ts
-var src_message = __webpack_require__(9568);
-// EXTERNAL MODULE: ./src/pki/new-ca.ts
-var new_ca = __webpack_require__(9731);
-// EXTERNAL MODULE: ./src/plan/blocked.ts
-var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 28 modules
-var make_plan = __webpack_require__(10006);
-// EXTERNAL MODULE: ./src/plan/other-etcds/advice.ts
-var advice = __webpack_require__(92982);
-// EXTERNAL MODULE: ./src/plan/state/adopted.ts
-var adopted = __webpack_require__(56266);
-// EXTERNAL MODULE: ./src/plan/state/versions.ts
-var versions = __webpack_require__(80572);
-// EXTERNAL MODULE: ./src/run/locate/for-changes.ts + 1 modules
-var for_changes = __webpack_require__(38470);
-// EXTERNAL MODULE: ./src/run/locate/sites.ts
-var locate_sites = __webpack_require__(33680);
-// EXTERNAL MODULE: ./src/cluster/addresses.ts
-var addresses = __webpack_require__(52718);
-// EXTERNAL MODULE: ./src/cluster/member.ts
-var cluster_member = __webpack_require__(16918);
-;// CONCATENATED MODULE: ./src/init/aliases.ts
-
-
-const withoutSshAlias = async (member, all, { findRoute, dialog }) => {
-	const { address: alias, ssh } = member;
-	// A HostName on loopback, or one that several hosts share, is a forwarded port instead of the host itself.
-	const isForwarded = (0,addresses/* isLoopbackAddress */.Ow)(ssh.host) || all.filter((one) => one.ssh.host === ssh.host).length > 1;
-	if ((0,cluster_member/* isIpAddress */.oX)(alias) || alias === ssh.host || isForwarded)
-		return member;
-	// With a proxy command, the lookup skips the jump hosts, which do not matter here.
-	const texts = { hosts: alias, 'ssh-proxy-command': 'unused' };
-	const route = await findRoute?.((input) => texts[input] ?? '');
-	if (route?.hops.at(-1)?.target.host !== ssh.host)
-		return member;
-	dialog.print(`${alias} is an SSH alias, so its member will advertise ${ssh.host}.`);
-	return {
-		...member,
-		address: ssh.host,
-		name: member.name === (0,cluster_member/* defaultMemberName */.f6)(alias) ? alias : member.name,
-	};
-};
-
-// EXTERNAL MODULE: ./src/etcd/flags/check-flag.ts + 1 modules
-var check_flag = __webpack_require__(78766);
-// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
-var flags_flags = __webpack_require__(25813);
-// EXTERNAL MODULE: ./src/etcd/settings/redact.ts
-var settings_redact = __webpack_require__(79277);
-// EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
-var in_force = __webpack_require__(87357);
-// EXTERNAL MODULE: ./src/etcd/unit/read-unit.ts
-var read_unit = __webpack_require__(39876);
-// EXTERNAL MODULE: ./src/etcd/unit/unit.ts
-var unit_unit = __webpack_require__(25427);
-// EXTERNAL MODULE: ./src/pki/certificate.ts
-var pki_certificate = __webpack_require__(14839);
-// EXTERNAL MODULE: ./src/pki/issue.ts
-var issue = __webpack_require__(79863);
-// EXTERNAL MODULE: ./src/plan/state/current-member.ts
-var current_member = __webpack_require__(68763);
-;// CONCATENATED MODULE: ./src/init/describe.ts
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-const otherEtcdServices = (hosts) => {
-	const units = hosts.flatMap(({ otherRunningEtcds, otherStoppedEtcds = [] }) => [
-		...otherRunningEtcds
-			.filter(({ container, byHand }) => container === undefined && !byHand)
-			.map(({ unit }) => unit),
-		...otherStoppedEtcds
-			.filter((etcd) => etcd.kind === 'unit' && etcd.dataIn.length > 0 && (0,found_start/* locationsOf */.Ue)(etcd))
-			.map(({ name }) => name),
-	]);
-	return [...new Set(units.flatMap((unit) => /^([\w.@-]+)\.service$/.exec(unit)?.[1] ?? []))].sort();
-};
-const inputsForMembers = (desired, hosts, login) => {
-	const described = desired.members.flatMap((member, index) => {
-		const host = hosts[index];
-		const settings = host && (0,settings_settings/* serviceSettings */.xw)(host);
-		return settings ? [{ name: member.name, ...inputsForMember(desired, member, host, settings) }] : [];
-	});
-	const inexpressibleFacts = [...new Set(described.flatMap((one) => one.inexpressibleFacts))].map((fact) => {
-		const names = described.filter((one) => one.inexpressibleFacts.includes(fact)).map(({ name }) => name);
-		return `${names.join(', ')}: ${fact}`;
-	});
-	const inputs = {
-		hosts: desired.members.map((member, index) => hostLine(member, hosts[index], login)).join('\n'),
-		'allow-even-members': String(desired.members.length % 2 === 0),
-	};
-	for (const input of table/* INPUT_NAMES */.Qh) {
-		const values = described.flatMap((member) => member.inputs[input] ?? []);
-		const frequency = (value) => values.filter((other) => other === value).length;
-		const [common] = values.toSorted((a, b) => frequency(b) - frequency(a));
-		if (common === undefined)
-			continue;
-		inputs[input] = common;
-		const differing = described
-			.filter((member) => (member.inputs[input] ?? common) !== common)
-			.map(({ name }) => name);
-		if (differing.length > 0)
-			inexpressibleFacts.push(`${differing.join(', ')}: ${input} differs from that of the other members`);
-	}
-	return { inputs, inexpressibleFacts };
-};
-const hostLine = (member, host, login) => {
-	const settings = (host && (0,settings_settings/* serviceSettings */.xw)(host)) ?? (0,settings_settings/* resolveSettings */.Mo)({ argv: [] });
-	const addressing = addressingOf(member, host ? (0,current_member/* unitTextOf */.X7)(host) : '', settings);
-	const { address } = addressing;
-	const foundName = /^[\w.:-]+$/.exec(settings.value('name'))?.[0];
-	const name = member.name === (0,cluster_member/* defaultMemberName */.f6)(member.address) ? (foundName ?? member.name) : member.name;
-	const target = (0,known_hosts/* formatTarget */.P4)(member.ssh);
-	return [
-		address,
-		...(name === (0,cluster_member/* defaultMemberName */.f6)(address) ? [] : [`name=${name}`]),
-		...(target === (0,known_hosts/* formatTarget */.P4)({ ...login, host: address }) ? [] : [`ssh=${target}`]),
-		...((0,addresses/* formatAddressOptions */.Qt)(addressing) === '' ? [] : [(0,addresses/* formatAddressOptions */.Qt)(addressing)]),
-	].join(' ');
-};
-const addressingOf = (member, unit, settings) => {
-	const [client, peer] = ['advertise-client-urls', 'initial-advertise-peer-urls'].map((flag) => (0,read_unit/* mainUrl */.FI)(flag, settings)?.address);
-	if ((0,unit_unit/* isOurUnit */.ru)(unit))
-		return { address: client ?? member.address, ...(0,read_unit/* inputsFromUnit */.Ae)(unit).addressOptions };
-	if (peer === undefined)
-		return member;
-	const areBothRoutable = client !== undefined && [client, peer].every((one) => !(0,addresses/* isLoopbackAddress */.Ow)(one) && !(0,in_force/* isEveryAddress */.SW)(one));
-	return { address: areBothRoutable ? client : peer, peer, ...(member.listen && { listen: member.listen }) };
-};
-const inputsForMember = (desired, member, host, settings) => {
-	const ca = host.files.ca?.text ? { 'ca-cert': host.files.ca.text } : {};
-	const unit = (0,current_member/* unitTextOf */.X7)(host);
-	if ((0,current_member/* managerOf */.dM)(host) !== 'etcd-deploy')
-		return { inputs: ca, inexpressibleFacts: [] };
-	const { inputs, inexpressibleFacts } = etcdArgsInput(desired, member, settings);
-	return {
-		inputs: {
-			...inputs,
-			...ca,
-			...certificateLifetimeInputs(desired, host),
-			'keep-proxy': String((0,read_unit/* inputsFromUnit */.Ae)(unit).keepProxy),
-		},
-		inexpressibleFacts,
-	};
-};
-const etcdArgsInput = (desired, member, settings) => {
-	const withoutArgs = { ...desired, etcd: { ...desired.etcd, args: [], localHttpListener: false } };
-	const standardNames = new Set([flags_flags/* TOKEN_FLAG */.TL, ...(0,flags_flags/* memberFlags */.mR)(withoutArgs, member).map(({ name }) => name)]);
-	const flags = settings.configFile
-		? [{ name: 'config-file', value: settings.configFile.path }]
-		: settings.knownFlags.filter(({ name }) => settings.get(name).from === 'flag');
-	const extraFlags = flags.filter(({ name, value }) => !standardNames.has(name) ||
-		(!desired.etcd.inherited && flags_flags/* TUNING */.oT.some((flag) => flag.name === name && flag.value !== value)));
-	const lines = [];
-	const inexpressibleFacts = [];
-	for (const flag of extraFlags) {
-		const name = `--${flag.name}`;
-		const line = `${name}=${flag.value}`;
-		if ((0,settings_redact/* redactValue */.FI)(name, flag.value) !== flag.value)
-			inexpressibleFacts.push(`${name} may contain a secret`);
-		else if (/\p{Cc}/u.test(line) || (0,check_flag/* checkFlag */.hw)('', flag, extraFlags)?.verdict === 'refused')
-			inexpressibleFacts.push(`etcd-args does not accept ${name}`);
-		else
-			lines.push(line);
-	}
-	return { inputs: { 'etcd-args': lines.join('\n') }, inexpressibleFacts };
-};
-const certificateLifetimeInputs = ({ certificates }, { files }) => {
-	const ca = (0,pki_certificate/* readCertificate */.w$)(files.ca?.text ?? '');
-	const certificate = (0,pki_certificate/* readCertificate */.w$)(files.serverCertificate?.text ?? '');
-	// A certificate that expires with its CA was shortened, so it does not show the requested lifetime.
-	if (!ca || !certificate || certificate.notAfter >= ca.notAfter)
-		return {};
-	const days = Math.max(1, Math.round((certificate.notAfter.getTime() - certificate.notBefore.getTime()) / issue/* DAY_MS */.sO));
-	return {
-		'certificate-days': String(days),
-		// Short-lived certificates are renewed in the last third of their life.
-		...(days * issue/* DAY_MS */.sO <= certificates.renewBeforeMs && { 'renew-before': `${(days * 24) / 3}h` }),
-	};
-};
-
-;// CONCATENATED MODULE: ./src/init/survey.ts
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-const NEW_CLUSTER = {
-	'bin-dir': '/usr/local/bin',
-	'ca-dir': '/etc/etcd/pki',
-	'certificate-subject': 'CN=etcd',
-};
-const directoriesToOmit = (plan, userInputs) => plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'place-of-other-cluster')
-	? ['bin-dir', 'ca-dir'].filter((name) => userInputs[name] === undefined)
-	: [];
-const advisedDirectories = (plan, userInputs) => Object.fromEntries((plan.kind === 'blocked' ? plan.findings : [])
-	.flatMap(({ kind, advice }) => (kind === 'file-in-the-way' ? Object.entries(advice?.set ?? {}) : []))
-	.filter(([name]) => name in NEW_CLUSTER && !(name in userInputs)));
-const RECONFIGURING_INPUTS = [...desired/* RETAINED_INPUTS */.$A, 'etcd-args', 'layout'];
-const surveyHosts = async ({ givenInputs, inherited }, sessions, environment) => {
-	const { env, dialog } = environment;
-	const planWith = async (inputs) => {
-		const parsed = parseAfterLogin(() => parseInputs({ ...inputs, operation: 'plan' }, env));
-		const { desired, observed } = await observeAsDeploy(parsed, sessions, environment);
-		const plan = (0,make_plan/* makePlan */.Cs)(desired, observed, { now: new Date() });
-		return { inputs, desired, plan, warnings: parsed.warnings, clusterId: observed.cluster?.clusterId ?? '' };
-	};
-	const givenWithLogin = { ...withInheritedLogin(givenInputs, inherited), ...givenInputs };
-	const detected = await detectClusterInputs(givenWithLogin, sessions, environment);
-	const userInputs = { ...inherited, ...givenInputs };
-	const initialInputs = detected.clusterExists
-		? { ...inherited, ...(detected.version && { version: detected.version }), ...detected.inputs }
-		: {
-			...NEW_CLUSTER,
-			...userInputs,
-			...(await caForNewCluster(userInputs, environment)),
-			...detected.inputs,
-		};
-	let result = await planWith(initialInputs);
-	const planWithout = (names) => planWith({ ...result.inputs, ...Object.fromEntries(names.map((name) => [name, ''])) });
-	const takenDirs = detected.clusterExists ? [] : directoriesToOmit(result.plan, userInputs);
-	if (takenDirs.length > 0)
-		result = await planWithout(takenDirs);
-	const freeDirs = detected.clusterExists ? {} : advisedDirectories(result.plan, userInputs);
-	if (Object.keys(freeDirs).length > 0)
-		result = await planWith({ ...result.inputs, ...freeDirs });
-	// Drop inherited inputs, then the detected version (which may be a distribution's build), until the plan is
-	// empty: `init` must not change a running cluster.
-	for (const names of detected.clusterExists ? [RECONFIGURING_INPUTS, ['version']] : []) {
-		const droppable = names.filter((name) => initialInputs[name] && !(name in detected.inputs));
-		const isPlanEmpty = result.plan.kind === 'ready' && result.plan.stages.length === 0;
-		if (!isPlanEmpty && droppable.length > 0)
-			result = await planWithout(droppable);
-	}
-	const { inputs, desired, plan, warnings, clusterId } = result;
-	if (plan.kind === 'blocked')
-		throw (0,blocked/* blockedFailure */.Lg)(plan, { state: 'a deploy would be refused' });
-	for (const warning of new Set([...warnings, ...(plan.warnings ?? []).map(src_message/* renderMessage */.e4)]))
-		dialog.print(`Warning: ${warning}`);
-	return {
-		isNewCluster: !detected.clusterExists,
-		inputs: {
-			'expect-cluster-id': clusterId,
-			...(!detected.clusterExists && { version: release/* RECOMMENDED_VERSION */.zG }),
-			...inputs,
-		},
-		desired,
-		plan,
-	};
-};
-const observeAsDeploy = (inputs, sessions, { dialog }) => (0,for_changes/* createMemberFinder */.T)({ inputs, ci: { warning: (message) => dialog.print(`Warning: ${(0,src_message/* renderMessage */.e4)(message)}`) } }, (0,locate_sites/* withEtcdLogin */.oX)(sessions, inputs))();
-const caForNewCluster = async (given, { maskSecret }) => {
-	if (given['ca-cert'] || given['ca-key'] || given['ca-sign-command'])
-		return {};
-	const { certificatePem, privateKeyPem } = await (0,new_ca/* createCa */.x)(new Date());
-	maskSecret(privateKeyPem());
-	return { 'ca-cert': certificatePem, 'ca-key': privateKeyPem() };
-};
-const detectClusterInputs = async (given, sessions, environment) => {
-	const { env, dialog } = environment;
-	const login = {
-		user: given['ssh-user'] ?? (0,table/* defaultOf */.HA)('ssh-user'),
-		port: Number(given['ssh-port'] ?? (0,table/* defaultOf */.HA)('ssh-port')),
-	};
-	const requested = parseAfterLogin(() => parseForSurvey(given, env)).desired;
-	const factsRequest = { ports: [requested.etcd.clientPort, requested.etcd.peerPort] };
-	const observe = (serviceOn) => Promise.all(sessions.map(async (session, index) => {
-		const layout = { ...requested.layout, serviceName: serviceOn(index) ?? requested.layout.serviceName };
-		return (await (0,facts/* readFacts */.M)((0,locate_sites/* makeSite */.KK)(session, { ...requested, layout }), factsRequest)).host;
-	}));
-	// First observation: of the default service, to learn which etcd services the hosts have.
-	const initialFacts = await observe(() => undefined);
-	const services = etcdServicesOn(initialFacts);
-	const servicesByHost = initialFacts.map((host) => etcdServicesOn([host]));
-	// Some tools name the service after its member. With one on each host, there is nothing to choose.
-	const isNamedPerHost = services.length > 1 && servicesByHost.every((names) => names.length <= 1);
-	const service = given['service-name'] ??
-		(isNamedPerHost ? undefined : await chooseService(filterByPorts(services, given, initialFacts), dialog));
-	const givenWithService = {
-		...(service &&
-			(paths/* SERVICE_NAME */.OX.test(service) ? { 'service-name': service } : portInputs(service, initialFacts))),
-		...given,
-	};
-	// Second observation: of the chosen service, to learn the members' names and addresses for `hosts`.
-	const serviceFacts = await observe((index) => service ?? servicesByHost[index]?.[0]);
-	const hostsInput = (members) => inputsForMembers({ ...requested, members }, serviceFacts, login).inputs.hosts ?? '';
-	// Third observation: of the whole cluster, from which the other inputs are derived.
-	const surveyInputs = parseAfterLogin(() => parseForSurvey({ ...givenWithService, hosts: hostsInput(requested.members) }, env));
-	const { desired, sites, observed } = await observeAsDeploy(surveyInputs, sessions, environment);
-	const hasEtcd = (host) => host && (host.container ?? (0,settings_settings/* serviceSettings */.xw)(host));
-	const resolvedMembers = requested.members.map(async (member, index) => hasEtcd(observed.hosts[index]) ? member : withoutSshAlias(member, requested.members, environment));
-	const hosts = hostsInput(await Promise.all(resolvedMembers));
-	const etcdHost = observed.hosts.find(hasEtcd);
-	if (etcdHost === undefined)
-		return { clusterExists: false, inputs: { hosts } };
-	const { inputs: foundInputs, inexpressibleFacts } = inputsForMembers(desired, observed.hosts, login);
-	dialog.print(`Found etcd as ${etcdHost.container ?? (0,paths/* unitName */.Cq)(sites[observed.hosts.indexOf(etcdHost)].layout)}.`);
-	if (inexpressibleFacts.length > 0)
-		dialog.print(['No input can describe this:', ...inexpressibleFacts].join('\n  - '));
-	const inputs = { ...foundInputs, ...(services.length > 1 ? givenWithService : given), hosts };
-	const [version = '', ...otherVersions] = new Set(observed.hosts.map((host) => (0,versions/* currentVersionOf */.dd)(host, observed.cluster)));
-	const isOneVersion = otherVersions.length === 0 && version !== '' && (0,parse_release/* parseVersionInput */.gX)(version).ok;
-	if (inputs['ca-cert'] || (0,adopted/* runsWithoutCa */.PZ)(observed.hosts))
-		return { clusterExists: true, inputs, ...(isOneVersion && { version }) };
-	throw new src_failure/* Failure */.HR({
-		what: 'the inputs cannot describe this cluster',
-		why: 'no member has a CA certificate',
-		next: 'pass the CA of its certificates as --ca-cert @FILE to see what a deploy would do; see docs/existing-clusters.md',
-	});
-};
-const etcdServicesOn = (hosts) => [
-	...new Set([
-		...(hosts.some(settings_settings/* serviceSettings */.xw) ? [(0,table/* defaultOf */.HA)('service-name')] : []),
-		...otherEtcdServices(hosts),
-	]),
-];
-const portInputs = (service, hosts) => {
-	const unit = (0,paths/* unitName */.Cq)({ serviceName: service });
-	const [found] = hosts.flatMap(({ otherRunningEtcds, otherStoppedEtcds = [] }) => [
-		...otherRunningEtcds.filter((etcd) => etcd.unit === unit),
-		...otherStoppedEtcds.filter(({ name }) => name === unit),
-	]);
-	// A service that is not among the other etcds is the one that was observed.
-	const settings = found ? (0,found_start/* startSettings */.Y_)(found) : hosts.map(settings_settings/* serviceSettings */.xw).find(Boolean);
-	const [client, peer] = settings ? (0,advice/* presentPorts */._4)((0,found_start/* locationsFromSettings */.mf)(settings)) : [];
-	return { ...(client && { 'client-port': String(client) }), ...(peer && { 'peer-port': String(peer) }) };
-};
-const filterByPorts = (services, given, hosts) => {
-	const inputs = ['client-port', 'peer-port'].filter((name) => given[name]);
-	const matching = services.filter((service) => inputs.every((name) => portInputs(service, hosts)[name] === given[name]));
-	return matching.length > 0 ? matching : services;
-};
-const chooseService = async (names, dialog) => {
-	if (names.length < 2)
-		return names[0];
-	return (0,init_dialog/* askQuestion */.e$)(dialog, {
-		text: `Which service is the cluster? (${names.join(', ')})`,
-		suggested: '',
-		check: (name) => {
-			if (!names.includes(name))
-				throw new src_failure/* Failure */.HR({
-					what: `the hosts have several etcd services: ${names.join(', ')}`,
-					next: `choose one (${names.every((one) => paths/* SERVICE_NAME */.OX.test(one)) ? '--service-name' : '--peer-port'})`,
-				});
-		},
-	});
-};
-const parseAfterLogin = (parse) => {
-	try {
-		return parse();
-	}
-	catch (cause) {
-		if (!(cause instanceof src_failure/* Failure */.HR))
-			throw cause;
-		throw new src_failure/* Failure */.HR({
-			what: 'a deploy would reject the inputs for these hosts',
-			next: 'set other values with flags',
-			each: cause.facts.whatInParts?.items ?? cause.facts.each,
-			cause,
-		});
-	}
-};
-
-;// CONCATENATED MODULE: ./src/init/init.ts
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-const EXIT = { done: 0, failed: 1, badInput: 2, cancelled: 130 };
-const init = async (commandLine, ssh) => {
-	const { stdin, stdout, stderr, env } = process;
-	const secrets = (0,redact/* makeSecretRegistry */.yK)();
-	for (const stream of [stdout, stderr])
-		stream.on('error', () => undefined);
-	const [wrapOut, wrapErr] = await Promise.all([(0,wrap/* wrapperFor */.f)(stdout, env), (0,wrap/* wrapperFor */.f)(stderr, env)]);
-	const printTo = (stream, wrap) => (text) => void stream.write(`${wrap((0,src_text/* escapeForLog */.zB)(secrets.redact(text)))}\n`);
-	const isInteractive = stdin.isTTY && stderr.isTTY;
-	// The conversation is on standard error, so that it stays visible if the result is redirected to a file.
-	const dialog = {
-		print: printTo(stderr, wrapErr),
-		prompt: isInteractive ? (0,init_dialog/* terminalPrompt */.l7)(stdin, stderr) : undefined,
-	};
-	const environment = { env, dialog, cwd: process.cwd(), maskSecret: secrets.add, ...ssh };
-	let request;
-	try {
-		request = await readInitRequest(commandLine, environment);
-		printTo(stdout, wrapOut)(await surveyAndWriteFiles(request, environment));
-		return EXIT.done;
-	}
-	catch (error) {
-		if (!(error instanceof src_failure/* Failure */.HR))
-			throw error;
-		const failure = request ? error.withState('no file was written and no host was changed') : error;
-		printTo(stderr, wrapErr)(`Error: ${(0,error_layout/* layOutError */.B)(failure, secrets.redact)}`);
-		if (error instanceof init_dialog/* Cancelled */.cJ)
-			return EXIT.cancelled;
-		return request ? EXIT.failed : EXIT.badInput;
-	}
-};
-const surveyAndWriteFiles = async (answers, environment) => {
-	const { env, dialog } = environment;
-	const { hops = [], keyring } = answers.login ?? {};
-	const inputs = {
-		...parseForSurvey(withInheritedLogin(answers.givenInputs, answers.inherited), env),
-		...(keyring && { keyring }),
-	};
-	dialog.print(`Inspecting ${(0,src_text/* count */.U9)(inputs.desired.members.length, 'host')} (read-only).`);
-	const { sessions, knownHosts, keyType, sudoPassword } = await (0,log_in/* logInConfirmingHostKeys */.g)(inputs, environment);
-	const request = {
-		...answers,
-		givenInputs: { ...answers.givenInputs, ...(sudoPassword && { 'sudo-password': sudoPassword }) },
-	};
-	let survey;
-	try {
-		survey = await surveyHosts({ ...request, givenInputs: { ...request.givenInputs, 'ssh-known-hosts': knownHosts } }, sessions, environment);
-	}
-	finally {
-		await Promise.all(sessions.map((session) => session.close()));
-	}
-	const { config, files: publicFiles } = repositoryFiles(request, survey.inputs);
-	const toCommit = [...publicFiles, ...workflowFiles(request, survey.inputs)];
-	const keys = keyFiles(request, survey, keyType);
-	const setup = request.ci === 'none' ? undefined : setupFile(request, survey, { keys, toCommit: [config, ...toCommit] });
-	(0,init_files/* writeNewFiles */.zn)([...toCommit, ...keys, ...(setup ? [setup] : [])], config);
-	const hosts = survey.desired.members.map(({ address }) => address);
-	const identityFiles = Object.fromEntries(hops.map((hop) => [(0,known_hosts/* formatTarget */.P4)(hop.target), hop.identityFiles]));
-	(0,key_records/* writeKeyRecord */.Ic)({
-		hosts,
-		user: request.givenInputs['ssh-user'],
-		folder: request.keysDir,
-		files: request.inputFilePaths,
-		identityFiles,
-	}, env, dialog.print);
-	return [
-		'',
-		...firstRunLines(survey),
-		'',
-		'Files to commit:',
-		...pathsToCommit(request, publicFiles).map((path) => `  ${path}`),
-		...(await ignoredFilesWarning(request, [config, ...toCommit])),
-		...keysAdvice(request, survey, setup),
-		'',
-		terminalSteps(request, survey, clusterNamesIn(config.path).length),
-	].join('\n');
-};
-const firstRunLines = ({ isNewCluster, plan }) => {
-	if (isNewCluster)
-		return [`The hosts are ready for a new cluster. The first deploy's plan: ${plan.summary}.`];
-	if (plan.stages.length === 0)
-		return ['The file describes the cluster as it runs: its plan is empty.'];
-	return [
-		'The file does not describe the cluster exactly. The first deploy would CHANGE the cluster:',
-		...(0,lines/* planLines */.HN)(plan),
-	];
-};
-
-
-/***/ }),
-
-/***/ 37802:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   En: function() { return /* binding */ CLI_CREDENTIALS; },
-/* harmony export */   Ic: function() { return /* binding */ writeKeyRecord; },
-/* harmony export */   N0: function() { return /* binding */ keyRecordsDirectory; },
-/* harmony export */   QS: function() { return /* binding */ DEFAULT_KEY_FILES; },
-/* harmony export */   _Q: function() { return /* binding */ KEY_FILE_NAMES; },
-/* harmony export */   hh: function() { return /* binding */ RECORDED_INPUTS; }
-/* harmony export */ });
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
-/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
-/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _durable_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(29788);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
-/* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39039);
-/* harmony import */ var _files_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(73649);
-
-
-
-
-
-
-const KEY_FILE_NAMES = {
-	'ssh-private-key': 'etcd-deploy',
-	'ssh-certificate': 'etcd-deploy-cert.pub',
-	'ssh-known-hosts': 'known_hosts',
-	'sudo-password': 'sudo-password',
-	'ca-cert': 'ca.pem',
-	'ca-key': 'ca-key.pem',
-	'client-cert': 'client.pem',
-	'client-key': 'client-key.pem',
-	'etcd-password': 'etcd-password',
-	'user-passwords': 'user-passwords',
-};
-const DEFAULT_KEY_FILES = ['~/.ssh/id_ed25519', '~/.ssh/id_ecdsa', '~/.ssh/id_rsa'];
-const RECORDED_INPUTS = [
-	'ssh-private-key',
-	'ssh-certificate',
-	'sudo-password',
-	'ca-key',
-	'client-cert',
-	'client-key',
-	'etcd-password',
-	'user-passwords',
-];
-const CLI_CREDENTIALS = [
-	...RECORDED_INPUTS.filter((name) => name !== 'client-cert'),
-	'ssh-passphrase',
-];
-const keyRecordsDirectory = (env) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)((0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__/* .expandTilde */ .X)(env['XDG_CONFIG_HOME'] || '~/.config', env), 'etcd-deploy');
-const writeKeyRecord = ({ hosts, user, folder, files, identityFiles }, env, print) => {
-	const directory = keyRecordsDirectory(env);
-	let path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(directory, `${hosts[0]}.json`);
-	for (let number = 2; (0,_files_js__WEBPACK_IMPORTED_MODULE_5__/* .isTaken */ .Ck)(path); number++)
-		path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(directory, `${hosts[0]}-${number}.json`);
-	const record = {
-		hosts,
-		user,
-		folder,
-		files: Object.fromEntries(RECORDED_INPUTS.map((name) => [name, files[name]])),
-		identityFiles,
-	};
-	try {
-		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)(directory, { recursive: true, mode: 0o700 });
-		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, `${JSON.stringify(record, undefined, 2)}\n`, { flag: 'wx', mode: 0o600 });
-		(0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncFile */ .gD)(path);
-	}
-	catch (error) {
-		print(`Warning: later commands will not find the keys in ${folder} by themselves: ${(0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .errorSentence */ .O8)(error)}`);
-	}
-};
-
-
-/***/ }),
-
-/***/ 17538:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   M: function() { return /* binding */ knownHostsFor; },
-/* harmony export */   g: function() { return /* binding */ logInConfirmingHostKeys; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _runner_shell_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(40924);
-/* harmony import */ var _ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52335);
-/* harmony import */ var _ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(62979);
-/* harmony import */ var _ssh_session_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2673);
-/* harmony import */ var _ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52354);
-/* harmony import */ var _ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96451);
-/* harmony import */ var _ssh_failure_kinds_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(26262);
-/* harmony import */ var _dialog_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(67024);
-
-
-
-
-
-
-
-
-
-
-const logInConfirmingHostKeys = async ({ desired, secrets, commands, keyring }, { env, dialog, maskSecret }) => {
-	const { members, ssh } = desired;
-	const auth = {
-		privateKey: secrets.sshPrivateKey,
-		passphrase: secrets.sshPassphrase,
-		certificate: secrets.sshCertificate,
-		agentSocket: env['SSH_AUTH_SOCK'],
-		keyring,
-	};
-	const start = (line) => (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_2__/* .startLocalCommand */ .hj)(line, { env: (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_2__/* .environmentWithCredentials */ .O8)(env) });
-	const proxy = commands.sshProxy === '' ? undefined : { command: commands.sshProxy, start };
-	let { sudoPassword } = secrets;
-	// Created outside the loop, so that no host gets a wrong password twice.
-	let sudoLogins = (0,_ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__/* .createSudoLogins */ .o)(sudoPassword);
-	let { knownHosts } = ssh;
-	let keyType = 'ed25519';
-	for (;;) {
-		try {
-			const sessions = await (0,_ssh_session_js__WEBPACK_IMPORTED_MODULE_5__/* .openAllSessions */ .J_)(members, {
-				auth,
-				sudoLogins,
-				proxy,
-				knownHosts,
-				hostKeyChecking: 'strict',
-				jumps: ssh.jumps,
-				onGreeting: (greeting) => {
-					if ((0,_ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .lacksEd25519 */ .GZ)(greeting))
-						keyType = 'ecdsa';
-				},
-			});
-			return {
-				sessions,
-				keyType,
-				sudoPassword,
-				knownHosts: knownHostsFor([...ssh.jumps, ...members.map((member) => member.ssh)], knownHosts),
-			};
-		}
-		catch (error) {
-			const keys = unknownKeysIn(error);
-			if (keys.length > 0) {
-				await confirmKeys(keys, dialog);
-				knownHosts = [knownHosts, ...keys.map(({ line }) => line)].join('\n');
-				continue;
-			}
-			if (!(0,_ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_6__/* .isSudoPasswordRequired */ .ek)(error))
-				throw error;
-			sudoPassword = await askSudoPassword(dialog);
-			if (sudoPassword === '')
-				throw error;
-			maskSecret(sudoPassword);
-			sudoLogins = (0,_ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__/* .createSudoLogins */ .o)(sudoPassword);
-		}
-	}
-};
-const askSudoPassword = (dialog) => (0,_dialog_js__WEBPACK_IMPORTED_MODULE_9__/* .askQuestion */ .e$)(dialog, {
-	text: 'Password for sudo on the hosts (it is not stored)',
-	kind: 'secret',
-	suggested: '',
-	check: () => undefined,
-});
-const unknownKeysIn = (error) => (0,_ssh_failure_kinds_js__WEBPACK_IMPORTED_MODULE_8__/* .connectProblems */ .Hl)(error).flatMap((problem) => problem.kind === 'host-key' && problem.verdict.kind === 'unknown' ? [problem] : []);
-const SHOW_FINGERPRINTS = (0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -`;
-const confirmKeys = async (keys, dialog) => {
-	dialog.print('These host keys are not known yet:');
-	for (const { line, key } of keys)
-		dialog.print(`  ${line.split(' ')[0]}  ${key.type}  ${key.fingerprint}`);
-	dialog.print(`Compare them with what this prints on each host's own console:\n  ${SHOW_FINGERPRINTS}`);
-	if (dialog.prompt === undefined) {
-		dialog.print(['Their lines for known_hosts:', ...keys.map(({ line }) => line)].join('\n'));
-		throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
-			what: 'host keys cannot be confirmed without a terminal',
-			next: 'if the fingerprints match, add the lines above to a file, and pass it as --ssh-known-hosts @FILE',
-		});
-	}
-	const answer = await (0,_dialog_js__WEBPACK_IMPORTED_MODULE_9__/* .askQuestion */ .e$)(dialog, {
-		text: 'Do all of them match? (yes/no)',
-		suggested: '',
-		check: (text) => {
-			if (!/^(?:y|yes|no?)$/i.test(text))
-				throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what: 'type yes or no' });
-		},
-	});
-	if (!/^y/i.test(answer))
-		throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
-			what: 'the host keys were not confirmed',
-			next: 'check the addresses, and find out who answers there',
-		});
-};
-const knownHostsFor = (targets, knownHosts) => {
-	const { entries } = (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .parseKnownHosts */ .uJ)(knownHosts);
-	const lines = targets.flatMap(({ host, port }) => {
-		const listed = entries.filter(({ matches }) => matches((0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .knownHostsName */ .on)(host, port)) || matches((0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .knownHostsName */ .on)(host, 22)));
-		return listed
-			.filter(({ blob }) => (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .checkHostKey */ .Ex)(listed, host, port, blob).kind === 'known')
-			.map(({ blob }) => `${(0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .knownHostsLine */ .TZ)(host, port, blob)}\n`);
-	});
-	return [...new Set(lines)].join('');
-};
-
 
 /***/ }),
 
@@ -2275,8 +2387,77 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 };
 
 
+/***/ }),
+
+/***/ 1620:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   recordBootstrap: function() { return /* binding */ recordBootstrap; }
+/* harmony export */ });
+/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(58500);
+/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_timers_promises__WEBPACK_IMPORTED_MODULE_1__);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+/* harmony import */ var _git_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(71243);
+/* harmony import */ var _init_add_cluster_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(96794);
+/* harmony import */ var _init_files_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(73649);
+/* harmony import */ var _init_repository_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(46700);
+
+
+
+
+
+
+
+const LOCK_ATTEMPTS = 100;
+const LOCK_RETRY_MS = 50;
+const recordBootstrap = async ({ clustersFile, cluster }, ci) => {
+	if (clustersFile === undefined || cluster === undefined)
+		return;
+	if (['existing', 'auto'].includes(cluster.values.get('cluster-state')?.text.trim() ?? ''))
+		return;
+	const { path } = clustersFile;
+	const purpose = 'so that no deploy replaces lost data with an empty cluster';
+	try {
+		if (!(0,_init_files_js__WEBPACK_IMPORTED_MODULE_5__/* .isPlainFile */ .Dn)(path))
+			throw new Error('it is not a regular file');
+		// Replacing the file would succeed even if it is read-only.
+		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.accessSync)(path, node_fs__WEBPACK_IMPORTED_MODULE_0__.constants.W_OK);
+		await withLock(`${(0,_git_js__WEBPACK_IMPORTED_MODULE_3__/* .realPath */ .Ye)(path)}.lock`, () => {
+			const file = (0,_init_repository_js__WEBPACK_IMPORTED_MODULE_6__/* .readConfig */ .Xg)(path);
+			(0,_init_files_js__WEBPACK_IMPORTED_MODULE_5__/* .writeNewFiles */ .zn)([], { ...file, text: (0,_init_add_cluster_js__WEBPACK_IMPORTED_MODULE_4__/* .setClusterInput */ .v)(file, cluster.name, 'cluster-state', 'existing') });
+		});
+		ci.info(`Set cluster-state: existing for ${cluster.name} in ${path}, ${purpose}. Commit this change.`);
+	}
+	catch (error) {
+		ci.warning(`add "cluster-state: existing" to ${cluster.name} in ${path}, ${purpose}; the file could not be updated: ${(0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .errorClause */ .Y7)(error)}`);
+	}
+};
+const withLock = async (lock, work) => {
+	for (let attempt = 1;; attempt++) {
+		try {
+			(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)(lock);
+			break;
+		}
+		catch (error) {
+			if (error.code !== 'EEXIST' || attempt === LOCK_ATTEMPTS)
+				throw error;
+			await (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_1__.setTimeout)(LOCK_RETRY_MS);
+		}
+	}
+	try {
+		work();
+	}
+	finally {
+		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.rmdirSync)(lock);
+	}
+};
+
+
 /***/ })
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'dfc57e97d8a9bdda9077a7ba5af659dff2d17b6f5ee818ee5a821840ada64d8a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8b028d425931fdbb4de6e5d9223266168fd8ba0d304875a05dbd12e66db0d14e') throw new Error('etcd-deploy was updated during this run; run it again');

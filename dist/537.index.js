@@ -380,6 +380,8 @@ const retryWhileBlocked = async (first, isBlocked, again) => {
 };
 const anyHostHasUnconfirmedChange = ({ hosts }) => hosts.some(({ unconfirmed }) => unconfirmed);
 
+// EXTERNAL MODULE: ./src/plan/plan-kind.ts
+var plan_kind = __webpack_require__(93095);
 // EXTERNAL MODULE: ./src/run/backup/snapshots.ts
 var snapshots = __webpack_require__(38941);
 // EXTERNAL MODULE: ./src/run/certificates/client-files.ts + 1 modules
@@ -673,6 +675,7 @@ const requireRequestedTls = async ({ ci, progress, inputs: { desired } }, sites,
 
 
 
+
 const planStep = async (observation, previous) => {
 	const { run, sites } = observation;
 	const { operation, mode } = run.inputs.desired;
@@ -684,14 +687,17 @@ const planStep = async (observation, previous) => {
 	if (mode === 'plan')
 		await showUpgradeEvidence(run, sites, observed, draft.plan);
 	const planned = observed === observation.observed ? draft : (0,decide/* planFrom */.MI)(run, observed);
-	const takesSnapshot = planned.plan.kind === 'ready' && (0,stage/* membersIn */.Jp)((0,plan_plan/* allStages */.Dk)(planned.plan), 'snapshot').length > 0;
-	if (!takesSnapshot)
+	if (!dependsOnSnapshots(planned.plan, observed))
 		return { observed, planned };
 	const withSnapshots = { ...observed, snapshots: await (0,snapshots/* snapshotsForPlan */.al)(run, sites) };
 	return { observed: withSnapshots, planned: (0,decide/* planFrom */.MI)(run, withSnapshots) };
 };
+const dependsOnSnapshots = (plan, { hosts }) => (0,plan_kind/* planKind */.yM)(plan) === 'bootstrap'
+	? hosts.some(({ snapshotDir }) => snapshotDir?.empty !== true)
+	: plan.kind === 'ready' && (0,stage/* membersIn */.Jp)((0,plan_plan/* allStages */.Dk)(plan), 'snapshot').length > 0;
 const approveStep = async ({ run, sites }, { observed, planned }, previous) => {
 	const decision = (0,decide/* decideNextStep */.Ay)(run, observed, previous, planned);
+	await run.terminal?.checkNewHosts(run, decision.plan, observed);
 	const caveat = previous ? undefined : clientLockoutCaveat(run, observed, decision.plan);
 	if (caveat !== undefined)
 		await logConnectedClients(run, sites, caveat);
@@ -717,7 +723,13 @@ const newStepApplier = () => {
 			const { applyStep } = await (0,load_executors/* loadExecutors */.P)();
 			const cleanupSites = (0,locate_sites/* sitesForStep */.wp)(observation.cleanupSites, { target, stages, observed });
 			const hosts = { observed, sitesBefore: observation.sites, sites, cleanupSites, rolledBack };
-			await applyStep(run, { ...hosts, unchangedState, plan, stages, verify: checks.verify });
+			const verify = async () => {
+				// The bootstrap markers outlast this call, so a run that resumes after a kill makes it too.
+				if ((0,plan_kind/* planKind */.yM)(plan) === 'bootstrap')
+					await run.terminal?.afterBootstrap(run);
+				await checks.verify();
+			};
+			await applyStep(run, { ...hosts, unchangedState, plan, stages, verify });
 		}
 		run.progress.rolledBack = rolledBack;
 		run.progress.applied = [...(run.progress.applied ?? []), ...stages];
@@ -837,4 +849,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { ho
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'dfc57e97d8a9bdda9077a7ba5af659dff2d17b6f5ee818ee5a821840ada64d8a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8b028d425931fdbb4de6e5d9223266168fd8ba0d304875a05dbd12e66db0d14e') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -793,6 +793,8 @@ const requireExpectedCluster = async ({ inputs: { desired } }, etcdctl, endpoint
 	});
 };
 
+// EXTERNAL MODULE: ./src/run/pull-request.ts + 1 modules
+var pull_request = __webpack_require__(11222);
 // EXTERNAL MODULE: ./src/run/run.ts
 var run_run = __webpack_require__(19240);
 // EXTERNAL MODULE: ./src/time/abort.ts
@@ -800,6 +802,7 @@ var abort = __webpack_require__(2343);
 // EXTERNAL MODULE: ./src/terminal/found-inputs.ts + 1 modules
 var found_inputs = __webpack_require__(35993);
 ;// CONCATENATED MODULE: ./src/terminal/etcdctl.ts
+
 
 
 
@@ -886,6 +889,7 @@ const connectAndRun = async (commandLine, context) => {
 		: { inputs: parse(source, undefined), log: ci };
 	for (const warning of inputs.warnings)
 		ci.warning(warning);
+	(0,pull_request/* requireReviewedDestinations */.E)(inputs.desired, source, env);
 	const run = (0,run_run/* newRun */.uH)({
 		...context,
 		ci: log,
@@ -899,139 +903,33 @@ const connectAndRun = async (commandLine, context) => {
 
 /***/ }),
 
-/***/ 91828:
+/***/ 38570:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-
-// EXPORTS
-__webpack_require__.d(__webpack_exports__, {
-  W: function() { return /* binding */ findKeys; },
-  findLoginForInit: function() { return /* binding */ findLoginForInit; }
-});
-
-// EXTERNAL MODULE: external "node:path"
-var external_node_path_ = __webpack_require__(76760);
-// EXTERNAL MODULE: ./src/cluster/member.ts
-var member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/cluster/operations.ts
-var operations = __webpack_require__(10682);
-// EXTERNAL MODULE: ./src/init/files.ts
-var files = __webpack_require__(73649);
-// EXTERNAL MODULE: ./src/init/key-records.ts
-var key_records = __webpack_require__(37802);
-// EXTERNAL MODULE: ./src/inputs/list.ts
-var list = __webpack_require__(34233);
-// EXTERNAL MODULE: ./src/inputs/parse-host.ts
-var parse_host = __webpack_require__(49329);
-// EXTERNAL MODULE: ./src/inputs/parse.ts
-var parse = __webpack_require__(13718);
-// EXTERNAL MODULE: ./src/inputs/secret-text.ts
-var secret_text = __webpack_require__(94165);
-// EXTERNAL MODULE: ./src/inputs/secrets.ts
-var secrets = __webpack_require__(73332);
-// EXTERNAL MODULE: ./src/inputs/ssh.ts
-var ssh = __webpack_require__(18043);
-// EXTERNAL MODULE: ./src/inputs/table.ts
-var table = __webpack_require__(85541);
-// EXTERNAL MODULE: ./src/inputs/tilde.ts
-var tilde = __webpack_require__(39039);
-// EXTERNAL MODULE: ./src/ssh/known-hosts.ts
-var known_hosts = __webpack_require__(62979);
-// EXTERNAL MODULE: ./src/ssh/private-key.ts
-var private_key = __webpack_require__(63907);
-// EXTERNAL MODULE: ./src/terminal/identities.ts
-var identities = __webpack_require__(37924);
-// EXTERNAL MODULE: external "node:fs"
-var external_node_fs_ = __webpack_require__(73024);
-// EXTERNAL MODULE: ./src/pki/ca-bundle.ts
-var ca_bundle = __webpack_require__(3455);
-// EXTERNAL MODULE: ./src/pki/certificate.ts
-var certificate = __webpack_require__(14839);
-// EXTERNAL MODULE: ./src/text.ts
-var src_text = __webpack_require__(48992);
-;// CONCATENATED MODULE: ./src/terminal/saved-keys.ts
-
-
-
-
-
-
-
-
-
-
-const savedPathsOf = (records, input) => [
-	...new Set(records
-		.flatMap(({ folder, files }) => [
-		files[input] ?? [],
-		(0,external_node_path_.join)(folder, key_records/* KEY_FILE_NAMES */._Q[input]),
-	])
-		.flat()),
-];
-const readSaved = (records, input) => savedPathsOf(records, input).flatMap((path) => {
-	// A record may have the path of a pipe from `@<(command)`.
-	const text = (0,files/* isPlainFile */.Dn)(path) ? (0,identities/* readFileIfExists */.QD)(path) : undefined;
-	return text === undefined ? [] : { path, text };
-});
-const parseKeyRecord = (text, env) => {
-	const { hosts, folder, files, user, identityFiles } = (0,src_text/* jsonFields */.yX)(text.trim());
-	if (!Array.isArray(hosts) || typeof folder !== 'string')
-		return undefined;
-	const absolute = (path) => (0,external_node_path_.resolve)((0,key_records/* keyRecordsDirectory */.N0)(env), (0,tilde/* expandTilde */.X)(path, env));
-	const paths = key_records/* RECORDED_INPUTS */.hh.flatMap((name) => {
-		const path = files?.[name];
-		return typeof path === 'string' ? [[name, absolute(path)]] : [];
-	});
-	const byLogin = Object.entries(identityFiles ?? {}).map(([login, list]) => [login, [list].flat().map(String).map(absolute)]);
-	return {
-		hosts: hosts.map(String),
-		folder: absolute(folder),
-		files: Object.fromEntries(paths),
-		identityFiles: Object.fromEntries(byLogin),
-		...(typeof user === 'string' && { user }),
-	};
-};
-const readKeyRecords = (env) => {
-	const root = (0,key_records/* keyRecordsDirectory */.N0)(env);
-	const names = (0,external_node_fs_.statSync)(root, { throwIfNoEntry: false })?.isDirectory() ? (0,external_node_fs_.readdirSync)(root) : [];
-	const recordFiles = names
-		.map((name) => (0,external_node_path_.join)(root, name))
-		.filter((path) => path.endsWith('.json') && (0,files/* isPlainFile */.Dn)(path))
-		.toSorted((a, b) => (0,external_node_fs_.statSync)(b).mtimeMs - (0,external_node_fs_.statSync)(a).mtimeMs)
-		.map((path) => ({ path, record: parseKeyRecord((0,identities/* readFileIfExists */.QD)(path) ?? '', env) }));
-	const records = recordFiles.flatMap(({ record }) => record ?? []);
-	const implicit = names
-		.filter((name) => !name.endsWith('.json') && !records.some(({ folder }) => folder === (0,external_node_path_.join)(root, name)))
-		.map((name) => {
-		const record = { hosts: [name], folder: (0,external_node_path_.join)(root, name), files: {} };
-		const lines = readSaved([record], 'ssh-known-hosts').flatMap(({ text }) => text.split('\n'));
-		const knownNames = lines.map((line) => line.split(' ')[0].replace('[', '').split(']')[0]);
-		return { ...record, hosts: [name, ...knownNames] };
-	});
-	return {
-		records: [...records, ...implicit],
-		damaged: recordFiles.flatMap(({ path, record }) => (record ? [] : path)),
-	};
-};
-const findKeyRecords = (addresses, caCert, env) => {
-	const { records, damaged } = readKeyRecords(env);
-	const trusted = (0,certificate/* certificatesIn */.Yc)((0,secret_text/* cleanPem */.mE)(caCert)).map(({ pem }) => pem);
-	const hasOurCa = (record) => trusted.length > 0 &&
-		readSaved([record], 'ca-cert').some(({ text }) => (0,certificate/* certificatesIn */.Yc)(text).some(({ pem }) => trusted.includes(pem)));
-	const byAddress = records.filter(({ hosts }) => hosts.some((host) => addresses.includes(host)));
-	const byBoth = byAddress.filter(hasOurCa);
-	return { records: byBoth.length > 0 ? byBoth : [...records.filter(hasOurCa), ...byAddress], damaged };
-};
-const isKeyOf = (certificates, text) => {
-	const { key } = (0,ca_bundle/* readCaKey */.uQ)((0,secret_text/* cleanPem */.mE)(text));
-	return (key !== undefined && (0,certificate/* certificatesIn */.Yc)((0,secret_text/* cleanPem */.mE)(certificates)).some(({ x509 }) => x509.checkPrivateKey(key)));
-};
-
-// EXTERNAL MODULE: ./src/terminal/ssh-config.ts
-var ssh_config = __webpack_require__(14345);
-// EXTERNAL MODULE: ./src/terminal/ssh-route.ts
-var ssh_route = __webpack_require__(61118);
-;// CONCATENATED MODULE: ./src/terminal/find-keys.ts
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   W: function() { return /* binding */ findKeys; },
+/* harmony export */   findLoginForInit: function() { return /* binding */ findLoginForInit; }
+/* harmony export */ });
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(76760);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(10682);
+/* harmony import */ var _init_files_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(73649);
+/* harmony import */ var _init_key_records_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(37802);
+/* harmony import */ var _inputs_list_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34233);
+/* harmony import */ var _inputs_parse_host_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(49329);
+/* harmony import */ var _inputs_parse_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(13718);
+/* harmony import */ var _inputs_secret_text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(94165);
+/* harmony import */ var _inputs_secrets_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(73332);
+/* harmony import */ var _inputs_ssh_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(18043);
+/* harmony import */ var _inputs_table_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(85541);
+/* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(39039);
+/* harmony import */ var _ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(62979);
+/* harmony import */ var _ssh_private_key_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(63907);
+/* harmony import */ var _identities_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(37924);
+/* harmony import */ var _saved_keys_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(37956);
+/* harmony import */ var _ssh_config_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(14345);
+/* harmony import */ var _ssh_route_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(61118);
 
 
 
@@ -1061,17 +959,17 @@ const findKeys = async (source, context) => {
 	const isSet = (name) => source.setByInvocation.includes(name) || source.empty.includes(name) || name in source.clusterFileLines;
 	const readInput = (name) => (isSet(name) ? source.read(name) : '');
 	const addresses = [
-		...(0,list/* parseList */.E1)(readInput('hosts'), parse_host/* parseHostLine */.O2).values.map(({ address }) => address),
-		...(0,list/* parseList */.E1)(readInput('endpoints'), parse/* parseEndpoint */.Bk).values.map((url) => (0,member/* bareHost */.n0)((0,member/* urlHostname */.ry)(url))),
+		...(0,_inputs_list_js__WEBPACK_IMPORTED_MODULE_4__/* .parseList */ .E1)(readInput('hosts'), _inputs_parse_host_js__WEBPACK_IMPORTED_MODULE_5__/* .parseHostLine */ .O2).values.map(({ address }) => address),
+		...(0,_inputs_list_js__WEBPACK_IMPORTED_MODULE_4__/* .parseList */ .E1)(readInput('endpoints'), _inputs_parse_js__WEBPACK_IMPORTED_MODULE_6__/* .parseEndpoint */ .Bk).values.map((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .bareHost */ .n0)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .urlHostname */ .ry)(url))),
 	];
-	const { records, damaged } = findKeyRecords(addresses, readInput('ca-cert'), context.env);
+	const { records, damaged } = (0,_saved_keys_js__WEBPACK_IMPORTED_MODULE_15__/* .findKeyRecords */ .tu)(addresses, readInput('ca-cert'), context.env);
 	const warnings = damaged.map((path) => `${path} is not a note that init has written, and is ignored`);
 	const address = addresses[0] ?? 'ADDRESS';
 	const search = newSearch({ ...context, readInput, isSet, records, address, warnings });
 	const { keyring } = await findLogins(search);
 	const missingCaKeyHint = findCredentials(search, source);
 	const read = (name) => search.values[name]?.trim() ?? source.read(name);
-	(0,secrets/* secretTexts */.V)(read).forEach(context.maskSecret);
+	(0,_inputs_secrets_js__WEBPACK_IMPORTED_MODULE_8__/* .secretTexts */ .V)(read).forEach(context.maskSecret);
 	return {
 		source: {
 			...source,
@@ -1086,7 +984,7 @@ const findKeys = async (source, context) => {
 };
 const findLoginForInit = async (read, key, finder) => {
 	const files = key.file === undefined ? {} : { 'ssh-private-key': key.file };
-	const records = [{ hosts: [], folder: (0,key_records/* keyRecordsDirectory */.N0)(finder.env), files }];
+	const records = [{ hosts: [], folder: (0,_init_key_records_js__WEBPACK_IMPORTED_MODULE_3__/* .keyRecordsDirectory */ .N0)(finder.env), files }];
 	const isSet = (name) => (name === 'ssh-private-key' ? key.isGiven : read(name) !== '');
 	const search = newSearch({ ...finder, readInput: read, isSet, records, address: '', warnings: [] });
 	return { ...(await findLogins(search)), texts: search.values, warnings: search.warnings };
@@ -1099,29 +997,29 @@ const findCredentials = (search, source) => {
 		if (file === undefined)
 			return;
 		values[input] = file.text;
-		search.fallbackFiles[input] = (0,ssh_config/* withTilde */.tQ)(file.path, env);
+		search.fallbackFiles[input] = (0,_ssh_config_js__WEBPACK_IMPORTED_MODULE_16__/* .withTilde */ .tQ)(file.path, env);
 		// A file name that the user chose does not show which input the file contains.
-		if ((0,external_node_path_.basename)(file.path) === key_records/* KEY_FILE_NAMES */._Q[input])
+		if ((0,node_path__WEBPACK_IMPORTED_MODULE_0__.basename)(file.path) === _init_key_records_js__WEBPACK_IMPORTED_MODULE_3__/* .KEY_FILE_NAMES */ ._Q[input])
 			standardPaths.push(file.path);
 		else
-			search.logLineParts.push(`${input} from ${(0,ssh_config/* withTilde */.tQ)(file.path, env)}`);
+			search.logLineParts.push(`${input} from ${(0,_ssh_config_js__WEBPACK_IMPORTED_MODULE_16__/* .withTilde */ .tQ)(file.path, env)}`);
 	};
-	const candidates = (input) => (isSet(input) ? [] : readSaved(records, input));
+	const candidates = (input) => (isSet(input) ? [] : (0,_saved_keys_js__WEBPACK_IMPORTED_MODULE_15__/* .readSaved */ .Sy)(records, input));
 	const valueOf = (input) => values[input] ?? readInput(input);
 	const caFiles = candidates('ca-cert');
 	if (new Set(caFiles.map(({ text }) => text.trim())).size <= 1)
 		useFile('ca-cert', caFiles[0]);
 	else {
-		const paths = caFiles.map(({ path }) => (0,ssh_config/* withTilde */.tQ)(path, env)).join(', ');
+		const paths = caFiles.map(({ path }) => (0,_ssh_config_js__WEBPACK_IMPORTED_MODULE_16__/* .withTilde */ .tQ)(path, env)).join(', ');
 		search.warnings.push(`init has left several CAs for these hosts, so none is used: ${paths}; set ca-cert`);
 	}
 	const lacksSigner = !isSet('ca-key') && readInput('ca-sign-command') === '';
 	const wantsCaKey = lacksSigner && signsCertificates(source);
 	if (wantsCaKey && valueOf('ca-cert') !== '')
-		useFile('ca-key', candidates('ca-key').find(({ text }) => isKeyOf(valueOf('ca-cert'), text)));
+		useFile('ca-key', candidates('ca-key').find(({ text }) => (0,_saved_keys_js__WEBPACK_IMPORTED_MODULE_15__/* .isKeyOf */ .bX)(valueOf('ca-cert'), text)));
 	const [clientKeys, clientCerts] = [candidates('client-key'), candidates('client-cert')];
-	const keyFor = (certificate) => clientKeys.find(({ text }) => isKeyOf(certificate, text));
-	useFile('client-cert', clientCerts.find(({ text }) => keyFor(text) ?? isKeyOf(text, readInput('client-key'))));
+	const keyFor = (certificate) => clientKeys.find(({ text }) => (0,_saved_keys_js__WEBPACK_IMPORTED_MODULE_15__/* .isKeyOf */ .bX)(certificate, text));
+	useFile('client-cert', clientCerts.find(({ text }) => keyFor(text) ?? (0,_saved_keys_js__WEBPACK_IMPORTED_MODULE_15__/* .isKeyOf */ .bX)(text, readInput('client-key'))));
 	if (valueOf('client-cert') !== '')
 		useFile('client-key', keyFor(valueOf('client-cert')));
 	if (readInput('hosts') !== '')
@@ -1130,41 +1028,41 @@ const findCredentials = (search, source) => {
 		useFile('etcd-password', candidates('etcd-password')[0]);
 	if (readInput('users') !== '')
 		useFile('user-passwords', candidates('user-passwords')[0]);
-	for (const directory of new Set(standardPaths.map(external_node_path_.dirname))) {
-		const names = standardPaths.filter((path) => (0,external_node_path_.dirname)(path) === directory).map((path) => (0,external_node_path_.basename)(path));
-		search.logLineParts.push(`${names.join(', ')} in ${(0,ssh_config/* withTilde */.tQ)(directory, env)}`);
+	for (const directory of new Set(standardPaths.map(node_path__WEBPACK_IMPORTED_MODULE_0__.dirname))) {
+		const names = standardPaths.filter((path) => (0,node_path__WEBPACK_IMPORTED_MODULE_0__.dirname)(path) === directory).map((path) => (0,node_path__WEBPACK_IMPORTED_MODULE_0__.basename)(path));
+		search.logLineParts.push(`${names.join(', ')} in ${(0,_ssh_config_js__WEBPACK_IMPORTED_MODULE_16__/* .withTilde */ .tQ)(directory, env)}`);
 	}
-	const defaultRecord = { hosts: [], folder: (0,external_node_path_.join)((0,key_records/* keyRecordsDirectory */.N0)(env), search.address), files: {} };
-	const searchedPaths = (input) => savedPathsOf(records.length > 0 ? records : [defaultRecord], input)
-		.map((path) => (0,ssh_config/* withTilde */.tQ)(path, env))
+	const defaultRecord = { hosts: [], folder: (0,node_path__WEBPACK_IMPORTED_MODULE_0__.join)((0,_init_key_records_js__WEBPACK_IMPORTED_MODULE_3__/* .keyRecordsDirectory */ .N0)(env), search.address), files: {} };
+	const searchedPaths = (input) => (0,_saved_keys_js__WEBPACK_IMPORTED_MODULE_15__/* .savedPathsOf */ .Vo)(records.length > 0 ? records : [defaultRecord], input)
+		.map((path) => (0,_ssh_config_js__WEBPACK_IMPORTED_MODULE_16__/* .withTilde */ .tQ)(path, env))
 		.join(', ');
 	for (const input of [...PEM_INPUTS, 'etcd-password', 'user-passwords'])
 		if (!isSet(input))
 			search.fallbackFiles[input] ??= `looked for in ${searchedPaths(input)}`;
 	const isKeyMissing = source.read('operation') === 'plan'
-		? lacksSigner && !savedPathsOf(records, 'ca-key').some(files/* isPlainFile */.Dn)
+		? lacksSigner && !(0,_saved_keys_js__WEBPACK_IMPORTED_MODULE_15__/* .savedPathsOf */ .Vo)(records, 'ca-key').some(_init_files_js__WEBPACK_IMPORTED_MODULE_2__/* .isPlainFile */ .Dn)
 		: wantsCaKey && values['ca-key'] === undefined;
 	return isKeyMissing ? `the key of ca-cert is not in ${searchedPaths('ca-key')}` : undefined;
 };
 const signsCertificates = ({ read, setByInvocation }) => {
 	const subcommand = read('operation');
-	if (!(0,operations/* isOperationName */.F)(subcommand))
+	if (!(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__/* .isOperationName */ .F)(subcommand))
 		return false;
-	const { operation, mode } = (0,operations/* operationAndMode */.SQ)(subcommand, read('restore-keys') !== '');
-	const hasClients = (0,operations/* isHealthCheck */.v9)(operation) && setByInvocation.includes('client-certificates');
-	return mode === 'do' && (operations/* OPERATIONS */.xb[operation].configuresMembers || hasClients);
+	const { operation, mode } = (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__/* .operationAndMode */ .SQ)(subcommand, read('restore-keys') !== '');
+	const hasClients = (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__/* .isHealthCheck */ .v9)(operation) && setByInvocation.includes('client-certificates');
+	return mode === 'do' && (_cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__/* .OPERATIONS */ .xb[operation].configuresMembers || hasClients);
 };
 const findLogins = async (search) => {
 	const { readInput, records, env } = search;
 	// `init` omits the default user from the cluster file, but the saved key still belongs to that user.
-	const user = readInput('ssh-user') || (records[0]?.user === (0,table/* defaultOf */.HA)('ssh-user') ? records[0].user : '');
-	const route = await (0,ssh_route.findRoute)((name) => (name === 'ssh-user' ? user : readInput(name)), env);
+	const user = readInput('ssh-user') || (records[0]?.user === (0,_inputs_table_js__WEBPACK_IMPORTED_MODULE_10__/* .defaultOf */ .HA)('ssh-user') ? records[0].user : '');
+	const route = await (0,_ssh_route_js__WEBPACK_IMPORTED_MODULE_17__.findRoute)((name) => (name === 'ssh-user' ? user : readInput(name)), env);
 	// The run has no hosts, or its inputs are malformed. A stub keyring then avoids a "missing key" error.
 	if (route === undefined)
 		return { keyring: readInput('hosts') === '' ? undefined : () => undefined, hops: [] };
 	Object.assign(search.values, route.overrides);
 	if (route.overrides['ssh-proxy-command'])
-		search.fallbackFiles['ssh-proxy-command'] = `the ProxyCommand of ${ssh_config/* SSH_CONFIG */.QR}`;
+		search.fallbackFiles['ssh-proxy-command'] = `the ProxyCommand of ${_ssh_config_js__WEBPACK_IMPORTED_MODULE_16__/* .SSH_CONFIG */ .QR}`;
 	const keyring = await findSshKeys(search, route.hops);
 	findHostKeys(search, route.hops);
 	logRoute(search, route);
@@ -1177,30 +1075,30 @@ const logRoute = ({ logLineParts }, { hops, overrides }) => {
 		...(overrides['ssh-proxy-command'] ? ['ProxyCommand'] : []),
 	];
 	if (applied.length > 0)
-		logLineParts.push(`${applied.join(' and ')} of ${ssh_config/* SSH_CONFIG */.QR}`);
+		logLineParts.push(`${applied.join(' and ')} of ${_ssh_config_js__WEBPACK_IMPORTED_MODULE_16__/* .SSH_CONFIG */ .QR}`);
 	const ignored = [...new Set(hops.flatMap((hop) => hop.ignored))];
 	if (ignored.length > 0)
-		logLineParts.push(`ignoring in ${ssh_config/* SSH_CONFIG */.QR}: ${ignored.join(', ')}`);
+		logLineParts.push(`ignoring in ${_ssh_config_js__WEBPACK_IMPORTED_MODULE_16__/* .SSH_CONFIG */ .QR}: ${ignored.join(', ')}`);
 };
 const findSshKeys = async (search, hops) => {
 	const { readInput, isSet, records, env } = search;
 	await askPassphraseOfKeyInput(search);
-	const find = (0,identities/* makeIdentityFinder */.dC)({ ...search, passphrase: readInput('ssh-passphrase') });
-	const savedPaths = savedPathsOf(records, 'ssh-private-key').filter(files/* isPlainFile */.Dn);
-	const savedCertificates = savedPathsOf(records, 'ssh-certificate').filter(files/* isPlainFile */.Dn);
+	const find = (0,_identities_js__WEBPACK_IMPORTED_MODULE_14__/* .makeIdentityFinder */ .dC)({ ...search, passphrase: readInput('ssh-passphrase') });
+	const savedPaths = (0,_saved_keys_js__WEBPACK_IMPORTED_MODULE_15__/* .savedPathsOf */ .Vo)(records, 'ssh-private-key').filter(_init_files_js__WEBPACK_IMPORTED_MODULE_2__/* .isPlainFile */ .Dn);
+	const savedCertificates = (0,_saved_keys_js__WEBPACK_IMPORTED_MODULE_15__/* .savedPathsOf */ .Vo)(records, 'ssh-certificate').filter(_init_files_js__WEBPACK_IMPORTED_MODULE_2__/* .isPlainFile */ .Dn);
 	const hopsToSearch = hops.filter(({ isJumpFromConfig }) => isJumpFromConfig || !isSet('ssh-private-key'));
-	const recordedPaths = (target) => records.flatMap((record) => record.identityFiles?.[(0,known_hosts/* formatTarget */.P4)(target)] ?? []);
+	const recordedPaths = (target) => records.flatMap((record) => record.identityFiles?.[(0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .formatTarget */ .P4)(target)] ?? []);
 	const found = await Promise.all(hopsToSearch.map(({ target, identityFiles, identitiesOnly, agentSocket, certificateFiles, isJumpFromConfig }) => find({
 		configuredFiles: [
 			...new Set(isJumpFromConfig ? identityFiles : [...savedPaths, ...identityFiles, ...recordedPaths(target)]),
 		],
 		defaultFiles: [
-			...(identityFiles.length > 0 ? [] : key_records/* DEFAULT_KEY_FILES */.QS.map((path) => (0,tilde/* expandTilde */.X)(path, env))),
+			...(identityFiles.length > 0 ? [] : _init_key_records_js__WEBPACK_IMPORTED_MODULE_3__/* .DEFAULT_KEY_FILES */ .QS.map((path) => (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_11__/* .expandTilde */ .X)(path, env))),
 			...(isJumpFromConfig ? savedPaths : []),
 		],
 		agentSocket,
 		identitiesOnly,
-		certificate: (0,ssh/* cleanSshCertificate */.ns)(readInput('ssh-certificate')),
+		certificate: (0,_inputs_ssh_js__WEBPACK_IMPORTED_MODULE_9__/* .cleanSshCertificate */ .ns)(readInput('ssh-certificate')),
 		certificateFiles: [...savedCertificates, ...certificateFiles],
 	})));
 	const locations = [...new Set(found.flatMap((one) => one.locations))];
@@ -1209,10 +1107,10 @@ const findSshKeys = async (search, hops) => {
 	search.warnings.push(...new Set(found.flatMap(({ unusable }) => unusable)));
 	const noSavedKey = savedPaths.length > 0
 		? []
-		: [`init has left no key in ${(0,ssh_config/* withTilde */.tQ)(records[0]?.folder ?? (0,key_records/* keyRecordsDirectory */.N0)(env), env)}`];
-	const byLogin = new Map(hopsToSearch.map(({ target }, at) => [(0,known_hosts/* formatTarget */.P4)(target), found[at]]));
+		: [`init has left no key in ${(0,_ssh_config_js__WEBPACK_IMPORTED_MODULE_16__/* .withTilde */ .tQ)(records[0]?.folder ?? (0,_init_key_records_js__WEBPACK_IMPORTED_MODULE_3__/* .keyRecordsDirectory */ .N0)(env), env)}`];
+	const byLogin = new Map(hopsToSearch.map(({ target }, at) => [(0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .formatTarget */ .P4)(target), found[at]]));
 	return (target) => {
-		const keys = byLogin.get((0,known_hosts/* formatTarget */.P4)(target));
+		const keys = byLogin.get((0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .formatTarget */ .P4)(target));
 		if (keys?.locations.length !== 0)
 			return keys?.keysToOffer();
 		const reasons = [...noSavedKey, ...keys.missingReasons].join('; ');
@@ -1220,32 +1118,32 @@ const findSshKeys = async (search, hops) => {
 	};
 };
 const askPassphraseOfKeyInput = async ({ readInput, prompt, values }) => {
-	const text = (0,secret_text/* cleanPem */.mE)(readInput('ssh-private-key'));
+	const text = (0,_inputs_secret_text_js__WEBPACK_IMPORTED_MODULE_7__/* .cleanPem */ .mE)(readInput('ssh-private-key'));
 	if (prompt === undefined || text === '' || readInput('ssh-passphrase') !== '')
 		return;
-	const check = (0,private_key/* checkPrivateKey */.f)(text);
+	const check = (0,_ssh_private_key_js__WEBPACK_IMPORTED_MODULE_13__/* .checkPrivateKey */ .f)(text);
 	if (check.ok || check.kind !== 'needs-passphrase')
 		return;
-	values['ssh-passphrase'] = (await (0,identities/* askPassphraseOf */.xX)(prompt, 'ssh-private-key', text))?.passphrase ?? '';
+	values['ssh-passphrase'] = (await (0,_identities_js__WEBPACK_IMPORTED_MODULE_14__/* .askPassphraseOf */ .xX)(prompt, 'ssh-private-key', text))?.passphrase ?? '';
 };
 const findHostKeys = (search, hops) => {
 	const { readInput, isSet, records, env } = search;
-	const given = (0,ssh/* cleanKnownHosts */.yw)(readInput('ssh-known-hosts'));
+	const given = (0,_inputs_ssh_js__WEBPACK_IMPORTED_MODULE_9__/* .cleanKnownHosts */ .yw)(readInput('ssh-known-hosts'));
 	const [lines, searchedFiles, usedFiles] = [new Set(), new Set(), new Set()];
 	for (const hop of hops) {
-		const givenLines = (0,ssh_route/* hostKeyLines */.t)(hop, given, /* underAlias */ true);
+		const givenLines = (0,_ssh_route_js__WEBPACK_IMPORTED_MODULE_17__/* .hostKeyLines */ .t)(hop, given, /* underAlias */ true);
 		if (hop.alias !== hop.target.host)
 			lines.add(givenLines);
 		if (givenLines !== '' || (isSet('ssh-known-hosts') && !hop.isJumpFromConfig))
 			continue;
-		const savedPaths = savedPathsOf(records, 'ssh-known-hosts');
+		const savedPaths = (0,_saved_keys_js__WEBPACK_IMPORTED_MODULE_15__/* .savedPathsOf */ .Vo)(records, 'ssh-known-hosts');
 		for (const path of [...savedPaths, ...hop.knownHostsFiles]) {
-			const text = (0,files/* isPlainFile */.Dn)(path) ? ((0,identities/* readFileIfExists */.QD)(path) ?? '') : '';
-			const matching = (0,ssh_route/* hostKeyLines */.t)(hop, text, savedPaths.includes(path));
+			const text = (0,_init_files_js__WEBPACK_IMPORTED_MODULE_2__/* .isPlainFile */ .Dn)(path) ? ((0,_identities_js__WEBPACK_IMPORTED_MODULE_14__/* .readFileIfExists */ .QD)(path) ?? '') : '';
+			const matching = (0,_ssh_route_js__WEBPACK_IMPORTED_MODULE_17__/* .hostKeyLines */ .t)(hop, text, savedPaths.includes(path));
 			if (text !== '' || !path.startsWith('/etc/'))
-				searchedFiles.add((0,ssh_config/* withTilde */.tQ)(path, env));
+				searchedFiles.add((0,_ssh_config_js__WEBPACK_IMPORTED_MODULE_16__/* .withTilde */ .tQ)(path, env));
 			if (matching !== '' && !lines.has(matching))
-				usedFiles.add((0,ssh_config/* withTilde */.tQ)(path, env));
+				usedFiles.add((0,_ssh_config_js__WEBPACK_IMPORTED_MODULE_16__/* .withTilde */ .tQ)(path, env));
 			for (const line of [matching, ...revocationsIn(text)])
 				lines.add(line);
 		}
@@ -1258,7 +1156,7 @@ const findHostKeys = (search, hops) => {
 };
 const revocationsIn = (text) => text
 	.split('\n')
-	.filter((line) => line.trim().startsWith('@revoked') && (0,known_hosts/* parseKnownHosts */.uJ)(line).problems.length === 0);
+	.filter((line) => line.trim().startsWith('@revoked') && (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .parseKnownHosts */ .uJ)(line).problems.length === 0);
 
 
 /***/ }),
@@ -1309,8 +1207,8 @@ const findDefaultKeys = async (source, context) => {
 	return { ...noKeys, keyring: keysToOffer, logLine: `Using SSH keys from ${locations.join(', ')}.` };
 };
 
-// EXTERNAL MODULE: ./src/terminal/find-keys.ts + 1 modules
-var find_keys = __webpack_require__(91828);
+// EXTERNAL MODULE: ./src/terminal/find-keys.ts
+var find_keys = __webpack_require__(38570);
 // EXTERNAL MODULE: ./src/terminal/question.ts
 var question = __webpack_require__(47170);
 ;// CONCATENATED MODULE: ./src/terminal/found-inputs.ts
@@ -1350,6 +1248,219 @@ const makeMidRunPrompt = (ci, prompt) => {
 		});
 	};
 	return { log, promptForKey };
+};
+
+
+/***/ }),
+
+/***/ 12001:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  withTerminalHooks: function() { return /* binding */ withTerminalHooks; }
+});
+
+// EXTERNAL MODULE: external "node:path"
+var external_node_path_ = __webpack_require__(76760);
+// EXTERNAL MODULE: ./src/advised-command.ts
+var advised_command = __webpack_require__(81367);
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/failure.ts
+var failure = __webpack_require__(1633);
+// EXTERNAL MODULE: ./src/init/files.ts
+var files = __webpack_require__(73649);
+// EXTERNAL MODULE: ./src/init/key-records.ts
+var key_records = __webpack_require__(37802);
+// EXTERNAL MODULE: ./src/inputs/chosen-cluster.ts
+var chosen_cluster = __webpack_require__(81476);
+// EXTERNAL MODULE: ./src/inputs/table.ts
+var table = __webpack_require__(85541);
+// EXTERNAL MODULE: ./src/inputs/tilde.ts
+var tilde = __webpack_require__(39039);
+// EXTERNAL MODULE: ./src/plan/plan.ts
+var plan_plan = __webpack_require__(48720);
+// EXTERNAL MODULE: ./src/plan/stage.ts
+var stage = __webpack_require__(74445);
+// EXTERNAL MODULE: ./src/run/sessions.ts + 1 modules
+var sessions = __webpack_require__(62853);
+// EXTERNAL MODULE: ./src/ssh/known-hosts.ts
+var known_hosts = __webpack_require__(62979);
+// EXTERNAL MODULE: ./src/ssh/session.ts + 6 modules
+var ssh_session = __webpack_require__(2673);
+// EXTERNAL MODULE: ./src/time/abort.ts
+var abort = __webpack_require__(2343);
+// EXTERNAL MODULE: ./src/terminal/identities.ts
+var terminal_identities = __webpack_require__(37924);
+// EXTERNAL MODULE: ./src/terminal/saved-keys.ts
+var saved_keys = __webpack_require__(37956);
+;// CONCATENATED MODULE: ./src/terminal/workflow-key.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const workflowKeyCheck = (invocation) => {
+	const warnings = new Map();
+	// Each host is tried only once, because fail2ban counts failed logins.
+	const results = new Map();
+	const checkNewHosts = async (run, plan, observed) => {
+		const { added, present } = splitHosts(run, plan, observed, invocation.source);
+		const key = added.length > 0 ? await findWorkflowKey(run) : undefined;
+		if (key === undefined)
+			return;
+		const loginProblem = (member) => {
+			if (!results.has(member.name))
+				results.set(member.name, tryLogin(run, member.name, workflowLogin(member, invocation), key.keys));
+			return (0,abort/* untilAborted */.Eu)(results.get(member.name), run.signal);
+		};
+		const problems = await Promise.all(added.map(loginProblem));
+		const lockedOut = added.flatMap((member, index) => {
+			const why = problems[index];
+			const command = authorizeCommand(run, workflowLogin(member, invocation), key.record, invocation);
+			return why === undefined ? [] : { where: member.name, why, command };
+		});
+		if (lockedOut.length === 0)
+			return;
+		if (present.length > 0 && !(await worksOnAny(present, loginProblem)))
+			return;
+		if (present.length > 0 && !mustGoOn(run, plan, observed))
+			throw lockedOutFailure(lockedOut);
+		const condition = present.length > 0 ? '' : 'if you have set them up, ';
+		for (const { where, command } of lockedOut)
+			warnings.set(where, `${where}: the workflows' SSH key cannot log in there; ${condition}authorize it with ${command}`);
+	};
+	return { checkNewHosts, warnings };
+};
+const splitHosts = ({ inputs: { desired } }, plan, { hosts }, { cluster }) => {
+	const isKnown = ({ name }) => hosts.some(({ member, hasMemberData, destroyed }) => member === name && (hasMemberData || destroyed));
+	// The key is authorized after the first deploy, so only a cluster that is created again is checked.
+	const startsAgain = cluster?.values.get('cluster-state')?.text === 'existing';
+	const stages = (0,plan_plan/* allStages */.Dk)(plan);
+	const isRebuilt = desired.operation === 'restore' || (startsAgain && (0,stage/* membersIn */.Jp)(stages, 'guard').length > 0);
+	const joining = (0,stage/* membersIn */.Jp)(stages, 'join');
+	const added = desired.members.filter((member) => joining.includes(member.name) || (isRebuilt && !isKnown(member)));
+	const present = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter((member) => isKnown(member) && !added.includes(member));
+	return { added, present };
+};
+const mustGoOn = ({ inputs: { desired }, progress }, plan, { cluster }) => desired.operation === 'restore' ||
+	desired.forceNewCluster !== undefined ||
+	cluster === undefined ||
+	(0,plan_plan/* bringsMembersBack */.U1)(plan) ||
+	progress.changed;
+const worksOnAny = async (members, loginProblem) => {
+	for (const member of members)
+		if ((await loginProblem(member)) === undefined)
+			return true;
+	return false;
+};
+const keyPathOf = ({ folder }) => (0,external_node_path_.join)(folder, key_records/* KEY_FILE_NAMES */._Q['ssh-private-key']);
+const findWorkflowKey = async ({ inputs: { desired }, environment, maskSecret }) => {
+	const { env } = process;
+	const addresses = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map(({ address }) => address);
+	const { records } = (0,saved_keys/* findKeyRecords */.tu)(addresses, desired.certificates.caPem, env);
+	const record = records.find((one) => (0,files/* isPlainFile */.Dn)(keyPathOf(one)));
+	if (record === undefined)
+		return undefined;
+	const { keysToOffer } = await (0,terminal_identities/* makeIdentityFinder */.dC)({ env, prompt: undefined, passphrase: '', maskSecret })({
+		configuredFiles: [keyPathOf(record)],
+		defaultFiles: [],
+		agentSocket: environment.agentSocket,
+		identitiesOnly: true,
+		certificate: '',
+		certificateFiles: [],
+	});
+	// There is no `preferredKey`, because a second connection would offer it again after it has failed.
+	const { identities } = keysToOffer();
+	const keys = { identities, keySummary: `the server rejected ${keyPathOf(record)}` };
+	return keys.identities.length > 0 ? { record, keys } : undefined;
+};
+const workflowLogin = ({ ssh }, { source }) => source.cluster && source.setByInvocation.includes('ssh-user') && ssh.user === source.read('ssh-user')
+	? { ...ssh, user: source.cluster.values.get('ssh-user')?.text || (0,table/* defaultOf */.HA)('ssh-user') }
+	: ssh;
+const tryLogin = async (run, member, target, keys) => {
+	const options = (0,sessions/* sshOptions */.bN)(run);
+	const keyring = (hop) => (0,known_hosts/* formatTarget */.P4)(hop) === (0,known_hosts/* formatTarget */.P4)(target) ? keys : options.auth.keyring?.(hop);
+	try {
+		const session = await (0,ssh_session/* openSession */.fA)({ ...options, auth: { ...options.auth, keyring }, member, target });
+		await session.close();
+		return undefined;
+	}
+	catch (error) {
+		return (0,failure/* errorClause */.Y7)(error);
+	}
+};
+const authorizeCommand = ({ inputs: { desired, commands } }, { user, host, port }, record, { source: { clustersFile, cluster }, flags }) => {
+	const pathsIn = (text = '', directory = '.') => (0,chosen_cluster/* referencedFiles */.Rc)(text).map((path) => (0,external_node_path_.resolve)(directory, (0,tilde/* expandTilde */.X)(path.trim(), process.env)));
+	const flagPaths = (name) => pathsIn(flags.get(name)?.join('\n'));
+	const [knownHosts] = [
+		...flagPaths('ssh-known-hosts'),
+		...pathsIn(cluster?.values.get('ssh-known-hosts')?.text, (0,external_node_path_.dirname)(clustersFile?.path ?? '.')),
+	].filter(files/* isPlainFile */.Dn);
+	const [ownKey] = [...flagPaths('ssh-private-key'), record.files['ssh-private-key'] ?? ''].filter(files/* isPlainFile */.Dn);
+	const { jumps } = desired.ssh;
+	const options = [
+		knownHosts && `UserKnownHostsFile=${sshOptionPath(knownHosts)}`,
+		ownKey && `IdentityFile=${sshOptionPath(ownKey)}`,
+		port !== 22 && `Port=${port}`,
+		jumps.length > 0
+			? `ProxyJump=${jumps.map(known_hosts/* formatTarget */.P4).join(',')}`
+			: commands.sshProxy && `ProxyCommand=${commands.sshProxy}`,
+	].flatMap((option) => (option ? ['-o', option] : []));
+	// Without -f, ssh-copy-id mistakes a login with the user's own key for the new key, and skips the host.
+	return (0,advised_command/* shell */.vf) `ssh-copy-id ${['-f', '-i', `${keyPathOf(record)}.pub`, ...options, `${user}@${host}`]}`;
+};
+const sshOptionPath = (path) => {
+	const escaped = path.replaceAll('%', '%%').replace(/["\\]/g, '\\$&');
+	return /[\s']/.test(path) ? `"${escaped}"` : escaped;
+};
+const lockedOutFailure = (hosts) => {
+	const problems = hosts.map(({ where, why, command }) => {
+		const next = `authorize the key with ${command}`;
+		return [`${where}: ${why} (${next})`, { where, what: why, next }];
+	});
+	return new failure/* Failure */.HR({
+		what: "the workflows' SSH key cannot log in to every new host, so they would fail after this deploy",
+		...failure/* NOTHING_CHANGED */.Dh,
+		next: failure/* FIX_LISTED_PROBLEMS */.LR,
+		each: problems.map(([text]) => text),
+		problems: new Map(problems),
+	});
+};
+
+;// CONCATENATED MODULE: ./src/terminal/hooks.ts
+
+const withTerminalHooks = async (job, work) => {
+	const { checkNewHosts, warnings } = workflowKeyCheck(job);
+	const terminal = {
+		checkNewHosts,
+		afterBootstrap: async ({ ci }) => {
+			const { recordBootstrap } = await Promise.all(/* import() | init */[__webpack_require__.e(309), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 1620));
+			await recordBootstrap(job.source, ci);
+		},
+	};
+	try {
+		await work((inputs, ci) => ({ ...job.start(inputs, ci), terminal }));
+	}
+	finally {
+		// These come last, so that a long recovery does not scroll them out of sight.
+		for (const warning of warnings.values())
+			job.ci.warning(warning);
+	}
 };
 
 
@@ -1574,6 +1685,107 @@ const arrangeKeys = ({ configuredFiles, defaultFiles, agent, certificates, certi
 	};
 	const unusable = keylessFiles.flatMap((file) => configuredFiles.includes(file) && file.problem ? `${file.name} ${file.problem}` : []);
 	return { forHost, locations, missingReasons, unusable };
+};
+
+
+/***/ }),
+
+/***/ 37956:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Sy: function() { return /* binding */ readSaved; },
+/* harmony export */   Vo: function() { return /* binding */ savedPathsOf; },
+/* harmony export */   bX: function() { return /* binding */ isKeyOf; },
+/* harmony export */   tu: function() { return /* binding */ findKeyRecords; }
+/* harmony export */ });
+/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
+/* harmony import */ var _init_files_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(73649);
+/* harmony import */ var _init_key_records_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(37802);
+/* harmony import */ var _inputs_secret_text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(94165);
+/* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(39039);
+/* harmony import */ var _pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(3455);
+/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(14839);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48992);
+/* harmony import */ var _identities_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(37924);
+
+
+
+
+
+
+
+
+
+
+const savedPathsOf = (records, input) => [
+	...new Set(records
+		.flatMap(({ folder, files }) => [
+		files[input] ?? [],
+		(0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(folder, _init_key_records_js__WEBPACK_IMPORTED_MODULE_3__/* .KEY_FILE_NAMES */ ._Q[input]),
+	])
+		.flat()),
+];
+const readSaved = (records, input) => savedPathsOf(records, input).flatMap((path) => {
+	// A record may have the path of a pipe from `@<(command)`.
+	const text = (0,_init_files_js__WEBPACK_IMPORTED_MODULE_2__/* .isPlainFile */ .Dn)(path) ? (0,_identities_js__WEBPACK_IMPORTED_MODULE_8__/* .readFileIfExists */ .QD)(path) : undefined;
+	return text === undefined ? [] : { path, text };
+});
+const parseKeyRecord = (text, env) => {
+	const { hosts, folder, files, user, identityFiles } = (0,_text_js__WEBPACK_IMPORTED_MODULE_9__/* .jsonFields */ .yX)(text.trim());
+	if (!Array.isArray(hosts) || typeof folder !== 'string')
+		return undefined;
+	const absolute = (path) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)((0,_init_key_records_js__WEBPACK_IMPORTED_MODULE_3__/* .keyRecordsDirectory */ .N0)(env), (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_5__/* .expandTilde */ .X)(path, env));
+	const paths = _init_key_records_js__WEBPACK_IMPORTED_MODULE_3__/* .RECORDED_INPUTS */ .hh.flatMap((name) => {
+		const path = files?.[name];
+		return typeof path === 'string' ? [[name, absolute(path)]] : [];
+	});
+	const byLogin = Object.entries(identityFiles ?? {}).map(([login, list]) => [login, [list].flat().map(String).map(absolute)]);
+	return {
+		hosts: hosts.map(String),
+		folder: absolute(folder),
+		files: Object.fromEntries(paths),
+		identityFiles: Object.fromEntries(byLogin),
+		...(typeof user === 'string' && { user }),
+	};
+};
+const readKeyRecords = (env) => {
+	const root = (0,_init_key_records_js__WEBPACK_IMPORTED_MODULE_3__/* .keyRecordsDirectory */ .N0)(env);
+	const names = (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.statSync)(root, { throwIfNoEntry: false })?.isDirectory() ? (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.readdirSync)(root) : [];
+	const recordFiles = names
+		.map((name) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(root, name))
+		.filter((path) => path.endsWith('.json') && (0,_init_files_js__WEBPACK_IMPORTED_MODULE_2__/* .isPlainFile */ .Dn)(path))
+		.toSorted((a, b) => (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.statSync)(b).mtimeMs - (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.statSync)(a).mtimeMs)
+		.map((path) => ({ path, record: parseKeyRecord((0,_identities_js__WEBPACK_IMPORTED_MODULE_8__/* .readFileIfExists */ .QD)(path) ?? '', env) }));
+	const records = recordFiles.flatMap(({ record }) => record ?? []);
+	const implicit = names
+		.filter((name) => !name.endsWith('.json') && !records.some(({ folder }) => folder === (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(root, name)))
+		.map((name) => {
+		const record = { hosts: [name], folder: (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(root, name), files: {} };
+		const lines = readSaved([record], 'ssh-known-hosts').flatMap(({ text }) => text.split('\n'));
+		const knownNames = lines.map((line) => line.split(' ')[0].replace('[', '').split(']')[0]);
+		return { ...record, hosts: [name, ...knownNames] };
+	});
+	return {
+		records: [...records, ...implicit],
+		damaged: recordFiles.flatMap(({ path, record }) => (record ? [] : path)),
+	};
+};
+const findKeyRecords = (addresses, caCert, env) => {
+	const { records, damaged } = readKeyRecords(env);
+	const trusted = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .certificatesIn */ .Yc)((0,_inputs_secret_text_js__WEBPACK_IMPORTED_MODULE_4__/* .cleanPem */ .mE)(caCert)).map(({ pem }) => pem);
+	const hasOurCa = (record) => trusted.length > 0 &&
+		readSaved([record], 'ca-cert').some(({ text }) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .certificatesIn */ .Yc)(text).some(({ pem }) => trusted.includes(pem)));
+	const byAddress = records.filter(({ hosts }) => hosts.some((host) => addresses.includes(host)));
+	const byBoth = byAddress.filter(hasOurCa);
+	return { records: byBoth.length > 0 ? byBoth : [...records.filter(hasOurCa), ...byAddress], damaged };
+};
+const isKeyOf = (certificates, text) => {
+	const { key } = (0,_pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_6__/* .readCaKey */ .uQ)((0,_inputs_secret_text_js__WEBPACK_IMPORTED_MODULE_4__/* .cleanPem */ .mE)(text));
+	return (key !== undefined && (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .certificatesIn */ .Yc)((0,_inputs_secret_text_js__WEBPACK_IMPORTED_MODULE_4__/* .cleanPem */ .mE)(certificates)).some(({ x509 }) => x509.checkPrivateKey(key)));
 };
 
 
@@ -1886,4 +2098,4 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'dfc57e97d8a9bdda9077a7ba5af659dff2d17b6f5ee818ee5a821840ada64d8a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8b028d425931fdbb4de6e5d9223266168fd8ba0d304875a05dbd12e66db0d14e') throw new Error('etcd-deploy was updated during this run; run it again');

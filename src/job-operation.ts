@@ -9,8 +9,10 @@ import { abortedRunFailure, watchSignals } from './run/ending/cancel.js'
 import { removeStaleRunnerFiles } from './run/ending/clean-up.js'
 import { withApprovedDigest } from './run/forge.js'
 import { performOperation } from './run/operations.js'
+import { requireReviewedDestinations } from './run/pull-request.js'
 import { newRun, type Run } from './run/run.js'
 import type { Keyring } from './ssh/keyring.js'
+import type { ConfiguredJob } from './terminal/configured-run.js'
 
 export interface OperationResult {
   /** Undefined if the inputs were invalid. */
@@ -24,7 +26,7 @@ export interface OperationResult {
  * Reads the inputs and performs the operation until it ends or is cancelled. Outside GitHub, first deletes
  * stale runner files. Any error is returned as `failure`.
  */
-export const runOperation = async (job: Job, { yes }: CommandLine): Promise<OperationResult> => {
+export const runOperation = async (job: Job, { yes, flags }: CommandLine): Promise<OperationResult> => {
   const { system, environment, startedAt, ci, maskSecret, source } = job
   let run: Run | undefined
   const isAtTerminal = isStartedAtTerminal(process.env)
@@ -44,28 +46,19 @@ export const runOperation = async (job: Job, { yes }: CommandLine): Promise<Oper
   const start = (inputs: Inputs, log = ci): Run =>
     (run = newRun({ ci: log, inputs, environment, startedAt, signal, abort, maskSecret }))
   const perform = async (): Promise<void> => {
-    const clusterName = source.cluster?.name
     if (isInCi(process.env)) {
       const given = readJobInputs(job)
+      requireReviewedDestinations(given.desired, source, process.env)
       const inputs =
         given.desired.expectPlan === FROM_PULL_REQUEST
           ? await withApprovedDigest(start(given), source)
           : given
       return performOperation(start(inputs), inputs.desired)
     }
-    const parse = (found: Job['source'], keyring?: Keyring) =>
-      readJobInputs({ ...job, source: found }, keyring)
-    if (clusterName !== undefined) {
-      const { performOnConfiguredCluster } = await import(
-        /* webpackChunkName: "terminal" */ './terminal/configured-run.js'
-      )
-      return performOnConfiguredCluster({ ...job, clusterName, isApproved: yes, signal, start, parse })
-    }
-    const { readWithFoundKeys } = await import(
-      /* webpackChunkName: "terminal" */ './terminal/found-inputs.js'
+    const { withTerminalHooks } = await import(/* webpackChunkName: "terminal" */ './terminal/hooks.js')
+    return withTerminalHooks({ ci, source, flags, start }, (startWithHooks) =>
+      performOutsideCi(job, { isApproved: yes, signal, start: startWithHooks }),
     )
-    const { inputs, log } = await readWithFoundKeys({ ...job, signal, parse })
-    return performOperation(start(inputs, log), inputs.desired)
   }
   let failure: unknown
   try {
@@ -77,6 +70,23 @@ export const runOperation = async (job: Job, { yes }: CommandLine): Promise<Oper
     if (signal.aborted) printMemberStates()
   }
   return { run, failure, signal }
+}
+
+const performOutsideCi = async (
+  job: Job,
+  options: Pick<ConfiguredJob, 'isApproved' | 'signal' | 'start'>,
+): Promise<void> => {
+  const clusterName = job.source.cluster?.name
+  const parse = (found: Job['source'], keyring?: Keyring) => readJobInputs({ ...job, source: found }, keyring)
+  if (clusterName !== undefined) {
+    const { performOnConfiguredCluster } = await import(
+      /* webpackChunkName: "terminal" */ './terminal/configured-run.js'
+    )
+    return performOnConfiguredCluster({ ...job, ...options, clusterName, parse })
+  }
+  const { readWithFoundKeys } = await import(/* webpackChunkName: "terminal" */ './terminal/found-inputs.js')
+  const { inputs, log } = await readWithFoundKeys({ ...job, ...options, parse })
+  return performOperation(options.start(inputs, log), inputs.desired)
 }
 
 /** The message of a Failure or an abort explains it fully, so its stack need not be logged. */

@@ -1,10 +1,10 @@
-/** Adds a cluster to the text of etcd-clusters.yml. Only inserts text, so comments and formatting stay. */
+/** Adds a cluster or an input to the text of etcd-clusters.yml. Comments and formatting stay as they are. */
 import { isDeepStrictEqual } from 'node:util'
 import type { Pair, ParsedNode, YAMLMap } from 'yaml'
 import { yaml } from '../etcd/settings/yaml.js'
 import { Failure } from '../failure.js'
 import { type ClusterEntry, parseClustersFile } from '../inputs/clusters-file.js'
-import { inputFailure } from '../inputs/table.js'
+import { inputFailure, type InputName } from '../inputs/table.js'
 import type { InputTexts } from './types.js'
 
 /** The inputs that are written as lists. Others with several lines, such as digests, are blocks of text. */
@@ -45,6 +45,25 @@ export const addCluster = (
   })
 }
 
+/**
+ * Returns the text with one input of a cluster set to a plain word. Throws Failure if that would change
+ * anything else, such as another cluster that is an alias of this one.
+ */
+export const setClusterInput = (
+  file: { readonly path: string; readonly text: string },
+  name: string,
+  input: InputName,
+  word: string,
+): string => {
+  const expected = parseClustersFile(file.path, file.text)
+    .clusters.map(comparable)
+    .map((one) => (one.name === name ? { ...one, texts: { ...one.texts, [input]: word } } : one))
+  const text = withInput(file.text, name, input, word) ?? ''
+  const after = parseClustersFile(file.path, text)
+  if (after.problems.length === 0 && isDeepStrictEqual(after.clusters.map(comparable), expected)) return text
+  throw new Failure({ what: `${input} cannot be set for ${name} alone` })
+}
+
 const comparable = ({ name, wave, values }: ClusterEntry) => ({
   name,
   wave,
@@ -52,6 +71,30 @@ const comparable = ({ name, wave, values }: ClusterEntry) => ({
 })
 
 type ParsedMap = YAMLMap.Parsed<ParsedNode, ParsedNode | null>
+
+const pairIn = (map: ParsedNode | null | undefined, name: string) => {
+  const { isMap, isScalar } = yaml()
+  return isMap(map) ? map.items.find(({ key }) => isScalar(key) && key.value === name) : undefined
+}
+
+const lineStartIn = (text: string, offset: number): number => text.slice(0, offset).lastIndexOf('\n') + 1
+
+const lineEndOf = (text: string): string => (text.includes('\r\n') ? '\r\n' : '\n')
+
+/** Replaces the input's value, or adds it below the cluster's name. Undefined if the entry is no mapping. */
+const withInput = (text: string, name: string, input: string, word: string): string | undefined => {
+  const { isMap, parseDocument } = yaml()
+  const top = parseDocument(text, { schema: 'failsafe' }).contents
+  const { key, value: entry } = pairIn(pairIn(top, 'clusters')?.value, name) ?? {}
+  if (key === undefined || !isMap(entry)) return undefined
+  const old = pairIn(entry, input)?.value?.range
+  if (old) return `${text.slice(0, old[0])}${word}${text.slice(old[1])}`
+  if (entry.flow) return insertIntoFlowMap(text, entry, { [input]: word })
+  const [firstKey] = entry.items[0]!.key.range
+  const indent = ' '.repeat(firstKey - lineStartIn(text, firstKey))
+  const at = text.indexOf('\n', key.range[1]) + 1
+  return `${text.slice(0, at)}${indent}${input}: ${word}${lineEndOf(text)}${text.slice(at)}`
+}
 
 /** Inserts an entry in the file's own style: block or flow, indentation and line endings. */
 const withEntry = (text: string, name: string, entry: object): string => {
@@ -63,21 +106,20 @@ const withEntry = (text: string, name: string, entry: object): string => {
   if (isMap(clusters) && clusters.flow) return insertIntoFlowMap(text, clusters, { [name]: entry })
   if (isMap(top) && top.flow) return insertIntoFlowMap(text, top, { clusters: { [name]: entry } })
 
-  const lineStart = (offset: number): number => text.slice(0, offset).lastIndexOf('\n') + 1
   const columnOf = ({ range: [start] }: ParsedNode): number =>
-    text.slice(lineStart(start), start).replace('\uFEFF', '').length
+    text.slice(lineStartIn(text, start), start).replace('\uFEFF', '').length
   const margin = pairs[0] ? columnOf(pairs[0].key) : 0
   const firstCluster = isMap(clusters) ? clusters.items[0] : undefined
   const indent = firstCluster ? columnOf(firstCluster.key) - margin : 2
   const nextPair = index < 0 ? undefined : pairs[index + 1]
   const sectionEnd = nextPair
-    ? lineStart(nextPair.key.range[0])
+    ? lineStartIn(text, nextPair.key.range[0])
     : (/^\.\.\.(?=\s|$)/m.exec(text)?.index ?? text.length)
   const head =
     index < 0
       ? text.slice(0, sectionEnd)
       : withoutTrailingComments(text.slice(0, sectionEnd), margin + indent)
-  const lineEnd = text.includes('\r\n') ? '\r\n' : '\n'
+  const lineEnd = lineEndOf(text)
   const lines = stringify({ clusters: { [name]: entry } }, { indent, lineWidth: 0, singleQuote: true })
     .split('\n')
     .slice(index < 0 ? 0 : 1, -1)

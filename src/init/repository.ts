@@ -51,7 +51,7 @@ export const readRemotes = async (root: string, print: (line: string) => void): 
  * Returns the file's text, including any byte order mark, and its encoding. The text is empty if there is no
  * file. Throws Failure if the file cannot be read, or could not be written back byte for byte.
  */
-const readConfig = (path: string): Pick<ChangedFile, 'path' | 'text' | 'encoding'> => {
+export const readConfig = (path: string): Pick<ChangedFile, 'path' | 'text' | 'encoding'> => {
   if (!isTaken(path)) return { path, text: '', encoding: 'utf8' }
   let bytes: Buffer
   try {

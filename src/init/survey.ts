@@ -15,6 +15,7 @@ import { createCa } from '../pki/new-ca.js'
 import { blockedFailure } from '../plan/blocked.js'
 import { makePlan } from '../plan/make-plan.js'
 import { presentPorts } from '../plan/other-etcds/advice.js'
+import { planKind } from '../plan/plan-kind.js'
 import type { Plan, ReadyPlan } from '../plan/plan.js'
 import { runsWithoutCa } from '../plan/state/adopted.js'
 import { currentVersionOf } from '../plan/state/versions.js'
@@ -51,7 +52,7 @@ export const directoriesToOmit = (plan: Plan, userInputs: InputTexts): readonly 
     ? (['bin-dir', 'ca-dir'] as const).filter((name) => userInputs[name] === undefined)
     : []
 
-/** Returns the free directories that a plan advises in place of those of NEW_CLUSTER that hold other files. */
+/** Returns the free directories that a plan advises if those of NEW_CLUSTER hold other files. */
 export const advisedDirectories = (plan: Plan, userInputs: InputTexts): InputTexts =>
   Object.fromEntries(
     (plan.kind === 'blocked' ? plan.findings : [])
@@ -77,7 +78,9 @@ export const surveyHosts = async (
 ): Promise<Survey> => {
   const { env, dialog } = environment
   const planWith = async (inputs: InputTexts) => {
-    const parsed = parseAfterLogin(() => parseInputs({ ...inputs, operation: 'plan' }, env))
+    // Traces of a former cluster stop the first deploy, but not `init`: a restore needs its files too.
+    const texts = { ...(!detected.clusterExists && { 'cluster-state': 'new' }), ...inputs, operation: 'plan' }
+    const parsed = parseAfterLogin(() => parseInputs(texts, env))
     const { desired, observed } = await observeAsDeploy(parsed, sessions, environment)
     const plan = makePlan(desired, observed, { now: new Date() })
     return { inputs, desired, plan, warnings: parsed.warnings, clusterId: observed.cluster?.clusterId ?? '' }
@@ -115,6 +118,8 @@ export const surveyHosts = async (
     isNewCluster: !detected.clusterExists,
     inputs: {
       'expect-cluster-id': clusterId,
+      // A cluster that is stopped reports no ID, and needs this guard against a bootstrap instead.
+      ...(clusterId === '' && planKind(plan) !== 'bootstrap' && { 'cluster-state': 'existing' }),
       ...(!detected.clusterExists && { version: RECOMMENDED_VERSION }),
       ...inputs,
     },

@@ -1,6 +1,7 @@
 /** A run is one invocation of an operation: its inputs, its log, and the results that it has so far. */
 import { type Ci, POST_STEP_STATE } from '../ci/port.js'
 import type { Desired } from '../cluster/desired.js'
+import type { Observed } from '../cluster/observed.js'
 import { isOperationName } from '../cluster/operations.js'
 import { type Failure, failureFacts } from '../failure.js'
 import type { Attempt } from '../health/attempts.js'
@@ -8,6 +9,7 @@ import { reportedVerdict } from '../health/verdict.js'
 import type { RunLock } from '../host/lock.js'
 import type { Inputs } from '../inputs/read.js'
 import type { Message } from '../message.js'
+import type { ReadyPlan } from '../plan/plan.js'
 import type { Stage } from '../plan/stage.js'
 import type { Outcome, RunResults } from '../report/outcome.js'
 import { formatDuration } from '../time/format.js'
@@ -45,12 +47,21 @@ export type Progress = { -readonly [K in keyof RunResults]: RunResults[K] } & {
   position: string
 }
 
+/** The work that only a run on the user's own machine has. Absent in CI. */
+export interface TerminalHooks {
+  /** Called with each plan, before it is applied. Throws Failure if it would lock the workflows out. */
+  checkNewHosts(run: Run, plan: ReadyPlan, observed: Observed): Promise<void>
+  /** Called when the members of a new cluster accept writes, before its final check. Never rejects. */
+  afterBootstrap(run: Run): Promise<void>
+}
+
 export interface Run {
   readonly ci: Ci
   readonly inputs: Inputs
   /** The desired state as the inputs gave it. Locating the members and each step replace `inputs.desired`. */
   readonly inputDesired: Desired
   readonly environment: RunEnvironment
+  readonly terminal?: TerminalHooks
   readonly phases: Phases
   /** The progress lines of the current log group. */
   readonly activity: ActivityReporter

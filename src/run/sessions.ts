@@ -189,7 +189,7 @@ const useAndClose = async <T>(run: Run, opened: readonly HostSession[], work: Se
   }
 }
 
-const sshOptions = ({
+export const sshOptions = ({
   ci,
   inputs: { desired, secrets, commands, keyring },
   environment,

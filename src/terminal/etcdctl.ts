@@ -12,6 +12,7 @@ import { detectEnvironment } from '../run-environment.js'
 import { layOutError } from '../report/error-layout.js'
 import { makeSecretRegistry } from '../report/redact.js'
 import { runUsersEtcdctl } from '../run/etcdctl.js'
+import { requireReviewedDestinations } from '../run/pull-request.js'
 import { type RunOptions, newRun } from '../run/run.js'
 import { waitAtMost } from '../time/abort.js'
 import { type KeySearchOptions, readWithFoundKeys } from './found-inputs.js'
@@ -89,6 +90,7 @@ const connectAndRun = async (
     ? await readWithFoundKeys({ ...context, source, parse })
     : { inputs: parse(source, undefined), log: ci }
   for (const warning of inputs.warnings) ci.warning(warning)
+  requireReviewedDestinations(inputs.desired, source, env)
   const run = newRun({
     ...context,
     ci: log,

@@ -22,7 +22,11 @@ beforeAll(async () => {
 afterAll(() => resetHosts(lab, HOSTS))
 
 const deploy = async (more: Texts = {}): Promise<string> => {
-  const { outputs } = await action.succeed('deploy', { ...(await lab.inputs(HOSTS, VERSION)), ...more })
+  const { outputs } = await action.succeed('deploy', {
+    ...(await lab.inputs(HOSTS, VERSION)),
+    'cluster-state': 'new',
+    ...more,
+  })
   expect(outputs['plan-kind']).toBe('bootstrap')
   return outputs['cluster-id']!
 }

@@ -1,5 +1,13 @@
-import { spawn } from 'node:child_process'
-import { copyFileSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { execFileSync, spawn } from 'node:child_process'
+import {
+  copyFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
@@ -179,4 +187,55 @@ test('restore and destroy proceed only after the cluster ID is typed', async () 
   expect(restored).not.toBe(clusterId)
   await passes('destroy', [[`ID, ${restored}: `, `${restored}\r`]])
   expect(await lab.on(1, 'systemctl is-active etcd || true')).not.toMatch(/^active/)
+})
+
+test('after a destroy or a reinstallation, deploy creates an empty cluster only on request, and restore works', async () => {
+  const refusal = async (words: string): Promise<string> => {
+    const { code, log } = await command(words)
+    expect(code, log).toBe(1)
+    expect(log.replace(/\s+/g, ' ')).toMatch(/run the restore operation .*--cluster-state new/)
+    return log
+  }
+  const file = readFileSync(join(repository, 'etcd-clusters.yml'), 'utf8')
+  expect(file).toContain('  staging:\n    cluster-state: existing\n')
+  // The previous test has destroyed the cluster, unless this one runs alone.
+  if ((await lab.on(1, 'systemctl is-active etcd || true')) === 'active\n')
+    await passes(`destroy --yes --confirm ${await readClusterId()}`)
+  await refusal('deploy --yes')
+  await passes('deploy --yes --cluster-state new')
+  await ctl('put /kept yes')
+  await passes('backup --snapshot-download ~/snapshots')
+
+  // Without the line in the file, each kind of trace on the host is enough.
+  await lab.on(1, 'systemctl disable --now etcd; rm -r /etc/systemd/system/etcd.service /var/lib/etcd')
+  await lab.on(1, 'systemctl daemon-reload; rm -r /var/lib/etcd-deploy/etcd/*')
+  expect(await refusal('plan --cluster-state auto')).toContain('state directory')
+  await lab.on(1, 'rm -r /var/lib/etcd-deploy')
+  expect(await refusal('plan --cluster-state auto')).toContain('has a snapshot of')
+
+  await blankHosts(lab, [1])
+  await refusal('deploy --yes')
+  expect(await passes('restore --yes --restore-from ~/snapshots')).toContain('ssh-copy-id')
+  expect(await ctl('get /kept --print-value-only')).toBe('yes\n')
+  expect(readFileSync(join(repository, 'etcd-clusters.yml'), 'utf8')).toBe(file)
+})
+
+test("deploy adds a host only once the workflows' key works there, and the advised command authorizes it", async () => {
+  const added = lab.hosts[1]!.address
+  const authorized = '/root/.ssh/authorized_keys'
+  const hosts = `staging --hosts ${lab.hosts[0]!.address},${added} --allow-even-members`
+  await blankHosts(lab, [2])
+  onTestFinished(() => blankHosts(lab, [1, 2]))
+  copyFileSync(lab.ssh.knownHostsFile, join(repository, 'staging/known_hosts'))
+  // The workflows are not set up yet.
+  expect(await passes(`plan ${hosts}`)).not.toContain('ssh-copy-id')
+
+  const publicKey = readFileSync(join(home, 'vault/etcd-deploy.pub'), 'utf8').trim()
+  await lab.on(1, `echo ${quote(publicKey)} >>${authorized}`)
+  const { code, log } = await command(`deploy ${hosts} --yes`)
+  expect([code, log]).toEqual([1, expect.stringContaining('nothing was changed')])
+  const advised = /ssh-copy-id .*/.exec(log)![0]
+  execFileSync('sh', ['-c', advised], { env: { PATH: process.env['PATH'], HOME: home }, stdio: 'pipe' })
+  await passes(`deploy ${hosts} --yes`)
+  await passes(`plan ${hosts} --ssh-private-key @~/vault/etcd-deploy`)
 })

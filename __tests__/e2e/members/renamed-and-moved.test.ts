@@ -67,7 +67,7 @@ test('a restore onto a host that left before the service was renamed removes its
 test('a new cluster on a host that left another one removes the old unit', async () => {
   const cluster = await renamedAfterLeave()
   const hosts = cluster.lab.hosts[1]!.address
-  passed(await cluster.go(VERSION, { ...RENAMED, hosts }))
+  passed(await cluster.go(VERSION, { ...RENAMED, hosts, 'cluster-state': 'new' }))
   expect(await cluster.lab.on(2, 'systemctl show -p LoadState etcd')).toBe('LoadState=not-found\n')
   passed(await cluster.go(VERSION, { hosts, operation: 'health' }))
 }, 400_000)

@@ -114,7 +114,7 @@ step('a destroy that keeps the data', async () => {
 step('a deploy of etcd 3.6 after that', async (context) => {
   context.skip(missingIn(lab(), [LATEST[1]]).length > 0, `this machine cannot have etcd ${LATEST[1]}`)
   cluster.edit({ version: LATEST[1] })
-  confirm = (await cluster.survive('deploy')).outputs['cluster-id']!
+  confirm = (await cluster.survive('deploy', { 'cluster-state': 'new' })).outputs['cluster-id']!
 })
 
 step('a changed flag on etcd 3.6', () => change({ 'etcd-args': '--snapshot-count=30000' }))

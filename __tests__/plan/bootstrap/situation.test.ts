@@ -269,6 +269,13 @@ describe('cluster-state and expect-cluster-id', () => {
         'was never finished',
       ],
       [
+        'existing finishes a bootstrap whose members all have data',
+        asked({ clusterState: 'existing' }),
+        w.observedState(hosts(w.waitingHost, w.waitingHost, w.waitingHost)),
+        'bootstrap',
+        'finish the bootstrap',
+      ],
+      [
         'existing accepts an existing cluster',
         asked({ clusterState: 'existing' }),
         w.convergedState,

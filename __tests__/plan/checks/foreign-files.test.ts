@@ -45,7 +45,10 @@ const planOf = (observed: Observed, more: Partial<Desired> = {}): Plan =>
   makePlan({ ...w.desired, ...more }, observed, { now: w.now })
 
 const bootstrap = (third: Build, more: Partial<Desired> = {}): Plan =>
-  planOf(w.observedState(w.hostsOf(w.bareHost, w.bareHost, third)), more)
+  planOf(w.observedState(w.hostsOf(w.bareHost, w.bareHost, third)), {
+    etcd: { ...w.desired.etcd, clusterState: 'new' },
+    ...more,
+  })
 
 const join = (third: Build, more: Partial<Desired> = {}): Plan =>
   planOf(observedCluster(rows.slice(0, 2), third), more)

@@ -22,6 +22,7 @@ import { ourMemberHoldsData } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
 import { findListedMember } from '../state/member-list.js'
 import { type Survivors, findSurvivors } from '../state/survivors.js'
+import { RUN_AS_NEW } from './cluster-state.js'
 import { type Evidence, layoutInUnit, stoppedEtcdEvidence, classifyHost, FINDING_KINDS } from './evidence.js'
 
 /** The share of hosts that still have usable data. */
@@ -130,7 +131,7 @@ const adviceToHostWithoutData = (
   const mayBeNew = evidence.kind !== 'lost' && listed === undefined
   const restoreDisk = `bring its disk back (is it mounted?) and run ${shell`systemctl start ${serviceName}`} there${mayBeNew ? ', or leave it out of hosts if it was never a member' : ''}`
   if (remaining === 'none') {
-    return `${restoreDisk}; otherwise restore a snapshot (docs/restore.md); only if you no longer need any of the cluster's data, delete /etc/systemd/system/${serviceName}.service on all hosts, and the next run bootstraps an empty cluster`
+    return `${restoreDisk}; otherwise restore a snapshot (docs/restore.md); only if you no longer need any of the cluster's data, delete /etc/systemd/system/${serviceName}.service on all hosts, and ${RUN_AS_NEW}`
   }
   return remaining === 'minority'
     ? `${restoreDisk}; if it is permanently lost, see docs/lost-quorum.md`

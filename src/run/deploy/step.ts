@@ -4,7 +4,8 @@
 import type { Observed } from '../../cluster/observed.js'
 import type { Site } from '../../host/site.js'
 import { describeStateBeforeStep } from '../../plan/blocked.js'
-import { allStages } from '../../plan/plan.js'
+import { planKind } from '../../plan/plan-kind.js'
+import { allStages, type Plan } from '../../plan/plan.js'
 import { membersIn, stagesBeforeReplan } from '../../plan/stage.js'
 import type { PlanWithTarget } from '../../plan/step.js'
 import { snapshotsForPlan } from '../backup/snapshots.js'
@@ -41,12 +42,16 @@ export const planStep = async (observation: Observation, previous?: Decision): P
       : observation.observed
   if (mode === 'plan') await showUpgradeEvidence(run, sites, observed, draft.plan)
   const planned = observed === observation.observed ? draft : planFrom(run, observed)
-  const takesSnapshot =
-    planned.plan.kind === 'ready' && membersIn(allStages(planned.plan), 'snapshot').length > 0
-  if (!takesSnapshot) return { observed, planned }
+  if (!dependsOnSnapshots(planned.plan, observed)) return { observed, planned }
   const withSnapshots = { ...observed, snapshots: await snapshotsForPlan(run, sites) }
   return { observed: withSnapshots, planned: planFrom(run, withSnapshots) }
 }
+
+/** A new snapshot may displace old ones. Before a bootstrap, snapshots show that the hosts had a cluster. */
+const dependsOnSnapshots = (plan: Plan, { hosts }: Observed): boolean =>
+  planKind(plan) === 'bootstrap'
+    ? hosts.some(({ snapshotDir }) => snapshotDir?.empty !== true)
+    : plan.kind === 'ready' && membersIn(allStages(plan), 'snapshot').length > 0
 
 /** Prints a plan and returns its next step. Throws Failure if it is blocked or `expect-plan` rejects it. */
 export const approveStep = async (
@@ -55,6 +60,7 @@ export const approveStep = async (
   previous?: Decision,
 ): Promise<Decision> => {
   const decision = decideNextStep(run, observed, previous, planned)
+  await run.terminal?.checkNewHosts(run, decision.plan, observed)
   const caveat = previous ? undefined : clientLockoutCaveat(run, observed, decision.plan)
   if (caveat !== undefined) await logConnectedClients(run, sites, caveat)
   return decision
@@ -98,7 +104,12 @@ export const newStepApplier = (): ApplyStep => {
       const { applyStep } = await loadExecutors()
       const cleanupSites = sitesForStep(observation.cleanupSites, { target, stages, observed })
       const hosts = { observed, sitesBefore: observation.sites, sites, cleanupSites, rolledBack }
-      await applyStep(run, { ...hosts, unchangedState, plan, stages, verify: checks.verify })
+      const verify = async (): Promise<void> => {
+        // The bootstrap markers outlast this call, so a run that resumes after a kill makes it too.
+        if (planKind(plan) === 'bootstrap') await run.terminal?.afterBootstrap(run)
+        await checks.verify()
+      }
+      await applyStep(run, { ...hosts, unchangedState, plan, stages, verify })
     }
     run.progress.rolledBack = rolledBack
     run.progress.applied = [...(run.progress.applied ?? []), ...stages]

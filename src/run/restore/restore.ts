@@ -165,7 +165,7 @@ const refuseRestoreOnFindings = (situation: RestoreObservation, findings: readon
  * whose record is `resumed`, that restore's digest stays valid as long as the inputs are the same.
  */
 const publishAndCheckApproval = (situation: RestoreObservation, plan: Plan, resumed?: SharedRecord) =>
-  situation.run.group('Plan', () => {
+  situation.run.group('Plan', async () => {
     const { run, observed, desired } = situation
     const { expectPlan } = desired
     const published = publishRestorePlan(situation, plan)
@@ -173,7 +173,8 @@ const publishAndCheckApproval = (situation: RestoreObservation, plan: Plan, resu
       expectPlan === resumed?.digest && [undefined, situation.inputsDigest].includes(resumed.settings)
     if (!isStillApproved && !approvedPlan(run, observed, { plan: published.plan, target: desired }))
       throw refusedDigestFailure(published.plan, published.digest, desired)
-    return Promise.resolve({ ...published, digest: expectPlan || published.digest })
+    await run.terminal?.checkNewHosts(run, published.plan, observed)
+    return { ...published, digest: expectPlan || published.digest }
   })
 
 const recordRestoreForReport = ({ progress }: Run, record: SharedRecord): void => {
