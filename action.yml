@@ -331,8 +331,9 @@ inputs:
       defragment or move a member of a cluster with one or two members. Default: `false`.
   allow-downgrade:
     description: >-
-      Allows `deploy` to downgrade to `version` by one minor version, from 3.7 to 3.6 or from 3.6 to 3.5. This input
-      applies to one run and cannot be set in `etcd-clusters.yml`. Default: `false`.
+      Allows `deploy` to downgrade to `version` by one minor version, from 3.7 to 3.6 or from 3.6 to 3.5, or below a
+      patch release that another tool has installed. This input applies to one run and cannot be set in
+      `etcd-clusters.yml`. Default: `false`.
   soak:
     description: >-
       How long each member must stay healthy before the next member is changed. Default: `5s`.
@@ -446,8 +447,8 @@ inputs:
     description: >-
       How to restore keys that have a lease, such as locks and leader election keys. `keep` restores them, although
       `restore-keys` can do so only if the lease still exists. `revoke` omits them: `restore` revokes their leases
-      before clients can connect. If omitted, `restore` keeps these keys with a warning, and `restore-keys` lists them
-      without writing them.
+      before clients can connect. `restore` requires this input if Patroni uses the cluster. Otherwise, if it is
+      omitted, `restore` keeps these keys with a warning, and `restore-keys` lists them without writing them.
   allow-v2-loss:
     description: >-
       Allows a run that makes keys in etcd's v2 store unreachable. This applies to `restore`, because snapshots do not

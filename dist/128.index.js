@@ -20,4 +20,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8b028d425931fdbb4de6e5d9223266168fd8ba0d304875a05dbd12e66db0d14e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7605008890183fce2f27dd8f2d0f3a13e324f1c94629a790b3c8a23c2f27ec53') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -73,7 +73,7 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 /***/ }),
 
-/***/ 80070:
+/***/ 6425:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -7134,129 +7134,8 @@ const restartEngine = (hosts) => defineEngine(async (engine) => {
 	return successResult(engine);
 });
 
-;// CONCATENATED MODULE: ./src/host/restarts.ts
-
-
-
-
-
-
-
-const restartArguments = ({ layout: { serviceName }, root = '' }, operation) => [`${root}${cluster_paths/* STATE_DIR */.e$}/${serviceName}`, serviceName, operation];
-const sanitizedRows = (stdout) => (0,etcdctl/* nonEmptyLines */.yw)(stdout).map((line) => line.split('\t').map((field) => (0,src_text/* visibleLine */.P8)(field)));
-const REBOOT_NEEDED_ANSWERS = ['yes', 'no'];
-const START_MODES = ['manual', 'transient'];
-const NON_PERSISTENT_KINDS = [
-	'memory',
-	'temporary',
-	'unlisted',
-	'noauto',
-	'other-device',
-	'passphrase',
-];
-const readBootFacts = async (site, operation, paths) => {
-	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
-		label: `read what a ${operation} needs`,
-		script: scripts.sh['restart-facts'],
-		args: [
-			...restartArguments(site, operation),
-			site.root ?? '',
-			(0,data/* databasePath */.X6)(site.layout),
-			(0,cluster_paths/* effectiveWalDir */.NU)(site.layout),
-			...paths,
-		],
-		timeoutMs: 120_000,
-	});
-	const rows = sanitizedRows(stdout);
-	const all = (key) => rows.flatMap(([first, ...fields]) => (first === key ? [fields] : []));
-	const [[bootId = '', system] = []] = all('boot');
-	const [[marker], [rebootNeeded], [sshRoute]] = [all('note'), all('need'), all('route')];
-	return {
-		member: site.member,
-		bootId,
-		isShuttingDown: system === 'stopping',
-		...(marker && {
-			note: { ageMs: Number(marker[0]) * 1000, hadEffect: marker[1] === 'yes', isOpen: marker[2] === 'open' },
-		}),
-		...(all('down').length > 0 && {
-			stillDown: all('down').map(([unit = '', state = '']) => ({ unit, state })),
-		}),
-		missing: all('missing').map(([path = '']) => path),
-		...(all('holds').length > 0 && { holdsData: true }),
-		...(all('writing').length > 0 && { isWritingDatabase: true }),
-		...(rebootNeeded && {
-			need: {
-				answer: REBOOT_NEEDED_ANSWERS.find((one) => one === rebootNeeded[0]) ?? 'unknown',
-				reason: rebootNeeded[1] ?? '',
-			},
-		}),
-		fleeting: all('fleeting').map(([kind, path = '', place = '']) => ({
-			kind: NON_PERSISTENT_KINDS.find((one) => one === kind) ?? 'unknown',
-			path,
-			place,
-		})),
-		services: all('service').map(([unit = '', start]) => ({
-			unit,
-			start: START_MODES.find((one) => one === start) ?? 'boot',
-		})),
-		...(sshRoute && { route: { from: sshRoute[0] ?? '', to: sshRoute[1] ?? '' } }),
-	};
-};
-const beginRestart = async (site, operation) => {
-	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
-		label: `record the ${operation}`,
-		script: scripts.sh['begin-restart'],
-		args: restartArguments(site, operation),
-		timeoutMs: 30_000,
-	});
-	return stdout.trim();
-};
-const NOT_REBOOTING = 24;
-const requestReboot = async (site, bootId, entry) => {
-	const args = [...restartArguments(site, 'reboot'), bootId, (0,host_service/* auditLine */.kk)(site, entry)];
-	const result = await site
-		.run({ label: 'reboot the host', script: scripts.sh.reboot, args, timeoutMs: 15_000 })
-		.catch(() => undefined);
-	if (result?.code === NOT_REBOOTING)
-		throw (0,run_script/* commandFailure */._I)(site, 'it refuses to reboot', result);
-};
-const readBootState = async (site) => {
-	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
-		label: 'read the boot ID',
-		script: scripts.sh['boot-state'],
-		args: restartArguments(site, 'reboot'),
-		timeoutMs: 5000,
-	});
-	const [bootId = '', system = '', service] = stdout.split('\n');
-	return { bootId, isBooting: service !== 'active' && !['running', 'degraded'].includes(system) };
-};
-const finishRestart = async (site, operation, timeoutMs) => {
-	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
-		label: `record the end of the ${operation}`,
-		script: scripts.sh['finish-restart'],
-		args: [...restartArguments(site, operation), String(Math.ceil(timeoutMs / 1000))],
-		timeoutMs: timeoutMs + 60_000,
-	});
-	return sanitizedRows(stdout).map(([unit = '', state = '']) => ({ unit, state }));
-};
-const deleteRestartMarker = async (site, operation) => {
-	await (0,run_script/* runScript */.j3)(site, {
-		label: `delete the marker file of the ${operation}`,
-		script: scripts.sh['remove-restart-progress'],
-		args: restartArguments(site, operation),
-		timeoutMs: 30_000,
-	});
-};
-const thawService = async (site) => {
-	const { serviceName } = site.layout;
-	await (0,run_script/* runScript */.j3)(site, {
-		label: `resume ${serviceName}`,
-		script: scripts.sh['thaw-service'],
-		args: [serviceName],
-		timeoutMs: 30_000,
-	});
-};
-
+// EXTERNAL MODULE: ./src/host/restarts.ts
+var restarts = __webpack_require__(5712);
 // EXTERNAL MODULE: ./src/plan/checks/edits.ts
 var edits = __webpack_require__(54864);
 // EXTERNAL MODULE: ./src/plan/restart/start-obstacles.ts
@@ -7289,11 +7168,11 @@ const rebootAndWait = async (site, reboot) => {
 		lock.expectLoss();
 	const observe = async () => {
 		// The old connection stays while it answers, because it holds the locks.
-		const state = await readBootState(site).catch(async () => {
+		const state = await (0,restarts/* readBootState */.Gd)(site).catch(async () => {
 			for (const lock of locks)
 				lock.expectLoss();
 			await site.reconnect?.();
-			return readBootState(site);
+			return (0,restarts/* readBootState */.Gd)(site);
 		});
 		if (state.bootId === bootId)
 			return 'it has not rebooted: its boot ID is the same';
@@ -7308,7 +7187,7 @@ const rebootAndWait = async (site, reboot) => {
 		return (0,src_failure/* errorClause */.Y7)(error);
 	});
 	const wait = async () => {
-		await requestReboot(site, bootId, entry);
+		await (0,restarts/* requestReboot */.$w)(site, bootId, entry);
 		const pollOptions = { timeoutMs, everyMs, signal, onWaiting: (reason = '') => onWaiting(reason) };
 		return (0,poll/* pollUntil */.g)(checkOrExplain, (reason) => reason === undefined, pollOptions);
 	};
@@ -7421,7 +7300,7 @@ const createRestartDriver = (context, items, skipped) => {
 				skipped.add(member);
 			return isNeeded;
 		},
-		markTurnBegun: async (member) => void (bootId = await beginRestart(siteOf(member), operation)),
+		markTurnBegun: async (member) => void (bootId = await (0,restarts/* beginRestart */.D5)(siteOf(member), operation)),
 		restartFrozen: (member) => (0,host_service/* restartService */.PE)(siteOf(member), FROZEN_STOP_SECONDS),
 		reboot: (member, signal) => rebootAndWait(siteOf(member), {
 			bootId,
@@ -7435,7 +7314,7 @@ const createRestartDriver = (context, items, skipped) => {
 			// After a cancel there is no time to wait for services, so the next run ends the turn.
 			if (skipped.has(member) || context.signal.aborted)
 				return undefined;
-			const units = await finishRestart(siteOf(member), operation, desired.health.timeoutMs);
+			const units = await (0,restarts/* finishRestart */.BM)(siteOf(member), operation, desired.health.timeoutMs);
 			// `ended` is the state of a unit that is not expected to run again after the reboot.
 			const ended = units.flatMap(({ unit, state }) => (state === 'ended' ? unit : []));
 			if (ended.length > 0)
@@ -7464,9 +7343,9 @@ const restartInTurn = async (items, context) => {
 		throw error;
 	}
 };
-const forgetTurns = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'all members are done, and the cluster is healthy', ({ site }) => deleteRestartMarker(site, context.operation), context.signal);
+const forgetTurns = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'all members are done, and the cluster is healthy', ({ site }) => (0,restarts/* deleteRestartMarker */.h5)(site, context.operation), context.signal);
 const resumeSuspendedMembers = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'no member was restarted', async (host) => {
-	await thawService(host.site);
+	await (0,restarts/* thawService */.wP)(host.site);
 	await context.audit(host, 'resumed its suspended process');
 }, context.signal);
 
@@ -7484,8 +7363,12 @@ var bootstrap = __webpack_require__(84688);
 var checks = __webpack_require__(80575);
 // EXTERNAL MODULE: ./src/plan/checks/environment.ts
 var environment = __webpack_require__(42204);
+// EXTERNAL MODULE: ./src/plan/checks/issuer-change.ts
+var issuer_change = __webpack_require__(35163);
 // EXTERNAL MODULE: ./src/plan/checks/old-data-advice.ts
 var old_data_advice = __webpack_require__(14790);
+// EXTERNAL MODULE: ./src/plan/checks/plain-listeners.ts
+var plain_listeners = __webpack_require__(89757);
 // EXTERNAL MODULE: ./src/plan/differences/differences.ts
 var differences_differences = __webpack_require__(30612);
 // EXTERNAL MODULE: ./src/plan/differences/unit.ts
@@ -7697,6 +7580,8 @@ const releaseChangeFindings = ({ desired, observed: { hosts } }, host, snapshot)
 
 
 
+
+
 const nextStartValue = (host, flag) => (0,settings_settings/* unitSettings */.Ys)(host)?.get(flag).value;
 const hasOutdatedRetiredUnit = ({ layout }, host) => (0,bootstrap_evidence/* hasRetiredUnit */.YC)(host) &&
 	(nextStartValue(host, 'data-dir') !== layout.dataDir ||
@@ -7720,7 +7605,7 @@ const planRestoredHost = ({ desired, observed }, member, now) => {
 	const unit = keepsUnit
 		? currentUnit
 		: (0,differences_unit/* unitForExistingMember */.$9)(desired, member, { ...host, hasMemberData: true }, undefined);
-	const allDifferences = (0,differences_differences/* differencesOf */.g6)(desired, member, { ...host, process: undefined }, { phase: 'starting', unit, now });
+	const allDifferences = (0,differences_differences/* differencesOf */.g6)(desired, member, { ...host, process: undefined }, { phase: 'starting', unit, now }).filter(({ aspect }) => aspect !== 'certificate' || !(0,issuer_change/* mustKeepCertificate */.f)(desired, observed, member, now));
 	const hasOtherCa = currentUnit !== '' && host.files.ca !== undefined && allDifferences.some(({ aspect }) => aspect === 'ca');
 	const canIssueCertificates = !hasOtherCa && desired.certificates.caPem !== '';
 	const destroyedHadAddress = currentUnit === '' && (0,read_unit/* hasAddressesOf */.m_)(host.destroyed?.unitText ?? '', member);
@@ -7863,6 +7748,7 @@ const ourLayoutRestoreFindings = (situation, member, now) => {
 	const forExistingUnit = existingUnitFindings(situation, planRestoredHost(situation, member, now));
 	const findings = [
 		...asNewMember,
+		...(0,plain_listeners/* inheritedListenerFindings */.$)(desired, member),
 		...forExistingUnit.filter(({ kind }) => !asNewMember.some((one) => one.kind === kind)),
 	];
 	if (findings.length > 0 || hasMemberData || expectsFiles)
@@ -11876,7 +11762,7 @@ const withBootFacts = async (operation, { run, sites, observed }) => {
 	const runnerBootId = await ownBootId();
 	const boots = sites.map(async (site) => {
 		const paths = (0,start_obstacles/* pathsNeededToStart */.H)(run.inputs.desired, (0,state_hosts/* hostOf */.w4)(observed, { name: site.member }));
-		const facts = await readBootFacts(site, operation, paths);
+		const facts = await (0,restarts/* readBootFacts */.eC)(site, operation, paths);
 		// `runsAction` marks the host on which etcd-deploy itself is running.
 		return facts.bootId === runnerBootId ? { ...facts, runsAction: true } : facts;
 	});
@@ -12436,11 +12322,18 @@ const warnAboutChosenSnapshot = ({ ci }, { from }, snapshot, clusterId) => {
 	if (clusterId !== '' && snapshot.clusterId !== '' && snapshot.clusterId !== clusterId)
 		ci.warning(`${name} is from cluster ${snapshot.clusterId}, not from cluster ${clusterId}`);
 };
-const warnOfUnreadHosts = (run, { from, gone: lostMembers }, sessions) => {
-	const names = run.inputs.desired.members.map(({ name }) => name);
-	const unread = [...names.filter((name) => !sessions.some(({ member }) => member === name)), ...lostMembers];
-	if (['latest', 'time'].includes(from.kind) && unread.length > 0)
-		run.ci.warning(`newer snapshots may be on hosts that cannot be read: ${unread.join(', ')}`);
+const unreadMembers = (run, sessions) => run.inputs.desired.members
+	.map(({ name }) => name)
+	.filter((name) => !sessions.some(({ member }) => member === name));
+const describeUnreadHosts = (members) => `newer snapshots may be on hosts that cannot be read: ${members.join(', ')}`;
+const refuseKeysOfOlderSnapshot = ({ name }, unread) => {
+	if (unread.length === 0)
+		return;
+	throw new src_failure/* Failure */.HR({
+		what: 'cannot choose a snapshot',
+		why: describeUnreadHosts(unread),
+		next: `run again when those hosts are reachable, or set restore-from to ${name}, the best match on the other hosts`,
+	});
 };
 const prepareSource = async (run) => {
 	const { restore: request, health, snapshot: policy } = run.inputs.desired;
@@ -12471,9 +12364,15 @@ const prepareSource = async (run) => {
 			const wanted = { from: choice, clusterId, destroyedId, dir: policy.dir };
 			return sourceInSnapshotDir(run, request, sessions, wanted, context);
 		};
-		if (!earlierChoice)
-			warnOfUnreadHosts(locatedRun, request, sessions);
+		// A snapshot stays on one host, so a choice by time depends on all of them.
+		const choosesByTime = !earlierChoice && ['latest', 'time'].includes(from.kind);
+		const unread = unreadMembers(locatedRun, sessions);
+		const unreadOrGone = [...unread, ...request.gone];
+		if (choosesByTime && unreadOrGone.length > 0)
+			run.ci.warning(describeUnreadHosts(unreadOrGone));
 		const source = await open();
+		if (choosesByTime && request.keys.length > 0)
+			refuseKeysOfOlderSnapshot(source.snapshot, unread);
 		if (earlierChoice && earlierChoice.sha256 !== source.snapshot.sha256) {
 			const why = 'it has changed since an earlier run of this restore used it';
 			throw unusableSnapshotFailure(source.snapshot.path, { why, next: snapshot_file/* ANOTHER_COPY */.YP });
@@ -12673,40 +12572,6 @@ const lockedOutFindings = (situation, { isOn, users }, refusal) => {
 	});
 };
 
-;// CONCATENATED MODULE: ./src/plan/restore/clients.ts
-
-
-
-const listLeasedPrefixes = ({ leased }) => leased.map(({ prefix, keys }) => `${prefix} (${(0,src_text/* count */.U9)(keys, 'key')})`).join(', ');
-const leaseEffect = (clients, leases) => leases === 'revoke'
-	? `all leases are revoked, which deletes their keys, so clients must take locks and register again: ${listLeasedPrefixes(clients)}`
-	: `keys with a lease come back, so locks and leader keys belong to their holders of that time until the lease runs out: ${listLeasedPrefixes(clients)}`;
-const MAX_SHOWN_SCOPES = 10;
-const patroniEffect = ({ patroni }, isServing) => {
-	const scopes = (0,keys_keys/* listSample */.no)({ count: patroni.length, names: patroni.slice(0, MAX_SHOWN_SCOPES) });
-	const advice = isServing
-		? 'To keep the primary, run patronictl pause --wait, stop Patroni on the replicas, and restore with restore-leases: revoke. ' +
-			'Once patronictl list shows the leader, start Patroni on the replicas, and run patronictl resume if it is still paused'
-		: 'It cannot be paused while etcd has no leader: keep it running on all nodes, and restore with restore-leases: revoke, so that they elect a node with the newest data';
-	return `Patroni (${scopes}) gets its settings of that time, and fails over to the primary of that time if its leader key comes back. ${advice}; see docs/restore.md#patroni`;
-};
-const clientEffects = (clients, { leases }, isServing) => {
-	const { leased, patroni, hasKubernetes, hasApisix, hasOthers, incompleteReason } = clients;
-	const isAnyKnown = patroni.length > 0 || hasKubernetes || hasApisix;
-	return [
-		...(0,plan_findings/* when */.z)(leased.length > 0, leaseEffect(clients, leases)),
-		...(0,plan_findings/* when */.z)(patroni.length > 0, patroniEffect(clients, isServing)),
-		...(0,plan_findings/* when */.z)(hasKubernetes, 'Kubernetes needs the encryption keys of that time, a restart of its controllers, and a check of its nodes: see docs/restore.md#kubernetes'),
-		// APISIX reloads when its watch is compacted (apisix/core/config_etcd.lua).
-		...(0,plan_findings/* when */.z)(hasApisix, 'APISIX reads its configuration again by itself, and then serves the routes, consumers and certificates of that time'),
-		...(0,plan_findings/* when */.z)(hasOthers || incompleteReason !== undefined, `${isAnyKnown ? 'other clients' : 'clients'} lose their watches, and the leases that they got after the snapshot: restart those that do not read their keys again by themselves`),
-	];
-};
-const leaseWarnings = (clients, { leases }) => [
-	...(0,plan_findings/* when */.z)(clients.incompleteReason !== undefined, `the plan may not name all clients, locks and leader keys of the snapshot: ${clients.incompleteReason}`),
-	...(0,plan_findings/* when */.z)(leases === undefined && clients.leased.length > 0, `keys with a lease, such as old locks and leader keys, become valid again: ${listLeasedPrefixes(clients)}; set restore-leases to revoke to leave them out, or to keep if they are wanted`),
-];
-
 ;// CONCATENATED MODULE: ./src/plan/restore/outsiders.ts
 
 
@@ -12763,6 +12628,56 @@ const outsiderFindings = ({ desired, restoreRequest }, found) => found
 			next: `${next}; ${goneMembersAdvice((0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired), row)}`,
 		};
 });
+
+;// CONCATENATED MODULE: ./src/plan/restore/clients.ts
+
+
+
+
+
+
+const listLeasedPrefixes = ({ leased }) => leased.map(({ prefix, keys }) => `${prefix} (${(0,src_text/* count */.U9)(keys, 'key')})`).join(', ');
+const leaseEffect = (clients, leases) => leases === 'revoke'
+	? `all leases are revoked, which deletes their keys, so clients must take locks and register again: ${listLeasedPrefixes(clients)}`
+	: `keys with a lease come back, so locks and leader keys belong to their holders of that time until the lease runs out: ${listLeasedPrefixes(clients)}`;
+const MAX_SHOWN_SCOPES = 10;
+const describePatroni = ({ patroni }) => `Patroni (${(0,keys_keys/* listSample */.no)({ count: patroni.length, names: patroni.slice(0, MAX_SHOWN_SCOPES) })})`;
+const patroniSteps = (isServing) => isServing
+	? 'to keep the primary, run patronictl pause --wait, stop Patroni on the replicas, and restore with restore-leases: revoke; ' +
+		'once patronictl list shows the leader, start Patroni on the replicas, and run patronictl resume if it is still paused'
+	: 'Patroni cannot be paused while etcd has no leader: keep it running on all nodes, and restore with restore-leases: revoke, so that they elect a node with the newest data';
+const PATRONI_DOCS = 'see docs/restore.md#patroni';
+const patroniEffect = (clients, isServing) => `${describePatroni(clients)} gets its settings of that time, and fails over to the primary of that time if its leader key comes back; ${patroniSteps(isServing)}; ${PATRONI_DOCS}`;
+const patroniFindings = (situation, { snapshot, contents, clients }, isServing) => {
+	if (clients.patroni.length === 0 || situation.restoreRequest.leases !== undefined)
+		return [];
+	// No Patroni uses a new clone, such as that of a drill.
+	const isNewClone = (0,old_cluster/* hostsWithMember */.kq)(situation).length === 0 && !contents.members.some((row) => isOnHosts(situation, row));
+	const interrupted = (0,old_cluster/* uncommittedRestore */.On)(situation);
+	const hasChosenToKeep = interrupted?.snapshot.sha256 === snapshot.sha256 && !interrupted.revokesLeases;
+	return (0,plan_findings/* when */.z)(!isNewClone && !hasChosenToKeep, {
+		kind: 'leases-not-chosen',
+		about: (0,plan_plan/* aboutInput */.qj)('restore-leases'),
+		problem: `is not set, and ${describePatroni(clients)} would follow the restored leader key, which can restart PostgreSQL or promote a former primary that lacks commits`,
+		next: `${patroniSteps(isServing)}; to accept a failover instead, restore with restore-leases: keep; ${PATRONI_DOCS}`,
+	});
+};
+const clientEffects = (clients, { leases }, isServing) => {
+	const { leased, patroni, hasKubernetes, hasApisix, hasOthers, incompleteReason } = clients;
+	const isAnyKnown = patroni.length > 0 || hasKubernetes || hasApisix;
+	return [
+		...(0,plan_findings/* when */.z)(leased.length > 0, leaseEffect(clients, leases)),
+		...(0,plan_findings/* when */.z)(patroni.length > 0, patroniEffect(clients, isServing)),
+		...(0,plan_findings/* when */.z)(hasKubernetes, 'Kubernetes needs the encryption keys of that time, a restart of its controllers, and a check of its nodes: see docs/restore.md#kubernetes'),
+		// APISIX reloads when its watch is compacted (apisix/core/config_etcd.lua).
+		...(0,plan_findings/* when */.z)(hasApisix, 'APISIX reads its configuration again by itself, and then serves the routes, consumers and certificates of that time'),
+		...(0,plan_findings/* when */.z)(hasOthers || incompleteReason !== undefined, `${isAnyKnown ? 'other clients' : 'clients'} lose their watches, and the leases that they got after the snapshot: restart those that do not read their keys again by themselves`),
+	];
+};
+const leaseWarnings = (clients, { leases }) => [
+	...(0,plan_findings/* when */.z)(clients.incompleteReason !== undefined, `the plan may not name all clients, locks and leader keys of the snapshot: ${clients.incompleteReason}`),
+	...(0,plan_findings/* when */.z)(leases === undefined && clients.leased.length > 0, `keys with a lease, such as old locks and leader keys, become valid again: ${listLeasedPrefixes(clients)}; set restore-leases to revoke to leave them out, or to keep if they are wanted`),
+];
 
 ;// CONCATENATED MODULE: ./src/plan/restore/peer-names.ts
 
@@ -12851,11 +12766,13 @@ const planRestore = (situation, verified, now) => {
 	const { desired } = situation;
 	const { snapshot, contents } = verified;
 	const hosts = planRestoredHosts(situation, now);
+	const isServing = situation.observed.cluster?.statuses?.some(({ isLeader }) => isLeader) ?? false;
 	const refusal = refusalOfRestore([
 		...outsiderFindings(situation, verified.outsiders),
 		...snapshotQuotaFindings(hosts, contents),
 		...emptySnapshotFindings(situation, verified),
 		...lockedOutFindings(situation, contents.authState, verified.loginRefusal),
+		...patroniFindings(situation, verified, isServing),
 	]);
 	if (refusal)
 		return refusal;
@@ -12863,7 +12780,6 @@ const planRestore = (situation, verified, now) => {
 	const isUnprepared = ({ member, host, differences }) => differences.length > 0 ||
 		(!(0,cluster_desired/* layoutOf */.aH)(desired, member).adopted && (0,differences_differences/* directoryDifferences */.C6)(desired, host).length > 0);
 	const clusterId = (0,old_cluster/* oldClusterId */.Rk)(situation);
-	const isServing = situation.observed.cluster?.statuses?.some(({ isLeader }) => isLeader) ?? false;
 	const effects = clientEffects(verified.clients, situation.restoreRequest, isServing);
 	const completesUpgrade = upgradeCompletedByRestore(situation, snapshot);
 	const plan = {
@@ -13498,4 +13414,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8b028d425931fdbb4de6e5d9223266168fd8ba0d304875a05dbd12e66db0d14e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7605008890183fce2f27dd8f2d0f3a13e324f1c94629a790b3c8a23c2f27ec53') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -904,12 +904,12 @@ const observeUpgrade = async (desired, members, cluster, v2Keys) => {
 	// A member that failed to start on 3.6 has the new binary, but still the database of 3.5.
 	const withDatabaseOf35 = members.filter((entry) => entry.host.hasMemberData && on35.length > 0 && (on35.includes(entry) || isDown(entry)));
 	const [authentications, keys, v2Checks, storedMemberLists] = await Promise.all([
-		Promise.all(on34.map(isAuthenticationOn)),
+		Promise.all(on34.filter(({ host }) => host.service.activeState === 'active').map(readAuthentication)),
 		v2Keys,
 		Promise.all(on35.map(runV2Check)),
 		Promise.all(withDatabaseOf35.map(({ site }) => (0,observe_raft_members/* observeMemberRows */.WG)(site))),
 	]);
-	const authentication = authentications.find((answer) => answer !== undefined);
+	const authentication = authentications.find((facts) => 'authentication' in facts) ?? authentications[0];
 	const v2 = [
 		...(targetIsAbove('3.5') ? on34.flatMap((entry) => v2DataEvidence(entry, true, keys) ?? []) : []),
 		...on35.map((entry, index) => v2DataEvidence(entry, false, keys) ?? v2Checks[index]),
@@ -917,7 +917,7 @@ const observeUpgrade = async (desired, members, cluster, v2Keys) => {
 	if (authentication === undefined && v2.length === 0)
 		return undefined;
 	return {
-		...(authentication === undefined ? {} : { authentication }),
+		...authentication,
 		...(v2.length === 0 ? {} : { v2 }),
 		...(storedMemberLists.length === 0 ? {} : { rows: storedMemberLists }),
 	};
@@ -925,12 +925,10 @@ const observeUpgrade = async (desired, members, cluster, v2Keys) => {
 const memberVersion = ({ member, host }, cluster) => cluster?.statuses?.find((status) => status.member === member.name)?.version ??
 	host.binaries.etcd?.version ??
 	'';
-const isAuthenticationOn = async ({ member, site, host }) => {
-	if (host.service.activeState !== 'active')
-		return undefined;
-	// The plan mentions it if this stays unknown.
-	return (0,host_etcdctl/* runEtcdctl */.Rk)(site, (0,etcdctl/* statusWithUnknownUser */.Ax)({ endpoint: member.clientUrl })).then(api_replies/* parseAuthenticationStatus */.s_, () => undefined);
-};
+const readAuthentication = ({ member, site }) => (0,host_etcdctl/* runEtcdctl */.Rk)(site, (0,etcdctl/* statusWithUnknownUser */.Ax)({ endpoint: member.clientUrl })).then((result) => {
+	const authentication = (0,api_replies/* parseAuthenticationStatus */.s_)(result);
+	return authentication === undefined ? { authenticationError: (0,api_replies/* etcdctlError */.W3)(result) } : { authentication };
+}, (error) => ({ authenticationError: (0,failure/* withoutPeriod */.Kx)((0,failure/* errorSentence */.O8)(error)) }));
 const v2DataEvidence = ({ member: { name }, raftSnapshot }, isOn34, { listed, areInDatabase } = {}) => {
 	if (listed?.names.length && !areInDatabase)
 		return { member: name, kind: 'found', reason: `the v2store has ${(0,v2_keys/* describeV2Keys */.MD)(listed)}` };
@@ -1418,28 +1416,30 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 /* harmony export */   q0: function() { return /* binding */ describeNewDropIn; },
 /* harmony export */   zG: function() { return /* binding */ settingsAfterRun; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2674);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(49830);
 /* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(55640);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(9568);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(9568);
 /* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42204);
 /* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(61591);
 /* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19180);
-/* harmony import */ var _differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(99543);
-/* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(29529);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(77913);
-/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(38451);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(56266);
-/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(65644);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(80572);
-/* harmony import */ var _certificates_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(39175);
-/* harmony import */ var _lone_member_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(99422);
-/* harmony import */ var _remarks_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(58070);
+/* harmony import */ var _checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(89757);
+/* harmony import */ var _differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(99543);
+/* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(29529);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(77913);
+/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(38451);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(56266);
+/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(65644);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(80572);
+/* harmony import */ var _certificates_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(39175);
+/* harmony import */ var _lone_member_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(99422);
+/* harmony import */ var _remarks_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(58070);
+
 
 
 
@@ -1464,11 +1464,11 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 
 const planDropIns = (desired, member, host, runningVersion) => {
 	const { layout, release, etcd } = desired;
-	const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startConfigOf */ .uk)(host);
+	const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_13__/* .startConfigOf */ .uk)(host);
 	const common = {
 		dropInDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dir,
 		runningVersion,
-		adviceSuffix: (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .migrationAdviceSuffix */ .eN)(host),
+		adviceSuffix: (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_13__/* .migrationAdviceSuffix */ .eN)(host),
 	};
 	const metricsUrls = () => (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .memberFlags */ .mR)(desired, member).find(({ name }) => name === 'listen-metrics-urls')?.value;
 	const requested = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .planDropIn */ .A)(start, {
@@ -1477,10 +1477,10 @@ const planDropIns = (desired, member, host, runningVersion) => {
 		program: host.binaries.etcd?.version === release.version ? undefined : `${layout.binDir}/etcd`,
 		args: etcd.args,
 		clearsArgs: etcd.clearsArgs,
-		peerFlags: desired.members.length === 1 ? (0,_lone_member_js__WEBPACK_IMPORTED_MODULE_15__/* .flagsForPeers */ ._)(member, host) : undefined,
-		tls: (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__/* .tlsRequestFor */ .E8)(desired, host),
-		metricsUrls: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isInputSet */ .Zu)(desired, 'metrics-urls') ? metricsUrls() : undefined,
-		localHttpListener: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isInputSet */ .Zu)(desired, 'local-http-listener') ? etcd.localHttpListener : undefined,
+		peerFlags: desired.members.length === 1 ? (0,_lone_member_js__WEBPACK_IMPORTED_MODULE_16__/* .flagsForPeers */ ._)(member, host) : undefined,
+		tls: (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_12__/* .tlsRequestFor */ .E8)(desired, host),
+		metricsUrls: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__/* .isInputSet */ .Zu)(desired, 'metrics-urls') ? metricsUrls() : undefined,
+		localHttpListener: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__/* .isInputSet */ .Zu)(desired, 'local-http-listener') ? etcd.localHttpListener : undefined,
 	});
 	return { requested, baseline: (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .planDropIn */ .A)(start, { ...common, version: runningVersion }) };
 };
@@ -1491,7 +1491,7 @@ const inputsAskForNewDropIn = (desired, { requested, baseline }) => dropInFinger
 	(requested.removesSnapshotCount === true &&
 		desired.release.version !== '' &&
 		!desired.release.isRetained) ||
-	requested.unappliedInputs.some((input) => input === 'etcd-args' ? desired.etcd.args.length > 0 : (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isInputSet */ .Zu)(desired, input));
+	requested.unappliedInputs.some((input) => input === 'etcd-args' ? desired.etcd.args.length > 0 : (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__/* .isInputSet */ .Zu)(desired, input));
 const settingsAfterRun = (desired, member, host, runningVersion) => {
 	// The last step of a migration to TLS: `peers` moves the peers to TLS, and `close` also ends plain HTTP.
 	const finalTlsStep = desired.tls && { tlsStep: desired.tls === 'only' ? 'close' : 'peers' };
@@ -1501,7 +1501,7 @@ const settingsAfterRun = (desired, member, host, runningVersion) => {
 	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .runningSettings */ .t)(host);
 	if (files === undefined && running !== undefined)
 		return running.knownFlags;
-	const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startConfigOf */ .uk)(host);
+	const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_13__/* .startConfigOf */ .uk)(host);
 	const dropInDir = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(desired.layout).dir;
 	const settings = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__/* .foreignSettings */ .UA)(files ? (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .startAfterDropIn */ .J)(start, dropInDir, files) : start);
 	return settings.all.map(({ name, value = '' }) => ({ name, value }));
@@ -1522,7 +1522,7 @@ const restartCausesOf = ({ layout, release: { version } }, host, runningVersion,
 		causes.set('process', [`its binary is ${version}, which it does not run yet`]);
 	return causes;
 };
-const adoptedDataFindings = ({ layout }, { hasMemberData }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(!hasMemberData, {
+const adoptedDataFindings = ({ layout }, { hasMemberData }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(!hasMemberData, {
 	kind: 'data-missing',
 	problem: `holds no member data in ${layout.dataDir}`,
 	next: 'bring its disk back (is it mounted?)',
@@ -1530,17 +1530,17 @@ const adoptedDataFindings = ({ layout }, { hasMemberData }) => (0,_findings_js__
 const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved: readdressed = [] }) => {
 	const { release } = desired;
 	const status = cluster?.statuses?.find((one) => one.member === member.name);
-	const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_19__/* .currentVersionOf */ .dd)(host, cluster);
+	const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_20__/* .currentVersionOf */ .dd)(host, cluster);
 	const { requested, baseline } = planDropIns(desired, member, host, version || release.version);
 	const keepsRelease = version === release.version && host.binaries.etcd?.version === version;
 	const dropInPlan = keepsRelease && !inputsAskForNewDropIn(desired, { requested, baseline }) ? undefined : requested;
 	const restartCauses = restartCausesOf(desired, host, version, dropInPlan);
-	const addressReasons = readdressed.filter((one) => one.member.name === member.name).flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__/* .movedReason */ .aE);
+	const addressReasons = readdressed.filter((one) => one.member.name === member.name).flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_14__/* .movedReason */ .aE);
 	if (addressReasons.length > 0)
 		restartCauses.set('address', addressReasons);
-	const restartBlockers = [...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_9__/* .pendingEditFindings */ .c2)(host), ...(0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .forceFlagFindings */ .ys)(desired, host)];
-	const dropInMessages = (0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .dropInRemarks */ .q0)(host, version, dropInPlan ? undefined : baseline);
-	const renewal = (0,_certificates_js__WEBPACK_IMPORTED_MODULE_14__/* .adoptedRenewal */ .Y)(desired, host, hosts, now);
+	const restartBlockers = [...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_10__/* .pendingEditFindings */ .c2)(host), ...(0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .forceFlagFindings */ .ys)(desired, host)];
+	const dropInMessages = (0,_remarks_js__WEBPACK_IMPORTED_MODULE_17__/* .dropInRemarks */ .q0)(host, version, dropInPlan ? undefined : baseline);
+	const renewal = (0,_certificates_js__WEBPACK_IMPORTED_MODULE_15__/* .adoptedRenewal */ .Y)(desired, host, hosts, now);
 	const isActive = host.service.activeState === 'active';
 	// A member whose peers reject its certificate needs only a new one, and no restart, if its process is still
 	// waiting for them. Without a quorum, the renewal also starts a member that has exited.
@@ -1553,7 +1553,8 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved: 
 		restartCauses.set('certificate', renewal.renewalReasons);
 	const tool = (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__/* .snapshotTool */ .xz)(release.version);
 	const lacksTool = keepsRelease && !release.isRetained && !host.binaries[tool];
-	const withMember = (message) => (0,_message_js__WEBPACK_IMPORTED_MODULE_20__/* .ofMember */ .mB)(member.name, message);
+	const peerFlags = desired.members.length === 1 ? (0,_lone_member_js__WEBPACK_IMPORTED_MODULE_16__/* .flagsForPeers */ ._)(member, host) : undefined;
+	const withMember = (message) => (0,_message_js__WEBPACK_IMPORTED_MODULE_21__/* .ofMember */ .mB)(member.name, message);
 	return {
 		member,
 		host,
@@ -1564,13 +1565,14 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved: 
 		version,
 		restartCauses,
 		fileFixReasons: [],
-		toolInstallReasons: (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(lacksTool, `there is no ${tool}`),
+		toolInstallReasons: (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(lacksTool, `there is no ${tool}`),
 		renewalReasons: restartCauses.has('certificate') ? [] : renewal.renewalReasons,
 		findings: [
 			...adoptedDataFindings(desired, host),
 			...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .foreignDataFindings */ .jJ)(desired, member, host, cluster), // Data that belongs to another cluster.
-			...(0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .layoutFindings */ .BE)(desired, host),
+			...(0,_remarks_js__WEBPACK_IMPORTED_MODULE_17__/* .layoutFindings */ .BE)(desired, host),
 			...renewal.findings,
+			...(0,_checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_9__/* .plainWildcardFindings */ .X)(member, peerFlags ?? [], []),
 			...(dropInPlan?.findings ?? []),
 			...(restartCauses.size > 0 ? restartBlockers : []),
 		],
@@ -1584,10 +1586,8 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved: 
 			})),
 			...dropInMessages.warnings,
 			...renewal.warnings,
-			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(desired.members.length === 1 &&
-				(0,_lone_member_js__WEBPACK_IMPORTED_MODULE_15__/* .flagsForPeers */ ._)(member, host) !== undefined &&
-				(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_21__/* .isPlainUrl */ .Aj)(member.peerUrl), `new members need it at ${member.peerUrl}, without TLS: let only them reach that port, or anyone can read and write all data`),
-			...(0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .adoptedUnitWarnings */ .hV)(desired, host),
+			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(peerFlags !== undefined && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_22__/* .isPlainUrl */ .Aj)(member.peerUrl), `new members need it at ${member.peerUrl}, without TLS: let only them reach that port, or anyone can read and write all data`),
+			...(0,_remarks_js__WEBPACK_IMPORTED_MODULE_17__/* .adoptedUnitWarnings */ .hV)(desired, host),
 		].map(withMember),
 		notes: [...dropInMessages.notes, ...renewal.notes].map(withMember),
 	};
@@ -1598,11 +1598,11 @@ const dropInFileChanges = ({ member, adopted }, dropInText, config) => {
 	const change = (path, before, after) => ({
 		member,
 		path,
-		before: before && (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_10__/* .sha256 */ .sc)(before),
-		after: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_10__/* .sha256 */ .sc)(after),
+		before: before && (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_11__/* .sha256 */ .sc)(before),
+		after: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_11__/* .sha256 */ .sc)(after),
 	});
 	return [
-		{ ...change(paths.dropIn, oldDropInText, dropInText), diff: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_10__/* .diffLines */ .Pp)(oldDropInText, dropInText) },
+		{ ...change(paths.dropIn, oldDropInText, dropInText), diff: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_11__/* .diffLines */ .Pp)(oldDropInText, dropInText) },
 		...(config === undefined ? [] : [{ ...change(paths.config, oldConfig?.lines ?? '', config), diff: [] }]),
 	];
 };
@@ -1617,19 +1617,22 @@ const dropInFileChanges = ({ member, adopted }, dropInText, config) => {
 /* harmony export */   V: function() { return /* binding */ isLoneMemberUnreachable; },
 /* harmony export */   _: function() { return /* binding */ flagsForPeers; }
 /* harmony export */ });
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52718);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
 /* harmony import */ var _locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51394);
 /* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(7234);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(7234);
 
 
 
 
 
 
-const flagsForPeers = ({ peerUrl, address }, host) => {
+
+const flagsForPeers = (member, host) => {
+	const { peerUrl, address, peer = address } = member;
 	const settings = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_2__/* .isAdopted */ .YP)(host) && host.environment?.process && !(0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_1__/* .isLocalUrl */ .Lr)(peerUrl) ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .runningSettings */ .t)(host) : undefined;
 	if (settings === undefined || settings.configFile?.isRead === false)
 		return undefined;
@@ -1637,14 +1640,14 @@ const flagsForPeers = ({ peerUrl, address }, host) => {
 		return undefined;
 	const listening = settings.urls('listen-peer-urls');
 	// etcd listens only at IP addresses.
-	const listenUrl = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .isIpAddress */ .oX)(address) ? peerUrl : (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .originOf */ .yv)(new URL(peerUrl), '0.0.0.0');
+	const listenUrl = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .isIpAddress */ .oX)(peer) ? peerUrl : (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_4__/* .withAddress */ .pX)(peerUrl, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_4__/* .bindAddresses */ .Yu)(member).peer[0]);
 	const isOpen = listening.some((url) => url === listenUrl || url.includes('//0.0.0.0:') || url.includes('//[::]:'));
 	return [
 		{ name: 'initial-advertise-peer-urls', value: peerUrl },
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(!isOpen, { name: 'listen-peer-urls', value: listenUrl }),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(!isOpen, { name: 'listen-peer-urls', value: listenUrl }),
 	];
 };
-const isLoneMemberUnreachable = (members, observed) => members.length === 1 && members.every((member) => flagsForPeers(member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .hostOf */ .w4)(observed, member)));
+const isLoneMemberUnreachable = (members, observed) => members.length === 1 && members.every((member) => flagsForPeers(member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .hostOf */ .w4)(observed, member)));
 
 
 /***/ }),
@@ -2392,7 +2395,8 @@ const requestedNames = ({ members, certificates }, member) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   R: function() { return /* binding */ checkTrust; }
+/* harmony export */   R: function() { return /* binding */ checkTrust; },
+/* harmony export */   u: function() { return /* binding */ hasOtherIssuer; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
@@ -2412,6 +2416,14 @@ const requestedNames = ({ members, certificates }, member) => {
 
 
 
+const signingCas = ({ caPem, issuerPem, caChange }) => issuerPem ?? (0,_pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_1__/* .writeBundle */ .Mf)((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .casMissingFrom */ .A0)(caPem, caChange?.oldPem ?? ''));
+const hasOtherIssuer = (certificates, { files }) => {
+	const file = files.serverCertificate;
+	// A certificate with `names` is one that an earlier step of this run will have issued.
+	if (file === undefined || 'names' in file)
+		return false;
+	return ((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .issuerIn */ .NM)(file.text, signingCas(certificates)) === undefined && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(file.text, certificates.caPem));
+};
 const checkTrust = (desired, allHosts, now) => {
 	const { certificates, layout } = desired;
 	const wantedCas = certificates.caPem;
@@ -2445,6 +2457,9 @@ const checkTrust = (desired, allHosts, now) => {
 			? []
 			: (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .caNames */ .Rn)((0,_pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_1__/* .writeBundle */ .Mf)(lockedOut)).map((name) => `clients with a certificate from ${name} are rejected once their member is restarted`),
 		removedCaWarnings: [...new Set(acceptedCas.map(describeStillAccepted))],
+		nextIssuer: certificates.caChange === undefined && inOurLayout.some((host) => hasOtherIssuer(certificates, host))
+			? (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .caNames */ .Rn)(signingCas(certificates)).join(' or ')
+			: undefined,
 	};
 };
 const removedButAccepted = ({ certificates: { caPem, caChange } }, hosts, now) => {
@@ -2475,7 +2490,7 @@ const isDownWithForeignCa = (host, hosts) => {
 
 /***/ }),
 
-/***/ 76903:
+/***/ 69369:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -2520,6 +2535,36 @@ var plan_kind = __webpack_require__(93095);
 var plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/release/downgrade.ts
 var downgrade = __webpack_require__(59854);
+;// CONCATENATED MODULE: ./src/plan/release/foreign-patch.ts
+
+
+const foreignVersion = ({ host }) => host.adopted?.program.version ?? '';
+const startsForeignBinary = ({ host: { adopted } }) => adopted !== undefined && adopted.layout.adopted?.program === adopted.program.path;
+const foreignPatchFindings = ({ release: { version: to }, allowDowngrade }, changes) => {
+	const losingPatch = changes.filter((change) => change.restartCauses.has('release') &&
+		!change.keepsVersion &&
+		startsForeignBinary(change) &&
+		(0,cluster_version/* minorOf */.Hs)(foreignVersion(change)) === (0,cluster_version/* minorOf */.Hs)(to) &&
+		(0,cluster_version/* isDowngrade */.qk)([foreignVersion(change)], to));
+	// A paused or interrupted run has given a member this release in place of the other tool's.
+	const hasBegun = changes.some((change) => !startsForeignBinary(change) &&
+		change.host.binaries.etcd?.version === to &&
+		!['', to].includes(foreignVersion(change)));
+	if (allowDowngrade || hasBegun || losingPatch.length === 0)
+		return [];
+	const newest = (0,cluster_version/* highestVersion */.t)(losingPatch.map(foreignVersion));
+	const names = losingPatch.map(({ member }) => member.name).join(', ');
+	return [
+		{
+			kind: 'release-unreachable',
+			about: (0,plan/* aboutInput */.qj)('version'),
+			problem: `${to} is older than etcd ${newest}, which another tool or a package has installed on ${names}`,
+			next: `set version, or the variable that it comes from, to ${newest}; to downgrade anyway, set allow-downgrade to true`,
+			advice: { set: { 'allow-downgrade': 'true' } },
+		},
+	];
+};
+
 // EXTERNAL MODULE: ./src/plan/release/raft-snapshots.ts
 var raft_snapshots = __webpack_require__(55310);
 // EXTERNAL MODULE: ./src/plan/release/upgrade.ts
@@ -2727,6 +2772,7 @@ var summary = __webpack_require__(66844);
 
 
 
+
 const limitWithoutQuorum = (change) => ({
 	...change,
 	restartCauses: new Map(),
@@ -2850,6 +2896,8 @@ const refusalOfRelease = (assessment) => {
 	const advice = staleAdvice === undefined || desired.allowDowngrade ? '' : `${staleAdvice}; to downgrade anyway: `;
 	return (0,blocked/* blockedIfAny */.mV)('the members cannot be restarted with these inputs', [
 		...(failed ? [(0,release_upgrade/* releaseFinding */.Vj)({ ...failed, next: `${advice}${failed.next}` })] : []),
+		// An intermediate release may be an older patch, but the members do not stay on it.
+		...(failed || releases.length > 0 ? [] : foreignPatchFindings(desired, changes)),
 		...(enablesDowngrade(assessment) ? (0,downgrade/* downgradeEnableFindings */.LT)(changes) : []),
 		...(isMinorDowngradeStep(assessment) ? (0,downgrade/* untranslatedFlagFindings */.kN)(desired, changes) : []),
 		...(0,release_upgrade/* laterReleaseFindings */.W)(desired, releases, observed),
@@ -2860,7 +2908,7 @@ const enablesDowngrade = ({ releaseCheck }) => releaseCheck?.ok === true && rele
 const isMinorDowngradeStep = ({ desired, restarting, changes, releaseCheck }) => releaseCheck?.ok === true &&
 	(0,downgrade/* isMinorDowngrade */.ps)((0,release_upgrade/* versionChangeOf */.Iy)(desired, restarting, changes, /* isMinorUpgrade */ false));
 const refusalOfUnsafeChange = (assessment) => {
-	const { changes, restarting, quorumCheck, deadLinks, raftSnapshots } = assessment;
+	const { desired, observed, changes, restarting, quorumCheck, deadLinks, raftSnapshots } = assessment;
 	if (restarting.length === 0 && changes.every(({ renewalReasons }) => renewalReasons.length === 0))
 		return undefined;
 	const what = restarting.length > 0 ? 'restarting members' : 'replacing certificates';
@@ -2868,6 +2916,7 @@ const refusalOfUnsafeChange = (assessment) => {
 		...quorumCheck.findings,
 		...deadLinks,
 		...raftSnapshots.findings,
+		...(0,release_upgrade/* unknownAuthenticationFindings */.XY)(desired, observed, changes),
 	]);
 };
 const refusalOfSnapshot = ({ desired, snapshotOn }) => snapshotOn &&
@@ -2995,24 +3044,30 @@ const membershipFindings = (desired, observed) => observed.cluster === undefined
 /* harmony export */   f: function() { return /* binding */ memberChange; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(9568);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(9568);
 /* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79863);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
 /* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52851);
-/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42204);
-/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(61591);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19180);
-/* harmony import */ var _checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80889);
-/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(30612);
-/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(6784);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(77913);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(7234);
-/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(65644);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(80572);
+/* harmony import */ var _certificates_trust_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(22618);
+/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(42204);
+/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(61591);
+/* harmony import */ var _checks_issuer_change_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(35163);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19180);
+/* harmony import */ var _checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80889);
+/* harmony import */ var _checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(89757);
+/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(30612);
+/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(6784);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(77913);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(56266);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(7234);
+/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(65644);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(80572);
+
+
+
 
 
 
@@ -3033,22 +3088,22 @@ const membershipFindings = (desired, observed) => observed.cluster === undefined
 
 
 const memberChange = (desired, observed, member, context) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w4)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_17__/* .hostOf */ .w4)(observed, member);
 	const { release } = desired;
-	const version = release.isRetained ? (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_15__/* .currentVersionOf */ .dd)(host, observed.cluster) : release.version;
-	const forMember = { ...(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_16__/* .desiredFor */ .ER)(desired, member), release: { ...release, version } };
-	const change = forMember.layout.adopted && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .isAdopted */ .YP)(host)
+	const version = release.isRetained ? (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_18__/* .currentVersionOf */ .dd)(host, observed.cluster) : release.version;
+	const forMember = { ...(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__/* .desiredFor */ .ER)(desired, member), release: { ...release, version } };
+	const change = forMember.layout.adopted && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_15__/* .isAdopted */ .YP)(host)
 		? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_5__/* .adoptedChange */ .SM)(forMember, observed, member, host, context)
 		: changeInOurLayout(forMember, observed, member, context);
 	return release.isRetained ? { ...change, keepsVersion: true } : change;
 };
 const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w4)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_17__/* .hostOf */ .w4)(observed, member);
 	const moves = moved.filter((entry) => entry.member.name === member.name);
 	const status = observed.cluster?.statuses?.find((candidate) => candidate.member === member.name);
 	const isActive = host.service.activeState === 'active';
-	const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_11__/* .unitForExistingMember */ .$9)(desired, member, host, observed.cluster);
-	const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_10__/* .differencesOf */ .g6)(desired, member, host, {
+	const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_14__/* .unitForExistingMember */ .$9)(desired, member, host, observed.cluster);
+	const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_13__/* .differencesOf */ .g6)(desired, member, host, {
 		phase: 'cluster',
 		unit,
 		now,
@@ -3059,8 +3114,9 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 	const liveReasons = (...aspects) => reasonsFixedBy('live-change', aspects);
 	const certificateReasons = liveReasons('certificate');
 	const isRejected = certificateReasons.length > 0 &&
-		((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .hasUnusableCertificate */ .pf)(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host));
-	const renewal = decideRenewal(desired, host, certificateReasons, { trust, isRejected });
+		((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_10__/* .hasUnusableCertificate */ .pf)(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host));
+	const lacksNewAddress = moves.length > 0 && !(0,_checks_issuer_change_js__WEBPACK_IMPORTED_MODULE_9__/* .coversAddressesOf */ .y)(member, observed);
+	const renewal = decideRenewal(desired, host, certificateReasons, { trust, isRejected, lacksNewAddress });
 	const replacesRejected = renewal.renewalReasons.length > 0 && isRejected;
 	// A process that waits for its peers needs no restart once they accept its certificate.
 	const waitsForPeers = replacesRejected && host.process !== undefined;
@@ -3072,9 +3128,9 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 	// A certificate for a new address cannot be verified at the old one, and may not cover it. So address and
 	// certificate change in one restart.
 	const renewsWithoutRestart = (isActive && keepsAddress) || waitsForPeers || startsWithNewCertificate;
-	const linkReasons = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .proxyReasons */ .qs)(desired, observed, member);
+	const linkReasons = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_10__/* .proxyReasons */ .qs)(desired, observed, member);
 	const restartCauses = new Map([
-		['address', moves.flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__/* .movedReason */ .aE)],
+		['address', moves.flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_16__/* .movedReason */ .aE)],
 		['release', restartReasons('release')],
 		['unit', restartReasons('unit')],
 		['ca', restartReasons('ca')],
@@ -3085,24 +3141,25 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 			!isActive && renewsWithoutRestart ? [] : [...restartReasons('process', 'flags'), ...linkReasons],
 		],
 	].filter(([, reasons]) => reasons.length > 0));
-	const envFindings = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .environmentFindings */ .c9)(desired, member, host);
+	const envFindings = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_7__/* .environmentFindings */ .c9)(desired, member, host);
 	const needsRestart = restartCauses.size > 0;
 	return {
 		member,
 		host,
-		down: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .isMemberDown */ .Rd)(observed, member),
+		down: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_17__/* .isMemberDown */ .Rd)(observed, member),
 		isCertRejected: replacesRejected && renewsWithoutRestart,
 		isLeader: status?.isLeader ?? false,
-		linksFixedByRestart: needsRestart ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .linksFixedByRestartOf */ .Zw)(desired, observed, member) : undefined,
-		version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_15__/* .currentVersionOf */ .dd)(host, observed.cluster),
+		linksFixedByRestart: needsRestart ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_10__/* .linksFixedByRestartOf */ .Zw)(desired, observed, member) : undefined,
+		version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_18__/* .currentVersionOf */ .dd)(host, observed.cluster),
 		restartCauses,
 		fileFixReasons: liveReasons('modes', 'directories', 'boot', 'unit'),
 		toolInstallReasons: liveReasons('tools'),
 		renewalReasons: renewsWithoutRestart ? renewal.renewalReasons : [],
 		findings: [
-			...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .memberIdentityFindings */ .Bp)(desired, member, host, observed.cluster !== undefined || moves.length > 0),
-			...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .foreignDataFindings */ .jJ)(desired, member, host, observed.cluster),
+			...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_8__/* .memberIdentityFindings */ .Bp)(desired, member, host, observed.cluster !== undefined || moves.length > 0),
+			...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_8__/* .foreignDataFindings */ .jJ)(desired, member, host, observed.cluster),
 			...renewal.findings,
+			...(0,_checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_12__/* .inheritedListenerFindings */ .$)(desired, member),
 			...(needsRestart && envFindings.length > 0
 				? envFindings
 				: dropInFindings(host, restartReasons('flags'))),
@@ -3114,9 +3171,9 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 				text: `${member.name} would not come back from its next restart: ${problem}; ${next}`,
 				advisedFlags,
 			})),
-			...writableUnitWarnings(desired, host).map((warning) => (0,_message_js__WEBPACK_IMPORTED_MODULE_17__/* .ofMember */ .mB)(member.name, warning)),
+			...writableUnitWarnings(desired, host).map((warning) => (0,_message_js__WEBPACK_IMPORTED_MODULE_20__/* .ofMember */ .mB)(member.name, warning)),
 		],
-		notes: [...renewal.notes, ...dropInNotes(host)].map((note) => (0,_message_js__WEBPACK_IMPORTED_MODULE_17__/* .ofMember */ .mB)(member.name, note)),
+		notes: [...renewal.notes, ...dropInNotes(host)].map((note) => (0,_message_js__WEBPACK_IMPORTED_MODULE_20__/* .ofMember */ .mB)(member.name, note)),
 	};
 };
 const writableUnitWarnings = ({ layout }, { service }) => {
@@ -3124,10 +3181,10 @@ const writableUnitWarnings = ({ layout }, { service }) => {
 	if (service.unit === undefined || service.loadState === 'masked')
 		return [];
 	const [{ mode, owner }, path] = [service.unit, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(layout)];
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(owner !== 'root' || (Number.parseInt(mode, 8) & 0o002) !== 0, `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; ${(0,_checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .giveToRootAdvice */ .l)(path)}`);
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_21__/* .when */ .z)(owner !== 'root' || (Number.parseInt(mode, 8) & 0o002) !== 0, `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; ${(0,_checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .giveToRootAdvice */ .l)(path)}`);
 };
 const renewalCoversRejectedSources = ({ members, certificates }, member, host) => {
-	const uncovered = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .uncoveredSourceAddresses */ .$_)(host);
+	const uncovered = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_10__/* .uncoveredSourceAddresses */ .$_)(host);
 	const { ips } = (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_3__/* .memberCertificateRequest */ .vK)({ member, members, certificates }).sans;
 	return uncovered.length > 0 && uncovered.every((address) => ips.includes(address));
 };
@@ -3139,15 +3196,26 @@ const dropInFindings = ({ service: { dropIns = [], needsReload } }, flags) => dr
 		next: `move what is set there to etcd-args, delete the file and run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`,
 		advisedFlags: [],
 	}));
-const dropInNotes = ({ service: { dropIns = [] } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is`);
-const decideRenewal = ({ certificates }, { files: { serverCertificate: certificate } }, reasons, { trust, isRejected }) => {
+const dropInNotes = ({ service: { dropIns = [] } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_21__/* .when */ .z)(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is`);
+const NO_MOVE_DURING_ROTATION = {
+	kind: 'new-address-not-in-certificate',
+	problem: 'needs a certificate for its new address, and none is renewed during a CA rotation',
+	next: 'once every client trusts the new CA, first finish the rotation (ca-rotation: finish), with the earlier addresses',
+	advice: { asBefore: ['hosts'], set: { 'ca-rotation': 'finish' }, isFirst: true },
+};
+const decideRenewal = ({ certificates }, host, reasons, { trust, isRejected, lacksNewAddress }) => {
 	const noRenewal = { renewalReasons: [], notes: [], findings: [] };
 	if (reasons.length === 0)
 		return noRenewal;
-	const waitsForClients = certificates.caChange?.step === 'trust' && !isRejected;
+	const isPaused = certificates.caChange?.step === 'trust' ||
+		(certificates.rotation !== 'finish' && (0,_certificates_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .hasOtherIssuer */ .u)(certificates, host));
+	const waitsForClients = isPaused && !isRejected;
 	if (trust.mayRenew && !waitsForClients)
 		return { ...noRenewal, renewalReasons: reasons };
-	const isStillUsable = !isRejected && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(certificate?.text ?? '', certificates.caPem);
+	if (waitsForClients && lacksNewAddress)
+		return { ...noRenewal, findings: [NO_MOVE_DURING_ROTATION] };
+	const certificate = host.files.serverCertificate?.text ?? '';
+	const isStillUsable = !isRejected && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(certificate, certificates.caPem);
 	const until = waitsForClients
 		? 'until members get certificates from the new CA'
 		: 'in this run, and is renewed by the next';
@@ -4770,6 +4838,37 @@ const describeRaftPosition = (cluster) => {
 
 /***/ }),
 
+/***/ 35163:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   f: function() { return /* binding */ mustKeepCertificate; },
+/* harmony export */   y: function() { return /* binding */ coversAddressesOf; }
+/* harmony export */ });
+/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
+/* harmony import */ var _certificates_trust_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(22618);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(7234);
+/* harmony import */ var _links_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(19180);
+
+
+
+
+const coversAddressesOf = (member, observed) => {
+	const certificate = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .readCertificate */ .w$)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .hostOf */ .w4)(observed, member).files.serverCertificate?.text ?? '');
+	const addresses = [member.address, member.peer ?? member.address];
+	return certificate !== undefined && addresses.every((address) => (0,_links_js__WEBPACK_IMPORTED_MODULE_2__/* .coversAddress */ .x1)(certificate, address));
+};
+const mustKeepCertificate = ({ certificates }, observed, member, now) => {
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .hostOf */ .w4)(observed, member);
+	return (certificates.rotation !== 'finish' &&
+		(0,_certificates_trust_js__WEBPACK_IMPORTED_MODULE_1__/* .hasOtherIssuer */ .u)(certificates, host) &&
+		coversAddressesOf(member, observed) &&
+		!(0,_links_js__WEBPACK_IMPORTED_MODULE_2__/* .hasUnusableCertificate */ .pf)(host, observed.hosts, now));
+};
+
+
+/***/ }),
+
 /***/ 19180:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -4994,6 +5093,51 @@ const oldDataAdvice = ({ oldData = [], dataDir, walDir }, layout, full) => {
 
 /***/ }),
 
+/***/ 89757:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   $: function() { return /* binding */ inheritedListenerFindings; },
+/* harmony export */   X: function() { return /* binding */ plainWildcardFindings; }
+/* harmony export */ });
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90672);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87357);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
+
+
+
+
+
+const plainWildcardPorts = (urls = '') => (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__/* .socketsIn */ .GJ)(urls).flatMap(({ isPlain, address, port }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(isPlain && (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__/* .isEveryAddress */ .SW)(address), port));
+const plainWildcardFindings = (member, flags, derivedFrom) => {
+	const opened = flags.filter(({ name, value }) => name.startsWith('listen-') &&
+		plainWildcardPorts(value).length > plainWildcardPorts((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__/* .lastFlag */ .p3)(derivedFrom, name)).length);
+	if (opened.length === 0 || member.listen?.includes(_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_4__/* .EVERY_ADDRESS */ .rI))
+		return [];
+	const ports = opened.flatMap(({ value }) => plainWildcardPorts(value));
+	return [
+		{
+			kind: 'flag-unsafe',
+			problem: `would listen without TLS on all interfaces (${ports.length === 1 ? 'port' : 'ports'} ${ports.join(' and ')}), because hosts gives it by a name, and etcd listens only at IP addresses`,
+			next: opened.every(({ name }) => name === 'listen-peer-urls')
+				? 'write peer= with its private IP address in its line of hosts'
+				: `write listen= with its private IP address in its line of hosts; or, if a firewall guards it, listen=${_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_4__/* .EVERY_ADDRESS */ .rI}`,
+		},
+	];
+};
+const inheritedListenerFindings = (desired, member) => {
+	const templates = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .inheritedSettingsOf */ .BI)(desired, member)?.urls ?? [];
+	if (templates.length === 0)
+		return [];
+	const flags = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)(desired, member).filter(({ name }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__/* .lastFlag */ .p3)(templates, name) !== undefined);
+	return plainWildcardFindings(member, flags, templates);
+};
+
+
+/***/ }),
+
 /***/ 51075:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -5176,8 +5320,19 @@ const noexecCheck = {
 const mountCheck = {
 	name: 'disks are mounted',
 	blocks: ['bootstrap', 'start'],
-	find: ({ host: { unmounted = [] } }) => unmounted.map((point) => (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_2__/* .unmountedDataDiskFinding */ .k)(point, "the member's data")),
+	find: (planned) => [
+		...(planned.host.unmounted ?? []).map((point) => (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_2__/* .unmountedDataDiskFinding */ .k)(point, "the member's data")),
+		...(createsMember(planned) ? inMemoryFindings(planned) : []),
+	],
 };
+const createsMember = ({ desired, host, tasks }) => tasks.has('bootstrap') &&
+	!host.hasMemberData &&
+	!(desired.operation === 'restore' && host.service.unit !== undefined);
+const inMemoryFindings = ({ desired: { layout }, host }) => memberStorage(host, layout).flatMap(({ input, path, mount }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(IN_MEMORY.test(mount.type), {
+	kind: 'lost-at-boot',
+	problem: `${path} is on ${mount.type} (${mount.point}), in memory, so a reboot would erase the member's data`,
+	next: `mount a disk there and add it to /etc/fstab, or set ${input} to a directory on a disk`,
+}));
 const snapshotMountCheck = {
 	name: 'the disk for snapshots is mounted',
 	blocks: spaceCheck.blocks,
@@ -5185,12 +5340,11 @@ const snapshotMountCheck = {
 };
 const IN_MEMORY = /^(?:tmpfs|ramfs)$/;
 const OVER_NETWORK = /^(?:nfs\d?|cifs|smb\d?|smbfs|9p|ceph|afs|lustre|glusterfs|gfs2|ocfs2|fuse\.(?:glusterfs|ceph|sshfs|s3fs|rclone))$/;
-const storageNotes = (host, { dataDir, walDir }) => [
-	{ path: dataDir, mount: host.dataDir.mount },
-	{ path: walDir, mount: host.walDir?.mount },
-].flatMap(({ path, mount }) => {
-	if (mount === undefined)
-		return [];
+const memberStorage = (host, { dataDir, walDir }) => [
+	{ input: 'data-dir', path: dataDir, mount: host.dataDir.mount },
+	{ input: 'wal-dir', path: walDir, mount: host.walDir?.mount },
+].flatMap(({ mount, ...directory }) => (mount ? { ...directory, mount } : []));
+const storageNotes = (host, paths) => memberStorage(host, paths).flatMap(({ path, mount }) => {
 	const note = (text) => (0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .ofMember */ .mB)(host.member, `${path} is on ${mount.type}${text}`);
 	if (IN_MEMORY.test(mount.type))
 		return [note(", in memory: the member's data is lost when the host restarts")];
@@ -7034,6 +7188,8 @@ const describeCertificates = ({ layout, certificates: { subject, sans } }) => `$
 
 // EXTERNAL MODULE: ./src/plan/step.ts
 var plan_step = __webpack_require__(55409);
+// EXTERNAL MODULE: ./src/plan/steps/intermediate-targets.ts
+var intermediate_targets = __webpack_require__(64581);
 // EXTERNAL MODULE: ./src/plan/tls/steps.ts + 1 modules
 var tls_steps = __webpack_require__(14780);
 // EXTERNAL MODULE: ./src/plan/members/new-address.ts
@@ -7241,6 +7397,8 @@ const stepFromPlannerResult = (planned) => planned && (0,plan_step/* interimStep
 
 
 
+
+
 const changeLayout = (input) => {
 	const { runDesired, currentLayoutDesired, needsLayoutFirst, target, observed, now } = input;
 	if (!isLayoutPending(runDesired, observed))
@@ -7248,7 +7406,11 @@ const changeLayout = (input) => {
 	// TLS is enabled first, in the present layout, unless the members' files cannot be rewritten there.
 	if (!needsLayoutFirst && (0,tls_steps/* needsTlsBeforeLayout */.s2)(currentLayoutDesired, observed))
 		return undefined;
-	return stepFromPlannerResult(planNewLayout(targetWithRetainedFlags(target, input), runDesired, observed, now));
+	// Members keep both CAs of a paused rotation, which cannot finish in a `ca-dir` that Kubernetes shares.
+	const canRotate = observed.hosts.every((host) => (0,current_member/* managerOf */.dM)(host) === 'etcd-deploy');
+	const [certificates = target.certificates] = (canRotate && (0,intermediate_targets/* caChangeSteps */.k)(target, observed.hosts, now)) || [];
+	const withNewLayout = { ...targetWithRetainedFlags(target, input), certificates };
+	return stepFromPlannerResult(planNewLayout(withNewLayout, runDesired, observed, now));
 };
 const withRequestedRelease = ({ target, runDesired }) => ({
 	...target,
@@ -8192,8 +8354,6 @@ var issue = __webpack_require__(79863);
 var predicted_certificate = __webpack_require__(62218);
 // EXTERNAL MODULE: ./src/plan/change/summary.ts
 var summary = __webpack_require__(66844);
-// EXTERNAL MODULE: ./src/plan/steps/intermediate-targets.ts
-var intermediate_targets = __webpack_require__(64581);
 ;// CONCATENATED MODULE: ./src/plan/members/certificates-first.ts
 
 
@@ -8788,8 +8948,8 @@ const withMembership = ({ members }, { cluster }, evidence) => {
 	});
 };
 
-// EXTERNAL MODULE: ./src/plan/change/change.ts + 2 modules
-var change = __webpack_require__(76903);
+// EXTERNAL MODULE: ./src/plan/change/change.ts + 3 modules
+var change = __webpack_require__(69369);
 ;// CONCATENATED MODULE: ./src/plan/phases/rolling-restart.ts
 
 
@@ -9389,27 +9549,29 @@ const sortedBy = (rows, keyOf) => [...rows].sort((a, b) => (keyOf(a) < keyOf(b) 
 /* harmony export */   ui: function() { return /* binding */ copiedFileChanges; }
 /* harmony export */ });
 /* harmony import */ var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(46501);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_facts_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39606);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(96556);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(5778);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(98898);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(50163);
 /* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87357);
-/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(729);
+/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(729);
 /* harmony import */ var _etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(67208);
 /* harmony import */ var _checks_addresses_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(96881);
-/* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(29529);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(48720);
-/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38451);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(7234);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98872);
-/* harmony import */ var _copy_model_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(35878);
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(61114);
-/* harmony import */ var _membership_change_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(93956);
+/* harmony import */ var _checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(89757);
+/* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(29529);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
+/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38451);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(56266);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(7234);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(98872);
+/* harmony import */ var _copy_model_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(35878);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(61114);
+/* harmony import */ var _membership_change_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(93956);
+
 
 
 
@@ -9434,9 +9596,9 @@ const sortedBy = (rows, keyOf) => [...rows].sort((a, b) => (keyOf(a) < keyOf(b) 
 
 const planSetup = (desired, observed, joiner) => {
 	const { member, joinFlags, now } = joiner;
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w4)(observed, member);
-	const model = (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .chooseModelMember */ .vI)(desired, observed.hosts);
-	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP)(host))
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_16__/* .hostOf */ .w4)(observed, member);
+	const model = (0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .chooseModelMember */ .vI)(desired, observed.hosts);
+	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP)(host))
 		return planJoinUnderExistingUnit(desired, observed, { ...joiner, host, model });
 	if (desired.layout.adopted === undefined)
 		return undefined;
@@ -9444,7 +9606,7 @@ const planSetup = (desired, observed, joiner) => {
 		const problem = `no member runs as ${desired.layout.serviceName}.service, whose files it would get`;
 		return { findings: [{ kind: 'no-model', problem, next: 'list a running member first in hosts' }] };
 	}
-	const layout = (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .layoutForNewMember */ .EM)(desired, model, member);
+	const layout = (0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .layoutForNewMember */ .EM)(desired, model, member);
 	const request = {
 		desired,
 		model,
@@ -9452,23 +9614,24 @@ const planSetup = (desired, observed, joiner) => {
 		host,
 		layout,
 		now,
-		flags: [...(0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .flagsDifferingFromModel */ .Fm)(model, member, host, layout), ...joinFlags],
+		flags: [...(0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .flagsDifferingFromModel */ .Fm)(model, member, host, layout), ...joinFlags],
 	};
-	const dirs = directoriesForNewMember(model, layout, (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .fileDirectories */ .g)(model.host));
-	const installation = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .planFilesOfBlankHost */ .Wu)(request, dirs);
+	const dirs = directoriesForNewMember(model, layout, (0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .fileDirectories */ .g)(model.host));
+	const installation = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_13__/* .planFilesOfBlankHost */ .Wu)(request, dirs);
 	return {
-		setup: { layout, dirs, installation, predictedFacts: (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .predictNewHostFacts */ .n3)(request, installation) },
+		setup: { layout, dirs, installation, predictedFacts: (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_13__/* .predictNewHostFacts */ .n3)(request, installation) },
 		findings: [
-			...(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .blankHostFindings */ .VA)(request),
+			...(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_13__/* .blankHostFindings */ .VA)(request),
 			...(0,_checks_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .unbindableFindings */ .Zf)(member, host, request.flags),
+			...(0,_checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_7__/* .plainWildcardFindings */ .X)(member, request.flags, (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .nextStartFlags */ .VP)(model.host)),
 			...missingUserFindings(desired, observed, installation),
 		],
 	};
 };
 const missingUserFindings = ({ etcdUser }, { users }, { pairs, etcdctlPair }) => {
 	const pair = pairs.find(({ certificate }) => certificate.path === etcdctlPair?.CERT);
-	const name = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_16__/* .commonNameIn */ .cp)(pair?.request.subject ?? []);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(users?.isOn && etcdUser === undefined && name !== '' && !users.names.includes(name), {
+	const name = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_17__/* .commonNameIn */ .cp)(pair?.request.subject ?? []);
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(users?.isOn && etcdUser === undefined && name !== '' && !users.names.includes(name), {
 		kind: 'new-name-without-root',
 		problem: `would get a certificate for ${(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .showName */ .$i)(name)}, which is not an etcd user, so this action would be locked out there`,
 		next: `first deploy without this host, and with ${(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .showName */ .$i)(name)}: { root: true } in users; or set etcd-user and etcd-password`,
@@ -9476,10 +9639,10 @@ const missingUserFindings = ({ etcdUser }, { users }, { pairs, etcdctlPair }) =>
 };
 const directoriesForNewMember = (model, layout, otherPaths) => {
 	const { serviceUser, adopted } = layout;
-	const data = (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .dataDirectories */ .Qx)(layout);
-	return (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .withParents */ .M2)([...data, ...otherPaths.filter((path) => (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .pathFactAt */ .de)(model?.host, path))]).map((path) => {
+	const data = (0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .dataDirectories */ .Qx)(layout);
+	return (0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .withParents */ .M2)([...data, ...otherPaths.filter((path) => (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_13__/* .pathFactAt */ .de)(model?.host, path))]).map((path) => {
 		// `fact.isUnsafe`: the path leads through a symlink that a user other than root controls.
-		const fact = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .pathFactAt */ .de)(model?.host, path);
+		const fact = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_13__/* .pathFactAt */ .de)(model?.host, path);
 		const defaults = data.includes(path)
 			? { path, mode: '700', owner: serviceUser, group: adopted?.serviceGroup ?? '' }
 			: { path, mode: '755', owner: 'root', group: 'root' };
@@ -9488,7 +9651,7 @@ const directoriesForNewMember = (model, layout, otherPaths) => {
 			(data.includes(path) && serviceUser !== 'root' && fact?.owner === serviceUser);
 		return {
 			kind: belongsToEtcd ? 'data' : 'folder',
-			...(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .withPortableOwner */ .Tb)(fact && !fact.isUnsafe ? fact : defaults),
+			...(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_13__/* .withPortableOwner */ .Tb)(fact && !fact.isUnsafe ? fact : defaults),
 		};
 	});
 };
@@ -9499,15 +9662,15 @@ const planJoinUnderExistingUnit = (desired, observed, joiner) => {
 	// An interrupted run may have left the drop-in.
 	const units = host.adopted.units.filter(({ path }) => path !== paths.dropIn);
 	const adopted = { ...host.adopted, units };
-	const unitText = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startConfigOf */ .uk)({ ...host, adopted })
+	const unitText = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .startConfigOf */ .uk)({ ...host, adopted })
 		.units.map(({ text }) => text)
 		.join('\n');
-	const canOverride = (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .startsEtcd */ .eR)(host) && joinFlags.every(({ value }) => (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__/* .isPlainValue */ .YJ)(value));
+	const canOverride = (0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .startsEtcd */ .eR)(host) && joinFlags.every(({ value }) => (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__/* .isPlainValue */ .YJ)(value));
 	const firstStart = canOverride
 		? (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__/* .renderFirstStart */ .r4)({ unitText, config: override.config ?? config, layout }, joinFlags, paths.settings)
 		: undefined;
 	const reasons = [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(!firstStart, 'its list of members cannot be overridden'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(!firstStart, 'its list of members cannot be overridden'),
 		...whyFilesCannotJoin(desired, observed, host, joiner),
 	];
 	const findings = reasons.map((why) => ({
@@ -9520,39 +9683,39 @@ const planJoinUnderExistingUnit = (desired, observed, joiner) => {
 };
 const whyFilesCannotJoin = ({ release }, { cluster }, host, { member, now, model }) => {
 	const { layout, peerCaPem } = host.adopted;
-	const settings = (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .nextStartSettings */ .rN)(host);
+	const settings = (0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .nextStartSettings */ .rN)(host);
 	const version = host.binaries.etcd?.version ?? '';
 	const name = settings.get('name') ?? 'default';
 	const certificate = host.files.peerCertificate;
 	const belongsToCluster = cluster &&
-		((0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_11__/* .findListedMember */ .TB)(cluster, member.peerUrl) !== undefined ||
+		((0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_12__/* .findListedMember */ .TB)(cluster, member.peerUrl) !== undefined ||
 			host.dataIdentity?.clusterId === cluster.clusterId ||
-			(0,_membership_change_js__WEBPACK_IMPORTED_MODULE_14__/* .isUnitOfCluster */ .Mf)(host, cluster) ||
+			(0,_membership_change_js__WEBPACK_IMPORTED_MODULE_15__/* .isUnitOfCluster */ .Mf)(host, cluster) ||
 			namesOnlyItself(settings, member));
-	const address = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .bareHost */ .n0)(new URL(member.peerUrl).hostname);
+	const address = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_19__/* .bareHost */ .n0)(new URL(member.peerUrl).hostname);
 	const reasons = [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(!belongsToCluster, `it lists no member of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_19__/* .clusterNamed */ .Q)(cluster?.clusterId)}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(version === '' ||
-			((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .minorOf */ .Hs)(version) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .minorOf */ .Hs)(release.version) && !wasUpgradedFrom(release.version, host)), `it starts ${version ? `etcd ${version}` : 'no etcd that works'}, and the others run ${release.version}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(!['', member.name].includes(name) && !name.includes('%'), `it names the member ${name}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(/^(?:1|t|true)$/i.test(settings.get('force-new-cluster') ?? ''), 'it sets force-new-cluster'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)((0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .usesDiscovery */ .vF)(host), 'it finds its peers by discovery'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .isPlainUrl */ .Aj)(member.peerUrl) &&
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(!belongsToCluster, `it lists no member of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_20__/* .clusterNamed */ .Q)(cluster?.clusterId)}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(version === '' ||
+			((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .minorOf */ .Hs)(version) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .minorOf */ .Hs)(release.version) && !wasUpgradedFrom(release.version, host)), `it starts ${version ? `etcd ${version}` : 'no etcd that works'}, and the others run ${release.version}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(!['', member.name].includes(name) && !name.includes('%'), `it names the member ${name}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(/^(?:1|t|true)$/i.test(settings.get('force-new-cluster') ?? ''), 'it sets force-new-cluster'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)((0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .usesDiscovery */ .vF)(host), 'it finds its peers by discovery'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_19__/* .isPlainUrl */ .Aj)(member.peerUrl) &&
 			!settings.get('peer-cert-file') &&
-			cluster?.members.some(({ peerUrls }) => !peerUrls.some(_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .isPlainUrl */ .Aj)), 'it has no certificate for peers, and they use TLS'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(!(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .isPlainUrl */ .Aj)(member.peerUrl) &&
+			cluster?.members.some(({ peerUrls }) => !peerUrls.some(_cluster_member_js__WEBPACK_IMPORTED_MODULE_19__/* .isPlainUrl */ .Aj)), 'it has no certificate for peers, and they use TLS'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(!(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_19__/* .isPlainUrl */ .Aj)(member.peerUrl) &&
 			model &&
-			(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .isPlainUrl */ .Aj)(model.member.peerUrl) &&
+			(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_19__/* .isPlainUrl */ .Aj)(model.member.peerUrl) &&
 			!hasPeerCertificate(model.host), 'it uses TLS for peers, and they have no certificate'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(certificate && !(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .isCertificateValidFor */ .RS)({ ...member, address }, certificate.text, peerCaPem, now), `${certificate?.path} is not valid for ${member.peerUrl}`),
-		...Object.values(layout.adopted?.files ?? {}).flatMap(({ path, mode }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(path !== '' && mode === '', `there is no ${path}`)),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(certificate && !(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_13__/* .isCertificateValidFor */ .RS)({ ...member, address }, certificate.text, peerCaPem, now), `${certificate?.path} is not valid for ${member.peerUrl}`),
+		...Object.values(layout.adopted?.files ?? {}).flatMap(({ path, mode }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(path !== '' && mode === '', `there is no ${path}`)),
 	];
 	return [...new Set(reasons)];
 };
 const wasUpgradedFrom = (release, { binaries, adopted }) => (0,_etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_3__/* .readDropIn */ .zO)(adopted.override.unitText ?? '').program !== undefined &&
-	(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .compareMinors */ .I2)(binaries.etcd?.version ?? '', release) === 1;
-const hasPeerCertificate = (host) => Boolean((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .lastFlag */ .p3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__/* .nextStartFlags */ .VP)(host), 'peer-cert-file')) ||
-	(0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .usesAutoTls */ .l3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__/* .nextStartFlags */ .VP)(host), 'peer-auto-tls');
+	(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .compareMinors */ .I2)(binaries.etcd?.version ?? '', release) === 1;
+const hasPeerCertificate = (host) => Boolean((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_22__/* .lastFlag */ .p3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .nextStartFlags */ .VP)(host), 'peer-cert-file')) ||
+	(0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .usesAutoTls */ .l3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .nextStartFlags */ .VP)(host), 'peer-auto-tls');
 const namesOnlyItself = (settings, { name, peerUrl }) => ['', `${name}=${peerUrl}`].includes(settings.get('initial-cluster') ?? '');
 const setupDifferences = ({ release }, { name }, { layout, installation }) => {
 	const listPaths = (files) => files.map(({ path }) => path).join(', ');
@@ -9584,34 +9747,34 @@ const copiedFileChanges = ({ name }, setup) => (setup?.installation?.files ?? []
 	member: name,
 	path,
 	before: '',
-	after: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_7__/* .sha256 */ .sc)(content),
+	after: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_8__/* .sha256 */ .sc)(content),
 	diff: [],
 }));
 const unverifiedMemberFindings = (observed, members) => members.flatMap((member) => {
-	const { adopted, dataIdentity } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w4)(observed, member);
+	const { adopted, dataIdentity } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_16__/* .hostOf */ .w4)(observed, member);
 	const { cluster } = observed;
-	const row = cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_11__/* .findListedMember */ .TB)(cluster, member.peerUrl);
+	const row = cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_12__/* .findListedMember */ .TB)(cluster, member.peerUrl);
 	const isVerified = row && dataIdentity?.memberId === row.id && dataIdentity.clusterId === cluster.clusterId;
 	if (!adopted || isVerified)
 		return [];
 	return {
 		kind: 'member-not-proven',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_8__/* .aboutMembers */ .zp)(member.name),
-		problem: `the data in ${adopted.layout.dataDir} does not show that it is the member at ${member.peerUrl} of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_19__/* .clusterNamed */ .Q)(cluster?.clusterId)}`,
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name),
+		problem: `the data in ${adopted.layout.dataDir} does not show that it is the member at ${member.peerUrl} of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_20__/* .clusterNamed */ .Q)(cluster?.clusterId)}`,
 		next: 'check its line in hosts, and choose the cluster with service-name or peer-port',
 	};
 });
 const wildcardWarnings = ({ hosts }, { joining }) => joining.flatMap(({ member }) => {
 	const host = hosts.find((one) => one.member === member.name);
 	const isBlank = host !== undefined && host.service.unit === undefined;
-	if (!isBlank || (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .isIpAddress */ .oX)(member.address) || (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .reachableAddresses */ .cF)(member, host).length > 0)
+	if (!isBlank || member.listen !== undefined || (0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .reachableAddresses */ .cF)(member, host).length > 0)
 		return [];
-	const boundHost = hosts.find((one) => (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .boundAddresses */ .Jk)(one).length > 0);
+	const boundHost = hosts.find((one) => (0,_model_js__WEBPACK_IMPORTED_MODULE_14__/* .boundAddresses */ .Jk)(one).length > 0);
 	const why = host.addressesOfName
 		? `${member.address} is not one of the network addresses of its host there (see /etc/hosts)`
 		: 'hosts gives it by a name, and etcd listens only at IP addresses';
 	return boundHost
-		? `${member.name} will listen on every interface (0.0.0.0), unlike ${boundHost.member}, because ${why}: change that first, or let a firewall guard its ports`
+		? `${member.name} will listen on every interface (0.0.0.0), unlike ${boundHost.member}, because ${why}: to choose its addresses, write listen= in its line of hosts`
 		: [];
 });
 const membershipWarnings = (observed, change) => {
@@ -9619,12 +9782,12 @@ const membershipWarnings = (observed, change) => {
 	const { joining, leaving } = change;
 	const lacksAdoptedUnit = ({ name }) => !hosts.some(({ member, adopted }) => member === name && adopted);
 	const wildcards = wildcardWarnings(observed, change);
-	if (!hosts.some(_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP))
+	if (!hosts.some(_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP))
 		return wildcards;
 	const isNamedAfterMember = hosts.some(({ member, adopted }) => [adopted?.layout.serviceName, adopted?.layout.dataDir].some((nameOrPath) => member !== 'etcd' && nameOrPath?.includes(member)));
 	return [
 		...wildcards,
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(isNamedAfterMember && joining.some(({ member }) => lacksAdoptedUnit(member)), "a new member gets the service name and data directory of another one, which have that member's name in them: have the tool that set up this cluster use the same there, or it would start a second etcd"),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(isNamedAfterMember && joining.some(({ member }) => lacksAdoptedUnit(member)), "a new member gets the service name and data directory of another one, which have that member's name in them: have the tool that set up this cluster use the same there, or it would start a second etcd"),
 		...joining
 			.filter(({ member }) => lacksAdoptedUnit(member))
 			.map(({ member: { name, peerUrl }, replaces }) => replaces
@@ -11002,12 +11165,12 @@ const manualRepairFindings = (desired, outdated) => outdated.map(({ member, says
 /* harmony export */   v: function() { return /* binding */ planMembers; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_29__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_32__ = __webpack_require__(49427);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_35__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_30__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_31__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_34__ = __webpack_require__(49427);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_37__ = __webpack_require__(96556);
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_33__ = __webpack_require__(98898);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_35__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74593);
 /* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25427);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
@@ -11018,25 +11181,29 @@ const manualRepairFindings = (desired, outdated) => outdated.map(({ member, says
 /* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80575);
 /* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(5792);
 /* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(61591);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(19180);
-/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(51075);
-/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(30612);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_30__ = __webpack_require__(77913);
-/* harmony import */ var _locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(51394);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(48720);
-/* harmony import */ var _release_downgrade_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(59854);
-/* harmony import */ var _release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(66128);
-/* harmony import */ var _stages_change_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(58699);
-/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(32459);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(27191);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_31__ = __webpack_require__(7234);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_34__ = __webpack_require__(80572);
-/* harmony import */ var _steps_intermediate_targets_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(64581);
-/* harmony import */ var _unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(18860);
-/* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_24__ = __webpack_require__(49689);
-/* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_25__ = __webpack_require__(47712);
-/* harmony import */ var _networks_js__WEBPACK_IMPORTED_MODULE_26__ = __webpack_require__(91455);
-/* harmony import */ var _membership_change_js__WEBPACK_IMPORTED_MODULE_27__ = __webpack_require__(93956);
+/* harmony import */ var _checks_issuer_change_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(35163);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(19180);
+/* harmony import */ var _checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(89757);
+/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(51075);
+/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(30612);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_32__ = __webpack_require__(77913);
+/* harmony import */ var _locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(51394);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(48720);
+/* harmony import */ var _release_downgrade_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(59854);
+/* harmony import */ var _release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(66128);
+/* harmony import */ var _stages_change_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(58699);
+/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(32459);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(27191);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_33__ = __webpack_require__(7234);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_36__ = __webpack_require__(80572);
+/* harmony import */ var _steps_intermediate_targets_js__WEBPACK_IMPORTED_MODULE_24__ = __webpack_require__(64581);
+/* harmony import */ var _unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_25__ = __webpack_require__(18860);
+/* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_26__ = __webpack_require__(49689);
+/* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_27__ = __webpack_require__(47712);
+/* harmony import */ var _networks_js__WEBPACK_IMPORTED_MODULE_28__ = __webpack_require__(91455);
+/* harmony import */ var _membership_change_js__WEBPACK_IMPORTED_MODULE_29__ = __webpack_require__(93956);
+
+
 
 
 
@@ -11079,54 +11246,54 @@ const memberChangeFindings = (desired, observed, { staying, joining, leaving, fi
 	return [
 		...findings,
 		...quorumFindings(observed, { joining, leaving }),
-		...staying.flatMap((member) => stayingMemberFindings((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .desiredFor */ .ER)(desired, member), observed, member)),
-		...(newMembers.some((member) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member).adopted)
+		...staying.flatMap((member) => stayingMemberFindings((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_30__/* .desiredFor */ .ER)(desired, member), observed, member)),
+		...(newMembers.some((member) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_30__/* .layoutOf */ .aH)(desired, member).adopted)
 			? existing.flatMap((member) => trustFindings(desired, observed, member, adviceOnNewCa(existing, joining)))
 			: []),
-		...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_12__/* .linkFindings */ .To)({ ...desired, members: existing }, observed, /* fixedByRestart */ new Map()),
+		...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_13__/* .linkFindings */ .To)({ ...desired, members: existing }, observed, /* fixedByRestart */ new Map()),
 		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .restartFindings */ .Es)(desired, observed),
-		...joining.flatMap(({ member, replaces, addedId }) => (0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__/* .newMemberFindings */ .vF)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .desiredFor */ .ER)(desired, member), observed, member, {
+		...joining.flatMap(({ member, replaces, addedId }) => (0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__/* .newMemberFindings */ .vF)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_30__/* .desiredFor */ .ER)(desired, member), observed, member, {
 			// A replaced member, or an interrupted run that already added this one (`addedId`), leaves files.
 			expectsFiles: (replaces ?? addedId) !== undefined,
 		})),
 		...staying.flatMap((member) => localPeerFindings(observed, member, newMembers)),
 		...(0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__/* .reachabilityFindings */ .ei)([...existing, ...newMembers], observed),
-		...(0,_networks_js__WEBPACK_IMPORTED_MODULE_26__/* .joinSourceFindings */ .k8)(desired, observed, existing, newMembers),
+		...(0,_networks_js__WEBPACK_IMPORTED_MODULE_28__/* .joinSourceFindings */ .k8)(desired, observed, existing, newMembers),
 		...takenNameFindings(newMembers, leaving),
-		...(joining.length > 0 ? (0,_release_downgrade_js__WEBPACK_IMPORTED_MODULE_17__/* .enabledDowngradeFindings */ .V7)(observed, 'no new member can start meanwhile') : []),
+		...(joining.length > 0 ? (0,_release_downgrade_js__WEBPACK_IMPORTED_MODULE_19__/* .enabledDowngradeFindings */ .V7)(observed, 'no new member can start meanwhile') : []),
 		...(joining.length > 0 ? joinReleaseFindings(desired, requestedVersion) : []),
 	];
 };
 const quorumFindings = ({ cluster }, change) => {
-	const down = (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_27__/* .removedFirst */ .n)(change).flatMap(({ member, isVoter, isServing }) => isVoter && isServing !== true ? [member.name] : []);
+	const down = (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_29__/* .removedFirst */ .n)(change).flatMap(({ member, isVoter, isServing }) => isVoter && isServing !== true ? [member.name] : []);
 	const voters = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .countVoters */ .Tu)(cluster?.members ?? []);
-	const [votersLeft, quorum] = [voters - down.length, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_29__/* .quorumOf */ .NI)(voters)];
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(down.length > 0 && votersLeft < quorum, {
+	const [votersLeft, quorum] = [voters - down.length, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_31__/* .quorumOf */ .NI)(voters)];
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .when */ .z)(down.length > 0 && votersLeft < quorum, {
 		kind: 'too-few-voters-to-replace',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutMembers */ .zp)(...down),
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_18__/* .aboutMembers */ .zp)(...down),
 		problem: `${down.length === 1 ? 'is' : 'are'} down or without data, which leaves ${votersLeft} of ${voters} voters: fewer than the quorum of ${quorum}, without which no member can be replaced`,
 		next: 'bring back any disks or hosts that you can, and start etcd there; see docs/lost-quorum.md',
 	});
 };
 const localPeerFindings = (observed, member, newMembers) => {
-	if (newMembers.every(({ peerUrl }) => (0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_15__/* .isLocalUrl */ .Lr)(peerUrl)))
+	if (newMembers.every(({ peerUrl }) => (0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_17__/* .isLocalUrl */ .Lr)(peerUrl)))
 		return [];
 	// An earlier phase normally restarts it with an open port. This guards the cases in which it does not.
 	const awaitsRestart = observed.cluster?.members.length === 1 && (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_5__/* .isLoneMemberUnreachable */ .V)([member], observed);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(awaitsRestart || (0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_15__/* .isLocalUrl */ .Lr)(member.peerUrl), {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .when */ .z)(awaitsRestart || (0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_17__/* .isLocalUrl */ .Lr)(member.peerUrl), {
 		kind: 'peer-url-is-local',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutMembers */ .zp)(member.name),
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_18__/* .aboutMembers */ .zp)(member.name),
 		problem: 'accepts peers only on loopback, where new members cannot reach it',
 		next: 'set listen-peer-urls and initial-advertise-peer-urls in its settings to an address of its host, restart it, and give etcdctl member update the same URL',
 	});
 };
 const stayingMemberFindings = (desired, observed, member) => {
-	const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutMembers */ .zp)(member.name);
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member);
+	const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_18__/* .aboutMembers */ .zp)(member.name);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_33__/* .hostOf */ .w4)(observed, member);
 	const { activeState } = host.service;
 	const isAnswering = observed.cluster?.statuses?.some((status) => status.member === member.name) ?? true;
-	const memberDesired = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .desiredFor */ .ER)(desired, member);
-	const foreignData = (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .withSubject */ .t)(about, (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_11__/* .foreignDataFindings */ .jJ)(memberDesired, member, host, observed.cluster));
+	const memberDesired = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_30__/* .desiredFor */ .ER)(desired, member);
+	const foreignData = (0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .withSubject */ .t)(about, (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_11__/* .foreignDataFindings */ .jJ)(memberDesired, member, host, observed.cluster));
 	if (activeState === 'active' && isAnswering)
 		return foreignData;
 	return [
@@ -11135,18 +11302,18 @@ const stayingMemberFindings = (desired, observed, member) => {
 			kind: 'member-down',
 			about,
 			problem: `${activeState === 'active' ? 'does not answer at its client URL' : `its service is ${activeState}`}, and members are changed only while all that stay are healthy`,
-			next: `check its journal and start it (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member).serviceName}`}); if its disk is permanently lost, empty its data directory to have the member replaced`,
+			next: `check its journal and start it (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_30__/* .layoutOf */ .aH)(desired, member).serviceName}`}); if its disk is permanently lost, empty its data directory to have the member replaced`,
 			...(0,_change_quorum_js__WEBPACK_IMPORTED_MODULE_8__/* .differentCaCause */ .Pn)(memberDesired, host, observed.hosts),
 			down: true,
 		},
 	];
 };
 const trustFindings = (desired, observed, member, fix) => {
-	const { files } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member);
+	const { files } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_33__/* .hostOf */ .w4)(observed, member);
 	const distrusted = (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .caNamesMissingFrom */ .p6)(desired.certificates.issuerPem ?? '', files.ca?.text ?? '');
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(distrusted.length > 0, {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .when */ .z)(distrusted.length > 0, {
 		kind: 'new-ca-not-trusted',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutMembers */ .zp)(member.name),
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_18__/* .aboutMembers */ .zp)(member.name),
 		problem: `does not trust ${distrusted.join(', ')}, from which new members would get their certificates`,
 		...fix,
 	});
@@ -11162,8 +11329,8 @@ const adviceOnNewCa = (existing, joining) => {
 	const names = listed.map(({ member }) => member.name).join(' and ');
 	const requiredInputs = [
 		'prune',
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(existing.length % 2 === 0, 'allow-even-members'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(existing.length <= 2, 'allow-downtime'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .when */ .z)(existing.length % 2 === 0, 'allow-even-members'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .when */ .z)(existing.length <= 2, 'allow-downtime'),
 	];
 	const next = `deploy once with the previous ca-cert and its key, which brings ${names} into the cluster, and rotate the CA after that; ` +
 		`if that key is gone, deploy the new CA with only ${existing.map(({ name }) => name).join(' and ')} in hosts and with ${requiredInputs.join(', ')} set to true, then add ${names} again`;
@@ -11184,10 +11351,10 @@ const joinReleaseFindings = (desired, requestedVersion) => {
 		return [];
 	const reason = `new members begin with ${version}, which the others run`;
 	return [
-		...(0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_23__/* .unknownFlagFindings */ .z$)(desired, version, `${reason}: set it once all members run ${requestedVersion}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(archive !== '' && !archive.includes('{version}'), {
+		...(0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_25__/* .unknownFlagFindings */ .z$)(desired, version, `${reason}: set it once all members run ${requestedVersion}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .when */ .z)(archive !== '' && !archive.includes('{version}'), {
 			kind: 'archive-of-other-release',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutInput */ .qj)('archive'),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_18__/* .aboutInput */ .qj)('archive'),
 			problem: `contains etcd ${requestedVersion}, but ${reason}`,
 			next: 'write {version} in its name, or change the release in a run of its own',
 		}),
@@ -11204,7 +11371,7 @@ const planMembers = (requested, observed, change, now) => {
 		return refuse((0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('version is not set, and the members run different releases', oldRelease));
 	const version = versionForNewMembers(requested, observed, change, oldRelease.release.version);
 	// During a CA rotation, new members get the certificate settings of its next step.
-	const [certificates = requested.certificates] = (0,_steps_intermediate_targets_js__WEBPACK_IMPORTED_MODULE_22__/* .caChangeSteps */ .k)(requested, oldHosts, now) ?? [];
+	const [certificates = requested.certificates] = (0,_steps_intermediate_targets_js__WEBPACK_IMPORTED_MODULE_24__/* .caChangeSteps */ .k)(requested, oldHosts, now) ?? [];
 	const target = { ...requested, certificates, release: { ...requested.release, version } };
 	const joiners = planJoiners(target, observed, change, now);
 	const layouts = joiners.flatMap(({ member, setup }) => setup ? [[member.name, setup.layout]] : []);
@@ -11218,28 +11385,28 @@ const planMembers = (requested, observed, change, now) => {
 			serving: servingLeavers,
 			requestedVersion: requested.release.version,
 		}),
-		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .unverifiedMemberFindings */ .uP)(observed, [...staying, ...servingLeavers]),
-		...joiners.flatMap(({ member, findings = [] }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutMembers */ .zp)(member.name), findings)),
+		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_27__/* .unverifiedMemberFindings */ .uP)(observed, [...staying, ...servingLeavers]),
+		...joiners.flatMap(({ member, findings = [] }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_18__/* .aboutMembers */ .zp)(member.name), findings)),
 	];
 	if (findings.length > 0)
 		return refuse((0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('the members cannot be changed now', { findings }));
 	const cluster = observed.cluster;
 	const firstStartHosts = joiners.map((joiner) => planJoinerHost(desired, observed, joiner, now));
-	const files = joiners.flatMap(({ member, setup }) => (0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .copiedFileChanges */ .ui)(member, setup));
+	const files = joiners.flatMap(({ member, setup }) => (0,_adopted_js__WEBPACK_IMPORTED_MODULE_27__/* .copiedFileChanges */ .ui)(member, setup));
 	const warnings = [
-		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .membershipWarnings */ .iG)(observed, change),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(requested.stopAfter !== undefined && joining.length > 0, `stop-after does not limit new members, which get the requested settings and etcd ${version}: ${joining.map(({ member }) => member.name).join(', ')}`),
+		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_27__/* .membershipWarnings */ .iG)(observed, change),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .when */ .z)(requested.stopAfter !== undefined && joining.length > 0, `stop-after does not limit new members, which get the requested settings and etcd ${version}: ${joining.map(({ member }) => member.name).join(', ')}`),
 		...staying
-			.map((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member))
-			.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_24__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_32__/* .staysInForeignLayout */ .m)(desired, host))),
+			.map((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_33__/* .hostOf */ .w4)(observed, member))
+			.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_26__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_34__/* .staysInForeignLayout */ .m)(desired, host))),
 	];
 	const snapshotCandidates = (staying.length > 0 ? staying : servingLeavers).map(({ name }) => ({
 		member: name,
-		host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, { name }),
+		host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_33__/* .hostOf */ .w4)(observed, { name }),
 		isLeader: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
 	}));
-	const snapshotSource = requested.snapshot.when === 'never' ? undefined : (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_19__/* .preferFollower */ .nN)((0,_checks_database_js__WEBPACK_IMPORTED_MODULE_10__/* .preferringIntactData */ .EM)(snapshotCandidates));
-	const description = (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_27__/* .describeMembershipChange */ .WC)(cluster.members, change);
+	const snapshotSource = requested.snapshot.when === 'never' ? undefined : (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_21__/* .preferFollower */ .nN)((0,_checks_database_js__WEBPACK_IMPORTED_MODULE_10__/* .preferringIntactData */ .EM)(snapshotCandidates));
+	const description = (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_29__/* .describeMembershipChange */ .WC)(cluster.members, change);
 	return {
 		desired,
 		plan: {
@@ -11248,8 +11415,8 @@ const planMembers = (requested, observed, change, now) => {
 			units: firstStartHosts.map(({ unit }) => unit),
 			...(files.length > 0 && { files }),
 			...(warnings.length > 0 && { warnings }),
-			stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_21__/* .planStages */ .VC)({
-				..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_20__/* .NO_WORK */ .I,
+			stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_23__/* .planStages */ .VC)({
+				..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_22__/* .NO_WORK */ .I,
 				desired,
 				observed,
 				skipsVerify: true,
@@ -11259,11 +11426,11 @@ const planMembers = (requested, observed, change, now) => {
 				},
 				membership: { ...change, firstStartHosts },
 			}),
-			...(0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .clusterSummary */ .rq)(cluster.clusterId, description.summary),
+			...(0,_plan_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterSummary */ .rq)(cluster.clusterId, description.summary),
 			quorum: description.quorum,
 			notes: [
-				...joining.flatMap(({ member }) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_13__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member), (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member))),
-				...leaving.flatMap(({ member, isServing, isInHosts }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(isServing && !isInHosts, `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl disable --now ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member).serviceName}`} there)`)),
+				...joining.flatMap(({ member }) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_15__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_33__/* .hostOf */ .w4)(observed, member), (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_30__/* .layoutOf */ .aH)(desired, member))),
+				...leaving.flatMap(({ member, isServing, isInHosts }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .when */ .z)(isServing && !isInHosts, `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl disable --now ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_30__/* .layoutOf */ .aH)(desired, member).serviceName}`} there)`)),
 			],
 		},
 	};
@@ -11274,54 +11441,55 @@ const planJoiners = (desired, observed, { joining, leaving }, now) => {
 		...leaving.flatMap(({ id, isServing }) => (isServing ? [] : id)),
 	];
 	const present = observed.cluster.members.filter(({ id }) => !absentIds.includes(id));
-	return (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_27__/* .joiningFlags */ .U6)(present, joining).map((joinFlags, index) => {
+	return (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_29__/* .joiningFlags */ .U6)(present, joining).map((joinFlags, index) => {
 		const joiner = { ...joining[index], joinFlags };
-		return { ...joiner, ...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .planSetup */ .dx)(desired, observed, { ...joiner, now }) };
+		const planned = (0,_adopted_js__WEBPACK_IMPORTED_MODULE_27__/* .planSetup */ .dx)(desired, observed, { ...joiner, now });
+		return { ...joiner, ...(planned ?? { findings: (0,_checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_14__/* .inheritedListenerFindings */ .$)(desired, joiner.member) }) };
 	});
 };
 const planJoinerHost = (desired, observed, { member, replaces, setup, joinFlags }, now) => {
-	const observedHost = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member);
+	const observedHost = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_33__/* .hostOf */ .w4)(observed, member);
 	// The replaced member is stopped by then.
 	const host = replaces ? { ...observedHost, process: undefined } : observedHost;
 	if (setup) {
 		const unit = { member: member.name, text: '', adoptedSetup: setup };
-		return { member, host, unit, differences: (0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .setupDifferences */ .My)(desired, member, setup) };
+		return { member, host, unit, differences: (0,_adopted_js__WEBPACK_IMPORTED_MODULE_27__/* .setupDifferences */ .My)(desired, member, setup) };
 	}
 	const flagOverrides = new Map(joinFlags.map(({ name, value }) => [name, value]));
 	// The final unit refuses to start without a WAL. The one for the first start cannot, as there is none yet.
 	const render = (requiresWal) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .renderUnit */ .Bl)(desired, member, { flagOverrides, requiresWal });
 	const unit = { member: member.name, firstStartText: render(false), text: render(true) };
-	const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_14__/* .differencesOf */ .g6)(desired, member, host, {
+	const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_16__/* .differencesOf */ .g6)(desired, member, host, {
 		phase: 'starting',
 		unit: unit.firstStartText,
 		now,
-	});
+	}).filter(({ aspect }) => aspect !== 'certificate' || !(0,_checks_issuer_change_js__WEBPACK_IMPORTED_MODULE_12__/* .mustKeepCertificate */ .f)(desired, observed, member, now));
 	return { member, host, unit, differences };
 };
 const runningRelease = (requested, observed) => {
 	const { release } = requested;
-	const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .lowestVersion */ .fN)(observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_34__/* .currentVersionOf */ .dd)(host, observed.cluster)));
-	return (release.version === '' && !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_35__/* .hasDowngradeMarker */ .x)(observed.hosts)) || version === ''
-		? (0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_23__/* .releaseOfCluster */ .bY)({ ...requested, release: { ...release, version: '' } }, observed)
+	const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_35__/* .lowestVersion */ .fN)(observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_36__/* .currentVersionOf */ .dd)(host, observed.cluster)));
+	return (release.version === '' && !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_37__/* .hasDowngradeMarker */ .x)(observed.hosts)) || version === ''
+		? (0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_25__/* .releaseOfCluster */ .bY)({ ...requested, release: { ...release, version: '' } }, observed)
 		: { ok: true, release: { ...release, version }, logLine: '' };
 };
 const versionForNewMembers = (requested, observed, { joining }, runningVersion) => {
 	const { release, stopAfter } = requested;
 	if (joining.length === 0 || release.version === '')
 		return runningVersion;
-	const { minor, isMinorGuessed } = (0,_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_18__/* .oldestAcceptedMinor */ .U7)(requested, observed);
-	const isAccepted = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(release.version) === minor && !isMinorGuessed && !(0,_state_versions_js__WEBPACK_IMPORTED_MODULE_34__/* .isDowngradeEnabled */ .tc)(observed);
+	const { minor, isMinorGuessed } = (0,_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_20__/* .oldestAcceptedMinor */ .U7)(requested, observed);
+	const isAccepted = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_35__/* .minorOf */ .Hs)(release.version) === minor && !isMinorGuessed && !(0,_state_versions_js__WEBPACK_IMPORTED_MODULE_36__/* .isDowngradeEnabled */ .tc)(observed);
 	const patches = joining
 		.filter(({ replaces }) => stopAfter !== undefined && replaces?.isListed)
-		.map(({ member }) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_34__/* .installedVersion */ .nU)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member)))
-		.filter((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(runningVersion));
+		.map(({ member }) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_36__/* .installedVersion */ .nU)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_33__/* .hostOf */ .w4)(observed, member)))
+		.filter((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_35__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_35__/* .minorOf */ .Hs)(runningVersion));
 	// Checks as if one member still ran X.Y.0 of `to`, which keeps the cluster version at X.Y.
 	const isSafe = (to) => (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .checkUpgrade */ .l2)({
-		from: [runningVersion, `${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(to)}.0`].map((version) => ({ member: '', version })),
+		from: [runningVersion, `${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_35__/* .minorOf */ .Hs)(to)}.0`].map((version) => ({ member: '', version })),
 		to,
 		flags: [],
 	}).ok;
-	return (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .lowestVersion */ .fN)([runningVersion, ...[...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(isAccepted, release.version), ...patches].filter(isSafe)]);
+	return (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_35__/* .lowestVersion */ .fN)([runningVersion, ...[...(0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .when */ .z)(isAccepted, release.version), ...patches].filter(isSafe)]);
 };
 
 
@@ -11355,6 +11523,8 @@ var tls = __webpack_require__(16887);
 var foreign_start = __webpack_require__(55640);
 // EXTERNAL MODULE: ./src/pki/trust.ts
 var trust = __webpack_require__(69818);
+// EXTERNAL MODULE: ./src/plan/certificates/trust.ts
+var certificates_trust = __webpack_require__(22618);
 // EXTERNAL MODULE: ./src/plan/checks/authentication.ts
 var authentication = __webpack_require__(16905);
 // EXTERNAL MODULE: ./src/plan/differences/pending-edits.ts
@@ -11451,6 +11621,7 @@ const adviseSeparateRuns = (desired, observed) => {
 };
 
 ;// CONCATENATED MODULE: ./src/plan/new-layout/obstacles.ts
+
 
 
 
@@ -11595,6 +11766,16 @@ const dependentObstacles = ({ layout }, { adopted, service }) => {
 		next: `set service-name: ${oldName}, or change Requires=, BindsTo= or PartOf= there to Wants=${layout.serviceName}.service and run ${(0,advised_command/* shell */.vf) `systemctl daemon-reload`}`,
 	});
 };
+const adviseSeparateCaChange = (target, observed, host) => {
+	const rotateFirst = adviseChangingLayoutLater(target, observed);
+	const agreeOnCas = observed.hosts.every(({ files }) => (0,trust/* sameCaBundle */.L6)(files.ca?.text ?? '', host.files.ca?.text ?? ''));
+	if (keepsTlsFiles(target, host) || !agreeOnCas)
+		return rotateFirst;
+	return {
+		next: `first deploy with the previous ca-cert and its key, then change the CA in another run; if that key is gone, ${rotateFirst.next}`,
+		advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true },
+	};
+};
 const trustObstacles = (target, observed, host, destination) => {
 	const { layout, certificates } = target;
 	const { caDir } = host.adopted.layout;
@@ -11603,16 +11784,23 @@ const trustObstacles = (target, observed, host, destination) => {
 	const trustedCas = [host.files.ca?.text ?? '', host.adopted.peerCaPem];
 	const trustsCaCert = trustedCas.every((pem) => (0,trust/* sameCaBundle */.L6)(pem, certificates.caPem));
 	const hasOurUnit = (0,current_member/* managerOf */.dM)(host) === 'etcd-deploy';
+	const isNewIssuerTooEarly = certificates.rotation !== 'finish' && (0,certificates_trust/* hasOtherIssuer */.u)(certificates, host);
 	return [
 		...(0,findings/* when */.z)(!trustsCaCert && !lacksCaFile(host), {
 			kind: 'layout-with-other-ca',
 			problem: 'does not trust exactly the CAs in ca-cert, for both clients and peers',
 			...(hasOurUnit
-				? adviseChangingLayoutLater(target, observed)
+				? adviseSeparateCaChange(target, observed, host)
 				: {
 					next: 'set ca-cert to the CA file of the members, and rotate the CA in another run; separate CAs for clients and peers need the present layout',
 					...((0,adopted/* canMigrateLayout */._o)(host) && { advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }),
 				}),
+		}),
+		// Keys are never copied, so a new `ca-dir` needs new certificates.
+		...(0,findings/* when */.z)(trustsCaCert && !keepsTlsFiles(target, host) && isNewIssuerTooEarly, {
+			kind: 'layout-with-other-ca',
+			problem: `would get a certificate from another CA in ${layout.caDir}, which its clients may not trust yet`,
+			next: 'have every client trust the new CA and use a certificate from it, then set ca-rotation to finish; or put both CAs in ca-cert, and sign with the old one',
 		}),
 		...(0,findings/* when */.z)(!keepsTlsFiles(target, host) && (wouldOverwrite || hasOtherCa(target, destination)), {
 			kind: 'ca-dir-in-use',
@@ -12735,18 +12923,18 @@ const neighbourRemarks = (host, { services }) => {
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(47891);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
-/* harmony import */ var _health_service_state_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(5565);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69818);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80575);
-/* harmony import */ var _checks_edits_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(54864);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19180);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
-/* harmony import */ var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(95969);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(7234);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98898);
+/* harmony import */ var _health_non_persistent_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(33015);
+/* harmony import */ var _health_service_state_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(5565);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80575);
+/* harmony import */ var _checks_edits_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(54864);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(19180);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
+/* harmony import */ var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(95969);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
 
 
 
@@ -12762,7 +12950,7 @@ const neighbourRemarks = (host, { services }) => {
 
 
 const pathsNeededToStart = (desired, { member, adopted }) => {
-	const layout = adopted?.layout ?? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .layoutOf */ .aH)(desired, { name: member });
+	const layout = adopted?.layout ?? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutOf */ .aH)(desired, { name: member });
 	const files = layout.adopted
 		? [layout.adopted.program, ...Object.values(layout.adopted.files).map(({ path }) => path)]
 		: [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .toolPath */ .Ou)(layout, 'etcd'), ...Object.values((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(layout))];
@@ -12771,15 +12959,15 @@ const pathsNeededToStart = (desired, { member, adopted }) => {
 };
 const restartObstacleFindings = (requested, observed, name, now) => {
 	const member = requested.members.find((one) => one.name === name);
-	const desired = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .desiredFor */ .ER)(requested, member);
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w4)(observed, member);
-	const facts = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_6__/* .bootFactsOf */ .Js)(observed, name);
+	const desired = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(requested, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member);
+	const facts = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__/* .bootFactsOf */ .Js)(observed, name);
 	const work = { desired, observed, host, tasks: new Set(['start']) };
 	return [
-		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_3__/* .checkHost */ .RC)(work),
+		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .checkHost */ .RC)(work),
 		...stateDirectoryFindings(work),
 		...missingPathFindings(desired, host, facts),
-		...(0,_checks_edits_js__WEBPACK_IMPORTED_MODULE_4__/* .refusedEditFindings */ .B)(requested, observed, member, facts),
+		...(0,_checks_edits_js__WEBPACK_IMPORTED_MODULE_5__/* .refusedEditFindings */ .B)(requested, observed, member, facts),
 		...binaryFindings(observed, host),
 		...unusableTlsFindings(host, observed.hosts, now),
 		...(desired.reboot ? [...bootStartFindings(desired, host), ...notPersistentFindings(facts)] : []),
@@ -12787,18 +12975,18 @@ const restartObstacleFindings = (requested, observed, name, now) => {
 	];
 };
 const stateDirectoryFindings = ({ host, ...planned }) => [
-	..._checks_checks_js__WEBPACK_IMPORTED_MODULE_3__/* .privatePathsCheck */ .sv.find({
+	..._checks_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .privatePathsCheck */ .sv.find({
 		...planned,
 		host: { ...host, exposedParents: (host.exposedParents ?? []).filter(({ of }) => of === 'state') },
 	}),
-	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(host.stateDir?.writable === false, {
+	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(host.stateDir?.writable === false, {
 		kind: 'not-writable',
 		problem: `${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$} cannot be written to`,
 		next: 'mount its file system read-write',
 	}),
 ];
 const missingPathFindings = ({ layout }, { hasMemberData, deletedOpenFile }, { missing }) => [
-	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!hasMemberData && !deletedOpenFile, {
+	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!hasMemberData && !deletedOpenFile, {
 		kind: 'data-missing',
 		problem: `its data is not in ${layout.dataDir}`,
 		next: 'correct data-dir and wal-dir, or leave them out; if a deploy has moved the data of only some members, run it again; if the data is gone, take a backup, and replace the member',
@@ -12812,8 +13000,8 @@ const missingPathFindings = ({ layout }, { hasMemberData, deletedOpenFile }, { m
 	})),
 ];
 const binaryFindings = (observed, host) => {
-	const change = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_6__/* .pendingRelease */ .J4)(observed, host);
-	if (change && ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(change.from) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(change.to) || (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isDowngrade */ .qk)([change.from], change.to))) {
+	const change = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__/* .pendingRelease */ .J4)(observed, host);
+	if (change && ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorOf */ .Hs)(change.from) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorOf */ .Hs)(change.to) || (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isDowngrade */ .qk)([change.from], change.to))) {
 		return [
 			{
 				kind: 'program-changed',
@@ -12823,15 +13011,15 @@ const binaryFindings = (observed, host) => {
 		];
 	}
 	// Another tool's binary may be a script that reports no version.
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!host.adopted && host.binaries.etcd?.version === '', {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!host.adopted && host.binaries.etcd?.version === '', {
 		kind: 'program-broken',
 		problem: 'its etcd binary does not run any more',
 		next: 'run deploy with version, which installs it again',
 	});
 };
 const unusableTlsFindings = (host, hosts, now) => {
-	const peerCa = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .peerCaOn */ .U$)(host);
-	const distrusted = hosts.filter(({ files: { peerCertificate } }) => peerCertificate && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_2__/* .isTrustedBy */ .Z8)(peerCertificate.text, peerCa));
+	const peerCa = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .peerCaOn */ .U$)(host);
+	const distrusted = hosts.filter(({ files: { peerCertificate } }) => peerCertificate && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(peerCertificate.text, peerCa));
 	// Another tool's member may have no CA file for peers.
 	const checksPeers = !host.adopted || peerCa !== '';
 	if (checksPeers && host.process?.caChangedSince && distrusted.length > 0) {
@@ -12843,37 +13031,14 @@ const unusableTlsFindings = (host, hosts, now) => {
 			},
 		];
 	}
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_5__/* .hasUnusableCertificate */ .pf)(host, hosts, now), _checks_links_js__WEBPACK_IMPORTED_MODULE_5__/* .CERTIFICATE_UNUSABLE */ .Wl);
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_6__/* .hasUnusableCertificate */ .pf)(host, hosts, now), _checks_links_js__WEBPACK_IMPORTED_MODULE_6__/* .CERTIFICATE_UNUSABLE */ .Wl);
 };
-const bootStartFindings = ({ layout }, { service }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!(0,_health_service_state_js__WEBPACK_IMPORTED_MODULE_11__/* .isEnabledAtBoot */ .Pk)(service) && service.loadState !== 'masked', {
+const bootStartFindings = ({ layout }, { service }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!(0,_health_service_state_js__WEBPACK_IMPORTED_MODULE_12__/* .isEnabledAtBoot */ .Pk)(service) && service.loadState !== 'masked', {
 	kind: 'unit-not-enabled',
 	problem: `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)} is ${service.unitFileState || 'not there'}, so it would not start at boot`,
 	next: `run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl enable ${layout.serviceName}`} there`,
 });
-const MOVE_TO_DISK = 'move that to a disk';
-const NOT_PERSISTENT_MESSAGES = {
-	memory: (place) => [`${place}, which is in memory`, MOVE_TO_DISK],
-	temporary: (place) => [`${place}, which a boot may empty`, 'move that to another directory'],
-	unlisted: (place) => [
-		`${place}, which neither /etc/fstab nor a unit mounts at boot`,
-		'add it to /etc/fstab',
-	],
-	noauto: (place) => [`${place}, which has noauto in /etc/fstab`, 'remove that option'],
-	'other-device': (place) => [
-		`${place}, for which /etc/fstab names another device than the mounted one`,
-		'correct that line (findmnt --verify)',
-	],
-	passphrase: (place) => [
-		`${place}, which is encrypted, and is not unlocked automatically at boot`,
-		'give it a key file, a TPM or clevis, or reboot that host by hand',
-	],
-	unknown: () => ['a mount that findmnt does not show', 'install util-linux there'],
-};
-const notPersistentFindings = ({ fleeting: nonPersistentPaths }) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_12__/* .groupBy */ .$)(nonPersistentPaths, ({ kind, place }) => `${kind} ${place}`).map((group) => {
-	const [where, next] = NOT_PERSISTENT_MESSAGES[group[0].kind](group[0].place);
-	const paths = [...new Set(group.map(({ path }) => path))].join(', ');
-	return { kind: 'lost-at-boot', problem: `needs ${paths} on ${where}`, next };
-});
+const notPersistentFindings = ({ fleeting }) => (0,_health_non_persistent_js__WEBPACK_IMPORTED_MODULE_2__/* .describeNonPersistentPaths */ .E)(fleeting).map((description) => ({ kind: 'lost-at-boot', ...description }));
 const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction: runsEtcdDeploy }) => {
 	if (runsEtcdDeploy) {
 		const problem = 'is the machine that runs etcd-deploy, so nothing would see it come back';
@@ -12884,7 +13049,7 @@ const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction
 	// Loopback without a jump host is the agent of a cloud provider's tunnel, which reconnects by itself.
 	const isLoopback = route !== undefined && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .isLoopbackAddress */ .Ow)(route.from);
 	const isFromItself = isLoopback ? jumps.length > 0 : route !== undefined && route.from === route.to;
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(isListedJump || isFromItself, {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isListedJump || isFromItself, {
 		kind: 'is-jump-host',
 		problem: 'is the jump host of this run, whose connections and locks would all end with its reboot',
 		next: 'reach the hosts through a machine that is not a member, or directly',
@@ -14203,10 +14368,11 @@ const withoutRecordedDependents = ({ service: { notedDependents, ...service }, .
 const withNewLayout = ({ adopted, destination, account, handshake, quotaBytes, ...host }, work) => {
 	if (!adopted || !destination)
 		return host;
-	const { binDir, caDir, binaries, files, exposedParents = [] } = destination;
+	const { binDir, caDir, binaries, files, exposedParents = [], kubernetesCertificates = [] } = destination;
 	const { layout } = work.target;
 	const { environment = { given: [] }, service } = (0,_state_old_unit_js__WEBPACK_IMPORTED_MODULE_14__/* .withoutOldUnit */ .oO)({ ...host, adopted }, layout);
-	const moved = { ...host, environment, service, binDir, caDir, binaries, files, exposedParents };
+	const atNewPaths = { binDir, caDir, binaries, files, exposedParents, kubernetesCertificates };
+	const moved = { ...host, environment, service, ...atNewPaths };
 	const effects = [withRelease, withCa, withProtectedKey, withUnit, withDataAndEnabled];
 	return effects.reduce((changed, effect) => effect(changed, work), moved);
 };
@@ -14483,8 +14649,8 @@ var message = __webpack_require__(9568);
 var src_text = __webpack_require__(48992);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/change/change.ts + 2 modules
-var change = __webpack_require__(76903);
+// EXTERNAL MODULE: ./src/plan/change/change.ts + 3 modules
+var change = __webpack_require__(69369);
 // EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
 // EXTERNAL MODULE: ./src/plan/members/new-address.ts
@@ -16260,4 +16426,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8b028d425931fdbb4de6e5d9223266168fd8ba0d304875a05dbd12e66db0d14e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7605008890183fce2f27dd8f2d0f3a13e324f1c94629a790b3c8a23c2f27ec53') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -172,7 +172,7 @@ inputs:
   allow-downtime: >-
     `true`：即使会中断写入，也允许让成员暂停服务。只有一个或两个成员的集群，重启成员或其主机、整理或迁移成员时必须设置。
   allow-downgrade: >-
-    `true`：当 `version` 要求时，允许 `deploy` 回退一个次版本（从 3.7 到 3.6，或从 3.6 到 3.5）。它只针对一次运行，不能写在 `etcd-clusters.yml` 中。
+    `true`：当 `version` 要求时，允许 `deploy` 回退一个次版本（从 3.7 到 3.6，或从 3.6 到 3.5），或回退到比其他工具所安装版本更低的补丁版本。它只针对一次运行，不能写在 `etcd-clusters.yml` 中。
   soak: 每个成员需要持续健康多久，才会开始处理下一个，例如 `5s`。
   stop-after: 分阶段发布变更：填成员数量或 `all-but-one`。达到所需版本和配置的成员数满足该值后，`deploy` 即成功，不再重启其他成员。该值是总数，因此重复运行不会产生变更，改小也不会回退。如果 `deploy` 或 `restore` 会越过该限制而完成次版本升级，则会被拒绝。默认变更全部成员。
   max-write-gap: 写入中断超过此值时，滚动更新在处理下一个成员之前停止，例如 `2s`。需要启用 `canary`。此限制不适用于重启前的快照和上传。默认不限制。
@@ -210,7 +210,7 @@ inputs:
   restore-keys: 操作 `restore-keys` 使用的 key 前缀，每行一个，或写成 JSON 列表。只写入这些前缀下快照中有而集群中没有的 key。设置后，`restore` 的行为与之相同。空值会被拒绝。
   restore-overwrite: '`true`：`restore-keys` 也会覆盖与快照不同的值。'
   restore-leases: >-
-    如何处理快照中带租约（lease）的 key，例如锁和 leader key。`keep`：恢复它们（恢复部分 key 时，要求其租约仍然存在）。`revoke`：不恢复；`restore` 在允许客户端连接之前撤销这些租约。不填时，`restore`
+    如何处理快照中带租约（lease）的 key，例如锁和 leader key。`keep`：恢复它们（恢复部分 key 时，要求其租约仍然存在）。`revoke`：不恢复；`restore` 在允许客户端连接之前撤销这些租约。如果 Patroni 使用该集群，`restore` 必须填写此项；其他情况下不填时，`restore`
     保留它们并给出警告，`restore-keys` 只列出而不写入。
   allow-v2-loss: '`true`：允许会使 etcd v2 API 的 key 无法再访问的运行：`restore`（快照中没有这些 key），或关闭该 API 的 `deploy`。'
   cancel-restore: '`true`：恢复在提交之前被中断时，允许 `deploy` 把旧集群放回原处。'

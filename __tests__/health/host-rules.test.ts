@@ -34,7 +34,7 @@ const hostWith = ({
   rows = [],
   disk = '50000 40000 900000 800000',
   mode = 'rw',
-  read = ['files', 'disks', 'data', 'all'],
+  read = ['files', 'disks', 'data', 'all', 'mounts'],
   ...context
 }: HostOutput = {}) => {
   const properties = `LoadState=loaded ActiveState=active SubState=running Result=success MainPID=7 NRestarts=0 UnitFileState=enabled ${unit}`
@@ -142,6 +142,17 @@ const FAULTS: readonly Case[] = [
   ['a masked unit', { unit: 'LoadState=masked' }, 'warning boot'],
   ['a deleted unit', { unit: 'LoadState=not-found' }, 'warning boot'],
   ['deleted files', { rows: ['missing|/bin/etcd', 'missing|/k.pem', 'missing|/k.pem'] }, 'warning boot'],
+  [
+    'a data disk that nothing mounts at boot',
+    { rows: ['fleeting|unlisted|/d|/d', 'fleeting|unlisted|/d/member/wal|/d'] },
+    'warning boot',
+  ],
+  ['a WAL in memory', { rows: ['fleeting|memory|/fast/wal|/fast'] }, 'warning boot'],
+  [
+    'a disabled unit on a host whose mounts are unknown',
+    { unit: 'UnitFileState=disabled', rows: ['fleeting|unknown|/d|'] },
+    'warning boot',
+  ],
   ['a wrong clock', { rows: ['now|1030'] }, 'warning clock'],
 ]
 
@@ -216,11 +227,12 @@ describe('the health rules for hosts', () => {
 
   it.each([
     ['without systemd', hostWith({ serviceName: undefined }), ['stopped', 'restarts', 'boot']],
-    ['with a hung disk', hostWith({ read: ['files'] }), ['data-missing', 'disk-full']],
+    ['with a hung disk', hostWith({ read: ['files'] }), ['data-missing', 'disk-full', 'boot']],
+    ['with unknown mounts', hostWith({ rows: ['fleeting|unknown|/d|'] }), ['boot']],
     [
       'with an unread config file',
       hostWith({ hasUnknownPaths: true, rows: [LOST_WAL] }),
-      ['data-missing', 'disk-full'],
+      ['data-missing', 'disk-full', 'boot'],
     ],
     ['without root', withoutHostReadings('this needs root'), KINDS],
   ])('are marked "not checked" where they cannot run on a host %s', (_, signals, kinds) => {

@@ -118,7 +118,7 @@ const verdictWithRows = (rows: string, answers: ClusterAnswers) => {
   const unit = ['ActiveState=active', 'LoadState=loaded', 'UnitFileState=enabled'].map(
     (line) => `unit\t${line}`,
   )
-  const text = [...unit, 'now\t1', 'read\tfiles', 'read\tdisks', rows].join('\n')
+  const text = [...unit, 'now\t1', 'read\tfiles', 'read\tdisks', 'read\tmounts', rows].join('\n')
   return verdictOn({ members: [{}, {}, { host: ok(parseHostReadings(text, context)) }] }, answers)
 }
 

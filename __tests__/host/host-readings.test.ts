@@ -223,6 +223,14 @@ describe.each(SHELLS)("the health check's readings from a host under $name", ({ 
     expect((await read()).boot).toMatchObject(ok({ missing: [`${cwd}/etcd`, `${cwd}/key`] }))
   })
 
+  it('report a WAL in memory', async (context) => {
+    const wal = mkdtempSync('/dev/shm/wal-')
+    context.onTestFinished(() => rmSync(wal, { recursive: true }))
+    const { read } = await holder(context, { flags: ['--data-dir=@/data', `--wal-dir=${wal}`] })
+    const inMemory = { kind: 'memory', path: wal, place: '/dev/shm' }
+    expect((await read()).boot).toMatchObject(ok({ nonPersistent: ok(expect.arrayContaining([inMemory])) }))
+  })
+
   it('count restarts since the last manual start, within the last hour', async (context) => {
     const { read, unit, stub } = await holder(context)
     stub('journalctl', 'printf "INVOCATION_ID=%s\\n" a b c')

@@ -161,6 +161,9 @@ describe.each(SHELLS)('restart and reboot scripts under $name', ({ argv }) => {
       readonly unit?: string
       readonly crypttab?: string
       readonly tokens?: string
+      /** When systemd first saw the mount. It mounted file systems from 500 to 700. */
+      readonly mountedAt?: number
+      readonly isContainer?: boolean
     }
     /** The real findmnt reads a fake mount table in which /data is a separate disk. */
     const faultsOf = async ({
@@ -169,12 +172,23 @@ describe.each(SHELLS)('restart and reboot scripts under $name', ({ argv }) => {
       unit = 'FragmentPath=',
       crypttab,
       tokens = '',
+      mountedAt = 900,
+      isContainer = false,
     }: Disk) => {
       put('/data/etcd/db')
       put('/mounts', `1 0 8:1 / / rw - ext4 /dev/a rw\n2 1 8:2 / ${root}/data rw - ${type} /dev/b rw\n`)
       put('/etc/fstab', fstab && `/dev/b ${root}/data ${type} ${fstab} 0 0\n`)
       program('findmnt', `[ "$2" = -s ] || set -- -F ${root}/mounts "$@"; exec ${real('findmnt')} "$@"`)
-      program('systemctl', `case $3 in FragmentPath,SourcePath*) printf '%s\\n' ${unit} ;; esac`)
+      program(
+        'systemctl',
+        `case $3,$5 in
+          FragmentPath,SourcePath*) printf '%s\\n' ${unit} ;;
+          Active*,local-fs-pre.target) echo ActiveEnterTimestampMonotonic=${isContainer ? 0 : 500} ;;
+          Active*,local-fs.target) echo ActiveEnterTimestampMonotonic=700 ;;
+          Active*) echo ActiveEnterTimestampMonotonic=${mountedAt} ;;
+        esac`,
+      )
+      program('zfs', 'case $5 in canmount*) echo noauto ;; esac')
       program('cryptsetup', `echo ${tokens}`)
       if (crypttab !== undefined) {
         put('/etc/crypttab', crypttab)
@@ -192,6 +206,16 @@ describe.each(SHELLS)('restart and reboot scripts under $name', ({ argv }) => {
     it.each<[string, Disk, string]>([
       ['a disk in fstab', listed, ''],
       ['a manually mounted disk', {}, 'unlisted'],
+      ['a disk that the initramfs has mounted', { mountedAt: 400 }, ''],
+      ['a disk that fstab listed only at the last boot', { mountedAt: 600 }, 'unlisted'],
+      ["a volume that a container's manager has mounted", { mountedAt: 400, isContainer: true }, ''],
+      ['a disk that was mounted manually in a container', { isContainer: true }, 'unlisted'],
+      ['a ZFS dataset that nothing mounts', { type: 'zfs' }, 'unlisted'],
+      [
+        'a ZFS dataset with a mount unit',
+        { type: 'zfs', unit: 'FragmentPath=/etc/systemd/system/data.mount UnitFileState=enabled' },
+        '',
+      ],
       ['a disk with noauto', { fstab: 'noatime,noauto' }, 'noauto'],
       ['a disk that is mounted on demand', { fstab: 'noauto,x-systemd.automount' }, ''],
       ['a tmpfs in fstab', { ...listed, type: 'tmpfs' }, 'memory'],

@@ -75,7 +75,7 @@ describe('the host inspection before an upgrade', () => {
     [
       'unknown if no member can report it',
       [failing('Error: context deadline exceeded'), new Error('lost')],
-      undefined,
+      { authenticationError: expect.stringContaining('deadline exceeded') as unknown },
     ],
   ])('reports authentication as %s', async (_name, answers, facts) => {
     const { observe } = membersAnswering(...answers.map((answer) => ['3.4.23', answer] as const))

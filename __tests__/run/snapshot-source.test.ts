@@ -211,6 +211,24 @@ describe.each(SHELLS)('a restore from a snapshot on the hosts, using $name', ({ 
     expect(logged.join()).toMatch(/newer snapshots may be on .*etcd-lost/)
   })
 
+  it.each(['latest', '2026-01-02T00:00Z'])(
+    'refuses to restore keys from %s while a listed host is unread, and accepts the name that it advises',
+    async (from) => {
+      store(nameOf(1), SNAPSHOT)
+      const keys = { operation: 'restore-keys', 'restore-keys': '/a/', hosts: '10.0.0.1 name=a' }
+      const withUnread = { ...keys, hosts: '10.0.0.1 name=a\n10.0.0.2 name=b\n10.0.0.3 name=c' }
+      await expect(open(from, undefined, withUnread)).rejects.toMatchObject({
+        facts: {
+          why: 'newer snapshots may be on hosts that cannot be read: b, c',
+          next: expect.stringContaining(`set restore-from to ${nameOf(1)}`) as unknown,
+        },
+      })
+      expect((await open(nameOf(1), undefined, withUnread)).snapshot.name).toBe(nameOf(1))
+      expect((await open(from, undefined, keys)).snapshot.name).toBe(nameOf(1))
+      expect((await open(from, undefined, { hosts: withUnread.hosts })).snapshot.name).toBe(nameOf(1))
+    },
+  )
+
   it('reports how long before the requested time a snapshot was taken, and if it is from another cluster', async () => {
     store(nameOf(1), SNAPSHOT)
     await open('2026-01-01T02:05Z')

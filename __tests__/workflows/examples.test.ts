@@ -40,6 +40,7 @@ const SET_UP: Context = {
   'inputs.operation': 'restore',
   'inputs.stage': 'all',
   'inputs.restore-from': 'latest',
+  'inputs.restore-leases': 'revoke',
   'inputs.confirm': 'cdf818194e3a8c32',
   'steps.restore.outputs.cluster-id': 'cdf818194e3a8c32',
   'inputs.digest': 'a'.repeat(64),

@@ -4,8 +4,8 @@
 # This workflow uses a client certificate instead of SSH. If etcd authentication is enabled, the certificate's
 # user needs the root role. See docs/least-privilege.md for a comparison with backups over SSH.
 #
-# Create the key pair with `age-keygen -o backup-key.txt`. Store that file safely outside GitHub: you need it
-# to decrypt the artifacts.
+# Create the key pair with `age-keygen -o ~/.config/etcd-deploy/backup-key.txt`. Store that file safely
+# outside GitHub: you need it to decrypt the artifacts.
 #
 # Requires etcd-clusters.yml and the environments described in docs/secrets.md. Add to etcd-production-read:
 #   variables  ETCD_ENDPOINTS (the client URL of each member), SNAPSHOT_ENCRYPT_TO (the public key, age1...)

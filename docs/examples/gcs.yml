@@ -36,6 +36,9 @@ on:
       digest:
         description: For restore, the digest of the plan that you approve
         type: string
+      restore-leases:
+        description: keep or revoke, for locks and leader keys; a restore under Patroni needs it, and its plan says which
+        type: string
       confirm:
         description: For a restore, the ID of the cluster to replace; leave empty if the hosts have no data
         type: string
@@ -171,6 +174,7 @@ jobs:
           expect-plan: ${{ inputs.digest }}
           restore-from: etcd-backup
           snapshot-identity: ${{ secrets.SNAPSHOT_IDENTITY }}
+          restore-leases: ${{ inputs.restore-leases }}
           confirm: ${{ inputs.confirm }}
           cluster: production
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}

@@ -24,6 +24,9 @@ on:
       backup-run:
         description: Run ID of backup.yml; leave empty for the latest backup of the default branch
         type: string
+      restore-leases:
+        description: keep or revoke, for locks and leader keys; a restore under Patroni needs it, and its plan says which
+        type: string
       confirm:
         description: ID of the cluster to replace; leave empty if the hosts have no data
         type: string
@@ -88,6 +91,7 @@ jobs:
           operation: plan-restore
           restore-from: ${{ inputs.restore-from }}
           snapshot-identity: ${{ secrets.SNAPSHOT_IDENTITY }}
+          restore-leases: ${{ inputs.restore-leases }}
           confirm: ${{ inputs.confirm }}
           cluster: production
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
@@ -127,6 +131,7 @@ jobs:
           expect-plan: ${{ needs.plan.outputs.digest }}
           restore-from: ${{ inputs.restore-from }}
           snapshot-identity: ${{ secrets.SNAPSHOT_IDENTITY }}
+          restore-leases: ${{ inputs.restore-leases }}
           confirm: ${{ inputs.confirm }}
           cluster: production
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}

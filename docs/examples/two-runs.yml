@@ -28,6 +28,9 @@ on:
       restore-from:
         description: For a restore, latest, a time such as 2026-12-24T03:00Z, or the name of a snapshot on the hosts
         type: string
+      restore-leases:
+        description: keep or revoke, for locks and leader keys; a restore under Patroni needs it, and its plan says which
+        type: string
       confirm:
         description: For a restore, the ID of the cluster to replace; leave empty if the hosts have no data
         type: string
@@ -69,6 +72,7 @@ jobs:
           expect-plan: ${{ inputs.digest }}
           cluster-state: ${{ inputs.cluster-state || 'existing' }}
           restore-from: ${{ inputs.restore-from }}
+          restore-leases: ${{ inputs.restore-leases }}
           confirm: ${{ inputs.confirm }}
           cluster: production
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}

@@ -64,10 +64,21 @@ fault_firewall() {
   [ "$2" = off ] || network_close "$@"
 }
 
+# A script that mounts a file system of size $2 at $1. It is a tmpfs below an overlay, because etcd-deploy
+# creates no member on a plain tmpfs. The overlay keeps the tmpfs alive after its own mount is gone.
+# shellcheck disable=SC2016 # expanded by the shell that runs it
+SMALL_DISK='memory=$(mktemp -d -p /run)
+mount -t tmpfs -o "size=$2" lab "$memory"
+mkdir -m 755 "$memory/lower" "$memory/upper" "$memory/work"
+mkdir -p "$1"
+mount -t overlay -o "lowerdir=$memory/lower,upperdir=$memory/upper,workdir=$memory/work" lab-disk "$1"
+umount "$memory"
+rmdir "$memory"'
+
 fault_tmpfs() {
   [ $# -eq 3 ] || die "usage: lab/lab tmpfs HOST PATH SIZE"
   # shellcheck disable=SC2016 # expanded on the host
-  on "$1" sh -ec 'mkdir -p "$1" /run/lab; mount -t tmpfs -o "size=$2,mode=755" lab "$1"; echo "$1" >>/run/lab/mounts' - "$2" "$3"
+  on "$1" sh -ec "$SMALL_DISK"'; mkdir -p /run/lab; echo "$1" >>/run/lab/mounts' - "$2" "$3"
 }
 
 disk_require() {
@@ -83,7 +94,7 @@ fault_disk() {
   disk_require "$@"
   local path
   path=$(host_dir "$1")/root$2
-  mkdir -p "$path" && mount -t tmpfs -o "size=$3,mode=755" lab-disk "$path"
+  sh -ec "$SMALL_DISK" - "$path" "$3"
   # Give the mount shared propagation, as mounts have on machines that run systemd. From inside the host, that
   # shows that the mount comes from outside, and therefore survives a reboot of the host.
   mount --make-shared "$path"

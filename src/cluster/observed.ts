@@ -112,6 +112,8 @@ export interface MemberRows {
 export interface UpgradeFacts {
   /** Whether authentication is on, for an upgrade from 3.4 to 3.5; absent if unknown. */
   readonly authentication?: boolean
+  /** Why `authentication` is unknown, although a running 3.4 member was asked. */
+  readonly authenticationError?: string
   /** The v2 check of each 3.5 member, and of 3.4 members that have v2 data, for an upgrade to 3.6. */
   readonly v2?: readonly V2Fact[]
   /** The stored member list of each 3.5 member, for an upgrade to 3.6. */

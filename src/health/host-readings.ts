@@ -1,6 +1,7 @@
 /** The facts that only root on a member's host can read. */
 import type { ClockReading } from '../cluster/facts/clock.js'
 import type { ServiceFact } from '../cluster/facts/service.js'
+import type { NonPersistentPath } from '../cluster/roll/restarts.js'
 import type { ExitReason } from '../etcd/exit-reason.js'
 import type { Reading } from './reading.js'
 
@@ -63,6 +64,8 @@ export interface BootReading {
   readonly unreadable: readonly InaccessiblePath[]
   /** The variables in the unit's `Environment` whose flag is in `ExecStart` too. */
   readonly shadowed: readonly string[]
+  /** The data and WAL directories that a reboot would lose. */
+  readonly nonPersistent: Reading<readonly NonPersistentPath[]>
 }
 
 export interface HostReadings {

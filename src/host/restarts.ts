@@ -37,6 +37,17 @@ const NON_PERSISTENT_KINDS: readonly NonPersistentPath['kind'][] = [
   'passphrase',
 ]
 
+/** Parses the fields of a row of sh/facts/survives-reboot.sh. */
+export const parseNonPersistentPath = ([
+  kind,
+  path = '',
+  place = '',
+]: readonly string[]): NonPersistentPath => ({
+  kind: NON_PERSISTENT_KINDS.find((one) => one === kind) ?? 'unknown',
+  path,
+  place,
+})
+
 /** Reads whether a member would start again. `paths` are the files that etcd needs. Throws Failure. */
 export const readBootFacts = async (
   site: RestartSite,
@@ -78,11 +89,7 @@ export const readBootFacts = async (
         reason: rebootNeeded[1] ?? '',
       },
     }),
-    fleeting: all('fleeting').map(([kind, path = '', place = '']) => ({
-      kind: NON_PERSISTENT_KINDS.find((one) => one === kind) ?? 'unknown',
-      path,
-      place,
-    })),
+    fleeting: all('fleeting').map(parseNonPersistentPath),
     services: all('service').map(([unit = '', start]) => ({
       unit,
       start: START_MODES.find((one) => one === start) ?? 'boot',

@@ -18,7 +18,7 @@ import type { ClusterObserved, UpgradeFacts, V2Fact, Observed } from '../cluster
 import { walDirFlag } from '../cluster/paths.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
 import { statusWithUnknownUser } from '../etcd/api/etcdctl.js'
-import { parseAuthenticationStatus } from '../etcd/api/replies.js'
+import { etcdctlError, parseAuthenticationStatus } from '../etcd/api/replies.js'
 import { exitReasonInJournal, whyKeyPairRejected } from '../etcd/exit-reason.js'
 import { metricsPorts } from '../etcd/flags/flags.js'
 import { atCurrentAddress } from '../etcd/settings/settings.js'
@@ -88,19 +88,19 @@ export const observeUpgrade = async (
     (entry) => entry.host.hasMemberData && on35.length > 0 && (on35.includes(entry) || isDown(entry)),
   )
   const [authentications, keys, v2Checks, storedMemberLists] = await Promise.all([
-    Promise.all(on34.map(isAuthenticationOn)),
+    Promise.all(on34.filter(({ host }) => host.service.activeState === 'active').map(readAuthentication)),
     v2Keys,
     Promise.all(on35.map(runV2Check)),
     Promise.all(withDatabaseOf35.map(({ site }) => observeMemberRows(site))),
   ])
-  const authentication = authentications.find((answer) => answer !== undefined)
+  const authentication = authentications.find((facts) => 'authentication' in facts) ?? authentications[0]
   const v2 = [
     ...(targetIsAbove('3.5') ? on34.flatMap((entry) => v2DataEvidence(entry, true, keys) ?? []) : []),
     ...on35.map((entry, index) => v2DataEvidence(entry, false, keys) ?? v2Checks[index]!),
   ]
   if (authentication === undefined && v2.length === 0) return undefined
   return {
-    ...(authentication === undefined ? {} : { authentication }),
+    ...authentication,
     ...(v2.length === 0 ? {} : { v2 }),
     ...(storedMemberLists.length === 0 ? {} : { rows: storedMemberLists }),
   }
@@ -111,16 +111,14 @@ const memberVersion = ({ member, host }: ObservedMember, cluster: ClusterObserve
   host.binaries.etcd?.version ??
   ''
 
-/** Returns undefined if the member cannot be queried. */
-const isAuthenticationOn = async ({ member, site, host }: ObservedMember): Promise<boolean | undefined> => {
-  if (host.service.activeState !== 'active') return undefined
-
-  // The plan mentions it if this stays unknown.
-  return runEtcdctl(site, statusWithUnknownUser({ endpoint: member.clientUrl })).then(
-    parseAuthenticationStatus,
-    () => undefined,
+const readAuthentication = ({ member, site }: ObservedMember): Promise<UpgradeFacts> =>
+  runEtcdctl(site, statusWithUnknownUser({ endpoint: member.clientUrl })).then(
+    (result) => {
+      const authentication = parseAuthenticationStatus(result)
+      return authentication === undefined ? { authenticationError: etcdctlError(result) } : { authentication }
+    },
+    (error: unknown) => ({ authenticationError: withoutPeriod(errorSentence(error)) }),
   )
-}
 
 /**
  * Returns evidence that a member has v2 data: keys that the v2 API has listed, unless the v3 database holds

@@ -256,6 +256,7 @@ const REMEDIES = {
   'certificate-expired': 'manual',
   'certificate-needed': 'manual',
   'keys-exceed-quota': 'manual',
+  'leases-not-chosen': 'manual', // Patroni uses the cluster, and `restore-leases` is not set.
   'no-such-keys': 'manual',
   'not-ours-to-change': 'manual', // etcd-deploy cannot stop and start the member, as in a container.
   'release-cannot-bump': 'manual', // The release cannot raise a snapshot's revision.

@@ -133,7 +133,7 @@ export const RECORDED_FIELDS = {
   UsersSeen: 'isOn names users:UserSeen roles:Role withOtherPair',
   UserSeen: 'name roles password',
   Role: 'name permissions:Permission',
-  UpgradeFacts: 'authentication v2:V2Fact rows:MemberRows',
+  UpgradeFacts: 'authentication authenticationError v2:V2Fact rows:MemberRows',
   V2Fact: 'member kind reason',
   MemberRows: 'member rows:MemberListed',
   V2Keys: 'enabledOn listed:V2Tally error stored:V2Tally areInDatabase',

@@ -42,7 +42,9 @@ const stepsOf = (name: string, job: string): readonly Step[] => ourSteps(example
 
 const runStep = async (step: Step | undefined, host: number, more: Context = {}): Promise<RunResult> => {
   const settings = await exampleSettings(at.lab, [host], VERSION)
-  const inputs = Object.entries(inputsOf(step!, { ...contextOf(settings), ...KEYS, ...more }))
+  const inputs = Object.entries(
+    inputsOf(step!, { ...contextOf(settings), ...KEYS, 'inputs.restore-leases': '', ...more }),
+  )
   const inStore = inputs.map(([name, text]) => [name, text === 'etcd-backup' ? store : text] as const)
   return runDescribed(settings, Object.fromEntries(inStore), at.options)
 }

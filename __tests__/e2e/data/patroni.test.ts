@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { mirrorDigests } from '../../../lab/lab.js'
 import type { RunResult } from '../../../lab/runner.js'
 import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
+import { finding, findingsOf } from '../support/findings.js'
 import { newestIn, VERSION } from '../support/lab.js'
 import { findPatroni, otherThan, type Patroni, startPatroni } from '../support/patroni.js'
 import { shownLog } from '../support/shape.js'
@@ -19,9 +20,12 @@ let patroni: Patroni
 let members: readonly number[]
 
 const addressOf = (host: number): string => cluster.lab.hosts[host - 1]!.address
-const go = async (inputs: Texts): Promise<RunResult> => {
+const attempt = (inputs: Texts): Promise<RunResult> => {
   const always = { hosts: members.map(addressOf).join('\n'), 'archive-sha256': mirrorDigests(cluster.lab) }
-  const result = await cluster.go('', { ...always, ...inputs })
+  return cluster.go('', { ...always, ...inputs })
+}
+const go = async (inputs: Texts): Promise<RunResult> => {
+  const result = await attempt(inputs)
   expect(result.exitCode, shownLog(result)).toBe(0)
   return result
 }
@@ -75,10 +79,12 @@ describe.skipIf(missing)(missing ? `${TITLE} (skipped: ${missing})` : TITLE, () 
 
   test('keeps its primary when etcd is restored to before a switchover, if Patroni is paused as the plan advises', async () => {
     const { former, primary, restore } = await backUpAndSwitchOver()
-    const plan = await go({ ...restore, operation: 'plan-restore' })
+    const refused = await attempt(restore)
+    expect(findingsOf(refused)).toEqual([finding('leases-not-chosen', 'restore-leases', '/service/pg')])
+    const plan = await go({ ...restore, operation: 'plan-restore', 'restore-leases': 'revoke' })
     expect(plan.log).toMatch(/clients will notice: Patroni \(\/service\/pg\).*patronictl pause --wait/)
     expect(plan.log).not.toContain('Kubernetes')
-    expect(plan.warnings.join()).toContain('/service/pg (3 keys)')
+    expect(plan.log).toContain('/service/pg (3 keys)')
 
     await patroni.unnoticed('restore', primary, async () => {
       await patroni.patronictl('pause', '--wait')
@@ -120,7 +126,7 @@ describe.skipIf(missing)(missing ? `${TITLE} (skipped: ${missing})` : TITLE, () 
     const { primary, restore } = await backUpAndSwitchOver()
     const before = (await patroni.states())[primary]
     await patroni.patronictl('pause', '--wait')
-    await go(restore)
+    await go({ ...restore, 'restore-leases': 'keep' })
     await patroni.settled()
     expect((await patroni.states())[primary]?.startedAt).not.toBe(before?.startedAt)
   })

@@ -28,7 +28,10 @@ export const delaySyncs = async (
 /** Moves the follower's data to a file system of its own, and then shrinks that with a mount option. */
 const shrinkDisk = async ({ lab, follower, onFollower }: Target, option: string): Promise<Injected> => {
   await onFollower(`systemctl stop etcd; mv ${DATA} ${DATA}.moved`)
-  await lab.command('tmpfs', String(follower), DATA, '16G')
+  // The lab's `tmpfs` cannot be resized.
+  await onFollower(
+    `mkdir -p ${DATA} /run/lab; mount -t tmpfs -o size=16G lab ${DATA}; echo ${DATA} >>/run/lab/mounts`,
+  )
   await onFollower(`cp -a ${DATA}.moved/. ${DATA}; systemctl start etcd; mount -o remount,${option} ${DATA}`)
   return {
     fix: async () => {
@@ -61,6 +64,18 @@ export const DISK_INJECTIONS: Injections<keyof typeof DISK_FAULTS> = {
       fix: async () => {
         await lab.command('readwrite', String(follower), DATA)
         await onFollower('systemctl reset-failed etcd; systemctl restart etcd')
+      },
+    }
+  },
+
+  unlistedDisk: async ({ lab, follower, onFollower }) => {
+    await onFollower(`mkdir -p /run/lab; mount --bind ${DATA} ${DATA}; echo ${DATA} >>/run/lab/mounts`)
+    return {
+      says: /add it to \/etc\/fstab/,
+      fix: async () => {
+        await onFollower('systemctl stop etcd')
+        await lab.command('readwrite', String(follower), DATA)
+        await onFollower('systemctl start etcd')
       },
     }
   },

@@ -113,14 +113,19 @@ export const DISK_FAULTS = {
     ...everywhere({ errors: ['down', 'slow-disk'] }),
     sideEffects: FAILING_REQUESTS,
   },
-  noSpace: { title: 'A disk is almost full', ...onlyRoot('warnings', 'disk-full') },
-  noInodes: { title: 'A disk has no free inodes', ...onlyRoot('warnings', 'disk-full') },
+  noSpace: { title: 'A disk is almost full', ...onlyRoot('warnings', 'disk-full'), sideEffects: ['boot'] },
+  noInodes: {
+    title: 'A disk has no free inodes',
+    ...onlyRoot('warnings', 'disk-full'),
+    sideEffects: ['boot'],
+  },
   readOnly: {
     title: 'A disk is read-only',
     ...downBecause('disk-full'),
     root: { errors: ['down', 'stopped', 'disk-full'] },
-    sideEffects: ['restarts'],
+    sideEffects: ['restarts', 'boot'],
   },
+  unlistedDisk: { title: 'Nothing mounts a data disk at boot', ...onlyRoot('warnings', 'boot') },
   databaseDeleted: { title: 'The database file was deleted', ...onlyRoot('errors', 'data-missing') },
   walDeleted: { title: 'The WAL files were deleted', ...onlyRoot('errors', 'data-missing') },
 } satisfies Record<string, Fault>
@@ -377,6 +382,7 @@ export const PROBLEMS: Readonly<Record<string, readonly Fault[]>> = {
   ],
   'A unit that would not start at boot, or risky settings': [
     SERVICE_FAULTS.disabled,
+    DISK_FAULTS.unlistedDisk,
     MISTAKES.wrongOwner,
     MISTAKES.shadowedFlag,
     MISTAKES.forcedStart,

@@ -154,3 +154,29 @@ test('a CA rotation pauses and then finishes under load despite killed runs, wit
   await expectPause()
   await finishUnderLoad(issued)
 })
+
+test('a rotation pauses with both CAs in ca-cert, and finishes in another ca-dir once Kubernetes shares its CA file', async () => {
+  passed(await go(FINISH))
+  // The rotation goes back to the first CA.
+  const back = { 'ca-cert': old, 'ca-key': await readFile(cluster.lab.ca.keyFile, 'utf8') }
+  const withBoth = { ...back, 'ca-cert': old + young }
+  passed(await go(withBoth))
+  const again = await go(withBoth)
+  passed(again)
+  expect(again.outputs['changed']).toBe('false')
+  expect(again.warnings.join('\n')).toMatch(/pauses.*ca-rotation to finish/)
+
+  await cluster.lab.on(2, 'touch /etc/kubernetes/ssl/kubelet.pem')
+  const shared = await cluster.onAll(`cat ${CA_FILE}`)
+  const refused = failed(await go({ ...back, ...FINISH }))
+  expect(kindsOf(refused)).toEqual(['ca-file-shared'])
+  const caDir = /such as (\S+);/.exec(refused.failure)![1]!
+  const moved = { ...back, 'ca-dir': caDir }
+  expect(kindsOf(failed(await go(moved)))).toContain('layout-with-other-ca')
+  passed(await go({ ...moved, ...FINISH }))
+
+  expect(await cluster.onAll(`cat ${CA_FILE}`)).toEqual(shared)
+  const inUse = await cluster.onAll(`cd ${caDir} && openssl verify -CAfile ca.pem etcd.pem && cat ca.pem`)
+  expect(inUse.map((text) => text.trim())).toEqual(cluster.hosts.map(() => `etcd.pem: OK\n${old.trim()}`))
+  expect((await go(moved)).outputs).toMatchObject({ changed: 'false', 'plan-kind': 'none' })
+})

@@ -159,7 +159,11 @@ describe('certificates of three members', () => {
     const processes = await cluster.onAll(PROCESS)
     const before = await cluster.onAll(SERIAL)
     const leader = await cluster.leaderNow()
-    const key = { ...bundle, 'ca-key': await readFile(cluster.lab.ca.ecdsaKeyFile, 'utf8') }
+    const key = {
+      ...bundle,
+      'ca-key': await readFile(cluster.lab.ca.ecdsaKeyFile, 'utf8'),
+      'ca-rotation': 'finish',
+    }
     const result = failed(await cluster.go(VERSION, key))
     const { where, what, why, state } = reportOf(result).failed ?? {}
     expect(what).toContain('certificate is rejected')

@@ -20,7 +20,7 @@ import { membersIn } from '../../../src/plan/stage.js'
 import { adoptedFilesAfterStep } from '../../../src/run/deploy/verify-settings.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { digestFor } from '../digest.fixture.js'
-import { expectWording, mentioning } from '../findings.js'
+import { expectWording, finding, mentioning } from '../findings.js'
 import {
   bareHost,
   but,
@@ -178,6 +178,38 @@ describe('the restart operation after a manual edit of an adopted service', () =
         members[0]!.name,
       )?.config?.path
     expect([checked(''), checked('./edit')]).toEqual(['/etc/kv.yml', undefined])
+  })
+})
+
+describe("a version input that is older than the patch that the members' own tool has installed", () => {
+  const OLDER = release('3.5.16')
+  const restarted = (...made: Parameters<typeof planFor>) =>
+    membersIn(readyOf(planFor(...made)).stages, 'roll')
+
+  test('is refused, unless allow-downgrade is set', () => {
+    expect(findingsOf(planFor(three({}), OLDER))).toMatchObject([
+      { kind: 'release-unreachable', next: mentioning('set version', RUNS, 'allow-downgrade') },
+    ])
+    expect(restarted(three({}), { ...OLDER, allowDowngrade: true })).toHaveLength(3)
+    expect(restarted(three({}), release(RUNS))).toEqual([])
+  })
+
+  test('is refused if only one host has that patch, and does not run it yet', () => {
+    const hosts = members.map((member, at) => adoptedHost(member, at === 1 ? { installed: '3.5.33' } : {}))
+    expect(findingsOf(planFor(hosts, release(RUNS)))).toEqual([
+      finding('release-unreachable', 'version', '3.5.33', members[1]!.name),
+    ])
+    expect(restarted(hosts, UPGRADE)).toHaveLength(3)
+  })
+
+  test('rolls back a patch that etcd-deploy has installed', () =>
+    expect(restarted(three({ dropIn: DROP_IN, installed: '3.5.16' }), OLDER)).toHaveLength(3))
+
+  test('finishes a rollout that has begun', () => {
+    const hosts = members.map((member, at) =>
+      adoptedHost(member, { installed: '3.5.33', ...(at === 0 && { dropIn: DROP_IN }) }),
+    )
+    expect(restarted(hosts, release(RUNS))).toHaveLength(2)
   })
 })
 

@@ -18,9 +18,9 @@ const youngLeaves = await issueForMembers({
   now: w.now,
 })
 
-const asking = (caPem: string, issuerPem: string): Desired => ({
+const asking = (caPem: string, issuerPem: string, rotation: 'pause' | 'finish' = 'pause'): Desired => ({
   ...w.desired,
-  certificates: { ...w.desired.certificates, caPem, issuerPem },
+  certificates: { ...w.desired.certificates, caPem, issuerPem, rotation },
 })
 /** Every host has this CA file, and a certificate of the old or the new CA. */
 const hosts = (ca: string, leaves: 'old' | 'young', loaded = true) => {
@@ -50,21 +50,21 @@ describe('a CA rotation', () => {
   })
 
   it('first rolls out a bundle of both CAs, and keeps the certificates', () => {
-    const plan = planOf(hosts(old, 'old'), asking(old + young, young))
+    const plan = planOf(hosts(old, 'old'), asking(old + young, young, 'finish'))
     expect(actsOf(plan).map(shortly)).toEqual(roll('ca'))
     expect(readyOf(plan).notes).toHaveLength(3)
     expect(readyOf(plan).notes?.[0]).toContain('its certificate stays in this run')
   })
 
-  it('issues certificates from the new CA, without a restart, once every member trusts the bundle', () => {
-    const plan = planOf(hosts(old + young, 'old'), asking(old + young, young))
+  it('issues certificates from the new CA, without a restart, once every member and client trusts it', () => {
+    const plan = planOf(hosts(old + young, 'old'), asking(old + young, young, 'finish'))
     // The leader goes last.
     const [one, ...followers] = w.names
     expect(actsOf(plan).map(shortly)).toEqual([...followers, one].map((name) => `certificates ${name}`))
   })
 
   it('issues no certificates before the members have loaded the bundle', () => {
-    const plan = planOf(hosts(old + young, 'old', false), asking(old + young, young))
+    const plan = planOf(hosts(old + young, 'old', false), asking(old + young, young, 'finish'))
     expect(actsOf(plan).map(shortly)).toEqual(roll('process'))
   })
 

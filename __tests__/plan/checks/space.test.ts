@@ -189,6 +189,36 @@ describe('the clock check', () => {
   })
 })
 
+describe('a data or WAL directory in memory', () => {
+  const layout = { ...w.desired.layout, walDir: '/fast/wal' }
+  const [bare, running] = [w.bareHost(member!), w.runningHost(member!)]
+  const found = (host: HostObserved, task: HostTask, operation: 'deploy' | 'restore', of = 'dataDir') => {
+    const inMemory = { ...host.dataDir, mount: mount({ type: 'tmpfs', point: '/fast' }) }
+    return checkHost({
+      desired: { ...w.desired, operation, layout },
+      observed: w.observedState([host]),
+      host: { ...host, [of]: inMemory },
+      tasks: new Set([task]),
+    }).filter(({ kind }) => kind === 'lost-at-boot')
+  }
+
+  it.each([
+    ['deploy', 'dataDir', '/var/lib/etcd', 'data-dir'],
+    ['deploy', 'walDir', '/fast/wal', 'wal-dir'],
+    ['restore', 'dataDir', '/var/lib/etcd', 'data-dir'],
+  ] as const)('is refused for a new member of a %s: %s', (operation, of, path, input) =>
+    expect(found(bare, 'bootstrap', operation, of)).toMatchObject([
+      { problem: mentioning(path, 'in memory'), next: mentioning('mount a disk', input) },
+    ]),
+  )
+
+  it('does not block the start or the restore of an existing member', () => {
+    expect(found(running, 'start', 'deploy')).toEqual([])
+    expect(found(running, 'bootstrap', 'deploy')).toEqual([])
+    expect(found({ ...running, hasMemberData: false }, 'bootstrap', 'restore')).toEqual([])
+  })
+})
+
 describe("the plan's note about unsuitable storage", () => {
   it.each([
     ['ext4', []],

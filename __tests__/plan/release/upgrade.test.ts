@@ -159,3 +159,21 @@ describe('a missing tool for verifying the snapshot before a change', () => {
     expect(planKind(makePlan(asking('', 'always'), { ...observed, hosts }, { now: w.now }))).toBe('change')
   })
 })
+
+describe('an upgrade from 3.4 if no member reports whether authentication is enabled', () => {
+  const planTo = (version: string, ...versions: readonly string[]) =>
+    makePlan(
+      { ...w.desired, release: { ...w.desired.release, version } },
+      { ...running(...versions), upgrade: { authenticationError: 'context deadline exceeded' } },
+      { now: w.now },
+    )
+
+  it.each([OLD, '3.6.14'])('is refused before the first member gets a release on the way to %s', (version) =>
+    expect(findingsOf(planTo(version, '3.4.23', '3.4.23', '3.4.23'))).toEqual([
+      finding('release-unreachable', 'version', 'authentication', 'context deadline exceeded'),
+    ]),
+  )
+
+  it('can be finished once it has begun', () =>
+    expect(planKind(planTo(OLD, OLD, '3.4.23', '3.4.23'))).toBe('change'))
+})

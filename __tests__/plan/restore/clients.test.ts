@@ -6,6 +6,7 @@ import { newRestoreRecord, planRestore } from '../../../src/plan/restore/restore
 import { planResumedRestore } from '../../../src/plan/restore/resume.js'
 import { readyOf } from '../acts.js'
 import { digestFor } from '../digest.fixture.js'
+import { mentioning } from '../findings.js'
 import * as w from '../fixtures.js'
 import { findingsIn, interrupted, proven, record, situation } from './fixtures.js'
 
@@ -68,9 +69,9 @@ describe('the plan of a restore', () => {
     [PATRONI, ['keys', 'Patroni']],
     [['/mine'], ['clients']],
   ])('gives advice only for the clients found in the keys %j', (keys, subjects) =>
-    expect((planOf(clientsOf(...keys)).clientEffects ?? []).map((line) => line.split(' ')[0])).toEqual(
-      subjects,
-    ),
+    expect(
+      (planOf(clientsOf(...keys), asking('keep')).clientEffects ?? []).map((line) => line.split(' ')[0]),
+    ).toEqual(subjects),
   )
 
   it.each<[Leases, number]>([
@@ -94,19 +95,20 @@ describe('the plan of a restore', () => {
     const clients = { ...clientsOf(...PATRONI, '/registry/a', '/apisix/a'), incompleteReason: 'it timed out' }
     const statuses = [{ member: w.names[0]!, version: '3.6.14', storageVersion: '', isLeader: true }]
     const observed = { ...situation().observed, cluster: { ...w.cluster, statuses } }
-    const { clientEffects, warnings } = planOf(clients, { ...situation(), observed })
+    const { clientEffects } = planOf(clients, asking('keep', { ...situation(), observed }))
+    const { warnings } = planOf({ ...clients, patroni: [] })
     const down = planOf(clientsOf(...PATRONI), asking('revoke'))
     expect([clientEffects, warnings, down.clientEffects].flat()).toMatchInlineSnapshot(`
       [
         "keys with a lease come back, so locks and leader keys belong to their holders of that time until the lease runs out: /service/pg (2 keys)",
-        "Patroni (/service/pg) gets its settings of that time, and fails over to the primary of that time if its leader key comes back. To keep the primary, run patronictl pause --wait, stop Patroni on the replicas, and restore with restore-leases: revoke. Once patronictl list shows the leader, start Patroni on the replicas, and run patronictl resume if it is still paused; see docs/restore.md#patroni",
+        "Patroni (/service/pg) gets its settings of that time, and fails over to the primary of that time if its leader key comes back; to keep the primary, run patronictl pause --wait, stop Patroni on the replicas, and restore with restore-leases: revoke; once patronictl list shows the leader, start Patroni on the replicas, and run patronictl resume if it is still paused; see docs/restore.md#patroni",
         "Kubernetes needs the encryption keys of that time, a restart of its controllers, and a check of its nodes: see docs/restore.md#kubernetes",
         "APISIX reads its configuration again by itself, and then serves the routes, consumers and certificates of that time",
         "other clients lose their watches, and the leases that they got after the snapshot: restart those that do not read their keys again by themselves",
         "the plan may not name all clients, locks and leader keys of the snapshot: it timed out",
         "keys with a lease, such as old locks and leader keys, become valid again: /service/pg (2 keys); set restore-leases to revoke to leave them out, or to keep if they are wanted",
         "all leases are revoked, which deletes their keys, so clients must take locks and register again: /service/pg (2 keys)",
-        "Patroni (/service/pg) gets its settings of that time, and fails over to the primary of that time if its leader key comes back. It cannot be paused while etcd has no leader: keep it running on all nodes, and restore with restore-leases: revoke, so that they elect a node with the newest data; see docs/restore.md#patroni",
+        "Patroni (/service/pg) gets its settings of that time, and fails over to the primary of that time if its leader key comes back; Patroni cannot be paused while etcd has no leader: keep it running on all nodes, and restore with restore-leases: revoke, so that they elect a node with the newest data; see docs/restore.md#patroni",
       ]
     `)
   })
@@ -125,5 +127,40 @@ describe('the plan of a restore', () => {
       w.now,
     )
     expect(findingsIn(plan).map(({ kind }) => kind)).toEqual(kinds)
+  })
+})
+
+describe('a restore of a cluster that Patroni uses, without restore-leases', () => {
+  const verified = { ...proven, clients: clientsOf(...PATRONI) }
+  const ofOtherHosts = { ...verified, contents: { ...proven.contents, members: [] } }
+  const kinds = (seen: RestoreSituation, snapshot = verified) =>
+    findingsIn(planRestore(seen, snapshot, w.now)).map(({ kind }) => kind)
+  const REFUSED = ['leases-not-chosen']
+
+  it.each([
+    [true, ['patronictl pause --wait', 'restore-leases: revoke', 'restore-leases: keep']],
+    [false, ['keep it running on all nodes', 'restore-leases: revoke', 'restore-leases: keep']],
+  ])('is refused with the steps for a cluster that has a leader: %s', (isLeader, steps) => {
+    const statuses = [{ member: w.names[0]!, version: '3.6.14', storageVersion: '', isLeader }]
+    const observed = { ...situation().observed, cluster: { ...w.cluster, statuses } }
+    expect(findingsIn(planRestore({ ...situation(), observed }, verified, w.now))).toMatchObject([
+      { kind: 'leases-not-chosen', problem: mentioning('Patroni (/service/pg)'), next: mentioning(...steps) },
+    ])
+  })
+
+  it('is refused on reinstalled hosts, and if a snapshot of other hosts replaces a cluster', () => {
+    expect(kinds(situation({ all: w.bareHost, confirm: '' }))).toEqual(REFUSED)
+    expect(kinds(situation(), ofOtherHosts)).toEqual(REFUSED)
+  })
+
+  it('creates a clone on empty hosts', () =>
+    expect(kinds(situation({ all: w.bareHost, confirm: '' }), ofOtherHosts)).toEqual([]))
+
+  it('finishes an interrupted restore only if that kept the leases of the same snapshot', () => {
+    const after = (more: object) =>
+      situation({ all: w.readyHost, records: [{ ...record('begun'), ...more }] })
+    expect(kinds(after({}))).toEqual([])
+    expect(kinds(after({ revokesLeases: true }))).toEqual(REFUSED)
+    expect(kinds(after({ snapshot: { ...proven.snapshot, sha256: 'other' } }))).toEqual(REFUSED)
   })
 })

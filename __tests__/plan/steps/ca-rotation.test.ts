@@ -73,7 +73,7 @@ describe('a CA rotation', () => {
   })
 
   it('can be undone in two deploys with the key of the old CA', () => {
-    const back = asking('pause', { caPem: both })
+    const back = asking('finish', { caPem: both })
     const desired = { ...back, certificates: { ...back.certificates, issuerPem: old } }
     const first = readyOf(planned(desired, at({ ca: young, leaf: 'young' })).plan)
     expect(acts(first).slice(3)).toEqual(rolled('ca'))

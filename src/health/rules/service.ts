@@ -9,6 +9,7 @@ import {
   type ServiceReading,
   type BootReading,
 } from '../host-readings.js'
+import { describeNonPersistentPaths } from '../non-persistent.js'
 import { OUTAGE_SYMPTOMS } from '../ranking.js'
 import { memberRule, type RuleInput } from '../rule.js'
 import { describeServiceDown, exitClause, hasCrashed, isEnabledAtBoot } from '../service-state.js'
@@ -145,26 +146,20 @@ export const NO_RECENT_RESTARTS = memberRule({
 
 export const STARTS_AT_BOOT = memberRule({
   kind: 'boot',
-  title: 'Every unit is enabled, and has the files that it needs to start',
+  title: 'Every unit is enabled, and has the files and disks that it needs to start',
   subject: 'start at boot',
-  reading: (member) => hostReading(member, 'boot'),
+  reading: (member) => {
+    const boot = hostReading(member, 'boot')
+    // Mounts that could not be read keep the rule from passing, but must not hide another obstacle.
+    if (!boot?.ok || boot.value.nonPersistent.ok) return boot
+    return bootObstacles(member.name, boot.value).length > 0 ? boot : boot.value.nonPersistent
+  },
   evaluate: (members) =>
-    members.flatMap(({ name, health, reading: { service, missing, unwritable, unreadable, shadowed } }) => {
+    members.flatMap(({ name, health, reading }) => {
+      const { service, unreadable } = reading
       // The rule `stopped` already reports a missing or masked unit that is not running.
       if (['not-found', 'masked'].includes(service.loadState) && service.mainPid === 0) return []
-      const obstacles = [
-        ...unitObstacles(name, service),
-        ...fileObstacles(name, missing),
-        ...ownerObstacles(name, unwritable),
-        ...unreadable.map(({ path, uid }): BootObstacle => [
-          `another user owns ${path}, so etcd cannot read it`,
-          `run ${shell`chown ${uid} ${path}`} on ${name}`,
-        ]),
-        ...shadowed.map((variable): BootObstacle => [
-          `it sets both ${variable} and its flag, which etcd refuses`,
-          `remove one of them from the files that ${shell`systemctl cat ${service.name}`} shows on ${name}, and run ${shell`systemctl daemon-reload`} there`,
-        ]),
-      ]
+      const obstacles = bootObstacles(name, reading)
       if (obstacles.length === 0) return []
       return {
         severity: 'warning',
@@ -185,6 +180,26 @@ export const STARTS_AT_BOOT = memberRule({
 })
 
 type BootObstacle = readonly [evidence: string, next: string]
+
+const bootObstacles = (
+  name: string,
+  { service, missing, unwritable, unreadable, shadowed, nonPersistent }: BootReading,
+): readonly BootObstacle[] => [
+  ...unitObstacles(name, service),
+  ...fileObstacles(name, missing),
+  ...ownerObstacles(name, unwritable),
+  ...unreadable.map(({ path, uid }): BootObstacle => [
+    `another user owns ${path}, so etcd cannot read it`,
+    `run ${shell`chown ${uid} ${path}`} on ${name}`,
+  ]),
+  ...shadowed.map((variable): BootObstacle => [
+    `it sets both ${variable} and its flag, which etcd refuses`,
+    `remove one of them from the files that ${shell`systemctl cat ${service.name}`} shows on ${name}, and run ${shell`systemctl daemon-reload`} there`,
+  ]),
+  ...describeNonPersistentPaths(nonPersistent.ok ? nonPersistent.value : []).map(
+    ({ problem, next }): BootObstacle => [`it ${problem}`, `do not reboot ${name} before you ${next}`],
+  ),
+]
 
 const unitObstacles = (member: string, service: ServiceReading): readonly BootObstacle[] => {
   const { name, loadState, unitFileState, pulledInBy } = service

@@ -18,6 +18,7 @@ import { unavailable, readingOf, failedReading } from '../../health/reading.js'
 import { fromBase64 } from '../../host/etcdctl.js'
 import { parseLockHolder } from '../../host/lock.js'
 import { queryHostReadings, type RunFiles, type RunningFacts } from '../../host/network.js'
+import { parseNonPersistentPath } from '../../host/restarts.js'
 import { type Rows, rowsByKey, type RowsOf } from '../../host/rows.js'
 import { parseServiceState } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
@@ -84,7 +85,7 @@ export const parseHostReadings = (text: string, context: HostSignalContext): Hos
   return {
     service,
     restarts: service.ok ? parseRestarts(rows, service.value) : service,
-    boot: service.ok ? parseBoot(rows, service.value) : service,
+    boot: service.ok ? parseBoot(rows, service.value, unknownPaths || parseMounts(rows)) : service,
     process: parseProcess(rows, context),
     lostFiles: unknownPaths || parseLostFiles(rows),
     disks: unknownPaths || parseDisks(rows),
@@ -124,7 +125,11 @@ const parseRestarts = (rows: RowsOf, service: ServiceReading): HostReadings['res
     ? unavailable('this needs systemd 235 or later')
     : readingOf({ service, recent: Number(rows('restarts')[0]?.[0]) || 0 })
 
-const parseBoot = (rows: RowsOf, service: ServiceReading): HostReadings['boot'] =>
+const parseBoot = (
+  rows: RowsOf,
+  service: ServiceReading,
+  nonPersistent: BootReading['nonPersistent'],
+): HostReadings['boot'] =>
   wasPartRead(rows, 'files')
     ? readingOf({
         service,
@@ -132,8 +137,18 @@ const parseBoot = (rows: RowsOf, service: ServiceReading): HostReadings['boot'] 
         unwritable: inaccessiblePaths(rows('foreign')),
         unreadable: inaccessiblePaths(rows('unreadable')),
         shadowed: rows('shadowed').map(([variable = '']) => variable),
+        nonPersistent,
       })
     : DISK_TIMED_OUT
+
+const parseMounts = (rows: RowsOf): BootReading['nonPersistent'] => {
+  if (!wasPartRead(rows, 'mounts')) return DISK_TIMED_OUT
+  const paths = rows('fleeting').map(parseNonPersistentPath)
+  const known = paths.filter(({ kind }) => kind !== 'unknown')
+  return paths.length > 0 && known.length === 0
+    ? unavailable("the mount of etcd's data was not found on the host")
+    : readingOf(known)
+}
 
 /** Removes duplicates, because clients and peers can use the same file. */
 const inaccessiblePaths = (rows: Rows): BootReading['unwritable'] => [

@@ -18,6 +18,7 @@ import type { MemberChange } from '../changes.js'
 import { forceFlagFindings } from '../checks/environment.js'
 import { foreignDataFindings } from '../checks/identity.js'
 import { hasUnusableCertificate } from '../checks/links.js'
+import { plainWildcardFindings } from '../checks/plain-listeners.js'
 import { pendingEditFindings } from '../differences/pending-edits.js'
 import { diffLines, sha256 } from '../differences/text-diff.js'
 import { type HostFinding, when } from '../findings.js'
@@ -174,6 +175,7 @@ export const adoptedChange = (
     restartCauses.set('certificate', renewal.renewalReasons)
   const tool = snapshotTool(release.version)
   const lacksTool = keepsRelease && !release.isRetained && !host.binaries[tool]
+  const peerFlags = desired.members.length === 1 ? flagsForPeers(member, host) : undefined
   const withMember = (message: Message): Message => ofMember(member.name, message)
   return {
     member,
@@ -192,6 +194,7 @@ export const adoptedChange = (
       ...foreignDataFindings(desired, member, host, cluster), // Data that belongs to another cluster.
       ...layoutFindings(desired, host),
       ...renewal.findings,
+      ...plainWildcardFindings(member, peerFlags ?? [], []),
       ...(dropInPlan?.findings ?? []),
       ...(restartCauses.size > 0 ? restartBlockers : []),
     ],
@@ -206,9 +209,7 @@ export const adoptedChange = (
       ...dropInMessages.warnings,
       ...renewal.warnings,
       ...when(
-        desired.members.length === 1 &&
-          flagsForPeers(member, host) !== undefined &&
-          isPlainUrl(member.peerUrl),
+        peerFlags !== undefined && isPlainUrl(member.peerUrl),
         `new members need it at ${member.peerUrl}, without TLS: let only them reach that port, or anyone can read and write all data`,
       ),
       ...adoptedUnitWarnings(desired, host),

@@ -1,6 +1,7 @@
 /** Makes the only member of an adopted cluster reachable for new peers. */
+import { bindAddresses, withAddress } from '../../cluster/addresses.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
-import { isIpAddress, type Member, originOf } from '../../cluster/member.js'
+import { isIpAddress, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
@@ -13,17 +14,15 @@ import { hostOf } from '../state/hosts.js'
  * Returns the flags that make a cluster's only member reachable for peers. Returns undefined unless the
  * member is adopted and advertises only loopback to peers, as etcd does by default.
  */
-export const flagsForPeers = (
-  { peerUrl, address }: Member,
-  host: HostObserved,
-): readonly EtcdFlag[] | undefined => {
+export const flagsForPeers = (member: Member, host: HostObserved): readonly EtcdFlag[] | undefined => {
+  const { peerUrl, address, peer = address } = member
   const settings =
     isAdopted(host) && host.environment?.process && !isLocalUrl(peerUrl) ? runningSettings(host) : undefined
   if (settings === undefined || settings.configFile?.isRead === false) return undefined
   if (!settings.urls('initial-advertise-peer-urls').every(isLocalUrl)) return undefined
   const listening = settings.urls('listen-peer-urls')
   // etcd listens only at IP addresses.
-  const listenUrl = isIpAddress(address) ? peerUrl : originOf(new URL(peerUrl), '0.0.0.0')
+  const listenUrl = isIpAddress(peer) ? peerUrl : withAddress(peerUrl, bindAddresses(member).peer[0]!)
   const isOpen = listening.some(
     (url) => url === listenUrl || url.includes('//0.0.0.0:') || url.includes('//[::]:'),
   )

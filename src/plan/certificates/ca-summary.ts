@@ -21,16 +21,17 @@ export const caSummary = (desired: TargetState): string | undefined => {
 export const caNotes = (
   desired: TargetState,
   later: readonly TargetState[],
-  { removedCaWarnings }: TrustCheck,
+  { removedCaWarnings, nextIssuer, mayRenew }: TrustCheck,
 ): readonly string[] => {
   const hasStep = (step: string): boolean =>
     [desired, ...later].some(({ certificates }) => certificates.caChange?.step === step)
+  const rejectionBy = (ca: string): string =>
+    `clients that do not trust ${ca} reject each member once it has a certificate from it`
+  if (nextIssuer !== undefined)
+    return when(mayRenew && desired.certificates.rotation === 'finish', rejectionBy(nextIssuer))
   if (!hasStep('renew') && !hasStep('drop')) return []
   return [
-    ...when(
-      hasStep('renew'),
-      `clients that do not trust ${describeNewCa(desired)} reject each member once it has a certificate from it`,
-    ),
+    ...when(hasStep('renew'), rejectionBy(describeNewCa(desired))),
     // The step that drops the CA has its own note.
     ...when(
       later.length > 0 && hasStep('drop') && removedCaWarnings.length === 0,
@@ -47,9 +48,14 @@ export const caWarnings = (
   desired: TargetState,
   later: readonly TargetState[],
   hosts: readonly HostObserved[],
-  { removedCaWarnings }: TrustCheck,
+  { removedCaWarnings, nextIssuer }: TrustCheck,
 ): readonly string[] => {
-  const { caChange } = desired.certificates
+  const { caChange, rotation } = desired.certificates
+  if (nextIssuer !== undefined && rotation !== 'finish')
+    return [
+      `the CA rotation pauses: members keep their certificates, which are not renewed, because new ones would come from another CA (${nextIssuer}). ` +
+        'Have every client trust that CA too, then set ca-rotation to finish',
+    ]
   if (caChange?.step !== 'trust' || later.some(({ certificates }) => certificates.caChange?.step === 'renew'))
     return []
   return [

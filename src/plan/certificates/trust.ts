@@ -2,7 +2,7 @@
 import { layoutOf } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { tlsFilePaths } from '../../cluster/paths.js'
-import type { TargetState } from '../../cluster/target.js'
+import type { TargetCertificates, TargetState } from '../../cluster/target.js'
 import { writeBundle } from '../../pki/ca-bundle.js'
 import { type CertificateFacts, isSameCa } from '../../pki/certificate.js'
 import { formatName } from '../../pki/der.js'
@@ -12,6 +12,7 @@ import {
   bundleContains,
   caNames,
   casMissingFrom,
+  issuerIn,
   isTrustedBy,
   trustedCasAbove,
 } from '../../pki/trust.js'
@@ -31,6 +32,22 @@ export interface TrustCheck {
   readonly notes: readonly string[]
   /** One warning for each removed CA whose clients keep their access. */
   readonly removedCaWarnings: readonly string[]
+  /** The name of the CA that signs, if `ca-cert` also has another from which members have certificates. */
+  readonly nextIssuer: string | undefined
+}
+
+/** Returns the CAs that may sign new certificates. Without `ca-key`, a plan does not know which one will. */
+const signingCas = ({ caPem, issuerPem, caChange }: TargetCertificates): string =>
+  issuerPem ?? writeBundle(casMissingFrom(caPem, caChange?.oldPem ?? ''))
+
+/** Checks whether a member has a trusted certificate, and a new one would come from another CA. */
+export const hasOtherIssuer = (certificates: TargetCertificates, { files }: HostObserved): boolean => {
+  const file = files.serverCertificate
+  // A certificate with `names` is one that an earlier step of this run will have issued.
+  if (file === undefined || 'names' in file) return false
+  return (
+    issuerIn(file.text, signingCas(certificates)) === undefined && isTrustedBy(file.text, certificates.caPem)
+  )
 }
 
 /**
@@ -83,6 +100,10 @@ export const checkTrust = (
             (name) => `clients with a certificate from ${name} are rejected once their member is restarted`,
           ),
     removedCaWarnings: [...new Set(acceptedCas.map(describeStillAccepted))],
+    nextIssuer:
+      certificates.caChange === undefined && inOurLayout.some((host) => hasOtherIssuer(certificates, host))
+        ? caNames(signingCas(certificates)).join(' or ')
+        : undefined,
   }
 }
 

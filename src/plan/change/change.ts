@@ -34,6 +34,7 @@ import {
   revivedSettingWarnings,
   untranslatedFlagFindings,
 } from '../release/downgrade.js'
+import { foreignPatchFindings } from '../release/foreign-patch.js'
 import {
   limitChangesUntilRaftSnapshots,
   oldWalPrecaution,
@@ -49,6 +50,7 @@ import {
   checkRelease,
   releaseFinding,
   staleVersionAdvice,
+  unknownAuthenticationFindings,
   versionChangeOf,
 } from '../release/upgrade.js'
 import { type Stage, membersIn } from '../stage.js'
@@ -271,6 +273,8 @@ const refusalOfRelease = (assessment: Assessment): Plan | undefined => {
     staleAdvice === undefined || desired.allowDowngrade ? '' : `${staleAdvice}; to downgrade anyway: `
   return blockedIfAny('the members cannot be restarted with these inputs', [
     ...(failed ? [releaseFinding({ ...failed, next: `${advice}${failed.next}` })] : []),
+    // An intermediate release may be an older patch, but the members do not stay on it.
+    ...(failed || releases.length > 0 ? [] : foreignPatchFindings(desired, changes)),
     ...(enablesDowngrade(assessment) ? downgradeEnableFindings(changes) : []),
     ...(isMinorDowngradeStep(assessment) ? untranslatedFlagFindings(desired, changes) : []),
     ...laterReleaseFindings(desired, releases, observed),
@@ -286,7 +290,7 @@ const isMinorDowngradeStep = ({ desired, restarting, changes, releaseCheck }: As
   isMinorDowngrade(versionChangeOf(desired, restarting, changes, /* isMinorUpgrade */ false))
 
 const refusalOfUnsafeChange = (assessment: Assessment): Plan | undefined => {
-  const { changes, restarting, quorumCheck, deadLinks, raftSnapshots } = assessment
+  const { desired, observed, changes, restarting, quorumCheck, deadLinks, raftSnapshots } = assessment
   if (restarting.length === 0 && changes.every(({ renewalReasons }) => renewalReasons.length === 0))
     return undefined
   const what = restarting.length > 0 ? 'restarting members' : 'replacing certificates'
@@ -294,6 +298,7 @@ const refusalOfUnsafeChange = (assessment: Assessment): Plan | undefined => {
     ...quorumCheck.findings,
     ...deadLinks,
     ...raftSnapshots.findings,
+    ...unknownAuthenticationFindings(desired, observed, changes),
   ])
 }
 

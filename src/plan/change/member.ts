@@ -12,10 +12,11 @@ import { ofMember } from '../../message.js'
 import { memberCertificateRequest } from '../../pki/issue.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { adoptedChange } from '../adopted/differences.js'
-import type { TrustCheck } from '../certificates/trust.js'
+import { hasOtherIssuer, type TrustCheck } from '../certificates/trust.js'
 import type { MemberChange } from '../changes.js'
 import { environmentFindings } from '../checks/environment.js'
 import { foreignDataFindings, memberIdentityFindings } from '../checks/identity.js'
+import { coversAddressesOf } from '../checks/issuer-change.js'
 import {
   hasUnusableCertificate,
   uncoveredSourceAddresses,
@@ -23,6 +24,7 @@ import {
   proxyReasons,
 } from '../checks/links.js'
 import { giveToRootAdvice } from '../checks/ownership-advice.js'
+import { inheritedListenerFindings } from '../checks/plain-listeners.js'
 import { differencesOf } from '../differences/differences.js'
 import { unitForExistingMember } from '../differences/unit.js'
 import { type HostFinding, when } from '../findings.js'
@@ -84,7 +86,8 @@ const changeInOurLayout = (
   const isRejected =
     certificateReasons.length > 0 &&
     (hasUnusableCertificate(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host))
-  const renewal = decideRenewal(desired, host, certificateReasons, { trust, isRejected })
+  const lacksNewAddress = moves.length > 0 && !coversAddressesOf(member, observed)
+  const renewal = decideRenewal(desired, host, certificateReasons, { trust, isRejected, lacksNewAddress })
   const replacesRejected = renewal.renewalReasons.length > 0 && isRejected
   // A process that waits for its peers needs no restart once they accept its certificate.
   const waitsForPeers = replacesRejected && host.process !== undefined
@@ -132,6 +135,7 @@ const changeInOurLayout = (
       ...memberIdentityFindings(desired, member, host, observed.cluster !== undefined || moves.length > 0),
       ...foreignDataFindings(desired, member, host, observed.cluster),
       ...renewal.findings,
+      ...inheritedListenerFindings(desired, member),
       ...(needsRestart && envFindings.length > 0
         ? envFindings
         : dropInFindings(host, restartReasons('flags'))),
@@ -186,10 +190,24 @@ const dropInFindings = (
 const dropInNotes = ({ service: { dropIns = [] } }: HostObserved): readonly string[] =>
   when(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is`)
 
+const NO_MOVE_DURING_ROTATION: HostFinding = {
+  kind: 'new-address-not-in-certificate',
+  problem: 'needs a certificate for its new address, and none is renewed during a CA rotation',
+  next: 'once every client trusts the new CA, first finish the rotation (ca-rotation: finish), with the earlier addresses',
+  advice: { asBefore: ['hosts'], set: { 'ca-rotation': 'finish' }, isFirst: true },
+}
+
 interface RenewalDecision {
   readonly renewalReasons: readonly string[]
   readonly notes: readonly string[]
   readonly findings: readonly HostFinding[]
+}
+
+interface RenewalContext {
+  readonly trust: TrustCheck
+  readonly isRejected: boolean
+  /** The member moves to an address that its certificate does not cover. */
+  readonly lacksNewAddress: boolean
 }
 
 /**
@@ -199,15 +217,20 @@ interface RenewalDecision {
  */
 const decideRenewal = (
   { certificates }: TargetState,
-  { files: { serverCertificate: certificate } }: HostObserved,
+  host: HostObserved,
   reasons: readonly string[],
-  { trust, isRejected }: { readonly trust: TrustCheck; readonly isRejected: boolean },
+  { trust, isRejected, lacksNewAddress }: RenewalContext,
 ): RenewalDecision => {
   const noRenewal = { renewalReasons: [], notes: [], findings: [] }
   if (reasons.length === 0) return noRenewal
-  const waitsForClients = certificates.caChange?.step === 'trust' && !isRejected
+  const isPaused =
+    certificates.caChange?.step === 'trust' ||
+    (certificates.rotation !== 'finish' && hasOtherIssuer(certificates, host))
+  const waitsForClients = isPaused && !isRejected
   if (trust.mayRenew && !waitsForClients) return { ...noRenewal, renewalReasons: reasons }
-  const isStillUsable = !isRejected && isTrustedBy(certificate?.text ?? '', certificates.caPem)
+  if (waitsForClients && lacksNewAddress) return { ...noRenewal, findings: [NO_MOVE_DURING_ROTATION] }
+  const certificate = host.files.serverCertificate?.text ?? ''
+  const isStillUsable = !isRejected && isTrustedBy(certificate, certificates.caPem)
   const until = waitsForClients
     ? 'until members get certificates from the new CA'
     : 'in this run, and is renewed by the next'

@@ -307,15 +307,32 @@ export const noexecCheck: HostCheck = {
 }
 
 /**
- * Checks that the data disks in /etc/fstab are mounted. A later mount would hide the new data, and bring back
- * the old.
+ * Checks that the data disks in /etc/fstab are mounted, because a later mount would hide the new data and
+ * bring back the old. Also checks that a new member gets a disk at all.
  */
 export const mountCheck: HostCheck = {
   name: 'disks are mounted',
   blocks: ['bootstrap', 'start'],
-  find: ({ host: { unmounted = [] } }) =>
-    unmounted.map((point) => unmountedDataDiskFinding(point, "the member's data")),
+  find: (planned) => [
+    ...(planned.host.unmounted ?? []).map((point) => unmountedDataDiskFinding(point, "the member's data")),
+    ...(createsMember(planned) ? inMemoryFindings(planned) : []),
+  ],
 }
+
+/** A restore has the task `bootstrap` on every host, also where it only gives a member its data back. */
+const createsMember = ({ desired, host, tasks }: WorkOnHost): boolean =>
+  tasks.has('bootstrap') &&
+  !host.hasMemberData &&
+  !(desired.operation === 'restore' && host.service.unit !== undefined)
+
+const inMemoryFindings = ({ desired: { layout }, host }: WorkOnHost): readonly HostFinding[] =>
+  memberStorage(host, layout).flatMap(({ input, path, mount }) =>
+    when(IN_MEMORY.test(mount.type), {
+      kind: 'lost-at-boot',
+      problem: `${path} is on ${mount.type} (${mount.point}), in memory, so a reboot would erase the member's data`,
+      next: `mount a disk there and add it to /etc/fstab, or set ${input} to a directory on a disk`,
+    }),
+  )
 
 /** Checks that a snapshot goes to the disk that is meant for it. A later mount would hide it. */
 export const snapshotMountCheck: HostCheck = {
@@ -332,13 +349,16 @@ const IN_MEMORY = /^(?:tmpfs|ramfs)$/
 const OVER_NETWORK =
   /^(?:nfs\d?|cifs|smb\d?|smbfs|9p|ceph|afs|lustre|glusterfs|gfs2|ocfs2|fuse\.(?:glusterfs|ceph|sshfs|s3fs|rclone))$/
 
-/** Returns notes on data that is kept in memory or on a network file system. Neither blocks a plan. */
-export const storageNotes = (host: HostObserved, { dataDir, walDir }: Paths): readonly Message[] =>
+/** Returns the member's data and WAL directories, if their mounts are known. */
+const memberStorage = (host: HostObserved, { dataDir, walDir }: Paths) =>
   [
-    { path: dataDir, mount: host.dataDir.mount },
-    { path: walDir, mount: host.walDir?.mount },
-  ].flatMap(({ path, mount }) => {
-    if (mount === undefined) return []
+    { input: 'data-dir', path: dataDir, mount: host.dataDir.mount },
+    { input: 'wal-dir', path: walDir, mount: host.walDir?.mount },
+  ].flatMap(({ mount, ...directory }) => (mount ? { ...directory, mount } : []))
+
+/** Returns notes on data that is on a network file system, or that an existing member keeps in memory. */
+export const storageNotes = (host: HostObserved, paths: Paths): readonly Message[] =>
+  memberStorage(host, paths).flatMap(({ path, mount }) => {
     const note = (text: string) => ofMember(host.member, `${path} is on ${mount.type}${text}`)
     if (IN_MEMORY.test(mount.type))
       return [note(", in memory: the member's data is lost when the host restarts")]

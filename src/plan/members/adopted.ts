@@ -6,7 +6,7 @@
 import { showName } from '../../cluster/auth/users.js'
 import { type Desired, type EtcdFlag, lastFlag, type Layout } from '../../cluster/desired.js'
 import { firstStartPaths } from '../../cluster/facts/paths.js'
-import { bareHost, isIpAddress, isPlainUrl, type Member } from '../../cluster/member.js'
+import { bareHost, isPlainUrl, type Member } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { parentOf } from '../../cluster/paths.js'
 import { compareMinors, minorOf } from '../../cluster/version.js'
@@ -16,6 +16,7 @@ import { commonNameIn } from '../../etcd/settings/peer-names.js'
 import { isPlainValue, renderFirstStart } from '../../etcd/unit/rewrite-start.js'
 import type { MembershipChange } from '../changes.js'
 import { unbindableFindings } from '../checks/addresses.js'
+import { plainWildcardFindings } from '../checks/plain-listeners.js'
 import { sha256 } from '../differences/text-diff.js'
 import { type HostFinding, when } from '../findings.js'
 import type { CopiedInstallation, MemberSetup } from '../member-setup.js'
@@ -92,6 +93,7 @@ export const planSetup = (desired: Desired, observed: Observed, joiner: Joiner):
     findings: [
       ...blankHostFindings(request),
       ...unbindableFindings(member, host, request.flags),
+      ...plainWildcardFindings(member, request.flags, nextStartFlags(model.host)),
       ...missingUserFindings(desired, observed, installation),
     ],
   }
@@ -312,13 +314,13 @@ const wildcardWarnings = ({ hosts }: Observed, { joining }: MembershipChange): r
   joining.flatMap(({ member }) => {
     const host = hosts.find((one) => one.member === member.name)
     const isBlank = host !== undefined && host.service.unit === undefined
-    if (!isBlank || isIpAddress(member.address) || reachableAddresses(member, host).length > 0) return []
+    if (!isBlank || member.listen !== undefined || reachableAddresses(member, host).length > 0) return []
     const boundHost = hosts.find((one) => boundAddresses(one).length > 0)
     const why = host.addressesOfName
       ? `${member.address} is not one of the network addresses of its host there (see /etc/hosts)`
       : 'hosts gives it by a name, and etcd listens only at IP addresses'
     return boundHost
-      ? `${member.name} will listen on every interface (0.0.0.0), unlike ${boundHost.member}, because ${why}: change that first, or let a firewall guard its ports`
+      ? `${member.name} will listen on every interface (0.0.0.0), unlike ${boundHost.member}, because ${why}: to choose its addresses, write listen= in its line of hosts`
       : []
   })
 

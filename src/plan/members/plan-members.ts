@@ -18,7 +18,9 @@ import type { MembershipChange, JoiningMember } from '../changes.js'
 import { restartFindings } from '../checks/checks.js'
 import { preferringIntactData } from '../checks/database.js'
 import { foreignDataFindings } from '../checks/identity.js'
+import { mustKeepCertificate } from '../checks/issuer-change.js'
 import { linkFindings } from '../checks/links.js'
+import { inheritedListenerFindings } from '../checks/plain-listeners.js'
 import { storageNotes } from '../checks/space.js'
 import { differencesOf } from '../differences/differences.js'
 import { when, withSubject } from '../findings.js'
@@ -345,7 +347,8 @@ const planJoiners = (
   const present = observed.cluster!.members.filter(({ id }) => !absentIds.includes(id))
   return joiningFlags(present, joining).map((joinFlags, index) => {
     const joiner = { ...joining[index]!, joinFlags }
-    return { ...joiner, ...planSetup(desired, observed, { ...joiner, now }) }
+    const planned = planSetup(desired, observed, { ...joiner, now })
+    return { ...joiner, ...(planned ?? { findings: inheritedListenerFindings(desired, joiner.member) }) }
   })
 }
 
@@ -370,7 +373,7 @@ const planJoinerHost = (
     phase: 'starting',
     unit: unit.firstStartText,
     now,
-  })
+  }).filter(({ aspect }) => aspect !== 'certificate' || !mustKeepCertificate(desired, observed, member, now))
   return { member, host, unit, differences }
 }
 

@@ -14,12 +14,13 @@ import { metricsPorts } from '../../etcd/flags/flags.js'
 import { hasClientCertAuth, servesWithAutoTls } from '../../etcd/settings/tls.js'
 import { foreignSettings } from '../../etcd/unit/foreign-start.js'
 import { sameCaBundle } from '../../pki/trust.js'
+import { hasOtherIssuer } from '../certificates/trust.js'
 import { ignoresCertificateNames } from '../checks/authentication.js'
 import { pendingEditFindings } from '../differences/pending-edits.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { membersWithOutdatedList } from '../members/outdated-list.js'
 import { sharedDirectoryFindings } from '../other-etcds/neighbours.js'
-import { ABOUT_CLUSTER, aboutMembers, type Finding } from '../plan.js'
+import { ABOUT_CLUSTER, aboutMembers, type Finding, type RunRemedy } from '../plan.js'
 import { nextStartFlags } from '../state/added-tls.js'
 import { canMigrateLayout, type AdoptedMember, isAdopted, startConfigOf } from '../state/adopted.js'
 import { managerOf } from '../state/current-member.js'
@@ -207,6 +208,22 @@ const dependentObstacles = (
   })
 }
 
+/**
+ * A new `ca-dir` comes before a new CA, because Kubernetes may share the present one. But a rotation that has
+ * reached only some members must go on first.
+ */
+const adviseSeparateCaChange = (target: Desired, observed: Observed, host: AdoptedMember): RunRemedy => {
+  const rotateFirst = adviseChangingLayoutLater(target, observed)
+  const agreeOnCas = observed.hosts.every(({ files }) =>
+    sameCaBundle(files.ca?.text ?? '', host.files.ca?.text ?? ''),
+  )
+  if (keepsTlsFiles(target, host) || !agreeOnCas) return rotateFirst
+  return {
+    next: `first deploy with the previous ca-cert and its key, then change the CA in another run; if that key is gone, ${rotateFirst.next}`,
+    advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true },
+  }
+}
+
 const trustObstacles = (
   target: Desired,
   observed: Observed,
@@ -222,16 +239,23 @@ const trustObstacles = (
   const trustedCas = [host.files.ca?.text ?? '', host.adopted.peerCaPem]
   const trustsCaCert = trustedCas.every((pem) => sameCaBundle(pem, certificates.caPem))
   const hasOurUnit = managerOf(host) === 'etcd-deploy'
+  const isNewIssuerTooEarly = certificates.rotation !== 'finish' && hasOtherIssuer(certificates, host)
   return [
     ...when(!trustsCaCert && !lacksCaFile(host), {
       kind: 'layout-with-other-ca',
       problem: 'does not trust exactly the CAs in ca-cert, for both clients and peers',
       ...(hasOurUnit
-        ? adviseChangingLayoutLater(target, observed)
+        ? adviseSeparateCaChange(target, observed, host)
         : {
             next: 'set ca-cert to the CA file of the members, and rotate the CA in another run; separate CAs for clients and peers need the present layout',
             ...(canMigrateLayout(host) && { advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }),
           }),
+    }),
+    // Keys are never copied, so a new `ca-dir` needs new certificates.
+    ...when(trustsCaCert && !keepsTlsFiles(target, host) && isNewIssuerTooEarly, {
+      kind: 'layout-with-other-ca',
+      problem: `would get a certificate from another CA in ${layout.caDir}, which its clients may not trust yet`,
+      next: 'have every client trust the new CA and use a certificate from it, then set ca-rotation to finish; or put both CAs in ca-cert, and sign with the old one',
     }),
     ...when(!keepsTlsFiles(target, host) && (wouldOverwrite || hasOtherCa(target, destination)), {
       kind: 'ca-dir-in-use',

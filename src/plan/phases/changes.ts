@@ -13,7 +13,9 @@ import { planMembers } from '../members/plan-members.js'
 import { hasUntrustedCa, learnerOf, planLearnersAndLostMembers } from '../members/unfinished.js'
 import { membershipChange } from '../members/membership-change.js'
 import { isLayoutPending, planNewLayout } from '../new-layout/new-layout.js'
+import { managerOf } from '../state/current-member.js'
 import { finalStep } from '../step.js'
+import { caChangeSteps } from '../steps/intermediate-targets.js'
 import { needsTlsBeforeLayout } from '../tls/steps.js'
 import {
   type ChangeInput,
@@ -28,9 +30,11 @@ export const changeLayout: ChangePhase = (input) => {
   if (!isLayoutPending(runDesired, observed)) return undefined
   // TLS is enabled first, in the present layout, unless the members' files cannot be rewritten there.
   if (!needsLayoutFirst && needsTlsBeforeLayout(currentLayoutDesired, observed)) return undefined
-  return stepFromPlannerResult(
-    planNewLayout(targetWithRetainedFlags(target, input), runDesired, observed, now),
-  )
+  // Members keep both CAs of a paused rotation, which cannot finish in a `ca-dir` that Kubernetes shares.
+  const canRotate = observed.hosts.every((host) => managerOf(host) === 'etcd-deploy')
+  const [certificates = target.certificates] = (canRotate && caChangeSteps(target, observed.hosts, now)) || []
+  const withNewLayout = { ...targetWithRetainedFlags(target, input), certificates }
+  return stepFromPlannerResult(planNewLayout(withNewLayout, runDesired, observed, now))
 }
 
 /** Adds the requested release, which `planMembers` checks although new members start with the running one. */

@@ -68,6 +68,28 @@ export const releaseFinding = ({
   ...(advice && { advice }),
 })
 
+/**
+ * Reports an upgrade from 3.4 that would begin although authentication may be enabled, which `checkUpgrade`
+ * refuses. Once a member has 3.5, finishing the upgrade is the quickest way to end the mixed state.
+ */
+export const unknownAuthenticationFindings = (
+  { release }: TargetState,
+  { upgrade: { authenticationError } = {} }: Observed,
+  changes: readonly MemberChange[],
+): readonly Finding[] =>
+  when(
+    authenticationError !== undefined &&
+      minorOf(release.version) === '3.5' &&
+      changes.every(({ version }) => minorOf(version) !== '3.5') &&
+      changes.some(({ restartCauses, keepsVersion }) => restartCauses.size > 0 && !keepsVersion),
+    {
+      kind: 'release-unreachable',
+      about: aboutInput('version'),
+      problem: `3.4 and 3.5 cannot run side by side with authentication, and no member reported whether it is enabled: ${authenticationError}`,
+      next: 'run again; if the error stays, the health operation shows what keeps the members from answering',
+    },
+  )
+
 export const changesVersion = (
   { release }: Pick<TargetState, 'release'>,
   restarting: readonly MemberChange[],

@@ -2,13 +2,13 @@
 import { shell } from '../../advised-command.js'
 import { isLoopbackAddress } from '../../cluster/addresses.js'
 import { type Desired, desiredFor, layoutOf } from '../../cluster/desired.js'
-import { groupBy } from '../../cluster/group-by.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { STATE_DIR, tlsFilePaths, toolPath, unitName } from '../../cluster/paths.js'
-import type { BootFacts, NonPersistentPath } from '../../cluster/roll/restarts.js'
+import type { BootFacts } from '../../cluster/roll/restarts.js'
 import { isDowngrade, minorOf } from '../../cluster/version.js'
+import { describeNonPersistentPaths } from '../../health/non-persistent.js'
 import { isEnabledAtBoot } from '../../health/service-state.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { checkHost, privatePathsCheck } from '../checks/checks.js'
@@ -142,36 +142,8 @@ const bootStartFindings = ({ layout }: Desired, { service }: HostObserved): read
     next: `run ${shell`systemctl enable ${layout.serviceName}`} there`,
   })
 
-const MOVE_TO_DISK = 'move that to a disk'
-
-const NOT_PERSISTENT_MESSAGES: Readonly<
-  Record<NonPersistentPath['kind'], (place: string) => readonly [string, string]>
-> = {
-  memory: (place) => [`${place}, which is in memory`, MOVE_TO_DISK],
-  temporary: (place) => [`${place}, which a boot may empty`, 'move that to another directory'],
-  unlisted: (place) => [
-    `${place}, which neither /etc/fstab nor a unit mounts at boot`,
-    'add it to /etc/fstab',
-  ],
-  noauto: (place) => [`${place}, which has noauto in /etc/fstab`, 'remove that option'],
-  'other-device': (place) => [
-    `${place}, for which /etc/fstab names another device than the mounted one`,
-    'correct that line (findmnt --verify)',
-  ],
-  passphrase: (place) => [
-    `${place}, which is encrypted, and is not unlocked automatically at boot`,
-    'give it a key file, a TPM or clevis, or reboot that host by hand',
-  ],
-  unknown: () => ['a mount that findmnt does not show', 'install util-linux there'],
-}
-
-/** Reports the paths that a reboot would lose, grouped by cause. */
-const notPersistentFindings = ({ fleeting: nonPersistentPaths }: BootFacts): readonly HostFinding[] =>
-  groupBy(nonPersistentPaths, ({ kind, place }) => `${kind} ${place}`).map((group) => {
-    const [where, next] = NOT_PERSISTENT_MESSAGES[group[0].kind](group[0].place)
-    const paths = [...new Set(group.map(({ path }) => path))].join(', ')
-    return { kind: 'lost-at-boot' as const, problem: `needs ${paths} on ${where}`, next }
-  })
+const notPersistentFindings = ({ fleeting }: BootFacts): readonly HostFinding[] =>
+  describeNonPersistentPaths(fleeting).map((description) => ({ kind: 'lost-at-boot', ...description }))
 
 /** Reports a host whose reboot would end the run: it runs etcd-deploy, or is the jump host. */
 const routeFindings = (

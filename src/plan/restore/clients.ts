@@ -1,9 +1,12 @@
 /** Describes how restoring a whole cluster affects its clients, and what the user must do for them. */
-import type { RestoreRequest } from '../../cluster/data/snapshots.js'
+import type { ChosenSnapshot, RestoreRequest } from '../../cluster/data/snapshots.js'
 import type { Clients } from '../../cluster/keys/clients.js'
-import { listSample } from '../../cluster/keys/keys.js'
+import { listSample, type SnapshotContents } from '../../cluster/keys/keys.js'
 import { count } from '../../text.js'
 import { when } from '../findings.js'
+import { aboutInput, type Finding } from '../plan.js'
+import { hostsWithMember, type RestoreSituation, uncommittedRestore } from './old-cluster.js'
+import { isOnHosts } from './outsiders.js'
 
 const listLeasedPrefixes = ({ leased }: Clients): string =>
   leased.map(({ prefix, keys }) => `${prefix} (${count(keys, 'key')})`).join(', ')
@@ -15,19 +18,47 @@ const leaseEffect = (clients: Clients, leases: RestoreRequest['leases']): string
 
 const MAX_SHOWN_SCOPES = 10
 
+const describePatroni = ({ patroni }: Clients): string =>
+  `Patroni (${listSample({ count: patroni.length, names: patroni.slice(0, MAX_SHOWN_SCOPES) })})`
+
 /**
- * Returns what a restore does to Patroni, with advice on keeping the primary. A pause protects the primary,
- * but ends when the restore replaces the key `config`. Without a leader key all nodes race, and a replica
- * holds back only if it remembers and reaches the primary (patroni/ha.py, is_healthiest_node). If etcd is not
- * serving, Patroni cannot be paused, and its nodes must compare their logs.
+ * Returns the steps that keep Patroni's primary. A pause protects the primary, but ends when the restore
+ * replaces the key `config`. Without a leader key all nodes race, and a replica holds back only if it
+ * remembers and reaches the primary (patroni/ha.py, is_healthiest_node). If etcd is not serving, Patroni
+ * cannot be paused, and its nodes must compare their logs.
  */
-const patroniEffect = ({ patroni }: Clients, isServing: boolean): string => {
-  const scopes = listSample({ count: patroni.length, names: patroni.slice(0, MAX_SHOWN_SCOPES) })
-  const advice = isServing
-    ? 'To keep the primary, run patronictl pause --wait, stop Patroni on the replicas, and restore with restore-leases: revoke. ' +
-      'Once patronictl list shows the leader, start Patroni on the replicas, and run patronictl resume if it is still paused'
-    : 'It cannot be paused while etcd has no leader: keep it running on all nodes, and restore with restore-leases: revoke, so that they elect a node with the newest data'
-  return `Patroni (${scopes}) gets its settings of that time, and fails over to the primary of that time if its leader key comes back. ${advice}; see docs/restore.md#patroni`
+const patroniSteps = (isServing: boolean): string =>
+  isServing
+    ? 'to keep the primary, run patronictl pause --wait, stop Patroni on the replicas, and restore with restore-leases: revoke; ' +
+      'once patronictl list shows the leader, start Patroni on the replicas, and run patronictl resume if it is still paused'
+    : 'Patroni cannot be paused while etcd has no leader: keep it running on all nodes, and restore with restore-leases: revoke, so that they elect a node with the newest data'
+
+const PATRONI_DOCS = 'see docs/restore.md#patroni'
+
+const patroniEffect = (clients: Clients, isServing: boolean): string =>
+  `${describePatroni(clients)} gets its settings of that time, and fails over to the primary of that time if its leader key comes back; ${patroniSteps(isServing)}; ${PATRONI_DOCS}`
+
+/**
+ * Reports a restore under Patroni without `restore-leases`. Neither value is safe as a default: `keep` can
+ * promote a former primary that lags, and `revoke` needs the steps above.
+ */
+export const patroniFindings = (
+  situation: RestoreSituation,
+  { snapshot, contents, clients }: { snapshot: ChosenSnapshot; contents: SnapshotContents; clients: Clients },
+  isServing: boolean,
+): readonly Finding[] => {
+  if (clients.patroni.length === 0 || situation.restoreRequest.leases !== undefined) return []
+  // No Patroni uses a new clone, such as that of a drill.
+  const isNewClone =
+    hostsWithMember(situation).length === 0 && !contents.members.some((row) => isOnHosts(situation, row))
+  const interrupted = uncommittedRestore(situation)
+  const hasChosenToKeep = interrupted?.snapshot.sha256 === snapshot.sha256 && !interrupted.revokesLeases
+  return when(!isNewClone && !hasChosenToKeep, {
+    kind: 'leases-not-chosen',
+    about: aboutInput('restore-leases'),
+    problem: `is not set, and ${describePatroni(clients)} would follow the restored leader key, which can restart PostgreSQL or promote a former primary that lacks commits`,
+    next: `${patroniSteps(isServing)}; to accept a failover instead, restore with restore-leases: keep; ${PATRONI_DOCS}`,
+  })
 }
 
 export const clientEffects = (

@@ -26,7 +26,9 @@ import { newMemberFindings, reachabilityFindings } from '../bootstrap/bootstrap.
 import { stoppedEtcdEvidence, classifyHost, hasRetiredUnit } from '../bootstrap/evidence.js'
 import { checkHost } from '../checks/checks.js'
 import { settingsCheck } from '../checks/environment.js'
+import { mustKeepCertificate } from '../checks/issuer-change.js'
 import { oldDataAdvice } from '../checks/old-data-advice.js'
+import { inheritedListenerFindings } from '../checks/plain-listeners.js'
 import { differencesOf } from '../differences/differences.js'
 import { unitForExistingMember } from '../differences/unit.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
@@ -103,7 +105,7 @@ export const planRestoredHost = (
     member,
     { ...host, process: undefined },
     { phase: 'starting', unit, now },
-  )
+  ).filter(({ aspect }) => aspect !== 'certificate' || !mustKeepCertificate(desired, observed, member, now))
   const hasOtherCa =
     currentUnit !== '' && host.files.ca !== undefined && allDifferences.some(({ aspect }) => aspect === 'ca')
   const canIssueCertificates = !hasOtherCa && desired.certificates.caPem !== ''
@@ -304,6 +306,7 @@ const ourLayoutRestoreFindings = (
   const forExistingUnit = existingUnitFindings(situation, planRestoredHost(situation, member, now))
   const findings = [
     ...asNewMember,
+    ...inheritedListenerFindings(desired, member),
     ...forExistingUnit.filter(({ kind }) => !asNewMember.some((one) => one.kind === kind)),
   ]
   if (findings.length > 0 || hasMemberData || expectsFiles) return findings

@@ -40,7 +40,7 @@ import {
 } from '../unset-inputs/release-and-token.js'
 import { v2RestoreFindings, v2RestoreWarnings } from '../warnings/v2-keys.js'
 import { accessWarnings, lockedOutFindings } from './access.js'
-import { clientEffects, leaseWarnings } from './clients.js'
+import { clientEffects, leaseWarnings, patroniFindings } from './clients.js'
 import { certificateFindings, type RestoredHost, planRestoredHost, restoreHostFindings } from './hosts.js'
 import {
   uncommittedRestore,
@@ -126,11 +126,13 @@ export const planRestore = (situation: RestoreSituation, verified: VerifiedSnaps
   const { desired } = situation
   const { snapshot, contents } = verified
   const hosts = planRestoredHosts(situation, now)
+  const isServing = situation.observed.cluster?.statuses?.some(({ isLeader }) => isLeader) ?? false
   const refusal = refusalOfRestore([
     ...outsiderFindings(situation, verified.outsiders),
     ...snapshotQuotaFindings(hosts, contents),
     ...emptySnapshotFindings(situation, verified),
     ...lockedOutFindings(situation, contents.authState, verified.loginRefusal),
+    ...patroniFindings(situation, verified, isServing),
   ])
   if (refusal) return refusal
   const allNames = stayingAndLeavingMembers(desired).map(({ name }) => name)
@@ -138,7 +140,6 @@ export const planRestore = (situation: RestoreSituation, verified: VerifiedSnaps
     differences.length > 0 ||
     (!layoutOf(desired, member).adopted && directoryDifferences(desired, host).length > 0)
   const clusterId = oldClusterId(situation)
-  const isServing = situation.observed.cluster?.statuses?.some(({ isLeader }) => isLeader) ?? false
   const effects = clientEffects(verified.clients, situation.restoreRequest, isServing)
   const completesUpgrade = upgradeCompletedByRestore(situation, snapshot)
   const plan = {

@@ -289,10 +289,11 @@ const withoutRecordedDependents: Effect = ({ service: { notedDependents, ...serv
  */
 const withNewLayout: Effect = ({ adopted, destination, account, handshake, quotaBytes, ...host }, work) => {
   if (!adopted || !destination) return host
-  const { binDir, caDir, binaries, files, exposedParents = [] } = destination
+  const { binDir, caDir, binaries, files, exposedParents = [], kubernetesCertificates = [] } = destination
   const { layout } = work.target
   const { environment = { given: [] }, service } = withoutOldUnit({ ...host, adopted }, layout)
-  const moved = { ...host, environment, service, binDir, caDir, binaries, files, exposedParents }
+  const atNewPaths = { binDir, caDir, binaries, files, exposedParents, kubernetesCertificates }
+  const moved = { ...host, environment, service, ...atNewPaths }
   const effects = [withRelease, withCa, withProtectedKey, withUnit, withDataAndEnabled]
   return effects.reduce<HostObserved>((changed, effect) => effect(changed, work), moved)
 }

@@ -21,7 +21,7 @@ import {
   snapshotFileProblem,
   minorOfDatabase,
 } from '../../etcd/storage/snapshot-file.js'
-import { NOTHING_CHANGED, type StateFacts } from '../../failure.js'
+import { Failure, NOTHING_CHANGED, type StateFacts } from '../../failure.js'
 import { inspectSnapshot, readStoredSnapshot, type SnapshotSource } from '../../host/stored-snapshots.js'
 import {
   chooseSnapshot,
@@ -202,19 +202,25 @@ const warnAboutChosenSnapshot = (
     ci.warning(`${name} is from cluster ${snapshot.clusterId}, not from cluster ${clusterId}`)
 }
 
+const unreadMembers = (run: Run, sessions: readonly HostSession[]): readonly string[] =>
+  run.inputs.desired.members
+    .map(({ name }) => name)
+    .filter((name) => !sessions.some(({ member }) => member === name))
+
+const describeUnreadHosts = (members: readonly string[]): string =>
+  `newer snapshots may be on hosts that cannot be read: ${members.join(', ')}`
+
 /**
- * Warns if `restore-from` is `latest` or a time and some hosts cannot be read. A snapshot stays on one host,
- * so a newer one may be there.
+ * Throws Failure if keys would come from a snapshot that may not be the newest. A second run could not
+ * correct that, because it skips the keys that exist.
  */
-const warnOfUnreadHosts = (
-  run: Run,
-  { from, gone: lostMembers }: RestoreRequest,
-  sessions: readonly HostSession[],
-): void => {
-  const names = run.inputs.desired.members.map(({ name }) => name)
-  const unread = [...names.filter((name) => !sessions.some(({ member }) => member === name)), ...lostMembers]
-  if (['latest', 'time'].includes(from.kind) && unread.length > 0)
-    run.ci.warning(`newer snapshots may be on hosts that cannot be read: ${unread.join(', ')}`)
+const refuseKeysOfOlderSnapshot = ({ name }: ChosenSnapshot, unread: readonly string[]): void => {
+  if (unread.length === 0) return
+  throw new Failure({
+    what: 'cannot choose a snapshot',
+    why: describeUnreadHosts(unread),
+    next: `run again when those hosts are reachable, or set restore-from to ${name}, the best match on the other hosts`,
+  })
 }
 
 /**
@@ -251,8 +257,13 @@ export const prepareSource = async (run: Run): Promise<ChooseSource> => {
         const wanted = { from: choice, clusterId, destroyedId, dir: policy.dir }
         return sourceInSnapshotDir(run, request, sessions, wanted, context)
       }
-      if (!earlierChoice) warnOfUnreadHosts(locatedRun, request, sessions)
+      // A snapshot stays on one host, so a choice by time depends on all of them.
+      const choosesByTime = !earlierChoice && ['latest', 'time'].includes(from.kind)
+      const unread = unreadMembers(locatedRun, sessions)
+      const unreadOrGone = [...unread, ...request.gone]
+      if (choosesByTime && unreadOrGone.length > 0) run.ci.warning(describeUnreadHosts(unreadOrGone))
       const source = await open()
+      if (choosesByTime && request.keys.length > 0) refuseKeysOfOlderSnapshot(source.snapshot, unread)
       if (earlierChoice && earlierChoice.sha256 !== source.snapshot.sha256) {
         const why = 'it has changed since an earlier run of this restore used it'
         throw unusableSnapshotFailure(source.snapshot.path, { why, next: ANOTHER_COPY })

@@ -32,7 +32,10 @@ report_file_content unit "$unit"
 report_file_content ca "$ca_dir/ca.pem"
 report_file_content certificate "$ca_dir/etcd.pem"
 report_file_content marker "$bootstrap_marker"
-for path in "$ca_dir/kubernetes.pem" "$ca_dir/kubelet.pem"; do [ ! -f "$path" ] || print_row kubernetes "$path"; done
+# The first two are kubeasz's names. Other installers and guides use the others in the same directory.
+for name in kubernetes.pem kubelet.pem apiserver.pem kube-apiserver.pem kube-proxy.pem kubelet.crt; do
+  [ ! -f "$ca_dir/$name" ] || print_row kubernetes "$ca_dir/$name"
+done
 [ ! -d "${bootstrap_marker%/*}/previous" ] || print_row unconfirmed yes
 . lib/temporary.sh
 report_leftover() { print_row abandoned yes; }

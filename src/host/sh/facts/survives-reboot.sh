@@ -2,11 +2,10 @@
 # not, it prints the row `fleeting REASON PATH MOUNT-POINT-OR-DEVICE`. REASON is one of:
 # - `memory` or `temporary`: the path is on a RAM file system, or in /tmp
 # - `noauto`, `unlisted` or `other-device`: /etc/fstab disables the mount, lacks it, or lists another device
-# - `passphrase`: unlocking the device needs a prompt
+# - `passphrase`: unlocking the device needs a prompt (facts/encryption.sh)
 # - `unknown`: findmnt failed
-# The including script sets `$in_container`, and `$sysroot`, a prefix for system paths that only tests use.
-
-. lib/each-line.sh
+# The including script sets `$in_container`, and `$sysroot`, a prefix for system paths that only tests use. It
+# also defines `check_encryption`. signals/files.sh includes this code, so it must contain no single quotes.
 
 # `mount_column COLUMN PATH` describes a path's current mount, and `fstab_column` a mount point's fstab entry.
 mount_column() { findmnt -n -v -o "$1" -T "$2" | tail -n 1; }
@@ -18,14 +17,28 @@ report_not_persistent() { print_row fleeting "$1" "$checked_path" "$2"; exit; }
 # (mount_namespaces(7)) whose device is mounted only once: the container itself may have made a second mount.
 is_mounted_by_container_host() {
   [ -n "$in_container" ] && case $(mount_column PROPAGATION "$1") in *slave*) ;; *) false ;; esac &&
-    [ "$(findmnt -n -l -o MAJ:MIN | tr -d ' ' | grep -c -x -F -e "$(mount_column MAJ:MIN "$1" | tr -d ' ')")" = 1 ]
+    [ "$(findmnt -n -l -o MAJ:MIN | tr -d " " | grep -c -x -F -e "$(mount_column MAJ:MIN "$1" | tr -d " ")")" = 1 ]
 }
 
 # Succeeds if a persistent unit mounts this path. Ignores units generated from fstab, which may be stale.
 has_mount_unit() {
-  mount_unit=$(systemctl show -p FragmentPath,SourcePath,UnitFileState,WantedBy,RequiredBy,TriggeredBy -- "$1" | tr '\n' ' ')
-  case " $mount_unit" in *' FragmentPath= '* | *' SourcePath=/etc/fstab '* | *=transient\ * | *' FragmentPath=/run/systemd/system/'*) return 1 ;; esac
+  mount_unit=$(systemctl show -p FragmentPath,SourcePath,UnitFileState,WantedBy,RequiredBy,TriggeredBy -- "$1" | tr "\n" " ")
+  case " $mount_unit" in *" FragmentPath= "* | *" SourcePath=/etc/fstab "* | *=transient\ * | *" FragmentPath=/run/systemd/system/"*) return 1 ;; esac
   case " $mount_unit" in *=enabled\ * | *By=[!\ ]*) ;; *) false ;; esac
+}
+
+active_since() { systemctl show -p ActiveEnterTimestampMonotonic -- "$1" | sed -n "s/^ActiveEnterTimestampMonotonic=//p"; }
+
+# Succeeds if a path was mounted before systemd began to mount file systems, so that whatever starts systemd
+# provides it: the initramfs, or the manager of a container. Most containers never start local-fs-pre.target.
+is_mounted_before_systemd() {
+  first_mount_time=$(active_since local-fs-pre.target)
+  [ "$first_mount_time" != 0 ] || first_mount_time=$(active_since local-fs.target)
+  [ "$(active_since "$1")" -le "$first_mount_time" ] 2>/dev/null
+}
+
+is_mounted_by_zfs() {
+  [ "$fs_type" = zfs ] && [ "$(zfs get -H -o value canmount,mountpoint "$device" | tr "\n" " ")" = "on $1 " ]
 }
 
 # Checks that a mount point is mounted at boot. `$fs_type` and `$device` describe its current mount.
@@ -33,8 +46,7 @@ check_mounted_at_boot() {
   options=$(fstab_column OPTIONS "$1") fstab_source=$(fstab_column SOURCE "$1")
   case ,$options, in *,x-systemd.automount,*) ;; *,noauto,*) report_not_persistent noauto "$1" ;; esac
   case $fstab_source,$fs_type in
-    ,zfs) [ "$(zfs get -H -o value canmount,mountpoint "$device" | tr '\n' ' ')" = "on $1 " ] || report_not_persistent unlisted "$1" ;;
-    ,*) has_mount_unit "$1" || report_not_persistent unlisted "$1" ;;
+    ,*) is_mounted_by_zfs "$1" || has_mount_unit "$1" || is_mounted_before_systemd "$1" || report_not_persistent unlisted "$1" ;;
     # Report an fstab entry that names another device than the mounted one. findmnt leaves a tag such as UUID=
     # unresolved if no device has it. btrfs is exempt, because any of its devices is valid.
     *=*) [ ! -b "$device" ] || report_not_persistent other-device "$1" ;;
@@ -43,38 +55,6 @@ check_mounted_at_boot() {
       report_not_persistent other-device "$1" ;;
   esac
   case ,$options, in *,bind,* | *,rbind,*) [ "$depth" -ge 4 ] || check_mounts_up_to_root "$fstab_source" $((depth + 1)) ;; esac
-}
-
-# Succeeds if the encrypted device $1, backed by $2, is unlocked at boot without a prompt (crypttab(5)).
-unlocks_without_prompt() {
-  key_file='' options=noauto
-  while read -r name _ entry_key entry_options _; do
-    [ "$name" != "$1" ] || key_file=$entry_key options=$entry_options
-  done 2>/dev/null <"$sysroot/etc/crypttab"
-  # The root file system is unlocked before crypttab is read, so noauto does not apply to it.
-  [ "$mount_point" = / ] || case ,$options, in *,noauto,*) return 1 ;; esac
-  case $options in *tpm2-device=* | *keyscript=*) return 0 ;; esac
-  case $key_file in /run/* | /tmp/* | /dev/shm/*) ;; /*:*) return 0 ;; /*) [ ! -e "$sysroot$key_file" ] || return 0 ;; esac
-  [ -e "$sysroot/etc/cryptsetup-keys.d/$1.key" ] || cryptsetup luksDump "$2" 2>/dev/null | grep -q -e clevis -e systemd-tpm2
-}
-
-# Checks that neither `$device` nor a device below it needs a passphrase.
-check_encryption() {
-  if [ "$fs_type" = zfs ]; then
-    encryption_root=$(zfs get -H -o value encryptionroot "$device" 2>/dev/null)
-    [ "$(zfs get -H -o value keylocation "${encryption_root:--}" 2>/dev/null)" != prompt ] ||
-      report_not_persistent passphrase "$encryption_root"
-    return
-  fi
-  encrypted_device=''
-  each_line "$(lsblk -s -n -r -p -o TYPE,NAME -- "$device" 2>/dev/null)" check_backing_device
-}
-# Takes a line `TYPE NAME` of lsblk, which lists each device before the device that backs it.
-check_backing_device() {
-  [ -z "$encrypted_device" ] || unlocks_without_prompt "${encrypted_device##*/}" "${1#* }" ||
-    report_not_persistent passphrase "$encrypted_device"
-  encrypted_device=''
-  [ "${1%% *}" != crypt ] || encrypted_device=${1#* }
 }
 
 # `check_mounts_up_to_root PATH DEPTH` checks each mount from the path up to /. Only the nearest mount stores
@@ -95,13 +75,13 @@ check_mounts_up_to_root() (
     [ "$mount_point" != / ] || exit
     current_path=${mount_point%/*}/ stores_content=no
   done
-  report_not_persistent unknown ''
+  report_not_persistent unknown ""
 )
 
 # Most of a member's files share a mount, which is checked only once.
-persistent_mounts=''
+persistent_mounts=""
 check_survives_reboot() {
   checked_path=$1
   problem=$(check_mounts_up_to_root "$1" 0)
-  if [ -n "$problem" ]; then printf '%s\n' "$problem"; else persistent_mounts="$persistent_mounts $(mount_column TARGET "$1")"; fi
+  if [ -n "$problem" ]; then printf "%s\n" "$problem"; else persistent_mounts="$persistent_mounts $(mount_column TARGET "$1")"; fi
 }

@@ -40,6 +40,7 @@ if has_file_open "$main_pid" "$database".tmp* "${database%/*}"/tmp*; then print_
 
 in_container=$(systemd-detect-virt --container 2>/dev/null) || in_container=
 . facts/needs-reboot.sh
+. facts/encryption.sh
 . facts/survives-reboot.sh
 report_needs_reboot
 running_services | sed 's/^/service	/'

@@ -1,9 +1,11 @@
-# Prints the health signals that need disk access: missing and inaccessible files, disk usage, and data files
-# that etcd would not find again. Each check ends with a `read` row, so that a hung disk is not mistaken for a
-# passed check. inspect/host-signals.sh puts this code between single quotes, so the code must contain none.
+# Prints the health signals that need disk access: missing and inaccessible files, disk usage, and data that
+# etcd would not find again after a restart or reboot. Each check ends with a `read` row, so that a hung disk is
+# not mistaken for a passed check. inspect/host-signals.sh puts this code between single quotes, so the code must
+# contain none.
 # Arguments: PID or 0, `container` or '', data-dir, WAL directory, unit file, binary, then etcd's other files.
 # Rows: `missing PATH`, `foreign|unreadable PATH UID`, `disk data|wal USAGE PATH`, `lost KIND PATH TARGET`,
-# `holder PID CGROUPS`, and `read files|disks|data|all`. The comments below explain them.
+# `holder PID CGROUPS`, `fleeting REASON PATH PLACE`, and `read files|disks|data|all|mounts`. The comments below
+# explain them.
 
 pid=$1 container=$2 data_dir=$3 wal_dir=$4
 shift 4
@@ -122,3 +124,18 @@ if [ "$pid" -eq 0 ]; then
   done
 fi
 print_row read all
+
+# Report data and a WAL that a reboot would lose. This comes last, so that it delays no other check.
+sysroot=""
+in_container=$(systemd-detect-virt --container) || in_container=""
+# A disk that needs a passphrase is a choice of the administrator, and loses no data.
+check_encryption() { :; }
+. facts/survives-reboot.sh
+for directory in "$data_dir" "$wal_dir"; do
+  resolve "$directory"
+  [ -d "$resolved" ] || continue
+  # The mounts are those of the host, where this path may be another directory than in a container or sandbox.
+  case $directory in /*) on_host=$directory ;; *) on_host=$(readlink -f -- "$resolved") ;; esac
+  if [ "$on_host" -ef "$resolved" ]; then check_survives_reboot "$on_host"; else print_row fleeting unknown "$directory"; fi
+done
+print_row read mounts
