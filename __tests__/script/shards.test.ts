@@ -55,7 +55,7 @@ describe('the test shards that CI selects for a change', () => {
       ['access', 'slow', 'tls-health'],
     ],
     [['src/health/rules.ts'], ['health', 'slow', 'tls-health']],
-    [['action.yml'], ['bootstrap', 'compat', 'fleet']],
+    [['action.yml'], ['bootstrap', 'compat', 'defaults', 'fleet']],
     [['docs/other-ci.md'], ['gitlab']],
     [['docs/enable-tls.md'], ['adopted']],
     [['docs/hosts.md', '__tests__/plan/checks/checks.test.ts'], []],

@@ -7,6 +7,7 @@ export const SHARDS = [
   'bootstrap',
   'compat',
   'data',
+  'defaults',
   'fleet',
   'gitea',
   'gitlab',
@@ -53,9 +54,10 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   [/^src\/(observe|health|run\/health)\//, ['health']],
   [
     /^(src\/(inputs|command-line|ci|init|report)\/|action\.yml|node24\/|templates\/)/,
-    ['bootstrap', 'compat', 'fleet'],
+    ['bootstrap', 'compat', 'defaults', 'fleet'],
   ],
   [/^src\/(fleet\/|terminal\/|.*clusters-file)|^(\.github\/workflows|docs\/examples)\/fleet\.yml/, ['fleet']],
+  [/^src\/(terminal|forge)\//, ['defaults']],
   [/^src\/runner\//, ['access']],
   [/^src\/(forge\/|init\/workflow|.*(forge|notification|run-url)\.ts)/, ['gitea']],
   [/^(src\/(inputs|command-line|ci)|templates|script\/gitlab)\//, ['gitlab']],
@@ -74,7 +76,7 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   // Pages and examples whose commands are run on hosts.
   [
     /^(README\.md|docs\/(manual-setup|secrets)\.md|docs\/examples\/|__tests__\/(docs|workflows)\/)/,
-    ['bootstrap'],
+    ['bootstrap', 'defaults'],
   ],
   [/^(docs\/(other-ci\.md|examples\/gitlab\/)|__tests__\/workflows\/other-ci\.ts)/, ['gitlab']],
   [/^docs\/secrets\.md/, ['tls-health']],

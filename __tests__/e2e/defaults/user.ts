@@ -1,0 +1,120 @@
+/** A new user with a terminal, a repository on GitHub, and three hosts that other programs already use. */
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { initAnswers, moveIn, typeInTerminal, YES } from '../../../lab/first-day.js'
+import { mirrorDigests } from '../../../lab/lab.js'
+import { textOfLine } from '../../../lab/screen.js'
+import { textOf } from '../../docs/pages.js'
+import { firstCluster } from '../../docs/quick-start.js'
+import { startGitHub } from '../../forge/github-server.js'
+import type { Workflow } from '../../workflows/workflow.js'
+import { blankHosts, e2eLab } from '../support/lab.js'
+import { clientCertificate } from '../support/openssl.js'
+import { newChecker, type Run } from './checker.js'
+import { type Event, runWorkflow } from './workflow-run.js'
+
+export const HOSTS = [1, 2, 3]
+/** The release that the README promises to a user who sets none. */
+export const DEFAULT_RELEASE = firstCluster('README.md')['version']!
+
+/** Files in the directories of the action's defaults and of those that `init` chooses. */
+const OTHER_PROGRAMS = `
+  mkdir -p /opt/kube/bin /etc/kubernetes/ssl /etc/etcd /var/backups
+  for file in /opt/kube/bin/kubelet /usr/local/bin/kubectl; do echo '#!/bin/sh' >$file && chmod 755 $file; done
+  for file in /etc/kubernetes/ssl/kubelet-key.pem /etc/etcd/client.conf /var/backups/passwd.bak; do
+    echo "$file" >$file && chmod 600 $file
+  done`
+
+export const newUser = async () => {
+  const lab = await e2eLab()
+  const checker = newChecker(lab, HOSTS)
+  const home = mkdtempSync(join(tmpdir(), 'etcd-deploy-defaults-'))
+  const day = { lab, hosts: HOSTS, from: DEFAULT_RELEASE, to: DEFAULT_RELEASE, home }
+  const terminal = moveIn(day)
+  const mirror = { 'download-base-url': lab.mirror.url, 'archive-sha256': mirrorDigests(lab) }
+  terminal.env.ETCD_DEPLOY_ARCHIVE_SHA256 = mirror['archive-sha256']
+  const github = await startGitHub()
+  const [secrets, runner] = [join(home, 'github'), join(home, 'runner')]
+  for (const dir of [secrets, runner]) mkdirSync(dir)
+  const install = (name: string, text: string): void =>
+    writeFileSync(join(home, 'bin', name), text, { mode: 0o755 })
+  install('stub-gh', textOf('__tests__/docs/stub-gh.sh'))
+  install('gh', `#!/bin/sh\nGH_REPO=org/repo STUB_GH=${secrets} exec stub-gh "$@"\n`)
+
+  const withLabAddresses = (text: string): string =>
+    text.replace(/\b192\.168\.1\.(\d)\b/g, (_, host) => lab.hosts[Number(host) - 1]!.address)
+  const keysDir = withLabAddresses(join(home, '.config/etcd-deploy/192.168.1.1'))
+
+  /** ssh would ignore this home directory. */
+  const useOwnSshKey = (): void =>
+    install(
+      'ssh',
+      `#!/bin/sh\nexec /usr/bin/ssh -i ${home}/.ssh/id_ed25519 -o UserKnownHostsFile=${lab.ssh.knownHostsFile} "$@"\n`,
+    )
+
+  /** Pastes commands into the terminal, and confirms each plan. */
+  const paste = async (commands: string): Promise<Run> => {
+    const typed = `(set -e\n${withLabAddresses(commands)}\n); echo "exit status $?"`
+    const log = (await typeInTerminal(terminal, typed, [], YES)).screen.map(textOfLine).join('\n')
+    return { failed: !/^exit status 0\s*$/m.test(log), log }
+  }
+
+  /** Installs the hosts afresh. They keep their SSH host keys and authorized keys, as with a common image. */
+  const installHosts = async (more = ''): Promise<void> => {
+    const authorized = await lab.on(1, 'cat /root/.ssh/authorized_keys')
+    await blankHosts(lab, HOSTS)
+    const authorize = `printf %s '${authorized}' >/root/.ssh/authorized_keys`
+    await Promise.all(HOSTS.map((host) => lab.on(host, `set -e\n${authorize}${OTHER_PROGRAMS}\n${more}`)))
+    await checker.recordForeignFiles()
+  }
+
+  return {
+    lab,
+    checker,
+    github,
+    home,
+    repository: terminal.cwd,
+    keysDir,
+    installHosts,
+    useOwnSshKey,
+    paste,
+
+    /** Runs the README's `init`, and accepts every default. */
+    init: async (command: string): Promise<Run> => {
+      const { screen } = await typeInTerminal(terminal, command, initAnswers(day))
+      return { failed: false, log: screen.map(textOfLine).join('\n') }
+    },
+
+    start: (workflow: Workflow, event: Event) =>
+      runWorkflow(JSON.parse(withLabAddresses(JSON.stringify(workflow))) as Workflow, event, {
+        apiUrl: github.url,
+        repository: terminal.cwd,
+        secrets,
+        runner,
+        mirror,
+      }),
+
+    /** Gives the checker a client certificate, which openssl signs with the user's CA. */
+    connectApplication: async (certFile = join(keysDir, 'ca.pem')): Promise<void> => {
+      const pair = await clientCertificate({
+        ca: { ...lab.ca, certFile, keyFile: join(keysDir, 'ca-key.pem') },
+      })
+      await checker.connect({
+        ca: readFileSync(certFile, 'utf8'),
+        cert: pair['client-cert']!,
+        key: pair['client-key']!,
+      })
+    },
+
+    leave: async (): Promise<void> => {
+      github.close()
+      await Promise.all(
+        HOSTS.map((host) => lab.on(host, 'sed -i "/ etcd-deploy$/d" /root/.ssh/authorized_keys')),
+      )
+      rmSync(home, { recursive: true })
+    },
+  }
+}
+
+export type User = Awaited<ReturnType<typeof newUser>>
