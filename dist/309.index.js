@@ -6439,6 +6439,9 @@ var present_members = __webpack_require__(78332);
 const refuseAmbiguousArgs = (plan, desired, observed) => {
 	if (desired.operation !== 'deploy' || (0,cluster_desired/* setsEtcdArgs */.FT)(desired.etcd))
 		return plan;
+	// The run plans again after it has confirmed or rolled back such a change.
+	if (observed.hosts.some((host) => host.unconfirmed))
+		return plan;
 	const members = (0,retained_args/* argsByMember */.Z7)(desired, (0,present_members/* presentMembers */.P6)(desired, observed.hosts));
 	const sorted = (args) => JSON.stringify(args.toSorted((a, b) => a.name.localeCompare(b.name)));
 	if (new Set(members.map(({ args }) => sorted(args))).size < 2)
@@ -15329,8 +15332,10 @@ const fillUnsetInputsFromUnits = (inputs, unitTexts) => {
 		etcd: retainedSettings(resolved, known, flags/* METRICS_PORT */.Ip),
 	};
 };
-const withInputsFixedForRun = (inputs, found) => {
+const withInputsFixedForRun = (inputs, found, { hosts }) => {
 	const { certificates, etcd } = found;
+	// The flags of an unconfirmed change may be rolled back before the next observation.
+	const fixesArgs = etcd.areArgsRetained && !hosts.some((host) => host.unconfirmed);
 	const names = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(found).map(({ name }) => name);
 	return {
 		...withMemberNames(inputs, names),
@@ -15338,7 +15343,7 @@ const withInputsFixedForRun = (inputs, found) => {
 		etcd: {
 			...inputs.etcd,
 			...(etcd.inherited && { inherited: etcd.inherited }),
-			...(etcd.areArgsRetained && { args: etcd.args, areArgsRetained: true }),
+			...(fixesArgs && { args: etcd.args, areArgsRetained: true }),
 		},
 		unsetInputs: (inputs.unsetInputs ?? []).filter((input) => !input.startsWith('certificate-')),
 	};
@@ -16351,7 +16356,7 @@ const createMemberFinder = (run, sessions) => {
 		if (found)
 			return found;
 		criteria = undefined;
-		runDesired = (0,retained_inputs/* withInputsFixedForRun */.yr)(runDesired, lastFound);
+		runDesired = (0,retained_inputs/* withInputsFixedForRun */.yr)(runDesired, lastFound, firstPass.observed);
 		return { desired, sites: (0,locate_sites/* makeSites */.nl)(sessions, desired), observed: await firstPass.complete() };
 	};
 };
@@ -16426,4 +16431,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7605008890183fce2f27dd8f2d0f3a13e324f1c94629a790b3c8a23c2f27ec53') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'da02d9e3a7350585f17ed6ce50bcc7f7a3a0d221c3b98ed4f4758e3fc5aef43f') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -872,7 +872,10 @@ const protectDefaultBranch = (cluster) => postJson('rulesets', {
 	],
 });
 
+// EXTERNAL MODULE: ./src/init/ssh-copy-id.ts
+var ssh_copy_id = __webpack_require__(20696);
 ;// CONCATENATED MODULE: ./src/init/setup-steps.ts
+
 
 
 
@@ -1058,10 +1061,6 @@ const lastSteps = (request, survey, { toCommit }) => {
 		},
 	];
 };
-const sshOptionPath = (path) => {
-	const escaped = path.replaceAll('%', '%%').replace(/["\\]/g, '\\$&');
-	return /[\s']/.test(path) ? `"${escaped}"` : escaped;
-};
 const authorizeKey = ({ keysDir, inputFilePaths, home, login }, { desired, inputs }) => {
 	const { jumps } = desired.ssh;
 	const userKey = inputFilePaths['ssh-private-key'];
@@ -1074,18 +1073,15 @@ const authorizeKey = ({ keysDir, inputFilePaths, home, login }, { desired, input
 	// ssh passes no options to a jump host, and finds its key only under its alias.
 	const jumpTo = (target) => (0,known_hosts/* formatTarget */.P4)({ ...target, host: hopAt(target)?.alias ?? target.host });
 	const command = (target, through) => {
-		const { user, host, port } = target;
 		const keys = new Set([...(userKey ? [(0,external_node_path_.resolve)(userKey)] : []), ...(hopAt(target)?.identityFiles ?? [])]);
-		const route = through.length > 0 ? `ProxyJump=${through.map(jumpTo).join(',')}` : proxy && `ProxyCommand=${proxy}`;
-		const options = [
-			`UserKnownHostsFile=${sshOptionPath(keyFile(key_records/* KEY_FILE_NAMES */._Q['ssh-known-hosts']))}`,
-			...[...keys].map((path) => `IdentityFile=${sshOptionPath(path)}`),
-			port !== 22 && `Port=${port}`,
-			route,
-		].flatMap((option) => (option ? ['-o', option] : []));
-		const publicKey = keyFile(`${key_records/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`);
-		// Without -f, ssh-copy-id mistakes a login with the user's own key for the new key, and skips the host.
-		return (0,advised_command/* shell */.vf) `ssh-copy-id ${['-f', '-i', publicKey, ...options, `${user}@${host}`]}`;
+		return (0,ssh_copy_id/* sshCopyId */.R)({
+			target,
+			publicKey: keyFile(`${key_records/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`),
+			knownHosts: keyFile(key_records/* KEY_FILE_NAMES */._Q['ssh-known-hosts']),
+			identityFiles: [...keys],
+			jumps: through.map(jumpTo),
+			proxyCommand: proxy,
+		});
 	};
 	const copyCommands = [
 		...jumps.map((jump, index) => command(jump, jumps.slice(0, index))),
@@ -1994,6 +1990,33 @@ const repositoryFiles = (request, inputs) => {
 
 /***/ }),
 
+/***/ 20696:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   R: function() { return /* binding */ sshCopyId; }
+/* harmony export */ });
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+
+const sshOptionPath = (path) => {
+	const escaped = path.replaceAll('%', '%%').replace(/["\\]/g, '\\$&');
+	return /[\s']/.test(path) ? `"${escaped}"` : escaped;
+};
+const sshCopyId = (copy) => {
+	const { target, publicKey, knownHosts, identityFiles, jumps, proxyCommand } = copy;
+	const options = [
+		knownHosts && `UserKnownHostsFile=${sshOptionPath(knownHosts)}`,
+		...identityFiles.map((path) => `IdentityFile=${sshOptionPath(path)}`),
+		target.port !== 22 && `Port=${target.port}`,
+		jumps.length > 0 ? `ProxyJump=${jumps.join(',')}` : proxyCommand && `ProxyCommand=${proxyCommand}`,
+	].flatMap((option) => (option ? ['-o', option] : []));
+	// Without -f, ssh-copy-id mistakes a login with the user's own key for the new key, and skips the host.
+	return (0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `ssh-copy-id ${['-f', '-i', publicKey, ...options, `${target.user}@${target.host}`]}`;
+};
+
+
+/***/ }),
+
 /***/ 4381:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -2460,4 +2483,4 @@ const withLock = async (lock, work) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7605008890183fce2f27dd8f2d0f3a13e324f1c94629a790b3c8a23c2f27ec53') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'da02d9e3a7350585f17ed6ce50bcc7f7a3a0d221c3b98ed4f4758e3fc5aef43f') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -322,6 +322,33 @@ const knownHostsFor = (targets, knownHosts) => {
 
 /***/ }),
 
+/***/ 20696:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   R: function() { return /* binding */ sshCopyId; }
+/* harmony export */ });
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+
+const sshOptionPath = (path) => {
+	const escaped = path.replaceAll('%', '%%').replace(/["\\]/g, '\\$&');
+	return /[\s']/.test(path) ? `"${escaped}"` : escaped;
+};
+const sshCopyId = (copy) => {
+	const { target, publicKey, knownHosts, identityFiles, jumps, proxyCommand } = copy;
+	const options = [
+		knownHosts && `UserKnownHostsFile=${sshOptionPath(knownHosts)}`,
+		...identityFiles.map((path) => `IdentityFile=${sshOptionPath(path)}`),
+		target.port !== 22 && `Port=${target.port}`,
+		jumps.length > 0 ? `ProxyJump=${jumps.join(',')}` : proxyCommand && `ProxyCommand=${proxyCommand}`,
+	].flatMap((option) => (option ? ['-o', option] : []));
+	// Without -f, ssh-copy-id mistakes a login with the user's own key for the new key, and skips the host.
+	return (0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `ssh-copy-id ${['-f', '-i', publicKey, ...options, `${target.user}@${target.host}`]}`;
+};
+
+
+/***/ }),
+
 /***/ 5654:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -1264,8 +1291,6 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
-// EXTERNAL MODULE: ./src/advised-command.ts
-var advised_command = __webpack_require__(81367);
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
 // EXTERNAL MODULE: ./src/failure.ts
@@ -1274,6 +1299,8 @@ var failure = __webpack_require__(1633);
 var files = __webpack_require__(73649);
 // EXTERNAL MODULE: ./src/init/key-records.ts
 var key_records = __webpack_require__(37802);
+// EXTERNAL MODULE: ./src/init/ssh-copy-id.ts
+var ssh_copy_id = __webpack_require__(20696);
 // EXTERNAL MODULE: ./src/inputs/chosen-cluster.ts
 var chosen_cluster = __webpack_require__(81476);
 // EXTERNAL MODULE: ./src/inputs/table.ts
@@ -1342,7 +1369,9 @@ const workflowKeyCheck = (invocation) => {
 			throw lockedOutFailure(lockedOut);
 		const condition = present.length > 0 ? '' : 'if you have set them up, ';
 		for (const { where, command } of lockedOut)
-			warnings.set(where, `${where}: the workflows' SSH key cannot log in there; ${condition}authorize it with ${command}`);
+			warnings.set(where, 
+			// eslint-disable-next-line no-restricted-syntax -- the message is about the user's workflows
+			`${where}: the workflows' SSH key cannot log in there; ${condition}authorize it with ${command}`);
 	};
 	return { checkNewHosts, warnings };
 };
@@ -1404,7 +1433,7 @@ const tryLogin = async (run, member, target, keys) => {
 		return (0,failure/* errorClause */.Y7)(error);
 	}
 };
-const authorizeCommand = ({ inputs: { desired, commands } }, { user, host, port }, record, { source: { clustersFile, cluster }, flags }) => {
+const authorizeCommand = ({ inputs: { desired, commands } }, target, record, { source: { clustersFile, cluster }, flags }) => {
 	const pathsIn = (text = '', directory = '.') => (0,chosen_cluster/* referencedFiles */.Rc)(text).map((path) => (0,external_node_path_.resolve)(directory, (0,tilde/* expandTilde */.X)(path.trim(), process.env)));
 	const flagPaths = (name) => pathsIn(flags.get(name)?.join('\n'));
 	const [knownHosts] = [
@@ -1412,21 +1441,14 @@ const authorizeCommand = ({ inputs: { desired, commands } }, { user, host, port 
 		...pathsIn(cluster?.values.get('ssh-known-hosts')?.text, (0,external_node_path_.dirname)(clustersFile?.path ?? '.')),
 	].filter(files/* isPlainFile */.Dn);
 	const [ownKey] = [...flagPaths('ssh-private-key'), record.files['ssh-private-key'] ?? ''].filter(files/* isPlainFile */.Dn);
-	const { jumps } = desired.ssh;
-	const options = [
-		knownHosts && `UserKnownHostsFile=${sshOptionPath(knownHosts)}`,
-		ownKey && `IdentityFile=${sshOptionPath(ownKey)}`,
-		port !== 22 && `Port=${port}`,
-		jumps.length > 0
-			? `ProxyJump=${jumps.map(known_hosts/* formatTarget */.P4).join(',')}`
-			: commands.sshProxy && `ProxyCommand=${commands.sshProxy}`,
-	].flatMap((option) => (option ? ['-o', option] : []));
-	// Without -f, ssh-copy-id mistakes a login with the user's own key for the new key, and skips the host.
-	return (0,advised_command/* shell */.vf) `ssh-copy-id ${['-f', '-i', `${keyPathOf(record)}.pub`, ...options, `${user}@${host}`]}`;
-};
-const sshOptionPath = (path) => {
-	const escaped = path.replaceAll('%', '%%').replace(/["\\]/g, '\\$&');
-	return /[\s']/.test(path) ? `"${escaped}"` : escaped;
+	return (0,ssh_copy_id/* sshCopyId */.R)({
+		target,
+		publicKey: `${keyPathOf(record)}.pub`,
+		knownHosts,
+		identityFiles: ownKey ? [ownKey] : [],
+		jumps: desired.ssh.jumps.map(known_hosts/* formatTarget */.P4),
+		proxyCommand: commands.sshProxy,
+	});
 };
 const lockedOutFailure = (hosts) => {
 	const problems = hosts.map(({ where, why, command }) => {
@@ -1434,6 +1456,7 @@ const lockedOutFailure = (hosts) => {
 		return [`${where}: ${why} (${next})`, { where, what: why, next }];
 	});
 	return new failure/* Failure */.HR({
+		// eslint-disable-next-line no-restricted-syntax -- the message is about the user's workflows
 		what: "the workflows' SSH key cannot log in to every new host, so they would fail after this deploy",
 		...failure/* NOTHING_CHANGED */.Dh,
 		next: failure/* FIX_LISTED_PROBLEMS */.LR,
@@ -2098,4 +2121,4 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7605008890183fce2f27dd8f2d0f3a13e324f1c94629a790b3c8a23c2f27ec53') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'da02d9e3a7350585f17ed6ce50bcc7f7a3a0d221c3b98ed4f4758e3fc5aef43f') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1053,4 +1053,4 @@ const lowercaseKeys = (obj) => Object.keys(obj).reduce((c, k) => ((c[k.toLowerCa
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7605008890183fce2f27dd8f2d0f3a13e324f1c94629a790b3c8a23c2f27ec53') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'da02d9e3a7350585f17ed6ce50bcc7f7a3a0d221c3b98ed4f4758e3fc5aef43f') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -148,7 +148,7 @@ inputs:
   cluster-token: >-
     新集群的 ID 由该 token 和各成员的地址生成。不填时，每次新建都会生成新的 token，因此在相同地址上重建的集群会得到不同的 ID。已有集群保持原来的 token。
   cluster-state: >-
-    `auto`：只有所有主机都没有数据，且没有任何 peer 端口应答时，才新建集群。`new`：已有集群时失败。`existing`：从不新建集群。
+    `auto`：只在没有任何集群痕迹的主机上新建集群。`new`：即使主机上留有旧集群的快照或状态也新建集群，已有集群时失败；请只为单次运行设置。`existing`：从不新建集群；CLI 新建集群后会把它写入集群文件。
   local-http-listener: '`true`：增加不加密的 `http://127.0.0.1:CLIENT-PORT`，主机上的任何本地用户都能借此读写全部数据。不填时，已有集群保持现状，新集群使用 `false`。'
   metrics-urls: >-
     etcd 提供监控指标的 URL，每行一个，例如 `http://{address}:2381`（替换为各成员自己的地址）或

@@ -236,8 +236,10 @@ spec:
         existing cluster keeps its token.
       default: ""
     cluster-state:
-      description: "Whether `deploy` may bootstrap a cluster. `auto` bootstraps only if no host has data and no peer port
-        responds. `new` fails if a cluster already exists. `existing` never bootstraps. Default: `auto`."
+      description: "Whether `deploy` may bootstrap a cluster. `auto` bootstraps only on hosts that have no trace of a cluster.
+        `new` also bootstraps where a former cluster has left snapshots or state, and fails if a cluster exists, so set
+        it for one run. `existing` never creates a cluster, and the CLI sets it in the cluster file after a bootstrap.
+        Default: `auto`."
       default: ""
     local-http-listener:
       description: Adds a listener without TLS at `http://127.0.0.1:CLIENT-PORT`. This exposes the data to every local user on

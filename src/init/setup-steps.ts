@@ -10,6 +10,7 @@ import { allowPlanEvents, createEnvironment, protectDefaultBranch } from './gith
 import { KEY_FILE_NAMES } from './key-records.js'
 import { manualPageUrl } from './repository.js'
 import { type SurveyResult, KEYS_EXPOSED, shellPath } from './results.js'
+import { sshCopyId } from './ssh-copy-id.js'
 import { readOnlyEnvironment, secretInputs, secretName, workflowPaths } from './workflows.js'
 
 interface Step {
@@ -231,12 +232,6 @@ const lastSteps = (
   ]
 }
 
-/** Writes a path as the value of an option of ssh, which expands `%` and splits at blanks outside quotes. */
-const sshOptionPath = (path: string): string => {
-  const escaped = path.replaceAll('%', '%%').replace(/["\\]/g, '\\$&')
-  return /[\s']/.test(path) ? `"${escaped}"` : escaped
-}
-
 /**
  * Returns the commands that let the new SSH key log in: an `ssh-copy-id` for each jump host and host, which
  * uses the confirmed host keys.
@@ -258,19 +253,15 @@ const authorizeKey = (
   const jumpTo = (target: SshTarget): string =>
     formatTarget({ ...target, host: hopAt(target)?.alias ?? target.host })
   const command = (target: SshTarget, through: readonly SshTarget[]): string => {
-    const { user, host, port } = target
     const keys = new Set([...(userKey ? [resolve(userKey)] : []), ...(hopAt(target)?.identityFiles ?? [])])
-    const route =
-      through.length > 0 ? `ProxyJump=${through.map(jumpTo).join(',')}` : proxy && `ProxyCommand=${proxy}`
-    const options = [
-      `UserKnownHostsFile=${sshOptionPath(keyFile(KEY_FILE_NAMES['ssh-known-hosts']))}`,
-      ...[...keys].map((path) => `IdentityFile=${sshOptionPath(path)}`),
-      port !== 22 && `Port=${port}`,
-      route,
-    ].flatMap((option) => (option ? ['-o', option] : []))
-    const publicKey = keyFile(`${KEY_FILE_NAMES['ssh-private-key']}.pub`)
-    // Without -f, ssh-copy-id mistakes a login with the user's own key for the new key, and skips the host.
-    return shell`ssh-copy-id ${['-f', '-i', publicKey, ...options, `${user}@${host}`]}`
+    return sshCopyId({
+      target,
+      publicKey: keyFile(`${KEY_FILE_NAMES['ssh-private-key']}.pub`),
+      knownHosts: keyFile(KEY_FILE_NAMES['ssh-known-hosts']),
+      identityFiles: [...keys],
+      jumps: through.map(jumpTo),
+      proxyCommand: proxy,
+    })
   }
   const copyCommands = [
     ...jumps.map((jump, index) => command(jump, jumps.slice(0, index))),

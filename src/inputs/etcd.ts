@@ -126,7 +126,7 @@ export interface EtcdInputContext {
   readonly version: string
   /**
    * True if the run may write units. Other runs do not check flags, so that they still work on a cluster that
-   * got a rejected flag from an earlier version of this action.
+   * already runs with a rejected flag.
    */
   readonly writesUnits: boolean
   /** If true, `etcd-args` may still have the flags of the newer minor release. */

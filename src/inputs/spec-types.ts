@@ -36,7 +36,7 @@ export interface InputSpec {
   readonly usedBy: readonly Operation[]
   /**
    * Whether etcd-clusters.yml may set it. Use `false` for an input that describes one run or consents to a
-   * loss. Released versions accepted some of those, so they only get a warning that states the effect.
+   * loss. Existing files may set some of those, which only get a warning that states the effect.
    */
   readonly inClusterFile: boolean | { readonly warning: string }
   /** The operations whose help lists it under "Common options"; `true` for all of `usedBy`. */

@@ -3,13 +3,13 @@
  * at a terminal also has the user's own keys, so it would otherwise succeed and lock the workflows out.
  */
 import { dirname, join, resolve } from 'node:path'
-import { shell } from '../advised-command.js'
 import { stayingAndLeavingMembers } from '../cluster/desired.js'
 import type { Member, SshTarget } from '../cluster/member.js'
 import type { Observed } from '../cluster/observed.js'
 import { errorClause, Failure, FIX_LISTED_PROBLEMS, NOTHING_CHANGED } from '../failure.js'
 import { isPlainFile } from '../init/files.js'
 import { KEY_FILE_NAMES, type KeyRecord } from '../init/key-records.js'
+import { sshCopyId } from '../init/ssh-copy-id.js'
 import { referencedFiles } from '../inputs/chosen-cluster.js'
 import type { Source } from '../inputs/source.js'
 import { defaultOf, type GivenFlags } from '../inputs/table.js'
@@ -57,6 +57,7 @@ export const workflowKeyCheck = (invocation: Invocation) => {
     for (const { where, command } of lockedOut)
       warnings.set(
         where,
+        // eslint-disable-next-line no-restricted-syntax -- the message is about the user's workflows
         `${where}: the workflows' SSH key cannot log in there; ${condition}authorize it with ${command}`,
       )
   }
@@ -148,7 +149,7 @@ const tryLogin = async (run: Run, member: string, target: SshTarget, keys: Login
 /** Returns an `ssh-copy-id` with the route, the host keys and the personal key that this run uses. */
 const authorizeCommand = (
   { inputs: { desired, commands } }: Run,
-  { user, host, port }: SshTarget,
+  target: SshTarget,
   record: KeyRecord,
   { source: { clustersFile, cluster }, flags }: Invocation,
 ): string => {
@@ -162,23 +163,14 @@ const authorizeCommand = (
   const [ownKey] = [...flagPaths('ssh-private-key'), record.files['ssh-private-key'] ?? ''].filter(
     isPlainFile,
   )
-  const { jumps } = desired.ssh
-  const options = [
-    knownHosts && `UserKnownHostsFile=${sshOptionPath(knownHosts)}`,
-    ownKey && `IdentityFile=${sshOptionPath(ownKey)}`,
-    port !== 22 && `Port=${port}`,
-    jumps.length > 0
-      ? `ProxyJump=${jumps.map(formatTarget).join(',')}`
-      : commands.sshProxy && `ProxyCommand=${commands.sshProxy}`,
-  ].flatMap((option) => (option ? ['-o', option] : []))
-  // Without -f, ssh-copy-id mistakes a login with the user's own key for the new key, and skips the host.
-  return shell`ssh-copy-id ${['-f', '-i', `${keyPathOf(record)}.pub`, ...options, `${user}@${host}`]}`
-}
-
-/** ssh expands `%` in the value of an option, and splits it at blanks outside quotes. */
-const sshOptionPath = (path: string): string => {
-  const escaped = path.replaceAll('%', '%%').replace(/["\\]/g, '\\$&')
-  return /[\s']/.test(path) ? `"${escaped}"` : escaped
+  return sshCopyId({
+    target,
+    publicKey: `${keyPathOf(record)}.pub`,
+    knownHosts,
+    identityFiles: ownKey ? [ownKey] : [],
+    jumps: desired.ssh.jumps.map(formatTarget),
+    proxyCommand: commands.sshProxy,
+  })
 }
 
 const lockedOutFailure = (hosts: readonly Record<'where' | 'why' | 'command', string>[]): Failure => {
@@ -187,6 +179,7 @@ const lockedOutFailure = (hosts: readonly Record<'where' | 'why' | 'command', st
     return [`${where}: ${why} (${next})`, { where, what: why, next }] as const
   })
   return new Failure({
+    // eslint-disable-next-line no-restricted-syntax -- the message is about the user's workflows
     what: "the workflows' SSH key cannot log in to every new host, so they would fail after this deploy",
     ...NOTHING_CHANGED,
     next: FIX_LISTED_PROBLEMS,

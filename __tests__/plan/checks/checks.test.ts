@@ -164,25 +164,22 @@ describe('the host checks', () => {
     await expectWording('checks-shared', checkHost({ ...work, tasks: new Set(['restart', 'install']) }))
   })
 
-  it.each(['restart'] as const)(
-    'refuse to change a CA file that Kubernetes uses, in a %s',
-    (work) => {
-      const [ours, other] = [w.testCa.certPem, w.otherCa.certPem]
-      const kinds = (present: string, wanted: string, theirs = '/etc/kubernetes/ssl/kubelet.pem') => {
-        const planned = asked(work, (host) => ({
-          ...w.files({ ca: w.publicFile(present) })(host),
-          kubernetesCertificates: [theirs],
-        }))
-        const certificates = { ...w.desired.certificates, caPem: wanted }
-        return checkHost({ ...planned, desired: { ...w.desired, certificates } }).map(({ kind }) => kind)
-      }
-      expect(kinds(other, ours)).toEqual(['ca-file-shared'])
-      expect(kinds(other, ours + other)).toEqual(['ca-file-shared'])
-      expect(kinds(ours + other, ours)).toEqual(['ca-file-shared'])
-      expect(kinds(ours, ours)).toEqual([])
-      expect(kinds(other, ours, '/former/ca-dir/kubelet.pem')).toEqual([])
-    },
-  )
+  it.each(['restart'] as const)('refuse to change a CA file that Kubernetes uses, in a %s', (work) => {
+    const [ours, other] = [w.testCa.certPem, w.otherCa.certPem]
+    const kinds = (present: string, wanted: string, theirs = '/etc/kubernetes/ssl/kubelet.pem') => {
+      const planned = asked(work, (host) => ({
+        ...w.files({ ca: w.publicFile(present) })(host),
+        kubernetesCertificates: [theirs],
+      }))
+      const certificates = { ...w.desired.certificates, caPem: wanted }
+      return checkHost({ ...planned, desired: { ...w.desired, certificates } }).map(({ kind }) => kind)
+    }
+    expect(kinds(other, ours)).toEqual(['ca-file-shared'])
+    expect(kinds(other, ours + other)).toEqual(['ca-file-shared'])
+    expect(kinds(ours + other, ours)).toEqual(['ca-file-shared'])
+    expect(kinds(ours, ours)).toEqual([])
+    expect(kinds(other, ours, '/former/ca-dir/kubelet.pem')).toEqual([])
+  })
 
   it('pass a healthy host, and give advice with every problem', () => {
     for (const work of WORKS) expect(checkHost(asked(work, () => ({})))).toEqual([])

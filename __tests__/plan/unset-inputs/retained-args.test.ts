@@ -85,7 +85,7 @@ describe('a deploy that omits etcd-args', () => {
 
   it('keeps the flags for the whole run, although an upgrade overrides one temporarily', () => {
     const args = '--snapshot-count=20000'
-    const fixed = withInputsFixedForRun(asking(''), fillUnsetInputs(asking(''), allWith(args)))
+    const fixed = withInputsFixedForRun(asking(''), fillUnsetInputs(asking(''), allWith(args)), allWith(args))
     expect(retainedFrom(allWith('--snapshot-count=10'), fixed)).toEqual([args])
   })
 
@@ -127,6 +127,21 @@ describe('a deploy that omits etcd-args', () => {
     const observed = { ...running(hostsWith(...args)), settingsHistories }
     expect(planOf(observed)).toMatchObject({ findings: [{ kind: 'flags-ambiguous' }] })
     expect(planOf(observed, { ...asking(''), stopAfter: 0 })).toMatchObject({ stages: [] })
+  })
+
+  it('does not hold on to the flags of a killed run, which the next observation finds rolled back', () => {
+    const killed = running(
+      hostsWith(TXN, TXN, TXN)
+        .slice(0, 1)
+        .map((host) => ({ ...host, unconfirmed: true })),
+    )
+    const fixed = withInputsFixedForRun(asking(''), fillUnsetInputs(asking(''), killed), killed)
+    expect(retainedFrom(allWith(HISTORY), fixed)).toEqual([HISTORY])
+  })
+
+  it("resolves a killed run's change before it compares the members' flags", () => {
+    const hosts = hostsWith(TXN, HISTORY, '').map((host, at) => ({ ...host, unconfirmed: at === 0 }))
+    expect(stagesOf(planOf(running(hosts)))[0]?.kind).toBe('revert-leftovers')
   })
 
   it('is refused if most members do not agree on their flags', () =>

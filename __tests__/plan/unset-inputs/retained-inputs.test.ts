@@ -150,7 +150,9 @@ describe('inputs that a deploy omits', () => {
 
   it('keep the name of a member that is being replaced for the rest of the run', async () => {
     const hosts = await deployed({ hosts: '10.0.0.1 name=a\n10.0.0.2\n10.0.0.3' })
-    const settled = withInputsFixedForRun(asked(), fillUnsetInputs(asked(), w.observedState(hosts)))
+    const settled = withInputsFixedForRun(asked(), fillUnsetInputs(asked(), w.observedState(hosts)), {
+      hosts,
+    })
     const later = w.observedState(hosts.with(0, w.bareHost(w.members[0]!)))
     expect(fillUnsetInputs(settled, later).members[0]?.name).toBe('a')
   })

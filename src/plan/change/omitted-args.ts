@@ -13,6 +13,8 @@ import { argsByMember, describeFlags } from '../unset-inputs/retained-args.js'
  */
 export const refuseAmbiguousArgs = (plan: ReadyPlan, desired: Desired, observed: Observed): Plan => {
   if (desired.operation !== 'deploy' || setsEtcdArgs(desired.etcd)) return plan
+  // The run plans again after it has confirmed or rolled back such a change.
+  if (observed.hosts.some((host) => host.unconfirmed)) return plan
   const members = argsByMember(desired, presentMembers(desired, observed.hosts))
   const sorted = (args: readonly EtcdFlag[]): string =>
     JSON.stringify(args.toSorted((a, b) => a.name.localeCompare(b.name)))

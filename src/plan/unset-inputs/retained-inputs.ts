@@ -92,8 +92,14 @@ export const fillUnsetInputsFromUnits = (inputs: Desired, unitTexts: readonly st
  * replaced, mistake a removed member's address for an extra SAN, or miss a flag that an upgrade overrides
  * temporarily.
  */
-export const withInputsFixedForRun = (inputs: Desired, found: Desired): Desired => {
+export const withInputsFixedForRun = (
+  inputs: Desired,
+  found: Desired,
+  { hosts }: Pick<Observed, 'hosts'>,
+): Desired => {
   const { certificates, etcd } = found
+  // The flags of an unconfirmed change may be rolled back before the next observation.
+  const fixesArgs = etcd.areArgsRetained && !hosts.some((host) => host.unconfirmed)
   const names = stayingAndLeavingMembers(found).map(({ name }) => name)
   return {
     ...withMemberNames(inputs, names),
@@ -101,7 +107,7 @@ export const withInputsFixedForRun = (inputs: Desired, found: Desired): Desired 
     etcd: {
       ...inputs.etcd,
       ...(etcd.inherited && { inherited: etcd.inherited }),
-      ...(etcd.areArgsRetained && { args: etcd.args, areArgsRetained: true }),
+      ...(fixesArgs && { args: etcd.args, areArgsRetained: true }),
     },
     unsetInputs: (inputs.unsetInputs ?? []).filter((input) => !input.startsWith('certificate-')),
   }

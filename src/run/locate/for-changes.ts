@@ -63,7 +63,7 @@ export const createMemberFinder = (
     const found = await findInOtherLayout(lastFound)
     if (found) return found
     criteria = undefined
-    runDesired = withInputsFixedForRun(runDesired, lastFound)
+    runDesired = withInputsFixedForRun(runDesired, lastFound, firstPass.observed)
     return { desired, sites: makeSites(sessions, desired), observed: await firstPass.complete() }
   }
 }

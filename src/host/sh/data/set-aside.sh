@@ -18,7 +18,8 @@ case $(service_property "$service" LoadState) in
     # Record the units that depend on etcd, so that they are started again if the host gets a new member.
     record_dependents "$service"
     durable_disable "$service"
-    systemctl stop -- "$service.service"
+    # Disabling reloads systemd, which then forgets a stopped unit whose file was deleted. That is status 5.
+    systemctl stop -- "$service.service" || [ $? = 5 ]
     # A removed member exits at each start, so with Restart=always its unit may have failed. Clear that state,
     # because it triggers alerts.
     systemctl reset-failed -- "$service.service" 2>/dev/null || : ;;
