@@ -5,6 +5,7 @@ import { randomBytes } from 'node:crypto'
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
+import { parse } from 'yaml'
 import { labUp, MIXED_SYSTEMS } from '../lab/lab.js'
 import { type Chain, generateChains, ONLY_NAMES } from './chains.js'
 import type { CampaignContext } from './cluster.js'
@@ -109,6 +110,14 @@ const bundleName = (): string => {
   return `dist ${git('rev-parse', '--short=12', 'HEAD:dist')}${suffix}`
 }
 
+/** Checks whether the action in a checkout documents `etcd-args: none`. */
+const acceptsNoneArgs = async (checkout: string): Promise<boolean> => {
+  const { inputs } = parse(await readFile(resolve(checkout, 'action.yml'), 'utf8')) as {
+    inputs: Record<'etcd-args', { description: string }>
+  }
+  return inputs['etcd-args'].description.includes('`none`')
+}
+
 const runCampaign = async (options: ReturnType<typeof readOptions>): Promise<Result> => {
   const { replay, action, without } = options
   const replayed = replay && (await readJson<Chain>(replay))
@@ -129,6 +138,7 @@ const runCampaign = async (options: ReturnType<typeof readOptions>): Promise<Res
       ...(action && { action: resolve(action, 'action.yml') }),
       ...(without && { dist: await buildWithout(without, join(CACHE, `without-${without}`)) }),
     },
+    rejectsNoneArgs: action !== undefined && !(await acceptsNoneArgs(action)),
     linearizabilityChecker: join(CACHE, 'linearizable'),
     ignored: options.ignored,
     log: console.log,

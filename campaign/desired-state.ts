@@ -6,6 +6,9 @@ export const HOSTS = [1, 2, 3, 4, 5]
 /** Each host has these two extra disks. They can be filled, and they survive a power loss. */
 export const DISKS = ['/var/lib/etcd', '/srv']
 
+/** The default `ca-dir`, and the one that a chain may change it to. */
+export const CA_DIRS = ['/etc/kubernetes/ssl', '/etc/other/pki'] as const
+
 /** The desired state in a cluster's workflow. */
 export interface DesiredState {
   readonly members: readonly number[]
@@ -28,7 +31,7 @@ export interface DesiredState {
  */
 export const OWN_SETTINGS: Texts = {
   'bin-dir': '/opt/kube/bin',
-  'ca-dir': '/etc/kubernetes/ssl',
+  'ca-dir': CA_DIRS[0],
   'data-dir': '/var/lib/etcd',
   'wal-dir': 'none',
   'service-name': 'etcd',

@@ -1,7 +1,7 @@
 /** Direct changes to the hosts, which simulate an administrator or an accident. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Lab } from '../lab/lab.js'
-import { DISKS } from './desired-state.js'
+import { CA_DIRS, DISKS } from './desired-state.js'
 
 const DISK_SIZE = '4G'
 
@@ -53,6 +53,18 @@ systemctl daemon-reload && systemctl start ${DEPENDENT}`,
 
 export const removeDependent = (lab: Lab, host: number): Promise<unknown> =>
   lab.on(host, `[ ! -f ${DEPENDENT_FILE} ] || { systemctl stop ${DEPENDENT}; rm ${DEPENDENT_FILE}; }`)
+
+/**
+ * Deletes the TLS files that a change of `ca-dir` has left, as docs/hosts.md advises. After a CA rotation, the
+ * action cannot recognize them as its own, and would refuse to return to their directory.
+ */
+export const removeUnusedTlsFiles = (lab: Lab, host: number): Promise<unknown> =>
+  lab.on(
+    host,
+    `for dir in ${CA_DIRS.join(' ')}; do
+  grep -rqsF $dir /etc/systemd/system || rm -f $dir/ca.pem $dir/etcd.pem $dir/etcd-key.pem
+done`,
+  )
 
 /**
  * Kills a running member, and deletes its data and WAL. If `service` is not active, the unit is looked up,

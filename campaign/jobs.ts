@@ -47,7 +47,8 @@ const jobInputs = async (cluster: Cluster, { operation, inputs }: Job): Promise<
   const given = ['deploy', 'plan'].includes(operation)
     ? all
     : all.filter(([input]) => SHARED_INPUTS.test(input))
-  const merged = { ...Object.fromEntries(given), operation, ...inputs }
+  const merged: Record<string, string> = { ...Object.fromEntries(given), operation, ...inputs }
+  if (cluster.context.rejectsNoneArgs && merged['etcd-args'] === 'none') delete merged['etcd-args']
   return Object.fromEntries(Object.entries(merged).filter(([, value]) => value !== ''))
 }
 

@@ -1,6 +1,7 @@
 /** The workflow changes that a deploy applies to a running cluster. */
 import type { Random } from './random.js'
 import {
+  CA_DIRS,
   hasOwnLayout,
   hasTls,
   OWN_SETTINGS,
@@ -78,7 +79,7 @@ export const CHANGES = {
   }),
   places: inputChange({
     'bin-dir': ['/opt/other/bin'],
-    'ca-dir': ['/etc/other/pki'],
+    'ca-dir': [CA_DIRS[1]],
     'service-user': ['other'],
     'service-name': ['other'],
   }),
@@ -143,6 +144,7 @@ export const CHANGES = {
         'service-name': 'etcd',
         'client-port': '2379',
         'peer-port': '2380',
+        'etcd-args': desired.inputs['etcd-args'] ?? 'none',
       }),
   },
 } as const satisfies Readonly<Record<string, RequestedChange>>

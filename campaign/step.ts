@@ -3,7 +3,7 @@ import type { Step } from './chains.js'
 import type { Cluster } from './cluster.js'
 import { type FaultInjection, runJobWithFault, type FaultName, FAULTS } from './faults.js'
 import { Violation } from './violations.js'
-import { eventually, mirroredReleases, reinstall, startDependent } from './hosts.js'
+import { eventually, mirroredReleases, reinstall, removeUnusedTlsFiles, startDependent } from './hosts.js'
 import {
   advisedFirst,
   advisedJob,
@@ -23,6 +23,7 @@ import { type Random, seededRandom } from './random.js'
 import {
   rollBackTo,
   hasOwnLayout,
+  HOSTS,
   isPaused,
   minorOf,
   type DesiredState,
@@ -240,6 +241,8 @@ export const runStep = async (cluster: Cluster, step: Step, record: StepRecord):
   // host.
   const { leaving } = cluster.desired
   if (!hasOwnLayout(earlier) && leaving.length > 0) await reinstall(cluster.lab, leaving)
+  if (operationsIn(record).some(({ inputs }) => inputs?.includes('ca-cert')))
+    await Promise.all(HOSTS.map((host) => removeUnusedTlsFiles(cluster.lab, host)))
   cluster.desired = { ...cluster.desired, leaving: [] }
   await Promise.all(members.map((host) => startDependent(cluster.lab, host, cluster.service)))
 }

@@ -198,7 +198,9 @@ describe('the allowed peer CN of a running cluster', () => {
         const next = await runOn(model, asks)
         expect(next.turns.filter((one) => !isWhole(one)).map(stateOf)).toEqual([])
         const name = asks.name ?? nameOf(next.end[0]!)
-        expect(stateOf(next.end)).toBe(`${name} admits ${name}`)
+        // Two names may be the user's own flag, so only a run that sets certificate-subject removes one.
+        const end = asks.name === undefined ? (await runOn(next.end, { name })).end : next.end
+        expect(stateOf(end)).toBe(`${name} admits ${name}`)
       }
   }, 60_000)
 

@@ -5,10 +5,10 @@ import { expect, it, vi } from 'vitest'
 import { cancel, run, type RunResult, start } from '../../lab/runner.js'
 import { BOT, deny, TOKEN } from '../forge/github-server.js'
 import { DIGEST, EARLIER, HEAD, MERGE, PULL, releasedComment, startJob } from '../forge/job.fixture.js'
-import { deploy } from '../inputs/setting.js'
+import { deploy, setIn } from '../inputs/setting.js'
 
 const UNREACHABLE = {
-  ...deploy,
+  ...setIn(deploy),
   'github-token': TOKEN,
   'ssh-proxy-command': 'false %h',
   'health-timeout': '1s',
