@@ -9,7 +9,7 @@ import { isOperationName, OPERATIONS } from '../../src/cluster/operations.js'
 import { NEVER_FOR_ALL } from '../../src/command-line/arguments.js'
 import { isFileKey } from '../../src/inputs/clusters-file.js'
 import { DEFAULTS, MASKED_INPUTS, INPUT_NAMES, variableOf } from '../../src/inputs/table.js'
-import { example, namesUsed, OUR_ACTION, type Step, textOf, type Workflow } from './workflow.js'
+import { example, expand, namesUsed, OUR_ACTION, type Step, textOf, type Workflow } from './workflow.js'
 
 const fleet = parse(textOf('.github/workflows/fleet.yml')) as Workflow
 const { workflow_call: takes } = fleet.on as {
@@ -110,6 +110,18 @@ describe('the fleet workflow', () => {
     expect(calls.fleet.uses).toBe('./.github/workflows/fleet-jobs.yml')
     expect(Object.keys(takes.inputs)).toEqual(expect.arrayContaining(Object.keys(calls.fleet.with)))
     expect(Object.keys(takes.secrets)).toEqual(expect.arrayContaining(Object.keys(calls.fleet.secrets)))
+  })
+
+  it('is scheduled by the example to back up and to check the clusters, in separate concurrency groups', () => {
+    const { on, concurrency, jobs } = parse(textOf('docs/examples/fleet.yml')) as {
+      on: { schedule: readonly { cron: string }[] }
+      concurrency: { group: string }
+      jobs: { fleet: { with: { operation: string } } }
+    }
+    const onEachSchedule = (text: string): readonly string[] =>
+      on.schedule.map(({ cron }) => expand(text, (name) => (name === 'github.event.schedule' ? cron : '')))
+    expect(onEachSchedule(jobs.fleet.with.operation)).toEqual(['backup', 'health'])
+    expect(onEachSchedule(concurrency.group)).toEqual(['etcd-fleet-backup', 'etcd-fleet-health'])
   })
 })
 

@@ -1,5 +1,5 @@
-# Manages every cluster in etcd-clusters.yml. A merge deploys the clusters in waves after a single approval,
-# and a daily health check produces an overview. See docs/fleets.md.
+# Manages every cluster in etcd-clusters.yml. A merge deploys the clusters in waves after a single approval.
+# Each cluster is backed up every night, and a daily health check produces an overview. See docs/fleets.md.
 #
 # Create these environments (Settings -> Environments), restricted to the default branch:
 #   etcd-NAME-read  one per cluster, with the secret SSH_PRIVATE_KEY
@@ -14,6 +14,7 @@ on:
     branches: [main]
     paths: [etcd-clusters.yml]
   schedule:
+    - cron: '47 1 * * *' # the backup; if you change this time, also change it in the two expressions below
     - cron: '17 6 * * *'
   workflow_dispatch:
     inputs:
@@ -37,7 +38,7 @@ permissions: {}
 
 # A run that is waiting for approval blocks its group, so each operation has a separate group.
 concurrency:
-  group: etcd-fleet-${{ inputs.operation || (github.event_name == 'push' && 'deploy' || 'health') }}
+  group: etcd-fleet-${{ inputs.operation || (github.event_name == 'push' && 'deploy') || (github.event.schedule == '47 1 * * *' && 'backup') || 'health' }}
   cancel-in-progress: false
 
 jobs:
@@ -48,7 +49,7 @@ jobs:
     permissions:
       contents: read # to check out etcd-clusters.yml
     with:
-      operation: ${{ inputs.operation || (github.event_name == 'push' && 'deploy' || 'health') }}
+      operation: ${{ inputs.operation || (github.event_name == 'push' && 'deploy') || (github.event.schedule == '47 1 * * *' && 'backup') || 'health' }}
       cluster: ${{ inputs.cluster }}
       cluster-state: ${{ inputs.cluster-state || 'existing' }}
       allow-downgrade: ${{ inputs.allow-downgrade || false }}
