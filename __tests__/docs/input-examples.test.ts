@@ -23,8 +23,6 @@ const EXPRESSIONS: Texts = {
   'secrets.ETCD_PASSWORD': 'root-password',
   'secrets.MIRROR_TOKEN': 'token',
   'secrets.SUDO_PASSWORD': 'sudo-password',
-  "needs.plan.outputs.digest || 'missing'": 'a'.repeat(64),
-  "vars.SNAPSHOT_ENCRYPT_TO || 'missing'": 'age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p',
   'needs.plan.outputs.digest': 'a'.repeat(64),
   'vars.SNAPSHOT_ENCRYPT_TO': 'age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p',
 }

@@ -109,7 +109,12 @@ test('the manual setup ends in a healthy cluster, whose keys the CLI finds', asy
 test("the README's first workflow creates a healthy cluster without any other file, and prints its latencies", async () => {
   const { here, github } = await paste(commandsOf(PAGE))
   const job = JSON.parse(own(JSON.stringify(workflowsOn('README.md')[0]!.jobs['deploy']))) as Job
-  const { action, stdout } = await runJob(job, here, secretsOf(job, github), await releaseInputs())
+  const { action, stdout } = await runJob(
+    job,
+    here,
+    { ...secretsOf(job, github), 'inputs.cluster-state': 'new' },
+    await releaseInputs(),
+  )
   passed(action!)
   expect(Object.keys(JSON.parse(stdout) as object)).toEqual(
     HOSTS.map((host) => own(`https://192.168.1.${host}:2379`)),

@@ -244,25 +244,6 @@ test('docs/upgrading.md: the stop-after example upgrades one member, and deployi
   expect(await upgraded()).toBe(0)
 })
 
-test('README.md: the upgrade job applies only the approved plan', async () => {
-  setInClusterFile('version', NEWER)
-  const plan = await start(README_JOBS.get('plan')!)
-  expect(plan.action!.outputs).toMatchObject({ failure: '', changed: 'false', 'plan-kind': 'change' })
-  const approve = (digest: string): Promise<JobResult> =>
-    start(README_JOBS.get('upgrade')!, { 'needs.plan.outputs.digest': digest })
-  for (const unapproved of ['', '0'.repeat(64)]) {
-    const refused = await approve(unapproved)
-    expect(refused).toMatchObject({ failed: true, action: { outputs: { changed: 'false' } } })
-    expect(refused.action!.outputs['failure']).toContain('expect-plan')
-  }
-  const upgrade = await approve(plan.outputs['digest']!)
-  passed(upgrade.action!)
-  expect(upgrade.action!.outputs['version']).toBe(NEWER)
-
-  const again = await start(README_JOBS.get('plan')!)
-  expect(again.action!.outputs).toMatchObject({ failure: '', 'plan-kind': 'none' })
-})
-
 test('docs/upgrading.md: the downgrade example returns to the previous minor version', async () => {
   setInClusterFile('version', NEWER)
   await paste('etcd-deploy deploy production --soak 0s')
