@@ -5166,8 +5166,6 @@ const RELEASE_BYTES = 200 * MIB;
 const MAX_RELEASES = 2;
 const NEW_DATA_BYTES = 512 * MIB;
 const NEW_WAL_BYTES = 320 * MIB;
-const WAL_AT_START = 128 * MIB;
-const DATA_AT_START = 64 * MIB;
 const SMALL_FILES_BYTES = MIB;
 const KEY_PAIR_BYTES = 64 * 1024;
 const MIN_FREE_INODES = 16;
@@ -5207,11 +5205,11 @@ const whySnapshotNeedsSpace = ({ tasks, desired: { snapshot }, rollingRestarts =
 };
 const dataAndWalBytes = ({ host, tasks }) => {
 	if (tasks.has('restart') || tasks.has('start'))
-		return { data: DATA_AT_START, wal: WAL_AT_START };
+		return { data: _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .DATA_AT_START */ .Yv, wal: _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .WAL_AT_START */ .mJ };
 	if (!tasks.has('bootstrap') || (host.hasMemberData && host.process !== undefined))
 		return { data: 0, wal: 0 };
 	if (host.hasMemberData)
-		return { data: DATA_AT_START, wal: WAL_AT_START };
+		return { data: _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .DATA_AT_START */ .Yv, wal: _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .WAL_AT_START */ .mJ };
 	// NEW_DATA_BYTES includes the WAL, unless that has its own directory.
 	return { data: NEW_DATA_BYTES, wal: host.walDir === undefined ? 0 : NEW_WAL_BYTES };
 };
@@ -16431,4 +16429,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'da02d9e3a7350585f17ed6ce50bcc7f7a3a0d221c3b98ed4f4758e3fc5aef43f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ed4851a1a93fa9679db0e3a8dbef90b2dee6537bd371b695fd23ca0ba6d0d208') throw new Error('etcd-deploy was updated during this run; run it again');

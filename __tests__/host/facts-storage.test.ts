@@ -44,6 +44,7 @@ describe("parsing a host's mounts and free space", () => {
     ['some is free', [['1000 12 3 4096'], ['0 0 1 1']], { availableInodes: 12, availableBytes: 12_288 }],
     ['none is free', [['1000 0 0 4096'], ['0 0 1 1']], { availableInodes: 0, availableBytes: 0 }],
     ['the file system does not count inodes', [['0 0 3 1024'], ['1 1 1 1']], { availableBytes: 3072 }],
+    ['the size is known', [['0 0 3 1024 10'], ['1 1 1 1 1']], { availableBytes: 3072, totalBytes: 10_240 }],
     ['there are fewer rows than directories', [['1000 12 3 4096']], {}],
     ['the values are not numbers', [['? ? 1 1'], ['1 1 1 1']], {}],
   ])('parses free space if %s', (_, storage, expected) => expect(dataOf({ storage })).toEqual(expected))

@@ -55,6 +55,34 @@ export interface Defragmented {
  */
 export const spaceForDefragment = (inUse: number): number => Math.ceil(inUse * 1.2) + 64 * MIB
 
+/**
+ * etcd extends the last WAL segment to 64 MB at each start, and preallocates the next. It exits if either
+ * fails (server/storage/wal/wal.go SegmentSizeBytes, ReadAll with fileutil.ZeroToEnd, file_pipeline.go).
+ */
+export const WAL_AT_START = 128 * MIB
+
+/**
+ * The database grows by 16 MiB at a time (bbolt db.go AllocSize). A snapshot of the store is written every
+ * `snapshot-count` entries.
+ */
+export const DATA_AT_START = 64 * MIB
+
+/** Disks differ widely in size, so free space is low only if it is low both as a share and in total. */
+export const LOW_DISK_SHARE = 0.1
+const LOW_DISK_BYTES = 2048 * MIB
+
+/**
+ * Returns the bytes that must stay free on a file system with a member's data or WAL. The health check warns
+ * below that, so no operation may leave less. The member must be able to start again, and to receive a
+ * snapshot of `dbSize` bytes from the leader. Pass 0 for a file system that has only the WAL.
+ */
+export const memberReserve = (dbSize: number, { totalBytes = 0 }: { readonly totalBytes?: number }): number =>
+  Math.max(
+    WAL_AT_START + DATA_AT_START,
+    dbSize,
+    Math.min(Math.ceil(LOW_DISK_SHARE * totalBytes), LOW_DISK_BYTES),
+  )
+
 /** Space to leave free after a snapshot: etcd keeps writing, and a full disk stops it. */
 const RESERVE_BYTES = 64 * 1024 * 1024
 

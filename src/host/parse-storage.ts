@@ -7,7 +7,7 @@ export interface StorageRows {
   readonly mounts: Rows
   /** `mountinfo`: a line of /proc/self/mountinfo. */
   readonly lines: Rows
-  /** `storage`: "INODES FREE-INODES FREE-BLOCKS BLOCK-BYTES" by label. Reserved blocks are not free. */
+  /** `storage`: "INODES FREE-INODES FREE-BLOCKS BLOCK-BYTES BLOCKS" by label. Reserved blocks are not free. */
   readonly storage: Rows
   /** Labels in the order of the script. */
   readonly labels: readonly string[]
@@ -16,7 +16,7 @@ export interface StorageRows {
 /** Free space and mount, by the label of a directory. */
 export type Storage = ReadonlyMap<string, Space & Pick<DirectoryFact, 'mount'>>
 
-type Space = Partial<Pick<DirectoryFact, 'availableInodes' | 'availableBytes'>>
+type Space = Partial<Pick<DirectoryFact, 'availableInodes' | 'availableBytes' | 'totalBytes'>>
 
 /**
  * Parses the rows of sh/facts/mount-of.sh and storage.sh into the mount and free space of each directory, by
@@ -42,11 +42,12 @@ export const parseStorage = ({ mounts, lines, storage, labels }: StorageRows): S
 
 /** Omits the inodes if their total is 0, as on btrfs and other file systems that create them on demand. */
 const parseFreeSpace = (text: string): Space => {
-  const [, inodes, freeInodes, blocks, bytes] =
-    /^(\d{1,20}) (\d{1,20}) (\d{1,20}) (\d{1,20})$/.exec(text) ?? []
+  const [, inodes, freeInodes, blocks, bytes, allBlocks] =
+    /^(\d{1,20}) (\d{1,20}) (\d{1,20}) (\d{1,20})(?: (\d{1,20}))?$/.exec(text) ?? []
   if (inodes === undefined) return {}
   return {
     availableBytes: Number(blocks) * Number(bytes),
+    ...(Number(allBlocks) > 0 && { totalBytes: Number(allBlocks) * Number(bytes) }),
     ...(Number(inodes) === 0 ? {} : { availableInodes: Number(freeInodes) }),
   }
 }

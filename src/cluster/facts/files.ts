@@ -63,6 +63,8 @@ export interface DirectoryFact {
   readonly writable: boolean
   /** Free space in bytes. The nearest parent counts if the directory is missing. */
   readonly availableBytes: number
+  /** The size of the file system in bytes; absent if unknown. */
+  readonly totalBytes?: number
   /** Free inodes; absent if the file system does not count them. */
   readonly availableInodes?: number
   /** The mount that it is on; absent if unknown. */

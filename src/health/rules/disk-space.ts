@@ -1,6 +1,6 @@
 import { shell } from '../../advised-command.js'
 import { isWithin } from '../../cluster/paths.js'
-import { shortSize } from '../../cluster/sizes.js'
+import { LOW_DISK_SHARE, memberReserve, shortSize, WAL_AT_START } from '../../cluster/sizes.js'
 import { type NextStep, advisedRun } from '../../failure.js'
 import { count } from '../../text.js'
 import { type DiskReading, hostReading } from '../host-readings.js'
@@ -8,13 +8,7 @@ import { OUTAGE_SYMPTOMS } from '../ranking.js'
 import { type CheckedMember, memberRule } from '../rule.js'
 import { hasCrashed } from '../service-state.js'
 
-/** etcd preallocates two WAL segments of 64 MB (server/storage/wal/file_pipeline.go). */
-const MIN_FREE_BYTES = 128 * 1024 ** 2
 const MIN_FREE_INODES = 16
-
-/** Disks differ widely in size, so a warning requires that free space is low both as a share and in total. */
-const LOW_SHARE = 0.1
-const LOW_BYTES = 2 * 1024 ** 3
 const LOW_INODES = 10_000
 
 interface DiskProblem extends NextStep {
@@ -83,16 +77,15 @@ const lowSpaceProblem = (
   { usedFor, path, freeBytes, totalBytes }: DiskReading,
   { name, health }: CheckedMember,
 ): DiskProblem | undefined => {
-  const isFatal = freeBytes < MIN_FREE_BYTES
-  const isLow = isFatal || freeBytes < Math.min(LOW_SHARE * totalBytes, LOW_BYTES)
-  if (!isLow && (usedFor === 'wal' || freeBytes >= health.dbSize)) return undefined
+  if (freeBytes >= memberReserve(usedFor === 'wal' ? 0 : health.dbSize, { totalBytes })) return undefined
+  const isLow = freeBytes < memberReserve(0, { totalBytes })
   const need = isLow ? '' : `, and a snapshot from the leader needs ${shortSize(health.dbSize)}`
   return {
     condition: 'is nearly full',
     evidence: `${shortSize(freeBytes)} are free in ${path}${need}`,
     next: `free up space on ${name} (the snapshots operation lists snapshots and old data)`,
     nextRun: advisedRun('snapshots'),
-    isFatal,
+    isFatal: freeBytes < WAL_AT_START,
   }
 }
 
@@ -101,7 +94,7 @@ const lowInodesProblem = (
   { name }: CheckedMember,
 ): DiskProblem | undefined => {
   const isFatal = freeInodes < MIN_FREE_INODES
-  const isLow = isFatal || freeInodes < Math.min(LOW_SHARE * totalInodes, LOW_INODES)
+  const isLow = isFatal || freeInodes < Math.min(LOW_DISK_SHARE * totalInodes, LOW_INODES)
   if (totalInodes === 0 || !isLow) return undefined
   return {
     condition: 'is running out of inodes',

@@ -5,7 +5,7 @@ import type { Desired } from '../../cluster/desired.js'
 import type { DirectoryFact } from '../../cluster/facts/files.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { spaceForSnapshot } from '../../cluster/sizes.js'
+import { DATA_AT_START, spaceForSnapshot, WAL_AT_START } from '../../cluster/sizes.js'
 import { type Message, ofMember } from '../../message.js'
 import { type HostFinding, when } from '../findings.js'
 import { oldDataAdvice } from './old-data-advice.js'
@@ -75,16 +75,6 @@ const MAX_RELEASES = 2
 const NEW_DATA_BYTES = 512 * MIB
 /** The WAL keeps five segments of 64 MB by default. */
 const NEW_WAL_BYTES = 320 * MIB
-/**
- * etcd extends the last WAL segment to 64 MB at each start, and preallocates the next. It exits if either
- * fails (server/storage/wal/wal.go SegmentSizeBytes, ReadAll with fileutil.ZeroToEnd, file_pipeline.go).
- */
-const WAL_AT_START = 128 * MIB
-/**
- * The database grows by 16 MiB at a time (bbolt db.go AllocSize). A snapshot of the store is written every
- * `snapshot-count` entries.
- */
-const DATA_AT_START = 64 * MIB
 /** Certificates, units and small scratch files. */
 const SMALL_FILES_BYTES = MIB
 /** A key and a certificate, each written beside the one that it replaces. */
