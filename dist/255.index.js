@@ -6215,7 +6215,7 @@ const SERVING_STATE = { activeState: 'active', subState: 'running', restarts: 0,
 const SERVING = { ...SERVING_STATE, unconfirmed: false };
 const assumeOrReadServiceState = async (targets, member, { ready, status }) => {
 	const serving = Promise.all([ready, status]).then(([isReady, reported]) => isReady && reported.ok);
-	const isServing = targets.siteOf(member.name) ? (0,abort/* undefinedIfLate */.Sq)(serving, USUAL_ANSWER_MS) : serving;
+	const isServing = targets.siteOf(member.name) ? (0,abort/* waitAtMost */._R)(serving, USUAL_ANSWER_MS) : serving;
 	return (await isServing) === true ? { ok: true, value: SERVING } : readServiceState(targets, member);
 };
 const observeMemberOnce = async (targets, member, pending, alwaysAskSystemd) => {
@@ -13414,4 +13414,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ed4851a1a93fa9679db0e3a8dbef90b2dee6537bd371b695fd23ca0ba6d0d208') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8541d3d5db090fd4af7371e14147319f42fabfe2c4be229face3e89e032fc334') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -2867,6 +2867,66 @@ const completeLinePattern = (name) => new RegExp(`^${name} .{1,60}\\n`, 'm');
 
 /***/ }),
 
+/***/ 43978:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   EP: function() { return /* binding */ encodeProtobuf; },
+/* harmony export */   Ke: function() { return /* binding */ decodeProtobuf; },
+/* harmony export */   ae: function() { return /* binding */ bytesField; },
+/* harmony export */   dn: function() { return /* binding */ repeatedNumbers; },
+/* harmony export */   pt: function() { return /* binding */ protobufFieldsByNumber; }
+/* harmony export */ });
+/* harmony import */ var _bufbuild_protobuf_wire__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(82180);
+
+const encodeProtobuf = (...values) => {
+	const writer = new _bufbuild_protobuf_wire__WEBPACK_IMPORTED_MODULE_0__/* .BinaryWriter */ .fI();
+	values.forEach((value, index) => {
+		if (typeof value === 'bigint')
+			writer.tag(index + 1, _bufbuild_protobuf_wire__WEBPACK_IMPORTED_MODULE_0__/* .WireType */ .O0.Varint).uint64(BigInt.asUintN(64, value));
+		else if (value !== undefined)
+			writer.tag(index + 1, _bufbuild_protobuf_wire__WEBPACK_IMPORTED_MODULE_0__/* .WireType */ .O0.LengthDelimited).bytes(Buffer.from(value));
+	});
+	return Buffer.from(writer.finish());
+};
+const readAll = (bytes, read) => {
+	const reader = new _bufbuild_protobuf_wire__WEBPACK_IMPORTED_MODULE_0__/* .BinaryReader */ .V5(bytes);
+	const values = [];
+	try {
+		while (reader.pos < reader.len)
+			values.push(read(reader));
+		return values;
+	}
+	catch {
+		return undefined;
+	}
+};
+const decodeProtobuf = (message) => readAll(message, (reader) => {
+	const [number, type] = reader.tag();
+	if (type === _bufbuild_protobuf_wire__WEBPACK_IMPORTED_MODULE_0__/* .WireType */ .O0.Varint)
+		return [number, BigInt(reader.uint64())];
+	// The reader returns a subarray of `message`, which is a Buffer too.
+	if (type === _bufbuild_protobuf_wire__WEBPACK_IMPORTED_MODULE_0__/* .WireType */ .O0.LengthDelimited)
+		return [number, reader.bytes()];
+	throw new Error(`unexpected wire type ${type}`);
+});
+const protobufFieldsByNumber = (message) => {
+	const fields = decodeProtobuf(message);
+	return fields && new Map(fields);
+};
+const bytesField = (message, number) => {
+	const value = message && protobufFieldsByNumber(message)?.get(number);
+	return typeof value === 'object' ? value : undefined;
+};
+const repeatedNumbers = (fields, number) => fields.flatMap(([field, value]) => {
+	if (field !== number)
+		return [];
+	return typeof value === 'bigint' ? [value] : (readAll(value, (reader) => BigInt(reader.uint64())) ?? []);
+});
+
+
+/***/ }),
+
 /***/ 43941:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -3173,16 +3233,10 @@ const TCP_CAUSE = /(?:dial|read|write) tcp [^"\\\n]*/;
 /* harmony export */   dX: function() { return /* binding */ STATUS_RPC; },
 /* harmony export */   ys: function() { return /* binding */ MEMBERS_RPC; }
 /* harmony export */ });
-/* harmony import */ var _storage_wal_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47348);
+/* harmony import */ var _protobuf_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(43978);
 
-const encodeMessage = (...values) => Buffer.from(values.flatMap((value, index) => {
-	const tag = (index + 1) << 3;
-	if (typeof value === 'bigint')
-		return [tag, ...(0,_storage_wal_js__WEBPACK_IMPORTED_MODULE_0__/* .toVarint */ .ST)(value)];
-	return [tag | 2, ...(0,_storage_wal_js__WEBPACK_IMPORTED_MODULE_0__/* .toVarint */ .ST)(BigInt(Buffer.byteLength(value))), ...Buffer.from(value)];
-}));
 const decodeMessage = (message, schema) => {
-	const fields = (0,_storage_wal_js__WEBPACK_IMPORTED_MODULE_0__/* .decodeProtobuf */ .Ke)(message);
+	const fields = (0,_protobuf_js__WEBPACK_IMPORTED_MODULE_0__/* .decodeProtobuf */ .Ke)(message);
 	if (fields === undefined)
 		throw new Error('the reply is not a protocol buffer');
 	return Object.fromEntries(Object.keys(schema).map((key) => {
@@ -3204,18 +3258,18 @@ const HEADER = {
 };
 const authenticateRpc = (user, password) => ({
 	method: 'Auth/Authenticate',
-	request: encodeMessage(user, password),
+	request: (0,_protobuf_js__WEBPACK_IMPORTED_MODULE_0__/* .encodeProtobuf */ .EP)(user, password),
 	reply: { 2: ['token', 'string'] },
 });
-const READ_RPC = { method: 'KV/Range', request: encodeMessage('health'), reply: {} };
+const READ_RPC = { method: 'KV/Range', request: (0,_protobuf_js__WEBPACK_IMPORTED_MODULE_0__/* .encodeProtobuf */ .EP)('health'), reply: {} };
 const ALARMS_RPC = {
 	method: 'Maintenance/Alarm',
-	request: encodeMessage(),
+	request: (0,_protobuf_js__WEBPACK_IMPORTED_MODULE_0__/* .encodeProtobuf */ .EP)(),
 	reply: { ...HEADER, 2: ['alarms', { 1: ['memberID', 'int'], 2: ['alarm', 'int'] }, 'repeated'] },
 };
 const STATUS_RPC = {
 	method: 'Maintenance/Status',
-	request: encodeMessage(),
+	request: (0,_protobuf_js__WEBPACK_IMPORTED_MODULE_0__/* .encodeProtobuf */ .EP)(),
 	reply: {
 		...HEADER,
 		2: ['version', 'string'],
@@ -3241,12 +3295,12 @@ const MEMBER = {
 };
 const MEMBERS_RPC = {
 	method: 'Cluster/MemberList',
-	request: encodeMessage(1n),
+	request: (0,_protobuf_js__WEBPACK_IMPORTED_MODULE_0__/* .encodeProtobuf */ .EP)(1n),
 	reply: { ...HEADER, 2: ['members', MEMBER, 'repeated'] },
 };
 const hashKvRpc = (revision) => ({
 	method: 'Maintenance/HashKV',
-	request: encodeMessage(BigInt.asUintN(64, BigInt(revision))),
+	request: (0,_protobuf_js__WEBPACK_IMPORTED_MODULE_0__/* .encodeProtobuf */ .EP)(BigInt(revision)),
 	reply: { ...HEADER, 2: ['hash', 'int'], 3: ['compact_revision', 'int'], 4: ['hash_revision', 'int'] },
 });
 
@@ -7020,91 +7074,34 @@ const scanSnapshot = async (head, chunks) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ke: function() { return /* binding */ decodeProtobuf; },
 /* harmony export */   PA: function() { return /* binding */ membersInSnapshot; },
 /* harmony export */   R0: function() { return /* binding */ lastWalEntry; },
-/* harmony export */   ST: function() { return /* binding */ toVarint; },
 /* harmony export */   Yw: function() { return /* binding */ peerUrlsInLogEntry; },
 /* harmony export */   Zz: function() { return /* binding */ snapshotIndex; },
 /* harmony export */   _6: function() { return /* binding */ recordsInWalTail; },
 /* harmony export */   h8: function() { return /* binding */ walIdentity; },
 /* harmony export */   o8: function() { return /* binding */ parseConfigSwitch; },
-/* harmony export */   pt: function() { return /* binding */ protobufFieldsByNumber; },
 /* harmony export */   vG: function() { return /* binding */ peerUrlsInRaftSnapshot; }
 /* harmony export */ });
-/* unused harmony exports bytesField, repeatedNumbers */
 /* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94772);
+/* harmony import */ var _api_protobuf_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43978);
 /* harmony import */ var _api_replies_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(43941);
 
 
-const decodeProtobuf = (octets) => {
-	const fields = [];
-	for (let at = 0; at < octets.length;) {
-		const tag = varintAt(octets, at);
-		const value = tag && varintAt(octets, tag.next);
-		if (tag === undefined || value === undefined || tag.value === 0n)
-			return undefined;
-		const number = Number(tag.value >> 3n);
-		at = value.next;
-		if ((tag.value & 7n) === 0n)
-			fields.push([number, value.value]);
-		else if ((tag.value & 7n) === 2n && BigInt(at) + value.value <= BigInt(octets.length)) {
-			fields.push([number, octets.subarray(at, at + Number(value.value))]);
-			at += Number(value.value);
-		}
-		else
-			return undefined;
-	}
-	return fields;
-};
-const protobufFieldsByNumber = (octets) => {
-	const fields = decodeProtobuf(octets);
-	return fields && new Map(fields);
-};
-const bytesField = (octets, number) => {
-	const value = octets && protobufFieldsByNumber(octets)?.get(number);
-	return typeof value === 'object' ? value : undefined;
-};
-const repeatedNumbers = (fields, number) => fields.flatMap(([field, value]) => {
-	if (field !== number)
-		return [];
-	return typeof value === 'bigint' ? [value] : unpackVarints(value);
-});
-const unpackVarints = (octets) => {
-	const numbers = [];
-	for (let at = 0; at < octets.length;) {
-		const number = varintAt(octets, at);
-		if (number === undefined)
-			break;
-		numbers.push(number.value);
-		at = number.next;
-	}
-	return numbers;
-};
-const toVarint = (value) => value < 0x80n ? [Number(value)] : [Number(value & 0x7fn) | 0x80, ...toVarint(value >> 7n)];
-const varintAt = (octets, begin) => {
-	let value = 0n;
-	for (let at = begin, shift = 0n; shift < 70n && at < octets.length; shift += 7n) {
-		const octet = octets[at++];
-		value |= BigInt(octet & 0x7f) << shift;
-		if (octet < 0x80)
-			return { value: BigInt.asUintN(64, value), next: at };
-	}
-	return undefined;
-};
+
 const membersInSnapshot = (file) => {
-	const snapshot = bytesField(file, 2);
-	const state = bytesField(bytesField(snapshot, 2), 1);
-	const raft = state && decodeProtobuf(state);
-	const listed = membersInV2Store(bytesField(snapshot, 1));
+	const snapshot = (0,_api_protobuf_js__WEBPACK_IMPORTED_MODULE_2__/* .bytesField */ .ae)(file, 2);
+	const state = (0,_api_protobuf_js__WEBPACK_IMPORTED_MODULE_2__/* .bytesField */ .ae)((0,_api_protobuf_js__WEBPACK_IMPORTED_MODULE_2__/* .bytesField */ .ae)(snapshot, 2), 1);
+	const raft = state && (0,_api_protobuf_js__WEBPACK_IMPORTED_MODULE_2__/* .decodeProtobuf */ .Ke)(state);
+	const listed = membersInV2Store((0,_api_protobuf_js__WEBPACK_IMPORTED_MODULE_2__/* .bytesField */ .ae)(snapshot, 1));
 	if (raft === undefined || listed.length === 0)
 		return undefined;
-	const hexIds = (field) => repeatedNumbers(raft, field).map((id) => id.toString(16));
+	const hexIds = (field) => (0,_api_protobuf_js__WEBPACK_IMPORTED_MODULE_2__/* .repeatedNumbers */ .dn)(raft, field).map((id) => id.toString(16));
 	return { raft: { voters: hexIds(1), learners: hexIds(2) }, listed: (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .raftMembersOf */ .Qt)(listed) };
 };
 const snapshotIndex = (file) => {
-	const metadata = bytesField(bytesField(file, 2), 2);
-	const index = metadata && decodeProtobuf(metadata)?.find(([field]) => field === 2)?.[1];
+	const metadata = (0,_api_protobuf_js__WEBPACK_IMPORTED_MODULE_2__/* .bytesField */ .ae)((0,_api_protobuf_js__WEBPACK_IMPORTED_MODULE_2__/* .bytesField */ .ae)(file, 2), 2);
+	const index = metadata && (0,_api_protobuf_js__WEBPACK_IMPORTED_MODULE_2__/* .decodeProtobuf */ .Ke)(metadata)?.find(([field]) => field === 2)?.[1];
 	return typeof index === 'bigint' ? index : undefined;
 };
 const membersInV2Store = (store) => {
@@ -7121,7 +7118,7 @@ const membersInV2Store = (store) => {
 		return [];
 	}
 };
-const peerUrlsInRaftSnapshot = (file) => membersInV2Store(bytesField(bytesField(file, 2), 1));
+const peerUrlsInRaftSnapshot = (file) => membersInV2Store((0,_api_protobuf_js__WEBPACK_IMPORTED_MODULE_2__/* .bytesField */ .ae)((0,_api_protobuf_js__WEBPACK_IMPORTED_MODULE_2__/* .bytesField */ .ae)(file, 2), 1));
 const peerUrlsInLogEntry = (json) => {
 	try {
 		const { id, peerURLs } = (0,_api_replies_js__WEBPACK_IMPORTED_MODULE_1__/* .asFields */ .qI)((0,_api_replies_js__WEBPACK_IMPORTED_MODULE_1__/* .parseExactJson */ .lQ)(json, 'member'));
@@ -7166,7 +7163,7 @@ const recordsInWalTail = (tail) => {
 };
 const lastWalEntry = (tail) => recordsInWalTail(tail)
 	.flatMap(({ kind, data }) => {
-	const entry = kind === ENTRY && data ? protobufFieldsByNumber(data) : undefined;
+	const entry = kind === ENTRY && data ? (0,_api_protobuf_js__WEBPACK_IMPORTED_MODULE_2__/* .protobufFieldsByNumber */ .pt)(data) : undefined;
 	const [term, index] = [entry?.get(2), entry?.get(3)];
 	return typeof term === 'bigint' && typeof index === 'bigint'
 		? [{ term: term.toString(), index: index.toString() }]
@@ -7179,7 +7176,7 @@ const recordSizeAt = (octets, at) => {
 	return high === (padding === 0 ? 0 : (0x80 | padding) << 8) ? size : -1;
 };
 const decodeRecord = (octets) => {
-	const record = protobufFieldsByNumber(octets);
+	const record = (0,_api_protobuf_js__WEBPACK_IMPORTED_MODULE_2__/* .protobufFieldsByNumber */ .pt)(octets);
 	const [kind, checksum, data] = [record?.get(1), record?.get(2), record?.get(3)];
 	if (typeof kind !== 'bigint' || !KINDS.includes(kind) || typeof checksum !== 'bigint')
 		return undefined;
@@ -7191,7 +7188,7 @@ const walIdentity = (head) => {
 		const size = head.readUIntLE(at, 6);
 		// Records are padded to eight bytes. The last byte of the length field holds the padding.
 		const paddedSize = size + (head[at + 7] & 0x80 ? head[at + 7] & 0x07 : 0);
-		const record = protobufFieldsByNumber(head.subarray(at + 8, at + 8 + size));
+		const record = (0,_api_protobuf_js__WEBPACK_IMPORTED_MODULE_2__/* .protobufFieldsByNumber */ .pt)(head.subarray(at + 8, at + 8 + size));
 		if (record === undefined)
 			return undefined;
 		if (record.get(1) === METADATA)
@@ -7201,7 +7198,7 @@ const walIdentity = (head) => {
 	return undefined;
 };
 const decodeIdentity = (metadata) => {
-	const fields = Buffer.isBuffer(metadata) ? protobufFieldsByNumber(metadata) : undefined;
+	const fields = Buffer.isBuffer(metadata) ? (0,_api_protobuf_js__WEBPACK_IMPORTED_MODULE_2__/* .protobufFieldsByNumber */ .pt)(metadata) : undefined;
 	const [memberId, clusterId] = [fields?.get(1), fields?.get(2)];
 	return typeof memberId === 'bigint' && typeof clusterId === 'bigint'
 		? { memberId: memberId.toString(16), clusterId: clusterId.toString(16) }
@@ -22894,7 +22891,7 @@ const withRaftStreamPeers = (reports, siteOf) => {
 		if (!siteToQuery)
 			return report;
 		const ids = reports.flatMap(({ name, memberId }) => (missingPeers.includes(name) ? memberId : []));
-		const streamingIds = (await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_6__/* .undefinedIfLate */ .Sq)((0,_host_service_js__WEBPACK_IMPORTED_MODULE_4__/* .peersWithOpenStream */ .QM)(siteToQuery, ids), METRICS_TIMEOUT_MS)) ?? [];
+		const streamingIds = (await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_6__/* .waitAtMost */ ._R)((0,_host_service_js__WEBPACK_IMPORTED_MODULE_4__/* .peersWithOpenStream */ .QM)(siteToQuery, ids), METRICS_TIMEOUT_MS)) ?? [];
 		return { ...report, peers: [...(report.peers ?? []), ...streamingIds] };
 	}));
 };
@@ -23047,7 +23044,7 @@ const keepAliveClient = (site) => {
 		get: async (request) => {
 			const began = performance.now();
 			const first = startMetricsRequest(agent, request, true);
-			const earlyReply = await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .undefinedIfLate */ .Sq)(first.reply, request.timeoutMs / 2);
+			const earlyReply = await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .waitAtMost */ ._R)(first.reply, request.timeoutMs / 2);
 			if (earlyReply?.kind === 'answered' || !first.reused())
 				return first.reply;
 			const second = metricsGetter(site)({ ...request, spentMs: performance.now() - began });
@@ -34120,7 +34117,7 @@ const startSnapshotLists = ({ inputs: { desired } }, sessions) => sessions.map(a
 const LIST_TIMEOUT_MS = 2000;
 const findNewestSnapshot = async ({ inputs: { desired }, progress, startedAt, signal }, lists) => {
 	const timeoutMs = signal.aborted ? 0 : LIST_TIMEOUT_MS;
-	const answers = await Promise.all(lists.map((list) => (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .undefinedIfLate */ .Sq)(list, timeoutMs)));
+	const answers = await Promise.all(lists.map((list) => (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .waitAtMost */ ._R)(list, timeoutMs)));
 	const read = answers.flatMap((answer) => (answer?.status === 'fulfilled' ? [answer.value] : []));
 	const found = (0,_plan_restore_choose_snapshot_js__WEBPACK_IMPORTED_MODULE_3__/* .newestCompleteSnapshot */ .G2)(read.flat(), progress.verdict?.clusterId ?? '', startedAt.toISOString());
 	return {
@@ -43109,7 +43106,6 @@ const askYesOrNo = async (prompt, question) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   AA: function() { return /* binding */ mustHurry; },
 /* harmony export */   Eu: function() { return /* binding */ untilAborted; },
-/* harmony export */   Sq: function() { return /* binding */ undefinedIfLate; },
 /* harmony export */   _R: function() { return /* binding */ waitAtMost; },
 /* harmony export */   e$: function() { return /* binding */ describeAbort; },
 /* harmony export */   fF: function() { return /* binding */ rejectIfLate; },
@@ -43142,20 +43138,16 @@ const untilAborted = (work, signal) => new Promise((resolve, reject) => {
 });
 const mustHurry = ({ aborted, reason }) => aborted && reason?.hasNoDeadline !== true;
 const describeAbort = ({ reason }) => reason?.isSelfAbort ? 'the run stopped' : 'the run was cancelled';
-const waitAtMost = async (work, ms) => {
-	let timer;
-	const late = new Promise((resolve) => (timer = setTimeout(resolve, ms)));
-	await Promise.race([work, late]).finally(() => clearTimeout(timer));
+const waitAtMost = (work, ms) => {
+	const timer = new AbortController();
+	return Promise.race([work, (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(ms, undefined, { signal: timer.signal })]).finally(() => timer.abort());
 };
 const rejectIfLate = async (work, ms) => {
-	let timer;
-	const late = new Promise((_, reject) => {
-		timer = setTimeout(() => reject(new Error(`no answer within ${(0,_format_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a3)(ms)}`)), ms);
-		timer.unref();
-	});
-	return Promise.race([work, late]).finally(() => clearTimeout(timer));
+	const results = await waitAtMost(Promise.all([work]), ms);
+	if (results === undefined)
+		throw new Error(`no answer within ${(0,_format_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a3)(ms)}`);
+	return results[0];
 };
-const undefinedIfLate = (work, ms) => Promise.race([work, (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(ms, undefined, { ref: false })]);
 
 
 /***/ }),
@@ -43398,4 +43390,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ed4851a1a93fa9679db0e3a8dbef90b2dee6537bd371b695fd23ca0ba6d0d208') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8541d3d5db090fd4af7371e14147319f42fabfe2c4be229face3e89e032fc334') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -52,8 +52,10 @@ const MAX_V2_NAMES = 10;
 /* harmony export */   _b: function() { return /* binding */ appliedIndex; }
 /* harmony export */ });
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98898);
+/* harmony import */ var _api_protobuf_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43978);
 /* harmony import */ var _database_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56555);
 /* harmony import */ var _wal_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(47348);
+
 
 
 
@@ -71,16 +73,15 @@ const STATE = 3n;
 const missingCommitRecord = (walTail, applied) => {
 	const records = (0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .recordsInWalTail */ ._6)(walTail);
 	const newest = records.findLast(({ kind }) => kind === STATE)?.data;
-	const state = newest && (0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .protobufFieldsByNumber */ .pt)(newest);
+	const state = newest && (0,_api_protobuf_js__WEBPACK_IMPORTED_MODULE_3__/* .protobufFieldsByNumber */ .pt)(newest);
 	const [term, vote, commit] = [1, 2, 3].map((field) => state?.get(field));
 	if (typeof term !== 'bigint' || typeof vote !== 'bigint' || typeof commit !== 'bigint')
 		return undefined;
 	if (applied <= commit || applied > BigInt((0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .lastWalEntry */ .R0)(walTail)?.index ?? 0))
 		return undefined;
 	const { checksum, next } = records.at(-1);
-	const data = Buffer.from([0x08, ...(0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .toVarint */ .ST)(term), 0x10, ...(0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .toVarint */ .ST)(vote), 0x18, ...(0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .toVarint */ .ST)(applied)]);
-	const sum = (0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .toVarint */ .ST)(BigInt(crc32c(checksum, data)));
-	const record = Buffer.from([0x08, Number(STATE), 0x10, ...sum, 0x1a, data.length, ...data]);
+	const data = (0,_api_protobuf_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeProtobuf */ .EP)(term, vote, applied);
+	const record = (0,_api_protobuf_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeProtobuf */ .EP)(STATE, BigInt(crc32c(checksum, data)), data);
 	// The last byte of the length field has the number of bytes that pad the record to a multiple of eight.
 	const padding = (8 - (record.length % 8)) % 8;
 	const length = Buffer.from([record.length, 0, 0, 0, 0, 0, 0, padding === 0 ? 0 : 0x80 | padding]);
@@ -16429,4 +16430,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ed4851a1a93fa9679db0e3a8dbef90b2dee6537bd371b695fd23ca0ba6d0d208') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8541d3d5db090fd4af7371e14147319f42fabfe2c4be229face3e89e032fc334') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -659,4 +659,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ed4851a1a93fa9679db0e3a8dbef90b2dee6537bd371b695fd23ca0ba6d0d208') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8541d3d5db090fd4af7371e14147319f42fabfe2c4be229face3e89e032fc334') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -3423,20 +3423,16 @@ const untilAborted = (work, signal) => new Promise((resolve, reject) => {
 });
 const mustHurry = ({ aborted, reason }) => aborted && reason?.hasNoDeadline !== true;
 const describeAbort = ({ reason }) => reason?.isSelfAbort ? 'the run stopped' : 'the run was cancelled';
-const waitAtMost = async (work, ms) => {
-	let timer;
-	const late = new Promise((resolve) => (timer = setTimeout(resolve, ms)));
-	await Promise.race([work, late]).finally(() => clearTimeout(timer));
+const waitAtMost = (work, ms) => {
+	const timer = new AbortController();
+	return Promise.race([work, (0,promises_namespaceObject.setTimeout)(ms, undefined, { signal: timer.signal })]).finally(() => timer.abort());
 };
 const rejectIfLate = async (work, ms) => {
-	let timer;
-	const late = new Promise((_, reject) => {
-		timer = setTimeout(() => reject(new Error(`no answer within ${formatDuration(ms)}`)), ms);
-		timer.unref();
-	});
-	return Promise.race([work, late]).finally(() => clearTimeout(timer));
+	const results = await waitAtMost(Promise.all([work]), ms);
+	if (results === undefined)
+		throw new Error(`no answer within ${formatDuration(ms)}`);
+	return results[0];
 };
-const undefinedIfLate = (work, ms) => Promise.race([work, sleep(ms, undefined, { ref: false })]);
 
 ;// CONCATENATED MODULE: ./src/forge/api.ts
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { waitAtMost, pause, untilAborted } from '../../src/time/abort.js'
+import { pause, rejectIfLate, waitAtMost, untilAborted } from '../../src/time/abort.js'
 
 const reason = new Error('enough')
 const never = new Promise<never>(() => {})
@@ -46,8 +46,13 @@ describe('waiting for work until a signal aborts', () => {
 
 describe('waiting for work with a time limit', () => {
   it('returns after the time limit at the latest, and passes on a failure', async () => {
-    await waitAtMost(never, 10)
-    await waitAtMost(Promise.resolve(), 60_000)
+    expect(await waitAtMost(never, 10)).toBeUndefined()
+    expect(await waitAtMost(Promise.resolve(7), 60_000)).toBe(7)
     await expect(waitAtMost(Promise.reject(reason), 60_000)).rejects.toBe(reason)
+  })
+
+  it('distinguishes a timeout from a result that is undefined', async () => {
+    await expect(rejectIfLate(never, 10)).rejects.toThrow('no answer within')
+    expect(await rejectIfLate(Promise.resolve(undefined), 60_000)).toBeUndefined()
   })
 })

@@ -6,7 +6,7 @@ import type { ClusterView, MemberView } from '../engine/driver.js'
 import { Failure, retryAfter, listOfProblems } from '../failure.js'
 import type { MemberState } from '../host/staged-files.js'
 import { withRaftStreamPeers } from '../observe/links.js'
-import { undefinedIfLate } from '../time/abort.js'
+import { waitAtMost } from '../time/abort.js'
 import {
   checkReady,
   type ObservationTargets,
@@ -152,7 +152,7 @@ const assumeOrReadServiceState = async (
   { ready, status }: PendingAnswers,
 ): Promise<Answer<Pick<MemberState, keyof typeof SERVING>>> => {
   const serving = Promise.all([ready, status]).then(([isReady, reported]) => isReady && reported.ok)
-  const isServing = targets.siteOf(member.name) ? undefinedIfLate(serving, USUAL_ANSWER_MS) : serving
+  const isServing = targets.siteOf(member.name) ? waitAtMost(serving, USUAL_ANSWER_MS) : serving
   return (await isServing) === true ? { ok: true, value: SERVING } : readServiceState(targets, member)
 }
 

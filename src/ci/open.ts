@@ -62,7 +62,7 @@ const resultSettings = ({ directory }: CiSettings): FileResults => ({
  * Waits at most `ms` until everything written to the streams has left the process. Node buffers what a slow
  * pipe does not accept, and `process.exit` would drop it. Never rejects.
  */
-export const flushStreams = (streams: readonly Writable[], ms: number): Promise<void> =>
+export const flushStreams = (streams: readonly Writable[], ms: number): Promise<unknown> =>
   waitAtMost(
     Promise.all(streams.map((stream) => new Promise<void>((resolve) => stream.write('', () => resolve())))),
     ms,

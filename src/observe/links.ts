@@ -15,7 +15,7 @@ import { connectFromHost, holdProbeListener } from '../host/network.js'
 import { peersWithOpenStream } from '../host/service.js'
 import type { Site } from '../host/site.js'
 import { OpenFailure, type HeldCommand, type HostSession } from '../ssh/host-session.js'
-import { undefinedIfLate } from '../time/abort.js'
+import { waitAtMost } from '../time/abort.js'
 import { pollUntil } from '../time/poll.js'
 import { type MemberMetrics, readMemberMetrics } from './metrics-client.js'
 
@@ -223,8 +223,7 @@ export const withRaftStreamPeers = (
       if (!siteToQuery) return report
       const ids = reports.flatMap(({ name, memberId }) => (missingPeers.includes(name) ? memberId : []))
 
-      const streamingIds =
-        (await undefinedIfLate(peersWithOpenStream(siteToQuery, ids), METRICS_TIMEOUT_MS)) ?? []
+      const streamingIds = (await waitAtMost(peersWithOpenStream(siteToQuery, ids), METRICS_TIMEOUT_MS)) ?? []
       return { ...report, peers: [...(report.peers ?? []), ...streamingIds] }
     }),
   )

@@ -8,7 +8,7 @@ import { METRICS_URL } from '../etcd/flags/flags.js'
 import type { Site } from '../host/site.js'
 import { forwardedAgent } from '../ssh/forward.js'
 import { OpenFailure } from '../ssh/host-session.js'
-import { undefinedIfLate } from '../time/abort.js'
+import { waitAtMost } from '../time/abort.js'
 import { readResponse } from './http-response.js'
 
 /**
@@ -203,7 +203,7 @@ export const keepAliveClient = (site: MetricsRoute): KeepAliveClient => {
     get: async (request) => {
       const began = performance.now()
       const first = startMetricsRequest(agent, request, true)
-      const earlyReply = await undefinedIfLate(first.reply, request.timeoutMs / 2)
+      const earlyReply = await waitAtMost(first.reply, request.timeoutMs / 2)
       if (earlyReply?.kind === 'answered' || !first.reused()) return first.reply
       const second = metricsGetter(site)({ ...request, spentMs: performance.now() - began })
       return Promise.any([first.reply, second].map(requireAnswer)).catch(() => second)

@@ -43,23 +43,18 @@ export interface SelfAbort {
 export const describeAbort = ({ reason }: AbortSignal): string =>
   (reason as Partial<SelfAbort> | undefined)?.isSelfAbort ? 'the run stopped' : 'the run was cancelled'
 
-/** Waits for `work` for at most `ms`. Rejects if `work` does, but not on a timeout. */
-export const waitAtMost = async (work: Promise<unknown>, ms: number): Promise<void> => {
-  let timer: NodeJS.Timeout | undefined
-  const late = new Promise<void>((resolve) => (timer = setTimeout(resolve, ms)))
-  await Promise.race([work, late]).finally(() => clearTimeout(timer))
+/**
+ * Returns the result of `work`, or undefined after `ms`. `AbortSignal.timeout` would not do: its timer lets
+ * the process end in the middle of the wait, without a report.
+ */
+export const waitAtMost = <T>(work: Promise<T>, ms: number): Promise<T | undefined> => {
+  const timer = new AbortController()
+  return Promise.race([work, sleep(ms, undefined, { signal: timer.signal })]).finally(() => timer.abort())
 }
 
-/** Returns the result of `work`, or rejects after `ms`. The timer does not keep the process alive. */
+/** Returns the result of `work`, or rejects after `ms`. */
 export const rejectIfLate = async <T>(work: Promise<T>, ms: number): Promise<T> => {
-  let timer: NodeJS.Timeout | undefined
-  const late = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error(`no answer within ${formatDuration(ms)}`)), ms)
-    timer.unref()
-  })
-  return Promise.race([work, late]).finally(() => clearTimeout(timer))
+  const results = await waitAtMost(Promise.all([work]), ms)
+  if (results === undefined) throw new Error(`no answer within ${formatDuration(ms)}`)
+  return results[0]
 }
-
-/** Returns the result of `work`, or undefined after `ms`. The timer does not keep the process alive. */
-export const undefinedIfLate = <T>(work: Promise<T>, ms: number): Promise<T | undefined> =>
-  Promise.race([work, sleep(ms, undefined, { ref: false })])

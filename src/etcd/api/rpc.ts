@@ -1,5 +1,5 @@
 /** The gRPC requests of a health check (etcd api/etcdserverpb/rpc.proto). */
-import { decodeProtobuf, toVarint } from '../storage/wal.js'
+import { decodeProtobuf, encodeProtobuf } from './protobuf.js'
 import type { Fields } from './replies.js'
 
 /** The fields of a message by number. They have the names of etcdctl's JSON, so one parser reads both. */
@@ -13,16 +13,6 @@ export interface Rpc {
   readonly request: Buffer
   readonly reply: Schema
 }
-
-/** Encodes values as the fields 1, 2 and so on of a message. */
-const encodeMessage = (...values: readonly (string | bigint)[]): Buffer =>
-  Buffer.from(
-    values.flatMap((value, index) => {
-      const tag = (index + 1) << 3
-      if (typeof value === 'bigint') return [tag, ...toVarint(value)]
-      return [tag | 2, ...toVarint(BigInt(Buffer.byteLength(value))), ...Buffer.from(value)]
-    }),
-  )
 
 /** Decodes a message, with integers as decimal strings. Skips unknown fields. Throws if it is invalid. */
 export const decodeMessage = (message: Buffer, schema: Schema): Fields => {
@@ -51,22 +41,22 @@ const HEADER: Schema = {
 
 export const authenticateRpc = (user: string, password: string): Rpc => ({
   method: 'Auth/Authenticate',
-  request: encodeMessage(user, password),
+  request: encodeProtobuf(user, password),
   reply: { 2: ['token', 'string'] },
 })
 
 /** The linearizable read of `etcdctl endpoint health`. */
-export const READ_RPC: Rpc = { method: 'KV/Range', request: encodeMessage('health'), reply: {} }
+export const READ_RPC: Rpc = { method: 'KV/Range', request: encodeProtobuf('health'), reply: {} }
 
 export const ALARMS_RPC: Rpc = {
   method: 'Maintenance/Alarm',
-  request: encodeMessage(),
+  request: encodeProtobuf(),
   reply: { ...HEADER, 2: ['alarms', { 1: ['memberID', 'int'], 2: ['alarm', 'int'] }, 'repeated'] },
 }
 
 export const STATUS_RPC: Rpc = {
   method: 'Maintenance/Status',
-  request: encodeMessage(),
+  request: encodeProtobuf(),
   reply: {
     ...HEADER,
     2: ['version', 'string'],
@@ -95,12 +85,12 @@ const MEMBER: Schema = {
 /** Requests a linearizable list, as etcdctl does. */
 export const MEMBERS_RPC: Rpc = {
   method: 'Cluster/MemberList',
-  request: encodeMessage(1n),
+  request: encodeProtobuf(1n),
   reply: { ...HEADER, 2: ['members', MEMBER, 'repeated'] },
 }
 
 export const hashKvRpc = (revision: string): Rpc => ({
   method: 'Maintenance/HashKV',
-  request: encodeMessage(BigInt.asUintN(64, BigInt(revision))),
+  request: encodeProtobuf(BigInt(revision)),
   reply: { ...HEADER, 2: ['hash', 'int'], 3: ['compact_revision', 'int'], 4: ['hash_revision', 'int'] },
 })

@@ -8,8 +8,9 @@
  * WAL.
  */
 import { compareVersions, parseVersion } from '../../cluster/version.js'
+import { encodeProtobuf, protobufFieldsByNumber } from '../api/protobuf.js'
 import { readDatabase } from './database.js'
-import { lastWalEntry, protobufFieldsByNumber, recordsInWalTail, toVarint } from './wal.js'
+import { lastWalEntry, recordsInWalTail } from './wal.js'
 
 /**
  * Checks whether a release (X.Y.Z) drops applied entries with `--force-new-cluster`. etcd pull requests 20339
@@ -48,9 +49,8 @@ export const missingCommitRecord = (walTail: Buffer, applied: bigint): CommitRec
   if (typeof term !== 'bigint' || typeof vote !== 'bigint' || typeof commit !== 'bigint') return undefined
   if (applied <= commit || applied > BigInt(lastWalEntry(walTail)?.index ?? 0)) return undefined
   const { checksum, next } = records.at(-1)!
-  const data = Buffer.from([0x08, ...toVarint(term), 0x10, ...toVarint(vote), 0x18, ...toVarint(applied)])
-  const sum = toVarint(BigInt(crc32c(checksum, data)))
-  const record = Buffer.from([0x08, Number(STATE), 0x10, ...sum, 0x1a, data.length, ...data])
+  const data = encodeProtobuf(term, vote, applied)
+  const record = encodeProtobuf(STATE, BigInt(crc32c(checksum, data)), data)
   // The last byte of the length field has the number of bytes that pad the record to a multiple of eight.
   const padding = (8 - (record.length % 8)) % 8
   const length = Buffer.from([record.length, 0, 0, 0, 0, 0, 0, padding === 0 ? 0 : 0x80 | padding])

@@ -2,73 +2,8 @@
 import type { DataIdentity } from '../../cluster/observed-host.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
 import { type RaftMembers, raftMembersOf } from '../../cluster/status/raft-members.js'
+import { bytesField, decodeProtobuf, protobufFieldsByNumber, repeatedNumbers } from '../api/protobuf.js'
 import { type Fields, asFields, asHexId, parseExactJson, asString, asStrings } from '../api/replies.js'
-
-/** A field of a protocol buffer: its number, and its value, a number or octets. */
-export type ProtobufField = readonly [number, bigint | Buffer]
-
-/** Returns all fields of a protocol buffer in order. Undefined unless they are all varints or bytes. */
-export const decodeProtobuf = (octets: Buffer): readonly ProtobufField[] | undefined => {
-  const fields: ProtobufField[] = []
-  for (let at = 0; at < octets.length;) {
-    const tag = varintAt(octets, at)
-    const value = tag && varintAt(octets, tag.next)
-    if (tag === undefined || value === undefined || tag.value === 0n) return undefined
-    const number = Number(tag.value >> 3n)
-    at = value.next
-    if ((tag.value & 7n) === 0n) fields.push([number, value.value])
-    else if ((tag.value & 7n) === 2n && BigInt(at) + value.value <= BigInt(octets.length)) {
-      fields.push([number, octets.subarray(at, at + Number(value.value))])
-      at += Number(value.value)
-    } else return undefined
-  }
-  return fields
-}
-
-/**
- * Returns the fields of a protocol buffer by number, or undefined if it cannot be decoded. Only the last
- * value of a repeated field is kept.
- */
-export const protobufFieldsByNumber = (octets: Buffer): ReadonlyMap<number, bigint | Buffer> | undefined => {
-  const fields = decodeProtobuf(octets)
-  return fields && new Map(fields)
-}
-
-export const bytesField = (octets: Buffer | undefined, number: number): Buffer | undefined => {
-  const value = octets && protobufFieldsByNumber(octets)?.get(number)
-  return typeof value === 'object' ? value : undefined
-}
-
-/** Returns the numbers in a repeated field of a protocol buffer, packed or not. */
-export const repeatedNumbers = (fields: readonly ProtobufField[], number: number): readonly bigint[] =>
-  fields.flatMap(([field, value]) => {
-    if (field !== number) return []
-    return typeof value === 'bigint' ? [value] : unpackVarints(value)
-  })
-
-const unpackVarints = (octets: Buffer): readonly bigint[] => {
-  const numbers: bigint[] = []
-  for (let at = 0; at < octets.length;) {
-    const number = varintAt(octets, at)
-    if (number === undefined) break
-    numbers.push(number.value)
-    at = number.next
-  }
-  return numbers
-}
-
-export const toVarint = (value: bigint): readonly number[] =>
-  value < 0x80n ? [Number(value)] : [Number(value & 0x7fn) | 0x80, ...toVarint(value >> 7n)]
-
-const varintAt = (octets: Buffer, begin: number): { value: bigint; next: number } | undefined => {
-  let value = 0n
-  for (let at = begin, shift = 0n; shift < 70n && at < octets.length; shift += 7n) {
-    const octet = octets[at++]!
-    value |= BigInt(octet & 0x7f) << shift
-    if (octet < 0x80) return { value: BigInt.asUintN(64, value), next: at }
-  }
-  return undefined
-}
 
 /** The members in a raft snapshot, according to raft's configuration and to etcd's member list. */
 export interface SnapshotMembers {

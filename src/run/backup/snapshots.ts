@@ -11,7 +11,7 @@ import {
   storedSnapshot,
 } from '../../plan/restore/choose-snapshot.js'
 import type { HostSession } from '../../ssh/host-session.js'
-import { undefinedIfLate } from '../../time/abort.js'
+import { waitAtMost } from '../../time/abort.js'
 import { formatAge } from '../../time/format.js'
 import type { Run } from '../run.js'
 
@@ -71,7 +71,7 @@ export const findNewestSnapshot = async (
   lists: SnapshotLists,
 ): Promise<SnapshotSearch> => {
   const timeoutMs = signal.aborted ? 0 : LIST_TIMEOUT_MS
-  const answers = await Promise.all(lists.map((list) => undefinedIfLate(list, timeoutMs)))
+  const answers = await Promise.all(lists.map((list) => waitAtMost(list, timeoutMs)))
   const read = answers.flatMap((answer) => (answer?.status === 'fulfilled' ? [answer.value] : []))
   const found = newestCompleteSnapshot(
     read.flat(),
