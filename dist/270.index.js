@@ -34910,11 +34910,13 @@ const logService = (run, { member, layout: { serviceName } }, [status, journal],
 /* harmony export */   MK: function() { return /* binding */ closeSessions; },
 /* harmony export */   Uh: function() { return /* binding */ retryingOpener; }
 /* harmony export */ });
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52335);
-/* harmony import */ var _ssh_session_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2673);
-/* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(2343);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56622);
+/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+/* harmony import */ var _ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52335);
+/* harmony import */ var _ssh_session_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(2673);
+/* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2343);
+/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56622);
+
 
 
 
@@ -34922,12 +34924,16 @@ const logService = (run, { member, layout: { serviceName } }, [status, journal],
 
 const RETRY_MS = 2000;
 const MAX_RETRY_MS = 10_000;
+const BUSY_SSHD_MS = 30_000;
+const retryPauseMs = (pauses, leftMs) => Math.min(RETRY_MS * 2 ** pauses, MAX_RETRY_MS, leftMs);
 const closeSessions = async (sessions) => {
 	await Promise.all(sessions.map((session) => session.close()));
 };
 const retryingOpener = (run, members, options, needs) => {
 	const end = performance.now() + run.inputs.waitForHostsMs;
-	const open = openerWithPinnedKeys(options);
+	const openOnce = openerWithPinnedKeys(options);
+	// `wait-for-hosts` also covers a busy sshd.
+	const open = run.inputs.waitForHostsMs > 0 ? openOnce : retryingBusyHosts(run, openOnce);
 	return async () => {
 		const failed = new Map();
 		let pauses = 0;
@@ -34938,7 +34944,7 @@ const retryingOpener = (run, members, options, needs) => {
 				failed.delete(member);
 			for (const [member, failure] of failures)
 				failed.set(member, failure);
-			const booting = members.filter((member) => (0,_ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .mayBeBooting */ .rB)(failed.get(member)));
+			const booting = members.filter((member) => (0,_ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .mayBeBooting */ .rB)(failed.get(member)));
 			const leftMs = end - performance.now();
 			const isWaitOver = booting.length === 0 || leftMs <= 0 || (needs === 'all' && booting.length < failed.size);
 			if (isWaitOver && sessions.length + failed.size === members.length) {
@@ -34955,9 +34961,40 @@ const retryingOpener = (run, members, options, needs) => {
 			if (isWaitOver)
 				continue;
 			if (pauses === 0)
-				announceWait(run, booting, failed.get(booting[0]));
-			await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_3__/* .pause */ .v7)(Math.min(RETRY_MS * 2 ** pauses++, MAX_RETRY_MS, leftMs), run.signal);
+				announceWait(run, run.inputs.waitForHostsMs, booting, failed.get(booting[0]));
+			await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .pause */ .v7)(retryPauseMs(pauses++, leftMs), run.signal);
 		}
+	};
+};
+const retryingBusyHosts = (run, open) => {
+	const { operation, health } = run.inputs.desired;
+	const waitMs = (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isHealthCheck */ .v9)(operation) ? health.timeoutMs : BUSY_SSHD_MS;
+	const end = performance.now() + waitMs;
+	return async (members) => {
+		const sessions = [];
+		const failed = new Map();
+		for (let wanted = members, pauses = 0;; pauses++) {
+			const opened = await open(wanted);
+			sessions.push(...opened.sessions);
+			for (const member of wanted)
+				failed.delete(member);
+			for (const [member, failure] of opened.failures)
+				failed.set(member, failure);
+			wanted = members.filter((member) => (0,_ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .isThrottled */ .B5)(failed.get(member)));
+			const leftMs = end - performance.now();
+			if (wanted.length === 0 || leftMs <= 0)
+				break;
+			if (pauses === 0)
+				announceWait(run, waitMs, wanted, failed.get(wanted[0]));
+			await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .pause */ .v7)(retryPauseMs(pauses, leftMs), run.signal).catch(async (error) => {
+				await closeSessions(sessions);
+				throw error;
+			});
+		}
+		return {
+			sessions: members.flatMap(({ name }) => sessions.find(({ member }) => member === name) ?? []),
+			failures: [...failed],
+		};
 	};
 };
 const openerWithPinnedKeys = (options) => {
@@ -34967,7 +35004,7 @@ const openerWithPinnedKeys = (options) => {
 		options.onAcceptedKey?.(line, ...details);
 	};
 	return async (members) => {
-		const { sessions, failures } = await (0,_ssh_session_js__WEBPACK_IMPORTED_MODULE_2__/* .openReachableSessions */ .rp)(members, {
+		const { sessions, failures } = await (0,_ssh_session_js__WEBPACK_IMPORTED_MODULE_3__/* .openReachableSessions */ .rp)(members, {
 			...options,
 			knownHosts,
 			onAcceptedKey,
@@ -34976,13 +35013,13 @@ const openerWithPinnedKeys = (options) => {
 		return { sessions, failures: missing.map((member, index) => [member, failures[index]]) };
 	};
 };
-const announceWait = ({ ci, inputs }, members, cause) => {
+const announceWait = ({ ci }, waitMs, members, cause) => {
 	const names = members.map(({ name }) => name).join(', ');
-	ci.info(`waiting up to ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatAge */ .nV)(inputs.waitForHostsMs)} for ${names}: ${(0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .errorClause */ .Y7)(cause)}`);
+	ci.info(`waiting up to ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatAge */ .nV)(waitMs)} for ${names}: ${(0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .errorClause */ .Y7)(cause)}`);
 };
-const withWaitTime = ({ inputs }, failure) => failure instanceof _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR && (0,_ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .mayBeBooting */ .rB)(failure)
+const withWaitTime = ({ inputs }, failure) => failure instanceof _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR && (0,_ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .mayBeBooting */ .rB)(failure)
 	? failure.withFacts({
-		what: `${failure.facts.what} after waiting ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatAge */ .nV)(inputs.waitForHostsMs)} (wait-for-hosts)`,
+		what: `${failure.facts.what} after waiting ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatAge */ .nV)(inputs.waitForHostsMs)} (wait-for-hosts)`,
 	})
 	: failure;
 const untilAnyHostAnswers = async (run, open) => {
@@ -34993,17 +35030,17 @@ const untilAnyHostAnswers = async (run, open) => {
 		const opened = await open();
 		if (opened.sessions.length > 0)
 			return opened;
-		const failure = (0,_ssh_session_js__WEBPACK_IMPORTED_MODULE_2__/* .combineHostFailures */ .PA)(opened.failures, members.length);
+		const failure = (0,_ssh_session_js__WEBPACK_IMPORTED_MODULE_3__/* .combineHostFailures */ .PA)(opened.failures, members.length);
 		const to = performance.now();
-		if (to >= end || !opened.failures.every(_ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .isTransient */ .dg))
+		if (to >= end || !opened.failures.every(_ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .isTransient */ .dg))
 			throw failure;
-		const cause = (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .errorClause */ .Y7)(failure);
+		const cause = (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .errorClause */ .Y7)(failure);
 		const { failedConnections = [] } = run.progress;
 		if (failedConnections.length === 0)
-			run.ci.info(`waiting up to ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatDuration */ .a3)(health.timeoutMs)}: ${cause}`);
+			run.ci.info(`waiting up to ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatDuration */ .a3)(health.timeoutMs)}: ${cause}`);
 		const errors = [{ kind: 'status', severity: 'error', members: [], cause, next: '' }];
 		run.progress.failedConnections = [...failedConnections, { from, to, errors, endpoints: [] }];
-		await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_3__/* .pause */ .v7)(Math.min(RETRY_MS, end - to), run.signal);
+		await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .pause */ .v7)(Math.min(RETRY_MS, end - to), run.signal);
 	}
 };
 
@@ -39653,6 +39690,7 @@ const sendSignedLoginRequest = (client, key, data, signature) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   B5: function() { return /* binding */ isThrottled; },
 /* harmony export */   GZ: function() { return /* binding */ lacksEd25519; },
 /* harmony export */   IG: function() { return /* binding */ isKeyRejected; },
 /* harmony export */   R0: function() { return /* binding */ isUnreachable; },
@@ -39700,6 +39738,10 @@ const isUnreachable = (error) => {
 		return problem.stage === 'tcp';
 	return problem?.kind === 'forward' && problem.failure.kind !== 'prohibited';
 };
+const isThrottled = (error) => {
+	const [problem] = (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_7__/* .connectProblems */ .Hl)(error);
+	return problem?.kind === 'closed' && THROTTLED.test(problem.preamble);
+};
 const isTransient = (error) => {
 	const [problem] = (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_7__/* .connectProblems */ .Hl)(error);
 	if (problem?.kind === 'socket')
@@ -39707,14 +39749,12 @@ const isTransient = (error) => {
 	if (problem?.kind === 'login')
 		return problem.banner.includes('System is booting up');
 	if (problem?.kind === 'closed')
-		return problem.preamble === '';
+		return problem.preamble === '' || isThrottled(error);
 	return problem?.kind === 'timeout' || isUnreachable(error);
 };
 const mayBeBooting = (error) => {
 	const [problem] = (0,_failure_kinds_js__WEBPACK_IMPORTED_MODULE_7__/* .connectProblems */ .Hl)(error);
 	if (problem?.kind === 'socket' || problem?.kind === 'proxy')
-		return true;
-	if (problem?.kind === 'closed' && THROTTLED.test(problem.preamble))
 		return true;
 	return (problem?.kind === 'login' && problem.banner.includes('System is going down')) || isTransient(error);
 };
@@ -43390,4 +43430,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8541d3d5db090fd4af7371e14147319f42fabfe2c4be229face3e89e032fc334') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '6d291b8b0b7e1c8df669c421f2b0758a4d7214aeacf27724a16a88e8d30cebdd') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -171,3 +171,30 @@ it('accept-new reports each host key once, although the wait logs in twice', asy
   )
   expect(lines.filter((line) => line.includes('accepted host key'))).toHaveLength(2)
 })
+
+it.each(['health', 'plan', 'backup'])(
+  '%s retries a busy sshd, and keeps the other logins',
+  async (operation) => {
+    const hosts = [await host('throttled'), await host('up')]
+    const lines: string[] = []
+    atEachPause((count) => count === 3 && (hosts[0]!.state = 'up'))
+    const run = runOn(hosts, { operation, 'wait-for-hosts': '0s' }, (line) => lines.push(line))
+    const open = operation === 'plan' ? withSessions : withReachableHosts
+    expect(await open(run, memberNames)).toEqual(['m1', 'm2'])
+    expect(lines).toEqual([expect.stringMatching(/^waiting up to .* for m1: .*Not allowed at this time/)])
+    expect(hosts.map(({ connections }) => connections)).toEqual([4, 1])
+  },
+)
+
+it('health retries a busy jump host until health-timeout, and then reports it', async () => {
+  const [jump, target] = [await host('throttled'), await host('up')]
+  const run = runOn([target], {
+    operation: 'health',
+    'wait-for-hosts': '0s',
+    'health-timeout': '1s',
+    'ssh-jump': `127.0.0.1:${jump.port}`,
+    'ssh-known-hosts': `${jump.knownHosts}\n${target.knownHosts}`,
+  })
+  await expect(withReachableHosts(run, memberNames)).rejects.toThrow('refuses connections from here for now')
+  expect(jump.connections).toBeGreaterThan(1)
+})

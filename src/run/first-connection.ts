@@ -1,7 +1,8 @@
-/** Retries the first connection of a run, for `wait-for-hosts` and for `health-timeout`. */
+/** Retries the first connection of a run, for a busy sshd, for `wait-for-hosts` and for `health-timeout`. */
 import type { Member } from '../cluster/member.js'
+import { isHealthCheck } from '../cluster/operations.js'
 import { errorClause, Failure } from '../failure.js'
-import { isTransient, mayBeBooting } from '../ssh/connect-failure.js'
+import { isThrottled, isTransient, mayBeBooting } from '../ssh/connect-failure.js'
 import type { HostSession } from '../ssh/host-session.js'
 import {
   combineHostFailures,
@@ -18,6 +19,12 @@ const RETRY_MS = 2000
 /** `ufw limit` blocks an address at six connections in 30 s, so the pauses grow to this length. */
 const MAX_RETRY_MS = 10_000
 
+/** How long operations other than a health check retry a busy sshd. */
+const BUSY_SSHD_MS = 30_000
+
+const retryPauseMs = (pauses: number, leftMs: number): number =>
+  Math.min(RETRY_MS * 2 ** pauses, MAX_RETRY_MS, leftMs)
+
 export const closeSessions = async (sessions: readonly HostSession[]): Promise<void> => {
   await Promise.all(sessions.map((session) => session.close()))
 }
@@ -33,7 +40,9 @@ export const retryingOpener = (
   needs: 'all' | 'any',
 ): (() => Promise<OpenedSessions>) => {
   const end = performance.now() + run.inputs.waitForHostsMs
-  const open = openerWithPinnedKeys(options)
+  const openOnce = openerWithPinnedKeys(options)
+  // `wait-for-hosts` also covers a busy sshd.
+  const open = run.inputs.waitForHostsMs > 0 ? openOnce : retryingBusyHosts(run, openOnce)
   return async () => {
     const failed = new Map<Member, unknown>()
     let pauses = 0
@@ -58,8 +67,42 @@ export const retryingOpener = (
       await closeSessions(sessions)
       wanted = isWaitOver ? members.filter((member) => !failed.has(member)) : booting
       if (isWaitOver) continue
-      if (pauses === 0) announceWait(run, booting, failed.get(booting[0]!))
-      await pause(Math.min(RETRY_MS * 2 ** pauses++, MAX_RETRY_MS, leftMs), run.signal)
+      if (pauses === 0) announceWait(run, run.inputs.waitForHostsMs, booting, failed.get(booting[0]!))
+      await pause(retryPauseMs(pauses++, leftMs), run.signal)
+    }
+  }
+}
+
+type Opener = ReturnType<typeof openerWithPinnedKeys>
+
+/**
+ * A busy sshd drops new connections at random (MaxStartups), so this retries only those hosts, and keeps the
+ * sessions that it has.
+ */
+const retryingBusyHosts = (run: Run, open: Opener): Opener => {
+  const { operation, health } = run.inputs.desired
+  const waitMs = isHealthCheck(operation) ? health.timeoutMs : BUSY_SSHD_MS
+  const end = performance.now() + waitMs
+  return async (members) => {
+    const sessions: HostSession[] = []
+    const failed = new Map<Member, unknown>()
+    for (let wanted = members, pauses = 0; ; pauses++) {
+      const opened = await open(wanted)
+      sessions.push(...opened.sessions)
+      for (const member of wanted) failed.delete(member)
+      for (const [member, failure] of opened.failures) failed.set(member, failure)
+      wanted = members.filter((member) => isThrottled(failed.get(member)))
+      const leftMs = end - performance.now()
+      if (wanted.length === 0 || leftMs <= 0) break
+      if (pauses === 0) announceWait(run, waitMs, wanted, failed.get(wanted[0]!))
+      await pause(retryPauseMs(pauses, leftMs), run.signal).catch(async (error: unknown) => {
+        await closeSessions(sessions)
+        throw error
+      })
+    }
+    return {
+      sessions: members.flatMap(({ name }) => sessions.find(({ member }) => member === name) ?? []),
+      failures: [...failed],
     }
   }
 }
@@ -82,9 +125,9 @@ const openerWithPinnedKeys = (options: OpenOptions) => {
   }
 }
 
-const announceWait = ({ ci, inputs }: Run, members: readonly Member[], cause: unknown): void => {
+const announceWait = ({ ci }: Run, waitMs: number, members: readonly Member[], cause: unknown): void => {
   const names = members.map(({ name }) => name).join(', ')
-  ci.info(`waiting up to ${formatAge(inputs.waitForHostsMs)} for ${names}: ${errorClause(cause)}`)
+  ci.info(`waiting up to ${formatAge(waitMs)} for ${names}: ${errorClause(cause)}`)
 }
 
 const withWaitTime = ({ inputs }: Run, failure: unknown): unknown =>

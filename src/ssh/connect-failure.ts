@@ -45,6 +45,12 @@ export const isUnreachable = (error: unknown): boolean => {
   return problem?.kind === 'forward' && problem.failure.kind !== 'prohibited'
 }
 
+/** Checks whether sshd dropped the connection because too many logins are pending or have failed. */
+export const isThrottled = (error: unknown): boolean => {
+  const [problem] = connectProblems(error)
+  return problem?.kind === 'closed' && THROTTLED.test(problem.preamble)
+}
+
 /**
  * Checks whether a later connection may succeed, as after a reboot or a restart of sshd. An unknown name, a
  * rejected key and a wrong host key are permanent. pam_nologin rejects logins only during a boot.
@@ -53,18 +59,17 @@ export const isTransient = (error: unknown): boolean => {
   const [problem] = connectProblems(error)
   if (problem?.kind === 'socket') return problem.code !== 'ENOTFOUND'
   if (problem?.kind === 'login') return problem.banner.includes('System is booting up')
-  if (problem?.kind === 'closed') return problem.preamble === ''
+  if (problem?.kind === 'closed') return problem.preamble === '' || isThrottled(error)
   return problem?.kind === 'timeout' || isUnreachable(error)
 }
 
 /**
- * Checks whether a newly created host could fail in this way. Its name may not be published yet, its tunnel
- * agent may not be running, and sshd throttles a client after logins that pam_nologin has rejected.
+ * Checks whether a newly created host could fail in this way. Its name may not be published yet, and its
+ * tunnel agent may not be running.
  */
 export const mayBeBooting = (error: unknown): boolean => {
   const [problem] = connectProblems(error)
   if (problem?.kind === 'socket' || problem?.kind === 'proxy') return true
-  if (problem?.kind === 'closed' && THROTTLED.test(problem.preamble)) return true
   return (problem?.kind === 'login' && problem.banner.includes('System is going down')) || isTransient(error)
 }
 
