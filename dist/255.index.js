@@ -4400,6 +4400,11 @@ const requireTestRestoreMatches = async (snapshot) => {
 			? fail(`etcd does not start on it: ${why}`, { next: DAMAGED_ADVICE }, [DAMAGED_KIND])
 			: fail(`etcd does not start on it: ${why}`, (0,src_failure/* retryAfter */.P9)('check the disk there (dmesg)'));
 	};
+	const free = await (0,host_snapshot/* queryFreeSpace */.BO)(site, (0,cluster_paths/* parentOf */.gN)(temporaryPath));
+	if (free < snapshot.bytesForTest) {
+		const why = `its disk has ${(0,cluster_sizes/* inMebibytes */.Ko)(free)} free, and ${(0,cluster_sizes/* inMebibytes */.Ko)(snapshot.bytesForTest)} are needed`;
+		throw explain({ why, isRejected: false, nextStep: (0,src_failure/* retryAfter */.P9)('free some space there') });
+	}
 	const tlsPair = await createScratchKeyPair();
 	const request = { path: temporaryPath, tlsPair, readTimeoutMs: stepMs, explain };
 	const restored = await (0,scratch_member/* withNewSnapshotRestored */.T0)(site, request, async (etcdctl) => {
@@ -4479,9 +4484,10 @@ const searchForDamage = (snapshot) => requireTestRestoreMatches({ ...snapshot, f
 		throw error;
 	return { unchecked: `no test restore showed that etcd can read it (${error.facts.why})` };
 });
-const takeSnapshot = async ({ site, cleanupSite, access, createScratchKeyPair, status }, { dir, verify, pathsToDelete, compared, record: requestedRecord }, now) => {
+const takeSnapshot = async ({ site, cleanupSite, access, createScratchKeyPair, status }, { dir, verify, reserve, pathsToDelete, compared, record: requestedRecord }, now) => {
 	await requireHealthySource(site, access);
-	const temporaryPath = await (0,host_snapshot/* prepareSnapshot */.s5)(site, dir, (0,cluster_sizes/* spaceForSnapshot */.QR)(status.dbSize, verify), temporary/* MARKER_DIR */.$);
+	const neededBytes = (0,cluster_sizes/* spaceForSnapshot */.QR)(status.dbSize, verify) + reserve;
+	const temporaryPath = await (0,host_snapshot/* prepareSnapshot */.s5)(site, dir, neededBytes, temporary/* MARKER_DIR */.$);
 	const valueOrThrow = (what, answer) => {
 		if (answer.ok)
 			return answer.value;
@@ -4508,7 +4514,17 @@ const takeSnapshot = async ({ site, cleanupSite, access, createScratchKeyPair, s
 		]);
 		const { revision, hash, totalKeys } = valueOrThrow('the snapshot cannot be read back', (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,storage_data/* snapshotStatus */.xL)(status.version, temporaryPath)), storage_data/* parseSnapshotStatus */.C7));
 		const { version } = status;
-		const snapshot = { site, access, createScratchKeyPair, temporaryPath, revision, verify, stepMs };
+		const bytesForTest = (0,cluster_sizes/* spaceForScratch */.kM)(checked.size) + reserve;
+		const snapshot = {
+			site,
+			access,
+			createScratchKeyPair,
+			temporaryPath,
+			revision,
+			verify,
+			bytesForTest,
+			stepMs,
+		};
 		const restoredRevision = await requireSnapshotMatchesMember(snapshot, {
 			before: status.revision,
 			after: statusAfter,
@@ -5102,11 +5118,18 @@ async function* otherVotersLeaderLast(others, source, reasons) {
 	yield* leaders;
 }
 
+// EXTERNAL MODULE: ./src/plan/checks/space.ts
+var space = __webpack_require__(51075);
 // EXTERNAL MODULE: ./src/plan/warnings/v2-keys.ts
 var v2_keys = __webpack_require__(29126);
 // EXTERNAL MODULE: ./src/time/live.ts
 var live = __webpack_require__(9159);
 ;// CONCATENATED MODULE: ./src/apply/stages/snapshot.ts
+
+
+
+
+
 
 
 
@@ -5171,6 +5194,8 @@ const takeAndLogSnapshot = async (context, host, { deletes = [], keeps: earlierR
 			member: member.name,
 		});
 	}
+	if (desired.operation === 'restore')
+		await waitForCompaction(context, host, answer.value.dbSize);
 	const cleanupSite = context.cleanupSites.find((candidate) => candidate.member === member.name) ?? site;
 	const { createScratchKeyPair } = context.fileProvider;
 	const source = { site, cleanupSite, access, createScratchKeyPair, status: answer.value };
@@ -5179,7 +5204,8 @@ const takeAndLogSnapshot = async (context, host, { deletes = [], keeps: earlierR
 	// The snapshot's record stores `snapshot-keep`, so that a run that omits the input retains its value.
 	const keep = isKeepOmitted ? earlierRetention : { count, time: startedAt.toISOString() };
 	const record = { takenBy: desired.operation, ...(keep && { keep }) };
-	const request = { dir, verify, compared, record, pathsToDelete: deletes.map(({ path }) => path) };
+	const reserve = (0,space/* reserveBesideSnapshots */.id)((0,state_hosts/* hostOf */.w4)(context.observed, member), answer.value.dbSize);
+	const request = { dir, verify, reserve, compared, record, pathsToDelete: deletes.map(({ path }) => path) };
 	const taken = await takeSnapshot(source, request, startedAt);
 	activity.clear(snapshot_PROGRESS_KEY);
 	// The last line of a backup has the path and the revision.
@@ -5206,6 +5232,11 @@ const takeAndLogSnapshot = async (context, host, { deletes = [], keeps: earlierR
 	return { ...taken, unchecked: [...taken.unchecked, ...v2Warnings.map(message/* renderMessage */.e4)] };
 };
 const snapshot_PROGRESS_KEY = 'snapshot';
+const waitForCompaction = async ({ activity }, { site, currentMember }, dbSize) => {
+	activity.set(`waiting for ${currentMember.name} to compact the restored data`, snapshot_PROGRESS_KEY);
+	const access = { endpoint: currentMember.clientUrl, commandTimeoutMs: (0,cluster_sizes/* timeForDatabase */.eH)(dbSize) };
+	await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* compactCommand */.f4)(access, '0'));
+};
 const downloadSnapshot = async ({ desired: { snapshot: policy }, say, warn, activity, encrypt }, { site }, { path, sha256, size }) => {
 	if (policy.download === '')
 		return undefined;
@@ -10247,8 +10278,8 @@ var health_advice = __webpack_require__(16888);
 var health_verdict = __webpack_require__(10415);
 // EXTERNAL MODULE: ./src/plan/checks/alarms.ts
 var alarms = __webpack_require__(86439);
-// EXTERNAL MODULE: ./src/plan/stages/change.ts
-var change = __webpack_require__(58699);
+// EXTERNAL MODULE: ./src/plan/stages/snapshot-host.ts
+var snapshot_host = __webpack_require__(5878);
 ;// CONCATENATED MODULE: ./src/plan/data/backup-endpoints.ts
 
 
@@ -10281,7 +10312,7 @@ const endpointsWithData = ({ verdict, cluster }) => {
 	const agreeing = (0,backup/* agreeingMajority */.I_)(cluster);
 	return verdict.endpoints.filter(({ name, down, version, isLearner }) => !down && version !== '' && !isLearner && (agreeing?.includes(name) ?? true));
 };
-const sourceEndpoint = (observed) => (0,change/* preferFollower */.nN)(endpointsWithData(observed));
+const sourceEndpoint = (observed) => (0,snapshot_host/* followersFirst */.mN)(endpointsWithData(observed))[0];
 const planBackupFromEndpoints = (observed, directory) => {
 	const { verdict, cluster } = observed;
 	const agreeing = (0,backup/* agreeingMajority */.I_)(cluster);
@@ -10980,14 +11011,15 @@ const decideBackup = async (initialRun, run, sites) => {
 	const runOnReached = (0,run_run/* withDesired */.Be)(run, { ...desired, members: reached, snapshot: always });
 	const hostsAndCluster = await (0,run_observation/* observeHosts */.Aq)(runOnReached, sites);
 	return run.group('Plan', async () => {
-		const [withComparison, listing, oldData] = await Promise.all([
-			withSourceCompared(run, sites, hostsAndCluster),
-			(0,backup_snapshots/* snapshotsForPlan */.al)(run, sites),
+		// The stored snapshots decide which member provides the next one.
+		const snapshots = await (0,backup_snapshots/* snapshotsForPlan */.al)(run, sites);
+		const [withComparison, oldData] = await Promise.all([
+			withSourceCompared(run, sites, { ...hostsAndCluster, snapshots }),
 			desired.removeOldDataMs === undefined
 				? undefined
 				: findOldData((0,run_run/* withDesired */.Be)(run, withRequestedDirectories(run.inputs.desired, initialRun.inputs.desired)), sites),
 		]);
-		const observed = { ...withComparison, snapshots: listing, ...(oldData && { oldData }) };
+		const observed = { ...withComparison, ...(oldData && { oldData }) };
 		return { observed, ...(0,decide/* decideNextStep */.Ay)(run, observed) };
 	});
 };
@@ -13414,4 +13446,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '6d291b8b0b7e1c8df669c421f2b0758a4d7214aeacf27724a16a88e8d30cebdd') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c11bdc1c1a769db679b40e3ea05897c211c01149c06d8690279cb5cf4f62f099') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1327,10 +1327,9 @@ const DATA_AT_START = 64 * MIB;
 const LOW_DISK_SHARE = 0.1;
 const LOW_DISK_BYTES = 2048 * MIB;
 const memberReserve = (dbSize, { totalBytes = 0 }) => Math.max(WAL_AT_START + DATA_AT_START, dbSize, Math.min(Math.ceil(LOW_DISK_SHARE * totalBytes), LOW_DISK_BYTES));
-const RESERVE_BYTES = 64 * 1024 * 1024;
 const SCRATCH_BYTES = 160 * 1024 * 1024;
 const spaceForScratch = (size) => size + SCRATCH_BYTES;
-const spaceForSnapshot = (dbSize, verify) => dbSize + RESERVE_BYTES + (verify === 'restore' ? spaceForScratch(dbSize) : 0);
+const spaceForSnapshot = (dbSize, verify) => dbSize + (verify === 'restore' ? spaceForScratch(dbSize) : 0);
 
 
 /***/ }),
@@ -26096,6 +26095,25 @@ const manualRevivalAdvice = (desired, observed, host, canRevive) => {
 
 /***/ }),
 
+/***/ 14790:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   s: function() { return /* binding */ oldDataAdvice; }
+/* harmony export */ });
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
+
+const oldDataAdvice = ({ oldData = [], dataDir, walDir }, layout, full) => {
+	const directoryOf = (path) => (path.startsWith(`${layout.dataDir}/`) ? dataDir : walDir);
+	const paths = oldData.filter((path) => directoryOf(path)?.mount?.device === full?.mount?.device);
+	return paths.length === 0
+		? ''
+		: `; that disk has old data directories (${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .visibleLine */ .P8)(paths.join(', '), 600)}): backup with remove-old-data deletes them, or remove them manually if no backup can run`;
+};
+
+
+/***/ }),
+
 /***/ 80889:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -26105,6 +26123,265 @@ const manualRevivalAdvice = (desired, observed, host, canRevive) => {
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 
 const giveToRootAdvice = (path) => `run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `chown root ${path}`} and ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `chmod go-w ${path}`}; etcd need not be restarted`;
+
+
+/***/ }),
+
+/***/ 51075:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   No: function() { return /* binding */ noexecCheck; },
+/* harmony export */   TA: function() { return /* binding */ storageNotes; },
+/* harmony export */   U8: function() { return /* binding */ snapshotMountCheck; },
+/* harmony export */   id: function() { return /* binding */ reserveBesideSnapshots; },
+/* harmony export */   yX: function() { return /* binding */ mountCheck; },
+/* harmony export */   zk: function() { return /* binding */ spaceCheck; }
+/* harmony export */ });
+/* unused harmony export spaceNeeds */
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(9568);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
+/* harmony import */ var _old_data_advice_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14790);
+/* harmony import */ var _unmounted_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(95064);
+
+
+
+
+
+
+const MIB = 1024 * 1024;
+const RELEASE_BYTES = 200 * MIB;
+const MAX_RELEASES = 2;
+const NEW_DATA_BYTES = 512 * MIB;
+const NEW_WAL_BYTES = 320 * MIB;
+const SMALL_FILES_BYTES = MIB;
+const KEY_PAIR_BYTES = 64 * 1024;
+const SNAPSHOT_MARGIN_BYTES = 64 * MIB;
+const MIN_FREE_INODES = 16;
+const START_REASON = 'at each start etcd allocates two segments of its log, 64 MB each, before it serves';
+const spaceNeeds = (planned) => {
+	const { desired, host, tasks, rollingRestarts = 1 } = planned;
+	const { layout } = desired;
+	const hasTask = (...any) => any.some((task) => tasks.has(task));
+	const smallBytes = hasTask('bootstrap', 'restart')
+		? SMALL_FILES_BYTES
+		: hasTask('renew', 'install')
+			? KEY_PAIR_BYTES
+			: 0;
+	const smallInodes = hasTask('bootstrap', 'restart', 'renew', 'install') ? MIN_FREE_INODES : 0;
+	// Every start creates a WAL segment.
+	const dataInodes = hasTask('start', 'move-or-rewrite-data') ? MIN_FREE_INODES : smallInodes;
+	const usesData = hasTask('bootstrap', 'restart', 'start', 'fix-files', 'move-or-rewrite-data');
+	const need = (path, fact, isUsed, bytes, inodes = smallInodes, why = '') => (fact === undefined || !isUsed ? [] : [{ path, fact, bytes, inodes, why }]);
+	const { data, wal } = dataAndWalBytes(planned);
+	const why = hasTask('restart', 'start') ? START_REASON : '';
+	const isWalInDataDir = host.walDir === undefined;
+	const memberNeeds = [
+		...need(layout.dataDir, host.dataDir, usesData, isWalInDataDir ? data + wal : data, dataInodes, isWalInDataDir ? why : ''),
+		...need(layout.walDir, host.walDir, usesData, wal, dataInodes, why),
+	];
+	return [
+		...need(layout.binDir, host.binDir, hasTask('bootstrap', 'install'), hasTask('install') ? RELEASE_BYTES * Math.min(rollingRestarts, MAX_RELEASES) : 0),
+		...need(layout.caDir, host.caDir, hasTask('bootstrap', 'restart', 'renew', 'fix-files'), smallBytes),
+		...need('the directory of systemd units', host.unitDir, hasTask('bootstrap', 'restart', 'start', 'fix-files'), smallBytes),
+		...need('the directory for temporary files', host.tempDir, hasTask('bootstrap', 'restart', 'renew', 'install'), smallBytes),
+		...need("the action's state directory", host.stateDir, hasTask('bootstrap', 'restart'), smallBytes),
+		...memberNeeds,
+		...snapshotNeeds(planned, memberNeeds),
+	];
+};
+const reserveBesideSnapshots = ({ snapshotDir, dataDir, walDir }, dbSize) => {
+	const device = snapshotDir?.mount?.device;
+	const isShared = ({ mount }) => !device || !mount || mount.device === device;
+	if (isShared(dataDir))
+		return (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .memberReserve */ .X1)(dbSize, dataDir);
+	return walDir && isShared(walDir) ? (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .memberReserve */ .X1)(0, walDir) : SNAPSHOT_MARGIN_BYTES;
+};
+const snapshotNeeds = (planned, memberNeeds) => {
+	const { desired, host, snapshotDbSize: dbSize, rollingRestarts = 1 } = planned;
+	const { dir: path, verify } = desired.snapshot;
+	const fact = host.snapshotDir;
+	if (fact === undefined || dbSize === undefined)
+		return [];
+	const reserve = reserveBesideSnapshots(host, dbSize);
+	const counted = memberNeeds
+		.filter((need) => fact.mount !== undefined && need.fact.mount?.device === fact.mount.device)
+		.reduce((sum, need) => sum + need.bytes, 0);
+	const bytes = (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .spaceForSnapshot */ .QR)(dbSize, verify) + dbSize * (rollingRestarts - 1) + Math.max(0, reserve - counted);
+	const why = `${whySnapshotNeedsSpace(planned)}, and ${Math.ceil(reserve / MIB)} MiB must stay free`;
+	return [{ path, fact, bytes, inodes: 2, why }];
+};
+const whySnapshotNeedsSpace = ({ tasks, desired: { snapshot }, rollingRestarts = 1 }) => {
+	const taken = rollingRestarts > 1 ? 'before each minor' : 'before the first restart';
+	const reason = tasks.has('backup') ? 'it holds the snapshot' : `a snapshot is taken ${taken}`;
+	return snapshot.verify === 'restore' ? `${reason}, with a test restore` : reason;
+};
+const dataAndWalBytes = ({ host, tasks }) => {
+	if (tasks.has('restart') || tasks.has('start'))
+		return { data: _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .DATA_AT_START */ .Yv, wal: _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .WAL_AT_START */ .mJ };
+	if (!tasks.has('bootstrap') || (host.hasMemberData && host.process !== undefined))
+		return { data: 0, wal: 0 };
+	if (host.hasMemberData)
+		return { data: _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .DATA_AT_START */ .Yv, wal: _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .WAL_AT_START */ .mJ };
+	// NEW_DATA_BYTES includes the WAL, unless that has its own directory.
+	return { data: NEW_DATA_BYTES, wal: host.walDir === undefined ? 0 : NEW_WAL_BYTES };
+};
+const spaceCheck = {
+	name: 'space',
+	blocks: [
+		'bootstrap',
+		'restart',
+		'start',
+		'install',
+		'renew',
+		'fix-files',
+		'backup',
+		'move-or-rewrite-data',
+	],
+	find: (planned) => {
+		const needs = spaceNeeds(planned);
+		const down = planned.host.service.activeState !== 'active' && planned.tasks.has('restart') ? { down: true } : {};
+		return [
+			...needs.filter(({ fact }) => !fact.writable).map((need) => unwritableFinding(planned.desired, need)),
+			...byFileSystem(needs.filter(({ fact }) => fact.writable)).flatMap((group) => {
+				const advice = (0,_old_data_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .oldDataAdvice */ .s)(planned.host, planned.desired.layout, group[0].fact);
+				return shortageFindings(group).map((finding) => ({ ...finding, next: `${finding.next}${advice}` }));
+			}),
+		].map((finding) => ({ ...finding, ...down }));
+	},
+};
+const unwritableFinding = ({ layout, snapshot }, { path }) => {
+	const inputs = new Map([
+		[layout.caDir, 'ca-dir'],
+		[layout.dataDir, 'data-dir'],
+		[layout.walDir, 'wal-dir'],
+		[snapshot.dir, 'snapshot-dir'],
+		// Flatcar's /usr is always read-only.
+		[layout.binDir, path.startsWith('/usr/') ? 'bin-dir, such as /opt/bin' : 'bin-dir'],
+	]);
+	const input = inputs.get(path);
+	return {
+		kind: 'not-writable',
+		problem: `${path} cannot be written to`,
+		next: `mount its file system read-write${input ? `, or choose another ${input}` : ''}`,
+	};
+};
+const byFileSystem = (needs) => {
+	const groups = new Map();
+	for (const need of needs) {
+		if (need.bytes === 0 && need.inodes === 0)
+			continue;
+		const id = need.fact.mount?.device ?? need.path;
+		groups.set(id, [...(groups.get(id) ?? []), need]);
+	}
+	return [...groups.values()];
+};
+const shortageFindings = (needs) => {
+	const all = totalNeed(needs);
+	// Directories are reported together only if each would fit by itself.
+	const tooLarge = needs.filter((need) => isShort(totalNeed([need])));
+	return tooLarge.length > 0
+		? tooLarge.flatMap((need) => bytesOrInodesFindings(totalNeed([need])))
+		: isShort(all)
+			? bytesOrInodesFindings(all)
+			: [];
+};
+const totalNeed = (needs) => {
+	const bytes = needs.reduce((sum, need) => sum + need.bytes, 0);
+	const inodes = needs.reduce((sum, need) => sum + need.inodes, 0);
+	const why = [...new Set(needs.map((need) => need.why).filter((reason) => reason !== ''))].join('; ');
+	const free = needs.reduce((least, { fact }) => (fact.availableBytes < least.availableBytes ? fact : least), needs[0].fact);
+	return { paths: needs.map(({ path }) => path), bytes, inodes, why, free };
+};
+const isShort = ({ bytes, inodes, free }) => free.availableBytes < bytes || (free.availableInodes ?? Infinity) < inodes;
+const bytesOrInodesFindings = ({ paths, bytes, inodes, why, free }) => {
+	const has = paths.length > 1 ? `${joinWithAnd(paths)} share a file system that has` : `${paths[0]} has`;
+	const because = why === '' ? '' : `: ${why}`;
+	if (free.availableBytes < bytes) {
+		const [left, needed] = formatAmounts(free.availableBytes, bytes);
+		return [
+			{
+				kind: 'no-space',
+				problem: `${has} ${left} free, and ${needed} are needed${because}`,
+				next: 'free up space there, or choose another directory',
+			},
+		];
+	}
+	return [
+		{
+			kind: 'no-inodes',
+			problem: `${has} ${free.availableInodes} inodes free, and ${inodes} are needed${because}`,
+			next: `delete files there that nobody needs (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `df -i`}), or choose another directory`,
+		},
+	];
+};
+const formatAmounts = (left, needed) => needed < MIB
+	? [`${left} bytes`, `${needed} bytes`]
+	: [`${Math.floor(left / MIB)} MiB`, `${Math.ceil(needed / MIB)} MiB`];
+const joinWithAnd = (paths) => `${paths.slice(0, -1).join(', ')} and ${paths.at(-1) ?? ''}`;
+const noexecCheck = {
+	name: 'bin-dir can be executed from',
+	blocks: ['bootstrap', 'restart', 'start', 'install'],
+	find: ({ desired: { layout }, host: { binDir } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(binDir.mount?.noexec, {
+		kind: 'noexec',
+		problem: `${layout.binDir} is on a file system that is mounted noexec (${binDir.mount?.point}), and no binary can be started there`,
+		next: `mount it without noexec, now (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `mount -o remount,exec ${binDir.mount?.point ?? ''}`}) and in /etc/fstab, or choose another bin-dir`,
+	}),
+};
+const mountCheck = {
+	name: 'disks are mounted',
+	blocks: ['bootstrap', 'start'],
+	find: (planned) => [
+		...(planned.host.unmounted ?? []).map((point) => (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_2__/* .unmountedDataDiskFinding */ .k)(point, "the member's data")),
+		...(createsMember(planned) ? inMemoryFindings(planned) : []),
+	],
+};
+const createsMember = ({ desired, host, tasks }) => tasks.has('bootstrap') &&
+	!host.hasMemberData &&
+	!(desired.operation === 'restore' && host.service.unit !== undefined);
+const inMemoryFindings = ({ desired: { layout }, host }) => memberStorage(host, layout).flatMap(({ input, path, mount }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(IN_MEMORY.test(mount.type), {
+	kind: 'lost-at-boot',
+	problem: `${path} is on ${mount.type} (${mount.point}), in memory, so a reboot would erase the member's data`,
+	next: `mount a disk there and add it to /etc/fstab, or set ${input} to a directory on a disk`,
+}));
+const snapshotMountCheck = {
+	name: 'the disk for snapshots is mounted',
+	blocks: spaceCheck.blocks,
+	find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotDbSize }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(point !== '' && snapshotDbSize !== undefined, (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_2__/* .unmountedDiskFinding */ .Q)(point, ', or choose another snapshot-dir')),
+};
+const IN_MEMORY = /^(?:tmpfs|ramfs)$/;
+const OVER_NETWORK = /^(?:nfs\d?|cifs|smb\d?|smbfs|9p|ceph|afs|lustre|glusterfs|gfs2|ocfs2|fuse\.(?:glusterfs|ceph|sshfs|s3fs|rclone))$/;
+const memberStorage = (host, { dataDir, walDir }) => [
+	{ input: 'data-dir', path: dataDir, mount: host.dataDir.mount },
+	{ input: 'wal-dir', path: walDir, mount: host.walDir?.mount },
+].flatMap(({ mount, ...directory }) => (mount ? { ...directory, mount } : []));
+const storageNotes = (host, paths) => memberStorage(host, paths).flatMap(({ path, mount }) => {
+	const note = (text) => (0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .ofMember */ .mB)(host.member, `${path} is on ${mount.type}${text}`);
+	if (IN_MEMORY.test(mount.type))
+		return [note(", in memory: the member's data is lost when the host restarts")];
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(OVER_NETWORK.test(mount.type), note(': etcd waits for its disk at every write, and storage over a network is slow and fails when the network does'));
+});
+
+
+/***/ }),
+
+/***/ 95064:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Q: function() { return /* binding */ unmountedDiskFinding; },
+/* harmony export */   k: function() { return /* binding */ unmountedDataDiskFinding; }
+/* harmony export */ });
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+
+const unmountedDiskFinding = (point, more) => ({
+	kind: 'disk-not-mounted',
+	problem: `${point} is listed in /etc/fstab, but is not mounted`,
+	next: `mount it (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `mount ${point}`}) and run again${more}`,
+});
+const unmountedDataDiskFinding = (point, data) => unmountedDiskFinding(point, `: ${data} may be on it; if that disk is gone, correct /etc/fstab`);
 
 
 /***/ }),
@@ -28626,14 +28903,13 @@ const removeMarkers = {
 /* harmony export */   cu: function() { return /* binding */ snapshotBeforeRestarts; },
 /* harmony export */   d4: function() { return /* binding */ correct; },
 /* harmony export */   mr: function() { return /* binding */ staging; },
-/* harmony export */   nN: function() { return /* binding */ preferFollower; },
 /* harmony export */   ni: function() { return /* binding */ start; },
 /* harmony export */   pu: function() { return /* binding */ resolveUnconfirmed; }
 /* harmony export */ });
 /* harmony import */ var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(78663);
-/* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5792);
-/* harmony import */ var _planned_work_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32459);
+/* harmony import */ var _planned_work_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(32459);
 /* harmony import */ var _retention_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(51789);
+/* harmony import */ var _snapshot_host_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(5878);
 
 
 
@@ -28650,7 +28926,7 @@ const resolveUnconfirmed = {
 		.filter(({ unconfirmed }) => unconfirmed)
 		.map(({ member }) => ({
 		member,
-		reason: (0,_planned_work_js__WEBPACK_IMPORTED_MODULE_2__/* .changesWithRestart */ .h)(facts).some((change) => change.member.name === member)
+		reason: (0,_planned_work_js__WEBPACK_IMPORTED_MODULE_1__/* .changesWithRestart */ .h)(facts).some((change) => change.member.name === member)
 			? 'an earlier run left its change unconfirmed, and a different one is planned: it is rolled back'
 			: 'an earlier run left its change unconfirmed',
 	})),
@@ -28699,7 +28975,7 @@ const lateCertificates = {
 	affectsMember: true,
 	plan: (facts) => orderedRenewals(renewalsWaitForRestarts(facts) ? facts.changes.filter(({ isCertRejected }) => !isCertRejected) : []),
 };
-const renewalsWaitForRestarts = (facts) => (0,_planned_work_js__WEBPACK_IMPORTED_MODULE_2__/* .changesWithRestart */ .h)(facts).some(({ down, linksFixedByRestart, restartCauses }) => down || linksFixedByRestart !== undefined || restartCauses.has('address'));
+const renewalsWaitForRestarts = (facts) => (0,_planned_work_js__WEBPACK_IMPORTED_MODULE_1__/* .changesWithRestart */ .h)(facts).some(({ down, linksFixedByRestart, restartCauses }) => down || linksFixedByRestart !== undefined || restartCauses.has('address'));
 const orderedRenewals = (changes) => {
 	const renewing = changes.filter(({ renewalReasons }) => renewalReasons.length > 0);
 	return [
@@ -28730,10 +29006,9 @@ const snapshot = {
 		? []
 		: [{ ...snapshotOn, ...(0,_retention_js__WEBPACK_IMPORTED_MODULE_3__/* .planRetention */ .S)(desired, observed, snapshotOn.member) }],
 };
-const preferFollower = (up) => up.find(({ isLeader }) => !isLeader) ?? up[0];
-const snapshotMember = ({ snapshot: { when } }, changes, versionChanges) => when === 'never' || (when === 'auto' && !versionChanges)
+const snapshotMember = ({ snapshot: { when } }, changes, versionChanges, obstaclesOf = () => []) => when === 'never' || (when === 'auto' && !versionChanges)
 	? undefined
-	: preferFollower((0,_checks_database_js__WEBPACK_IMPORTED_MODULE_1__/* .preferringIntactData */ .EM)(changes.filter(({ down }) => !down)));
+	: (0,_snapshot_host_js__WEBPACK_IMPORTED_MODULE_2__/* .memberForSnapshot */ .Cd)(changes.filter(({ down }) => !down), obstaclesOf);
 const snapshotBeforeRestarts = (change) => change && { member: change.member.name, reason: 'before the first member is restarted' };
 const staging = {
 	kind: 'staging',
@@ -28749,7 +29024,7 @@ const staging = {
 	certifies: ({ parts }) => parts.includes('certificate'),
 	leavesStagedFiles: true,
 	needsNoApproval: true,
-	plan: (facts) => (0,_planned_work_js__WEBPACK_IMPORTED_MODULE_2__/* .changesWithRestart */ .h)(facts).map(({ member, restartCauses }) => ({
+	plan: (facts) => (0,_planned_work_js__WEBPACK_IMPORTED_MODULE_1__/* .changesWithRestart */ .h)(facts).map(({ member, restartCauses }) => ({
 		member: member.name,
 		parts: [...restartCauses.keys()],
 		reason: [...restartCauses.keys()].join(', '),
@@ -28769,7 +29044,7 @@ const rollingRestart = {
 	leavesStagedFiles: true,
 	affectsMember: true,
 	plan: (facts) => {
-		const inOrder = (0,_planned_work_js__WEBPACK_IMPORTED_MODULE_2__/* .changesWithRestart */ .h)(facts).toSorted((a, b) => restartRank(a) - restartRank(b));
+		const inOrder = (0,_planned_work_js__WEBPACK_IMPORTED_MODULE_1__/* .changesWithRestart */ .h)(facts).toSorted((a, b) => restartRank(a) - restartRank(b));
 		return inOrder.map((change) => ({
 			member: change.member.name,
 			parts: [...change.restartCauses.keys()],
@@ -29922,6 +30197,53 @@ const otherClustersNotes = ({ snapshots, cluster }) => {
 	return [
 		`the hosts also have ${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .count */ .U9)(others.length, 'snapshot')} of other cluster IDs (${ids}), such as those from before a restore; snapshot-keep never deletes them, and the snapshots operation lists them`,
 	];
+};
+
+
+/***/ }),
+
+/***/ 5878:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Cd: function() { return /* binding */ memberForSnapshot; },
+/* harmony export */   cn: function() { return /* binding */ inBackupOrder; },
+/* harmony export */   mN: function() { return /* binding */ followersFirst; },
+/* harmony export */   uW: function() { return /* binding */ snapshotStorageFindings; }
+/* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90672);
+/* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5792);
+/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51075);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+
+
+
+
+
+const followersFirst = (candidates) => candidates.toSorted((a, b) => Number(a.isLeader) - Number(b.isLeader));
+const inBackupOrder = (candidates, { snapshots, cluster }) => {
+	const holders = (snapshots?.found ?? [])
+		.filter(({ clusterId, complete }) => complete && clusterId === cluster?.clusterId)
+		.map(({ member }) => member);
+	const newerSnapshots = ({ member: { name } }) => holders.includes(name) ? holders.indexOf(name) : holders.length;
+	const hasNewest = ({ member }) => Number(member.name === holders[0]);
+	const oldestFirst = candidates.toSorted((a, b) => newerSnapshots(b) - newerSnapshots(a));
+	return followersFirst(oldestFirst).toSorted((a, b) => hasNewest(a) - hasNewest(b));
+};
+const memberForSnapshot = (candidates, obstaclesOf) => {
+	const inOrder = followersFirst((0,_checks_database_js__WEBPACK_IMPORTED_MODULE_0__/* .preferringIntactData */ .EM)(candidates));
+	return inOrder.find((candidate) => obstaclesOf(candidate).length === 0) ?? inOrder[0];
+};
+const snapshotStorageFindings = (desired, observed, { member, host }) => {
+	const planned = {
+		desired: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__/* .desiredFor */ .ER)(desired, member),
+		observed,
+		host,
+		tasks: new Set(['backup']),
+		snapshotDbSize: observed.cluster?.statuses?.find((status) => status.member === member.name)?.dbSize ?? 0,
+	};
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(member.name), [_checks_space_js__WEBPACK_IMPORTED_MODULE_1__/* .spaceCheck */ .zk, _checks_space_js__WEBPACK_IMPORTED_MODULE_1__/* .snapshotMountCheck */ .U8].flatMap(({ find }) => find(planned)));
 };
 
 
@@ -43430,4 +43752,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '6d291b8b0b7e1c8df669c421f2b0758a4d7214aeacf27724a16a88e8d30cebdd') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c11bdc1c1a769db679b40e3ea05897c211c01149c06d8690279cb5cf4f62f099') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -2830,7 +2830,9 @@ const assessChange = (desired, observed, { now, moved: readdressedMembers = [] }
 	const versionChanges = (0,release_upgrade/* changesVersion */.QC)(desired, restarting);
 	const staysMixed = !versionChanges &&
 		changes.some(({ keepsVersion, version }) => keepsVersion && version !== desired.release.version);
-	const snapshotOn = hasRestarts ? (0,change/* snapshotMember */.Bj)(desired, changes, versionChanges) : undefined;
+	const rollingRestarts = 1 + releases.length;
+	const obstaclesOf = (snapshotOn) => (0,quorum/* checkReadiness */.Ll)(desired, observed, [snapshotOn], { snapshotOn, rollingRestarts }).findings;
+	const snapshotOn = hasRestarts ? (0,change/* snapshotMember */.Bj)(desired, changes, versionChanges, obstaclesOf) : undefined;
 	const runningVersions = changes.map(({ version }) => version);
 	const possibleChanges = repairsQuorum ? changes.map(limitWithoutQuorum) : changes;
 	return {
@@ -2846,10 +2848,7 @@ const assessChange = (desired, observed, { now, moved: readdressedMembers = [] }
 		quorumCheck,
 		repairsQuorum,
 		snapshotOn,
-		readiness: (0,quorum/* checkReadiness */.Ll)(desired, observed, possibleChanges, {
-			snapshotOn,
-			rollingRestarts: 1 + releases.length,
-		}),
+		readiness: (0,quorum/* checkReadiness */.Ll)(desired, observed, possibleChanges, { snapshotOn, rollingRestarts }),
 		releaseCheck: hasRestarts && !staysMixed ? (0,release_upgrade/* checkRelease */.me)(desired, observed, changes, releases) : undefined,
 		staleAdvice: (0,release_upgrade/* staleVersionAdvice */.Gd)(desired.release.version, runningVersions),
 		deadLinks: deadLinkFindings(desired, observed, changes),
@@ -5075,25 +5074,6 @@ const namesWithCommas = (members) => members.map(({ name }) => name).join(', ');
 
 /***/ }),
 
-/***/ 14790:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   s: function() { return /* binding */ oldDataAdvice; }
-/* harmony export */ });
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
-
-const oldDataAdvice = ({ oldData = [], dataDir, walDir }, layout, full) => {
-	const directoryOf = (path) => (path.startsWith(`${layout.dataDir}/`) ? dataDir : walDir);
-	const paths = oldData.filter((path) => directoryOf(path)?.mount?.device === full?.mount?.device);
-	return paths.length === 0
-		? ''
-		: `; that disk has old data directories (${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .visibleLine */ .P8)(paths.join(', '), 600)}): backup with remove-old-data deletes them, or remove them manually if no backup can run`;
-};
-
-
-/***/ }),
-
 /***/ 89757:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -5135,220 +5115,6 @@ const inheritedListenerFindings = (desired, member) => {
 	const flags = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)(desired, member).filter(({ name }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__/* .lastFlag */ .p3)(templates, name) !== undefined);
 	return plainWildcardFindings(member, flags, templates);
 };
-
-
-/***/ }),
-
-/***/ 51075:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   No: function() { return /* binding */ noexecCheck; },
-/* harmony export */   TA: function() { return /* binding */ storageNotes; },
-/* harmony export */   U8: function() { return /* binding */ snapshotMountCheck; },
-/* harmony export */   yX: function() { return /* binding */ mountCheck; },
-/* harmony export */   zk: function() { return /* binding */ spaceCheck; }
-/* harmony export */ });
-/* unused harmony export spaceNeeds */
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(9568);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
-/* harmony import */ var _old_data_advice_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14790);
-/* harmony import */ var _unmounted_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(95064);
-
-
-
-
-
-
-const MIB = 1024 * 1024;
-const RELEASE_BYTES = 200 * MIB;
-const MAX_RELEASES = 2;
-const NEW_DATA_BYTES = 512 * MIB;
-const NEW_WAL_BYTES = 320 * MIB;
-const SMALL_FILES_BYTES = MIB;
-const KEY_PAIR_BYTES = 64 * 1024;
-const MIN_FREE_INODES = 16;
-const START_REASON = 'at each start etcd allocates two segments of its log, 64 MB each, before it serves';
-const spaceNeeds = (planned) => {
-	const { desired, host, tasks, snapshotDbSize, rollingRestarts = 1 } = planned;
-	const { layout, snapshot } = desired;
-	const hasTask = (...any) => any.some((task) => tasks.has(task));
-	const smallBytes = hasTask('bootstrap', 'restart')
-		? SMALL_FILES_BYTES
-		: hasTask('renew', 'install')
-			? KEY_PAIR_BYTES
-			: 0;
-	const smallInodes = hasTask('bootstrap', 'restart', 'renew', 'install') ? MIN_FREE_INODES : 0;
-	// Every start creates a WAL segment.
-	const dataInodes = hasTask('start', 'move-or-rewrite-data') ? MIN_FREE_INODES : smallInodes;
-	const usesData = hasTask('bootstrap', 'restart', 'start', 'fix-files', 'move-or-rewrite-data');
-	const need = (path, fact, isUsed, bytes, inodes = smallInodes, why = '') => (fact === undefined || !isUsed ? [] : [{ path, fact, bytes, inodes, why }]);
-	const { data, wal } = dataAndWalBytes(planned);
-	const why = hasTask('restart', 'start') ? START_REASON : '';
-	const isWalInDataDir = host.walDir === undefined;
-	return [
-		...need(layout.binDir, host.binDir, hasTask('bootstrap', 'install'), hasTask('install') ? RELEASE_BYTES * Math.min(rollingRestarts, MAX_RELEASES) : 0),
-		...need(layout.caDir, host.caDir, hasTask('bootstrap', 'restart', 'renew', 'fix-files'), smallBytes),
-		...need('the directory of systemd units', host.unitDir, hasTask('bootstrap', 'restart', 'start', 'fix-files'), smallBytes),
-		...need('the directory for temporary files', host.tempDir, hasTask('bootstrap', 'restart', 'renew', 'install'), smallBytes),
-		...need("the action's state directory", host.stateDir, hasTask('bootstrap', 'restart'), smallBytes),
-		...need(layout.dataDir, host.dataDir, usesData, isWalInDataDir ? data + wal : data, dataInodes, isWalInDataDir ? why : ''),
-		...need(layout.walDir, host.walDir, usesData, wal, dataInodes, why),
-		...need(snapshot.dir, host.snapshotDir, snapshotDbSize !== undefined, (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .spaceForSnapshot */ .QR)(snapshotDbSize ?? 0, snapshot.verify) + (snapshotDbSize ?? 0) * (rollingRestarts - 1), 2, whySnapshotNeedsSpace(planned)),
-	];
-};
-const whySnapshotNeedsSpace = ({ tasks, desired: { snapshot }, rollingRestarts = 1 }) => {
-	const taken = rollingRestarts > 1 ? 'before each minor' : 'before the first restart';
-	const reason = tasks.has('backup') ? 'it holds the snapshot' : `a snapshot is taken ${taken}`;
-	return snapshot.verify === 'restore' ? `${reason}, and a test restore of it` : reason;
-};
-const dataAndWalBytes = ({ host, tasks }) => {
-	if (tasks.has('restart') || tasks.has('start'))
-		return { data: _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .DATA_AT_START */ .Yv, wal: _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .WAL_AT_START */ .mJ };
-	if (!tasks.has('bootstrap') || (host.hasMemberData && host.process !== undefined))
-		return { data: 0, wal: 0 };
-	if (host.hasMemberData)
-		return { data: _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .DATA_AT_START */ .Yv, wal: _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .WAL_AT_START */ .mJ };
-	// NEW_DATA_BYTES includes the WAL, unless that has its own directory.
-	return { data: NEW_DATA_BYTES, wal: host.walDir === undefined ? 0 : NEW_WAL_BYTES };
-};
-const spaceCheck = {
-	name: 'space',
-	blocks: [
-		'bootstrap',
-		'restart',
-		'start',
-		'install',
-		'renew',
-		'fix-files',
-		'backup',
-		'move-or-rewrite-data',
-	],
-	find: (planned) => {
-		const needs = spaceNeeds(planned);
-		const down = planned.host.service.activeState !== 'active' && planned.tasks.has('restart') ? { down: true } : {};
-		return [
-			...needs.filter(({ fact }) => !fact.writable).map((need) => unwritableFinding(planned.desired, need)),
-			...byFileSystem(needs.filter(({ fact }) => fact.writable)).flatMap((group) => {
-				const advice = (0,_old_data_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .oldDataAdvice */ .s)(planned.host, planned.desired.layout, group[0].fact);
-				return shortageFindings(group).map((finding) => ({ ...finding, next: `${finding.next}${advice}` }));
-			}),
-		].map((finding) => ({ ...finding, ...down }));
-	},
-};
-const unwritableFinding = ({ layout, snapshot }, { path }) => {
-	const inputs = new Map([
-		[layout.caDir, 'ca-dir'],
-		[layout.dataDir, 'data-dir'],
-		[layout.walDir, 'wal-dir'],
-		[snapshot.dir, 'snapshot-dir'],
-		// Flatcar's /usr is always read-only.
-		[layout.binDir, path.startsWith('/usr/') ? 'bin-dir, such as /opt/bin' : 'bin-dir'],
-	]);
-	const input = inputs.get(path);
-	return {
-		kind: 'not-writable',
-		problem: `${path} cannot be written to`,
-		next: `mount its file system read-write${input ? `, or choose another ${input}` : ''}`,
-	};
-};
-const byFileSystem = (needs) => {
-	const groups = new Map();
-	for (const need of needs) {
-		if (need.bytes === 0 && need.inodes === 0)
-			continue;
-		const id = need.fact.mount?.device ?? need.path;
-		groups.set(id, [...(groups.get(id) ?? []), need]);
-	}
-	return [...groups.values()];
-};
-const shortageFindings = (needs) => {
-	const all = totalNeed(needs);
-	// Directories are reported together only if each would fit by itself.
-	const tooLarge = needs.filter((need) => isShort(totalNeed([need])));
-	return tooLarge.length > 0
-		? tooLarge.flatMap((need) => bytesOrInodesFindings(totalNeed([need])))
-		: isShort(all)
-			? bytesOrInodesFindings(all)
-			: [];
-};
-const totalNeed = (needs) => {
-	const bytes = needs.reduce((sum, need) => sum + need.bytes, 0);
-	const inodes = needs.reduce((sum, need) => sum + need.inodes, 0);
-	const why = [...new Set(needs.map((need) => need.why).filter((reason) => reason !== ''))].join('; ');
-	const free = needs.reduce((least, { fact }) => (fact.availableBytes < least.availableBytes ? fact : least), needs[0].fact);
-	return { paths: needs.map(({ path }) => path), bytes, inodes, why, free };
-};
-const isShort = ({ bytes, inodes, free }) => free.availableBytes < bytes || (free.availableInodes ?? Infinity) < inodes;
-const bytesOrInodesFindings = ({ paths, bytes, inodes, why, free }) => {
-	const has = paths.length > 1 ? `${joinWithAnd(paths)} share a file system that has` : `${paths[0]} has`;
-	const because = why === '' ? '' : `: ${why}`;
-	if (free.availableBytes < bytes) {
-		const [left, needed] = formatAmounts(free.availableBytes, bytes);
-		return [
-			{
-				kind: 'no-space',
-				problem: `${has} ${left} free, and ${needed} are needed${because}`,
-				next: 'free up space there, or choose another directory',
-			},
-		];
-	}
-	return [
-		{
-			kind: 'no-inodes',
-			problem: `${has} ${free.availableInodes} inodes free, and ${inodes} are needed${because}`,
-			next: `delete files there that nobody needs (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `df -i`}), or choose another directory`,
-		},
-	];
-};
-const formatAmounts = (left, needed) => needed < MIB
-	? [`${left} bytes`, `${needed} bytes`]
-	: [`${Math.floor(left / MIB)} MiB`, `${Math.ceil(needed / MIB)} MiB`];
-const joinWithAnd = (paths) => `${paths.slice(0, -1).join(', ')} and ${paths.at(-1) ?? ''}`;
-const noexecCheck = {
-	name: 'bin-dir can be executed from',
-	blocks: ['bootstrap', 'restart', 'start', 'install'],
-	find: ({ desired: { layout }, host: { binDir } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(binDir.mount?.noexec, {
-		kind: 'noexec',
-		problem: `${layout.binDir} is on a file system that is mounted noexec (${binDir.mount?.point}), and no binary can be started there`,
-		next: `mount it without noexec, now (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `mount -o remount,exec ${binDir.mount?.point ?? ''}`}) and in /etc/fstab, or choose another bin-dir`,
-	}),
-};
-const mountCheck = {
-	name: 'disks are mounted',
-	blocks: ['bootstrap', 'start'],
-	find: (planned) => [
-		...(planned.host.unmounted ?? []).map((point) => (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_2__/* .unmountedDataDiskFinding */ .k)(point, "the member's data")),
-		...(createsMember(planned) ? inMemoryFindings(planned) : []),
-	],
-};
-const createsMember = ({ desired, host, tasks }) => tasks.has('bootstrap') &&
-	!host.hasMemberData &&
-	!(desired.operation === 'restore' && host.service.unit !== undefined);
-const inMemoryFindings = ({ desired: { layout }, host }) => memberStorage(host, layout).flatMap(({ input, path, mount }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(IN_MEMORY.test(mount.type), {
-	kind: 'lost-at-boot',
-	problem: `${path} is on ${mount.type} (${mount.point}), in memory, so a reboot would erase the member's data`,
-	next: `mount a disk there and add it to /etc/fstab, or set ${input} to a directory on a disk`,
-}));
-const snapshotMountCheck = {
-	name: 'the disk for snapshots is mounted',
-	blocks: spaceCheck.blocks,
-	find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotDbSize }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(point !== '' && snapshotDbSize !== undefined, (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_2__/* .unmountedDiskFinding */ .Q)(point, ', or choose another snapshot-dir')),
-};
-const IN_MEMORY = /^(?:tmpfs|ramfs)$/;
-const OVER_NETWORK = /^(?:nfs\d?|cifs|smb\d?|smbfs|9p|ceph|afs|lustre|glusterfs|gfs2|ocfs2|fuse\.(?:glusterfs|ceph|sshfs|s3fs|rclone))$/;
-const memberStorage = (host, { dataDir, walDir }) => [
-	{ input: 'data-dir', path: dataDir, mount: host.dataDir.mount },
-	{ input: 'wal-dir', path: walDir, mount: host.walDir?.mount },
-].flatMap(({ mount, ...directory }) => (mount ? { ...directory, mount } : []));
-const storageNotes = (host, paths) => memberStorage(host, paths).flatMap(({ path, mount }) => {
-	const note = (text) => (0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .ofMember */ .mB)(host.member, `${path} is on ${mount.type}${text}`);
-	if (IN_MEMORY.test(mount.type))
-		return [note(", in memory: the member's data is lost when the host restarts")];
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(OVER_NETWORK.test(mount.type), note(': etcd waits for its disk at every write, and storage over a network is slow and fails when the network does'));
-});
 
 
 /***/ }),
@@ -5395,25 +5161,6 @@ const isUp = ({ cluster, hosts }, { id, name }) => cluster?.statuses?.some(({ me
 
 /***/ }),
 
-/***/ 95064:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Q: function() { return /* binding */ unmountedDiskFinding; },
-/* harmony export */   k: function() { return /* binding */ unmountedDataDiskFinding; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-
-const unmountedDiskFinding = (point, more) => ({
-	kind: 'disk-not-mounted',
-	problem: `${point} is listed in /etc/fstab, but is not mounted`,
-	next: `mount it (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `mount ${point}`}) and run again${more}`,
-});
-const unmountedDataDiskFinding = (point, data) => unmountedDiskFinding(point, `: ${data} may be on it; if that disk is gone, correct /etc/fstab`);
-
-
-/***/ }),
-
 /***/ 87924:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -5443,10 +5190,10 @@ const unmountedDataDiskFinding = (point, data) => unmountedDiskFinding(point, `:
 /* harmony import */ var _members_outdated_list_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(45612);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(48720);
 /* harmony import */ var _release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77449);
-/* harmony import */ var _stages_change_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(58699);
-/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(32459);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(27191);
+/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(32459);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(27191);
 /* harmony import */ var _stages_retention_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(51789);
+/* harmony import */ var _stages_snapshot_host_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(5878);
 /* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(98872);
 /* harmony import */ var _old_data_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(7886);
 
@@ -5481,32 +5228,40 @@ const planBackup = (desired, observed) => {
 		return refusal;
 	const outdated = (0,_members_outdated_list_js__WEBPACK_IMPORTED_MODULE_10__/* .membersWithOutdatedList */ .Y)(observed);
 	const healthy = (cluster ? snapshotSources(desired, observed, cluster) : []).filter(({ member }) => agreeing?.includes(member.name) ?? true);
-	const sources = (0,_checks_database_js__WEBPACK_IMPORTED_MODULE_9__/* .preferringIntactData */ .EM)(healthy);
 	// A member whose raft uses an outdated member list may have missed writes.
-	const upToDate = sources.filter(({ member }) => !outdated.some((entry) => entry.member === member.name));
-	const source = (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_13__/* .preferFollower */ .nN)(upToDate) ?? (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_13__/* .preferFollower */ .nN)(sources);
-	if (cluster === undefined || source === undefined) {
+	const isOutdated = ({ member }) => outdated.some((entry) => entry.member === member.name);
+	const sources = (0,_stages_snapshot_host_js__WEBPACK_IMPORTED_MODULE_15__/* .inBackupOrder */ .cn)((0,_checks_database_js__WEBPACK_IMPORTED_MODULE_9__/* .preferringIntactData */ .EM)(healthy), observed).toSorted((a, b) => Number(isOutdated(a)) - Number(isOutdated(b)));
+	if (cluster === undefined || sources.length === 0) {
 		const ifDown = 'there is no healthy member to take a snapshot from';
 		return refusalWithoutSource(desired, observed, { purpose: PURPOSE, ifDenied: REFUSED, ifDown });
 	}
-	const findings = [
-		...snapshotClusterFindings(observed, cluster),
-		...snapshotHostFindings(desired, observed, source),
-	];
-	if (findings.length > 0)
+	const obstacles = sources.map((one) => snapshotHostFindings(desired, observed, one));
+	const chosen = obstacles.findIndex((ofHost) => ofHost.length === 0);
+	const source = sources[chosen];
+	const findings = [...snapshotClusterFindings(observed, cluster), ...(source ? [] : obstacles.flat())];
+	if (source === undefined || findings.length > 0)
 		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .blocked */ .Z5)(REFUSED, { findings });
 	const { name } = source.member;
+	const others = sources.filter((one) => one !== source);
 	const snapshotOn = {
 		member: name,
 		reason: !source.isLeader
 			? 'it is a follower'
-			: sources.length > 1
-				? 'all others use an outdated member list'
-				: 'no other member is healthy',
+			: others.length === 0
+				? 'no other member is healthy'
+				: others.every(isOutdated)
+					? 'all others use an outdated member list'
+					: chosen > 0
+						? 'a follower cannot store it'
+						: 'the previous snapshot is on the follower',
 	};
 	const { removals, ...oldDataPlan } = (0,_old_data_js__WEBPACK_IMPORTED_MODULE_17__/* .planOldDataRemoval */ .P)(desired, observed);
 	const warnings = [
 		...oldDataPlan.warnings,
+		...obstacles
+			.slice(0, chosen)
+			.flat()
+			.map((finding) => `the backup goes to ${name} instead: ${(0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .describeFinding */ .jb)(finding)}`),
 		...backupWarnings(observed, cluster),
 		...divergenceWarnings(cluster, agreeing ?? []),
 		...restoreReleaseWarnings(source.status.version),
@@ -5515,7 +5270,7 @@ const planBackup = (desired, observed) => {
 	const notes = [...comparisonNotes(observed, name), ...(0,_stages_retention_js__WEBPACK_IMPORTED_MODULE_18__/* .otherClustersNotes */ .x)(observed)];
 	return {
 		kind: 'ready',
-		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_15__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__/* .NO_WORK */ .I, desired, observed, snapshotOn, removals, skipsVerify: false }),
+		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_14__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_13__/* .NO_WORK */ .I, desired, observed, snapshotOn, removals, skipsVerify: false }),
 		summary: `take a snapshot of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_19__/* .clusterNamed */ .Q)(cluster.clusterId)} on ${name}, without a restart`,
 		units: [],
 		clusterId: cluster.clusterId,
@@ -7014,6 +6769,8 @@ var differences_differences = __webpack_require__(30612);
 var raft_snapshots = __webpack_require__(55310);
 // EXTERNAL MODULE: ./src/plan/stages/change.ts
 var stages_change = __webpack_require__(58699);
+// EXTERNAL MODULE: ./src/plan/stages/snapshot-host.ts
+var snapshot_host = __webpack_require__(5878);
 // EXTERNAL MODULE: ./src/plan/state/old-unit.ts
 var old_unit = __webpack_require__(28903);
 // EXTERNAL MODULE: ./src/plan/new-layout/obstacles.ts + 1 modules
@@ -7071,6 +6828,7 @@ const inconsistentMemberFindings = ({ members }, observed) => {
 
 
 
+
 const isLayoutPending = ({ members }, observed) => members.some((member) => (0,state_hosts/* hostOf */.w4)(observed, member).destination);
 const planNewLayout = (withNewLayout, runDesired, observed, now) => {
 	const version = observed.cluster?.statuses?.[0]?.version ?? '';
@@ -7099,6 +6857,8 @@ const planLayoutRestarts = (target, observed, now) => {
 	const quorumCheck = (0,change_quorum/* checkQuorum */.eh)(target, observed, changes, changes);
 	const evidence = target.members.map((member) => (0,bootstrap_evidence/* classifyHost */.R)(target, observed, member));
 	const flagAdvice = 'change the layout first, and set it in a run after that';
+	const obstaclesOf = (change) => (0,snapshot_host/* snapshotStorageFindings */.uW)(target, observed, change);
+	const snapshotOn = (0,stages_change/* snapshotMember */.Bj)(target, changes, false, obstaclesOf);
 	const refusal = refusalOfClusterState(target, observed, { kind: 'existing', evidence }) ??
 		(0,blocked/* blockedIfAny */.mV)(REFUSED, [
 			...changes.flatMap(({ member, findings }) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(member.name), findings)),
@@ -7107,11 +6867,11 @@ const planLayoutRestarts = (target, observed, now) => {
 			...(0,links/* linkFindings */.To)(target, observed, new Map(), []),
 			...(0,raft_snapshots/* limitChangesUntilRaftSnapshots */.hW)(target, observed, changes).findings,
 			...quorumCheck.findings,
+			...(snapshotOn ? obstaclesOf(snapshotOn) : []),
 		]);
 	if (refusal)
 		return refusal;
 	const { clusterId } = observed.cluster;
-	const snapshotOn = (0,stages_change/* snapshotBeforeRestarts */.cu)((0,stages_change/* snapshotMember */.Bj)(target, changes, false));
 	return {
 		kind: 'ready',
 		clusterId,
@@ -7121,7 +6881,7 @@ const planLayoutRestarts = (target, observed, now) => {
 			observed,
 			changes,
 			newLayoutHosts: layoutChanges.map(({ newFiles }) => newFiles),
-			snapshotOn,
+			snapshotOn: (0,stages_change/* snapshotBeforeRestarts */.cu)(snapshotOn),
 			skipsVerify: true,
 		}),
 		...(0,plan_plan/* clusterSummary */.rq)(clusterId, `restart ${(0,src_text/* count */.U9)(changes.length, 'member')} in a new layout, one at a time`),
@@ -11167,12 +10927,12 @@ const manualRepairFindings = (desired, outdated) => outdated.map(({ member, says
 /* harmony export */   v: function() { return /* binding */ planMembers; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_30__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_31__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_34__ = __webpack_require__(49427);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_37__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_29__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_30__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_33__ = __webpack_require__(49427);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_36__ = __webpack_require__(96556);
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_35__ = __webpack_require__(98898);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_34__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74593);
 /* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25427);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
@@ -11181,30 +10941,28 @@ const manualRepairFindings = (desired, outdated) => outdated.map(({ member, says
 /* harmony import */ var _bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(84688);
 /* harmony import */ var _change_quorum_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(23623);
 /* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80575);
-/* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(5792);
-/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(61591);
-/* harmony import */ var _checks_issuer_change_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(35163);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(19180);
-/* harmony import */ var _checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(89757);
-/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(51075);
-/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(30612);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_32__ = __webpack_require__(77913);
-/* harmony import */ var _locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(51394);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(48720);
-/* harmony import */ var _release_downgrade_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(59854);
-/* harmony import */ var _release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(66128);
-/* harmony import */ var _stages_change_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(58699);
-/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(32459);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(27191);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_33__ = __webpack_require__(7234);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_36__ = __webpack_require__(80572);
-/* harmony import */ var _steps_intermediate_targets_js__WEBPACK_IMPORTED_MODULE_24__ = __webpack_require__(64581);
-/* harmony import */ var _unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_25__ = __webpack_require__(18860);
-/* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_26__ = __webpack_require__(49689);
-/* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_27__ = __webpack_require__(47712);
-/* harmony import */ var _networks_js__WEBPACK_IMPORTED_MODULE_28__ = __webpack_require__(91455);
-/* harmony import */ var _membership_change_js__WEBPACK_IMPORTED_MODULE_29__ = __webpack_require__(93956);
-
+/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(61591);
+/* harmony import */ var _checks_issuer_change_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35163);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(19180);
+/* harmony import */ var _checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(89757);
+/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(51075);
+/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(30612);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_31__ = __webpack_require__(77913);
+/* harmony import */ var _locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(51394);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(48720);
+/* harmony import */ var _release_downgrade_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(59854);
+/* harmony import */ var _release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(66128);
+/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(32459);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(27191);
+/* harmony import */ var _stages_snapshot_host_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(5878);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_32__ = __webpack_require__(7234);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_35__ = __webpack_require__(80572);
+/* harmony import */ var _steps_intermediate_targets_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(64581);
+/* harmony import */ var _unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_24__ = __webpack_require__(18860);
+/* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_25__ = __webpack_require__(49689);
+/* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_26__ = __webpack_require__(47712);
+/* harmony import */ var _networks_js__WEBPACK_IMPORTED_MODULE_27__ = __webpack_require__(91455);
+/* harmony import */ var _membership_change_js__WEBPACK_IMPORTED_MODULE_28__ = __webpack_require__(93956);
 
 
 
@@ -11248,54 +11006,54 @@ const memberChangeFindings = (desired, observed, { staying, joining, leaving, fi
 	return [
 		...findings,
 		...quorumFindings(observed, { joining, leaving }),
-		...staying.flatMap((member) => stayingMemberFindings((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_30__/* .desiredFor */ .ER)(desired, member), observed, member)),
-		...(newMembers.some((member) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_30__/* .layoutOf */ .aH)(desired, member).adopted)
+		...staying.flatMap((member) => stayingMemberFindings((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_29__/* .desiredFor */ .ER)(desired, member), observed, member)),
+		...(newMembers.some((member) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_29__/* .layoutOf */ .aH)(desired, member).adopted)
 			? existing.flatMap((member) => trustFindings(desired, observed, member, adviceOnNewCa(existing, joining)))
 			: []),
-		...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_13__/* .linkFindings */ .To)({ ...desired, members: existing }, observed, /* fixedByRestart */ new Map()),
+		...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_12__/* .linkFindings */ .To)({ ...desired, members: existing }, observed, /* fixedByRestart */ new Map()),
 		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .restartFindings */ .Es)(desired, observed),
-		...joining.flatMap(({ member, replaces, addedId }) => (0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__/* .newMemberFindings */ .vF)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_30__/* .desiredFor */ .ER)(desired, member), observed, member, {
+		...joining.flatMap(({ member, replaces, addedId }) => (0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__/* .newMemberFindings */ .vF)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_29__/* .desiredFor */ .ER)(desired, member), observed, member, {
 			// A replaced member, or an interrupted run that already added this one (`addedId`), leaves files.
 			expectsFiles: (replaces ?? addedId) !== undefined,
 		})),
 		...staying.flatMap((member) => localPeerFindings(observed, member, newMembers)),
 		...(0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__/* .reachabilityFindings */ .ei)([...existing, ...newMembers], observed),
-		...(0,_networks_js__WEBPACK_IMPORTED_MODULE_28__/* .joinSourceFindings */ .k8)(desired, observed, existing, newMembers),
+		...(0,_networks_js__WEBPACK_IMPORTED_MODULE_27__/* .joinSourceFindings */ .k8)(desired, observed, existing, newMembers),
 		...takenNameFindings(newMembers, leaving),
-		...(joining.length > 0 ? (0,_release_downgrade_js__WEBPACK_IMPORTED_MODULE_19__/* .enabledDowngradeFindings */ .V7)(observed, 'no new member can start meanwhile') : []),
+		...(joining.length > 0 ? (0,_release_downgrade_js__WEBPACK_IMPORTED_MODULE_18__/* .enabledDowngradeFindings */ .V7)(observed, 'no new member can start meanwhile') : []),
 		...(joining.length > 0 ? joinReleaseFindings(desired, requestedVersion) : []),
 	];
 };
 const quorumFindings = ({ cluster }, change) => {
-	const down = (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_29__/* .removedFirst */ .n)(change).flatMap(({ member, isVoter, isServing }) => isVoter && isServing !== true ? [member.name] : []);
+	const down = (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_28__/* .removedFirst */ .n)(change).flatMap(({ member, isVoter, isServing }) => isVoter && isServing !== true ? [member.name] : []);
 	const voters = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .countVoters */ .Tu)(cluster?.members ?? []);
-	const [votersLeft, quorum] = [voters - down.length, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_31__/* .quorumOf */ .NI)(voters)];
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .when */ .z)(down.length > 0 && votersLeft < quorum, {
+	const [votersLeft, quorum] = [voters - down.length, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_30__/* .quorumOf */ .NI)(voters)];
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .when */ .z)(down.length > 0 && votersLeft < quorum, {
 		kind: 'too-few-voters-to-replace',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_18__/* .aboutMembers */ .zp)(...down),
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_17__/* .aboutMembers */ .zp)(...down),
 		problem: `${down.length === 1 ? 'is' : 'are'} down or without data, which leaves ${votersLeft} of ${voters} voters: fewer than the quorum of ${quorum}, without which no member can be replaced`,
 		next: 'bring back any disks or hosts that you can, and start etcd there; see docs/lost-quorum.md',
 	});
 };
 const localPeerFindings = (observed, member, newMembers) => {
-	if (newMembers.every(({ peerUrl }) => (0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_17__/* .isLocalUrl */ .Lr)(peerUrl)))
+	if (newMembers.every(({ peerUrl }) => (0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_16__/* .isLocalUrl */ .Lr)(peerUrl)))
 		return [];
 	// An earlier phase normally restarts it with an open port. This guards the cases in which it does not.
 	const awaitsRestart = observed.cluster?.members.length === 1 && (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_5__/* .isLoneMemberUnreachable */ .V)([member], observed);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .when */ .z)(awaitsRestart || (0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_17__/* .isLocalUrl */ .Lr)(member.peerUrl), {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .when */ .z)(awaitsRestart || (0,_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_16__/* .isLocalUrl */ .Lr)(member.peerUrl), {
 		kind: 'peer-url-is-local',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_18__/* .aboutMembers */ .zp)(member.name),
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_17__/* .aboutMembers */ .zp)(member.name),
 		problem: 'accepts peers only on loopback, where new members cannot reach it',
 		next: 'set listen-peer-urls and initial-advertise-peer-urls in its settings to an address of its host, restart it, and give etcdctl member update the same URL',
 	});
 };
 const stayingMemberFindings = (desired, observed, member) => {
-	const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_18__/* .aboutMembers */ .zp)(member.name);
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_33__/* .hostOf */ .w4)(observed, member);
+	const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_17__/* .aboutMembers */ .zp)(member.name);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_32__/* .hostOf */ .w4)(observed, member);
 	const { activeState } = host.service;
 	const isAnswering = observed.cluster?.statuses?.some((status) => status.member === member.name) ?? true;
-	const memberDesired = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_30__/* .desiredFor */ .ER)(desired, member);
-	const foreignData = (0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .withSubject */ .t)(about, (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_11__/* .foreignDataFindings */ .jJ)(memberDesired, member, host, observed.cluster));
+	const memberDesired = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_29__/* .desiredFor */ .ER)(desired, member);
+	const foreignData = (0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .withSubject */ .t)(about, (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_10__/* .foreignDataFindings */ .jJ)(memberDesired, member, host, observed.cluster));
 	if (activeState === 'active' && isAnswering)
 		return foreignData;
 	return [
@@ -11304,18 +11062,18 @@ const stayingMemberFindings = (desired, observed, member) => {
 			kind: 'member-down',
 			about,
 			problem: `${activeState === 'active' ? 'does not answer at its client URL' : `its service is ${activeState}`}, and members are changed only while all that stay are healthy`,
-			next: `check its journal and start it (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_30__/* .layoutOf */ .aH)(desired, member).serviceName}`}); if its disk is permanently lost, empty its data directory to have the member replaced`,
+			next: `check its journal and start it (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_29__/* .layoutOf */ .aH)(desired, member).serviceName}`}); if its disk is permanently lost, empty its data directory to have the member replaced`,
 			...(0,_change_quorum_js__WEBPACK_IMPORTED_MODULE_8__/* .differentCaCause */ .Pn)(memberDesired, host, observed.hosts),
 			down: true,
 		},
 	];
 };
 const trustFindings = (desired, observed, member, fix) => {
-	const { files } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_33__/* .hostOf */ .w4)(observed, member);
+	const { files } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_32__/* .hostOf */ .w4)(observed, member);
 	const distrusted = (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .caNamesMissingFrom */ .p6)(desired.certificates.issuerPem ?? '', files.ca?.text ?? '');
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .when */ .z)(distrusted.length > 0, {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .when */ .z)(distrusted.length > 0, {
 		kind: 'new-ca-not-trusted',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_18__/* .aboutMembers */ .zp)(member.name),
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_17__/* .aboutMembers */ .zp)(member.name),
 		problem: `does not trust ${distrusted.join(', ')}, from which new members would get their certificates`,
 		...fix,
 	});
@@ -11331,8 +11089,8 @@ const adviceOnNewCa = (existing, joining) => {
 	const names = listed.map(({ member }) => member.name).join(' and ');
 	const requiredInputs = [
 		'prune',
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .when */ .z)(existing.length % 2 === 0, 'allow-even-members'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .when */ .z)(existing.length <= 2, 'allow-downtime'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .when */ .z)(existing.length % 2 === 0, 'allow-even-members'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .when */ .z)(existing.length <= 2, 'allow-downtime'),
 	];
 	const next = `deploy once with the previous ca-cert and its key, which brings ${names} into the cluster, and rotate the CA after that; ` +
 		`if that key is gone, deploy the new CA with only ${existing.map(({ name }) => name).join(' and ')} in hosts and with ${requiredInputs.join(', ')} set to true, then add ${names} again`;
@@ -11353,10 +11111,10 @@ const joinReleaseFindings = (desired, requestedVersion) => {
 		return [];
 	const reason = `new members begin with ${version}, which the others run`;
 	return [
-		...(0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_25__/* .unknownFlagFindings */ .z$)(desired, version, `${reason}: set it once all members run ${requestedVersion}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .when */ .z)(archive !== '' && !archive.includes('{version}'), {
+		...(0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_24__/* .unknownFlagFindings */ .z$)(desired, version, `${reason}: set it once all members run ${requestedVersion}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .when */ .z)(archive !== '' && !archive.includes('{version}'), {
 			kind: 'archive-of-other-release',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_18__/* .aboutInput */ .qj)('archive'),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_17__/* .aboutInput */ .qj)('archive'),
 			problem: `contains etcd ${requestedVersion}, but ${reason}`,
 			next: 'write {version} in its name, or change the release in a run of its own',
 		}),
@@ -11373,7 +11131,7 @@ const planMembers = (requested, observed, change, now) => {
 		return refuse((0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('version is not set, and the members run different releases', oldRelease));
 	const version = versionForNewMembers(requested, observed, change, oldRelease.release.version);
 	// During a CA rotation, new members get the certificate settings of its next step.
-	const [certificates = requested.certificates] = (0,_steps_intermediate_targets_js__WEBPACK_IMPORTED_MODULE_24__/* .caChangeSteps */ .k)(requested, oldHosts, now) ?? [];
+	const [certificates = requested.certificates] = (0,_steps_intermediate_targets_js__WEBPACK_IMPORTED_MODULE_23__/* .caChangeSteps */ .k)(requested, oldHosts, now) ?? [];
 	const target = { ...requested, certificates, release: { ...requested.release, version } };
 	const joiners = planJoiners(target, observed, change, now);
 	const layouts = joiners.flatMap(({ member, setup }) => setup ? [[member.name, setup.layout]] : []);
@@ -11387,28 +11145,33 @@ const planMembers = (requested, observed, change, now) => {
 			serving: servingLeavers,
 			requestedVersion: requested.release.version,
 		}),
-		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_27__/* .unverifiedMemberFindings */ .uP)(observed, [...staying, ...servingLeavers]),
-		...joiners.flatMap(({ member, findings = [] }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_18__/* .aboutMembers */ .zp)(member.name), findings)),
+		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_26__/* .unverifiedMemberFindings */ .uP)(observed, [...staying, ...servingLeavers]),
+		...joiners.flatMap(({ member, findings = [] }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_17__/* .aboutMembers */ .zp)(member.name), findings)),
 	];
 	if (findings.length > 0)
 		return refuse((0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('the members cannot be changed now', { findings }));
 	const cluster = observed.cluster;
 	const firstStartHosts = joiners.map((joiner) => planJoinerHost(desired, observed, joiner, now));
-	const files = joiners.flatMap(({ member, setup }) => (0,_adopted_js__WEBPACK_IMPORTED_MODULE_27__/* .copiedFileChanges */ .ui)(member, setup));
+	const files = joiners.flatMap(({ member, setup }) => (0,_adopted_js__WEBPACK_IMPORTED_MODULE_26__/* .copiedFileChanges */ .ui)(member, setup));
 	const warnings = [
-		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_27__/* .membershipWarnings */ .iG)(observed, change),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .when */ .z)(requested.stopAfter !== undefined && joining.length > 0, `stop-after does not limit new members, which get the requested settings and etcd ${version}: ${joining.map(({ member }) => member.name).join(', ')}`),
+		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_26__/* .membershipWarnings */ .iG)(observed, change),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .when */ .z)(requested.stopAfter !== undefined && joining.length > 0, `stop-after does not limit new members, which get the requested settings and etcd ${version}: ${joining.map(({ member }) => member.name).join(', ')}`),
 		...staying
-			.map((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_33__/* .hostOf */ .w4)(observed, member))
-			.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_26__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_34__/* .staysInForeignLayout */ .m)(desired, host))),
+			.map((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_32__/* .hostOf */ .w4)(observed, member))
+			.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_25__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_33__/* .staysInForeignLayout */ .m)(desired, host))),
 	];
-	const snapshotCandidates = (staying.length > 0 ? staying : servingLeavers).map(({ name }) => ({
-		member: name,
-		host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_33__/* .hostOf */ .w4)(observed, { name }),
-		isLeader: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
+	const snapshotCandidates = (staying.length > 0 ? staying : servingLeavers).map((member) => ({
+		member,
+		host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_32__/* .hostOf */ .w4)(observed, member),
+		isLeader: cluster.statuses?.some((status) => status.member === member.name && status.isLeader) === true,
 	}));
-	const snapshotSource = requested.snapshot.when === 'never' ? undefined : (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_21__/* .preferFollower */ .nN)((0,_checks_database_js__WEBPACK_IMPORTED_MODULE_10__/* .preferringIntactData */ .EM)(snapshotCandidates));
-	const description = (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_29__/* .describeMembershipChange */ .WC)(cluster.members, change);
+	const snapshotSource = requested.snapshot.when === 'never'
+		? undefined
+		: (0,_stages_snapshot_host_js__WEBPACK_IMPORTED_MODULE_22__/* .memberForSnapshot */ .Cd)(snapshotCandidates, (one) => (0,_stages_snapshot_host_js__WEBPACK_IMPORTED_MODULE_22__/* .snapshotStorageFindings */ .uW)(desired, observed, one));
+	const obstacles = snapshotSource ? (0,_stages_snapshot_host_js__WEBPACK_IMPORTED_MODULE_22__/* .snapshotStorageFindings */ .uW)(desired, observed, snapshotSource) : [];
+	if (obstacles.length > 0)
+		return refuse((0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('no host can store the snapshot before the members change', { findings: obstacles }));
+	const description = (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_28__/* .describeMembershipChange */ .WC)(cluster.members, change);
 	return {
 		desired,
 		plan: {
@@ -11417,22 +11180,22 @@ const planMembers = (requested, observed, change, now) => {
 			units: firstStartHosts.map(({ unit }) => unit),
 			...(files.length > 0 && { files }),
 			...(warnings.length > 0 && { warnings }),
-			stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_23__/* .planStages */ .VC)({
-				..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_22__/* .NO_WORK */ .I,
+			stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_21__/* .planStages */ .VC)({
+				..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_20__/* .NO_WORK */ .I,
 				desired,
 				observed,
 				skipsVerify: true,
 				snapshotOn: snapshotSource && {
-					member: snapshotSource.member,
+					member: snapshotSource.member.name,
 					reason: 'before the first member is added or removed',
 				},
 				membership: { ...change, firstStartHosts },
 			}),
-			...(0,_plan_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterSummary */ .rq)(cluster.clusterId, description.summary),
+			...(0,_plan_js__WEBPACK_IMPORTED_MODULE_17__/* .clusterSummary */ .rq)(cluster.clusterId, description.summary),
 			quorum: description.quorum,
 			notes: [
-				...joining.flatMap(({ member }) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_15__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_33__/* .hostOf */ .w4)(observed, member), (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_30__/* .layoutOf */ .aH)(desired, member))),
-				...leaving.flatMap(({ member, isServing, isInHosts }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .when */ .z)(isServing && !isInHosts, `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl disable --now ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_30__/* .layoutOf */ .aH)(desired, member).serviceName}`} there)`)),
+				...joining.flatMap(({ member }) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_14__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_32__/* .hostOf */ .w4)(observed, member), (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_29__/* .layoutOf */ .aH)(desired, member))),
+				...leaving.flatMap(({ member, isServing, isInHosts }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .when */ .z)(isServing && !isInHosts, `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl disable --now ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_29__/* .layoutOf */ .aH)(desired, member).serviceName}`} there)`)),
 			],
 		},
 	};
@@ -11443,55 +11206,55 @@ const planJoiners = (desired, observed, { joining, leaving }, now) => {
 		...leaving.flatMap(({ id, isServing }) => (isServing ? [] : id)),
 	];
 	const present = observed.cluster.members.filter(({ id }) => !absentIds.includes(id));
-	return (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_29__/* .joiningFlags */ .U6)(present, joining).map((joinFlags, index) => {
+	return (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_28__/* .joiningFlags */ .U6)(present, joining).map((joinFlags, index) => {
 		const joiner = { ...joining[index], joinFlags };
-		const planned = (0,_adopted_js__WEBPACK_IMPORTED_MODULE_27__/* .planSetup */ .dx)(desired, observed, { ...joiner, now });
-		return { ...joiner, ...(planned ?? { findings: (0,_checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_14__/* .inheritedListenerFindings */ .$)(desired, joiner.member) }) };
+		const planned = (0,_adopted_js__WEBPACK_IMPORTED_MODULE_26__/* .planSetup */ .dx)(desired, observed, { ...joiner, now });
+		return { ...joiner, ...(planned ?? { findings: (0,_checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_13__/* .inheritedListenerFindings */ .$)(desired, joiner.member) }) };
 	});
 };
 const planJoinerHost = (desired, observed, { member, replaces, setup, joinFlags }, now) => {
-	const observedHost = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_33__/* .hostOf */ .w4)(observed, member);
+	const observedHost = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_32__/* .hostOf */ .w4)(observed, member);
 	// The replaced member is stopped by then.
 	const host = replaces ? { ...observedHost, process: undefined } : observedHost;
 	if (setup) {
 		const unit = { member: member.name, text: '', adoptedSetup: setup };
-		return { member, host, unit, differences: (0,_adopted_js__WEBPACK_IMPORTED_MODULE_27__/* .setupDifferences */ .My)(desired, member, setup) };
+		return { member, host, unit, differences: (0,_adopted_js__WEBPACK_IMPORTED_MODULE_26__/* .setupDifferences */ .My)(desired, member, setup) };
 	}
 	const flagOverrides = new Map(joinFlags.map(({ name, value }) => [name, value]));
 	// The final unit refuses to start without a WAL. The one for the first start cannot, as there is none yet.
 	const render = (requiresWal) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .renderUnit */ .Bl)(desired, member, { flagOverrides, requiresWal });
 	const unit = { member: member.name, firstStartText: render(false), text: render(true) };
-	const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_16__/* .differencesOf */ .g6)(desired, member, host, {
+	const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_15__/* .differencesOf */ .g6)(desired, member, host, {
 		phase: 'starting',
 		unit: unit.firstStartText,
 		now,
-	}).filter(({ aspect }) => aspect !== 'certificate' || !(0,_checks_issuer_change_js__WEBPACK_IMPORTED_MODULE_12__/* .mustKeepCertificate */ .f)(desired, observed, member, now));
+	}).filter(({ aspect }) => aspect !== 'certificate' || !(0,_checks_issuer_change_js__WEBPACK_IMPORTED_MODULE_11__/* .mustKeepCertificate */ .f)(desired, observed, member, now));
 	return { member, host, unit, differences };
 };
 const runningRelease = (requested, observed) => {
 	const { release } = requested;
-	const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_35__/* .lowestVersion */ .fN)(observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_36__/* .currentVersionOf */ .dd)(host, observed.cluster)));
-	return (release.version === '' && !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_37__/* .hasDowngradeMarker */ .x)(observed.hosts)) || version === ''
-		? (0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_25__/* .releaseOfCluster */ .bY)({ ...requested, release: { ...release, version: '' } }, observed)
+	const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_34__/* .lowestVersion */ .fN)(observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_35__/* .currentVersionOf */ .dd)(host, observed.cluster)));
+	return (release.version === '' && !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_36__/* .hasDowngradeMarker */ .x)(observed.hosts)) || version === ''
+		? (0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_24__/* .releaseOfCluster */ .bY)({ ...requested, release: { ...release, version: '' } }, observed)
 		: { ok: true, release: { ...release, version }, logLine: '' };
 };
 const versionForNewMembers = (requested, observed, { joining }, runningVersion) => {
 	const { release, stopAfter } = requested;
 	if (joining.length === 0 || release.version === '')
 		return runningVersion;
-	const { minor, isMinorGuessed } = (0,_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_20__/* .oldestAcceptedMinor */ .U7)(requested, observed);
-	const isAccepted = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_35__/* .minorOf */ .Hs)(release.version) === minor && !isMinorGuessed && !(0,_state_versions_js__WEBPACK_IMPORTED_MODULE_36__/* .isDowngradeEnabled */ .tc)(observed);
+	const { minor, isMinorGuessed } = (0,_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_19__/* .oldestAcceptedMinor */ .U7)(requested, observed);
+	const isAccepted = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_34__/* .minorOf */ .Hs)(release.version) === minor && !isMinorGuessed && !(0,_state_versions_js__WEBPACK_IMPORTED_MODULE_35__/* .isDowngradeEnabled */ .tc)(observed);
 	const patches = joining
 		.filter(({ replaces }) => stopAfter !== undefined && replaces?.isListed)
-		.map(({ member }) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_36__/* .installedVersion */ .nU)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_33__/* .hostOf */ .w4)(observed, member)))
-		.filter((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_35__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_35__/* .minorOf */ .Hs)(runningVersion));
+		.map(({ member }) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_35__/* .installedVersion */ .nU)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_32__/* .hostOf */ .w4)(observed, member)))
+		.filter((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_34__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_34__/* .minorOf */ .Hs)(runningVersion));
 	// Checks as if one member still ran X.Y.0 of `to`, which keeps the cluster version at X.Y.
 	const isSafe = (to) => (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .checkUpgrade */ .l2)({
-		from: [runningVersion, `${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_35__/* .minorOf */ .Hs)(to)}.0`].map((version) => ({ member: '', version })),
+		from: [runningVersion, `${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_34__/* .minorOf */ .Hs)(to)}.0`].map((version) => ({ member: '', version })),
 		to,
 		flags: [],
 	}).ok;
-	return (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_35__/* .lowestVersion */ .fN)([runningVersion, ...[...(0,_findings_js__WEBPACK_IMPORTED_MODULE_32__/* .when */ .z)(isAccepted, release.version), ...patches].filter(isSafe)]);
+	return (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_34__/* .lowestVersion */ .fN)([runningVersion, ...[...(0,_findings_js__WEBPACK_IMPORTED_MODULE_31__/* .when */ .z)(isAccepted, release.version), ...patches].filter(isSafe)]);
 };
 
 
@@ -16430,4 +16193,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '6d291b8b0b7e1c8df669c421f2b0758a4d7214aeacf27724a16a88e8d30cebdd') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c11bdc1c1a769db679b40e3ea05897c211c01149c06d8690279cb5cf4f62f099') throw new Error('etcd-deploy was updated during this run; run it again');

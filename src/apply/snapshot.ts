@@ -10,7 +10,7 @@ import {
 } from '../cluster/data/snapshots.js'
 import type { SnapshotPolicy } from '../cluster/desired.js'
 import { parentOf } from '../cluster/paths.js'
-import { spaceForSnapshot, timeForBytes } from '../cluster/sizes.js'
+import { inMebibytes, spaceForScratch, spaceForSnapshot, timeForBytes } from '../cluster/sizes.js'
 import type { Answer, HashKvEntry, StatusEntry } from '../cluster/status/answers.js'
 import { compareMinors } from '../cluster/version.js'
 import {
@@ -38,6 +38,7 @@ import {
   discardSnapshot,
   storeSnapshot,
   prepareSnapshot,
+  queryFreeSpace,
   type SnapshotToStore,
 } from '../host/snapshot.js'
 import { MARKER_DIR } from '../host/temporary.js'
@@ -96,6 +97,8 @@ export interface SnapshotToVerify {
   readonly freshness: 'right' | 'unsure'
   /** The input `snapshot-verify`. With `digest`, the test restore runs only if `freshness` is `unsure`. */
   readonly verify: SnapshotPolicy['verify']
+  /** The free bytes that a test restore needs, including those that must stay free. */
+  readonly bytesForTest: number
   /** Time limit for each step that reads the whole snapshot. */
   readonly stepMs: number
 }
@@ -155,6 +158,11 @@ export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Pro
     return isDamagedSnapshotError(why)
       ? fail(`etcd does not start on it: ${why}`, { next: DAMAGED_ADVICE }, [DAMAGED_KIND])
       : fail(`etcd does not start on it: ${why}`, retryAfter('check the disk there (dmesg)'))
+  }
+  const free = await queryFreeSpace(site, parentOf(temporaryPath))
+  if (free < snapshot.bytesForTest) {
+    const why = `its disk has ${inMebibytes(free)} free, and ${inMebibytes(snapshot.bytesForTest)} are needed`
+    throw explain({ why, isRejected: false, nextStep: retryAfter('free some space there') })
   }
   const tlsPair = await createScratchKeyPair()
   const request = { path: temporaryPath, tlsPair, readTimeoutMs: stepMs, explain }
@@ -329,6 +337,8 @@ const searchForDamage = (
 
 export interface SnapshotRequest
   extends Pick<SnapshotPolicy, 'dir' | 'verify'>, Pick<SnapshotToStore, 'pathsToDelete'> {
+  /** The bytes that must stay free in `dir`. */
+  readonly reserve: number
   readonly compared: SourceCompared
   readonly record: Pick<SnapshotToStore['record'], 'takenBy' | 'keep'>
 }
@@ -339,11 +349,12 @@ export interface SnapshotRequest
  */
 export const takeSnapshot = async (
   { site, cleanupSite, access, createScratchKeyPair, status }: SnapshotSource,
-  { dir, verify, pathsToDelete, compared, record: requestedRecord }: SnapshotRequest,
+  { dir, verify, reserve, pathsToDelete, compared, record: requestedRecord }: SnapshotRequest,
   now: Date,
 ): Promise<Snapshot> => {
   await requireHealthySource(site, access)
-  const temporaryPath = await prepareSnapshot(site, dir, spaceForSnapshot(status.dbSize, verify), MARKER_DIR)
+  const neededBytes = spaceForSnapshot(status.dbSize, verify) + reserve
+  const temporaryPath = await prepareSnapshot(site, dir, neededBytes, MARKER_DIR)
 
   const valueOrThrow = <T>(what: string, answer: Answer<T>): T => {
     if (answer.ok) return answer.value
@@ -374,7 +385,17 @@ export const takeSnapshot = async (
       toAnswer(await runEtcdctl(site, snapshotStatus(status.version, temporaryPath)), parseSnapshotStatus),
     )
     const { version } = status
-    const snapshot = { site, access, createScratchKeyPair, temporaryPath, revision, verify, stepMs }
+    const bytesForTest = spaceForScratch(checked.size) + reserve
+    const snapshot = {
+      site,
+      access,
+      createScratchKeyPair,
+      temporaryPath,
+      revision,
+      verify,
+      bytesForTest,
+      stepMs,
+    }
     const restoredRevision = await requireSnapshotMatchesMember(snapshot, {
       before: status.revision,
       after: statusAfter,

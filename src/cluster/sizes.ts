@@ -83,9 +83,6 @@ export const memberReserve = (dbSize: number, { totalBytes = 0 }: { readonly tot
     Math.min(Math.ceil(LOW_DISK_SHARE * totalBytes), LOW_DISK_BYTES),
   )
 
-/** Space to leave free after a snapshot: etcd keeps writing, and a full disk stops it. */
-const RESERVE_BYTES = 64 * 1024 * 1024
-
 /** Space that a temporary etcd needs on top of its database: two WAL segments of 64 MB, and some growth. */
 const SCRATCH_BYTES = 160 * 1024 * 1024
 
@@ -93,4 +90,4 @@ export const spaceForScratch = (size: number): number => size + SCRATCH_BYTES
 
 /** Returns the free bytes needed to save a snapshot of a database and, for `restore`, to test-restore it. */
 export const spaceForSnapshot = (dbSize: number, verify: 'digest' | 'restore'): number =>
-  dbSize + RESERVE_BYTES + (verify === 'restore' ? spaceForScratch(dbSize) : 0)
+  dbSize + (verify === 'restore' ? spaceForScratch(dbSize) : 0)

@@ -17,7 +17,7 @@ const DIR = '/var/backups/etcd'
 
 let at: RunningCluster
 let tempDir: string
-/** The member that snapshots are taken from: the first follower. */
+/** The follower that snapshots are taken from. Backups take turns, so `hosts` lists only this one. */
 let source: number
 let inputs: Record<string, string>
 let starts: readonly number[]
@@ -28,7 +28,8 @@ beforeAll(async () => {
   source = (await at.leaderNow()) === 1 ? 2 : 1
   starts = await at.starts()
   // A backup needs no CA.
-  inputs = { ...(await at.inputs('')), operation: 'backup', 'ca-cert': '', 'ca-key': '' }
+  const hosts = at.addresses[source - 1]!
+  inputs = { ...(await at.inputs('')), hosts, operation: 'backup', 'ca-cert': '', 'ca-key': '' }
 })
 afterAll(async () => {
   await rm(tempDir, { recursive: true, force: true })
@@ -213,6 +214,15 @@ test('backup and its plan check free space before writing anything', async () =>
     expect(result.outputs['failure']).toMatch(/\b3\d MiB free/)
     expect(result.outputs['changed']).toBe('false')
   }
+  expect(await there('/var/small')).toEqual([])
+})
+
+test('a backup that does not fit on a follower uses the other one, and says why', async () => {
+  await mountSmall('32M')
+  const other = 6 - source - (await at.leaderNow())
+  const result = good(await backup({ hosts: at.addresses.join(), 'snapshot-dir': '/var/small' }))
+  await at.lab.on(other, `test -f ${result.outputs['snapshot']} && rm -r /var/small`)
+  expect(result.warnings).toEqual([expect.stringMatching(`goes to ${at.name(other)} instead.* MiB free`)])
   expect(await there('/var/small')).toEqual([])
 })
 

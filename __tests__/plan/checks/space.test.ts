@@ -80,9 +80,9 @@ describe('the free space check', () => {
   it('includes the snapshot that is taken before the change', () => {
     const free = { dataDir: ['8:1', 400], snapshotDir: ['8:1', 400] } as const
     expect(problems(['restart'], free)).toEqual([])
-    expect(problems(['restart'], free, { snapshotDbSize: 100 * MIB })).toEqual([])
-    expect(problems(['restart'], free, { snapshotDbSize: 150 * MIB })).toEqual([
-      noSpace(true, '/var/lib/etcd', '/var/backups/etcd', '400 MiB', '406 MiB'),
+    expect(problems(['restart'], free, { snapshotDbSize: 200 * MIB })).toEqual([])
+    expect(problems(['restart'], free, { snapshotDbSize: 201 * MIB })).toEqual([
+      noSpace(true, '/var/lib/etcd', '/var/backups/etcd', '400 MiB', '402 MiB'),
     ])
   })
 

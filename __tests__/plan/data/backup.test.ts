@@ -144,7 +144,7 @@ describe('the plan of a backup', () => {
     [
       'there is no space',
       observedWith({}, { hosts: withDir(1024 ** 2) }),
-      finding('no-space', second!, '/var/backups/etcd', ' 1 MiB', '65 MiB'),
+      finding('no-space', second!, '/var/backups/etcd', ' 1 MiB', '193 MiB'),
     ],
     [
       'the etcdutl binary that verifies the snapshot is missing',

@@ -1,8 +1,11 @@
 import { mkdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import type { SourceCompared } from '../../cluster/data/snapshots.js'
+import { timeForDatabase } from '../../cluster/sizes.js'
 import { describeDivergence, DIVERGED, DIVERGED_STEP } from '../../cluster/status/divergence.js'
+import { compactCommand } from '../../etcd/api/etcdctl.js'
 import { Failure, retryAfter } from '../../failure.js'
+import { runEtcdctl } from '../../host/etcdctl.js'
 import { fetchFile } from '../../host/snapshot.js'
 import { renderMessage } from '../../message.js'
 import {
@@ -11,7 +14,9 @@ import {
   memberQueries,
   queriesForUnreached,
 } from '../../observe/snapshot-source.js'
+import { reserveBesideSnapshots } from '../../plan/checks/space.js'
 import { membersIn, type StageItems } from '../../plan/stage.js'
+import { hostOf } from '../../plan/state/hosts.js'
 import { v2KeysNotInSnapshot } from '../../plan/warnings/v2-keys.js'
 import { formatByteProgress } from '../../time/format.js'
 import { makeDownloadLogger } from '../../time/live.js'
@@ -91,6 +96,7 @@ const takeAndLogSnapshot = async (
       member: member.name,
     })
   }
+  if (desired.operation === 'restore') await waitForCompaction(context, host, answer.value.dbSize)
   const cleanupSite = context.cleanupSites.find((candidate) => candidate.member === member.name) ?? site
   const { createScratchKeyPair } = context.fileProvider
   const source = { site, cleanupSite, access, createScratchKeyPair, status: answer.value }
@@ -102,7 +108,8 @@ const takeAndLogSnapshot = async (
   // The snapshot's record stores `snapshot-keep`, so that a run that omits the input retains its value.
   const keep = isKeepOmitted ? earlierRetention : { count, time: startedAt.toISOString() }
   const record = { takenBy: desired.operation, ...(keep && { keep }) }
-  const request = { dir, verify, compared, record, pathsToDelete: deletes.map(({ path }) => path) }
+  const reserve = reserveBesideSnapshots(hostOf(context.observed, member), answer.value.dbSize)
+  const request = { dir, verify, reserve, compared, record, pathsToDelete: deletes.map(({ path }) => path) }
   const taken = await takeSnapshot(source, request, startedAt)
   activity.clear(PROGRESS_KEY)
   // The last line of a backup has the path and the revision.
@@ -129,6 +136,22 @@ const takeAndLogSnapshot = async (
 }
 
 const PROGRESS_KEY = 'snapshot'
+
+/**
+ * A restored member deletes its history after it starts. bbolt cannot reuse pages while a snapshot is read,
+ * so a snapshot during that compaction would enlarge the database. A physical compaction to a revision that
+ * is already compacted changes nothing, and fails once earlier compactions have finished
+ * (server/storage/mvcc/kvstore.go, compactBarrier). The snapshot is valid either way, so errors are ignored.
+ */
+const waitForCompaction = async (
+  { activity }: ApplyContext,
+  { site, currentMember }: HostContext,
+  dbSize: number,
+): Promise<void> => {
+  activity.set(`waiting for ${currentMember.name} to compact the restored data`, PROGRESS_KEY)
+  const access = { endpoint: currentMember.clientUrl, commandTimeoutMs: timeForDatabase(dbSize) }
+  await runEtcdctl(site, compactCommand(access, '0'))
+}
 
 /** Returns the path of the copy on the runner, or undefined if no copy is requested. */
 const downloadSnapshot = async (

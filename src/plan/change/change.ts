@@ -189,7 +189,10 @@ const assessChange = (
   const staysMixed =
     !versionChanges &&
     changes.some(({ keepsVersion, version }) => keepsVersion && version !== desired.release.version)
-  const snapshotOn = hasRestarts ? snapshotMember(desired, changes, versionChanges) : undefined
+  const rollingRestarts = 1 + releases.length
+  const obstaclesOf = (snapshotOn: MemberChange) =>
+    checkReadiness(desired, observed, [snapshotOn], { snapshotOn, rollingRestarts }).findings
+  const snapshotOn = hasRestarts ? snapshotMember(desired, changes, versionChanges, obstaclesOf) : undefined
   const runningVersions = changes.map(({ version }) => version)
   const possibleChanges = repairsQuorum ? changes.map(limitWithoutQuorum) : changes
   return {
@@ -205,10 +208,7 @@ const assessChange = (
     quorumCheck,
     repairsQuorum,
     snapshotOn,
-    readiness: checkReadiness(desired, observed, possibleChanges, {
-      snapshotOn,
-      rollingRestarts: 1 + releases.length,
-    }),
+    readiness: checkReadiness(desired, observed, possibleChanges, { snapshotOn, rollingRestarts }),
     releaseCheck: hasRestarts && !staysMixed ? checkRelease(desired, observed, changes, releases) : undefined,
     staleAdvice: staleVersionAdvice(desired.release.version, runningVersions),
     deadLinks: deadLinkFindings(desired, observed, changes),

@@ -5,7 +5,7 @@ import type { Desired } from '../../cluster/desired.js'
 import type { DirectoryFact } from '../../cluster/facts/files.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { DATA_AT_START, spaceForSnapshot, WAL_AT_START } from '../../cluster/sizes.js'
+import { DATA_AT_START, memberReserve, spaceForSnapshot, WAL_AT_START } from '../../cluster/sizes.js'
 import { type Message, ofMember } from '../../message.js'
 import { type HostFinding, when } from '../findings.js'
 import { oldDataAdvice } from './old-data-advice.js'
@@ -80,14 +80,17 @@ const SMALL_FILES_BYTES = MIB
 /** A key and a certificate, each written beside the one that it replaces. */
 const KEY_PAIR_BYTES = 64 * 1024
 
+/** The database may grow before its snapshot is taken, and other programs may use the same disk. */
+const SNAPSHOT_MARGIN_BYTES = 64 * MIB
+
 const MIN_FREE_INODES = 16
 
 const START_REASON = 'at each start etcd allocates two segments of its log, 64 MB each, before it serves'
 
 /** Returns each directory that the planned work writes to, with the bytes and inodes that it needs. */
 export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
-  const { desired, host, tasks, snapshotDbSize, rollingRestarts = 1 } = planned
-  const { layout, snapshot } = desired
+  const { desired, host, tasks, rollingRestarts = 1 } = planned
+  const { layout } = desired
   const hasTask = (...any: readonly HostTask[]): boolean => any.some((task) => tasks.has(task))
   const smallBytes = hasTask('bootstrap', 'restart')
     ? SMALL_FILES_BYTES
@@ -109,6 +112,17 @@ export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
   const { data, wal } = dataAndWalBytes(planned)
   const why = hasTask('restart', 'start') ? START_REASON : ''
   const isWalInDataDir = host.walDir === undefined
+  const memberNeeds = [
+    ...need(
+      layout.dataDir,
+      host.dataDir,
+      usesData,
+      isWalInDataDir ? data + wal : data,
+      dataInodes,
+      isWalInDataDir ? why : '',
+    ),
+    ...need(layout.walDir, host.walDir, usesData, wal, dataInodes, why),
+  ]
   return [
     ...need(
       layout.binDir,
@@ -130,30 +144,45 @@ export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
       smallBytes,
     ),
     ...need("the action's state directory", host.stateDir, hasTask('bootstrap', 'restart'), smallBytes),
-    ...need(
-      layout.dataDir,
-      host.dataDir,
-      usesData,
-      isWalInDataDir ? data + wal : data,
-      dataInodes,
-      isWalInDataDir ? why : '',
-    ),
-    ...need(layout.walDir, host.walDir, usesData, wal, dataInodes, why),
-    ...need(
-      snapshot.dir,
-      host.snapshotDir,
-      snapshotDbSize !== undefined,
-      spaceForSnapshot(snapshotDbSize ?? 0, snapshot.verify) + (snapshotDbSize ?? 0) * (rollingRestarts - 1),
-      2,
-      whySnapshotNeedsSpace(planned),
-    ),
+    ...memberNeeds,
+    ...snapshotNeeds(planned, memberNeeds),
   ]
+}
+
+/**
+ * Returns the bytes that a snapshot must leave free in `snapshot-dir`. If a mount is unknown, the directory
+ * is assumed to be on the member's disk.
+ */
+export const reserveBesideSnapshots = (
+  { snapshotDir, dataDir, walDir }: HostObserved,
+  dbSize: number,
+): number => {
+  const device = snapshotDir?.mount?.device
+  const isShared = ({ mount }: DirectoryFact): boolean => !device || !mount || mount.device === device
+  if (isShared(dataDir)) return memberReserve(dbSize, dataDir)
+  return walDir && isShared(walDir) ? memberReserve(0, walDir) : SNAPSHOT_MARGIN_BYTES
+}
+
+/** What `memberNeeds` demand on the same file system is part of the member's reserve, and counts once. */
+const snapshotNeeds = (planned: WorkOnHost, memberNeeds: readonly SpaceNeed[]): readonly SpaceNeed[] => {
+  const { desired, host, snapshotDbSize: dbSize, rollingRestarts = 1 } = planned
+  const { dir: path, verify } = desired.snapshot
+  const fact = host.snapshotDir
+  if (fact === undefined || dbSize === undefined) return []
+  const reserve = reserveBesideSnapshots(host, dbSize)
+  const counted = memberNeeds
+    .filter((need) => fact.mount !== undefined && need.fact.mount?.device === fact.mount.device)
+    .reduce((sum, need) => sum + need.bytes, 0)
+  const bytes =
+    spaceForSnapshot(dbSize, verify) + dbSize * (rollingRestarts - 1) + Math.max(0, reserve - counted)
+  const why = `${whySnapshotNeedsSpace(planned)}, and ${Math.ceil(reserve / MIB)} MiB must stay free`
+  return [{ path, fact, bytes, inodes: 2, why }]
 }
 
 const whySnapshotNeedsSpace = ({ tasks, desired: { snapshot }, rollingRestarts = 1 }: WorkOnHost): string => {
   const taken = rollingRestarts > 1 ? 'before each minor' : 'before the first restart'
   const reason = tasks.has('backup') ? 'it holds the snapshot' : `a snapshot is taken ${taken}`
-  return snapshot.verify === 'restore' ? `${reason}, and a test restore of it` : reason
+  return snapshot.verify === 'restore' ? `${reason}, with a test restore` : reason
 }
 
 const dataAndWalBytes = ({ host, tasks }: WorkOnHost): { readonly data: number; readonly wal: number } => {

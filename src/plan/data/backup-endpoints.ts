@@ -13,7 +13,7 @@ import { refusalOfDivergence, blocked } from '../blocked.js'
 import { alarmFindings } from '../checks/alarms.js'
 import type { KindWithoutAdvisedRun } from '../finding-kind.js'
 import { ABOUT_CLUSTER, type Finding, type Plan } from '../plan.js'
-import { preferFollower } from '../stages/change.js'
+import { followersFirst } from '../stages/snapshot-host.js'
 import { agreeingMajority, comparisonNotes, divergenceWarnings, restoreReleaseWarnings } from './backup.js'
 
 /** The responses of a backup's endpoints. */
@@ -57,7 +57,7 @@ export const endpointsWithData = ({ verdict, cluster }: EndpointsObserved): read
 
 /** Picks the endpoint that gives the snapshot: a follower, else the leader. Undefined if none can. */
 export const sourceEndpoint = (observed: EndpointsObserved): EndpointHealth | undefined =>
-  preferFollower(endpointsWithData(observed))
+  followersFirst(endpointsWithData(observed))[0]
 
 export interface BackupAtEndpoints extends EndpointsObserved, Pick<Observed, 'source'> {
   /** etcd's error message if this client lacks the role root. */

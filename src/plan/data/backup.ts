@@ -14,7 +14,7 @@ import { describeDivergence, DIVERGED, highestRevision } from '../../cluster/sta
 import { OUTDATED_LIST_ADVICE } from '../../cluster/status/raft-members.js'
 import { describeMixedVersions, isDowngrade, minorOf } from '../../cluster/version.js'
 import { canBumpRevision, BUMPS_SINCE } from '../../etcd/releases/upgrade.js'
-import { refusalOfDivergence, blocked } from '../blocked.js'
+import { refusalOfDivergence, blocked, describeFinding } from '../blocked.js'
 import { alarmFindings } from '../checks/alarms.js'
 import { authenticationFindings, deniesAccess } from '../checks/authentication.js'
 import { checkHost } from '../checks/checks.js'
@@ -23,10 +23,10 @@ import { when, withSubject } from '../findings.js'
 import { membersWithOutdatedList } from '../members/outdated-list.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { snapshotToolFindings } from '../release/upgrade.js'
-import { preferFollower } from '../stages/change.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { planStages } from '../stages/planners.js'
 import { otherClustersNotes } from '../stages/retention.js'
+import { inBackupOrder } from '../stages/snapshot-host.js'
 import { findListedMember } from '../state/member-list.js'
 import { planOldDataRemoval } from './old-data.js'
 
@@ -41,9 +41,9 @@ interface SnapshotSource {
 }
 
 /**
- * Plans a snapshot on a healthy follower, or else on the leader, and the deletions of `remove-old-data`. A
- * member that is down or a NOSPACE alarm does not block it. If the members' data has diverged, the snapshot
- * comes from the majority, and is refused if there is none.
+ * Plans a snapshot on the next healthy member whose host can store it, and the deletions of
+ * `remove-old-data`. A member that is down or a NOSPACE alarm does not block it. If the members' data has
+ * diverged, the snapshot comes from the majority, and is refused if there is none.
  */
 export const planBackup = (desired: Desired, observed: Observed): Plan => {
   const { cluster } = observed
@@ -54,31 +54,41 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
   const healthy = (cluster ? snapshotSources(desired, observed, cluster) : []).filter(
     ({ member }) => agreeing?.includes(member.name) ?? true,
   )
-  const sources = preferringIntactData(healthy)
   // A member whose raft uses an outdated member list may have missed writes.
-  const upToDate = sources.filter(({ member }) => !outdated.some((entry) => entry.member === member.name))
-  const source = preferFollower(upToDate) ?? preferFollower(sources)
-  if (cluster === undefined || source === undefined) {
+  const isOutdated = ({ member }: SnapshotSource) => outdated.some((entry) => entry.member === member.name)
+  const sources = inBackupOrder(preferringIntactData(healthy), observed).toSorted(
+    (a, b) => Number(isOutdated(a)) - Number(isOutdated(b)),
+  )
+  if (cluster === undefined || sources.length === 0) {
     const ifDown = 'there is no healthy member to take a snapshot from'
     return refusalWithoutSource(desired, observed, { purpose: PURPOSE, ifDenied: REFUSED, ifDown })
   }
-  const findings = [
-    ...snapshotClusterFindings(observed, cluster),
-    ...snapshotHostFindings(desired, observed, source),
-  ]
-  if (findings.length > 0) return blocked(REFUSED, { findings })
+  const obstacles = sources.map((one) => snapshotHostFindings(desired, observed, one))
+  const chosen = obstacles.findIndex((ofHost) => ofHost.length === 0)
+  const source = sources[chosen]
+  const findings = [...snapshotClusterFindings(observed, cluster), ...(source ? [] : obstacles.flat())]
+  if (source === undefined || findings.length > 0) return blocked(REFUSED, { findings })
   const { name } = source.member
+  const others = sources.filter((one) => one !== source)
   const snapshotOn = {
     member: name,
     reason: !source.isLeader
       ? 'it is a follower'
-      : sources.length > 1
-        ? 'all others use an outdated member list'
-        : 'no other member is healthy',
+      : others.length === 0
+        ? 'no other member is healthy'
+        : others.every(isOutdated)
+          ? 'all others use an outdated member list'
+          : chosen > 0
+            ? 'a follower cannot store it'
+            : 'the previous snapshot is on the follower',
   }
   const { removals, ...oldDataPlan } = planOldDataRemoval(desired, observed)
   const warnings = [
     ...oldDataPlan.warnings,
+    ...obstacles
+      .slice(0, chosen)
+      .flat()
+      .map((finding) => `the backup goes to ${name} instead: ${describeFinding(finding)}`),
     ...backupWarnings(observed, cluster),
     ...divergenceWarnings(cluster, agreeing ?? []),
     ...restoreReleaseWarnings(source.status.version),

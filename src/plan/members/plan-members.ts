@@ -16,7 +16,6 @@ import { newMemberFindings, reachabilityFindings } from '../bootstrap/bootstrap.
 import { differentCaCause } from '../change/quorum.js'
 import type { MembershipChange, JoiningMember } from '../changes.js'
 import { restartFindings } from '../checks/checks.js'
-import { preferringIntactData } from '../checks/database.js'
 import { foreignDataFindings } from '../checks/identity.js'
 import { mustKeepCertificate } from '../checks/issuer-change.js'
 import { linkFindings } from '../checks/links.js'
@@ -36,9 +35,9 @@ import {
 } from '../plan.js'
 import { enabledDowngradeFindings } from '../release/downgrade.js'
 import { oldestAcceptedMinor } from '../release/point-of-no-return.js'
-import { preferFollower } from '../stages/change.js'
 import { type FirstStartHost, NO_WORK } from '../stages/planned-work.js'
 import { planStages } from '../stages/planners.js'
+import { memberForSnapshot, snapshotStorageFindings } from '../stages/snapshot-host.js'
 import { hostOf } from '../state/hosts.js'
 import { installedVersion, isDowngradeEnabled, currentVersionOf } from '../state/versions.js'
 import type { PlannerResult } from '../step.js'
@@ -289,13 +288,20 @@ export const planMembers = (
       .map((member) => hostOf(observed, member))
       .flatMap((host) => riskWarnings(desired, host, staysInForeignLayout(desired, host))),
   ]
-  const snapshotCandidates = (staying.length > 0 ? staying : servingLeavers).map(({ name }) => ({
-    member: name,
-    host: hostOf(observed, { name }),
-    isLeader: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
+  const snapshotCandidates = (staying.length > 0 ? staying : servingLeavers).map((member) => ({
+    member,
+    host: hostOf(observed, member),
+    isLeader: cluster.statuses?.some((status) => status.member === member.name && status.isLeader) === true,
   }))
   const snapshotSource =
-    requested.snapshot.when === 'never' ? undefined : preferFollower(preferringIntactData(snapshotCandidates))
+    requested.snapshot.when === 'never'
+      ? undefined
+      : memberForSnapshot(snapshotCandidates, (one) => snapshotStorageFindings(desired, observed, one))
+  const obstacles = snapshotSource ? snapshotStorageFindings(desired, observed, snapshotSource) : []
+  if (obstacles.length > 0)
+    return refuse(
+      blocked('no host can store the snapshot before the members change', { findings: obstacles }),
+    )
   const description = describeMembershipChange(cluster.members, change)
   return {
     desired,
@@ -311,7 +317,7 @@ export const planMembers = (
         observed,
         skipsVerify: true,
         snapshotOn: snapshotSource && {
-          member: snapshotSource.member,
+          member: snapshotSource.member.name,
           reason: 'before the first member is added or removed',
         },
         membership: { ...change, firstStartHosts },

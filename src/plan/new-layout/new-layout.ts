@@ -29,6 +29,7 @@ import { limitChangesUntilRaftSnapshots } from '../release/raft-snapshots.js'
 import { snapshotBeforeRestarts, snapshotMember } from '../stages/change.js'
 import { type FirstStartHost, NO_WORK } from '../stages/planned-work.js'
 import { planStages } from '../stages/planners.js'
+import { snapshotStorageFindings } from '../stages/snapshot-host.js'
 import { type AdoptedMember, isAdopted } from '../state/adopted.js'
 import { managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
@@ -93,6 +94,8 @@ const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Pla
   const quorumCheck = checkQuorum(target, observed, changes, changes)
   const evidence = target.members.map((member) => classifyHost(target, observed, member))
   const flagAdvice = 'change the layout first, and set it in a run after that'
+  const obstaclesOf = (change: MemberChange) => snapshotStorageFindings(target, observed, change)
+  const snapshotOn = snapshotMember(target, changes, false, obstaclesOf)
   const refusal =
     refusalOfClusterState(target, observed, { kind: 'existing', evidence }) ??
     blockedIfAny(REFUSED, [
@@ -102,10 +105,10 @@ const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Pla
       ...linkFindings(target, observed, new Map(), []),
       ...limitChangesUntilRaftSnapshots(target, observed, changes).findings,
       ...quorumCheck.findings,
+      ...(snapshotOn ? obstaclesOf(snapshotOn) : []),
     ])
   if (refusal) return refusal
   const { clusterId } = observed.cluster!
-  const snapshotOn = snapshotBeforeRestarts(snapshotMember(target, changes, false))
   return {
     kind: 'ready',
     clusterId,
@@ -115,7 +118,7 @@ const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Pla
       observed,
       changes,
       newLayoutHosts: layoutChanges.map(({ newFiles }) => newFiles),
-      snapshotOn,
+      snapshotOn: snapshotBeforeRestarts(snapshotOn),
       skipsVerify: true,
     }),
     ...clusterSummary(clusterId, `restart ${count(changes.length, 'member')} in a new layout, one at a time`),

@@ -3,11 +3,12 @@
 import { hashPaceFor } from '../../cluster/status/divergence.js'
 import type { TargetState } from '../../cluster/target.js'
 import type { MemberChange } from '../changes.js'
-import { preferringIntactData } from '../checks/database.js'
+import type { Finding } from '../plan.js'
 import type { Renewal, RollingItem, Item } from '../stage.js'
 import { type PlannedWork, changesWithRestart } from './planned-work.js'
 import type { StageDefinition } from './definition.js'
 import { planRetention, type Retention } from './retention.js'
+import { memberForSnapshot } from './snapshot-host.js'
 
 declare module '../stage.js' {
   interface StageItems {
@@ -152,19 +153,19 @@ export const snapshot: StageDefinition<'snapshot'> = {
       : [{ ...snapshotOn, ...planRetention(desired, observed, snapshotOn.member) }],
 }
 
-/** Picks the first follower. The leader is busier, and is picked only if there is no follower. */
-export const preferFollower = <T extends { readonly isLeader: boolean }>(up: readonly T[]): T | undefined =>
-  up.find(({ isLeader }) => !isLeader) ?? up[0]
-
 /** Picks the member for the snapshot before a rolling restart; undefined if none is wanted or possible. */
 export const snapshotMember = (
   { snapshot: { when } }: TargetState,
   changes: readonly MemberChange[],
   versionChanges: boolean,
+  obstaclesOf: (change: MemberChange) => readonly Finding[] = () => [],
 ): MemberChange | undefined =>
   when === 'never' || (when === 'auto' && !versionChanges)
     ? undefined
-    : preferFollower(preferringIntactData(changes.filter(({ down }) => !down)))
+    : memberForSnapshot(
+        changes.filter(({ down }) => !down),
+        obstaclesOf,
+      )
 
 export const snapshotBeforeRestarts = (change: MemberChange | undefined): Item | undefined =>
   change && { member: change.member.name, reason: 'before the first member is restarted' }

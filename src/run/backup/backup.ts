@@ -36,9 +36,10 @@ const decideBackup = async (initialRun: Run, run: Run, sites: readonly Site[]) =
   const runOnReached = withDesired(run, { ...desired, members: reached, snapshot: always })
   const hostsAndCluster = await observeHosts(runOnReached, sites)
   return run.group('Plan', async () => {
-    const [withComparison, listing, oldData] = await Promise.all([
-      withSourceCompared(run, sites, hostsAndCluster),
-      snapshotsForPlan(run, sites),
+    // The stored snapshots decide which member provides the next one.
+    const snapshots = await snapshotsForPlan(run, sites)
+    const [withComparison, oldData] = await Promise.all([
+      withSourceCompared(run, sites, { ...hostsAndCluster, snapshots }),
       desired.removeOldDataMs === undefined
         ? undefined
         : findOldData(
@@ -46,7 +47,7 @@ const decideBackup = async (initialRun: Run, run: Run, sites: readonly Site[]) =
             sites,
           ),
     ])
-    const observed = { ...withComparison, snapshots: listing, ...(oldData && { oldData }) }
+    const observed = { ...withComparison, ...(oldData && { oldData }) }
     return { observed, ...decideNextStep(run, observed) }
   })
 }
