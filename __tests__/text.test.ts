@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { escapeForLog, escapeInvisible, visibleLine } from '../src/text.js'
 
@@ -39,8 +39,8 @@ describe('escaping invisible characters', () => {
     ['\ud800x', '{U+D800}x'],
   ])('shows %j as %j', (text, shown) => expect(escapeInvisible(text)).toBe(shown))
 
-  it('escapes every invisible character, is idempotent, and keeps JSON valid', () => {
-    fc.assert(
+  it('escapes every invisible character, is idempotent, and keeps JSON valid', async () => {
+    await fc.assert(
       fc.property(foreign, (text) => {
         const shown = escapeInvisible(text)
         expect(shown.replace(/[\n\t]/g, '')).not.toMatch(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/u)
@@ -90,8 +90,8 @@ describe('neutralizing CI commands in text', () => {
     ['http://[::1]:2379 a::b ## [', 'http://[::1]:2379 a::b ## ['],
   ])('shows %j as %j', (text, shown) => expect(escapeForLog(text)).toBe(shown))
 
-  it('leaves no workflow command in any text', () => {
-    fc.assert(
+  it('leaves no workflow command in any text', async () => {
+    await fc.assert(
       fc.property(foreign, (text) => !obeyed(escapeForLog(text))),
       { numRuns: 1000 },
     )

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { shell } from '../src/advised-command.js'
 import { openCi } from '../src/ci/open.js'
@@ -39,7 +39,7 @@ it.each([
 it('wrapping keeps every word, and fits the terminal', async () => {
   const wrap = await wrapperFor(TERMINAL, {})
   const words = fc.array(fc.stringMatching(/^[a-d/]{1,40}$/), { maxLength: 40, size: 'max' })
-  fc.assert(
+  await fc.assert(
     fc.property(words, (some) => {
       const lines = wrap(some.join(' ')).split('\n')
       expect(lines.join(' ')).toBe(some.join(' '))

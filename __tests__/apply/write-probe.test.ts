@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { spawnSync } from 'node:child_process'
 import { resolve } from 'node:path'
 import { afterEach, describe, expect, it, vi } from 'vitest'
@@ -277,8 +277,8 @@ const widest = (times: readonly number[]): number =>
   Math.max(0, ...times.slice(1).map((time, index) => time - (times[index] ?? 0)))
 
 describe("gaps between the write probe's successful writes", () => {
-  it('the longest gap is the maximum interval between acknowledgements, including the open interval', () => {
-    fc.assert(
+  it('the longest gap is the maximum interval between acknowledgements, including the open interval', async () => {
+    await fc.assert(
       fc.property(events, fc.integer({ min: 0, max: 5000 }), (list, openMs) => {
         const { gaps, now, times } = played(list)
         expect(writeGapSoFar(gaps, now + openMs).longestMs).toBe(widest([...times, now + openMs]))
@@ -286,8 +286,8 @@ describe("gaps between the write probe's successful writes", () => {
     )
   })
 
-  it('each failed write is counted', () => {
-    fc.assert(
+  it('each failed write is counted', async () => {
+    await fc.assert(
       fc.property(events, (list) => {
         const { gaps, now } = played(list)
         const count = (kind: Event['kind']): number => list.filter((event) => event.kind === kind).length
@@ -296,8 +296,8 @@ describe("gaps between the write probe's successful writes", () => {
     )
   })
 
-  it('the reported longest gap never decreases', () => {
-    fc.assert(
+  it('the reported longest gap never decreases', async () => {
+    await fc.assert(
       fc.property(events, events, (before, after) => {
         const early = played(before)
         const late = played([...before, ...after])

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { execFileSync } from 'node:child_process'
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -102,12 +102,12 @@ describe('the dotenv file for a shell', () => {
     expect(textOf(outputs)).toBe(text)
   })
 
-  it('gives a shell the exact value, whatever characters it contains', () => {
+  it('gives a shell the exact value, whatever characters it contains', async () => {
     const value = fc.oneof(
       fc.string({ unit: 'grapheme' }),
       fc.stringMatching(/^['"$`\\!;&|<>(){} #~*?a-z]{0,30}$/),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(value, { minLength: 1, maxLength: 20 }), (values) => {
         const outputs = Object.fromEntries(values.map((text, index) => [`v-${index}`, text]))
         const print = values.map((_, index) => `"$ETCD_DEPLOY_OUTPUT_V_${index}"`).join(' ')
@@ -175,12 +175,12 @@ describe('the dotenv file for GitLab', () => {
     expect([text.length, leftOut]).toEqual([GITLAB.maxBytes, []])
   })
 
-  it('never exceeds the limits, and has one line per output', () => {
+  it('never exceeds the limits, and has one line per output', async () => {
     const outputs = fc.dictionary(
       fc.stringMatching(/^[a-z][a-z-]{0,20}$/),
       fc.string({ unit: 'grapheme', maxLength: 3000 }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(outputs, (texts) => {
         const text = textOf(texts, GITLAB)
         expect(Buffer.byteLength(text)).toBeLessThanOrEqual(5120)

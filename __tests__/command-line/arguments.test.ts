@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { INPUT_FLAGS, parseProgramArguments, SWITCHES } from '../../src/command-line/arguments.js'
 
@@ -55,9 +55,9 @@ describe('flag parsing', () => {
     expect(faultsOf(...words)).toEqual(['--soak has no value', '--version has no value'])
   })
 
-  it('accepts any value after =', () => {
+  it('accepts any value after =', async () => {
     const valued = INPUT_FLAGS.filter((name) => !SWITCHES.has(name) && name !== 'operation')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.constantFrom(...valued), fc.string({ unit: 'binary' }))), (given) => {
         const { flags, errors } = parseProgramArguments([
           'plan',
@@ -71,8 +71,8 @@ describe('flag parsing', () => {
     )
   })
 
-  it('never throws, and never prints an argument that may be a secret', () => {
-    fc.assert(
+  it('never throws, and never prints an argument that may be a secret', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.oneof(fc.string(), fc.constantFrom('--hosts', '--canary', '--', '-h'))),
         (words) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
 import { configFile } from '../../src/etcd/settings/config-file.js'
@@ -67,10 +67,10 @@ describe('the parser of etcd config files', () => {
     expect(configFile.nameOf(flag)).toBe(name)
   })
 
-  it('reads arbitrary settings written as YAML or JSON', () => {
+  it('reads arbitrary settings written as YAML or JSON', async () => {
     const name = fc.stringMatching(/^[a-z][a-z-]{0,6}$/)
     const settings = fc.dictionary(name, fc.string({ unit: 'binary', maxLength: 12 }), { maxKeys: 5 })
-    fc.assert(
+    await fc.assert(
       fc.property(settings, fc.boolean(), (given, json) => {
         const text = json ? JSON.stringify(given) : stringify(given)
         expect(valuesIn(text)).toEqual({ ...given })

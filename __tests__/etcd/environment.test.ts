@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { EnvironmentRow } from '../../src/cluster/facts/service.js'
 import {
@@ -44,11 +44,11 @@ describe('the parser of systemd environment files', () => {
     ])
   })
 
-  it('reads any double-quoted value back exactly', () => {
+  it('reads any double-quoted value back exactly', async () => {
     const name = fc.stringMatching(/^[A-Z_]{1,6}$/)
     const value = fc.string({ unit: 'binary', maxLength: 12 })
     const quoted = (text: string): string => `"${text.replace(/["\\`$]/g, '\\$&')}"`
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(name, value), { maxLength: 5 }), (given) => {
         const text = given.map(([called, one]) => `${called}=${quoted(one)}\n# B=1\n`).join('')
         expect(environmentFile.read(text, '/f').map((one) => [one.name, one.value])).toEqual(given)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { variableForFlag } from '../../src/etcd/settings/environment.js'
 import { execStart, resolveSettings } from '../../src/etcd/settings/settings.js'
@@ -43,8 +43,8 @@ const etcd = (
   return (flag) => set.get(flag)
 }
 
-it('flags, variables and the config file are resolved with the same precedence as in etcd', () => {
-  fc.assert(
+it('flags, variables and the config file are resolved with the same precedence as in etcd', async () => {
+  await fc.assert(
     fc.property(fc.array(written, { maxLength: 6 }), environment, name, (flags, given, asked) => {
       const variables = Object.entries(given).map(([flag, text]) => ({
         name: variableForFlag(flag),
@@ -59,9 +59,9 @@ it('flags, variables and the config file are resolved with the same precedence a
   )
 })
 
-it('flags that are rendered into ExecStart are read back unchanged', () => {
+it('flags that are rendered into ExecStart are read back unchanged', async () => {
   const text = fc.string({ unit: 'binary', maxLength: 12 }).filter((one) => !one.includes('\0'))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.record({ name, value: text }), { maxLength: 6 }), (flags) => {
       const argv = parseExecStart(`[Service]\n${execStart.render('/opt/kube/bin/etcd', flags)}\n`)!
       const given = execStart.read(argv, '')

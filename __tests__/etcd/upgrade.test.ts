@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { V2Fact } from '../../src/cluster/observed.js'
 import { compareVersions, minorOf, parseVersion } from '../../src/cluster/version.js'
@@ -184,8 +184,8 @@ describe('the upgrade rules', () => {
     }
   })
 
-  it('never skip a minor version or start below the minimum patch, and suggest only valid paths', () => {
-    fc.assert(
+  it('never skip a minor version or start below the minimum patch, and suggest only valid paths', async () => {
+    await fc.assert(
       fc.property(anyMembers, anyVersion, (from, to) => {
         const judgement = evaluate(from, to)
         if (judgement.ok) {
@@ -206,8 +206,8 @@ describe('the upgrade rules', () => {
     )
   })
 
-  it('provide a path from every release to the newest', () => {
-    fc.assert(
+  it('provide a path from every release to the newest', async () => {
+    await fc.assert(
       fc.property(anyVersion, (from) => {
         fc.pre(newer('3.7.1', from))
         expect(pathBetween(from, '3.7.1').at(-1)).toBe('3.7.1')

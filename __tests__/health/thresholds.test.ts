@@ -1,6 +1,6 @@
 import { syncBuiltinESMExports } from 'node:module'
 import timers from 'node:timers/promises'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import type { TargetCertificates } from '../../src/cluster/target.js'
 import { DEFAULT_TIMEOUTS, parseVitalMetrics } from '../../src/etcd/api/vital-signs.js'
@@ -341,9 +341,9 @@ it.each<[kind: string, what: string, Scale]>([
         },
       }),
   ],
-])('the health finding "%s" never becomes less severe with %s', (kind, _, scale) => {
+])('the health finding "%s" never becomes less severe with %s', async (kind, _, scale) => {
   const fault = fc.integer({ min: 0, max: 1000 }).map((n) => n / 1000)
-  fc.assert(
+  await fc.assert(
     fc.property(fault, fault, fc.integer({ min: 1, max: 100 }), (one, other, size) => {
       const severities = [0, Math.min(one, other), Math.max(one, other), 1].map((at) =>
         severityOf(scale(at, size), kind),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parseAccount } from '../../src/host/parse-facts.js'
 import { parseStorage, type StorageRows } from '../../src/host/parse-storage.js'
@@ -49,9 +49,9 @@ describe("parsing a host's mounts and free space", () => {
     ['the values are not numbers', [['? ? 1 1'], ['1 1 1 1']], {}],
   ])('parses free space if %s', (_, storage, expected) => expect(dataOf({ storage })).toEqual(expected))
 
-  it('parses arbitrary text in linear time', () => {
+  it('parses arbitrary text in linear time', async () => {
     const text = fc.array(fc.string({ unit: 'binary' }), { maxLength: 3 })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(text), fc.array(text), fc.array(text), (mounts, lines, storage) => {
         for (const facts of parseStorage(rows({ mounts, lines, storage })).values())
           expect(typeof facts).toBe('object')

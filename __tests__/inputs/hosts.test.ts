@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { isIPv6 } from 'node:net'
 import { describe, expect, it } from 'vitest'
 import { type HostLine, parseHostLine } from '../../src/inputs/parse-host.js'
@@ -173,8 +173,8 @@ describe('parsing a random line of the hosts input', () => {
     ssh: fc.option(fc.record({ user: fc.option(user), host: address, port: fc.option(port) })),
   })
 
-  it('round-trips the address, the name and the SSH login', () => {
-    fc.assert(
+  it('round-trips the address, the name and the SSH login', async () => {
+    await fc.assert(
       fc.property(line, ({ address, name, ssh }) => {
         const host = ssh && isIPv6(ssh.host) && ssh.port !== null ? `[${ssh.host}]` : ssh?.host
         const login =
@@ -194,8 +194,8 @@ describe('parsing a random line of the hosts input', () => {
     )
   })
 
-  it('reports a problem, or returns a name and an address that are safe in a systemd unit', () => {
-    fc.assert(
+  it('reports a problem, or returns a name and an address that are safe in a systemd unit', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), (text) => {
         const parsed = parseHostLine(text)
         if (!parsed.ok) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { inspect } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { Failure } from '../../src/failure.js'
@@ -108,11 +108,11 @@ describe('the values that are redacted from logs', () => {
     }
   })
 
-  it('include every line of a random key, in any encoding and any secret input', () => {
+  it('include every line of a random key, in any encoding and any secret input', async () => {
     const key = fc.uint8Array({ minLength: 48, maxLength: 400 }).map((der) => writePem('PRIVATE KEY', der))
     const input = fc.constantFrom('ca-key', 'ssh-private-key', 'client-key', 'ssh-passphrase')
     const way = fc.constantFrom(...ways.map(([, each]) => each))
-    fc.assert(
+    await fc.assert(
       fc.property(key, input, way, (pem, name, each) => {
         const given = each(pem)
         const shown = hides({ [name]: given }, [pem, given, pem.replaceAll('\n', '\n  | ')].join('\n'))
@@ -140,7 +140,7 @@ describe('an input error', () => {
     }
   })
 
-  it('never shows a random secret, even if it is also pasted into another input', () => {
+  it('never shows a random secret, even if it is also pasted into another input', async () => {
     const secret = fc.stringMatching(/^[A-Za-z0-9+/]{24,80}$/)
     const shape = fc.constantFrom(
       (text: string) => text,
@@ -156,7 +156,7 @@ describe('an input error', () => {
       'client-cert',
       'client-key',
     )
-    fc.assert(
+    await fc.assert(
       fc.property(secret, shape, inputs, fc.constantFrom(...INPUT_NAMES), (text, wrap, input, other) => {
         const given = wrap(text)
         expect(problemsIn({ ...open, [input]: given }).join('\n')).not.toContain(text)
@@ -170,7 +170,7 @@ describe('an input error', () => {
 })
 
 describe('random input values', () => {
-  it('produce a desired state, or one Failure that lists the problems', () => {
+  it('produce a desired state, or one Failure that lists the problems', async () => {
     const garbage = fc.oneof(
       fc.string({ unit: 'binary', maxLength: 200 }),
       fc.string({ unit: 'grapheme' }),
@@ -190,7 +190,7 @@ describe('random input values', () => {
       ),
     )
     const several = fc.dictionary(fc.constantFrom(...INPUT_NAMES), garbage, { minKeys: 1, maxKeys: 6 })
-    fc.assert(
+    await fc.assert(
       fc.property(several, (texts) => {
         try {
           expect(Object.isFrozen(readWith({ ...deploy, ...texts }).desired)).toBe(true)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../src/cluster/desired.js'
 import { Failure } from '../../src/failure.js'
@@ -101,11 +101,11 @@ const valueOf = ([input, , valueIn, more = {}]: Case, text: string): unknown => 
 }
 
 describe('a list in a random format is parsed like the plain list, or is rejected', () => {
-  it.each(LISTS.map((one) => [`${one[0]}: ${one[1][0] ?? ''}`, one] as const))('%s', (_, one) => {
+  it.each(LISTS.map((one) => [`${one[0]}: ${one[1][0] ?? ''}`, one] as const))('%s', async (_, one) => {
     const [input, items] = one
     const plain = valueOf(one, items.join('\n'))
     expect(plain).toBeDefined()
-    fc.assert(
+    await fc.assert(
       fc.property(anySpelling, (spelled) => {
         const text = spelled(items)
         // If lines with comments are folded, the keys after the first `#` are a comment, also for OpenSSH.

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 /** A format in which a person, a program or a spreadsheet writes a list. */
 export interface Spelling {

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { Agent, createServer, type Server } from 'node:http'
 import { type AddressInfo, createServer as createTcpServer } from 'node:net'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
 import type { EtcdctlResult } from '../../src/etcd/api/etcdctl.js'
 import { measureCommitLatency, type CommitProbe } from '../../src/observe/health/commit-probe.js'
@@ -194,8 +194,8 @@ describe('latency percentiles', () => {
 
   it('throw if there are no samples', () => expect(() => percentilesOf([])).toThrow(RangeError))
 
-  it('are actual samples in ascending order, each covering its share of the samples', () => {
-    fc.assert(
+  it('are actual samples in ascending order, each covering its share of the samples', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.double({ min: 0, max: 1e6, noNaN: true }), { minLength: 1 }), (samples) => {
         const { p50, p99, max } = percentilesOf(samples)
         const share = (limit: number): number =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Parser } from './parser.js'
 
 /** Strings that have a meaning to some parser, or that are edge cases of text encoding. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { readPem, writePem } from '../../src/pki/certificate.js'
 
@@ -55,8 +55,8 @@ describe('the PEM parser', () => {
     expect(blocks[1]?.der).toEqual(der)
   })
 
-  it('round-trips arbitrary bytes', () => {
-    fc.assert(
+  it('round-trips arbitrary bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 300 }), (bytes) => {
         const text = writePem('PRIVATE KEY', bytes)
         expect(readPem(text)[0]?.der).toEqual(Buffer.from(bytes))
@@ -65,7 +65,7 @@ describe('the PEM parser', () => {
     )
   })
 
-  it('never throws, whatever the text', () => {
+  it('never throws, whatever the text', async () => {
     const piece = fc.constantFrom(
       '-----BEGIN ',
       '-----END ',
@@ -80,6 +80,8 @@ describe('the PEM parser', () => {
       fc.string(),
       fc.array(fc.oneof(piece, fc.string()), { maxLength: 20 }).map((all) => all.join('')),
     )
-    fc.assert(fc.property(text, (value) => readPem(value).every(({ label }) => typeof label === 'string')))
+    await fc.assert(
+      fc.property(text, (value) => readPem(value).every(({ label }) => typeof label === 'string')),
+    )
   })
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { isIP } from 'node:net'
 import { describe, expect, it } from 'vitest'
 import {
@@ -58,12 +58,12 @@ describe('the validation of a certificate subject', () => {
 })
 
 describe('the DER encoder and decoder of distinguished names', () => {
-  it('round-trip any valid name', () => {
+  it('round-trip any valid name', async () => {
     const value = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 15 })
     const pair = fc
       .tuple(fc.constantFrom('ST', 'L', 'O', 'OU', 'CN'), value)
       .filter((one) => checkSubject([one]).length === 0)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(pair, { maxLength: 6 }), (name) => {
         expect(decodeName(encodeName(name))).toEqual(name)
       }),
@@ -151,8 +151,8 @@ describe('the encoding of IP addresses for certificates', () => {
     },
   )
 
-  it('round-trips any address through ipText', () => {
-    fc.assert(
+  it('round-trips any address through ipText', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.ipV4(), fc.ipV6()), (text) => {
         const octets = ipOctets(text)
         if (octets === undefined) throw new Error(`no octets for ${text}`)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createHash, createPrivateKey, createPublicKey, X509Certificate } from 'node:crypto'
 import 'node:tls'
 import { describe, expect, it } from 'vitest'
@@ -182,13 +182,13 @@ describe('a certificate with arbitrary names and subject', () => {
     .tuple(fc.constantFrom('ST', 'L', 'O', 'OU', 'CN'), value)
     .filter((one) => checkSubject([one]).length === 0)
 
-  it('is read back unchanged by node:crypto', () => {
+  it('is read back unchanged by node:crypto', async () => {
     const sans = fc.record({
       dns: fc.uniqueArray(dns, { maxLength: 6 }),
       ips: fc.uniqueArray(fc.oneof(fc.ipV4(), fc.ipV6()), { maxLength: 6 }),
     })
     const subjects = fc.uniqueArray(pair, { maxLength: 5, selector: ([name]) => name })
-    fc.assert(
+    await fc.assert(
       fc.property(sans, subjects, (names, subject) => {
         const pem = issueCertificate(authority, { ...template, publicKey: ecKey, subject, sans: names })
         const x509 = new X509Certificate(pem)

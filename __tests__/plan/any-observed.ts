@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { HostObserved } from '../../src/cluster/observed-host.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import * as w from './fixtures.js'

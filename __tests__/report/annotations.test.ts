@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { limitedAnnotations, failureDetails } from '../../src/report/annotations.js'
 
@@ -37,8 +37,8 @@ describe('the limit on the number of CI annotations', () => {
     expect(all).toEqual(['a', 'b'])
   })
 
-  it('is never exceeded, and loses no message', () => {
-    fc.assert(
+  it('is never exceeded, and loses no message', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 60 }), (count) => {
         const shown = shownOf(numbered(count))
         expect(shown.length).toBeLessThanOrEqual(10)

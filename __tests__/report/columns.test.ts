@@ -1,10 +1,10 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { alignedColumns } from '../../src/report/columns.js'
 
-it('a text table fits every cell into 80 columns, in order', () => {
+it('a text table fits every cell into 80 columns, in order', async () => {
   const row = fc.array(fc.integer({ min: 1, max: 78 }), { minLength: 6, maxLength: 6 })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(row, { minLength: 2 }), (widths) => {
       const rows = widths.map((some) => some.map((width, at) => String(at).repeat(width)))
       const lines = alignedColumns(rows[0]!, rows.slice(1))

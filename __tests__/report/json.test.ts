@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import type { Desired } from '../../src/cluster/desired.js'
 import type { Observed } from '../../src/cluster/observed.js'
@@ -33,8 +33,8 @@ const reportOf = (observed: Observed, desired: Desired = w.desired): string => {
 const SAME = 'The plan is the same as in the report.'
 
 describe('replaying a JSON report', () => {
-  it('reproduces the plan in a report, for any observed state', () => {
-    fc.assert(
+  it('reproduces the plan in a report, for any observed state', async () => {
+    await fc.assert(
       fc.property(anyObserved, (observed) => {
         const { same, lines } = replay(reportOf(observed))
         expect(lines.slice(-2).join('\n')).toContain(SAME)
@@ -92,10 +92,10 @@ describe('replaying a JSON report', () => {
     return JSON.stringify({ ...rest, plan: JSON.parse(JSON.stringify(plan), edit) as unknown })
   }
 
-  it("finds the same plan even if the report's messages are worded differently", () => {
+  it("finds the same plan even if the report's messages are worded differently", async () => {
     const reword = (name: string, value: unknown) =>
       name !== 'member' && typeof value === 'string' && value.includes(' ') ? 'other words' : value
-    fc.assert(
+    await fc.assert(
       fc.property(anyObserved, (observed) => {
         const { same, lines } = replay(edited(reportOf(observed), reword))
         expect(same, lines.join('\n')).toBe(true)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { SaxesParser } from 'saxes'
 import { describe, expect, it } from 'vitest'
 import { renderJunit } from '../../src/report/junit.js'
@@ -87,10 +87,10 @@ describe('the JUnit report', () => {
     expect(casesOf(outcome({ verdict: undefined, timings: [], failure: { what: 'no' } }))).toHaveLength(1)
   })
 
-  it('is well-formed XML with any text from hosts', () => {
+  it('is well-formed XML with any text from hosts', async () => {
     const signs = fc.constantFrom(...'<>&"\'[]\r\n\t\0\x08\x1f\x7f\ufffe', ']]>', '\ud800', '\udfff', '😀')
     const any = fc.oneof(fc.string({ unit: 'binary' }), fc.string({ unit: signs }))
-    fc.assert(
+    await fc.assert(
       fc.property(any, any, (error, failure) => {
         const of = outcome({
           verdict: verdict({

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { block, escapeMarkdown, layOut, list, type Piece, table } from '../../src/report/markdown.js'
 import type { Outcome } from '../../src/report/outcome.js'
@@ -45,8 +45,8 @@ const hostile = fc.oneof(
 )
 
 describe('the summary page', () => {
-  it('never renders text from hosts or inputs as markup', () => {
-    fc.assert(
+  it('never renders text from hosts or inputs as markup', async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(...Object.values(OUTCOMES)),
         fc.array(hostile, { minLength: 1 }),
@@ -91,12 +91,12 @@ describe('fitting Markdown into a size limit', () => {
     expect(layOut([block('x'.repeat(500)), block('small')], 400)).toMatch(/^small\n\n\*Some/)
   })
 
-  it('never exceeds the size limit', () => {
+  it('never exceeds the size limit', async () => {
     const piece = fc.constantFrom<Piece>(ten, block('ü'.repeat(30)), {
       title: 't',
       pieces: [ten, block('y')],
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece), fc.integer({ min: 200, max: 2000 }), (pieces, most) => {
         expect(Buffer.byteLength(layOut(pieces, most))).toBeLessThanOrEqual(most + 1)
       }),
@@ -105,8 +105,8 @@ describe('fitting Markdown into a size limit', () => {
 })
 
 describe('a Markdown table', () => {
-  it('keeps its columns and rows whatever is in the cells', () => {
-    fc.assert(
+  it('keeps its columns and rows whatever is in the cells', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.string({ unit: 'binary' }), fc.string()), { minLength: 1 }),
         (body) => {
@@ -129,8 +129,8 @@ describe('escapeMarkdown', () => {
     )
   })
 
-  it('returns the original text once character references are decoded', () => {
-    fc.assert(
+  it('returns the original text once character references are decoded', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.string(), hostile), (text) => {
         const read = escapeMarkdown(text)
           .replaceAll('<!-- -->', '')

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { makeSecretRegistry, makeRedactor, maskableLines, redactAll } from '../../src/report/redact.js'
 
@@ -51,8 +51,8 @@ describe('secret redaction', () => {
     .filter((text) => text.trim() !== '' && !text.includes('*'))
   const multiLine = fc.array(secret, { minLength: 1, maxLength: 4 }).map((lines) => lines.join('\n'))
 
-  it('never leaves a secret or a long line of one, however they are concatenated', () => {
-    fc.assert(
+  it('never leaves a secret or a long line of one, however they are concatenated', async () => {
+    await fc.assert(
       fc.property(
         fc.array(multiLine, { minLength: 1, maxLength: 5 }),
         fc.array(fc.string()),
@@ -72,8 +72,8 @@ describe('secret redaction', () => {
     )
   })
 
-  it('leaves text without secrets unchanged', () => {
-    fc.assert(
+  it('leaves text without secrets unchanged', async () => {
+    await fc.assert(
       fc.property(fc.array(multiLine), fc.string(), (secrets, text) => {
         fc.pre(!secrets.some((value) => value.split('\n').some((line) => text.includes(line.trim()))))
         expect(makeRedactor(secrets)(text)).toBe(text)
@@ -110,8 +110,8 @@ describe('secret redaction in structured data', () => {
     expect(redactAll({ at }, redaction).at).toBe(at)
   })
 
-  it('leaves data without secrets unchanged', () => {
-    fc.assert(
+  it('leaves data without secrets unchanged', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (data) => {
         expect(redactAll(data, { redact: (text) => text, redactName: (text) => text })).toEqual(data)
       }),

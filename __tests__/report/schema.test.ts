@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { Failure, failureFacts } from '../../src/failure.js'
 import { makePlan } from '../../src/plan/make-plan.js'
@@ -37,8 +37,8 @@ describe('docs/report.schema.json', () => {
     expect(untyped).toEqual([])
   })
 
-  it('describes the recorded facts and the plan for any observed state', () => {
-    fc.assert(
+  it('describes the recorded facts and the plan for any observed state', async () => {
+    await fc.assert(
       fc.property(anyObserved, (observed) => {
         const plan = shownPlan(makePlan(w.desired, observed, { now: w.now }))
         expect(schemaFaults(documentOf({ plan, recorded: recordFacts(w.desired, observed, w.now) }))).toEqual(

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { faultTolerance } from '../../src/cluster/member.js'
 import { Failure } from '../../src/failure.js'
 import { Cluster } from './cluster.js'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 import { simulateDefragment } from './defragment.js'
 import { memberScenarios, simulateMembers } from './members.js'

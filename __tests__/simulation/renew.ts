@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { RolloutPolicy, RolloutResult, RolloutTask } from '../../src/engine/driver.js'
 import { RENEW_RULES, createRenewalEngine } from '../../src/engine/renew.js'
 import { resolveUnconfirmedEngine } from '../../src/engine/rolling-restart.js'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Behaviour, Build } from './host.js'
 
 /** A fault injected at one driver call of a run. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Observed } from '../../src/cluster/observed.js'
 import { planRun } from '../../src/plan/make-plan.js'
@@ -106,13 +106,13 @@ const shuffled = (observed: Observed): fc.Arbitrary<Observed> => {
 }
 
 describe('deterministic plans: the plan and its digest do not depend on the order of replies', () => {
-  it.each(OBSERVED_STATES)('for %s', (_, observed) => {
+  it.each(OBSERVED_STATES)('for %s', async (_, observed) => {
     const decided = (observed: Observed) => {
       const { plan, target: desired } = planRun(w.desired, observed, { now: w.now })
       return { plan, digest: digestFor(plan, desired) }
     }
     const first = decided(observed)
-    fc.assert(
+    await fc.assert(
       fc.property(shuffled(observed), (observed) => {
         expect(decided(observed)).toEqual(first)
       }),

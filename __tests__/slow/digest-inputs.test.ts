@@ -1,6 +1,6 @@
 /** If changing an input changes what a run writes to a host, it changes the plan digest. */
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { Desired } from '../../src/cluster/desired.js'
 import type { Observed } from '../../src/cluster/observed.js'
@@ -215,7 +215,7 @@ it.each(COVERED)('the plan digest changes if the input %s changes what a run wri
 
 it.each(Object.keys(SCENARIOS))(
   'the plan digest of %s changes whenever a random combination of inputs changes what a run writes',
-  (scenario) => {
+  async (scenario) => {
     const scenarios = Object.keys(SCENARIOS)
     // Each scenario gets other combinations.
     const seed = fc.readConfigureGlobal().seed! + scenarios.indexOf(scenario)
@@ -223,7 +223,7 @@ it.each(Object.keys(SCENARIOS))(
     const anySetting = anyInput.chain((input) =>
       fc.tuple(fc.constant(input), fc.constantFrom(...VALUES[input]!)),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(
         anyInput,
         fc.array(anySetting, { minLength: 1, maxLength: 3 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { quorumOf } from '../../src/cluster/member.js'
 import type { HostObserved } from '../../src/cluster/observed-host.js'
@@ -22,9 +22,9 @@ const hasOtherEtcd = (host: HostObserved): boolean =>
   (host.process !== undefined && !host.hasMemberData && host.bootstrapMarker === undefined)
 
 describe('safe bootstrap: only empty hosts are bootstrapped', () => {
-  it('never bootstraps if any host has data without the bootstrap marker file, or another etcd', () => {
+  it('never bootstraps if any host has data without the bootstrap marker file, or another etcd', async () => {
     let bootstraps = 0
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(anyObserved, nearlyBlankObserved), (observed) => {
         const plan = planOf(observed)
         const starts = actsOf(plan).some(({ kind }) => kind === 'bootstrap')
@@ -39,8 +39,8 @@ describe('safe bootstrap: only empty hosts are bootstrapped', () => {
     expect(bootstraps).toBeGreaterThan(20)
   })
 
-  it('never starts a member whose required WAL is missing, or bootstraps the others', () => {
-    fc.assert(
+  it('never starts a member whose required WAL is missing, or bootstraps the others', async () => {
+    await fc.assert(
       fc.property(anyObserved, (observed) => {
         const gone = ({ service, hasMemberData, process }: HostObserved): boolean =>
           unitRequiresWal(service.unit?.text ?? '', w.desired.layout) &&
@@ -69,8 +69,8 @@ describe('safe bootstrap: only empty hosts are bootstrapped', () => {
     )
   })
 
-  it('never bootstraps an empty member while others have data, unless it has the marker file of an unfinished bootstrap', () => {
-    fc.assert(
+  it('never bootstraps an empty member while others have data, unless it has the marker file of an unfinished bootstrap', async () => {
+    await fc.assert(
       fc.property(anyObserved, (observed) => {
         const empty = observed.hosts.filter(({ hasMemberData }) => !hasMemberData)
         const unmarked = empty.filter(({ bootstrapMarker }) => bootstrapMarker !== w.marker)
@@ -81,8 +81,8 @@ describe('safe bootstrap: only empty hosts are bootstrapped', () => {
     )
   })
 
-  it('never bootstraps a majority of empty members once one member has been ready', () => {
-    fc.assert(
+  it('never bootstraps a majority of empty members once one member has been ready', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 2 }), fc.boolean(), (survivor, waits) => {
         const marked = w.but(w.readyHost, { bootstrapMarker: w.marker })
         const ready = w.but(w.runningHost, { bootstrapMarker: w.marker })
@@ -97,14 +97,14 @@ describe('safe bootstrap: only empty hosts are bootstrapped', () => {
 })
 
 describe('idempotence: a converged cluster has an empty plan', () => {
-  it('regardless of small clock skew, temporary space, restart counts and PIDs', () => {
+  it('regardless of small clock skew, temporary space, restart counts and PIDs', async () => {
     const trivia = fc.record({
       clockSkewMs: fc.integer({ min: -4000, max: 4000 }),
       tempDir: fc.record({ availableBytes: fc.nat(), writable: fc.boolean() }),
       restarts: fc.nat(),
       pid: fc.integer({ min: 2 }),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(trivia, { minLength: 3, maxLength: 3 }), (changes) => {
         const hosts = w.members.map((member, index): HostObserved => {
           const host = w.runningHost(member)
@@ -147,8 +147,8 @@ describe('drift on one host of a converged cluster', () => {
     ['unit', (host) => ({ ...host, service: { ...host.service, unit: undefined } })],
     ['data directory', (host) => ({ ...host, dataDir: { ...host.dataDir, mode: '777' } })],
   ]
-  it('is reported for that member, and the plan changes no other member', () => {
-    fc.assert(
+  it('is reported for that member, and the plan changes no other member', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...mutations), fc.integer({ min: 0, max: 2 }), ([, mutate], index) => {
         const hosts = w.convergedState.hosts.map((host, at) => (at === index ? mutate(host) : host))
         const plan = planOf({ ...w.convergedState, hosts })
@@ -163,13 +163,13 @@ describe('drift on one host of a converged cluster', () => {
     )
   })
 
-  it('in a flag of the unit is reported with the name of the flag', () => {
+  it('in a flag of the unit is reported with the name of the flag', async () => {
     const flags = (w.runningHost(w.members[0]!).process?.argv ?? [])
       .slice(1)
       .map((word) => word.split('=')[0]!)
       // These only apply to the bootstrap.
       .filter((flag) => !flag.startsWith('--initial-'))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...flags), (flag) => {
         const change = (host: HostObserved): HostObserved => {
           const unit = host.service.unit!

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { spawnSync } from 'node:child_process'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { startLocalCommand } from '../../src/runner/shell.js'
@@ -126,12 +126,12 @@ describe('token expansion in ssh-proxy-command', () => {
   it('lists unknown tokens, including a trailing percent sign', () =>
     expect(unknownTokens('%h %n %d %%x %d 100%')).toEqual(['%d', '%']))
 
-  it('never substitutes a value that a shell would interpret', () => {
+  it('never substitutes a value that a shell would interpret', async () => {
     const nasty = fc.oneof(
       fc.string({ maxLength: 12, unit: fc.constantFrom(...'a1.-_:@$`"\'\\;&|<>(){}[]*?!~#= \n%') }),
       fc.constantFrom('$(id)', '`id`', '-oProxyCommand=id', 'a b', '~root', '{a,b}', ''),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(nasty, fc.constantFrom('%r', '"%r"', "'%r'"), (user, quoted) => {
         const to = { ...target, user }
         const command = `printf "<%%s>" ${quoted}`

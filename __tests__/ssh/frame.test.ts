@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { frameReader, type FrameState, type Mark, newMark, streamReader } from '../../src/ssh/frame.js'
 import { IS_LONG_RUN } from '../long.js'
@@ -63,8 +63,8 @@ const answer = fc.oneof(
 )
 
 describe("extracting a command's delimited output (a frame) from login noise", () => {
-  it('reads a frame despite surrounding noise and arbitrary chunking', () => {
-    fc.assert(
+  it('reads a frame despite surrounding noise and arbitrary chunking', async () => {
+    await fc.assert(
       fc.property(noise, answer, noise, lengths, (before, text, behind, pieces) => {
         const bytes = Buffer.from(`${before}${framed(text)}${behind}`)
         const { state, texts } = read(bytes, pieces)
@@ -74,8 +74,8 @@ describe("extracting a command's delimited output (a frame) from login noise", (
     )
   })
 
-  it('never returns altered text if noise is inserted into a frame', () => {
-    fc.assert(
+  it('never returns altered text if noise is inserted into a frame', async () => {
+    await fc.assert(
       fc.property(answer, noise, fc.nat(), lengths, (text, strange, seed, pieces) => {
         const bytes = Buffer.from(framed(text))
         const at = seed % (bytes.length + 1)
@@ -157,8 +157,8 @@ describe("extracting a command's streamed output from login noise", () => {
     return { state: reader.state(), text: Buffer.concat(texts), status, noise: reader.noise(), texts }
   }
 
-  it('returns the text and status despite surrounding noise and arbitrary chunking', () => {
-    fc.assert(
+  it('returns the text and status despite surrounding noise and arbitrary chunking', async () => {
+    await fc.assert(
       fc.property(noise, answer, noise, lengths, (before, text, behind, pieces) => {
         const { state, text: seen, status } = stream(Buffer.from(`${before}${open(text)}${behind}`), pieces)
         expect([state, seen.toString(), status]).toEqual(['whole', Buffer.from(text).toString(), ':0'])

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -85,8 +85,8 @@ const through = (
 const PRINT = String.raw`for arg; do printf '%s\001' "$arg"; done`
 
 describe('the command line that is sent over SSH', () => {
-  it.each(LOGIN_SHELLS)('passes arguments through %s byte for byte', (shell) => {
-    fc.assert(
+  it.each(LOGIN_SHELLS)('passes arguments through %s byte for byte', async (shell) => {
+    await fc.assert(
       fc.property(fc.array(any, { maxLength: 4 }), (args) => {
         const whole = args.map((arg) => arg.replaceAll('\x01', ''))
         expect(through(shell, { script: PRINT, args: whole }).split('\x01').slice(0, -1)).toEqual(whole)
@@ -103,8 +103,8 @@ describe('the command line that is sent over SSH', () => {
     expect(spawnSync(shell, flags, options).stdout.toString()).toContain(' a\\b\nc\n\nd:0')
   })
 
-  it.each(HOST_SHELLS)('passes arguments byte for byte if sh is %s', (sh) => {
-    fc.assert(
+  it.each(HOST_SHELLS)('passes arguments byte for byte if sh is %s', async (sh) => {
+    await fc.assert(
       fc.property(fc.array(any, { maxLength: 4 }), (args) => {
         const whole = args.map((arg) => arg.replaceAll('\x01', ''))
         expect(
@@ -115,8 +115,8 @@ describe('the command line that is sent over SSH', () => {
     )
   })
 
-  it.each(LOGIN_SHELLS)('passes the script through %s byte for byte', (shell) => {
-    fc.assert(
+  it.each(LOGIN_SHELLS)('passes the script through %s byte for byte', async (shell) => {
+    await fc.assert(
       fc.property(any, (text) => {
         const script = `cat <<'END-OF-TEXT'\n${text}\nEND-OF-TEXT\n`
         expect(through(shell, { script })).toBe(`${text}\n`)
@@ -208,13 +208,13 @@ describe('the command line that is sent over SSH', () => {
 })
 
 describe('the encoded arguments of a command line', () => {
-  it('are safe inside single quotes in any shell, and short enough for csh', () => {
+  it('are safe inside single quotes in any shell, and short enough for csh', async () => {
     for (const word of Object.values(WRAPPERS)) {
       expect(word).toMatch(/^[\x20-\x7e]+$/)
       expect(word).not.toMatch(/['\\!]/)
       expect(word.length).toBeLessThan(1000)
     }
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(any, { maxLength: 200 }), (parts) => {
         const text = parts.join('')
         const pieces = packShellWords(text)

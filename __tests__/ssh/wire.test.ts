@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { explainCertificateLogin } from '../../src/ssh/login.js'
 import {
@@ -54,12 +54,12 @@ describe('an SSH certificate', () => {
     expect(theirs && whySshCertificateUnusable(theirs, new Date())).toContain('is a host certificate')
   })
 
-  it('that is truncated is rejected, and one that is altered never makes the parser throw', () => {
+  it('that is truncated is rejected, and one that is altered never makes the parser throw', async () => {
     const blob = Buffer.from(ca.sign('rsa').certificate.split(' ')[1] ?? '', 'base64')
     for (let length = 0; length < blob.length; length++) {
       expect(parseSshCertificate(blob.subarray(0, length))).toBeUndefined()
     }
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(blob.length - 1), fc.nat(255), (at, byte) => {
         const altered = Buffer.from(blob)
         altered[at] = byte

@@ -78,7 +78,7 @@ const testReleases = (name: FormName, service: string): void => {
       // The timer would start this unit in two minutes.
       const revert = `etcd-deploy-revert-${service}`
       await lab.on(host, `systemctl is-active -q ${revert}.timer && systemctl start ${revert}`)
-      await expect.poll(versions, { timeout: 60_000 }).toEqual(all(LAYOUT_VERSION))
+      await expect.poll(() => versions(), { timeout: 60_000 }).toEqual(all(LAYOUT_VERSION))
       expect(await dropIns()).toEqual([])
     }))
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import { BEST_PATCH } from '../../../src/etcd/releases/upgrade-rules.js'
@@ -45,9 +45,9 @@ describe('a deploy where one member differs from the inputs in one way', () => {
     )
   })
 
-  it('plans the same steps for any member, also if another member differs too', () => {
+  it('plans the same steps for any member, also if another member differs too', async () => {
     const index = fc.integer({ min: 0, max: 2 })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...MUTATIONS), index, ([, change, steps], at) => {
         const plan = planOf(changed({ [at]: change }))
         expect(actsOf(plan).map(shortly)).toEqual(steps.map((step) => step.replace('@', w.names[at]!)))
@@ -57,7 +57,7 @@ describe('a deploy where one member differs from the inputs in one way', () => {
     )
     const hot = MUTATIONS.filter(([, , steps]) => steps.length === 1)
     const restarts = MUTATIONS.filter(([, change, steps]) => steps.length === 2 && change !== down)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...hot), fc.constantFrom(...restarts), ([, a, first], [, b, second]) => {
         // A certificate cannot be renewed while a member does not trust its CA. Other tests cover that.
         fc.pre(!first[0]!.startsWith('certificates') || !second[1]!.endsWith('ca'))
@@ -251,11 +251,11 @@ describe('the line diff of a file in a plan', () => {
     expect(diffLines(before, after)).toEqual(lines)
   })
 
-  it('accounts for every added and removed line', () => {
+  it('accounts for every added and removed line', async () => {
     const text = fc
       .array(fc.constantFrom('a', 'b', 'c'), { maxLength: 8 })
       .map((lines) => lines.map((line) => `${line}\n`).join(''))
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, (before, after) => {
         const lines = diffLines(before, after)
         const count = (all: string, line: string) => all.split('\n').filter((one) => one === line).length

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
@@ -160,7 +160,7 @@ describe('a change to a running cluster', () => {
 })
 
 describe('plan and deploy', () => {
-  it('produce the same plan for random host problems', () => {
+  it('produce the same plan for random host problems', async () => {
     const faults = fc.constantFrom<Change>(
       ...[restart, renewal, correction, full, off],
       ...[() => ({ userExists: false }), () => ({ init: 'init' }), () => ({ hasMemberData: false })],
@@ -175,7 +175,7 @@ describe('plan and deploy', () => {
       { cluster: undefined },
     )
     let blocked = 0
-    fc.assert(
+    await fc.assert(
       fc.property(fc.tuple(host, host, host), more, ([a, b, c], world) => {
         const observed = changed({ 0: a, 1: b, 2: c }, world)
         const deploy = planOf(observed)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
@@ -209,8 +209,8 @@ describe('a defragmentation plan for random database sizes', () => {
   const sizes = fc.tuple(fc.integer({ min: 1, max: 9000 }), fc.integer({ min: 1, max: 100 }))
   const observed = fc.tuple(sizes, sizes, sizes, fc.constantFrom('', 'NOSPACE', 'CORRUPT', 'alarm 7'))
 
-  it('selects the members above the threshold, puts the leader last, and tolerates no alarm but NOSPACE', () => {
-    fc.assert(
+  it('selects the members above the threshold, puts the leader last, and tolerates no alarm but NOSPACE', async () => {
+    await fc.assert(
       fc.property(observed, fc.boolean(), ([a, b, c, alarm], recoverSpace) => {
         const given = [a, b, c].map(([file, percent]): Sizes => [file, (file * percent) / 100])
         const quiet = holding(given)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
@@ -56,9 +56,9 @@ const LAYOUTS = [
 ]
 
 describe('the check that error advice never stops a running etcd or deletes its data', () => {
-  it('passes for random host states and inputs', { timeout: 120_000 }, () => {
+  it('passes for random host states and inputs', { timeout: 120_000 }, async () => {
     let [seen, elsewhere] = [0, 0]
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.tuple(anyHost(0), anyHost(1), anyHost(2)),
         fc.constantFrom(undefined, w.cluster),

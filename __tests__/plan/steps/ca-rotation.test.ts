@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { firstStep } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
@@ -170,8 +170,8 @@ describe('a CA rotation with random interruptions and host order', () => {
     version: fc.constantFrom('3.5.33', '3.6.14'),
   })
 
-  it('never makes members reject each other or prepared clients, and can always be continued', () => {
-    fc.assert(
+  it('never makes members reject each other or prepared clients, and can always be continued', async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom('3.4.23', '3.5.33', '3.6.14'),
         fc.array(someRun, { maxLength: 3 }),
@@ -224,8 +224,8 @@ describe('a CA rotation with random interruptions and host order', () => {
     )
   }, 120_000)
 
-  it('has the same plan for any order of the hosts', () => {
-    fc.assert(
+  it('has the same plan for any order of the hosts', async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(begun, at({ ca: both })),
         fc.shuffledSubarray([0, 1, 2], { minLength: 3 }),

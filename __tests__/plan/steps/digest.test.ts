@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type Desired, RETAINED_INPUTS } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
@@ -37,7 +37,7 @@ describe('the digest of a plan', () => {
     expect(new Set(digests).size).toBe(OBSERVED_STATES.length)
   })
 
-  it('changes if and only if the planned work changes', () => {
+  it('changes if and only if the planned work changes', async () => {
     const essence = (observed: Observed) => {
       const plan = planChange(w.desired, observed, { now: w.now })
       return JSON.stringify([
@@ -52,14 +52,14 @@ describe('the digest of a plan', () => {
       digest: digestOf(observed),
       essence: essence(observed),
     }))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...seen), fc.constantFrom(...seen), (a, b) => {
         expect(a.digest === b.digest).toBe(a.essence === b.essence)
       }),
     )
   })
 
-  it('does not depend on the leader, the time, clock offsets or restart counts', () => {
+  it('does not depend on the leader, the time, clock offsets or restart counts', async () => {
     const observed = (leader: number, restarts: number): Observed => {
       const versions = ['3.6.13', '3.6.13', '3.6.13']
       const base = running(...versions)
@@ -74,7 +74,7 @@ describe('the digest of a plan', () => {
       }
     }
     const first = digestOf(observed(0, 0))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(2), fc.nat(999), fc.nat(86_400_000), (leader, restarts, ms) => {
         expect(digestOf(observed(leader, restarts), w.desired, new Date(w.now.getTime() + ms))).toBe(first)
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
@@ -60,10 +60,10 @@ describe('the upgrade path to a release', () => {
     expect(versionsTo(version, running(one, two, three))).toEqual(way)
   })
 
-  it('has only valid steps, ends at the requested version, is direct if possible, and ignores host order', () => {
+  it('has only valid steps, ends at the requested version, is direct if possible, and ignores host order', async () => {
     const patch = fc.integer({ min: 0, max: 50 })
     const release = fc.tuple(fc.constantFrom('3.4', '3.5', '3.6', '3.7'), patch).map((of) => of.join('.'))
-    fc.assert(
+    await fc.assert(
       fc.property(release, patch, release, fc.boolean(), (old, other, asked, mixed) => {
         const second = mixed ? `${minorOf(old)}.${other}` : old
         const way = versionsTo(asked, running(old, second, second))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Desired, EtcdFlag } from '../../../src/cluster/desired.js'
 import type { BinaryFact } from '../../../src/cluster/facts/service.js'
@@ -87,9 +87,9 @@ const anyCluster: fc.Arbitrary<Observed> = fc
   })
 
 describe('with version and cluster-token omitted', () => {
-  it('no plan changes, fetches or installs a release, or mentions a token', () => {
+  it('no plan changes, fetches or installs a release, or mentions a token', async () => {
     const kinds = new Map<string, number>()
-    fc.assert(
+    await fc.assert(
       fc.property(anyCluster, (observed) => {
         const { plan, target: desired } = planned(observed)
         kinds.set(planKind(plan), (kinds.get(planKind(plan)) ?? 0) + 1)
@@ -117,9 +117,9 @@ describe('with version and cluster-token omitted', () => {
     for (const kind of ['none', 'change', 'blocked']) expect(kinds.get(kind) ?? 0, kind).toBeGreaterThan(0)
   })
 
-  it('the same observation gives the same plan and the same digest', () => {
+  it('the same observation gives the same plan and the same digest', async () => {
     const anyWorld = fc.oneof(anyCluster, fc.constant(w.freshState))
-    fc.assert(
+    await fc.assert(
       fc.property(anyWorld, (observed) => {
         const [one, other] = [
           planned(observed),
