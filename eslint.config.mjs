@@ -13,7 +13,7 @@ const MODULES = {
   pki: ['cluster'],
   ssh: ['cluster'],
   health: ['cluster', 'etcd', 'pki'],
-  inputs: ['cluster', 'etcd', 'pki', 'ssh'],
+  inputs: ['cluster', 'etcd', 'health', 'pki', 'ssh'],
   'command-line': ['cluster', 'inputs'],
   host: ['cluster', 'ssh'],
   runner: ['cluster', 'etcd'],

@@ -16193,4 +16193,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c11bdc1c1a769db679b40e3ea05897c211c01149c06d8690279cb5cf4f62f099') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '78cb8a19e988a533e08c22a24725172828e320d748e3de63d3e89cfbf637adae') throw new Error('etcd-deploy was updated during this run; run it again');

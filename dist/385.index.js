@@ -279,8 +279,8 @@ var empty_items = __webpack_require__(75705);
 var list = __webpack_require__(34233);
 // EXTERNAL MODULE: ./src/inputs/parse-host.ts
 var parse_host = __webpack_require__(49329);
-// EXTERNAL MODULE: ./src/inputs/read.ts + 7 modules
-var read = __webpack_require__(51679);
+// EXTERNAL MODULE: ./src/inputs/read.ts + 8 modules
+var read = __webpack_require__(74271);
 // EXTERNAL MODULE: ./src/inputs/secrets.ts
 var secrets = __webpack_require__(73332);
 // EXTERNAL MODULE: ./src/inputs/source.ts + 2 modules
@@ -2483,4 +2483,4 @@ const withLock = async (lock, work) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c11bdc1c1a769db679b40e3ea05897c211c01149c06d8690279cb5cf4f62f099') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '78cb8a19e988a533e08c22a24725172828e320d748e3de63d3e89cfbf637adae') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -360,17 +360,103 @@ const refuseIfOutdated = async ({ api, path }, { files, commit, tip }, env) => {
 
 /***/ }),
 
-/***/ 47330:
+/***/ 1476:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   notify: function() { return /* binding */ notify; }
-/* harmony export */ });
-/* harmony import */ var _ci_run_url_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(5629);
-/* harmony import */ var _api_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(64483);
-/* harmony import */ var _plan_comment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94036);
-/* harmony import */ var _repository_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32983);
-/* harmony import */ var _reviews_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(86011);
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  notify: function() { return /* binding */ notify; }
+});
+
+// EXTERNAL MODULE: ./src/forge/repository.ts
+var forge_repository = __webpack_require__(32983);
+;// CONCATENATED MODULE: ./src/forge/alert-issue.ts
+
+const findOpenIssues = async (repository, subjects) => {
+	const { api, path, login } = repository;
+	// Gitea cannot filter by the account of its workflows.
+	const filter = api.isGitea ? { type: 'issues' } : { creator: login };
+	const open = await api.list(`${path}/issues`, { state: 'open', ...filter });
+	return (0,forge_repository/* ownPosts */.Iq)(repository, open, subjects).filter((issue) => !issue.pull_request);
+};
+const RECORD = /^.*\r?\n<!-- findings: (\S*) -->/;
+const recordLine = (findings) => {
+	const entries = findings.map(({ kind, member, source, isPartial }) => [kind, Buffer.from(member).toString('hex'), source, isPartial ? 'partial' : 'full'].join('/'));
+	return `<!-- findings: ${[...new Set(entries)].join(',')} -->`;
+};
+const recordedFindings = (issue) => (RECORD.exec(issue?.body ?? '')?.[1]?.match(/[^,]+/g) ?? []).map((entry) => {
+	const [kind = '', member = '', source = '', extent] = entry.split('/');
+	return { kind, member: Buffer.from(member, 'hex').toString(), source, isPartial: extent === 'partial' };
+});
+const covers = (coverage, { kind, source, isPartial }) => coverage !== undefined &&
+	[source, 'hosts'].includes(coverage.source) &&
+	(isPartial || !coverage.uncheckedKinds.includes(kind));
+const uncheckedKinds = (issue, coverage) => [
+	...new Set(recordedFindings(issue).flatMap((finding) => (covers(coverage, finding) ? [] : finding.kind))),
+];
+const withRecord = (body, findings) => {
+	if (findings.length === 0)
+		return body;
+	const [marker = ''] = /^.*/.exec(body) ?? [];
+	return `${marker}\n${recordLine(findings)}${body.slice((RECORD.exec(body)?.[0] ?? marker).length)}`;
+};
+const updateIssue = async ({ subjects, problem, coverage }, access) => {
+	const repository = await (0,forge_repository/* openRepository */.h_)(access);
+	const issues = await findOpenIssues(repository, subjects);
+	if (problem)
+		return report({ subject: subjects[0], problem, coverage }, issues.at(-1), repository, access);
+	for (const issue of issues) {
+		const unchecked = uncheckedKinds(issue, coverage);
+		if (unchecked.length > 0) {
+			access.ci.info(`The issue stays open, because this run could not check all that it reports (${unchecked.join(', ')}). If that is fixed, close it: ${issue.html_url}`);
+			continue;
+		}
+		const recovered = `Recovered: [this run](${await (0,forge_repository/* runUrl */.Vp)(repository, access.env)}) passed.`;
+		await commentAndEdit(repository, issue, recovered, { state: 'closed' });
+		access.ci.info(`Closed the issue: ${issue.html_url}`);
+	}
+};
+const commentAndEdit = async ({ api, path }, { number }, body, edit) => {
+	await api.request('POST', `${path}/issues/${number}/comments`, { body });
+	await api.request('PATCH', `${path}/issues/${number}`, edit);
+};
+const report = async ({ subject, problem, coverage }, issue, repository, { ci, env }) => {
+	const { api, path } = repository;
+	const { fingerprint, markdown, findings = [], isOnlyRisk } = problem;
+	const marker = `${(0,forge_repository/* markerOf */.we)(subject)} ${fingerprint} -->`;
+	const result = isOnlyRisk ? 'found a lasting risk' : 'failed';
+	const lead = `[This run](${await (0,forge_repository/* runUrl */.Vp)(repository, env)}) ${result}, and its log has the full output:`;
+	const text = [marker, lead, markdown].join('\n\n');
+	const recorded = recordedFindings(issue);
+	const record = [...recorded, ...findings];
+	const title = `etcd ${subject} ${isOnlyRisk ? 'found a risk' : 'failed'}`;
+	const body = withRecord(text, record);
+	if (issue === undefined) {
+		const opened = await api.request('POST', `${path}/issues`, { title, body });
+		return ci.info(`Opened an issue: ${opened.html_url}`);
+	}
+	const present = issue.body ?? '';
+	// A run that passed must not replace the description of a problem that it could not check.
+	const keepsText = isOnlyRisk && uncheckedKinds(issue, coverage).length > 0;
+	const hasNewFinding = findings.some(({ kind, member }) => !recorded.some((old) => old.kind === kind && old.member === member));
+	if (hasNewFinding || (!keepsText && !present.startsWith(marker))) {
+		await commentAndEdit(repository, issue, text, keepsText ? { body: withRecord(present, record) } : { title, body });
+		return ci.info(`Updated the issue: ${issue.html_url}`);
+	}
+	// A risk can last for weeks. An edit keeps its figures current, and notifies nobody.
+	if (isOnlyRisk && !keepsText && !present.includes(markdown.trim()))
+		await api.request('PATCH', `${path}/issues/${issue.number}`, { body });
+	ci.info(`The issue already reports this: ${issue.html_url}`);
+};
+
+// EXTERNAL MODULE: ./src/forge/api.ts
+var api = __webpack_require__(64483);
+// EXTERNAL MODULE: ./src/forge/plan-comment.ts
+var plan_comment = __webpack_require__(94036);
+// EXTERNAL MODULE: ./src/forge/reviews.ts + 1 modules
+var reviews = __webpack_require__(86011);
+;// CONCATENATED MODULE: ./src/forge/notify.ts
 // Posts the plan comment, or opens and closes the alert issue. The post step bundles this file too.
 
 
@@ -381,88 +467,46 @@ const KINDS = {
 	comment: { what: 'The plan comment could not be posted', permissions: '"pull-requests: write"' },
 	issue: { what: 'The issue could not be opened, updated or closed', permissions: '"issues: write"' },
 };
-const notify = async (notification, access) => {
+const notify = async (notification, access, failJob = (message) => access.ci.warning(message)) => {
 	const { ci, signal } = access;
 	const send = () => notification.kind === 'comment' ? updateComment(notification, access) : updateIssue(notification, access);
 	try {
-		await (0,_api_js__WEBPACK_IMPORTED_MODULE_0__/* .withRetries */ .LH)(send, { log: (line) => ci.info(line), signal });
+		await (0,api/* withRetries */.LH)(send, { log: (line) => ci.info(line), signal });
 	}
 	catch (error) {
 		if (signal?.aborted)
 			return false;
 		const { what, permissions } = KINDS[notification.kind];
-		const { why, next } = (0,_api_js__WEBPACK_IMPORTED_MODULE_0__/* .explainApiError */ .cU)(error, permissions);
-		ci.warning(`${what}.\n  Cause: ${why}.\n  State: the operation's result is not affected.\n  Next:  ${next}.`);
+		const { why, next } = (0,api/* explainApiError */.cU)(error, permissions);
+		const message = (state) => `${what}.\n  Cause: ${why}.\n  State: ${state}.\n  Next:  ${next}.`;
+		if (notification.kind === 'issue' && notification.problem?.isOnlyRisk)
+			failJob(message('the check passed, but its warnings include a lasting risk, so the job fails instead'));
+		else
+			ci.warning(message("the operation's result is not affected"));
 	}
 	return true;
-};
-const runUrl = async ({ api }, env) => {
-	const server = api.isGitea
-		? await (0,_api_js__WEBPACK_IMPORTED_MODULE_0__/* .unlessDenied */ .qi)(api.request('GET', 'version'))
-		: undefined;
-	return (0,_ci_run_url_js__WEBPACK_IMPORTED_MODULE_4__/* .githubRunUrl */ .G)(env, server?.version);
 };
 const updateComment = async (notification, access) => {
 	const { cluster, subjects, digest, markdown } = notification;
 	const { ci, env } = access;
-	const pull = await (0,_repository_js__WEBPACK_IMPORTED_MODULE_2__/* .pullRequestOfEvent */ .My)(env);
+	const pull = await (0,forge_repository/* pullRequestOfEvent */.My)(env);
 	if (pull === undefined)
 		return ci.warning('No plan comment was posted, because no pull request started this run.');
-	const repository = await (0,_repository_js__WEBPACK_IMPORTED_MODULE_2__/* .openRepository */ .h_)(access);
+	const repository = await (0,forge_repository/* openRepository */.h_)(access);
 	const { api, path } = repository;
-	const existing = await (0,_plan_comment_js__WEBPACK_IMPORTED_MODULE_1__/* .findPlanComment */ .iv)(repository, pull.number, subjects);
-	const isSamePlan = existing && digest !== '' && (0,_plan_comment_js__WEBPACK_IMPORTED_MODULE_1__/* .parsePlanMarker */ .Bk)(existing.body ?? '')?.digest === digest;
-	if (isSamePlan && (await (0,_reviews_js__WEBPACK_IMPORTED_MODULE_3__/* .isCommentApproved */ .Q)(repository, pull, existing)))
+	const existing = await (0,plan_comment/* findPlanComment */.iv)(repository, pull.number, subjects);
+	const isSamePlan = existing && digest !== '' && (0,plan_comment/* parsePlanMarker */.Bk)(existing.body ?? '')?.digest === digest;
+	if (isSamePlan && (await (0,reviews/* isCommentApproved */.Q)(repository, pull, existing)))
 		return ci.info(`The plan is unchanged, so its comment and its approval stay: ${existing.html_url}`);
 	const body = [
-		(0,_plan_comment_js__WEBPACK_IMPORTED_MODULE_1__/* .planMarker */ .YH)(subjects[0], { commit: pull.commit, digest }),
-		`Cluster \`${cluster}\` after merging ${pull.commit} ([log](${await runUrl(repository, env)})):`,
+		(0,plan_comment/* planMarker */.YH)(subjects[0], { commit: pull.commit, digest }),
+		`Cluster \`${cluster}\` after merging ${pull.commit} ([log](${await (0,forge_repository/* runUrl */.Vp)(repository, env)})):`,
 		markdown,
 	].join('\n\n');
 	const comment = existing
 		? await api.request('PATCH', `${path}/issues/comments/${existing.id}`, { body })
 		: await api.request('POST', `${path}/issues/${pull.number}/comments`, { body });
 	ci.info(`${existing ? 'Updated' : 'Posted'} the plan comment: ${comment.html_url}`);
-};
-const findOpenIssues = async (repository, subjects) => {
-	const { api, path, login } = repository;
-	// Gitea cannot filter by the account of its workflows.
-	const filter = api.isGitea ? { type: 'issues' } : { creator: login };
-	const open = await api.list(`${path}/issues`, { state: 'open', ...filter });
-	return (0,_repository_js__WEBPACK_IMPORTED_MODULE_2__/* .ownPosts */ .Iq)(repository, open, subjects).filter((issue) => !issue.pull_request);
-};
-const updateIssue = async ({ subjects, problem }, access) => {
-	const { ci, env } = access;
-	const repository = await (0,_repository_js__WEBPACK_IMPORTED_MODULE_2__/* .openRepository */ .h_)(access);
-	const { api, path } = repository;
-	const commentAndEdit = async ({ number }, body, edit) => {
-		await api.request('POST', `${path}/issues/${number}/comments`, { body });
-		await api.request('PATCH', `${path}/issues/${number}`, edit);
-	};
-	const issues = await findOpenIssues(repository, subjects);
-	if (problem === undefined) {
-		for (const issue of issues) {
-			const recovered = `Recovered: [this run](${await runUrl(repository, env)}) passed.`;
-			await commentAndEdit(issue, recovered, { state: 'closed' });
-			ci.info(`Closed the issue: ${issue.html_url}`);
-		}
-		return;
-	}
-	const marker = `${(0,_repository_js__WEBPACK_IMPORTED_MODULE_2__/* .markerOf */ .we)(subjects[0])} ${problem.fingerprint} -->`;
-	const oldest = issues.at(-1);
-	if (oldest?.body?.startsWith(marker))
-		return ci.info(`The issue already reports this: ${oldest.html_url}`);
-	const lead = `[This run](${await runUrl(repository, env)}) failed, and its log has the full output:`;
-	const body = [marker, lead, problem.markdown].join('\n\n');
-	if (oldest) {
-		await commentAndEdit(oldest, body, { body });
-		return ci.info(`Updated the issue: ${oldest.html_url}`);
-	}
-	const issue = await api.request('POST', `${path}/issues`, {
-		title: `etcd ${subjects[0]} failed`,
-		body,
-	});
-	ci.info(`Opened an issue: ${issue.html_url}`);
 };
 
 
@@ -498,6 +542,7 @@ const findPlanComment = async (repository, pull, subjects) => {
 /* harmony export */   Iq: function() { return /* binding */ ownPosts; },
 /* harmony export */   My: function() { return /* binding */ pullRequestOfEvent; },
 /* harmony export */   O0: function() { return /* binding */ encodePath; },
+/* harmony export */   Vp: function() { return /* binding */ runUrl; },
 /* harmony export */   h_: function() { return /* binding */ openRepository; },
 /* harmony export */   j_: function() { return /* binding */ readEvent; },
 /* harmony export */   q_: function() { return /* binding */ requireVariable; },
@@ -505,8 +550,10 @@ const findPlanComment = async (repository, pull, subjects) => {
 /* harmony export */ });
 /* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51455);
 /* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs_promises__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var _ci_run_url_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(5629);
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
 /* harmony import */ var _api_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(64483);
+
 
 
 
@@ -538,6 +585,12 @@ const ownLogin = async (api, url, env) => {
 	const graphql = /\/api\/v3\/?$/.test(url) ? '../graphql' : 'graphql';
 	const reply = await (0,_api_js__WEBPACK_IMPORTED_MODULE_1__/* .unlessDenied */ .qi)(api.request('POST', graphql, { query: '{ viewer { login } }' }));
 	return `${(reply?.data?.viewer?.login ?? 'github-actions').replace(/\[bot\]$/, '')}[bot]`;
+};
+const runUrl = async ({ api }, env) => {
+	const server = api.isGitea
+		? await (0,_api_js__WEBPACK_IMPORTED_MODULE_1__/* .unlessDenied */ .qi)(api.request('GET', 'version'))
+		: undefined;
+	return (0,_ci_run_url_js__WEBPACK_IMPORTED_MODULE_3__/* .githubRunUrl */ .G)(env, server?.version);
 };
 const markerOf = (subject) => `<!-- etcd ${subject}:`;
 const ownPosts = ({ login }, posts, subjects) => posts.filter(({ user, body }) => user?.login === login && subjects.some((each) => body?.startsWith(markerOf(each))));
@@ -659,4 +712,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c11bdc1c1a769db679b40e3ea05897c211c01149c06d8690279cb5cf4f62f099') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '78cb8a19e988a533e08c22a24725172828e320d748e3de63d3e89cfbf637adae') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -28,8 +28,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./src/failure.ts
 var src_failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/inputs/read.ts + 7 modules
-var inputs_read = __webpack_require__(51679);
+// EXTERNAL MODULE: ./src/inputs/read.ts + 8 modules
+var inputs_read = __webpack_require__(74271);
 // EXTERNAL MODULE: ./src/report/error-layout.ts + 2 modules
 var error_layout = __webpack_require__(96216);
 // EXTERNAL MODULE: ./src/report/markdown.ts
@@ -1001,4 +1001,4 @@ const failureResult = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c11bdc1c1a769db679b40e3ea05897c211c01149c06d8690279cb5cf4f62f099') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '78cb8a19e988a533e08c22a24725172828e320d748e3de63d3e89cfbf637adae') throw new Error('etcd-deploy was updated during this run; run it again');

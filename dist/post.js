@@ -3284,6 +3284,8 @@ const failureLines = (failure) => {
 };
 const failureText = (failure) => failureLines(failure).join('\n');
 
+;// CONCATENATED MODULE: external "node:fs/promises"
+var promises_namespaceObject = require("node:fs/promises");
 ;// CONCATENATED MODULE: ./src/ci/run-url.ts
 
 const githubRunUrl = (env, giteaVersion) => {
@@ -3353,7 +3355,7 @@ const isInAnyRange = (hostname, list) => {
 const familyOf = (address) => ((0,external_node_net_namespaceObject.isIP)(address) === 4 ? 'ipv4' : 'ipv6');
 
 ;// CONCATENATED MODULE: external "node:timers/promises"
-var promises_namespaceObject = require("node:timers/promises");
+var external_node_timers_promises_namespaceObject = require("node:timers/promises");
 ;// CONCATENATED MODULE: ./src/time/format.ts
 const format_formatByteProgress = (bytes, total) => total === undefined || total === 0
 	? formatMegabytes(bytes)
@@ -3403,7 +3405,7 @@ const formatAge = (ms) => {
 
 const pause = async (ms, signal) => {
 	try {
-		await (0,promises_namespaceObject.setTimeout)(ms, undefined, signal ? { signal } : {});
+		await (0,external_node_timers_promises_namespaceObject.setTimeout)(ms, undefined, signal ? { signal } : {});
 	}
 	catch (error) {
 		// Node's AbortError hides the reason, which has the message for the user.
@@ -3425,7 +3427,7 @@ const mustHurry = ({ aborted, reason }) => aborted && reason?.hasNoDeadline !== 
 const describeAbort = ({ reason }) => reason?.isSelfAbort ? 'the run stopped' : 'the run was cancelled';
 const waitAtMost = (work, ms) => {
 	const timer = new AbortController();
-	return Promise.race([work, (0,promises_namespaceObject.setTimeout)(ms, undefined, { signal: timer.signal })]).finally(() => timer.abort());
+	return Promise.race([work, (0,external_node_timers_promises_namespaceObject.setTimeout)(ms, undefined, { signal: timer.signal })]).finally(() => timer.abort());
 };
 const rejectIfLate = async (work, ms) => {
 	const results = await waitAtMost(Promise.all([work]), ms);
@@ -3597,9 +3599,8 @@ const explainApiError = (error, permissions) => {
 	};
 };
 
-;// CONCATENATED MODULE: external "node:fs/promises"
-var external_node_fs_promises_namespaceObject = require("node:fs/promises");
 ;// CONCATENATED MODULE: ./src/forge/repository.ts
+
 
 
 
@@ -3609,7 +3610,7 @@ const requireVariable = (env, name) => {
 		throw new Error(`the runner did not set ${name}`);
 	return value;
 };
-const readEvent = async (env) => text_jsonFields(await (0,external_node_fs_promises_namespaceObject.readFile)(requireVariable(env, 'GITHUB_EVENT_PATH'), 'utf8'));
+const readEvent = async (env) => text_jsonFields(await (0,promises_namespaceObject.readFile)(requireVariable(env, 'GITHUB_EVENT_PATH'), 'utf8'));
 const pullRequestOfEvent = async (env) => {
 	const event = await readEvent(env);
 	const { number, head } = (event['pull_request'] ?? {});
@@ -3632,8 +3633,93 @@ const ownLogin = async (api, url, env) => {
 	const reply = await api_unlessDenied(api.request('POST', graphql, { query: '{ viewer { login } }' }));
 	return `${(reply?.data?.viewer?.login ?? 'github-actions').replace(/\[bot\]$/, '')}[bot]`;
 };
+const runUrl = async ({ api }, env) => {
+	const server = api.isGitea
+		? await api_unlessDenied(api.request('GET', 'version'))
+		: undefined;
+	return githubRunUrl(env, server?.version);
+};
 const markerOf = (subject) => `<!-- etcd ${subject}:`;
 const ownPosts = ({ login }, posts, subjects) => posts.filter(({ user, body }) => user?.login === login && subjects.some((each) => body?.startsWith(markerOf(each))));
+
+;// CONCATENATED MODULE: ./src/forge/alert-issue.ts
+
+const findOpenIssues = async (repository, subjects) => {
+	const { api, path, login } = repository;
+	// Gitea cannot filter by the account of its workflows.
+	const filter = api.isGitea ? { type: 'issues' } : { creator: login };
+	const open = await api.list(`${path}/issues`, { state: 'open', ...filter });
+	return ownPosts(repository, open, subjects).filter((issue) => !issue.pull_request);
+};
+const RECORD = /^.*\r?\n<!-- findings: (\S*) -->/;
+const recordLine = (findings) => {
+	const entries = findings.map(({ kind, member, source, isPartial }) => [kind, Buffer.from(member).toString('hex'), source, isPartial ? 'partial' : 'full'].join('/'));
+	return `<!-- findings: ${[...new Set(entries)].join(',')} -->`;
+};
+const recordedFindings = (issue) => (RECORD.exec(issue?.body ?? '')?.[1]?.match(/[^,]+/g) ?? []).map((entry) => {
+	const [kind = '', member = '', source = '', extent] = entry.split('/');
+	return { kind, member: Buffer.from(member, 'hex').toString(), source, isPartial: extent === 'partial' };
+});
+const covers = (coverage, { kind, source, isPartial }) => coverage !== undefined &&
+	[source, 'hosts'].includes(coverage.source) &&
+	(isPartial || !coverage.uncheckedKinds.includes(kind));
+const uncheckedKinds = (issue, coverage) => [
+	...new Set(recordedFindings(issue).flatMap((finding) => (covers(coverage, finding) ? [] : finding.kind))),
+];
+const withRecord = (body, findings) => {
+	if (findings.length === 0)
+		return body;
+	const [marker = ''] = /^.*/.exec(body) ?? [];
+	return `${marker}\n${recordLine(findings)}${body.slice((RECORD.exec(body)?.[0] ?? marker).length)}`;
+};
+const updateIssue = async ({ subjects, problem, coverage }, access) => {
+	const repository = await openRepository(access);
+	const issues = await findOpenIssues(repository, subjects);
+	if (problem)
+		return report({ subject: subjects[0], problem, coverage }, issues.at(-1), repository, access);
+	for (const issue of issues) {
+		const unchecked = uncheckedKinds(issue, coverage);
+		if (unchecked.length > 0) {
+			access.ci.info(`The issue stays open, because this run could not check all that it reports (${unchecked.join(', ')}). If that is fixed, close it: ${issue.html_url}`);
+			continue;
+		}
+		const recovered = `Recovered: [this run](${await runUrl(repository, access.env)}) passed.`;
+		await commentAndEdit(repository, issue, recovered, { state: 'closed' });
+		access.ci.info(`Closed the issue: ${issue.html_url}`);
+	}
+};
+const commentAndEdit = async ({ api, path }, { number }, body, edit) => {
+	await api.request('POST', `${path}/issues/${number}/comments`, { body });
+	await api.request('PATCH', `${path}/issues/${number}`, edit);
+};
+const report = async ({ subject, problem, coverage }, issue, repository, { ci, env }) => {
+	const { api, path } = repository;
+	const { fingerprint, markdown, findings = [], isOnlyRisk } = problem;
+	const marker = `${markerOf(subject)} ${fingerprint} -->`;
+	const result = isOnlyRisk ? 'found a lasting risk' : 'failed';
+	const lead = `[This run](${await runUrl(repository, env)}) ${result}, and its log has the full output:`;
+	const text = [marker, lead, markdown].join('\n\n');
+	const recorded = recordedFindings(issue);
+	const record = [...recorded, ...findings];
+	const title = `etcd ${subject} ${isOnlyRisk ? 'found a risk' : 'failed'}`;
+	const body = withRecord(text, record);
+	if (issue === undefined) {
+		const opened = await api.request('POST', `${path}/issues`, { title, body });
+		return ci.info(`Opened an issue: ${opened.html_url}`);
+	}
+	const present = issue.body ?? '';
+	// A run that passed must not replace the description of a problem that it could not check.
+	const keepsText = isOnlyRisk && uncheckedKinds(issue, coverage).length > 0;
+	const hasNewFinding = findings.some(({ kind, member }) => !recorded.some((old) => old.kind === kind && old.member === member));
+	if (hasNewFinding || (!keepsText && !present.startsWith(marker))) {
+		await commentAndEdit(repository, issue, text, keepsText ? { body: withRecord(present, record) } : { title, body });
+		return ci.info(`Updated the issue: ${issue.html_url}`);
+	}
+	// A risk can last for weeks. An edit keeps its figures current, and notifies nobody.
+	if (isOnlyRisk && !keepsText && !present.includes(markdown.trim()))
+		await api.request('PATCH', `${path}/issues/${issue.number}`, { body });
+	ci.info(`The issue already reports this: ${issue.html_url}`);
+};
 
 ;// CONCATENATED MODULE: ./src/forge/plan-comment.ts
 
@@ -3736,7 +3822,7 @@ const KINDS = {
 	comment: { what: 'The plan comment could not be posted', permissions: '"pull-requests: write"' },
 	issue: { what: 'The issue could not be opened, updated or closed', permissions: '"issues: write"' },
 };
-const notify = async (notification, access) => {
+const notify = async (notification, access, failJob = (message) => access.ci.warning(message)) => {
 	const { ci, signal } = access;
 	const send = () => notification.kind === 'comment' ? updateComment(notification, access) : updateIssue(notification, access);
 	try {
@@ -3747,15 +3833,13 @@ const notify = async (notification, access) => {
 			return false;
 		const { what, permissions } = KINDS[notification.kind];
 		const { why, next } = explainApiError(error, permissions);
-		ci.warning(`${what}.\n  Cause: ${why}.\n  State: the operation's result is not affected.\n  Next:  ${next}.`);
+		const message = (state) => `${what}.\n  Cause: ${why}.\n  State: ${state}.\n  Next:  ${next}.`;
+		if (notification.kind === 'issue' && notification.problem?.isOnlyRisk)
+			failJob(message('the check passed, but its warnings include a lasting risk, so the job fails instead'));
+		else
+			ci.warning(message("the operation's result is not affected"));
 	}
 	return true;
-};
-const runUrl = async ({ api }, env) => {
-	const server = api.isGitea
-		? await api_unlessDenied(api.request('GET', 'version'))
-		: undefined;
-	return githubRunUrl(env, server?.version);
 };
 const updateComment = async (notification, access) => {
 	const { cluster, subjects, digest, markdown } = notification;
@@ -3778,46 +3862,6 @@ const updateComment = async (notification, access) => {
 		? await api.request('PATCH', `${path}/issues/comments/${existing.id}`, { body })
 		: await api.request('POST', `${path}/issues/${pull.number}/comments`, { body });
 	ci.info(`${existing ? 'Updated' : 'Posted'} the plan comment: ${comment.html_url}`);
-};
-const findOpenIssues = async (repository, subjects) => {
-	const { api, path, login } = repository;
-	// Gitea cannot filter by the account of its workflows.
-	const filter = api.isGitea ? { type: 'issues' } : { creator: login };
-	const open = await api.list(`${path}/issues`, { state: 'open', ...filter });
-	return ownPosts(repository, open, subjects).filter((issue) => !issue.pull_request);
-};
-const updateIssue = async ({ subjects, problem }, access) => {
-	const { ci, env } = access;
-	const repository = await openRepository(access);
-	const { api, path } = repository;
-	const commentAndEdit = async ({ number }, body, edit) => {
-		await api.request('POST', `${path}/issues/${number}/comments`, { body });
-		await api.request('PATCH', `${path}/issues/${number}`, edit);
-	};
-	const issues = await findOpenIssues(repository, subjects);
-	if (problem === undefined) {
-		for (const issue of issues) {
-			const recovered = `Recovered: [this run](${await runUrl(repository, env)}) passed.`;
-			await commentAndEdit(issue, recovered, { state: 'closed' });
-			ci.info(`Closed the issue: ${issue.html_url}`);
-		}
-		return;
-	}
-	const marker = `${markerOf(subjects[0])} ${problem.fingerprint} -->`;
-	const oldest = issues.at(-1);
-	if (oldest?.body?.startsWith(marker))
-		return ci.info(`The issue already reports this: ${oldest.html_url}`);
-	const lead = `[This run](${await runUrl(repository, env)}) failed, and its log has the full output:`;
-	const body = [marker, lead, problem.markdown].join('\n\n');
-	if (oldest) {
-		await commentAndEdit(oldest, body, { body });
-		return ci.info(`Updated the issue: ${oldest.html_url}`);
-	}
-	const issue = await api.request('POST', `${path}/issues`, {
-		title: `etcd ${subjects[0]} failed`,
-		body,
-	});
-	ci.info(`Opened an issue: ${issue.html_url}`);
 };
 
 ;// CONCATENATED MODULE: external "node:os"
@@ -4532,9 +4576,9 @@ const removeUnfinishedCacheFiles = async (cacheDir, prefix) => {
 	// An empty or shorter prefix would match the files of other processes.
 	if (!/^\.partial-[0-9a-f-]{36}-$/.test(prefix))
 		return [];
-	const names = (await (0,external_node_fs_promises_namespaceObject.readdir)(cacheDir).catch(() => [])).filter((name) => name.startsWith(prefix));
+	const names = (await (0,promises_namespaceObject.readdir)(cacheDir).catch(() => [])).filter((name) => name.startsWith(prefix));
 	for (const name of names)
-		await (0,external_node_fs_promises_namespaceObject.rm)((0,external_node_path_namespaceObject.join)(cacheDir, name), { recursive: true, force: true });
+		await (0,promises_namespaceObject.rm)((0,external_node_path_namespaceObject.join)(cacheDir, name), { recursive: true, force: true });
 	return names;
 };
 const withPartialFile = async (cacheDir, work) => {
@@ -4715,9 +4759,9 @@ const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { position, parti
 	ci.info(removed.length === 0 ? 'Nothing was left on this machine.' : `Removed ${removed.join(', ')}.`);
 };
 const removeCertificateDirs = async (tempDir) => {
-	const names = (await (0,external_node_fs_promises_namespaceObject.readdir)(tempDir).catch(() => [])).filter((name) => name.startsWith(CERTIFICATE_DIR_PREFIX));
+	const names = (await (0,promises_namespaceObject.readdir)(tempDir).catch(() => [])).filter((name) => name.startsWith(CERTIFICATE_DIR_PREFIX));
 	for (const name of names)
-		await (0,external_node_fs_promises_namespaceObject.rm)((0,external_node_path_namespaceObject.join)(tempDir, name), { recursive: true, force: true });
+		await (0,promises_namespaceObject.rm)((0,external_node_path_namespaceObject.join)(tempDir, name), { recursive: true, force: true });
 	return names;
 };
 const STALE_MS = (/* unused pure expression or super */ null && (24 * 3_600_000));

@@ -162,7 +162,7 @@ inputs:
   # 健康检查
   health-timeout: 等待成员恢复健康的最长时间，例如 `60s`。
   max-latency: 任一 endpoint 的响应时间超过此值时，健康检查失败，例如 `500ms`。该限制针对输出 `latencies`。默认不限制。
-  fail-on: 使 `health` 和 `status` 失败的问题级别：`error` 或 `warning`。有关 etcd 新版本的提示不算问题。
+  fail-on: 使 `health` 和 `status` 失败的问题，可以写成列表。错误总会导致失败。`risk` 加上不处理就不会消失的警告，`warning` 加上所有警告，`certificates` 等问题类型则加上该类型的警告。有关 etcd 新版本的提示不算问题。
   commit-probe: '`health` 通过每个 endpoint 写入的 key 数量，用来测量写入耗时（见输出 `commit-latencies`）。这些 key 由租约自动删除。同时设置 `ca-key`，或 `client-cert` 和 `client-key` 时，测量更快、更准确。0 表示不写入。'
   max-fsync: >-
     新成员所在磁盘同步一次 etcd 日志写入的耗时（p99）超过此值时，拒绝在该磁盘上创建成员，例如 `20ms`。每个新成员的磁盘都会在发送二进制包的同时测量，超过
@@ -234,7 +234,7 @@ inputs:
 
   # 结果
   summary: '`false`：不在作业摘要（job summary）中添加页面。日志、输出和 JSON 报告不受影响。'
-  notify: 在 GitHub、Gitea 或 Forgejo 的仓库中报告结果。`comment`：在拉取请求中维护一条包含计划的评论。`issue`：只要该操作在该集群上失败，就保持一个 issue 处于打开状态。需要 `github-token`。通知发送失败只会产生警告，不改变步骤的结果。
+  notify: 在 GitHub、Gitea 或 Forgejo 的仓库中报告结果。`comment`：在拉取请求中维护一条包含计划的评论。`issue`：只要该操作在该集群上失败，或 `health`、`status` 发现持续性风险，就保持一个 issue 处于打开状态。需要 `github-token`。通知发送失败会产生警告；如果通知的内容是持续性风险，则步骤失败。
   github-token: >-
     Secret。供 `notify` 和 `expect-plan: pull-request` 使用的令牌，通常是工作流的 `github.token`。评论需要 `pull-requests: write` 权限，issue 需要 `issues: write`，审批需要 `pull-requests: read` 和 `contents: read`。令牌只会发送给 `GITHUB_API_URL` 所指的服务器。
 
@@ -258,9 +258,9 @@ outputs:
   certificate-days-left: 各成员的证书链（包括中间证书和 CA）中最早到期的证书还剩多少整天。过期后为负数。没有 sudo 的 `health` 不输出此值。
 
   # 延迟
-  latencies: JSON 对象：每个 endpoint 的线性一致读耗时中位数，毫秒，不含建立连接和从 runner 到成员的网络耗时。如果该 endpoint 的 `latencyMethod` 不是 `reads`，该值只是上限，或是检查放弃之前等待的时间。
+  latencies: JSON 对象：每个 endpoint 的线性一致读耗时中位数，毫秒，不含建立连接和从 runner 到成员的网络耗时。如果该 endpoint 的 `latencyMethod` 不是 `reads`，该值只是上限，或是检查放弃之前等待的时间。无法查询的成员没有条目。
   max-latency-ms: '`latencies` 中的最大值，毫秒。'
-  metrics: Prometheus 文本格式的健康状态和延迟，检查失败时也会输出。不做健康检查的操作为空。使用结果文件时，该文本写入 `etcd-deploy.prom`，而不是 `etcd-deploy.env`。
+  metrics: Prometheus 文本格式的健康状态、问题、延迟、证书剩余天数和数据库大小，检查失败时也会输出。不做健康检查的操作为空。使用结果文件时，该文本写入 `etcd-deploy.prom`，而不是 `etcd-deploy.env`。
   commit-latencies: JSON 对象：通过每个 endpoint 实际写入的 p50、p99 和最大延迟，毫秒；见 `commit-probe`。不含进程启动、建立连接和从 runner 到成员的网络耗时，带有 `isUpperBound` 的条目除外。
 
   # 计划

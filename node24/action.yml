@@ -312,8 +312,9 @@ inputs:
     default: (omitted)
   fail-on:
     description: >-
-      The severity of a finding that fails `health` and `status`: `error` or `warning`. The advisory about a newer etcd
-      release is not a finding. Default: `error`.
+      The findings that fail `health` and `status`, as a list. Errors always do. `risk` adds the warnings that last until
+      someone acts, `warning` adds all warnings, and a kind such as `certificates` adds the warnings of that kind. The
+      advisory about a newer etcd release is not a finding. Default: `error`.
   commit-probe:
     description: >-
       Number of test writes that `health` times through each endpoint for the `commit-latencies` output. The keys have a
@@ -503,8 +504,9 @@ inputs:
   notify:
     description: >-
       Reports the result in the repository, on GitHub, Gitea or Forgejo. `comment` keeps one comment with the plan on
-      the pull request. `issue` keeps one issue open while this operation fails on this cluster. Requires
-      `github-token`. A notification that cannot be sent causes a warning, and does not change the step's result.
+      the pull request. `issue` keeps one issue open while this operation fails on this cluster, or while `health` or
+      `status` finds a lasting risk. Requires `github-token`. A notification that cannot be sent causes a warning, or
+      fails the step if it was about a lasting risk.
   github-token:
     description: >-
       Secret. Token for `notify` and `expect-plan: pull-request`, usually the workflow's `github.token`. A comment needs
@@ -559,13 +561,14 @@ outputs:
     description: >-
       JSON object that maps each endpoint to the median time of a linearizable read, in milliseconds, without connection
       setup or the network path from the runner. If the endpoint's `latencyMethod` is not `reads`, the value is only an
-      upper bound, or the time until the check gave up.
+      upper bound, or the time until the check gave up. A member that could not be asked has no entry.
   max-latency-ms:
     description: Highest value in `latencies`, in milliseconds.
   metrics:
     description: >-
-      Health and latencies in the Prometheus text format, also if the check fails. Empty for operations without a health
-      check. With result files, the text is in `etcd-deploy.prom` instead of `etcd-deploy.env`.
+      Health, findings, latencies, certificate days and database sizes in the Prometheus text format, also if the check
+      fails. Empty for operations without a health check. With result files, the text is in `etcd-deploy.prom` instead
+      of `etcd-deploy.env`.
   commit-latencies:
     description: >-
       JSON object that maps each endpoint to the p50, p99 and max duration of the `commit-probe` writes, in

@@ -272,8 +272,9 @@ spec:
         `latencies` output. There is no limit by default.
       default: ""
     fail-on:
-      description: "The severity of a finding that fails `health` and `status`: `error` or `warning`. The advisory about a
-        newer etcd release is not a finding. Default: `error`."
+      description: "The findings that fail `health` and `status`, as a list. Errors always do. `risk` adds the warnings that
+        last until someone acts, `warning` adds all warnings, and a kind such as `certificates` adds the warnings of
+        that kind. The advisory about a newer etcd release is not a finding. Default: `error`."
       default: ""
     commit-probe:
       description: "Number of test writes that `health` times through each endpoint for the `commit-latencies` output. The

@@ -61,3 +61,27 @@ it.each([
     expect({ warnings, advice }).toEqual({ warnings: [], advice: [], [list]: [expect.any(String)] })
   },
 )
+
+const MUTUAL_TLS =
+  '--cert-file=/a.pem --peer-cert-file=/a.pem --trusted-ca-file=/ca.pem --listen-client-urls=https://10.0.0.1:2379'
+const TLS_ADVERTISED = '--advertise-client-urls=https://10.0.0.1:2379'
+
+it.each([
+  ['another client port', `${TLS_ADVERTISED} ${MUTUAL_TLS},http://10.0.0.1:2389`, 'http://10.0.0.1:2389'],
+  ['the same port', `${TLS_ADVERTISED} ${MUTUAL_TLS},http://10.0.0.1:2379`, 'http://10.0.0.1:2379'],
+  [
+    'the peer port',
+    `${TLS_ADVERTISED} ${MUTUAL_TLS} --listen-peer-urls=http://[::]:2380`,
+    'http://[::]:2380',
+  ],
+  ['loopback', `${TLS_ADVERTISED} ${MUTUAL_TLS},http://127.0.0.1:2379`, undefined],
+  [
+    'the same port during tls: both',
+    `--advertise-client-urls=http://10.0.0.1:2379 ${MUTUAL_TLS},http://10.0.0.1:2379`,
+    undefined,
+  ],
+])('a listener without TLS beside mutual TLS is a warning only if unintended: %s', async (_, flags, url) => {
+  const { warnings, advice } = await inspect([`process\t${btoa(`etcd ${flags} `.replaceAll(' ', '\0'))}`])
+  expect(warnings).toEqual(url ? [expect.stringContaining(`also listens without TLS at ${url},`)] : [])
+  expect(advice).toHaveLength(url ? 0 : 1)
+})

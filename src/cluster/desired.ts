@@ -200,6 +200,8 @@ export interface HealthPolicy {
   readonly commitProbe: number
   /** Absent: only errors fail `health` and `status`. */
   readonly failsOnWarning?: true
+  /** The kinds of warning that fail them even without `failsOnWarning`. */
+  readonly failsOnKinds?: readonly string[]
   /** Lower-case hex without leading zeros; empty: any. */
   readonly expectClusterId: string
 }

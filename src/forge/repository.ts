@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises'
+import { githubRunUrl } from '../ci/run-url.js'
 import { jsonFields } from '../text.js'
 import { type Api, openApi, unlessDenied } from './api.js'
 
@@ -71,6 +72,14 @@ const ownLogin = async (api: Api, url: string, env: NodeJS.ProcessEnv): Promise<
     api.request<{ data?: { viewer?: User } | null }>('POST', graphql, { query: '{ viewer { login } }' }),
   )
   return `${(reply?.data?.viewer?.login ?? 'github-actions').replace(/\[bot\]$/, '')}[bot]`
+}
+
+/** The URL of a run depends on Gitea's version, which this requests from the API. */
+export const runUrl = async ({ api }: Repository, env: NodeJS.ProcessEnv): Promise<string> => {
+  const server = api.isGitea
+    ? await unlessDenied(api.request<{ version: string }>('GET', 'version'))
+    : undefined
+  return githubRunUrl(env, server?.version)
 }
 
 /** The start of a comment or issue about `subject`, such as "production plan". Never change it. */

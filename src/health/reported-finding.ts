@@ -4,7 +4,7 @@
 export interface HealthFinding {
   /** Public, and stable while the problem lasts. docs/health-rules.md lists the kinds. */
   readonly kind: string
-  /** An error fails the check. A warning does so only with `fail-on: warning`. */
+  /** An error fails the check. A warning does so only if `fail-on` selects it. */
   readonly severity: 'error' | 'warning'
   /** Their names, or URLs at `endpoints`. Empty for the whole cluster. */
   readonly members: readonly string[]

@@ -26,6 +26,7 @@ import { checkSnapshotDownload, type WorkspaceEnvironment } from './destinations
 import { reportEmptyItems } from './empty-items.js'
 import { readEtcdUser } from './etcd-login.js'
 import { readEtcdInputs, readPorts } from './etcd.js'
+import { parseFailOn } from './fail-on.js'
 import { readForgeInputs } from './forge.js'
 import { ifComplete, type Form, createForm, rejectInvalidUtf8, rejectMisplacedSecrets } from './form.js'
 import {
@@ -118,18 +119,14 @@ const HOUR_MS = 3_600_000
 /** Returns undefined if an input is invalid. */
 export const readHealthPolicy = (form: Form): HealthPolicy | undefined => {
   const maxLatency = form.parseOr('max-latency', durationUpTo(HOUR_MS, '100ms'), 'none' as const)
-  const failOn = form.parse('fail-on', choiceParser('fail-on'))
-  const policy = ifComplete<Omit<HealthPolicy, 'maxLatencyMs' | 'failsOnWarning'>>({
+  const failOn = form.parse('fail-on', parseFailOn)
+  const policy = ifComplete<Omit<HealthPolicy, 'maxLatencyMs' | 'failsOnWarning' | 'failsOnKinds'>>({
     timeoutMs: form.parse('health-timeout', durationUpTo(24 * HOUR_MS, '60s')),
     commitProbe: form.parse('commit-probe', integerParser(0, 10_000, '100')),
     expectClusterId: form.parseOr('expect-cluster-id', parseClusterId, ''),
   })
   if (policy === undefined || maxLatency === undefined || failOn === undefined) return undefined
-  return {
-    ...policy,
-    maxLatencyMs: maxLatency === 'none' ? undefined : maxLatency,
-    ...(failOn === 'warning' && { failsOnWarning: true }),
-  }
+  return { ...policy, maxLatencyMs: maxLatency === 'none' ? undefined : maxLatency, ...failOn }
 }
 
 /**

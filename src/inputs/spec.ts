@@ -201,7 +201,7 @@ export const INPUTS = {
     commonOptionOf: CHECKS,
     guard: { risk: 'any latency would pass', optOut: 'none' },
   },
-  'fail-on': { type: ['error', 'warning'], usedBy: CHECKS, inClusterFile: true, commonOptionOf: true },
+  'fail-on': { type: 'list', usedBy: CHECKS, inClusterFile: true, commonOptionOf: true },
   'commit-probe': { type: 'number', usedBy: CHECKS, inClusterFile: true, commonOptionOf: true },
   'max-fsync': {
     type: 'duration',

@@ -1,7 +1,7 @@
 /**
  * Implements the inputs that use the API of the forge (GitHub or a compatible server). `notify` posts a plan
- * as a pull request comment, or a failure as an issue. `expect-plan: pull-request` deploys only a plan that a
- * reviewer approved there. The API code is loaded only when it is needed.
+ * as a pull request comment, or a failure or lasting risk as an issue. `expect-plan: pull-request` deploys
+ * only a plan that a reviewer approved there. The API code is loaded only when it is needed.
  */
 import { relative, resolve } from 'node:path'
 import { type Ci, POST_STEP_STATE } from '../ci/port.js'
@@ -39,7 +39,7 @@ export const prepareNotification = (ci: Ci, inputs: GivenInputs): void => {
   if (notification) ci.saveState(POST_STEP_STATE.notification, JSON.stringify(notification))
 }
 
-/** Posts the comment or issue. Never rejects, because that must not change the result of the run. */
+/** Posts the comment or issue. Never rejects, but fails the job if a lasting risk would reach nobody. */
 export const sendNotification = async (
   ci: Ci,
   inputs: GivenInputs,
@@ -56,7 +56,10 @@ export const sendNotification = async (
     // After a cancel, the runner kills this step within seconds, whereas the post step has minutes.
     if (notification === undefined || cancel.aborted) return
     const { notify } = await import(/* webpackChunkName: "forge" */ '../forge/notify.js')
-    const wasSent = await notify(notification, accessFor(ci, inputs, cancel))
+    const wasSent = await notify(notification, accessFor(ci, inputs, cancel), (message) => {
+      ci.output('failure', 'the check found a lasting risk, and its issue could not be opened or updated.')
+      ci.fail(message)
+    })
     // An empty notification keeps the post step from sending it again.
     if (wasSent) ci.saveState(POST_STEP_STATE.notification, '{}')
   } catch (error) {

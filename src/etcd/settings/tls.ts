@@ -53,6 +53,21 @@ export const servesPlainClients = (settings: Flags): boolean =>
 export const servesPlainPeers = (settings: Flags): boolean =>
   urlsInEffect(settings, 'listen-peer-urls', 'initial-advertise-peer-urls').some(isPlainUrl)
 
+/**
+ * Returns the listeners on the network that have no TLS, although the member requires client certificates. A
+ * trusted CA is enough for that (client/pkg/transport/listener.go, ServerConfig). Returns none for a member
+ * that `tls: both` is moving to TLS, which still advertises plain HTTP and serves both on each client port.
+ */
+export const listenersBesideMutualTls = (settings: Flags): readonly string[] => {
+  const requiresCertificates = Boolean(lastFlag(settings, 'trusted-ca-file')) || hasClientCertAuth(settings)
+  const isMovingToTls =
+    urlsInEffect(settings, 'advertise-client-urls').some(isPlainUrl) && !lacksTlsStep(settings, 'listen')
+  if (!requiresCertificates || listensOnlyPlain(settings, 'client') || isMovingToTls) return []
+  return urlsInEffect(settings, 'listen-client-urls', 'listen-client-http-urls', 'listen-peer-urls').filter(
+    isPlainOnNetwork,
+  )
+}
+
 /** Checks whether no listener of a port has TLS. Its TLS settings have no effect then. */
 export const listensOnlyPlain = (settings: Flags, port: 'client' | 'peer'): boolean =>
   urlsInEffect(settings, `listen-${port}-urls`).every((url) => /^(http|unix):/.test(url))

@@ -14,34 +14,51 @@ import { when } from '../findings.js'
  * weak flags. The warnings do not name the member. They suggest an input only if it would be accepted, which
  * is never the case for a member in a container.
  */
-export const settingWarnings = (settings: readonly EtcdFlag[], isInContainer = false): readonly Message[] => {
-  const plainSockets = (flag: Listener) => socketsOf(settings, flag).filter(({ isPlain }) => isPlain)
-  const onNetwork = (flag: Listener) =>
-    plainSockets(flag).filter(({ address }) => !isLoopbackAddress(address))
-  const isOpen = onNetwork('listen-client-urls').length + onNetwork('listen-peer-urls').length > 0
-  const [loopbackSocket] = plainSockets('listen-client-urls')
+export const settingWarnings = (settings: readonly EtcdFlag[], isInContainer = false): readonly Message[] => [
+  ...plainListenerWarnings(settings, isInContainer),
+  ...otherSettingWarnings(settings, isInContainer),
+]
+
+const plainSockets = (settings: readonly EtcdFlag[], flag: Listener) =>
+  socketsOf(settings, flag).filter(({ isPlain }) => isPlain)
+
+const plainOnNetwork = (settings: readonly EtcdFlag[], flag: Listener) =>
+  plainSockets(settings, flag).filter(({ address }) => !isLoopbackAddress(address))
+
+export const plainListenerWarnings = (
+  settings: readonly EtcdFlag[],
+  isInContainer = false,
+): readonly string[] => {
+  const hasPlainPeers = plainOnNetwork(settings, 'listen-peer-urls').length > 0
+  const isOpen = hasPlainPeers || plainOnNetwork(settings, 'listen-client-urls').length > 0
+  const [loopbackSocket] = plainSockets(settings, 'listen-client-urls')
   const canDisablePlainHttp = !isInContainer && servesClientsWithTls(settings)
-  const canUseTls = !isInContainer && settings.some(({ name, value }) => name === 'cert-file' && value !== '')
   const hasAutoTls = servesWithAutoTls(settings)
   const advice =
     isInContainer || hasAutoTls
       ? `no input changes that ${isInContainer ? 'in a container' : 'beside auto-tls'}`
       : !canDisablePlainHttp
         ? 'tls: both adds TLS without locking a client out, and tls: only then disables plain HTTP'
-        : onNetwork('listen-peer-urls').length > 0
+        : hasPlainPeers
           ? 'other members still reach it by plain HTTP, and tls: both ends that'
           : 'once every client uses TLS, tls: only ends that'
-  const metricsPorts = [...new Set(onNetwork('listen-metrics-urls').map(({ port }) => port))]
+  if (isOpen)
+    return [
+      `etcd accepts connections from the network without TLS, so passwords travel in the clear and, unless authentication is on, anyone who can reach it can read and write all data; ${advice}`,
+    ]
+  return when(
+    loopbackSocket !== undefined,
+    `unless authentication is on, every user of the host can read and write all data without a certificate, at port ${loopbackSocket?.port} of loopback${canDisablePlainHttp ? '; local-http-listener: false closes it' : ''}`,
+  )
+}
+
+export const otherSettingWarnings = (
+  settings: readonly EtcdFlag[],
+  isInContainer = false,
+): readonly Message[] => {
+  const canUseTls = !isInContainer && settings.some(({ name, value }) => name === 'cert-file' && value !== '')
+  const metricsPorts = [...new Set(plainOnNetwork(settings, 'listen-metrics-urls').map(({ port }) => port))]
   return [
-    ...(isOpen
-      ? [
-          `etcd accepts connections from the network without TLS, so passwords travel in the clear and, unless authentication is on, anyone who can reach it can read and write all data; ${advice}`,
-        ]
-      : loopbackSocket
-        ? [
-            `unless authentication is on, every user of the host can read and write all data without a certificate, at port ${loopbackSocket.port} of loopback${canDisablePlainHttp ? '; local-http-listener: false closes it' : ''}`,
-          ]
-        : []),
     ...when(
       usesAutoTls(settings, 'auto-tls') || usesAutoTls(settings, 'peer-auto-tls'),
       'etcd makes its own certificates (auto-tls), which encrypt but authenticate nobody, so unless authentication is on, anyone who can reach it can read and write all data; no input changes that in a running cluster',

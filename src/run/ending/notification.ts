@@ -4,9 +4,19 @@
  * `problem` closes the open issue, and a problem's `fingerprint` shows whether it has changed.
  */
 import { createHash } from 'node:crypto'
-import { isOperationName, isPlanOnly, operationAndMode, operationName } from '../../cluster/operations.js'
+import {
+  isHealthCheck,
+  isOperationName,
+  isPlanOnly,
+  operationAndMode,
+  operationName,
+} from '../../cluster/operations.js'
+import type { AlertFinding, Coverage, Problem } from '../../forge/alert-issue.js'
 import type { Notification } from '../../forge/notify.js'
+import { findingMessage, type HealthFinding } from '../../health/finding.js'
+import { RISK_KINDS } from '../../health/kind.js'
 import { hasQuorum } from '../../health/quorum.js'
+import { isLastingRisk } from '../../health/risks.js'
 import { isOnlyMaintenance } from '../../health/rules/maintenance.js'
 import { FROM_PULL_REQUEST } from '../../inputs/forge.js'
 import { looksSecret } from '../../inputs/looks-secret.js'
@@ -73,8 +83,6 @@ export const notificationIfKilled = (inputs: GivenInputs): Notification | undefi
     : { kind: 'issue', ...post.about, problem: withRetryAdvice(inputs, unfinished) }
 }
 
-type Problem = Readonly<Record<'fingerprint' | 'markdown', string>>
-
 const retryAdvice = ({ read }: GivenInputs): string | undefined => {
   const operation = read('operation')
   if (operation === 'plan')
@@ -92,6 +100,7 @@ const withRetryAdvice = (inputs: GivenInputs, problem: Problem): Problem => {
   const advice = retryAdvice(inputs)
   if (advice === undefined) return problem
   return {
+    ...problem,
     fingerprint: fingerprint([problem.fingerprint, process.env['GITHUB_SHA']]),
     markdown: `${problem.markdown.trimEnd()}\n\n${advice}`,
   }
@@ -127,6 +136,8 @@ export const buildNotification = (
     return { kind: 'comment', ...about, digest, markdown }
   }
   if (failure === undefined) {
+    if (isCheck(outcome))
+      return { kind: 'issue', ...about, ...describeRisks(outcome), coverage: coverageOf(outcome) }
     // After a git revert or a deploy from a terminal, the plan is empty, so no deploy job closes its issue.
     const isUpToDate = outcome.operation === 'plan' && outcome.plan && planKind(outcome.plan) === 'none'
     const deploys = isUpToDate ? clusterNames(inputs).map((name) => `${name} deploy`) : []
@@ -157,28 +168,70 @@ const planOperation = ({ operation }: Outcome): Outcome['operation'] =>
 
 type ListedFinding = Readonly<Record<'severity' | 'kind' | 'member' | 'message', string>>
 
+const labelOf = ({ severity, kind, member }: ListedFinding): string => `${severity} ${kind} ${member}`.trim()
+
 const describeProblem = (outcome: Outcome, errorText: string): Problem => {
   const outputs = renderOutputs(outcome)
   const findings = JSON.parse(outputs.findings) as readonly ListedFinding[]
-  const labelOf = ({ severity, kind, member }: ListedFinding): string =>
-    `${severity} ${kind} ${member}`.trim()
-  // Messages contain measurements, and other runs come and go, so neither is compared.
-  const labels = [...new Set(findings.filter(({ kind }) => kind !== 'maintenance').map(labelOf))].sort()
   // The error text already has the messages of these findings.
-  const isInErrorText = ({ severity, kind }: ListedFinding): boolean =>
+  const isCause = ({ severity, kind }: Pick<ListedFinding, 'severity' | 'kind'>): boolean =>
     severity === 'error' || outcome.failure?.kinds?.includes(kind) === true
-  const listed = findings.map((one) => `  - ${labelOf(one)}${isInErrorText(one) ? '' : `: ${one.message}`}`)
-  const text = [`Error: ${errorText}`, ...(listed.length > 0 ? ['', 'Findings:', ...new Set(listed)] : [])]
+  const listed = findings.map((one) => `  - ${labelOf(one)}${isCause(one) ? '' : `: ${one.message}`}`)
+  // Messages contain measurements, and warnings come and go, so neither is compared.
+  const errors = [...new Set(findings.filter(({ severity }) => severity === 'error').map(labelOf))].sort()
   return {
     // Without findings, only a reachable cluster has an ID, which tells a missed backup from an outage.
-    fingerprint: fingerprint(labels.length > 0 ? labels : outputs['cluster-id']),
-    // In a code block, text from hosts cannot mention anyone or add Markdown.
-    markdown: layOut(
-      [codeBlock('text', escapeInvisible(text.join('\n')).split('\n').flatMap(wrapLine))],
-      MAX_ISSUE_BYTES,
-    ),
+    fingerprint: fingerprint(findings.some(isCause) ? errors : outputs['cluster-id']),
+    markdown: inCodeBlock([
+      `Error: ${errorText}`,
+      ...(listed.length > 0 ? ['', 'Findings:', ...new Set(listed)] : []),
+    ]),
+    findings: alertFindings(outcome, (one) => isCause(one) || isLastingRisk(one)),
   }
 }
+
+/** Only a check repeats often enough to close the issue of a risk, so no other operation reports one. */
+const isCheck = ({ operation }: Outcome): boolean => isHealthCheck(operationAndMode(operation).operation)
+
+const describeRisks = (outcome: Outcome): { readonly problem?: Problem } => {
+  const risks = outcome.verdict?.findings.filter(isLastingRisk) ?? []
+  if (risks.length === 0) return {}
+  const markdown = inCodeBlock(risks.map((risk) => `Warning (${risk.kind}): ${findingMessage(risk)}`))
+  const findings = alertFindings(outcome, isLastingRisk)
+  return { problem: { fingerprint: 'risk', markdown, findings, isOnlyRisk: true } }
+}
+
+const uncheckedKinds = ({ verdict }: Outcome): readonly string[] => [
+  ...new Set(verdict?.unchecked?.map(({ kind }) => kind)),
+]
+
+const alertFindings = (
+  outcome: Outcome,
+  isReported: (finding: HealthFinding) => boolean,
+): readonly AlertFinding[] => {
+  const source = outcome.statusDetails?.from
+  if (source === undefined || !isCheck(outcome)) return []
+  return (outcome.verdict?.findings ?? []).filter(isReported).flatMap(({ kind, members }) => {
+    // Comparing a part of the data can reveal a difference, but cannot show that it is gone.
+    const isPartial = kind !== 'data' && uncheckedKinds(outcome).includes(kind)
+    return (members.length > 0 ? members : ['']).map((member) => ({ kind, member, source, isPartial }))
+  })
+}
+
+const coverageOf = (outcome: Outcome): Coverage | undefined => {
+  const { verdict, statusDetails } = outcome
+  // What looks like a symptom, for example of maintenance, may as well be the risk that the issue reports.
+  const mayHideRisk = verdict?.findings.some(({ kind, rootCause }) => rootCause && RISK_KINDS.includes(kind))
+  if (statusDetails === undefined || mayHideRisk) return undefined
+  return { source: statusDetails.from, uncheckedKinds: uncheckedKinds(outcome) }
+}
+
+/** In a code block, text from hosts cannot mention anyone or add Markdown. */
+const inCodeBlock = (lines: readonly string[]): string =>
+  layOut(
+    [codeBlock('text', escapeInvisible(lines.join('\n')).split('\n').flatMap(wrapLine))],
+    MAX_ISSUE_BYTES,
+  )
 
 /** Code blocks do not wrap. The rest of a long line is indented like the text after a label. */
 const wrapLine = (line: string): readonly string[] =>

@@ -80,13 +80,17 @@ const namedHosts = ({ endpoints }: HealthVerdict): readonly NamedHost[] =>
       .map((where) => ({ where, name, address }))
   })
 
-/** Throws Failure if `fail-on` is `warning` and there is a warning that maintenance does not explain. */
+/** Throws Failure if `fail-on` selects a warning that maintenance does not explain. */
 export const enforceFailOn = ({ inputs: { desired }, progress }: Run): void => {
-  const findings = (progress.verdict?.findings ?? []).filter((one) => !isDueToMaintenance(one))
-  if (!desired.health.failsOnWarning || findings.length === 0) return
+  const { failsOnWarning, failsOnKinds = [] } = desired.health
+  const findings = (progress.verdict?.findings ?? []).filter(
+    (one) => !isDueToMaintenance(one) && (failsOnWarning || failsOnKinds.includes(one.kind)),
+  )
+  if (findings.length === 0) return
+  const kinds = [...new Set(findings.map(({ kind }) => kind))]
   throw new Failure({
     what: `the health check has ${count(findings.length, 'warning')}`,
-    why: 'fail-on is set to warning',
+    why: failsOnWarning ? 'fail-on is set to warning' : `fail-on covers ${kinds.join(', ')}`,
     state: 'every endpoint is healthy',
     each: findings.map(findingMessage),
     problems: new Map(

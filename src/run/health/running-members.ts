@@ -11,6 +11,7 @@ import { timeoutsInSettings } from '../../etcd/api/vital-signs.js'
 import { compareWithSettings, servesClientsWithTls, misadvertisedUrls } from '../../etcd/settings/in-force.js'
 import { quotaInSettings } from '../../etcd/settings/quota.js'
 import { knownSettings } from '../../etcd/settings/settings.js'
+import { listenersBesideMutualTls } from '../../etcd/settings/tls.js'
 import { isOurUnit } from '../../etcd/unit/unit.js'
 import { errorClause } from '../../failure.js'
 import { certificateDaysLeft, hasUnloadedCa } from '../../health/certificate-expiry.js'
@@ -27,8 +28,9 @@ import { readMemberJournal } from '../../observe/health/journal.js'
 import { CA_NOT_LOADED } from '../../plan/certificates/outdated-ca.js'
 import { riskySettings } from '../../plan/warnings/risks.js'
 import {
+  otherSettingWarnings,
+  plainListenerWarnings,
   sandboxWarning,
-  settingWarnings,
   unverifiedAuthenticationWarning,
 } from '../../plan/warnings/weak-settings.js'
 import { locksToTake } from '../locate/sites.js'
@@ -62,9 +64,11 @@ const runningWarnings = (
   const { mismatches } = compareWithSettings({ settings, sockets: host.sockets, quotaBytes: undefined })
   const service = host.readings.service.ok ? host.readings.service.value : undefined
   const risks = riskySettings(desired, { ...host, config }, !isOurs)
+  const openUrls = listenersBesideMutualTls(settings ?? [])
   const advice = [
     ...risks.flatMap(({ name, text }) => (LOSES_DATA.includes(name) ? [] : text)),
-    ...settingWarnings(settings ?? [], isInContainer).map(renderMessage),
+    ...(openUrls.length > 0 ? [] : plainListenerWarnings(settings ?? [], isInContainer)),
+    ...otherSettingWarnings(settings ?? [], isInContainer).map(renderMessage),
     ...(host.isUnconfined ? [sandboxWarning(isOurs, settings)] : []),
   ]
   const warnings = [
@@ -76,6 +80,7 @@ const runningWarnings = (
       (url) =>
         `it advertises ${url}, but serves only TLS on that port, so clients that use the member list fail; ${isOurs ? 'the deploy operation corrects the unit' : 'correct --advertise-client-urls, then restart it'}`,
     ),
+    ...(openUrls.length > 0 ? [openListenerWarning(openUrls, !isOurs && !isInContainer)] : []),
     ...(service?.forcesNewClusterIn ? [forcedStartWarning(service.forcesNewClusterIn)] : []),
     ...(host.authRollbackTimer && desired.operation !== 'deploy'
       ? [unverifiedAuthenticationWarning(host.authRollbackTimer)]
@@ -89,6 +94,9 @@ const runningWarnings = (
 
 const MAY_BE_DRAINED =
   'it may still be drained, because after-member has not succeeded since an earlier run began its turn; repeat that run with the hook, or with the command true as after-member if the member is back in service'
+
+const openListenerWarning = (urls: readonly string[], isAdopted: boolean): string =>
+  `it requires client certificates, but also listens without TLS at ${urls.join(', ')}, where anyone who can connect needs no certificate; ${isAdopted ? 'once every client uses TLS, deploy with tls: only (docs/enable-tls.md)' : 'remove that listener from its settings, then restart it'}`
 
 const forcedStartWarning = (source: string): string =>
   `its service sets force-new-cluster in ${source}, so its next start removes all other members; delete that setting and run ${shell`systemctl daemon-reload`}; if members are already missing, the deploy operation then adds them again`

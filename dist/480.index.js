@@ -1,6 +1,6 @@
 "use strict";
-exports.id = 270;
-exports.ids = [270];
+exports.id = 480;
+exports.ids = [480];
 exports.modules = {
 
 /***/ 52243:
@@ -1769,7 +1769,7 @@ const highestVersion = (versions) => {
 
 /***/ }),
 
-/***/ 73270:
+/***/ 82480:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -1797,8 +1797,8 @@ var table = __webpack_require__(85541);
 var src_failure = __webpack_require__(1633);
 // EXTERNAL MODULE: ./src/inputs/forge.ts
 var forge = __webpack_require__(51966);
-// EXTERNAL MODULE: ./src/inputs/read.ts + 7 modules
-var read = __webpack_require__(51679);
+// EXTERNAL MODULE: ./src/inputs/read.ts + 8 modules
+var read = __webpack_require__(74271);
 // EXTERNAL MODULE: ./src/inputs/secrets.ts
 var inputs_secrets = __webpack_require__(73332);
 // EXTERNAL MODULE: ./src/inputs/source.ts + 2 modules
@@ -2074,11 +2074,20 @@ var plan_kind = __webpack_require__(93095);
 var error_layout = __webpack_require__(96216);
 // EXTERNAL MODULE: external "node:crypto"
 var external_node_crypto_ = __webpack_require__(77598);
+// EXTERNAL MODULE: ./src/health/finding.ts
+var health_finding = __webpack_require__(91071);
+// EXTERNAL MODULE: ./src/health/kind.ts
+var health_kind = __webpack_require__(41898);
 // EXTERNAL MODULE: ./src/health/latency.ts
 var latency = __webpack_require__(42480);
 ;// CONCATENATED MODULE: ./src/health/quorum.ts
 
 const hasQuorum = ({ endpoints }) => endpoints.some(latency/* hasServedRead */.SJ);
+
+;// CONCATENATED MODULE: ./src/health/risks.ts
+
+
+const isLastingRisk = (finding) => !(0,health_finding/* isError */.bJ)(finding) && health_kind/* RISK_KINDS */.e.includes(finding.kind) && finding.rootCause === undefined;
 
 // EXTERNAL MODULE: ./src/health/rules/maintenance.ts
 var maintenance = __webpack_require__(35177);
@@ -2151,6 +2160,9 @@ const adviseAfterApprovedRun = (operation, progress, { failure, commandFor }, is
 
 
 
+
+
+
 const MAX_ISSUE_BYTES = 60_000;
 const fingerprint = (value) => (0,external_node_crypto_.createHash)('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 12);
 const clusterNames = ({ read, cluster, clustersFile, }) => {
@@ -2203,6 +2215,7 @@ const withRetryAdvice = (inputs, problem) => {
 	if (advice === undefined)
 		return problem;
 	return {
+		...problem,
 		fingerprint: fingerprint([problem.fingerprint, process.env['GITHUB_SHA']]),
 		markdown: `${problem.markdown.trimEnd()}\n\n${advice}`,
 	};
@@ -2225,6 +2238,8 @@ const buildNotification = (inputs, outcome, errorText = '') => {
 		return { kind: 'comment', ...about, digest, markdown };
 	}
 	if (failure === undefined) {
+		if (isCheck(outcome))
+			return { kind: 'issue', ...about, ...describeRisks(outcome), coverage: coverageOf(outcome) };
 		// After a git revert or a deploy from a terminal, the plan is empty, so no deploy job closes its issue.
 		const isUpToDate = outcome.operation === 'plan' && outcome.plan && (0,plan_kind/* planKind */.yM)(outcome.plan) === 'none';
 		const deploys = isUpToDate ? clusterNames(inputs).map((name) => `${name} deploy`) : [];
@@ -2243,23 +2258,56 @@ const isPlannedOutage = ({ verdict, cancelled }) => verdict !== undefined &&
 const howToApply = (digest) => `**To apply this plan,** have someone who did not push this commit approve the pull request, and merge it. The plan's digest is \`${digest}\`.\n\n`;
 const UNREADABLE_FILE = '**No plan:** the cluster file is missing or invalid. If the pull request has merge conflicts, resolve them.\n\n';
 const planOperation = ({ operation }) => (0,operations/* isPlanOnly */.Mr)(operation) ? operation : 'plan';
+const labelOf = ({ severity, kind, member }) => `${severity} ${kind} ${member}`.trim();
 const describeProblem = (outcome, errorText) => {
 	const outputs = (0,report_outputs/* renderOutputs */.$)(outcome);
 	const findings = JSON.parse(outputs.findings);
-	const labelOf = ({ severity, kind, member }) => `${severity} ${kind} ${member}`.trim();
-	// Messages contain measurements, and other runs come and go, so neither is compared.
-	const labels = [...new Set(findings.filter(({ kind }) => kind !== 'maintenance').map(labelOf))].sort();
 	// The error text already has the messages of these findings.
-	const isInErrorText = ({ severity, kind }) => severity === 'error' || outcome.failure?.kinds?.includes(kind) === true;
-	const listed = findings.map((one) => `  - ${labelOf(one)}${isInErrorText(one) ? '' : `: ${one.message}`}`);
-	const text = [`Error: ${errorText}`, ...(listed.length > 0 ? ['', 'Findings:', ...new Set(listed)] : [])];
+	const isCause = ({ severity, kind }) => severity === 'error' || outcome.failure?.kinds?.includes(kind) === true;
+	const listed = findings.map((one) => `  - ${labelOf(one)}${isCause(one) ? '' : `: ${one.message}`}`);
+	// Messages contain measurements, and warnings come and go, so neither is compared.
+	const errors = [...new Set(findings.filter(({ severity }) => severity === 'error').map(labelOf))].sort();
 	return {
 		// Without findings, only a reachable cluster has an ID, which tells a missed backup from an outage.
-		fingerprint: fingerprint(labels.length > 0 ? labels : outputs['cluster-id']),
-		// In a code block, text from hosts cannot mention anyone or add Markdown.
-		markdown: (0,markdown/* layOut */.v8)([(0,markdown/* codeBlock */.DV)('text', (0,src_text/* escapeInvisible */.ts)(text.join('\n')).split('\n').flatMap(wrapLine))], MAX_ISSUE_BYTES),
+		fingerprint: fingerprint(findings.some(isCause) ? errors : outputs['cluster-id']),
+		markdown: inCodeBlock([
+			`Error: ${errorText}`,
+			...(listed.length > 0 ? ['', 'Findings:', ...new Set(listed)] : []),
+		]),
+		findings: alertFindings(outcome, (one) => isCause(one) || isLastingRisk(one)),
 	};
 };
+const isCheck = ({ operation }) => (0,operations/* isHealthCheck */.v9)((0,operations/* operationAndMode */.SQ)(operation).operation);
+const describeRisks = (outcome) => {
+	const risks = outcome.verdict?.findings.filter(isLastingRisk) ?? [];
+	if (risks.length === 0)
+		return {};
+	const markdown = inCodeBlock(risks.map((risk) => `Warning (${risk.kind}): ${(0,health_finding/* findingMessage */.pG)(risk)}`));
+	const findings = alertFindings(outcome, isLastingRisk);
+	return { problem: { fingerprint: 'risk', markdown, findings, isOnlyRisk: true } };
+};
+const uncheckedKinds = ({ verdict }) => [
+	...new Set(verdict?.unchecked?.map(({ kind }) => kind)),
+];
+const alertFindings = (outcome, isReported) => {
+	const source = outcome.statusDetails?.from;
+	if (source === undefined || !isCheck(outcome))
+		return [];
+	return (outcome.verdict?.findings ?? []).filter(isReported).flatMap(({ kind, members }) => {
+		// Comparing a part of the data can reveal a difference, but cannot show that it is gone.
+		const isPartial = kind !== 'data' && uncheckedKinds(outcome).includes(kind);
+		return (members.length > 0 ? members : ['']).map((member) => ({ kind, member, source, isPartial }));
+	});
+};
+const coverageOf = (outcome) => {
+	const { verdict, statusDetails } = outcome;
+	// What looks like a symptom, for example of maintenance, may as well be the risk that the issue reports.
+	const mayHideRisk = verdict?.findings.some(({ kind, rootCause }) => rootCause && health_kind/* RISK_KINDS */.e.includes(kind));
+	if (statusDetails === undefined || mayHideRisk)
+		return undefined;
+	return { source: statusDetails.from, uncheckedKinds: uncheckedKinds(outcome) };
+};
+const inCodeBlock = (lines) => (0,markdown/* layOut */.v8)([(0,markdown/* codeBlock */.DV)('text', (0,src_text/* escapeInvisible */.ts)(lines.join('\n')).split('\n').flatMap(wrapLine))], MAX_ISSUE_BYTES);
 const wrapLine = (line) => (line.match(/.{1,100}(?: |$)|.{1,100}/gu) ?? ['']).map((part, index) => `${index === 0 ? '' : ' '.repeat('  Cause: '.length)}${part.trimEnd()}`);
 
 ;// CONCATENATED MODULE: ./src/run/forge.ts
@@ -2297,8 +2345,11 @@ const sendNotification = async (ci, inputs, outcome, errorText, cancel) => {
 		// After a cancel, the runner kills this step within seconds, whereas the post step has minutes.
 		if (notification === undefined || cancel.aborted)
 			return;
-		const { notify } = await Promise.all(/* import() | forge */[__webpack_require__.e(942), __webpack_require__.e(432)]).then(__webpack_require__.bind(__webpack_require__, 47330));
-		const wasSent = await notify(notification, accessFor(ci, inputs, cancel));
+		const { notify } = await Promise.all(/* import() | forge */[__webpack_require__.e(942), __webpack_require__.e(432)]).then(__webpack_require__.bind(__webpack_require__, 1476));
+		const wasSent = await notify(notification, accessFor(ci, inputs, cancel), (message) => {
+			ci.output('failure', 'the check found a lasting risk, and its issue could not be opened or updated.');
+			ci.fail(message);
+		});
 		// An empty notification keeps the post step from sending it again.
 		if (wasSent)
 			ci.saveState(port/* POST_STEP_STATE */.AX.notification, '{}');
@@ -6502,6 +6553,7 @@ const hostAndPort = (url) => {
 /* harmony export */   bv: function() { return /* binding */ urlsInEffect; },
 /* harmony export */   d1: function() { return /* binding */ servesWithAutoTls; },
 /* harmony export */   e$: function() { return /* binding */ TLS_STEPS; },
+/* harmony export */   fl: function() { return /* binding */ listenersBesideMutualTls; },
 /* harmony export */   hP: function() { return /* binding */ tlsEdits; },
 /* harmony export */   ms: function() { return /* binding */ lacksTlsStep; },
 /* harmony export */   p_: function() { return /* binding */ servesPlainClients; },
@@ -6535,6 +6587,13 @@ const withHttps = (url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* 
 const servesPlainClients = (settings) => urlsInEffect(settings, 'advertise-client-urls').some(_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .isPlainUrl */ .Aj) ||
 	urlsInEffect(settings, 'listen-client-urls', 'listen-client-http-urls').some(isPlainOnNetwork);
 const servesPlainPeers = (settings) => urlsInEffect(settings, 'listen-peer-urls', 'initial-advertise-peer-urls').some(_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .isPlainUrl */ .Aj);
+const listenersBesideMutualTls = (settings) => {
+	const requiresCertificates = Boolean((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .lastFlag */ .p3)(settings, 'trusted-ca-file')) || hasClientCertAuth(settings);
+	const isMovingToTls = urlsInEffect(settings, 'advertise-client-urls').some(_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .isPlainUrl */ .Aj) && !lacksTlsStep(settings, 'listen');
+	if (!requiresCertificates || listensOnlyPlain(settings, 'client') || isMovingToTls)
+		return [];
+	return urlsInEffect(settings, 'listen-client-urls', 'listen-client-http-urls', 'listen-peer-urls').filter(isPlainOnNetwork);
+};
 const listensOnlyPlain = (settings, port) => urlsInEffect(settings, `listen-${port}-urls`).every((url) => /^(http|unix):/.test(url));
 const peerCertificateUsages = (settings) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .lastFlag */ .p3)(settings, 'peer-client-cert-file') ? ['serverAuth'] : ['serverAuth', 'clientAuth'];
 const servesWithAutoTls = (settings) => ((0,_in_force_js__WEBPACK_IMPORTED_MODULE_1__/* .usesAutoTls */ .l3)(settings, 'auto-tls') && !listensOnlyPlain(settings, 'client')) ||
@@ -10585,6 +10644,62 @@ const cliCommand = ({ clusterName }, subcommand, args) => (0,_advised_command_js
 /* harmony export */ });
 const RECENT_RESTART_MINUTES = 60;
 const hostReading = ({ host }, name) => (host?.ok ? host.value[name] : host);
+
+
+/***/ }),
+
+/***/ 41898:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   e: function() { return /* binding */ RISK_KINDS; },
+/* harmony export */   v: function() { return /* binding */ HEALTH_KINDS; }
+/* harmony export */ });
+const KINDS = {
+	alarm: 'other',
+	authentication: 'other',
+	boot: 'risk',
+	certificates: 'risk',
+	'client-port': 'other',
+	clock: 'risk',
+	cluster: 'other',
+	'cluster-version': 'other',
+	data: 'other',
+	'data-missing': 'other',
+	'database-full': 'risk',
+	'disk-full': 'risk',
+	down: 'other',
+	endpoints: 'other',
+	'failed-proposals': 'other',
+	'failed-requests': 'other',
+	'file-descriptors': 'risk',
+	'free-pages': 'other',
+	frozen: 'other',
+	latency: 'other',
+	leader: 'other',
+	'leader-changes': 'other',
+	maintenance: 'other',
+	members: 'other',
+	'no-tls': 'risk',
+	'peer-link': 'risk',
+	raft: 'risk',
+	'recent-outage': 'other',
+	recovered: 'other',
+	restarts: 'other',
+	'restore-unfinished': 'risk',
+	settings: 'risk',
+	'slow-disk': 'other',
+	'slow-link': 'other',
+	'slow-requests': 'other',
+	status: 'other',
+	stopped: 'risk',
+	term: 'other',
+	tls: 'other',
+	unchecked: 'risk',
+	unread: 'other',
+};
+const HEALTH_KINDS = Object.keys(KINDS);
+const RISK_KINDS = HEALTH_KINDS.filter((kind) => KINDS[kind] === 'risk');
 
 
 /***/ }),
@@ -19145,7 +19260,7 @@ const parsePrefixes = (text) => {
 
 /***/ }),
 
-/***/ 51679:
+/***/ 74271:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -19530,6 +19645,30 @@ var empty_items = __webpack_require__(75705);
 var etcd_login = __webpack_require__(75919);
 // EXTERNAL MODULE: ./src/inputs/etcd.ts
 var etcd = __webpack_require__(16911);
+// EXTERNAL MODULE: ./src/health/kind.ts
+var health_kind = __webpack_require__(41898);
+;// CONCATENATED MODULE: ./src/inputs/fail-on.ts
+
+
+
+const VALUES = ['error', 'risk', 'warning', ...health_kind/* HEALTH_KINDS */.v.filter((kind) => kind !== 'maintenance')];
+const parseValues = (0,list/* listParser */.mL)((text) => {
+	if (VALUES.includes(text))
+		return (0,table/* good */.uw)(text);
+	const rule = 'is not error, risk, warning or a kind of finding that can fail a check (docs/health-rules.md)';
+	return (0,table/* bad */.MB)(text, `${rule}${(0,table/* didYouMean */.au)(text, VALUES)}`, 'certificates, disk-full');
+});
+const parseFailOn = (text) => {
+	const parsed = parseValues(text);
+	if (!parsed.ok)
+		return parsed;
+	const values = parsed.value;
+	if (values.includes('warning'))
+		return (0,table/* good */.uw)({ failsOnWarning: true });
+	const kinds = health_kind/* HEALTH_KINDS */.v.filter((kind) => values.includes(kind) || (values.includes('risk') && health_kind/* RISK_KINDS */.e.includes(kind)));
+	return (0,table/* good */.uw)(kinds.length > 0 ? { failsOnKinds: kinds } : {});
+};
+
 // EXTERNAL MODULE: ./src/inputs/forge.ts
 var forge = __webpack_require__(51966);
 // EXTERNAL MODULE: ./src/inputs/members.ts
@@ -19896,6 +20035,7 @@ const readUserInputs = (form, requested) => {
 
 
 
+
 const readDefragPolicy = (form, requested) => {
 	const recoverSpace = form.parse('recover-space', parse/* parseBoolean */.yG);
 	if (recoverSpace === true && requested !== undefined && requested.operation !== 'defrag')
@@ -19940,7 +20080,7 @@ const deepFreeze = (value) => {
 const HOUR_MS = 3_600_000;
 const readHealthPolicy = (form) => {
 	const maxLatency = form.parseOr('max-latency', (0,parse/* durationUpTo */.TH)(HOUR_MS, '100ms'), 'none');
-	const failOn = form.parse('fail-on', (0,parse/* choiceParser */.X7)('fail-on'));
+	const failOn = form.parse('fail-on', parseFailOn);
 	const policy = (0,inputs_form/* ifComplete */.vJ)({
 		timeoutMs: form.parse('health-timeout', (0,parse/* durationUpTo */.TH)(24 * HOUR_MS, '60s')),
 		commitProbe: form.parse('commit-probe', (0,parse/* integerParser */.o4)(0, 10_000, '100')),
@@ -19948,11 +20088,7 @@ const readHealthPolicy = (form) => {
 	});
 	if (policy === undefined || maxLatency === undefined || failOn === undefined)
 		return undefined;
-	return {
-		...policy,
-		maxLatencyMs: maxLatency === 'none' ? undefined : maxLatency,
-		...(failOn === 'warning' && { failsOnWarning: true }),
-	};
+	return { ...policy, maxLatencyMs: maxLatency === 'none' ? undefined : maxLatency, ...failOn };
 };
 const readRolloutSettings = (form) => {
 	const maxWriteGap = form.parseOr('max-write-gap', (0,parse/* durationUpTo */.TH)(HOUR_MS, '2s'), 'none');
@@ -31183,8 +31319,10 @@ const quotaOfMember = ({ hosts }, member) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   KF: function() { return /* binding */ unverifiedAuthenticationWarning; },
+/* harmony export */   WJ: function() { return /* binding */ plainListenerWarnings; },
 /* harmony export */   Y5: function() { return /* binding */ sandboxWarning; },
-/* harmony export */   YI: function() { return /* binding */ settingWarnings; }
+/* harmony export */   YI: function() { return /* binding */ settingWarnings; },
+/* harmony export */   iz: function() { return /* binding */ otherSettingWarnings; }
 /* harmony export */ });
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52718);
 /* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15927);
@@ -31200,32 +31338,35 @@ const quotaOfMember = ({ hosts }, member) => {
 
 
 
-const settingWarnings = (settings, isInContainer = false) => {
-	const plainSockets = (flag) => (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .socketsOf */ .mg)(settings, flag).filter(({ isPlain }) => isPlain);
-	const onNetwork = (flag) => plainSockets(flag).filter(({ address }) => !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .isLoopbackAddress */ .Ow)(address));
-	const isOpen = onNetwork('listen-client-urls').length + onNetwork('listen-peer-urls').length > 0;
-	const [loopbackSocket] = plainSockets('listen-client-urls');
+const settingWarnings = (settings, isInContainer = false) => [
+	...plainListenerWarnings(settings, isInContainer),
+	...otherSettingWarnings(settings, isInContainer),
+];
+const plainSockets = (settings, flag) => (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .socketsOf */ .mg)(settings, flag).filter(({ isPlain }) => isPlain);
+const plainOnNetwork = (settings, flag) => plainSockets(settings, flag).filter(({ address }) => !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .isLoopbackAddress */ .Ow)(address));
+const plainListenerWarnings = (settings, isInContainer = false) => {
+	const hasPlainPeers = plainOnNetwork(settings, 'listen-peer-urls').length > 0;
+	const isOpen = hasPlainPeers || plainOnNetwork(settings, 'listen-client-urls').length > 0;
+	const [loopbackSocket] = plainSockets(settings, 'listen-client-urls');
 	const canDisablePlainHttp = !isInContainer && (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .servesClientsWithTls */ .YR)(settings);
-	const canUseTls = !isInContainer && settings.some(({ name, value }) => name === 'cert-file' && value !== '');
 	const hasAutoTls = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .servesWithAutoTls */ .d1)(settings);
 	const advice = isInContainer || hasAutoTls
 		? `no input changes that ${isInContainer ? 'in a container' : 'beside auto-tls'}`
 		: !canDisablePlainHttp
 			? 'tls: both adds TLS without locking a client out, and tls: only then disables plain HTTP'
-			: onNetwork('listen-peer-urls').length > 0
+			: hasPlainPeers
 				? 'other members still reach it by plain HTTP, and tls: both ends that'
 				: 'once every client uses TLS, tls: only ends that';
-	const metricsPorts = [...new Set(onNetwork('listen-metrics-urls').map(({ port }) => port))];
+	if (isOpen)
+		return [
+			`etcd accepts connections from the network without TLS, so passwords travel in the clear and, unless authentication is on, anyone who can reach it can read and write all data; ${advice}`,
+		];
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(loopbackSocket !== undefined, `unless authentication is on, every user of the host can read and write all data without a certificate, at port ${loopbackSocket?.port} of loopback${canDisablePlainHttp ? '; local-http-listener: false closes it' : ''}`);
+};
+const otherSettingWarnings = (settings, isInContainer = false) => {
+	const canUseTls = !isInContainer && settings.some(({ name, value }) => name === 'cert-file' && value !== '');
+	const metricsPorts = [...new Set(plainOnNetwork(settings, 'listen-metrics-urls').map(({ port }) => port))];
 	return [
-		...(isOpen
-			? [
-				`etcd accepts connections from the network without TLS, so passwords travel in the clear and, unless authentication is on, anyone who can reach it can read and write all data; ${advice}`,
-			]
-			: loopbackSocket
-				? [
-					`unless authentication is on, every user of the host can read and write all data without a certificate, at port ${loopbackSocket.port} of loopback${canDisablePlainHttp ? '; local-http-listener: false closes it' : ''}`,
-				]
-				: []),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)((0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .usesAutoTls */ .l3)(settings, 'auto-tls') || (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .usesAutoTls */ .l3)(settings, 'peer-auto-tls'), 'etcd makes its own certificates (auto-tls), which encrypt but authenticate nobody, so unless authentication is on, anyone who can reach it can read and write all data; no input changes that in a running cluster'),
 		...metricsPorts.map((port) => `anyone who can reach port ${port} can read the metrics, which name members and show what they do; let only your monitoring in${canUseTls ? ', or write https in metrics-urls, which requires a client certificate' : ''}`),
 		...settings.flatMap(({ name, value }) => {
@@ -35877,12 +36018,14 @@ const namedHosts = ({ endpoints }) => endpoints.flatMap(({ name, endpoint }) => 
 		.map((where) => ({ where, name, address }));
 });
 const enforceFailOn = ({ inputs: { desired }, progress }) => {
-	const findings = (progress.verdict?.findings ?? []).filter((one) => !(0,_health_rules_maintenance_js__WEBPACK_IMPORTED_MODULE_3__/* .isDueToMaintenance */ .ze)(one));
-	if (!desired.health.failsOnWarning || findings.length === 0)
+	const { failsOnWarning, failsOnKinds = [] } = desired.health;
+	const findings = (progress.verdict?.findings ?? []).filter((one) => !(0,_health_rules_maintenance_js__WEBPACK_IMPORTED_MODULE_3__/* .isDueToMaintenance */ .ze)(one) && (failsOnWarning || failsOnKinds.includes(one.kind)));
+	if (findings.length === 0)
 		return;
+	const kinds = [...new Set(findings.map(({ kind }) => kind))];
 	throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
 		what: `the health check has ${(0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .count */ .U9)(findings.length, 'warning')}`,
-		why: 'fail-on is set to warning',
+		why: failsOnWarning ? 'fail-on is set to warning' : `fail-on covers ${kinds.join(', ')}`,
 		state: 'every endpoint is healthy',
 		each: findings.map(_health_finding_js__WEBPACK_IMPORTED_MODULE_5__/* .findingMessage */ .pG),
 		problems: new Map(findings.map((one) => [
@@ -36523,6 +36666,8 @@ var in_force = __webpack_require__(87357);
 var quota = __webpack_require__(97918);
 // EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings_settings = __webpack_require__(42445);
+// EXTERNAL MODULE: ./src/etcd/settings/tls.ts
+var tls = __webpack_require__(16887);
 // EXTERNAL MODULE: ./src/etcd/unit/unit.ts
 var unit = __webpack_require__(25427);
 // EXTERNAL MODULE: ./src/failure.ts
@@ -36672,6 +36817,7 @@ var sites = __webpack_require__(33680);
 
 
 
+
 const LOSES_DATA = ['force-new-cluster', 'unsafe-no-fsync'];
 const runningWarnings = (desired, host, discovery) => {
 	const [config, isInContainer] = [discovery?.config, discovery?.pems.isInContainer];
@@ -36680,9 +36826,11 @@ const runningWarnings = (desired, host, discovery) => {
 	const { mismatches } = (0,in_force/* compareWithSettings */.pM)({ settings, sockets: host.sockets, quotaBytes: undefined });
 	const service = host.readings.service.ok ? host.readings.service.value : undefined;
 	const risks = (0,warnings_risks/* riskySettings */.e8)(desired, { ...host, config }, !isOurs);
+	const openUrls = (0,tls/* listenersBesideMutualTls */.fl)(settings ?? []);
 	const advice = [
 		...risks.flatMap(({ name, text }) => (LOSES_DATA.includes(name) ? [] : text)),
-		...(0,weak_settings/* settingWarnings */.YI)(settings ?? [], isInContainer).map(message/* renderMessage */.e4),
+		...(openUrls.length > 0 ? [] : (0,weak_settings/* plainListenerWarnings */.WJ)(settings ?? [], isInContainer)),
+		...(0,weak_settings/* otherSettingWarnings */.iz)(settings ?? [], isInContainer).map(message/* renderMessage */.e4),
 		...(host.isUnconfined ? [(0,weak_settings/* sandboxWarning */.Y5)(isOurs, settings)] : []),
 	];
 	const warnings = [
@@ -36691,6 +36839,7 @@ const runningWarnings = (desired, host, discovery) => {
 		// A member opens some of its ports only at the end of its start.
 		...(service?.activeState === 'activating' ? [] : mismatches.map(({ problem }) => problem)),
 		...(0,in_force/* misadvertisedUrls */.pY)(settings ?? []).map((url) => `it advertises ${url}, but serves only TLS on that port, so clients that use the member list fail; ${isOurs ? 'the deploy operation corrects the unit' : 'correct --advertise-client-urls, then restart it'}`),
+		...(openUrls.length > 0 ? [openListenerWarning(openUrls, !isOurs && !isInContainer)] : []),
 		...(service?.forcesNewClusterIn ? [forcedStartWarning(service.forcesNewClusterIn)] : []),
 		...(host.authRollbackTimer && desired.operation !== 'deploy'
 			? [(0,weak_settings/* unverifiedAuthenticationWarning */.KF)(host.authRollbackTimer)]
@@ -36702,6 +36851,7 @@ const runningWarnings = (desired, host, discovery) => {
 	return { warnings, advice };
 };
 const MAY_BE_DRAINED = 'it may still be drained, because after-member has not succeeded since an earlier run began its turn; repeat that run with the hook, or with the command true as after-member if the member is back in service';
+const openListenerWarning = (urls, isAdopted) => `it requires client certificates, but also listens without TLS at ${urls.join(', ')}, where anyone who can connect needs no certificate; ${isAdopted ? 'once every client uses TLS, deploy with tls: only (docs/enable-tls.md)' : 'remove that listener from its settings, then restart it'}`;
 const forcedStartWarning = (source) => `its service sets force-new-cluster in ${source}, so its next start removes all other members; delete that setting and run ${(0,advised_command/* shell */.vf) `systemctl daemon-reload`}; if members are already missing, the deploy operation then adds them again`;
 const allMissing = (missing) => ({
 	certificates: missing,
@@ -43752,4 +43902,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c11bdc1c1a769db679b40e3ea05897c211c01149c06d8690279cb5cf4f62f099') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '78cb8a19e988a533e08c22a24725172828e320d748e3de63d3e89cfbf637adae') throw new Error('etcd-deploy was updated during this run; run it again');
