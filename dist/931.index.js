@@ -760,4 +760,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '78cb8a19e988a533e08c22a24725172828e320d748e3de63d3e89cfbf637adae') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c5b1a551bb3d0f22e2b7a895b14ac6ed87780786b3a2201cc7ea11e764ab59ac') throw new Error('etcd-deploy was updated during this run; run it again');

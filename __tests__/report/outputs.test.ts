@@ -68,7 +68,7 @@ describe("rendering the action's outputs", () => {
     })
   })
 
-  it('uses the timeout as the latency of an endpoint that does not answer, and reports its error', () => {
+  it('has no latency for an endpoint that was not timed, and reports its error', () => {
     const outputs = renderOutputs(
       outcome({
         healthy: false,
@@ -83,7 +83,6 @@ describe("rendering the action's outputs", () => {
     expect(outputs.failure).toBe('it failed.')
     expect(JSON.parse(outputs.latencies)).toEqual({
       'https://192.168.1.1:2379': 1.5,
-      'https://192.168.1.2:2379': 5000,
     })
     expect(JSON.parse(outputs.endpoints)[1]).toMatchObject({
       healthy: false,

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { evaluateHealth } from '../../src/health/evaluate.js'
 import { METRICS_PORT_CLOSED } from '../../src/health/metrics-port.js'
+import { unavailable } from '../../src/health/reading.js'
 import { verdictLines } from '../../src/report/lines.js'
 import type { Outcome } from '../../src/report/outcome.js'
 import { renderOutputs } from '../../src/report/outputs.js'
@@ -13,7 +14,9 @@ import {
   unhealthy,
   urlOf,
   withEndpoint,
+  withStatus,
 } from '../cluster/answers.fixture.js'
+import { metricsAfter } from '../health/metrics.fixture.js'
 import { verdictOn } from '../health/readings.fixture.js'
 import { outcome } from './samples.js'
 
@@ -21,7 +24,11 @@ const targets = [0, 1, 2].map((index) => ({ name: nameOf(index), endpoint: urlOf
 const outputsOf = (more: Partial<Outcome>) =>
   renderOutputs(outcome({ operation: 'health', clusterName: 'production', healthy: false, targets, ...more }))
 const samplesOf = (more: Partial<Outcome>): string[] => outputsOf(more).metrics.match(/^etcd.*/gm) ?? []
-const seriesOf = (more: Partial<Outcome>): string[] => samplesOf(more).map((line) => line.split(' ')[0]!)
+/** Returns the series that do not depend on what the check can read. */
+const seriesOf = (more: Partial<Outcome>): string[] =>
+  samplesOf(more).flatMap((line) =>
+    /_(?:unchecked|certificate|database)_/.test(line) ? [] : line.split(' ')[0]!,
+  )
 
 const lastDown = withEndpoint(2, (answers) => unhealthy(answers, 'context deadline exceeded'))
 const reads = [{ latencyMs: 0.8, latencyMethod: 'reads', slowestReadMs: 12 } as const]
@@ -57,7 +64,10 @@ describe('the metrics output', () => {
   it('has no latency for a member that is down, and marks upper bounds', () => {
     const verdict = { ...verdictOn({ readLatencies: reads }, lastDown), waitedMs: 61_500 }
     const commitLatencies = [{ endpoint: urlOf(0), p50: 5, p99: 9, max: 9 }]
-    expect(outputsOf({ verdict, commitLatencies }).metrics).toMatchInlineSnapshot(`
+    const [upToLatencies] = outputsOf({ verdict, commitLatencies }).metrics.split(
+      '# HELP etcd_deploy_database',
+    )
+    expect(upToLatencies).toMatchInlineSnapshot(`
       "# HELP etcd_deploy_healthy Whether the run passed.
       # TYPE etcd_deploy_healthy gauge
       etcd_deploy_healthy{cluster="production"} 0
@@ -97,6 +107,43 @@ describe('the metrics output', () => {
     `)
   })
 
+  it('counts the findings of every kind, the lasting risks among them, and the rules that were not checked', () => {
+    const members = [{ settingRisks: ok(['a risk']), certificates: unavailable('it is unreadable') }]
+    const samples = samplesOf({ verdict: verdictOn({ members }, lastDown) }).filter((line) =>
+      line.includes('kind='),
+    )
+    expect(samples.filter((line) => !line.endsWith(' 0'))).toEqual([
+      'etcd_deploy_findings{cluster="production",kind="down"} 1',
+      'etcd_deploy_findings{cluster="production",kind="settings"} 1',
+      'etcd_deploy_risks{cluster="production",kind="settings"} 1',
+      'etcd_deploy_unchecked_rules{cluster="production",kind="certificates"} 1',
+    ])
+    expect(samples).toContain('etcd_deploy_findings{cluster="production",kind="leader-changes"} 0')
+  })
+
+  it("has each member's certificate days, database size and quota, if they were read", () => {
+    const statusDetails = { from: 'hosts', members: [{ of: nameOf(0), certificateDaysLeft: 0 }] } as const
+    const noQuota = withStatus(1, { dbSizeQuota: -1 })
+    const samples = samplesOf({ verdict: verdictOn({}, noQuota), statusDetails })
+    const ofMember = (index: number) =>
+      samples
+        .filter((line) => /days_left|database_/.test(line) && line.includes(urlOf(index)))
+        .map((line) => line.replace(/\{.*\}/, ''))
+    expect(ofMember(0)).toEqual([
+      'etcd_deploy_certificate_days_left 0',
+      expect.stringMatching(/^etcd_deploy_database_size_bytes [1-9]/),
+      'etcd_deploy_database_quota_bytes 8589934592',
+    ])
+    expect(ofMember(1)).toEqual([expect.stringContaining('size_bytes')])
+  })
+
+  it('has the quota of a release before 3.6 from its metrics', () => {
+    const { metrics } = metricsAfter({})
+    const members = [{ metrics: ok({ ...(metrics?.ok ? metrics.value : undefined)!, quota: 4096 }) }]
+    const verdict = verdictOn({ members }, withStatus(0, { dbSizeQuota: undefined }))
+    expect(samplesOf({ verdict }).find((line) => line.includes('quota_bytes'))).toMatch(/ 4096$/)
+  })
+
   it('has the same series in every mode', () => {
     const asRoot = seriesOf({ verdict: verdictOn({}, lastDown) })
     const unnamed = {
@@ -131,23 +178,18 @@ describe('the metrics output', () => {
   })
 })
 
-it('the latencies output uses the timeout for a stopped member in a check without root', () => {
+it('the latencies output omits a stopped member in a check without root', () => {
   const outputs = outputsOf(withoutRoot)
   expect(JSON.parse(outputs.latencies)).toEqual({
     'http://127.0.0.1:2381 on 10.0.0.1': 4,
     'http://127.0.0.1:2381 on 10.0.0.2': 4,
-    'http://127.0.0.1:2381 on 10.0.0.3': 5000,
   })
-  expect(outputs['max-latency-ms']).toBe('5000')
-  expect(JSON.parse(outputs.endpoints)[2]).toMatchObject({ latencyMethod: 'timeout' })
+  expect(outputs['max-latency-ms']).toBe('4')
+  expect(JSON.parse(outputs.endpoints)[2]).toMatchObject({ latencyMethod: null })
 })
 
-it('the latencies output uses the timeout for every member if no host answers a health check', () => {
-  const outputs = outputsOf({ verdict: undefined })
-  expect(JSON.parse(outputs.latencies)).toEqual({ [urlOf(0)]: 5000, [urlOf(1)]: 5000, [urlOf(2)]: 5000 })
-  expect(outputs['max-latency-ms']).toBe('5000')
-  expect(outputsOf({ verdict: undefined, operation: 'deploy' }).latencies).toBe('{}')
-  expect(outputsOf({ verdict: undefined, cancelled: true }).latencies).toBe('{}')
+it('the latencies output is empty if no host answers a health check', () => {
+  expect(outputsOf({ verdict: undefined })).toMatchObject({ latencies: '{}', 'max-latency-ms': '' })
 })
 
 it('the log explains why "took" differs from the latency', () => {

@@ -64,9 +64,16 @@ const toRuleInput = (readings: HealthReadings): RuleInput => {
   const probed = readings.answers
     ? stateFromAnswers(readings.answers)
     : stateFromMetricsPorts(readings.metricsAnswers)
-  const endpoints = probed.endpoints.map((health, index) =>
-    withLatency(health, readings.readLatencies?.[index], readings.answers ? 'etcdctl' : 'request'),
-  )
+  const endpoints = probed.endpoints.map((health, index) => {
+    const metrics = readings.members?.[index]?.metrics
+    // Before 3.6, only the metrics have the quota.
+    const dbSizeQuota = health.dbSizeQuota ?? ((metrics?.ok && metrics.value.quota) || undefined)
+    return withLatency(
+      { ...health, dbSizeQuota },
+      readings.readLatencies?.[index],
+      readings.answers ? 'etcdctl' : 'request',
+    )
+  })
   const state = { ...probed, endpoints }
   const members = state.endpoints.map((health, index) => ({
     ...readings.members?.[index],

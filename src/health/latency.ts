@@ -1,5 +1,4 @@
 import { isLockedOut } from '../cluster/status/answers.js'
-import { COMMAND_TIMEOUT_MS } from '../etcd/api/etcdctl.js'
 import type { EndpointHealth, LatencyMethod } from './verdict.js'
 
 /** The measured read latency of one endpoint. */
@@ -41,17 +40,3 @@ export const withLatency = (
   if (!hasServedRead(health)) return { ...health, latencyMs, latencyMethod: 'timeout' }
   return { ...health, latencyMs, latencyMethod: checkedBy, slowestReadMs: latencyMs, ...measured }
 }
-
-/** The latency to export for a member that could not be queried. */
-export const UNREACHABLE_LATENCY_MS = COMMAND_TIMEOUT_MS
-
-/** Returns the latency for the outputs. */
-export const exportedLatency = ({
-  healthy,
-  tookMs,
-  latencyMs = tookMs,
-  latencyMethod,
-}: EndpointHealth): Pick<EndpointHealth, 'latencyMs' | 'latencyMethod'> =>
-  healthy || latencyMs !== undefined
-    ? { latencyMs, latencyMethod }
-    : { latencyMs: UNREACHABLE_LATENCY_MS, latencyMethod: 'timeout' }

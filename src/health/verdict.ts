@@ -35,7 +35,7 @@ export interface EndpointHealth {
   readonly isLearner: boolean
   readonly version: string
   readonly dbSize: number
-  /** Bytes; undefined before 3.6. */
+  /** Bytes; undefined before 3.6, unless the metrics were read. */
   readonly dbSizeQuota?: number | undefined
   readonly raftTerm: string
   readonly raftIndex: string

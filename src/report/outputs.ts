@@ -1,8 +1,7 @@
 import { ageAt } from '../cluster/data/snapshots.js'
-import { isHealthCheck, isPlanOnly, checksHealth, operationAndMode } from '../cluster/operations.js'
+import { isPlanOnly, checksHealth } from '../cluster/operations.js'
 import { failureText } from '../failure.js'
 import { findingMessage, type ReportedFinding } from '../health/finding.js'
-import { exportedLatency, UNREACHABLE_LATENCY_MS } from '../health/latency.js'
 import type { HealthVerdict } from '../health/verdict.js'
 import { planKind } from '../plan/plan-kind.js'
 import { planJson } from './json.js'
@@ -138,20 +137,11 @@ const findingEntries = (finding: ReportedFinding) => {
 
 const plannedClusterId = (plan: Outcome['plan']): string => (plan?.kind === 'ready' && plan.clusterId) || ''
 
-const latencyEntries = ({
-  verdict,
-  targets = [],
-  operation,
-  cancelled,
-}: Outcome): readonly (readonly [string, number])[] => {
-  // A health check without a verdict has reached no member.
-  if (!verdict && !cancelled && isHealthCheck(operationAndMode(operation).operation))
-    return targets.map(({ endpoint }) => [endpoint, UNREACHABLE_LATENCY_MS])
-  return (verdict?.endpoints ?? []).flatMap((health) => {
-    const ms = exportedLatency(health).latencyMs
-    return ms === undefined ? [] : [[health.endpoint, ms]]
-  })
-}
+/** A member that was not asked has no entry. */
+const latencyEntries = ({ verdict }: Outcome): readonly (readonly [string, number])[] =>
+  (verdict?.endpoints ?? []).flatMap(({ endpoint, tookMs, latencyMs = tookMs }) =>
+    latencyMs === undefined ? [] : [[endpoint, latencyMs]],
+  )
 
 const numberText = (value: number | undefined): string => (value === undefined ? '' : String(value))
 
@@ -167,7 +157,7 @@ const endpointFields = (health: HealthVerdict['endpoints'][number]) => ({
   healthy: health.healthy,
   // JSON drops undefined; a reader of the list should find the same keys in every row.
   tookMs: health.tookMs ?? null,
-  latencyMethod: exportedLatency(health).latencyMethod ?? null,
+  latencyMethod: health.latencyMethod ?? null,
   isLeader: health.isLeader,
   isLearner: health.isLearner,
   version: health.version,

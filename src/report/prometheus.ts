@@ -1,7 +1,10 @@
 /** Renders a health check in the Prometheus text format. docs/prometheus.md describes the metrics. */
 import { isHealthCheck, checksHealth, operationAndMode } from '../cluster/operations.js'
+import { HEALTH_KINDS, RISK_KINDS } from '../health/kind.js'
 import { hasServedRead, latencyOverhead } from '../health/latency.js'
-import { type EndpointHealth, isInOtherCluster } from '../health/verdict.js'
+import { isLastingRisk } from '../health/risks.js'
+import { clusterStatus, type MemberAtAGlance } from '../health/status.js'
+import { type EndpointHealth, type HealthVerdict, isInOtherCluster } from '../health/verdict.js'
 import type { CommitLatency, Outcome } from './outcome.js'
 
 const UNNAMED_CLUSTER = 'default'
@@ -13,6 +16,7 @@ interface MemberSample {
   /** Absent unless the member served a read that was timed. */
   readonly read?: (EndpointHealth & { readonly latencyMs: number }) | undefined
   readonly commit?: CommitLatency | undefined
+  readonly status?: MemberAtAGlance | undefined
 }
 
 /** A gauge's name after `etcd_deploy_`, its help text, and its value. Without a value, it has no sample. */
@@ -60,16 +64,50 @@ const MEMBER_GAUGES: readonly Gauge<MemberSample>[] = [
     'Whether the commit latency includes process startup or the network path to the member.',
     ({ commit }) => commit && commit.isUpperBound === true,
   ],
+  [
+    'certificate_days_left',
+    'Whole days until a certificate or CA of the member expires.',
+    ({ status }) => status?.certificateDaysLeft ?? undefined,
+  ],
+  ['database_size_bytes', 'Size of the database file.', ({ status }) => status?.dbSize ?? undefined],
+  // A disabled quota is 0, which would make every database look full.
+  ['database_quota_bytes', 'Quota of the database.', ({ status }) => status?.quota || undefined],
 ]
+
+const kindGauges = ({ findings, unchecked = [] }: HealthVerdict): readonly Gauge<string>[] => {
+  const countOf = (kind: string, items: readonly { readonly kind: string }[]): number =>
+    items.filter((item) => item.kind === kind).length
+  // Each known kind has a series in every check, so that its first finding is a change from 0.
+  const countAmong = (kinds: readonly string[], items: typeof findings) => (kind: string) =>
+    kinds.includes(kind) ? countOf(kind, items) : undefined
+  return [
+    ['findings', 'Number of errors and warnings of this kind.', countAmong(HEALTH_KINDS, findings)],
+    [
+      'risks',
+      'Number of lasting risks of this kind.',
+      countAmong(RISK_KINDS, findings.filter(isLastingRisk)),
+    ],
+    [
+      'unchecked_rules',
+      'Number of rules of this kind, or parts of them, that were not checked.',
+      (kind) => countOf(kind, unchecked) || undefined,
+    ],
+  ]
+}
 
 /** Returns an empty string for an operation without a health check. */
 export const renderMetrics = (outcome: Outcome): string => {
   if (!checksHealth(outcome.operation)) return ''
   const cluster = outcome.clusterName ?? UNNAMED_CLUSTER
   const members = memberSamples(outcome)
+  const { verdict } = outcome
+  const kinds = [...new Set([...HEALTH_KINDS, ...(verdict?.unchecked ?? []).map(({ kind }) => kind)])]
   return [
     ...CLUSTER_GAUGES.map((gauge) => gaugeText(gauge, [outcome], () => ({ cluster }))),
     ...MEMBER_GAUGES.map((gauge) => gaugeText(gauge, members, ({ labels }) => ({ cluster, ...labels }))),
+    ...(verdict ? kindGauges(verdict) : []).map((gauge) =>
+      gaugeText(gauge, kinds, (kind) => ({ cluster, kind })),
+    ),
   ].join('')
 }
 
@@ -80,6 +118,7 @@ const memberSamples = (outcome: Outcome): readonly MemberSample[] => {
     return isHealthCheck(operationAndMode(outcome.operation).operation)
       ? targets.map(({ name, endpoint }) => ({ labels: { member: name, endpoint } }))
       : []
+  const statuses = clusterStatus(verdict, statusDetails ?? { from: 'hosts', members: [] }).members
   return verdict.endpoints.map((health, index) => {
     // Without root, the verdict has the URL of the metrics port instead of the client URL.
     const { endpoint } = (statusDetails?.from === 'metrics' && targets[index]) || health
@@ -92,6 +131,7 @@ const memberSamples = (outcome: Outcome): readonly MemberSample[] => {
       isHealthy: health.healthy && !isInOtherCluster(verdict, health),
       read: latencyMs !== undefined && hasServedRead(health) ? { ...health, latencyMs } : undefined,
       commit: commitLatencies.find((commit) => commit.endpoint === endpoint),
+      status: statuses[index],
     }
   })
 }

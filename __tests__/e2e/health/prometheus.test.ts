@@ -12,7 +12,9 @@ const MODES = ['root', 'status', 'withoutRoot', 'endpoints'] as const
 const inBothJobs = (alert: string, member = ''): string[] =>
   ['etcd-deploy', 'node'].map((job) => `${alert} ${job} ${member}`.trim())
 
-const seriesIn = (metrics: string): readonly string[] => metrics.match(/^etcd_deploy_\w+\{.*\}/gm) ?? []
+/** The rules that are not checked depend on the mode, and a check without root reads no certificate. */
+const seriesIn = (metrics: string): readonly string[] =>
+  metrics.match(/^etcd_deploy_(?!unchecked|certificate)\w+\{.*\}/gm) ?? []
 
 test('the Prometheus metrics that health writes in every mode fire and clear the documented alerts', async ({
   skip,
@@ -26,7 +28,13 @@ test('the Prometheus metrics that health writes in every mode fire and clear the
   const publishEveryMode = async (): Promise<string> => {
     const outputs = await Promise.all(MODES.map(async (mode) => (await check(mode)).result.outputs))
     const texts = outputs.map((one) => one['metrics']!)
-    for (const { latencies } of outputs) expect(Object.keys(JSON.parse(latencies!) as object)).toHaveLength(3)
+    for (const { latencies } of outputs)
+      expect(Object.keys(JSON.parse(latencies!) as object)).toEqual(
+        expect.arrayContaining([
+          expect.stringContaining(cluster.addresses[0]!),
+          expect.stringContaining(cluster.addresses[1]!),
+        ]),
+      )
     for (const text of texts) {
       expect(seriesIn(text)).toEqual(seriesIn(texts[0]!))
       await publish(text)
@@ -68,6 +76,19 @@ test('the Prometheus metrics that health writes in every mode fire and clear the
   await expectState([...inBothJobs('EtcdCheckStopped'), ...inBothJobs('EtcdReadsSlow', cluster.name(1))], 3)
   await publish(healthy)
   await expectState([], 3)
+
+  await publish(
+    healthy
+      .replace(/^(etcd_deploy_risks\S+"boot"\S+) 0/m, '$1 1')
+      .replace(/^(etcd_deploy_certificate_days_left\S+) .*/m, '$1 6')
+      .replace(/^(etcd_deploy_database_size_bytes\S+) .*/m, '$1 95')
+      .replace(/^(etcd_deploy_database_quota_bytes\S+) .*/m, '$1 100'),
+  )
+  const ofMember = ['EtcdCertificateExpiring', 'EtcdDatabaseNearlyFull']
+  await expectState(
+    [...ofMember.flatMap((alert) => inBothJobs(alert, cluster.name(1))), ...inBothJobs('EtcdLastingRisk')],
+    3,
+  )
 
   // Reads that take seconds are always upper bounds.
   await publish(

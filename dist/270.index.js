@@ -1,6 +1,6 @@
 "use strict";
-exports.id = 480;
-exports.ids = [480];
+exports.id = 270;
+exports.ids = [270];
 exports.modules = {
 
 /***/ 52243:
@@ -1769,7 +1769,7 @@ const highestVersion = (versions) => {
 
 /***/ }),
 
-/***/ 82480:
+/***/ 73270:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -2075,7 +2075,7 @@ var error_layout = __webpack_require__(96216);
 // EXTERNAL MODULE: external "node:crypto"
 var external_node_crypto_ = __webpack_require__(77598);
 // EXTERNAL MODULE: ./src/health/finding.ts
-var health_finding = __webpack_require__(91071);
+var finding = __webpack_require__(91071);
 // EXTERNAL MODULE: ./src/health/kind.ts
 var health_kind = __webpack_require__(41898);
 // EXTERNAL MODULE: ./src/health/latency.ts
@@ -2084,11 +2084,8 @@ var latency = __webpack_require__(42480);
 
 const hasQuorum = ({ endpoints }) => endpoints.some(latency/* hasServedRead */.SJ);
 
-;// CONCATENATED MODULE: ./src/health/risks.ts
-
-
-const isLastingRisk = (finding) => !(0,health_finding/* isError */.bJ)(finding) && health_kind/* RISK_KINDS */.e.includes(finding.kind) && finding.rootCause === undefined;
-
+// EXTERNAL MODULE: ./src/health/risks.ts
+var health_risks = __webpack_require__(36978);
 // EXTERNAL MODULE: ./src/health/rules/maintenance.ts
 var maintenance = __webpack_require__(35177);
 // EXTERNAL MODULE: ./src/inputs/looks-secret.ts
@@ -2274,16 +2271,16 @@ const describeProblem = (outcome, errorText) => {
 			`Error: ${errorText}`,
 			...(listed.length > 0 ? ['', 'Findings:', ...new Set(listed)] : []),
 		]),
-		findings: alertFindings(outcome, (one) => isCause(one) || isLastingRisk(one)),
+		findings: alertFindings(outcome, (one) => isCause(one) || (0,health_risks/* isLastingRisk */.Q)(one)),
 	};
 };
 const isCheck = ({ operation }) => (0,operations/* isHealthCheck */.v9)((0,operations/* operationAndMode */.SQ)(operation).operation);
 const describeRisks = (outcome) => {
-	const risks = outcome.verdict?.findings.filter(isLastingRisk) ?? [];
+	const risks = outcome.verdict?.findings.filter(health_risks/* isLastingRisk */.Q) ?? [];
 	if (risks.length === 0)
 		return {};
-	const markdown = inCodeBlock(risks.map((risk) => `Warning (${risk.kind}): ${(0,health_finding/* findingMessage */.pG)(risk)}`));
-	const findings = alertFindings(outcome, isLastingRisk);
+	const markdown = inCodeBlock(risks.map((risk) => `Warning (${risk.kind}): ${(0,finding/* findingMessage */.pG)(risk)}`));
+	const findings = alertFindings(outcome, health_risks/* isLastingRisk */.Q);
 	return { problem: { fingerprint: 'risk', markdown, findings, isOnlyRisk: true } };
 };
 const uncheckedKinds = ({ verdict }) => [
@@ -10566,7 +10563,12 @@ const toRuleInput = (readings) => {
 	const probed = readings.answers
 		? (0,health_state/* stateFromAnswers */.dQ)(readings.answers)
 		: (0,metrics_port/* stateFromMetricsPorts */.R0)(readings.metricsAnswers);
-	const endpoints = probed.endpoints.map((health, index) => (0,latency/* withLatency */.bv)(health, readings.readLatencies?.[index], readings.answers ? 'etcdctl' : 'request'));
+	const endpoints = probed.endpoints.map((health, index) => {
+		const metrics = readings.members?.[index]?.metrics;
+		// Before 3.6, only the metrics have the quota.
+		const dbSizeQuota = health.dbSizeQuota ?? ((metrics?.ok && metrics.value.quota) || undefined);
+		return (0,latency/* withLatency */.bv)({ ...health, dbSizeQuota }, readings.readLatencies?.[index], readings.answers ? 'etcdctl' : 'request');
+	});
 	const state = { ...probed, endpoints };
 	const members = state.endpoints.map((health, index) => ({
 		...readings.members?.[index],
@@ -10711,13 +10713,9 @@ const RISK_KINDS = HEALTH_KINDS.filter((kind) => KINDS[kind] === 'risk');
 /* harmony export */   SJ: function() { return /* binding */ hasServedRead; },
 /* harmony export */   V2: function() { return /* binding */ latencyOverhead; },
 /* harmony export */   bv: function() { return /* binding */ withLatency; },
-/* harmony export */   sA: function() { return /* binding */ upperBoundNotes; },
-/* harmony export */   xI: function() { return /* binding */ UNREACHABLE_LATENCY_MS; },
-/* harmony export */   yS: function() { return /* binding */ exportedLatency; }
+/* harmony export */   sA: function() { return /* binding */ upperBoundNotes; }
 /* harmony export */ });
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
-/* harmony import */ var _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(50322);
-
 
 const OVERHEADS = {
 	// Several reads whose responses arrived together, so that only their mean is known.
@@ -10742,10 +10740,6 @@ const withLatency = (health, measured, checkedBy) => {
 		return { ...health, latencyMs, latencyMethod: 'timeout' };
 	return { ...health, latencyMs, latencyMethod: checkedBy, slowestReadMs: latencyMs, ...measured };
 };
-const UNREACHABLE_LATENCY_MS = _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMAND_TIMEOUT_MS */ .Pg;
-const exportedLatency = ({ healthy, tookMs, latencyMs = tookMs, latencyMethod, }) => healthy || latencyMs !== undefined
-	? { latencyMs, latencyMethod }
-	: { latencyMs: UNREACHABLE_LATENCY_MS, latencyMethod: 'timeout' };
 
 
 /***/ }),
@@ -10950,6 +10944,21 @@ const asSymptomOf = ({ kind, next, nextRun, fixFirst, nextInDiagnosis }, symptom
 const readingOf = (value) => ({ ok: true, value });
 const unavailable = (reason) => ({ ok: false, reason });
 const failedReading = (reason) => ({ ok: false, reason, isUnexpected: true });
+
+
+/***/ }),
+
+/***/ 36978:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Q: function() { return /* binding */ isLastingRisk; }
+/* harmony export */ });
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(91071);
+/* harmony import */ var _kind_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(41898);
+
+
+const isLastingRisk = (finding) => !(0,_finding_js__WEBPACK_IMPORTED_MODULE_1__/* .isError */ .bJ)(finding) && _kind_js__WEBPACK_IMPORTED_MODULE_0__/* .RISK_KINDS */ .e.includes(finding.kind) && finding.rootCause === undefined;
 
 
 /***/ }),
@@ -32375,15 +32384,24 @@ var operations = __webpack_require__(10682);
 var failure = __webpack_require__(1633);
 // EXTERNAL MODULE: ./src/health/finding.ts
 var health_finding = __webpack_require__(91071);
-// EXTERNAL MODULE: ./src/health/latency.ts
-var latency = __webpack_require__(42480);
 // EXTERNAL MODULE: ./src/plan/plan-kind.ts
 var plan_kind = __webpack_require__(93095);
 // EXTERNAL MODULE: ./src/report/json.ts
 var json = __webpack_require__(32794);
+// EXTERNAL MODULE: ./src/health/kind.ts
+var kind = __webpack_require__(41898);
+// EXTERNAL MODULE: ./src/health/latency.ts
+var latency = __webpack_require__(42480);
+// EXTERNAL MODULE: ./src/health/risks.ts
+var risks = __webpack_require__(36978);
+// EXTERNAL MODULE: ./src/health/status.ts
+var health_status = __webpack_require__(84630);
 // EXTERNAL MODULE: ./src/health/verdict.ts
 var health_verdict = __webpack_require__(10415);
 ;// CONCATENATED MODULE: ./src/report/prometheus.ts
+
+
+
 
 
 
@@ -32426,15 +32444,44 @@ const MEMBER_GAUGES = [
 		'Whether the commit latency includes process startup or the network path to the member.',
 		({ commit }) => commit && commit.isUpperBound === true,
 	],
+	[
+		'certificate_days_left',
+		'Whole days until a certificate or CA of the member expires.',
+		({ status }) => status?.certificateDaysLeft ?? undefined,
+	],
+	['database_size_bytes', 'Size of the database file.', ({ status }) => status?.dbSize ?? undefined],
+	// A disabled quota is 0, which would make every database look full.
+	['database_quota_bytes', 'Quota of the database.', ({ status }) => status?.quota || undefined],
 ];
+const kindGauges = ({ findings, unchecked = [] }) => {
+	const countOf = (kind, items) => items.filter((item) => item.kind === kind).length;
+	// Each known kind has a series in every check, so that its first finding is a change from 0.
+	const countAmong = (kinds, items) => (kind) => kinds.includes(kind) ? countOf(kind, items) : undefined;
+	return [
+		['findings', 'Number of errors and warnings of this kind.', countAmong(kind/* HEALTH_KINDS */.v, findings)],
+		[
+			'risks',
+			'Number of lasting risks of this kind.',
+			countAmong(kind/* RISK_KINDS */.e, findings.filter(risks/* isLastingRisk */.Q)),
+		],
+		[
+			'unchecked_rules',
+			'Number of rules of this kind, or parts of them, that were not checked.',
+			(kind) => countOf(kind, unchecked) || undefined,
+		],
+	];
+};
 const renderMetrics = (outcome) => {
 	if (!(0,operations/* checksHealth */.K3)(outcome.operation))
 		return '';
 	const cluster = outcome.clusterName ?? UNNAMED_CLUSTER;
 	const members = memberSamples(outcome);
+	const { verdict } = outcome;
+	const kinds = [...new Set([...kind/* HEALTH_KINDS */.v, ...(verdict?.unchecked ?? []).map(({ kind }) => kind)])];
 	return [
 		...CLUSTER_GAUGES.map((gauge) => gaugeText(gauge, [outcome], () => ({ cluster }))),
 		...MEMBER_GAUGES.map((gauge) => gaugeText(gauge, members, ({ labels }) => ({ cluster, ...labels }))),
+		...(verdict ? kindGauges(verdict) : []).map((gauge) => gaugeText(gauge, kinds, (kind) => ({ cluster, kind }))),
 	].join('');
 };
 const memberSamples = (outcome) => {
@@ -32444,6 +32491,7 @@ const memberSamples = (outcome) => {
 		return (0,operations/* isHealthCheck */.v9)((0,operations/* operationAndMode */.SQ)(outcome.operation).operation)
 			? targets.map(({ name, endpoint }) => ({ labels: { member: name, endpoint } }))
 			: [];
+	const statuses = (0,health_status/* clusterStatus */.r)(verdict, statusDetails ?? { from: 'hosts', members: [] }).members;
 	return verdict.endpoints.map((health, index) => {
 		// Without root, the verdict has the URL of the metrics port instead of the client URL.
 		const { endpoint } = (statusDetails?.from === 'metrics' && targets[index]) || health;
@@ -32455,6 +32503,7 @@ const memberSamples = (outcome) => {
 			isHealthy: health.healthy && !(0,health_verdict/* isInOtherCluster */.W7)(verdict, health),
 			read: latencyMs !== undefined && (0,latency/* hasServedRead */.SJ)(health) ? { ...health, latencyMs } : undefined,
 			commit: commitLatencies.find((commit) => commit.endpoint === endpoint),
+			status: statuses[index],
 		};
 	});
 };
@@ -32479,7 +32528,6 @@ var summary = __webpack_require__(79355);
 // EXTERNAL MODULE: ./src/report/summary/heading.ts
 var heading = __webpack_require__(69075);
 ;// CONCATENATED MODULE: ./src/report/outputs.ts
-
 
 
 
@@ -32593,15 +32641,7 @@ const findingEntries = (finding) => {
 	}));
 };
 const plannedClusterId = (plan) => (plan?.kind === 'ready' && plan.clusterId) || '';
-const latencyEntries = ({ verdict, targets = [], operation, cancelled, }) => {
-	// A health check without a verdict has reached no member.
-	if (!verdict && !cancelled && (0,operations/* isHealthCheck */.v9)((0,operations/* operationAndMode */.SQ)(operation).operation))
-		return targets.map(({ endpoint }) => [endpoint, latency/* UNREACHABLE_LATENCY_MS */.xI]);
-	return (verdict?.endpoints ?? []).flatMap((health) => {
-		const ms = (0,latency/* exportedLatency */.yS)(health).latencyMs;
-		return ms === undefined ? [] : [[health.endpoint, ms]];
-	});
-};
+const latencyEntries = ({ verdict }) => (verdict?.endpoints ?? []).flatMap(({ endpoint, tookMs, latencyMs = tookMs }) => latencyMs === undefined ? [] : [[endpoint, latencyMs]]);
 const numberText = (value) => (value === undefined ? '' : String(value));
 const maxLatencyText = (outcome) => {
 	const took = latencyEntries(outcome).map(([, ms]) => ms);
@@ -32614,7 +32654,7 @@ const endpointFields = (health) => ({
 	healthy: health.healthy,
 	// JSON drops undefined; a reader of the list should find the same keys in every row.
 	tookMs: health.tookMs ?? null,
-	latencyMethod: (0,latency/* exportedLatency */.yS)(health).latencyMethod ?? null,
+	latencyMethod: health.latencyMethod ?? null,
 	isLeader: health.isLeader,
 	isLearner: health.isLearner,
 	version: health.version,
@@ -43902,4 +43942,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '78cb8a19e988a533e08c22a24725172828e320d748e3de63d3e89cfbf637adae') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c5b1a551bb3d0f22e2b7a895b14ac6ed87780786b3a2201cc7ea11e764ab59ac') throw new Error('etcd-deploy was updated during this run; run it again');
