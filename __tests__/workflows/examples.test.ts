@@ -264,7 +264,7 @@ function usedBy(job: Job): Readonly<Record<string, string>> {
     ...(/role-to-assume|workload_identity_provider|azure\/login/.test(commands)
       ? { 'id-token': 'write' }
       : {}),
-    ...(commands.includes('"notify":"issue"') ? { issues: 'write' } : {}),
+    ...(/"notify":"issue"|POST \S+\/issues/.test(commands) ? { issues: 'write' } : {}),
     ...(commands.includes('actions/checkout') ? { contents: 'read' } : {}),
     ...(/"expect-plan":"[^"]*pull-request/.test(commands) ? { 'pull-requests': 'read' } : {}),
     ...(commands.includes('"notify":"comment"') ? { 'pull-requests': 'write' } : {}),

@@ -190,6 +190,16 @@ describe.each(cases(subjects))('%s', (_, { workflow, description }) => {
       expect(() => expand(text, () => ''), text).not.toThrow()
   })
 
+  it('may open an issue in every job that a schedule starts, and does so', () => {
+    if (!('schedule' in triggersOf(workflow))) return
+    for (const job of jobs.filter(
+      (one) => !calledBy(one) && starts(one, workflow, eventOn('main', 'schedule')),
+    )) {
+      expect(job.permissions).toMatchObject({ issues: 'write' })
+      expect(JSON.stringify(job.steps)).toMatch(/"notify":"issue"|POST \S+\/issues/)
+    }
+  })
+
   it('lets a timer start every job that a schedule starts', () => {
     const triggers = triggersOf(workflow)
     if (!('schedule' in triggers)) return

@@ -99,3 +99,17 @@ describe.each(['backup', 's3', 'gcs', 'azure'])('the issue for a failed upload i
     expect(issues.slice(1)).toEqual([{ title: 'etcd backup: the upload failed' }])
   })
 })
+
+it('drill.yml opens one issue if any of its steps fails', async () => {
+  const step = example('drill').jobs['drill']!.steps.at(-1)!
+  expect(['success', 'failure', 'cancelled'].map((status) => evaluate(step.if!, () => status))).toEqual([
+    false,
+    true,
+    true,
+  ])
+  const issues: object[] = []
+  const github = { paginate: () => issues, request: (_: string, issue: object) => issues.push(issue) }
+  await runScript(step, github)
+  await runScript(step, github)
+  expect(issues).toHaveLength(1)
+})

@@ -40,6 +40,7 @@ jobs:
     permissions:
       contents: read # to check out etcd-drill.yml
       actions: read # to find and download the artifact
+      issues: write # to report a failed drill
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -116,3 +117,15 @@ jobs:
       - name: Delete the local copy
         if: always()
         run: rm -rf etcd-backup
+
+      # `notify: issue` would cover only the action's own steps, and not a missing or outdated backup.
+      - name: Open an issue if the drill failed
+        if: always() && job.status != 'success'
+        uses: actions/github-script@ed597411d8f924073f98dfc5c65a23a2325f34cd # v8.0.0
+        with:
+          script: |
+            const title = `${context.workflow} failed`
+            const body = 'The backups may not be restorable. Check the log of that workflow, and close this issue after the fix.'
+            const open = await github.paginate('GET /repos/{owner}/{repo}/issues', { ...context.repo, creator: 'github-actions[bot]' })
+            if (!open.some((issue) => issue.title === title))
+              await github.request('POST /repos/{owner}/{repo}/issues', { ...context.repo, title, body })

@@ -7,8 +7,8 @@
 # Requires etcd-clusters.yml and the environments described in docs/secrets.md. Add to etcd-production-read:
 #   secrets  HEALTH_SSH_PRIVATE_KEY (the key of etcd-health, not the deployment key)
 #
-# A failure opens one issue, and the next successful run closes it.
-# All health workflows of a cluster share that issue, so set `notify` in only one of them.
+# One issue stays open while the check fails or finds a lasting risk. All health workflows of a cluster share
+# that issue, and this one does not close it if a check with root has found the problem.
 # GitHub may delay or drop scheduled runs. To detect that, set the secret HEALTH_HEARTBEAT_URL to a monitor's URL.
 #
 # @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.

@@ -1,5 +1,5 @@
 # Corrects configuration drift and renews expiring certificates every night. If the hosts are up to date,
-# nothing is written or restarted.
+# nothing is written or restarted. One issue stays open while this fails.
 #
 # Requires etcd-clusters.yml and the environments described in docs/secrets.md.
 #
@@ -34,6 +34,7 @@ jobs:
     environment: etcd-production
     permissions:
       contents: read # to check out etcd-clusters.yml
+      issues: write # to open, update and close the issue
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -41,12 +42,16 @@ jobs:
           ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run
       - name: Apply the configuration
         id: etcd
+        if: ${{ !cancelled() }} # a failed checkout must also open the issue
         uses: your-org/etcd-deploy@v1
         with:
           # Never bootstrap a new cluster in an unattended run.
           cluster-state: existing
           renew-before: 60d
           cluster: production
+          config: ${{ job.status == 'success' && 'etcd-clusters.yml' || 'an-earlier-step-failed' }}
+          notify: issue
+          github-token: ${{ github.token }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
           ca-key: ${{ secrets.CA_KEY }}
 

@@ -1,5 +1,5 @@
 # A .gitlab-ci.yml that plans every cluster in etcd-clusters.yml, waits for a single approval, deploys in
-# waves, and produces an overview. Scheduled pipelines are read-only. See docs/fleets.md.
+# waves, and produces an overview. Scheduled pipelines are read-only, and check health. See docs/fleets.md.
 #
 # Add these protected File variables (Settings -> CI/CD -> Variables), scoped to each environment:
 #   etcd-NAME-read  ETCD_DEPLOY_SSH_PRIVATE_KEY
@@ -60,6 +60,17 @@ plan:
   parallel: { matrix: [*wave-1, *wave-2] }
   script:
     - etcd-deploy plan "$CLUSTER" --results-dir "reports/$CLUSTER/plan"
+
+# GitLab emails a schedule's owner only if the pipeline fails, so a lasting risk must fail this job.
+health:
+  extends: .cluster
+  stage: plan
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "schedule"
+  environment: { name: etcd-$CLUSTER-read, action: verify }
+  parallel: { matrix: [*wave-1, *wave-2] }
+  script:
+    - etcd-deploy health "$CLUSTER" --fail-on risk --results-dir "reports/$CLUSTER/health"
 
 approve:
   extends: .change
