@@ -13446,4 +13446,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c5b1a551bb3d0f22e2b7a895b14ac6ed87780786b3a2201cc7ea11e764ab59ac') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '173ea8a0a3e3c5fdf99566fc8a71be2015010e176946bf620a679af5f2e436e0') throw new Error('etcd-deploy was updated during this run; run it again');

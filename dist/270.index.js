@@ -9077,6 +9077,7 @@ var verdict = __webpack_require__(10415);
 
 
 
+const COMPARE_CLUSTERS = 'compare the member list and the keys of each cluster before you remove a member from the inputs: a member that has lost its data can start an empty cluster of its own';
 const ONE_CLUSTER = (0,rule/* clusterRule */.pR)({
 	kind: 'cluster',
 	title: 'All agree on one cluster',
@@ -9090,15 +9091,21 @@ const ONE_CLUSTER = (0,rule/* clusterRule */.pR)({
 	evaluate: (actualId, input) => {
 		const expectedId = input.expected.clusterId;
 		const conflicts = clusterIdConflicts(input);
-		const ids = input.answers?.endpoints.map((endpoint) => (0,verdict/* responderIds */.Xf)(endpoint)?.clusterId) ?? [];
+		const ids = clusterIds(input);
 		const isWrong = expectedId !== '' && actualId !== expectedId && !ids.includes(expectedId);
 		const wrongCluster = actualId
 			? `this is cluster ${actualId}, expected cluster ${expectedId}`
 			: `no endpoint reports the expected cluster ${expectedId}`;
-		const strays = strayMembers(ids, input);
+		const strays = strayMembers(input);
 		const errors = (0,rule/* clusterErrors */.mT)('cluster', [...conflicts, ...(isWrong ? [wrongCluster] : [])], {
-			next: 'list the members of one cluster, and check expect-cluster-id',
-		}).map((error) => (strays.length === 0 ? error : { ...error, ...strayMemberAdvice(strays, input) }));
+			next: conflicts.length > 0
+				? COMPARE_CLUSTERS
+				: 'list the members of one cluster, and check expect-cluster-id',
+		}).map((error) => ({
+			...error,
+			...(conflicts.length > 0 && { rootCauseOf: { kinds: ['members', 'peer-link'], members: [] } }),
+			...(strays.length > 0 && strayMemberAdvice(strays, input)),
+		}));
 		return [...errors, ...splitWithEqualIds(input)];
 	},
 });
@@ -9114,17 +9121,20 @@ const selfListing = (endpoint) => {
 	const entry = listed.find(({ id }) => id === (0,verdict/* responderIds */.Xf)(endpoint)?.memberId);
 	return entry && `${entry.name} at ${entry.clientUrls.join(', ')}`;
 };
-const strayMembers = (ids, { members, expected }) => {
+const clusterIds = ({ answers }) => answers?.endpoints.map((endpoint) => (0,verdict/* responderIds */.Xf)(endpoint)?.clusterId) ?? [];
+const majorityClusterId = (input) => {
+	const ids = clusterIds(input);
 	const majorityId = ids.find((id) => ids.filter((other) => other === id).length > ids.length / 2);
-	if (!majorityId || ![majorityId, ''].includes(expected.clusterId))
-		return [];
-	return members.flatMap(({ name }, index) => (ids[index] && ids[index] !== majorityId ? name : []));
+	return [majorityId, ''].includes(input.expected.clusterId) ? majorityId : undefined;
+};
+const strayMembers = (input) => {
+	const [ids, majorityId] = [clusterIds(input), majorityClusterId(input)];
+	return input.members.flatMap(({ name }, index) => majorityId && ids[index] && ids[index] !== majorityId ? name : []);
 };
 const strayMemberAdvice = (members, { from }) => ({
 	members,
 	next: `if ${members.join(', ')} should be in another cluster, correct ${from === 'endpoints' ? 'endpoints' : 'hosts'}; otherwise stop etcd there, and move its data directory aside, which holds what clients wrote there; the plan operation then shows how a deploy adds it to this cluster again`,
 	nextRun: (0,failure/* advisedRun */.oF)('plan'),
-	rootCauseOf: { kinds: ['members', 'peer-link'], members: [] },
 });
 const ONE_LEADER = (0,rule/* clusterRule */.pR)({
 	kind: 'leader',
@@ -9802,15 +9812,21 @@ var raft_members = __webpack_require__(94772);
 
 
 
+
 const MEMBERSHIP = (0,rule/* clusterRule */.pR)({
 	kind: 'members',
 	title: 'The members are the expected voters',
 	titleBySource: { endpoints: 'Every listed member is a voter that has started' },
 	subject: 'the member list',
-	reading: (input) => input.answers?.members.ok
-		? (0,reading/* readingOf */.MU)(input)
-		: ((0,rule/* unavailableIfNoneAnswers */.R9)(input) ??
-			(input.metricsAnswers ? (0,reading/* readingOf */.MU)(input) : (0,reading/* unavailable */.hU)('no member returns it'))),
+	reading: (input) => {
+		const list = input.answers?.members;
+		if (!list?.ok)
+			return ((0,rule/* unavailableIfNoneAnswers */.R9)(input) ??
+				(input.metricsAnswers ? (0,reading/* readingOf */.MU)(input) : (0,reading/* unavailable */.hU)('no member returns it')));
+		// The list of a stray member would blame all the others.
+		const isFromStray = (majorityClusterId(input) ?? list.value.clusterId) !== list.value.clusterId;
+		return isFromStray ? (0,reading/* unavailable */.hU)('it came from a member of another cluster') : (0,reading/* readingOf */.MU)(input);
+	},
 	evaluate: ({ answers, metricsAnswers = [], expected, members }) => {
 		// A learner has a status, but rejects linearizable reads (etcd server/etcdserver/api/v3rpc/util.go).
 		const learners = members.filter(({ health }) => health.isLearner).map(({ name }) => name);
@@ -37010,6 +37026,8 @@ const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_req
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   h: function() { return /* binding */ findMembers; }
 /* harmony export */ });
+/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(47891);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(50322);
@@ -37025,6 +37043,8 @@ const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_req
 /* harmony import */ var _search_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(47434);
 /* harmony import */ var _sites_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(33680);
 /* harmony import */ var _units_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(58111);
+
+
 
 
 
@@ -37139,23 +37159,37 @@ const requireMemberList = async (desired, sites) => {
 		const command = (0,_etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .memberList */ .JD)({ endpoint: (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOn */ .oA)(desired, site).clientUrl });
 		return (0,_observe_query_js__WEBPACK_IMPORTED_MODULE_7__/* .runAndParse */ ._P)((0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_6__/* .etcdctlOn */ .z$)(site), command, (result) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .toAnswer */ .Gl)(result, _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .parseMemberList */ .Gv));
 	}));
-	const lists = answers.flatMap((answer) => (answer.ok ? [answer.value.members] : []));
-	const mismatches = [...new Set(lists.flatMap((list) => (0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .listMismatches */ .rx)(desired.members, list)))];
-	if (mismatches.length > 0) {
-		throw (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .failureBeforeAnyChange */ .IZ)({
-			what: 'the member list does not match hosts',
-			next: 'list exactly the members of the cluster in hosts',
-			each: mismatches,
-		});
-	}
-	if (lists.length > 0 || (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isHealthCheck */ .v9)(desired.operation) || desired.operation === 'diagnose')
-		return lists.flat();
+	const lists = answers.flatMap((answer, index) => answer.ok ? { from: (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOn */ .oA)(desired, sites[index]).address, rows: answer.value.members } : []);
+	const allRows = lists.flatMap(({ rows }) => rows);
+	if ((0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isHealthCheck */ .v9)(desired.operation) || desired.operation === 'diagnose')
+		return allRows;
+	const mismatch = mismatchOfLists((0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .withListedNames */ .aU)(desired.members, allRows), lists);
+	if (mismatch)
+		throw (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .failureBeforeAnyChange */ .IZ)(mismatch);
+	if (lists.length > 0)
+		return allRows;
 	throw (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .failureBeforeAnyChange */ .IZ)({
 		what: 'no member returned the member list',
 		next: 'run the health operation, which shows the state of each member',
 		nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .advisedRun */ .oF)('health'),
 		...(0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .listOfProblems */ .wV)(answers.flatMap((answer, index) => answer.ok ? [] : { where: sites[index].member, what: answer.reason })),
 	});
+};
+const mismatchOfLists = (members, lists) => {
+	const lines = lists.flatMap(({ from, rows }) => (0,_plan_locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_8__/* .listMismatches */ .rx)(members, rows).map((line) => ({ from, line })));
+	if (lines.length === 0)
+		return undefined;
+	const lacksHost = members.some(({ peerUrl }) => lists.some(({ rows }) => !rows.some((row) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_15__/* .hasPeerAddress */ .l0)(row, peerUrl))));
+	return {
+		what: 'the member list does not match hosts',
+		each: (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_16__/* .groupBy */ .$)(lines, ({ line }) => line).map((group) => `according to ${group.map(({ from }) => from).join(', ')}, ${group[0].line}`),
+		...(lacksHost
+			? {
+				next: 'run the health operation before you change hosts: a member that has lost its data can start an empty cluster of its own',
+				nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .advisedRun */ .oF)('health'),
+			}
+			: { next: 'list every member of the cluster in hosts' }),
+	};
 };
 
 
@@ -43942,4 +43976,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c5b1a551bb3d0f22e2b7a895b14ac6ed87780786b3a2201cc7ea11e764ab59ac') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '173ea8a0a3e3c5fdf99566fc8a71be2015010e176946bf620a679af5f2e436e0') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,7 +1,16 @@
 import { expect, it } from 'vitest'
 import { unhealthyFailure } from '../../src/run/health/failure.js'
 import type { Run } from '../../src/run/run.js'
-import { CLUSTER, expected, good, withStatus } from '../cluster/answers.fixture.js'
+import {
+  CLUSTER,
+  expected,
+  good,
+  member,
+  nameOf,
+  ok,
+  unhealthy,
+  withStatus,
+} from '../cluster/answers.fixture.js'
 import { verdictOn } from './readings.fixture.js'
 
 const failureOn = (clusterId: string, answers = good) => {
@@ -24,3 +33,18 @@ it('the other problems of a cluster that does not match expect-cluster-id are st
 
 it('a cluster that matches expect-cluster-id and has a problem is reported as unhealthy', () =>
   expect(failureOn(CLUSTER, leaderless).facts.what).toBe('the cluster is not healthy'))
+
+const FIRST_IS_STRAY = {
+  ...withStatus(0, { clusterId: 'abc' }),
+  members: ok({ clusterId: 'abc', memberId: '', members: [member(0)] }),
+}
+
+it('the member list of a stray member does not blame the other members', () =>
+  expect(verdictOn({}, FIRST_IS_STRAY).findings).toMatchObject([{ kind: 'cluster', members: [nameOf(0)] }]))
+
+it('two clusters without a majority are to be compared before a member leaves the inputs', () => {
+  const endpoints = FIRST_IS_STRAY.endpoints.with(2, unhealthy(good.endpoints[2]!, 'connection refused'))
+  expect(failureOn('', { ...FIRST_IS_STRAY, endpoints }).facts.next).toMatch(
+    /^compare the member list and the keys/,
+  )
+})

@@ -52,7 +52,12 @@ it("a deploy does not adopt Kubernetes' events cluster unless the inputs select 
 })
 
 describe('the search for an existing cluster', () => {
-  const find = (operation: Operation, listed: readonly number[] | undefined, withoutTools?: string) => {
+  const find = (
+    operation: Operation,
+    listed: readonly number[] | undefined,
+    withoutTools?: string,
+    firstList?: readonly number[],
+  ) => {
     const cluster = hostsWith((name) => [{ ...etcdOf(name, 'etcd', '/d'), running: RUNNING }])
     cluster.findMembers.mockRestore()
     vi.spyOn(units, 'readUnits').mockResolvedValue(w.names.map(() => ({ unit: '', missing: [] })))
@@ -69,6 +74,7 @@ describe('the search for an existing cluster', () => {
     vi.spyOn(query, 'runAndParse').mockResolvedValue(
       listed ? ok({ members: listed.map(member) }) : failed('no answer'),
     )
+    if (firstList) vi.mocked(query.runAndParse).mockResolvedValueOnce(ok({ members: firstList.map(member) }))
     const run = cluster.start({ operation })
     return withSessions(run, async (sessions) => (await findMembers(run, sessions)).sites.length)
   }
@@ -79,6 +85,24 @@ describe('the search for an existing cluster', () => {
     ['cannot be read', undefined, 'no member returned the member list'],
   ])('fails if the member list %s', async (_, listed, error) => {
     await expect(find('defrag', listed)).rejects.toThrow(error)
+  })
+
+  it.each(['health', 'status', 'diagnose'] as const)(
+    'leaves a wrong member list to the rules of %s',
+    async (operation) => {
+      expect(await find(operation, [0, 1, 2, 3], undefined, [0])).toBe(3)
+    },
+  )
+
+  it('names the member whose list lacks the others, and does not advise removing them from hosts', async () => {
+    await expect(find('backup', [0, 1, 2], undefined, [0])).rejects.toMatchObject({
+      facts: {
+        each: [1, 2].map(() =>
+          expect.stringMatching(/^according to 10\.0\.0\.1, .* is not in the member list$/),
+        ),
+        nextRun: { set: { operation: 'health' } },
+      },
+    })
   })
 
   it.each(['defrag', 'restart', 'reboot'] as const)(

@@ -17,6 +17,10 @@ import { unavailable, readingOf } from '../reading.js'
 import { describeStatusDenied } from '../state.js'
 import { type ReportedState, describeEndpoint, responderIds } from '../verdict.js'
 
+/** Without a majority, nothing shows which of the clusters holds the real data. */
+const COMPARE_CLUSTERS =
+  'compare the member list and the keys of each cluster before you remove a member from the inputs: a member that has lost its data can start an empty cluster of its own'
+
 export const ONE_CLUSTER = clusterRule({
   kind: 'cluster',
   title: 'All agree on one cluster',
@@ -31,15 +35,22 @@ export const ONE_CLUSTER = clusterRule({
   evaluate: (actualId, input) => {
     const expectedId = input.expected.clusterId
     const conflicts = clusterIdConflicts(input)
-    const ids = input.answers?.endpoints.map((endpoint) => responderIds(endpoint)?.clusterId) ?? []
+    const ids = clusterIds(input)
     const isWrong = expectedId !== '' && actualId !== expectedId && !ids.includes(expectedId)
     const wrongCluster = actualId
       ? `this is cluster ${actualId}, expected cluster ${expectedId}`
       : `no endpoint reports the expected cluster ${expectedId}`
-    const strays = strayMembers(ids, input)
+    const strays = strayMembers(input)
     const errors = clusterErrors('cluster', [...conflicts, ...(isWrong ? [wrongCluster] : [])], {
-      next: 'list the members of one cluster, and check expect-cluster-id',
-    }).map((error) => (strays.length === 0 ? error : { ...error, ...strayMemberAdvice(strays, input) }))
+      next:
+        conflicts.length > 0
+          ? COMPARE_CLUSTERS
+          : 'list the members of one cluster, and check expect-cluster-id',
+    }).map((error) => ({
+      ...error,
+      ...(conflicts.length > 0 && { rootCauseOf: { kinds: ['members', 'peer-link'] as const, members: [] } }),
+      ...(strays.length > 0 && strayMemberAdvice(strays, input)),
+    }))
     return [...errors, ...splitWithEqualIds(input)]
   },
 })
@@ -71,21 +82,27 @@ const selfListing = (endpoint: EndpointAnswers): string | undefined => {
   return entry && `${entry.name} at ${entry.clientUrls.join(', ')}`
 }
 
-/** Returns the members outside the cluster of the majority, unless `expect-cluster-id` names another one. */
-const strayMembers = (
-  ids: readonly (string | undefined)[],
-  { members, expected }: RuleInput,
-): readonly string[] => {
+const clusterIds = ({ answers }: RuleInput): readonly (string | undefined)[] =>
+  answers?.endpoints.map((endpoint) => responderIds(endpoint)?.clusterId) ?? []
+
+/** Returns the cluster of most endpoints, unless `expect-cluster-id` names another one. */
+export const majorityClusterId = (input: RuleInput): string | undefined => {
+  const ids = clusterIds(input)
   const majorityId = ids.find((id) => ids.filter((other) => other === id).length > ids.length / 2)
-  if (!majorityId || ![majorityId, ''].includes(expected.clusterId)) return []
-  return members.flatMap(({ name }, index) => (ids[index] && ids[index] !== majorityId ? name : []))
+  return [majorityId, ''].includes(input.expected.clusterId) ? majorityId : undefined
+}
+
+const strayMembers = (input: RuleInput): readonly string[] => {
+  const [ids, majorityId] = [clusterIds(input), majorityClusterId(input)]
+  return input.members.flatMap(({ name }, index) =>
+    majorityId && ids[index] && ids[index] !== majorityId ? name : [],
+  )
 }
 
 const strayMemberAdvice = (members: readonly string[], { from }: RuleInput): Partial<HealthFinding> => ({
   members,
   next: `if ${members.join(', ')} should be in another cluster, correct ${from === 'endpoints' ? 'endpoints' : 'hosts'}; otherwise stop etcd there, and move its data directory aside, which holds what clients wrote there; the plan operation then shows how a deploy adds it to this cluster again`,
   nextRun: advisedRun('plan'),
-  rootCauseOf: { kinds: ['members', 'peer-link'], members: [] },
 })
 
 export const ONE_LEADER = clusterRule({

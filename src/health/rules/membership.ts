@@ -21,17 +21,24 @@ import {
 import { unavailable, readingOf } from '../reading.js'
 import { endpointStatuses } from '../state.js'
 import { describeEndpoint, responderIds } from '../verdict.js'
+import { majorityClusterId } from './agreement.js'
 
 export const MEMBERSHIP = clusterRule({
   kind: 'members',
   title: 'The members are the expected voters',
   titleBySource: { endpoints: 'Every listed member is a voter that has started' },
   subject: 'the member list',
-  reading: (input) =>
-    input.answers?.members.ok
-      ? readingOf(input)
-      : (unavailableIfNoneAnswers(input) ??
-        (input.metricsAnswers ? readingOf(input) : unavailable('no member returns it'))),
+  reading: (input) => {
+    const list = input.answers?.members
+    if (!list?.ok)
+      return (
+        unavailableIfNoneAnswers(input) ??
+        (input.metricsAnswers ? readingOf(input) : unavailable('no member returns it'))
+      )
+    // The list of a stray member would blame all the others.
+    const isFromStray = (majorityClusterId(input) ?? list.value.clusterId) !== list.value.clusterId
+    return isFromStray ? unavailable('it came from a member of another cluster') : readingOf(input)
+  },
   evaluate: ({ answers, metricsAnswers = [], expected, members }) => {
     // A learner has a status, but rejects linearizable reads (etcd server/etcdserver/api/v3rpc/util.go).
     const learners = members.filter(({ health }) => health.isLearner).map(({ name }) => name)

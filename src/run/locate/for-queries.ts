@@ -4,14 +4,15 @@
  * round trip. Otherwise the hosts are searched.
  */
 import type { Desired, Layout } from '../../cluster/desired.js'
-import type { Member } from '../../cluster/member.js'
+import { groupBy } from '../../cluster/group-by.js'
+import { hasPeerAddress, type Member } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import { isHealthCheck } from '../../cluster/operations.js'
 import { type DiscoveredMember, UNIT_DIR, overridePaths, DEFAULT_PEER_PORT } from '../../cluster/paths.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
 import { memberList } from '../../etcd/api/etcdctl.js'
 import { parseMemberList, toAnswer } from '../../etcd/api/replies.js'
-import { advisedRun, listOfProblems } from '../../failure.js'
+import { advisedRun, type FailureFacts, listOfProblems } from '../../failure.js'
 import { canQuery } from '../../host/as-member.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
 import type { MissingFilesAndUnit } from '../../host/files.js'
@@ -185,8 +186,8 @@ const withDataDirAndQuotaOf = (
 
 /**
  * Asks each site for the member list, and returns the rows of all replies. Throws Failure if a list differs
- * from `hosts`, or if no site returns one. `health` goes on without a list, because the cluster may
- * regain its quorum before the verdict, and so does `diagnose`, which needs none.
+ * from `hosts`, or if no site returns one. A health check and `diagnose` go on in both cases, because their
+ * rules report what is wrong.
  */
 const requireMemberList = async (
   desired: Desired,
@@ -198,17 +199,14 @@ const requireMemberList = async (
       return runAndParse(etcdctlOn(site), command, (result) => toAnswer(result, parseMemberList))
     }),
   )
-  const lists = answers.flatMap((answer) => (answer.ok ? [answer.value.members] : []))
-  const mismatches = [...new Set(lists.flatMap((list) => listMismatches(desired.members, list)))]
-  if (mismatches.length > 0) {
-    throw failureBeforeAnyChange({
-      what: 'the member list does not match hosts',
-      next: 'list exactly the members of the cluster in hosts',
-      each: mismatches,
-    })
-  }
-  if (lists.length > 0 || isHealthCheck(desired.operation) || desired.operation === 'diagnose')
-    return lists.flat()
+  const lists = answers.flatMap((answer, index) =>
+    answer.ok ? { from: memberOn(desired, sites[index]!).address, rows: answer.value.members } : [],
+  )
+  const allRows = lists.flatMap(({ rows }) => rows)
+  if (isHealthCheck(desired.operation) || desired.operation === 'diagnose') return allRows
+  const mismatch = mismatchOfLists(withListedNames(desired.members, allRows), lists)
+  if (mismatch) throw failureBeforeAnyChange(mismatch)
+  if (lists.length > 0) return allRows
   throw failureBeforeAnyChange({
     what: 'no member returned the member list',
     next: 'run the health operation, which shows the state of each member',
@@ -219,4 +217,30 @@ const requireMemberList = async (
       ),
     ),
   })
+}
+
+/** Says which hosts hold each wrong list: a member that has lost its data may list only itself. */
+const mismatchOfLists = (
+  members: readonly Member[],
+  lists: readonly { readonly from: string; readonly rows: readonly MemberListed[] }[],
+): FailureFacts | undefined => {
+  const lines = lists.flatMap(({ from, rows }) =>
+    listMismatches(members, rows).map((line) => ({ from, line })),
+  )
+  if (lines.length === 0) return undefined
+  const lacksHost = members.some(({ peerUrl }) =>
+    lists.some(({ rows }) => !rows.some((row) => hasPeerAddress(row, peerUrl))),
+  )
+  return {
+    what: 'the member list does not match hosts',
+    each: groupBy(lines, ({ line }) => line).map(
+      (group) => `according to ${group.map(({ from }) => from).join(', ')}, ${group[0].line}`,
+    ),
+    ...(lacksHost
+      ? {
+          next: 'run the health operation before you change hosts: a member that has lost its data can start an empty cluster of its own',
+          nextRun: advisedRun('health'),
+        }
+      : { next: 'list every member of the cluster in hosts' }),
+  }
 }
