@@ -1918,7 +1918,7 @@ const publishOutcome = async (ci, outcome, { directory, withSummary, errorText, 
 			return undefined;
 		await (0,promises_.mkdir)(directory, { recursive: true });
 		const path = (0,external_node_path_.join)(directory, (0,files/* reportName */.e6)(outcome.startedAt));
-		await (0,promises_.writeFile)(path, (0,json/* renderReportJson */.BK)(outcome));
+		await (0,promises_.writeFile)(path, (0,json/* renderReportJson */.BK)(outcome, (0,report_outputs/* renderOutputs */.$)({ ...outcome, reportPath: path })));
 		return path;
 	});
 	const outputs = (0,report_outputs/* renderOutputs */.$)({ ...outcome, reportPath });
@@ -2477,6 +2477,8 @@ const performOutsideCi = async (job, options) => {
 };
 const isExpectedError = (error) => error instanceof src_failure/* Failure */.HR || (error instanceof Error && error.name === 'AbortError');
 
+// EXTERNAL MODULE: ./src/cluster/member.ts
+var member = __webpack_require__(16918);
 // EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
 // EXTERNAL MODULE: ./src/command-line/inputs-used.ts
@@ -2497,7 +2499,7 @@ var clusters_file = __webpack_require__(62493);
 
 
 
-const commandBuilder = ({ flags, source, env, redact }) => ({ set = {}, asBefore, onlyHosts }) => {
+const commandBuilder = ({ flags, source, env, redact, lacksCa }) => ({ set = {}, asBefore, onlyHosts }) => {
 	const current = source.read('operation');
 	const { operation = current, ...changes } = set;
 	// Only the user can restore inputs of an earlier run (`asBefore`), or edit `hosts` (`onlyHosts`).
@@ -2524,9 +2526,19 @@ const commandBuilder = ({ flags, source, env, redact }) => ({ set = {}, asBefore
 	// The key belongs to the login that the advice replaces.
 	if ('ssh-user' in changes && source.read('ssh-private-key') !== '')
 		options.set('ssh-private-key', ['@FILE']);
+	// An operation that needs no CA, such as `health`, can advise one that does.
+	if (lacksCa && caInputsOf(current).length === 0)
+		for (const name of caInputsOf(operation))
+			options.set(name, ['@FILE']);
 	const args = [...options].flatMap(([name, values]) => values.flatMap((value) => optionArguments(name, canShowValue(name, value, redact) ? value : '@FILE')));
 	const cluster = source.cluster ? [source.cluster.name] : [];
 	return (0,advised_command/* shell */.vf) `etcd-deploy ${[operation, ...cluster, ...args]}`;
+};
+const caInputsOf = (name) => {
+	const requested = (0,operations/* operationAndMode */.SQ)(name);
+	if (!(0,operations/* operationNeeds */.pn)(requested)?.ca)
+		return [];
+	return requested.mode === 'plan' ? ['ca-cert'] : ['ca-cert', 'ca-key'];
 };
 const clearingValueOf = (name) => ((0,table/* isInputName */.wp)(name) && (0,table/* specOf */.rI)(name).guard?.optOut) || '';
 const FOR_ONE_OPERATION = /^(?:allow-.*|confirm|version|gone-members|cancel-restore|health-timeout)$/;
@@ -2581,6 +2593,7 @@ const optionArguments = (name, value) => {
 
 
 
+
 const reportResult = async (job, commandLine, result) => {
 	const { system, environment, source, startedAt, annotations, ci } = job;
 	const { run, signal } = result;
@@ -2616,7 +2629,9 @@ const reportResult = async (job, commandLine, result) => {
 	return redacted;
 };
 const finalizeAdvice = ({ system, source, secrets }, { flags }, { run, failure }) => {
-	const invocation = { flags, source, env: process.env, redact: secrets.redact };
+	const isPlain = run?.progress.verdict?.endpoints.every(({ endpoint }) => (0,member/* isPlainUrl */.Aj)(endpoint)) === true;
+	const lacksCa = run?.inputs.desired.certificates.caPem === '' && !isPlain;
+	const invocation = { flags, source, env: process.env, redact: secrets.redact, lacksCa };
 	// Without a run, the arguments were not validated, and one of them may be a misplaced secret.
 	const commandFor = system === 'command-line' && run ? commandBuilder(invocation) : undefined;
 	const expectPlanInput = source.read('expect-plan');
@@ -43976,4 +43991,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '173ea8a0a3e3c5fdf99566fc8a71be2015010e176946bf620a679af5f2e436e0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '2c9f9a7cbb52b4551fdbc07088638ddfdc5add2976699c7448f120d7b36087d3') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,4 +1,5 @@
 import { POST_STEP_STATE } from './ci/port.js'
+import { isPlainUrl } from './cluster/member.js'
 import type { CommandLine } from './command-line/arguments.js'
 import { FROM_PULL_REQUEST } from './inputs/forge.js'
 import { wantsSummary } from './inputs/read.js'
@@ -69,7 +70,9 @@ const finalizeAdvice = (
   { flags }: CommandLine,
   { run, failure }: OperationResult,
 ) => {
-  const invocation = { flags, source, env: process.env, redact: secrets.redact }
+  const isPlain = run?.progress.verdict?.endpoints.every(({ endpoint }) => isPlainUrl(endpoint)) === true
+  const lacksCa = run?.inputs.desired.certificates.caPem === '' && !isPlain
+  const invocation = { flags, source, env: process.env, redact: secrets.redact, lacksCa }
   // Without a run, the arguments were not validated, and one of them may be a misplaced secret.
   const commandFor = system === 'command-line' && run ? commandBuilder(invocation) : undefined
   const expectPlanInput = source.read('expect-plan')

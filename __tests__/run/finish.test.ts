@@ -1,7 +1,8 @@
-import { mkdir, mkdtemp, readdir, rm, utimes, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, readdir, readFile, rm, utimes, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import type { Ci } from '../../src/ci/port.js'
 import { githubCi } from '../../src/ci/github.js'
 import { type Message, renderMessage } from '../../src/message.js'
 import type { Outcome } from '../../src/report/outcome.js'
@@ -49,6 +50,14 @@ describe('a run whose output and summary files cannot be written', () => {
     expect(log).toMatch(/::error::etcd-1 did not start/)
     expect(process.exitCode).toBe(1)
   })
+})
+
+it('the JSON report on disk has the outputs', async ({ onTestFinished }) => {
+  const directory = await mkdtemp(join(tmpdir(), 'report-'))
+  onTestFinished(() => rm(directory, { recursive: true }))
+  const ci = { output: () => {}, testReport: () => {}, info: () => {} } as unknown as Ci
+  const outputs = await publishOutcome(ci, outcome(), { directory, withSummary: false, errorText: undefined })
+  expect(JSON.parse(await readFile(outputs['report']!, 'utf8'))).toMatchObject({ outputs })
 })
 
 const PARTIAL = '.partial-0b0a9e3c-6f0e-4c3e-9a57-0d6f3b1c2d4e-'

@@ -6,13 +6,17 @@ import { collectInputTexts } from '../../src/inputs/source.js'
 import { makeRedactor } from '../../src/report/redact.js'
 import { commandBuilder } from '../../src/terminal/next-command.js'
 
-const commandAfter = (words: readonly string[], run: AdvisedRun): string | undefined => {
+const commandAfter = (words: readonly string[], run: AdvisedRun, lacksCa = false): string | undefined => {
   const commandLine = parseProgramArguments(words)
   const readFile = (): string => 'clusters: { prod: { hosts: 127.0.0.1, layout: own, stop-after: 1 } }'
   const source = collectInputTexts({ env: {}, commandLine, plugin: false, readFile, where: 'ci' })
-  return commandBuilder({ flags: commandLine.flags, source, env: {}, redact: makeRedactor(['hunter22']) })(
-    run,
-  )
+  return commandBuilder({
+    flags: commandLine.flags,
+    source,
+    env: {},
+    redact: makeRedactor(['hunter22']),
+    lacksCa,
+  })(run)
 }
 
 const DEPLOY = { set: { operation: 'deploy' } }
@@ -66,4 +70,15 @@ it.each(["it's $(echo a) `echo b`; *", '~', '--a=1\n--b=2 3'])(
     const words = execFileSync('sh', ['-c', `printf '%s\\n' ${command}`], { encoding: 'utf8' }).split('\n')
     expect(parseProgramArguments(words.slice(1, -1)).flags.get('etcd-args')?.join('\n')).toBe(value)
   },
+)
+
+it.each([
+  ['health', 'plan', ' --ca-cert @FILE'],
+  ['health', 'deploy', ' --ca-cert @FILE --ca-key @FILE'],
+  ['health', 'defrag', ''],
+  ['plan', 'deploy', ''],
+])('after %s without a CA, an advised %s gets the options "%s"', (current, operation, options) =>
+  expect(commandAfter([current, '--hosts', '127.0.0.1'], { set: { operation } }, true)).toBe(
+    `etcd-deploy ${operation} --hosts 127.0.0.1${options}`,
+  ),
 )

@@ -211,7 +211,7 @@ export interface ReportDocument {
   readonly timings: Outcome['timings']
   /** The facts from which the plan was made, for `etcd-deploy replay`. */
   readonly recorded?: Recorded | null
-  /** The action's outputs by name, as the strings that a workflow gets. Only `--json` prints them. */
+  /** The action's outputs by name, as the strings that a workflow gets. */
   readonly outputs?: { readonly [name: string]: string }
 }
 

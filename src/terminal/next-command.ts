@@ -1,6 +1,11 @@
 /** Builds the command that an error suggests: the user's command line, with the advised inputs changed. */
 import { shell } from '../advised-command.js'
-import { isOperationName, operationAndMode, type OperationName } from '../cluster/operations.js'
+import {
+  isOperationName,
+  operationAndMode,
+  operationNeeds,
+  type OperationName,
+} from '../cluster/operations.js'
 import { inputsUsedBy } from '../command-line/inputs-used.js'
 import { INPUT_FLAGS, SWITCHES } from '../command-line/arguments.js'
 import { isSecretVariable, redactText } from '../etcd/settings/redact.js'
@@ -22,6 +27,8 @@ export interface Invocation {
   readonly source: Pick<Source, 'read' | 'cluster' | 'clusterFileLines' | 'variables'>
   readonly env: NodeJS.ProcessEnv
   readonly redact: (text: string) => string
+  /** The run had no CA, and the cluster may use TLS. */
+  readonly lacksCa?: boolean
 }
 
 /**
@@ -29,7 +36,7 @@ export interface Invocation {
  * commands never include `--yes`, so a pasted command does not skip the confirmation.
  */
 export const commandBuilder =
-  ({ flags, source, env, redact }: Invocation): CommandFor =>
+  ({ flags, source, env, redact, lacksCa }: Invocation): CommandFor =>
   ({ set = {}, asBefore, onlyHosts }) => {
     const current = source.read('operation')
     const { operation = current, ...changes } = set
@@ -51,12 +58,21 @@ export const commandBuilder =
     // The key belongs to the login that the advice replaces.
     if ('ssh-user' in changes && source.read('ssh-private-key') !== '')
       options.set('ssh-private-key', ['@FILE'])
+    // An operation that needs no CA, such as `health`, can advise one that does.
+    if (lacksCa && caInputsOf(current).length === 0)
+      for (const name of caInputsOf(operation)) options.set(name, ['@FILE'])
     const args = [...options].flatMap(([name, values]) =>
       values.flatMap((value) => optionArguments(name, canShowValue(name, value, redact) ? value : '@FILE')),
     )
     const cluster = source.cluster ? [source.cluster.name] : []
     return shell`etcd-deploy ${[operation, ...cluster, ...args]}`
   }
+
+const caInputsOf = (name: OperationName): readonly string[] => {
+  const requested = operationAndMode(name)
+  if (!operationNeeds(requested)?.ca) return []
+  return requested.mode === 'plan' ? ['ca-cert'] : ['ca-cert', 'ca-key']
+}
 
 /** Returns the value of an option that disables an input. A guard must not be empty. */
 const clearingValueOf = (name: string): string => (isInputName(name) && specOf(name).guard?.optOut) || ''

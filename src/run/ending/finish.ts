@@ -39,7 +39,7 @@ export const publishOutcome = async (
     if (directory === undefined) return undefined
     await mkdir(directory, { recursive: true })
     const path = join(directory, reportName(outcome.startedAt))
-    await writeFile(path, renderReportJson(outcome))
+    await writeFile(path, renderReportJson(outcome, renderOutputs({ ...outcome, reportPath: path })))
     return path
   })
   const outputs = renderOutputs({ ...outcome, reportPath })
