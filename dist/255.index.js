@@ -884,8 +884,8 @@ var group_by = __webpack_require__(47891);
 var finding = __webpack_require__(91071);
 // EXTERNAL MODULE: ./src/cluster/status/client-port.ts
 var client_port = __webpack_require__(84220);
-// EXTERNAL MODULE: ./src/health/evaluate.ts + 19 modules
-var evaluate = __webpack_require__(54908);
+// EXTERNAL MODULE: ./src/health/evaluate.ts + 20 modules
+var evaluate = __webpack_require__(60155);
 ;// CONCATENATED MODULE: ./src/engine/regressions.ts
 
 
@@ -13446,4 +13446,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '2c9f9a7cbb52b4551fdbc07088638ddfdc5add2976699c7448f120d7b36087d3') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e6293e22fb13cf5ee11c9199fb8dc277ca61c4da5e1453c2b2055c2330886e80') throw new Error('etcd-deploy was updated during this run; run it again');

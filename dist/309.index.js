@@ -2338,6 +2338,110 @@ const clientNameFindings = (desired, { hosts }) => {
 
 /***/ }),
 
+/***/ 17247:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   AQ: function() { return /* binding */ expiredCaAdvice; },
+/* harmony export */   ib: function() { return /* binding */ reviewReissuedCas; },
+/* harmony export */   nc: function() { return /* binding */ refusalOfExpiredCa; }
+/* harmony export */ });
+/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(16887);
+/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
+/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52787);
+/* harmony import */ var _pki_expiry_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(41005);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56622);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(81199);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
+/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38451);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(56266);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(7234);
+
+
+
+
+
+
+
+
+
+
+
+
+const casInUse = (host) => {
+	const { files, adopted: otherToolsSetup } = host; // Its `layout.adopted` has the TLS files of that tool.
+	const ports = [
+		['client', files.serverCertificate, files.ca?.text ?? '', files.ca?.path],
+		[
+			'peer',
+			files.peerCertificate,
+			(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .peerCaOn */ .U$)(host),
+			(otherToolsSetup?.layout.adopted?.files.peerCa ?? files.ca)?.path,
+		],
+	];
+	const found = ports.flatMap(([port, certificate, caPem, caPath = '']) => {
+		if (!certificate || ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP)(host) && (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_0__/* .listensOnlyPlain */ .tD)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__/* .nextStartFlags */ .VP)(host), port)))
+			return [];
+		const ca = (0,_pki_expiry_js__WEBPACK_IMPORTED_MODULE_3__/* .chainExpiry */ .Vm)(certificate.text, caPem)?.ca;
+		if (ca === undefined)
+			return [];
+		if ((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .bundleContains */ ._g)(caPem, ca.pem))
+			return { ca, path: caPath, isInCaFile: true };
+		// To plan a run's later steps, the planner simulates the hosts after the earlier ones. A certificate that
+		// is yet to be issued then has the field `names` and only a stand-in text, so its chain is not reported.
+		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(!('names' in certificate), { ca, path: certificate.path, isInCaFile: false });
+	});
+	return [...new Map(found.map((one) => [one.path + one.ca.pem, one])).values()];
+};
+const describeCaInUse = ({ ca, path }, now) => `the CA certificate ${(0,_pki_der_js__WEBPACK_IMPORTED_MODULE_2__/* .formatName */ .nD)(ca.subject)} in ${path} ${ca.notAfter < now ? 'expired' : 'expires'} at ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatTimestamp */ .Ey)(ca.notAfter)}`;
+const refusalOfExpiredCa = (desired, { hosts, cluster }, now) => {
+	const members = hosts.filter(({ hasMemberData }) => hasMemberData);
+	// A single member has no peers to reject. It is not blocked if it still answers (`cluster` is set), or if
+	// etcd-deploy installed it, because a restart then replaces its CA file.
+	if (members.length === 1 && (cluster !== undefined || !members.some(_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP)))
+		return undefined;
+	const findings = members.map((host) => expiredCaFindings(desired, host, now));
+	if (findings.some(({ length }) => length === 0))
+		return undefined;
+	return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blockedIfAny */ .mV)("the members' CA has expired", findings.flat());
+};
+const expiredCaFindings = ({ layout }, host, now) => casInUse(host)
+	.filter(({ ca, isInCaFile }) => isInCaFile && ca.notAfter < now)
+	.map((used) => ({
+	kind: 'issuer-not-trusted',
+	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(host.member),
+	problem: describeCaInUse(used, now),
+	next: host.adopted
+		? `reissue that CA with the same name and key and set ca-cert to it; then stop ${host.adopted.layout.serviceName} on all hosts, replace the expired certificate in ${used.path} on each, and deploy again`
+		: expiredCaAdvice(layout.serviceName, used.path),
+}));
+const expiredCaAdvice = (serviceName, caPath) => `stop ${serviceName} on all hosts, replace ${caPath} on each with ca-cert, and run again`;
+const reviewReissuedCas = ({ certificates: { caPem, renewBeforeMs } }, host, renewed, now) => {
+	const outdated = casInUse(host).filter(({ ca, path }) => !renewed.includes(path) && (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .latestReissue */ .Wb)(ca, (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .certificatesIn */ .Yc)(caPem), now) !== ca);
+	const isDue = ({ ca }) => ca.notAfter.getTime() - now.getTime() < renewBeforeMs;
+	const toFinding = (used) => ({
+		kind: 'adopted-ca-differs',
+		problem: `${describeCaInUse(used, now)}, and deploy does not install the reissued one from ca-cert on an adopted cluster`,
+		next: `replace that certificate in ${used.path} with the one from ca-cert${used.isInCaFile ? ', run the restart operation,' : ''} and deploy again`,
+	});
+	return {
+		findings: outdated.filter(isDue).map(toFinding),
+		warnings: [
+			...outdated
+				.filter((used) => !isDue(used))
+				.map(toFinding)
+				.map(({ problem, next }) => `${problem}; ${next}`),
+			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(host.process?.caChangedSince, CA_NOT_LOADED),
+		],
+	};
+};
+const CA_NOT_LOADED = 'its CA file changed after etcd started, so etcd still uses the previous CA certificates, which may expire sooner than reported; run the restart operation';
+
+
+/***/ }),
+
 /***/ 62218:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -16193,4 +16297,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '2c9f9a7cbb52b4551fdbc07088638ddfdc5add2976699c7448f120d7b36087d3') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e6293e22fb13cf5ee11c9199fb8dc277ca61c4da5e1453c2b2055c2330886e80') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -2483,4 +2483,4 @@ const withLock = async (lock, work) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '2c9f9a7cbb52b4551fdbc07088638ddfdc5add2976699c7448f120d7b36087d3') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e6293e22fb13cf5ee11c9199fb8dc277ca61c4da5e1453c2b2055c2330886e80') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -299,3 +299,8 @@ it.each<[string, HostOutput, boolean]>([
     expect(findings).toMatchObject(warns ? [{ kind: 'unchecked', members: [nameOf(1)] }] : [])
   },
 )
+
+it('a member that has run out of memory gets advice on memory', () => {
+  const [finding] = hostFindings({ unit: 'NRestarts=1', rows: ['restarts|1', OOM] })
+  expect(finding?.next).toMatch(/give etcd more memory, or limit the reads of large ranges/)
+})

@@ -9,6 +9,7 @@ import {
   entry,
   foundLeader,
   journalOf,
+  journalOutput,
   json,
   lostLeader,
   OLD,
@@ -307,4 +308,26 @@ describe('the last hour is not checked', () => {
   it('unless the journal begins with the first start of a new member', () => {
     expect(gapsIn(verdictOn({ members: [{ journal: journalOf(start(3000, 3001, 0)) }] }))).toEqual([])
   })
+})
+
+describe('slow writes in the last hour', () => {
+  /** Each request is its end in seconds, its duration and its method, on the first member. */
+  const evidenceOf = (requests: readonly (readonly [number, string, string?])[], steps: Steps = []) => {
+    const since = Date.UTC(2027, 0, 4, 10) / 1000
+    const rows = requests.map(([at, spent, method = 'Put']) => `slow\t${since + at}\t${spent}\t${method}`)
+    const journal = parseMemberJournal([journalOutput([...OLD, ...steps]), ...rows].join('\n'), 'etcd')
+    return evidenceIn(verdictOn({ members: oldMembers([]).with(0, { journal }) }))
+  }
+  const STALL = [607, 615, 622].map((at) => [at, '7s'] as const)
+
+  it('are an outage if they keep timing out', () =>
+    expect(evidenceOf(STALL)).toEqual(['from 10:10:00 UTC for 22.0 s']))
+
+  it.each<[string, Parameters<typeof evidenceOf>]>([
+    ['one very slow request', [[[660, '1m0.5s', 'Txn']]]],
+    ['the writes that one leader change drops', [[607, 608, 609].map((at) => [at, '7s'])]],
+    ['three unrelated slow writes', [[600, 1200, 1800].map((at) => [at, '7s'])]],
+    ['a defragmentation', [[...STALL, [622, '23s', 'Defragment']]]],
+    ['a planned restart', [STALL, [...stop(601, 20), entry(625, 'rolled, serves 3.6.15')]]],
+  ])('are no outage after %s', (_, args) => expect(evidenceOf(...args)).toEqual([]))
 })

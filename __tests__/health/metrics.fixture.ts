@@ -27,6 +27,9 @@ const QUIET = {
   quota: 2 ** 31,
   commitIndex: 0,
   puts: 0,
+  isLeader: 0,
+  sentBytes: 0,
+  logins: 0,
   /** Additional syncs, which all took this long. */
   delayed: { count: 0, ms: 0 },
 }
@@ -55,8 +58,10 @@ export const metricsText = (figures: Figures = {}): string => {
     ...all.peers.map((peer) => `etcd_network_active_peers{Local="${all.id}",Remote="${peer}"} 1`),
     '# HELP etcd_network_peer_round_trip_time_seconds Round trips.',
     `etcd_network_peer_round_trip_time_seconds_bucket{To="${IDS[0]}",le="0.4096"} ${all.slowProbes}`,
+    `etcd_network_peer_sent_bytes_total{To="${IDS[0]}"} ${all.sentBytes}`,
     `etcd_server_has_leader ${all.hasLeader}`,
     `etcd_server_id{server_id="${all.id}"} 1`,
+    `etcd_server_is_leader ${all.isLeader}`,
     `etcd_server_leader_changes_seen_total ${all.leaders}`,
     `etcd_server_proposals_committed_total ${all.commitIndex}`,
     `etcd_server_proposals_failed_total ${all.failedProposals}`,
@@ -66,6 +71,7 @@ export const metricsText = (figures: Figures = {}): string => {
     `grpc_server_handled_total{grpc_code="Unavailable",${range}} ${all.failedReads}`,
     `grpc_server_handled_total{grpc_code="Unavailable",grpc_method="Watch",grpc_service="etcdserverpb.Watch",grpc_type="bidi_stream"} ${all.failedWatches}`,
     `grpc_server_started_total{${range}} ${all.failedReads + all.waitingReads}`,
+    `grpc_server_started_total{grpc_method="Authenticate",grpc_service="etcdserverpb.Auth",grpc_type="unary"} ${all.logins}`,
     'process_max_fds 1024',
     `process_open_fds ${all.openFiles}`,
     `process_start_time_seconds ${NOW - all.uptimeSeconds}`,

@@ -242,6 +242,31 @@ describe.each(SHELLS)("the health check's readings from a host under $name", ({ 
     expect((await read()).restarts).toMatchObject(ok({ recent: 0 }))
   })
 
+  it('include a fatal error that precedes thousands of lines of stacks', async (context) => {
+    const { read, unit, stub } = await holder(context)
+    const line = (text: string) => `'2027-01-04T10:00:00+0000 h etcd[7]: ${text}'`
+    const fatal = 'fatal error: runtime: cannot allocate memory'
+    const stacks = `yes ${line('goroutine 1 [select]:')} | head -n`
+    stub(
+      'journalctl',
+      `case $* in *export*) echo INVOCATION_ID=a ;; *--reverse*) ${stacks} 3000; echo ${line(fatal)} ;; *) ${stacks} 500 ;; esac`,
+    )
+    unit('NRestarts=1')
+    expect((await read()).service).toMatchObject(ok({ lastExit: { fatalMessage: fatal } }))
+  })
+
+  it('list the CA files whose inode has changed since etcd started', async (context) => {
+    const flags = ['--data-dir=@/data', '--trusted-ca-file=@/ca.pem', '--peer-trusted-ca-file', 'peer-ca.pem']
+    const { read, stub, cwd } = await holder(context, { flags, before: 'touch ca.pem peer-ca.pem' })
+    const { caFiles } = await read()
+    expect(caFiles).toMatchObject(ok({ newer: [], hasChanged: false }))
+    expect(caFiles?.ok && Math.abs(caFiles.value.etcdStartedAt.getTime() - Date.now())).toBeLessThan(60_000)
+    stub('stat', `case $* in *%Z*) echo ${Math.round(Date.now() / 1000) + 60} ;; esac`)
+    expect((await read()).caFiles).toMatchObject(
+      ok({ newer: [`${cwd}/ca.pem`, 'peer-ca.pem'], hasChanged: undefined }),
+    )
+  })
+
   it('do not wait for a hung disk', { timeout: 30_000 }, async (context) => {
     const { read, stub, cwd } = await holder(context)
     // With setsid, the stub survives the timeout, like a process that is blocked on a disk.

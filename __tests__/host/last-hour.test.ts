@@ -46,6 +46,8 @@ describe.each(SHELLS)('the read of the last hour under $name', ({ argv }) => {
       value: {
         since: ago(3600),
         loggedSince: ago(70),
+        slowWrites: [],
+        defragmentations: [],
         events: [
           { type: 'started', at: ago(9000) },
           { type: 'booted', at: ago(100), aliveAt: ago(130) },
@@ -53,6 +55,30 @@ describe.each(SHELLS)('the read of the last hour under $name', ({ argv }) => {
           { type: 'lost-leader', at: ago(60) },
           { type: 'changed', at: ago(50) },
         ],
+      },
+    })
+  })
+
+  it('finds slow writes and defragmentations in both log formats, but not in the names of keys', async () => {
+    const stats = (spent: string, type: string, blank = '') =>
+      `{"msg":"request stats","time spent":${blank}"${spent}","response type":${blank}"/etcdserverpb.${type}"}`
+    const lines = [
+      logged(10, stats('7.5s', 'KV/Put')),
+      logged(10, stats('6s', 'KV/Put')),
+      logged(20, stats('1m2s', 'KV/Txn', ' ')),
+      logged(30, stats('12s', 'Maintenance/Defragment')),
+      logged(40, stats('450.5ms', 'KV/Put')),
+      logged(50, stats('3.9s', 'KV/Put')),
+      logged(60, stats('9s', 'KV/Range')),
+      logged(70, JSON.stringify({ msg: 'request stats', key: stats('9s', 'KV/Put') })),
+    ]
+    expect(await read({ etcd: `printf '%s\\n' ${lines.join(' ')}` })).toMatchObject({
+      value: {
+        slowWrites: [
+          { from: ago(17.5), to: ago(10) },
+          { from: ago(82), to: ago(20) },
+        ],
+        defragmentations: [{ from: ago(42), to: ago(30) }],
       },
     })
   })

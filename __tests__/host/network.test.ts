@@ -87,11 +87,3 @@ it('a health check detects an unverified switch to authentication', async () => 
   writeFileSync(join(tempDir, 'no-such-etcd/authentication/cluster'), 'abc\n')
   expect((await readRunningFacts(site)).authRollbackTimer).toBe('gone')
 })
-
-it('a health check reads when the process started', async () => {
-  const { startedAt } = await readRunningFacts(
-    siteOf(localSession(), { serviceName: `pid:${process.pid}`, caDir }),
-  )
-  const expected = Date.now() - process.uptime() * 1000
-  expect(Math.abs(startedAt!.getTime() - expected)).toBeLessThan(60_000)
-})

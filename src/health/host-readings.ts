@@ -68,7 +68,18 @@ export interface BootReading {
   readonly nonPersistent: Reading<readonly NonPersistentPath[]>
 }
 
+/** etcd reads its CA files only at its start (client/pkg/transport/listener.go). */
+export interface CaFilesReading {
+  readonly etcdStartedAt: Date
+  /** The CA files that were written, replaced or only touched since then. */
+  readonly newer: readonly string[]
+  /** Whether one of those has new content. Undefined if no run has recorded what this process loaded. */
+  readonly hasChanged: boolean | undefined
+}
+
 export interface HostReadings {
+  /** Absent if etcd is not running. */
+  readonly caFiles?: Reading<CaFilesReading> | undefined
   readonly service: Reading<ServiceReading>
   /** The automatic restarts within `RECENT_RESTART_MINUTES`, and since the last manual start. */
   readonly restarts: Reading<{ readonly service: ServiceReading; readonly recent: number }>

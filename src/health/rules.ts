@@ -7,6 +7,7 @@ import {
   CERTIFICATE_HAS_ADDRESS,
   PEERS_ACCEPT_CERTIFICATES,
 } from './rules/certificates.js'
+import { CA_IS_LOADED } from './rules/loaded-ca.js'
 import { REACHABLE_CLIENT_PORTS } from './rules/client-port.js'
 import { CLOCKS_IN_SYNC } from './rules/clocks.js'
 import { DATA_FILES_IN_PLACE } from './rules/data-files.js'
@@ -26,7 +27,7 @@ import { SAME_DATA } from './rules/same-data.js'
 import { NO_RECENT_RESTARTS, SERVICE_RUNNING, STARTS_AT_BOOT } from './rules/service.js'
 import { SERVING, READABLE } from './rules/serving.js'
 import { SAFE_SETTINGS, SETTING_ADVICE, ADVERTISES_OWN_ADDRESS, ADVERTISES_TLS } from './rules/settings.js'
-import { FAST_DISKS } from './rules/slow-disk.js'
+import { ENTRIES_ARRIVE, FAST_DISKS } from './rules/slow-disk.js'
 import { FAST_LINKS } from './rules/slow-link.js'
 import { CLUSTER_VERSION, NO_UNFINISHED_RESTORE } from './rules/unfinished.js'
 
@@ -42,6 +43,7 @@ export const HEALTH_RULES: readonly HealthRule[] = [
   CERTIFICATE_HAS_ADDRESS,
   VALID_CERTIFICATES,
   PEERS_ACCEPT_CERTIFICATES,
+  CA_IS_LOADED,
   SERVICE_RUNNING,
   ONE_LEADER,
   ONE_CLUSTER,
@@ -53,6 +55,7 @@ export const HEALTH_RULES: readonly HealthRule[] = [
   ROOM_IN_DATABASE,
   FEW_FREE_PAGES,
   FAST_DISKS,
+  ENTRIES_ARRIVE,
   NO_RECENT_RESTARTS,
   NO_RECENT_OUTAGE,
   STARTS_AT_BOOT,

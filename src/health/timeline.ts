@@ -26,6 +26,9 @@ export interface MemberJournal {
   readonly loggedSince: number | undefined
   /** Oldest first. Events of systemd and etcd-deploy may be older than `since`. */
   readonly events: readonly JournalEvent[]
+  /** Writes that took 4 s or more, whether or not they succeeded. At most one ends in each second. */
+  readonly slowWrites: readonly Span[]
+  readonly defragmentations: readonly Span[]
 }
 
 export interface Span {

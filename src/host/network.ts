@@ -131,8 +131,6 @@ export const connectFromHost = async (
 export type RunningFacts = Pick<HostObserved, 'member' | 'environment'> & {
   /** Absent if the member does not run. */
   readonly process?: Pick<ProcessFact, 'argv'>
-  /** When its process started, by the host's clock; absent if unknown. */
-  readonly startedAt?: Date
   /** The TCP sockets at which it listens; absent if none is known, as for a script that starts etcd. */
   readonly sockets?: readonly Socket[]
   /** True if the process is known to have no sandbox. */
@@ -216,13 +214,12 @@ const runningFactsCommand = ({ layout }: Site, script: string, more: readonly st
 const parseRunningFacts = (site: Site, stdout: string): RunningFacts => {
   const rowsOf = rowsByKey(stdout)
   const first = (key: string): string | undefined => rowsOf(key)[0]?.[0]
-  const [argv, timer, startTime] = [first('process'), first('switched'), Number(first('born'))]
+  const [argv, timer] = [first('process'), first('switched')]
   const sockets = rowsOf('socket').flatMap(([hex = '']) => decodeSocket(hex, first('machine')) ?? [])
   return {
     member: site.member,
     ...(argv ? { process: { argv: decodeArgv(argv) } } : {}),
     environment: parseEnvironment(rowsOf('env')),
-    ...(startTime > 0 && { startedAt: new Date(startTime * 1000) }),
     ...(sockets.length > 0 && { sockets }),
     isUnconfined: rowsOf('unconfined').length > 0,
     isRestoring: rowsOf('restoring').length > 0,

@@ -28,7 +28,7 @@ const caFor = (days: number): string =>
 const expectRecovered = async (): Promise<void> => {
   const { outputs, log } = await cluster.succeed('deploy')
   expect(Number(outputs['certificate-days-left'])).toBeGreaterThan(30)
-  expect(log).not.toMatch(/CA of the members|CA file changed/)
+  expect(log).not.toMatch(/CA of the members|CA file changed|not loaded its CA/)
 }
 
 test('a CA that expires soon is reported, and replaced without downtime', async () => {

@@ -29,6 +29,7 @@ const METRICS = {
   logSyncs: 'etcd_disk_wal_fsync_duration_seconds_bucket',
   databaseCommits: 'etcd_disk_backend_commit_duration_seconds_bucket',
   roundTrips: 'etcd_network_peer_round_trip_time_seconds_bucket',
+  sentBytes: 'etcd_network_peer_sent_bytes_total',
   leaderChanges: 'etcd_server_leader_changes_seen_total',
   slowApplies: 'etcd_server_slow_apply_total',
   commitIndex: 'etcd_server_proposals_committed_total',
@@ -143,6 +144,20 @@ const waitsForRaft = (first: readonly Sample[], last: readonly Sample[]): boolea
   unansweredCalls(last) > unansweredCalls(first) ||
   [first, last].every((samples) => gaugeIn(samples, 'pendingProposals'))
 
+const mostBytesToOnePeer = (first: readonly Sample[], last: readonly Sample[]): number => {
+  const sent = (samples: readonly Sample[]) => samples.filter(({ name }) => name === METRICS.sentBytes)
+  const earlier = new Map(sent(first).map(({ labels, value }) => [labels['To'], value]))
+  return sent(last).reduce(
+    (most, { labels, value }) => Math.max(most, value - (earlier.get(labels['To']) ?? 0)),
+    0,
+  )
+}
+
+const countLogins = (samples: readonly Sample[]): number =>
+  samples.find(
+    ({ name, labels }) => name === METRICS.startedCalls && labels['grpc_method'] === 'Authenticate',
+  )?.value ?? 0
+
 /** The values in a member's metrics. Round trips are keyed by the peer's member ID. */
 export interface MemberMetrics extends Pick<
   MemberExamined,
@@ -156,6 +171,10 @@ export interface MemberMetrics extends Pick<
   readonly hadStableLeader: boolean
   /** Requests reached it in the window, and got no reply. */
   readonly waitsForRaft: boolean
+  /** The most bytes that it sent to one peer in the window. */
+  readonly sentToPeerBytes: number
+  readonly commitIndex: number
+  readonly logins: Watched<number>
   readonly isDefragmenting: boolean
   /** `behind` estimates the watchers that were slow at both ends of the window, from the two totals. */
   readonly watchers: { readonly all: number; readonly behind: number }
@@ -227,6 +246,9 @@ export const parseVitalMetrics = (
     ),
     hadStableLeader: baseline !== last && hasSameLeader(baseline, last),
     waitsForRaft: waitsForRaft(baseline, last),
+    sentToPeerBytes: mostBytesToOnePeer(baseline, last),
+    commitIndex: lastCommit,
+    logins: counter(countLogins),
     isDefragmenting: [baseline, last].some((samples) => gaugeIn(samples, 'defragmenting')),
     watchers: {
       all: gaugeIn(last, 'watchers') ?? 0,

@@ -121,6 +121,35 @@ const clearedAlarms = ({ members, state }: RuleInput): readonly string[] => {
   )
 }
 
+/**
+ * etcd gives up on a write after 7 s, so one dropped proposal or one slow request stays below these limits.
+ * The gap allows for a client that waits before it retries.
+ */
+const STALL = { minMs: 10_000, minWrites: 3, maxGapMs: 5000 } as const
+
+/** Returns the periods in which writes kept waiting, unless a downtime or defragmentation explains them. */
+const writeStalls = (members: readonly CheckedMember[]): readonly Span[] => {
+  const downtimes = members.map(memberDowntimes)
+  const clusterWide = [
+    ...timesWithoutQuorum(downtimes),
+    // A member that stops or loses its leader drops the proposals that were sent to it.
+    ...downtimes.flat().map(({ from }) => ({ from, to: from + ELECTION_MS })),
+  ]
+  const writes = members.flatMap(({ journal }, index) => {
+    if (!journal?.ok) return []
+    const explained = [...clusterWide, ...downtimes[index]!, ...journal.value.defragmentations]
+    return journal.value.slowWrites.filter((write) => !explained.some((span) => overlaps(span, write)))
+  })
+  const stalls: { from: number; to: number; writes: number }[] = []
+  for (const { from, to } of writes.sort((a, b) => a.from - b.from)) {
+    const last = stalls.at(-1)
+    if (last && from - last.to <= STALL.maxGapMs)
+      Object.assign(last, { to: Math.max(last.to, to), writes: last.writes + 1 })
+    else stalls.push({ from, to, writes: 1 })
+  }
+  return stalls.filter((stall) => stall.writes >= STALL.minWrites && stall.to - stall.from >= STALL.minMs)
+}
+
 const WARNING = {
   severity: 'warning',
   next: `unless this was planned, check the journals of the members and their hosts for that time; this warning ends ${RECENT_OUTAGE_MINUTES} minutes after the outage`,
@@ -137,6 +166,10 @@ const recentOutages = (input: RuleInput): readonly Omit<HealthFinding, 'kind'>[]
       outages.map(describeSpan),
     ),
     ...clusterWarning('an alarm blocked writes in the last hour', clearedAlarms(input)),
+    ...clusterWarning(
+      'writes timed out or took several seconds in the last hour, although the cluster had a leader',
+      writeStalls(input.members).map(describeSpan),
+    ),
     ...combinedFinding(
       members,
       ({ downtimes }) =>
@@ -181,7 +214,15 @@ export const NO_RECENT_OUTAGE: HealthRule = {
   check: (input) => {
     const evaluation = JOURNAL_RULE.check(input)
     const incomplete = uncheckedMembers(SUBJECT, input.members, input.members.map(whyJournalIsIncomplete))
-    return evaluation && { ...evaluation, uncheckedParts: [...evaluation.uncheckedParts, ...incomplete] }
+    // The default logger of etcd 3.4 does not log the duration of requests in the same way.
+    const showsWrites = !input.members.some(({ health }) => health.version.startsWith('3.4.'))
+    return (
+      evaluation && {
+        ...evaluation,
+        ...(!showsWrites && { title: 'The journals show no downtime or lost leader in the last hour' }),
+        uncheckedParts: [...evaluation.uncheckedParts, ...incomplete],
+      }
+    )
   },
 }
 

@@ -1,5 +1,6 @@
 /** The rules on a member's systemd service. */
 import { shell } from '../../advised-command.js'
+import type { ExitReason } from '../../etcd/exit-reason.js'
 import { type NextStep, advisedRun, nextStepOf } from '../../failure.js'
 import { count } from '../../text.js'
 import type { HealthFinding } from '../finding.js'
@@ -114,6 +115,12 @@ const stoppedAdvice = (member: string, service: ServiceReading, { state }: RuleI
   }
 }
 
+/** Matches the words of the Go runtime, and ours for the OOM killer. */
+const memoryAdvice = (exit: ExitReason): string =>
+  /cannot allocate memory|out of memory|memory had run out/.test(exitClause(exit))
+    ? '; give etcd more memory, or limit the reads of large ranges, which it logs as "took too long"'
+    : ''
+
 export const NO_RECENT_RESTARTS = memberRule({
   kind: 'restarts',
   title: 'No member has crashed recently',
@@ -130,7 +137,7 @@ export const NO_RECENT_RESTARTS = memberRule({
           members: [name],
           cause: `systemd has restarted etcd on ${name} ${count(recent, 'time')} in the last ${RECENT_RESTART_MINUTES} minutes`,
           ...(lastExit.ended !== '' && { evidence: `the last process ${exitClause(lastExit)}` }),
-          next: `check ${journals} on ${name}; this warning ends after ${RECENT_RESTART_MINUTES} minutes without a crash, or after the restart operation`,
+          next: `check ${journals} on ${name}${memoryAdvice(lastExit)}; this warning ends after ${RECENT_RESTART_MINUTES} minutes without a crash, or after the restart operation`,
           nextRun: advisedRun('restart'),
           // The check may observe a crash loop between a start and the next crash.
           ...(health.down &&

@@ -7,10 +7,11 @@ import { ALARM_LIST_ERROR } from '../../cluster/status/answers.js'
 import { type Latency, RECOMMENDED_MS, SLOW_MS } from '../../cluster/status/diagnosis.js'
 import { deadLinks } from '../../cluster/status/peer-links.js'
 import { formatAge } from '../../time/format.js'
+import { memberCause } from '../finding.js'
 import { combinedFinding, occursAtLeastEvery, type MeasuredMember, MINUTE_MS, SPAN_TEXT } from '../metrics.js'
 import { OUTAGE_SYMPTOMS } from '../ranking.js'
 import { type HealthRule, memberRule, type RuleInput } from '../rule.js'
-import { unavailable } from '../reading.js'
+import { readingOf, unavailable } from '../reading.js'
 import type { WindowedMetrics } from '../readings.js'
 import { cliCommand, shortMs, withCommas } from '../format.js'
 import { slowRoundTrips } from './slow-link.js'
@@ -51,6 +52,7 @@ export const FAST_DISKS: HealthRule = memberRule({
         (names, slowMembers) => ({
           cause: `the disk of ${names} ${slowMembers.some((member) => isSyncHanging(member, input) || slowSyncsNow(member.reading)) ? 'is' : 'has been'} too slow`,
           next: slowDiskAdvice(slowMembers, members, input),
+          ...loginStorm(names, slowMembers),
         }),
       )
     const errors = findingsFor(members.filter(isDownFromDisk))
@@ -62,10 +64,53 @@ export const FAST_DISKS: HealthRule = memberRule({
   },
 })
 
+/** etcd hashes the password of each login, which takes about 100 ms of CPU time (server/auth/store.go). */
+const MANY_LOGINS = { count: 10, everyMs: 1000 } as const
+
+/** A process that lacks CPU time measures slow syncs too, so constant logins leave the cause open. */
+const loginStorm = (names: string, slowMembers: readonly MeasuredMember[]) => {
+  const busy = slowMembers.find(
+    ({ reading: { logins, windowMs } }) =>
+      logins.window >= Math.max(MANY_LOGINS.count, windowMs / MANY_LOGINS.everyMs),
+  )
+  return (
+    busy && {
+      cause: `syncs on ${names} are too slow, because of logins that use up the CPU or because of the disk`,
+      next: `clients logged in to ${busy.name} ${withCommas(busy.reading.logins.window)} times in ${formatAge(busy.reading.windowMs)}, so make them reuse their connection or use client certificates; if top shows idle CPU time, check the disk (iostat -x 1)`,
+    }
+  )
+}
+
+/** Reports a member that seems to wait for its disk, but is only starved of log entries. */
+export const ENTRIES_ARRIVE: HealthRule = memberRule({
+  kind: 'peer-link',
+  title: 'No member is down because log entries do not reach it',
+  subject: 'whether log entries reach the members',
+  reading: (member, input) => {
+    const all = input.members.flatMap(({ metrics }) => (metrics?.ok ? metrics.value : []))
+    const leader = all.find(({ role }) => role === 'leader')
+    if (!member.metrics?.ok || leader === undefined) return undefined
+    const reading = member.metrics.value
+    const behind = leader.commitIndex - reading.commitIndex
+    return behind > 0 && waitsWithoutSyncing({ ...member, reading }, input) && keepsUpHeartbeats(reading)
+      ? readingOf({ behind, windowMs: reading.windowMs })
+      : undefined
+  },
+  evaluate: (members) =>
+    members.map(({ name, reading: { behind, windowMs } }) => ({
+      severity: 'warning',
+      members: [name],
+      ...memberCause(name, "does not receive the leader's log entries"),
+      evidence: `it answers heartbeats, but has synced nothing in ${formatAge(windowMs)}, and its commit index is ${withCommas(behind)} behind`,
+      next: `check the link between ${name} and the leader for a wrong MTU and for packet loss, unless its journal shows that it is receiving a snapshot`,
+      rootCauseOf: { kinds: OUTAGE_SYMPTOMS.kinds.filter((kind) => kind !== 'peer-link') },
+    })),
+})
+
 export const slowDiskEvidence = (member: MeasuredMember, input: RuleInput): string | undefined => {
   const { reading } = member
   if (isSyncHanging(member, input))
-    return `a sync seems to hang: none finished in ${formatAge(reading.windowMs)}, while the member had a leader and requests were waiting`
+    return `a sync seems to hang: none finished in ${formatAge(reading.windowMs)}, while the member had a leader, requests were waiting and its heartbeats stopped`
   return slowSyncsNow(reading) ?? (input.isDiagnosis ? slowSyncsSinceStart(reading, true) : undefined)
 }
 
@@ -84,11 +129,23 @@ export const hasSlowSyncsInWindow = ({ speed }: WindowedMetrics): boolean =>
 
 /**
  * Infers that a sync is hanging, because etcd records a sync only when it ends. Until then, the sync blocks
- * the loop that serves reads and updates `has_leader` (server/etcdserver/raft.go). In contrast, a partitioned
- * member reports that it has no leader within two election timeouts.
+ * the loop that serves reads, answers heartbeats and updates `has_leader` (server/etcdserver/raft.go). In
+ * contrast, a partitioned member reports that it has no leader within two election timeouts.
  */
 const isSyncHanging = (member: MeasuredMember, input: RuleInput): boolean =>
+  waitsWithoutSyncing(member, input) && !keepsUpHeartbeats(member.reading)
+
+const waitsWithoutSyncing = (member: MeasuredMember, input: RuleInput): boolean =>
   seemsBlocked(member, input) && syncedNothingWithLeader(member.reading) && !hasOtherCause(member, input)
+
+/** A little less than the size of a heartbeat or of its reply (raftpb.Message). */
+const HEARTBEAT_BYTES = 36
+/** Each of the two streams to a peer sends a keepalive every 1.7 s (etcd rafthttp/stream.go). */
+const KEEPALIVE_BYTES_PER_MS = 0.05
+
+/** Checks whether a member has sent or answered most of the heartbeats in the window. */
+const keepsUpHeartbeats = ({ sentToPeerBytes, windowMs, heartbeatMs }: WindowedMetrics): boolean =>
+  sentToPeerBytes / windowMs > KEEPALIVE_BYTES_PER_MS + (0.6 * HEARTBEAT_BYTES) / heartbeatMs
 
 const seemsBlocked = ({ health, reading }: MeasuredMember, { from }: RuleInput): boolean => {
   // A learner rejects reads as Unavailable, which counts as no reply (api/v3rpc/rpctypes/error.go).
@@ -165,7 +222,7 @@ const slowDiskAdvice = (
 ): string => {
   // A member that is down can neither transfer the leadership nor move its data.
   if (slowMembers.some(({ health }) => health.down))
-    return `check the disk of ${slowMembers.map(({ name }) => name).join(', ')} for errors (dmesg), for throttling and for other writers (iostat -x 1); etcd recovers by itself once its syncs are fast again`
+    return `check the disk of ${slowMembers.map(({ name }) => name).join(', ')} for errors (dmesg), for throttling and for other writers (iostat -x 1); if the disk is fast, etcd lacks CPU time or memory (top); etcd recovers by itself once its syncs are fast again`
   const fix =
     'stop what else writes to that disk, or deploy with wal-dir or data-dir on a faster one and move-data: true; if iostat -x 1 shows a fast disk, etcd lacks CPU time, which also delays its syncs'
   const leader = slowMembers.find(({ reading }) => reading.role === 'leader')

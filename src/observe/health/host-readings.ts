@@ -1,5 +1,6 @@
 /** Reads and parses the rows of host/sh/inspect/host-signals.sh. */
 import type { EtcdFlag } from '../../cluster/desired.js'
+import { changedByChecksum } from '../../cluster/facts/file-changes.js'
 import type { LockHolder } from '../../cluster/lock-holder.js'
 import { walDirFlag } from '../../cluster/paths.js'
 import type { TurnMarker } from '../../cluster/roll/turn.js'
@@ -18,6 +19,7 @@ import { unavailable, readingOf, failedReading } from '../../health/reading.js'
 import { fromBase64 } from '../../host/etcdctl.js'
 import { parseLockHolder } from '../../host/lock.js'
 import { queryHostReadings, type RunFiles, type RunningFacts } from '../../host/network.js'
+import { extractChecksumChanges } from '../../host/parse-facts.js'
 import { parseNonPersistentPath } from '../../host/restarts.js'
 import { type Rows, rowsByKey, type RowsOf } from '../../host/rows.js'
 import { parseServiceState } from '../../host/service.js'
@@ -90,7 +92,19 @@ export const parseHostReadings = (text: string, context: HostSignalContext): Hos
     lostFiles: unknownPaths || parseLostFiles(rows),
     disks: unknownPaths || parseDisks(rows),
     clock: parseClock(rows, context),
+    caFiles: parseCaFiles(rows, text),
   }
+}
+
+const parseCaFiles = (rows: RowsOf, text: string): HostReadings['caFiles'] => {
+  const etcdStartedAt = new Date(Number(rows('born')[0]?.[0]) * 1000)
+  if (!(etcdStartedAt.getTime() > 0)) return undefined
+  const newer = [...new Set(rows('newer-ca').map(([path = '']) => path))]
+  return readingOf({
+    etcdStartedAt,
+    newer,
+    hasChanged: changedByChecksum(extractChecksumChanges(text), newer),
+  })
 }
 
 const wasPartRead = (rows: RowsOf, part: string): boolean => rows('read').some(([name]) => name === part)

@@ -1,5 +1,6 @@
 /** Reads a member's recent past from the journal, and parses the rows of host/sh/inspect/last-hour.sh. */
 import { ALARM_DISARMED_ENTRY, ENTRIES_AFTER_STOP, ROLLED_BACK_ENTRY } from '../../cluster/roll/history.js'
+import { parseGoDuration } from '../../etcd/api/replies.js'
 import { errorClause } from '../../failure.js'
 import { type JournalEvent, type MemberJournal, RECENT_OUTAGE_MINUTES } from '../../health/timeline.js'
 import { unavailable, readingOf, type Reading, failedReading } from '../../health/reading.js'
@@ -54,7 +55,14 @@ export const parseMemberJournal = (output: string, serviceName: string): Reading
     ({ at, aliveAt = at }: JournalEvent) => isTime(at) && isTime(aliveAt),
   )
   const oldest = Number(rows('oldest')[0]?.[0]) * 1000
+  const requests = rows('slow').flatMap(([end, spent = '', method]) => {
+    const to = Number(end) * 1000
+    const span = { from: to - (parseGoDuration(spent) ?? NaN), to }
+    return isTime(span.from) && isTime(to) ? { span, isWrite: method !== 'Defragment' } : []
+  })
   return readingOf({
+    slowWrites: requests.flatMap(({ span, isWrite }) => (isWrite ? span : [])),
+    defragmentations: requests.flatMap(({ span, isWrite }) => (isWrite ? [] : span)),
     since,
     loggedSince: isTime(oldest) ? Math.max(since, oldest) : undefined,
     events: events.toSorted((a, b) => a.at - b.at),

@@ -115,5 +115,5 @@ export const reviewReissuedCas = (
 }
 
 /** etcd reads its CA files only at startup (client/pkg/transport/listener.go). */
-export const CA_NOT_LOADED =
+const CA_NOT_LOADED =
   'its CA file changed after etcd started, so etcd still uses the previous CA certificates, which may expire sooner than reported; run the restart operation'

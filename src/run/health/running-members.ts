@@ -14,7 +14,7 @@ import { knownSettings } from '../../etcd/settings/settings.js'
 import { listenersBesideMutualTls } from '../../etcd/settings/tls.js'
 import { isOurUnit } from '../../etcd/unit/unit.js'
 import { errorClause } from '../../failure.js'
-import { certificateDaysLeft, hasUnloadedCa } from '../../health/certificate-expiry.js'
+import { certificateDaysLeft } from '../../health/certificate-expiry.js'
 import { unavailable, type MissingReading, readingOf, failedReading } from '../../health/reading.js'
 import type { MemberReadings } from '../../health/readings.js'
 import type { MemberStatusDetails } from '../../health/status.js'
@@ -25,7 +25,6 @@ import { turnMarkerPath } from '../../host/turn-marker.js'
 import { renderMessage } from '../../message.js'
 import { type InspectedHost, inspectMemberHost } from '../../observe/health/host-readings.js'
 import { readMemberJournal } from '../../observe/health/journal.js'
-import { CA_NOT_LOADED } from '../../plan/certificates/outdated-ca.js'
 import { riskySettings } from '../../plan/warnings/risks.js'
 import {
   otherSettingWarnings,
@@ -73,7 +72,6 @@ const runningWarnings = (
   ]
   const warnings = [
     ...risks.flatMap(({ name, text }) => (LOSES_DATA.includes(name) ? text : [])),
-    ...(host.startedAt && hasUnloadedCa(discovery?.pems ?? host.pems, host.startedAt) ? [CA_NOT_LOADED] : []),
     // A member opens some of its ports only at the end of its start.
     ...(service?.activeState === 'activating' ? [] : mismatches.map(({ problem }) => problem)),
     ...misadvertisedUrls(settings ?? []).map(

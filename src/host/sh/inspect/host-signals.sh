@@ -92,6 +92,7 @@ fi
 . signals/process.sh
 # This sets `$data_dir` and `$wal_dir`, and replaces "$@" with the TLS and config files that must exist.
 . signals/paths.sh
+. signals/ca-files.sh
 # shellcheck disable=SC2016 # the included text is the script of that shell
 run_with_timeout sh -c '
 . signals/files.sh

@@ -6,6 +6,7 @@
 # - `entry MICROSECONDS BOOT-ID MESSAGE-ID RESULT TEXT`, and `read` once all entries were read
 # - `ended BOOT-ID` for a boot that has ended recently, and `alive BOOT-ID MICROSECONDS` with its last entry
 # - `line TEXT` from etcd's log, and `oldest SECONDS` with the time of the oldest line that was read
+# - `slow SECONDS DURATION METHOD`: a write or a defragmentation that took 4 s or more, and when it ended
 
 unit=$1.service window_start=$(($(date +%s) - $2))
 shift 2
@@ -40,7 +41,8 @@ ended'*)
   done ;;
 esac
 
-# etcd's lines on leaders and alarms, then the time of the oldest line that was read.
+# etcd's lines on leaders, alarms and slow requests, then the time of the oldest line that was read. The lines
+# on requests quote keys, so only two fields leave the host, and for at most one write in each second.
 timeout 4 journalctl --no-pager --quiet --all --reverse --output=short-unix "_SYSTEMD_UNIT=$unit" 2>/dev/null |
   awk -v since="$window_start" '
     !/^[0-9]/ { next }
@@ -48,5 +50,11 @@ timeout 4 journalctl --no-pager --quiet --all --reverse --output=short-unix "_SY
     oldest + 0 < since + 0 || ++lines > 10000 { exit }
     /raft\.node: |newRaft |became leader at|received MsgTimeoutNow|alarm [A-Z]* *raised|alarm disarmed|raising alarm/ {
       print "line\t" substr($0, 1, 400)
+    }
+    /request stats/ && match($0, /"time spent": ?"([4-9]|[0-9][0-9]+|[0-9h]+m[0-9]+)(\.[0-9]+)?s"/) {
+      split(substr($0, RSTART, RLENGTH), spent, "\"")
+      if (!match($0, /"response type": ?"\/etcdserverpb\.(KV\/(Put|Txn|DeleteRange)|Lease\/LeaseGrant|Maintenance\/Defragment)"/)) next
+      method = substr($0, RSTART, RLENGTH - 1); sub(/.*\//, "", method)
+      if (method == "Defragment" || !seen[int($1)]++) print "slow\t" $1 "\t" spent[4] "\t" method
     }
     END { if (oldest != "") print "oldest\t" oldest }'

@@ -8,6 +8,14 @@
 journal_of_start() {
   _unit=$1.service _id=$2 _pid=$3
   shift 3
-  "$@" journalctl --no-pager --quiet --boot --output=short-iso --lines=500 _SYSTEMD_INVOCATION_ID="$_id" + \
-    INVOCATION_ID="$_id" _PID=1 _UID=0 + _SYSTEMD_UNIT="$_unit" _PID="$_pid" 2>&1 | tail -c 131072
+  set -- "$@" journalctl --no-pager --quiet --boot --output=short-iso _SYSTEMD_INVOCATION_ID="$_id" + \
+    INVOCATION_ID="$_id" _PID=1 _UID=0 + _SYSTEMD_UNIT="$_unit" _PID="$_pid"
+  _last_lines=$("$@" --lines=500 2>&1 | tail -c 131072)
+  # Go prints the stack of every goroutine after a fatal error, which can take thousands of lines.
+  case $_last_lines in
+    *': fatal error: '* | *': panic: '*) ;;
+    *': goroutine '*) "$@" --reverse --lines=50000 2>/dev/null |
+      awk '/^[0-9][^ ]* [^ ]+ [^ ]+: (fatal error|panic|SIG[A-Z]+): / { print substr($0, 1, 1000); exit }' ;;
+  esac
+  [ -z "$_last_lines" ] || printf '%s\n' "$_last_lines"
 }
