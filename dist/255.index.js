@@ -11555,7 +11555,8 @@ const keySizesReader = (dbSize, maxTrackedKeys = 1000 + dbSize / MIN_ROW_BYTES) 
 		}
 	};
 	const contents = () => totals && isConsistent !== undefined ? summarizeTotals(totals, isConsistent) : undefined;
-	return { take, contents };
+	const soFar = () => totals && summarizeTotals(totals, false);
+	return { take, contents, soFar };
 };
 
 // EXTERNAL MODULE: ./src/health/host-readings.ts
@@ -11563,6 +11564,9 @@ var health_host_readings = __webpack_require__(85018);
 // EXTERNAL MODULE: ./src/host/diagnosis.ts
 var diagnosis = __webpack_require__(49795);
 ;// CONCATENATED MODULE: ./src/observe/health/examine.ts
+
+
+
 
 
 
@@ -11618,21 +11622,38 @@ const examineMember = (member, status, { host, metrics, settings, quota } = {}) 
 const LARGE_DATABASE = 8 * 1024 ** 3;
 const measureDatabase = async (site, { dbSize = LARGE_DATABASE }, onRows) => {
 	const reader = keySizesReader(dbSize);
+	const end = performance.now() + (0,diagnosis/* scanLimitMs */.Jz)(dbSize);
 	let rows = 0;
 	try {
 		await (0,diagnosis/* streamKeySizes */.g4)(site, dbSize, (line) => {
 			reader.take(line);
-			if (++rows % 10_000 === 0)
+			if (++rows % 1000 === 0)
 				onRows(rows);
 		});
 	}
 	catch (error) {
+		if (performance.now() >= end)
+			return {
+				ok: false,
+				reason: describeStoppedScan((0,diagnosis/* scanLimitMs */.Jz)(dbSize), reader.soFar()),
+				hasTimedOut: true,
+			};
 		return { ok: false, reason: (error instanceof src_failure/* Failure */.HR && error.facts.why) || (0,src_failure/* errorClause */.Y7)(error) };
 	}
 	const value = reader.contents();
 	return value ? { ok: true, value } : { ok: false, reason: 'the read was interrupted' };
 };
+const describeStoppedScan = (limitMs, part) => {
+	const stopped = `the scan was stopped after ${(0,format/* formatAge */.nV)(limitMs)}, because the host is too busy`;
+	if (!part?.prefixes.length)
+		return stopped;
+	const bytesOf = (usage) => (0,cluster_sizes/* shortSize */.Q$)(usage.liveBytes + usage.historyBytes);
+	const largest = part.prefixes.slice(0, 3).map((usage) => `${(0,causes/* describePrefix */.YF)(usage)} has ${bytesOf(usage)}`);
+	return `${stopped}; of the ${bytesOf(part)} that it read, ${largest.join(', ')}`;
+};
 
+// EXTERNAL MODULE: ./src/report/diagnosis.ts
+var report_diagnosis = __webpack_require__(12471);
 // EXTERNAL MODULE: ./src/run/health/check.ts + 1 modules
 var check = __webpack_require__(94517);
 // EXTERNAL MODULE: ./src/run/health/host-collector.ts + 1 modules
@@ -11654,7 +11675,9 @@ var host_collector = __webpack_require__(46902);
 
 
 
+
 const WINDOW_MS = 5000;
+const QUICK_SCAN_MS = 3000;
 const guardDiagnosis = async ({ inputs: { desired } }, sites) => {
 	const { expectClusterId } = desired.health;
 	if (expectClusterId === '')
@@ -11723,10 +11746,14 @@ const readOneDatabase = async (run, sites, members) => {
 		const site = sites.find((one) => one.member === member.name && (0,host_site/* siteDataDir */.H1)(one) !== '');
 		if (site === undefined)
 			continue;
+		run.activity.set(`${member.name}: reading the database`);
 		const answer = await measureDatabase(site, member, (rows) => run.activity.set(`${member.name}: ${(0,health_format/* withCommas */.rX)(rows)} revisions read`));
 		run.signal.throwIfAborted();
 		if (!answer.ok) {
 			reasons.push(`${member.name}: ${answer.reason}`);
+			// The time limit is for the whole diagnosis.
+			if (answer.hasTimedOut)
+				break;
 			continue;
 		}
 		const isCurrent = member.role === 'follower' || member.role === 'leader';
@@ -11743,7 +11770,26 @@ const diagnose = (initialRun) => (0,run_sessions/* withLocatedMembers */.uA)(ini
 	// The database is read afterwards, so that reading it does not distort the members' measurements.
 	const health = await run.group(`Watch the members for ${(0,format/* formatAge */.nV)(WINDOW_MS)}`, () => checkOnce(run, sites));
 	const members = await examineMembers(run, sites, health.readings);
-	const { database, unchecked } = await run.group('Measure the keys', () => readOneDatabase(run, sites, members));
+	const findings = health.verdict.findings.filter((finding) => !isRefusedLogin(finding));
+	const diagnosisWith = ({ database, unchecked }) => {
+		const examination = {
+			windowMs: longestWindowMs(health.readings),
+			members,
+			alarms: [...new Set([...alarmsSeenByCheck(health), ...(database?.alarms ?? [])])],
+			...(database && { database }),
+			unchecked: [...unverified, ...uncheckedOnMembers(health.verdict, members), ...unchecked],
+		};
+		return (0,causes/* findCauses */.il)(examination, findings, run.inputs);
+	};
+	const { database, unchecked } = await run.group('Measure the keys', async () => {
+		// A slow scan must not hold back what is known already. A quick one would only print it twice.
+		const timer = setTimeout(() => {
+			run.ci.info('the scan of the database is still running; this is known so far:');
+			for (const line of (0,report_diagnosis/* earlyDiagnosisLines */.cz)(diagnosisWith({ unchecked: [] })))
+				run.ci.info(line);
+		}, QUICK_SCAN_MS);
+		return readOneDatabase(run, sites, members).finally(() => clearTimeout(timer));
+	});
 	if (database === undefined && members.every(({ dbSize }) => dbSize === undefined)) {
 		const { each, problems } = (0,src_failure/* listOfProblems */.wV)(members.map(({ name, why }) => ({ where: name, what: why || 'its service is not active' })));
 		throw new src_failure/* Failure */.HR({
@@ -11756,15 +11802,7 @@ const diagnose = (initialRun) => (0,run_sessions/* withLocatedMembers */.uA)(ini
 			kinds: ['no-member-answers'],
 		});
 	}
-	const examination = {
-		windowMs: longestWindowMs(health.readings),
-		members,
-		alarms: [...new Set([...alarmsSeenByCheck(health), ...(database?.alarms ?? [])])],
-		...(database && { database }),
-		unchecked: [...unverified, ...uncheckedOnMembers(health.verdict, members), ...unchecked],
-	};
-	const findings = health.verdict.findings.filter((finding) => !isRefusedLogin(finding));
-	const diagnosis = (0,causes/* findCauses */.il)(examination, findings, run.inputs);
+	const diagnosis = diagnosisWith({ ...(database && { database }), unchecked });
 	run.progress.diagnosis = { ...diagnosis, notes: [...diagnosis.notes, ...(health.verdict.notes ?? [])] };
 	run.progress.findings = (0,causes/* allFindings */.c4)(diagnosis, findings);
 });
@@ -13446,4 +13484,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e6293e22fb13cf5ee11c9199fb8dc277ca61c4da5e1453c2b2055c2330886e80') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8a3776fd9a3a563d743b0c4d75a898d1264c4283e6fb4af7e78ef0f93c444b00') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import fc from 'fast-check'
-import { afterAll, describe, expect, it } from 'vitest'
+import { afterAll, describe, expect, it, vi } from 'vitest'
 import { DEFAULT_TIMEOUTS } from '../../src/etcd/api/vital-signs.js'
 import { keySizesReader } from '../../src/etcd/storage/key-sizes.js'
 import { streamKeySizes } from '../../src/host/diagnosis.js'
@@ -168,22 +168,45 @@ describe.each(SHELLS)('key sizes read from the database file under $name', ({ ar
       }))
   })
 
-  it.skipIf(!existsSync('/proc/self/autogroup'))(
-    "are read in a low-priority autogroup, without changing the session's priority",
-    async () => {
-      writeFileSync(`${dataDir}/member/snap/db`, SAMPLE)
-      const awk = '#!/bin/sh\ncut -d" " -f2- /proc/self/autogroup /proc/$PPID/autogroup\n'
-      writeFileSync(`${dataDir}/awk`, awk, { mode: 0o755 })
-      const session = localSession(argv, { PATH: `${dataDir}:${process.env['PATH']}` })
-      const priorities = async (): Promise<readonly string[]> => {
-        const lines: string[] = []
-        await streamKeySizes(siteOf(session, { dataDir }), 0, (line) => lines.push(line))
-        return lines
-      }
-      // Without CAP_SYS_ADMIN, the kernel accepts one such change per 100 ms on the whole machine.
-      await expect.poll(priorities, { interval: 150, timeout: 10_000 }).toEqual(['nice 10', 'nice 0'])
-    },
-  )
+  it.skipIf(!existsSync('/proc/self/autogroup')).each([
+    ["in a low-priority autogroup, without changing the session's priority", 9999, 'nice 10'],
+    ['at the normal priority on an overloaded host', 0, 'nice 0'],
+  ])('are read %s', async (_, cores, priority) => {
+    writeFileSync(`${dataDir}/member/snap/db`, SAMPLE)
+    const awk = '#!/bin/sh\ncut -d" " -f2- /proc/self/autogroup /proc/$PPID/autogroup\n'
+    writeFileSync(`${dataDir}/awk`, awk, { mode: 0o755 })
+    writeFileSync(`${dataDir}/nproc`, `#!/bin/sh\necho ${cores}\n`, { mode: 0o755 })
+    const session = localSession(argv, { PATH: `${dataDir}:${process.env['PATH']}` })
+    const priorities = async (): Promise<readonly string[]> => {
+      const lines: string[] = []
+      await streamKeySizes(siteOf(session, { dataDir }), 0, (line) => lines.push(line))
+      return lines
+    }
+    // Without CAP_SYS_ADMIN, the kernel accepts one such change per 100 ms on the whole machine.
+    await expect.poll(priorities, { interval: 150, timeout: 10_000 }).toEqual([priority, 'nice 0'])
+  })
+
+  it('are read for at most five minutes, and the reason then lists the largest prefixes so far', async ({
+    onTestFinished,
+  }) => {
+    const site = siteOf(localSession(argv), { dataDir })
+    const run: typeof site.run = ({ stdout, timeoutMs }) => {
+      stdout!.write(`start\nrow 2 1048576 0 4 0 ${btoa('/a/1')}\n`)
+      const clock = vi
+        .spyOn(performance, 'now')
+        .mockReturnValue(performance.now() + Math.min(timeoutMs, 300_000))
+      onTestFinished(() => clock.mockRestore())
+      return Promise.reject(new Error('it did not end'))
+    }
+    const member = { name: 'etcd-1', role: 'follower', dbSize: 2 ** 33, ...DEFAULT_TIMEOUTS } as const
+    expect(await measureDatabase({ ...site, run }, member, () => {})).toEqual({
+      ok: false,
+      hasTimedOut: true,
+      reason: expect.stringMatching(
+        /^the scan was stopped after 5 min, .*; of the 1(?:\.0)? MiB that it read, .* has 1/,
+      ),
+    })
+  })
 
   it('cannot be read from a file that is not a database', () =>
     expect(read(Buffer.from('root:x:0:0\n'))).rejects.toThrow('the file is damaged'))

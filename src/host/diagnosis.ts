@@ -1,14 +1,16 @@
 /** Reads metrics and key sizes on a host. Nothing here writes, and no value of a key leaves the host. */
 import { Writable } from 'node:stream'
 import { type Member, portOf } from '../cluster/member.js'
-import { timeForBytes } from '../cluster/sizes.js'
+import { timeForDatabase } from '../cluster/sizes.js'
 import { clientFiles, asMemberPrefix, clientToolsOf } from './as-member.js'
 import { commandFailure } from './run-script.js'
 import { sh } from './scripts.js'
 import { siteDataDir, type Site, socketOnHost } from './site.js'
 
-/** The slowest read rate that the timeout allows for: a file of tiny keys on a busy host. */
-const MIN_BYTES_PER_SECOND = 512 * 1024
+/** Somebody is waiting for the diagnosis. An idle host scans 8 GB in less than this. */
+const MAX_SCAN_MS = 5 * 60_000
+
+export const scanLimitMs = (dbSize: number): number => Math.min(MAX_SCAN_MS, timeForDatabase(dbSize))
 
 /** No line of key-sizes.sh is longer than this. */
 const MAX_LINE_LENGTH = 8192
@@ -36,7 +38,7 @@ export const streamKeySizes = async (
     script: sh['key-sizes'],
     args: [`${siteDataDir(site)}/member/snap/db`],
     stdout,
-    timeoutMs: timeForBytes(dbSize, MIN_BYTES_PER_SECOND),
+    timeoutMs: scanLimitMs(dbSize),
   })
   if (result.code === 0) return
   throw commandFailure(site, 'could not read the database', result, {

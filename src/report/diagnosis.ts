@@ -205,6 +205,20 @@ const memberGridLines = (diagnosis: Diagnosis): Lines => {
   return groups.flatMap(render)
 }
 
+const findingLines = ({ findings }: Diagnosis): Lines =>
+  findings.flatMap(({ cause, evidence, next }) => [
+    [],
+    ...labelledLines('Cause', { text: cause, tone: 'bad' }),
+    ...(evidence ? labelledLines('Evidence', { text: evidence }) : []),
+    ...(next ? labelledLines('Next', { text: next }) : []),
+  ])
+
+/** Renders the findings and figures of the members, which are known before the scan of the database. */
+export const earlyDiagnosisLines = (diagnosis: Diagnosis): readonly string[] =>
+  [...memberGridLines(diagnosis), ...findingLines(diagnosis).slice(1)].map((pieces) =>
+    pieces.map(({ text }) => text).join(''),
+  )
+
 /** Renders a diagnosis for the log: the figures first, so that it ends with the findings. */
 export const diagnosisLines = ({ diagnosis }: Outcome): Lines => {
   if (diagnosis === undefined) return []
@@ -220,12 +234,7 @@ export const diagnosisLines = ({ diagnosis }: Outcome): Lines => {
     ...databaseFacts(diagnosis).flatMap(([label, text]) => labelledLines(label, { text })),
     ...faint('Note', [timeLegend(diagnosis), ...diagnosis.notes, SHARING_WARNING]),
     ...diagnosis.unchecked.flatMap((text) => labelledLines('Not checked', { text, tone: 'warning' })),
-    ...diagnosis.findings.flatMap(({ cause, evidence, next }) => [
-      [],
-      ...labelledLines('Cause', { text: cause, tone: 'bad' }),
-      ...(evidence ? labelledLines('Evidence', { text: evidence }) : []),
-      ...(next ? labelledLines('Next', { text: next }) : []),
-    ]),
+    ...findingLines(diagnosis),
     [],
   ]
 }

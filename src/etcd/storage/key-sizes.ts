@@ -147,7 +147,8 @@ const summarizeTotals = (totals: Totals, isConsistent: boolean): DatabaseContent
 
 /**
  * Returns a reader for a database of about `dbSize` bytes. Pass every line to `take`. `contents` then returns
- * the result, or undefined if the `end` line is missing. Only tests pass `maxTrackedKeys`.
+ * the result, or undefined if the `end` line is missing. `soFar` needs no such line. Only tests pass
+ * `maxTrackedKeys`.
  */
 export const keySizesReader = (dbSize: number, maxTrackedKeys = 1000 + dbSize / MIN_ROW_BYTES) => {
   let totals: Totals | undefined
@@ -172,5 +173,6 @@ export const keySizesReader = (dbSize: number, maxTrackedKeys = 1000 + dbSize / 
   }
   const contents = (): DatabaseContents | undefined =>
     totals && isConsistent !== undefined ? summarizeTotals(totals, isConsistent) : undefined
-  return { take, contents }
+  const soFar = (): DatabaseContents | undefined => totals && summarizeTotals(totals, false)
+  return { take, contents, soFar }
 }

@@ -1,16 +1,19 @@
 /** Gathers the figures that `diagnose` shows. It needs neither a leader nor a login to etcd. */
 import { lastFlag } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
+import { shortSize } from '../../cluster/sizes.js'
 import { type Answer, authenticationRefusal, type StatusEntry } from '../../cluster/status/answers.js'
 import type { DatabaseContents, MemberExamined } from '../../cluster/status/diagnosis.js'
 import { DEFAULT_TIMEOUTS, type MemberMetrics, timeoutsInSettings } from '../../etcd/api/vital-signs.js'
 import { keySizesReader } from '../../etcd/storage/key-sizes.js'
 import { errorClause, Failure } from '../../failure.js'
+import { describePrefix } from '../../health/causes.js'
 import { hostReading } from '../../health/host-readings.js'
 import type { MemberReadings } from '../../health/readings.js'
-import { streamKeySizes } from '../../host/diagnosis.js'
+import { scanLimitMs, streamKeySizes } from '../../host/diagnosis.js'
 import type { Site } from '../../host/site.js'
 import { visibleLine } from '../../text.js'
+import { formatAge } from '../../time/format.js'
 
 export const unknownMember = ({ name }: Member, why: string): MemberExamined => ({
   name,
@@ -81,17 +84,34 @@ export const measureDatabase = async (
   site: Site,
   { dbSize = LARGE_DATABASE }: MemberExamined,
   onRows: (rows: number) => void,
-): Promise<Answer<DatabaseContents>> => {
+): Promise<Answer<DatabaseContents> & { readonly hasTimedOut?: true }> => {
   const reader = keySizesReader(dbSize)
+  const end = performance.now() + scanLimitMs(dbSize)
   let rows = 0
   try {
     await streamKeySizes(site, dbSize, (line) => {
       reader.take(line)
-      if (++rows % 10_000 === 0) onRows(rows)
+      if (++rows % 1000 === 0) onRows(rows)
     })
   } catch (error) {
+    if (performance.now() >= end)
+      return {
+        ok: false,
+        reason: describeStoppedScan(scanLimitMs(dbSize), reader.soFar()),
+        hasTimedOut: true,
+      }
     return { ok: false, reason: (error instanceof Failure && error.facts.why) || errorClause(error) }
   }
   const value = reader.contents()
   return value ? { ok: true, value } : { ok: false, reason: 'the read was interrupted' }
+}
+
+/** A part of the file cannot tell live keys from history, but it shows which prefixes are large. */
+const describeStoppedScan = (limitMs: number, part: DatabaseContents | undefined): string => {
+  const stopped = `the scan was stopped after ${formatAge(limitMs)}, because the host is too busy`
+  if (!part?.prefixes.length) return stopped
+  const bytesOf = (usage: Pick<DatabaseContents, 'liveBytes' | 'historyBytes'>): string =>
+    shortSize(usage.liveBytes + usage.historyBytes)
+  const largest = part.prefixes.slice(0, 3).map((usage) => `${describePrefix(usage)} has ${bytesOf(usage)}`)
+  return `${stopped}; of the ${bytesOf(part)} that it read, ${largest.join(', ')}`
 }

@@ -11,6 +11,7 @@ import { readClusterId } from '../../observe/cluster-id.js'
 import { measureDatabase, examineMember, unknownMember } from '../../observe/health/examine.js'
 import { blockedFailure } from '../../plan/blocked.js'
 import { refusalByGuards } from '../../plan/guards/guards.js'
+import { earlyDiagnosisLines } from '../../report/diagnosis.js'
 import { formatAge } from '../../time/format.js'
 import { downMembers } from '../ending/why-it-failed.js'
 import { type Run, withDesired } from '../run.js'
@@ -19,6 +20,7 @@ import { assessHealth, type HealthResult } from './check.js'
 import { hostCollector } from './host-collector.js'
 
 const WINDOW_MS = 5000
+const QUICK_SCAN_MS = 3000
 
 /**
  * Checks `expect-cluster-id`, and returns what it could not check. Every member must be in the expected
@@ -133,12 +135,15 @@ const readOneDatabase = async (
   for (const member of ranked) {
     const site = sites.find((one) => one.member === member.name && siteDataDir(one) !== '')
     if (site === undefined) continue
+    run.activity.set(`${member.name}: reading the database`)
     const answer = await measureDatabase(site, member, (rows) =>
       run.activity.set(`${member.name}: ${withCommas(rows)} revisions read`),
     )
     run.signal.throwIfAborted()
     if (!answer.ok) {
       reasons.push(`${member.name}: ${answer.reason}`)
+      // The time limit is for the whole diagnosis.
+      if (answer.hasTimedOut) break
       continue
     }
     const isCurrent = member.role === 'follower' || member.role === 'leader'
@@ -163,9 +168,25 @@ export const diagnose = (initialRun: Run): Promise<void> =>
       checkOnce(run, sites),
     )
     const members = await examineMembers(run, sites, health.readings)
-    const { database, unchecked } = await run.group('Measure the keys', () =>
-      readOneDatabase(run, sites, members),
-    )
+    const findings = health.verdict.findings.filter((finding) => !isRefusedLogin(finding))
+    const diagnosisWith = ({ database, unchecked }: Pick<Examination, 'database' | 'unchecked'>) => {
+      const examination = {
+        windowMs: longestWindowMs(health.readings),
+        members,
+        alarms: [...new Set([...alarmsSeenByCheck(health), ...(database?.alarms ?? [])])],
+        ...(database && { database }),
+        unchecked: [...unverified, ...uncheckedOnMembers(health.verdict, members), ...unchecked],
+      }
+      return findCauses(examination, findings, run.inputs)
+    }
+    const { database, unchecked } = await run.group('Measure the keys', async () => {
+      // A slow scan must not hold back what is known already. A quick one would only print it twice.
+      const timer = setTimeout(() => {
+        run.ci.info('the scan of the database is still running; this is known so far:')
+        for (const line of earlyDiagnosisLines(diagnosisWith({ unchecked: [] }))) run.ci.info(line)
+      }, QUICK_SCAN_MS)
+      return readOneDatabase(run, sites, members).finally(() => clearTimeout(timer))
+    })
     if (database === undefined && members.every(({ dbSize }) => dbSize === undefined)) {
       const { each, problems } = listOfProblems(
         members.map(({ name, why }) => ({ where: name, what: why || 'its service is not active' })),
@@ -180,15 +201,7 @@ export const diagnose = (initialRun: Run): Promise<void> =>
         kinds: ['no-member-answers'],
       })
     }
-    const examination = {
-      windowMs: longestWindowMs(health.readings),
-      members,
-      alarms: [...new Set([...alarmsSeenByCheck(health), ...(database?.alarms ?? [])])],
-      ...(database && { database }),
-      unchecked: [...unverified, ...uncheckedOnMembers(health.verdict, members), ...unchecked],
-    }
-    const findings = health.verdict.findings.filter((finding) => !isRefusedLogin(finding))
-    const diagnosis = findCauses(examination, findings, run.inputs)
+    const diagnosis = diagnosisWith({ ...(database && { database }), unchecked })
     run.progress.diagnosis = { ...diagnosis, notes: [...diagnosis.notes, ...(health.verdict.notes ?? [])] }
     run.progress.findings = allFindings(diagnosis, findings)
   })

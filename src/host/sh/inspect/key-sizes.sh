@@ -26,8 +26,14 @@
 # Keep the database open, so that all reads see the same file even if a defragmentation replaces it.
 exec 3<"$1"
 run_at_low_priority() {
-  set -- nice -n 10 "$@"
   ! ionice -c 2 -n 7 true 2>/dev/null || set -- ionice -c 2 -n 7 "$@"
+  # With two waiting processes for each core, a low priority gets almost no CPU time, and one more process at
+  # the normal priority takes little from etcd.
+  if read -r load _ 2>/dev/null </proc/loadavg && cores=$(nproc 2>/dev/null) && [ "${load%.*}" -ge $((2 * cores)) ]; then
+    "$@"
+    return
+  fi
+  set -- nice -n 10 "$@"
   # Run in a new session with a low autogroup priority. The kernel divides CPU time among sessions first, and
   # `nice` applies only within a session.
   # shellcheck disable=SC2016 # the inner shell expands it
