@@ -7,13 +7,7 @@ import { EXAMPLE_WORKFLOWS } from './example-workflows.js'
 import { withFaultTable, withVisibilityTable } from './fault-table.js'
 import { gitlabTemplate } from './gitlab-template.js'
 import { node24Action } from './node24.js'
-import {
-  delayChart,
-  membersChart,
-  withBenchmarks,
-  withHeadline,
-  withPerformance,
-} from './performance-page.js'
+import { withBenchmarks, withHeadline, withPerformance } from './performance-page.js'
 import { reportSchema } from './report-schema.js'
 import { shellJson } from './shell-json.js'
 import { withUpgradePaths, withUpgradeRules } from './upgrade-tables.js'
@@ -37,8 +31,6 @@ export const GENERATED_FILES: Readonly<Record<string, (present: string) => strin
   'docs/inputs.md': (page) => withTables(page, yaml),
   'docs/inputs.zh-CN.md': (page) => withTables(page, yaml, chinese),
   'docs/performance.md': (page) => withPerformance(page, found),
-  'docs/pictures/growth-delay.svg': () => delayChart(found),
-  'docs/pictures/growth-members.svg': () => membersChart(found),
   'docs/report.schema.json': reportSchema,
   'docs/upgrading.md': withUpgradePaths,
   'node24/action.yml': () => node24Action(yaml),

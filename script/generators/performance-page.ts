@@ -12,7 +12,6 @@ import {
 import { count } from '../../src/text.js'
 import { formatDuration } from '../../src/time/format.js'
 import { between, table } from './between.js'
-import { type Line, lineChart } from './line-chart.js'
 
 const MADE = 'made from docs/performance.json by script/generate'
 
@@ -205,37 +204,3 @@ const setup = ({ date, machine, versions, minorVersions = versions, rounds, upgr
     `- Load average at the start: ${machine.load}${machine.load > 1 ? ' (the machine was also doing other work)' : ''}`,
     ...(machine.stolen ? [`- CPU steal time: ${machine.stolen}%`] : []),
   ].join('\n')
-
-/** Seconds of each case by the number of members. */
-export const membersChart = (result: Result): string =>
-  lineChart({
-    title: 'Duration by cluster size',
-    xTitle: 'members',
-    yTitle: 'seconds',
-    lines: linesBy(withoutDelay(result), ({ members }) => members),
-  })
-
-/** Seconds of each case, three members, by the round trip between runner and hosts. */
-export const delayChart = ({ measured }: Result): string =>
-  lineChart({
-    title: 'Duration by network latency, 3 members',
-    xTitle: 'round trip between runner and hosts, ms',
-    yTitle: 'seconds',
-    lines: linesBy(
-      measured.filter(({ rttMs }) => rttMs !== undefined),
-      ({ rttMs = 0 }) => rttMs,
-    ),
-  })
-
-const linesBy = (measured: readonly Measured[], x: (one: Measured) => number): readonly Line[] =>
-  (Object.keys(CASES) as Case[]).map((name) => ({
-    name: CASES[name],
-    points: measured
-      .filter((one) => one.case === name)
-      .map((one) => ({
-        x: x(one),
-        y: median(one.ours) / 1000,
-        least: Math.min(...one.ours) / 1000,
-        most: Math.max(...one.ours) / 1000,
-      })),
-  }))

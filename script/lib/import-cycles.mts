@@ -1,6 +1,6 @@
 /**
- * Fails if files of a directory (default: src) import each other in a cycle. oxlint's `import/no-cycle` does
- * not follow `import()`, which the bundle's lazy loading uses.
+ * Fails if files of a directory (default: src) import each other in a cycle. Unlike the linters' rules, this
+ * also follows `import()`, which the bundle's lazy loading uses.
  */
 import './uncaught-errors.js'
 import { readdirSync, readFileSync } from 'node:fs'
