@@ -9,6 +9,10 @@ import { LongestFirst } from './__tests__/longest-first.js'
 
 const tags = [{ name: 'long', description: 'Only script/test --long tries it.', skip: !IS_LONG_RUN }]
 
+/** The action declares `node20`, so tests run the bundle on that version (lab/node-binary.ts). */
+process.env['E2E_NODE'] ||= '20'
+const INSTALL_NODE = '__tests__/install-node.ts'
+
 type Own = NonNullable<Project['test']>
 
 /** Tests that need no hosts, and no network beyond loopback. */
@@ -18,7 +22,7 @@ const withoutHosts = (own: Own): Project => ({
     tags,
     // No test mocks a module or leaves anything behind in its process, so files share what was imported: to import it costs more than most tests.
     isolate: false,
-    globalSetup: ['__tests__/fresh-host-scripts.ts'],
+    globalSetup: ['__tests__/fresh-host-scripts.ts', own.globalSetup ?? []].flat(),
     setupFiles: ['__tests__/seed.ts', '__tests__/after-each-file.ts'],
     // Shells and servers are waited for much of the time; on two cores vitest itself would have one worker.
     maxWorkers: Math.max(3, availableParallelism()),
@@ -35,7 +39,7 @@ const onHosts = (own: Own): Project => ({
   test: {
     ...own,
     tags,
-    globalSetup: ['__tests__/e2e/support/global-setup.ts'],
+    globalSetup: [INSTALL_NODE, '__tests__/e2e/support/global-setup.ts'],
     // One lab a worker; with a lab of your own (E2E_LAB) one file after the other.
     maxWorkers: process.env['E2E_LAB'] === undefined ? LABS : 1,
     sequence: { groupOrder: 1 },
@@ -64,7 +68,7 @@ export default defineConfig({
         env: { ONLY_SHELL: 'dash' },
       }),
       withoutHosts({ name: 'bash', include: withShells, exclude: NOT_UNIT, env: { ONLY_SHELL: 'bash' } }),
-      withoutHosts({ name: 'slow', include: ['__tests__/slow/*.test.ts'] }),
+      withoutHosts({ name: 'slow', include: ['__tests__/slow/*.test.ts'], globalSetup: INSTALL_NODE }),
       onHosts({
         name: 'smoke',
         include: ['__tests__/e2e/smoke/*.test.ts'],

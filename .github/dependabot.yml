@@ -13,10 +13,14 @@ updates:
         exclude-patterns:
           [
             '@actions/*',
+            '@bufbuild/protobuf',
             '@scure/base',
             age-encryption,
+            diff,
+            fast-wrap-ansi,
             fastest-levenshtein,
             fzstd,
+            ipaddr.js,
             node-forge,
             node-ssh,
             ssh2,

@@ -7,4 +7,4 @@ rules:
         '*': hash-pin
   self-repository:
     # This audit requires `uses: $/…`, which actionlint rejects.
-    ignore: [campaign.yml, ci.yml, fleet.yml]
+    ignore: [campaign.yml, ci.yml, fleet.yml, release.yml]

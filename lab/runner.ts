@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
 import type { Readable } from 'node:stream'
 import { parse } from 'yaml'
+import { NODE } from './node-binary.js'
 
 /** The result of an action run, as a runner sees it. */
 export interface RunResult {
@@ -46,7 +47,7 @@ export interface StartOptions {
   readonly action?: string
   /** The directory of another bundle to run instead of ours. */
   readonly dist?: string
-  /** The Node.js binary to use. Defaults to `E2E_NODE`, or else this process's binary. */
+  /** The Node.js binary to use. Defaults to `NODE`. */
   readonly node?: string
   /** Called with each chunk of the log as it arrives. */
   readonly onText?: (text: string) => void
@@ -166,8 +167,6 @@ export const start = async (
     done: finish(),
   }
 }
-
-const NODE = process.env['E2E_NODE'] ?? process.execPath
 
 /**
  * Resolves an action's entry point relative to its metadata file. `E2E_DIST` overrides the bundle's

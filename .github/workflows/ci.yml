@@ -53,6 +53,9 @@ jobs:
       fail-fast: false
       matrix:
         node: ${{ fromJSON((github.event.repository.visibility == 'public' || vars.FULL_CI == 'true') && '[20, 24, 26]' || '[24]') }}
+    env:
+      # The Node that runs the bundle. GitHub runs `node20` actions on Node 24.
+      E2E_NODE: ${{ matrix.node }}
     steps:
       - name: Check out
         uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -61,8 +64,6 @@ jobs:
           fetch-depth: 0
       - name: Set up
         uses: ./.github/actions/set-up
-        with:
-          node: ${{ matrix.node }}
       - name: Test
         run: script/test
 

@@ -49,17 +49,19 @@ jobs:
       matrix:
         # GitHub runs `node20` actions on Node 24. Older runners and the CLI still use Node 20.
         node: [20, 24]
+    env:
+      E2E_NODE: ${{ matrix.node }}
     steps:
       - name: Check out
         uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
           fetch-depth: 0
-      - name: Set up Node
-        uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+      - name: Set up
+        uses: ./.github/actions/set-up
         with:
-          node-version: ${{ matrix.node }}
-          package-manager-cache: false
+          full: ${{ github.event.repository.visibility == 'public' || vars.FULL_CI == 'true' }}
+          cache: false
       - name: Lint, test, and check that dist/ is up to date
         run: script/test
       - name: All shards

@@ -65,10 +65,10 @@ describe('the container image', () => {
   })
 
   it('uses the Node version that the end-to-end tests use', () => {
-    const { dependencies } = JSON.parse(file('lab/node-versions/package.json')) as {
-      dependencies: Record<string, string>
+    const { devDependencies } = JSON.parse(file('lab/node-versions/package.json')) as {
+      devDependencies: Record<string, string>
     }
-    expect(lines).toContain(`FROM node:${dependencies['node26']!.split('@')[1]}-bookworm-slim`)
+    expect(lines).toContain(`FROM node:${devDependencies['node26']!.split('@')[1]}-bookworm-slim`)
   })
 
   it("starts the package's CLI under the name that GitLab jobs call", () => {

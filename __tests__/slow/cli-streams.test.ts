@@ -1,6 +1,7 @@
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { expect, it, onTestFinished } from 'vitest'
+import { NODE } from '../../lab/node-binary.js'
 import { OUTPUT_NAMES } from '../../src/report/outputs.js'
 import { quote } from '../../src/ssh/shell.js'
 import { startServer } from '../ssh/server.js'
@@ -15,7 +16,7 @@ const statusWithDefaultKey = async (args: readonly string[], variables = {}, ope
   const all = [operation, '--hosts=127.0.0.1', `--ssh-port=${server.port}`, '--health-timeout=1s', ...args]
   const options = { cwd: home, env: { PATH: process.env['PATH'], HOME: home, ...variables } }
   const streams = await new Promise<{ stdout: string; stderr: string; exitCode: unknown }>((resolve) => {
-    execFile(process.execPath, [pathOf('dist/index.js'), ...all], options, (error, stdout, stderr) =>
+    execFile(NODE, [pathOf('dist/index.js'), ...all], options, (error, stdout, stderr) =>
       resolve({ stdout, stderr, exitCode: error?.code }),
     )
   })

@@ -5,6 +5,7 @@ import { copyFile, cp, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { Encrypter, generateIdentity, identityToRecipient } from 'age-encryption'
 import { expect, it, onTestFinished } from 'vitest'
+import { NODE } from '../../lab/node-binary.js'
 import { SNAPSHOT } from '../etcd/snapshot.fixture.js'
 import { anyHost, asActionInputs, sshKey, type Texts } from '../inputs/setting.js'
 import { makeArchive, withTempDir, withServer } from '../runner/mirror.fixture.js'
@@ -16,7 +17,7 @@ const BUNDLE = pathOf('dist/index.js')
 const runBundle = (cwd: string, args: readonly string[], variables: Texts = {}): Promise<string> =>
   new Promise((resolve) => {
     const options = { cwd, env: { PATH: process.env['PATH'], HOME: cwd, ...variables }, timeout: 50_000 }
-    execFile(process.execPath, [BUNDLE, ...args], options, (_, stdout, stderr) => resolve(stdout + stderr))
+    execFile(NODE, [BUNDLE, ...args], options, (_, stdout, stderr) => resolve(stdout + stderr))
   })
 
 const runAction = (cwd: string, inputs: Texts, env: Texts = {}): Promise<string> => {
@@ -103,7 +104,7 @@ const downloadsAndRunsEtcdctl: Scenario = (directory) => {
 }
 
 const wrapsAtTerminal: Scenario = async (cwd) => {
-  const line = `stty cols 40; '${process.execPath}' '${BUNDLE}' clusters; true`
+  const line = `stty cols 40; '${NODE}' '${BUNDLE}' clusters; true`
   const env = { PATH: process.env['PATH'], HOME: cwd, NO_COLOR: '1' }
   writeFileSync(join(cwd, 'etcd-clusters.yml'), 'clusters: { blue: { versoin: 3.6.15 } }')
   const screen = execFileSync('script', ['-qec', line, '/dev/null'], { cwd, env, encoding: 'utf8' })
@@ -130,7 +131,7 @@ it.each(SCENARIOS)('dist/index.js can load and use the lazily loaded packages %j
 )
 
 const stderrOf = (bundle: string): string =>
-  spawnSync(process.execPath, [bundle, 'health'], { env: {}, encoding: 'utf8' }).stderr
+  spawnSync(NODE, [bundle, 'health'], { env: {}, encoding: 'utf8' }).stderr
 
 it('index.js reports that it needs the rest of dist/ if it is copied alone', () =>
   withTempDir(async (directory) => {

@@ -12,7 +12,7 @@ packages_missing() {
 
 packages_install() {
   local missing
-  command -v node >/dev/null || die "Node.js 20 or later is needed on PATH"
+  command -v node >/dev/null || die "Node.js 26 or later is needed on PATH"
   mapfile -t missing < <(packages_missing)
   [ ${#missing[@]} -gt 0 ] || return 0
   packages_add "${missing[@]}"

@@ -1,7 +1,8 @@
 /** Implements script/test, whose header documents the arguments. */
 import './uncaught-errors.js'
-import { execFileSync, spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
@@ -18,26 +19,50 @@ const LEAST_RECORDED_SECONDS = 10
 
 const parts: Part[] = [{ name: 'npm packages', seconds: Number(process.env['PACKAGES_SECONDS']), ok: true }]
 
-/** Runs a command, which may write its `Results` into RESULTS_FILE. */
+/** Creates a directory for a command, which may write its `Results` into RESULTS_FILE. */
+const prepare = () => {
+  const dir = mkdtempSync(join(tmpdir(), 'etcd-deploy-test-'))
+  const file = join(dir, 'results.json')
+  /** Returns the results if there are any, and removes the directory. */
+  const collect = (): Results | undefined => {
+    const text = existsSync(file) ? readFileSync(file, 'utf8') : undefined
+    rmSync(dir, { recursive: true })
+    return text === undefined ? undefined : { ...NOTHING, ...(JSON.parse(text) as Partial<Results>) }
+  }
+  return { dir, env: { ...process.env, RESULTS_FILE: file }, collect }
+}
+
+const secondsSince = (began: number): number => (performance.now() - began) / 1000
+
 const execute = (
   name: string,
   [program, ...words]: readonly string[],
   counted?: (ok: boolean) => Results,
 ): Part => {
   console.log(`\n== ${name}`)
-  const dir = mkdtempSync(join(tmpdir(), 'etcd-deploy-test-'))
-  const file = join(dir, 'results.json')
+  const { env, collect } = prepare()
   const began = performance.now()
-  const { status } = spawnSync(program!, words, {
-    stdio: 'inherit',
-    env: { ...process.env, RESULTS_FILE: file },
-  })
-  const ok = status === 0
-  const results = existsSync(file)
-    ? { ...NOTHING, ...(JSON.parse(readFileSync(file, 'utf8')) as Partial<Results>) }
-    : counted?.(ok)
-  rmSync(dir, { recursive: true })
-  return { name, seconds: (performance.now() - began) / 1000, ok, results }
+  const ok = spawnSync(program!, words, { stdio: 'inherit', env }).status === 0
+  return { name, seconds: secondsSince(began), ok, results: collect() ?? counted?.(ok) }
+}
+
+/**
+ * Starts a command at the lowest priority, so that it uses the CPU time that the other parts leave idle.
+ * Returns a function that waits for it, prints its output, and adds it to the summary with the time waited.
+ */
+const startInBackground = (name: string, command: readonly string[]): (() => Promise<boolean>) => {
+  const { dir, env, collect } = prepare()
+  const log = join(dir, 'log')
+  const output = openSync(log, 'w')
+  const ended = once(spawn('nice', ['-n19', ...command], { stdio: ['ignore', output, output], env }), 'exit')
+  return async () => {
+    console.log(`\n== ${name}`)
+    const began = performance.now()
+    const ok = (await ended)[0] === 0
+    console.log(readFileSync(log, 'utf8').trimEnd())
+    parts.push({ name, seconds: secondsSince(began), ok, results: collect() })
+    return ok
+  }
 }
 
 /** Runs a command, adds it to the summary, and returns whether it succeeded. */
@@ -106,12 +131,16 @@ const withoutHosts = ({ hasRoot }: Machine, name: string, ...projects: readonly 
   run(`${name}, as root`, ['script/as-root', ...command, ...files('--files-with-matches')])
 }
 
-/** Returns false if it stopped before the tests. */
-const defaultTier = (machine: Machine): boolean => {
-  if (!run('lint', ['script/lint']) || !setUp(machine)) return false
+/** The unit tests regenerate src/host/sh.json, so the check for stale files must not run beside them. */
+const FIRST_CHECKS = ['generated', 'types']
+
+/** Returns false if lint or the set-up failed. */
+const defaultTier = async (machine: Machine): Promise<boolean> => {
+  if (!run('lint', ['script/lint', ...FIRST_CHECKS]) || !setUp(machine)) return false
+  const finishLint = startInBackground('lint, beside the tests', ['script/lint', '--except', ...FIRST_CHECKS])
   withoutHosts(machine, 'unit', 'unit')
   withHosts(machine, 'smoke', 'script/as-root', ...VITEST, '--project=smoke')
-  return true
+  return finishLint()
 }
 
 const runShards = (machine: Machine, shards: readonly Shard[]): void => {
@@ -127,8 +156,8 @@ const runShards = (machine: Machine, shards: readonly Shard[]): void => {
   }
 }
 
-const everything = (machine: Machine): void => {
-  if (!defaultTier(machine)) return
+const everything = async (machine: Machine): Promise<void> => {
+  if (!(await defaultTier(machine))) return
   runShards(machine, SHARDS)
   for (const kind of ['roll', 'members', 'restore', 'tls', 'users'])
     withHosts(machine, `kill points: ${kind}`, 'script/kill-points', kind)
@@ -188,7 +217,7 @@ const recordSeconds = (): void => {
   writeFileSync(SECONDS_FILE, `${JSON.stringify(Object.fromEntries(kept), undefined, 2)}\n`)
 }
 
-const main = (): number => {
+const main = async (): Promise<number> => {
   let request: ReturnType<typeof readArguments>
   try {
     request = readArguments()
@@ -204,9 +233,9 @@ const main = (): number => {
   if (mode === 'changed') console.log(`The changes need these shards: ${shards.join(', ') || 'none'}.`)
   if (mode === 'long') process.env['E2E_LONG'] = '1'
 
-  if (mode === undefined) defaultTier(inspectMachine())
+  if (mode === undefined) await defaultTier(inspectMachine())
   else if (mode === 'unit') asCurrentUser('unit', [...VITEST, '--project=unit', ...words])
-  else if (mode === 'long' && words.length === 0) everything(inspectMachine())
+  else if (mode === 'long' && words.length === 0) await everything(inspectMachine())
   else if (shards.length > 0) runShards(inspectMachine(), shards)
 
   if (record) recordSeconds()
@@ -215,4 +244,4 @@ const main = (): number => {
   return ok ? 0 : 1
 }
 
-process.exitCode = main()
+process.exitCode = await main()

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
-import { nodeBinary } from '../../../lab/node-binary.js'
+import { NODE, nodeBinary } from '../../../lab/node-binary.js'
 import { run } from '../../../lab/runner.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { passed, shownLog } from '../support/shape.js'
@@ -24,11 +24,7 @@ afterAll(async () => {
 })
 
 /** Runs the action on host 1 with this much address space. */
-const runWithin = async (
-  gigabytes: number,
-  more: Readonly<Record<string, string>>,
-  program = process.env['E2E_NODE'] ?? process.execPath,
-) => {
+const runWithin = async (gigabytes: number, more: Readonly<Record<string, string>>, program = NODE) => {
   const node = join(tempDir, 'node')
   // Unlike dash, bash passes on variables with a hyphen in their name.
   await writeFile(node, `#!/bin/bash\nulimit -v ${gigabytes * 1024 * 1024}\nexec '${program}' "$@"\n`, {

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
+import { NODE } from '../../../lab/node-binary.js'
 import { BUNDLE, run } from '../../../lab/runner.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { shownLog } from '../support/shape.js'
@@ -67,7 +68,7 @@ test.each([
       'ssh-known-hosts': knownHosts,
     }
     const words = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)
-    await call(process.execPath, [BUNDLE, 'init', ...words], options)
+    await call(NODE, [BUNDLE, 'init', ...words], options)
     const steps = await readFile(join(keys, 'setup-main.txt'), 'utf8')
     await call('sh', ['-ec', steps.match(/^ {5}(?!.*\bgh )\S.*/gm)!.join('\n')], options)
     expect(await readFile(join(keys, 'etcd-deploy.pub'), 'utf8')).toMatch(new RegExp(`^${type} `))

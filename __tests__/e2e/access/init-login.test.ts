@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect, onTestFinished, test } from 'vitest'
+import { NODE } from '../../../lab/node-binary.js'
 import { BUNDLE } from '../../../lab/runner.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 
@@ -29,7 +30,7 @@ test('init, its setup steps and later commands use the keys that ~/.ssh/config h
       'Host db' 'HostName ${host}' 'User root' 'IdentityFile ${home}/.ssh/member' 'ProxyJump bastion' >.ssh/config`)
   await lab.command('user', '2', 'hop')
   await lab.on(2, `echo '${readFileSync(join(home, '.ssh/bastion.pub'), 'utf8')}' >~hop/.ssh/authorized_keys`)
-  const cli = (words: string): Promise<string> => sh(`cd repository; ${process.execPath} ${BUNDLE} ${words}`)
+  const cli = (words: string): Promise<string> => sh(`cd repository; ${NODE} ${BUNDLE} ${words}`)
   const inputs = await lab.inputs([1], VERSION)
   const release = ['version', 'download-base-url', 'archive-sha256'].map(
     (name) => `--${name}=${inputs[name]}`,

@@ -5,6 +5,7 @@ import { delimiter, join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
+import { NODE } from '../../../lab/node-binary.js'
 import { BUNDLE, run, type RunResult } from '../../../lab/runner.js'
 import { textOf } from '../../docs/pages.js'
 import { commandsOf, firstFile, workflowsOn } from '../../docs/quick-start.js'
@@ -102,7 +103,7 @@ test('the manual setup ends in a healthy cluster, whose keys the CLI finds', asy
   }
 
   const issue = [BUNDLE, 'health', 'production', `--client-certificates=app=${root}/app`]
-  await promisify(execFile)(process.execPath, issue, { cwd: here, env: { HOME: root } })
+  await promisify(execFile)(NODE, issue, { cwd: here, env: { HOME: root } })
   expect(await readdir(join(root, 'app'))).toContain('client.crt')
 })
 

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { NODE } from '../../../lab/node-binary.js'
 import { parseProgramArguments } from '../../../src/command-line/arguments.js'
 import { collectInputTexts } from '../../../src/inputs/source.js'
 import { olderAction } from '../support/older-action.js'
@@ -11,7 +12,7 @@ const releasedHelp = async (): Promise<string> => {
   try {
     const pages = [['--help'], ['help', 'inputs']]
     const bundle = join(older.options.dist, 'index.js')
-    return pages.map((args) => execFileSync(process.execPath, [bundle, ...args], { env: {} })).join('')
+    return pages.map((args) => execFileSync(NODE, [bundle, ...args], { env: {} })).join('')
   } finally {
     await older.remove()
   }

@@ -6,6 +6,7 @@ import { promisify } from 'node:util'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { mirrorDigests } from '../../../lab/lab.js'
+import { NODE } from '../../../lab/node-binary.js'
 import { run, type RunResult, type StartOptions } from '../../../lab/runner.js'
 import { TOKEN } from '../../forge/github-server.js'
 import { MERGE, PULL, startJob } from '../../forge/job.fixture.js'
@@ -51,7 +52,7 @@ const initRepository = async (ci: 'github' | 'github-review') => {
     'archive-sha256': mirrorDigests(lab),
     soak: '0s',
   }).map(([name, value]) => `--${name}=${value}`)
-  await execute(process.execPath, [join(released.dist, 'index.js'), 'init', 'production', ...flags], shell)
+  await execute(NODE, [join(released.dist, 'index.js'), 'init', 'production', ...flags], shell)
 
   const workflows = Object.fromEntries(
     ['', '-plan', '-health', '-backup'].map((suffix) => [

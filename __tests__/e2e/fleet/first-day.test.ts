@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { playFirstDay, type Scene } from '../../../lab/first-day.js'
+import { NODE } from '../../../lab/node-binary.js'
 import { BUNDLE } from '../../../lab/runner.js'
 import { COLUMNS, textOfLine } from '../../../lab/screen.js'
 import { firstDayPicture } from '../../../script/generators/terminal-picture.js'
@@ -63,5 +64,5 @@ test('the CLI takes a user from an empty repository through deploy, upgrade and 
   for (const file of files.trim().split('\n'))
     expect(readFileSync(join(repository, file), 'utf8'), file).not.toContain('PRIVATE KEY')
   const below = { cwd: join(repository, '.github'), env: {}, encoding: 'utf8' } as const
-  expect(execFileSync(process.execPath, [BUNDLE, 'completion', 'clusters'], below)).toBe('production\n')
+  expect(execFileSync(NODE, [BUNDLE, 'completion', 'clusters'], below)).toBe('production\n')
 }, 600_000)

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect, it, onTestFinished } from 'vitest'
 import { parseDocument } from 'yaml'
+import { NODE } from '../../../lab/node-binary.js'
 import { BUNDLE } from '../../../lab/runner.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { describeOnAct, pullRequestEvent, repositoryOnAct } from './runner.js'
@@ -41,7 +42,7 @@ describeOnAct('the workflows that init writes, on nektos/act', () => {
         }
         const words = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)
         const env = { PATH: process.env['PATH'], HOME: home }
-        return promisify(execFile)(process.execPath, [BUNDLE, 'init', ...words], { cwd: path, env })
+        return promisify(execFile)(NODE, [BUNDLE, 'init', ...words], { cwd: path, env })
       }
       /** Only the deploy workflow gets the CA key that init created. */
       const start = async (

@@ -12,6 +12,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
+import { NODE } from '../../../lab/node-binary.js'
 import { BUNDLE } from '../../../lab/runner.js'
 import { quote } from '../../../src/ssh/shell.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
@@ -25,7 +26,7 @@ type Answer = readonly [question: string, answer: string | (() => Promise<string
 
 /** Runs the CLI in the repository. With `answers` it gets a pseudo-terminal, and must ask every question. */
 const command = async (words: string, answers?: readonly Answer[], env = {}) => {
-  const line = `exec ${quote(process.execPath)} ${quote(BUNDLE)} ${words}`
+  const line = `exec ${quote(NODE)} ${quote(BUNDLE)} ${words}`
   const options = {
     cwd: repository,
     env: { PATH: process.env['PATH'], HOME: home, TERM: 'xterm', NO_COLOR: '1', ...env },

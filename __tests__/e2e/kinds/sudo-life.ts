@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
+import { NODE } from '../../../lab/node-binary.js'
 import { BUNDLE } from '../../../lab/runner.js'
 import { quote } from '../../../src/ssh/shell.js'
 import { initCluster, type OwnCluster, release } from '../smoke/own-cluster.js'
@@ -44,7 +45,7 @@ faillock --dir ${TALLIES} --user deployer | grep -c ' V$'; true`
 const etcdctl = (args: readonly string[], input = ''): string => {
   const env = { PATH: process.env['PATH'], HOME: tempDir }
   const options = { cwd: tempDir, env, input, encoding: 'utf8', timeout: 60_000 } as const
-  const { status, stdout, stderr } = spawnSync(process.execPath, [BUNDLE, 'etcdctl', '--', ...args], options)
+  const { status, stdout, stderr } = spawnSync(NODE, [BUNDLE, 'etcdctl', '--', ...args], options)
   expect(status, stderr).toBe(0)
   cluster.published.push(stderr)
   return stdout

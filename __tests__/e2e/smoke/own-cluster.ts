@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
+import { NODE } from '../../../lab/node-binary.js'
 import { BUNDLE, run, type RunResult } from '../../../lab/runner.js'
 import type { OperationName } from '../../../src/cluster/operations.js'
 import { brokenSafety } from '../../invariants/outside.js'
@@ -49,7 +50,7 @@ const init = async (lab: Lab, dir: string, given: Texts) => {
     'keys-dir': 'keys',
   }
   const { stdout, stderr } = await promisify(execFile)(
-    process.env['E2E_NODE'] ?? process.execPath,
+    NODE,
     [BUNDLE, 'init', ...Object.entries(flags).map(([name, value]) => `--${name}=${value}`)],
     { cwd: dir, env: { PATH: process.env['PATH'], HOME: dir } },
   )

@@ -3,6 +3,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
+import { NODE } from '../../../lab/node-binary.js'
 import { BUNDLE } from '../../../lab/runner.js'
 
 export interface Start {
@@ -43,10 +44,9 @@ export const startElsewhere = async ({
   onText,
 }: Start): Promise<ElsewhereResult> => {
   const dir = await mkdtemp(join(tmpdir(), 'etcd-deploy-elsewhere-'))
-  const program = process.env['E2E_NODE'] ?? process.execPath
   const [command = '', ...rest] = terminal
-    ? ['script', '-qec', `stty cols 60; ${program} ${bundle} ${words.join(' ')}`, '/dev/null']
-    : [program, bundle, ...words]
+    ? ['script', '-qec', `stty cols 60; ${NODE} ${bundle} ${words.join(' ')}`, '/dev/null']
+    : [NODE, bundle, ...words]
   try {
     for (const [path, text] of Object.entries(before)) {
       await mkdir(dirname(join(dir, path)), { recursive: true })

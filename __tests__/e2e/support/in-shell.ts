@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { NODE } from '../../../lab/node-binary.js'
 import { BUNDLE } from '../../../lab/runner.js'
 import { variableOf } from '../../../src/inputs/table.js'
 
@@ -25,7 +26,7 @@ export const inShell = async (
   }
   const install = `printf '#!/bin/sh\\nexec %s "$@"\\n' "$0" >etcd-deploy; chmod +x etcd-deploy`
   return new Promise<ShellResult>((resolve) => {
-    const words = ['-ec', `${install}\n${lines}`, `${process.execPath} ${BUNDLE}`]
+    const words = ['-ec', `${install}\n${lines}`, `${NODE} ${BUNDLE}`]
     const child = execFile('bash', words, { cwd: home, env, timeout: timeoutMs }, (_, stdout, stderr) =>
       resolve({ code: child.exitCode, stdout, stderr }),
     )

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { onTestFinished } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
+import { NODE } from '../../../lab/node-binary.js'
 import { BUNDLE } from '../../../lab/runner.js'
 
 /** Runs `init` for these hosts. Returns its output, the cluster file, the deploy workflow and the setup steps. */
@@ -13,7 +14,7 @@ export const initFor = async (lab: Lab, hosts = '', env: object = {}) => {
   onTestFinished(() => rm(cwd, { recursive: true, force: true }))
   const login = [`--ssh-private-key=@${lab.ssh.keyFile}`, `--ssh-known-hosts=@${lab.ssh.knownHostsFile}`]
   const { stdout } = await promisify(execFile)(
-    process.execPath,
+    NODE,
     [BUNDLE, 'init', `--hosts=${hosts}`, ...login, '--workflow=etcd.yml', '--keys-dir=keys'],
     { cwd, env: { PATH: process.env['PATH'], HOME: cwd, ...env } },
   )
