@@ -2743,7 +2743,7 @@ const clusterNamesToComplete = (env) => {
 const runCommandLine = async (commandLine) => {
 	const { command, argument } = commandLine;
 	if (command === 'replay') {
-		const { replayFile } = await Promise.all(/* import() | planner */[__webpack_require__.e(309), __webpack_require__.e(799), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 30050));
+		const { replayFile } = await Promise.all(/* import() | planner */[__webpack_require__.e(551), __webpack_require__.e(309), __webpack_require__.e(799), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 30050));
 		process.exitCode = replayFile(argument || undefined);
 	}
 	else if (command === 'etcdctl') {
@@ -2751,7 +2751,7 @@ const runCommandLine = async (commandLine) => {
 		await etcdctlCommand(commandLine);
 	}
 	else if (command === 'init') {
-		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(309), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 49947));
+		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(551), __webpack_require__.e(309), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 49947));
 		const { findRoute } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 61118));
 		const { findLoginForInit } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 38570));
 		process.exitCode = await init(commandLine, {
@@ -18486,7 +18486,8 @@ const withoutPaddingAndQuotes = (text) => {
 /* harmony export */   n0: function() { return /* binding */ looksSecret; },
 /* harmony export */   vf: function() { return /* binding */ looksLikeKeyLine; }
 /* harmony export */ });
-/* harmony import */ var _secret_text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94165);
+/* harmony import */ var node_querystring__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(41792);
+/* harmony import */ var node_querystring__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_querystring__WEBPACK_IMPORTED_MODULE_0__);
 
 const MAX_LAYERS = 3;
 const PRIVATE = /PRIVATE KEY|PRIVATEKEY---|---- BEGIN SSH2 ENC|PuTTY-User-Key-File|openssh-key-v1/i;
@@ -18511,10 +18512,15 @@ const matchesAnyLayer = (text, matches, layers) => {
 			possibleDecodings(text, joined).some((inside) => matchesAnyLayer(inside, matches, layers - 1))));
 };
 const SEPARATORS = /\\{1,16}[nrt]|[\s"'`\\]+/g;
-const joinAndPercentDecode = (given) => (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_0__/* .repeatUntilStable */ .$h)(given, (text) => (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_0__/* .decodePercentEscapes */ .yQ)(text.replace(SEPARATORS, '')));
+const decodePercentEscapes = (text) => (0,node_querystring__WEBPACK_IMPORTED_MODULE_0__.unescape)(/BEGIN\+[A-Z]/.test(text) ? text.replaceAll('+', ' ') : text);
+const MAX_ROUNDS = 12;
+const joinAndPercentDecode = (text, rounds = MAX_ROUNDS) => {
+	const joined = decodePercentEscapes(text.replace(SEPARATORS, ''));
+	return joined === text || rounds === 1 ? joined : joinAndPercentDecode(joined, rounds - 1);
+};
 const possibleDecodings = (text, joined) => {
 	// A blank may also be what separates the encoded text from a word before it.
-	const texts = [joined, (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_0__/* .decodePercentEscapes */ .yQ)(text)];
+	const texts = [joined, decodePercentEscapes(text)];
 	const runs = [...new Set(texts.flatMap((each) => each.match(/[A-Za-z0-9+/_=-]{32,}/g) ?? []))];
 	return runs.flatMap((run) => [
 		...base64Candidates(run).map((code) => Buffer.from(code, 'base64').toString('latin1')),
@@ -20620,7 +20626,7 @@ var secret_text = __webpack_require__(94165);
 
 const IDENTITY = /AGE-SECRET-KEY-(?:PQ-)?1[A-Z0-9]{1,58}/gi;
 const ageIdentitiesIn = (text) => {
-	const plain = (0,secret_text/* decodeLayers */.pI)(text, (layer) => layer.search(IDENTITY) >= 0).at(-1) ?? text;
+	const plain = (0,secret_text/* plainOrBase64 */.NA)(text, (form) => form.search(IDENTITY) >= 0);
 	return (plain.match(IDENTITY) ?? []).map((identity) => identity.toUpperCase());
 };
 const parseAgeIdentities = (text) => {
@@ -20824,55 +20830,38 @@ const FALLBACK_RULE = 'is the fallback for an empty value; check that the variab
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $h: function() { return /* binding */ repeatUntilStable; },
-/* harmony export */   Jr: function() { return /* binding */ pemLayers; },
+/* harmony export */   AP: function() { return /* binding */ decodeKeyFile; },
+/* harmony export */   NA: function() { return /* binding */ plainOrBase64; },
 /* harmony export */   Oe: function() { return /* binding */ passwordLinesIn; },
 /* harmony export */   mE: function() { return /* binding */ cleanPem; },
-/* harmony export */   pI: function() { return /* binding */ decodeLayers; },
 /* harmony export */   qW: function() { return /* binding */ whyNotPem; },
-/* harmony export */   xF: function() { return /* binding */ MAX_PASSWORD_LINES; },
-/* harmony export */   yQ: function() { return /* binding */ decodePercentEscapes; }
+/* harmony export */   xF: function() { return /* binding */ MAX_PASSWORD_LINES; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48992);
+/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
+/* harmony import */ var _looks_secret_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77190);
 
 
-const MAX_LAYERS = 12;
-const WRAPPING = /[\s\u200b-\u200d\u2060\ufeff"'`\u2018-\u201d>|,{}\\]/g;
-const ASSIGNMENT = /^(?:[\w+-]{1,80}[:=]){1,4}(?=\w)/;
-const decodeLayers = (given, matches) => {
-	const layers = [given];
-	for (let text = given; layers.length <= MAX_LAYERS;) {
-		const plain = decodeAllEscapes(text);
-		if (plain !== text)
-			layers.push(plain);
-		if (matches(plain))
-			return layers;
-		const base64 = compactBase64(plain).replace(ASSIGNMENT, '');
-		if (!/^[A-Za-z0-9+/_-]{8,}={0,2}$/.test(base64))
-			break;
-		text = Buffer.from(base64, 'base64').toString('utf8');
-		layers.push(text);
-	}
-	return layers.some(matches) ? layers : [given];
+
+
+const PEM_BEGIN = '-----BEGIN ';
+const USE_PLAIN_FILE = 'set the unchanged contents of the file, or their base64';
+const withoutWhitespace = (text) => text.replace(/\s/g, '');
+const plainOrBase64 = (given, matches) => {
+	if (matches(given))
+		return given;
+	const decoded = Buffer.from(withoutWhitespace(given), 'base64').toString();
+	return matches(decoded) ? decoded : given;
 };
-const compactBase64 = (lines) => repeatUntilStable(lines, (text) => decodePercentEscapes(text.replace(WRAPPING, '')));
-const decodeAllEscapes = (given) => repeatUntilStable(given, (text) => decodePercentEscapes(decodeBackslashEscapes(text)));
-const repeatUntilStable = (given, change) => {
-	let text = given;
-	for (let round = 0; round < MAX_LAYERS; round++) {
-		const before = text;
-		text = change(text);
-		if (text === before)
-			break;
-	}
-	return text;
-};
-const decodeBackslashEscapes = (text) => text.replace(/\\{1,16}(?:u([0-9a-fA-F]{4})|([nrt/]))/g, (_, code, letter) => code === undefined ? (ESCAPED[letter] ?? '') : String.fromCharCode(parseInt(code, 16)));
-const ESCAPED = { n: '\n', r: '\r', t: '\t', '/': '/' };
-const decodePercentEscapes = (text) => {
-	const isForm = /BEGIN\+[A-Z]/.test(text);
-	return (isForm ? text.replaceAll('+', ' ') : text).replace(/(?:%[0-9A-F]{2})+/gi, (bytes) => Buffer.from(bytes.replaceAll('%', ''), 'hex').toString('utf8'));
+const decodeKeyFile = (given) => plainOrBase64(given, (text) => text.includes(PEM_BEGIN) || text.includes('PuTTY-User-Key-File-'));
+const cleanPem = (given) => {
+	const text = decodeKeyFile(given);
+	const blocks = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .readPem */ .Je)(text);
+	if (blocks.length > 0 && blocks.every(({ damage, encrypted }) => damage === undefined && !encrypted))
+		return blocks.map(({ label, der }) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .writePem */ .I6)(label, der)).join('');
+	const lines = text.trim().split(/\r\n|\r|\n/);
+	return lines.map((line) => line.trim()).join('\n');
 };
 const whyNotPem = (text) => COMMON_MISTAKES.find(([matches]) => matches(text))?.[1];
 const COMMON_MISTAKES = [
@@ -20881,7 +20870,7 @@ const COMMON_MISTAKES = [
 		'is a PuTTY key (.ppk); export it in PuTTYgen with "Conversions", "Export OpenSSH key"',
 	],
 	[
-		(text) => /^-----BEGIN SSH2 (?!PUBLIC)/.test(text),
+		(text) => /^---- BEGIN SSH2 (?!PUBLIC)/.test(text),
 		`is a private key in the format of ssh.com; convert it with "${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `ssh-keygen -i -f FILE`}"`,
 	],
 	[
@@ -20893,69 +20882,25 @@ const COMMON_MISTAKES = [
 		'is the path of a file; set the contents of that file instead',
 	],
 	[
-		(text) => /^(?:MII|b3BlbnNzaC1rZXktdjE)[A-Za-z0-9+/]{40,}={0,2}$/.test(compactBase64(text)),
+		(text) => /^(?:MII|b3BlbnNzaC1rZXktdjE)[A-Za-z0-9+/]{40,}={0,2}$/.test(withoutWhitespace(text)),
 		'is PEM without its BEGIN and END lines; set the whole file, including them',
 	],
+	[
+		(text) => text.includes('BEGIN') && /\\[nr]|%0A/i.test(text),
+		`has escapes such as \\n or %0A instead of line breaks; ${USE_PLAIN_FILE}`,
+	],
+	[
+		(text) => !text.includes(PEM_BEGIN) && /BEGIN\s[A-Z]/.test(text),
+		`has a damaged BEGIN line; ${USE_PLAIN_FILE}`,
+	],
+	[
+		(text) => !text.includes(PEM_BEGIN) && (0,_looks_secret_js__WEBPACK_IMPORTED_MODULE_2__/* .containsPem */ .aF)(text),
+		`is encoded more than once, or is not base64 of a PEM file; ${USE_PLAIN_FILE}`,
+	],
 ];
-const cleanPem = (given) => {
-	const text = pemLayers(given).at(-1) ?? given;
-	const blocks = findPemBlocks(text);
-	if (blocks.length > 0)
-		return blocks.map(formatPemBlock).filter(isNotRepeatedKey).join('');
-	const putty = text.indexOf(PUTTY);
-	return putty < 0 ? text.replaceAll('\ufeff', '').trim() : cleanPuttyLines(text.slice(putty));
-};
-const pemLayers = (given) => decodeLayers(given, (text) => text.includes(PUTTY) || findPemBlocks(text).length > 0);
-const PUTTY = 'PuTTY-User-Key-File-';
-const DASHES = '-----';
-const findPemBlocks = (given) => {
-	const text = given.replaceAll('\ufeff', '');
-	if (!text.includes('BEGIN'))
-		return [];
-	const blocks = [];
-	let open;
-	const close = (ended) => {
-		if (open !== undefined)
-			blocks.push({ ...open, ended });
-		open = undefined;
-	};
-	// Joined lines merge their dashes, so a run of them may end one line and start the next.
-	const pieces = text.replace(/[-\u2010-\u2015\u2212]{2,}|[\u2013-\u2015]/g, DASHES).split(DASHES);
-	for (const piece of pieces.slice(1)) {
-		const [, word, label = ''] = /^(BEGIN|END) ([A-Z0-9 ]{1,64})$/.exec(piece.split(WRAPPING).filter(Boolean).join(' ')) ?? [];
-		if (word === 'BEGIN') {
-			close(false);
-			open = { label: label.trim(), body: '' };
-		}
-		else if (word === 'END' && open?.label === label.trim())
-			close(true);
-		else if (open !== undefined)
-			open.body += piece;
-	}
-	close(false);
-	return blocks;
-};
-const PROC_TYPE = /Proc-Type:\s*4,\s*ENCRYPTED/;
-const DEK_INFO = /DEK-Info:\s*(DES[A-Z0-9-]*),\s*([0-9A-F]{16})|DEK-Info:\s*([A-Z0-9-]+),\s*([0-9A-F]{32})/i;
-const formatPemBlock = ({ label, body, ended }) => {
-	const [, des, desIv, other, otherIv] = DEK_INFO.exec(body) ?? [];
-	const headers = PROC_TYPE.test(body)
-		? ['Proc-Type: 4,ENCRYPTED', `DEK-Info: ${des ?? other},${desIv ?? otherIv}`, '']
-		: [];
-	const lines = compactBase64(body.replace(PROC_TYPE, '').replace(DEK_INFO, '')).match(/.{1,64}/g) ?? [];
-	const end = ended ? [`${DASHES}END ${label}${DASHES}`] : [];
-	return [`${DASHES}BEGIN ${label}${DASHES}`, ...headers, ...lines, ...end, ''].join('\n');
-};
-const isNotRepeatedKey = (block, index, all) => !/BEGIN [A-Z0-9 ]*PRIVATE KEY-/.test(block) || all.indexOf(block) === index;
-const cleanPuttyLines = (text) => `${text
-	.replaceAll('\r', '')
-	.split('\n')
-	.map((line) => (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .trimEndMatching */ .ff)((0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .trimStartMatching */ .Ww)(line, /[\s"'>|]/), /[\s"']/))
-	.filter((line) => line !== '')
-	.join('\n')}\n`;
 const MAX_PASSWORD_LINES = 1000;
 const passwordLinesIn = (text) => text.split(/\r\n|\r|\n/, MAX_PASSWORD_LINES + 1).flatMap((whole, index) => {
-	const [name, password] = (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .splitOnce */ .E2)(whole, '=').map((part) => part.trim());
+	const [name, password] = (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .splitOnce */ .E2)(whole, '=').map((part) => part.trim());
 	return whole.trim() === '' || name.startsWith('#') ? [] : { line: index + 1, name, password };
 });
 
@@ -21002,7 +20947,9 @@ const normalBaseUrl = (text) => {
 	return parsed.ok ? parsed.value : '';
 };
 const secretTexts = (read) => {
-	const encodings = [..._table_js__WEBPACK_IMPORTED_MODULE_6__/* .MASKED_INPUTS */ .wx].map(read).flatMap((given) => [...(0,_secret_text_js__WEBPACK_IMPORTED_MODULE_4__/* .pemLayers */ .Jr)(given), (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_4__/* .cleanPem */ .mE)(given)]);
+	const encodings = [..._table_js__WEBPACK_IMPORTED_MODULE_6__/* .MASKED_INPUTS */ .wx]
+		.map(read)
+		.flatMap((given) => [given, (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_4__/* .decodeKeyFile */ .AP)(given), (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_4__/* .cleanPem */ .mE)(given)]);
 	// A key in the wrong input is still a secret.
 	const misplacedKeys = _table_js__WEBPACK_IMPORTED_MODULE_6__/* .INPUT_NAMES */ .Qh.filter((input) => !_table_js__WEBPACK_IMPORTED_MODULE_6__/* .MASKED_INPUTS */ .wx.has(input))
 		.map(read)
@@ -21354,19 +21301,9 @@ const readTextFile = (path) => {
 		(0,external_node_fs_.closeSync)(file);
 	}
 };
-const NO_TEXT = 'not a text file, but a spreadsheet, an archive or the like; save it as text, in UTF-8';
-const decodeUtf8OrUtf16 = (bytes) => {
-	const [first, second] = bytes;
-	// Without a byte order mark, UTF-16 shows in the zero byte next to an ASCII letter.
-	if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0))
-		return bytes.toString('utf16le');
-	if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) {
-		return Buffer.from(bytes.subarray(0, bytes.length - (bytes.length % 2)))
-			.swap16()
-			.toString('utf16le');
-	}
-	return bytes.toString('utf8');
-};
+const NO_TEXT = 'not a text file, or UTF-16 without a byte order mark; save it as text, in UTF-8';
+const ENCODING_OF_MARK = { fffe: 'utf-16le', feff: 'utf-16be' };
+const decodeUtf8OrUtf16 = (bytes) => new TextDecoder(ENCODING_OF_MARK[bytes.toString('hex', 0, 2)], { ignoreBOM: true }).decode(bytes);
 const userKnownHosts = (env, readFile) => {
 	const path = (0,tilde/* expandTilde */.X)('~/.ssh/known_hosts', env);
 	try {
@@ -21425,7 +21362,7 @@ const userKnownHosts = (env, readFile) => {
 const cleanKnownHosts = (given) => {
 	if (isUsableKnownHosts(given) && !hasJoinedLines(given))
 		return given;
-	const decoded = (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_10__/* .decodeLayers */ .pI)(given, hasHostKey).at(-1) ?? given;
+	const decoded = (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_10__/* .plainOrBase64 */ .NA)(given, hasHostKey);
 	const lines = splitJoinedLines((0,_text_js__WEBPACK_IMPORTED_MODULE_12__/* .trimMatching */ .il)(decoded, /[\s"'\ufeff]/));
 	if (isUsableKnownHosts(lines))
 		return lines;
@@ -21539,6 +21476,8 @@ const describeInvalidLines = (text, problems, validCount) => {
 	const lines = text.split(/\r\n|\n|\r/);
 	if (problems.length > 0 && problems.every(({ line }) => FINGERPRINT.test(lines[line - 1] ?? '')))
 		return ['contains fingerprints instead of keys; use the lines of known_hosts, as ssh-keyscan prints them'];
+	if (problems.length > 0 && validCount === 0 && /\\n|%0A|%20/i.test(text))
+		return ['has escapes such as \\n or %20; use the lines of known_hosts, as ssh-keyscan prints them'];
 	if (validCount === 0 && problems.length > 3)
 		return [`has no host key in any of its ${problems.length} lines: ${problems[0].problem}`];
 	return problems.map(({ line, problem }) => `has a line ${line} that cannot be read: ${problem}`);
@@ -21571,7 +21510,7 @@ const readProxyCommand = (form, jumps, targets) => {
 	return command;
 };
 const isSshCertificate = (text) => (0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_4__/* .readSshCertificate */ .e)(text) !== undefined;
-const cleanSshCertificate = (given) => (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_10__/* .decodeLayers */ .pI)(given, isSshCertificate).at(-1) ?? given;
+const cleanSshCertificate = (given) => (0,_secret_text_js__WEBPACK_IMPORTED_MODULE_10__/* .plainOrBase64 */ .NA)(given, isSshCertificate);
 const checkSshCertificate = (form, now) => {
 	const given = form.text('ssh-certificate');
 	if (given === '')
@@ -24465,22 +24404,27 @@ const hasKeyCertSign = (keyUsage) => (((0,_der_js__WEBPACK_IMPORTED_MODULE_1__/*
 /* harmony export */   zM: function() { return /* binding */ boolean; }
 /* harmony export */ });
 /* unused harmony exports utf8, printable, textOf, SUBJECT_ATTRIBUTES */
-/* harmony import */ var node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(27357);
-/* harmony import */ var node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77030);
-/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+/* harmony import */ var ipaddr_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48280);
+/* harmony import */ var ipaddr_js__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(ipaddr_js__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(27357);
+/* harmony import */ var node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1__);
+/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77030);
+/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_2__);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
+
+
 
 
 
 // Only the ASN.1 part of node-forge is imported, because the rest would slow down every start.
-const { UNIVERSAL, CONTEXT_SPECIFIC } = (node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_0___default().Class);
-const { Type } = (node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_0___default());
+const { UNIVERSAL, CONTEXT_SPECIFIC } = (node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1___default().Class);
+const { Type } = (node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1___default());
 const toBinaryString = (bytes) => Buffer.from(bytes).toString('latin1');
-const universal = (type, value) => node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_0___default().create(UNIVERSAL, type, false, value);
-const sequence = (...items) => node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_0___default().create(UNIVERSAL, Type.SEQUENCE, true, [...items]);
-const set = (...items) => node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_0___default().create(UNIVERSAL, Type.SET, true, [...items]);
-const oid = (dotted) => universal(Type.OID, node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_0___default().oidToDer(dotted).getBytes());
+const universal = (type, value) => node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1___default().create(UNIVERSAL, type, false, value);
+const sequence = (...items) => node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1___default().create(UNIVERSAL, Type.SEQUENCE, true, [...items]);
+const set = (...items) => node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1___default().create(UNIVERSAL, Type.SET, true, [...items]);
+const oid = (dotted) => universal(Type.OID, node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1___default().oidToDer(dotted).getBytes());
 const derInteger = (bytes) => universal(Type.INTEGER, toBinaryString(bytes));
 const boolean = (value) => universal(Type.BOOLEAN, value ? '\xff' : '\x00');
 const nullValue = () => universal(Type.NULL, '');
@@ -24489,15 +24433,15 @@ const bits = (bytes, unused = 0) => universal(Type.BITSTRING, String.fromCharCod
 const utf8 = (text) => universal(Type.UTF8, toBinaryString(Buffer.from(text, 'utf8')));
 const printable = (text) => universal(Type.PRINTABLESTRING, text);
 const ia5 = (text) => universal(Type.IA5STRING, text);
-const explicit = (tag, inner) => node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_0___default().create(CONTEXT_SPECIFIC, tag, true, [inner]);
-const implicit = (tag, bytes) => node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_0___default().create(CONTEXT_SPECIFIC, tag, false, toBinaryString(bytes));
+const explicit = (tag, inner) => node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1___default().create(CONTEXT_SPECIFIC, tag, true, [inner]);
+const implicit = (tag, bytes) => node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1___default().create(CONTEXT_SPECIFIC, tag, false, toBinaryString(bytes));
 const time = (date) => date.getUTCFullYear() < 2050
-	? universal(Type.UTCTIME, node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_0___default().dateToUtcTime(date))
-	: universal(Type.GENERALIZEDTIME, node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_0___default().dateToGeneralizedTime(date));
-const encodeDer = (node) => Buffer.from(node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_0___default().toDer(node).getBytes(), 'latin1');
+	? universal(Type.UTCTIME, node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1___default().dateToUtcTime(date))
+	: universal(Type.GENERALIZEDTIME, node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1___default().dateToGeneralizedTime(date));
+const encodeDer = (node) => Buffer.from(node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1___default().toDer(node).getBytes(), 'latin1');
 // The published types know only `strict`; without the other two, forge guesses that some BIT STRINGs hold
 // more ASN.1.
-const fromDer = (node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_0___default().fromDer);
+const fromDer = (node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1___default().fromDer);
 const decodeDer = (bytes) => fromDer(toBinaryString(bytes), { strict: true, parseAllBytes: true, decodeBitStrings: false });
 const childrenOf = (node) => node !== undefined && typeof node.value !== 'string' ? node.value : [];
 const contentOf = (node) => node !== undefined && typeof node.value === 'string' ? Buffer.from(node.value, 'latin1') : Buffer.alloc(0);
@@ -24508,7 +24452,7 @@ const textOf = (node) => {
 		return node.value;
 	return contentOf(node).toString(node.type === Type.UTF8 ? 'utf8' : 'latin1');
 };
-const oidOf = (node) => node !== undefined && typeof node.value === 'string' ? node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_0___default().derToOid(node.value) : '';
+const oidOf = (node) => node !== undefined && typeof node.value === 'string' ? node_forge_lib_asn1_js__WEBPACK_IMPORTED_MODULE_1___default().derToOid(node.value) : '';
 const hasContextTag = (node, tag) => node.tagClass === CONTEXT_SPECIFIC && node.type === tag;
 const isTrue = (node) => node?.tagClass === UNIVERSAL && node.type === Type.BOOLEAN && contentOf(node)[0] !== 0;
 const defineSubjectAttribute = (dotted, max, encode = utf8, form = /^[^\p{Cc}\p{Cs}]+$/u, rule = 'no control characters') => ({ oid: dotted, encode, max, form, rule });
@@ -24544,7 +24488,7 @@ const checkSubject = (subject) => subject.flatMap(([name, value]) => {
 const encodeName = (subject) => {
 	const problems = checkSubject(subject);
 	if (problems.length > 0) {
-		throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({ what: 'cannot create a certificate with this subject', why: problems.join('; ') });
+		throw new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({ what: 'cannot create a certificate with this subject', why: problems.join('; ') });
 	}
 	return sequence(...subject.flatMap(([name, value]) => {
 		const known = attributeNamed(name);
@@ -24583,28 +24527,13 @@ const SIGNATURE = {
 };
 const TAG_DNS = 2;
 const TAG_IP = 7;
-const ipOctets = (text) => {
-	if ((0,node_net__WEBPACK_IMPORTED_MODULE_1__.isIPv4)(text))
-		return Buffer.from(text.split('.').map(Number));
-	if (!(0,node_net__WEBPACK_IMPORTED_MODULE_1__.isIPv6)(text) || text.includes('%'))
-		return undefined;
-	// The URL parser writes the last 32 bits in hexadecimal, whichever way they came.
-	const [head = '', tail = ''] = new URL(`http://[${text}]`).hostname.slice(1, -1).split('::');
-	const left = head.split(':').filter(Boolean);
-	const right = tail.split(':').filter(Boolean);
-	const groups = [...left, ...Array(8 - left.length - right.length).fill('0'), ...right];
-	const octets = Buffer.alloc(16);
-	groups.forEach((group, index) => octets.writeUInt16BE(parseInt(group, 16), index * 2));
-	return octets;
-};
-const ipText = (octets) => {
-	if (octets.length === 4)
-		return octets.join('.');
-	const hex = Buffer.from(octets).toString('hex');
-	if (octets.length !== 16)
-		return hex;
-	return new URL(`http://[${(hex.match(/.{4}/g) ?? []).join(':')}]`).hostname.slice(1, -1);
-};
+const ipOctets = (text) => (0,node_net__WEBPACK_IMPORTED_MODULE_2__.isIP)(text) === 0 || text.includes('%')
+	? undefined
+	: // ipaddr.js would read `::1.2.3.4` as `::ffff:1.2.3.4`.
+		Buffer.from(ipaddr_js__WEBPACK_IMPORTED_MODULE_0___default().parse((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .canonicalAddress */ .Z5)(text)).toByteArray());
+const ipText = (octets) => octets.length === 4 || octets.length === 16
+	? ipaddr_js__WEBPACK_IMPORTED_MODULE_0___default().fromByteArray([...octets]).toString()
+	: Buffer.from(octets).toString('hex');
 const splitSansByKind = (names) => {
 	const dns = new Set();
 	const ips = new Set();
@@ -24636,7 +24565,7 @@ const decodeSans = (node) => {
 		ips: names.filter((name) => hasContextTag(name, TAG_IP)).map((name) => ipText(contentOf(name))),
 	};
 };
-const invalidNameFailure = (name, why) => new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({ what: `cannot put "${name}" into a certificate`, why });
+const invalidNameFailure = (name, why) => new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({ what: `cannot put "${name}" into a certificate`, why });
 
 
 /***/ }),
@@ -37110,7 +37039,7 @@ const isClusterStopped = async ({ inputs: { desired } }, sites) => {
 /* harmony export */ });
 // The bundler puts the planner into files of its own, which a health check does not load. A static import
 // from the code that loads it would undo that.
-const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require__.e(309), __webpack_require__.e(799), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 2473));
+const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require__.e(551), __webpack_require__.e(309), __webpack_require__.e(799), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 2473));
 
 
 /***/ }),
@@ -37123,7 +37052,7 @@ const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require_
 /* harmony export */ });
 // The bundler puts the executors into separate files, which neither a health check nor a deploy with nothing
 // to change loads. The deploy loop calls this loader, so it cannot be in lazy.ts, which loads that loop.
-const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(309), __webpack_require__.e(799), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 6425));
+const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(551), __webpack_require__.e(309), __webpack_require__.e(799), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 6425));
 
 
 /***/ }),
@@ -37701,7 +37630,7 @@ const withLostQuorumAdvice = async (run, sites, check) => {
 		// The advice needs the members' data, which is not read at the paths that a search has found.
 		if (sites.some(({ discovery }) => discovery))
 			throw error;
-		const { lostQuorumAdvice } = await Promise.all(/* import() | planner */[__webpack_require__.e(309), __webpack_require__.e(799), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 39998));
+		const { lostQuorumAdvice } = await Promise.all(/* import() | planner */[__webpack_require__.e(551), __webpack_require__.e(309), __webpack_require__.e(799), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 39998));
 		throw error.withFacts(await lostQuorumAdvice(run, sites, error.facts).catch(() => ({})));
 	}
 };
@@ -44084,4 +44013,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8a3776fd9a3a563d743b0c4d75a898d1264c4283e6fb4af7e78ef0f93c444b00') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a4564b92d14556acb656d888ba862036ef8220a91ecf6a46bbcfe824eda5ca05') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -5800,8 +5800,10 @@ const bootDifferences = ({ layout }, { service: { unitFileState } }) => (0,_find
 /* harmony export */ });
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var diff_lib_diff_array_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(99932);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79277);
+
 
 
 
@@ -5813,12 +5815,12 @@ const unitChange = ({ layout }, { member, service }, after) => ({
 	diff: diffLines(service.unit?.text ?? '', after),
 });
 const CONTEXT = 2;
-const MAX_PAIRS = 1_000_000;
+const MAX_EDITS = 500;
 const MAX_LINES = 200;
 const diffLines = (before, after) => {
 	if (before === after)
 		return [];
-	const marked = markLines(splitAndRedactUnit(before), splitAndRedactUnit(after));
+	const marked = markLines(splitLines(before), splitLines(after));
 	const isNearChange = (index) => marked.slice(Math.max(0, index - CONTEXT), index + CONTEXT + 1).some((line) => !line.startsWith(' '));
 	const shown = marked.flatMap((line, index) => {
 		if (isNearChange(index))
@@ -5829,41 +5831,19 @@ const diffLines = (before, after) => {
 		? [...shown.slice(0, MAX_LINES), `... ${shown.length - MAX_LINES} more lines`]
 		: shown;
 };
-const splitLines = (text) => text === '' ? [] : text.replace(/\n$/, '').split('\n');
-const splitAndRedactUnit = (text) => {
-	const lines = splitLines(text);
-	return { lines, shown: (0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_2__/* .redactUnitLines */ .x)(lines) };
-};
-const markLines = ({ lines: old, shown: oldShown }, { lines: fresh, shown: freshShown }) => {
-	if (old.length * fresh.length > MAX_PAIRS) {
-		return [...oldShown.map((line) => `-${line}`), ...freshShown.map((line) => `+${line}`)];
-	}
-	// A table of the longest common subsequence of each pair of suffixes.
-	const width = fresh.length + 1;
-	const lengths = new Uint32Array((old.length + 1) * width);
-	const commonLength = (i, j) => lengths[i * width + j] ?? 0;
-	for (let i = old.length - 1; i >= 0; i--) {
-		for (let j = fresh.length - 1; j >= 0; j--) {
-			lengths[i * width + j] =
-				old[i] === fresh[j]
-					? commonLength(i + 1, j + 1) + 1
-					: Math.max(commonLength(i + 1, j), commonLength(i, j + 1));
-		}
-	}
-	const marks = [];
-	let [i, j] = [0, 0];
-	while (i < old.length || j < fresh.length) {
-		if (i < old.length && j < fresh.length && old[i] === fresh[j]) {
-			marks.push(` ${oldShown[i]}`);
-			i++;
-			j++;
-		}
-		else if (j >= fresh.length || (i < old.length && commonLength(i + 1, j) >= commonLength(i, j + 1)))
-			marks.push(`-${oldShown[i++]}`);
-		else
-			marks.push(`+${freshShown[j++]}`);
-	}
-	return marks;
+const splitLines = (text) => (text === '' ? [] : text.replace(/\n$/, '').split('\n'));
+const markLines = (old, fresh) => {
+	const [oldShown, freshShown] = [[...(0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_2__/* .redactUnitLines */ .x)(old)], [...(0,_etcd_settings_redact_js__WEBPACK_IMPORTED_MODULE_2__/* .redactUnitLines */ .x)(fresh)]];
+	const changes = (0,diff_lib_diff_array_js__WEBPACK_IMPORTED_MODULE_3__/* .diffArrays */ .E)(old, fresh, { maxEditLength: MAX_EDITS }) ?? [
+		{ removed: true, added: false, count: old.length },
+		{ removed: false, added: true, count: fresh.length },
+	];
+	return changes.flatMap(({ added, removed, count }) => {
+		const freshLines = removed ? [] : freshShown.splice(0, count);
+		if (added)
+			return freshLines.map((line) => `+${line}`);
+		return oldShown.splice(0, count).map((line) => `${removed ? '-' : ' '}${line}`);
+	});
 };
 const sha256 = (text) => (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.createHash)('sha256').update(text).digest('hex');
 
@@ -16297,4 +16277,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8a3776fd9a3a563d743b0c4d75a898d1264c4283e6fb4af7e78ef0f93c444b00') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a4564b92d14556acb656d888ba862036ef8220a91ecf6a46bbcfe824eda5ca05') throw new Error('etcd-deploy was updated during this run; run it again');

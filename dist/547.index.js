@@ -1472,7 +1472,7 @@ const withTerminalHooks = async (job, work) => {
 	const terminal = {
 		checkNewHosts,
 		afterBootstrap: async ({ ci }) => {
-			const { recordBootstrap } = await Promise.all(/* import() | init */[__webpack_require__.e(309), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 1620));
+			const { recordBootstrap } = await Promise.all(/* import() | init */[__webpack_require__.e(551), __webpack_require__.e(309), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 1620));
 			await recordBootstrap(job.source, ci);
 		},
 	};
@@ -2121,4 +2121,4 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8a3776fd9a3a563d743b0c4d75a898d1264c4283e6fb4af7e78ef0f93c444b00') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a4564b92d14556acb656d888ba862036ef8220a91ecf6a46bbcfe824eda5ca05') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,15 +1,13 @@
-import fc from 'fast-check'
-
 /** A way in which a tool or a person alters text before it is stored as a secret, with a test label. */
 export type Mangling = readonly [name: string, mangle: (text: string) => string]
 
-const base64 = (text: string): string => Buffer.from(text).toString('base64')
+export const base64 = (text: string): string => Buffer.from(text).toString('base64')
 
 const eachLine = (text: string, change: (line: string) => string): string =>
   text.trimEnd().split('\n').map(change).join('\n')
 
-/** These can be combined in any order. */
-export const MANGLINGS: readonly Mangling[] = [
+/** The forms in which editors and Windows save a file, and base64. Every kind of key is accepted in them. */
+export const SAVED_FORMS: readonly Mangling[] = [
   ['Windows line endings', (text) => text.replace(/\r?\n/g, '\r\n')],
   ['classic Mac line endings', (text) => text.replace(/\r?\n/g, '\r')],
   ['a byte order mark', (text) => `\ufeff${text}`],
@@ -17,59 +15,32 @@ export const MANGLINGS: readonly Mangling[] = [
   ['indented lines', (text) => eachLine(text, (line) => `      ${line}`)],
   ['trailing whitespace', (text) => eachLine(text, (line) => `${line} \t`)],
   ['a missing final line break', (text) => text.trimEnd()],
+  ['base64', base64],
+  ['base64 of a Windows file', (text) => base64(`\ufeff${text.replaceAll('\n', '\r\n')}`)],
+  ['base64 in lines of 76', (text) => base64(text).replace(/.{1,76}/g, '$&\r\n')],
+]
+
+/** PEM allows whitespace inside a block, and any text around it (RFC 7468). */
+export const LAX_PEM: readonly Mangling[] = [
   ['blank lines', (text) => text.replaceAll('\n', '\n\n')],
-  ['\\n for line ends', (text) => text.replaceAll('\n', '\\n')],
-  ['\\r\\n for line ends', (text) => text.replaceAll('\n', '\\r\\n')],
   ['line breaks replaced with spaces', (text) => text.replaceAll('\n', ' ')],
   ['removed line breaks', (text) => text.replaceAll('\n', '')],
-  ['single quotes', (text) => `'${text}'`],
-  ['double quotes', (text) => `"${text}"`],
   ['a shell assignment', (text) => `export KEY="${text}"`],
-  ['JSON', (text) => JSON.stringify({ key: text }).slice(7, -1)],
-  ["PHP's JSON, with \\/", (text) => JSON.stringify(text).replaceAll('/', '\\/')],
-  ["Gson's JSON, with \\u003d", (text) => JSON.stringify(text).replaceAll('=', '\\u003d')],
-  ['a list of quoted lines', (text) => eachLine(text, (line) => `  "${line}",`)],
-  ['email quoting', (text) => eachLine(text, (line) => `> ${line}`)],
-  ['percent-encoding', (text) => encodeURIComponent(text)],
-  ['%0A for line breaks, as in workflow commands', (text) => text.replaceAll('\n', '%0A')],
-  ['non-breaking spaces', (text) => text.replaceAll(' ', '\u00a0')],
-  ['invisible characters', (text) => eachLine(text, (line) => `\u200b${line}\u2060`)],
-  ['base64', base64],
-  ['base64 in lines of 76', (text) => base64(text).replace(/.{1,76}/g, '$&\n')],
-  ['base64 without padding', (text) => base64(text).replace(/=+$/, '')],
-  ['URL-safe base64', (text) => Buffer.from(text).toString('base64url')],
+  ['surrounding text', (pem) => `Bag Attributes\n    friendlyName: etcd\n${pem}\nRegards\n`],
 ]
 
-/** Not in MANGLINGS, because it cannot be undone once the line breaks are removed. */
-export const CONTINUED: Mangling = [
-  'shell line continuations',
-  (text) => eachLine(text, (line) => `${line}\\`),
+/** Forms that are refused, each with the cause that the error names. */
+export const REFUSED_FORMS: readonly (readonly [...Mangling, cause: string])[] = [
+  ['\\n for line ends', (text) => text.replaceAll('\n', '\\n'), 'has escapes'],
+  ['JSON', (text) => JSON.stringify(text.replaceAll('\n', '\r\n')), 'has escapes'],
+  ['base64 of JSON', (text) => base64(JSON.stringify(text)), 'has escapes'],
+  ['percent-encoding', (text) => encodeURIComponent(text), 'has escapes'],
+  ['%0A for line breaks', (text) => text.replaceAll('\n', '%0A'), 'has escapes'],
+  ['non-breaking spaces', (text) => text.replaceAll(' ', '\u00a0'), 'has a damaged BEGIN line'],
+  ['a first dash that was not copied', (pem) => pem.slice(1), 'has a damaged BEGIN line'],
+  ['the dashes of a word processor', (pem) => pem.replaceAll('--', '\u2014'), 'has a damaged BEGIN line'],
+  ['base64 twice', (text) => base64(base64(text)), 'is encoded more than once'],
+  ['hexadecimal', (text) => Buffer.from(text).toString('hex'), 'is not base64 of a PEM file'],
+  ['email quoting', (text) => eachLine(text, (line) => `> ${line}`), 'is damaged'],
+  ['a duplicate paste', (pem) => `${pem}${pem}`, 'contains 2 private keys'],
 ]
-
-/** These apply only while the BEGIN and END lines are still visible. */
-export const MANGLINGS_OF_PEM: readonly Mangling[] = [
-  ['form encoding', (text) => new URLSearchParams({ k: text }).toString().slice(2)],
-  ['a first dash that was not copied', (pem) => pem.replace(/^-/, '')],
-  ['a last dash that was not copied', (pem) => pem.trimEnd().replace(/-$/, '')],
-  ['dashes replaced by a word processor', (pem) => pem.replaceAll('--', '\u2014')],
-  ['surrounding text', (pem) => `Here is the key \u2014 keep it safe:\n\n${pem}\nRegards\n`],
-  ['a Markdown code fence', (pem) => `\`\`\`pem\n${pem}\n\`\`\`\n`],
-  ['a duplicate paste', (pem) => `${pem}${pem}`],
-  [
-    'a different line width',
-    (pem) =>
-      pem.replace(/(?:[A-Za-z0-9+/=]{20,}\n)+/g, (body) =>
-        body.replaceAll('\n', '').replace(/.{1,76}/g, '$&\n'),
-      ),
-  ],
-]
-
-const several = fc.array(fc.constantFrom(...MANGLINGS), { maxLength: 4 })
-
-/** An optional PEM alteration, followed by a few others. The count is low because each enlarges the text. */
-export const anyManglings: fc.Arbitrary<readonly Mangling[]> = fc
-  .tuple(fc.option(fc.constantFrom(...MANGLINGS_OF_PEM)), several)
-  .map(([first, then]) => [...(first === null ? [] : [first]), ...then])
-
-export const mangled = (text: string, manglings: readonly Mangling[]): string =>
-  manglings.reduce((all, [, mangle]) => mangle(all), text)

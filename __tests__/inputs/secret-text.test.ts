@@ -1,15 +1,14 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { cleanPem } from '../../src/inputs/secret-text.js'
 import { secretTexts } from '../../src/inputs/secrets.js'
 import { inputReaderFor } from '../../src/inputs/source.js'
-import { checkAuthority } from '../../src/pki/authority.js'
 import { makeRedactor } from '../../src/report/redact.js'
 import { checkPrivateKey } from '../../src/ssh/private-key.js'
 import { fingerprint, oldPem, openSshKey, parsed, pkcs8Key, puttyKey } from '../ssh/keys.js'
 import { processorMs } from '../processor-time.js'
-import { anyManglings, CONTINUED, mangled, MANGLINGS, MANGLINGS_OF_PEM } from './manglings.js'
-import { ca } from './setting.js'
+import { base64, LAX_PEM, REFUSED_FORMS, SAVED_FORMS } from './manglings.js'
+import { ca, deploy, problemsIn } from './setting.js'
 
 const locked = oldPem('pw')
 const KEYS: readonly (readonly [kind: string, pem: string, passphrase: string])[] = [
@@ -25,71 +24,40 @@ const print = (text: string, passphrase: string): string => {
   return check.ok ? check.key.fingerprint : check.problem
 }
 
-describe('repairing a PEM secret that was altered by pasting', () => {
-  it.each([...MANGLINGS, CONTINUED, ...MANGLINGS_OF_PEM])('undoes this alteration: %s', (_, mangle) => {
+describe('reading a key from an input', () => {
+  it.each(SAVED_FORMS)('accepts every kind of key with %s', (_, mangle) => {
     for (const [kind, pem] of KEYS) expect(cleanPem(mangle(pem)), kind).toBe(cleanPem(pem))
-    const both = checkAuthority(cleanPem(mangle(ca.certPem)), cleanPem(mangle(ca.keyPem)), new Date())
-    expect(both.problems).toEqual([])
+    const ppk = puttyKey().replaceAll('\r\n', '\n')
+    expect(print(mangle(ppk), '')).toBe(fingerprint(ppk))
+  })
+
+  it.each([...SAVED_FORMS, ...LAX_PEM])('returns plain PEM in the same order for %s', (_, mangle) => {
+    const bundle = `${ca.certPem}${ca.keyPem}`
+    expect(cleanPem(mangle(bundle))).toBe(bundle)
   })
 
   it.each(KEYS)('returns a usable key: %s', (_, pem, passphrase) => {
     expect(print(pem, passphrase)).toMatch(/^SHA256:/)
   })
 
-  it.each(KEYS)('undoes any sequence of alterations: %s', (_, pem) => {
-    const expected = cleanPem(pem)
-    fc.assert(
-      fc.property(anyManglings, (manglings) => {
-        const names = manglings.map(([name]) => name).join(', ')
-        expect(cleanPem(mangled(pem, manglings)), names).toBe(expected)
-      }),
-      { numRuns: 200 },
-    )
+  it.each(REFUSED_FORMS)('refuses %s, and names the cause', (_, mangle, cause) => {
+    const keys = { 'ssh-private-key': mangle(KEYS[3]![1]), 'ca-key': mangle(ca.keyPem) }
+    for (const [input, key] of Object.entries(keys))
+      expect(problemsIn({ ...deploy, [input]: key })).toEqual([expect.stringMatching(`^${input} .*${cause}`)])
   })
 
-  it('decodes escapes that a line break has split', () => {
-    const [begin = '', ...rest] = ca.keyPem.split('\n')
-    expect(cleanPem([begin, ...rest].join('%0\nA'))).toBe(ca.keyPem)
-  })
+  it.each([...SAVED_FORMS, ...LAX_PEM, ...REFUSED_FORMS].map(([name, mangle]) => [name, mangle] as const))(
+    'masks a key with %s as it was given and as it was decoded',
+    (_, mangle) => {
+      const given = mangle(ca.keyPem)
+      const hide = makeRedactor(secretTexts(inputReaderFor({ 'ca-key': given })))
+      for (const line of `${given}\n${cleanPem(given)}`.split(/[\r\n]/))
+        expect(hide(line)).not.toMatch(/[\w+/]{20}/)
+    },
+  )
 
-  it('undoes any sequence of alterations of a bundle, and keeps its order', () => {
-    const two = `${ca.certPem}${ca.keyPem}`
-    fc.assert(
-      fc.property(anyManglings, (manglings) => {
-        const [certificate, key] = cleanPem(mangled(two, manglings)).split(/(?=-----BEGIN PRIVATE KEY)/)
-        expect([certificate, key?.startsWith(ca.keyPem)]).toEqual([ca.certPem, true])
-      }),
-      { numRuns: 150 },
-    )
-  })
-
-  it('redacts both the altered and the cleaned key', () => {
-    const lines = (text: string): readonly string[] => text.split('\n').filter((line) => line.length > 40)
-    fc.assert(
-      fc.property(anyManglings, (manglings) => {
-        const given = mangled(ca.keyPem, manglings)
-        const hide = makeRedactor(secretTexts(inputReaderFor({ 'ca-key': given })))
-        const shown = hide([given, cleanPem(given)].join('\n'))
-        for (const line of [...lines(ca.keyPem).slice(0, -1), ...lines(given)])
-          expect(shown).not.toContain(line)
-      }),
-      { numRuns: 100 },
-    )
-  })
-
-  it('recovers a PuTTY key unless its line breaks were lost', () => {
-    const ppk = puttyKey().replaceAll('\r\n', '\n')
-    for (const whole of [
-      'a byte order mark',
-      '\\n for line ends',
-      'base64',
-      'double quotes',
-      'percent-encoding',
-    ]) {
-      const mangle = MANGLINGS.find(([name]) => name === whole)![1]
-      expect(print(mangle(ppk), ''), whole).toBe(fingerprint(ppk))
-    }
-    expect(print(ppk.replaceAll('\n', ' '), '')).toBe(
+  it('reports a PuTTY key whose line breaks were lost', () => {
+    expect(print(puttyKey().replace(/\r?\n/g, ' '), '')).toBe(
       'it is a PuTTY key (.ppk) that is truncated or has lost its line breaks',
     )
   })
@@ -104,13 +72,13 @@ describe('repairing a PEM secret that was altered by pasting', () => {
 
   it.each([
     ['words', 'not a pem at all'],
-    ['base64 of words', Buffer.from('not a pem at all').toString('base64')],
+    ['base64 of words', base64('not a pem at all')],
     ['a word', 'hunter2'],
     ['nothing', ''],
     ['escapes alone', '\\n%0A'],
   ])('returns non-PEM input unchanged: %s', (_, text) => expect(cleanPem(text)).toBe(text))
 
-  it('never throws, and stays fast on long pathological input', () => {
+  it('never throws, and stays fast on long pathological input', async () => {
     const piece = fc.constantFrom(
       '-----BEGIN ',
       '-----END ',
@@ -121,7 +89,7 @@ describe('repairing a PEM secret that was altered by pasting', () => {
       '\\u00',
       'QUJD',
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.oneof(piece, fc.string()), { maxLength: 20 }), (all) => {
         expect(typeof cleanPem(all.join(''))).toBe('string')
       }),

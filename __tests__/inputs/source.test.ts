@@ -266,10 +266,7 @@ const swapped = (text: string) => Buffer.from(text, 'utf16le').swap16()
 it.each([
   ['UTF-8', Buffer.from(TEXT)],
   ["PowerShell's UTF-16", Buffer.from(`\uFEFF${TEXT}`, 'utf16le')],
-  ['UTF-16 without a mark', Buffer.from(TEXT, 'utf16le')],
   ['big-endian UTF-16', swapped(`\uFEFF${TEXT}`)],
-  ['big-endian UTF-16 without a mark', swapped(TEXT)],
-  ['big-endian UTF-16 that was cut', Buffer.concat([swapped(`\uFEFF${TEXT}`), Buffer.from('a')])],
   ['an empty file', Buffer.from('')],
 ])('reading an input file decodes %s', (name, bytes) => {
   const path = join(tempDir, name)
@@ -279,6 +276,7 @@ it.each([
 
 it.each([
   ['a spreadsheet or an archive', Buffer.from('504b030414000600', 'hex')],
+  ['UTF-16 without a byte order mark', Buffer.from(TEXT, 'utf16le')],
   ['a compressed file', Buffer.from('1f8b080000000000', 'hex')],
   ['a certificate in DER', Buffer.from('3082030a308201f2a00302010202010030', 'hex')],
 ])('reading an input file rejects %s', (name, bytes) => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { cleanKnownHosts } from '../../src/inputs/ssh.js'
 import { parseKnownHosts } from '../../src/ssh/known-hosts.js'
 import { openSshKey } from '../ssh/keys.js'
-import { MANGLINGS, MANGLINGS_OF_PEM } from './manglings.js'
+import { LAX_PEM, SAVED_FORMS } from './manglings.js'
 import { anyHost, defaults, deploy, knownHost, problemsIn, readWith, sshKey, type Texts } from './setting.js'
 
 const KEY = '(example: ${{ secrets.SSH_PRIVATE_KEY }})'
@@ -167,7 +167,7 @@ describe('reading the SSH inputs', () => {
     expect(secrets.sshPrivateKey).toBe(locked)
   })
 
-  it.each([...MANGLINGS, ...MANGLINGS_OF_PEM])('recovers a key that was altered by %s', (_, mangle) => {
+  it.each([...SAVED_FORMS, ...LAX_PEM])('accepts a key with %s', (_, mangle) => {
     const given = mangle(locked)
     const { secrets } = readWith({ ...deploy, 'ssh-private-key': given, 'ssh-passphrase': 'open sesame' })
     expect(secrets.sshPrivateKey).toBe(locked)
@@ -176,12 +176,8 @@ describe('reading the SSH inputs', () => {
   const two = `${knownHost('192.168.1.1')}\n${knownHost('192.168.1.2')}\n`
 
   it.each([
-    ['with \\n for line ends', two.replaceAll('\n', '\\n')],
     ['in quotes', `"${two.trim()}"`],
-    ['with \\n, in quotes', JSON.stringify(two)],
-    ['percent-encoded', encodeURIComponent(two)],
     ['as base64', Buffer.from(two).toString('base64')],
-    ['as base64 of its \\n form', Buffer.from(two.replaceAll('\n', '\\n')).toString('base64')],
     ['as a list in JSON', JSON.stringify(two.trim().split('\n'))],
     ['as a list in YAML', two.trim().replace(/^/gm, '- ')],
     ['with non-breaking spaces', two.replaceAll(' ', '\u00a0')],
@@ -193,6 +189,14 @@ describe('reading the SSH inputs', () => {
     const { desired } = readWith({ ...deploy, hosts, 'allow-even-members': 'true', 'ssh-known-hosts': given })
     expect(parseKnownHosts(desired.ssh.knownHosts).entries).toHaveLength(2)
   })
+
+  it.each([two.replaceAll('\n', '\\n'), JSON.stringify(two), encodeURIComponent(two)])(
+    'refuses escaped known_hosts lines, and names the cause: %#',
+    (given) =>
+      expect(problemsIn({ ...deploy, 'ssh-known-hosts': given })).toEqual([
+        expect.stringMatching(/^ssh-known-hosts has escapes/),
+      ]),
+  )
 
   it.each([
     ['a name with a percent sign', knownHost('fe80::1%20')],

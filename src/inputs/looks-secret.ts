@@ -1,4 +1,4 @@
-import { repeatUntilStable, decodePercentEscapes } from './secret-text.js'
+import { unescape } from 'node:querystring'
 
 /** The number of nested encodings to decode. A Kubernetes secret in a variable is already base64 twice. */
 const MAX_LAYERS = 3
@@ -62,9 +62,18 @@ const matchesAnyLayer = (text: string, matches: (inside: string) => boolean, lay
 /** Blanks, line ends and quotes, escaped or not. They interrupt encoded text and are not part of it. */
 const SEPARATORS = /\\{1,16}[nrt]|[\s"'`\\]+/g
 
+/** Decodes one layer of percent-encoding, and `+` as a blank in form-encoded PEM. */
+const decodePercentEscapes = (text: string): string =>
+  unescape(/BEGIN\+[A-Z]/.test(text) ? text.replaceAll('+', ' ') : text)
+
+/** A limit on nested escapes that no real secret reaches. */
+const MAX_ROUNDS = 12
+
 /** Repeats both steps because a line may end in the middle of an escape such as `%0A`. */
-const joinAndPercentDecode = (given: string): string =>
-  repeatUntilStable(given, (text) => decodePercentEscapes(text.replace(SEPARATORS, '')))
+const joinAndPercentDecode = (text: string, rounds = MAX_ROUNDS): string => {
+  const joined = decodePercentEscapes(text.replace(SEPARATORS, ''))
+  return joined === text || rounds === 1 ? joined : joinAndPercentDecode(joined, rounds - 1)
+}
 
 /**
  * Returns the decoded text (Latin-1) of each stretch of base64 or hex in `text` that is long enough for a

@@ -18,14 +18,14 @@ import {
 } from './parse.js'
 import { parsePrefixes, PREFIX_EXAMPLE } from './prefixes.js'
 import { parseRestoreFrom } from './restore-from.js'
-import { decodeLayers } from './secret-text.js'
+import { plainOrBase64 } from './secret-text.js'
 import { defaultOf, bad, good, type Parsed, inputsWhere, quoted, specOf } from './table.js'
 
 const IDENTITY = /AGE-SECRET-KEY-(?:PQ-)?1[A-Z0-9]{1,58}/gi
 
 /** Returns the age identities in a text, which may be the whole file of age-keygen, also in base64. */
 export const ageIdentitiesIn = (text: string): readonly string[] => {
-  const plain = decodeLayers(text, (layer) => layer.search(IDENTITY) >= 0).at(-1) ?? text
+  const plain = plainOrBase64(text, (form) => form.search(IDENTITY) >= 0)
   return (plain.match(IDENTITY) ?? []).map((identity) => identity.toUpperCase())
 }
 

@@ -3,7 +3,7 @@ import type { ClientPair } from './client-pair.js'
 import { containsPrivateKey } from './looks-secret.js'
 import { mirrorSecretsIn, parseBaseUrl } from './mirror.js'
 import { ageIdentitiesIn } from './restore.js'
-import { cleanPem, passwordLinesIn, pemLayers } from './secret-text.js'
+import { cleanPem, decodeKeyFile, passwordLinesIn } from './secret-text.js'
 import type { ReadInput } from './source.js'
 import { cleanSshCertificate } from './ssh.js'
 import { MASKED_INPUTS, INPUT_NAMES, type InputName } from './table.js'
@@ -57,12 +57,14 @@ const normalBaseUrl = (text: string): string => {
 }
 
 /**
- * Returns the texts to mask: each secret input as given, decoded step by step, and as plain PEM, and any
+ * Returns the texts to mask: each secret input as given, decoded from base64, and as plain PEM, and any
  * other input that holds a private key. Very short texts are left out. The inputs need not be valid, because
  * masking comes first.
  */
 export const secretTexts = (read: ReadInput): readonly string[] => {
-  const encodings = [...MASKED_INPUTS].map(read).flatMap((given) => [...pemLayers(given), cleanPem(given)])
+  const encodings = [...MASKED_INPUTS]
+    .map(read)
+    .flatMap((given) => [given, decodeKeyFile(given), cleanPem(given)])
   // A key in the wrong input is still a secret.
   const misplacedKeys = INPUT_NAMES.filter((input) => !MASKED_INPUTS.has(input))
     .map(read)

@@ -413,20 +413,13 @@ export const readTextFile = (path: string): string => {
   }
 }
 
-const NO_TEXT = 'not a text file, but a spreadsheet, an archive or the like; save it as text, in UTF-8'
+const NO_TEXT = 'not a text file, or UTF-16 without a byte order mark; save it as text, in UTF-8'
 
-/** Decodes any bytes as text: as UTF-16 if they begin like it, otherwise as UTF-8. */
-export const decodeUtf8OrUtf16 = (bytes: Buffer): string => {
-  const [first, second] = bytes
-  // Without a byte order mark, UTF-16 shows in the zero byte next to an ASCII letter.
-  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return bytes.toString('utf16le')
-  if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) {
-    return Buffer.from(bytes.subarray(0, bytes.length - (bytes.length % 2)))
-      .swap16()
-      .toString('utf16le')
-  }
-  return bytes.toString('utf8')
-}
+const ENCODING_OF_MARK: Readonly<Record<string, string>> = { fffe: 'utf-16le', feff: 'utf-16be' }
+
+/** Decodes any bytes as UTF-8, or as UTF-16 if they begin with its byte order mark. The mark is kept. */
+export const decodeUtf8OrUtf16 = (bytes: Buffer): string =>
+  new TextDecoder(ENCODING_OF_MARK[bytes.toString('hex', 0, 2)], { ignoreBOM: true }).decode(bytes)
 
 /**
  * Returns the valid lines of ~/.ssh/known_hosts, and its path. Invalid lines are skipped, as ssh does.

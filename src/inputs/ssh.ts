@@ -17,17 +17,16 @@ import { listLines } from './list.js'
 import { resolveTarget, type SshDefaults } from './members.js'
 import { parseLoginName, parseSshTarget } from './parse-host.js'
 import { choiceParser, portParser } from './parse.js'
-import { decodeLayers, whyNotPem, cleanPem } from './secret-text.js'
+import { plainOrBase64, whyNotPem, cleanPem } from './secret-text.js'
 import { emptySecretError } from './table.js'
 
 /**
- * Restores known_hosts lines that a tool escaped, quoted, encoded (see `decodeLayers`), joined or turned into
- * a list. A valid text is returned unchanged, so that no line is split by mistake. So is a text that cannot
- * be repaired.
+ * Restores known_hosts lines that a tool quoted, encoded in base64, joined or turned into a list. A valid
+ * text is returned unchanged, so that no line is split by mistake. So is a text that cannot be repaired.
  */
 export const cleanKnownHosts = (given: string): string => {
   if (isUsableKnownHosts(given) && !hasJoinedLines(given)) return given
-  const decoded = decodeLayers(given, hasHostKey).at(-1) ?? given
+  const decoded = plainOrBase64(given, hasHostKey)
   const lines = splitJoinedLines(trimMatching(decoded, /[\s"'\ufeff]/))
   if (isUsableKnownHosts(lines)) return lines
   const fromList = splitJoinedLines(
@@ -198,6 +197,8 @@ const describeInvalidLines = (
   const lines = text.split(/\r\n|\n|\r/)
   if (problems.length > 0 && problems.every(({ line }) => FINGERPRINT.test(lines[line - 1] ?? '')))
     return ['contains fingerprints instead of keys; use the lines of known_hosts, as ssh-keyscan prints them']
+  if (problems.length > 0 && validCount === 0 && /\\n|%0A|%20/i.test(text))
+    return ['has escapes such as \\n or %20; use the lines of known_hosts, as ssh-keyscan prints them']
   if (validCount === 0 && problems.length > 3)
     return [`has no host key in any of its ${problems.length} lines: ${problems[0]!.problem}`]
   return problems.map(({ line, problem }) => `has a line ${line} that cannot be read: ${problem}`)
@@ -246,8 +247,7 @@ export const readProxyCommand = (
 const isSshCertificate = (text: string): boolean => readSshCertificate(text) !== undefined
 
 /** Decodes an SSH certificate that a tool escaped or encoded. Returns any other text unchanged. */
-export const cleanSshCertificate = (given: string): string =>
-  decodeLayers(given, isSshCertificate).at(-1) ?? given
+export const cleanSshCertificate = (given: string): string => plainOrBase64(given, isSshCertificate)
 
 /**
  * Reports an `ssh-certificate` that no host would accept. Principals are not checked here: only the host

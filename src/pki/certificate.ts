@@ -33,8 +33,7 @@ const BEGIN = '-----BEGIN '
 const DASHES = '-----'
 
 /**
- * Returns all blocks of a PEM text, in order. Ignores text between blocks and whitespace inside them. Other
- * damage from pasting is repaired only for inputs (inputs/secret-text.ts), not for files of hosts. Never
+ * Returns all blocks of a PEM text, in order. Ignores text between blocks and whitespace inside them. Never
  * throws, and never quotes the text.
  */
 export const readPem = (text: string): readonly PemBlock[] => {

@@ -1,6 +1,8 @@
+import ipaddr from 'ipaddr.js'
 import type forge from 'node-forge'
 import asn1 from 'node-forge/lib/asn1.js'
-import { isIPv4, isIPv6 } from 'node:net'
+import { isIP } from 'node:net'
+import { canonicalAddress } from '../cluster/member.js'
 import { Failure } from '../failure.js'
 
 // Only the ASN.1 part of node-forge is imported, because the rest would slow down every start.
@@ -231,26 +233,17 @@ export const TAG_DNS = 2
 export const TAG_IP = 7
 
 /** Returns the 4 or 16 octets of an IP address. Returns undefined for other text, or a zone like `%eth0`. */
-export const ipOctets = (text: string): Buffer | undefined => {
-  if (isIPv4(text)) return Buffer.from(text.split('.').map(Number))
-  if (!isIPv6(text) || text.includes('%')) return undefined
-  // The URL parser writes the last 32 bits in hexadecimal, whichever way they came.
-  const [head = '', tail = ''] = new URL(`http://[${text}]`).hostname.slice(1, -1).split('::')
-  const left = head.split(':').filter(Boolean)
-  const right = tail.split(':').filter(Boolean)
-  const groups = [...left, ...Array<string>(8 - left.length - right.length).fill('0'), ...right]
-  const octets = Buffer.alloc(16)
-  groups.forEach((group, index) => octets.writeUInt16BE(parseInt(group, 16), index * 2))
-  return octets
-}
+export const ipOctets = (text: string): Buffer | undefined =>
+  isIP(text) === 0 || text.includes('%')
+    ? undefined
+    : // ipaddr.js would read `::1.2.3.4` as `::ffff:1.2.3.4`.
+      Buffer.from(ipaddr.parse(canonicalAddress(text)).toByteArray())
 
 /** Returns the shortest text form of an IP address, or hexadecimal if it has neither 4 nor 16 octets. */
-export const ipText = (octets: Uint8Array): string => {
-  if (octets.length === 4) return octets.join('.')
-  const hex = Buffer.from(octets).toString('hex')
-  if (octets.length !== 16) return hex
-  return new URL(`http://[${(hex.match(/.{4}/g) ?? []).join(':')}]`).hostname.slice(1, -1)
-}
+export const ipText = (octets: Uint8Array): string =>
+  octets.length === 4 || octets.length === 16
+    ? ipaddr.fromByteArray([...octets]).toString()
+    : Buffer.from(octets).toString('hex')
 
 /** Splits names into DNS names (lower case, no final dot) and IP addresses, and removes duplicates. */
 export const splitSansByKind = (names: readonly string[]): SubjectAltNames => {

@@ -4,9 +4,10 @@ import { tmpdir } from 'node:os'
 import { text } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, test } from 'vitest'
+import { NODE } from '../../../lab/node-binary.js'
 import { BUNDLE, run } from '../../../lab/runner.js'
 import { partsOf } from '../support/findings.js'
-import { MANGLINGS, MANGLINGS_OF_PEM } from '../../inputs/manglings.js'
+import { LAX_PEM, SAVED_FORMS } from '../../inputs/manglings.js'
 import { ca } from '../../inputs/setting.js'
 import { openSshKey } from '../../ssh/keys.js'
 import { failed } from '../support/refusal.js'
@@ -25,7 +26,7 @@ const HOST_KEY = '192.0.2.1 ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6
 test('a long log is not truncated when its reader is slow', async () => {
   // Half of the hosts are valid, or the list would give only one error.
   const hosts = Array.from({ length: 5000 }, (_, index) => `bad!host!${index}\nh${index}`).join('\n')
-  const child = spawn(process.execPath, [BUNDLE], {
+  const child = spawn(NODE, [BUNDLE], {
     stdio: ['ignore', 'pipe', 'inherit'],
     env: { PATH: process.env['PATH'], HOME: tmpdir(), GITHUB_ACTIONS: 'true', INPUT_HOSTS: hosts },
   })
@@ -40,25 +41,14 @@ test('a long log is not truncated when its reader is slow', async () => {
 })
 
 describe('input validation of pasted secrets and lists', () => {
-  const forms = [...MANGLINGS, ...MANGLINGS_OF_PEM].filter(([name]) =>
-    [
-      '\\n for line ends',
-      'indented lines',
-      'double quotes',
-      'a shell assignment',
-      'base64 in lines of 76',
-      'line breaks replaced with spaces',
-      'surrounding text',
-      'a duplicate paste',
-      'a different line width',
-    ].includes(name),
+  test.each([...SAVED_FORMS, ...LAX_PEM])(
+    'accepts SSH and CA keys that were pasted with: %s',
+    async (_, mangle) => {
+      const [key, caKey] = [mangle(openSshKey('ed25519')), mangle(ca.keyPem)]
+      const failure = await problemsWith({ 'ssh-private-key': key, 'ca-key': caKey })
+      expect(failure).not.toMatch(/ssh-private-key|ca-key/)
+    },
   )
-
-  test.each(forms)('accepts SSH and CA keys that were pasted with: %s', async (_, mangle) => {
-    const [key, caKey] = [mangle(openSshKey('ed25519')), mangle(ca.keyPem)]
-    const failure = await problemsWith({ 'ssh-private-key': key, 'ca-key': caKey })
-    expect(failure).not.toMatch(/ssh-private-key|ca-key/)
-  })
 
   test('rejects several etcd flags on one line', async () => {
     for (const [line, said] of [

@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from 'node:crypto'
 import { commonNameOf } from '../../../src/etcd/common-name.js'
 import { containsPem, containsPrivateKey, looksSecret } from '../../../src/inputs/looks-secret.js'
-import { cleanPem, pemLayers } from '../../../src/inputs/secret-text.js'
+import { cleanPem, decodeKeyFile } from '../../../src/inputs/secret-text.js'
 import { secretTexts } from '../../../src/inputs/secrets.js'
 import { checkAuthority } from '../../../src/pki/authority.js'
 import { checkCaBundle, readCaBundle, readCaKey } from '../../../src/pki/ca-bundle.js'
@@ -118,8 +118,8 @@ export const PKI: readonly Parser[] = [
     samples: ['etcd', '10.0.0.1,fd00::1,a.b.', '::ffff:1.2.3.4'],
   },
   {
-    name: 'cleanPem, pemLayers, secretTexts',
-    read: (text) => [cleanPem(text), pemLayers(text), secretTexts(() => text)],
+    name: 'cleanPem, decodeKeyFile, secretTexts',
+    read: (text) => [cleanPem(text), decodeKeyFile(text), secretTexts(() => text)],
     samples: PEM,
     attacks: AGAINST_PEM,
     most: 128 * 1024,

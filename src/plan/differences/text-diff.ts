@@ -1,5 +1,6 @@
 /** Describes the change of a unit file for a plan: the checksums before and after, and a line diff. */
 import { createHash } from 'node:crypto'
+import { diffArrays } from 'diff/lib/diff/array.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { unitPath } from '../../cluster/paths.js'
@@ -20,8 +21,8 @@ export const unitChange = (
 
 /** Equal lines shown around each change. */
 const CONTEXT = 2
-/** Beyond this many pairs of lines, the texts are shown one after the other. No real unit is that long. */
-const MAX_PAIRS = 1_000_000
+/** Beyond this many changed lines, the texts are shown one after the other. No real unit is that long. */
+const MAX_EDITS = 500
 const MAX_LINES = 200
 
 /**
@@ -30,7 +31,7 @@ const MAX_LINES = 200
  */
 export const diffLines = (before: string, after: string): readonly string[] => {
   if (before === after) return []
-  const marked = markLines(splitAndRedactUnit(before), splitAndRedactUnit(after))
+  const marked = markLines(splitLines(before), splitLines(after))
   const isNearChange = (index: number): boolean =>
     marked.slice(Math.max(0, index - CONTEXT), index + CONTEXT + 1).some((line) => !line.startsWith(' '))
   const shown = marked.flatMap((line, index) => {
@@ -42,53 +43,20 @@ export const diffLines = (before: string, after: string): readonly string[] => {
     : shown
 }
 
-const splitLines = (text: string): readonly string[] =>
-  text === '' ? [] : text.replace(/\n$/, '').split('\n')
+const splitLines = (text: string): string[] => (text === '' ? [] : text.replace(/\n$/, '').split('\n'))
 
-/** One text of a comparison: its real lines, and the same with secrets hidden. */
-interface Side {
-  readonly lines: readonly string[]
-  readonly shown: readonly string[]
-}
-
-/** Returns the lines of a unit twice: as they are, to compare, and with possible secrets hidden, to show. */
-const splitAndRedactUnit = (text: string): Side => {
-  const lines = splitLines(text)
-  return { lines, shown: redactUnitLines(lines) }
-}
-
-/** Marks each line as removed, added or equal. Above `MAX_PAIRS` pairs of lines, none counts as equal. */
-const markLines = (
-  { lines: old, shown: oldShown }: Side,
-  { lines: fresh, shown: freshShown }: Side,
-): readonly string[] => {
-  if (old.length * fresh.length > MAX_PAIRS) {
-    return [...oldShown.map((line) => `-${line}`), ...freshShown.map((line) => `+${line}`)]
-  }
-  // A table of the longest common subsequence of each pair of suffixes.
-  const width = fresh.length + 1
-  const lengths = new Uint32Array((old.length + 1) * width)
-  const commonLength = (i: number, j: number): number => lengths[i * width + j] ?? 0
-  for (let i = old.length - 1; i >= 0; i--) {
-    for (let j = fresh.length - 1; j >= 0; j--) {
-      lengths[i * width + j] =
-        old[i] === fresh[j]
-          ? commonLength(i + 1, j + 1) + 1
-          : Math.max(commonLength(i + 1, j), commonLength(i, j + 1))
-    }
-  }
-  const marks: string[] = []
-  let [i, j] = [0, 0]
-  while (i < old.length || j < fresh.length) {
-    if (i < old.length && j < fresh.length && old[i] === fresh[j]) {
-      marks.push(` ${oldShown[i]}`)
-      i++
-      j++
-    } else if (j >= fresh.length || (i < old.length && commonLength(i + 1, j) >= commonLength(i, j + 1)))
-      marks.push(`-${oldShown[i++]}`)
-    else marks.push(`+${freshShown[j++]}`)
-  }
-  return marks
+/** Marks each line as removed, added or equal. The real lines are compared, and the redacted ones shown. */
+const markLines = (old: string[], fresh: string[]): readonly string[] => {
+  const [oldShown, freshShown] = [[...redactUnitLines(old)], [...redactUnitLines(fresh)]]
+  const changes = diffArrays(old, fresh, { maxEditLength: MAX_EDITS }) ?? [
+    { removed: true, added: false, count: old.length },
+    { removed: false, added: true, count: fresh.length },
+  ]
+  return changes.flatMap(({ added, removed, count }) => {
+    const freshLines = removed ? [] : freshShown.splice(0, count)
+    if (added) return freshLines.map((line) => `+${line}`)
+    return oldShown.splice(0, count).map((line) => `${removed ? '-' : ' '}${line}`)
+  })
 }
 
 /** Returns the SHA-256 of a text, in lower-case hex. */
