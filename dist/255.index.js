@@ -10682,11 +10682,11 @@ const unreadableSnapshotFailure = (path, error) => unusableSnapshotFailure(path,
 	why: (0,src_failure/* errorClause */.Y7)(error),
 	next: 'make it readable for the user who runs this',
 });
-const findSnapshotFile = async (path) => {
+const findSnapshotFiles = async (path, isBackup) => {
 	const fail = (error) => Promise.reject(unreadableSnapshotFailure(path, error));
 	const found = await (0,external_node_fs_promises_.stat)(path).catch(fail);
 	if (found.isFile())
-		return path;
+		return [path];
 	if (!found.isDirectory())
 		throw unusableSnapshotFailure(path, {
 			why: 'it is a pipe or a device',
@@ -10694,9 +10694,12 @@ const findSnapshotFile = async (path) => {
 		});
 	const names = (await (0,external_node_fs_promises_.readdir)(path).catch(fail)).filter((name) => !name.startsWith('.'));
 	if (names.length === 1)
-		return findSnapshotFile((0,external_node_path_.join)(path, names[0]));
+		return findSnapshotFiles((0,external_node_path_.join)(path, names[0]), isBackup);
+	const backups = names.filter(isBackup);
+	if (backups.length > 0)
+		return backups.map((name) => (0,external_node_path_.join)(path, name));
 	throw unusableSnapshotFailure(path, {
-		why: `it is a directory with ${(0,src_text/* count */.U9)(names.length, 'entry', 'entries')}`,
+		why: `it is a directory with ${(0,src_text/* count */.U9)(names.length, 'entry', 'entries')}, and no file has the name that backup gives`,
 		next: 'give the path of one snapshot',
 	});
 };
@@ -11066,12 +11069,14 @@ var report_snapshots = __webpack_require__(59171);
 
 
 const listSnapshotsAndOldData = (run) => (0,run_sessions/* withReachableHosts */.ZV)(run, async (sessions) => {
+	// A pipe gets one line for each row, so that it can be searched.
+	const width = process.stdout.isTTY ? process.stdout.columns || undefined : Infinity;
 	const found = await run.group('List the snapshots', () => (0,backup_snapshots/* collectSnapshots */.Iq)(run, (0,backup_snapshots/* startSnapshotLists */.Al)(run, sessions)));
-	for (const line of (0,report_snapshots/* snapshotLines */.kR)(found))
+	for (const line of (0,report_snapshots/* snapshotLines */.kR)(found, width))
 		run.ci.info(line);
 	const { found: oldData } = await run.group('List the old data', () => findOldData(run, sessions));
 	run.progress.oldData = oldData;
-	for (const line of (0,report_snapshots/* oldDataLines */.HH)(oldData))
+	for (const line of (0,report_snapshots/* oldDataLines */.HH)(oldData, width))
 		run.ci.info(line);
 });
 
@@ -12326,8 +12331,7 @@ const requireSameByteOrder = (snapshot, { machines = [] }) => {
 	if (why)
 		throw unusableSnapshotFailure(snapshot.path, { why, next });
 };
-const sourceOnRunner = async (run, request, given) => {
-	const path = await findSnapshotFile(given);
+const sourceOnRunner = async (run, request, path) => {
 	const file = { path, identities: run.inputs.secrets.snapshotIdentities, signal: run.signal };
 	const { name, facts, read } = await openSnapshotFile(file);
 	const snapshot = requireIntactSnapshot({ name, member: '', path, release: '', sha256: '' }, facts, request);
@@ -12392,6 +12396,12 @@ const warnAboutChosenSnapshot = ({ ci }, { from }, snapshot, clusterId) => {
 	if (clusterId !== '' && snapshot.clusterId !== '' && snapshot.clusterId !== clusterId)
 		ci.warning(`${name} is from cluster ${snapshot.clusterId}, not from cluster ${clusterId}`);
 };
+const requireUnchanged = (source, earlier) => {
+	if (earlier === undefined || earlier.sha256 === source.snapshot.sha256)
+		return source;
+	const why = 'it has changed since an earlier run of this restore used it';
+	throw unusableSnapshotFailure(source.snapshot.path, { why, next: snapshot_file/* ANOTHER_COPY */.YP });
+};
 const unreadMembers = (run, sessions) => run.inputs.desired.members
 	.map(({ name }) => name)
 	.filter((name) => !sessions.some(({ member }) => member === name));
@@ -12415,11 +12425,22 @@ const prepareSource = async (run) => {
 	const selectedClusterId = ({ clusterId }) => request.confirm || health.expectClusterId || clusterId;
 	if (from.kind === 'file') {
 		const state = 'no host was contacted and nothing was changed';
-		const source = await openAndLogSnapshotSource(run, state, () => sourceOnRunner(run, request, from.path));
-		return (_, context) => {
+		const isBackup = (name) => (0,choose_snapshot/* parseSnapshotName */.FZ)(name).clusterId !== '';
+		const paths = await findSnapshotFiles(from.path, isBackup).catch((error) => {
+			throw (0,apply_context/* withState */.Q2)(error, state);
+		});
+		const onlyFile = paths.length === 1 &&
+			(await openAndLogSnapshotSource(run, state, () => sourceOnRunner(run, request, paths[0])));
+		const openNewest = async (context) => {
+			const { earlierChoice, destroyedId = '' } = context;
+			const path = earlierChoice?.path ?? (0,choose_snapshot/* chooseDownloadedSnapshot */.T5)(paths, selectedClusterId(context) || destroyedId);
+			return requireUnchanged(await sourceOnRunner(run, request, path), earlierChoice);
+		};
+		return async (_, context) => {
+			const source = onlyFile || (await openAndLogSnapshotSource(run, src_failure/* NOTHING_CHANGED */.Dh, () => openNewest(context)));
 			requireSameByteOrder(source.snapshot, context);
 			warnAboutChosenSnapshot(run, request, source.snapshot, selectedClusterId(context));
-			return Promise.resolve(source);
+			return source;
 		};
 	}
 	return (sessions, context) => openAndLogSnapshotSource(run, src_failure/* NOTHING_CHANGED */.Dh, async () => {
@@ -12443,10 +12464,7 @@ const prepareSource = async (run) => {
 		const source = await open();
 		if (choosesByTime && request.keys.length > 0)
 			refuseKeysOfOlderSnapshot(source.snapshot, unread);
-		if (earlierChoice && earlierChoice.sha256 !== source.snapshot.sha256) {
-			const why = 'it has changed since an earlier run of this restore used it';
-			throw unusableSnapshotFailure(source.snapshot.path, { why, next: snapshot_file/* ANOTHER_COPY */.YP });
-		}
+		requireUnchanged(source, earlierChoice);
 		requireSameByteOrder(source.snapshot, context);
 		warnAboutChosenSnapshot(run, request, source.snapshot, earlierChoice ? '' : clusterId);
 		return source;
@@ -13484,4 +13502,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a4564b92d14556acb656d888ba862036ef8220a91ecf6a46bbcfe824eda5ca05') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '04c25d9c485be2a8fa0e08788c31a77d4614b27c02ffd4bc6c8d0c52bca32370') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1797,6 +1797,8 @@ var table = __webpack_require__(85541);
 var src_failure = __webpack_require__(1633);
 // EXTERNAL MODULE: ./src/inputs/forge.ts
 var forge = __webpack_require__(51966);
+// EXTERNAL MODULE: external "node:path"
+var external_node_path_ = __webpack_require__(76760);
 // EXTERNAL MODULE: ./src/inputs/read.ts + 8 modules
 var read = __webpack_require__(74271);
 // EXTERNAL MODULE: ./src/inputs/secrets.ts
@@ -1809,8 +1811,6 @@ var run_environment = __webpack_require__(58830);
 var report_redact = __webpack_require__(20649);
 // EXTERNAL MODULE: external "node:fs/promises"
 var promises_ = __webpack_require__(51455);
-// EXTERNAL MODULE: external "node:path"
-var external_node_path_ = __webpack_require__(76760);
 // EXTERNAL MODULE: ./src/ci/files.ts
 var files = __webpack_require__(52243);
 // EXTERNAL MODULE: ./src/report/annotations.ts
@@ -1977,6 +1977,7 @@ var archive = __webpack_require__(15412);
 
 
 
+
 const openJob = async (commandLine) => {
 	const startedAt = new Date();
 	const { env, stdout, stderr } = process;
@@ -2030,6 +2031,9 @@ const readJobInputs = ({ system, source, startedAt, ci, onlyPlans }, keyring) =>
 		keyring,
 		wording: system === 'github' ? table/* GITHUB_WORDING */.xG : system === 'gitlab' ? table/* GITLAB_WORDING */.Vy : table/* GENERIC_WORDING */.h8,
 	});
+	const { download } = inputs.desired.snapshot;
+	if (download !== '')
+		ci.saveState(port/* POST_STEP_STATE */.AX.downloadDir, (0,external_node_path_.resolve)(download));
 	const knownHosts = source.fallbackFiles['ssh-known-hosts'];
 	// For a cluster in etcd-clusters.yml, the search for SSH keys has already logged the source of host keys.
 	if (knownHosts && !(keyring && source.cluster) && source.read('hosts') !== '')
@@ -15395,10 +15399,12 @@ const systemctlOn = (verb, sites) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_M
 /* harmony import */ var _durable_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(29788);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(1633);
 /* harmony import */ var _git_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(71243);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(56622);
-/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(63869);
-/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(15687);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(57568);
+/* harmony import */ var _partial_downloads_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(43058);
+/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(56622);
+/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(63869);
+/* harmony import */ var _run_script_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(15687);
+/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(57568);
+
 
 
 
@@ -15416,9 +15422,9 @@ const systemctlOn = (verb, sites) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_M
 
 const LARGE_FILE_TIMEOUT_MS = 900_000;
 const prepareSnapshot = async (session, dir, neededBytes, markerDir) => {
-	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_13__/* .runScript */ .j3)(session, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_14__/* .runScript */ .j3)(session, {
 		label: 'prepare a snapshot',
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_14__.sh['prepare-snapshot'],
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_15__.sh['prepare-snapshot'],
 		args: [dir, String(neededBytes), markerDir],
 		timeoutMs: 30_000,
 		what: 'cannot take a snapshot',
@@ -15437,9 +15443,9 @@ const checkSnapshot = async (session, path) => {
 		why: 'the file does not match the checksum that etcd sent with it: it was damaged during or after the write to disk',
 		...(0,_failure_js__WEBPACK_IMPORTED_MODULE_9__/* .retryAfter */ .P9)('check that disk (dmesg)'),
 	};
-	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_13__/* .runScript */ .j3)(session, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_14__/* .runScript */ .j3)(session, {
 		label: 'check the snapshot',
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_14__.sh['check-snapshot'],
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_15__.sh['check-snapshot'],
 		args: [path],
 		timeoutMs: LARGE_FILE_TIMEOUT_MS,
 		what: 'cannot keep the snapshot',
@@ -15456,9 +15462,9 @@ const recordLine = (record) => {
 		.join(' ');
 };
 const storeSnapshot = async (session, { dir, temporaryPath, name, pathsToDelete, record }, markerDir) => {
-	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_13__/* .runScript */ .j3)(session, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_14__/* .runScript */ .j3)(session, {
 		label: 'keep the snapshot',
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_14__.sh['keep-snapshot'],
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_15__.sh['keep-snapshot'],
 		args: [
 			dir,
 			(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_6__/* .parentOf */ .gN)(temporaryPath),
@@ -15470,11 +15476,11 @@ const storeSnapshot = async (session, { dir, temporaryPath, name, pathsToDelete,
 		timeoutMs: LARGE_FILE_TIMEOUT_MS,
 		state: 'no member was touched',
 	});
-	const [storedName = name, ...deleted] = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_12__/* .nonEmptyLines */ .yw)(stdout);
+	const [storedName = name, ...deleted] = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_13__/* .nonEmptyLines */ .yw)(stdout);
 	return { path: `${dir}/${storedName}`, deleted };
 };
 const discardSnapshot = async (session, path, markerDir) => {
-	const command = { script: _scripts_js__WEBPACK_IMPORTED_MODULE_14__.sh['discard-snapshot'], args: [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_6__/* .parentOf */ .gN)(path), markerDir], timeoutMs: 15_000 };
+	const command = { script: _scripts_js__WEBPACK_IMPORTED_MODULE_15__.sh['discard-snapshot'], args: [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_6__/* .parentOf */ .gN)(path), markerDir], timeoutMs: 15_000 };
 	const removal = session.run({ label: 'remove an unfinished snapshot', ...command });
 	return removal.then(({ code }) => code === 0, () => false);
 };
@@ -15484,9 +15490,11 @@ const MIN_BYTES_PER_MS = 20;
 const MIN_MS = 300_000;
 const timeForTransfer = (size) => MIN_MS + size / MIN_BYTES_PER_MS;
 const storeOnRunner = async ({ to, sha256, size, encrypt, onProgress, warn }, fill) => {
+	await (0,_partial_downloads_js__WEBPACK_IMPORTED_MODULE_11__/* .removeAbandonedDownloads */ .I)((0,node_path__WEBPACK_IMPORTED_MODULE_3__.dirname)(to));
 	await requireRunnerSpace((0,node_path__WEBPACK_IMPORTED_MODULE_3__.dirname)(to), size);
 	await (0,_git_js__WEBPACK_IMPORTED_MODULE_10__/* .ignoreInGit */ .es)((0,node_path__WEBPACK_IMPORTED_MODULE_3__.dirname)(to), _cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_5__/* .SNAPSHOT_PATTERNS */ .V4, warn);
 	const { path, partial, file } = await reserveSnapshotPath(to);
+	const release = (0,_partial_downloads_js__WEBPACK_IMPORTED_MODULE_11__/* .keepInUse */ .S)(file);
 	const hash = (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.createHash)('sha256');
 	const content = tapStream((chunk) => hash.update(chunk), onProgress);
 	try {
@@ -15505,6 +15513,9 @@ const storeOnRunner = async ({ to, sha256, size, encrypt, onProgress, warn }, fi
 		await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_2__.rm)(partial, { force: true }).catch(() => undefined);
 		throw error;
 	}
+	finally {
+		release();
+	}
 };
 const fetchFile = async (session, file) => {
 	const { path, to } = file;
@@ -15515,12 +15526,12 @@ const fetchFile = async (session, file) => {
 		const why = (0,_failure_js__WEBPACK_IMPORTED_MODULE_9__/* .errorClause */ .Y7)(error);
 		throw new _failure_js__WEBPACK_IMPORTED_MODULE_9__/* .Failure */ .HR({
 			what: `cannot copy ${path} to this machine`,
-			where: (0,_run_script_js__WEBPACK_IMPORTED_MODULE_13__/* .describeHost */ .Ys)(session),
+			where: (0,_run_script_js__WEBPACK_IMPORTED_MODULE_14__/* .describeHost */ .Ys)(session),
 			why,
 			state: `the file on the host is untouched, and nothing is left at ${to}`,
 			...(isRunnerError(error)
 				? { next: 'free some space on this machine, or choose another directory' }
-				: ((0,_run_script_js__WEBPACK_IMPORTED_MODULE_13__/* .explainStderr */ .IV)(why)?.step ?? _failure_js__WEBPACK_IMPORTED_MODULE_9__/* .RETRY */ .p6)),
+				: ((0,_run_script_js__WEBPACK_IMPORTED_MODULE_14__/* .explainStderr */ .IV)(why)?.step ?? _failure_js__WEBPACK_IMPORTED_MODULE_9__/* .RETRY */ .p6)),
 			cause: error,
 		});
 	}
@@ -15534,7 +15545,7 @@ const requireRunnerSpace = async (directory, size) => {
 	const neededBytes = Math.ceil(size * 1.001) + MIB;
 	if (bavail * bsize >= neededBytes)
 		return;
-	throw new NoRunnerSpace(`this machine has ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_11__/* .formatByteProgress */ .d9)(bavail * bsize, undefined)} free in ${directory}, and ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_11__/* .formatByteProgress */ .d9)(neededBytes, undefined)} are needed`);
+	throw new NoRunnerSpace(`this machine has ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_12__/* .formatByteProgress */ .d9)(bavail * bsize, undefined)} free in ${directory}, and ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_12__/* .formatByteProgress */ .d9)(neededBytes, undefined)} are needed`);
 };
 const reserveSnapshotPath = async (preferred) => {
 	for (const name of (0,_cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_5__/* .candidateSnapshotNames */ .YE)((0,node_path__WEBPACK_IMPORTED_MODULE_3__.basename)(preferred))) {
@@ -15581,9 +15592,9 @@ const tapStream = (onChunk, onProgress) => {
 };
 const streamFromHost = async (session, { path, size }, content) => {
 	try {
-		await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_13__/* .runScript */ .j3)(session, {
+		await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_14__/* .runScript */ .j3)(session, {
 			label: `read ${path}`,
-			script: _scripts_js__WEBPACK_IMPORTED_MODULE_14__.sh['print-file'],
+			script: _scripts_js__WEBPACK_IMPORTED_MODULE_15__.sh['print-file'],
 			args: [path],
 			timeoutMs: timeForTransfer(size),
 			stdout: content,
@@ -15595,9 +15606,9 @@ const streamFromHost = async (session, { path, size }, content) => {
 	}
 };
 const queryFreeSpace = async (session, directory) => {
-	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_13__/* .runScript */ .j3)(session, {
+	const { stdout } = await (0,_run_script_js__WEBPACK_IMPORTED_MODULE_14__/* .runScript */ .j3)(session, {
 		label: 'read the free space',
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_14__.sh['free-space'],
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_15__.sh['free-space'],
 		args: [directory],
 		timeoutMs: 15_000,
 		what: `cannot read the free space of ${directory}`,
@@ -23915,6 +23926,48 @@ const comparePasswords = async (run, users, passwords) => {
 
 /***/ }),
 
+/***/ 43058:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   I: function() { return /* binding */ removeAbandonedDownloads; },
+/* harmony export */   S: function() { return /* binding */ keepInUse; }
+/* harmony export */ });
+/* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51455);
+/* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs_promises__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
+/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(58500);
+/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_timers_promises__WEBPACK_IMPORTED_MODULE_2__);
+
+
+
+const PARTIAL_SNAPSHOT = /^etcd-[0-9a-f]{1,16}-\d{8}T\d{6}Z-rev\d{1,20}\.db(?:\.age)?\.part$/;
+const TOUCH_EVERY_MS = 250;
+const ABANDONED_AFTER_MS = 5000;
+const keepInUse = (file) => {
+	const touch = () => void file.utimes(new Date(), new Date()).catch(() => undefined);
+	const timer = setInterval(touch, TOUCH_EVERY_MS).unref();
+	return () => clearInterval(timer);
+};
+const removeAbandonedDownloads = async (directory) => {
+	const modifiedAt = async (name) => (await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_0__.lstat)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(directory, name)).catch(() => undefined))?.mtimeMs;
+	const removeIfAbandoned = async (name) => {
+		const before = await modifiedAt(name);
+		for (let waited = 0; waited < ABANDONED_AFTER_MS; waited += TOUCH_EVERY_MS) {
+			await (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_2__.setTimeout)(TOUCH_EVERY_MS);
+			if ((await modifiedAt(name)) !== before)
+				return [];
+		}
+		return (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_0__.unlink)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(directory, name)).then(() => [name], () => []);
+	};
+	const names = (await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_0__.readdir)(directory).catch(() => [])).filter((name) => PARTIAL_SNAPSHOT.test(name));
+	return (await Promise.all(names.map(removeIfAbandoned))).flat();
+};
+
+
+/***/ }),
+
 /***/ 3133:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -28791,18 +28844,22 @@ const snapshotToolFindings = ({ release, layout }, { host, version }, next = `se
 /* harmony export */   G2: function() { return /* binding */ newestCompleteSnapshot; },
 /* harmony export */   Ip: function() { return /* binding */ chooseSnapshot; },
 /* harmony export */   M: function() { return /* binding */ refuseSnapshotOfSuccessor; },
+/* harmony export */   T5: function() { return /* binding */ chooseDownloadedSnapshot; },
 /* harmony export */   j8: function() { return /* binding */ refuseSnapshotOfNeighbour; },
 /* harmony export */   kI: function() { return /* binding */ newestSnapshotsOfLaterClusters; },
 /* harmony export */   qK: function() { return /* binding */ backupsNewestFirst; },
 /* harmony export */   sM: function() { return /* binding */ storedSnapshot; },
 /* harmony export */   tB: function() { return /* binding */ requireRecentSnapshot; }
 /* harmony export */ });
-/* harmony import */ var _cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25974);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
-/* harmony import */ var _etcd_storage_snapshot_file_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38177);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56622);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(76760);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var _cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25974);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
+/* harmony import */ var _etcd_storage_snapshot_file_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(38177);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48992);
+/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56622);
+
 
 
 
@@ -28822,16 +28879,15 @@ const storedSnapshot = (member, dir, { recordedSize, ...file }) => ({
 	...parseSnapshotName(file.name),
 	member,
 	path: `${dir}/${file.name}`,
-	complete: (0,_etcd_storage_snapshot_file_js__WEBPACK_IMPORTED_MODULE_1__/* .hasDigestBySize */ .hr)(file.size) && file.size === recordedSize,
+	complete: (0,_etcd_storage_snapshot_file_js__WEBPACK_IMPORTED_MODULE_2__/* .hasDigestBySize */ .hr)(file.size) && file.size === recordedSize,
 });
 const backupsNewestFirst = (files) => files
 	.filter(({ name, clusterId }) => clusterId !== '' && name.endsWith('.db'))
-	.sort((a, b) => Date.parse(b.time) - Date.parse(a.time) ||
-	Number(BigInt(b.revision) - BigInt(a.revision)) ||
-	Number(b.complete) - Number(a.complete));
+	.sort((a, b) => newerFirst(a, b) || Number(b.complete) - Number(a.complete));
+const newerFirst = (a, b) => Date.parse(b.time) - Date.parse(a.time) || Number(BigInt(b.revision) - BigInt(a.revision));
 const describeClusters = (snapshots) => [...new Set(snapshots.map(({ clusterId }) => clusterId))].map((id) => {
 	const matches = snapshots.filter(({ clusterId }) => clusterId === id);
-	return `cluster ${id} has ${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(matches.length, 'snapshot')} since ${matches.at(-1).time}, the newest is ${matches[0].name}`;
+	return `cluster ${id} has ${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .count */ .U9)(matches.length, 'snapshot')} since ${matches.at(-1).time}, the newest is ${matches[0].name}`;
 });
 const chooseSnapshot = (files, { from, clusterId: selectedId, destroyedId, dir }) => {
 	const snapshots = backupsNewestFirst(files);
@@ -28840,7 +28896,7 @@ const chooseSnapshot = (files, { from, clusterId: selectedId, destroyedId, dir }
 		? 'check snapshot-dir, or set restore-from to a file on this machine, or to old data that the snapshots operation lists'
 		: 'set restore-from to one of the names that the snapshots operation lists';
 	const refuse = (why, next = defaultAdvice) => {
-		throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({ what: 'cannot choose a snapshot', why, next, each: describeClusters(snapshots) });
+		throw new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({ what: 'cannot choose a snapshot', why, next, each: describeClusters(snapshots) });
 	};
 	if (from.kind === 'name') {
 		const copies = files.filter(({ name }) => name === from.name);
@@ -28857,18 +28913,33 @@ const chooseSnapshot = (files, { from, clusterId: selectedId, destroyedId, dir }
 	return (candidates.find(({ time }) => from.kind === 'latest' || time <= from.time) ??
 		refuse(`no host has a snapshot${clusterId && ` of cluster ${clusterId}`}${limit} in ${dir}`));
 };
+const chooseDownloadedSnapshot = (paths, clusterId) => {
+	const snapshots = paths
+		.map((path) => ({ path, name: (0,node_path__WEBPACK_IMPORTED_MODULE_0__.basename)(path), ...parseSnapshotName((0,node_path__WEBPACK_IMPORTED_MODULE_0__.basename)(path)) }))
+		.sort(newerFirst);
+	const isOneCluster = new Set(snapshots.map((one) => one.clusterId)).size === 1;
+	const chosen = snapshots.find((one) => isOneCluster || one.clusterId === clusterId);
+	if (chosen)
+		return chosen.path;
+	throw new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({
+		what: 'cannot choose a snapshot',
+		why: `the directory has snapshots of several clusters${clusterId && `, and none of cluster ${clusterId}`}`,
+		next: 'set restore-from to the path of one file',
+		each: describeClusters(snapshots),
+	});
+};
 const neighbourPeerUrl = (inSnapshot, peers) => {
 	const parse = (urls) => urls.filter((url) => URL.canParse(url)).map((url) => new URL(url));
 	const [theirs, ours] = [parse(inSnapshot), parse(peers.peerUrls)];
 	if (theirs.some(({ host }) => ours.some((url) => url.host === host)))
 		return undefined;
-	return theirs.find(({ hostname }) => peers.addresses.includes((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .bareHost */ .n0)(hostname)))?.origin;
+	return theirs.find(({ hostname }) => peers.addresses.includes((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .bareHost */ .n0)(hostname)))?.origin;
 };
 const refuseSnapshotOfNeighbour = ({ name, clusterId }, inSnapshot, peers) => {
 	const neighbourUrl = neighbourPeerUrl(inSnapshot, peers);
 	if (neighbourUrl === undefined)
 		return;
-	throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
+	throw new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({
 		what: 'cannot choose a snapshot',
 		why: `${name} is of cluster ${clusterId}, which is another one on these hosts: its member was at ${neighbourUrl}`,
 		next: 'check service-name, peer-port and snapshot-dir; to restore that snapshot here anyway, set restore-from to its name',
@@ -28884,7 +28955,7 @@ const refuseSnapshotOfSuccessor = ({ name, clusterId }, inSnapshot, peers) => {
 	const peerUrls = [...peers.peerUrls, ...peers.unitPeerUrls];
 	if (neighbourPeerUrl(inSnapshot, { ...peers, peerUrls }) !== undefined)
 		return;
-	throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
+	throw new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({
 		what: 'cannot choose a snapshot',
 		why: `cluster ${clusterId} has a newer snapshot than the cluster that was destroyed on these hosts`,
 		next: `set restore-from to ${name}, or to another name that the snapshots operation lists`,
@@ -28893,12 +28964,12 @@ const refuseSnapshotOfSuccessor = ({ name, clusterId }, inSnapshot, peers) => {
 const CLOCK_TOLERANCE_MS = 600_000;
 const requireRecentSnapshot = (files, { clusterId, dir, maxAgeMs, now }) => {
 	const newest = clusterId === '' ? undefined : newestCompleteSnapshot(files, clusterId, now);
-	if (newest && (0,_cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_0__/* .ageAt */ .h_)(newest, now) <= maxAgeMs)
+	if (newest && (0,_cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_1__/* .ageAt */ .h_)(newest, now) <= maxAgeMs)
 		return newest;
-	throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
+	throw new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({
 		what: `cluster ${clusterId} has no recent snapshot`,
 		why: newest
-			? `the newest complete one, ${newest.name} on ${newest.member}, is ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatAge */ .nV)((0,_cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_0__/* .ageAt */ .h_)(newest, now))} old, and max-snapshot-age is ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatAge */ .nV)(maxAgeMs)}`
+			? `the newest complete one, ${newest.name} on ${newest.member}, is ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatAge */ .nV)((0,_cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_1__/* .ageAt */ .h_)(newest, now))} old, and max-snapshot-age is ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatAge */ .nV)(maxAgeMs)}`
 			: `no complete one was found in ${dir}`,
 		state: 'all endpoints are healthy',
 		next: 'run the backup operation, and check that it runs on a schedule',
@@ -31517,24 +31588,24 @@ line.replace(/\u001b\[[0-9;]*m/g, '');
 /* harmony export */ });
 const TABLE_WIDTH = 80;
 const INDENT = '  ';
-const alignedColumns = (heading, cells) => {
+const alignedColumns = (heading, cells, maxWidth = TABLE_WIDTH) => {
 	if (cells.length === 0)
 		return [];
 	const rows = [heading, ...cells];
 	const widths = heading.map((_, at) => rows.reduce((width, row) => Math.max(width, row[at].length), 0));
-	const gap = columnsByLine(widths, 1).length < columnsByLine(widths, 2).length ? 1 : 2;
-	const lines = columnsByLine(widths, gap);
+	const gap = columnsByLine(widths, 1, maxWidth).length < columnsByLine(widths, 2, maxWidth).length ? 1 : 2;
+	const lines = columnsByLine(widths, gap, maxWidth);
 	return rows.flatMap((row) => lines.map((columns, index) => {
 		const text = columns.map((at) => row[at].padEnd(widths[at])).join(' '.repeat(gap));
 		return (index === 0 ? text : INDENT + text).trimEnd();
 	}));
 };
-const columnsByLine = (widths, gap) => {
+const columnsByLine = (widths, gap, maxWidth) => {
 	const lines = [];
-	let used = Infinity;
+	let used = 0;
 	widths.forEach((width, at) => {
 		used += gap + width;
-		if (used > TABLE_WIDTH) {
+		if (at === 0 || used > maxWidth) {
 			used = (at === 0 ? 0 : INDENT.length) + width;
 			lines.push([]);
 		}
@@ -33563,11 +33634,11 @@ const oldDataRow = ({ path, member, clusterId, revision, time, size }) => [
 	time,
 	(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__/* .shortSize */ .Q$)(size),
 ];
-const snapshotLines = (snapshots) => {
+const snapshotLines = (snapshots, maxWidth) => {
 	const shown = (row) => row.toSpliced(COLUMNS.indexOf('Cluster'), 1);
-	return (0,_columns_js__WEBPACK_IMPORTED_MODULE_5__/* .alignedColumns */ .u)(shown(COLUMNS), snapshots.map(snapshotRow).map(shown));
+	return (0,_columns_js__WEBPACK_IMPORTED_MODULE_5__/* .alignedColumns */ .u)(shown(COLUMNS), snapshots.map(snapshotRow).map(shown), maxWidth);
 };
-const oldDataLines = (oldData) => (0,_columns_js__WEBPACK_IMPORTED_MODULE_5__/* .alignedColumns */ .u)(OLD_DATA_COLUMNS, oldData.map(oldDataRow));
+const oldDataLines = (oldData, maxWidth) => (0,_columns_js__WEBPACK_IMPORTED_MODULE_5__/* .alignedColumns */ .u)(OLD_DATA_COLUMNS, oldData.map(oldDataRow), maxWidth);
 const undoOrDeleteLines = ({ undoInputs, destroy, oldData = [] }, commandFor) => {
 	if (undoInputs) {
 		const { name, confirm = '' } = undoInputs;
@@ -35178,14 +35249,16 @@ const abortReason = ({ reason }) => reason instanceof _failure_js__WEBPACK_IMPOR
 /* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
 /* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _runner_archive_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15412);
+/* harmony import */ var _partial_downloads_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43058);
+/* harmony import */ var _runner_archive_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(15412);
 // The post step bundles this file. It must not import the reports, which would bring the planner along.
 
 
 
 
+
 const CERTIFICATE_DIR_PREFIX = 'etcd-deploy-public-';
-const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { position, partialFilePrefix, finished }) => {
+const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { position, partialFilePrefix, downloadDir, finished }) => {
 	if (!finished) {
 		ci.warning(`The run was killed ${position || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
 			'connections, at most a minute after the network is lost, and a member whose change was not confirmed is rolled back by its ' +
@@ -35194,8 +35267,9 @@ const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { position, parti
 	const removed = [
 		...(await removeUnfinishedCacheFiles(cacheDir, partialFilePrefix)),
 		...(await removeCertificateDirs(tempDir)),
+		...(downloadDir ? await removeAbandonedDownloads(downloadDir) : []),
 	];
-	ci.info(removed.length === 0 ? 'Nothing was left on this machine.' : `Removed ${removed.join(', ')}.`);
+	ci.info(removed.length === 0 ? 'No temporary files were left on this machine.' : `Removed ${removed.join(', ')}.`);
 };
 const removeCertificateDirs = async (tempDir) => {
 	const names = (await readdir(tempDir).catch(() => [])).filter((name) => name.startsWith(CERTIFICATE_DIR_PREFIX));
@@ -35206,7 +35280,7 @@ const removeCertificateDirs = async (tempDir) => {
 const STALE_MS = 24 * 3_600_000;
 const removeStaleRunnerFiles = async ({ cacheDir, tempDir }, now) => {
 	const kinds = [
-		{ dir: cacheDir, prefix: _runner_archive_js__WEBPACK_IMPORTED_MODULE_3__/* .PARTIAL_PREFIX */ .Zj },
+		{ dir: cacheDir, prefix: _runner_archive_js__WEBPACK_IMPORTED_MODULE_4__/* .PARTIAL_PREFIX */ .Zj },
 		{ dir: tempDir, prefix: CERTIFICATE_DIR_PREFIX },
 	];
 	for (const { dir, prefix } of kinds) {
@@ -44013,4 +44087,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a4564b92d14556acb656d888ba862036ef8220a91ecf6a46bbcfe824eda5ca05') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '04c25d9c485be2a8fa0e08788c31a77d4614b27c02ffd4bc6c8d0c52bca32370') throw new Error('etcd-deploy was updated during this run; run it again');

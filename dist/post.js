@@ -3130,6 +3130,7 @@ var external_node_tty_namespaceObject = require("node:tty");
 const POST_STEP_STATE = {
 	position: 'at',
 	partialFilePrefix: 'partial',
+	downloadDir: 'download',
 	notification: 'notification',
 	finished: 'finished',
 };
@@ -4119,6 +4120,33 @@ const makeSecretRegistry = () => {
 	};
 };
 
+;// CONCATENATED MODULE: ./src/partial-downloads.ts
+
+
+
+const PARTIAL_SNAPSHOT = /^etcd-[0-9a-f]{1,16}-\d{8}T\d{6}Z-rev\d{1,20}\.db(?:\.age)?\.part$/;
+const TOUCH_EVERY_MS = 250;
+const ABANDONED_AFTER_MS = 5000;
+const keepInUse = (file) => {
+	const touch = () => void file.utimes(new Date(), new Date()).catch(() => undefined);
+	const timer = setInterval(touch, TOUCH_EVERY_MS).unref();
+	return () => clearInterval(timer);
+};
+const removeAbandonedDownloads = async (directory) => {
+	const modifiedAt = async (name) => (await (0,promises_namespaceObject.lstat)((0,external_node_path_namespaceObject.join)(directory, name)).catch(() => undefined))?.mtimeMs;
+	const removeIfAbandoned = async (name) => {
+		const before = await modifiedAt(name);
+		for (let waited = 0; waited < ABANDONED_AFTER_MS; waited += TOUCH_EVERY_MS) {
+			await (0,external_node_timers_promises_namespaceObject.setTimeout)(TOUCH_EVERY_MS);
+			if ((await modifiedAt(name)) !== before)
+				return [];
+		}
+		return (0,promises_namespaceObject.unlink)((0,external_node_path_namespaceObject.join)(directory, name)).then(() => [name], () => []);
+	};
+	const names = (await (0,promises_namespaceObject.readdir)(directory).catch(() => [])).filter((name) => PARTIAL_SNAPSHOT.test(name));
+	return (await Promise.all(names.map(removeIfAbandoned))).flat();
+};
+
 ;// CONCATENATED MODULE: external "node:crypto"
 var external_node_crypto_namespaceObject = require("node:crypto");
 ;// CONCATENATED MODULE: external "node:stream/promises"
@@ -4745,8 +4773,9 @@ const digestFailure = (what, sha256, expected, why) => new Failure({
 
 
 
+
 const CERTIFICATE_DIR_PREFIX = 'etcd-deploy-public-';
-const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { position, partialFilePrefix, finished }) => {
+const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { position, partialFilePrefix, downloadDir, finished }) => {
 	if (!finished) {
 		ci.warning(`The run was killed ${position || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
 			'connections, at most a minute after the network is lost, and a member whose change was not confirmed is rolled back by its ' +
@@ -4755,8 +4784,9 @@ const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { position, parti
 	const removed = [
 		...(await removeUnfinishedCacheFiles(cacheDir, partialFilePrefix)),
 		...(await removeCertificateDirs(tempDir)),
+		...(downloadDir ? await removeAbandonedDownloads(downloadDir) : []),
 	];
-	ci.info(removed.length === 0 ? 'Nothing was left on this machine.' : `Removed ${removed.join(', ')}.`);
+	ci.info(removed.length === 0 ? 'No temporary files were left on this machine.' : `Removed ${removed.join(', ')}.`);
 };
 const removeCertificateDirs = async (tempDir) => {
 	const names = (await (0,promises_namespaceObject.readdir)(tempDir).catch(() => [])).filter((name) => name.startsWith(CERTIFICATE_DIR_PREFIX));
@@ -4797,6 +4827,7 @@ const post = async () => {
 		await cleanUpAfterMainStep(ci, detectEnvironment('github', process.env), {
 			position: savedState(POST_STEP_STATE.position),
 			partialFilePrefix: savedState(POST_STEP_STATE.partialFilePrefix),
+			downloadDir: savedState(POST_STEP_STATE.downloadDir),
 			finished: savedState(POST_STEP_STATE.finished) !== '',
 		});
 	}

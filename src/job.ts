@@ -1,4 +1,5 @@
 /** A job is one invocation of the action or the CLI: its log, its inputs and its secrets. */
+import { resolve } from 'node:path'
 import { openCi } from './ci/open.js'
 import { detectSystem, isInCi, POST_STEP_STATE } from './ci/port.js'
 import type { CommandLine } from './command-line/arguments.js'
@@ -81,6 +82,8 @@ export const readJobInputs = (
     keyring,
     wording: system === 'github' ? GITHUB_WORDING : system === 'gitlab' ? GITLAB_WORDING : GENERIC_WORDING,
   })
+  const { download } = inputs.desired.snapshot
+  if (download !== '') ci.saveState(POST_STEP_STATE.downloadDir, resolve(download))
   const knownHosts = source.fallbackFiles['ssh-known-hosts']
   // For a cluster in etcd-clusters.yml, the search for SSH keys has already logged the source of host keys.
   if (knownHosts && !(keyring && source.cluster) && source.read('hosts') !== '')

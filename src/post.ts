@@ -19,6 +19,7 @@ const post = async (): Promise<void> => {
     await cleanUpAfterMainStep(ci, detectEnvironment('github', process.env), {
       position: savedState(POST_STEP_STATE.position),
       partialFilePrefix: savedState(POST_STEP_STATE.partialFilePrefix),
+      downloadDir: savedState(POST_STEP_STATE.downloadDir),
       finished: savedState(POST_STEP_STATE.finished) !== '',
     })
   } catch (error) {

@@ -52,6 +52,10 @@ describe('the results of snapshots, restore and destroy', () => {
     `)
   })
 
+  it('list each snapshot on one line if the width has no limit', () => {
+    expect(snapshotLines([stored, stored], Infinity)).toHaveLength(3)
+  })
+
   it('show a restore in the outputs and on the summary page', () => {
     const differences = [{ prefix: '/registry/secrets', onlyInCluster: 3, changed: 12, onlyInSnapshot: 1 }]
     const timings = [{ label: 'all', from: 0, ms: 8200, ok: true }]

@@ -122,7 +122,7 @@ describe('cleanup of temporary files on the runner', () => {
   it('tolerates missing directories', async () => {
     await rm(dir, { recursive: true })
     await cleanUpAfterMainStep(ci, place(), { position: '', partialFilePrefix: PARTIAL, finished: true })
-    expect(said).toEqual(['Nothing was left on this machine.'])
+    expect(said).toEqual(['No temporary files were left on this machine.'])
     await mkdir(dir)
   })
 

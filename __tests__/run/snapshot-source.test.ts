@@ -140,6 +140,30 @@ describe('a snapshot file on the runner that is given to a restore', async () =>
     await expect(prepare(tempDir)).rejects.toThrow('it is a directory with 2 entries')
   })
 
+  const chosenIn = async (context: SourceContext, more: Texts = {}): Promise<string> =>
+    (await (await prepare(tempDir, { 'snapshot-identity': KEY, ...more }))([], context)).snapshot.name
+
+  it('is the newest backup in a directory, also if it is encrypted and other files are there', async () => {
+    for (const name of [nameOf(1), `${nameOf(3)}.part`, 'notes.txt']) store(name, SNAPSHOT)
+    store(`${nameOf(2)}.age`, SEALED)
+    expect(await chosenIn({ clusterId: '' })).toContain(nameOf(2))
+  })
+
+  it('is the newest backup of the right cluster if a directory has those of several', async () => {
+    for (const name of [nameOf(1), nameOf(2), nameOf(3, 'c2')]) store(name, SNAPSHOT)
+    expect(await chosenIn({ clusterId: 'c1' })).toBe(nameOf(2))
+    expect(await chosenIn({ clusterId: '', destroyedId: 'c1' })).toBe(nameOf(2))
+    expect(await chosenIn({ clusterId: '' }, { 'expect-cluster-id': 'c2' })).toBe(nameOf(3, 'c2'))
+    for (const clusterId of ['', 'c3'])
+      await expect(chosenIn({ clusterId })).rejects.toThrow('snapshots of several clusters')
+  })
+
+  it('stays the same for an interrupted restore if a newer backup arrives in its directory', async () => {
+    const [path = ''] = [nameOf(1), nameOf(2)].map((name) => store(name, SNAPSHOT))
+    const earlierChoice = { name: nameOf(1), member: '', path, sha256: digest(SNAPSHOT).toString('hex') }
+    expect(await chosenIn({ clusterId: 'c1', earlierChoice })).toBe(nameOf(1))
+  })
+
   it('has no minor version if its cluster was still at 3.0', async () => {
     const early = PADDED.toString('latin1').replaceAll('clusterVersion3.5.0', 'clusterVersion3.0.0')
     const path = store('db', Buffer.from(early, 'latin1'))

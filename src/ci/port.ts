@@ -11,6 +11,8 @@ export const POST_STEP_STATE = {
   position: 'at',
   /** The name prefix of this run's unfinished files in the cache. */
   partialFilePrefix: 'partial',
+  /** The absolute path of `snapshot-download`. */
+  downloadDir: 'download',
   /** The comment or issue that is still to be sent, as JSON. */
   notification: 'notification',
   /** Set once the outcome is reported. */

@@ -15,6 +15,7 @@ import { inMebibytes } from '../cluster/sizes.js'
 import { syncDirectories } from '../durable.js'
 import { errorChain, errorClause, Failure, RETRY, retryAfter } from '../failure.js'
 import { ignoreInGit } from '../git.js'
+import { keepInUse, removeAbandonedDownloads } from '../partial-downloads.js'
 import type { HostSession } from '../ssh/host-session.js'
 import { formatByteProgress } from '../time/format.js'
 import { nonEmptyLines } from './etcdctl.js'
@@ -186,15 +187,18 @@ export interface FileToFetch {
 /**
  * Writes a file to `to` on the runner, readable only by its owner and optionally encrypted. `fill` must pipe
  * the content into the stream and then end or destroy it. The file gets its name only once it is synced and
- * its digest matches. Returns its path. If it rejects, no partial file is left.
+ * its digest matches. Returns its path. If it rejects, no partial file is left. Also deletes the partial
+ * files of killed runs.
  */
 export const storeOnRunner = async (
   { to, sha256, size, encrypt, onProgress, warn }: Omit<FileToFetch, 'path'>,
   fill: (content: Transform) => Promise<void>,
 ): Promise<string> => {
+  await removeAbandonedDownloads(dirname(to))
   await requireRunnerSpace(dirname(to), size)
   await ignoreInGit(dirname(to), SNAPSHOT_PATTERNS, warn)
   const { path, partial, file } = await reserveSnapshotPath(to)
+  const release = keepInUse(file)
   const hash = createHash('sha256')
   const content = tapStream((chunk) => hash.update(chunk), onProgress)
   try {
@@ -210,6 +214,8 @@ export const storeOnRunner = async (
     await file.close().catch(() => undefined)
     await rm(partial, { force: true }).catch(() => undefined)
     throw error
+  } finally {
+    release()
   }
 }
 

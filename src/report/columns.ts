@@ -10,12 +10,13 @@ const INDENT = '  '
 export const alignedColumns = (
   heading: readonly string[],
   cells: readonly (readonly string[])[],
+  maxWidth = TABLE_WIDTH,
 ): readonly string[] => {
   if (cells.length === 0) return []
   const rows = [heading, ...cells]
   const widths = heading.map((_, at) => rows.reduce((width, row) => Math.max(width, row[at]!.length), 0))
-  const gap = columnsByLine(widths, 1).length < columnsByLine(widths, 2).length ? 1 : 2
-  const lines = columnsByLine(widths, gap)
+  const gap = columnsByLine(widths, 1, maxWidth).length < columnsByLine(widths, 2, maxWidth).length ? 1 : 2
+  const lines = columnsByLine(widths, gap, maxWidth)
   return rows.flatMap((row) =>
     lines.map((columns, index) => {
       const text = columns.map((at) => row[at]!.padEnd(widths[at]!)).join(' '.repeat(gap))
@@ -24,12 +25,16 @@ export const alignedColumns = (
   )
 }
 
-const columnsByLine = (widths: readonly number[], gap: number): readonly (readonly number[])[] => {
+const columnsByLine = (
+  widths: readonly number[],
+  gap: number,
+  maxWidth: number,
+): readonly (readonly number[])[] => {
   const lines: number[][] = []
-  let used = Infinity
+  let used = 0
   widths.forEach((width, at) => {
     used += gap + width
-    if (used > TABLE_WIDTH) {
+    if (at === 0 || used > maxWidth) {
       used = (at === 0 ? 0 : INDENT.length) + width
       lines.push([])
     }

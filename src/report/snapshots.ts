@@ -42,13 +42,13 @@ const oldDataRow = ({ path, member, clusterId, revision, time, size }: OldData):
 ]
 
 /** Renders snapshots as aligned columns. The cluster ID is omitted, because it is part of the name. */
-export const snapshotLines = (snapshots: readonly StoredSnapshot[]): readonly string[] => {
+export const snapshotLines = (snapshots: readonly StoredSnapshot[], maxWidth?: number): readonly string[] => {
   const shown = (row: readonly string[]): readonly string[] => row.toSpliced(COLUMNS.indexOf('Cluster'), 1)
-  return alignedColumns(shown(COLUMNS), snapshots.map(snapshotRow).map(shown))
+  return alignedColumns(shown(COLUMNS), snapshots.map(snapshotRow).map(shown), maxWidth)
 }
 
-export const oldDataLines = (oldData: readonly OldData[]): readonly string[] =>
-  alignedColumns(OLD_DATA_COLUMNS, oldData.map(oldDataRow))
+export const oldDataLines = (oldData: readonly OldData[], maxWidth?: number): readonly string[] =>
+  alignedColumns(OLD_DATA_COLUMNS, oldData.map(oldDataRow), maxWidth)
 
 /** Returns how to undo a restore or destroy, or how to delete the old data that a destroy has left. */
 export const undoOrDeleteLines = (

@@ -45,22 +45,28 @@ const unreadableSnapshotFailure = (path: string, error: unknown): Failure =>
   })
 
 /**
- * Returns `path` if it is a file. For a directory, follows its only entry until that is a file, ignoring
- * hidden entries. Throws Failure for no entry or several, a pipe, a device, or a path that cannot be read.
+ * Returns the files that `path` may mean: the file itself, the only visible entry of a directory, or else the
+ * entries for which `isBackup` holds. Throws Failure if there is none, or for a pipe, a device, or a path
+ * that cannot be read.
  */
-export const findSnapshotFile = async (path: string): Promise<string> => {
+export const findSnapshotFiles = async (
+  path: string,
+  isBackup: (name: string) => boolean,
+): Promise<readonly string[]> => {
   const fail = (error: unknown): Promise<never> => Promise.reject(unreadableSnapshotFailure(path, error))
   const found = await stat(path).catch(fail)
-  if (found.isFile()) return path
+  if (found.isFile()) return [path]
   if (!found.isDirectory())
     throw unusableSnapshotFailure(path, {
       why: 'it is a pipe or a device',
       next: 'save the snapshot in a file',
     })
   const names = (await readdir(path).catch(fail)).filter((name) => !name.startsWith('.'))
-  if (names.length === 1) return findSnapshotFile(join(path, names[0]!))
+  if (names.length === 1) return findSnapshotFiles(join(path, names[0]!), isBackup)
+  const backups = names.filter(isBackup)
+  if (backups.length > 0) return backups.map((name) => join(path, name))
   throw unusableSnapshotFailure(path, {
-    why: `it is a directory with ${count(names.length, 'entry', 'entries')}`,
+    why: `it is a directory with ${count(names.length, 'entry', 'entries')}, and no file has the name that backup gives`,
     next: 'give the path of one snapshot',
   })
 }

@@ -40,7 +40,7 @@ describe('a deploy to three blank hosts', () => {
     expect(first.outputs['changed']).toBe('true')
     expect(first.outputs['failure']).toBe('')
     expect(first.outputs['version']).toBe(VERSION)
-    expect(first.post).toEqual({ exitCode: 0, log: 'Nothing was left on this machine.\n' })
+    expect(first.post).toEqual({ exitCode: 0, log: 'No temporary files were left on this machine.\n' })
   })
 
   test('logs the same health lines as kubeasz, in the order of hosts', () => {

@@ -28,6 +28,6 @@ test.for([
   passed(result)
   expect(result.outputs['changed']).toBe('true')
   expect(result.post.exitCode).toBe(0)
-  expect(result.post.log).toContain('Nothing was left')
+  expect(result.post.log).toContain('No temporary files were left')
   expect(result.masked).toContain(lab.ssh.passphrase)
 })

@@ -1,4 +1,5 @@
 /** Decides which stored snapshot `restore-from` means, and whether the newest one is recent enough. */
+import { basename } from 'node:path'
 import {
   ageAt,
   type RestoreFrom,
@@ -43,15 +44,15 @@ export const storedSnapshot = (
 export const backupsNewestFirst = (files: readonly StoredSnapshot[]): readonly StoredSnapshot[] =>
   files
     .filter(({ name, clusterId }) => clusterId !== '' && name.endsWith('.db'))
-    .sort(
-      (a, b) =>
-        Date.parse(b.time) - Date.parse(a.time) ||
-        Number(BigInt(b.revision) - BigInt(a.revision)) ||
-        Number(b.complete) - Number(a.complete),
-    )
+    .sort((a, b) => newerFirst(a, b) || Number(b.complete) - Number(a.complete))
+
+type NamedSnapshot = Pick<StoredSnapshot, 'name' | 'clusterId' | 'time' | 'revision'>
+
+const newerFirst = (a: NamedSnapshot, b: NamedSnapshot): number =>
+  Date.parse(b.time) - Date.parse(a.time) || Number(BigInt(b.revision) - BigInt(a.revision))
 
 /** `snapshots` must be sorted newest first. */
-const describeClusters = (snapshots: readonly StoredSnapshot[]): readonly string[] =>
+const describeClusters = (snapshots: readonly NamedSnapshot[]): readonly string[] =>
   [...new Set(snapshots.map(({ clusterId }) => clusterId))].map((id) => {
     const matches = snapshots.filter(({ clusterId }) => clusterId === id)
     return `cluster ${id} has ${count(matches.length, 'snapshot')} since ${matches.at(-1)!.time}, the newest is ${matches[0]!.name}`
@@ -103,6 +104,25 @@ export const chooseSnapshot = (
     candidates.find(({ time }) => from.kind === 'latest' || time <= from.time) ??
     refuse(`no host has a snapshot${clusterId && ` of cluster ${clusterId}`}${limit} in ${dir}`)
   )
+}
+
+/**
+ * Returns the newest of the backups in a directory on the runner. If they come from several clusters, only
+ * those of `clusterId` count. Throws Failure if that leaves none.
+ */
+export const chooseDownloadedSnapshot = (paths: readonly string[], clusterId: string): string => {
+  const snapshots = paths
+    .map((path) => ({ path, name: basename(path), ...parseSnapshotName(basename(path)) }))
+    .sort(newerFirst)
+  const isOneCluster = new Set(snapshots.map((one) => one.clusterId)).size === 1
+  const chosen = snapshots.find((one) => isOneCluster || one.clusterId === clusterId)
+  if (chosen) return chosen.path
+  throw new Failure({
+    what: 'cannot choose a snapshot',
+    why: `the directory has snapshots of several clusters${clusterId && `, and none of cluster ${clusterId}`}`,
+    next: 'set restore-from to the path of one file',
+    each: describeClusters(snapshots),
+  })
 }
 
 /** The members that are to be restored: their peer URLs, and all known addresses of their hosts. */

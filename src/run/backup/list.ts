@@ -7,11 +7,13 @@ import { collectSnapshots, startSnapshotLists } from './snapshots.js'
 /** The operation `snapshots`: lists the snapshots and renamed data directories on all reachable hosts. */
 export const listSnapshotsAndOldData = (run: Run): Promise<void> =>
   withReachableHosts(run, async (sessions) => {
+    // A pipe gets one line for each row, so that it can be searched.
+    const width = process.stdout.isTTY ? process.stdout.columns || undefined : Infinity
     const found = await run.group('List the snapshots', () =>
       collectSnapshots(run, startSnapshotLists(run, sessions)),
     )
-    for (const line of snapshotLines(found)) run.ci.info(line)
+    for (const line of snapshotLines(found, width)) run.ci.info(line)
     const { found: oldData } = await run.group('List the old data', () => findOldData(run, sessions))
     run.progress.oldData = oldData
-    for (const line of oldDataLines(oldData)) run.ci.info(line)
+    for (const line of oldDataLines(oldData, width)) run.ci.info(line)
   })

@@ -3,6 +3,7 @@ import { readdir, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Ci } from '../../ci/port.js'
 import { RUN_AGAIN } from '../../failure.js'
+import { removeAbandonedDownloads } from '../../partial-downloads.js'
 import { PARTIAL_PREFIX, removeUnfinishedCacheFiles } from '../../runner/archive.js'
 import type { RunEnvironment } from '../run.js'
 
@@ -15,6 +16,8 @@ export interface MainStep {
   readonly position: string
   /** The name prefix of its unfinished files in the cache. */
   readonly partialFilePrefix: string
+  /** The directory that it downloaded snapshots to, if any. */
+  readonly downloadDir?: string
   /** True if it reported its outcome. */
   readonly finished: boolean
 }
@@ -26,7 +29,7 @@ export interface MainStep {
 export const cleanUpAfterMainStep = async (
   ci: Pick<Ci, 'info' | 'warning'>,
   { cacheDir, tempDir }: Pick<RunEnvironment, 'cacheDir' | 'tempDir'>,
-  { position, partialFilePrefix, finished }: MainStep,
+  { position, partialFilePrefix, downloadDir, finished }: MainStep,
 ): Promise<void> => {
   if (!finished) {
     ci.warning(
@@ -38,8 +41,11 @@ export const cleanUpAfterMainStep = async (
   const removed = [
     ...(await removeUnfinishedCacheFiles(cacheDir, partialFilePrefix)),
     ...(await removeCertificateDirs(tempDir)),
+    ...(downloadDir ? await removeAbandonedDownloads(downloadDir) : []),
   ]
-  ci.info(removed.length === 0 ? 'Nothing was left on this machine.' : `Removed ${removed.join(', ')}.`)
+  ci.info(
+    removed.length === 0 ? 'No temporary files were left on this machine.' : `Removed ${removed.join(', ')}.`,
+  )
 }
 
 /** Returns the names of the removed directories. */

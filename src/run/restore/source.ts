@@ -24,6 +24,7 @@ import {
 import { Failure, NOTHING_CHANGED, type StateFacts } from '../../failure.js'
 import { inspectSnapshot, readStoredSnapshot, type SnapshotSource } from '../../host/stored-snapshots.js'
 import {
+  chooseDownloadedSnapshot,
   chooseSnapshot,
   parseSnapshotName,
   newestSnapshotsOfLaterClusters,
@@ -33,7 +34,7 @@ import {
   type SnapshotSelector,
 } from '../../plan/restore/choose-snapshot.js'
 import { describeChosenSnapshot } from '../../report/snapshots.js'
-import { findSnapshotFile, openSnapshotFile, unusableSnapshotFailure } from '../../runner/snapshot-file.js'
+import { findSnapshotFiles, openSnapshotFile, unusableSnapshotFailure } from '../../runner/snapshot-file.js'
 import type { HostSession } from '../../ssh/host-session.js'
 import { formatAge } from '../../time/format.js'
 import { storedSnapshotsOn } from '../backup/snapshots.js'
@@ -96,8 +97,7 @@ const requireSameByteOrder = (snapshot: ChosenSnapshot, { machines = [] }: Sourc
   if (why) throw unusableSnapshotFailure(snapshot.path, { why, next })
 }
 
-const sourceOnRunner = async (run: Run, request: RestoreRequest, given: string): Promise<SnapshotSource> => {
-  const path = await findSnapshotFile(given)
+const sourceOnRunner = async (run: Run, request: RestoreRequest, path: string): Promise<SnapshotSource> => {
   const file = { path, identities: run.inputs.secrets.snapshotIdentities, signal: run.signal }
   const { name, facts, read } = await openSnapshotFile(file)
   const snapshot = requireIntactSnapshot({ name, member: '', path, release: '', sha256: '' }, facts, request)
@@ -202,6 +202,15 @@ const warnAboutChosenSnapshot = (
     ci.warning(`${name} is from cluster ${snapshot.clusterId}, not from cluster ${clusterId}`)
 }
 
+const requireUnchanged = (
+  source: SnapshotSource,
+  earlier: SourceContext['earlierChoice'],
+): SnapshotSource => {
+  if (earlier === undefined || earlier.sha256 === source.snapshot.sha256) return source
+  const why = 'it has changed since an earlier run of this restore used it'
+  throw unusableSnapshotFailure(source.snapshot.path, { why, next: ANOTHER_COPY })
+}
+
 const unreadMembers = (run: Run, sessions: readonly HostSession[]): readonly string[] =>
   run.inputs.desired.members
     .map(({ name }) => name)
@@ -225,7 +234,7 @@ const refuseKeysOfOlderSnapshot = ({ name }: ChosenSnapshot, unread: readonly st
 
 /**
  * Returns the function that chooses and verifies the snapshot in `restore-from` once the hosts are known. A
- * file on the runner is verified at once, so call this before any connection. Throws Failure.
+ * single file on the runner is verified at once, so call this before any connection. Throws Failure.
  */
 export const prepareSource = async (run: Run): Promise<ChooseSource> => {
   const { restore: request, health, snapshot: policy } = run.inputs.desired
@@ -237,11 +246,25 @@ export const prepareSource = async (run: Run): Promise<ChooseSource> => {
     request.confirm || health.expectClusterId || clusterId
   if (from.kind === 'file') {
     const state = 'no host was contacted and nothing was changed'
-    const source = await openAndLogSnapshotSource(run, state, () => sourceOnRunner(run, request, from.path))
-    return (_, context) => {
+    const isBackup = (name: string): boolean => parseSnapshotName(name).clusterId !== ''
+    const paths = await findSnapshotFiles(from.path, isBackup).catch((error: unknown) => {
+      throw withState(error, state)
+    })
+    const onlyFile =
+      paths.length === 1 &&
+      (await openAndLogSnapshotSource(run, state, () => sourceOnRunner(run, request, paths[0]!)))
+    const openNewest = async (context: SourceContext): Promise<SnapshotSource> => {
+      const { earlierChoice, destroyedId = '' } = context
+      const path =
+        earlierChoice?.path ?? chooseDownloadedSnapshot(paths, selectedClusterId(context) || destroyedId)
+      return requireUnchanged(await sourceOnRunner(run, request, path), earlierChoice)
+    }
+    return async (_, context) => {
+      const source =
+        onlyFile || (await openAndLogSnapshotSource(run, NOTHING_CHANGED, () => openNewest(context)))
       requireSameByteOrder(source.snapshot, context)
       warnAboutChosenSnapshot(run, request, source.snapshot, selectedClusterId(context))
-      return Promise.resolve(source)
+      return source
     }
   }
   return (sessions, context) =>
@@ -264,10 +287,7 @@ export const prepareSource = async (run: Run): Promise<ChooseSource> => {
       if (choosesByTime && unreadOrGone.length > 0) run.ci.warning(describeUnreadHosts(unreadOrGone))
       const source = await open()
       if (choosesByTime && request.keys.length > 0) refuseKeysOfOlderSnapshot(source.snapshot, unread)
-      if (earlierChoice && earlierChoice.sha256 !== source.snapshot.sha256) {
-        const why = 'it has changed since an earlier run of this restore used it'
-        throw unusableSnapshotFailure(source.snapshot.path, { why, next: ANOTHER_COPY })
-      }
+      requireUnchanged(source, earlierChoice)
       requireSameByteOrder(source.snapshot, context)
       warnAboutChosenSnapshot(run, request, source.snapshot, earlierChoice ? '' : clusterId)
       return source
