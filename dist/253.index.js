@@ -10,10 +10,12 @@ exports.modules = {
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
   Decrypter: function() { return /* binding */ Decrypter; },
-  Encrypter: function() { return /* binding */ Encrypter; }
+  Encrypter: function() { return /* binding */ Encrypter; },
+  generateX25519Identity: function() { return /* reexport */ generateX25519Identity; },
+  identityToRecipient: function() { return /* reexport */ identityToRecipient; }
 });
 
-// UNUSED EXPORTS: Stanza, armor, generateHybridIdentity, generateIdentity, generateX25519Identity, identityToRecipient, webauthn
+// UNUSED EXPORTS: Stanza, armor, generateHybridIdentity, generateIdentity, webauthn
 
 ;// CONCATENATED MODULE: ./node_modules/age-encryption/node_modules/@noble/hashes/utils.js
 /*! noble-hashes - MIT License (c) 2022 Paul Miller (paulmillr.com) */
@@ -5424,7 +5426,7 @@ function ed(opts) {
 const ed25519 = /* @__PURE__ */ ed({});
 const ed25519ctx = /* @__PURE__ */ ed({ domain: ed25519_domain });
 const ed25519ph = /* @__PURE__ */ ed({ domain: ed25519_domain, prehash: hashes_sha2_sha512 });
-const ed25519_x25519 = /* @__PURE__ */ (() => {
+const x25519 = /* @__PURE__ */ (() => {
 	const P = ed25519_CURVE_p;
 	return montgomery({
 		P,
@@ -8375,7 +8377,7 @@ function createKitchenSink(label, pqc, curveKEM, xof, hash) {
 		return res;
 	}, pqc, curveKEM);
 }
-const x25519kem = ecdhKem(ed25519_x25519);
+const x25519kem = ecdhKem(x25519);
 const KitchenSink_ml_kem768_x25519 = createKitchenSink('KitchenSink-KEM(ML-KEM-768,X25519)-XOF(SHAKE256)-KDF(HKDF-SHA-256)', ml_kem768, x25519kem, sha3_shake256, hashes_sha2_sha256);
 // Always X25519 and ML-KEM - 768, no point to export
 const ml_kem768_x25519 = /* @__PURE__ */ (() => combineKEMS(32, 32, expandSeedXof(sha3_shake256), 
@@ -8446,7 +8448,7 @@ const ml_kem768_p256 = /* @__PURE__ */ (() => concreteHybridKem('MLKEM768-P256',
 const ml_kem1024_p384 = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => concreteHybridKem('MLKEM1024-P384', ml_kem1024, p384, 48))()));
 // Legacy aliases
 const XWing = (/* unused pure expression or super */ null && (ml_kem768_x25519));
-const hybrid_MLKEM768X25519 = ml_kem768_x25519;
+const MLKEM768X25519 = ml_kem768_x25519;
 const MLKEM768P256 = ml_kem768_p256;
 const MLKEM1024P384 = (/* unused pure expression or super */ null && (ml_kem1024_p384));
 const QSFMLKEM768P256 = (/* unused pure expression or super */ null && (QSF_ml_kem768_p256));
@@ -11562,7 +11564,7 @@ function ed25519_ed(opts) {
 const ed25519_ed25519 = /* @__PURE__ */ ed25519_ed({});
 const ed25519_ed25519ctx = /* @__PURE__ */ ed25519_ed({ domain: ed25519_ed25519_domain });
 const ed25519_ed25519ph = /* @__PURE__ */ ed25519_ed({ domain: ed25519_ed25519_domain, prehash: sha2_sha512 });
-const curves_ed25519_x25519 = /* @__PURE__ */ (() => {
+const ed25519_x25519 = /* @__PURE__ */ (() => {
 	const P = ed25519_ed25519_CURVE_p;
 	return montgomery_montgomery({
 		P,
@@ -11874,7 +11876,7 @@ async function scalarMult(scalar, u) {
 		if (isCryptoKey(scalar)) {
 			throw new Error("CryptoKey provided but X25519 WebCrypto is not supported");
 		}
-		return curves_ed25519_x25519.scalarMult(scalar, u);
+		return ed25519_x25519.scalarMult(scalar, u);
 	});
 }
 async function scalarMultBase(scalar) {
@@ -11886,12 +11888,12 @@ async function scalarMultBase(scalar) {
 		// exporting as JWK, deleting jwk.d, and re-importing (which only works for
 		// exportable keys), or (re-)doing a scalar multiplication by the basepoint
 		// manually. Here we do the latter.
-		return scalarMult(scalar, curves_ed25519_x25519.GuBytes);
+		return scalarMult(scalar, ed25519_x25519.GuBytes);
 	}, () => {
 		if (isCryptoKey(scalar)) {
 			throw new Error("CryptoKey provided but X25519 WebCrypto is not supported");
 		}
-		return curves_ed25519_x25519.scalarMultBase(scalar);
+		return ed25519_x25519.scalarMultBase(scalar);
 	});
 }
 const pkcs8Prefix = /* @__PURE__ */ new Uint8Array([
@@ -12140,8 +12142,8 @@ function generateIdentity() {
 	return generateX25519Identity();
 }
 function generateX25519Identity() {
-	const scalar = randomBytes(32);
-	const identity = bech32.encodeFromBytes("AGE-SECRET-KEY-", scalar).toUpperCase();
+	const scalar = utils_randomBytes(32);
+	const identity = base/* bech32 */.I.encodeFromBytes("AGE-SECRET-KEY-", scalar).toUpperCase();
 	return Promise.resolve(identity);
 }
 function generateHybridIdentity() {
@@ -12155,17 +12157,17 @@ async function identityToRecipient(identity) {
 		scalar = identity;
 	}
 	else if (identity.startsWith("AGE-SECRET-KEY-PQ-1")) {
-		const res = bech32.decodeToBytes(identity);
+		const res = base/* bech32 */.I.decodeToBytes(identity);
 		if (res.prefix.toUpperCase() !== "AGE-SECRET-KEY-PQ-" ||
 			res.bytes.length !== 32) {
 			throw Error("invalid identity");
 		}
 		const recipient = MLKEM768X25519.getPublicKey(res.bytes);
 		// Use encode directly to disable the 90 character bech32 limit.
-		return bech32.encode("age1pq", bech32.toWords(recipient), false);
+		return base/* bech32 */.I.encode("age1pq", base/* bech32 */.I.toWords(recipient), false);
 	}
 	else {
-		const res = bech32.decodeToBytes(identity);
+		const res = base/* bech32 */.I.decodeToBytes(identity);
 		if (!identity.startsWith("AGE-SECRET-KEY-1") ||
 			res.prefix.toUpperCase() !== "AGE-SECRET-KEY-" ||
 			res.bytes.length !== 32) {
@@ -12173,8 +12175,8 @@ async function identityToRecipient(identity) {
 		}
 		scalar = res.bytes;
 	}
-	const recipient = await x25519.scalarMultBase(scalar);
-	return bech32.encodeFromBytes("age", recipient);
+	const recipient = await scalarMultBase(scalar);
+	return base/* bech32 */.I.encodeFromBytes("age", recipient);
 }
 class HybridRecipient {
 	recipient;
@@ -12189,7 +12191,7 @@ class HybridRecipient {
 		this.recipient = bytes;
 	}
 	wrapFileKey(fileKey) {
-		const { cipherText: encapsulatedKey, sharedSecret } = hybrid_MLKEM768X25519.encapsulate(this.recipient);
+		const { cipherText: encapsulatedKey, sharedSecret } = MLKEM768X25519.encapsulate(this.recipient);
 		const label = new TextEncoder().encode("age-encryption.org/mlkem768x25519");
 		const { key, nonce } = hpkeContext(hpkeMLKEM768X25519, sharedSecret, label);
 		const ciphertext = chacha20poly1305(key, nonce).encrypt(fileKey);
@@ -12222,7 +12224,7 @@ class HybridIdentity {
 			if (s.body.length !== 32) {
 				throw Error("invalid mlkem768x25519 stanza");
 			}
-			const sharedSecret = hybrid_MLKEM768X25519.decapsulate(share, this.identity);
+			const sharedSecret = MLKEM768X25519.decapsulate(share, this.identity);
 			const label = new TextEncoder().encode("age-encryption.org/mlkem768x25519");
 			const { key, nonce } = hpkeContext(hpkeMLKEM768X25519, sharedSecret, label);
 			try {
@@ -13001,4 +13003,4 @@ function dist_isCryptoKey(key) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '04c25d9c485be2a8fa0e08788c31a77d4614b27c02ffd4bc6c8d0c52bca32370') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '62c934e1cf5957578ae7d6bcfe0b9ed72461f7eec1bd7493a5cc187d4eafe0af') throw new Error('etcd-deploy was updated during this run; run it again');

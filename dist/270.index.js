@@ -2755,7 +2755,7 @@ const runCommandLine = async (commandLine) => {
 		await etcdctlCommand(commandLine);
 	}
 	else if (command === 'init') {
-		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(551), __webpack_require__.e(309), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 49947));
+		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(551), __webpack_require__.e(309), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 24888));
 		const { findRoute } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 61118));
 		const { findLoginForInit } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 38570));
 		process.exitCode = await init(commandLine, {
@@ -44087,4 +44087,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '04c25d9c485be2a8fa0e08788c31a77d4614b27c02ffd4bc6c8d0c52bca32370') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '62c934e1cf5957578ae7d6bcfe0b9ed72461f7eec1bd7493a5cc187d4eafe0af') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -226,7 +226,7 @@ const writeNewFiles = (files, changed) => {
 
 /***/ }),
 
-/***/ 49947:
+/***/ 24888:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -291,6 +291,68 @@ var table = __webpack_require__(85541);
 var tilde = __webpack_require__(39039);
 // EXTERNAL MODULE: ./src/ssh/private-key.ts
 var private_key = __webpack_require__(63907);
+// EXTERNAL MODULE: ./src/inputs/restore.ts + 1 modules
+var restore = __webpack_require__(49319);
+;// CONCATENATED MODULE: ./src/init/backup-key.ts
+
+
+
+
+
+
+
+const PROPOSAL = `The backup workflow can keep an encrypted copy of each snapshot as an artifact.
+Anyone who can read the repository can download it, but only you get the key.`;
+const withBackupKey = async (request, { dialog, maskSecret }) => {
+	const { ci, server, givenInputs, inherited, keysDir } = request;
+	const isDecided = 'snapshot-encrypt-to' in { ...inherited, ...givenInputs };
+	if (ci === 'none' || server !== 'github.com' || isDecided || !(await wantsUpload(dialog)))
+		return request;
+	const path = (0,external_node_path_.join)(keysDir, key_records/* KEY_FILE_NAMES */._Q['snapshot-identity']);
+	const { generateX25519Identity, identityToRecipient } = await __webpack_require__.e(/* import() */ 253).then(__webpack_require__.bind(__webpack_require__, 24253));
+	const encryptingTo = (recipient) => ({ ...givenInputs, 'snapshot-encrypt-to': recipient });
+	// Earlier backups may depend on a key that is already there.
+	if ((0,init_files/* isTaken */.Ck)(path))
+		return { ...request, givenInputs: encryptingTo(await recipientOfFile(path, identityToRecipient)) };
+	// Every release of the age CLI can decrypt with this kind of key.
+	const identity = await generateX25519Identity();
+	maskSecret(identity);
+	const recipient = await identityToRecipient(identity);
+	return {
+		...request,
+		givenInputs: encryptingTo(recipient),
+		backupKey: `# public key: ${recipient}\n${identity}`,
+	};
+};
+const wantsUpload = async (dialog) => {
+	if (dialog.prompt)
+		dialog.print(PROPOSAL);
+	const answer = await (0,init_dialog/* askQuestion */.e$)(dialog, {
+		text: 'Upload encrypted backups',
+		suggested: 'yes',
+		check: (text) => {
+			if (!/^(?:y|yes|n|no)$/i.test(text))
+				throw new src_failure/* Failure */.HR({ what: 'answer yes or no' });
+		},
+	});
+	return /^y/i.test(answer);
+};
+const recipientOfFile = async (path, derive) => {
+	const fail = (why) => new src_failure/* Failure */.HR({ what: `cannot use ${path}`, why, next: 'choose another directory (--keys-dir)' });
+	let text;
+	try {
+		text = (0,inputs_source/* readTextFile */.Gu)(path);
+	}
+	catch (error) {
+		throw fail((0,src_failure/* errorSentence */.O8)(error));
+	}
+	// The library's error may quote the key.
+	const recipient = await derive((0,restore/* ageIdentitiesIn */.V_)(text)[0] ?? '').catch(() => undefined);
+	if (recipient === undefined)
+		throw fail('it has no valid age identity');
+	return recipient;
+};
+
 // EXTERNAL MODULE: ./src/inputs/hosts-text.ts + 7 modules
 var hosts_text = __webpack_require__(98102);
 ;// CONCATENATED MODULE: ./src/init/hosts-answer.ts
@@ -456,11 +518,16 @@ const askWave = async ({ flags }, others, dialog) => {
 
 
 
-const parseInputs = (texts, env) => (0,read/* readInputs */.Ko)((name) => (texts[name] ?? table/* DEFAULTS */.zY.get(name) ?? '').trim(), env, new Date(), {
-	wording: table/* GENERIC_WORDING */.h8,
-	// `init` finds its own SSH keys, so a passphrase or a certificate needs no `ssh-private-key`.
-	keyring: () => undefined,
-});
+
+const parseInputs = (given, env) => {
+	// Recipients go into the cluster file, where they need no `snapshot-download`, unlike those of one run.
+	const texts = { ...(given['snapshot-encrypt-to'] && { 'snapshot-download': '.' }), ...given };
+	return (0,read/* readInputs */.Ko)((name) => (texts[name] ?? table/* DEFAULTS */.zY.get(name) ?? '').trim(), env, new Date(), {
+		wording: table/* GENERIC_WORDING */.h8,
+		// `init` finds its own SSH keys, so a passphrase or a certificate needs no `ssh-private-key`.
+		keyring: () => undefined,
+	});
+};
 const parseForSurvey = (texts, env) => parseInputs({
 	...texts,
 	operation: 'health',
@@ -525,7 +592,7 @@ const readInitRequest = async (commandLine, environment) => {
 	const remotes = await (0,repository/* readRemotes */.OC)(location.root, dialog.print);
 	const jobs = await askJobSettings(commandLine, { ...location, remotes, others: otherClusters }, dialog);
 	const address = firstMember?.address ?? '';
-	return {
+	const request = {
 		givenInputs,
 		login,
 		inputFilePaths: Object.fromEntries(inputFiles.filter(([, path]) => (0,init_files/* isPlainFile */.Dn)(path))),
@@ -536,6 +603,7 @@ const readInitRequest = async (commandLine, environment) => {
 		...jobs,
 		...(await askPaths(commandLine, { ...location, ...jobs, address }, environment)),
 	};
+	return withBackupKey(request, environment);
 };
 const askHosts = async (given, inputs, environment) => {
 	const convert = (answer) => parseHostsAnswer(answer, inputs, (path) => absolutePath(path, environment));
@@ -746,7 +814,8 @@ const createSshKey = (type, comment) => {
 
 
 
-const keyFiles = ({ keysDir, givenInputs }, { inputs, isNewCluster }, keyType) => {
+
+const keyFiles = ({ keysDir, givenInputs, backupKey }, { inputs, isNewCluster }, keyType) => {
 	const sshKey = isNewCluster ? createSshKey(keyType, 'etcd-deploy') : undefined;
 	return Object.entries({
 		[key_records/* KEY_FILE_NAMES */._Q['ssh-known-hosts']]: inputs['ssh-known-hosts'],
@@ -754,6 +823,7 @@ const keyFiles = ({ keysDir, givenInputs }, { inputs, isNewCluster }, keyType) =
 		[key_records/* KEY_FILE_NAMES */._Q['ca-key']]: givenInputs['ca-key'] ? undefined : inputs['ca-key'],
 		[key_records/* KEY_FILE_NAMES */._Q['ssh-private-key']]: sshKey?.privateKey,
 		[`${key_records/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`]: sshKey?.publicKey,
+		[key_records/* KEY_FILE_NAMES */._Q['snapshot-identity']]: backupKey,
 	}).flatMap(([name, text]) => text ? [{ path: (0,external_node_path_.join)(keysDir, name), text: `${text.trimEnd()}\n`, isPrivate: true }] : []);
 };
 const KEYS_EXPOSED = 'Anyone who can push a branch can read the SSH key and the CA key.';
@@ -777,8 +847,8 @@ const ignoredFilesWarning = async ({ cwd }, files) => {
 		`  ${(0,advised_command/* shell */.vf) `git add --force ${ignored.split('\n')}`}`,
 	];
 };
-const keysAdvice = ({ keysDir, home, server }, { isNewCluster }, setup) => [
-	...(isNewCluster
+const keysAdvice = ({ keysDir, home, server, backupKey }, { isNewCluster }, setup) => [
+	...(isNewCluster || backupKey
 		? [
 			'The CLI reads the new keys from here. Copy them to your password manager:',
 			`  ${shellPath(keysDir, home)}`,
@@ -789,6 +859,12 @@ const keysAdvice = ({ keysDir, home, server }, { isNewCluster }, setup) => [
 		? [`Warning: Gitea and Forgejo have no environments. ${KEYS_EXPOSED}`]
 		: []),
 ];
+const backupAdvice = (request, { inputs }) => {
+	if ((0,workflows/* uploadsBackups */.kN)(request, inputs))
+		return [];
+	const page = request.ci === 'none' ? 'backup.md#off-site-copies' : 'examples/s3.yml';
+	return ['To keep backups even if all hosts are lost, see:', `  ${(0,repository/* manualPageUrl */.fX)(request, page)}`];
+};
 const terminalSteps = (request, survey, clusters) => {
 	const { cluster, configPath, cwd } = request;
 	const isConfigDiscovered = configPath.endsWith(clusters_file/* CLUSTERS_FILE */.ZW) && !(0,external_node_path_.relative)((0,external_node_path_.dirname)(configPath), cwd).startsWith('..');
@@ -892,6 +968,7 @@ const setupFile = (request, survey, files) => {
 			? [{ text: ['Authorize the new SSH key on the hosts:'], commands: authorizeKey(request, survey) }]
 			: []),
 		...(server === 'gitea' ? giteaSteps : gitHubSteps)(request, secretFiles(request, survey, files.keys)),
+		...(request.backupKey ? [saveBackupKey(request)] : []),
 		...lastSteps(request, survey, files),
 	];
 	const lines = steps.flatMap(({ text, commands = [] }, index) => [
@@ -906,6 +983,13 @@ const setupFile = (request, survey, files) => {
 	];
 	return { path: `${name}.txt`, text: `${[...heading, ...lines].join('\n')}\n`, isPrivate: true };
 };
+const saveBackupKey = ({ keysDir, home }) => ({
+	text: [
+		`Copy ${shellPath((0,external_node_path_.join)(keysDir, key_records/* KEY_FILE_NAMES */._Q['snapshot-identity']), home)}`,
+		'to your password manager. Nobody can decrypt the uploaded backups without',
+		'that key, and GitHub does not have it.',
+	],
+});
 const secretFiles = (request, { inputs }, keys) => {
 	const { keysDir, inputFilePaths, home } = request;
 	const fileNames = key_records/* KEY_FILE_NAMES */._Q;
@@ -1595,6 +1679,7 @@ const surveyAndWriteFiles = async (answers, environment) => {
 		...pathsToCommit(request, publicFiles).map((path) => `  ${path}`),
 		...(await ignoredFilesWarning(request, [config, ...toCommit])),
 		...keysAdvice(request, survey, setup),
+		...backupAdvice(request, survey),
 		'',
 		terminalSteps(request, survey, (0,repository/* clusterNamesIn */.Ce)(config.path).length),
 	].join('\n');
@@ -1649,6 +1734,7 @@ const KEY_FILE_NAMES = {
 	'client-key': 'client-key.pem',
 	'etcd-password': 'etcd-password',
 	'user-passwords': 'user-passwords',
+	'snapshot-identity': 'backup-key.txt',
 };
 const DEFAULT_KEY_FILES = ['~/.ssh/id_ed25519', '~/.ssh/id_ecdsa', '~/.ssh/id_rsa'];
 const RECORDED_INPUTS = [
@@ -2028,6 +2114,7 @@ __webpack_require__.d(__webpack_exports__, {
   _y: function() { return /* binding */ secretInputs; },
   Gf: function() { return /* binding */ secretName; },
   $N: function() { return /* binding */ secretPrefix; },
+  kN: function() { return /* binding */ uploadsBackups; },
   BF: function() { return /* binding */ workflowFiles; },
   wP: function() { return /* binding */ workflowPaths; }
 });
@@ -2078,6 +2165,29 @@ const refuseForkStep = (paths) => `- name: Refuse a fork's changes to the cluste
       { echo '::error::A fork gets no plan. Propose this change from a branch of this repository.'; exit 1; }`;
 const heartbeatStep = (secret) => `- run: test -z "$URL" || curl -fsS --max-time 10 --retry 3 -o /dev/null --config - <<<"url = $URL"
   env: { URL: '\${{ secrets.${secret} }}' }`;
+const UPLOAD_ALERT_STEP = `- name: Open an issue if the upload failed
+  if: always() && steps.etcd.outcome == 'success' && job.status != 'success'
+  uses: actions/github-script@ed597411d8f924073f98dfc5c65a23a2325f34cd # v8.0.0
+  with:
+    script: |
+      const title = \`\${context.workflow}: the upload failed\`
+      const body = 'The snapshot was taken but not uploaded. Check the log of that workflow, and close this issue after the fix.'
+      const open = await github.paginate('GET /repos/{owner}/{repo}/issues', { ...context.repo, creator: 'github-actions[bot]' })
+      if (!open.some((issue) => issue.title === title))
+        await github.request('POST /repos/{owner}/{repo}/issues', { ...context.repo, title, body })`;
+const BACKUP_ARTIFACT = 'etcd-backup';
+const UPLOAD_STEPS = [
+	`- uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
+  with:
+    name: ${BACKUP_ARTIFACT}
+    path: ${BACKUP_ARTIFACT}/*.age
+    if-no-files-found: error
+    compression-level: 0
+    retention-days: 7 # artifacts count toward the storage quota of your account`,
+	`- if: always()
+  run: rm -rf ${BACKUP_ARTIFACT}`,
+	UPLOAD_ALERT_STEP,
+];
 
 ;// CONCATENATED MODULE: ./src/init/workflows.ts
 
@@ -2325,19 +2435,29 @@ const SCHEDULES = {
 	},
 };
 const MAX_SNAPSHOT_AGE = '48h';
-const scheduledWorkflow = (settings, id, inputs) => {
+const scheduledWorkflow = (settings, id, { notes = [], inputs = {}, after = [], }) => {
 	const { about, cron, minutes } = SCHEDULES[id];
 	const heartbeat = secretName(settings, `${id}-heartbeat-url`);
 	return {
 		about: [
 			`${about} One issue stays open while this fails.`,
 			`Scheduled runs can be delayed or dropped. To detect that, set the secret ${heartbeat} to a monitor's URL.`,
-			...(id === 'backup' ? ["For an off-site copy, see the action's docs/backup.md."] : []),
+			...notes,
 		],
 		on: [`schedule: [{ cron: '${cron}' }]`, 'workflow_dispatch:'],
-		jobs: [withIssue(settings, { id, minutes, inputs, after: [heartbeatStep(heartbeat)] })],
+		jobs: [withIssue(settings, { id, minutes, inputs, after: [...after, heartbeatStep(heartbeat)] })],
 	};
 };
+const uploadsBackups = ({ ci, server }, inputs) => ci !== 'none' && server === 'github.com' && Boolean(inputs['snapshot-encrypt-to']);
+const WITH_UPLOAD = {
+	notes: [
+		'Also uploads it as an artifact, encrypted for snapshot-encrypt-to in the cluster file.',
+		'Anyone who can read this repository can download that file. The upload does not work on GitHub Enterprise Server.',
+	],
+	inputs: { 'snapshot-download': BACKUP_ARTIFACT },
+	after: UPLOAD_STEPS,
+};
+const WITHOUT_UPLOAD = { notes: ["For an off-site copy, see the action's docs/backup.md."] };
 const renderWorkflows = (settings, inputs) => {
 	const { cluster } = settings;
 	const render = (purpose, { about, on, jobs, group = purpose }) => [
@@ -2358,8 +2478,8 @@ const renderWorkflows = (settings, inputs) => {
 	return {
 		deploy: render('deploy', deployWorkflow(settings)),
 		plan: render('plan', planWorkflow(settings)),
-		health: render('health', scheduledWorkflow(settings, 'health', ageInput)),
-		backup: render('backup', scheduledWorkflow(settings, 'backup', {})),
+		health: render('health', scheduledWorkflow(settings, 'health', { inputs: ageInput })),
+		backup: render('backup', scheduledWorkflow(settings, 'backup', uploadsBackups(settings, inputs) ? WITH_UPLOAD : WITHOUT_UPLOAD)),
 	};
 };
 const workflowFiles = (request, inputs) => {
@@ -2483,4 +2603,4 @@ const withLock = async (lock, work) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '04c25d9c485be2a8fa0e08788c31a77d4614b27c02ffd4bc6c8d0c52bca32370') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '62c934e1cf5957578ae7d6bcfe0b9ed72461f7eec1bd7493a5cc187d4eafe0af') throw new Error('etcd-deploy was updated during this run; run it again');

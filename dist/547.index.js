@@ -151,6 +151,7 @@ const KEY_FILE_NAMES = {
 	'client-key': 'client-key.pem',
 	'etcd-password': 'etcd-password',
 	'user-passwords': 'user-passwords',
+	'snapshot-identity': 'backup-key.txt',
 };
 const DEFAULT_KEY_FILES = ['~/.ssh/id_ed25519', '~/.ssh/id_ecdsa', '~/.ssh/id_rsa'];
 const RECORDED_INPUTS = [
@@ -1055,6 +1056,11 @@ const findCredentials = (search, source) => {
 		useFile('etcd-password', candidates('etcd-password')[0]);
 	if (readInput('users') !== '')
 		useFile('user-passwords', candidates('user-passwords')[0]);
+	if (readInput('restore-from') !== '') {
+		// age tries each identity, so the keys of every `init` for these hosts are offered.
+		const identities = candidates('snapshot-identity');
+		useFile('snapshot-identity', identities[0] && { ...identities[0], text: identities.map(({ text }) => text).join('\n') });
+	}
 	for (const directory of new Set(standardPaths.map(node_path__WEBPACK_IMPORTED_MODULE_0__.dirname))) {
 		const names = standardPaths.filter((path) => (0,node_path__WEBPACK_IMPORTED_MODULE_0__.dirname)(path) === directory).map((path) => (0,node_path__WEBPACK_IMPORTED_MODULE_0__.basename)(path));
 		search.logLineParts.push(`${names.join(', ')} in ${(0,_ssh_config_js__WEBPACK_IMPORTED_MODULE_16__/* .withTilde */ .tQ)(directory, env)}`);
@@ -2121,4 +2127,4 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '04c25d9c485be2a8fa0e08788c31a77d4614b27c02ffd4bc6c8d0c52bca32370') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '62c934e1cf5957578ae7d6bcfe0b9ed72461f7eec1bd7493a5cc187d4eafe0af') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -92,6 +92,7 @@ export const initAnswers = ({ lab, hosts }: FirstDay): readonly Answer[] => [
   ['this action', ''],
   ['Label of a runner', ''],
   ['Directory for keys', ''],
+  ['Upload encrypted backups', ''],
   ['(yes/no)', 'yes'],
 ]
 

@@ -150,6 +150,7 @@ describe('reading the flags and answers for init', () => {
       '~/key',
       'keys',
       '~/keys',
+      '',
     ])
     const flags = [
       '--ssh-user=root',
@@ -180,7 +181,7 @@ describe('reading the flags and answers for init', () => {
   })
 
   it('suggests the pull request review, and says that a sole maintainer may have no approval gate', async () => {
-    const dialog = answering(['', '', '', ''])
+    const dialog = answering(['', '', '', '', ''])
     expect(await request(['eu', ...FLAGS, '--ssh-user=root'], dialog)).toMatchObject({ ci: 'github-review' })
     expect(dialog.shown.join()).toMatch(/work alone.*no approval gate/)
   })
@@ -202,7 +203,7 @@ describe('reading the flags and answers for init', () => {
     writeFileSync(join(home, 'my key'), openSshKey('ed25519'))
     const hosts = ['192.0.2.1-3', '192.0.2.1, 192.0.2.1', '192.0.2.1\n192.0.2.2\n192.0.2.3']
     for (const dragged of [`'${home}/my key'`, `${home}/my\\ key`]) {
-      const answers = ['staging', ...hosts, 'root\nroot', '', dragged, '', '', 'self-hosted, linux', '']
+      const answers = ['staging', ...hosts, 'root\nroot', '', dragged, '', '', 'self-hosted, linux', '', '']
       expect(await request([], answering(answers))).toMatchObject({
         givenInputs: { hosts: hosts[2], 'ssh-user': 'root' },
         inputFilePaths: { 'ssh-private-key': join(home, 'my key') },

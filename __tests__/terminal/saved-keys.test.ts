@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { generateIdentity } from 'age-encryption'
 import { describe, expect, it } from 'vitest'
 import { writeKeyRecord } from '../../src/init/key-records.js'
 import { createCa } from '../../src/pki/new-ca.js'
@@ -98,6 +99,19 @@ describe('the CA and SSH keys that init stored for the CLI', () => {
     const { find } = afterInit({ words: 'app=secret\n' }, { 'user-passwords': 'words' })
     const { source } = await find({ hosts, users: { app: { login: 'password' } } }, DEPLOY)
     expect(source.read('user-passwords')).toBe('app=secret')
+  })
+
+  it('include the key for backups, but only for a restore', async () => {
+    const identity = await generateIdentity()
+    const { find, secrets } = homeWith({
+      ...keyFilesIn('moved'),
+      'moved/backup-key.txt': `# public key: age1\n${identity}\n`,
+      '.config/etcd-deploy/x.json': '{"hosts": ["192.0.2.3"], "folder": "~/moved"}',
+    })
+    expect((await find({ hosts })).source.read('snapshot-identity')).toBe('')
+    const { source } = await find({ hosts }, { flags: { operation: 'restore', 'restore-from': 'latest' } })
+    expect(source.read('snapshot-identity')).toContain(identity)
+    expect(secrets).toContain(identity)
   })
 
   it('are found if an editor saved the index file with a byte order mark and CRLF', async () => {

@@ -36,7 +36,10 @@ const checkUpload = (step: Step, job: Job): readonly Check[] => {
     ...job.steps.flatMap((each) => each.with?.['snapshot-download'] ?? []),
   ]
   const used = JSON.stringify([step.with, step.env, step.run])
-  return paths.some((path) => used.includes(path)) ? [['upload', !isReached(step, job)]] : []
+  const matchesOnlyEncrypted = /^[\w-]+\/\*\.age$/.test(step.with?.['path'] ?? '')
+  return paths.some((path) => used.includes(path))
+    ? [['upload', matchesOnlyEncrypted || !isReached(step, job)]]
+    : []
 }
 
 /** GitHub runs a job whose environment name is empty without asking any reviewer. */

@@ -58,7 +58,7 @@ const PINNED = /^(?:actions|aws-actions|google-github-actions|azure)\/[\w-]+@[0-
 describe('the example workflows', () => {
   it('are exactly the expected files', () => {
     const names =
-      'azure backup-on-host backup defrag deploy-reviewed deploy drill gcs health-without-root health nightly plan-reviewed plan restore s3 two-runs upgrade-staged'.split(
+      'azure backup-and-upload backup-on-host backup defrag deploy-reviewed deploy drill gcs health-without-root health nightly plan-reviewed plan restore s3 two-runs upgrade-staged'.split(
         ' ',
       )
     expect(examples.map(([path]) => path).sort()).toEqual(names.map((name) => `docs/examples/${name}.yml`))
@@ -72,6 +72,11 @@ describe('the example workflows', () => {
     expect(files.map(({ text }) => text)).toEqual(
       [deploy, plan, 'health', 'backup-on-host'].map((name) => textOf(`docs/examples/${name}.yml`)),
     )
+  })
+
+  it('include the backup that init writes for a cluster with a recipient', async () => {
+    const files = await newRepository().init(['production'], { 'snapshot-encrypt-to': 'age1' })
+    expect(files.at(-1)?.text).toBe(textOf('docs/examples/backup-and-upload.yml'))
   })
 
   it.each(jobs.filter(([, job]) => environmentOf(job)?.endsWith('-read')))(

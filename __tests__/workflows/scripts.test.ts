@@ -28,7 +28,7 @@ describe.each(['restore', 'drill'])('the search for the newest backup in %s.yml'
           return { data: [{ sha: 'latest' }, { sha: 'merged' }] }
         const [, base] = /^GET \/repos\/{owner}\/{repo}\/compare\/(\w+)\.{3}latest$/.exec(route) ?? []
         if (base) return { data: { behind_by: base === 'merged' ? 0 : 1 } }
-        if (route === 'GET /repos/{owner}/{repo}/actions/workflows/backup.yml/runs')
+        if (route === 'GET /repos/{owner}/{repo}/actions/workflows/etcd-production-backup.yml/runs')
           return {
             data: { workflow_runs: runs.map((run, at) => ({ id: at + 1, event: 'schedule', ...run })) },
           }
@@ -59,7 +59,8 @@ describe.each(['restore', 'drill'])('the search for the newest backup in %s.yml'
     expect(await findIn(newest, { artifacts: [BACKUP] })).toBe(2)
   })
 
-  it('fails if there is no backup', () => expect(findIn()).rejects.toThrow('No run of backup.yml'))
+  it('fails if there is no backup', () =>
+    expect(findIn()).rejects.toThrow('No run of etcd-production-backup.yml'))
 
   it('does not fall back to an older backup after an API error', () =>
     expect(findIn({}, { artifacts: [BACKUP] })).rejects.toThrow('HTTP 502'))
@@ -73,32 +74,35 @@ it('restore.yml restores the artifact that it has planned with', () => {
   expect([planned, restored]).toEqual([plan!.outputs!['backup-run'], '${{ needs.plan.outputs.backup-run }}'])
 })
 
-describe.each(['backup', 's3', 'gcs', 'azure'])('the issue for a failed upload in %s.yml', (name) => {
-  const step = scriptStepOf(name)
+describe.each(['backup', 'backup-and-upload', 's3', 'gcs', 'azure'])(
+  'the issue for a failed upload in %s.yml',
+  (name) => {
+    const step = scriptStepOf(name)
 
-  it.each([
-    ['success', 'success', false],
-    ['success', 'failure', true],
-    ['success', 'cancelled', true],
-    ['failure', 'failure', false],
-  ])(
-    'is opened only if the job fails or is cancelled after a successful backup: backup %s, job %s, opened: %s',
-    (outcome, status, isOpened) => {
-      expect(evaluate(step.if!, (key) => (key === 'job.status' ? status : outcome))).toBe(isOpened)
-    },
-  )
+    it.each([
+      ['success', 'success', false],
+      ['success', 'failure', true],
+      ['success', 'cancelled', true],
+      ['failure', 'failure', false],
+    ])(
+      'is opened only if the job fails or is cancelled after a successful backup: backup %s, job %s, opened: %s',
+      (outcome, status, isOpened) => {
+        expect(evaluate(step.if!, (key) => (key === 'job.status' ? status : outcome))).toBe(isOpened)
+      },
+    )
 
-  it('is opened only once', async () => {
-    const issues = [{ title: 'etcd production backup failed' }]
-    const github = {
-      paginate: () => issues,
-      request: (_: string, { title }: { title: string }) => issues.push({ title }),
-    }
-    await runScript(step, github)
-    await runScript(step, github)
-    expect(issues.slice(1)).toEqual([{ title: 'etcd backup: the upload failed' }])
-  })
-})
+    it('is opened only once', async () => {
+      const issues = [{ title: 'etcd production backup failed' }]
+      const github = {
+        paginate: () => issues,
+        request: (_: string, { title }: { title: string }) => issues.push({ title }),
+      }
+      await runScript(step, github)
+      await runScript(step, github)
+      expect(issues.slice(1)).toEqual([{ title: 'etcd backup: the upload failed' }])
+    })
+  },
+)
 
 it('drill.yml opens one issue if any of its steps fails', async () => {
   const step = example('drill').jobs['drill']!.steps.at(-1)!

@@ -30,13 +30,13 @@ export const generated = (['github.com', 'enterprise', 'gitea'] as const).flatMa
       runsOn: 'self-hosted',
       actionRef: 'a/etcd-deploy@v1',
     }
-    return Object.entries(renderWorkflows({ ci, server, ...repository, ...jobs }, {})).map(
-      ([purpose, text]) => ({
-        name: `the ${purpose} workflow of init --ci ${ci} on ${server}`,
-        workflow: parse(text) as Workflow,
-        description: headerOf(text),
-      }),
-    )
+    return Object.entries(
+      renderWorkflows({ ci, server, ...repository, ...jobs }, { 'snapshot-encrypt-to': 'age1' }),
+    ).map(([purpose, text]) => ({
+      name: `the ${purpose} workflow of init --ci ${ci} on ${server}`,
+      workflow: parse(text) as Workflow,
+      description: headerOf(text),
+    }))
   }),
 )
 

@@ -1,5 +1,5 @@
 # Nightly backup: streams a snapshot to the runner, verifies and encrypts it, and uploads it as an artifact.
-# Use restore.yml to restore it, and drill.yml to test the restore every week.
+# Save it as etcd-production-backup.yml, in place of the one from init: restore.yml and drill.yml read that name.
 #
 # This workflow uses a client certificate instead of SSH. If etcd authentication is enabled, the certificate's
 # user needs the root role. See docs/least-privilege.md for a comparison with backups over SSH.

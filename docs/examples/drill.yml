@@ -1,15 +1,15 @@
-# Weekly restore drill: restores the latest artifact of backup.yml to spare hosts, checks the new cluster,
-# destroys it, and reports the restore time. Because `confirm` is not set, the restore fails on hosts that
-# already have a cluster, and nothing is destroyed.
+# Weekly restore drill: restores the latest artifact of etcd-production-backup.yml to spare hosts, checks the
+# new cluster, destroys it, and reports the restore time. Because `confirm` is not set, the restore fails on
+# hosts that already have a cluster, and nothing is destroyed.
 #
 # The drill runs without approval. The spare hosts temporarily hold all production data, so protect them like
 # production.
 #
 # Setup:
 #   1. Give the spare hosts their own SSH key and CA.
-#   2. Create a second key with `age-keygen`, and add its public key to SNAPSHOT_ENCRYPT_TO for backup.yml.
-#   3. Define the cluster `drill`, with the production version, in etcd-drill.yml. The format is the same as
-#      for etcd-clusters.yml. A separate file excludes the spare hosts from fleet-wide runs.
+#   2. Create a second key with `age-keygen`, and add its public key to the backup's snapshot-encrypt-to.
+#   3. Define the cluster `drill` in etcd-drill.yml, in the format of etcd-clusters.yml. A separate file
+#      excludes the spare hosts from fleet-wide runs. Omit `version`, so that the drill follows upgrades.
 #   4. Create the environment etcd-drill, restricted to the default branch, with the secrets SSH_PRIVATE_KEY,
 #      CA_KEY and SNAPSHOT_IDENTITY (the second private key).
 #
@@ -55,13 +55,13 @@ jobs:
           script: |
             const get = async (path) => (await github.request(`GET /repos/{owner}/{repo}/${path}`, { ...context.repo, per_page: 100 })).data
             const [latest] = await get('commits')
-            for (const { id, event, head_sha } of (await get('actions/workflows/backup.yml/runs')).workflow_runs) {
+            for (const { id, event, head_sha } of (await get('actions/workflows/etcd-production-backup.yml/runs')).workflow_runs) {
               const isTrusted = event === 'schedule' ||
                 (event === 'workflow_dispatch' && (await get(`compare/${head_sha}...${latest.sha}`)).behind_by === 0)
               const { artifacts = [] } = isTrusted ? await get(`actions/runs/${id}/artifacts`) : {}
               if (artifacts.some(({ name, expired }) => name === 'etcd-backup' && !expired)) return id
             }
-            throw new Error('No run of backup.yml on the default branch has the artifact etcd-backup.')
+            throw new Error('No run of etcd-production-backup.yml on the default branch has the artifact etcd-backup.')
 
       - name: Download the backup
         uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1

@@ -18,11 +18,11 @@ on:
   workflow_dispatch:
     inputs:
       restore-from:
-        description: etcd-backup for an artifact of backup.yml; or latest, a time or a name for a snapshot on the hosts
+        description: etcd-backup for an uploaded backup; or latest, a time or a name for a snapshot on the hosts
         default: etcd-backup
         type: string
       backup-run:
-        description: Run ID of backup.yml; leave empty for the latest backup of the default branch
+        description: Run ID of etcd-production-backup.yml; leave empty for the latest backup of the default branch
         type: string
       restore-leases:
         description: keep or revoke, for locks and leader keys; a restore under Patroni needs it, and its plan says which
@@ -67,13 +67,13 @@ jobs:
           script: |
             const get = async (path) => (await github.request(`GET /repos/{owner}/{repo}/${path}`, { ...context.repo, per_page: 100 })).data
             const [latest] = await get('commits')
-            for (const { id, event, head_sha } of (await get('actions/workflows/backup.yml/runs')).workflow_runs) {
+            for (const { id, event, head_sha } of (await get('actions/workflows/etcd-production-backup.yml/runs')).workflow_runs) {
               const isTrusted = event === 'schedule' ||
                 (event === 'workflow_dispatch' && (await get(`compare/${head_sha}...${latest.sha}`)).behind_by === 0)
               const { artifacts = [] } = isTrusted ? await get(`actions/runs/${id}/artifacts`) : {}
               if (artifacts.some(({ name, expired }) => name === 'etcd-backup' && !expired)) return id
             }
-            throw new Error('No run of backup.yml on the default branch has the artifact etcd-backup.')
+            throw new Error('No run of etcd-production-backup.yml on the default branch has the artifact etcd-backup.')
 
       - name: Download the backup
         if: inputs.restore-from == 'etcd-backup'

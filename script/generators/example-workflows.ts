@@ -1,9 +1,10 @@
 /** Generates the example workflows from the code that `init` uses. */
 import { readFileSync } from 'node:fs'
-import { heartbeatStep } from '../../src/init/workflow-steps.js'
+import type { InputTexts } from '../../src/init/types.js'
+import { heartbeatStep, UPLOAD_ALERT_STEP } from '../../src/init/workflow-steps.js'
 import { renderWorkflows, type WorkflowSettings } from '../../src/init/workflows.js'
 
-const workflowsFor = (ci: WorkflowSettings['ci']) =>
+const workflowsFor = (ci: WorkflowSettings['ci'], inputs: InputTexts = {}) =>
   renderWorkflows(
     {
       ci,
@@ -16,7 +17,7 @@ const workflowsFor = (ci: WorkflowSettings['ci']) =>
       runsOn: 'self-hosted',
       actionRef: 'your-org/etcd-deploy@v1',
     },
-    { 'ca-cert': '@production/ca.pem' },
+    { 'ca-cert': '@production/ca.pem', ...inputs },
   )
 
 /** Replaces the step of the same name in a handwritten example. */
@@ -28,18 +29,6 @@ const withStep = (example: string, step: string): string => {
 
 const withHeartbeat = (example: string, secret: string): string =>
   withStep(example, heartbeatStep(secret).replace('- ', '- name: Send a heartbeat\n  '))
-
-/** `notify: issue` reports only the action's own result, and an action cannot see the steps after it. */
-const UPLOAD_ALERT_STEP = `- name: Open an issue if the upload failed
-  if: always() && steps.etcd.outcome == 'success' && job.status != 'success'
-  uses: actions/github-script@ed597411d8f924073f98dfc5c65a23a2325f34cd # v8.0.0
-  with:
-    script: |
-      const title = \`\${context.workflow}: the upload failed\`
-      const body = 'The snapshot was taken but not uploaded. Check the log of that workflow, and close this issue after the fix.'
-      const open = await github.paginate('GET /repos/{owner}/{repo}/issues', { ...context.repo, creator: 'github-actions[bot]' })
-      if (!open.some((issue) => issue.title === title))
-        await github.request('POST /repos/{owner}/{repo}/issues', { ...context.repo, title, body })`
 
 const withUploadAlerts = (example: string): string =>
   withHeartbeat(withStep(example, UPLOAD_ALERT_STEP), 'BACKUP_HEARTBEAT_URL')
@@ -63,6 +52,8 @@ const fleetJobs = (): string =>
 export const EXAMPLE_WORKFLOWS: Readonly<Record<string, (present: string) => string>> = {
   'docs/examples/azure.yml': withUploadAlerts,
   'docs/examples/backup.yml': withUploadAlerts,
+  'docs/examples/backup-and-upload.yml': () =>
+    workflowsFor('github', { 'snapshot-encrypt-to': 'age1' }).backup,
   'docs/examples/backup-on-host.yml': () => workflowsFor('github').backup,
   'docs/examples/deploy.yml': () => workflowsFor('github').deploy,
   'docs/examples/deploy-reviewed.yml': () => workflowsFor('github-review').deploy,

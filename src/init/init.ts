@@ -17,7 +17,14 @@ import { logInConfirmingHostKeys } from './log-in.js'
 import { clusterNamesIn, repositoryFiles } from './repository.js'
 import type { InitRequest } from './types.js'
 import { withInheritedLogin, parseForSurvey, readInitRequest, type InitEnvironment } from './request.js'
-import { ignoredFilesWarning, keyFiles, keysAdvice, pathsToCommit, terminalSteps } from './results.js'
+import {
+  backupAdvice,
+  ignoredFilesWarning,
+  keyFiles,
+  keysAdvice,
+  pathsToCommit,
+  terminalSteps,
+} from './results.js'
 import { setupFile } from './setup-steps.js'
 import { type Survey, surveyHosts } from './survey.js'
 import { workflowFiles } from './workflows.js'
@@ -110,6 +117,7 @@ const surveyAndWriteFiles = async (answers: InitRequest, environment: InitEnviro
     ...pathsToCommit(request, publicFiles).map((path) => `  ${path}`),
     ...(await ignoredFilesWarning(request, [config, ...toCommit])),
     ...keysAdvice(request, survey, setup),
+    ...backupAdvice(request, survey),
     '',
     terminalSteps(request, survey, clusterNamesIn(config.path).length),
   ].join('\n')

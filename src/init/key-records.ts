@@ -22,6 +22,7 @@ export const KEY_FILE_NAMES = {
   'client-key': 'client-key.pem',
   'etcd-password': 'etcd-password',
   'user-passwords': 'user-passwords',
+  'snapshot-identity': 'backup-key.txt',
 } as const
 
 /** The key files that ssh tries if no `IdentityFile` is set, except those of unsupported key types. */

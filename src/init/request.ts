@@ -27,6 +27,7 @@ import {
 } from '../inputs/table.js'
 import { expandTilde } from '../inputs/tilde.js'
 import { checkPrivateKey } from '../ssh/private-key.js'
+import { withBackupKey } from './backup-key.js'
 import type { InitRequest, InputTexts, KeyChoice, SshLogin } from './types.js'
 import { askQuestion, type Dialog } from './dialog.js'
 import { firstUnused, isPlainFile, isTaken } from './files.js'
@@ -62,12 +63,15 @@ export interface InitEnvironment {
 }
 
 /** Parses inputs as a run does, with defaults for missing ones. Throws Failure with all problems. */
-export const parseInputs = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =>
-  readInputs((name) => (texts[name] ?? DEFAULTS.get(name) ?? '').trim(), env, new Date(), {
+export const parseInputs = (given: InputTexts, env: NodeJS.ProcessEnv): Inputs => {
+  // Recipients go into the cluster file, where they need no `snapshot-download`, unlike those of one run.
+  const texts: InputTexts = { ...(given['snapshot-encrypt-to'] && { 'snapshot-download': '.' }), ...given }
+  return readInputs((name) => (texts[name] ?? DEFAULTS.get(name) ?? '').trim(), env, new Date(), {
     wording: GENERIC_WORDING,
     // `init` finds its own SSH keys, so a passphrase or a certificate needs no `ssh-private-key`.
     keyring: () => undefined,
   })
+}
 
 /**
  * Parses inputs for the survey (the first inspection of the hosts), when the CA and the host keys may be
@@ -152,7 +156,7 @@ export const readInitRequest = async (
   const remotes = await readRemotes(location.root, dialog.print)
   const jobs = await askJobSettings(commandLine, { ...location, remotes, others: otherClusters }, dialog)
   const address = firstMember?.address ?? ''
-  return {
+  const request = {
     givenInputs,
     login,
     inputFilePaths: Object.fromEntries(inputFiles.filter(([, path]) => isPlainFile(path))),
@@ -163,6 +167,7 @@ export const readInitRequest = async (
     ...jobs,
     ...(await askPaths(commandLine, { ...location, ...jobs, address }, environment)),
   }
+  return withBackupKey(request, environment)
 }
 
 const askHosts = async (given: string | undefined, inputs: InputTexts, environment: InitEnvironment) => {

@@ -8,17 +8,18 @@ import { createSshKey, type NewKeyType } from '../ssh/new-key.js'
 import type { NewFile } from './files.js'
 import type { InitRequest } from './types.js'
 import { CLI_CREDENTIALS, KEY_FILE_NAMES, RECORDED_INPUTS } from './key-records.js'
+import { manualPageUrl } from './repository.js'
 import type { Survey } from './survey.js'
-import { hasMirrorLogin } from './workflows.js'
+import { hasMirrorLogin, uploadsBackups } from './workflows.js'
 
 export type SurveyResult = Omit<Survey, 'plan'>
 
 /**
- * Returns the files to write to `keys-dir`: known_hosts, the CA and, for a new cluster, an SSH key that is
- * generated here. No private key that the user has given is copied.
+ * Returns the files to write to `keys-dir`: known_hosts, the CA, the key for backups and, for a new cluster,
+ * an SSH key that is generated here. No private key that the user has given is copied.
  */
 export const keyFiles = (
-  { keysDir, givenInputs }: InitRequest,
+  { keysDir, givenInputs, backupKey }: InitRequest,
   { inputs, isNewCluster }: SurveyResult,
   keyType: NewKeyType,
 ): readonly NewFile[] => {
@@ -29,6 +30,7 @@ export const keyFiles = (
     [KEY_FILE_NAMES['ca-key']]: givenInputs['ca-key'] ? undefined : inputs['ca-key'],
     [KEY_FILE_NAMES['ssh-private-key']]: sshKey?.privateKey,
     [`${KEY_FILE_NAMES['ssh-private-key']}.pub`]: sshKey?.publicKey,
+    [KEY_FILE_NAMES['snapshot-identity']]: backupKey,
   }).flatMap(([name, text]) =>
     text ? [{ path: join(keysDir, name), text: `${text.trimEnd()}\n`, isPrivate: true }] : [],
   )
@@ -67,11 +69,11 @@ export const ignoredFilesWarning = async (
 
 /** Returns the lines about the files that stay on this machine. `setup` has the instructions, if any. */
 export const keysAdvice = (
-  { keysDir, home, server }: InitRequest,
+  { keysDir, home, server, backupKey }: InitRequest,
   { isNewCluster }: SurveyResult,
   setup: NewFile | undefined,
 ): readonly string[] => [
-  ...(isNewCluster
+  ...(isNewCluster || backupKey
     ? [
         'The CLI reads the new keys from here. Copy them to your password manager:',
         `  ${shellPath(keysDir, home)}`,
@@ -82,6 +84,13 @@ export const keysAdvice = (
     ? [`Warning: Gitea and Forgejo have no environments. ${KEYS_EXPOSED}`]
     : []),
 ]
+
+/** Points to the manual if no workflow keeps a copy of the backups away from the hosts. */
+export const backupAdvice = (request: InitRequest, { inputs }: SurveyResult): readonly string[] => {
+  if (uploadsBackups(request, inputs)) return []
+  const page = request.ci === 'none' ? 'backup.md#off-site-copies' : 'examples/s3.yml'
+  return ['To keep backups even if all hosts are lost, see:', `  ${manualPageUrl(request, page)}`]
+}
 
 /** Returns the CLI commands to run next. `clusters` is the number of clusters in the file. */
 export const terminalSteps = (request: InitRequest, survey: SurveyResult, clusters: number): string => {

@@ -30,6 +30,7 @@ export const setupFile = (request: InitRequest, survey: SurveyResult, files: Wri
       ? [{ text: ['Authorize the new SSH key on the hosts:'], commands: authorizeKey(request, survey) }]
       : []),
     ...(server === 'gitea' ? giteaSteps : gitHubSteps)(request, secretFiles(request, survey, files.keys)),
+    ...(request.backupKey ? [saveBackupKey(request)] : []),
     ...lastSteps(request, survey, files),
   ]
   const lines = steps.flatMap(({ text, commands = [] }, index) => [
@@ -44,6 +45,14 @@ export const setupFile = (request: InitRequest, survey: SurveyResult, files: Wri
   ]
   return { path: `${name}.txt`, text: `${[...heading, ...lines].join('\n')}\n`, isPrivate: true }
 }
+
+const saveBackupKey = ({ keysDir, home }: InitRequest): Step => ({
+  text: [
+    `Copy ${shellPath(join(keysDir, KEY_FILE_NAMES['snapshot-identity']), home)}`,
+    'to your password manager. Nobody can decrypt the uploaded backups without',
+    'that key, and GitHub does not have it.',
+  ],
+})
 
 interface SecretFiles {
   readonly inputs: InputTexts

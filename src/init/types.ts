@@ -51,6 +51,8 @@ export interface InitRequest {
   /** The workflow that deploys. The others are named after it. */
   readonly workflowPath: string
   readonly keysDir: string
+  /** The file with the age identity for `snapshot-encrypt-to`, if `init` has created one. */
+  readonly backupKey?: string
   /** On Gitea, which has no environments, this is the prefix of the secrets' names. */
   readonly environment: string
   readonly runsOn: string

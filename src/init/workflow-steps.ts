@@ -56,3 +56,35 @@ export const heartbeatStep = (
   secret: string,
 ): string => `- run: test -z "$URL" || curl -fsS --max-time 10 --retry 3 -o /dev/null --config - <<<"url = $URL"
   env: { URL: '\${{ secrets.${secret} }}' }`
+
+/** `notify: issue` reports only the action's own result, and an action cannot see the steps after it. */
+export const UPLOAD_ALERT_STEP = `- name: Open an issue if the upload failed
+  if: always() && steps.etcd.outcome == 'success' && job.status != 'success'
+  uses: actions/github-script@ed597411d8f924073f98dfc5c65a23a2325f34cd # v8.0.0
+  with:
+    script: |
+      const title = \`\${context.workflow}: the upload failed\`
+      const body = 'The snapshot was taken but not uploaded. Check the log of that workflow, and close this issue after the fix.'
+      const open = await github.paginate('GET /repos/{owner}/{repo}/issues', { ...context.repo, creator: 'github-actions[bot]' })
+      if (!open.some((issue) => issue.title === title))
+        await github.request('POST /repos/{owner}/{repo}/issues', { ...context.repo, title, body })`
+
+/** The name of a backup's artifact, and of the directory that it is uploaded from. */
+export const BACKUP_ARTIFACT = 'etcd-backup'
+
+/**
+ * Only an encrypted file matches the path, so the upload fails if `snapshot-encrypt-to` is ever removed. A
+ * reused runner keeps its workspace, so the file is deleted afterwards.
+ */
+export const UPLOAD_STEPS: readonly string[] = [
+  `- uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
+  with:
+    name: ${BACKUP_ARTIFACT}
+    path: ${BACKUP_ARTIFACT}/*.age
+    if-no-files-found: error
+    compression-level: 0
+    retention-days: 7 # artifacts count toward the storage quota of your account`,
+  `- if: always()
+  run: rm -rf ${BACKUP_ARTIFACT}`,
+  UPLOAD_ALERT_STEP,
+]

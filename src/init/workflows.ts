@@ -7,12 +7,14 @@ import type { InputName } from '../inputs/table.js'
 import type { InitRequest, InputTexts } from './types.js'
 import type { NewFile } from './files.js'
 import {
+  BACKUP_ARTIFACT,
   heartbeatStep,
   mergeAndCompareStep,
   mergeStep,
   NOT_A_FORK,
   PROPOSED,
   refuseForkStep,
+  UPLOAD_STEPS,
 } from './workflow-steps.js'
 
 export type WorkflowSettings = Pick<
@@ -353,7 +355,11 @@ const MAX_SNAPSHOT_AGE = '48h'
 const scheduledWorkflow = (
   settings: WorkflowSettings,
   id: keyof typeof SCHEDULES,
-  inputs: InputTexts,
+  {
+    notes = [],
+    inputs = {},
+    after = [],
+  }: Pick<JobSpec, 'inputs' | 'after'> & { readonly notes?: readonly string[] },
 ): WorkflowSpec => {
   const { about, cron, minutes } = SCHEDULES[id]
   const heartbeat = secretName(settings, `${id}-heartbeat-url`)
@@ -361,12 +367,27 @@ const scheduledWorkflow = (
     about: [
       `${about} One issue stays open while this fails.`,
       `Scheduled runs can be delayed or dropped. To detect that, set the secret ${heartbeat} to a monitor's URL.`,
-      ...(id === 'backup' ? ["For an off-site copy, see the action's docs/backup.md."] : []),
+      ...notes,
     ],
     on: [`schedule: [{ cron: '${cron}' }]`, 'workflow_dispatch:'],
-    jobs: [withIssue(settings, { id, minutes, inputs, after: [heartbeatStep(heartbeat)] })],
+    jobs: [withIssue(settings, { id, minutes, inputs, after: [...after, heartbeatStep(heartbeat)] })],
   }
 }
+
+/** The current artifact actions run only on github.com. */
+export const uploadsBackups = ({ ci, server }: WorkflowSettings, inputs: InputTexts): boolean =>
+  ci !== 'none' && server === 'github.com' && Boolean(inputs['snapshot-encrypt-to'])
+
+const WITH_UPLOAD = {
+  notes: [
+    'Also uploads it as an artifact, encrypted for snapshot-encrypt-to in the cluster file.',
+    'Anyone who can read this repository can download that file. The upload does not work on GitHub Enterprise Server.',
+  ],
+  inputs: { 'snapshot-download': BACKUP_ARTIFACT },
+  after: UPLOAD_STEPS,
+}
+
+const WITHOUT_UPLOAD = { notes: ["For an off-site copy, see the action's docs/backup.md."] }
 
 type Purpose = JobSpec['id']
 
@@ -394,8 +415,11 @@ export const renderWorkflows = (
   return {
     deploy: render('deploy', deployWorkflow(settings)),
     plan: render('plan', planWorkflow(settings)),
-    health: render('health', scheduledWorkflow(settings, 'health', ageInput)),
-    backup: render('backup', scheduledWorkflow(settings, 'backup', {})),
+    health: render('health', scheduledWorkflow(settings, 'health', { inputs: ageInput })),
+    backup: render(
+      'backup',
+      scheduledWorkflow(settings, 'backup', uploadsBackups(settings, inputs) ? WITH_UPLOAD : WITHOUT_UPLOAD),
+    ),
   }
 }
 

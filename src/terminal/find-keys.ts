@@ -124,8 +124,9 @@ export const findLoginForInit = async (
 const PEM_INPUTS = ['ca-cert', 'ca-key', 'client-cert', 'client-key'] as const
 
 /**
- * Finds the CA, the client certificate and key, and the passwords. Reads the CA key only if the operation
- * signs certificates; `plan` only checks that its file exists. Returns a hint if the CA key is missing.
+ * Finds the CA, the client certificate and key, the passwords, and the key for backups. Reads the CA key only
+ * if the operation signs certificates; `plan` only checks that its file exists. Returns a hint if the CA key
+ * is missing.
  */
 const findCredentials = (search: KeySearch, source: Source): string | undefined => {
   const { readInput, isSet, records, values, env } = search
@@ -163,6 +164,14 @@ const findCredentials = (search: KeySearch, source: Source): string | undefined 
   if (readInput('hosts') !== '') useFile('sudo-password', candidates('sudo-password')[0])
   if (readInput('etcd-user') !== '') useFile('etcd-password', candidates('etcd-password')[0])
   if (readInput('users') !== '') useFile('user-passwords', candidates('user-passwords')[0])
+  if (readInput('restore-from') !== '') {
+    // age tries each identity, so the keys of every `init` for these hosts are offered.
+    const identities = candidates('snapshot-identity')
+    useFile(
+      'snapshot-identity',
+      identities[0] && { ...identities[0], text: identities.map(({ text }) => text).join('\n') },
+    )
+  }
   for (const directory of new Set(standardPaths.map(dirname))) {
     const names = standardPaths.filter((path) => dirname(path) === directory).map((path) => basename(path))
     search.logLineParts.push(`${names.join(', ')} in ${withTilde(directory, env)}`)

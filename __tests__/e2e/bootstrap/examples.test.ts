@@ -84,6 +84,8 @@ describe('the example workflows, run with their own inputs', () => {
       'plan-reviewed plan',
       'health health',
       'backup-on-host backup',
+      // The defaults shard runs this workflow as `init` writes it.
+      'backup-and-upload backup',
       // examples-restore.test.ts runs these.
       ...['s3', 'gcs', 'azure'].flatMap((name) => [`${name} backup`, `${name} restore`]),
       'restore plan',

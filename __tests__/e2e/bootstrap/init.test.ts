@@ -163,6 +163,7 @@ const setUpAtTerminal = async (): Promise<void> => {
     ['this action', '\r'],
     ['runner', '\r'],
     ['Directory for keys', '~/my keys\r'],
+    ['Upload encrypted backups', '\r'],
     ['(yes/no)', 'yes\r'],
   ])
   expect(code, log).toBe(0)

@@ -4,12 +4,13 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { mirrorDigests } from '../../../lab/lab.js'
 import type { RunResult } from '../../../lab/runner.js'
 import { IS_LONG_RUN } from '../../long.js'
 import { type Context, example, filledIn, inputsOf, ourSteps, type Step } from '../../workflows/workflow.js'
 import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
 import { contextOf, exampleSettings, runDescribed } from '../support/example-settings.js'
-import { VERSION } from '../support/lab.js'
+import { LATEST, missingIn, VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { etcdctl, passed, shownLog } from '../support/shape.js'
 import { readBack } from '../support/writers.js'
@@ -41,7 +42,12 @@ afterAll(async () => {
 const stepsOf = (name: string, job: string): readonly Step[] => ourSteps(example(name).jobs[job]!)
 
 const runStep = async (step: Step | undefined, host: number, more: Context = {}): Promise<RunResult> => {
-  const settings = await exampleSettings(at.lab, [host], VERSION)
+  const usual = await exampleSettings(at.lab, [host], VERSION)
+  // As the header of drill.yml says, the spare host's cluster has no version.
+  const described = Object.entries({ ...usual.described, 'archive-sha256': mirrorDigests(at.lab) }).filter(
+    ([name]) => name !== 'version' || host !== SPARE,
+  )
+  const settings = { ...usual, described: Object.fromEntries(described) }
   const inputs = Object.entries(
     inputsOf(step!, { ...contextOf(settings), ...KEYS, 'inputs.restore-leases': '', ...more }),
   )
@@ -157,3 +163,20 @@ test(
     expect(await valueOn(PRODUCTION)).toBe('approved')
   },
 )
+
+test('drill example: follows a minor upgrade of production without an edit', async ({ skip }) => {
+  const [, newer] = LATEST
+  skip(missingIn(at.lab, [newer]).length > 0, `the lab's mirror lacks ${newer}`)
+  const [restore, , destroy] = stepsOf('drill', 'drill')
+  const drill = async (): Promise<string | undefined> => {
+    const { 'cluster-id': id = '', version } = outputsOf(await runStep(restore, SPARE))
+    outputsOf(await runStep(destroy, SPARE, { 'steps.restore.outputs.cluster-id': id }))
+    return version
+  }
+  await backUp('backup', 'before')
+  expect(await drill()).toMatch(/^3\.5\./)
+  passed(await at.go(newer, { 'allow-downtime': 'true' }))
+  // The directory keeps the earlier backup, as that of a cron job does.
+  outputsOf(await runStep(stepsOf('backup', 'backup')[0], PRODUCTION))
+  expect(await drill()).toBe(newer)
+})

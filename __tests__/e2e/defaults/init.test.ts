@@ -1,11 +1,9 @@
 /** The README's steps with `init`, whose defaults are all accepted, and then the workflows that it has written. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { parse } from 'yaml'
 import { blocksOf, workflowsOn } from '../../docs/quick-start.js'
 import { gitIn } from '../../workflows/git.js'
-import { ourSteps, type Workflow } from '../../workflows/workflow.js'
 import { LATEST, missingIn } from '../support/lab.js'
 import type { Intent } from './checker.js'
 import { DEFAULT_RELEASE, HOSTS, newUser, type User } from './user.js'
@@ -24,31 +22,15 @@ const inTerminal = (intent: Intent, commands: string) =>
 const openIssues = (): readonly string[] =>
   user.github.issues.filter(({ state }) => state === 'open').map(({ title }) => title)
 
-/** Starts the one generated workflow that runs on the event, and whose last step has the operation. */
-const start = (intent: Intent, operation: string, event: Event) => {
-  const dir = join(user.repository, '.github/workflows')
-  const matching = readdirSync(dir)
-    .map((name) => parse(readFileSync(join(dir, name), 'utf8')) as Workflow)
-    .filter(({ jobs }) => Object.values(jobs).flatMap(ourSteps).at(-1)?.with?.['operation'] === operation)
-  expect(matching).toHaveLength(1)
-  return user.checker.check(intent, () => user.start(matching[0]!, event))
-}
+const start = (intent: Intent, operation: string, event: Event) =>
+  user.checker.check(intent, () => user.start(user.workflowFor(operation), event))
 
 const onSchedule = (intent: Intent, operation: string) => start(intent, operation, { name: 'schedule' })
-
-/** Runs the commands of the steps that `init` has saved beside the keys, and commits the files. */
-const setUpGitHub = async (): Promise<void> => {
-  const steps = readFileSync(join(user.keysDir, 'setup-production.txt'), 'utf8')
-  const { failed, log } = await user.paste(steps.match(/^ {5}\S.*/gm)!.join('\n'))
-  expect(failed, log).toBe(false)
-  git('add', '--all')
-  git('commit', '--message', 'Add the cluster')
-}
 
 const followReadme = async (): Promise<void> => {
   await inTerminal(HEALTHY, CREATE)
   await user.connectApplication(join(user.repository, 'production/ca.pem'))
-  await setUpGitHub()
+  await user.setUpGitHub()
 }
 
 beforeEach(async ({ skip }) => {
@@ -142,7 +124,7 @@ test('no deploy creates an empty cluster on reinstalled hosts, and a restore bri
 })
 
 test('a push creates no cluster if the user has skipped the first deploy', async () => {
-  await setUpGitHub()
+  await user.setUpGitHub()
   expect(await start({}, 'deploy', { name: 'push' })).toMatchObject({ failed: true })
   for (const host of HOSTS) expect(await user.lab.on(host, 'pgrep -x etcd || :')).toBe('')
 })

@@ -1,14 +1,17 @@
 /** A new user with a terminal, a repository on GitHub, and three hosts that other programs already use. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { expect } from 'vitest'
+import { parse } from 'yaml'
 import { initAnswers, moveIn, typeInTerminal, YES } from '../../../lab/first-day.js'
 import { mirrorDigests } from '../../../lab/lab.js'
 import { textOfLine } from '../../../lab/screen.js'
 import { textOf } from '../../docs/pages.js'
 import { firstCluster } from '../../docs/quick-start.js'
 import { startGitHub } from '../../forge/github-server.js'
-import type { Workflow } from '../../workflows/workflow.js'
+import { gitIn } from '../../workflows/git.js'
+import { ourSteps, type Workflow } from '../../workflows/workflow.js'
 import { blankHosts, e2eLab } from '../support/lab.js'
 import { clientCertificate } from '../support/openssl.js'
 import { newChecker, type Run } from './checker.js'
@@ -35,8 +38,8 @@ export const newUser = async () => {
   const mirror = { 'download-base-url': lab.mirror.url, 'archive-sha256': mirrorDigests(lab) }
   terminal.env.ETCD_DEPLOY_ARCHIVE_SHA256 = mirror['archive-sha256']
   const github = await startGitHub()
-  const [secrets, runner] = [join(home, 'github'), join(home, 'runner')]
-  for (const dir of [secrets, runner]) mkdirSync(dir)
+  const [secrets, runner, artifacts] = [join(home, 'github'), join(home, 'runner'), join(home, 'artifacts')]
+  for (const dir of [secrets, runner, artifacts]) mkdirSync(dir)
   const install = (name: string, text: string): void =>
     writeFileSync(join(home, 'bin', name), text, { mode: 0o755 })
   install('stub-gh', textOf('__tests__/docs/stub-gh.sh'))
@@ -61,11 +64,15 @@ export const newUser = async () => {
   }
 
   /** Installs the hosts afresh. They keep their SSH host keys and authorized keys, as with a common image. */
-  const installHosts = async (more = ''): Promise<void> => {
+  const reinstall = async (hosts: readonly number[], more = ''): Promise<void> => {
     const authorized = await lab.on(1, 'cat /root/.ssh/authorized_keys')
-    await blankHosts(lab, HOSTS)
+    await blankHosts(lab, hosts)
     const authorize = `printf %s '${authorized}' >/root/.ssh/authorized_keys`
-    await Promise.all(HOSTS.map((host) => lab.on(host, `set -e\n${authorize}${OTHER_PROGRAMS}\n${more}`)))
+    await Promise.all(hosts.map((host) => lab.on(host, `set -e\n${authorize}${OTHER_PROGRAMS}\n${more}`)))
+  }
+
+  const installHosts = async (more = ''): Promise<void> => {
+    await reinstall(HOSTS, more)
     await checker.recordForeignFiles()
   }
 
@@ -76,6 +83,9 @@ export const newUser = async () => {
     home,
     repository: terminal.cwd,
     keysDir,
+    secrets,
+    artifacts,
+    reinstall,
     installHosts,
     useOwnSshKey,
     paste,
@@ -86,11 +96,31 @@ export const newUser = async () => {
       return { failed: false, log: screen.map(textOfLine).join('\n') }
     },
 
+    /** Runs the commands of the steps that `init` has saved beside the keys, and commits the files. */
+    setUpGitHub: async (): Promise<void> => {
+      const steps = readFileSync(join(keysDir, 'setup-production.txt'), 'utf8')
+      const { failed, log } = await paste(steps.match(/^ {5}\S.*/gm)!.join('\n'))
+      expect(failed, log).toBe(false)
+      gitIn(terminal.cwd)('add', '--all')
+      gitIn(terminal.cwd)('commit', '--message', 'Add the cluster')
+    },
+
+    /** Returns the one generated workflow whose last step has the operation. */
+    workflowFor: (operation: string): Workflow => {
+      const dir = join(terminal.cwd, '.github/workflows')
+      const matching = readdirSync(dir)
+        .map((name) => parse(readFileSync(join(dir, name), 'utf8')) as Workflow)
+        .filter(({ jobs }) => Object.values(jobs).flatMap(ourSteps).at(-1)?.with?.['operation'] === operation)
+      expect(matching).toHaveLength(1)
+      return matching[0]!
+    },
+
     start: (workflow: Workflow, event: Event) =>
       runWorkflow(JSON.parse(withLabAddresses(JSON.stringify(workflow))) as Workflow, event, {
         apiUrl: github.url,
         repository: terminal.cwd,
         secrets,
+        artifacts,
         runner,
         mirror,
       }),

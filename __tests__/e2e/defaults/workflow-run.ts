@@ -24,6 +24,8 @@ export interface Server {
   readonly repository: string
   /** The directory in which stub-gh.sh stores the secrets. */
   readonly secrets: string
+  /** Each upload creates a directory here, named after its number. */
+  readonly artifacts: string
   /** The runner's directory, for workspaces and its tool cache. */
   readonly runner: string
   /** The inputs that replace etcd's download site with the lab's mirror. No other input is added. */
@@ -108,6 +110,13 @@ const runShell = async (script: string, { workspace, env }: JobPlace): Promise<W
   return { failed, log, outputs: Object.fromEntries([...lines].map(([, name, value]) => [name!, value!])) }
 }
 
+/** Fails if no file matches, as with `if-no-files-found: error`. */
+const uploadArtifact = ({ path }: Context, place: JobPlace): Promise<WorkflowRun> => {
+  const { artifacts } = place.server
+  const directory = join(artifacts, String(readdirSync(artifacts).length + 1))
+  return runShell(`mkdir ${directory} && cp ${path} ${directory}`, place)
+}
+
 const runStep = async (step: Step, context: Context, place: JobPlace): Promise<WorkflowRun> => {
   const { server, workspace } = place
   const env = { ...place.env, ...expandAll(step.env, context) }
@@ -118,6 +127,7 @@ const runStep = async (step: Step, context: Context, place: JobPlace): Promise<W
     gitIn(workspace)('clone', '--quiet', '--branch', 'main', server.repository, inputs['path'] ?? '.')
     return { failed: false, log: '', outputs: {} }
   }
+  if (step.uses?.startsWith('actions/upload-artifact@')) return uploadArtifact(inputs, place)
   if (step.uses !== OUR_ACTION) throw new Error(`unsupported step: ${JSON.stringify(step)}`)
   const result = await run({ ...server.mirror, ...inputs }, { workspace, env })
   return { failed: result.exitCode !== 0, log: shownLog(result) + result.post.log, outputs: result.outputs }
