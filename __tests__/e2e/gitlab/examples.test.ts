@@ -119,4 +119,12 @@ test('the GitLab fleet example deploys its plans in waves, but only on the defau
     overview: 'PASS',
   })
   expect(await Promise.all(NAMES.map(etcdOf))).not.toContain('')
+
+  const nightly = await project.run(
+    variables,
+    '--variable=CI_PIPELINE_SOURCE=schedule',
+    '--variable=BACKUP=true',
+  )
+  const backups = Object.fromEntries(NAMES.map((name) => [`backup: [${name}]`, 'PASS']))
+  expect(nightly.jobs, nightly.log).toEqual({ ...PLANNED, ...backups, overview: 'PASS' })
 })

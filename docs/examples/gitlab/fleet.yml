@@ -1,5 +1,7 @@
 # A .gitlab-ci.yml that plans every cluster in etcd-clusters.yml, waits for a single approval, deploys in
-# waves, and produces an overview. Scheduled pipelines are read-only, and check health. See docs/fleets.md.
+# waves, and produces an overview. See docs/fleets.md.
+#
+# Add two pipeline schedules: one that checks health, and a nightly one with the variable BACKUP set to true.
 #
 # Add these protected File variables (Settings -> CI/CD -> Variables), scoped to each environment:
 #   etcd-NAME-read  ETCD_DEPLOY_SSH_PRIVATE_KEY
@@ -66,11 +68,19 @@ health:
   extends: .cluster
   stage: plan
   rules:
-    - if: $CI_PIPELINE_SOURCE == "schedule"
+    - if: $CI_PIPELINE_SOURCE == "schedule" && $BACKUP != "true"
   environment: { name: etcd-$CLUSTER-read, action: verify }
   parallel: { matrix: [*wave-1, *wave-2] }
   script:
-    - etcd-deploy health "$CLUSTER" --fail-on risk --results-dir "reports/$CLUSTER/health"
+    - etcd-deploy health "$CLUSTER" --fail-on risk --max-snapshot-age 48h --results-dir "reports/$CLUSTER/health"
+
+# The snapshots stay on the hosts. For an off-site copy, see docs/backup.md.
+backup:
+  extends: health
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "schedule" && $BACKUP == "true"
+  script:
+    - etcd-deploy backup "$CLUSTER" --results-dir "reports/$CLUSTER/backup"
 
 approve:
   extends: .change
