@@ -7,7 +7,14 @@ import { run } from '../../../lab/runner.js'
 import { ALL_ASIDE, killRun } from '../support/restoring.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { passed, succeeded } from '../support/shape.js'
-import { INITIAL_VERSION, type Inputs, newClusterInputs, runReleased, useReleases } from './releases.js'
+import {
+  INITIAL_VERSION,
+  type Inputs,
+  newClusterInputs,
+  runReleased,
+  THREE,
+  useReleases,
+} from './releases.js'
 
 const HOST = 1
 
@@ -56,6 +63,26 @@ test('a snapshot of 1.3.0 is listed, keeps its snapshot-keep, and is restored fr
     'restore-from': backup['snapshot-file']!,
     'snapshot-identity': identity,
   })
+})
+
+test('backups leave the host that has all snapshots of 1.3.0, and then rotate those out', async () => {
+  const inputs = await newClusterInputs(releases.lab, THREE)
+  await runReleased(releases, inputs)
+  const backup = { ...inputs, operation: 'backup' }
+  const listed = async () => {
+    const { outputs } = succeeded(await run({ ...inputs, operation: 'snapshots' }, releases.current))
+    return JSON.parse(outputs['snapshots']!) as readonly { member: string; path: string }[]
+  }
+  for (let night = 1; night <= 2; night++) await runReleased(releases, { ...backup, 'snapshot-keep': '2' })
+  const earlier = await listed()
+
+  succeeded(await run(backup, releases.current))
+  const [first, ...kept] = await listed()
+  expect(kept).toEqual(earlier)
+  expect(earlier.map(({ member }) => member)).not.toContain(first!.member)
+
+  succeeded(await run(backup, releases.current))
+  expect(await listed()).toMatchObject([{ member: earlier[0]!.member }, first!, earlier[0]!])
 })
 
 /** Has 1.3.0 plan a restore and begin it. Returns the inputs, with the digest of that plan. */
