@@ -3,6 +3,7 @@ import { execFileSync, spawn } from 'node:child_process'
 import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import type { Lab } from './lab.js'
+import { NODE } from './node-binary.js'
 import { BUNDLE } from './runner.js'
 import { COLUMNS, screenAfter, type ScreenLine, textOfLine } from './screen.js'
 
@@ -34,7 +35,7 @@ const LIMIT_MS = 240_000
 /** Sets up a new user's home directory: the CLI, an SSH key and an empty repository. */
 export const moveIn = ({ lab, from, to, home }: FirstDay) => {
   for (const dir of ['bin', '.ssh', 'infra']) mkdirSync(join(home, dir), { mode: 0o700 })
-  const command = `#!/bin/sh\nexec '${process.execPath}' '${BUNDLE}' "$@"\n`
+  const command = `#!/bin/sh\nexec '${NODE}' '${BUNDLE}' "$@"\n`
   writeFileSync(join(home, 'bin/etcd-deploy'), command, { mode: 0o755 })
   copyFileSync(lab.ssh.keyFile, join(home, '.ssh/id_ed25519'))
   const env = {

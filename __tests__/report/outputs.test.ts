@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
@@ -156,8 +156,8 @@ describe("rendering the action's outputs", () => {
     })
   })
 
-  it('has the same names and valid JSON for any outcome', () => {
-    fc.assert(
+  it('has the same names and valid JSON for any outcome', async () => {
+    await fc.assert(
       fc.property(
         fc.record({
           healthy: fc.boolean(),

@@ -6,6 +6,7 @@ import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { parse } from 'yaml'
 import type { Lab } from '../../../lab/lab.js'
+import { NODE } from '../../../lab/node-binary.js'
 import { BUNDLE, run } from '../../../lab/runner.js'
 import { RETAINED_INPUTS } from '../../../src/cluster/desired.js'
 import { quote } from '../../../src/ssh/shell.js'
@@ -64,7 +65,7 @@ afterAll(async () => {
 const init = (flags: Readonly<Record<string, string>>, answers?: [question: string, answer: string][]) =>
   new Promise<{ code: number | null; log: string }>((resolve) => {
     const words = Object.entries(flags).map(([name, value]) => `--${name}=${value}`)
-    const line = `exec ${[process.execPath, BUNDLE, 'init', ...words].map(quote).join(' ')}`
+    const line = `exec ${[NODE, BUNDLE, 'init', ...words].map(quote).join(' ')}`
     const options = { cwd: repository, env }
     const child = answers
       ? spawn('script', ['-qec', line, '/dev/null'], options)
