@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { generateIdentity, identityToRecipient } from 'age-encryption'
+import { generateX25519Identity, identityToRecipient } from 'age-encryption'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { withBackupKey } from '../../src/init/backup-key.js'
@@ -12,7 +12,7 @@ import type { Workflow } from '../workflows/workflow.js'
 import { answering } from './answers.js'
 import { FOR_BLANK_HOSTS, newRepository } from './setting.js'
 
-const IDENTITY = await generateIdentity()
+const IDENTITY = await generateX25519Identity()
 const RECIPIENT = await identityToRecipient(IDENTITY)
 
 /** Returns what `init` writes and prints for a request, if the hosts already run etcd. */

@@ -1,10 +1,10 @@
-import { generateIdentity, identityToRecipient } from 'age-encryption'
+import { generateX25519Identity, identityToRecipient } from 'age-encryption'
 import { describe, expect, it } from 'vitest'
 import { secretTexts } from '../../src/inputs/secrets.js'
 import { inputReaderFor } from '../../src/inputs/source.js'
 import { deploy, healthByEndpoints, problemsIn, readWith, type Texts } from './setting.js'
 
-const KEY = await generateIdentity()
+const KEY = await generateX25519Identity()
 const RECIPIENT = await identityToRecipient(KEY)
 const KEY_FILE = `# created: 2026-01-01T00:00:00Z\n# public key: ${RECIPIENT}\n${KEY}\n`
 const NAME = 'etcd-c1-20261224T030000Z-rev42.db'

@@ -1,7 +1,7 @@
 /** What the stages and the engine get from the run: its limits, hooks, write probe and cancellation. */
 import { Readable } from 'node:stream'
 import { text } from 'node:stream/consumers'
-import { Decrypter, generateIdentity, identityToRecipient } from 'age-encryption'
+import { Decrypter, generateX25519Identity, identityToRecipient } from 'age-encryption'
 import { describe, expect, it, vi } from 'vitest'
 import * as driver from '../../src/apply/ssh-driver.js'
 import type { Desired } from '../../src/cluster/desired.js'
@@ -122,7 +122,7 @@ it('a stage that changes a host marks the run as changed', () => {
 })
 
 it("a snapshot's copy is encrypted for the recipients in snapshot-encrypt-to", async () => {
-  const identity = await generateIdentity()
+  const identity = await generateX25519Identity()
   const encryptTo = [await identityToRecipient(identity)]
   const { context } = contextFor({ snapshot: { ...w.desired.snapshot, encryptTo } })
   const decrypter = new Decrypter()

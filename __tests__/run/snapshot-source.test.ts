@@ -2,7 +2,12 @@ import { createHash } from 'node:crypto'
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { Encrypter, generateHybridIdentity, generateIdentity, identityToRecipient } from 'age-encryption'
+import {
+  Encrypter,
+  generateHybridIdentity,
+  generateX25519Identity,
+  identityToRecipient,
+} from 'age-encryption'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { Ci } from '../../src/ci/port.js'
 import { renderMessage } from '../../src/message.js'
@@ -20,7 +25,7 @@ const encrypt = async (bytes: Uint8Array, identity: string): Promise<Uint8Array>
   return encrypter.encrypt(bytes)
 }
 
-const [KEY, HYBRID_KEY] = [await generateIdentity(), await generateHybridIdentity()]
+const [KEY, HYBRID_KEY] = [await generateX25519Identity(), await generateHybridIdentity()]
 const SEALED = await encrypt(SNAPSHOT, KEY)
 const DATABASE = SNAPSHOT.subarray(0, -32)
 /** Larger than any buffer between the file and a host. */
@@ -107,7 +112,7 @@ describe('a snapshot file on the runner that is given to a restore', async () =>
     ...BAD_FILES,
     [
       'encrypted for another key',
-      await encrypt(SNAPSHOT, await generateIdentity()),
+      await encrypt(SNAPSHOT, await generateX25519Identity()),
       'encrypted for another key',
     ],
     [

@@ -78,8 +78,11 @@ describe('writing private files on the runner', () => {
   })
 })
 
-it('age encryption works for X25519 and hybrid recipients, and each recipient can decrypt', async () => {
-  const identities = [await generateX25519Identity(), await generateHybridIdentity()]
+it.each([
+  ['X25519', generateX25519Identity],
+  ['hybrid', generateHybridIdentity],
+])('age encryption works for %s recipients, and each recipient can decrypt', async (_, generate) => {
+  const identities = [await generate(), await generate()]
   const recipients = await Promise.all(identities.map(identityToRecipient))
   for (const value of recipients) expect(parseAgeRecipient(value)).toEqual({ ok: true, value })
   // The chunk sizes do not align with age's own chunks.

@@ -3,7 +3,7 @@ import { execFile, execFileSync, spawnSync } from 'node:child_process'
 import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { copyFile, cp, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { Encrypter, generateIdentity, identityToRecipient } from 'age-encryption'
+import { Encrypter, generateX25519Identity, identityToRecipient } from 'age-encryption'
 import { expect, it, onTestFinished } from 'vitest'
 import { NODE } from '../../lab/node-binary.js'
 import { SNAPSHOT } from '../etcd/snapshot.fixture.js'
@@ -55,7 +55,7 @@ const unpacks =
   }
 
 const decrypts: Scenario = async (directory) => {
-  const [identity, encrypter] = [await generateIdentity(), new Encrypter()]
+  const [identity, encrypter] = [await generateX25519Identity(), new Encrypter()]
   encrypter.addRecipient(await identityToRecipient(identity))
   writeFileSync(join(directory, 'packed'), await encrypter.encrypt(SNAPSHOT))
   await expectSnapshotIsRead(directory, { 'snapshot-identity': identity })

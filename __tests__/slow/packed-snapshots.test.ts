@@ -1,4 +1,4 @@
-import { Encrypter, generateIdentity, identityToRecipient } from 'age-encryption'
+import { Encrypter, generateX25519Identity, identityToRecipient } from 'age-encryption'
 import { execFileSync } from 'node:child_process'
 import { createHash, randomBytes } from 'node:crypto'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -17,7 +17,7 @@ const digest = (bytes: Uint8Array) => createHash('sha256').update(bytes).digest(
 const DATABASE = Buffer.concat([SNAPSHOT.subarray(0, -32), randomBytes(3 << 19)])
 const WHOLE = Buffer.concat([DATABASE, digest(DATABASE)])
 
-const KEY = await generateIdentity()
+const KEY = await generateX25519Identity()
 const encrypter = new Encrypter()
 encrypter.addRecipient(await identityToRecipient(KEY))
 const age = (bytes: Uint8Array) => encrypter.encrypt(bytes)

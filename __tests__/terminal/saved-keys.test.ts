@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { generateIdentity } from 'age-encryption'
+import { generateX25519Identity } from 'age-encryption'
 import { describe, expect, it } from 'vitest'
 import { writeKeyRecord } from '../../src/init/key-records.js'
 import { createCa } from '../../src/pki/new-ca.js'
@@ -102,7 +102,7 @@ describe('the CA and SSH keys that init stored for the CLI', () => {
   })
 
   it('include the key for backups, but only for a restore', async () => {
-    const identity = await generateIdentity()
+    const identity = await generateX25519Identity()
     const { find, secrets } = homeWith({
       ...keyFilesIn('moved'),
       'moved/backup-key.txt': `# public key: age1\n${identity}\n`,

@@ -1,4 +1,4 @@
-import { generateIdentity } from 'age-encryption'
+import { generateX25519Identity } from 'age-encryption'
 import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
 import { readAction } from '../../script/generators/action-tables.js'
@@ -36,7 +36,7 @@ const SET_UP: Context = {
   'secrets.CA_KEY': ca.keyPem,
   'secrets.CLIENT_CERT': client.certPem,
   'secrets.CLIENT_KEY': client.keyPem,
-  'secrets.SNAPSHOT_IDENTITY': await generateIdentity(),
+  'secrets.SNAPSHOT_IDENTITY': await generateX25519Identity(),
   'inputs.operation': 'restore',
   'inputs.stage': 'all',
   'inputs.restore-from': 'latest',

@@ -1,4 +1,4 @@
-import { generateIdentity, identityToRecipient } from 'age-encryption'
+import { generateX25519Identity, identityToRecipient } from 'age-encryption'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
@@ -42,7 +42,7 @@ const expectRestoredBy = async (inputs: Inputs): Promise<void> => {
 test('a snapshot of 1.3.0 is listed, keeps its snapshot-keep, and is restored from its encrypted copy', async () => {
   const directory = await mkdtemp(join(tmpdir(), 'etcd-deploy-download-'))
   onTestFinished(() => rm(directory, { recursive: true }))
-  const identity = await generateIdentity()
+  const identity = await generateX25519Identity()
   const { inputs, clusterId, backup, restore } = await backedUpCluster({
     'snapshot-keep': '1',
     'snapshot-download': directory,

@@ -3,7 +3,7 @@ import { mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { Decrypter, generateIdentity, identityToRecipient } from 'age-encryption'
+import { Decrypter, generateX25519Identity, identityToRecipient } from 'age-encryption'
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
@@ -62,7 +62,7 @@ const argumentLists = async (): Promise<readonly string[]> => {
 }
 
 test('a backup from endpoints needs no SSH, never writes an unencrypted file, and can restore a deleted key', async () => {
-  const identity = await generateIdentity()
+  const identity = await generateX25519Identity()
   const plan = succeeded(await backup({ operation: 'plan-backup' }))
   expect(await stored()).toEqual([])
 

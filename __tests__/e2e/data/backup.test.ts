@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { Decrypter, generateIdentity, identityToRecipient } from 'age-encryption'
+import { Decrypter, generateX25519Identity, identityToRecipient } from 'age-encryption'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { run, type RunResult, start } from '../../../lab/runner.js'
 import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
@@ -99,7 +99,7 @@ test('a backup keeps the newest snapshots and unrelated files, and downloads onl
   await at.lab.on(source, `touch ${DIR}/mine.db`)
   const before = (await there()).filter((name) => name !== 'mine.db')
   good(await backup({ 'snapshot-keep': '2' }))
-  const identity = await generateIdentity()
+  const identity = await generateX25519Identity()
   const own = join(tempDir, 'sealed')
   const result = good(
     await backup({

@@ -1,4 +1,4 @@
-import { generateIdentity, identityToRecipient } from 'age-encryption'
+import { generateX25519Identity, identityToRecipient } from 'age-encryption'
 import { execFileSync } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -15,7 +15,7 @@ import { failed } from '../support/refusal.js'
 import { etcdctl, passed, shownLog } from '../support/shape.js'
 import { readBack } from '../support/writers.js'
 
-const IDENTITY = await generateIdentity()
+const IDENTITY = await generateX25519Identity()
 const KEYS = {
   'secrets.SNAPSHOT_IDENTITY': IDENTITY,
   'vars.SNAPSHOT_ENCRYPT_TO': await identityToRecipient(IDENTITY),

@@ -1,5 +1,5 @@
 /** @module-tag long */
-import { generateIdentity, identityToRecipient } from 'age-encryption'
+import { generateX25519Identity, identityToRecipient } from 'age-encryption'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -38,7 +38,7 @@ test(
   'a 1 GiB database is backed up encrypted to the runner and restored to three hosts, in constant memory',
   { timeout: 1_800_000 },
   async () => {
-    const identity = await generateIdentity()
+    const identity = await generateX25519Identity()
     const usual = await measure([1], { operation: 'deploy' })
     await fill(at.addresses[0]!, at.client, DATABASE_MIB)
     const recipient = await identityToRecipient(identity)

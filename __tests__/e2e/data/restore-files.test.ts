@@ -1,4 +1,4 @@
-import { generateIdentity, identityToRecipient } from 'age-encryption'
+import { generateX25519Identity, identityToRecipient } from 'age-encryption'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
@@ -75,7 +75,7 @@ test('restore rejects a truncated, altered, empty or missing file without changi
 })
 
 test('restore needs snapshot-identity for an encrypted file, and never prints it', async () => {
-  const [identity, other] = [await generateIdentity(), await generateIdentity()]
+  const [identity, other] = [await generateX25519Identity(), await generateX25519Identity()]
   const { onRunner } = await backUp('sealed', { 'snapshot-encrypt-to': await identityToRecipient(identity) })
   expect(await refusalOf(onRunner)).toContain('set snapshot-identity')
   expect(await refusalOf(onRunner, { 'snapshot-identity': other })).toContain('encrypted for another key')
