@@ -12184,10 +12184,16 @@ const chooseBinariesForSnapshot = ({ release }, observed, member, snapshot) => {
 
 
 const MIN_BYTES_PER_S = 50_000;
+const scratch_PROGRESS_KEY = 'temporary etcd';
 const withScratchMember = async (run, site, { binaries, ...snapshot }, work) => {
 	const fileProvider = createFileProvider(run);
 	const tlsPair = await fileProvider.createScratchKeyPair();
-	const open = (clientTools) => (0,scratch_member/* withScratchEtcd */.De)(site, { ...snapshot, clientTools, tlsPair }, async (etcd) => work({ ...(await examineSnapshotEtcd(site, etcd)), tryLogin: etcd.tryLogin }));
+	const open = (clientTools) => (0,scratch_member/* withScratchEtcd */.De)(site, { ...snapshot, clientTools, tlsPair }, async (etcd) => {
+		const server = await examineSnapshotEtcd(site, etcd);
+		run.activity.clear(scratch_PROGRESS_KEY);
+		return work({ ...server, tryLogin: etcd.tryLogin });
+	});
+	run.activity.set(`${site.member}: opening the snapshot in a temporary etcd`, scratch_PROGRESS_KEY);
 	const { binDir } = site.layout;
 	if (binaries === 'installed')
 		return open(installedClientTools(site));
@@ -13502,4 +13508,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '62c934e1cf5957578ae7d6bcfe0b9ed72461f7eec1bd7493a5cc187d4eafe0af') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c1ac063a1f0843c49b4c561de3220692b00732deac46be892d3c54eca0cde4d8') throw new Error('etcd-deploy was updated during this run; run it again');

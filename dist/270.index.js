@@ -38137,7 +38137,10 @@ const performOperation = (run, { operation, mode }) => {
 	const handler = modes[mode];
 	if (handler === undefined)
 		throw new Error(`${operation} has no mode ${mode}`);
-	return handler(run).catch((error) => {
+	// Log groups report their own progress. This covers the work between them, so that no wait is silent.
+	return run.activity
+		.during(`${operation} is still running`, () => handler(run))
+		.catch((error) => {
 		throw (0,state_of_run/* withChangesOfRun */.G)(error, run.progress);
 	});
 };
@@ -43921,6 +43924,7 @@ const formatAge = (ms) => {
 const EVERY_MS = 1000;
 const makeActivityReporter = (report, { now = () => performance.now(), everyMs = EVERY_MS } = {}) => {
 	const entries = new Map();
+	const running = [];
 	const describe = () => [...entries.values()].map(({ text }) => text).join('; ');
 	return {
 		describe,
@@ -43933,11 +43937,14 @@ const makeActivityReporter = (report, { now = () => performance.now(), everyMs =
 		},
 		clear: (key = '') => void entries.delete(key),
 		during: async (title, work) => {
-			const began = now();
+			const scope = { began: now() };
+			running.push(scope);
 			const timer = setInterval(() => {
+				if (running.at(-1) !== scope)
+					return;
 				const since = Math.min(...[...entries.values()].map((entry) => entry.since), now());
 				if (entries.size === 0)
-					report(title, now() - began);
+					report(title, now() - scope.began);
 				else
 					report(describe(), now() - since);
 			}, everyMs);
@@ -43948,6 +43955,9 @@ const makeActivityReporter = (report, { now = () => performance.now(), everyMs =
 			finally {
 				clearInterval(timer);
 				entries.clear();
+				running.splice(running.indexOf(scope), 1);
+				for (const outer of running)
+					outer.began = now();
 			}
 		},
 	};
@@ -44087,4 +44097,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '62c934e1cf5957578ae7d6bcfe0b9ed72461f7eec1bd7493a5cc187d4eafe0af') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'c1ac063a1f0843c49b4c561de3220692b00732deac46be892d3c54eca0cde4d8') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -4212,6 +4212,7 @@ const RECOMMENDED_VERSION = '3.6.18';
 const live_EVERY_MS = 1000;
 const makeActivityReporter = (report, { now = () => performance.now(), everyMs = live_EVERY_MS } = {}) => {
 	const entries = new Map();
+	const running = [];
 	const describe = () => [...entries.values()].map(({ text }) => text).join('; ');
 	return {
 		describe,
@@ -4224,11 +4225,14 @@ const makeActivityReporter = (report, { now = () => performance.now(), everyMs =
 		},
 		clear: (key = '') => void entries.delete(key),
 		during: async (title, work) => {
-			const began = now();
+			const scope = { began: now() };
+			running.push(scope);
 			const timer = setInterval(() => {
+				if (running.at(-1) !== scope)
+					return;
 				const since = Math.min(...[...entries.values()].map((entry) => entry.since), now());
 				if (entries.size === 0)
-					report(title, now() - began);
+					report(title, now() - scope.began);
 				else
 					report(describe(), now() - since);
 			}, everyMs);
@@ -4239,6 +4243,9 @@ const makeActivityReporter = (report, { now = () => performance.now(), everyMs =
 			finally {
 				clearInterval(timer);
 				entries.clear();
+				running.splice(running.indexOf(scope), 1);
+				for (const outer of running)
+					outer.began = now();
 			}
 		},
 	};

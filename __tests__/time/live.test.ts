@@ -60,6 +60,15 @@ describe('the progress line of a running phase', () => {
     expect(told).toEqual(['to a; to b 1000', 'to b 2000'])
   })
 
+  it('reports only the innermost phase, and times the outer one from the end of the inner', async () => {
+    const told = await toldDuring(async (live, tick) => {
+      await tick()
+      await live.during('Compare', () => tick().then(tick))
+      await tick()
+    })
+    expect(told).toEqual(['Plan 1000', 'Compare 1000', 'Compare 2000'])
+  })
+
   it('forgets uncleared activities when a phase ends, and passes failures on', async () => {
     const told: string[] = []
     const live = makeActivityReporter((text) => void told.push(text), { everyMs: 2 })

@@ -43,7 +43,10 @@ export const performOperation = (run: Run, { operation, mode }: OperationAndMode
   const modes: Readonly<Partial<Record<Mode, OperationHandler>>> = HANDLERS[operation]
   const handler = modes[mode]
   if (handler === undefined) throw new Error(`${operation} has no mode ${mode}`)
-  return handler(run).catch((error: unknown) => {
-    throw withChangesOfRun(error, run.progress)
-  })
+  // Log groups report their own progress. This covers the work between them, so that no wait is silent.
+  return run.activity
+    .during(`${operation} is still running`, () => handler(run))
+    .catch((error: unknown) => {
+      throw withChangesOfRun(error, run.progress)
+    })
 }

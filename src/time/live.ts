@@ -20,13 +20,14 @@ interface Entry {
 
 /**
  * While `during` runs, calls `report` every `everyMs` with the current activities (or else the title) and
- * their duration. When `during` ends, all activities are cleared.
+ * their duration. When `during` ends, all activities are cleared. Only the innermost call reports.
  */
 export const makeActivityReporter = (
   report: (text: string, ms: number) => void,
   { now = () => performance.now(), everyMs = EVERY_MS } = {},
 ): ActivityReporter => {
   const entries = new Map<string, Entry>()
+  const running: { began: number }[] = []
   const describe = (): string => [...entries.values()].map(({ text }) => text).join('; ')
   return {
     describe,
@@ -37,10 +38,12 @@ export const makeActivityReporter = (
     },
     clear: (key = '') => void entries.delete(key),
     during: async (title, work) => {
-      const began = now()
+      const scope = { began: now() }
+      running.push(scope)
       const timer = setInterval(() => {
+        if (running.at(-1) !== scope) return
         const since = Math.min(...[...entries.values()].map((entry) => entry.since), now())
-        if (entries.size === 0) report(title, now() - began)
+        if (entries.size === 0) report(title, now() - scope.began)
         else report(describe(), now() - since)
       }, everyMs)
       timer.unref()
@@ -49,6 +52,8 @@ export const makeActivityReporter = (
       } finally {
         clearInterval(timer)
         entries.clear()
+        running.splice(running.indexOf(scope), 1)
+        for (const outer of running) outer.began = now()
       }
     },
   }

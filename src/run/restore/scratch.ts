@@ -31,6 +31,8 @@ export interface SnapshotToOpen extends Pick<ScratchRequest, 'bumpRevisionBy' | 
 /** An upload slower than this counts as stalled. */
 const MIN_BYTES_PER_S = 50_000
 
+const PROGRESS_KEY = 'temporary etcd'
+
 /**
  * Runs `work` with a temporary etcd that has the data of a snapshot. Nothing stays on the host, even if the
  * run dies. Throws Failure, also if the file is damaged or the host lacks space.
@@ -44,9 +46,12 @@ export const withScratchMember = async <T>(
   const fileProvider = createFileProvider(run)
   const tlsPair = await fileProvider.createScratchKeyPair()
   const open = (clientTools: ClientTools): Promise<T> =>
-    withScratchEtcd(site, { ...snapshot, clientTools, tlsPair }, async (etcd) =>
-      work({ ...(await examineSnapshotEtcd(site, etcd)), tryLogin: etcd.tryLogin }),
-    )
+    withScratchEtcd(site, { ...snapshot, clientTools, tlsPair }, async (etcd) => {
+      const server = await examineSnapshotEtcd(site, etcd)
+      run.activity.clear(PROGRESS_KEY)
+      return work({ ...server, tryLogin: etcd.tryLogin })
+    })
+  run.activity.set(`${site.member}: opening the snapshot in a temporary etcd`, PROGRESS_KEY)
   const { binDir } = site.layout
   if (binaries === 'installed') return open(installedClientTools(site))
   if ('folder' in binaries) return open(unprivilegedTools(binaries.folder))
