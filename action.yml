@@ -304,7 +304,8 @@ inputs:
   # Health
   health-timeout:
     description: >-
-      How long to wait for members to become healthy. Default: `60s`.
+      How long to wait for members to become healthy. If omitted, the limit is 60 seconds, and a restarted member that is
+      still starting gets more time, depending on the size of its database.
   max-latency:
     description: >-
       Fails the health check if an endpoint takes longer than this, for example `500ms`. The limit applies to the

@@ -993,15 +993,21 @@ const findSlowMember = (view, leaderIndex, { member }) => {
 	const health = checkMember(view, { name: member, clusterId: '', memberId: undefined, leaderIndex });
 	return !health.ok && (health.condition === 'ready' || health.condition === 'caught up') ? member : undefined;
 };
-const findStartingMember = (view, verdict) => {
+const findStartingMember = ({ policy }, view, verdict) => {
 	const member = view?.members.find(({ name }) => !verdict.ok && name === verdict.member);
-	const hasExited = member?.restarts !== 0 || member.subState.startsWith('auto-restart');
-	return member?.activeState === 'activating' && !hasExited ? member.name : undefined;
+	if (member?.restarts !== 0 || member.subState.startsWith('auto-restart'))
+		return undefined;
+	const { name, activeState, status } = member;
+	const isLoading = activeState === 'active' && !status && policy.activeBeforeServing?.includes(name);
+	return activeState === 'activating' || isLoading ? name : undefined;
 };
+const describeTimeLimit = ({ policy, startingMember }) => startingMember !== undefined && policy.extraStartMs > 0
+	? `${Math.round((policy.timeoutMs + policy.extraStartMs) / 1000)} s (health-timeout, plus time to load its database)`
+	: `${Math.round(policy.timeoutMs / 1000)} s (health-timeout)`;
 const cancelDeadline = ({ cancelledAt, policy }, began = -Infinity) => cancelledAt === undefined
 	? Infinity
 	: Math.min(Math.max(began, cancelledAt) + policy.cancelGraceMs, cancelledAt + (policy.cancelDeadlineMs ?? Infinity));
-const waitFor = async (engine, check, { until, soakMs, queryHosts, onCancel = 'stop', onPass }) => {
+const waitFor = async (engine, check, { until, awaitsStart, soakMs, queryHosts, onCancel = 'stop', onPass }) => {
 	const { driver, policy } = engine;
 	// Even a `soakMs` of 0 needs two passes, one poll interval apart: a member that cannot dial a peer seems
 	// connected to it until its next dial fails.
@@ -1013,9 +1019,10 @@ const waitFor = async (engine, check, { until, soakMs, queryHosts, onCancel = 's
 	let passingSince;
 	let slowMember;
 	const began = driver.now();
+	let extraMs = 0;
 	const deadline = () => onCancel === 'stop'
-		? until
-		: Math.min(until, cancelDeadline(engine, onCancel === 'shorten' ? began : undefined));
+		? until + extraMs
+		: Math.min(until + extraMs, cancelDeadline(engine, onCancel === 'shorten' ? began : undefined));
 	const earliestPass = () => (passingSince ?? driver.now()) + (soakMs ?? 0);
 	const isCancelledInSoak = () => Boolean(soakMs) && (passingSince ?? Infinity) < (engine.cancelledAt ?? -Infinity);
 	for (;;) {
@@ -1052,9 +1059,12 @@ const waitFor = async (engine, check, { until, soakMs, queryHosts, onCancel = 's
 			if (verdict.isPermanent)
 				return { verdict, view, cancelled: false };
 		}
+		const startingMember = findStartingMember(engine, view, verdict);
+		if (awaitsStart && startingMember !== undefined)
+			extraMs = Math.min(driver.now() - began, policy.extraStartMs);
 		if (driver.now() + policy.pollMs > deadline()) {
 			engine.slowMember ??= slowMember;
-			engine.startingMember ??= findStartingMember(view, verdict);
+			engine.startingMember ??= startingMember;
 			const unsteady = notYet('it was healthy, but not long enough before the deadline');
 			const timedOut = verdict.ok ? unsteady : withEarlierReason(verdict, lastStatusFailure);
 			return { verdict: timedOut, view, cancelled };
@@ -1153,6 +1163,7 @@ const soakMember = async (engine, member, { check, busyMs = 0, soakMs = engine.p
 	enterPhase(engine, member, 'join');
 	const waited = await waitFor(engine, check, {
 		until: driver.now() + busyMs + policy.timeoutMs + soakMs,
+		awaitsStart: true,
 		soakMs,
 		queryHosts: [member],
 		onCancel: 'finish',
@@ -1270,6 +1281,7 @@ const awaitAndDescribeRollback = async (engine, { member, version }) => {
 	const soak = engine.cancelledAt === undefined ? { soakMs: policy.soakMs } : {};
 	const { verdict, view } = await waitFor(engine, steadyMemberCheck(engine, required), {
 		until: driver.now() + policy.timeoutMs + policy.soakMs,
+		awaitsStart: true,
 		...soak,
 		queryHosts: [member],
 		onCancel: 'shorten',
@@ -1365,6 +1377,7 @@ const soakAndConfirm = async (engine, pending) => {
 	const { member } = pending;
 	const waited = await waitFor(engine, steadyMemberCheck(engine, memberRequirements(engine, member)), {
 		until: driver.now() + policy.timeoutMs + policy.soakMs,
+		awaitsStart: true,
 		soakMs: policy.soakMs,
 	});
 	if (waited.cancelled)
@@ -2918,13 +2931,18 @@ const runsInitialCorruptCheck = ({ etcd }, hosts) => {
 		valuesOf('feature-gates').some((gates = '') => isSetAndNotFalse(/\bInitialCorruptCheck=(\w+)/.exec(gates)?.[1])));
 };
 
+// EXTERNAL MODULE: ./src/plan/state/database.ts
+var database = __webpack_require__(20460);
 ;// CONCATENATED MODULE: ./src/apply/start-queue.ts
 
 
 
 
+
+const timeToStart = ({ desired: { health }, observed }) => health.timeoutMs +
+	(observed.hosts.some(({ hasMemberData }) => hasMemberData) ? (0,database/* extraTimeToStart */.f6)(health, observed) : 0);
 const newStartQueue = ({ desired, observed, signal, }) => {
-	const { timeoutMs } = desired.health;
+	const timeoutMs = timeToStart({ desired, observed });
 	let afterPrevious = () => Promise.resolve();
 	return (site, start) => {
 		if (signal.aborted || !runsInitialCorruptCheck(desired, observed.hosts))
@@ -2943,7 +2961,7 @@ const timeToJoin = ({ desired, observed }) => {
 	const peers = runsInitialCorruptCheck(desired, observed.hosts)
 		? Math.max(desired.members.length, observed.offlineData?.[0]?.members.length ?? 0) - 1
 		: 0;
-	return desired.health.timeoutMs + peers * (0,api_etcdctl/* requestTimeoutMs */.Hl)(desired, observed.hosts);
+	return timeToStart({ desired, observed }) + peers * (0,api_etcdctl/* requestTimeoutMs */.Hl)(desired, observed.hosts);
 };
 
 ;// CONCATENATED MODULE: ./src/apply/serving.ts
@@ -2979,7 +2997,7 @@ const correctAndCheckServing = async ({ member, site }, correct) => {
 	});
 };
 const POLL_INTERVAL_MS = 100;
-const waitUntilActive = async (context, onActive) => {
+const waitUntilActive = async (context, onActive, ifLate) => {
 	const { hosts, activity, signal } = context;
 	const timeoutMs = timeToJoin(context);
 	let waiting = hosts;
@@ -3006,7 +3024,7 @@ const waitUntilActive = async (context, onActive) => {
 		onWaiting,
 	});
 	if (lateHost)
-		throw timeoutFailure(lateHost, (0,apply_context/* namesOfHosts */.Z2)(waiting), timeoutMs);
+		throw timeoutFailure(lateHost, (0,apply_context/* namesOfHosts */.Z2)(waiting), timeoutMs).withFacts({ ...ifLate });
 };
 const hasServiceFailed = ({ activeState, subState }) => activeState === 'failed' || subState.startsWith('auto-restart');
 const exitFailure = ({ member, site }, state) => new src_failure/* Failure */.HR({
@@ -3595,7 +3613,7 @@ const CERTIFICATE_WORDING = {
 const swapWording = ({ task }) => (task.kind === 'renew' ? CERTIFICATE_WORDING : FILES_WORDING);
 const startTimerAndSwap = async (engine, member, view, beforeSwap) => {
 	const { driver, policy } = engine;
-	const seconds = Math.ceil((policy.timeoutMs + policy.soakMs + SLACK_MS) / 1000);
+	const seconds = Math.ceil((policy.timeoutMs + policy.extraStartMs + policy.soakMs + SLACK_MS) / 1000);
 	const pending = {
 		member,
 		version: findMember(view, member)?.status?.version,
@@ -4111,10 +4129,11 @@ const restoreOldAddress = async (engine, member, { id, from, to }) => {
 		shouldStop: () => driver.now() + policy.pollMs > deadline(),
 	}).catch((error) => driver.say(`${member}: the member list still has its new address ${to}, but it can reach the others; the next run continues from there: ${(0,src_failure/* errorClause */.Y7)(error)}`));
 };
+const deadlineBeforeTimer = ({ policy }, { rollbackAt }) => rollbackAt - ROLLBACK_MARGIN_MS - policy.extraStartMs;
 const checkBeforeRestart = async (engine, turn, pending) => {
 	const { driver, policy, task } = engine;
 	const what = `${turn.member} was not restarted`;
-	const restartBy = pending.rollbackAt - policy.timeoutMs - policy.soakMs - ROLLBACK_MARGIN_MS;
+	const restartBy = deadlineBeforeTimer(engine, pending) - policy.timeoutMs - policy.soakMs;
 	const until = Math.min(driver.now() + policy.timeoutMs, restartBy);
 	const wait = { until, queryHosts: [turn.member] };
 	// A member that was down at the start of its turn may serve again. All others must then be healthy.
@@ -4159,13 +4178,13 @@ const gateAndConfirm = async (engine, turn, pending, required) => {
 	const check = steadyMemberCheck(engine, required, turn.unhealthy);
 	enterPhase(engine, member, 'join');
 	const onPass = (at) => enterPhase(engine, member, 'soak', at);
-	const until = Math.min(driver.now() + policy.timeoutMs + policy.soakMs, pending.rollbackAt - ROLLBACK_MARGIN_MS);
+	const until = Math.min(driver.now() + policy.timeoutMs + policy.soakMs, deadlineBeforeTimer(engine, pending));
 	// Once the last member of a minor upgrade serves, the cluster may reject the old version. That member is
 	// confirmed first and soaked afterwards.
 	const isLast = task.minorUpgrade && remainingMembers(engine).length === 1;
 	const soak = isLast ? {} : { soakMs: policy.soakMs };
 	const common = { queryHosts: [member], onCancel: 'finish', onPass };
-	const waited = await waitFor(engine, check, { ...common, until, ...soak });
+	const waited = await waitFor(engine, check, { ...common, until, awaitsStart: true, ...soak });
 	if (!waited.verdict.ok)
 		throw await rollBackAndExplain(engine, pending, rollbackReason(engine, member, waited));
 	await requirePeersWithTls(engine, turn, pending);
@@ -4209,14 +4228,12 @@ const requirePeersWithTls = async (engine, turn, pending) => {
 		wasRestarted: true,
 	});
 };
-const rollbackReason = ({ policy, signal }, member, waited) => {
+const rollbackReason = (engine, member, waited) => {
 	const { verdict, cancelled, view } = waited;
 	if (cancelled)
-		return { what: `${(0,abort/* describeAbort */.e$)(signal)} before it was confirmed`, view };
+		return { what: `${(0,abort/* describeAbort */.e$)(engine.signal)} before it was confirmed`, view };
 	const why = verdict.ok ? '' : verdict.reason;
-	const timeLimit = !verdict.ok && verdict.isPermanent
-		? ''
-		: ` within ${Math.round(policy.timeoutMs / 1000)} s (health-timeout)`;
+	const timeLimit = !verdict.ok && verdict.isPermanent ? '' : ` within ${describeTimeLimit(engine)}`;
 	return { what: `${member} did not become healthy after its restart${timeLimit}`, why, view };
 };
 const rollingRestartEngine = defineEngine((engine) => restartAll(engine));
@@ -4315,7 +4332,7 @@ const stageAdoptedPairs = async (context, { member, site }) => {
 };
 
 // EXTERNAL MODULE: ./src/etcd/storage/database.ts
-var database = __webpack_require__(56555);
+var storage_database = __webpack_require__(56555);
 // EXTERNAL MODULE: ./src/plan/release/downgrade.ts
 var downgrade = __webpack_require__(59854);
 // EXTERNAL MODULE: ./src/cluster/data/snapshots.ts
@@ -4880,7 +4897,7 @@ const ensureDowngradeEnded = async (context, members, memberCount) => {
 	return isEnabled ? 'cancelled' : isKnownToBeOver ? 'none' : 'unknown';
 };
 const awaitEndByLeader = async (context, members, isUniform) => {
-	const observe = () => Promise.all(members.map(({ site }) => (0,data/* readMemberPages */.VM)(site, 'quick').then(database/* isDowngradeEnabledIn */.er, () => undefined)));
+	const observe = () => Promise.all(members.map(({ site }) => (0,data/* readMemberPages */.VM)(site, 'quick').then(storage_database/* isDowngradeEnabledIn */.er, () => undefined)));
 	const pollOptions = { ...etcdPollOptions(context), everyMs: 500 };
 	const isEnabledOn = await (0,poll/* pollUntil */.g)(observe, (all) => all.includes(false) || !isUniform, pollOptions);
 	if (isEnabledOn.includes(false) || !isUniform)
@@ -5495,8 +5512,6 @@ var status_alarms = __webpack_require__(1991);
 var settings_quota = __webpack_require__(97918);
 // EXTERNAL MODULE: ./src/observe/health/commit-probe.ts
 var commit_probe = __webpack_require__(31613);
-// EXTERNAL MODULE: ./src/plan/state/database.ts
-var state_database = __webpack_require__(20460);
 ;// CONCATENATED MODULE: ./src/apply/stages/defrag.ts
 
 
@@ -5517,7 +5532,7 @@ var state_database = __webpack_require__(20460);
 
 const ALREADY_COMPACTED = /required revision has been compacted/;
 const compactHistory = async (items, context) => {
-	const newest = (0,state_database/* newestReportedRevision */.d)(context.observed);
+	const newest = (0,database/* newestReportedRevision */.d)(context.observed);
 	for (const [index, { host }] of (0,apply_context/* itemsWithHosts */._n)(context, items).entries()) {
 		context.signal.throwIfAborted();
 		const revision = newest - BigInt(items.length - 1 - index);
@@ -5615,7 +5630,7 @@ var host_history = __webpack_require__(59938);
 
 const readPastRevision = async (session, member) => {
 	const { recorded, pages } = await (0,host_history/* readOldRevisionSources */.xx)(session, member);
-	const meta = (0,database/* readDatabase */.SY)(pages)('meta');
+	const meta = (0,storage_database/* readDatabase */.SY)(pages)('meta');
 	const compacted = meta?.get('scheduledCompactRev');
 	const inData = meta && String(compacted && compacted.length >= 8 ? compacted.readBigInt64BE(0) : 1n);
 	return (0,restore_record/* highestKnownRevision */.XM)([recorded, inData]);
@@ -5791,7 +5806,7 @@ const countKeysInRanges = async (store, ranges) => {
 const countKeys = async (store) => (await countKeysInRanges(store, [keys_keys/* ALL_KEYS */.nX]))[0];
 const SNAPSHOT_MAX_TXN_OPS = 4096;
 const examineSnapshotEtcd = async (session, { etcdctl, status, pages: bboltPages, bump: revisionBump }) => {
-	const bucketNamed = (0,database/* readDatabase */.SY)(bboltPages);
+	const bucketNamed = (0,storage_database/* readDatabase */.SY)(bboltPages);
 	const compactRevBytes = bucketNamed('meta')?.get('scheduledCompactRev');
 	const compactRevision = compactRevBytes && compactRevBytes.length >= 8 ? compactRevBytes.readBigInt64BE(0) : 0n;
 	// The revision comes from the file, because leases expire in the temporary etcd too. A compaction may have
@@ -5828,9 +5843,9 @@ const examineSnapshotEtcd = async (session, { etcdctl, status, pages: bboltPages
 		sizeInUseBytes: dbSizeInUse,
 		release: (0,snapshot_file/* minorOfDatabase */.u$)(bboltPages),
 		alarms: ['NOSPACE', 'CORRUPT'].filter((alarm) => errors.some((error) => error.includes(alarm))),
-		authState: (0,database/* authenticationInDatabase */.hj)(bboltPages) ?? { isOn: false, users: undefined, roles: undefined },
+		authState: (0,storage_database/* authenticationInDatabase */.hj)(bboltPages) ?? { isOn: false, users: undefined, roles: undefined },
 		leases: leases.size,
-		members: (0,database/* membersInDatabase */.IQ)(bboltPages, '').rows,
+		members: (0,storage_database/* membersInDatabase */.IQ)(bboltPages, '').rows,
 	};
 	return { contents, keys };
 };
@@ -6659,6 +6674,7 @@ const copyEnvironmentFiles = async (context, { model, environmentFiles, flags, e
 
 
 
+
 const removeFaultyMembers = async (items, context) => {
 	const staying = membersBeforeJoin(context);
 	const statuses = context.observed.cluster?.statuses ?? [];
@@ -6758,14 +6774,14 @@ const retireOtherMembers = async (items, context) => {
 	}), signal);
 };
 const rebuildFromOneMember = async (items, context) => {
-	const { desired, startedAt, say, notice } = context;
+	const { startedAt, say, notice } = context;
 	for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
 		const raftSnapshotState = checkRaftSnapshotMembers(context, item);
 		const commitRecord = await findMissingCommitRecord(context, host.site);
 		const copies = await (0,data/* forceNewCluster */.ak)(host.site, {
 			id: item.id,
 			at: startedAt,
-			timeoutMs: desired.health.timeoutMs,
+			timeoutMs: timeToStart(context),
 			raftSnapshotState,
 			commitRecord,
 		});
@@ -6969,6 +6985,8 @@ const finishOrRollBackMove = async (site, limits, roots = staged_files/* HOST_DI
 
 
 
+
+
 const relocate = async (items, context) => {
 	const { cleanupSites, runEngine } = context;
 	const relocating = (0,apply_context/* itemsWithHosts */._n)(context, items);
@@ -7032,9 +7050,9 @@ const resolveEarlierChanges = async (items, context) => {
 	}
 	activity.clear();
 };
-const dataMoveTimeLimits = ({ desired, observed }) => ({
-	copyMs: (0,cluster_sizes/* timeForDatabase */.eH)(Math.max(0, ...(observed.cluster?.statuses ?? []).map(({ dbSize }) => dbSize ?? 0))),
-	startMs: desired.health.timeoutMs,
+const dataMoveTimeLimits = (context) => ({
+	copyMs: (0,cluster_sizes/* timeForDatabase */.eH)((0,database/* largestDatabase */.YW)(context.observed)),
+	startMs: timeToStart(context),
 });
 const finishOrUndoDataMove = (context, { site }) => finishOrRollBackMove(site, dataMoveTimeLimits(context)).catch((error) => {
 	throw (0,apply_context/* withState */.Q2)(error, HOST_CONTINUES);
@@ -7048,7 +7066,6 @@ const waitForMemberAfterUndo = (context, host) => {
 // Restarts members, or reboots their hosts, one at a time. No file changes, so there is nothing to roll back.
 // A turn is one member's part: the user's `before-member` hook, the restart, a soak (a time for which the
 // member must stay healthy), and the `after-member` hook.
-
 
 
 
@@ -7105,7 +7122,7 @@ const restartOrReboot = (hosts) => async (engine, { member, unhealthy }, before)
 		.catch((error) => driver.say(`${member}: could not write the audit line to its journal: ${(0,src_failure/* errorClause */.Y7)(error)}`));
 };
 const requireHealthyAgain = async (engine, member, oldPid) => {
-	const { policy, task } = engine;
+	const { task } = engine;
 	const checkSteady = steadyMemberCheck(engine, { ...memberRequirements(engine, member), oldPid });
 	const check = (view, leaderIndex) => {
 		const verdict = checkSteady(view, leaderIndex);
@@ -7121,7 +7138,7 @@ const requireHealthyAgain = async (engine, member, oldPid) => {
 	}
 	if (verdict.ok)
 		return;
-	const timeLimit = verdict.isPermanent ? '' : ` within ${(0,format/* formatDuration */.a3)(policy.timeoutMs)} (health-timeout)`;
+	const timeLimit = verdict.isPermanent ? '' : ` within ${describeTimeLimit(engine)}`;
 	throw rolloutFailure(engine, {
 		...facts,
 		what: `${member} did not become healthy after its ${wordingFor(task).noun}${timeLimit}`,
@@ -7892,6 +7909,15 @@ const revokeOverConnection = async (site, [ca, cert, key], ids, signal) => {
 };
 
 ;// CONCATENATED MODULE: ./src/apply/restore-state.ts
+
+const withTimeToLoadSnapshot = (context) => {
+	const { isTimeoutOmitted, ...health } = context.desired.health;
+	const loadMs = (0,cluster_sizes/* timeForDatabase */.eH)(context.restore.record.snapshot.size) - (isTimeoutOmitted ? 0 : (0,cluster_sizes/* timeForDatabase */.eH)(0));
+	return {
+		...context,
+		desired: { ...context.desired, health: { ...health, timeoutMs: health.timeoutMs + loadMs } },
+	};
+};
 const withAllScopes = async (items, scope, work) => {
 	let close = () => { };
 	const closing = new Promise((resolve) => (close = resolve));
@@ -8002,9 +8028,9 @@ const [STATUS, HASH] = [
 ];
 const [trial_start_readStatus, readHash] = [firstRowParser(replies/* parseEndpointStatus */.Nf), firstRowParser(replies/* parseEndpointHashKv */.CM)];
 const waitForRestoredStatus = async (start, restored) => {
-	const timeoutMs = start.timeoutMs + wholeDatabaseTimeoutMs(start) - (0,cluster_sizes/* timeForDatabase */.eH)(0);
+	const { timeoutMs, signal } = start;
 	const observe = () => queryRestoredMember(restored, STATUS, trial_start_readStatus, 3000);
-	const status = await (0,poll/* pollUntil */.g)(observe, ({ ok }) => ok, { timeoutMs, everyMs: 100, signal: start.signal });
+	const status = await (0,poll/* pollUntil */.g)(observe, ({ ok }) => ok, { timeoutMs, everyMs: 100, signal });
 	if (status.ok)
 		return status.value;
 	throw restoreCheckFailure(`it did not join the others: ${status.reason}`, restored.member.name, {
@@ -8114,6 +8140,7 @@ const requireSnapshotData = async (start, firstHashes) => {
  * The stages of a restore. The new data keeps a temporary name until every host has recorded the commit, and
  * no service can start in between. So whenever a run dies, clients find either the old data or the new.
  */
+
 
 
 
@@ -8272,7 +8299,7 @@ const moveAllOldDataAside = async (items, context) => {
 		await buildRestoreDataOn(context, hosts.filter((host) => staysInCluster(context, host)));
 };
 const runRestoreTrial = async (items, context) => {
-	const { say, signal, desired, observed } = context;
+	const { say, signal, observed } = context;
 	const { record, expectedContents } = context.restore;
 	if (expectedContents === undefined)
 		throw new Error('the new data was not built');
@@ -8288,7 +8315,7 @@ const runRestoreTrial = async (items, context) => {
 		expectedContents,
 		say,
 		signal,
-		timeoutMs: desired.health.timeoutMs,
+		timeoutMs: withTimeToLoadSnapshot(context).desired.health.timeoutMs,
 	});
 };
 const commitRestore = async (items, context) => {
@@ -8299,7 +8326,8 @@ const commitRestore = async (items, context) => {
 		await awaitOnEachHost(context, group, (host) => (0,host_restore/* writeRestoreRecord */.hZ)(host.site, restoreRecordFor(context, host.member.name, 'committed')));
 	}
 };
-const startRestoredMembers = async (items, context) => {
+const startRestoredMembers = async (items, restoreContext) => {
+	const context = withTimeToLoadSnapshot(restoreContext);
 	const [{ record }, hosts] = [context.restore, (0,apply_context/* hostsOfItems */.hP)(context, items)];
 	// A committed restore no longer reads its snapshot. Once the members have started, no run has to continue
 	// the restore, so a later step might never lift the protection.
@@ -8323,23 +8351,29 @@ const startRestoredMembers = async (items, context) => {
 		await context.restoreHook('after', member);
 };
 const waitAndReportDowntime = async (context, hosts) => {
-	const { stoppedAt } = context.restore;
-	let firstActiveAt;
-	await waitUntilActive({ ...context, hosts }, () => (firstActiveAt ??= performance.now()));
-	if (stoppedAt === undefined || firstActiveAt === undefined)
+	const { desired, observed, signal, restore } = context;
+	let firstServedAt;
+	const isActiveEarly = ({ member }) => (0,adopted/* isActiveBeforeServing */.KS)((0,state_hosts/* hostOf */.w4)(observed, member));
+	const onActive = (host) => {
+		if (!isActiveEarly(host))
+			firstServedAt ??= performance.now();
+	};
+	// The trial start has shown that the members reach each other, so the usual advice would mislead.
+	await waitUntilActive({ ...context, hosts }, onActive, {
+		next: `etcd is still starting and may only need more time: check its journal in the log, then ${restore_record/* FINISH_RESTORE */.XI}`,
+	});
+	const serves = async (host) => {
+		const isServing = (await servingHosts(context, [host])).length > 0;
+		if (isServing)
+			firstServedAt ??= performance.now();
+		return isServing;
+	};
+	// If such a member never serves, the health check says so.
+	const pollOptions = { timeoutMs: desired.health.timeoutMs, everyMs: 100, signal };
+	await (0,poll/* pollEach */.j)(hosts.filter(isActiveEarly), serves, pollOptions);
+	if (restore.stoppedAt === undefined || firstServedAt === undefined)
 		return;
-	// Another tool's unit may be active before its member serves. If it never does, the health check says so.
-	const first = hosts[0];
-	const unit = (0,parse_unit/* parseUnit */.E8)((0,state_hosts/* hostOf */.w4)(context.observed, first.member).service.unit?.text ?? '');
-	const notifies = unit.findLast(({ key }) => key === 'Type')?.value === 'notify';
-	if (first.site.layout.adopted && !notifies) {
-		const serves = async () => (await servingHosts(context, [first])).length > 0;
-		const pollOptions = { timeoutMs: context.desired.health.timeoutMs, everyMs: 100, signal: context.signal };
-		if (!(await (0,poll/* pollUntil */.g)(serves, Boolean, pollOptions)))
-			return;
-		firstActiveAt = performance.now();
-	}
-	const ms = Math.ceil(firstActiveAt - stoppedAt);
+	const ms = Math.ceil(firstServedAt - restore.stoppedAt);
 	context.say(`no member served for ${(0,format/* formatDuration */.a3)(ms)}`);
 	context.record.downtime(ms);
 };
@@ -9669,6 +9703,8 @@ const preparationProbe = (start) => {
 
 
 
+
+
 const rolloutListener = (run, writeProbe, task) => {
 	let activity = '';
 	let currentMember = '';
@@ -9781,7 +9817,7 @@ const runEngineOverSsh = async (run, { observed, turnMarkers, cleanupSites, roll
 			return driver.swapFiles(member);
 		};
 		const trackingDriver = { ...driver, swapFiles };
-		return await engine({ ...task, rolledBack }, rolloutPolicy(run), trackingDriver, run.signal, rules, listener);
+		return await engine({ ...task, rolledBack }, rolloutPolicy(run, observed, task.kind), trackingDriver, run.signal, rules, listener);
 	}
 	catch (error) {
 		const isRestartOrRenewal = hookStepOf(task.kind) === 'roll';
@@ -9797,8 +9833,11 @@ const runEngineOverSsh = async (run, { observed, turnMarkers, cleanupSites, roll
 		await rolloutProbe?.stop(turnGaps);
 	}
 };
-const rolloutPolicy = ({ inputs: { desired }, signal }) => ({
+const rolloutPolicy = ({ inputs: { desired }, signal }, observed, kind) => ({
 	timeoutMs: desired.health.timeoutMs,
+	// A renewal starts no member, so its rollback timer stays short.
+	extraStartMs: kind === 'renew' ? 0 : (0,database/* extraTimeToStart */.f6)(desired.health, observed),
+	activeBeforeServing: observed.hosts.filter(adopted/* isActiveBeforeServing */.KS).map(({ member }) => member),
 	soakMs: desired.roll.soakMs,
 	maxWriteGapMs: desired.roll.maxWriteGapMs,
 	pollMs: context_POLL_MS,
@@ -9943,7 +9982,7 @@ const listOldData = async (session, ...where) => {
 };
 const revisionOfDatabaseKey = (key) => key?.[0] === 0 && key.toString('latin1', 8, 9) === '_' ? key.readBigUInt64BE(0) : 1n;
 const lastRevisionAndIndex = ({ databasePages, lastKeys, }) => {
-	const bucket = (0,database/* readDatabase */.SY)(databasePages);
+	const bucket = (0,storage_database/* readDatabase */.SY)(databasePages);
 	const meta = bucket('meta');
 	if (meta === undefined)
 		return { revision: '', index: '' };
@@ -11181,7 +11220,7 @@ const findMembersToDestroy = async (run, sessions) => {
 const inspectMemberToDestroy = async ({ session, home, dataDirSharers, }) => {
 	const { unitText, walHead, pages, ...state } = await (0,destroy/* inspectServiceAndData */.v_)(session, home);
 	const { clusterId = '', memberId = '' } = (0,wal/* walIdentity */.h8)(walHead) ?? {};
-	const { members } = (0,database/* membersInDatabase */.IQ)(pages, memberId);
+	const { members } = (0,storage_database/* membersInDatabase */.IQ)(pages, memberId);
 	return {
 		...state,
 		member: session.member,
@@ -12343,7 +12382,7 @@ const sourceOnRunner = async (run, request, path) => {
 	const snapshot = requireIntactSnapshot({ name, member: '', path, release: '', sha256: '' }, facts, request);
 	return makeSnapshotSource(snapshot, read, run.activity);
 };
-const peerUrlsInSnapshot = ({ pages }) => (0,database/* membersInDatabase */.IQ)(pages, '').rows.flatMap(({ peerUrls }) => peerUrls);
+const peerUrlsInSnapshot = ({ pages }) => (0,storage_database/* membersInDatabase */.IQ)(pages, '').rows.flatMap(({ peerUrls }) => peerUrls);
 const sourceInSnapshotDir = async (run, request, sessions, wanted, { clusterId, destroyedId, restoredPeers }) => {
 	const files = (await Promise.all(sessions.map((session) => (0,backup_snapshots/* storedSnapshotsOn */.Cv)(session, wanted.dir)))).flat();
 	const holderOf = (file) => sessions.find(({ member }) => member === file.member);
@@ -13329,7 +13368,7 @@ const readRestoreFactsOfHost = async ({ desired, observed }, site) => {
 			}),
 		destroyed && readPastRevision(site, destroyed),
 		// A restore is the fix for a damaged database, so it must work even if this read fails.
-		hasMemberData ? (0,data/* readMemberPages */.VM)(site).then(database/* authenticationInDatabase */.hj, () => undefined) : undefined,
+		hasMemberData ? (0,data/* readMemberPages */.VM)(site).then(storage_database/* authenticationInDatabase */.hj, () => undefined) : undefined,
 	]);
 	return {
 		...hostFacts,
@@ -13508,4 +13547,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c1ac063a1f0843c49b4c561de3220692b00732deac46be892d3c54eca0cde4d8') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b77d2f15f0b40c020bbbfa944dd33f496b7448c688fef51a1f548ea601be2adf') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -20312,13 +20312,14 @@ const readHealthPolicy = (form) => {
 	const maxLatency = form.parseOr('max-latency', (0,parse/* durationUpTo */.TH)(HOUR_MS, '100ms'), 'none');
 	const failOn = form.parse('fail-on', parseFailOn);
 	const policy = (0,inputs_form/* ifComplete */.vJ)({
-		timeoutMs: form.parse('health-timeout', (0,parse/* durationUpTo */.TH)(24 * HOUR_MS, '60s')),
+		timeoutMs: form.parseOr('health-timeout', (0,parse/* durationUpTo */.TH)(24 * HOUR_MS, '60s'), 60_000),
 		commitProbe: form.parse('commit-probe', (0,parse/* integerParser */.o4)(0, 10_000, '100')),
 		expectClusterId: form.parseOr('expect-cluster-id', parse/* parseClusterId */.Hy, ''),
 	});
 	if (policy === undefined || maxLatency === undefined || failOn === undefined)
 		return undefined;
-	return { ...policy, maxLatencyMs: maxLatency === 'none' ? undefined : maxLatency, ...failOn };
+	const omitted = form.isSet('health-timeout') ? {} : { isTimeoutOmitted: true };
+	return { ...policy, maxLatencyMs: maxLatency === 'none' ? undefined : maxLatency, ...failOn, ...omitted };
 };
 const readRolloutSettings = (form) => {
 	const maxWriteGap = form.parseOr('max-write-gap', (0,parse/* durationUpTo */.TH)(HOUR_MS, '2s'), 'none');
@@ -30631,6 +30632,7 @@ const withAddedTlsFiles = (host, { certificates }) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   KS: function() { return /* binding */ isActiveBeforeServing; },
 /* harmony export */   P: function() { return /* binding */ canAllMigrateLayout; },
 /* harmony export */   PZ: function() { return /* binding */ runsWithoutCa; },
 /* harmony export */   YP: function() { return /* binding */ isAdopted; },
@@ -30640,11 +30642,15 @@ const withAddedTlsFiles = (host, { certificates }) => {
 /* harmony export */ });
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69818);
+/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
+
 
 
 
 const isAdopted = (host) => host.adopted !== undefined;
+const isActiveBeforeServing = (host) => isAdopted(host) &&
+	(0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .parseUnit */ .E8)(host.service.unit?.text ?? '').findLast(({ key }) => key === 'Type')?.value !== 'notify';
 const startConfigOf = ({ adopted, environment, process }) => {
 	const { dropIn } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(adopted.layout);
 	// `override` has our drop-in, and our edited copy of the other tool's config file.
@@ -30664,7 +30670,7 @@ const runsWithoutCa = (hosts) => hosts.some(({ adopted, container }) => adopted 
 		const configured = Object.values(adopted?.layout.adopted?.files ?? {}).filter(({ path }) => path !== '');
 		return (adopted ?? container) === undefined || (!files.ca?.text && configured.length === 0);
 	});
-const canMigrateLayout = ({ files, adopted }) => Boolean(files.ca?.text) && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_2__/* .sameCaBundle */ .L6)(files.ca?.text ?? '', adopted?.peerCaPem ?? '');
+const canMigrateLayout = ({ files, adopted }) => Boolean(files.ca?.text) && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .sameCaBundle */ .L6)(files.ca?.text ?? '', adopted?.peerCaPem ?? '');
 const canAllMigrateLayout = (hosts) => hosts.filter(isAdopted).every(canMigrateLayout);
 const migrationAdviceSuffix = (host) => canMigrateLayout(host) ? ', or set layout to own' : '';
 
@@ -30737,7 +30743,9 @@ const variableValuesByName = (variables = []) => Object.fromEntries(variables.ma
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   PG: function() { return /* binding */ hasNoSpaceAlarm; },
 /* harmony export */   R9: function() { return /* binding */ estimateDefragGain; },
+/* harmony export */   YW: function() { return /* binding */ largestDatabase; },
 /* harmony export */   d: function() { return /* binding */ newestReportedRevision; },
+/* harmony export */   f6: function() { return /* binding */ extraTimeToStart; },
 /* harmony export */   zy: function() { return /* binding */ recoversFromNoSpace; }
 /* harmony export */ });
 /* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49024);
@@ -30747,6 +30755,8 @@ const variableValuesByName = (variables = []) => Object.fromEntries(variables.ma
 const hasNoSpaceAlarm = ({ cluster }) => cluster?.alarms?.some(({ alarm }) => alarm === 'NOSPACE') === true;
 const recoversFromNoSpace = ({ defrag }, observed) => defrag.recoverSpace && hasNoSpaceAlarm(observed);
 const newestReportedRevision = ({ cluster }) => BigInt((0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_1__/* .highestRevision */ .se)((cluster?.statuses ?? []).flatMap(({ revision }) => revision ?? [])));
+const largestDatabase = ({ cluster }) => Math.max(0, ...(cluster?.statuses ?? []).map(({ dbSize = 0 }) => dbSize));
+const extraTimeToStart = ({ isTimeoutOmitted }, observed) => isTimeoutOmitted ? (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .timeForDatabase */ .eH)(largestDatabase(observed)) : 0;
 const estimateDefragGain = ({ unusedShare, unusedBytes }, { member, isLeader, dbSize, dbSizeInUse }) => {
 	if (dbSize === undefined || dbSizeInUse === undefined) {
 		const clause = 'it does not report how much of its database is in use';
@@ -32901,12 +32911,13 @@ const gateItems = (plan, { roll, health }) => {
 	const limit = maxWriteGapMs === undefined
 		? 'no max-write-gap'
 		: `a write gap above ${formatLimit(maxWriteGapMs)} stops the run (max-write-gap)`;
+	const ifStarting = health.isTimeoutOmitted ? ', longer if it is still starting' : '';
 	const hooks = [
 		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(roll.beforeMember !== '', 'before-member'),
 		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(roll.afterMember !== '', 'after-member'),
 	];
 	const clauses = [
-		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, ...WITH_SOAK, ...RENEWALS), `each member must be healthy within ${formatLimit(health.timeoutMs)} (health-timeout) ${soak}; ${limit}`),
+		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, ...WITH_SOAK, ...RENEWALS), `each member must be healthy within ${formatLimit(health.timeoutMs)} (health-timeout${ifStarting}) ${soak}; ${limit}`),
 		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, ...WITH_HOOKS), hooks.length === 0 ? 'no hooks' : `hooks: ${hooks.join(' and ')}`),
 	];
 	// The plan digest omits these settings, so the job that applies the plan may have other values.
@@ -33167,7 +33178,7 @@ const RECORDED_FIELDS = {
 	DesiredCertificates: `caPem rotation clients:ClientAsked issuerPem mode subject sans key days
     renewBeforeMs`,
 	ClientAsked: 'name usesPassword folder',
-	HealthPolicy: 'maxLatencyMs timeoutMs commitProbe failsOnWarning expectClusterId',
+	HealthPolicy: 'maxLatencyMs timeoutMs isTimeoutOmitted commitProbe failsOnWarning expectClusterId',
 	RollSettings: 'allowDowntime soakMs maxWriteGapMs canary beforeMember afterMember',
 	SnapshotPolicy: 'when dir keep isKeepOmitted download encryptTo verify',
 	DefragPolicy: 'threshold:DefragThreshold recoverSpace',
@@ -44097,4 +44108,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c1ac063a1f0843c49b4c561de3220692b00732deac46be892d3c54eca0cde4d8') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b77d2f15f0b40c020bbbfa944dd33f496b7448c688fef51a1f548ea601be2adf') throw new Error('etcd-deploy was updated during this run; run it again');

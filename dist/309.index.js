@@ -3341,23 +3341,25 @@ const decideRenewal = ({ certificates }, host, reasons, { trust, isRejected, lac
 /* harmony export */   eh: function() { return /* binding */ checkQuorum; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51286);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16887);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(9568);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(9568);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69818);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(48992);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(48992);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56622);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81199);
 /* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80575);
 /* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19180);
 /* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(51075);
-/* harmony import */ var _downtime_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(68578);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(48720);
+/* harmony import */ var _state_database_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(20460);
+/* harmony import */ var _downtime_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(68578);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(48720);
+
 
 
 
@@ -3393,15 +3395,15 @@ const listedWithOtherScheme = ({ cluster, offlineData = [] }, { member, host }) 
 	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .knownSettings */ .Xd)(host);
 	// Without a quorum, the member list comes from the member's data on disk.
 	const list = cluster?.members ?? offlineData.find((one) => one.member === member.name)?.members ?? [];
-	const listed = list.find((entry) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .hasPeerAddress */ .l0)(entry, member.peerUrl))?.peerUrls ?? [];
-	const isServed = (url) => (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__/* .urlsInEffect */ .bv)(settings ?? [], 'listen-peer-urls').some((own) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .isPlainUrl */ .Aj)(own) === (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .isPlainUrl */ .Aj)(url));
+	const listed = list.find((entry) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .hasPeerAddress */ .l0)(entry, member.peerUrl))?.peerUrls ?? [];
+	const isServed = (url) => (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__/* .urlsInEffect */ .bv)(settings ?? [], 'listen-peer-urls').some((own) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .isPlainUrl */ .Aj)(own) === (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .isPlainUrl */ .Aj)(url));
 	return settings === undefined || listed.some(isServed) ? undefined : listed[0];
 };
 const peerSchemeCause = (observed, change, changes) => {
 	const url = listedWithOtherScheme(observed, change);
 	if (url === undefined || changes.filter((one) => listedWithOtherScheme(observed, one)).length < 2)
 		return {};
-	const [scheme, how] = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .isPlainUrl */ .Aj)(url) ? ['http', 'with'] : ['https', 'without'];
+	const [scheme, how] = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .isPlainUrl */ .Aj)(url) ? ['http', 'with'] : ['https', 'without'];
 	return {
 		kind: 'peer-scheme-differs',
 		problem: `is listed at ${url}, but listens there ${how} TLS, so the other members cannot connect`,
@@ -3410,13 +3412,13 @@ const peerSchemeCause = (observed, change, changes) => {
 };
 const adviceToBringBack = (desired, { member, host: { service, process } }) => process !== undefined && ['active', 'activating'].includes(service.activeState)
 	? 'its service runs, so check its journal for why it does not reach the others, and start those that are stopped'
-	: `bring the members back first (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .layoutOf */ .aH)(desired, member).serviceName}`})`;
+	: `bring the members back first (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .layoutOf */ .aH)(desired, member).serviceName}`})`;
 const checkQuorum = (desired, observed, changes, restarting) => {
 	const { members, roll, health } = desired;
 	const { cluster, hosts, silentMembers = [] } = observed;
 	const voters = cluster ? (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__/* .countVoters */ .Tu)(cluster.members) : members.length;
-	const quorum = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .quorumOf */ .NI)(voters);
-	const tolerance = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .faultTolerance */ .c8)(voters);
+	const quorum = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .quorumOf */ .NI)(voters);
+	const tolerance = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .faultTolerance */ .c8)(voters);
 	const down = changes.filter((change) => change.down);
 	const renewing = changes.filter(({ renewalReasons, isCertRejected }) => renewalReasons.length > 0 && !isCertRejected);
 	const activeToRestart = restarting.filter(({ host }) => host.service.activeState === 'active');
@@ -3432,28 +3434,29 @@ const checkQuorum = (desired, observed, changes, restarting) => {
 	// The only member that is down blocks no renewal if its own certificate is renewed too.
 	const blockingRenewals = stayingDown.filter((one) => one.renewalReasons.length === 0 || down.length > 1);
 	const downFinding = (change, consequence) => ({
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(change.member.name),
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(change.member.name),
 		problem: `${downClause(change)}, and ${consequence}`,
 		next: 'check its journal and bring it back first',
 		down: true,
 	});
+	const startLimitMs = health.timeoutMs + (0,_state_database_js__WEBPACK_IMPORTED_MODULE_11__/* .extraTimeToStart */ .f6)(health, observed);
 	return {
 		hasQuorum,
 		quorum: {
 			voters,
 			quorum,
 			tolerance,
-			note: describeDowntime({ voters, quorum, tolerance }, activeToRestart.length, health),
+			note: describeDowntime({ voters, quorum, tolerance }, activeToRestart.length, startLimitMs),
 		},
 		findings: [
 			...(!hasQuorum
 				? down.map((change) => ({
 					kind: 'no-quorum',
-					about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(change.member.name),
+					about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(change.member.name),
 					problem: `${downClause(change)}, and ${voters - down.length} of ${voters} voters are up, fewer than the quorum of ${quorum}`,
 					down: true,
 					next: `${adviceToBringBack(desired, change)}; nothing is restarted, and no certificate replaced, until there is a quorum`,
-					...differentCaCause((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .desiredFor */ .ER)(desired, change.member), change.host, hosts),
+					...differentCaCause((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .desiredFor */ .ER)(desired, change.member), change.host, hosts),
 					...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_9__/* .rejectedSourceCause */ .di)(change.host),
 					...peerSchemeCause(observed, change, changes),
 				}))
@@ -3470,7 +3473,7 @@ const checkQuorum = (desired, observed, changes, restarting) => {
 					...downFinding(change, 'no certificate is replaced while another member is down'),
 				}))
 				: []),
-			...(0,_downtime_js__WEBPACK_IMPORTED_MODULE_11__/* .downtimeFindings */ .C)(roll, {
+			...(0,_downtime_js__WEBPACK_IMPORTED_MODULE_12__/* .downtimeFindings */ .C)(roll, {
 				members: activeToRestart.map(({ member }) => member.name),
 				voters,
 				cause: 'must be restarted',
@@ -3478,12 +3481,12 @@ const checkQuorum = (desired, observed, changes, restarting) => {
 		],
 	};
 };
-const describeDowntime = ({ voters, quorum, tolerance }, restarts, { timeoutMs }) => {
+const describeDowntime = ({ voters, quorum, tolerance }, restarts, startLimitMs) => {
 	if (tolerance > 0)
-		return `${(0,_text_js__WEBPACK_IMPORTED_MODULE_15__/* .count */ .U9)(voters, 'voter')}, 1 down at a time, quorum ${quorum} held`;
+		return `${(0,_text_js__WEBPACK_IMPORTED_MODULE_16__/* .count */ .U9)(voters, 'voter')}, 1 down at a time, quorum ${quorum} held`;
 	const times = restarts === 1 ? 'once, for' : `${restarts} times, each time for`;
-	return (`${(0,_text_js__WEBPACK_IMPORTED_MODULE_15__/* .count */ .U9)(voters, 'voter')}, quorum ${quorum}: writes stop ${times} as long as a restart takes: some seconds, more if the ` +
-		`database is large, and up to ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(timeoutMs)} (health-timeout) more if the member does not come up and is rolled back`);
+	return (`${(0,_text_js__WEBPACK_IMPORTED_MODULE_16__/* .count */ .U9)(voters, 'voter')}, quorum ${quorum}: writes stop ${times} as long as a restart takes: some seconds, more if the ` +
+		`database is large, and up to ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(startLimitMs)} (health-timeout) more if the member does not come up and is rolled back`);
 };
 const checkReadiness = (desired, observed, changes, { snapshotOn, rollingRestarts }) => {
 	const hasRestarts = changes.some(({ restartCauses }) => restartCauses.size > 0);
@@ -3494,7 +3497,7 @@ const checkReadiness = (desired, observed, changes, { snapshotOn, rollingRestart
 	const clusterFindings = (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .restartFindings */ .Es)(desired, observed);
 	return {
 		findings: [
-			...hosts.flatMap(({ change: { member }, planned }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(member.name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkHost */ .RC)(planned))),
+			...hosts.flatMap(({ change: { member }, planned }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member.name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkHost */ .RC)(planned))),
 			...(hasRestarts ? clusterFindings : []),
 		],
 		notes: [
@@ -3502,22 +3505,22 @@ const checkReadiness = (desired, observed, changes, { snapshotOn, rollingRestart
 				? []
 				: clusterFindings.map((finding) => `no member can be restarted until this is fixed: ${(0,_blocked_js__WEBPACK_IMPORTED_MODULE_7__/* .describeFinding */ .jb)(finding)}`)),
 			...hosts.flatMap(({ change: { member, host }, planned }) => [
-				...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .restartNotes */ .Lv)(planned).map((problem) => (0,_message_js__WEBPACK_IMPORTED_MODULE_17__/* .ofMember */ .mB)(member.name, `${problem}, which would block a restart of its member`)),
-				...(0,_checks_space_js__WEBPACK_IMPORTED_MODULE_10__/* .storageNotes */ .TA)(host, (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .layoutOf */ .aH)(desired, member)),
+				...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .restartNotes */ .Lv)(planned).map((problem) => (0,_message_js__WEBPACK_IMPORTED_MODULE_18__/* .ofMember */ .mB)(member.name, `${problem}, which would block a restart of its member`)),
+				...(0,_checks_space_js__WEBPACK_IMPORTED_MODULE_10__/* .storageNotes */ .TA)(host, (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .layoutOf */ .aH)(desired, member)),
 			]),
 		],
 	};
 };
 const plannedWork = (desired, observed, { member, host, restartCauses, toolInstallReasons, renewalReasons, fileFixReasons }, isSnapshotTaken) => {
 	const tasks = [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(restartCauses.size > 0, 'restart'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(restartCauses.has('release') || toolInstallReasons.length > 0, 'install'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(renewalReasons.length > 0, 'renew'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(fileFixReasons.length > 0, 'fix-files'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(restartCauses.size > 0, 'restart'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(restartCauses.has('release') || toolInstallReasons.length > 0, 'install'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(renewalReasons.length > 0, 'renew'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(fileFixReasons.length > 0, 'fix-files'),
 	];
 	const dbSize = observed.cluster?.statuses?.find((status) => status.member === member.name)?.dbSize ?? 0;
 	return {
-		desired: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .desiredFor */ .ER)(desired, member),
+		desired: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .desiredFor */ .ER)(desired, member),
 		observed,
 		host,
 		tasks: new Set(tasks),
@@ -16277,4 +16280,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c1ac063a1f0843c49b4c561de3220692b00732deac46be892d3c54eca0cde4d8') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b77d2f15f0b40c020bbbfa944dd33f496b7448c688fef51a1f548ea601be2adf') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -278,4 +278,4 @@ class XzReadableStream extends ReadableStream {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'c1ac063a1f0843c49b4c561de3220692b00732deac46be892d3c54eca0cde4d8') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b77d2f15f0b40c020bbbfa944dd33f496b7448c688fef51a1f548ea601be2adf') throw new Error('etcd-deploy was updated during this run; run it again');

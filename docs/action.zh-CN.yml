@@ -160,7 +160,7 @@ inputs:
     etcd 暴露或危及数据的参数，以及该版本不支持的参数都会被拒绝。成员已在使用的有风险的参数可以保留。该列表会替换上一次的列表，`none` 表示移除其中的全部参数。不填时，已有集群保留现有参数。
 
   # 健康检查
-  health-timeout: 等待成员恢复健康的最长时间，例如 `60s`。
+  health-timeout: 等待成员恢复健康的最长时间，例如 `60s`。如果省略，则为 60 秒，且重启后仍在启动的成员会根据数据库大小获得更多时间。
   max-latency: 任一 endpoint 的响应时间超过此值时，健康检查失败，例如 `500ms`。该限制针对输出 `latencies`。默认不限制。
   fail-on: 使 `health` 和 `status` 失败的问题，可以写成列表。错误总会导致失败。`risk` 加上不处理就不会消失的警告，`warning` 加上所有警告，`certificates` 等问题类型则加上该类型的警告。有关 etcd 新版本的提示不算问题。
   commit-probe: '`health` 通过每个 endpoint 写入的 key 数量，用来测量写入耗时（见输出 `commit-latencies`）。这些 key 由租约自动删除。同时设置 `ca-key`，或 `client-cert` 和 `client-key` 时，测量更快、更准确。0 表示不写入。'

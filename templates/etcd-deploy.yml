@@ -265,7 +265,8 @@ spec:
         flags. If omitted, an existing cluster keeps its flags.
       default: ""
     health-timeout:
-      description: "How long to wait for members to become healthy. Default: `60s`."
+      description: How long to wait for members to become healthy. If omitted, the limit is 60 seconds, and a restarted member
+        that is still starting gets more time, depending on the size of its database.
       default: ""
     max-latency:
       description: Fails the health check if an endpoint takes longer than this, for example `500ms`. The limit applies to the

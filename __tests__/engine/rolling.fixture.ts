@@ -12,6 +12,7 @@ import { startRun } from '../simulation/simulated-run.js'
 
 export const POLICY: RolloutPolicy = {
   timeoutMs: 20_000,
+  extraStartMs: 0,
   soakMs: 1_000,
   maxWriteGapMs: undefined,
   pollMs: 500,

@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { RESTART_RULES, restartEngine } from '../../src/engine/restart.js'
+import type { Run } from '../../src/run/run.js'
+import { rolloutPolicy } from '../../src/run/context/context.js'
+import { statuses } from '../plan/change/fixtures.js'
+import * as w from '../plan/fixtures.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
 const SLOW_MS = 3 * POLICY.timeoutMs
@@ -43,4 +47,55 @@ describe('a member that is still starting when health-timeout ends', () => {
       expect(facts.next).not.toContain('health-timeout')
     },
   )
+})
+
+describe('without health-timeout', () => {
+  const extraStartMs = 5 * POLICY.timeoutMs
+  const startingIn = (startMs: number) => {
+    const setup = setUp(['good', 'good', 'good'])
+    const host = setup.cluster.hosts[1]!
+    host.staged = { ...host.staged, startMs }
+    return setup
+  }
+
+  it('the extra time follows the largest database, and a limit that is set gets none', () => {
+    const sized = statuses().map((status, at) => ({ ...status, dbSize: at * 600 * 2 ** 20 }))
+    const observed = { ...w.convergedState, cluster: { ...w.cluster, statuses: sized } }
+    const extraMs = (more: object): number => {
+      const desired = { ...w.desired, health: { ...w.desired.health, ...more } }
+      return rolloutPolicy({ inputs: { desired } } as Run, observed).extraStartMs
+    }
+    expect([extraMs({ isTimeoutOmitted: true }), extraMs({})]).toEqual([360_000, 0])
+  })
+
+  it('neither the run nor the rollback timer rolls back a member that is still starting', async () => {
+    const { rolled } = await startingIn(extraStartMs + POLICY.timeoutMs / 2).go({}, { extraStartMs })
+    expect(rolled).toHaveLength(3)
+  })
+
+  it('a member whose service is active before it serves gets the extra time too', async () => {
+    const { go, run } = startingIn(SLOW_MS)
+    const observe: typeof run.driver.observe = async (hosts) => {
+      const view = await run.driver.observe(hosts)
+      const members = view.members.map((member) =>
+        member.subState === 'start' ? { ...member, activeState: 'active', subState: 'running' } : member,
+      )
+      return { ...view, members }
+    }
+    const { rolled } = await go({ observe }, { extraStartMs, activeBeforeServing: ['etcd-2'] })
+    expect(rolled).toHaveLength(3)
+  })
+
+  it('a member that never finishes its start is rolled back when the extra time ends', async () => {
+    const { message } = await failureOf(startingIn(10 * extraStartMs).go({}, { extraStartMs }))
+    expect(message).toContain('within 120 s (health-timeout, plus time to load its database)')
+    expect(message).toContain('it was rolled back and is healthy')
+  })
+
+  it('a member that has started but does not answer gets no extra time', async () => {
+    const { go, run } = setUp(['good', 'deaf', 'good'])
+    const began = run.driver.now()
+    expect((await failureOf(go({}, { extraStartMs }))).message).toContain('within 20 s (health-timeout)')
+    expect(run.driver.now() - began).toBeLessThan(2 * POLICY.timeoutMs)
+  })
 })

@@ -331,5 +331,6 @@ describe('validation of the inputs for the operation, its targets and its limits
       expectClusterId: 'cdf8',
     })
     expect(readWith(deploy).desired.health.maxLatencyMs).toBeUndefined()
+    expect(readWith(deploy).desired.health).toMatchObject({ timeoutMs: 60_000, isTimeoutOmitted: true })
   })
 })

@@ -52,6 +52,7 @@ interface StageContext {
 
 const POLICY = {
   timeoutMs: 20_000,
+  extraStartMs: 0,
   soakMs: 1_000,
   pollMs: 500,
   cancelGraceMs: 3_000,

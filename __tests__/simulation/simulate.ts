@@ -120,6 +120,7 @@ export const storyOf = ({ done, kind, sentence }: Ended): string[] => [
 
 export const policyOf = (soakMs: number, size: number): RolloutPolicy => ({
   timeoutMs: TIMEOUT_MS,
+  extraStartMs: 0,
   soakMs,
   pollMs: 500,
   cancelGraceMs: 3_000,

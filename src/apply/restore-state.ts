@@ -1,6 +1,7 @@
 import type { RestoreRecord } from '../cluster/data/restore-record.js'
 import type { SnapshotContents } from '../cluster/keys/keys.js'
 import type { Member } from '../cluster/member.js'
+import { timeForDatabase } from '../cluster/sizes.js'
 import type { SharedRecord } from '../plan/restore/restore.js'
 import type { VerifyingContext } from './context.js'
 
@@ -43,6 +44,21 @@ export interface RestoreSource {
   readonly readBumpedContents: (bump: string, binDir: string) => Promise<SnapshotContents>
   /** Returns a CA, a certificate and a key as PEM, which only the trial start and this run use. */
   readonly trialPems: () => readonly string[]
+}
+
+/**
+ * Returns the context for starting restored members, whose `health-timeout` includes the time to load the
+ * snapshot's data. Even a limit that the user has set grows with the data, because clients are already
+ * stopped, and giving up brings nothing back sooner.
+ */
+export const withTimeToLoadSnapshot = (context: RestoreContext): RestoreContext => {
+  const { isTimeoutOmitted, ...health } = context.desired.health
+  const loadMs =
+    timeForDatabase(context.restore.record.snapshot.size) - (isTimeoutOmitted ? 0 : timeForDatabase(0))
+  return {
+    ...context,
+    desired: { ...context.desired, health: { ...health, timeoutMs: health.timeoutMs + loadMs } },
+  }
 }
 
 /**

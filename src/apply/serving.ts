@@ -3,7 +3,7 @@
 import { shell } from '../advised-command.js'
 import { peerAddressOf } from '../cluster/addresses.js'
 import { portOf } from '../cluster/member.js'
-import { Failure, errorSentence, retryAfter } from '../failure.js'
+import { Failure, errorSentence, type NextStep, retryAfter } from '../failure.js'
 import { readServiceState, type ServiceState } from '../host/service.js'
 import { OpenFailure } from '../ssh/host-session.js'
 import { servedSerial } from '../ssh/tls.js'
@@ -42,11 +42,12 @@ const POLL_INTERVAL_MS = 100
 /**
  * Waits until systemd reports every member as active, which means that it has joined the cluster. Calls
  * `onActive` for each as soon as it is. Throws Failure when a process exits or the time is up, and stops or
- * undoes nothing. A cancel rejects with the signal's reason.
+ * undoes nothing. `ifLate` replaces the advice for a timeout. A cancel rejects with the signal's reason.
  */
 export const waitUntilActive = async (
   context: ApplyContext,
   onActive: (host: HostContext) => void,
+  ifLate?: NextStep,
 ): Promise<void> => {
   const { hosts, activity, signal } = context
 
@@ -71,7 +72,7 @@ export const waitUntilActive = async (
     signal,
     onWaiting,
   })
-  if (lateHost) throw timeoutFailure(lateHost, namesOfHosts(waiting), timeoutMs)
+  if (lateHost) throw timeoutFailure(lateHost, namesOfHosts(waiting), timeoutMs).withFacts({ ...ifLate })
 }
 
 const hasServiceFailed = ({ activeState, subState }: ServiceState): boolean =>

@@ -3,17 +3,23 @@ import { requestTimeoutMs } from '../etcd/api/etcdctl.js'
 import { runsInitialCorruptCheck } from '../etcd/settings/initial-check.js'
 import { awaitInitialCheck } from '../host/service.js'
 import type { Site } from '../host/site.js'
+import { extraTimeToStart } from '../plan/state/database.js'
 import { waitAtMost } from '../time/abort.js'
 import type { ApplyContext } from './context.js'
 
 type Cluster = Pick<ApplyContext, 'desired' | 'observed'>
+
+/** Returns the milliseconds that one member gets to start. A new cluster has no database to load. */
+export const timeToStart = ({ desired: { health }, observed }: Cluster): number =>
+  health.timeoutMs +
+  (observed.hosts.some(({ hasMemberData }) => hasMemberData) ? extraTimeToStart(health, observed) : 0)
 
 /** Runs `start`, which starts the member of a site, when it is that member's turn. */
 export type StartQueue = <T>(site: Site, start: () => Promise<T>) => Promise<T>
 
 /**
  * Returns a function that starts members one after another if they run etcd's initial corruption check. Each
- * waits until the previous one is past its check, for at most `health-timeout`, so that every peer either
+ * waits until the previous one is past its check, for at most `timeToStart`, so that every peer either
  * answers or refuses the connection. Without that check, or after a cancel, all start at once.
  */
 export const newStartQueue = ({
@@ -21,7 +27,7 @@ export const newStartQueue = ({
   observed,
   signal,
 }: Cluster & Pick<ApplyContext, 'signal'>): StartQueue => {
-  const { timeoutMs } = desired.health
+  const timeoutMs = timeToStart({ desired, observed })
   let afterPrevious = (): Promise<unknown> => Promise.resolve()
   return (site, start) => {
     if (signal.aborted || !runsInitialCorruptCheck(desired, observed.hosts)) return start()
@@ -38,7 +44,7 @@ export const newStartQueue = ({
 }
 
 /**
- * Returns the milliseconds that members get to join the cluster after a start. That is `health-timeout`, plus
+ * Returns the milliseconds that members get to join the cluster after a start. That is `timeToStart`, plus
  * one request timeout for each peer if etcd checks for corruption at its start, because a peer's host may be
  * gone.
  */
@@ -46,5 +52,5 @@ export const timeToJoin = ({ desired, observed }: Cluster): number => {
   const peers = runsInitialCorruptCheck(desired, observed.hosts)
     ? Math.max(desired.members.length, observed.offlineData?.[0]?.members.length ?? 0) - 1
     : 0
-  return desired.health.timeoutMs + peers * requestTimeoutMs(desired, observed.hosts)
+  return timeToStart({ desired, observed }) + peers * requestTimeoutMs(desired, observed.hosts)
 }

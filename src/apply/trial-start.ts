@@ -50,7 +50,7 @@ export interface TrialStart
   readonly members: readonly TrialMember[]
   readonly record: SharedRecord
   readonly expectedContents: SnapshotContents
-  /** `health-timeout`. */
+  /** The time limit for a member's start. */
   readonly timeoutMs: number
 }
 
@@ -182,9 +182,9 @@ const [readStatus, readHash] = [firstRowParser(parseEndpointStatus), firstRowPar
  * exits or does not serve in time.
  */
 const waitForRestoredStatus = async (start: TrialStart, restored: TrialMember): Promise<StatusEntry> => {
-  const timeoutMs = start.timeoutMs + wholeDatabaseTimeoutMs(start) - timeForDatabase(0)
+  const { timeoutMs, signal } = start
   const observe = () => queryRestoredMember(restored, STATUS, readStatus, 3000)
-  const status = await pollUntil(observe, ({ ok }) => ok, { timeoutMs, everyMs: 100, signal: start.signal })
+  const status = await pollUntil(observe, ({ ok }) => ok, { timeoutMs, everyMs: 100, signal })
   if (status.ok) return status.value
   throw restoreCheckFailure(`it did not join the others: ${status.reason}`, restored.member.name, {
     next: 'check that the peer port is open between the hosts, or raise health-timeout',

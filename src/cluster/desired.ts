@@ -196,6 +196,8 @@ export interface HealthPolicy {
   /** Milliseconds; undefined: no limit. */
   readonly maxLatencyMs: number | undefined
   readonly timeoutMs: number
+  /** `health-timeout` is not set, so a member that is still starting gets more time. */
+  readonly isTimeoutOmitted?: true
   /** Leased keys written through each endpoint; 0: none. */
   readonly commitProbe: number
   /** Absent: only errors fail `health` and `status`. */

@@ -238,6 +238,10 @@ export interface ClusterDriver {
 export interface RolloutPolicy {
   /** The time a member has to become healthy, in milliseconds. */
   readonly timeoutMs: number
+  /** The additional time that a member gets for as long as it is still starting, in milliseconds. */
+  readonly extraStartMs: number
+  /** The members whose services are active before etcd serves. */
+  readonly activeBeforeServing?: readonly string[]
   /** The time it must then stay healthy, in milliseconds. */
   readonly soakMs: number
   /** A longer write gap stops the rollout before the next member; undefined means no limit. */

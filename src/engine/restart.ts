@@ -4,7 +4,6 @@
 import { REBOOTED_ENTRY, RESTARTED_ENTRY } from '../cluster/roll/history.js'
 import { errorClause, Failure } from '../failure.js'
 import { describeAbort } from '../time/abort.js'
-import { formatDuration } from '../time/format.js'
 import { checkBeforeOutage, DEFRAGMENT_RULES } from './defragment.js'
 import { beginTurn, finishTurn } from './end-of-turn.js'
 import {
@@ -27,7 +26,7 @@ import {
 import { soakMember } from './turn-marker.js'
 import { type MemberChange, changeBetweenHooks, refuseDowntime } from './turns.js'
 import { findMember } from './view.js'
-import { whyUnhealthy } from './wait.js'
+import { describeTimeLimit, whyUnhealthy } from './wait.js'
 import {
   enterPhase,
   type EngineState,
@@ -115,7 +114,7 @@ const restartOrReboot =
 
 /** Waits until a member has stayed healthy with a PID other than `oldPid`. Throws RolloutFailure. */
 const requireHealthyAgain = async (engine: EngineState, member: string, oldPid?: number): Promise<void> => {
-  const { policy, task } = engine
+  const { task } = engine
   const checkSteady = steadyMemberCheck(engine, { ...memberRequirements(engine, member), oldPid })
   const check = (view: ClusterView, leaderIndex: string | undefined): Verdict => {
     const verdict = checkSteady(view, leaderIndex)
@@ -130,7 +129,7 @@ const requireHealthyAgain = async (engine: EngineState, member: string, oldPid?:
     throw rolloutFailure(engine, { ...facts, what })
   }
   if (verdict.ok) return
-  const timeLimit = verdict.isPermanent ? '' : ` within ${formatDuration(policy.timeoutMs)} (health-timeout)`
+  const timeLimit = verdict.isPermanent ? '' : ` within ${describeTimeLimit(engine)}`
   throw rolloutFailure(engine, {
     ...facts,
     what: `${member} did not become healthy after its ${wordingFor(task).noun}${timeLimit}`,

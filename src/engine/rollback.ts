@@ -200,6 +200,7 @@ export const awaitAndDescribeRollback = async (
   const soak = engine.cancelledAt === undefined ? { soakMs: policy.soakMs } : {}
   const { verdict, view } = await waitFor(engine, steadyMemberCheck(engine, required), {
     until: driver.now() + policy.timeoutMs + policy.soakMs,
+    awaitsStart: true,
     ...soak,
     queryHosts: [member],
     onCancel: 'shorten',
@@ -339,6 +340,7 @@ const soakAndConfirm = async (
   const { member } = pending
   const waited = await waitFor(engine, steadyMemberCheck(engine, memberRequirements(engine, member)), {
     until: driver.now() + policy.timeoutMs + policy.soakMs,
+    awaitsStart: true,
     soakMs: policy.soakMs,
   })
   if (waited.cancelled) throw cancelledBefore(engine, `an earlier run's change of ${member} was confirmed`)

@@ -30,7 +30,7 @@ import { cancelledBefore, rolloutFailure } from './rollout-failure.js'
 import { startTimerAndSwap, confirmSwap, stepOrRollBack } from './swap.js'
 import { type Turn, type MemberChange, refuseDowntime, changeMemberWithChecks } from './turns.js'
 import { findLeader, findMember, voterNames } from './view.js'
-import { cancelDeadline, retry, waitFor, type WaitResult, whyUnhealthy } from './wait.js'
+import { cancelDeadline, describeTimeLimit, retry, waitFor, type WaitResult, whyUnhealthy } from './wait.js'
 import {
   clusterCheckExcept,
   steadyMemberCheck,
@@ -139,6 +139,10 @@ const restoreOldAddress = async (
   )
 }
 
+/** The latest deadline for a member's health check that a slow start cannot move past its rollback timer. */
+const deadlineBeforeTimer = ({ policy }: EngineState, { rollbackAt }: PendingChange): number =>
+  rollbackAt - ROLLBACK_MARGIN_MS - policy.extraStartMs
+
 /**
  * Waits until the other members are healthy, after a member's new files are in place and before its restart.
  * Rolls the member back and throws RolloutFailure if they are not, if it has become the leader again, if its
@@ -147,7 +151,7 @@ const restoreOldAddress = async (
 const checkBeforeRestart = async (engine: EngineState, turn: Turn, pending: PendingChange): Promise<void> => {
   const { driver, policy, task } = engine
   const what = `${turn.member} was not restarted`
-  const restartBy = pending.rollbackAt - policy.timeoutMs - policy.soakMs - ROLLBACK_MARGIN_MS
+  const restartBy = deadlineBeforeTimer(engine, pending) - policy.timeoutMs - policy.soakMs
   const until = Math.min(driver.now() + policy.timeoutMs, restartBy)
   const wait = { until, queryHosts: [turn.member] }
   // A member that was down at the start of its turn may serve again. All others must then be healthy.
@@ -205,14 +209,14 @@ const gateAndConfirm = async (
   const onPass = (at: number) => enterPhase(engine, member, 'soak', at)
   const until = Math.min(
     driver.now() + policy.timeoutMs + policy.soakMs,
-    pending.rollbackAt - ROLLBACK_MARGIN_MS,
+    deadlineBeforeTimer(engine, pending),
   )
   // Once the last member of a minor upgrade serves, the cluster may reject the old version. That member is
   // confirmed first and soaked afterwards.
   const isLast = task.minorUpgrade && remainingMembers(engine).length === 1
   const soak = isLast ? {} : { soakMs: policy.soakMs }
   const common = { queryHosts: [member], onCancel: 'finish', onPass } as const
-  const waited = await waitFor(engine, check, { ...common, until, ...soak })
+  const waited = await waitFor(engine, check, { ...common, until, awaitsStart: true, ...soak })
   if (!waited.verdict.ok)
     throw await rollBackAndExplain(engine, pending, rollbackReason(engine, member, waited))
   await requirePeersWithTls(engine, turn, pending)
@@ -269,14 +273,11 @@ const requirePeersWithTls = async (
   })
 }
 
-const rollbackReason = ({ policy, signal }: EngineState, member: string, waited: WaitResult) => {
+const rollbackReason = (engine: EngineState, member: string, waited: WaitResult) => {
   const { verdict, cancelled, view } = waited
-  if (cancelled) return { what: `${describeAbort(signal)} before it was confirmed`, view }
+  if (cancelled) return { what: `${describeAbort(engine.signal)} before it was confirmed`, view }
   const why = verdict.ok ? '' : verdict.reason
-  const timeLimit =
-    !verdict.ok && verdict.isPermanent
-      ? ''
-      : ` within ${Math.round(policy.timeoutMs / 1000)} s (health-timeout)`
+  const timeLimit = !verdict.ok && verdict.isPermanent ? '' : ` within ${describeTimeLimit(engine)}`
   return { what: `${member} did not become healthy after its restart${timeLimit}`, why, view }
 }
 

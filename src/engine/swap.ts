@@ -16,7 +16,7 @@ import { causeFacts, rolloutFailure } from './rollout-failure.js'
 import { findMember } from './view.js'
 import { type EngineState, enterPhase } from './state.js'
 
-/** Time on the rollback timer beyond the health timeout and the soak, for slow connections and queries. */
+/** Time on the rollback timer beyond the start and the soak, for slow connections and queries. */
 const SLACK_MS = 60_000
 
 const FILES_WORDING = {
@@ -50,7 +50,7 @@ export const startTimerAndSwap = async (
   beforeSwap?: (pending: PendingChange) => Promise<void>,
 ): Promise<PendingChange> => {
   const { driver, policy } = engine
-  const seconds = Math.ceil((policy.timeoutMs + policy.soakMs + SLACK_MS) / 1000)
+  const seconds = Math.ceil((policy.timeoutMs + policy.extraStartMs + policy.soakMs + SLACK_MS) / 1000)
   const pending: PendingChange = {
     member,
     version: findMember(view, member)?.status?.version,

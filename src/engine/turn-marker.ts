@@ -95,6 +95,7 @@ export const soakMember = async (
   enterPhase(engine, member, 'join')
   const waited = await waitFor(engine, check, {
     until: driver.now() + busyMs + policy.timeoutMs + soakMs,
+    awaitsStart: true,
     soakMs,
     queryHosts: [member],
     onCancel: 'finish',

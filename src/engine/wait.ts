@@ -10,6 +10,8 @@ import { recordVerdict, observe, type EngineState } from './state.js'
 export interface WaitOptions {
   /** The deadline, on the driver's clock. */
   readonly until: number
+  /** Moves the deadline by the time for which a member is still starting, up to `policy.extraStartMs`. */
+  readonly awaitsStart?: true
   /** The soak: the time for which the check must keep passing. If set, it must pass at least twice. */
   readonly soakMs?: number
   /** The members whose hosts are queried too; default all. See `ClusterDriver.observe`. */
@@ -61,11 +63,23 @@ const findSlowMember = (
 }
 
 /** Returns the member that a failed check blames, if its service is still in its first attempt to start. */
-const findStartingMember = (view: ClusterView | undefined, verdict: Verdict): string | undefined => {
+const findStartingMember = (
+  { policy }: EngineState,
+  view: ClusterView | undefined,
+  verdict: Verdict,
+): string | undefined => {
   const member = view?.members.find(({ name }) => !verdict.ok && name === verdict.member)
-  const hasExited = member?.restarts !== 0 || member.subState.startsWith('auto-restart')
-  return member?.activeState === 'activating' && !hasExited ? member.name : undefined
+  if (member?.restarts !== 0 || member.subState.startsWith('auto-restart')) return undefined
+  const { name, activeState, status } = member
+  const isLoading = activeState === 'active' && !status && policy.activeBeforeServing?.includes(name)
+  return activeState === 'activating' || isLoading ? name : undefined
 }
+
+/** Describes the limit that a member has exceeded after its restart, to follow "within". */
+export const describeTimeLimit = ({ policy, startingMember }: EngineState): string =>
+  startingMember !== undefined && policy.extraStartMs > 0
+    ? `${Math.round((policy.timeoutMs + policy.extraStartMs) / 1000)} s (health-timeout, plus time to load its database)`
+    : `${Math.round(policy.timeoutMs / 1000)} s (health-timeout)`
 
 /**
  * Returns the time at which a cancel ends a wait, or Infinity without a cancel. The grace period starts at
@@ -88,7 +102,7 @@ export const cancelDeadline = ({ cancelledAt, policy }: EngineState, began = -In
 export const waitFor = async (
   engine: EngineState,
   check: (view: ClusterView, leaderIndex: string | undefined) => Verdict,
-  { until, soakMs, queryHosts, onCancel = 'stop', onPass }: WaitOptions,
+  { until, awaitsStart, soakMs, queryHosts, onCancel = 'stop', onPass }: WaitOptions,
 ): Promise<WaitResult> => {
   const { driver, policy } = engine
   // Even a `soakMs` of 0 needs two passes, one poll interval apart: a member that cannot dial a peer seems
@@ -102,10 +116,11 @@ export const waitFor = async (
   let passingSince: number | undefined
   let slowMember: string | undefined
   const began = driver.now()
+  let extraMs = 0
   const deadline = () =>
     onCancel === 'stop'
-      ? until
-      : Math.min(until, cancelDeadline(engine, onCancel === 'shorten' ? began : undefined))
+      ? until + extraMs
+      : Math.min(until + extraMs, cancelDeadline(engine, onCancel === 'shorten' ? began : undefined))
   const earliestPass = () => (passingSince ?? driver.now()) + (soakMs ?? 0)
   const isCancelledInSoak = () =>
     Boolean(soakMs) && (passingSince ?? Infinity) < (engine.cancelledAt ?? -Infinity)
@@ -137,9 +152,12 @@ export const waitFor = async (
       if (isBasedOnStatus(verdict)) lastStatusFailure = verdict
       if (verdict.isPermanent) return { verdict, view, cancelled: false }
     }
+    const startingMember = findStartingMember(engine, view, verdict)
+    if (awaitsStart && startingMember !== undefined)
+      extraMs = Math.min(driver.now() - began, policy.extraStartMs)
     if (driver.now() + policy.pollMs > deadline()) {
       engine.slowMember ??= slowMember
-      engine.startingMember ??= findStartingMember(view, verdict)
+      engine.startingMember ??= startingMember
       const unsteady = notYet('it was healthy, but not long enough before the deadline')
       const timedOut = verdict.ok ? unsteady : withEarlierReason(verdict, lastStatusFailure)
       return { verdict: timedOut, view, cancelled }

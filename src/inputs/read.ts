@@ -120,13 +120,14 @@ const HOUR_MS = 3_600_000
 export const readHealthPolicy = (form: Form): HealthPolicy | undefined => {
   const maxLatency = form.parseOr('max-latency', durationUpTo(HOUR_MS, '100ms'), 'none' as const)
   const failOn = form.parse('fail-on', parseFailOn)
-  const policy = ifComplete<Omit<HealthPolicy, 'maxLatencyMs' | 'failsOnWarning' | 'failsOnKinds'>>({
-    timeoutMs: form.parse('health-timeout', durationUpTo(24 * HOUR_MS, '60s')),
+  const policy = ifComplete<Pick<HealthPolicy, 'timeoutMs' | 'commitProbe' | 'expectClusterId'>>({
+    timeoutMs: form.parseOr('health-timeout', durationUpTo(24 * HOUR_MS, '60s'), 60_000),
     commitProbe: form.parse('commit-probe', integerParser(0, 10_000, '100')),
     expectClusterId: form.parseOr('expect-cluster-id', parseClusterId, ''),
   })
   if (policy === undefined || maxLatency === undefined || failOn === undefined) return undefined
-  return { ...policy, maxLatencyMs: maxLatency === 'none' ? undefined : maxLatency, ...failOn }
+  const omitted = form.isSet('health-timeout') ? {} : ({ isTimeoutOmitted: true } as const)
+  return { ...policy, maxLatencyMs: maxLatency === 'none' ? undefined : maxLatency, ...failOn, ...omitted }
 }
 
 /**

@@ -141,6 +141,7 @@ const gateItems = (plan: ShownReadyPlan, { roll, health }: GateSettings): readon
     maxWriteGapMs === undefined
       ? 'no max-write-gap'
       : `a write gap above ${formatLimit(maxWriteGapMs)} stops the run (max-write-gap)`
+  const ifStarting = health.isTimeoutOmitted ? ', longer if it is still starting' : ''
   const hooks = [
     ...when(roll.beforeMember !== '', 'before-member'),
     ...when(roll.afterMember !== '', 'after-member'),
@@ -148,7 +149,7 @@ const gateItems = (plan: ShownReadyPlan, { roll, health }: GateSettings): readon
   const clauses = [
     ...when(
       hasStage(plan, ...WITH_SOAK, ...RENEWALS),
-      `each member must be healthy within ${formatLimit(health.timeoutMs)} (health-timeout) ${soak}; ${limit}`,
+      `each member must be healthy within ${formatLimit(health.timeoutMs)} (health-timeout${ifStarting}) ${soak}; ${limit}`,
     ),
     ...when(hasStage(plan, ...WITH_HOOKS), hooks.length === 0 ? 'no hooks' : `hooks: ${hooks.join(' and ')}`),
   ]

@@ -55,7 +55,7 @@ export const RECORDED_FIELDS = {
   DesiredCertificates: `caPem rotation clients:ClientAsked issuerPem mode subject sans key days
     renewBeforeMs`,
   ClientAsked: 'name usesPassword folder',
-  HealthPolicy: 'maxLatencyMs timeoutMs commitProbe failsOnWarning expectClusterId',
+  HealthPolicy: 'maxLatencyMs timeoutMs isTimeoutOmitted commitProbe failsOnWarning expectClusterId',
   RollSettings: 'allowDowntime soakMs maxWriteGapMs canary beforeMember afterMember',
   SnapshotPolicy: 'when dir keep isKeepOmitted download encryptTo verify',
   DefragPolicy: 'threshold:DefragThreshold recoverSpace',

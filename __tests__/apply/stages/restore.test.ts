@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { cancelRestore } from '../../../src/apply/stages/cancel-restore.js'
-import { undoRestore } from '../../../src/apply/stages/restore.js'
+import { startRestoredMembers, undoRestore } from '../../../src/apply/stages/restore.js'
 import * as w from '../../plan/fixtures.js'
 import {
   ALL,
@@ -68,6 +68,20 @@ describe('a restore', () => {
     expect(argsOf(/build/).slice(3)).toEqual(
       Array(3).fill(expect.arrayContaining(['--bump-revision=2000000000'])),
     )
+  })
+
+  it('waits for a restored member that loads its data for longer than health-timeout', async () => {
+    let polls = 0
+    const loading: Script = ({ what }) =>
+      what === 'inspect etcd'
+        ? { stdout: `ActiveState=${++polls > 6 ? 'active' : 'activating'}\nSubState=start\n` }
+        : undefined
+    const { context, ran } = restoring(loading, {
+      record: { snapshot: { ...RECORD.snapshot, size: 2 ** 30 } },
+    })
+    const plan = { ...context.plan, stages: [{ kind: 'verify', items: ALL } as const] }
+    await startRestoredMembers(ALL, { ...context, plan })
+    expect([polls, ran(/after-member/)]).toEqual([9, onAll('after-member')])
   })
 
   it('commits last on a host that leaves the cluster, and disables its service', async () => {

@@ -38,6 +38,7 @@ import {
 } from '../context.js'
 import { setUpMember } from '../member-setup.js'
 import { waitUntilActive } from '../serving.js'
+import { timeToStart } from '../start-queue.js'
 import { memberListEditor } from '../ssh-driver.js'
 import { memberTask } from '../tasks.js'
 import { prepareHosts } from './bootstrap.js'
@@ -229,14 +230,14 @@ export const rebuildFromOneMember = async (
   items: readonly StageItems['force'][],
   context: ApplyContext,
 ): Promise<void> => {
-  const { desired, startedAt, say, notice } = context
+  const { startedAt, say, notice } = context
   for (const { item, host } of itemsWithHosts(context, items)) {
     const raftSnapshotState = checkRaftSnapshotMembers(context, item)
     const commitRecord = await findMissingCommitRecord(context, host.site)
     const copies = await forceNewCluster(host.site, {
       id: item.id,
       at: startedAt,
-      timeoutMs: desired.health.timeoutMs,
+      timeoutMs: timeToStart(context),
       raftSnapshotState,
       commitRecord,
     })

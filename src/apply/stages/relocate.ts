@@ -6,11 +6,13 @@ import { Failure, errorSentence } from '../../failure.js'
 import { ensureDirectories } from '../../host/files.js'
 import { moveData, type MoveLimits, finishOrRollBackMove } from '../../host/move.js'
 import type { StageItems } from '../../plan/stage.js'
+import { largestDatabase } from '../../plan/state/database.js'
 import { hostOf } from '../../plan/state/hosts.js'
 import { type ApplyContext, type HostContext, itemsWithHosts, withState } from '../context.js'
 import { withDependentUnitChecks } from '../dependents.js'
 import { startDiskCheck } from '../disk.js'
 import { waitUntilActive } from '../serving.js'
+import { timeToStart } from '../start-queue.js'
 import { memberTask } from '../tasks.js'
 import { resolveUnconfirmedChanges } from './change.js'
 import { otherListedMembers } from './members.js'
@@ -105,15 +107,9 @@ export const resolveEarlierChanges = async (
   activity.clear()
 }
 
-/**
- * Returns the time limits for moving data. The limit for the copy depends on the largest database, and the
- * limit for the start is `health-timeout`.
- */
-const dataMoveTimeLimits = ({ desired, observed }: ApplyContext): MoveLimits => ({
-  copyMs: timeForDatabase(
-    Math.max(0, ...(observed.cluster?.statuses ?? []).map(({ dbSize }) => dbSize ?? 0)),
-  ),
-  startMs: desired.health.timeoutMs,
+const dataMoveTimeLimits = (context: ApplyContext): MoveLimits => ({
+  copyMs: timeForDatabase(largestDatabase(context.observed)),
+  startMs: timeToStart(context),
 })
 
 /**

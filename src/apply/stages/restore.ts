@@ -4,6 +4,7 @@
  */
 import {
   CANCEL_OR_FINISH_RESTORE,
+  FINISH_RESTORE,
   highestKnownRevision,
   type RestorePhase,
   type RestoreRecord,
@@ -13,7 +14,6 @@ import { RESTORED_ENTRY } from '../../cluster/roll/history.js'
 import { timeForDatabase } from '../../cluster/sizes.js'
 import { toAnswer } from '../../etcd/api/replies.js'
 import { parseSnapshotStatus, snapshotTool } from '../../etcd/storage/data.js'
-import { parseUnit } from '../../etcd/unit/parse-unit.js'
 import { errorSentence, Failure } from '../../failure.js'
 import { clientToolsOf } from '../../host/as-member.js'
 import { ensureDirectories, ensureUser } from '../../host/files.js'
@@ -30,9 +30,10 @@ import {
 import { unprotectSnapshots } from '../../host/stored-snapshots.js'
 import { nextStartValue } from '../../plan/restore/hosts.js'
 import { type Item, membersIn, type Preparation } from '../../plan/stage.js'
+import { isActiveBeforeServing } from '../../plan/state/adopted.js'
 import { hostOf } from '../../plan/state/hosts.js'
 import { formatDuration } from '../../time/format.js'
-import { pollUntil } from '../../time/poll.js'
+import { pollEach } from '../../time/poll.js'
 import { verifyRestoredMembers } from '../trial-start.js'
 import {
   type ApplyContext,
@@ -46,7 +47,7 @@ import {
 import { startDiskCheck } from '../disk.js'
 import { requireEtcdAcceptsNewPair } from '../check-key-pair.js'
 import { etcdBinary, flagsToTry, sendRelease } from '../release.js'
-import type { RestoreSource, RestoreContext } from '../restore-state.js'
+import { type RestoreSource, type RestoreContext, withTimeToLoadSnapshot } from '../restore-state.js'
 import { waitUntilActive } from '../serving.js'
 import { newStartQueue } from '../start-queue.js'
 import { servingHosts } from './start.js'
@@ -254,7 +255,7 @@ export const moveAllOldDataAside: Executor = async (items, context) => {
  * and a downgrade, and revokes leases if requested. Throws Failure.
  */
 export const runRestoreTrial: Executor = async (items, context) => {
-  const { say, signal, desired, observed } = context
+  const { say, signal, observed } = context
   const { record, expectedContents } = context.restore
   if (expectedContents === undefined) throw new Error('the new data was not built')
   const members = await Promise.all(
@@ -271,7 +272,7 @@ export const runRestoreTrial: Executor = async (items, context) => {
     expectedContents,
     say,
     signal,
-    timeoutMs: desired.health.timeoutMs,
+    timeoutMs: withTimeToLoadSnapshot(context).desired.health.timeoutMs,
   })
 }
 
@@ -294,7 +295,8 @@ export const commitRestore: Executor = async (items, context) => {
  * Moves the restored data into place, starts the members, and disables etcd on hosts that leave. If the plan
  * checks health, waits and reports the downtime. Then runs `after-member` for all. Throws Failure.
  */
-export const startRestoredMembers: Executor = async (items, context) => {
+export const startRestoredMembers: Executor = async (items, restoreContext) => {
+  const context = withTimeToLoadSnapshot(restoreContext)
   const [{ record }, hosts] = [context.restore, hostsOfItems(context, items)]
   // A committed restore no longer reads its snapshot. Once the members have started, no run has to continue
   // the restore, so a later step might never lift the protection.
@@ -328,21 +330,26 @@ const waitAndReportDowntime = async (
   context: RestoreContext,
   hosts: readonly HostContext[],
 ): Promise<void> => {
-  const { stoppedAt } = context.restore
-  let firstActiveAt: number | undefined
-  await waitUntilActive({ ...context, hosts }, () => (firstActiveAt ??= performance.now()))
-  if (stoppedAt === undefined || firstActiveAt === undefined) return
-  // Another tool's unit may be active before its member serves. If it never does, the health check says so.
-  const first = hosts[0]!
-  const unit = parseUnit(hostOf(context.observed, first.member).service.unit?.text ?? '')
-  const notifies = unit.findLast(({ key }) => key === 'Type')?.value === 'notify'
-  if (first.site.layout.adopted && !notifies) {
-    const serves = async (): Promise<boolean> => (await servingHosts(context, [first])).length > 0
-    const pollOptions = { timeoutMs: context.desired.health.timeoutMs, everyMs: 100, signal: context.signal }
-    if (!(await pollUntil(serves, Boolean, pollOptions))) return
-    firstActiveAt = performance.now()
+  const { desired, observed, signal, restore } = context
+  let firstServedAt: number | undefined
+  const isActiveEarly = ({ member }: HostContext): boolean => isActiveBeforeServing(hostOf(observed, member))
+  const onActive = (host: HostContext): void => {
+    if (!isActiveEarly(host)) firstServedAt ??= performance.now()
   }
-  const ms = Math.ceil(firstActiveAt - stoppedAt)
+  // The trial start has shown that the members reach each other, so the usual advice would mislead.
+  await waitUntilActive({ ...context, hosts }, onActive, {
+    next: `etcd is still starting and may only need more time: check its journal in the log, then ${FINISH_RESTORE}`,
+  })
+  const serves = async (host: HostContext): Promise<boolean> => {
+    const isServing = (await servingHosts(context, [host])).length > 0
+    if (isServing) firstServedAt ??= performance.now()
+    return isServing
+  }
+  // If such a member never serves, the health check says so.
+  const pollOptions = { timeoutMs: desired.health.timeoutMs, everyMs: 100, signal }
+  await pollEach(hosts.filter(isActiveEarly), serves, pollOptions)
+  if (restore.stoppedAt === undefined || firstServedAt === undefined) return
+  const ms = Math.ceil(firstServedAt - restore.stoppedAt)
   context.say(`no member served for ${formatDuration(ms)}`)
   context.record.downtime(ms)
 }

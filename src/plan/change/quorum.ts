@@ -19,6 +19,7 @@ import type { MemberChange } from '../changes.js'
 import { checkHost, restartFindings, restartNotes } from '../checks/checks.js'
 import { rejectedSourceCause } from '../checks/links.js'
 import { type HostTask, type WorkOnHost, storageNotes } from '../checks/space.js'
+import { extraTimeToStart } from '../state/database.js'
 import { downtimeFindings } from '../downtime.js'
 import { type ManualFinding, when, withSubject } from '../findings.js'
 import { aboutMembers, type Finding, type QuorumPlan } from '../plan.js'
@@ -131,13 +132,14 @@ export const checkQuorum = (
     next: 'check its journal and bring it back first',
     down: true,
   })
+  const startLimitMs = health.timeoutMs + extraTimeToStart(health, observed)
   return {
     hasQuorum,
     quorum: {
       voters,
       quorum,
       tolerance,
-      note: describeDowntime({ voters, quorum, tolerance }, activeToRestart.length, health),
+      note: describeDowntime({ voters, quorum, tolerance }, activeToRestart.length, startLimitMs),
     },
     findings: [
       ...(!hasQuorum
@@ -176,13 +178,13 @@ export const checkQuorum = (
 const describeDowntime = (
   { voters, quorum, tolerance }: Omit<QuorumPlan, 'note'>,
   restarts: number,
-  { timeoutMs }: TargetState['health'],
+  startLimitMs: number,
 ): string => {
   if (tolerance > 0) return `${count(voters, 'voter')}, 1 down at a time, quorum ${quorum} held`
   const times = restarts === 1 ? 'once, for' : `${restarts} times, each time for`
   return (
     `${count(voters, 'voter')}, quorum ${quorum}: writes stop ${times} as long as a restart takes: some seconds, more if the ` +
-    `database is large, and up to ${formatDuration(timeoutMs)} (health-timeout) more if the member does not come up and is rolled back`
+    `database is large, and up to ${formatDuration(startLimitMs)} (health-timeout) more if the member does not come up and is rolled back`
   )
 }
 

@@ -7,11 +7,17 @@ import type { AdoptedFact, HostObserved } from '../../cluster/observed-host.js'
 import { overridePaths } from '../../cluster/paths.js'
 import { nextStartVariables } from '../../etcd/settings/environment.js'
 import type { StartConfig } from '../../etcd/unit/foreign-start.js'
+import { parseUnit } from '../../etcd/unit/parse-unit.js'
 import { sameCaBundle } from '../../pki/trust.js'
 
 export type AdoptedMember = HostObserved & { readonly adopted: AdoptedFact }
 
 export const isAdopted = (host: HostObserved): host is AdoptedMember => host.adopted !== undefined
+
+/** Without `Type=notify`, systemd reports a service as active while etcd still loads its database. */
+export const isActiveBeforeServing = (host: HostObserved): boolean =>
+  isAdopted(host) &&
+  parseUnit(host.service.unit?.text ?? '').findLast(({ key }) => key === 'Type')?.value !== 'notify'
 
 /** Returns everything that decides how systemd starts an adopted member. */
 export const startConfigOf = ({ adopted, environment, process }: AdoptedMember): StartConfig => {

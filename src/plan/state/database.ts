@@ -1,7 +1,7 @@
 /** How full the members' databases are, and what a defragmentation would free. */
-import type { Desired, DefragThreshold } from '../../cluster/desired.js'
+import type { Desired, DefragThreshold, HealthPolicy } from '../../cluster/desired.js'
 import type { Observed, MemberStatus } from '../../cluster/observed.js'
-import { inMebibytes } from '../../cluster/sizes.js'
+import { inMebibytes, timeForDatabase } from '../../cluster/sizes.js'
 import { highestRevision } from '../../cluster/status/divergence.js'
 
 type ClusterFacts = Pick<Observed, 'cluster'>
@@ -16,6 +16,17 @@ export const recoversFromNoSpace = ({ defrag }: Pick<Desired, 'defrag'>, observe
 /** Returns the newest revision that any member reported, or 0 if none did. */
 export const newestReportedRevision = ({ cluster }: ClusterFacts): bigint =>
   BigInt(highestRevision((cluster?.statuses ?? []).flatMap(({ revision }) => revision ?? [])))
+
+/** Returns the size of the largest database that a member reported, or 0 if none did. */
+export const largestDatabase = ({ cluster }: ClusterFacts): number =>
+  Math.max(0, ...(cluster?.statuses ?? []).map(({ dbSize = 0 }) => dbSize))
+
+/**
+ * Returns the milliseconds beyond `health-timeout` that a member may take to start. etcd reads its whole
+ * database before it serves, which no fixed default can allow for. A limit that the user has set is exact.
+ */
+export const extraTimeToStart = ({ isTimeoutOmitted }: HealthPolicy, observed: ClusterFacts): number =>
+  isTimeoutOmitted ? timeForDatabase(largestDatabase(observed)) : 0
 
 /** The space that defragmenting a database would free, and whether that is worthwhile. */
 export interface DefragGain {

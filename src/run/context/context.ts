@@ -30,6 +30,8 @@ import { openGateways } from '../../observe/gateway.js'
 import { keepAliveClient } from '../../observe/metrics-client.js'
 import type { PlannedUnit, ReadyPlan } from '../../plan/plan.js'
 import { membersIn } from '../../plan/stage.js'
+import { isActiveBeforeServing } from '../../plan/state/adopted.js'
+import { extraTimeToStart } from '../../plan/state/database.js'
 import { describePhase } from '../../report/phases.js'
 import { turnLine } from '../../report/turn.js'
 import { encryptStream } from '../../runner/files.js'
@@ -210,7 +212,7 @@ export const runEngineOverSsh = async <T>(
     const trackingDriver = { ...driver, swapFiles }
     return await engine(
       { ...task, rolledBack },
-      rolloutPolicy(run),
+      rolloutPolicy(run, observed, task.kind),
       trackingDriver,
       run.signal,
       rules,
@@ -228,8 +230,15 @@ export const runEngineOverSsh = async <T>(
   }
 }
 
-export const rolloutPolicy = ({ inputs: { desired }, signal }: Run): RolloutPolicy => ({
+export const rolloutPolicy = (
+  { inputs: { desired }, signal }: Run,
+  observed: Observed,
+  kind?: RolloutTask['kind'],
+): RolloutPolicy => ({
   timeoutMs: desired.health.timeoutMs,
+  // A renewal starts no member, so its rollback timer stays short.
+  extraStartMs: kind === 'renew' ? 0 : extraTimeToStart(desired.health, observed),
+  activeBeforeServing: observed.hosts.filter(isActiveBeforeServing).map(({ member }) => member),
   soakMs: desired.roll.soakMs,
   maxWriteGapMs: desired.roll.maxWriteGapMs,
   pollMs: POLL_MS,
