@@ -7929,12 +7929,15 @@ const withAllScopes = async (items, scope, work) => {
 		};
 		scopes.push(scope(item, use).catch(reject));
 	});
-	try {
-		return await work(await Promise.all(items.map(open)));
-	}
-	finally {
+	const release = async () => {
 		close();
 		await Promise.all(scopes);
+	};
+	try {
+		return await work(await Promise.all(items.map(open)), release);
+	}
+	finally {
+		await release();
 	}
 };
 
@@ -8063,6 +8066,8 @@ const clearDowngradeAndAlarms = async (start, statuses) => {
 	if (!isFull && statuses.every(({ errors }) => errors.length === 0))
 		return;
 	if (isFull) {
+		// A defragmentation writes a second database, which takes the space of the snapshot's copy.
+		await start.deleteCopies();
 		// Each member has been compacting since its start. This request fails, but only once that is finished
 		// (server/storage/mvcc/kvstore.go, updateCompactRev).
 		await Promise.all(members.map((restored) => queryRestoredMember(restored, ['compact', '--physical', '1'], String, wholeDatabaseTimeoutMs(start))));
@@ -8165,7 +8170,6 @@ const requireSnapshotData = async (start, firstHashes) => {
 
 
 
-
 const restoreSourceOf = (context) => {
 	const { source } = context.restore;
 	if (source === undefined)
@@ -8221,11 +8225,20 @@ const prepareRestoreHosts = (items, context) => awaitOnEachHost(context, (0,appl
 		});
 });
 const buildRestoreData = (items, context) => buildRestoreDataOn(context, (0,apply_context/* hostsOfItems */.hP)(context, items));
+const expectedContentsWith = async (context, bump, host) => {
+	const { contents, testedBump, readBumpedContents } = restoreSourceOf(context);
+	if (bump === testedBump)
+		return contents;
+	// The plan has allowed space for the temporary etcd or for the new data, but not for both.
+	await (0,host_restore/* discardUnrecordedData */.MO)(host.site, { evenIfBegun: true });
+	return readBumpedContents(bump, await restoreBinDirOn(context, host));
+};
 const buildRestoreDataOn = async (context, hosts) => {
 	const { restore } = context;
-	const { copyToHosts, readBumpedContents, trialPems } = restoreSourceOf(context);
+	const { copyToHosts, trialPems } = restoreSourceOf(context);
 	const { token, snapshot, members } = restore.record;
 	const bump = (0,restore_record/* revisionBump */.wv)(restore.record);
+	restore.expectedContents = await expectedContentsWith(context, bump, hosts[0]);
 	const files = await copyToHosts();
 	const buildOne = async (host, file) => {
 		const command = [
@@ -8247,13 +8260,7 @@ const buildRestoreDataOn = async (context, hosts) => {
 			workMs: (0,cluster_sizes/* timeForDatabase */.eH)(snapshot.size),
 		});
 	};
-	const readExpectedContents = async () => {
-		restore.expectedContents = await readBumpedContents(bump, await restoreBinDirOn(context, hosts[0]));
-	};
-	await (0,apply_context/* awaitAllThenThrowFirst */.DP)([
-		awaitOnEachHost(context, hosts, (host, index) => (0,apply_context/* logDuration */.NQ)(context, host, `new data, with the revision raised by ${bump}, built`, () => buildOne(host, files[index]))),
-		readExpectedContents(),
-	]);
+	await awaitOnEachHost(context, hosts, (host, index) => (0,apply_context/* logDuration */.NQ)(context, host, `new data, with the revision raised by ${bump}, built`, () => buildOne(host, files[index])));
 };
 const stopOldMembers = async (items, context) => {
 	const [restore, hosts] = [context.restore, (0,apply_context/* hostsOfItems */.hP)(context, items)];
@@ -8278,21 +8285,18 @@ const stopOldMembers = async (items, context) => {
 			return (0,host_restore/* stopForRestore */.Q6)(host.site, batchInterval ? 'wait' : 'kill');
 		});
 };
-const LARGEST_DATABASE = 8 * 1024 ** 3;
 const moveAllOldDataAside = async (items, context) => {
 	const [restore, hosts] = [context.restore, (0,apply_context/* hostsOfItems */.hP)(context, items)];
 	const builtBump = (0,restore_record/* revisionBump */.wv)(restore.record);
 	await awaitOnEachHost(context, hosts, async (host) => {
 		const { member, site } = host;
 		const record = restoreRecordFor(context, member.name, 'begun');
-		const stdout = await (0,host_restore/* moveOldDataAside */.Xu)(site, record, (await restoreBinariesOn(context, host)).tool, (0,cluster_sizes/* timeForDatabase */.eH)(LARGEST_DATABASE));
-		const status = (0,replies/* toAnswer */.Gl)({ code: 0, stdout, stderr: '' }, storage_data/* parseSnapshotStatus */.C7);
-		const revision = status.ok ? status.value.revision : undefined;
+		const revision = await (0,host_restore/* moveOldDataAside */.Xu)(site, record);
 		restore.record = {
 			...restore.record,
 			oldRevision: (0,restore_record/* highestKnownRevision */.XM)([restore.record.oldRevision, revision]),
 		};
-		if (status.ok || (0,state_hosts/* hostOf */.w4)(context.observed, member).hasMemberData)
+		if (revision !== undefined || (0,state_hosts/* hostOf */.w4)(context.observed, member).hasMemberData)
 			context.say(`${member.name}: its old data (revision ${revision ?? 'unreadable'}) is kept as ${site.layout.dataDir}/member.${record.suffix}`);
 	});
 	if ((0,restore_record/* revisionBump */.wv)(restore.record) !== builtBump)
@@ -8349,6 +8353,8 @@ const startRestoredMembers = async (items, restoreContext) => {
 		await waitAndReportDowntime(context, hosts.filter((host) => staysInCluster(context, host)));
 	for (const { member } of hosts)
 		await context.restoreHook('after', member);
+	// The first backup needs their space. Deleting large files is slow, so it waits until clients are served.
+	await context.restore.source?.deleteCopies();
 };
 const waitAndReportDowntime = async (context, hosts) => {
 	const { desired, observed, signal, restore } = context;
@@ -11952,7 +11958,7 @@ async function* pairKeys(savedKeys, liveKeys) {
 const MAX_COMPARED_BYTES = 32 * 1024 * 1024;
 const LOADED_BYTES = 32 * 1024 * 1024;
 const keysPerPage = (keyCount, bytes) => Math.min(MAX_PAGE_KEYS, Math.max(FIRST_PAGE_KEYS, Math.ceil((keyCount * LOADED_BYTES) / (bytes + 1))));
-const countSnapshotClients = async ({ contents, keys }, version, counter) => {
+async function* scanForClients({ contents, keys }, version, counter) {
 	const maxKeys = keysPerPage(contents.keys, contents.sizeInUseBytes);
 	// Since 3.7, a keys-only read comes from etcd's index, which has no leases. Sorting by value bypasses the
 	// index (server/etcdserver/txn/range.go, FastKeysOnly), so each page is read again with that order.
@@ -11971,12 +11977,14 @@ const countSnapshotClients = async ({ contents, keys }, version, counter) => {
 		for (const { key, lease } of await withLeases(page.splice(0)))
 			counter.add(key, lease !== '');
 	};
-	for await (const key of scanKeys(keys, { ranges: [keys_keys/* ALL_KEYS */.nX], withValues: false, maxKeys }))
+	for await (const key of scanKeys(keys, { ranges: [keys_keys/* ALL_KEYS */.nX], withValues: false, maxKeys })) {
 		if (page.push(key) === maxKeys)
 			await countPage();
+		yield key;
+	}
 	await countPage();
-};
-const countRestoreLoss = async ({ contents, keys }, site, access, onGone) => {
+}
+const countRestoreLoss = async ({ contents, keys }, site, access, { savedKeys, onGone } = {}) => {
 	try {
 		const cluster = { ...clusterKeys(site, access), isSerializable: true };
 		const [status, total] = await Promise.all([readStoreStatus(cluster), countKeys(cluster)]);
@@ -11987,7 +11995,7 @@ const countRestoreLoss = async ({ contents, keys }, site, access, onGone) => {
 			? a.value === b.value
 			: a.modRevision === b.modRevision && a.createRevision === b.createRevision;
 		const counter = (0,keys_keys/* lossCounter */.gC)();
-		const pairs = pairKeys(scanAll(keys, contents.keys, contents.sizeInUseBytes), scanAll(cluster, total, liveBytes));
+		const pairs = pairKeys(savedKeys && !withValues ? savedKeys : scanAll(keys, contents.keys, contents.sizeInUseBytes), scanAll(cluster, total, liveBytes));
 		for await (const { saved, live } of pairs) {
 			if (!saved) {
 				counter.add(live.key, 'gone');
@@ -11998,7 +12006,7 @@ const countRestoreLoss = async ({ contents, keys }, site, access, onGone) => {
 			else if (!isSame(saved, live))
 				counter.add(saved.key, 'older');
 		}
-		return { ok: true, value: counter.result(status.revision) };
+		return { ok: true, value: { ...counter.result(status.revision), isEstimate: !withValues } };
 	}
 	catch (error) {
 		return { ok: false, reason: (0,src_failure/* errorClause */.Y7)(error) };
@@ -12568,18 +12576,18 @@ const chooseHostForKeyRestore = ({ run, sites, observed }, snapshot) => {
 const withOpenSnapshot = ({ run, observed }, { site }, source, work) => {
 	const { snapshot } = source;
 	const binaries = chooseBinariesForSnapshot(run.inputs.desired, observed, site.member, snapshot);
-	const open = (path) => {
+	const open = (path, isTemporary) => {
 		run.ci.info(`${site.member}: opening the snapshot in a temporary etcd`);
-		return withScratchMember(run, site, { path, binaries, skipHash: !snapshot.hasHash }, work);
+		return withScratchMember(run, site, { path, isTemporary, binaries, skipHash: !snapshot.hasHash }, work);
 	};
 	// Old data (a renamed data directory) is copied too, because etcd's Unix user could swap it for another
 	// file.
 	if (snapshot.member === site.member && !snapshot.isOldData)
-		return open(snapshot.path);
+		return open(snapshot.path, false);
 	return (0,scratch_member/* withScratchDir */.Cc)(site, async (dir) => {
 		const path = `${dir}/snapshot.db`;
 		await run.group('Send the snapshot', () => source.copyToHosts([{ session: site, path }]));
-		return open(path);
+		return open(path, true);
 	});
 };
 const compareRequestedKeys = async (stores, request) => {
@@ -13198,6 +13206,13 @@ var stages_bootstrap = __webpack_require__(54533);
 
 
 
+
+
+
+const predictedBump = (situation, snapshot) => {
+	const old = (0,old_cluster/* oldRevision */.hz)(situation, snapshot);
+	return (0,restore_record/* revisionBump */.wv)({ revision: snapshot.revision || old, oldRevision: old });
+};
 const testSnapshotBeforeRestore = async (situation, { snapshot, copyToHosts }, copy) => {
 	const { run, desired } = situation;
 	await copyToHosts([copy]);
@@ -13205,9 +13220,8 @@ const testSnapshotBeforeRestore = async (situation, { snapshot, copyToHosts }, c
 	const binaries = (0,stages_bootstrap/* needsRelease */.Do)(firstHost)
 		? { machine: firstHost.host.machine, version: desired.release.version }
 		: 'installed';
-	// Some files fail only when etcdutl raises their revision, so the test raises it by a dummy amount.
-	const bumpRevisionBy = (0,restore_record/* revisionBump */.wv)({ revision: '0', oldRevision: '' });
-	return withScratchMember(run, copy.session, { path: copy.path, binaries, bumpRevisionBy, skipHash: !snapshot.hasHash }, async (scratch) => {
+	const bumpRevisionBy = predictedBump(situation, snapshot);
+	return withScratchMember(run, copy.session, { path: copy.path, isTemporary: true, binaries, bumpRevisionBy, skipHash: !snapshot.hasHash }, async (scratch) => {
 		const { contents } = scratch;
 		const probes = oldMembersNotInHosts(situation, contents.members).map(async (row) => ({
 			...row,
@@ -13226,19 +13240,29 @@ const testSnapshotBeforeRestore = async (situation, { snapshot, copyToHosts }, c
 };
 const readClientsAndKeyLoss = async (situation, scratch) => {
 	const counter = clientCounter();
-	const [incompleteness, compared] = await Promise.all([
-		countSnapshotClients(scratch, situation.desired.release.version, counter).then(() => ({}), (error) => ({ incompleteReason: (0,src_failure/* errorClause */.Y7)(error) })),
-		compareKeys(situation, scratch, counter),
-	]);
+	let incompleteness = {};
+	async function* scanOnce() {
+		try {
+			yield* scanForClients(scratch, situation.desired.release.version, counter);
+		}
+		catch (error) {
+			incompleteness = { incompleteReason: (0,src_failure/* errorClause */.Y7)(error) };
+			throw error;
+		}
+	}
+	// Reading all keys is the slowest part, so the comparison shares this scan. The rest is read afterwards.
+	const savedKeys = scanOnce();
+	const compared = await compareKeys(situation, scratch, { savedKeys, onGone: counter.add });
+	await (0,external_node_stream_promises_.finished)(external_node_stream_.Readable.from(savedKeys).resume()).catch(() => undefined);
 	return { ...compared, clients: { ...counter.result(), ...incompleteness } };
 };
-const compareKeys = async ({ run, desired, observed, sites }, scratch, counter) => {
+const compareKeys = async ({ run, desired, observed, sites }, scratch, options) => {
 	const member = desired.members.find((one) => (0,state_hosts/* hostOf */.w4)(observed, one).service.activeState === 'active');
 	if (member === undefined)
 		return { loss: [] };
 	const { clientUrl } = (0,settings_settings/* atCurrentAddress */.D2)(member, (0,state_hosts/* hostOf */.w4)(observed, member));
 	const site = sites[desired.members.indexOf(member)];
-	const loss = await countRestoreLoss(scratch, site, { endpoint: clientUrl }, counter.add);
+	const loss = await countRestoreLoss(scratch, site, { endpoint: clientUrl }, options);
 	if (!loss.ok)
 		return { loss: [`its keys could not be compared with those of the cluster: ${loss.reason}`] };
 	const differences = loss.value.prefixes.map((counts) => ({
@@ -13250,13 +13274,15 @@ const compareKeys = async ({ run, desired, observed, sites }, scratch, counter) 
 	run.progress.restored &&= { ...run.progress.restored, differences };
 	return { loss: (0,keys_keys/* lossLines */.Tj)(loss.value), lostKeyCount: loss.value.gone };
 };
-const makeRestoreSource = async (situation, { snapshot, contents, copyToHosts, protectFromDeletion }, copies) => {
+const makeRestoreSource = async (situation, { snapshot, contents, copyToHosts, protectFromDeletion }, copies, deleteCopies) => {
 	const { run, desired } = situation;
 	const { session: site, path } = copies[0];
 	const hosts = planRestoredHosts(situation, run.startedAt);
 	return {
 		contents,
+		testedBump: predictedBump(situation, snapshot),
 		protectFromDeletion,
+		deleteCopies,
 		quota: Math.min(...hosts.map(({ quota }) => quota)),
 		trialPems: await createTrialCredentials(run, desired),
 		copyToHosts: async () => {
@@ -13267,7 +13293,13 @@ const makeRestoreSource = async (situation, { snapshot, contents, copyToHosts, p
 		readBumpedContents: (bumpRevisionBy, binDir) => {
 			// The binaries of a member that another tool installed need not be in one directory.
 			const binaries = site.discovery && !(0,stages_bootstrap/* needsRelease */.Do)(hosts[0]) ? 'installed' : { folder: binDir };
-			const toOpen = { path, bumpRevisionBy, binaries, skipHash: !snapshot.hasHash };
+			const toOpen = {
+				path,
+				isTemporary: true,
+				bumpRevisionBy,
+				binaries,
+				skipHash: !snapshot.hasHash,
+			};
 			return withScratchMember(run, site, toOpen, (scratch) => Promise.resolve(scratch.contents));
 		},
 	};
@@ -13435,7 +13467,7 @@ const beginRestore = async (initial, chooseSource) => {
 	refuseRestoreOnFindings(situation, preflightFindings(situation, source.snapshot, run.startedAt));
 	const { members, mode } = situation.desired;
 	const receivers = sites.slice(0, mode === 'plan' ? 1 : members.length);
-	await withAllScopes(receivers, scratch_member/* withScratchDir */.Cc, async (dirs) => {
+	await withAllScopes(receivers, scratch_member/* withScratchDir */.Cc, async (dirs, deleteDirs) => {
 		const copies = receivers.map((session, index) => ({ session, path: `${dirs[index]}/snapshot.db` }));
 		const verified = await run.group('Test the snapshot in a temporary etcd', () => testSnapshotBeforeRestore(situation, source, copies[0]).catch((error) => {
 			throw (0,apply_context/* withState */.Q2)(error, unchangedStateOfRestore(situation));
@@ -13448,7 +13480,7 @@ const beginRestore = async (initial, chooseSource) => {
 			return;
 		await applyRestore(situation, plan, {
 			record: { ...record, digest, settings: situation.inputsDigest },
-			source: await makeRestoreSource(situation, { ...source, ...verified }, copies),
+			source: await makeRestoreSource(situation, { ...source, ...verified }, copies, deleteDirs),
 		});
 	});
 };
@@ -13547,4 +13579,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'b77d2f15f0b40c020bbbfa944dd33f496b7448c688fef51a1f548ea601be2adf') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'fc9d094b5e7ae8dc80bf39c8aeb9cac308912dafb5d21b52da2a19b80a9d4b34') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1161,4 +1161,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'b77d2f15f0b40c020bbbfa944dd33f496b7448c688fef51a1f548ea601be2adf') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'fc9d094b5e7ae8dc80bf39c8aeb9cac308912dafb5d21b52da2a19b80a9d4b34') throw new Error('etcd-deploy was updated during this run; run it again');

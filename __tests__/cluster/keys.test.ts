@@ -52,6 +52,15 @@ describe('the summary of data lost in a restore', () => {
     ])
   })
 
+  it('words the number of older values as an estimate if only revisions were compared', () => {
+    const counter = lossCounter()
+    for (const kind of ['older', 'older', 'gone'] as const) counter.add('app/a', kind)
+    expect(lossLines({ ...counter.result('9'), isEstimate: true })).toEqual([
+      'app: the restore deletes 1 newer key, sets an estimated 2 keys back to an older value',
+      'the database is too large to compare values, so the estimate includes keys that were rewritten with the same value',
+    ])
+  })
+
   it('has twenty lines and exact totals, however many prefixes there are', () => {
     const counter = lossCounter()
     for (let n = 0; n < 12_000; n++) counter.add(`/users/${n}/name`, 'gone')

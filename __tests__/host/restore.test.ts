@@ -29,7 +29,7 @@ const STEPS = {
     put('log/wal.etcd-deploy-restore/0.wal', 'new')
   },
   block: ({ site }: Sandbox) => blockStartForRestore(site, BEGUN),
-  setAside: ({ site }: Sandbox) => moveOldDataAside(site, BEGUN, '/usr/bin/true', 5000),
+  setAside: ({ site }: Sandbox) => moveOldDataAside(site, BEGUN),
   commit: ({ site }: Sandbox) => writeRestoreRecord(site, COMMITTED),
 }
 

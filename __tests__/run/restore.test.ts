@@ -1,4 +1,5 @@
 /** The guards and the rollback of the operations `restore` and `restore-keys`. */
+import { Readable } from 'node:stream'
 import { describe, expect, it, vi } from 'vitest'
 import type { RestoreContext } from '../../src/apply/restore-state.js'
 import * as restoreStages from '../../src/apply/stages/restore.js'
@@ -42,7 +43,7 @@ const restorable = (observed = withOldData) => {
   open.mockImplementation((_run, _site, _snapshot, work) => work({ contents } as never))
   const undo = vi.spyOn(restoreStages, 'undoRestore').mockImplementation((_, error) => Promise.resolve(error))
   vi.spyOn(compareKeys, 'countRestoreLoss').mockResolvedValue({ ok: false, reason: 'no answer' })
-  vi.spyOn(compareKeys, 'countSnapshotClients').mockResolvedValue()
+  vi.spyOn(compareKeys, 'scanForClients').mockImplementation(() => Readable.from([]).iterator() as never)
 
   const restore = (change: Partial<Desired> = {}, confirm = OLD_ID) =>
     cluster.perform({

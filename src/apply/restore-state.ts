@@ -34,12 +34,16 @@ export interface RestoreState {
 /** The snapshot, and the means to build and verify new data from it. */
 export interface RestoreSource {
   readonly contents: SnapshotContents
+  /** The amount by which the revision was raised for the hash in `contents`. */
+  readonly testedBump: string
   /** The smallest quota of the restored members, in bytes. */
   readonly quota: number
   /** Keeps backups from deleting the snapshot. */
   readonly protectFromDeletion: () => Promise<void>
   /** Copies the snapshot to the host of each member, and returns the paths in their order. */
   readonly copyToHosts: () => Promise<readonly string[]>
+  /** Deletes those copies. Never rejects. */
+  readonly deleteCopies: () => Promise<void>
   /** Reads the snapshot with its revision raised by `bump`, using etcd in `binDir` on the first host. */
   readonly readBumpedContents: (bump: string, binDir: string) => Promise<SnapshotContents>
   /** Returns a CA, a certificate and a key as PEM, which only the trial start and this run use. */
@@ -63,12 +67,12 @@ export const withTimeToLoadSnapshot = (context: RestoreContext): RestoreContext 
 
 /**
  * Calls `scope`, a with-style function that provides a resource, for all items at once, and runs `work` with
- * all those resources. They are released together, and before the promise settles.
+ * all those resources. They are released together when `work` calls `release`, or before the promise settles.
  */
 export const withAllScopes = async <I, V, T>(
   items: readonly I[],
   scope: (item: I, use: (value: V) => Promise<void>) => Promise<void>,
-  work: (values: readonly V[]) => Promise<T>,
+  work: (values: readonly V[], release: () => Promise<void>) => Promise<T>,
 ): Promise<T> => {
   let close = (): void => {}
   const closing = new Promise<void>((resolve) => (close = resolve))
@@ -81,10 +85,13 @@ export const withAllScopes = async <I, V, T>(
       }
       scopes.push(scope(item, use).catch(reject))
     })
-  try {
-    return await work(await Promise.all(items.map(open)))
-  } finally {
+  const release = async (): Promise<void> => {
     close()
     await Promise.all(scopes)
+  }
+  try {
+    return await work(await Promise.all(items.map(open)), release)
+  } finally {
+    await release()
   }
 }

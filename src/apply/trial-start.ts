@@ -46,7 +46,9 @@ export interface TrialMember {
 }
 
 export interface TrialStart
-  extends Pick<ApplyContext, 'say' | 'signal'>, Pick<RestoreSource, 'contents' | 'quota' | 'trialPems'> {
+  extends
+    Pick<ApplyContext, 'say' | 'signal'>,
+    Pick<RestoreSource, 'contents' | 'quota' | 'trialPems' | 'deleteCopies'> {
   readonly members: readonly TrialMember[]
   readonly record: SharedRecord
   readonly expectedContents: SnapshotContents
@@ -232,6 +234,8 @@ const clearDowngradeAndAlarms = async (
   const isFull = contents.alarms.includes('NOSPACE') || isNearQuota(contents.sizeBytes, quota)
   if (!isFull && statuses.every(({ errors }) => errors.length === 0)) return
   if (isFull) {
+    // A defragmentation writes a second database, which takes the space of the snapshot's copy.
+    await start.deleteCopies()
     // Each member has been compacting since its start. This request fails, but only once that is finished
     // (server/storage/mvcc/kvstore.go, updateCompactRev).
     await Promise.all(

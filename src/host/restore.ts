@@ -158,21 +158,17 @@ export const stopForRestore = (site: Site, ifSlow: 'kill' | 'wait'): Promise<unk
   runRestoreScript(site, { label: 'stop the old member', script: sh['restore-stop'], args: [ifSlow] })
 
 /**
- * Renames a member's old data by appending the record's `suffix`. Returns what `tool snapshot status` prints
- * for the old database; empty if the database is unreadable. Throws Failure.
+ * Renames a member's old data by appending the record's `suffix`. Returns the revision of the old database in
+ * decimal; undefined if it is missing or unreadable. Throws Failure.
  */
-export const moveOldDataAside = (
+export const moveOldDataAside = async (
   site: Site,
   { suffix }: RestoreRecord,
-  tool: string,
-  workMs: number,
-): Promise<string> =>
-  runRestoreScript(site, {
-    label: 'rename the old data directory',
-    script: sh['restore-set-aside'],
-    args: [suffix, tool, wholeSecondsArgument(workMs)],
-    workMs,
-  })
+): Promise<string | undefined> => {
+  const command = { script: sh['restore-set-aside'], args: [suffix] }
+  const stdout = await runRestoreScript(site, { label: 'rename the old data directory', ...command })
+  return /^\d{1,19}$/.exec(stdout.trim())?.[0]
+}
 
 /**
  * Runs etcd on a member's restored data, unreachable for clients, for the duration of `work`. The host stops
@@ -262,11 +258,15 @@ export const activateRestoredData = (
     },
   )
 
-/** Deletes the new data of an interrupted restore, unless the host has its record. Throws Failure. */
-export const discardUnrecordedData = (site: Site): Promise<unknown> =>
+/**
+ * Deletes the new data of a restore that the host has not recorded or, with `evenIfBegun`, not committed.
+ * Throws Failure.
+ */
+export const discardUnrecordedData = (site: Site, { evenIfBegun = false } = {}): Promise<unknown> =>
   runRestoreScript(site, {
-    label: 'delete the new data of an abandoned restore',
+    label: evenIfBegun ? 'delete the new data' : 'delete the new data of an abandoned restore',
     script: sh['restore-discard'],
+    args: evenIfBegun ? ['begun'] : [],
   })
 
 /**

@@ -172,6 +172,8 @@ export const unprivilegedTools = (dir: string): ClientTools => ({
 export interface ScratchRequest {
   /** The snapshot's path on the host. It is only read. */
   readonly path: string
+  /** True if that file is this run's copy in a directory of `withScratchDir`, so it needs no other. */
+  readonly isTemporary?: boolean | undefined
   readonly clientTools: ClientTools
   /** A self-signed certificate and its key as PEM, for both etcd and its client. */
   readonly tlsPair: () => string
@@ -208,12 +210,16 @@ const CONNECTION_FLAGS = [
 
 /**
  * Returns the command that restores a snapshot into a temporary etcd in `dir`, and as `client` the start of
- * an etcdctl command line for that etcd. A `stored` snapshot is copied and its status read, and a `new` one
- * is only hard-linked. `stepS` is the time limit for each step, in seconds.
+ * an etcdctl command line for that etcd. scratch-member.sh describes each `kind`. `stepS` is the time limit
+ * for each step, in seconds.
  */
 const scratchCommands = (
   { path, clientTools: { process, programs }, tlsPair, bumpRevisionBy = '0', skipHash }: ScratchRequest,
-  { dir, kind, stepS }: { readonly dir: string; readonly kind: 'stored' | 'new'; readonly stepS: number },
+  {
+    dir,
+    kind,
+    stepS,
+  }: { readonly dir: string; readonly kind: 'stored' | 'temporary' | 'new'; readonly stepS: number },
 ) => {
   const flags = [
     ...(bumpRevisionBy === '0' ? [] : [`--bump-revision=${BigInt(bumpRevisionBy)}`, '--mark-compacted']),
@@ -241,7 +247,8 @@ export const withScratchEtcd = <T>(
   work: (scratch: ScratchEtcd) => Promise<T>,
 ): Promise<T> => {
   const dir = newScratchPath(SCRATCH_PARENT)
-  const { command, client } = scratchCommands(request, { dir, kind: 'stored', stepS: STEP_TIMEOUT_S })
+  const kind = request.isTemporary ? 'temporary' : 'stored'
+  const { command, client } = scratchCommands(request, { dir, kind, stepS: STEP_TIMEOUT_S })
   return whileScriptRuns(session, command, async () => {
     const { stdout } = await runScript(session, {
       label: 'read the snapshot',

@@ -74,14 +74,15 @@ const keysPerPage = (keyCount: number, bytes: number): number =>
   Math.min(MAX_PAGE_KEYS, Math.max(FIRST_PAGE_KEYS, Math.ceil((keyCount * LOADED_BYTES) / (bytes + 1))))
 
 /**
- * Passes each key of a snapshot, and whether it has a lease, to `counter`, which infers the programs that use
- * the cluster. `version` is that of the temporary etcd that serves the snapshot. Throws Failure.
+ * Yields the keys of a snapshot without their values. Also passes each, and whether it has a lease, to
+ * `counter`, which infers the programs that use the cluster. `version` is that of the temporary etcd that
+ * serves the snapshot. Throws Failure.
  */
-export const countSnapshotClients = async (
+export async function* scanForClients(
   { contents, keys }: SnapshotServer,
   version: string,
   counter: ClientCounter,
-): Promise<void> => {
+): AsyncGenerator<StoredKey, undefined> {
   const maxKeys = keysPerPage(contents.keys, contents.sizeInUseBytes)
   // Since 3.7, a keys-only read comes from etcd's index, which has no leases. Sorting by value bypasses the
   // index (server/etcdserver/txn/range.go, FastKeysOnly), so each page is read again with that order.
@@ -97,21 +98,29 @@ export const countSnapshotClients = async (
   const countPage = async (): Promise<void> => {
     for (const { key, lease } of await withLeases(page.splice(0))) counter.add(key, lease !== '')
   }
-  for await (const key of scanKeys(keys, { ranges: [ALL_KEYS], withValues: false, maxKeys }))
+  for await (const key of scanKeys(keys, { ranges: [ALL_KEYS], withValues: false, maxKeys })) {
     if (page.push(key) === maxKeys) await countPage()
+    yield key
+  }
   await countPage()
+}
+
+export interface LossOptions {
+  /** All keys of the snapshot without their values, if the caller reads them anyway. */
+  readonly savedKeys?: AsyncIterator<StoredKey, undefined>
+  /** Called with each key that only the cluster has. */
+  readonly onGone?: (key: Bytes) => void
 }
 
 /**
  * Counts the keys that restoring a snapshot would delete, bring back or set to an older value. Reads from a
- * single member, so it needs no quorum. `onGone` is called with each key that only the cluster has. Never
- * rejects.
+ * single member, so it needs no quorum. Never rejects.
  */
 export const countRestoreLoss = async (
   { contents, keys }: SnapshotServer,
   site: Site,
   access: EtcdctlAccess,
-  onGone?: (key: Bytes) => void,
+  { savedKeys, onGone }: LossOptions = {},
 ): Promise<Answer<Loss>> => {
   try {
     const cluster = { ...clusterKeys(site, access), isSerializable: true }
@@ -126,7 +135,7 @@ export const countRestoreLoss = async (
         : a.modRevision === b.modRevision && a.createRevision === b.createRevision
     const counter = lossCounter()
     const pairs = pairKeys(
-      scanAll(keys, contents.keys, contents.sizeInUseBytes),
+      savedKeys && !withValues ? savedKeys : scanAll(keys, contents.keys, contents.sizeInUseBytes),
       scanAll(cluster, total, liveBytes),
     )
     for await (const { saved, live } of pairs) {
@@ -136,7 +145,7 @@ export const countRestoreLoss = async (
       } else if (!live) counter.add(saved.key, 'back')
       else if (!isSame(saved, live)) counter.add(saved.key, 'older')
     }
-    return { ok: true, value: counter.result(status.revision) }
+    return { ok: true, value: { ...counter.result(status.revision), isEstimate: !withValues } }
   } catch (error) {
     return { ok: false, reason: errorClause(error) }
   }

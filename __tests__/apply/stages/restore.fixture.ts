@@ -51,6 +51,7 @@ export interface RestoreOptions {
 export const restoring = (script: Script = () => undefined, options: RestoreOptions = {}) => {
   const hosts = scriptedHosts([script, restoredMembers], STAGES)
   const { desired, cleanupSites } = hosts.context
+  const note = async (label: string) => void (await cleanupSites[0]!.run({ label, script: '', timeoutMs: 0 }))
   const context: RestoreContext = {
     ...hosts.context,
     desired: { ...desired, members: desired.members.filter((_, at) => at + 1 !== options.leaving) },
@@ -61,11 +62,12 @@ export const restoring = (script: Script = () => undefined, options: RestoreOpti
       stateBeforeRestore: (member) => ({ suffix: RECORD.suffix, wasRunning: member !== w.names[2] }),
       source: {
         contents: { ...CONTENTS, ...options.contents },
+        testedBump: '1000000000',
         quota: 1_000_000,
-        protectFromDeletion: async () =>
-          void (await cleanupSites[0]!.run({ label: 'protect the snapshot', script: '', timeoutMs: 0 })),
+        protectFromDeletion: () => note('protect the snapshot'),
+        deleteCopies: () => note('delete the copies'),
         copyToHosts: () => Promise.resolve(w.names.map(() => '/snapshot.db')),
-        readBumpedContents: () => Promise.resolve(CONTENTS),
+        readBumpedContents: () => note('test the snapshot again').then(() => CONTENTS),
         trialPems: () => [],
       },
     },

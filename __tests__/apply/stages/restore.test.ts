@@ -61,13 +61,27 @@ describe('a restore', () => {
   })
 
   it('builds the data again with a larger raise if the stopped members were much further ahead', async () => {
-    const { start, argsOf } = restoring(
-      answering(/^2 rename/, json({ hash: 1, revision: 900_000_000, totalKey: 5, totalSize: 1 })),
-    )
+    const { start, argsOf } = restoring(answering(/^2 rename/, { stdout: '900000000\n' }))
     await start()
     expect(argsOf(/build/).slice(3)).toEqual(
       Array(3).fill(expect.arrayContaining(['--bump-revision=2000000000'])),
     )
+  })
+
+  it('does not test the snapshot a second time, and deletes its copies once clients are served', async () => {
+    const { start, ran } = restoring()
+    await start()
+    expect(ran(/again|copies|after-member/)).toEqual([...onAll('after-member'), '1 delete the copies'])
+  })
+
+  it('repeats the test for an unexpected raise, but never while that host has new data', async () => {
+    const { start, ran } = restoring(undefined, { record: { oldRevision: '900000000' } })
+    await start()
+    expect(ran(/again|new data/)).toEqual([
+      '1 delete the new data',
+      '1 test the snapshot again',
+      ...onAll('build the new data'),
+    ])
   })
 
   it('waits for a restored member that loads its data for longer than health-timeout', async () => {

@@ -12,8 +12,7 @@ import {
 } from '../../cluster/data/restore-record.js'
 import { RESTORED_ENTRY } from '../../cluster/roll/history.js'
 import { timeForDatabase } from '../../cluster/sizes.js'
-import { toAnswer } from '../../etcd/api/replies.js'
-import { parseSnapshotStatus, snapshotTool } from '../../etcd/storage/data.js'
+import { snapshotTool } from '../../etcd/storage/data.js'
 import { errorSentence, Failure } from '../../failure.js'
 import { clientToolsOf } from '../../host/as-member.js'
 import { ensureDirectories, ensureUser } from '../../host/files.js'
@@ -22,6 +21,7 @@ import {
   buildRestoredData,
   blockStartForRestore,
   activateRestoredData,
+  discardUnrecordedData,
   rollBackRestore,
   moveOldDataAside,
   stopForRestore,
@@ -38,7 +38,6 @@ import { verifyRestoredMembers } from '../trial-start.js'
 import {
   type ApplyContext,
   awaitAll,
-  awaitAllThenThrowFirst,
   type HostContext,
   hostsOfItems,
   logDuration,
@@ -139,17 +138,30 @@ export const prepareRestoreHosts: Executor = (items, context) =>
 
 /**
  * Sends each host the snapshot and TLS files for the trial start, and builds its new data beside the old.
- * Hashes the snapshot in a temporary etcd, for the later check. Throws Failure.
+ * Throws Failure.
  */
 export const buildRestoreData: Executor = (items, context) =>
   buildRestoreDataOn(context, hostsOfItems(context, items))
 
+/**
+ * Returns what the snapshot holds once its revision is raised by `bump`. The test before the plan has found
+ * that, unless it predicted another amount. Then `host`, the first one, repeats the test.
+ */
+const expectedContentsWith = async (context: RestoreContext, bump: string, host: HostContext) => {
+  const { contents, testedBump, readBumpedContents } = restoreSourceOf(context)
+  if (bump === testedBump) return contents
+  // The plan has allowed space for the temporary etcd or for the new data, but not for both.
+  await discardUnrecordedData(host.site, { evenIfBegun: true })
+  return readBumpedContents(bump, await restoreBinDirOn(context, host))
+}
+
 /** Also stores the hash of the snapshot in `context.restore.expectedContents`. */
 const buildRestoreDataOn = async (context: RestoreContext, hosts: readonly HostContext[]): Promise<void> => {
   const { restore } = context
-  const { copyToHosts, readBumpedContents, trialPems } = restoreSourceOf(context)
+  const { copyToHosts, trialPems } = restoreSourceOf(context)
   const { token, snapshot, members } = restore.record
   const bump = revisionBump(restore.record)
+  restore.expectedContents = await expectedContentsWith(context, bump, hosts[0]!)
   const files = await copyToHosts()
   const buildOne = async (host: HostContext, file: string): Promise<void> => {
     const command = [
@@ -171,17 +183,11 @@ const buildRestoreDataOn = async (context: RestoreContext, hosts: readonly HostC
       workMs: timeForDatabase(snapshot.size),
     })
   }
-  const readExpectedContents = async (): Promise<void> => {
-    restore.expectedContents = await readBumpedContents(bump, await restoreBinDirOn(context, hosts[0]!))
-  }
-  await awaitAllThenThrowFirst([
-    awaitOnEachHost(context, hosts, (host, index) =>
-      logDuration(context, host, `new data, with the revision raised by ${bump}, built`, () =>
-        buildOne(host, files[index]!),
-      ),
+  await awaitOnEachHost(context, hosts, (host, index) =>
+    logDuration(context, host, `new data, with the revision raised by ${bump}, built`, () =>
+      buildOne(host, files[index]!),
     ),
-    readExpectedContents(),
-  ])
+  )
 }
 
 /**
@@ -213,9 +219,6 @@ export const stopOldMembers: Executor = async (items, context) => {
     })
 }
 
-/** etcd's largest recommended database. The size of a stopped member's is not known. */
-const LARGEST_DATABASE = 8 * 1024 ** 3
-
 /**
  * Renames the old data on all hosts, and keeps its highest revision in `context.restore.record`. Builds the
  * new data again if it is not far enough above that revision. Throws Failure.
@@ -226,19 +229,12 @@ export const moveAllOldDataAside: Executor = async (items, context) => {
   await awaitOnEachHost(context, hosts, async (host) => {
     const { member, site } = host
     const record = restoreRecordFor(context, member.name, 'begun')
-    const stdout = await moveOldDataAside(
-      site,
-      record,
-      (await restoreBinariesOn(context, host)).tool,
-      timeForDatabase(LARGEST_DATABASE),
-    )
-    const status = toAnswer({ code: 0, stdout, stderr: '' }, parseSnapshotStatus)
-    const revision = status.ok ? status.value.revision : undefined
+    const revision = await moveOldDataAside(site, record)
     restore.record = {
       ...restore.record,
       oldRevision: highestKnownRevision([restore.record.oldRevision, revision]),
     }
-    if (status.ok || hostOf(context.observed, member).hasMemberData)
+    if (revision !== undefined || hostOf(context.observed, member).hasMemberData)
       context.say(
         `${member.name}: its old data (revision ${revision ?? 'unreadable'}) is kept as ${site.layout.dataDir}/member.${record.suffix}`,
       )
@@ -320,6 +316,8 @@ export const startRestoredMembers: Executor = async (items, restoreContext) => {
       hosts.filter((host) => staysInCluster(context, host)),
     )
   for (const { member } of hosts) await context.restoreHook('after', member)
+  // The first backup needs their space. Deleting large files is slow, so it waits until clients are served.
+  await context.restore.source?.deleteCopies()
 }
 
 /**

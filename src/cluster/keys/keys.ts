@@ -101,6 +101,8 @@ export interface Loss extends LossCounts {
   readonly liveRevision: string
   /** The prefixes with the most changes come first. */
   readonly prefixes: readonly PrefixLoss[]
+  /** True if revisions were compared instead of values, which makes `older` an estimate. */
+  readonly isEstimate?: boolean
 }
 
 const OTHER_KEYS = 'other keys'
@@ -147,18 +149,24 @@ export const lossCounter = () => {
   }
 }
 
-const describeLoss = ({ gone, older, back }: LossCounts): string =>
+const describeLoss = ({ gone, older, back }: LossCounts, isEstimate = false): string =>
   [
     gone > 0 && `deletes ${count(gone, 'newer key')}`,
-    older > 0 && `sets ${count(older, 'key')} back to an older value`,
+    older > 0 && `sets ${isEstimate ? 'an estimated ' : ''}${count(older, 'key')} back to an older value`,
     back > 0 && `brings back ${count(back, 'deleted key')}`,
   ]
     .filter(Boolean)
     .join(', ')
 
 /** Returns a line for each prefix: "/registry/secrets: the restore deletes 3 newer keys". */
-export const lossLines = ({ prefixes }: Pick<Loss, 'prefixes'>): string[] =>
-  prefixes.map((row) => `${row.prefix}: the restore ${describeLoss(row)}`)
+export const lossLines = ({ prefixes, older, isEstimate }: Loss): string[] => [
+  ...prefixes.map((row) => `${row.prefix}: the restore ${describeLoss(row, isEstimate)}`),
+  ...(isEstimate && older > 0
+    ? [
+        'the database is too large to compare values, so the estimate includes keys that were rewritten with the same value',
+      ]
+    : []),
+]
 
 /** Describes a snapshot in a few words: "revision 42, 17 keys, etcd 3.5". */
 export const describeSnapshotContents = ({ revision, keys, release }: SnapshotContents): string =>

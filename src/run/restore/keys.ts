@@ -89,17 +89,17 @@ const withOpenSnapshot = (
 ): Promise<void> => {
   const { snapshot } = source
   const binaries = chooseBinariesForSnapshot(run.inputs.desired, observed, site.member, snapshot)
-  const open = (path: string): Promise<void> => {
+  const open = (path: string, isTemporary: boolean): Promise<void> => {
     run.ci.info(`${site.member}: opening the snapshot in a temporary etcd`)
-    return withScratchMember(run, site, { path, binaries, skipHash: !snapshot.hasHash }, work)
+    return withScratchMember(run, site, { path, isTemporary, binaries, skipHash: !snapshot.hasHash }, work)
   }
   // Old data (a renamed data directory) is copied too, because etcd's Unix user could swap it for another
   // file.
-  if (snapshot.member === site.member && !snapshot.isOldData) return open(snapshot.path)
+  if (snapshot.member === site.member && !snapshot.isOldData) return open(snapshot.path, false)
   return withScratchDir(site, async (dir) => {
     const path = `${dir}/snapshot.db`
     await run.group('Send the snapshot', () => source.copyToHosts([{ session: site, path }]))
-    return open(path)
+    return open(path, true)
   })
 }
 

@@ -214,7 +214,7 @@ const beginRestore = async (initial: RestoreObservation, chooseSource: ChooseSou
   refuseRestoreOnFindings(situation, preflightFindings(situation, source.snapshot, run.startedAt))
   const { members, mode } = situation.desired
   const receivers = sites.slice(0, mode === 'plan' ? 1 : members.length)
-  await withAllScopes<HostSession, string, void>(receivers, withScratchDir, async (dirs) => {
+  await withAllScopes<HostSession, string, void>(receivers, withScratchDir, async (dirs, deleteDirs) => {
     const copies = receivers.map((session, index) => ({ session, path: `${dirs[index]}/snapshot.db` }))
     const verified = await run.group('Test the snapshot in a temporary etcd', () =>
       testSnapshotBeforeRestore(situation, source, copies[0]!).catch((error: unknown) => {
@@ -232,7 +232,7 @@ const beginRestore = async (initial: RestoreObservation, chooseSource: ChooseSou
     if (mode === 'plan') return
     await applyRestore(situation, plan, {
       record: { ...record, digest, settings: situation.inputsDigest },
-      source: await makeRestoreSource(situation, { ...source, ...verified }, copies),
+      source: await makeRestoreSource(situation, { ...source, ...verified }, copies, deleteDirs),
     })
   })
 }

@@ -18,7 +18,7 @@ import type { Run } from '../run.js'
 
 export type { SnapshotServer }
 
-export interface SnapshotToOpen extends Pick<ScratchRequest, 'bumpRevisionBy' | 'skipHash'> {
+export interface SnapshotToOpen extends Pick<ScratchRequest, 'isTemporary' | 'bumpRevisionBy' | 'skipHash'> {
   /** An unencrypted snapshot on the host, in a directory that only root can change. */
   readonly path: string
   /** The binaries to use: the member's own, those in a directory, or a release to upload for a `uname -m`. */

@@ -1,19 +1,22 @@
 /** Tests the snapshot of a restore in a temporary etcd, and builds the `RestoreSource` for the stages. */
+import { Readable } from 'node:stream'
+import { finished } from 'node:stream/promises'
 import type { RestoreSource } from '../../apply/restore-state.js'
 import { revisionBump } from '../../cluster/data/restore-record.js'
+import type { ChosenSnapshot } from '../../cluster/data/snapshots.js'
 import type { Desired } from '../../cluster/desired.js'
-import { type ClientCounter, clientCounter } from '../../cluster/keys/clients.js'
-import { lossLines } from '../../cluster/keys/keys.js'
+import { clientCounter } from '../../cluster/keys/clients.js'
+import { lossLines, type StoredKey } from '../../cluster/keys/keys.js'
 import { authenticationRefusal } from '../../cluster/status/answers.js'
 import { atCurrentAddress } from '../../etcd/settings/settings.js'
 import { errorClause } from '../../failure.js'
 import type { Site } from '../../host/site.js'
-import { countRestoreLoss, countSnapshotClients } from '../../observe/compare-keys.js'
+import { countRestoreLoss, type LossOptions, scanForClients } from '../../observe/compare-keys.js'
 import { idIfReachable } from '../../observe/offline-data.js'
 import { checkAuthority } from '../../pki/authority.js'
 import { issueForRequest, memberCertificateRequest } from '../../pki/issue.js'
 import { createCa } from '../../pki/new-ca.js'
-import type { RestoreSituation } from '../../plan/restore/old-cluster.js'
+import { oldRevision, type RestoreSituation } from '../../plan/restore/old-cluster.js'
 import { oldMembersNotInHosts } from '../../plan/restore/outsiders.js'
 import { planRestoredHosts, type VerifiedSnapshot } from '../../plan/restore/restore.js'
 import { needsRelease } from '../../plan/stages/bootstrap.js'
@@ -36,6 +39,15 @@ interface SnapshotCopy {
 }
 
 /**
+ * Returns the amount by which the test raises the snapshot's revision. The hash of the keys depends on it, so
+ * this predicts the amount for the new data from the snapshot's name, and one test usually serves both.
+ */
+const predictedBump = (situation: RestoreObservation, snapshot: ChosenSnapshot): string => {
+  const old = oldRevision(situation, snapshot)
+  return revisionBump({ revision: snapshot.revision || old, oldRevision: old })
+}
+
+/**
  * Copies the snapshot to the first host, and opens it in a temporary etcd of the release that will run it.
  * Returns its contents, its clients, how its keys differ from the cluster's, and which of its members outside
  * `hosts` still answer. Throws Failure.
@@ -51,12 +63,11 @@ export const testSnapshotBeforeRestore = async (
   const binaries = needsRelease(firstHost)
     ? { machine: firstHost.host.machine, version: desired.release.version }
     : 'installed'
-  // Some files fail only when etcdutl raises their revision, so the test raises it by a dummy amount.
-  const bumpRevisionBy = revisionBump({ revision: '0', oldRevision: '' })
+  const bumpRevisionBy = predictedBump(situation, snapshot)
   return withScratchMember(
     run,
     copy.session,
-    { path: copy.path, binaries, bumpRevisionBy, skipHash: !snapshot.hasHash },
+    { path: copy.path, isTemporary: true, binaries, bumpRevisionBy, skipHash: !snapshot.hasHash },
     async (scratch) => {
       const { contents } = scratch
       const probes = oldMembersNotInHosts(situation, contents.members).map(async (row) => ({
@@ -85,13 +96,19 @@ const readClientsAndKeyLoss = async (
   scratch: SnapshotServer,
 ): Promise<Pick<VerifiedSnapshot, 'clients' | 'loss' | 'lostKeyCount'>> => {
   const counter = clientCounter()
-  const [incompleteness, compared] = await Promise.all([
-    countSnapshotClients(scratch, situation.desired.release.version, counter).then(
-      () => ({}),
-      (error: unknown) => ({ incompleteReason: errorClause(error) }),
-    ),
-    compareKeys(situation, scratch, counter),
-  ])
+  let incompleteness = {}
+  async function* scanOnce(): AsyncGenerator<StoredKey, undefined> {
+    try {
+      yield* scanForClients(scratch, situation.desired.release.version, counter)
+    } catch (error) {
+      incompleteness = { incompleteReason: errorClause(error) }
+      throw error
+    }
+  }
+  // Reading all keys is the slowest part, so the comparison shares this scan. The rest is read afterwards.
+  const savedKeys = scanOnce()
+  const compared = await compareKeys(situation, scratch, { savedKeys, onGone: counter.add })
+  await finished(Readable.from(savedKeys).resume()).catch(() => undefined)
   return { ...compared, clients: { ...counter.result(), ...incompleteness } }
 }
 
@@ -102,13 +119,13 @@ const readClientsAndKeyLoss = async (
 const compareKeys = async (
   { run, desired, observed, sites }: RestoreObservation,
   scratch: SnapshotServer,
-  counter: ClientCounter,
+  options: LossOptions,
 ): Promise<Pick<VerifiedSnapshot, 'loss' | 'lostKeyCount'>> => {
   const member = desired.members.find((one) => hostOf(observed, one).service.activeState === 'active')
   if (member === undefined) return { loss: [] }
   const { clientUrl } = atCurrentAddress(member, hostOf(observed, member))
   const site = sites[desired.members.indexOf(member)]!
-  const loss = await countRestoreLoss(scratch, site, { endpoint: clientUrl }, counter.add)
+  const loss = await countRestoreLoss(scratch, site, { endpoint: clientUrl }, options)
   if (!loss.ok) return { loss: [`its keys could not be compared with those of the cluster: ${loss.reason}`] }
   const differences = loss.value.prefixes.map((counts) => ({
     prefix: counts.prefix,
@@ -125,13 +142,16 @@ export const makeRestoreSource = async (
   situation: RestoreObservation,
   { snapshot, contents, copyToHosts, protectFromDeletion }: SnapshotSource & VerifiedSnapshot,
   copies: readonly SnapshotCopy[],
+  deleteCopies: () => Promise<void>,
 ): Promise<RestoreSource> => {
   const { run, desired } = situation
   const { session: site, path } = copies[0]!
   const hosts = planRestoredHosts(situation, run.startedAt)
   return {
     contents,
+    testedBump: predictedBump(situation, snapshot),
     protectFromDeletion,
+    deleteCopies,
     quota: Math.min(...hosts.map(({ quota }) => quota)),
     trialPems: await createTrialCredentials(run, desired),
     copyToHosts: async () => {
@@ -141,7 +161,13 @@ export const makeRestoreSource = async (
     readBumpedContents: (bumpRevisionBy, binDir) => {
       // The binaries of a member that another tool installed need not be in one directory.
       const binaries = site.discovery && !needsRelease(hosts[0]!) ? 'installed' : { folder: binDir }
-      const toOpen = { path, bumpRevisionBy, binaries, skipHash: !snapshot.hasHash } as const
+      const toOpen = {
+        path,
+        isTemporary: true,
+        bumpRevisionBy,
+        binaries,
+        skipHash: !snapshot.hasHash,
+      } as const
       return withScratchMember(run, site, toOpen, (scratch) => Promise.resolve(scratch.contents))
     },
   }

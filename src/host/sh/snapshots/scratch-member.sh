@@ -3,11 +3,12 @@
 # Prints `ready` once etcd serves. Otherwise exits with 23 for a file error, or prints the reason and exits
 # with 21. The reason begins with `rejected:` if etcd refuses the snapshot itself.
 # Arguments: heartbeat timeout in seconds (after which everything is deleted), the directory, the snapshot,
-# etcd, etcdctl, etcdutl or '', timeout per step in seconds, restore flags, `stored` or `new`, then a command
-# prefix. That prefix runs a program unprivileged in DIRECTORY/scratch, with the snapshot as descriptor 6.
+# etcd, etcdctl, etcdutl or '', timeout per step in seconds, restore flags, the kind of snapshot, then a
+# command prefix. That prefix runs a program unprivileged in DIRECTORY/scratch, with the snapshot as fd 6.
 #
-# `stored` means an existing snapshot: it is copied, and its status and some database pages are written to the
-# file `facts`. `new` means one that this run has just verified: it is hard-linked, to save time and space.
+# A `stored` snapshot is the user's file, and is copied because its mode must not change. A `temporary` one is
+# this run's copy, and a `new` one was just taken and verified. Those two are hard-linked, to save time and
+# space. Unless the snapshot is `new`, its status and some database pages are written to the file `facts`.
 
 . lib/scratch-directory.sh
 . lib/scratch-etcd.sh
@@ -43,11 +44,10 @@ require_private "${snapshot%/*}/"
 [ -f "$snapshot" ] || fail "$snapshot is not there"
 [ -s "$snapshot" ] || fail 'rejected: the file is empty'
 create_scratch_dir "$directory" 0700
-# Require space for the restored data and the temporary etcd's WAL (128 MiB). A `stored` snapshot also needs
-# space for its copy, and a reserve for the WAL of a real member on the same disk. For a `new` snapshot, the
-# backup has already checked that reserve.
+# The plan has checked the space, but the disk may have filled since. Require space for the restored data, the
+# temporary etcd's WAL (128 MiB), and any copy.
 size=$(($(stat -L -c %s -- "$snapshot") / 1048576))
-if [ "$kind" = new ]; then needed_mib=$((size + 160)); else needed_mib=$((size * 2 + 256)); fi
+if [ "$kind" = stored ]; then needed_mib=$((size * 2 + 160)); else needed_mib=$((size + 160)); fi
 free=$(free_bytes "$directory") || exit 23
 free=$((free / 1048576))
 [ "$free" -ge "$needed_mib" ] || fail "${directory%/*} has $free MiB free, and $needed_mib MiB are needed"
@@ -57,7 +57,7 @@ free=$((free / 1048576))
   umask 022
   mkdir -m 0700 -- "$directory/scratch" && printf %s "$key_pair" | base64 -d >"$directory/scratch/pair.pem" &&
     sed '/END CERTIFICATE/q' "$directory/scratch/pair.pem" >"$directory/scratch/ca.pem" &&
-    if [ "$kind" = new ]; then chmod 0644 -- "$snapshot" && ln -- "$snapshot" "$directory/snapshot.db"
+    if [ "$kind" != stored ]; then chmod 0644 -- "$snapshot" && ln -- "$snapshot" "$directory/snapshot.db"
     else cat -- "$snapshot" >"$directory/snapshot.db"; fi
 ) || exit 23
 
@@ -71,12 +71,12 @@ run_step "$@" "$restore_tool" snapshot restore /proc/self/fd/6 $flags --data-dir
   126 | 127) fail "$(tool_error "$restore_tool" $_status <"$log_file")" ;;
   *) fail "rejected: $(tool_error "$restore_tool" $_status <"$log_file")" ;;
 esac
-if [ "$kind" = stored ]; then
+if [ "$kind" != new ]; then
   run_step "$@" "$restore_tool" --write-out=json snapshot status /proc/self/fd/6 >"$directory/facts" ||
     fail "rejected: $(tool_error "$restore_tool" $_status <"$log_file")"
   database_pages "$directory/snapshot.db" >>"$directory/facts"
-  : >"$directory/snapshot.db"
 fi
+[ "$kind" != stored ] || : >"$directory/snapshot.db"
 
 # Limit the temporary etcd to six hours, so that it ends even if this script is killed.
 start_in_background 21600 "$@" "$etcd" --data-dir=$work_dir/data --quota-backend-bytes=-1 --heartbeat-interval=10 --election-timeout=50 \
