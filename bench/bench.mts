@@ -7,12 +7,13 @@ import { dirname, join, resolve } from 'node:path'
 import { hasCommit, olderAction } from '../__tests__/e2e/support/older-action.js'
 import { labUp } from '../lab/lab.js'
 import { BUNDLE } from '../lab/runner.js'
-import { digestOfBundle } from './bundles.js'
+import { bundlesOf, digestOfBundle } from './bundles.js'
 import { type Checkpoint, openCheckpoint } from './checkpoint.js'
 import { confirmedRegressions } from './comparisons.js'
 import { measureDiagnose } from './diagnose.js'
 import { spread } from './figures.js'
 import { checkComparison, measureGrowth, measureStatusOfAll } from './fleet.js'
+import { measureLargeData } from './large-data.js'
 import { lastRelease } from './last-release.js'
 import { measureLatency } from './latency.js'
 import { machineSpecs } from './machine.js'
@@ -44,7 +45,9 @@ const main = async (): Promise<void> => {
   const hasOperations =
     [options.cases, options.changes, options.rtts, options.upgrades].flat().length > 0 || options.restore
   const other = await otherBundle(
-    hasOperations ? (options.against ?? lastRelease(import.meta.dirname)) : 'none',
+    hasOperations || options.largeDataMb.length > 0
+      ? (options.against ?? lastRelease(import.meta.dirname))
+      : 'none',
   )
   try {
     const { write, resume, ...settings } = options
@@ -54,6 +57,11 @@ const main = async (): Promise<void> => {
     }
     const checkpoint = openCheckpoint(CHECKPOINT, { ...settings, ...bundles, ...machineSpecs() }, resume)
     await checkLimits(options, checkpoint)
+    for (const mb of options.largeDataMb)
+      await checkpoint(`backup and restore of ${mb} MB`, async () => {
+        const setting = { lab: await labUp(LAB, 3), bundles: bundlesOf(other.dist), version: VERSION }
+        return measureLargeData(setting, mb, options.largeRounds)
+      }).then(console.log)
     if (!hasOperations) return
     const result = await compareOperations(options, other, load, checkpoint)
     if (!write) return

@@ -16,6 +16,8 @@ export interface BenchOptions {
   readonly upgrades: readonly UpgradeCase[]
   /** The database sizes for `diagnose`, in ascending order. */
   readonly diagnoseMb: readonly number[]
+  /** The database sizes for `backup`, `restore` and `restore-keys`. */
+  readonly largeDataMb: readonly number[]
   readonly rounds: number
   /** The rounds of an upgrade or of `diagnose` with a gigabyte or more, each of which takes minutes. */
   readonly largeRounds: number
@@ -69,6 +71,7 @@ export const readOptions = (args: readonly string[], env: Environment): BenchOpt
     diagnoseMb: isAsked('diagnose')
       ? numbers('BENCH_DIAGNOSE_MB', long ? '200 2000' : '200').toSorted((a, b) => a - b)
       : [],
+    largeDataMb: isAsked('large-data') ? numbers('BENCH_DATA_MB', long ? '120 1200' : '120') : [],
     rounds,
     largeRounds: numbers('BENCH_ROUNDS', '3')[0] ?? 0,
     comparesAll: !long,

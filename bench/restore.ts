@@ -21,7 +21,11 @@ interface Setting {
 }
 
 /** Follows etcd's guide to disaster recovery on all hosts at once, without any check before the end. */
-const restoreByHand = async (floor: Floor, addresses: readonly string[], file: string): Promise<void> => {
+export const restoreByHand = async (
+  floor: Floor,
+  addresses: readonly string[],
+  file: string,
+): Promise<void> => {
   const token = randomUUID()
   const members = addresses.map((address) => `etcd-${address}=https://${address}:2380`).join()
   const restore = (address: string): string => `set -e; cd /var/lib/etcd; mv member member.${token}
@@ -34,15 +38,15 @@ mv new/member .; rmdir new; chown -R etcd: member; systemctl start etcd`
 }
 
 /** Returns the longest time in which a client could write to neither of the first two members during `work`. */
-const gapDuring = async (lab: Lab, work: () => Promise<unknown>): Promise<number> => {
+export const gapDuring = async (lab: Lab, work: () => Promise<unknown>, everyMs = 20): Promise<number> => {
   const { 'client-cert': cert = '', 'client-key': key = '' } = await clientCertificate(lab)
   const tls = { ca: await readFile(lab.ca.certFile, 'utf8'), cert, key }
   const addresses = lab.hosts.slice(0, 2).map(({ address }) => address)
-  const writer = startWriter({ prefix: 'bench/', addresses, tls, everyMs: 20 })
+  const writer = startWriter({ prefix: 'bench/', addresses, tls, everyMs })
   // A gap counts only between two writes that succeed.
-  await sleep(200)
+  await sleep(10 * everyMs)
   await work()
-    .then(() => sleep(200))
+    .then(() => sleep(10 * everyMs))
     .finally(writer.stop)
   return Math.round((await writer.stop()).longestGap.ms)
 }

@@ -23,3 +23,8 @@ it('a long benchmark measures both kinds of upgrade with a small and a large dat
 it.each(Object.values(UPGRADES))('the measured change from %s to %s is an upgrade', (from, to) => {
   expect(lowestVersion([to, from])).toBe(from)
 })
+
+it('only a long benchmark restores the large database', () => {
+  expect([[], ['--long']].map((args) => readOptions(args, {}).largeDataMb)).toEqual([[120], [120, 1200]])
+  expect(readOptions([], { BENCH_CASES: 'restore' }).largeDataMb).toEqual([])
+})
