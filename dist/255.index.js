@@ -73,7 +73,7 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 /***/ }),
 
-/***/ 6425:
+/***/ 1848:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -5135,8 +5135,8 @@ async function* otherVotersLeaderLast(others, source, reasons) {
 	yield* leaders;
 }
 
-// EXTERNAL MODULE: ./src/plan/checks/space.ts
-var space = __webpack_require__(51075);
+// EXTERNAL MODULE: ./src/plan/checks/space.ts + 1 modules
+var space = __webpack_require__(33800);
 // EXTERNAL MODULE: ./src/plan/warnings/v2-keys.ts
 var v2_keys = __webpack_require__(29126);
 // EXTERNAL MODULE: ./src/time/live.ts
@@ -7413,8 +7413,6 @@ var checks = __webpack_require__(80575);
 var environment = __webpack_require__(42204);
 // EXTERNAL MODULE: ./src/plan/checks/issuer-change.ts
 var issuer_change = __webpack_require__(35163);
-// EXTERNAL MODULE: ./src/plan/checks/old-data-advice.ts
-var old_data_advice = __webpack_require__(14790);
 // EXTERNAL MODULE: ./src/plan/checks/plain-listeners.ts
 var plain_listeners = __webpack_require__(89757);
 // EXTERNAL MODULE: ./src/plan/differences/differences.ts
@@ -7427,6 +7425,8 @@ var plan_findings = __webpack_require__(77913);
 var other_etcds = __webpack_require__(70640);
 // EXTERNAL MODULE: ./src/plan/other-etcds/other-services.ts
 var other_services = __webpack_require__(81771);
+// EXTERNAL MODULE: ./src/plan/stages/bootstrap.ts
+var stages_bootstrap = __webpack_require__(54533);
 // EXTERNAL MODULE: ./src/etcd/drop-in/drop-in.ts + 3 modules
 var drop_in = __webpack_require__(2674);
 // EXTERNAL MODULE: ./src/etcd/unit/foreign-start.ts
@@ -7603,6 +7603,72 @@ const releaseChangeFindings = ({ desired, observed: { hosts } }, host, snapshot)
 	}));
 };
 
+;// CONCATENATED MODULE: ./src/plan/restore/space.ts
+
+
+
+
+
+
+
+
+const temporaryCopies = ({ stateDir: fact }, size) => ({
+	file: { path: cluster_paths/* SCRATCH_PARENT */.OR, fact, bytes: size, why: 'it holds a copy of the snapshot' },
+	etcd: { path: cluster_paths/* SCRATCH_PARENT */.OR, fact, bytes: (0,cluster_sizes/* spaceForScratch */.kM)(size), why: 'a temporary etcd opens it' },
+});
+const shortagesOn = ({ desired, observed }, member, copies, tasks = []) => (0,space/* shortages */.JM)({
+	desired: (0,cluster_desired/* desiredFor */.ER)(desired, member),
+	observed,
+	host: (0,state_hosts/* hostOf */.w4)(observed, member),
+	tasks: new Set(tasks),
+	copies,
+}, 'free up space there');
+const restoreSpaceFindings = (situation, member, { size }, installsRelease) => {
+	const { layout, snapshot, members } = (0,cluster_desired/* desiredFor */.ER)(situation.desired, member);
+	const host = (0,state_hosts/* hostOf */.w4)(situation.observed, member);
+	const isFirst = member.name === members[0].name;
+	// The new data of an interrupted restore is deleted first, so it counts as free.
+	const leftoverBytes = situation.hostFacts.find((facts) => facts.member === member.name)?.leftoverBytes ?? 0;
+	const why = 'the new data is built beside the old';
+	const walDir = host.walDir ? { path: (0,cluster_paths/* walDirFlag */.iE)(layout), fact: host.walDir } : undefined;
+	const dataDir = { path: layout.dataDir, fact: host.dataDir };
+	const newData = [
+		{ ...dataDir, bytes: size - leftoverBytes, why },
+		{ ...(walDir ?? dataDir), bytes: (0,cluster_sizes/* spaceForScratch */.kM)(0), why },
+	];
+	const { file, etcd } = temporaryCopies(host, size);
+	// The old cluster may already be stopped, so only a disk that would really fill blocks its continuation.
+	const isResumed = (0,old_cluster/* uncommittedRestore */.On)(situation) !== undefined;
+	const check = (...steps) => shortagesOn(situation, member, { steps, dbSize: size, mayUseReserve: isResumed }, (0,plan_findings/* when */.z)(installsRelease, 'install'));
+	const findings = check([file, ...newData], isFirst ? [file, etcd] : []);
+	if (findings.length > 0 || !isFirst || isResumed || snapshot.when === 'never')
+		return findings;
+	const bytes = (0,cluster_sizes/* spaceForSnapshot */.QR)(size, snapshot.verify);
+	const backup = { path: snapshot.dir, fact: host.snapshotDir, bytes, why: 'the restore ends with a backup' };
+	return check([...newData, backup]).map((finding) => ({
+		...finding,
+		next: `set snapshot to never to skip that backup, or ${finding.next}`,
+	}));
+};
+const databaseOf = ({ cluster }, name) => cluster?.statuses?.find(({ member }) => member === name)?.dbSize ?? 0;
+const openSnapshotSpaceFindings = (desired, observed, member, { size }, installsRelease) => {
+	const { file, etcd } = temporaryCopies((0,state_hosts/* hostOf */.w4)(observed, member), size);
+	const copies = { steps: [[file, etcd]], dbSize: databaseOf(observed, member.name) };
+	const findings = shortagesOn({ desired, observed }, member, copies, (0,plan_findings/* when */.z)(installsRelease, 'install'));
+	return (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(member.name), findings);
+};
+const addedKeysSpaceFindings = (desired, observed, bytes, opened) => desired.members.flatMap((member) => {
+	const host = observed.hosts.find((one) => one.member === member.name);
+	if (host === undefined || bytes === 0)
+		return [];
+	const path = (0,cluster_desired/* desiredFor */.ER)(desired, member).layout.dataDir;
+	const keys = { path, fact: host.dataDir, bytes, why: 'the keys enlarge the database' };
+	const { file, etcd } = temporaryCopies(host, opened.size);
+	const steps = [host.member === opened.member ? [file, etcd, keys] : [keys]];
+	const findings = shortagesOn({ desired, observed }, member, { steps, dbSize: 0, mayUseReserve: true });
+	return (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(host.member), findings);
+});
+
 ;// CONCATENATED MODULE: ./src/plan/restore/hosts.ts
 
 
@@ -7733,12 +7799,18 @@ const restoreHostFindings = (situation, snapshot, now) => {
 			tasks: new Set(['restore', ...(0,plan_findings/* when */.z)(getsOtherRelease(member), 'install')]),
 		}),
 		...releaseChangeFindings(situation, (0,state_hosts/* hostOf */.w4)(observed, member), snapshot),
-		...restoreSpaceFindings(situation, member, snapshot),
 	];
+	const withBudget = (member) => {
+		const installsRelease = (0,stages_bootstrap/* needsRelease */.Do)(planRestoredHost(situation, member, now));
+		const shortages = restoreSpaceFindings(situation, member, snapshot, installsRelease);
+		// The other checks know only a part of what the restore writes, so their figures would be too low.
+		const others = checkStayingMember(member).filter(({ kind }) => kind !== 'no-space' || shortages.length === 0);
+		return [...others, ...shortages];
+	};
 	return [
 		...(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(member.name), [
 			...restoreDirectoryFindings(situation, member),
-			...(desired.members.includes(member) ? checkStayingMember(member) : []),
+			...(desired.members.includes(member) ? withBudget(member) : []),
 		])),
 		...(0,bootstrap/* reachabilityFindings */.ei)(desired.members, observed),
 	];
@@ -7824,23 +7896,6 @@ const adoptedRestoreFindings = ({ desired, observed }, member, now) => {
 			next: 'renew it first',
 		}),
 	];
-};
-const restoreSpaceFindings = ({ desired, observed, hostFacts }, member, { size }) => {
-	const [layout, host] = [(0,cluster_desired/* layoutOf */.aH)(desired, member), (0,state_hosts/* hostOf */.w4)(observed, member)];
-	const { dataDir, walDir, stateDir } = host;
-	// The new data of an interrupted restore is deleted first, so it counts as free.
-	const leftoverBytes = hostFacts.find((facts) => facts.member === member.name)?.leftoverBytes ?? 0;
-	const copyBytes = dataDir.mount?.device === stateDir?.mount?.device ? size : 0;
-	// `spaceForScratch(0)` is the space for one WAL. The old member needs its own until it stops.
-	const walBytes = 2 * (0,cluster_sizes/* spaceForScratch */.kM)(0);
-	return [
-		{ path: layout.dataDir, free: dataDir.availableBytes + leftoverBytes, need: size + copyBytes + walBytes },
-		{ path: (0,cluster_paths/* walDirFlag */.iE)(layout), free: walDir?.availableBytes ?? Infinity, need: walBytes },
-	].flatMap(({ path, free, need }) => (0,plan_findings/* when */.z)(free < need, {
-		kind: 'no-space',
-		problem: `${path} has ${(0,cluster_sizes/* inMebibytes */.Ko)(free)} free, and ${(0,cluster_sizes/* inMebibytes */.Ko)(need)} are needed for the new data beside the old`,
-		next: `free up space there${(0,old_data_advice/* oldDataAdvice */.s)(host, layout, path === layout.dataDir ? dataDir : walDir)}`,
-	}));
 };
 
 // EXTERNAL MODULE: external "node:http2"
@@ -12065,7 +12120,20 @@ const surveyPrefixes = async ({ snapshot, cluster }, prefixes, { overwrite, leas
 
 // EXTERNAL MODULE: ./src/plan/guards/unfinished-restore.ts
 var unfinished_restore = __webpack_require__(87514);
+;// CONCATENATED MODULE: ./src/plan/restore/binaries.ts
+
+
+
+const chooseBinariesForSnapshot = ({ release }, observed, member, snapshot) => {
+	const runningVersion = observed.cluster?.statuses?.find((status) => status.member === member)?.version ?? '';
+	const isRefused = (0,cluster_version/* compareMinors */.I2)(runningVersion, '3.6.0') >= 0 && (0,cluster_version/* compareMinors */.I2)(`${snapshot.minor}.0`, runningVersion) > 0;
+	const version = [release.version, snapshot.release, upgrade_rules/* BEST_PATCH */.Gd[snapshot.minor] ?? ''].find((candidate) => (0,cluster_version/* minorOf */.Hs)(candidate) === snapshot.minor);
+	return isRefused && version ? { machine: (0,state_hosts/* hostOf */.w4)(observed, { name: member }).machine, version } : 'installed';
+};
+
 ;// CONCATENATED MODULE: ./src/plan/restore/keys.ts
+
+
 
 
 
@@ -12101,6 +12169,10 @@ const refusalOfWrites = (desired, observed) => {
 	];
 	return (0,blocked/* blockedIfAny */.mV)(REFUSED, findings);
 };
+const refusalToOpenSnapshot = (desired, observed, member, snapshot) => {
+	const installsRelease = chooseBinariesForSnapshot(desired, observed, member.name, snapshot) !== 'installed';
+	return (0,blocked/* blockedIfAny */.mV)(REFUSED, openSnapshotSpaceFindings(desired, observed, member, snapshot, installsRelease));
+};
 const NOTHING_IN_LATEST = 'no key comes back: if a backup has run since the mistake, pause the backups, and set restore-from to a time before it (the snapshots operation lists them)';
 const planRestoreKeys = (desired, observed, comparison) => {
 	const { member, snapshot, unresolvedLines, surveys } = comparison;
@@ -12108,10 +12180,13 @@ const planRestoreKeys = (desired, observed, comparison) => {
 	const overwrite = desired.restore?.overwrite === true;
 	const emptyPrefixes = surveys.filter(hasNoKeysInSnapshot);
 	const noKeys = (0,plan_findings/* when */.z)(emptyPrefixes.length > 0, emptyPrefixesFinding(emptyPrefixes));
+	// A value that is slightly larger than a page takes two.
+	const addedBytes = 2 * surveys.reduce((sum, { bytes, writes }) => sum + bytes + ROW_BYTES * writes.size, 0);
 	const findings = [
 		...unresolvedLines.map(ambiguousLineFinding),
 		...(emptyPrefixes.length === surveys.length ? noKeys : []),
-		...keysOverQuotaFindings(observed, surveys),
+		...keysOverQuotaFindings(observed, addedBytes),
+		...addedKeysSpaceFindings(desired, observed, addedBytes, { member, size: snapshot.size }),
 	];
 	if (findings.length > 0)
 		return (0,blocked/* blocked */.Z5)(REFUSED, { findings });
@@ -12175,21 +12250,17 @@ const emptyPrefixesFinding = (surveys) => ({
 	next: 'check the prefix, or set restore-from to a time before the keys were deleted',
 });
 const ROW_BYTES = 80;
-const keysOverQuotaFindings = (observed, surveys) => {
-	// A value that is slightly larger than a page takes two.
-	const neededBytes = 2 * surveys.reduce((sum, { bytes, writes }) => sum + bytes + ROW_BYTES * writes.size, 0);
-	return (observed.cluster?.statuses ?? []).flatMap(({ member, dbSize = 0 }) => {
-		const quota = (0,risks/* quotaOfMember */.i)(observed, member);
-		if (neededBytes === 0 || dbSize + neededBytes < quota)
-			return [];
-		return {
-			kind: 'keys-exceed-quota',
-			about: (0,plan_plan/* aboutMembers */.zp)(member),
-			problem: `the keys need up to ${(0,cluster_sizes/* inMebibytes */.Ko)(neededBytes)}, and its database has ${(0,cluster_sizes/* inMebibytes */.Ko)(dbSize)} of its quota of ${(0,cluster_sizes/* inMebibytes */.Ko)(quota)}`,
-			next: 'run the defrag operation, raise --quota-backend-bytes in etcd-args, or restore fewer keys',
-		};
-	});
-};
+const keysOverQuotaFindings = (observed, neededBytes) => (observed.cluster?.statuses ?? []).flatMap(({ member, dbSize = 0 }) => {
+	const quota = (0,risks/* quotaOfMember */.i)(observed, member);
+	if (neededBytes === 0 || dbSize + neededBytes < quota)
+		return [];
+	return {
+		kind: 'keys-exceed-quota',
+		about: (0,plan_plan/* aboutMembers */.zp)(member),
+		problem: `the keys need up to ${(0,cluster_sizes/* inMebibytes */.Ko)(neededBytes)}, and its database has ${(0,cluster_sizes/* inMebibytes */.Ko)(dbSize)} of its quota of ${(0,cluster_sizes/* inMebibytes */.Ko)(quota)}`,
+		next: 'run the defrag operation, raise --quota-backend-bytes in etcd-args, or restore fewer keys',
+	};
+});
 const MAX_GROUPS = 10;
 const groupForDisplay = (surveys) => surveys.slice(0, MAX_GROUPS).map((survey, at) => (at < MAX_GROUPS - 1 ? [survey] : surveys.slice(at)));
 const describeKeysToWrite = (group, overwrite) => {
@@ -12210,17 +12281,6 @@ const leasedKeyNotes = (surveys) => [
 	...keySamplesInState(surveys, 'leased').map((keys) => `keys with a lease, such as locks and leader keys, are not restored unless restore-leases is keep: ${keys}`),
 	...keySamplesInState(surveys, 'expired').map((keys) => `keys whose lease has ended are not restored: ${keys}`),
 ];
-
-;// CONCATENATED MODULE: ./src/plan/restore/binaries.ts
-
-
-
-const chooseBinariesForSnapshot = ({ release }, observed, member, snapshot) => {
-	const runningVersion = observed.cluster?.statuses?.find((status) => status.member === member)?.version ?? '';
-	const isRefused = (0,cluster_version/* compareMinors */.I2)(runningVersion, '3.6.0') >= 0 && (0,cluster_version/* compareMinors */.I2)(`${snapshot.minor}.0`, runningVersion) > 0;
-	const version = [release.version, snapshot.release, upgrade_rules/* BEST_PATCH */.Gd[snapshot.minor] ?? ''].find((candidate) => (0,cluster_version/* minorOf */.Hs)(candidate) === snapshot.minor);
-	return isRefused && version ? { machine: (0,state_hosts/* hostOf */.w4)(observed, { name: member }).machine, version } : 'installed';
-};
 
 ;// CONCATENATED MODULE: ./src/run/restore/scratch.ts
 // Opens a snapshot in a scratch member: a temporary etcd on a host, outside the cluster.
@@ -12560,6 +12620,9 @@ const restoreKeys = async (initialRun) => {
 		});
 		const observation = { run, sites, cleanupSites, observed };
 		const target = chooseHostForKeyRestore(observation, source.snapshot);
+		const lackOfSpace = refusalToOpenSnapshot(desired, observed, target.member, source.snapshot);
+		if (lackOfSpace)
+			await showPlan(run, observed, lackOfSpace);
 		await withOpenSnapshot(observation, target, source, (scratch) => planAndWriteKeys(observation, target, source.snapshot, scratch)).catch((error) => {
 			throw run.progress.plan === undefined ? (0,apply_context/* withState */.Q2)(error, src_failure/* NOTHING_CHANGED */.Dh) : error;
 		});
@@ -12570,8 +12633,11 @@ const chooseHostForKeyRestore = ({ run, sites, observed }, snapshot) => {
 		member,
 		site: sites.find((site) => site.member === member.name),
 	}));
-	const usable = candidates.filter(({ site }) => (0,as_member/* canQuery */.Nt)(site));
-	return usable.find(({ member }) => member.name === snapshot.member) ?? usable[0] ?? candidates[0];
+	const usable = candidates
+		.filter(({ site }) => (0,as_member/* canQuery */.Nt)(site))
+		.toSorted((a, b) => Number(b.member.name === snapshot.member) - Number(a.member.name === snapshot.member));
+	const hasSpace = ({ member }) => !refusalToOpenSnapshot(run.inputs.desired, observed, member, snapshot);
+	return usable.find(hasSpace) ?? usable[0] ?? candidates[0];
 };
 const withOpenSnapshot = ({ run, observed }, { site }, source, work) => {
 	const { snapshot } = source;
@@ -13187,8 +13253,6 @@ const clientCounter = () => {
 var offline_data = __webpack_require__(21356);
 // EXTERNAL MODULE: ./src/pki/authority.ts
 var pki_authority = __webpack_require__(3133);
-// EXTERNAL MODULE: ./src/plan/stages/bootstrap.ts
-var stages_bootstrap = __webpack_require__(54533);
 ;// CONCATENATED MODULE: ./src/run/restore/test-snapshot.ts
 
 
@@ -13579,4 +13643,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'fc9d094b5e7ae8dc80bf39c8aeb9cac308912dafb5d21b52da2a19b80a9d4b34') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '23216ee37440285ed5388d897249a03ad006bbc7a8b5a28b7ff3f7e8f5ab1cd4') throw new Error('etcd-deploy was updated during this run; run it again');

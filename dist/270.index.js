@@ -1079,6 +1079,7 @@ const clusterNamed = (id) => id === undefined || id === '' ? 'a cluster of unkno
 /* harmony export */   Kw: function() { return /* binding */ hasForeignDirectories; },
 /* harmony export */   Mq: function() { return /* binding */ SCRATCH_DIR_PREFIX; },
 /* harmony export */   NU: function() { return /* binding */ effectiveWalDir; },
+/* harmony export */   OR: function() { return /* binding */ SCRATCH_PARENT; },
 /* harmony export */   OX: function() { return /* binding */ SERVICE_NAME; },
 /* harmony export */   Ou: function() { return /* binding */ toolPath; },
 /* harmony export */   Pc: function() { return /* binding */ dataDirOnHost; },
@@ -1104,6 +1105,7 @@ const clusterNamed = (id) => id === undefined || id === '' ? 'a cluster of unkno
 const UNIT_DIR = '/etc/systemd/system';
 const UNIT_HEADING = '# Written by etcd-deploy, which replaces changes made here: change its inputs instead.';
 const STATE_DIR = '/var/lib/etcd-deploy';
+const SCRATCH_PARENT = '/var/lib';
 const RELEASE_STORE = '.etcd';
 const SERVICE_NAME = /^[A-Za-z0-9][A-Za-z0-9_.-]{0,199}$/;
 const unitName = ({ serviceName }) => `${serviceName}.service`;
@@ -14993,7 +14995,6 @@ const runScript = async (session, script) => {
 
 const HEARTBEAT_MS = 15_000;
 const HEARTBEAT_TIMEOUT_S = String((4 * HEARTBEAT_MS) / 1000);
-const SCRATCH_PARENT = '/var/lib';
 const newScratchPath = (parent) => `${parent}/.etcd-deploy-scratch-${(0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.randomBytes)(8).toString('hex')}`;
 const whileScriptRuns = async (session, { args = [], stdin: firstLine, ...command }, work, explain = explainForRestore) => {
 	const stdin = new node_stream__WEBPACK_IMPORTED_MODULE_1__.Readable({ read: () => { } });
@@ -15045,7 +15046,7 @@ const withTempDir = (session, { parent, mode, markerDir = '' }, work) => {
 	const command = { script: _scripts_js__WEBPACK_IMPORTED_MODULE_9__.sh['scratch-directory'], args: [dir, mode, markerDir], timeoutMs: 60_000 };
 	return whileScriptRuns(session, { label: 'create a temporary directory', ...command }, () => work(dir));
 };
-const withScratchDir = (session, work, parent = SCRATCH_PARENT) => withTempDir(session, { parent, mode: '0700' }, work);
+const withScratchDir = (session, work, parent = _cluster_paths_js__WEBPACK_IMPORTED_MODULE_3__/* .SCRATCH_PARENT */ .OR) => withTempDir(session, { parent, mode: '0700' }, work);
 const withScratchRelease = async (session, { markerDir = _temporary_js__WEBPACK_IMPORTED_MODULE_10__/* .MARKER_DIR */ .$, ...release }, work) => {
 	const label = `look for ${release.binDir}`;
 	const command = { label, script: _scripts_js__WEBPACK_IMPORTED_MODULE_9__.sh['nearest-directory'], args: [release.binDir], timeoutMs: 15_000 };
@@ -15097,7 +15098,7 @@ const scratchCommands = ({ path, clientTools: { process, programs }, tlsPair, bu
 	return { command, client: [...prefix, etcdctl, ...CONNECTION_FLAGS] };
 };
 const withScratchEtcd = (session, request, work) => {
-	const dir = newScratchPath(SCRATCH_PARENT);
+	const dir = newScratchPath(_cluster_paths_js__WEBPACK_IMPORTED_MODULE_3__/* .SCRATCH_PARENT */ .OR);
 	const kind = request.isTemporary ? 'temporary' : 'stored';
 	const { command, client } = scratchCommands(request, { dir, kind, stepS: STEP_TIMEOUT_S });
 	return whileScriptRuns(session, command, async () => {
@@ -26378,38 +26379,83 @@ const giveToRootAdvice = (path) => `run ${(0,_advised_command_js__WEBPACK_IMPORT
 
 /***/ }),
 
-/***/ 51075:
+/***/ 33800:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   No: function() { return /* binding */ noexecCheck; },
-/* harmony export */   TA: function() { return /* binding */ storageNotes; },
-/* harmony export */   U8: function() { return /* binding */ snapshotMountCheck; },
-/* harmony export */   id: function() { return /* binding */ reserveBesideSnapshots; },
-/* harmony export */   yX: function() { return /* binding */ mountCheck; },
-/* harmony export */   zk: function() { return /* binding */ spaceCheck; }
-/* harmony export */ });
-/* unused harmony export spaceNeeds */
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(9568);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
-/* harmony import */ var _old_data_advice_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14790);
-/* harmony import */ var _unmounted_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(95064);
 
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  yX: function() { return /* binding */ mountCheck; },
+  No: function() { return /* binding */ noexecCheck; },
+  id: function() { return /* binding */ reserveBesideSnapshots; },
+  JM: function() { return /* binding */ shortages; },
+  U8: function() { return /* binding */ snapshotMountCheck; },
+  zk: function() { return /* binding */ spaceCheck; },
+  TA: function() { return /* binding */ storageNotes; }
+});
 
+// UNUSED EXPORTS: spaceNeeds
 
-
-
+// EXTERNAL MODULE: ./src/advised-command.ts
+var advised_command = __webpack_require__(81367);
+// EXTERNAL MODULE: ./src/cluster/sizes.ts
+var sizes = __webpack_require__(49024);
+// EXTERNAL MODULE: ./src/message.ts
+var message = __webpack_require__(9568);
+// EXTERNAL MODULE: ./src/plan/findings.ts
+var findings = __webpack_require__(77913);
+;// CONCATENATED MODULE: ./src/plan/checks/copies.ts
 
 const MIB = 1024 * 1024;
-const RELEASE_BYTES = 200 * MIB;
+const MARGIN_BYTES = 64 * MIB;
+const sharesFileSystem = (a, b) => !a.mount || !b.mount || a.mount.device === b.mount.device;
+const reserveIn = (fact, { dataDir, walDir }, { dbSize, mayUseReserve }) => {
+	const memberDir = [dataDir, walDir].find((dir) => dir && sharesFileSystem(dir, fact));
+	if (memberDir === undefined)
+		return MARGIN_BYTES;
+	return mayUseReserve ? sizes/* WAL_AT_START */.mJ : (0,sizes/* memberReserve */.X1)(memberDir === dataDir ? dbSize : 0, memberDir);
+};
+const totalBytes = (needs) => needs.reduce((sum, { bytes }) => sum + bytes, 0);
+const needsOfCopies = (host, copies, memberNeeds) => {
+	const steps = copies.steps.map((step) => step.filter((copy) => copy.fact !== undefined));
+	const deviceOf = ({ fact }) => (fact.mount ?? host.dataDir.mount)?.device ?? '';
+	return [...new Set(steps.flat().map(deviceOf))].map((device) => {
+		const fullest = steps
+			.map((step) => step.filter((copy) => deviceOf(copy) === device))
+			.filter(({ length }) => length > 0)
+			.reduce((most, step) => (totalBytes(step) > totalBytes(most) ? step : most));
+		const { path, fact } = fullest.reduce((least, copy) => copy.fact.availableBytes < least.fact.availableBytes ? copy : least);
+		const reserve = reserveIn(fact, host, copies);
+		const counted = memberNeeds.filter((need) => fact.mount && need.fact.mount?.device === fact.mount.device);
+		const contents = [...new Set(fullest.map(({ why }) => why))].join(', ');
+		return {
+			path,
+			fact,
+			bytes: totalBytes(fullest) + Math.max(0, reserve - totalBytes(counted)),
+			why: `${contents}, and ${Math.ceil(reserve / MIB)} MiB must stay free`,
+		};
+	});
+};
+
+// EXTERNAL MODULE: ./src/plan/checks/old-data-advice.ts
+var old_data_advice = __webpack_require__(14790);
+// EXTERNAL MODULE: ./src/plan/checks/unmounted.ts
+var unmounted = __webpack_require__(95064);
+;// CONCATENATED MODULE: ./src/plan/checks/space.ts
+
+
+
+
+
+
+
+const space_MIB = 1024 * 1024;
+const RELEASE_BYTES = 200 * space_MIB;
 const MAX_RELEASES = 2;
-const NEW_DATA_BYTES = 512 * MIB;
-const NEW_WAL_BYTES = 320 * MIB;
-const SMALL_FILES_BYTES = MIB;
+const NEW_DATA_BYTES = 512 * space_MIB;
+const NEW_WAL_BYTES = 320 * space_MIB;
+const SMALL_FILES_BYTES = space_MIB;
 const KEY_PAIR_BYTES = 64 * 1024;
-const SNAPSHOT_MARGIN_BYTES = 64 * MIB;
 const MIN_FREE_INODES = 16;
 const START_REASON = 'at each start etcd allocates two segments of its log, 64 MB each, before it serves';
 const spaceNeeds = (planned) => {
@@ -26440,29 +26486,21 @@ const spaceNeeds = (planned) => {
 		...need('the directory for temporary files', host.tempDir, hasTask('bootstrap', 'restart', 'renew', 'install'), smallBytes),
 		...need("the action's state directory", host.stateDir, hasTask('bootstrap', 'restart'), smallBytes),
 		...memberNeeds,
-		...snapshotNeeds(planned, memberNeeds),
+		...needsOfCopies(host, planned.copies ?? snapshotCopies(planned), memberNeeds).map((copy) => ({
+			...copy,
+			inodes: 2,
+			isCopy: true,
+		})),
 	];
 };
-const reserveBesideSnapshots = ({ snapshotDir, dataDir, walDir }, dbSize) => {
-	const device = snapshotDir?.mount?.device;
-	const isShared = ({ mount }) => !device || !mount || mount.device === device;
-	if (isShared(dataDir))
-		return (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .memberReserve */ .X1)(dbSize, dataDir);
-	return walDir && isShared(walDir) ? (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .memberReserve */ .X1)(0, walDir) : SNAPSHOT_MARGIN_BYTES;
-};
-const snapshotNeeds = (planned, memberNeeds) => {
+const reserveBesideSnapshots = (host, dbSize) => reserveIn(host.snapshotDir ?? host.dataDir, host, { dbSize });
+const snapshotCopies = (planned) => {
 	const { desired, host, snapshotDbSize: dbSize, rollingRestarts = 1 } = planned;
+	if (dbSize === undefined)
+		return { steps: [], dbSize: 0 };
 	const { dir: path, verify } = desired.snapshot;
-	const fact = host.snapshotDir;
-	if (fact === undefined || dbSize === undefined)
-		return [];
-	const reserve = reserveBesideSnapshots(host, dbSize);
-	const counted = memberNeeds
-		.filter((need) => fact.mount !== undefined && need.fact.mount?.device === fact.mount.device)
-		.reduce((sum, need) => sum + need.bytes, 0);
-	const bytes = (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .spaceForSnapshot */ .QR)(dbSize, verify) + dbSize * (rollingRestarts - 1) + Math.max(0, reserve - counted);
-	const why = `${whySnapshotNeedsSpace(planned)}, and ${Math.ceil(reserve / MIB)} MiB must stay free`;
-	return [{ path, fact, bytes, inodes: 2, why }];
+	const bytes = (0,sizes/* spaceForSnapshot */.QR)(dbSize, verify) + dbSize * (rollingRestarts - 1);
+	return { steps: [[{ path, fact: host.snapshotDir, bytes, why: whySnapshotNeedsSpace(planned) }]], dbSize };
 };
 const whySnapshotNeedsSpace = ({ tasks, desired: { snapshot }, rollingRestarts = 1 }) => {
 	const taken = rollingRestarts > 1 ? 'before each minor' : 'before the first restart';
@@ -26471,11 +26509,11 @@ const whySnapshotNeedsSpace = ({ tasks, desired: { snapshot }, rollingRestarts =
 };
 const dataAndWalBytes = ({ host, tasks }) => {
 	if (tasks.has('restart') || tasks.has('start'))
-		return { data: _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .DATA_AT_START */ .Yv, wal: _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .WAL_AT_START */ .mJ };
+		return { data: sizes/* DATA_AT_START */.Yv, wal: sizes/* WAL_AT_START */.mJ };
 	if (!tasks.has('bootstrap') || (host.hasMemberData && host.process !== undefined))
 		return { data: 0, wal: 0 };
 	if (host.hasMemberData)
-		return { data: _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .DATA_AT_START */ .Yv, wal: _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .WAL_AT_START */ .mJ };
+		return { data: sizes/* DATA_AT_START */.Yv, wal: sizes/* WAL_AT_START */.mJ };
 	// NEW_DATA_BYTES includes the WAL, unless that has its own directory.
 	return { data: NEW_DATA_BYTES, wal: host.walDir === undefined ? 0 : NEW_WAL_BYTES };
 };
@@ -26492,17 +26530,18 @@ const spaceCheck = {
 		'move-or-rewrite-data',
 	],
 	find: (planned) => {
-		const needs = spaceNeeds(planned);
+		const unwritable = spaceNeeds(planned).filter(({ fact }) => !fact.writable);
 		const down = planned.host.service.activeState !== 'active' && planned.tasks.has('restart') ? { down: true } : {};
-		return [
-			...needs.filter(({ fact }) => !fact.writable).map((need) => unwritableFinding(planned.desired, need)),
-			...byFileSystem(needs.filter(({ fact }) => fact.writable)).flatMap((group) => {
-				const advice = (0,_old_data_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .oldDataAdvice */ .s)(planned.host, planned.desired.layout, group[0].fact);
-				return shortageFindings(group).map((finding) => ({ ...finding, next: `${finding.next}${advice}` }));
-			}),
-		].map((finding) => ({ ...finding, ...down }));
+		return [...unwritable.map((need) => unwritableFinding(planned.desired, need)), ...shortages(planned)].map((finding) => ({ ...finding, ...down }));
 	},
 };
+const shortages = (planned, next) => byFileSystem(spaceNeeds(planned).filter(({ fact }) => fact.writable)).flatMap((group) => {
+	const advice = (0,old_data_advice/* oldDataAdvice */.s)(planned.host, planned.desired.layout, group[0].fact);
+	return shortageFindings(group).map((finding) => ({
+		...finding,
+		next: `${next ?? finding.next}${advice}`,
+	}));
+});
 const unwritableFinding = ({ layout, snapshot }, { path }) => {
 	const inputs = new Map([
 		[layout.caDir, 'ca-dir'],
@@ -26531,8 +26570,10 @@ const byFileSystem = (needs) => {
 };
 const shortageFindings = (needs) => {
 	const all = totalNeed(needs);
-	// Directories are reported together only if each would fit by itself.
-	const tooLarge = needs.filter((need) => isShort(totalNeed([need])));
+	// Directories are reported together only if each would fit by itself, or if they get a copy.
+	const tooLarge = needs.some(({ isCopy }) => isCopy)
+		? []
+		: needs.filter((need) => isShort(totalNeed([need])));
 	return tooLarge.length > 0
 		? tooLarge.flatMap((need) => bytesOrInodesFindings(totalNeed([need])))
 		: isShort(all)
@@ -26544,7 +26585,7 @@ const totalNeed = (needs) => {
 	const inodes = needs.reduce((sum, need) => sum + need.inodes, 0);
 	const why = [...new Set(needs.map((need) => need.why).filter((reason) => reason !== ''))].join('; ');
 	const free = needs.reduce((least, { fact }) => (fact.availableBytes < least.availableBytes ? fact : least), needs[0].fact);
-	return { paths: needs.map(({ path }) => path), bytes, inodes, why, free };
+	return { paths: [...new Set(needs.map(({ path }) => path))], bytes, inodes, why, free };
 };
 const isShort = ({ bytes, inodes, free }) => free.availableBytes < bytes || (free.availableInodes ?? Infinity) < inodes;
 const bytesOrInodesFindings = ({ paths, bytes, inodes, why, free }) => {
@@ -26564,35 +26605,35 @@ const bytesOrInodesFindings = ({ paths, bytes, inodes, why, free }) => {
 		{
 			kind: 'no-inodes',
 			problem: `${has} ${free.availableInodes} inodes free, and ${inodes} are needed${because}`,
-			next: `delete files there that nobody needs (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `df -i`}), or choose another directory`,
+			next: `delete files there that nobody needs (${(0,advised_command/* shell */.vf) `df -i`}), or choose another directory`,
 		},
 	];
 };
-const formatAmounts = (left, needed) => needed < MIB
+const formatAmounts = (left, needed) => needed < space_MIB
 	? [`${left} bytes`, `${needed} bytes`]
-	: [`${Math.floor(left / MIB)} MiB`, `${Math.ceil(needed / MIB)} MiB`];
+	: [`${Math.floor(left / space_MIB)} MiB`, `${Math.ceil(needed / space_MIB)} MiB`];
 const joinWithAnd = (paths) => `${paths.slice(0, -1).join(', ')} and ${paths.at(-1) ?? ''}`;
 const noexecCheck = {
 	name: 'bin-dir can be executed from',
 	blocks: ['bootstrap', 'restart', 'start', 'install'],
-	find: ({ desired: { layout }, host: { binDir } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(binDir.mount?.noexec, {
+	find: ({ desired: { layout }, host: { binDir } }) => (0,findings/* when */.z)(binDir.mount?.noexec, {
 		kind: 'noexec',
 		problem: `${layout.binDir} is on a file system that is mounted noexec (${binDir.mount?.point}), and no binary can be started there`,
-		next: `mount it without noexec, now (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `mount -o remount,exec ${binDir.mount?.point ?? ''}`}) and in /etc/fstab, or choose another bin-dir`,
+		next: `mount it without noexec, now (${(0,advised_command/* shell */.vf) `mount -o remount,exec ${binDir.mount?.point ?? ''}`}) and in /etc/fstab, or choose another bin-dir`,
 	}),
 };
 const mountCheck = {
 	name: 'disks are mounted',
 	blocks: ['bootstrap', 'start'],
 	find: (planned) => [
-		...(planned.host.unmounted ?? []).map((point) => (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_2__/* .unmountedDataDiskFinding */ .k)(point, "the member's data")),
+		...(planned.host.unmounted ?? []).map((point) => (0,unmounted/* unmountedDataDiskFinding */.k)(point, "the member's data")),
 		...(createsMember(planned) ? inMemoryFindings(planned) : []),
 	],
 };
 const createsMember = ({ desired, host, tasks }) => tasks.has('bootstrap') &&
 	!host.hasMemberData &&
 	!(desired.operation === 'restore' && host.service.unit !== undefined);
-const inMemoryFindings = ({ desired: { layout }, host }) => memberStorage(host, layout).flatMap(({ input, path, mount }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(IN_MEMORY.test(mount.type), {
+const inMemoryFindings = ({ desired: { layout }, host }) => memberStorage(host, layout).flatMap(({ input, path, mount }) => (0,findings/* when */.z)(IN_MEMORY.test(mount.type), {
 	kind: 'lost-at-boot',
 	problem: `${path} is on ${mount.type} (${mount.point}), in memory, so a reboot would erase the member's data`,
 	next: `mount a disk there and add it to /etc/fstab, or set ${input} to a directory on a disk`,
@@ -26600,7 +26641,7 @@ const inMemoryFindings = ({ desired: { layout }, host }) => memberStorage(host, 
 const snapshotMountCheck = {
 	name: 'the disk for snapshots is mounted',
 	blocks: spaceCheck.blocks,
-	find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotDbSize }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(point !== '' && snapshotDbSize !== undefined, (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_2__/* .unmountedDiskFinding */ .Q)(point, ', or choose another snapshot-dir')),
+	find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotDbSize }) => (0,findings/* when */.z)(point !== '' && snapshotDbSize !== undefined, (0,unmounted/* unmountedDiskFinding */.Q)(point, ', or choose another snapshot-dir')),
 };
 const IN_MEMORY = /^(?:tmpfs|ramfs)$/;
 const OVER_NETWORK = /^(?:nfs\d?|cifs|smb\d?|smbfs|9p|ceph|afs|lustre|glusterfs|gfs2|ocfs2|fuse\.(?:glusterfs|ceph|sshfs|s3fs|rclone))$/;
@@ -26609,10 +26650,10 @@ const memberStorage = (host, { dataDir, walDir }) => [
 	{ input: 'wal-dir', path: walDir, mount: host.walDir?.mount },
 ].flatMap(({ mount, ...directory }) => (mount ? { ...directory, mount } : []));
 const storageNotes = (host, paths) => memberStorage(host, paths).flatMap(({ path, mount }) => {
-	const note = (text) => (0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .ofMember */ .mB)(host.member, `${path} is on ${mount.type}${text}`);
+	const note = (text) => (0,message/* ofMember */.mB)(host.member, `${path} is on ${mount.type}${text}`);
 	if (IN_MEMORY.test(mount.type))
 		return [note(", in memory: the member's data is lost when the host restarts")];
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(OVER_NETWORK.test(mount.type), note(': etcd waits for its disk at every write, and storage over a network is slow and fails when the network does'));
+	return (0,findings/* when */.z)(OVER_NETWORK.test(mount.type), note(': etcd waits for its disk at every write, and storage over a network is slow and fails when the network does'));
 });
 
 
@@ -30482,7 +30523,7 @@ const otherClustersNotes = ({ snapshots, cluster }) => {
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90672);
 /* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5792);
-/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51075);
+/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(33800);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
 
@@ -37145,7 +37186,7 @@ const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require_
 /* harmony export */ });
 // The bundler puts the executors into separate files, which neither a health check nor a deploy with nothing
 // to change loads. The deploy loop calls this loader, so it cannot be in lazy.ts, which loads that loop.
-const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(551), __webpack_require__.e(309), __webpack_require__.e(799), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 6425));
+const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(551), __webpack_require__.e(309), __webpack_require__.e(799), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 1848));
 
 
 /***/ }),
@@ -44116,4 +44157,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'fc9d094b5e7ae8dc80bf39c8aeb9cac308912dafb5d21b52da2a19b80a9d4b34') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '23216ee37440285ed5388d897249a03ad006bbc7a8b5a28b7ff3f7e8f5ab1cd4') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1792,25 +1792,27 @@ const refusalOfIncompleteAdopted = (desired, observed) => {
 /* harmony export */   vF: function() { return /* binding */ newMemberFindings; }
 /* harmony export */ });
 /* unused harmony export bootstrapFindings */
-/* harmony import */ var _cluster_data_history_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(1907);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_data_history_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(1907);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(90672);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(48992);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(48992);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
 /* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80575);
 /* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42204);
-/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(51075);
+/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(33800);
 /* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(30612);
 /* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(6784);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(77913);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(77913);
 /* harmony import */ var _other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(54374);
 /* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(70640);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
 /* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(32459);
 /* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(27191);
-/* harmony import */ var _state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(88738);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(7234);
-/* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(49689);
+/* harmony import */ var _state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(88738);
+/* harmony import */ var _state_database_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(20460);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(7234);
+/* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(49689);
+
 
 
 
@@ -1835,24 +1837,37 @@ const bootstrapFindings = (desired, observed) => [
 	...reachabilityFindings(desired.members, observed),
 ];
 const newMemberFindings = (desired, observed, member, { expectsFiles } = { expectsFiles: false }) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name), [
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w4)(observed, member);
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name), [
 		...portFindings(desired, host),
 		...conflictingEtcdFindings(desired, member, host),
 		...(0,_other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_7__/* .sharedDirectoryFindings */ .LF)(desired, host, 'ours'),
 		...(expectsFiles ? [] : contentFindings(desired, host)),
-		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_2__/* .checkHost */ .RC)({ desired, observed, host, tasks: bootstrapTasks(desired, host) }),
+		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_2__/* .checkHost */ .RC)({
+			desired,
+			observed,
+			host,
+			tasks: bootstrapTasks(desired, host),
+			...databaseFromLeader(desired, observed, host),
+		}),
 		...(desired.layout.adopted ? [] : (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_3__/* .environmentFindings */ .c9)(desired, member, host)),
 	]);
 };
-const bootstrapTasks = (desired, host) => new Set(['bootstrap', ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)((0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_5__/* .releaseDifferences */ .mR)(desired, host).length > 0, 'install')]);
+const databaseFromLeader = ({ operation, layout }, observed, host) => {
+	const dbSize = (0,_state_database_js__WEBPACK_IMPORTED_MODULE_12__/* .largestDatabase */ .YW)(observed);
+	if (operation === 'restore' || dbSize === 0 || host.process !== undefined)
+		return {};
+	const why = 'the member receives the database from the leader';
+	return { copies: { dbSize, steps: [[{ path: layout.dataDir, fact: host.dataDir, bytes: dbSize, why }]] } };
+};
+const bootstrapTasks = (desired, host) => new Set(['bootstrap', ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)((0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_5__/* .releaseDifferences */ .mR)(desired, host).length > 0, 'install')]);
 const conflictingEtcdFindings = (desired, member, host) => (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__/* .runningOtherEtcds */ .T1)(desired, member, host)
 	.filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__/* .conflictsWithMember */ ._r)
 	.map(({ clause, next }) => ({ kind: 'other-etcd', problem: clause, next }));
 const contentFindings = (desired, host) => {
 	const marker = host.bootstrapMarker;
 	// If a first start by etcd-deploy failed early, it left files but no WAL.
-	const hasOurMarker = marker !== undefined && (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_15__/* .sameMarker */ .Dv)(marker, (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_15__/* .bootstrapMarker */ .Zn)(desired));
+	const hasOurMarker = marker !== undefined && (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_16__/* .sameMarker */ .Dv)(marker, (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_16__/* .bootstrapMarker */ .Zn)(desired));
 	if (host.hasMemberData || hasOurMarker)
 		return [];
 	const { dataDir, walDir } = desired.layout;
@@ -1912,7 +1927,7 @@ const portFindings = ({ etcd }, { listeners, service }) => {
 const planBootstrap = (desired, observed, { now, kind, withRealToken }) => {
 	const isFormed = hasFormedCluster(desired, observed);
 	const hosts = desired.members.map((member) => {
-		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member);
+		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w4)(observed, member);
 		const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .unitForFirstStart */ .qs)(desired, member, host);
 		const phase = isFormed && host.process !== undefined ? 'formed' : 'starting';
 		return { member, host, differences: (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_5__/* .differencesOf */ .g6)(desired, member, host, { phase, unit, now }) };
@@ -1927,16 +1942,16 @@ const planBootstrap = (desired, observed, { now, kind, withRealToken }) => {
 	const verb = kind === 'fresh' ? 'bootstrap' : 'finish the bootstrap of';
 	const remarks = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_3__/* .environmentNotesAndWarnings */ .Xv)(desired, observed);
 	const notes = [
-		...desired.members.flatMap((member) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_4__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member), desired.layout)),
+		...desired.members.flatMap((member) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_4__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w4)(observed, member), desired.layout)),
 		...remarks.notes,
-		...(0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_12__/* .otherEtcdNotes */ .Ge)(desired, observed),
+		...(0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_13__/* .otherEtcdNotes */ .Ge)(desired, observed),
 		...destroyedNotes(observed),
 	];
-	const warnings = [...remarks.warnings, ...observed.hosts.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_12__/* .riskWarnings */ .f0)(desired, host))];
+	const warnings = [...remarks.warnings, ...observed.hosts.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_13__/* .riskWarnings */ .f0)(desired, host))];
 	return {
 		kind: 'ready',
 		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_11__/* .planStages */ .VC)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_10__/* .NO_WORK */ .I, desired, observed, firstStartHosts: hosts, skipsVerify: false }),
-		summary: `${verb} ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_16__/* .describeCluster */ .K$)(desired)}`,
+		summary: `${verb} ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .describeCluster */ .K$)(desired)}`,
 		units: hosts.map(({ member, host }) => ({
 			member: member.name,
 			firstStartText: (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .unitForFirstStart */ .qs)(withRealToken, member, host),
@@ -1947,15 +1962,15 @@ const planBootstrap = (desired, observed, { now, kind, withRealToken }) => {
 	};
 };
 const destroyedNotes = ({ hosts }) => {
-	const destroyed = (0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_17__/* .firstDestroyedMember */ .O)(hosts);
+	const destroyed = (0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_18__/* .firstDestroyedMember */ .O)(hosts);
 	return destroyed
 		? [
-			`cluster ${destroyed.clusterId}, with its data in ${(0,_text_js__WEBPACK_IMPORTED_MODULE_18__/* .visibleLine */ .P8)(destroyed.dataDir)}, was destroyed on these hosts: the new one is empty and has none of its settings, whereas the restore operation brings it back`,
+			`cluster ${destroyed.clusterId}, with its data in ${(0,_text_js__WEBPACK_IMPORTED_MODULE_19__/* .visibleLine */ .P8)(destroyed.dataDir)}, was destroyed on these hosts: the new one is empty and has none of its settings, whereas the restore operation brings it back`,
 		]
 		: [];
 };
 const hasFormedCluster = (desired, observed) => observed.cluster !== undefined ||
-	desired.members.some((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member).service.activeState === 'active');
+	desired.members.some((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w4)(observed, member).service.activeState === 'active');
 
 
 /***/ }),
@@ -3354,7 +3369,7 @@ const decideRenewal = ({ certificates }, host, reasons, { trust, isRejected, lac
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81199);
 /* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80575);
 /* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19180);
-/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(51075);
+/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(33800);
 /* harmony import */ var _state_database_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(20460);
 /* harmony import */ var _downtime_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(68578);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(77913);
@@ -4109,8 +4124,8 @@ const REQUIREMENT_CHECKS = [
 	fapolicydCheck,
 ];
 
-// EXTERNAL MODULE: ./src/plan/checks/space.ts
-var space = __webpack_require__(51075);
+// EXTERNAL MODULE: ./src/plan/checks/space.ts + 1 modules
+var space = __webpack_require__(33800);
 ;// CONCATENATED MODULE: ./src/plan/checks/checks.ts
 /*
  * The checks before a bootstrap and before every change. There is one list, so that `plan` fails whenever
@@ -11032,7 +11047,7 @@ const manualRepairFindings = (desired, outdated) => outdated.map(({ member, says
 /* harmony import */ var _checks_issuer_change_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35163);
 /* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(19180);
 /* harmony import */ var _checks_plain_listeners_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(89757);
-/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(51075);
+/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(33800);
 /* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(30612);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_31__ = __webpack_require__(77913);
 /* harmony import */ var _locate_choose_cluster_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(51394);
@@ -16280,4 +16295,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'fc9d094b5e7ae8dc80bf39c8aeb9cac308912dafb5d21b52da2a19b80a9d4b34') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '23216ee37440285ed5388d897249a03ad006bbc7a8b5a28b7ff3f7e8f5ab1cd4') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -712,4 +712,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'fc9d094b5e7ae8dc80bf39c8aeb9cac308912dafb5d21b52da2a19b80a9d4b34') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '23216ee37440285ed5388d897249a03ad006bbc7a8b5a28b7ff3f7e8f5ab1cd4') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -16,6 +16,9 @@ export const UNIT_HEADING =
 /** etcd-deploy's state on a host, with a directory for each service. */
 export const STATE_DIR = '/var/lib/etcd-deploy'
 
+/** The parent of temporary copies of a snapshot. It is owned by root and on disk, also on a blank host. */
+export const SCRATCH_PARENT = '/var/lib'
+
 /** The store of unpacked releases inside `bin-dir`, on its file system so that switching is one rename. */
 export const RELEASE_STORE = '.etcd'
 

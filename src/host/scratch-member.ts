@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto'
 import { Readable } from 'node:stream'
 import type { EtcdLogin } from '../cluster/auth/access.js'
 import { isDamagedSnapshotError, withoutQuotedRecord } from '../cluster/data/snapshots.js'
-import { type EtcdProcess, parentOf, type ClientTools } from '../cluster/paths.js'
+import { type EtcdProcess, parentOf, type ClientTools, SCRATCH_PARENT } from '../cluster/paths.js'
 import { Failure, type NextStep, retryAfter } from '../failure.js'
 import type { Command, CommandResult, HostSession } from '../ssh/host-session.js'
 import { visibleLine } from '../text.js'
@@ -21,9 +21,6 @@ import { MARKER_DIR } from './temporary.js'
 const HEARTBEAT_MS = 15_000
 /** The host cleans up after four missed heartbeats. */
 const HEARTBEAT_TIMEOUT_S = String((4 * HEARTBEAT_MS) / 1000)
-
-/** This directory is owned by root and on disk, also on a blank host. */
-const SCRATCH_PARENT = '/var/lib'
 
 const newScratchPath = (parent: string): string =>
   `${parent}/.etcd-deploy-scratch-${randomBytes(8).toString('hex')}`

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { openGates } from '../../../lab/gate.js'
+import { mirrorDigests } from '../../../lab/lab.js'
 import type { StartedRun } from '../../../lab/runner.js'
 import { finding, findingsOf } from '../support/findings.js'
 import { disturbed, killing } from '../support/kill-at.js'
@@ -42,7 +43,8 @@ describe('a restore over a running cluster', () => {
 
   test('is refused with a wrong confirm, or an older minor version', async () => {
     await expectRefusal({ confirm: 'c0ffee' }, finding('confirm-mismatch', 'confirm', cluster.state.id))
-    await expectRefusal({ version: OLD }, finding('snapshot-too-new', 'version', OLD, 'etcd 3.5'))
+    const older = { version: OLD, 'archive-sha256': mirrorDigests(cluster.lab) }
+    await expectRefusal(older, finding('snapshot-too-new', 'version', OLD, 'etcd 3.5'))
   })
 
   test(
@@ -63,7 +65,7 @@ describe('a restore over a running cluster', () => {
       )
       const hosts = [...addresses, address(4), address(5)].join('\n')
       await lab.on(4, 'mkdir /var/lib/etcd && mount -t tmpfs -o size=40m,mode=700 tmpfs /var/lib/etcd')
-      await expectRefusal({ hosts }, finding('no-space', `etcd-${address(4)}`, '/var/lib/etcd', '40.0 MiB'))
+      await expectRefusal({ hosts }, finding('no-space', `etcd-${address(4)}`, '/var/lib/etcd', '40 MiB'))
       await lab.command('cut', '4')
       expect((await refusal({ hosts })).failure).toMatch(new RegExp(`${address(4)}.*cannot connect`))
       await lab.command('mend', '4')

@@ -54,7 +54,7 @@ const plan = (
   confirm = '',
 ): Plan => {
   const observed = { ...seen, cluster: { ...seen.cluster!, statuses, ...change } }
-  const snapshot = { name: 'etcd.db', sha256: 'bb', clusterId: '' }
+  const snapshot = { name: 'etcd.db', sha256: 'bb', clusterId: '', size: 1 }
   const surveyed = {
     member: w.names[0]!,
     snapshot,
@@ -70,7 +70,7 @@ const planFor = (surveyed: Partial<KeyComparison>, desired = asked()): Plan =>
     { ...seen, cluster: { ...seen.cluster!, statuses } },
     {
       member: w.names[0]!,
-      snapshot: { name: 'etcd.db', sha256: 'bb', clusterId: '' },
+      snapshot: { name: 'etcd.db', sha256: 'bb', clusterId: '', size: 1 },
       contents: seen.cluster!,
       unresolvedLines: [],
       surveys: [],

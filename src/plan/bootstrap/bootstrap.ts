@@ -9,7 +9,7 @@ import { visibleLine } from '../../text.js'
 import { blocked } from '../blocked.js'
 import { checkHost } from '../checks/checks.js'
 import { environmentFindings, environmentNotesAndWarnings } from '../checks/environment.js'
-import { type HostTask, storageNotes } from '../checks/space.js'
+import { type HostTask, storageNotes, type WorkOnHost } from '../checks/space.js'
 import { releaseDifferences, differencesOf } from '../differences/differences.js'
 import { unitForFirstStart, unitForExistingMember } from '../differences/unit.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
@@ -19,6 +19,7 @@ import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { type FirstStartHost, NO_WORK } from '../stages/planned-work.js'
 import { planStages } from '../stages/planners.js'
 import { bootstrapMarker, sameMarker } from '../state/bootstrap-marker.js'
+import { largestDatabase } from '../state/database.js'
 import { hostOf } from '../state/hosts.js'
 import { otherEtcdNotes, riskWarnings } from '../warnings/risks.js'
 
@@ -47,9 +48,27 @@ export const newMemberFindings = (
     ...conflictingEtcdFindings(desired, member, host),
     ...sharedDirectoryFindings(desired, host, 'ours'),
     ...(expectsFiles ? [] : contentFindings(desired, host)),
-    ...checkHost({ desired, observed, host, tasks: bootstrapTasks(desired, host) }),
+    ...checkHost({
+      desired,
+      observed,
+      host,
+      tasks: bootstrapTasks(desired, host),
+      ...databaseFromLeader(desired, observed, host),
+    }),
     ...(desired.layout.adopted ? [] : environmentFindings(desired, member, host)),
   ])
+}
+
+/** A member that joins a running cluster receives the whole database. */
+const databaseFromLeader = (
+  { operation, layout }: Desired,
+  observed: Observed,
+  host: HostObserved,
+): Pick<WorkOnHost, 'copies'> => {
+  const dbSize = largestDatabase(observed)
+  if (operation === 'restore' || dbSize === 0 || host.process !== undefined) return {}
+  const why = 'the member receives the database from the leader'
+  return { copies: { dbSize, steps: [[{ path: layout.dataDir, fact: host.dataDir, bytes: dbSize, why }]] } }
 }
 
 const bootstrapTasks = (desired: Desired, host: HostObserved): ReadonlySet<HostTask> =>

@@ -5,9 +5,10 @@ import type { Desired } from '../../cluster/desired.js'
 import type { DirectoryFact } from '../../cluster/facts/files.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { DATA_AT_START, memberReserve, spaceForSnapshot, WAL_AT_START } from '../../cluster/sizes.js'
+import { DATA_AT_START, spaceForSnapshot, WAL_AT_START } from '../../cluster/sizes.js'
 import { type Message, ofMember } from '../../message.js'
 import { type HostFinding, when } from '../findings.js'
+import { type Copies, needsOfCopies, reserveIn } from './copies.js'
 import { oldDataAdvice } from './old-data-advice.js'
 import { unmountedDataDiskFinding, unmountedDiskFinding } from './unmounted.js'
 
@@ -44,6 +45,8 @@ export interface WorkOnHost {
   readonly tasks: ReadonlySet<HostTask>
   /** The size in bytes of the database whose snapshot is taken on this host; absent if none is taken. */
   readonly snapshotDbSize?: number | undefined
+  /** The copies of the database that the work writes, for work that does more than take a snapshot. */
+  readonly copies?: Copies
   /** The number of rolling restarts in this run, one for each release that it installs. Defaults to 1. */
   readonly rollingRestarts?: number
 }
@@ -63,6 +66,8 @@ export interface SpaceNeed {
   readonly inodes: number
   /** The reason for the need; empty if it is obvious. */
   readonly why: string
+  /** True for copies of the database, whose figure relies on the other needs of their file system. */
+  readonly isCopy?: true
 }
 
 const MIB = 1024 * 1024
@@ -79,9 +84,6 @@ const NEW_WAL_BYTES = 320 * MIB
 const SMALL_FILES_BYTES = MIB
 /** A key and a certificate, each written beside the one that it replaces. */
 const KEY_PAIR_BYTES = 64 * 1024
-
-/** The database may grow before its snapshot is taken, and other programs may use the same disk. */
-const SNAPSHOT_MARGIN_BYTES = 64 * MIB
 
 const MIN_FREE_INODES = 16
 
@@ -145,38 +147,24 @@ export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
     ),
     ...need("the action's state directory", host.stateDir, hasTask('bootstrap', 'restart'), smallBytes),
     ...memberNeeds,
-    ...snapshotNeeds(planned, memberNeeds),
+    ...needsOfCopies(host, planned.copies ?? snapshotCopies(planned), memberNeeds).map((copy) => ({
+      ...copy,
+      inodes: 2,
+      isCopy: true as const,
+    })),
   ]
 }
 
-/**
- * Returns the bytes that a snapshot must leave free in `snapshot-dir`. If a mount is unknown, the directory
- * is assumed to be on the member's disk.
- */
-export const reserveBesideSnapshots = (
-  { snapshotDir, dataDir, walDir }: HostObserved,
-  dbSize: number,
-): number => {
-  const device = snapshotDir?.mount?.device
-  const isShared = ({ mount }: DirectoryFact): boolean => !device || !mount || mount.device === device
-  if (isShared(dataDir)) return memberReserve(dbSize, dataDir)
-  return walDir && isShared(walDir) ? memberReserve(0, walDir) : SNAPSHOT_MARGIN_BYTES
-}
+/** Returns the bytes that a snapshot must leave free in `snapshot-dir`. */
+export const reserveBesideSnapshots = (host: HostObserved, dbSize: number): number =>
+  reserveIn(host.snapshotDir ?? host.dataDir, host, { dbSize })
 
-/** What `memberNeeds` demand on the same file system is part of the member's reserve, and counts once. */
-const snapshotNeeds = (planned: WorkOnHost, memberNeeds: readonly SpaceNeed[]): readonly SpaceNeed[] => {
+const snapshotCopies = (planned: WorkOnHost): Copies => {
   const { desired, host, snapshotDbSize: dbSize, rollingRestarts = 1 } = planned
+  if (dbSize === undefined) return { steps: [], dbSize: 0 }
   const { dir: path, verify } = desired.snapshot
-  const fact = host.snapshotDir
-  if (fact === undefined || dbSize === undefined) return []
-  const reserve = reserveBesideSnapshots(host, dbSize)
-  const counted = memberNeeds
-    .filter((need) => fact.mount !== undefined && need.fact.mount?.device === fact.mount.device)
-    .reduce((sum, need) => sum + need.bytes, 0)
-  const bytes =
-    spaceForSnapshot(dbSize, verify) + dbSize * (rollingRestarts - 1) + Math.max(0, reserve - counted)
-  const why = `${whySnapshotNeedsSpace(planned)}, and ${Math.ceil(reserve / MIB)} MiB must stay free`
-  return [{ path, fact, bytes, inodes: 2, why }]
+  const bytes = spaceForSnapshot(dbSize, verify) + dbSize * (rollingRestarts - 1)
+  return { steps: [[{ path, fact: host.snapshotDir, bytes, why: whySnapshotNeedsSpace(planned) }]], dbSize }
 }
 
 const whySnapshotNeedsSpace = ({ tasks, desired: { snapshot }, rollingRestarts = 1 }: WorkOnHost): string => {
@@ -208,18 +196,24 @@ export const spaceCheck: HostCheck = {
     'move-or-rewrite-data',
   ],
   find: (planned) => {
-    const needs = spaceNeeds(planned)
+    const unwritable = spaceNeeds(planned).filter(({ fact }) => !fact.writable)
     const down =
       planned.host.service.activeState !== 'active' && planned.tasks.has('restart') ? { down: true } : {}
-    return [
-      ...needs.filter(({ fact }) => !fact.writable).map((need) => unwritableFinding(planned.desired, need)),
-      ...byFileSystem(needs.filter(({ fact }) => fact.writable)).flatMap((group) => {
-        const advice = oldDataAdvice(planned.host, planned.desired.layout, group[0]!.fact)
-        return shortageFindings(group).map((finding) => ({ ...finding, next: `${finding.next}${advice}` }))
-      }),
-    ].map((finding) => ({ ...finding, ...down }))
+    return [...unwritable.map((need) => unwritableFinding(planned.desired, need)), ...shortages(planned)].map(
+      (finding) => ({ ...finding, ...down }),
+    )
   },
 }
+
+/** Reports each writable file system that lacks bytes or inodes. `next` replaces the usual advice. */
+export const shortages = (planned: WorkOnHost, next?: string): readonly HostFinding[] =>
+  byFileSystem(spaceNeeds(planned).filter(({ fact }) => fact.writable)).flatMap((group) => {
+    const advice = oldDataAdvice(planned.host, planned.desired.layout, group[0]!.fact)
+    return shortageFindings(group).map((finding) => ({
+      ...finding,
+      next: `${next ?? finding.next}${advice}`,
+    }))
+  })
 
 const unwritableFinding = ({ layout, snapshot }: Desired, { path }: SpaceNeed): HostFinding => {
   const inputs = new Map([
@@ -251,8 +245,10 @@ const byFileSystem = (needs: readonly SpaceNeed[]): readonly (readonly SpaceNeed
 
 const shortageFindings = (needs: readonly SpaceNeed[]): readonly HostFinding[] => {
   const all = totalNeed(needs)
-  // Directories are reported together only if each would fit by itself.
-  const tooLarge = needs.filter((need) => isShort(totalNeed([need])))
+  // Directories are reported together only if each would fit by itself, or if they get a copy.
+  const tooLarge = needs.some(({ isCopy }) => isCopy)
+    ? []
+    : needs.filter((need) => isShort(totalNeed([need])))
   return tooLarge.length > 0
     ? tooLarge.flatMap((need) => bytesOrInodesFindings(totalNeed([need])))
     : isShort(all)
@@ -276,7 +272,7 @@ const totalNeed = (needs: readonly SpaceNeed[]): TotalNeed => {
     (least, { fact }) => (fact.availableBytes < least.availableBytes ? fact : least),
     needs[0]!.fact,
   )
-  return { paths: needs.map(({ path }) => path), bytes, inodes, why, free }
+  return { paths: [...new Set(needs.map(({ path }) => path))], bytes, inodes, why, free }
 }
 
 const isShort = ({ bytes, inodes, free }: TotalNeed): boolean =>

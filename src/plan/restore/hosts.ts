@@ -15,7 +15,6 @@ import {
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { parentOf, walDirFlag } from '../../cluster/paths.js'
-import { inMebibytes, spaceForScratch } from '../../cluster/sizes.js'
 import { QUOTA_FLAG, quotaFor } from '../../etcd/settings/quota.js'
 import { unitSettings } from '../../etcd/settings/settings.js'
 import { directoryInputs } from '../../etcd/unit/found-start.js'
@@ -27,7 +26,6 @@ import { stoppedEtcdEvidence, classifyHost, hasRetiredUnit } from '../bootstrap/
 import { checkHost } from '../checks/checks.js'
 import { settingsCheck } from '../checks/environment.js'
 import { mustKeepCertificate } from '../checks/issuer-change.js'
-import { oldDataAdvice } from '../checks/old-data-advice.js'
 import { inheritedListenerFindings } from '../checks/plain-listeners.js'
 import { differencesOf } from '../differences/differences.js'
 import { unitForExistingMember } from '../differences/unit.js'
@@ -35,6 +33,7 @@ import { type HostFinding, when, withSubject } from '../findings.js'
 import { otherEtcdsBeforeBootstrap } from '../other-etcds/other-etcds.js'
 import { otherServiceFindings } from '../other-etcds/other-services.js'
 import { aboutMembers, type Aspect, type Finding } from '../plan.js'
+import { needsRelease } from '../stages/bootstrap.js'
 import type { FirstStartHost } from '../stages/planned-work.js'
 import { hostOf } from '../state/hosts.js'
 import {
@@ -44,6 +43,7 @@ import {
   releaseChangeFindings,
 } from './adopted-release.js'
 import { restoreRecordOn, type RestoreSituation } from './old-cluster.js'
+import { restoreSpaceFindings } from './space.js'
 
 /** A member of the restored cluster, with the files that its host lacks. */
 export interface RestoredHost extends FirstStartHost {
@@ -226,13 +226,21 @@ export const restoreHostFindings = (
       tasks: new Set(['restore', ...when(getsOtherRelease(member), 'install' as const)]),
     }),
     ...releaseChangeFindings(situation, hostOf(observed, member), snapshot),
-    ...restoreSpaceFindings(situation, member, snapshot),
   ]
+  const withBudget = (member: Member): readonly HostFinding[] => {
+    const installsRelease = needsRelease(planRestoredHost(situation, member, now))
+    const shortages = restoreSpaceFindings(situation, member, snapshot, installsRelease)
+    // The other checks know only a part of what the restore writes, so their figures would be too low.
+    const others = checkStayingMember(member).filter(
+      ({ kind }) => kind !== 'no-space' || shortages.length === 0,
+    )
+    return [...others, ...shortages]
+  }
   return [
     ...stayingAndLeavingMembers(desired).flatMap((member) =>
       withSubject(aboutMembers(member.name), [
         ...restoreDirectoryFindings(situation, member),
-        ...(desired.members.includes(member) ? checkStayingMember(member) : []),
+        ...(desired.members.includes(member) ? withBudget(member) : []),
       ]),
     ),
     ...reachabilityFindings(desired.members, observed),
@@ -339,29 +347,4 @@ const adoptedRestoreFindings = (
       next: 'renew it first',
     }),
   ]
-}
-
-/** The snapshot file that is sent to the host counts too if it is on the same disk as the data. */
-const restoreSpaceFindings = (
-  { desired, observed, hostFacts }: RestoreSituation,
-  member: Member,
-  { size }: ChosenSnapshot,
-): readonly HostFinding[] => {
-  const [layout, host] = [layoutOf(desired, member), hostOf(observed, member)]
-  const { dataDir, walDir, stateDir } = host
-  // The new data of an interrupted restore is deleted first, so it counts as free.
-  const leftoverBytes = hostFacts.find((facts) => facts.member === member.name)?.leftoverBytes ?? 0
-  const copyBytes = dataDir.mount?.device === stateDir?.mount?.device ? size : 0
-  // `spaceForScratch(0)` is the space for one WAL. The old member needs its own until it stops.
-  const walBytes = 2 * spaceForScratch(0)
-  return [
-    { path: layout.dataDir, free: dataDir.availableBytes + leftoverBytes, need: size + copyBytes + walBytes },
-    { path: walDirFlag(layout), free: walDir?.availableBytes ?? Infinity, need: walBytes },
-  ].flatMap(({ path, free, need }) =>
-    when(free < need, {
-      kind: 'no-space',
-      problem: `${path} has ${inMebibytes(free)} free, and ${inMebibytes(need)} are needed for the new data beside the old`,
-      next: `free up space there${oldDataAdvice(host, layout, path === layout.dataDir ? dataDir : walDir)}`,
-    }),
-  )
 }

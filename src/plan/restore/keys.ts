@@ -28,6 +28,8 @@ import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { planStages } from '../stages/planners.js'
 import { quotaOfMember } from '../warnings/risks.js'
+import { chooseBinariesForSnapshot } from './binaries.js'
+import { addedKeysSpaceFindings, openSnapshotSpaceFindings } from './space.js'
 
 const REFUSED = 'no keys can be restored'
 const PURPOSE = 'restore keys'
@@ -53,10 +55,24 @@ export const refusalOfWrites = (desired: Desired, observed: Observed): Plan | un
   return blockedIfAny(REFUSED, findings)
 }
 
+/** Refuses to open a snapshot on a member's host if that would leave the member too little disk space. */
+export const refusalToOpenSnapshot = (
+  desired: Desired,
+  observed: Observed,
+  member: Member,
+  snapshot: ChosenSnapshot,
+): Plan | undefined => {
+  const installsRelease = chooseBinariesForSnapshot(desired, observed, member.name, snapshot) !== 'installed'
+  return blockedIfAny(
+    REFUSED,
+    openSnapshotSpaceFindings(desired, observed, member, snapshot, installsRelease),
+  )
+}
+
 export interface KeyComparison {
   /** The member that the keys are written through. */
   readonly member: string
-  readonly snapshot: Pick<ChosenSnapshot, 'name' | 'sha256' | 'clusterId'>
+  readonly snapshot: Pick<ChosenSnapshot, 'name' | 'sha256' | 'clusterId' | 'size'>
   readonly contents: Pick<SnapshotContents, 'members'>
   /** Ambiguous lines of `restore-keys`. If there are any, no keys were compared. */
   readonly unresolvedLines: readonly UnresolvedLine[]
@@ -68,7 +84,8 @@ const NOTHING_IN_LATEST =
 
 /**
  * Plans `restore-keys` from the comparison of a snapshot with a cluster that `refusalOfWrites` has accepted.
- * The plan is blocked if a prefix is ambiguous, no prefix has keys, or the keys could exceed a quota.
+ * The plan is blocked if a prefix is ambiguous, no prefix has keys, or the keys could exceed a quota or
+ * fill a disk.
  */
 export const planRestoreKeys = (desired: Desired, observed: Observed, comparison: KeyComparison): Plan => {
   const { member, snapshot, unresolvedLines, surveys } = comparison
@@ -76,10 +93,13 @@ export const planRestoreKeys = (desired: Desired, observed: Observed, comparison
   const overwrite = desired.restore?.overwrite === true
   const emptyPrefixes = surveys.filter(hasNoKeysInSnapshot)
   const noKeys = when(emptyPrefixes.length > 0, emptyPrefixesFinding(emptyPrefixes))
+  // A value that is slightly larger than a page takes two.
+  const addedBytes = 2 * surveys.reduce((sum, { bytes, writes }) => sum + bytes + ROW_BYTES * writes.size, 0)
   const findings = [
     ...unresolvedLines.map(ambiguousLineFinding),
     ...(emptyPrefixes.length === surveys.length ? noKeys : []),
-    ...keysOverQuotaFindings(observed, surveys),
+    ...keysOverQuotaFindings(observed, addedBytes),
+    ...addedKeysSpaceFindings(desired, observed, addedBytes, { member, size: snapshot.size }),
   ]
   if (findings.length > 0) return blocked(REFUSED, { findings })
   const keysToWrite = groupForDisplay(surveys.filter(({ writes }) => writes.size > 0)).flatMap((group) => {
@@ -161,10 +181,8 @@ const emptyPrefixesFinding = (surveys: readonly PrefixSurvey[]): Finding => ({
 const ROW_BYTES = 80
 
 /** A database that reaches its quota stops all writes, including those of other clients. */
-const keysOverQuotaFindings = (observed: Observed, surveys: readonly PrefixSurvey[]): readonly Finding[] => {
-  // A value that is slightly larger than a page takes two.
-  const neededBytes = 2 * surveys.reduce((sum, { bytes, writes }) => sum + bytes + ROW_BYTES * writes.size, 0)
-  return (observed.cluster?.statuses ?? []).flatMap(({ member, dbSize = 0 }) => {
+const keysOverQuotaFindings = (observed: Observed, neededBytes: number): readonly Finding[] =>
+  (observed.cluster?.statuses ?? []).flatMap(({ member, dbSize = 0 }) => {
     const quota = quotaOfMember(observed, member)
     if (neededBytes === 0 || dbSize + neededBytes < quota) return []
     return {
@@ -174,7 +192,6 @@ const keysOverQuotaFindings = (observed: Observed, surveys: readonly PrefixSurve
       next: 'run the defrag operation, raise --quota-backend-bytes in etcd-args, or restore fewer keys',
     }
   })
-}
 
 /** Limits the length of the printed plan, however many prefixes there are. */
 const MAX_GROUPS = 10

@@ -15,6 +15,7 @@ import {
   doAllMembersServe,
   planRestoreKeys,
   refusalOfWrites,
+  refusalToOpenSnapshot,
   writableMembers,
 } from '../../plan/restore/keys.js'
 import { chooseBinariesForSnapshot } from '../../plan/restore/binaries.js'
@@ -52,6 +53,8 @@ export const restoreKeys = async (initialRun: Run): Promise<void> => {
     })
     const observation = { run, sites, cleanupSites, observed }
     const target = chooseHostForKeyRestore(observation, source.snapshot)
+    const lackOfSpace = refusalToOpenSnapshot(desired, observed, target.member, source.snapshot)
+    if (lackOfSpace) await showPlan(run, observed, lackOfSpace)
     await withOpenSnapshot(observation, target, source, (scratch) =>
       planAndWriteKeys(observation, target, source.snapshot, scratch),
     ).catch((error: unknown) => {
@@ -62,8 +65,8 @@ export const restoreKeys = async (initialRun: Run): Promise<void> => {
 
 /**
  * Chooses the member that gets the writes of `restore-keys`, and whose host opens the snapshot. Prefers a
- * host that can query the cluster, and among those the one with the snapshot. Ignores which member leads, so
- * that an election does not change the plan's digest.
+ * host that can query the cluster and has the space, and among those the one with the snapshot. Ignores which
+ * member leads, so that an election does not change the plan's digest.
  */
 const chooseHostForKeyRestore = (
   { run, sites, observed }: Observation,
@@ -73,8 +76,12 @@ const chooseHostForKeyRestore = (
     member,
     site: sites.find((site) => site.member === member.name)!,
   }))
-  const usable = candidates.filter(({ site }) => canQuery(site))
-  return usable.find(({ member }) => member.name === snapshot.member) ?? usable[0] ?? candidates[0]!
+  const usable = candidates
+    .filter(({ site }) => canQuery(site))
+    .toSorted((a, b) => Number(b.member.name === snapshot.member) - Number(a.member.name === snapshot.member))
+  const hasSpace = ({ member }: TargetHost): boolean =>
+    !refusalToOpenSnapshot(run.inputs.desired, observed, member, snapshot)
+  return usable.find(hasSpace) ?? usable[0] ?? candidates[0]!
 }
 
 /**
