@@ -13003,4 +13003,4 @@ function dist_isCryptoKey(key) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '23216ee37440285ed5388d897249a03ad006bbc7a8b5a28b7ff3f7e8f5ab1cd4') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e1d0b28e86b186560adf216d8d3339afce09f70693e22c127f67bf65701e3c9f') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -10,7 +10,8 @@ const ca = makeCa()
 const extensions = ['basicConstraints=CA:FALSE', 'subjectAltName=IP:10.0.0.1']
 const { certPem } = makeCa({ subject: '/CN=etcd', issuer: ca, days: 100, extensions })
 const NOW = Math.ceil(Date.now() / 1000)
-const NEWER = 'newer-ca|/ca.pem'
+const NEWER = 'newer-ca|/ca.pem|changed'
+const WRITTEN = 'newer-ca|/ca.pem|written'
 const CHANGED = [NEWER, 'loaded|changed|/ca.pem']
 
 /** Returns the findings on certificates and the gaps on the CA, for rows that the first host has printed. */
@@ -43,6 +44,7 @@ const check = (
 
 it.each([
   ['has other content than etcd has loaded', check(CHANGED)],
+  ['was written after a start that no run has recorded', check([WRITTEN])],
   ['has a CA that was issued after etcd started', check([NEWER], { startedAt: NOW - 86_400 })],
 ])('a CA file that %s is a warning that advises a restart', (_, { findings }) =>
   expect(findings).toMatchObject([
@@ -52,13 +54,13 @@ it.each([
 
 it.each([
   ['is older than etcd', []],
-  ['was rewritten with the same content', [NEWER, 'loaded|same|/ca.pem', 'loaded|changed|/kv.service']],
+  ['was rewritten with the same content', [WRITTEN, 'loaded|same|/ca.pem', 'loaded|changed|/kv.service']],
 ])('a CA file that %s passes', (_, rows) => expect(check(rows)).toEqual({ findings: [], gaps: [] }))
 
-it('a newer CA file whose earlier content is unknown is listed as not checked', () =>
+it('a CA file with new metadata, whose earlier content is unknown, is listed as not checked', () =>
   expect(check([NEWER])).toEqual({
     findings: [],
-    gaps: [expect.stringContaining('/ca.pem was written after')],
+    gaps: [expect.stringContaining('/ca.pem was touched after')],
   }))
 
 it.each([

@@ -73,6 +73,8 @@ export interface CaFilesReading {
   readonly etcdStartedAt: Date
   /** The CA files that were written, replaced or only touched since then. */
   readonly newer: readonly string[]
+  /** One of those has a later modification time. A `chown`, a `chmod` or a `cp -p` does not give it one. */
+  readonly wasWritten: boolean
   /** Whether one of those has new content. Undefined if no run has recorded what this process loaded. */
   readonly hasChanged: boolean | undefined
 }

@@ -34,7 +34,7 @@ const readLoadedCa = (member: CheckedMember, input: RuleInput) => {
   // `VALID_CERTIFICATES` reports a host that was not read.
   if (!files?.ok || !certificates?.ok || certificates.value.certificate === '') return undefined
   if (isDeployRunning(input)) return unavailable('a deploy is running')
-  const { etcdStartedAt, newer, hasChanged } = files.value
+  const { etcdStartedAt, newer, wasWritten, hasChanged } = files.value
   const paths = newer.join(', ')
   const isRejecting = rejectsValidFiles(member, input)
   if (hasChanged)
@@ -42,10 +42,10 @@ const readLoadedCa = (member: CheckedMember, input: RuleInput) => {
   if (hasUnloadedCa(certificates.value, etcdStartedAt))
     return readingOf({ isRejecting, evidence: 'its CA certificate was issued after etcd started' })
   if (hasChanged === false) return readingOf({ isRejecting: false, evidence: '' })
-  // Timestamps alone prove nothing, because many tools rewrite an unchanged CA file with each renewal.
-  return isRejecting
+  // etcd does not reveal which CA it has loaded. Tools often set only the owner or mode of an unchanged file.
+  return wasWritten || isRejecting
     ? readingOf({ isRejecting, evidence: `${paths} was written after etcd started` })
-    : unavailable(`${paths} was written after etcd started; if it has a new CA, run the restart operation`)
+    : unavailable(`${paths} was touched after etcd started; if it has a new CA, run the restart operation`)
 }
 
 const RULE = memberRule({
@@ -65,7 +65,7 @@ const RULE = memberRule({
         return {
           severity: 'warning',
           members: affected,
-          cause: `etcd on ${names} has not loaded its CA file, so it uses an earlier CA, which may expire sooner than reported`,
+          cause: `etcd on ${names} has not loaded its CA file, so it may use an earlier CA, which can expire sooner than reported`,
           evidence,
           next: 'run the restart operation',
           nextRun: advisedRun('restart'),

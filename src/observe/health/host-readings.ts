@@ -103,6 +103,7 @@ const parseCaFiles = (rows: RowsOf, text: string): HostReadings['caFiles'] => {
   return readingOf({
     etcdStartedAt,
     newer,
+    wasWritten: rows('newer-ca').some(([, how]) => how === 'written'),
     hasChanged: changedByChecksum(extractChecksumChanges(text), newer),
   })
 }
