@@ -32585,6 +32585,7 @@ var health_verdict = __webpack_require__(10415);
 
 const UNNAMED_CLUSTER = 'default';
 const seconds = (ms) => ms === undefined ? undefined : Number((ms / 1000).toFixed(6));
+const daysInSeconds = (days = null) => days === null ? undefined : days * 86_400;
 const CLUSTER_GAUGES = [
 	['healthy', 'Whether the run passed.', ({ healthy }) => healthy],
 	['last_run_timestamp_seconds', 'When the run started.', ({ startedAt }) => seconds(Date.parse(startedAt))],
@@ -32623,9 +32624,9 @@ const MEMBER_GAUGES = [
 		({ commit }) => commit && commit.isUpperBound === true,
 	],
 	[
-		'certificate_days_left',
-		'Whole days until a certificate or CA of the member expires.',
-		({ status }) => status?.certificateDaysLeft ?? undefined,
+		'certificate_remaining_seconds',
+		'Time until a certificate or CA of the member expires, rounded down to whole days.',
+		({ status }) => daysInSeconds(status?.certificateDaysLeft),
 	],
 	['database_size_bytes', 'Size of the database file.', ({ status }) => status?.dbSize ?? undefined],
 	// A disabled quota is 0, which would make every database look full.
@@ -44158,4 +44159,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e1d0b28e86b186560adf216d8d3339afce09f70693e22c127f67bf65701e3c9f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd19391d3101f024efdb5ea66a9c93e14305eb21a765bfec1990c5c99c0478ae2') throw new Error('etcd-deploy was updated during this run; run it again');

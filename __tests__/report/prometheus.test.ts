@@ -122,15 +122,15 @@ describe('the metrics output', () => {
   })
 
   it("has each member's certificate days, database size and quota, if they were read", () => {
-    const statusDetails = { from: 'hosts', members: [{ of: nameOf(0), certificateDaysLeft: 0 }] } as const
+    const statusDetails = { from: 'hosts', members: [{ of: nameOf(0), certificateDaysLeft: 2 }] } as const
     const noQuota = withStatus(1, { dbSizeQuota: -1 })
     const samples = samplesOf({ verdict: verdictOn({}, noQuota), statusDetails })
     const ofMember = (index: number) =>
       samples
-        .filter((line) => /days_left|database_/.test(line) && line.includes(urlOf(index)))
+        .filter((line) => /certificate|database_/.test(line) && line.includes(urlOf(index)))
         .map((line) => line.replace(/\{.*\}/, ''))
     expect(ofMember(0)).toEqual([
-      'etcd_deploy_certificate_days_left 0',
+      'etcd_deploy_certificate_remaining_seconds 172800',
       expect.stringMatching(/^etcd_deploy_database_size_bytes [1-9]/),
       'etcd_deploy_database_quota_bytes 8589934592',
     ])

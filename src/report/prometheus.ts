@@ -25,6 +25,10 @@ type Gauge<T> = readonly [name: string, help: string, value: (of: T) => number |
 const seconds = (ms: number | undefined): number | undefined =>
   ms === undefined ? undefined : Number((ms / 1000).toFixed(6))
 
+/** Prometheus names use base units, and `promtool check metrics` rejects days. */
+const daysInSeconds = (days: number | null = null): number | undefined =>
+  days === null ? undefined : days * 86_400
+
 const CLUSTER_GAUGES: readonly Gauge<Outcome>[] = [
   ['healthy', 'Whether the run passed.', ({ healthy }) => healthy],
   ['last_run_timestamp_seconds', 'When the run started.', ({ startedAt }) => seconds(Date.parse(startedAt))],
@@ -65,9 +69,9 @@ const MEMBER_GAUGES: readonly Gauge<MemberSample>[] = [
     ({ commit }) => commit && commit.isUpperBound === true,
   ],
   [
-    'certificate_days_left',
-    'Whole days until a certificate or CA of the member expires.',
-    ({ status }) => status?.certificateDaysLeft ?? undefined,
+    'certificate_remaining_seconds',
+    'Time until a certificate or CA of the member expires, rounded down to whole days.',
+    ({ status }) => daysInSeconds(status?.certificateDaysLeft),
   ],
   ['database_size_bytes', 'Size of the database file.', ({ status }) => status?.dbSize ?? undefined],
   // A disabled quota is 0, which would make every database look full.

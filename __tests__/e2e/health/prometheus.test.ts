@@ -80,7 +80,7 @@ test('the Prometheus metrics that health writes in every mode fire and clear the
   await publish(
     healthy
       .replace(/^(etcd_deploy_risks\S+"boot"\S+) 0/m, '$1 1')
-      .replace(/^(etcd_deploy_certificate_days_left\S+) .*/m, '$1 6')
+      .replace(/^(etcd_deploy_certificate_remaining_seconds\S+) .*/m, '$1 518400')
       .replace(/^(etcd_deploy_database_size_bytes\S+) .*/m, '$1 95')
       .replace(/^(etcd_deploy_database_quota_bytes\S+) .*/m, '$1 100'),
   )
