@@ -57,14 +57,24 @@ describe('the fleet workflow', () => {
 
   it('can pass every input that is not allowed in the cluster file', () => {
     const given = Object.keys(stepOf('each', 'operation').with ?? {})
-    // A reusable workflow that asked for `issues: write` would fail for every caller that does not grant it.
-    const wanted = INPUT_NAMES.filter((name) => !['reports', 'notify', 'github-token'].includes(name))
+    const wanted = INPUT_NAMES.filter((name) => !['reports', 'github-token'].includes(name))
     expect(wanted.filter((name) => !isFileKey(name) && !given.includes(name))).toEqual([])
     expect(Object.keys(takes.secrets)).toEqual(
       expect.arrayContaining(
         wanted.filter((name) => MASKED_INPUTS.has(name)).map((name) => variableOf(name, '')),
       ),
     )
+  })
+
+  it('opens issues by default, with permissions that the example grants but that no caller has to', () => {
+    expect(takes.inputs['notify']).toMatchObject({ default: 'issue' })
+    expect(stepOf('each', 'operation').with).toMatchObject({ notify: '${{ env.NOTIFY }}' })
+    expect(example('fleet').jobs['fleet']!.permissions).toEqual({ contents: 'read', issues: 'write' })
+    expect(fleet).not.toHaveProperty('permissions')
+    for (const [id, { permissions, steps }] of jobs) {
+      if (JSON.stringify(steps).includes('env.NOTIFY')) expect(permissions, id).toBeUndefined()
+      else expect([{}, { contents: 'read' }], id).toContainEqual(permissions)
+    }
   })
 
   it('never passes an empty value for an input with a default, which the action would reject', () => {

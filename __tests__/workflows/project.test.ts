@@ -9,7 +9,10 @@ const jobs = workflows.flatMap(([path, { jobs: all }]) =>
 )
 
 describe("the project's own workflows", () => {
-  it.each(workflows)('%s grants no permissions at the top level', (_, workflow) => {
+  // The reusable workflow runs only with a caller's token. fleet.test.ts checks its permissions.
+  const triggered = workflows.filter(([, { on }]) => Object.keys(on as object).join() !== 'workflow_call')
+
+  it.each(triggered)('%s grants no permissions at the top level', (_, workflow) => {
     expect(workflow.permissions).toEqual({})
   })
 

@@ -104,13 +104,18 @@ describe.each(['backup', 'backup-and-upload', 's3', 'gcs', 'azure'])(
   },
 )
 
-it('drill.yml opens one issue if any of its steps fails', async () => {
+it('drill.yml opens an issue if any of its steps fails', () => {
   const step = example('drill').jobs['drill']!.steps.at(-1)!
-  expect(['success', 'failure', 'cancelled'].map((status) => evaluate(step.if!, () => status))).toEqual([
-    false,
-    true,
-    true,
-  ])
+  const results = ['success', 'failure', 'cancelled'].map((status) => evaluate(step.if!, () => status))
+  expect(results).toEqual([false, true, true])
+})
+
+it.each([
+  ['drill', 'drill'],
+  ['fleet-jobs', 'clusters'],
+  ['fleet-jobs', 'each'],
+])('the last step in %s.yml of the job %s opens its issue only once', async (name, job) => {
+  const step = example(name).jobs[job]!.steps.at(-1)!
   const issues: object[] = []
   const github = { paginate: () => issues, request: (_: string, issue: object) => issues.push(issue) }
   await runScript(step, github)

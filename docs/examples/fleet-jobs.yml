@@ -39,6 +39,10 @@ on:
         description: How long the job of one cluster may take.
         type: number
         default: 60
+      notify:
+        description: With `issue`, a failure or a lasting risk opens an issue, for which the caller must grant the permission to write issues. If empty, no issue is opened.
+        type: string
+        default: issue
       # Inputs for a single run, which do not belong in the cluster file.
       cluster-state:
         description: Passed to the action's `cluster-state` input. Pass `new` only if a person has asked for an empty cluster.
@@ -97,19 +101,22 @@ on:
       SNAPSHOT_IDENTITY:
         description: Passed to the action's `snapshot-identity` input.
 
-permissions: {}
+# A job that asked for `issues: write` would keep this workflow from starting if the caller does not grant it.
+# The jobs that open issues therefore inherit the caller's permissions, and only the other jobs set their own.
+
+env:
+  # The result of a pull request says nothing about the default branch.
+  NOTIFY: ${{ !startsWith(github.event_name, 'pull_request') && inputs.notify || '' }}
 
 defaults:
   run:
     shell: bash
 
 jobs:
-  clusters:
+  clusters: # zizmor: ignore[excessive-permissions]
     name: Read the file
     runs-on: &runner ${{ startsWith(inputs.runs-on, '[') && fromJSON(inputs.runs-on) || inputs.runs-on }}
     timeout-minutes: 10
-    permissions: &read
-      contents: read # to check out the file
     outputs:
       clusters: ${{ steps.file.outputs.clusters }}
       waves: ${{ steps.file.outputs.waves }}
@@ -161,12 +168,22 @@ jobs:
           echo "is-change=$change" >>"$GITHUB_OUTPUT"
           echo "first=$first" >>"$GITHUB_OUTPUT"
 
-  each:
+      - name: Open an issue if no cluster can be worked on
+        if: failure() && env.NOTIFY == 'issue'
+        uses: actions/github-script@ed597411d8f924073f98dfc5c65a23a2325f34cd # v8.0.0
+        with: &open-issue
+          script: |
+            const title = `${context.workflow}: a step failed`
+            const body = 'A cluster may lack its check, backup or change. Check the log of that workflow, and close this issue after the fix.'
+            const open = await github.paginate('GET /repos/{owner}/{repo}/issues', { ...context.repo, creator: 'github-actions[bot]' })
+            if (!open.some((issue) => issue.title === title))
+              await github.request('POST /repos/{owner}/{repo}/issues', { ...context.repo, title, body })
+
+  each: # zizmor: ignore[excessive-permissions]
     name: ${{ needs.clusters.outputs.first }} ${{ matrix.cluster }}
     needs: clusters
     runs-on: *runner
     timeout-minutes: ${{ inputs.timeout-minutes }}
-    permissions: *read
     environment:
       name: etcd-${{ matrix.cluster }}-read
       deployment: false
@@ -188,6 +205,8 @@ jobs:
           operation: ${{ env.OPERATION }}
           config: ${{ inputs.config }}
           cluster: ${{ matrix.cluster }}
+          notify: ${{ env.NOTIFY }}
+          github-token: ${{ github.token }}
           expect-plan: ${{ env.DIGEST }}
           cluster-state: ${{ inputs.cluster-state || 'existing' }}
           confirm: ${{ inputs.confirm }}
@@ -282,6 +301,12 @@ jobs:
           if-no-files-found: error
           retention-days: 30
 
+      # The action reports only its own result, and not a failed checkout or upload.
+      - name: Open an issue if another step failed
+        if: failure() && env.NOTIFY == 'issue' && steps.operation.outcome != 'failure'
+        uses: actions/github-script@ed597411d8f924073f98dfc5c65a23a2325f34cd # v8.0.0
+        with: *open-issue
+
   # Runs only if every cluster has a plan that is not blocked.
   plans:
     name: List the plans
@@ -289,6 +314,7 @@ jobs:
     if: needs.clusters.outputs.is-change == 'true'
     runs-on: *runner
     timeout-minutes: 10
+    permissions: {}
     outputs:
       digests: ${{ steps.list.outputs.digests }}
       has-changes: ${{ steps.list.outputs.has-changes }}
@@ -329,6 +355,7 @@ jobs:
     if: needs.plans.outputs.has-changes == 'true'
     runs-on: *runner
     timeout-minutes: 10
+    permissions: {}
     environment: ${{ inputs.approval }}
     steps:
       - name: Continue after approval
@@ -336,13 +363,12 @@ jobs:
 
   # A job is skipped unless all of its dependencies passed, so a failed wave stops the rollout.
   # fail-fast is off, because it would cancel the wave's other clusters during a rolling restart.
-  wave-1:
+  wave-1: # zizmor: ignore[excessive-permissions]
     name: Wave 1
     needs: [clusters, plans, approve]
     if: fromJSON(needs.clusters.outputs.waves || '[]')[0]
     runs-on: *runner
     timeout-minutes: ${{ inputs.timeout-minutes }}
-    permissions: *read
     environment: etcd-${{ matrix.cluster }}
     strategy:
       fail-fast: false
@@ -354,13 +380,12 @@ jobs:
       DIGEST: ${{ fromJSON(needs.plans.outputs.digests || '{}')[matrix.cluster] }} # zizmor: ignore[obfuscation] a digest for each name
     steps: *one-cluster
 
-  wave-2:
+  wave-2: # zizmor: ignore[excessive-permissions]
     name: Wave 2
     needs: [clusters, plans, wave-1]
     if: fromJSON(needs.clusters.outputs.waves || '[]')[1]
     runs-on: *runner
     timeout-minutes: ${{ inputs.timeout-minutes }}
-    permissions: *read
     environment: etcd-${{ matrix.cluster }}
     strategy:
       fail-fast: false
@@ -369,13 +394,12 @@ jobs:
     env: *approved
     steps: *one-cluster
 
-  wave-3:
+  wave-3: # zizmor: ignore[excessive-permissions]
     name: Wave 3
     needs: [clusters, plans, wave-2]
     if: fromJSON(needs.clusters.outputs.waves || '[]')[2]
     runs-on: *runner
     timeout-minutes: ${{ inputs.timeout-minutes }}
-    permissions: *read
     environment: etcd-${{ matrix.cluster }}
     strategy:
       fail-fast: false
@@ -384,13 +408,12 @@ jobs:
     env: *approved
     steps: *one-cluster
 
-  wave-4:
+  wave-4: # zizmor: ignore[excessive-permissions]
     name: Wave 4
     needs: [clusters, plans, wave-3]
     if: fromJSON(needs.clusters.outputs.waves || '[]')[3]
     runs-on: *runner
     timeout-minutes: ${{ inputs.timeout-minutes }}
-    permissions: *read
     environment: etcd-${{ matrix.cluster }}
     strategy:
       fail-fast: false
@@ -399,13 +422,12 @@ jobs:
     env: *approved
     steps: *one-cluster
 
-  wave-5:
+  wave-5: # zizmor: ignore[excessive-permissions]
     name: Wave 5
     needs: [clusters, plans, wave-4]
     if: fromJSON(needs.clusters.outputs.waves || '[]')[4]
     runs-on: *runner
     timeout-minutes: ${{ inputs.timeout-minutes }}
-    permissions: *read
     environment: etcd-${{ matrix.cluster }}
     strategy:
       fail-fast: false
@@ -420,7 +442,8 @@ jobs:
     if: always() && needs.clusters.result == 'success'
     runs-on: *runner
     timeout-minutes: 10
-    permissions: *read
+    permissions:
+      contents: read # to check out the file
     steps:
       - *check-out-file
       - *fetch-results

@@ -48,6 +48,7 @@ jobs:
     uses: ./.github/workflows/fleet-jobs.yml
     permissions:
       contents: read # to check out etcd-clusters.yml
+      issues: write # to open, update and close an issue for each cluster and operation
     with:
       operation: ${{ inputs.operation || (github.event_name == 'push' && 'deploy') || (github.event.schedule == '47 1 * * *' && 'backup') || 'health' }}
       cluster: ${{ inputs.cluster }}

@@ -28,6 +28,8 @@ const STAND_INS: Readonly<Record<string, { inputs: readonly string[]; script: st
         git clone --quiet $depth --branch "\${IN_ref#refs/heads/}" "file://$HOME/repository" .
       fi`,
   },
+  // scripts.test.ts runs the scripts.
+  'github-script': { inputs: ['script'], script: 'true' },
   'upload-artifact': {
     inputs: ['name', 'path'],
     script: `

@@ -126,6 +126,8 @@ describeOnAct('the workflow for fleets on nektos/act', () => {
     const run = await start('push')
     expect(run.passed, run.log).toBe(false)
     expect(run.log).toMatch(/\[wave-1 canary].*before-member/)
+    const open = repository.github.issues.filter(({ state }) => state === 'open')
+    expect(open.map(({ title }) => title)).toEqual(['etcd canary deploy failed'])
     expect(Object.keys(run.jobs).sort(), run.log).toEqual(
       [...Object.keys(planned), 'wave-1 canary', 'wave-1 staging', 'overview'].sort(),
     )
