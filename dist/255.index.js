@@ -73,7 +73,7 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 /***/ }),
 
-/***/ 1848:
+/***/ 22674:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -125,12 +125,10 @@ const describeFailedCheck = ({ member, reason }, currentMember) => (member === u
 const failedCheckFacts = (verdict) => verdict.ok ? {} : { member: verdict.member, why: verdict.reason };
 
 ;// CONCATENATED MODULE: ./src/engine/view.ts
-
 const findMember = (view, name) => view.members.find((member) => member.name === name);
 const findLeader = (view) => view.members.find(({ status }) => status !== undefined && status.leader === status.memberId);
 const findMemberId = (view, name) => view.memberList?.find((listed) => listed.name === name)?.id ?? findMember(view, name)?.status?.memberId;
 const isHostUnreachable = (view, member) => findMember(view, member)?.activeState === '';
-const newestRevision = ({ members }) => (0,divergence/* highestRevision */.se)(members.flatMap(({ status }) => status?.revision ?? []));
 const isOutsideCluster = ({ name, joiningPeerUrl, leavingId }, done) => (done.includes(name) ? leavingId !== undefined : joiningPeerUrl !== undefined);
 const voterNames = ({ members }) => members.filter(({ isVoter }) => isVoter).map(({ name }) => name);
 const restartsMembers = ({ kind = 'roll' }) => ['roll', 'restart', 'reboot', 'move'].includes(kind);
@@ -512,7 +510,7 @@ const watchActions = (driver, onAction) => {
 		runHook: (when, member) => driver.runHook(when, member),
 		...(driver.hasCrashed && { hasCrashed: driver.hasCrashed.bind(driver) }),
 		sleep: action(driver.sleep),
-		hashKv: action(driver.hashKv),
+		compareData: action(driver.compareData),
 		moveLeader: action(driver.moveLeader),
 		startRollbackTimer: action(driver.startRollbackTimer),
 		swapFiles: action(driver.swapFiles),
@@ -2124,13 +2122,14 @@ const waitForCluster = async (engine, except, what, soak = true) => {
 		return;
 	throw rolloutFailure(engine, { what, ...failedCheckFacts(verdict) });
 };
-const HASH_ATTEMPTS = 4;
+const COMPARE_ATTEMPTS = 4;
+const DATABASE_FULL = /database space exceeded/;
 const requireSameData = async (engine, when, compare = 'if all are healthy') => {
 	const { driver, policy } = engine;
 	enterPhase(engine, '', 'compare data');
 	let why = '';
 	let advice;
-	for (let attempt = 0; attempt < HASH_ATTEMPTS; attempt++) {
+	for (let attempt = 0; attempt < COMPARE_ATTEMPTS; attempt++) {
 		if (engine.signal.aborted)
 			throw cancelledBefore(engine, `the data was compared ${when}`);
 		if (attempt > 0)
@@ -2143,9 +2142,7 @@ const requireSameData = async (engine, when, compare = 'if all are healthy') => 
 				return false;
 			}
 			const members = view.members.flatMap(({ name, status }) => (status ? { name, status } : []));
-			const pace = (0,divergence/* hashPaceFor */.FG)(members.map(({ status }) => status));
-			const hash = () => driver.hashKv(newestRevision(view), pace, members);
-			const compared = await callKeepingCachedView(engine, hash);
+			const compared = await callKeepingCachedView(engine, () => driver.compareData(members, engine.signal));
 			if (compared.divergence) {
 				why = `${divergence/* DIVERGED */.TL}: ${(0,divergence/* describeDivergence */.SB)(compared.divergence)}`;
 				advice = divergence/* DIVERGED_STEP */.oJ;
@@ -2154,12 +2151,19 @@ const requireSameData = async (engine, when, compare = 'if all are healthy') => 
 			const missing = view.members.find(({ name }) => !compared.matching?.includes(name));
 			if (!missing)
 				return true;
-			why = compared.unknown ?? `${missing.name}: ${missing.reason || 'it returned no hash'}`;
+			why = compared.unknown ?? compared.unread ?? `${missing.name}: ${missing.reason || 'it has no status'}`;
+			if (DATABASE_FULL.test(why)) {
+				// The change may be what frees the space.
+				engine.listener.checkSkipped?.(`the members' data was not compared ${when}: ${why}`);
+				return true;
+			}
 		}
 		catch (error) {
 			why = (0,src_failure/* errorClause */.Y7)(error);
 		}
 	}
+	if (engine.signal.aborted && !advice)
+		throw cancelledBefore(engine, `the data was compared ${when}`);
 	throw rolloutFailure(engine, {
 		what: `could not verify that the members have the same data ${when}`,
 		why,
@@ -4345,6 +4349,10 @@ var storage_data = __webpack_require__(49830);
 var scratch_member = __webpack_require__(2311);
 // EXTERNAL MODULE: ./src/host/snapshot.ts
 var host_snapshot = __webpack_require__(1472);
+// EXTERNAL MODULE: ./src/observe/compare-pages.ts + 1 modules
+var compare_pages = __webpack_require__(93731);
+// EXTERNAL MODULE: ./src/observe/data.ts
+var observe_data = __webpack_require__(61506);
 ;// CONCATENATED MODULE: ./src/apply/snapshot.ts
 /*
  * Takes snapshots, for `backup` and before a rolling restart. A snapshot is kept only once it is verified,
@@ -4365,15 +4373,17 @@ var host_snapshot = __webpack_require__(1472);
 
 
 
+
+
 const INITIAL_REVISION = 1n;
-const checkSnapshotRevision = async (revision, { before, after, compacted }) => {
+const checkSnapshotRevision = async (revision, { before, after, isCompacted }) => {
 	const [actual, minimum] = [BigInt(revision), BigInt(before)];
 	if (actual > BigInt(after)) {
 		return { wrong: `the snapshot has revision ${revision}, but its member is only at ${after}` };
 	}
 	if (actual >= minimum || minimum <= INITIAL_REVISION)
 		return 'right';
-	if (BigInt(await compacted()) >= minimum)
+	if (await isCompacted())
 		return 'unsure';
 	return {
 		wrong: `the snapshot is too old: it ends at revision ${revision}, but its member was already at ${before}`,
@@ -4385,7 +4395,7 @@ class TestRestoreFailure extends src_failure/* Failure */.HR {
 const DAMAGED_KIND = 'snapshot-damaged';
 const DAMAGED_ADVICE = 'the database of that member is damaged, and it would not start again either: replace that member if others are intact, and otherwise restore an earlier snapshot';
 const requireTestRestoreMatches = async (snapshot) => {
-	const { site, access, createScratchKeyPair, temporaryPath, revision, freshness, verify, stepMs } = snapshot;
+	const { site, access, createScratchKeyPair, temporaryPath, status, freshness, verify, stepMs } = snapshot;
 	const fail = (why, advice, kinds) => new TestRestoreFailure({
 		kinds,
 		what: 'the test restore of the snapshot failed',
@@ -4394,20 +4404,6 @@ const requireTestRestoreMatches = async (snapshot) => {
 		...advice,
 		state: UNTOUCHED,
 	});
-	const hashAt = async (hashRevision) => (0,replies/* hashKvAnswer */.qj)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHashKv */.jd)({ ...access, commandTimeoutMs: stepMs }, hashRevision)), access.endpoint);
-	// The member is queried before the restore, because it keeps compacting. It cannot hash the revision that
-	// it has compacted to (observe/data.ts), but it can always hash its latest one. So both sides are hashed at
-	// their latest revision, unless the member has hashed the snapshot's revision and has had writes since.
-	const snapshotRevisionHash = freshness === 'right' ? await hashAt(revision) : undefined;
-	const hasNewerWrites = snapshotRevisionHash?.ok && snapshotRevisionHash.value.revision !== revision;
-	const latestHash = hasNewerWrites ? snapshotRevisionHash : await hashAt(query/* LATEST_REVISION */.gC);
-	const usesLatest = !snapshotRevisionHash?.ok || (latestHash.ok && latestHash.value.revision === revision);
-	const [memberHash, hashRevision] = usesLatest
-		? [latestHash, query/* LATEST_REVISION */.gC]
-		: [snapshotRevisionHash, revision];
-	if (!memberHash.ok)
-		throw fail(`its member returned no hash of its keys: ${memberHash.reason}`, src_failure/* RETRY */.p6);
-	const { compactRevision } = memberHash.value;
 	const explain = ({ why, isRejected, nextStep }) => {
 		if (!isRejected) {
 			const otherwise = verify === 'restore' ? { next: 'fix that, or set snapshot-verify to digest' } : (0,src_failure/* retryAfter */.P9)('fix that');
@@ -4424,52 +4420,44 @@ const requireTestRestoreMatches = async (snapshot) => {
 	}
 	const tlsPair = await createScratchKeyPair();
 	const request = { path: temporaryPath, tlsPair, readTimeoutMs: stepMs, explain };
-	const restored = await (0,scratch_member/* withNewSnapshotRestored */.T0)(site, request, async (etcdctl) => {
-		// A hash covers what the last compaction left. The command fails harmlessly if that was already done.
-		if (BigInt(compactRevision) > 0n)
-			await etcdctl(['compact', compactRevision]);
-		return (0,replies/* toAnswer */.Gl)(await etcdctl(['endpoint', 'hashkv', `--rev=${hashRevision}`]), replies/* parseEndpointHashKv */.CM);
+	// A compaction may have removed the snapshot's last change, but not its revision.
+	const revision = (0,divergence/* highestRevision */.se)([snapshot.revision, status.revision]);
+	const member = (0,observe_data/* dataSourceOn */.ZO)(site, { name: site.member, clientUrl: access.endpoint });
+	// etcd exits when it reads a damaged record, so the member is read only once the temporary etcd runs.
+	const compared = await (0,scratch_member/* withNewSnapshotRestored */.T0)(site, request, async (client) => {
+		const ranges = await (0,observe_data/* findRanges */.GM)([{ ...member, status }]);
+		if (!ranges.ok)
+			return { unknown: ranges.reason };
+		const run = (_, timeoutMs, digest) => (0,etcdctl/* runDigest */.sA)(site, [...client, 'txn'], timeoutMs, digest);
+		const restored = { name: 'the test restore', route: { run, access } };
+		return (0,compare_pages/* comparePages */.sh)([member, restored], ranges.value, { revision, isRevisionFixed: true });
 	});
-	const scratch = restored.ok ? restored.value[0] : undefined;
-	if (scratch === undefined) {
-		const why = restored.ok ? 'the temporary etcd returned no hash' : restored.reason;
-		throw explain({ why, isRejected: false, nextStep: undefined });
-	}
-	const difference = restoreDifference(memberHash.value, scratch, hashRevision);
-	if (difference !== undefined)
-		throw fail(difference, {
+	if (compared.matching)
+		return { verifiedRevision: revision };
+	if (compared.divergence)
+		throw fail((0,divergence/* describeDivergence */.SB)(compared.divergence), {
 			next: 'run again, and run health, which compares all members',
 			nextRun: (0,src_failure/* advisedRun */.oF)('health'),
 		});
-	return hashRevision === query/* LATEST_REVISION */.gC ? scratch.revision : revision;
+	if (freshness === 'right' && compare_pages/* COMPACTED */.p5.test(compared.unknown))
+		return {
+			unchecked: `etcd starts on it, but its member compacted revision ${revision} before all keys were compared`,
+		};
+	throw fail(`its keys could not be compared with its member's: ${compared.unknown}`, src_failure/* RETRY */.p6);
 };
-const restoreDifference = (member, scratch, hashRevision) => {
-	if (hashRevision === query/* LATEST_REVISION */.gC && member.revision !== scratch.revision) {
-		return `the restored data ends at revision ${scratch.revision}, but its member is at ${member.revision} and has compacted the revisions in between`;
-	}
-	if (member.compactRevision !== scratch.compactRevision) {
-		return `its member has compacted to revision ${member.compactRevision}, but the restored data to ${scratch.compactRevision}`;
-	}
-	return member.hash === scratch.hash
-		? undefined
-		: `the restored keys hash to ${scratch.hash}, and those of its member to ${member.hash}, at the same revision`;
-};
-const requireSnapshotMatchesMember = async (snapshot, { before, after }) => {
-	const { site, access, temporaryPath, revision, verify, stepMs } = snapshot;
+const requireSnapshotMatchesMember = async (snapshot, after) => {
+	const { site, access, temporaryPath, revision, verify } = snapshot;
+	const { revision: before } = snapshot.status;
 	const fail = (what, why, advice) => new src_failure/* Failure */.HR({ what, where: site.member, why, state: UNTOUCHED, ...advice });
 	const valueOrThrow = (answer) => {
 		if (answer.ok)
 			return answer.value;
 		throw fail('cannot check the snapshot against the data of its member', answer.reason, src_failure/* RETRY */.p6);
 	};
-	const compacted = async () => {
-		const command = (0,api_etcdctl/* endpointHashKv */.jd)({ ...access, commandTimeoutMs: stepMs }, query/* LATEST_REVISION */.gC);
-		return valueOrThrow((0,replies/* hashKvAnswer */.qj)(await (0,etcdctl/* runEtcdctl */.Rk)(site, command), access.endpoint)).compactRevision;
-	};
 	const freshness = await checkSnapshotRevision(revision, {
 		before,
 		after: valueOrThrow(after).revision,
-		compacted,
+		isCompacted: async () => valueOrThrow(await (0,compare_pages/* hasCompactedTo */.ei)({ run: (0,etcdctl/* etcdctlOn */.z$)(site), access }, before)),
 	});
 	if (typeof freshness !== 'object') {
 		return verify === 'restore' || freshness === 'unsure'
@@ -4496,7 +4484,7 @@ const requireHealthySource = async (site, access) => {
 	});
 };
 const ONLY_NOSPACE = /^Active Alarm\(s\): (?:NOSPACE ?){1,9}$/;
-const searchForDamage = (snapshot) => requireTestRestoreMatches({ ...snapshot, freshness: 'right' }).then((verifiedRevision) => ({ verifiedRevision }), (error) => {
+const searchForDamage = (snapshot) => requireTestRestoreMatches({ ...snapshot, freshness: 'right' }).catch((error) => {
 	if (!(error instanceof TestRestoreFailure) || error.facts.kinds?.includes(DAMAGED_KIND))
 		throw error;
 	return { unchecked: `no test restore showed that etcd can read it (${error.facts.why})` };
@@ -4537,19 +4525,16 @@ const takeSnapshot = async ({ site, cleanupSite, access, createScratchKeyPair, s
 			access,
 			createScratchKeyPair,
 			temporaryPath,
+			status,
 			revision,
 			verify,
 			bytesForTest,
 			stepMs,
 		};
-		const restoredRevision = await requireSnapshotMatchesMember(snapshot, {
-			before: status.revision,
-			after: statusAfter,
-		});
 		const isCompared = compared.kind === 'same';
-		const isKnownReadable = restoredRevision !== undefined || isCompared || (0,cluster_version/* compareMinors */.I2)(version, '3.6.0') >= 0;
-		const damageTest = isKnownReadable ? {} : await searchForDamage(snapshot);
-		const { verifiedRevision = restoredRevision, unchecked } = damageTest;
+		const isKnownReadable = isCompared || (0,cluster_version/* compareMinors */.I2)(version, '3.6.0') >= 0;
+		const { verifiedRevision, unchecked } = (await requireSnapshotMatchesMember(snapshot, statusAfter)) ??
+			(isKnownReadable ? {} : await searchForDamage(snapshot));
 		const name = (0,storage_data/* snapshotName */.aN)(status.clusterId, now, revision);
 		const record = {
 			...checked,
@@ -4582,7 +4567,7 @@ const takeSnapshot = async ({ site, cleanupSite, access, createScratchKeyPair, s
 };
 
 // EXTERNAL MODULE: ./src/cluster/status/answers.ts
-var status_answers = __webpack_require__(51286);
+var answers = __webpack_require__(51286);
 // EXTERNAL MODULE: ./src/etcd/storage/wal.ts
 var wal = __webpack_require__(47348);
 // EXTERNAL MODULE: ./src/host/raft-members.ts
@@ -4649,7 +4634,7 @@ const enableBriefly = async (target, olderVersion) => {
 	throw raftSnapshotFailure({
 		where: target.name,
 		why: `the temporary downgrade to ${(0,cluster_version/* minorOf */.Hs)(olderVersion)} that triggers them could not be enabled: ${answer.reason}`,
-		...((0,status_answers/* stepOnAuthenticationError */.e2)(answer.reason) ?? src_failure/* RETRY */.p6),
+		...((0,answers/* stepOnAuthenticationError */.e2)(answer.reason) ?? src_failure/* RETRY */.p6),
 	});
 };
 const waitForClusterVersion = (context, targets, olderVersion) => waitForEachMember(context, targets, {
@@ -4683,7 +4668,7 @@ const waitForEachMember = async (context, targets, { what, doing, check }) => {
 	throw raftSnapshotFailure({
 		where: namesOf(late),
 		why: `${why}, after ${(0,format/* formatDuration */.a3)(pollOptions.timeoutMs)} (health-timeout)`,
-		...((0,status_answers/* stepOnAuthenticationError */.e2)(why) ?? (0,src_failure/* retryAfter */.P9)('check the journals of all members')),
+		...((0,answers/* stepOnAuthenticationError */.e2)(why) ?? (0,src_failure/* retryAfter */.P9)('check the journals of all members')),
 		member: late[0]?.name,
 	}).withFacts(what === undefined ? {} : { what });
 };
@@ -4778,7 +4763,7 @@ const requireStatusBeforeSave = async (target) => {
 	throw raftSnapshotFailure({
 		where: target.name,
 		why: `it does not return its status (${answer.reason}), and members can save one only while all of them are up`,
-		...((0,status_answers/* stepOnAuthenticationError */.e2)(answer.reason) ?? (0,src_failure/* retryAfter */.P9)('bring it back')),
+		...((0,answers/* stepOnAuthenticationError */.e2)(answer.reason) ?? (0,src_failure/* retryAfter */.P9)('bring it back')),
 		member: target.name,
 	});
 };
@@ -4994,146 +4979,49 @@ const stageNewLayout = async ({ desired, observed }, { member, site, unit }) => 
 var external_node_fs_promises_ = __webpack_require__(51455);
 // EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
-;// CONCATENATED MODULE: ./src/host/preload-database.ts
-
-const MAX_SECONDS = 60;
-const preloadDatabase = (site) => site
-	.run({
-	label: 'read the database into memory',
-	script: scripts.sh['read-ahead'],
-	args: [site.layout.dataDir, String(MAX_SECONDS)],
-	timeoutMs: (MAX_SECONDS + 5) * 1000,
-})
-	.then(({ code }) => code === 0, () => false);
-
 ;// CONCATENATED MODULE: ./src/observe/snapshot-source.ts
-/*
- * Compares the data of the member that provides a snapshot with that of the other members, at any database
- * size. A member applies nothing while it hashes (cluster/status/divergence.ts, FAST_HASH_BYTES). To keep the
- * quorum, members hash one at a time, only as many as necessary, and the leader last.
- */
 
 
 
-
-
-
-
-
-
-const STATUS_TIMEOUT_MS = 3000;
-const memberQueries = ({ name, clientUrl }, site) => ({
-	name,
-	status: async () => query/* STATUS */.XQ.parse(await (0,etcdctl/* runEtcdctl */.Rk)(site, query/* STATUS */.XQ.command({ endpoint: clientUrl, commandTimeoutMs: STATUS_TIMEOUT_MS })), clientUrl),
-	hash: async (revision, status) => {
-		if (site.member === name && (0,divergence/* hashPaceFor */.FG)([status]) === 'one by one')
-			await preloadDatabase(site);
-		const access = { endpoint: clientUrl, commandTimeoutMs: (0,cluster_sizes/* timeForDatabase */.eH)(status.dbSize) };
-		return (0,replies/* hashKvAnswer */.qj)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHashKv */.jd)(access, revision)), clientUrl);
-	},
-});
-const queriesForUnreached = (cluster, reached, site) => cluster.members
+const unreachedMembers = (cluster, reached, site) => cluster.members
 	.filter((row) => !reached.some(({ peerUrl }) => (0,cluster_member/* hasPeerAddress */.l0)(row, peerUrl)))
-	.flatMap(({ name, clientUrls: [clientUrl] }) => clientUrl === undefined ? [] : memberQueries({ name, clientUrl }, site));
-const sortResponsiveFirst = (members, cluster) => {
-	const answered = ({ name }) => cluster?.statuses?.some(({ member }) => member === name) === true;
-	return [...members.filter(answered), ...members.filter((peer) => !answered(peer))];
-};
-const TRIES = 5;
-const REQUIRED_MISMATCHES = 2;
-const PAUSE_MS = 500;
-const compareSnapshotSource = async (source, others, { voters, pauseMs = PAUSE_MS }) => {
-	if (others.length === 0)
-		return unknownComparison(voters > 1 ? 'no other member can be queried' : 'there is no other member');
-	let lastMismatch;
-	for (let tries = 1, mismatches = 0;; tries++) {
-		const { compared, isTransient } = await compareOnce(source, others, voters, pauseMs);
-		if (compared.kind === 'same')
-			return compared;
-		if (compared.kind === 'differ')
-			lastMismatch = compared;
-		const isSettled = compared.kind === 'differ' ? ++mismatches === REQUIRED_MISMATCHES : !isTransient;
-		// A difference that could not be checked again is not dismissed.
-		if (isSettled || tries === TRIES)
-			return lastMismatch ?? compared;
-		await (0,promises_.setTimeout)(pauseMs);
-	}
-};
-const unknownComparison = (reason) => ({ kind: 'unknown', reason });
-const [BEHIND, COMPACTED] = [/future revision/, /has been compacted/];
-const compareOnce = async (source, others, voters, pauseMs) => {
-	const sourceStatus = await source.status();
-	if (!sourceStatus.ok)
-		return { compared: unknownComparison(`${source.name}: ${sourceStatus.reason}`) };
-	const sourceHash = await source.hash(query/* LATEST_REVISION */.gC, sourceStatus.value);
-	if (!sourceHash.ok)
-		return { compared: unknownComparison(`${source.name}: ${sourceHash.reason}`) };
-	const { revision, compactRevision, hash } = sourceHash.value;
-	const { version } = sourceStatus.value;
-	// At its compact revision a member returns a hash that it has cached, which hides later damage.
-	const hashRevision = revision === compactRevision ? query/* LATEST_REVISION */.gC : revision;
-	const hashes = [{ name: source.name, version, hash, compactRevision }];
+	.flatMap(({ name, clientUrls: [clientUrl] }) => clientUrl === undefined ? [] : (0,observe_data/* dataSourceOn */.ZO)(site, { name, clientUrl }));
+const compareSnapshotSource = async (source, members, { voters, ...options }) => {
+	if (members.length < 2)
+		return { unknown: voters > 1 ? 'no other member can be queried' : 'there is no other member' };
+	const answers = await Promise.all(members.map(({ route }) => (0,query/* queryEndpoint */._L)(route, query/* STATUS */.XQ)));
+	const own = answers[members.findIndex(({ name }) => name === source)];
+	if (!own.ok)
+		return { unknown: `${source}: ${own.reason}` };
+	const seenIds = new Set([own.value.memberId]);
 	const reasons = [];
-	let isTransient = false;
-	for await (const { peer, status } of otherVotersLeaderLast(others, sourceStatus.value, reasons)) {
-		const { name } = peer;
-		let answer = await peer.hash(hashRevision, status);
-		for (let tries = 1; !answer.ok && BEHIND.test(answer.reason) && tries < TRIES; tries++) {
-			await (0,promises_.setTimeout)(pauseMs);
-			answer = await peer.hash(hashRevision, status);
-		}
-		if (!answer.ok) {
-			reasons.push(`${name}: ${answer.reason}`);
-			isTransient ||= COMPACTED.test(answer.reason);
-			continue;
-		}
-		const peerHash = answer.value;
-		if (peerHash.compactRevision !== compactRevision ||
-			(hashRevision === query/* LATEST_REVISION */.gC && peerHash.revision !== revision)) {
-			reasons.push(`${name} is at another revision or compaction`);
-			isTransient = true;
-		}
-		else if (status.version !== version && !hashes.some((known) => known.hash === peerHash.hash)) {
-			reasons.push(`${name} runs etcd ${status.version}, which may hash differently than ${version}`);
-		}
-		else {
-			hashes.push({ name, version: status.version, hash: peerHash.hash, compactRevision });
-			const sides = (0,divergence/* groupMembersByHash */.A0)(hashes, revision);
-			if (sides.length === 1)
-				return { compared: { kind: 'same', members: [source.name, name] } };
-			if (sides.some(({ members }) => 2 * members.length > voters))
-				break;
-		}
-	}
-	if (hashes.length === 1)
-		return { compared: unknownComparison(reasons.join('; ')), isTransient };
+	const serving = members.flatMap((member, index) => {
+		const answer = answers[index];
+		const skip = (reason) => (reasons.push(`${member.name}${reason}`), []);
+		if (!answer.ok)
+			return skip(`: ${answer.reason}`);
+		const { clusterId, isLearner, memberId, leader } = answer.value;
+		if (answer !== own && (clusterId !== own.value.clusterId || isLearner || seenIds.has(memberId)))
+			return skip(' is not another voter of this cluster');
+		if (answer !== own && leader === '')
+			return skip(' sees no leader');
+		seenIds.add(memberId);
+		return [{ ...member, status: answer.value }];
+	});
+	return serving.length < 2 ? { unknown: reasons.join('; ') } : (0,observe_data/* compareAllKeys */.Dq)(serving, options);
+};
+const comparisonOfSource = (source, compared) => {
+	if (compared.unknown !== undefined)
+		return { kind: 'unknown', reason: compared.unknown };
+	const groups = compared.divergence?.sides.map(({ members }) => members) ?? [compared.matching ?? []];
+	const members = groups.find((group) => group.length > 1 && group.includes(source));
+	if (members && !compared.isPartial)
+		return { kind: 'same', members, keys: compared.keys };
 	return {
-		compared: {
-			kind: 'differ',
-			divergence: { shownBy: 'hashes', sides: (0,divergence/* groupMembersByHash */.A0)(hashes, revision) },
-		},
+		kind: 'unknown',
+		reason: ('unread' in compared && compared.unread) || 'no other member agrees with it',
 	};
 };
-async function* otherVotersLeaderLast(others, source, reasons) {
-	const seenIds = new Set([source.memberId]);
-	const leaders = [];
-	for (const peer of others) {
-		const answer = await peer.status();
-		if (!answer.ok) {
-			reasons.push(`${peer.name}: ${answer.reason}`);
-			continue;
-		}
-		const status = answer.value;
-		if (status.clusterId !== source.clusterId || status.isLearner || seenIds.has(status.memberId))
-			reasons.push(`${peer.name} is not another voter of this cluster`);
-		else if (status.memberId === source.leader)
-			leaders.push({ peer, status });
-		else
-			yield { peer, status };
-		seenIds.add(status.memberId);
-	}
-	yield* leaders;
-}
 
 // EXTERNAL MODULE: ./src/plan/checks/space.ts + 1 modules
 var space = __webpack_require__(33800);
@@ -5142,6 +5030,7 @@ var v2_keys = __webpack_require__(29126);
 // EXTERNAL MODULE: ./src/time/live.ts
 var live = __webpack_require__(9159);
 ;// CONCATENATED MODULE: ./src/apply/stages/snapshot.ts
+
 
 
 
@@ -5169,7 +5058,7 @@ const takePlannedSnapshots = async (items, context) => {
 			context.record.snapshot({ ...taken, copy });
 	}
 };
-const requireSameDataAsOthers = async ({ desired, observed, hosts, plan }, { member: { name }, site: sourceSite }) => {
+const requireSameDataAsOthers = async ({ desired, observed, hosts, plan, signal }, { member: { name }, site: sourceSite }) => {
 	const { source: earlierComparison } = observed;
 	if (earlierComparison)
 		return earlierComparison;
@@ -5180,13 +5069,12 @@ const requireSameDataAsOthers = async ({ desired, observed, hosts, plan }, { mem
 	const voters = [
 		...hosts
 			.filter(({ member }) => !joining.includes(member.name))
-			.map(({ currentMember, site }) => memberQueries(currentMember, site)),
-		...(cluster ? queriesForUnreached(cluster, reached, sourceSite) : []),
+			.map(({ currentMember, site }) => (0,observe_data/* dataSourceOn */.ZO)(site, currentMember)),
+		...(cluster ? unreachedMembers(cluster, reached, sourceSite) : []),
 	];
-	const others = voters.filter((voter) => voter.name !== name);
-	const compared = await compareSnapshotSource(voters.find((voter) => voter.name === name), sortResponsiveFirst(others, observed.cluster), { voters: voters.length });
-	if (compared.kind !== 'differ')
-		return compared;
+	const compared = await compareSnapshotSource(name, voters, { voters: voters.length, signal });
+	if (compared.divergence === undefined)
+		return comparisonOfSource(name, compared);
 	throw new src_failure/* Failure */.HR({
 		what: `cannot take a snapshot: ${divergence/* DIVERGED */.TL}`,
 		why: (0,divergence/* describeDivergence */.SB)(compared.divergence),
@@ -5553,7 +5441,7 @@ const compactThrough = async (context, host, revision) => {
 			where: member.name,
 			why: answer.reason,
 			state: 'no member was defragmented, and the alarm NOSPACE is still raised; if the compaction has begun, etcd finishes it',
-			...((0,status_answers/* stepOnAuthenticationError */.e2)(answer.reason) ?? src_failure/* RESUME */.IY),
+			...((0,answers/* stepOnAuthenticationError */.e2)(answer.reason) ?? src_failure/* RESUME */.IY),
 			member: member.name,
 		});
 	}
@@ -5667,68 +5555,8 @@ const disposeOfAllData = (items, context) => runDestroyStepOnHosts(items, contex
 
 // EXTERNAL MODULE: ./src/cluster/keys/keys.ts
 var keys_keys = __webpack_require__(56447);
-;// CONCATENATED MODULE: ./src/etcd/api/transactions.ts
-
-
-
-const goStringLiteral = (bytes) => `"${bytes.replace(/[^ !#-[\]-~]/g, keys_keys/* escapedByte */.AN)}"`;
-const transactionInput = (conditions, requests) => [...conditions, '', ...requests, '', '', ''].join('\n');
-const MAX_OPERATIONS = 128;
-const rangeRequestLine = ({ from, to, limit, withValues, isByValue, revision, isSerializable, }) => {
-	const flags = `--limit=${limit} --rev=${revision} --keys-only=${!withValues} --consistency=${isSerializable ? 's' : 'l'}`;
-	return `get ${flags}${isByValue ? ' --sort-by=VALUE' : ''} -- ${goStringLiteral(from)} ${goStringLiteral(to)}`;
-};
-const pageTransaction = (requests) => transactionInput([], requests.map(rangeRequestLine));
-const isTransactionTooLarge = (stderr) => /too many operations|request is too large|larger than max/.test(stderr);
-const putTransaction = (puts) => transactionInput(puts.map(({ key, ifRevision }) => `mod(${goStringLiteral(key)}) = "${ifRevision}"`), puts.map(({ key, value, lease }) => `put --lease=${lease || '0'} -- ${goStringLiteral(key)} ${goStringLiteral(value)}`));
-const permissionTestTransaction = ({ reads, deletes, }) => [
-	'',
-	...reads.map((key) => `get -- ${goStringLiteral(key)}`),
-	'',
-	...deletes.map((key) => `del -- ${goStringLiteral(key)}`),
-	'',
-	'',
-].join('\n');
-const unreadableAnswerFailure = () => new src_failure/* Failure */.HR({ what: 'cannot read the answer of etcdctl', why: 'it is not the JSON that was expected' });
-const parseKeysReply = (stdout) => {
-	try {
-		return (0,replies/* asFields */.qI)(JSON.parse(stdout.replace(/": ?(-?\d{1,20})/g, '":"$1"')));
-	}
-	catch {
-		throw unreadableAnswerFailure();
-	}
-};
-const asBytes = (value) => Buffer.from((0,replies/* asString */.oJ)(value), 'base64').toString('latin1');
-const asLease = (value) => (0,replies/* asDecimal */.qQ)(value) === '0' ? '' : BigInt((0,replies/* asDecimal */.qQ)(value)).toString(16);
-const asPage = (answer) => {
-	const response = (0,replies/* asFields */.qI)(answer?.['Response']);
-	const range = (0,replies/* asFields */.qI)(response['ResponseRange'] ?? response['response_range']);
-	if (range['header'] === undefined)
-		throw unreadableAnswerFailure();
-	return {
-		keys: (0,replies/* asObjects */.Nt)(range['kvs']).map((row) => ({
-			key: asBytes(row['key']),
-			value: asBytes(row['value']),
-			createRevision: (0,replies/* asDecimal */.qQ)(row['create_revision']),
-			modRevision: (0,replies/* asDecimal */.qQ)(row['mod_revision']),
-			lease: asLease(row['lease']),
-		})),
-		hasMore: range['more'] === true,
-		total: (0,replies/* asNumber */.i)(range['count']) ?? 0,
-	};
-};
-const parsePages = (stdout, requests) => {
-	const answers = (0,replies/* asObjects */.Nt)(parseKeysReply(stdout)['responses']);
-	return Array.from({ length: requests }, (_, index) => asPage(answers[index]));
-};
-const parseWritten = (stdout) => {
-	const reply = parseKeysReply(stdout);
-	if (reply['header'] === undefined)
-		throw unreadableAnswerFailure();
-	return reply['succeeded'] === true;
-};
-const parseLeases = (stdout) => (0,replies/* asObjects */.Nt)(parseKeysReply(stdout)['leases']).map((row) => asLease(row['id'] ?? row['ID']));
-
+// EXTERNAL MODULE: ./src/etcd/api/transactions.ts
+var transactions = __webpack_require__(64356);
 // EXTERNAL MODULE: ./src/etcd/storage/snapshot-file.ts
 var snapshot_file = __webpack_require__(38177);
 ;// CONCATENATED MODULE: ./src/observe/keys.ts
@@ -5754,7 +5582,7 @@ const clusterKeys = (site, access) => {
 		etcdctl: (args, stdin = '') => etcdctl(args, (0,as_member/* passwordLine */.A6)(site) + stdin),
 		revision: '0',
 		isSerializable: false,
-		maxRanges: MAX_OPERATIONS,
+		maxRanges: transactions/* MAX_OPERATIONS */.YZ,
 	};
 };
 const stdoutOrThrow = ({ name, where }, result) => {
@@ -5766,7 +5594,7 @@ const stdoutOrThrow = ({ name, where }, result) => {
 		where,
 		why,
 		// Adds advice if etcd refused the login or its permissions.
-		...(0,status_answers/* stepOnAuthenticationError */.e2)(why),
+		...(0,answers/* stepOnAuthenticationError */.e2)(why),
 	});
 };
 const queryEndpointRow = async (store, args, parse) => {
@@ -5776,15 +5604,15 @@ const queryEndpointRow = async (store, args, parse) => {
 	throw new src_failure/* Failure */.HR({ what: `${store.name} did not return its ${args[0]}`, where: store.where });
 };
 const readStoreStatus = (store) => queryEndpointRow(store, ['status'], replies/* parseEndpointStatus */.Nf);
-const listLeases = async (store) => new Set(parseLeases(stdoutOrThrow(store, await store.etcdctl(['lease', 'list']))));
+const listLeases = async (store) => new Set((0,transactions/* parseLeases */.t9)(stdoutOrThrow(store, await store.etcdctl(['lease', 'list']))));
 const readPages = async (store, ranges, options) => {
 	const requests = ranges.map((range) => ({ ...store, ...range, ...options }));
-	const result = await store.etcdctl(['txn'], pageTransaction(requests));
+	const result = await store.etcdctl(['txn'], (0,transactions/* pageTransaction */.iD)(requests));
 	const { length: bytes } = result.stdout;
 	if (bytes >= scratch_member/* MAX_ANSWER_BYTES */.gB)
 		return undefined;
-	if (ranges.length === 1 || !isTransactionTooLarge(result.stderr))
-		return { pages: parsePages(stdoutOrThrow(store, result), ranges.length), bytes };
+	if (ranges.length === 1 || !(0,transactions/* isTransactionTooLarge */.aV)(result.stderr))
+		return { pages: (0,transactions/* parsePages */.Y7)(stdoutOrThrow(store, result), ranges.length), bytes };
 	const half = Math.ceil(ranges.length / 2);
 	const first = await readPages(store, ranges.slice(0, half), options);
 	const second = first && (await readPages(store, ranges.slice(half), options));
@@ -5915,7 +5743,7 @@ async function* readPutBatches(snapshot, surveys) {
 		if (ifRevision === undefined)
 			continue;
 		const put = { ...saved, ifRevision };
-		if (batch.length === MAX_OPERATIONS || (batch.length > 0 && bytes + estimatePutBytes(put) > MAX_BYTES)) {
+		if (batch.length === transactions/* MAX_OPERATIONS */.YZ || (batch.length > 0 && bytes + estimatePutBytes(put) > MAX_BYTES)) {
 			yield batch;
 			[batch, bytes] = [[], 0];
 		}
@@ -5927,15 +5755,15 @@ async function* readPutBatches(snapshot, surveys) {
 const tryPutTransaction = async ({ etcdctl, where }, puts) => {
 	const bytes = puts.reduce((sum, put) => sum + estimatePutBytes(put), 0);
 	const flags = bytes > CLIENT_BYTES ? [`--max-request-bytes=${2 * bytes}`] : [];
-	const result = await etcdctl(['txn', ...flags], putTransaction(puts));
+	const result = await etcdctl(['txn', ...flags], (0,transactions/* putTransaction */.IQ)(puts));
 	if (result.code === 0)
-		return parseWritten(result.stdout) ? 'written' : 'changed';
+		return (0,transactions/* parseWritten */.$s)(result.stdout) ? 'written' : 'changed';
 	if (result.stderr.includes('requested lease not found'))
 		return 'expired';
-	if (isTransactionTooLarge(result.stderr) || result.stderr.includes('unknown flag'))
+	if ((0,transactions/* isTransactionTooLarge */.aV)(result.stderr) || result.stderr.includes('unknown flag'))
 		return 'tooLarge';
 	const why = (0,src_text/* visibleLine */.P8)((0,replies/* etcdctlError */.W3)(result));
-	const step = (0,status_answers/* stepOnAuthenticationError */.e2)(why) ?? {
+	const step = (0,answers/* stepOnAuthenticationError */.e2)(why) ?? {
 		next: 'check the cluster with the health operation, then run again to write the rest',
 		nextRun: (0,src_failure/* advisedRun */.oF)('health'),
 	};
@@ -6099,8 +5927,6 @@ const syncDatabase = async (session, dataDir) => {
 	return code === 0 ? undefined : stderr.trim() || `exit status ${code}`;
 };
 
-// EXTERNAL MODULE: ./src/observe/data.ts
-var observe_data = __webpack_require__(61506);
 // EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
 var in_force = __webpack_require__(87357);
 // EXTERNAL MODULE: ./src/host/rows.ts
@@ -6322,7 +6148,6 @@ const observeMemberOnce = async (targets, member, pending, alwaysAskSystemd) => 
 
 
 
-
 const defragmentFailure = (name, why, step) => new src_failure/* Failure */.HR({ what: 'cannot defragment it', where: name, why, ...step });
 const requireRoomOn = async (site, { name, clientUrl }) => {
 	const status = await readStatusOn(site, { endpoint: clientUrl });
@@ -6339,7 +6164,7 @@ const defragmentOn = async (site, { name, clientUrl }, { timeoutMs, wake }) => {
 	const command = (0,api_etcdctl/* defrag */.qX)({ endpoint: clientUrl, commandTimeoutMs: timeoutMs });
 	const answer = (0,replies/* toAnswer */.Gl)(await (0,abort/* untilAborted */.Eu)((0,etcdctl/* runEtcdctl */.Rk)(site, command), wake), () => undefined);
 	if (!answer.ok)
-		throw defragmentFailure(name, answer.reason, (0,status_answers/* stepOnAuthenticationError */.e2)(answer.reason));
+		throw defragmentFailure(name, answer.reason, (0,answers/* stepOnAuthenticationError */.e2)(answer.reason));
 	const unsynced = await syncDatabase(site, (0,host_site/* siteDataDir */.H1)(site));
 	return (unsynced &&
 		`${name}: its new database file could not be synced into place (${unsynced}); run sync on that host, so that a power failure cannot bring the old one back`);
@@ -6351,7 +6176,7 @@ const moveLeadership = async (site, from, to, requestMs) => {
 		where: from.name,
 		why,
 		state: 'no member was restarted for it',
-		...((0,status_answers/* stepOnAuthenticationError */.e2)(why) ?? (0,src_failure/* retryAfter */.P9)('check the health of both members')),
+		...((0,answers/* stepOnAuthenticationError */.e2)(why) ?? (0,src_failure/* retryAfter */.P9)('check the health of both members')),
 	});
 	const moved = (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* moveLeader */.nt)(access, to.id)), () => undefined);
 	if (moved.ok)
@@ -6408,7 +6233,7 @@ const memberListChangeFailure = ({ member }, why) => new src_failure/* Failure *
 	what: 'cannot change the member list',
 	where: member.name,
 	why,
-	...((0,status_answers/* stepOnAuthenticationError */.e2)(why) ?? (0,src_failure/* retryAfter */.P9)('check the health of the members')),
+	...((0,answers/* stepOnAuthenticationError */.e2)(why) ?? (0,src_failure/* retryAfter */.P9)('check the health of the members')),
 });
 const sshDriver = ({ members, down = [], atOldAddresses = [], sites, requestMs, gatewayOf = () => undefined, metricsClientOf = () => undefined, run, runHook, turnMarkers, writeGap, readExitReason, say, }) => {
 	const byName = new Map(sites.map((site) => [site.member, site]));
@@ -6450,16 +6275,19 @@ const sshDriver = ({ members, down = [], atOldAddresses = [], sites, requestMs, 
 		siteOf: (name) => byName.get(name),
 		metricsClientOf: (name) => metricsClientOf(name)?.get,
 	};
-	const queriesOf = (name) => memberQueries(memberOf(name), siteOf(name));
-	const dataQueries = {
-		statuses: (queried) => Promise.all(queried.map(({ name }) => queriesOf(name).status())),
-		hashes: (queried, revision) => Promise.all(queried.map(({ name, status }) => queriesOf(name).hash(revision, status))),
-	};
 	return {
 		now: () => performance.now(),
 		sleep: (ms, wake) => (0,promises_.setTimeout)(ms, undefined, wake ? { signal: wake } : {}).catch(() => undefined),
 		observe: (queryHosts) => observeOverSsh({ ...targets, members: currentMembers() }, queryHosts),
-		hashKv: (revision, pace, queried) => (0,observe_data/* compareHashes */.i0)(queried, dataQueries, { revision, pace }),
+		compareData: async (serving, signal) => {
+			if (serving.length < 2)
+				return { matching: serving.map(({ name }) => name) };
+			const voters = serving.map(({ name, status }) => ({
+				...(0,observe_data/* dataSourceOn */.ZO)(siteOf(name), memberOf(name)),
+				status,
+			}));
+			return (0,observe_data/* compareAllKeys */.Dq)(voters, { signal });
+		},
 		moveLeader: (from, to) => moveLeadership(byName.get(from) ?? siteOf(to.name), memberOf(from), to, requestMs),
 		startRollbackTimer: (name, seconds) => armRollbackTimer(siteOf(name), Math.ceil(seconds)),
 		swapFiles: (name) => (0,staged_files/* swapStaged */.Ev)(siteOf(name)),
@@ -8137,7 +7965,7 @@ const clearDowngradeAndAlarms = async (start, statuses) => {
 const trial_start_listLeases = async (start) => {
 	// A member lists leases from its local state, so this linearizable read first makes it catch up.
 	await requireAllRestoredAnswers(start, ['get', PROBE_KEY], String);
-	return [...new Set((await requireAllRestoredAnswers(start, ['lease', 'list'], parseLeases)).flat())];
+	return [...new Set((await requireAllRestoredAnswers(start, ['lease', 'list'], transactions/* parseLeases */.t9)).flat())];
 };
 const LEASES_PER_CALL = 128;
 const revokeLeasesFromAllHosts = async ({ members }, ids) => {
@@ -8560,7 +8388,7 @@ const accessProblem = ({ action, isAllowed }, error) => {
 		return isAllowed ? undefined : `can ${action}, which should be denied`;
 	if (isAllowed)
 		return `cannot ${action}: ${error}`;
-	return (0,status_answers/* authenticationRefusal */.dz)(error)?.cause === 'no-role' ? undefined : `cannot try to ${action}: ${error}`;
+	return (0,answers/* authenticationRefusal */.dz)(error)?.cause === 'no-role' ? undefined : `cannot try to ${action}: ${error}`;
 };
 const testLogins = async (target, credentials, caPem) => {
 	const all = credentials.map(({ user }) => user);
@@ -8574,7 +8402,7 @@ const testLogins = async (target, credentials, caPem) => {
 const testOverGrpc = async ({ member, site }, users) => {
 	const calls = users.flatMap(({ user, password, pair, checks }) => checks.map(({ keys }) => ({
 		args: keys ? ['txn'] : ['user', 'list'],
-		input: keys ? permissionTestTransaction(keys) : '',
+		input: keys ? (0,transactions/* permissionTestTransaction */.qh)(keys) : '',
 		...(password ? { login: { user: user.name, password } } : { pair }),
 		toleratedError: '',
 	})));
@@ -8621,7 +8449,7 @@ const testOverGateway = async ({ member, site }, users, ca) => {
 		try {
 			for (const check of checks) {
 				const error = await post(...toGatewayRequest(check)).then(() => undefined, src_failure/* errorClause */.Y7);
-				if (error !== undefined && !(0,status_answers/* authenticationRefusal */.dz)(error))
+				if (error !== undefined && !(0,answers/* authenticationRefusal */.dz)(error))
 					return { problems, gatewaySkipReason: error };
 				const problem = accessProblem(check, error);
 				if (problem === undefined)
@@ -9514,7 +9342,7 @@ const startWriteProbe = async ({ endpoints, everyMs = INTERVAL_MS, tryMs = 1000,
 	const reasons = await key.begin();
 	if (reasons) {
 		await key.remove();
-		const denied = reasons.find((reason) => (0,status_answers/* authenticationRefusal */.dz)(reason) !== undefined);
+		const denied = reasons.find((reason) => (0,answers/* authenticationRefusal */.dz)(reason) !== undefined);
 		return denied ? { kind: 'denied', reason: denied } : { kind: 'unusable', reason: reasons.join('; ') };
 	}
 	let gaps = newWriteGaps(performance.now());
@@ -10362,6 +10190,33 @@ const withRequestedDirectories = (located, original) => ({
 var run_observation = __webpack_require__(14975);
 // EXTERNAL MODULE: ./src/run/sessions.ts + 1 modules
 var run_sessions = __webpack_require__(62853);
+;// CONCATENATED MODULE: ./src/run/backup/comparison.ts
+
+
+
+
+const withComparison = (observed, provider, compared) => {
+	const { divergence } = compared;
+	const cluster = { ...observed, ...(divergence && { divergence }) };
+	const [member = provider] = (divergence && (0,backup/* agreeingMajority */.I_)(cluster)) ?? [];
+	return { cluster, source: comparisonOfSource(member, compared) };
+};
+const failIfDiverged = ({ progress: { snapshot } }, cluster) => {
+	if (cluster?.divergence === undefined)
+		return;
+	throw new src_failure/* Failure */.HR({
+		what: divergence/* DIVERGED */.TL,
+		why: (0,divergence/* describeDivergence */.SB)(cluster.divergence),
+		...(snapshot
+			? {
+				state: `the snapshot of ${snapshot.member}, which agrees with the majority, was kept as ${snapshot.path || snapshot.copy}`,
+			}
+			: src_failure/* NOTHING_CHANGED */.Dh),
+		...divergence/* DIVERGED_STEP */.oJ,
+		kinds: ['data-diverged'],
+	});
+};
+
 // EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __webpack_require__(73024);
 // EXTERNAL MODULE: external "node:os"
@@ -10464,7 +10319,7 @@ const endpointFindings = ({ verdict, cluster, denial }, hasSource) => {
 		...(denial === undefined
 			? []
 			: [
-				finding('authentication', `gives a snapshot only to a user with the role root (${denial})`, (0,status_answers/* adviceOnAuthenticationError */.Y4)(denial)),
+				finding('authentication', `gives a snapshot only to a user with the role root (${denial})`, (0,answers/* adviceOnAuthenticationError */.Y4)(denial)),
 			]),
 	];
 };
@@ -10929,49 +10784,64 @@ var runner_tools = __webpack_require__(63840);
 
 
 
-const backupFromRunner = (run) => (0,runner_tools/* withRunnerTools */.c)(run, async (tools) => {
+
+
+const backupFromRunner = (run) => (0,runner_tools/* withRunnerTools */.cS)(run, async (tools) => {
 	const { mode, snapshot } = run.inputs.desired;
-	const readSnapshot = await (0,runner_tools/* findSnapshotReader */.n)(run);
+	const readSnapshot = await (0,runner_tools/* findSnapshotReader */.nD)(run);
 	const inspected = await run.group('Inspect the endpoints', () => (0,abort/* untilAborted */.Eu)(observeEndpoints(run, tools.etcdctl), run.signal));
 	const observed = { hosts: [], links: [], cluster: inspected.cluster };
 	await showPlan(run, observed, planBackupFromEndpoints(inspected, snapshot.download));
 	const source = sourceEndpoint(inspected);
 	await run.group('Check the space on this machine', () => requireSpaceFor(run, tools.tempDir, source.dbSize));
 	if (mode === 'plan')
-		return;
-	await run.group('Take the snapshot', () => withUnlinkedFile(tools.tempDir, (path) => streamSnapshot(run, { ...tools, readSnapshot, path }, inspected, source)));
+		return failIfDiverged(run, inspected.cluster);
+	const { cluster } = await backUpMajority(run, { ...tools, readSnapshot }, inspected);
+	failIfDiverged(run, cluster);
 });
+const backUpMajority = async (run, tools, inspected) => {
+	const source = sourceEndpoint(inspected);
+	const compared = await withUnlinkedFile(tools.tempDir, async (path) => {
+		const saved = await run.group('Take the snapshot', () => streamSnapshot(run, { ...tools, path }, inspected, source));
+		const result = inspected.source
+			? inspected
+			: await run.group("Compare the members' data", () => withAllKeysCompared(run, tools.etcdctl, inspected, path));
+		if (endpointsWithData(result).includes(source) && planBackupFromEndpoints(result, '').kind === 'ready')
+			await run.group('Store the snapshot', () => keepSnapshot(run, path, result, { ...saved, source }));
+		return result;
+	});
+	if (run.progress.snapshot)
+		return compared;
+	const observed = { hosts: [], links: [], cluster: compared.cluster };
+	await showPlan(run, observed, planBackupFromEndpoints(compared, run.inputs.desired.snapshot.download));
+	return backUpMajority(run, tools, compared);
+};
 const observeEndpoints = async ({ inputs: { desired } }, etcdctl) => {
 	const endpoints = desired.endpoints.map((endpoint) => ({ endpoint, name: '' }));
 	const probe = { endpoints, etcdctls: [etcdctl] };
 	const answers = await (0,health_probe/* probeHealth */.v_)(probe);
 	const first = evaluateEndpoints(answers, desired.health.expectClusterId);
-	const { endpoint } = sourceEndpoint(first) ?? {};
+	const { endpoint, name = '' } = sourceEndpoint(first) ?? {};
 	if (endpoint === undefined || first.cluster.clusterId === '')
 		return first;
 	const denial = await (0,query/* probeRootAccess */.z6)(etcdctl, endpoint);
 	if (denial !== undefined)
 		return { ...first, denial };
-	const { divergence } = await (0,observe_data/* compareData */.E5)((0,health_probe/* comparableMembers */.Y7)(answers), (0,health_probe/* dataQueries */.jG)(probe, answers));
-	const inspected = { ...first, cluster: { ...first.cluster, ...(divergence && { divergence }) } };
-	if (divergence !== undefined && (0,backup/* agreeingMajority */.I_)(inspected.cluster) === undefined)
-		return inspected;
-	const source = sourceEndpoint(inspected);
-	if (source === undefined)
-		return inspected;
-	const others = endpointsWithData(inspected).filter(({ memberId }) => memberId !== source.memberId);
-	const comparison = await compareSnapshotSource(dataSourceAt(etcdctl, source), others.map((other) => dataSourceAt(etcdctl, other)), { voters: (0,status_answers/* countVoters */.Tu)(inspected.cluster.members) });
-	if (comparison.kind !== 'differ')
-		return { ...inspected, source: comparison };
-	const cluster = { ...inspected.cluster, divergence: comparison.divergence };
-	const members = (0,backup/* agreeingMajority */.I_)(cluster);
-	return { ...inspected, cluster, ...(members && { source: { kind: 'same', members } }) };
+	const checked = await (0,observe_data/* checkData */.TG)((0,health_probe/* comparableMembers */.Y7)(probe, answers));
+	const { cluster, source } = withComparison(first.cluster, name, checked);
+	return { ...first, cluster, ...(checked.keys !== undefined && { source }) };
 };
-const dataSourceAt = (etcdctl, { name, endpoint }) => ({
-	name,
-	status: () => (0,query/* queryEndpoint */._L)({ run: etcdctl, access: { endpoint } }, query/* STATUS */.XQ),
-	hash: (revision, { dbSize }) => (0,query/* runAndParse */._P)(etcdctl, (0,api_etcdctl/* endpointHashKv */.jd)({ endpoint, commandTimeoutMs: (0,cluster_sizes/* timeForDatabase */.eH)(dbSize) }, revision), (result) => (0,replies/* hashKvAnswer */.qj)(result, endpoint)),
-});
+const withAllKeysCompared = async ({ signal }, etcdctl, inspected, path) => {
+	const source = sourceEndpoint(inspected);
+	const members = endpointsWithData(inspected).map((one) => ({
+		name: one.name,
+		route: { run: etcdctl, access: { endpoint: one.endpoint } },
+		sample: one === source ? (dbSize) => (0,runner_tools/* sampleLocalKeys */.aL)(path, dbSize) : undefined,
+	}));
+	const options = { voters: (0,answers/* countVoters */.Tu)(inspected.cluster.members), signal };
+	const compared = await compareSnapshotSource(source.name, members, options);
+	return { ...inspected, ...withComparison(inspected.cluster, source.name, compared) };
+};
 const NO_FILE = 'no member was touched, and no file was left on this machine';
 const requireSpaceFor = (run, dir, size) => (0,host_snapshot/* requireRunnerSpace */.MB)(dir, size).catch((cause) => {
 	throw new src_failure/* Failure */.HR({
@@ -10990,17 +10860,17 @@ const withUnlinkedFile = async (dir, work) => {
 		return await work(path);
 	}
 	finally {
-		await file.close();
+		await Promise.all([file.close(), (0,external_node_fs_promises_.rm)(path, { force: true })]);
 	}
 };
-const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, source: comparison }, source) => {
+const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster }, source) => {
 	const { name, endpoint, dbSize, version } = source;
 	const fail = (what, why, step = src_failure/* RETRY */.p6) => new src_failure/* Failure */.HR({ what, where: name, why, state: NO_FILE, ...step });
 	const valueOrThrow = async (what, pending) => {
 		const answer = await (0,abort/* untilAborted */.Eu)(pending, run.signal);
 		if (answer.ok)
 			return answer.value;
-		const failure = fail(what, (0,snapshots/* withoutQuotedRecord */.gy)(answer.reason), (0,status_answers/* stepOnAuthenticationError */.e2)(answer.reason));
+		const failure = fail(what, (0,snapshots/* withoutQuotedRecord */.gy)(answer.reason), (0,answers/* stepOnAuthenticationError */.e2)(answer.reason));
 		throw (0,snapshots/* isDamagedSnapshotError */.M2)(answer.reason)
 			? failure.withFacts({ next: DAMAGED_ADVICE, kinds: [DAMAGED_KIND] })
 			: failure;
@@ -11008,8 +10878,8 @@ const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, s
 	run.activity.set(`receiving the snapshot of ${name}, whose database has ${(0,format/* formatByteProgress */.d9)(dbSize, undefined)}`);
 	const save = (0,api_etcdctl/* snapshotSave */.ol)({ endpoint, commandTimeoutMs: (0,cluster_sizes/* timeForBytes */.iR)(dbSize, MIN_SAVE_BYTES_PER_S) }, path);
 	await valueOrThrow('cannot save a snapshot', (0,query/* runAndParse */._P)(etcdctl, save, (result) => (0,replies/* toAnswer */.Gl)(result, String)));
-	const sourceQueries = dataSourceAt(etcdctl, source);
-	const after = await valueOrThrow(NOT_COMPARED, sourceQueries.status());
+	const route = { run: etcdctl, access: { endpoint } };
+	const after = await valueOrThrow(NOT_COMPARED, (0,query/* queryEndpoint */._L)(route, query/* STATUS */.XQ));
 	if (after.memberId !== source.memberId)
 		throw fail(NOT_COMPARED, `another member answers at ${endpoint} now`, {
 			next: "list each member's own URL in endpoints",
@@ -11025,13 +10895,19 @@ const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, s
 			next: 'set hosts instead of endpoints',
 		});
 	const { revision } = await valueOrThrow('the snapshot cannot be read back', (0,query/* runAndParse */._P)(readSnapshot, (0,storage_data/* snapshotStatus */.xL)(version, path), (result) => (0,replies/* toAnswer */.Gl)(result, storage_data/* parseSnapshotStatus */.C7)));
+	const before = cluster.statuses.find(({ member }) => member === name).revision;
 	const freshness = await checkSnapshotRevision(revision, {
-		before: cluster.statuses.find(({ member }) => member === name).revision,
+		before,
 		after: after.revision,
-		compacted: async () => (await valueOrThrow(NOT_COMPARED, sourceQueries.hash(query/* LATEST_REVISION */.gC, after))).compactRevision,
+		isCompacted: () => valueOrThrow(NOT_COMPARED, (0,compare_pages/* hasCompactedTo */.ei)(route, before)),
 	});
 	if (typeof freshness === 'object')
 		throw fail('the snapshot does not match the data of its member', freshness.wrong);
+	return { facts, revision, freshness };
+};
+const keepSnapshot = async (run, path, { cluster, source: comparison }, saved) => {
+	const { facts, revision, freshness } = saved;
+	const { name, version } = saved.source;
 	const copy = await storeSnapshot(run, path, {
 		...facts,
 		name: (0,storage_data/* snapshotName */.aN)(cluster.clusterId, run.startedAt, revision),
@@ -11056,8 +10932,8 @@ const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, s
 		unchecked,
 	};
 	run.ci.info(`snapshot of ${name}: ${facts.size} bytes`);
-	if (comparedWith.length > 0)
-		run.ci.info(`${name} had the same data as ${comparedWith.join(', ')}`);
+	if (comparison?.kind === 'same')
+		run.ci.info(`${name} had the same data as ${comparedWith.join(', ')}${(0,backup/* describeExtent */.EF)(comparison)}`);
 	// A single member has nothing to be compared with, so it gets no warning.
 	for (const clause of unchecked)
 		run.ci[cluster.members.length > 1 ? 'warning' : 'info'](`snapshot of ${name}: ${clause}`);
@@ -11106,6 +10982,8 @@ var backup_snapshots = __webpack_require__(38941);
 
 
 
+
+
 const decideBackup = async (initialRun, run, sites) => {
 	const { members, snapshot, ...desired } = run.inputs.desired;
 	const reached = members.filter(({ name }) => sites.some(({ member }) => member === name));
@@ -11116,13 +10994,13 @@ const decideBackup = async (initialRun, run, sites) => {
 	return run.group('Plan', async () => {
 		// The stored snapshots decide which member provides the next one.
 		const snapshots = await (0,backup_snapshots/* snapshotsForPlan */.al)(run, sites);
-		const [withComparison, oldData] = await Promise.all([
+		const [compared, oldData] = await Promise.all([
 			withSourceCompared(run, sites, { ...hostsAndCluster, snapshots }),
 			desired.removeOldDataMs === undefined
 				? undefined
 				: findOldData((0,run_run/* withDesired */.Be)(run, withRequestedDirectories(run.inputs.desired, initialRun.inputs.desired)), sites),
 		]);
-		const observed = { ...withComparison, ...(oldData && { oldData }) };
+		const observed = { ...compared, ...(oldData && { oldData }) };
 		return { observed, ...(0,decide/* decideNextStep */.Ay)(run, observed) };
 	});
 };
@@ -11135,30 +11013,31 @@ const withSourceCompared = async (run, sites, observed) => {
 	const provider = reached.find(({ member }) => member.name === name);
 	if (cluster === undefined || provider === undefined)
 		return observed;
+	const earlier = (0,observe_data/* observedComparison */.KQ)(observed);
+	if (earlier?.keys !== undefined)
+		return { ...observed, ...withComparison(cluster, provider.member.name, earlier) };
 	const agreeing = (0,backup/* agreeingMajority */.I_)(cluster);
-	// The observation has already compared the members' hashes, so another comparison would add nothing.
-	if (agreeing && cluster.divergence?.shownBy === 'hashes')
-		return { ...observed, source: { kind: 'same', members: agreeing } };
-	const others = [
-		...reached.filter((one) => one !== provider).map(({ member, site }) => memberQueries(member, site)),
-		...queriesForUnreached(cluster, reached.map(({ member }) => member), provider.site),
-	].filter((other) => agreeing?.includes(other.name) ?? true);
-	const comparison = await compareSnapshotSource(memberQueries(provider.member, provider.site), sortResponsiveFirst(others, cluster), { voters: (0,status_answers/* countVoters */.Tu)(cluster.members) });
-	if (comparison.kind !== 'differ')
-		return { ...observed, source: comparison };
-	const diverged = { ...cluster, divergence: comparison.divergence };
-	const members = (0,backup/* agreeingMajority */.I_)(diverged);
-	return { ...observed, cluster: diverged, ...(members && { source: { kind: 'same', members } }) };
+	const members = [
+		...reached.map(({ member, site }) => (0,observe_data/* dataSourceOn */.ZO)(site, member)),
+		...unreachedMembers(cluster, reached.map(({ member }) => member), provider.site),
+	].filter((member) => agreeing?.includes(member.name) ?? true);
+	const options = { voters: (0,answers/* countVoters */.Tu)(cluster.members), signal: run.signal };
+	const compared = await compareSnapshotSource(provider.member.name, members, options);
+	return { ...observed, ...withComparison(cluster, provider.member.name, compared) };
 };
 const showBackupPlan = (initialRun) => initialRun.inputs.desired.endpoints.length > 0
 	? backupFromRunner(initialRun)
-	: (0,run_sessions/* withLocatedMembers */.uA)(initialRun, async (run, sites) => void (await decideBackup(initialRun, run, sites)));
+	: (0,run_sessions/* withLocatedMembers */.uA)(initialRun, async (run, sites) => {
+		const { observed } = await decideBackup(initialRun, run, sites);
+		failIfDiverged(run, observed.cluster);
+	});
 const backup_backup = (initialRun) => initialRun.inputs.desired.endpoints.length > 0
 	? backupFromRunner(initialRun)
 	: (0,run_sessions/* withLocatedMembers */.uA)(initialRun, async (run, sites, cleanupSites) => {
 		const { observed, plan } = await decideBackup(initialRun, run, sites);
 		const hosts = { observed, sites, cleanupSites, rolledBack: [], unchangedState: src_failure/* NOTHING_CHANGED */.Dh };
 		await applyStages('backup', plan.stages, createApplyContext(run, plan, hosts));
+		failIfDiverged(run, observed.cluster);
 	});
 
 // EXTERNAL MODULE: ./src/report/snapshots.ts
@@ -11697,7 +11576,7 @@ const figuresFromMetrics = ({ role, version = '', dbSize = 0, dbSizeInUse = 0, q
 });
 const figuresFromStatus = (status) => {
 	if (!status.ok) {
-		if ((0,status_answers/* authenticationRefusal */.dz)(status.reason))
+		if ((0,answers/* authenticationRefusal */.dz)(status.reason))
 			return { role: 'running' };
 		return { role: 'unknown', why: `it reports neither metrics nor status: ${status.reason}` };
 	}
@@ -13296,7 +13175,7 @@ const testSnapshotBeforeRestore = async (situation, { snapshot, copyToHosts }, c
 		return {
 			snapshot,
 			contents,
-			loginRefusal: loginResult && (0,status_answers/* authenticationRefusal */.dz)(loginResult.stderr),
+			loginRefusal: loginResult && (0,answers/* authenticationRefusal */.dz)(loginResult.stderr),
 			outsiders: await Promise.all(probes),
 			...(await readClientsAndKeyLoss(situation, scratch)),
 		};
@@ -13643,4 +13522,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd19391d3101f024efdb5ea66a9c93e14305eb21a765bfec1990c5c99c0478ae2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '48e770638c75a681044dd45ef397661e0c4eb21bc0a43dbdaf545a8e82a17503') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -512,7 +512,7 @@ var common_name = __webpack_require__(34293);
 // EXTERNAL MODULE: ./src/time/poll.ts
 var poll = __webpack_require__(99136);
 // EXTERNAL MODULE: ./src/observe/query.ts
-var observe_query = __webpack_require__(79096);
+var query = __webpack_require__(79096);
 // EXTERNAL MODULE: ./src/observe/data.ts
 var observe_data = __webpack_require__(61506);
 // EXTERNAL MODULE: ./src/observe/links.ts
@@ -532,7 +532,7 @@ const COMMAND_TIMEOUT_MS = 3000;
 const isUnexplainedTimeout = (reason) => reason.includes('deadline exceeded') && !/x509|tls:|refused|unreachable|no route/.test(reason);
 const memberCommands = ({ clientUrl }) => {
 	const access = { endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS };
-	return [(0,etcdctl/* memberList */.JD)(access), observe_query/* STATUS */.XQ.command(access)];
+	return [(0,etcdctl/* memberList */.JD)(access), query/* STATUS */.XQ.command(access)];
 };
 const resultsAfterElection = async (observed) => {
 	const timeoutMs = 2 * (0,etcdctl/* electionTimeoutMs */.zJ)(observed.host) - COMMAND_TIMEOUT_MS;
@@ -551,7 +551,7 @@ const observeCluster = (hosts) => {
 			return [];
 		const { name: member, clientUrl } = observed.member;
 		return [
-			{ observed, member, answer: (0,api_replies/* toAnswer */.Gl)(list, api_replies/* parseMemberList */.Gv), status: observe_query/* STATUS */.XQ.parse(status, clientUrl) },
+			{ observed, member, answer: (0,api_replies/* toAnswer */.Gl)(list, api_replies/* parseMemberList */.Gv), status: query/* STATUS */.XQ.parse(status, clientUrl) },
 		];
 	});
 	const silent = replies.flatMap(({ member, answer, status }) => {
@@ -585,37 +585,22 @@ const observeCluster = (hosts) => {
 };
 const observeMembersOutsideHosts = async (hosts, { cluster, serving }) => {
 	const responds = async ({ clientUrls: [clientUrl = ''] }) => {
-		const command = observe_query/* STATUS */.XQ.command({ endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS });
+		const command = query/* STATUS */.XQ.command({ endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS });
 		// All hosts ask in parallel, because a dead member costs each of them the full timeout.
 		const results = await Promise.all(serving.map(({ observed }) => (0,host_etcdctl/* runEtcdctl */.Rk)(observed.site, command).catch(() => undefined)));
-		return results.some((result) => result !== undefined && observe_query/* STATUS */.XQ.parse(result, clientUrl).ok);
+		return results.some((result) => result !== undefined && query/* STATUS */.XQ.parse(result, clientUrl).ok);
 	};
 	const others = (cluster?.members ?? []).filter((row) => row.clientUrls.length > 0 && !hosts.some((observed) => (0,observe_links/* isHostOf */.UC)(observed, row)));
 	const respondingIds = await Promise.all(others.map(async (row) => ((await responds(row)) ? [row.id] : [])));
 	return respondingIds.flat();
 };
 const observeData = async (members) => {
-	const hostsByName = new Map(members.map(({ observed }) => [observed.member.name, observed]));
-	const membersWithRootRole = new Set();
-	const queryAll = (group, query) => Promise.all(group.map(({ name }) => (0,observe_query/* queryEndpoint */._L)(routeFromOwnHost(hostsByName.get(name)), query)));
-	const dataCompared = await (0,observe_data/* compareData */.E5)(members.map(({ observed, status }) => ({ name: observed.member.name, status })), {
-		statuses: (group) => queryAll(group, observe_query/* STATUS */.XQ),
-		hashes: async (group, revision) => {
-			const answers = await queryAll(group, (0,observe_query/* hashAt */.Il)(revision));
-			for (const [index, { name }] of group.entries())
-				if (answers[index].ok)
-					membersWithRootRole.add(name);
-			return answers;
-		},
-	});
+	const dataCompared = await (0,observe_data/* checkData */.TG)(members.map(({ observed: { site, member }, status }) => ({ ...(0,observe_data/* dataSourceOn */.ZO)(site, member), status })));
 	const { divergence, unknown } = dataCompared;
 	return {
-		data: {
-			dataCompared,
-			...(divergence === undefined ? {} : { divergence }),
-			...(unknown === undefined ? {} : { dataUnknown: unknown }),
-		},
-		membersWithRootRole: [...membersWithRootRole],
+		dataCompared,
+		...(divergence === undefined ? {} : { divergence }),
+		...(unknown === undefined ? {} : { dataUnknown: unknown }),
 	};
 };
 const toMemberStatus = (member, entry) => ({
@@ -629,21 +614,15 @@ const toMemberStatus = (member, entry) => ({
 	...(entry.downgradeTo === undefined ? {} : { downgradeTo: entry.downgradeTo }),
 	...(entry.leader === '' ? {} : { raft: { term: entry.raftTerm, index: entry.raftIndex } }),
 });
-const routeFromOwnHost = ({ member, site }) => ({
-	run: (0,host_etcdctl/* etcdctlOn */.z$)(site),
-	access: { endpoint: member.clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS },
-});
-const observeAccess = async (hosts, membersWithRootRole = []) => {
+const observeAccess = async (hosts) => {
 	const byName = new Map();
 	for (const observed of hosts.filter(({ host }) => host.service.activeState === 'active')) {
 		const user = observed.site.login?.user ?? (0,common_name/* commonNameOf */.K)(observed.host.files.serverCertificate?.text ?? '');
 		byName.set(user, [...(byName.get(user) ?? []), observed]);
 	}
 	const refusals = await Promise.all([...byName].map(async ([user, group]) => {
-		if (group.some(({ member }) => membersWithRootRole.includes(member.name)))
-			return [];
 		const { member: first, site } = group[0];
-		const reason = await (0,observe_query/* probeRootAccess */.z6)((0,host_etcdctl/* etcdctlOn */.z$)(site), first.clientUrl);
+		const reason = await (0,query/* probeRootAccess */.z6)((0,host_etcdctl/* etcdctlOn */.z$)(site), first.clientUrl);
 		return reason === undefined ? [] : [{ members: group.map(({ member }) => member.name), user, reason }];
 	}));
 	return refusals.flat();
@@ -989,18 +968,18 @@ const startObservation = async (desired, sites, adopted = []) => {
 };
 const observe = async (desired, sites) => (await startObservation(desired, sites)).complete();
 const completeObservation = async (desired, members, { cluster, silent: silentMembers, serving }) => {
-	const pendingData = observeData(serving);
 	const pendingV2Keys = observeV2Keys(desired, members, cluster);
 	const metrics = Promise.all(members.map((entry) => (isActive(entry) ? entry.metrics : undefined)));
 	const pendingVersion = metrics.then((read) => observeClusterVersion(members, cluster, read));
 	const pendingUsers = Promise.all([metrics, pendingVersion]).then(([read, clusterVersion]) => (0,users/* observeUnmanagedUsers */.JF)(desired, { hosts: members, serving, metrics: read, cluster, clusterVersion }));
 	const membersWithLayout = members.filter(({ site }) => (0,discovered/* isLayoutKnown */.s8)(site));
-	const [networks, unresolvedNames, { data }, idsOutsideHosts, deniedAccess, upgrade, links, handshakes, exitReasons, reportedPeers, raftMembers,] = await Promise.all([
+	const [networks, unresolvedNames, data, idsOutsideHosts, deniedAccess, upgrade, links, handshakes, exitReasons, reportedPeers, raftMembers,] = await Promise.all([
 		observeNetworks(desired, members, cluster),
 		observeUnresolvedNames(desired, members, cluster),
-		pendingData,
+		observeData(serving),
 		observeMembersOutsideHosts(members, { cluster, serving }),
-		pendingData.then(({ membersWithRootRole }) => observeAccess(members, membersWithRootRole)),
+		// Authentication cannot be enabled without users.
+		metrics.then((read) => observeAccess(members.filter((_, index) => read[index]?.hasUsers !== false))),
 		observeUpgrade(desired, membersWithLayout, cluster, pendingV2Keys),
 		members.some((entry) => mayGetNewMember(desired, entry)) || movesToNewAddress(members, cluster)
 			? (0,observe_links/* observeLinks */.m2)(desired, members)
@@ -5289,6 +5268,7 @@ const isUp = ({ cluster, hosts }, { id, name }) => cluster?.statuses?.some(({ me
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $r: function() { return /* binding */ comparisonNotes; },
 /* harmony export */   ED: function() { return /* binding */ refusalWithoutSource; },
+/* harmony export */   EF: function() { return /* binding */ describeExtent; },
 /* harmony export */   I: function() { return /* binding */ divergenceWarnings; },
 /* harmony export */   I_: function() { return /* binding */ agreeingMajority; },
 /* harmony export */   V6: function() { return /* binding */ snapshotSources; },
@@ -5301,14 +5281,15 @@ const isUp = ({ cluster, hosts }, { id, name }) => cluster?.statuses?.some(({ me
 /* harmony import */ var _cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1991);
 /* harmony import */ var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78663);
 /* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(94772);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(98898);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74593);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(48992);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
 /* harmony import */ var _checks_alarms_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(86439);
 /* harmony import */ var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(16905);
 /* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80575);
 /* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(5792);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(77913);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(77913);
 /* harmony import */ var _members_outdated_list_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(45612);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(48720);
 /* harmony import */ var _release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77449);
@@ -5318,6 +5299,7 @@ const isUp = ({ cluster, hosts }, { id, name }) => cluster?.statuses?.some(({ me
 /* harmony import */ var _stages_snapshot_host_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(5878);
 /* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(98872);
 /* harmony import */ var _old_data_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(7886);
+
 
 
 
@@ -5400,8 +5382,11 @@ const planBackup = (desired, observed) => {
 		...(warnings.length > 0 && { warnings }),
 	};
 };
+const describeExtent = ({ keys }) => keys === undefined ? '' : ` (compared ${(0,_text_js__WEBPACK_IMPORTED_MODULE_20__/* .count */ .U9)(keys, 'key')})`;
 const comparisonNotes = ({ source: comparison }, member) => [
-	...(comparison?.kind === 'same' ? [`${comparison.members.join(', ')} hold the same data`] : []),
+	...(comparison?.kind === 'same'
+		? [`${comparison.members.join(', ')} hold the same data${describeExtent(comparison)}`]
+		: []),
 	...(comparison?.kind === 'unknown'
 		? [`the data of ${member} cannot be compared: ${comparison.reason}`]
 		: []),
@@ -5430,7 +5415,7 @@ const divergenceWarnings = ({ divergence }, agreeing) => {
 		`${_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_2__/* .DIVERGED */ .TL}: ${(0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_2__/* .describeDivergence */ .SB)(divergence)}; the backup skips ${outvoted.join(', ')} and has the data of the majority, and no older snapshot is deleted until the members agree; see docs/troubleshooting.md, "The members hold different data"`,
 	];
 };
-const restoreReleaseWarnings = (version) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_20__/* .when */ .z)(!(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .canBumpRevision */ .qK)(version), `restore cannot use etcd ${version}, whose tools cannot raise the revision: restoring this snapshot will need etcd ${_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .BUMPS_SINCE */ .pL[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .minorOf */ .Hs)(version)]} or later`);
+const restoreReleaseWarnings = (version) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_21__/* .when */ .z)(!(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .canBumpRevision */ .qK)(version), `restore cannot use etcd ${version}, whose tools cannot raise the revision: restoring this snapshot will need etcd ${_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .BUMPS_SINCE */ .pL[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_22__/* .minorOf */ .Hs)(version)]} or later`);
 const snapshotSources = ({ members }, { hosts }, cluster) => members.flatMap((member) => {
 	const host = hosts.find((one) => one.member === member.name);
 	const status = cluster.statuses?.find((one) => one.member === member.name);
@@ -5467,8 +5452,8 @@ const snapshotClusterFindings = (observed, cluster, purpose = PURPOSE) => [
 	...(0,_checks_alarms_js__WEBPACK_IMPORTED_MODULE_6__/* .alarmFindings */ .u)({ ...cluster, alarms: cluster.alarms?.filter(({ alarm }) => alarm === 'CORRUPT') ?? [] }),
 	...(0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_7__/* .authenticationFindings */ .NJ)(observed, purpose),
 ];
-const sendsDeletedDatabase = (version) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .isDowngrade */ .qk)([(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .minorOf */ .Hs)(version) === '3.6' ? '3.6.15' : '3.5.30'], version);
-const snapshotHostFindings = (desired, observed, { member, host, status: { dbSize = 0, version } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_20__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_11__/* .aboutMembers */ .zp)(member.name), [
+const sendsDeletedDatabase = (version) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_22__/* .isDowngrade */ .qk)([(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_22__/* .minorOf */ .Hs)(version) === '3.6' ? '3.6.15' : '3.5.30'], version);
+const snapshotHostFindings = (desired, observed, { member, host, status: { dbSize = 0, version } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_21__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_11__/* .aboutMembers */ .zp)(member.name), [
 	...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkHost */ .RC)({ desired, observed, host, tasks: new Set(['backup']), snapshotDbSize: dbSize }),
 	// `isRewritable`: the database file was deleted under the running etcd, but the WAL was not.
 	...(host.deletedOpenFile?.isRewritable && !sendsDeletedDatabase(version)
@@ -5483,7 +5468,7 @@ const backupWarnings = ({ hosts, silentMembers = [] }, { alarms = [], statuses =
 		.map(({ member, service }) => `${member} is down: its service is ${service.activeState}`),
 	...silentMembers.map(({ member, reason }) => `${member} does not answer: ${reason}`),
 	...alarms.map((alarm) => `the cluster has raised ${(0,_cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_1__/* .describeAlarm */ .Dd)(alarm)}`),
-	...[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .describeMixedVersions */ .GJ)(statuses) ?? []].flat(),
+	...[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_22__/* .describeMixedVersions */ .GJ)(statuses) ?? []].flat(),
 ];
 
 
@@ -16295,4 +16280,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd19391d3101f024efdb5ea66a9c93e14305eb21a765bfec1990c5c99c0478ae2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '48e770638c75a681044dd45ef397661e0c4eb21bc0a43dbdaf545a8e82a17503') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -760,7 +760,7 @@ const STATUS_MS = 2000;
 const runUsersEtcdctl = async (run, call, streams) => {
 	const { endpoints } = run.inputs.desired;
 	if (endpoints.length > 0) {
-		return (0,runner_tools/* withRunnerTools */.c)(run, async ({ etcdctl, attach }) => {
+		return (0,runner_tools/* withRunnerTools */.cS)(run, async ({ etcdctl, attach }) => {
 			const endpoint = call.endpoints ?? endpoints.join(',');
 			await requireExpectedCluster(run, etcdctl, endpoint);
 			return attach([`--endpoints=${endpoint}`, ...call.args]);
@@ -2127,4 +2127,4 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd19391d3101f024efdb5ea66a9c93e14305eb21a765bfec1990c5c99c0478ae2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '48e770638c75a681044dd45ef397661e0c4eb21bc0a43dbdaf545a8e82a17503') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -431,4 +431,4 @@ function wrapAnsi(string, columns, options) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd19391d3101f024efdb5ea66a9c93e14305eb21a765bfec1990c5c99c0478ae2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '48e770638c75a681044dd45ef397661e0c4eb21bc0a43dbdaf545a8e82a17503') throw new Error('etcd-deploy was updated during this run; run it again');

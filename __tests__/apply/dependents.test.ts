@@ -42,7 +42,7 @@ describe('a systemd unit that depends on etcd and that an earlier run left down'
     expect(message).toMatch(
       /etcd-3, db.service is failed[^]*rm \/var\/lib\/etcd-deploy\/etcd\/dependents-down/,
     )
-    expect(calls().filter((call) => !call.startsWith('hashKv'))).toEqual([])
+    expect(calls().filter((call) => !call.startsWith('compareData'))).toEqual([])
   })
 
   it('lets the run continue once the unit starts', async () =>

@@ -1,41 +1,5 @@
-import { describe, expect, it } from 'vitest'
-import { checkSnapshotRevision, restoreDifference } from '../../src/apply/snapshot.js'
-
-const member = { hash: '7', compactRevision: '30', revision: '50' }
-
-describe('comparing a test restore of a snapshot with its source member', () => {
-  it.each([
-    [
-      'finds no difference if the hashes match at a fixed revision',
-      { ...member, revision: '42' },
-      '42',
-      undefined,
-    ],
-    ['finds no difference if both are at the same latest revision', member, '0', undefined],
-    [
-      'reports different hashes',
-      { ...member, hash: '8' },
-      '42',
-      /keys hash to 8, and those of its member to 7/,
-    ],
-    [
-      'reports different compact revisions',
-      { ...member, compactRevision: '29' },
-      '42',
-      /compacted to revision 30.*to 29/,
-    ],
-    [
-      'reports a restore that ends at an earlier revision',
-      { ...member, revision: '49' },
-      '0',
-      /ends at revision 49/,
-    ],
-  ])('%s', (_, scratch, at, words) => {
-    const found = restoreDifference(member, scratch, at)
-    if (words === undefined) expect(found).toBeUndefined()
-    else expect(found).toMatch(words)
-  })
-})
+import { expect, it } from 'vitest'
+import { checkSnapshotRevision } from '../../src/apply/snapshot.js'
 
 it.each([
   ['accepts the exact revision of the member', '50', '50', '50', '1', 'right'],
@@ -63,7 +27,7 @@ it.each([
   const freshness = await checkSnapshotRevision(revision, {
     before,
     after,
-    compacted: () => Promise.resolve(compacted),
+    isCompacted: () => Promise.resolve(Number(compacted) >= Number(before)),
   })
   expect(freshness).toEqual(
     typeof expected === 'string' ? expected : { wrong: expect.stringMatching(expected) },

@@ -19,7 +19,7 @@ const PREPARATION = [
   'keep the snapshot',
   ...onEachHost('check the key and certificate with etcd', 'have etcd read its flags'),
   ...onEachHost('prepare the change of the member', 'write release', 'inspect etcd'),
-  ...onEachHost('run etcdctl endpoint hashkv', 'read the health baseline'),
+  ...onEachHost('read a digest of the keys', 'read the health baseline'),
 ]
 const ONE_TURN = [
   'set the rollback timer',

@@ -5,8 +5,6 @@ import {
   describeDivergence,
   findDivergence,
   suggestsDivergence,
-  evaluateHashes,
-  type MemberHash,
   highestRevision,
   lowestRevision,
   type Round,
@@ -146,53 +144,6 @@ describe('detecting divergence from member statuses', () => {
         expect(findDivergence([quiet, quiet]) !== undefined).toBe(new Set([x, y, z]).size > 1)
       }),
     )
-  })
-})
-
-const of = (name: string, hash: string, compactRevision = '1', version = '3.5.30'): MemberHash => ({
-  name,
-  hash,
-  compactRevision,
-  version,
-})
-
-describe('comparing hashes at one revision', () => {
-  it.each<[string, MemberHash[], string]>([
-    ['passes if all members agree', [of('a', '7'), of('b', '7'), of('c', '7')], 'same'],
-    ['passes for a single member', [of('a', '7')], 'same'],
-    [
-      'reports one member that differs',
-      [of('a', '7'), of('b', '8'), of('c', '8')],
-      'a hashes to 7 at revision 61, b and c hash to 8 at revision 61',
-    ],
-    [
-      'reports three different hashes',
-      [of('a', '7'), of('b', '8'), of('c', '9')],
-      'a hashes to 7 at revision 61, b hashes to 8 at revision 61, c hashes to 9 at revision 61',
-    ],
-    [
-      'is inconclusive for different compaction revisions',
-      [of('a', '7'), of('b', '8', '40'), of('c', '7')],
-      'unclear',
-    ],
-    [
-      'reports a difference although a third member is compacting',
-      [of('a', '7'), of('b', '8', '40'), of('c', '9')],
-      'a hashes to 7 at revision 61, c hashes to 9 at revision 61',
-    ],
-    [
-      'ignores a difference between releases',
-      [of('a', '7'), of('b', '8', '1', '3.6.14'), of('c', '7')],
-      'same',
-    ],
-    [
-      'reports a difference within one release',
-      [of('a', '7'), of('b', '8', '1', '3.6.14'), of('c', '9')],
-      'a hashes to 7 at revision 61, c hashes to 9 at revision 61',
-    ],
-  ])('%s', (_name, hashes, expected) => {
-    const found = evaluateHashes(hashes, '61')
-    expect(found.kind === 'differ' ? describeDivergence(found.divergence) : found.kind).toBe(expected)
   })
 })
 

@@ -33,12 +33,12 @@ describe('health polls during a rolling change', () => {
   it.each([
     ['disarm', 0, ['arm', 'moveLeader', 'observe']],
     ['disarm', 600, ['observe', 'observe', 'observe']],
-    ['hashKv', 0, ['arm']],
-    ['hashKv', 600, ['observe']],
+    ['compareData', 0, ['arm']],
+    ['compareData', 600, ['observe']],
   ] as const)('are reused after the call %s only if it was fast (%i ms)', async (call, ms, next) => {
     const { go, run, cluster } = setUp(['good', 'good', 'good'], '3.5.30', false)
     const method = call === 'disarm' ? 'confirmChange' : call
-    const slowly = async (first: string, second: never, third: never) => {
+    const slowly = async (first: never, second: never, third: never) => {
       cluster.advance(ms)
       return run.driver[method](first, second, third)
     }
@@ -84,53 +84,5 @@ describe('health polls during a rolling change', () => {
     expect(cluster.now - began).toBeGreaterThan(15_000)
     expect(facts.what).toContain('20 s')
     expect(facts.why?.split('; until then: ')).toEqual([mentioning('host', 'answer'), missingLink('etcd-3')])
-  })
-
-  it('select the highest revision of any member for the data comparison, since a member may have lost writes', async () => {
-    const { go, run } = setUp(['good', 'good', 'good'])
-    const observe: ClusterDriver['observe'] = async (queryHosts) => {
-      const view = await run.driver.observe(queryHosts)
-      const revisions = ['100', '99', '1']
-      const members = view.members.map(({ status, ...member }, index) => ({
-        ...member,
-        status: status && { ...status, revision: revisions[index]! },
-      }))
-      return { ...view, members }
-    }
-    const asked: string[] = []
-    const hashKv: ClusterDriver['hashKv'] = (revision, ...others) => {
-      asked.push(revision)
-      return run.driver.hashKv(revision, ...others)
-    }
-    await go({ observe, hashKv })
-    expect(asked).toEqual(['100', '100'])
-  })
-
-  it.each([
-    ['in parallel for a small database', 1, 'together'],
-    [
-      'one member at a time for a large database, since a member applies no writes meanwhile',
-      2 ** 29,
-      'one by one',
-    ],
-  ])('are followed by hashing the data %s', async (_name, dbSizeInUse, pace) => {
-    const { go, run } = setUp(['good', 'good', 'good'])
-    const observe: ClusterDriver['observe'] = async (queryHosts) => {
-      const view = await run.driver.observe(queryHosts)
-      const members = view.members.map(({ status, ...member }, index) => ({
-        ...member,
-        status: status && { ...status, dbSize: 2 ** 30, dbSizeInUse: index === 1 ? dbSizeInUse : 1 },
-      }))
-      return { ...view, members }
-    }
-    const asked: string[] = []
-    await go({
-      observe,
-      hashKv: (revision, at, members) => {
-        asked.push(at)
-        return run.driver.hashKv(revision, at, members)
-      },
-    })
-    expect(asked).toEqual([pace, pace])
   })
 })

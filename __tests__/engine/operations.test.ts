@@ -6,7 +6,7 @@ import { failureOf } from './rolling.fixture.js'
 
 const ALL = ['etcd-2', 'etcd-3', 'etcd-1']
 
-const diverged: ClusterDriver['hashKv'] = () =>
+const diverged: ClusterDriver['compareData'] = () =>
   Promise.resolve({
     divergence: { shownBy: 'hashes', sides: ALL.map((name) => ({ members: [name], holds: name })) },
   })
@@ -71,17 +71,18 @@ describe.each(['roll', 'restart', 'defragment'] as const)('the checks around the
   it.each([
     ['differs', diverged],
     ['cannot be hashed', rejecting('no answer')],
-  ])('change nothing if the data %s', async (_, hashKv) => {
+  ])('change nothing if the data %s', async (_, compareData) => {
     const { start, events } = operationOn(act)
-    expect((await failureOf(start({ driver: { hashKv } }))).facts.what).toContain('same data before')
+    expect((await failureOf(start({ driver: { compareData } }))).facts.what).toContain('same data before')
     expect(events).toEqual([])
   })
 
   it('fail if the data differs after the last member, even if a second comparison would pass', async () => {
     const { start, driver } = operationOn(act)
     let calls = 0
-    const hashKv: ClusterDriver['hashKv'] = (...args) => (++calls === 2 ? diverged : driver.hashKv)(...args)
-    const { facts, result } = await failureOf(start({ driver: { hashKv } }))
+    const compareData: ClusterDriver['compareData'] = (...args) =>
+      (++calls === 2 ? diverged : driver.compareData)(...args)
+    const { facts, result } = await failureOf(start({ driver: { compareData } }))
     expect([facts.what, result.rolled]).toEqual([expect.stringContaining('same data after'), ALL])
   })
 

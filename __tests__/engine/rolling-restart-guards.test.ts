@@ -120,9 +120,11 @@ it('the data is compared again after a member that became unhealthy during the r
   const { start, showAfter, driver, events } = operationOn('roll')
   showAfter('after etcd-2', notReady('etcd-3'))
   showAfter('restart etcd-3')
-  const hashKv: ClusterDriver['hashKv'] = (...args) =>
-    events.length === 0 ? driver.hashKv(...args) : rejecting('no answer')()
-  expect((await failureOf(start({ driver: { hashKv } }))).facts.what).toContain('same data before etcd-1')
+  const compareData: ClusterDriver['compareData'] = (...args) =>
+    events.length === 0 ? driver.compareData(...args) : rejecting('no answer')()
+  expect((await failureOf(start({ driver: { compareData } }))).facts.what).toContain(
+    'same data before etcd-1',
+  )
 })
 
 describe('a member that gets a new peer URL', () => {
@@ -159,9 +161,11 @@ describe('a member that gets a new peer URL', () => {
 describe('the last member of a minor upgrade', () => {
   it('is not touched if the data differs by then', async () => {
     const { start, driver, events } = operationOn('roll', { version: '3.6.14' })
-    const hashKv: ClusterDriver['hashKv'] = (...args) =>
-      events.length === 0 ? driver.hashKv(...args) : rejecting('no answer')()
-    expect((await failureOf(start({ driver: { hashKv } }))).facts.what).toContain('before the last member')
+    const compareData: ClusterDriver['compareData'] = (...args) =>
+      events.length === 0 ? driver.compareData(...args) : rejecting('no answer')()
+    expect((await failureOf(start({ driver: { compareData } }))).facts.what).toContain(
+      'before the last member',
+    )
     expect(events.at(-1)).toBe('after etcd-3')
   })
 

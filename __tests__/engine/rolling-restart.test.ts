@@ -7,7 +7,7 @@ import { defaultAdvice, failureOf, missingLink, setUp, withoutLink } from './rol
 
 const step = (member: string) => ['hook-before', `arm ${member}`, `swap ${member}`, `restart ${member}`]
 const end = (member: string) => [`disarm ${member}`, 'hook-after']
-const thirdDiffers: ClusterDriver['hashKv'] = async () => ({
+const thirdDiffers: ClusterDriver['compareData'] = async () => ({
   divergence: {
     shownBy: 'hashes',
     sides: [
@@ -22,7 +22,7 @@ describe('a rolling change', () => {
     const { go, calls } = setUp(['good', 'good', 'good'])
     expect(await go()).toEqual({ rolled: ['etcd-2', 'etcd-3', 'etcd-1'], reverted: undefined, untouched: [] })
     expect(calls()).toEqual([
-      'hashKv',
+      'compareData',
       ...step('etcd-2'),
       ...end('etcd-2'),
       ...step('etcd-3'),
@@ -31,7 +31,7 @@ describe('a rolling change', () => {
       'moveLeader etcd-1',
       ...step('etcd-1').slice(1),
       ...end('etcd-1'),
-      'hashKv',
+      'compareData',
     ])
   })
 
@@ -131,7 +131,7 @@ describe('a rolling change', () => {
       reverted: undefined,
       untouched: ['etcd-1', 'etcd-2', 'etcd-3'],
     })
-    expect(calls()).toEqual(['hashKv'])
+    expect(calls()).toEqual(['compareData'])
   })
 
   it('does not touch a leader whose leadership transfer fails', async () => {
@@ -168,7 +168,7 @@ describe('a rolling change', () => {
 
   it('stops before any change if the data hashes of the members differ', async () => {
     const { go, calls } = setUp(['good', 'good', 'good'])
-    const failure = await failureOf(go({ hashKv: thirdDiffers }))
+    const failure = await failureOf(go({ compareData: thirdDiffers }))
     expect(failure.facts.why).toMatchInlineSnapshot(
       `"the members hold different data: etcd-3 hashes to 8, etcd-1 and etcd-2 hash to 7"`,
     )
@@ -180,15 +180,15 @@ describe('a rolling change', () => {
 
   it('stops before any change if the comparison of the data did not cover every member', async () => {
     const { go, calls } = setUp(['good', 'good', 'good'])
-    const { facts } = await failureOf(go({ hashKv: async () => ({ matching: ['etcd-1', 'etcd-2'] }) }))
-    expect(facts.why).toBe('etcd-3: it returned no hash')
+    const { facts } = await failureOf(go({ compareData: async () => ({ matching: ['etcd-1', 'etcd-2'] }) }))
+    expect(facts.why).toBe('etcd-3: it has no status')
     expect(calls()).toEqual([])
   })
 
   it('compares the data of a repaired member before it restarts any healthy member', async () => {
     const { go, calls, cluster } = setUp(['good', 'good', 'good'], '3.5.16')
     cluster.takeDown(cluster.hosts[2]!, 'other', true)
-    const failure = await failureOf(go({ hashKv: thirdDiffers }))
+    const failure = await failureOf(go({ compareData: thirdDiffers }))
     expect(failure.facts).toMatchObject({
       what: mentioning('etcd-2'),
       why: mentioning('etcd-3 hashes to 8'),
@@ -256,7 +256,7 @@ describe('a rolling change', () => {
     const failure = await goUntil('startRollbackTimer')
     expect(failure.cancelled).toBe(true)
     expect(failure.result.reverted).toBe('etcd-2')
-    expect(calls()).toEqual(['hashKv', 'hook-before', 'arm etcd-2', 'revert etcd-2', 'audit etcd-2'])
+    expect(calls()).toEqual(['compareData', 'hook-before', 'arm etcd-2', 'revert etcd-2', 'audit etcd-2'])
     expect(cluster.hosts[1]!.files.id).toBe('old')
   })
 

@@ -71,7 +71,7 @@ describe("verified success: the comparison of the members' data before the first
     const { restart, calls } = withSlowLeader((_, looks) => looks < 3)
     const said: string[] = []
     await restart({ checkSkipped: (text) => said.push(text) })
-    expect([calls()[0], said]).toEqual(['hashKv', []])
+    expect([calls()[0], said]).toEqual(['compareData', []])
   })
 })
 

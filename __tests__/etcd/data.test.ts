@@ -6,7 +6,7 @@ import {
   snapshotSave,
   statusWithUnknownUser,
 } from '../../src/etcd/api/etcdctl.js'
-import { parseAuthenticationStatus, hashKvAnswer, parseEndpointHashKv } from '../../src/etcd/api/replies.js'
+import { parseAuthenticationStatus, parseEndpointHashKv } from '../../src/etcd/api/replies.js'
 import { exitReasonInJournal } from '../../src/etcd/exit-reason.js'
 import {
   checkV2Store,
@@ -174,15 +174,6 @@ describe('endpoint hashkv', () => {
         ])
       }),
     )
-  })
-
-  it('reports why no hash is available', () => {
-    const stderr =
-      'Failed to get the hash of endpoint https://a:2379 (etcdserver: mvcc: required revision is a future revision)\n'
-    expect(hashKvAnswer({ code: 1, stdout: '[]\n', stderr }, 'https://a:2379')).toEqual({
-      ok: false,
-      reason: expect.stringContaining('required revision is a future revision') as string,
-    })
   })
 })
 

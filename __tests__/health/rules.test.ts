@@ -32,7 +32,7 @@ it('the summary has the result of each rule', () => {
   expect(page(withAlarms({ memberId: IDS[2]!, alarm: 'NOSPACE' }))).toContain(
     `| No alarm is raised | ❌ | NOSPACE of ${nameOf(2)} |`,
   )
-  expect(page(good)).toContain('| The members hold the same data | ✅ |')
+  expect(page(good)).toContain('| The members hold the same data in every key | ✅ |')
 })
 
 it('cluster-wide rules are "not checked" if no member answers', () => {

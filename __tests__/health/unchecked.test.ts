@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { FAST_HASH_BYTES } from '../../src/cluster/status/divergence.js'
+import { ONE_RANGE_BYTES } from '../../src/cluster/keys/ranges.js'
+import type { RunEtcdctl } from '../../src/etcd/api/etcdctl.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
 import type { Site } from '../../src/host/site.js'
-import { compareData, type DataQueries } from '../../src/observe/data.js'
+import { checkData } from '../../src/observe/data.js'
 import { readMetricsAsRoot } from '../../src/observe/health/metrics.js'
 import { metricsGetter } from '../../src/observe/metrics-client.js'
 import { comparableMembers } from '../../src/observe/health/probe.js'
@@ -21,6 +22,7 @@ import {
   withEndpoint,
   withStatus,
 } from '../cluster/answers.fixture.js'
+import { digestOutput, errorOutput } from '../observe/key-store.fixture.js'
 import { memberAt } from '../pki/members.js'
 import { verdictOn } from './readings.fixture.js'
 
@@ -34,31 +36,39 @@ const SECOND_DOWN = withEndpoint(1, (answers) => unhealthy(answers, 'context dea
 
 describe("the rule that compares the members' data", () => {
   const compare = async (answers = good, { error = '', answeredBy = '' } = {}) => {
-    const queries: DataQueries = {
-      statuses: async (members) => members.map(({ status }) => ok(status)),
-      hashes: async (members) =>
-        members.map(({ status: { endpoint, memberId, revision } }) => {
-          const hash = { endpoint, revision, hash: '7', compactRevision: '1', hashRevision: '0' }
-          return error ? failed(error) : ok({ ...hash, memberId: answeredBy || memberId })
-        }),
-    }
-    return verdictOn({ data: await compareData(comparableMembers(answers), queries, 0) }, answers)
+    const etcdctls = answers.endpoints.map(
+      ({ status }): RunEtcdctl =>
+        async () =>
+          error || !status.ok
+            ? errorOutput(error)
+            : digestOutput(answeredBy || status.value.memberId, Number(status.value.revision), []),
+    )
+    const endpoints = answers.endpoints.map((one, localEtcdctlIndex) => ({ ...one, localEtcdctlIndex }))
+    return verdictOn(
+      { data: await checkData(comparableMembers({ endpoints, etcdctls }, answers), 0) },
+      answers,
+    )
   }
 
-  it('passes if every member has the same hash', async () =>
-    expect(resultOf(await compare(), 'data')).toBe('passed'))
+  it.each([
+    ['every member has the same keys', good],
+    ['members of different releases have the same keys', withStatus(0, { version: '3.4.37' })],
+  ])('passes if %s', async (_, answers) => expect(resultOf(await compare(answers), 'data')).toBe('passed'))
 
   it.each<[string, Parameters<typeof compare>, RegExp]>([
     [
       'a large database',
-      [withStatus(0, { dbSize: FAST_HASH_BYTES + 1, dbSizeInUse: FAST_HASH_BYTES + 1 })],
-      /larger than 128 MiB.*etcdctl endpoint hashkv/,
+      [withStatus(0, { dbSize: ONE_RANGE_BYTES + 1, dbSizeInUse: ONE_RANGE_BYTES + 1 })],
+      /older keys .*newest changes agree; above 16 MiB, backup compares every key/,
     ],
-    ['different releases', [withStatus(0, { version: '3.4.37' })], /same release/],
     ['one of three endpoints', [{ ...good, endpoints: good.endpoints.slice(0, 1) }], /fewer than two/],
-    ['two of three endpoints', [{ ...good, endpoints: good.endpoints.slice(0, 2) }], /no hash from etcd/],
-    ['a load balancer that picks one member', [good, { answeredBy: IDS[0]! }], /no hash from etcd/],
-    ['a member that is down', [SECOND_DOWN], /no hash from etcd/],
+    [
+      'two of three endpoints',
+      [{ ...good, endpoints: good.endpoints.slice(0, 2) }],
+      /keys of etcd.* were not read/,
+    ],
+    ['a load balancer that picks one member', [good, { answeredBy: IDS[0]! }], /another member answers/],
+    ['a member that is down', [SECOND_DOWN], /keys of etcd.* were not read/],
     ['frequent compactions', [good, { error: 'mvcc: required revision has been compacted' }], /compacted/],
     ['a user without the role root', [good, { error: 'etcdserver: permission denied' }], /denied/],
     ['a certificate that names no etcd user', [good, { error: 'auth: user not found' }], /user not found/],
@@ -70,7 +80,7 @@ describe("the rule that compares the members' data", () => {
   })
 
   it.each([
-    ['the hashes time out', 'context deadline exceeded'],
+    ['the reads time out', 'context deadline exceeded'],
     ['etcdctl cannot read its key', 'open /etc/etcd/key.pem: permission denied'],
     ['every new token is rejected', 'etcdserver: invalid auth token'],
   ])('warns if %s', async (_, error) => {

@@ -29,7 +29,7 @@ describe('a health check whose user may not read member statuses', () => {
     expect(verdict).toMatchObject({ healthy: true, clusterId: CLUSTER, leader: '', version: '' })
     expect(verdict.endpoints.map(({ name }) => name)).toEqual([0, 1, 2].map(nameOf))
     expect(verdictLines(verdict).slice(3)).toEqual([
-      'not checked: whether the members hold the same data (etcd denies their hashes to a user without the role root)',
+      'not checked: whether the members hold the same data (etcd denies their status to a user without the role root)',
       'not checked: the version and the database size of the members: etcd denies their status to a user without the role root',
       'not checked: whether the members agree on the leader and the raft term',
       'not checked: the cluster version (no member reports its release)',

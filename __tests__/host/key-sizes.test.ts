@@ -4,6 +4,7 @@ import { afterAll, describe, expect, it, vi } from 'vitest'
 import { DEFAULT_TIMEOUTS } from '../../src/etcd/api/vital-signs.js'
 import { keySizesReader } from '../../src/etcd/storage/key-sizes.js'
 import { streamKeySizes } from '../../src/host/diagnosis.js'
+import { sampleKeys } from '../../src/host/key-sample.js'
 import { measureDatabase } from '../../src/observe/health/examine.js'
 import { boltFile, type Revision, VALUE_BYTE } from '../etcd/bolt-file.js'
 import { BIG_ENDIAN_SNAPSHOT } from '../etcd/snapshot.fixture.js'
@@ -76,6 +77,15 @@ describe.each(SHELLS)('key sizes read from the database file under $name', ({ ar
       ),
       { numRuns: 20 },
     ))
+
+  it('can be sampled, which picks each key by its share of the bytes', async () => {
+    const small = Array.from({ length: 40 }, (_, at) => ({ key: `small/${at}`, valueBytes: 10, lease: 0 }))
+    const file = boltFile([...small, { key: '\0huge\xff', valueBytes: 1_400_000, lease: 0 }, ...small])
+    writeFileSync(`${dataDir}/member/snap/db`, file)
+    const sample = await sampleKeys(siteOf(localSession(argv), { dataDir }), file.length)
+    expect(sample.filter((key) => key === '\0huge\xff').length).toBeGreaterThanOrEqual(5)
+    expect(sample.length).toBeLessThan(30)
+  })
 
   it('are exact after a restore that bumped the revision', async () => {
     const file = boltFile([{ key: 'a', valueBytes: 500, lease: 0 }], { bumpedTo: 5e9 })

@@ -13,6 +13,7 @@ import type { CommandResult } from '../../src/ssh/host-session.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
 import { siteOf } from '../host/site.js'
 import { makeCa } from '../pki/openssl.js'
+import { digestOutput } from './key-store.fixture.js'
 
 const list = (clusterId: string): CommandResult => ({
   code: 0,
@@ -130,33 +131,23 @@ describe("reading the cluster's state from its members", () => {
       stdout: `[{"Endpoint":"https://10.0.0.${member}:2379","Status":{"header":{"member_id":${member},"revision":7},"version":"3.5.16","dbSize":20,"leader":1,"raftTerm":3,"raftIndex":9,"raftAppliedIndex":9}}]`,
       stderr: '',
     })
-    const hashes = [1, 2].map(
-      (member) =>
-        `{"Endpoint":"https://10.0.0.${member}:2379","HashKV":{"header":{"member_id":${member},"revision":7},"hash":5,"compact_revision":1}}`,
-    )
     const asked: string[] = []
     const run =
       (site: string): Site['run'] =>
-      ({ args = [] }) => {
-        asked.push(
-          `${site}: ${args
-            .filter((word) => !word.startsWith('--'))
-            .slice(2)
-            .join(' ')}`,
-        )
-        return Promise.resolve({ code: 0, stdout: `[${hashes.join(',')}]`, stderr: '' })
+      () => {
+        asked.push(site)
+        return Promise.resolve(digestOutput(site.at(-1)!, 7, []))
       }
     const seen = hosts([list('abc'), list('abc'), down], status).map((host) => ({
       ...host,
       site: { ...host.site, run: run(host.member.name) },
     }))
     const { cluster, silent, serving } = observeCluster(seen)
-    const { data, membersWithRootRole } = await observeData(serving)
+    const data = await observeData(serving)
     expect(silent).toEqual([{ member: 'etcd-3', reason: 'context deadline exceeded' }])
     expect(cluster?.statuses?.map(({ member }) => member)).toEqual(['etcd-1', 'etcd-2', 'etcd-3'])
-    expect(data).toEqual({ dataCompared: { matching: ['etcd-1', 'etcd-2'] } })
-    expect(asked).toEqual(['etcd-1: endpoint hashkv', 'etcd-2: endpoint hashkv'])
-    expect(membersWithRootRole).toEqual(['etcd-1', 'etcd-2'])
+    expect(data).toEqual({ dataCompared: { matching: ['etcd-1', 'etcd-2'], keys: 0 } })
+    expect(asked).toEqual(['etcd-1', 'etcd-2'])
   })
 })
 
@@ -171,13 +162,8 @@ const NOBODY = 'Failed to get the hash of endpoint x (rpc error: code = Unknown 
  * Observes access for hosts given as a certificate and etcdctl's error output. `undefined` means that the
  * service is stopped.
  */
-const asked = (...hosts: readonly (readonly [certificate: string, says: string | Error | undefined])[]) =>
-  askedBut([], hosts)
-
-/** Like `asked`, but some members are already known to have access. */
-const askedBut = async (
-  granted: readonly string[],
-  hosts: readonly (readonly [certificate: string, says: string | Error | undefined])[],
+const asked = async (
+  ...hosts: readonly (readonly [certificate: string, says: string | Error | undefined])[]
 ) => {
   const calls: (readonly string[])[] = []
   const seen = hosts.map(([text, says], index): ObservedMember => {
@@ -197,7 +183,7 @@ const askedBut = async (
       } as unknown as HostObserved,
     }
   })
-  return { refused: await observeAccess(seen, granted), calls }
+  return { refused: await observeAccess(seen), calls }
 }
 
 describe("the check that etcd authentication accepts the members' certificates", () => {
@@ -215,22 +201,6 @@ describe("the check that etcd authentication accepts the members' certificates",
       { members: ['etcd-10.0.0.1', 'etcd-10.0.0.3'], user: 'etcd', reason: 'etcdserver: user not found' },
     ])
     expect(calls).toHaveLength(2)
-  })
-
-  it('skips a common name that is already known to have access', async () => {
-    const other = pem('other')
-    const { refused, calls } = await askedBut(
-      ['etcd-10.0.0.3'],
-      [
-        [etcd, NOBODY],
-        [other, NOBODY],
-        [etcd, NOBODY],
-      ],
-    )
-    expect(refused).toEqual([
-      { members: ['etcd-10.0.0.2'], user: 'other', reason: 'etcdserver: user not found' },
-    ])
-    expect(calls).toHaveLength(1)
   })
 
   it.each([

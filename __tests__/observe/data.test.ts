@@ -1,213 +1,220 @@
 import { describe, expect, it } from 'vitest'
+import { ONE_RANGE_BYTES } from '../../src/cluster/keys/ranges.js'
 import type { Observed } from '../../src/cluster/observed.js'
-import type { Answer, HashKvEntry, StatusEntry } from '../../src/cluster/status/answers.js'
-import { describeDivergence, FAST_HASH_BYTES } from '../../src/cluster/status/divergence.js'
-import { compareData, observedComparison, type DataQueries, type DataMember } from '../../src/observe/data.js'
-import { statusOf } from '../engine/views.fixture.js'
+import type { StatusEntry } from '../../src/cluster/status/answers.js'
+import { type DataCompared, describeDivergence } from '../../src/cluster/status/divergence.js'
+import { checkData, compareAllKeys, observedComparison } from '../../src/observe/data.js'
 import { memberAt } from '../pki/members.js'
 import { bareHost, cluster, convergedState, names } from '../plan/fixtures.js'
+import { COMPACTED, type FakeMember, fakeMember, puts } from './key-store.fixture.js'
 
-type Turn<T> = readonly T[]
+const LARGE = { dbSize: ONE_RANGE_BYTES + 1, dbSizeInUse: ONE_RANGE_BYTES + 1 }
+const ALL = ['a', 'b', 'c']
 
-interface ScriptedAnswers {
-  /** Statuses in query order. The first is already known, and the last one repeats. */
-  readonly statuses?: Turn<Partial<StatusEntry>>
-  /** Hashes in query order. A non-numeric string is an error message. */
-  readonly hashes?: Turn<
-    string | { readonly hash: string; readonly compact?: string; readonly memberId?: string }
-  >
+type Three = [FakeMember, FakeMember, FakeMember]
+const three = (keys: number, changed: Partial<StatusEntry> = {}): Three =>
+  ALL.map((name) => fakeMember(name, puts(keys), changed)) as Three
+
+const textOf = ({ divergence, unknown }: DataCompared) =>
+  divergence ? describeDivergence(divergence) : unknown
+const check = (members: readonly FakeMember[]) => checkData(members, 0)
+const compareAll = (members: readonly FakeMember[]) => compareAllKeys(members, { pauseMs: 0 })
+
+/** Makes a member return these errors, one for each read, before it answers. */
+const failing = (member: FakeMember, ...errors: string[]): void => {
+  member.onRead = () => errors.shift()
 }
 
-const member = (name: string, asked: string[], { statuses = [{}], hashes = ['7'] }: ScriptedAnswers) => {
-  const turn = { status: 0, hash: 0 }
-  const now = (): StatusEntry => statusOf(name, statuses[Math.min(turn.status, statuses.length - 1)])
-  return {
-    name,
-    status: now(),
-    askStatus: (): Answer<StatusEntry> => {
-      turn.status++
-      asked.push(`${name} status`)
-      return { ok: true, value: now() }
-    },
-    askHash: (revision: string): Answer<HashKvEntry> => {
-      const scripted = hashes[Math.min(turn.hash++, hashes.length - 1)]!
-      asked.push(`${name} hash ${revision}`)
-      if (typeof scripted === 'string' && /\D/.test(scripted)) return { ok: false, reason: scripted }
-      const {
-        hash,
-        compact = '1',
-        memberId = `${name}1`,
-      } = typeof scripted === 'string' ? { hash: scripted } : scripted
-      const value = { endpoint: '', memberId, revision: now().revision, hash, compactRevision: compact }
-      return { ok: true, value: { ...value, hashRevision: '0' } }
-    },
-  }
-}
-
-const compare = async (...scripted: readonly ScriptedAnswers[]) => {
-  const asked: string[] = []
-  let hashedAtOnce = 0
-  const members = scripted.map((of, index) => member('abc'[index]!, asked, of))
-  const each = <T>(of: readonly DataMember[], ask: (one: (typeof members)[number]) => T): Promise<T[]> =>
-    Promise.resolve(of.map(({ name }) => ask(members.find((one) => one.name === name)!)))
-  const asks: DataQueries = {
-    statuses: (of) => each(of, (one) => one.askStatus()),
-    hashes: (of, revision) => {
-      hashedAtOnce = Math.max(hashedAtOnce, of.length)
-      return each(of, (one) => one.askHash(revision))
-    },
-  }
-  const { divergence, unknown } = await compareData(members, asks, 1)
-  return { says: divergence ? describeDivergence(divergence) : unknown, asked, hashedAtOnce }
-}
-
-const BIG = { dbSize: FAST_HASH_BYTES + 1, dbSizeInUse: FAST_HASH_BYTES + 1 }
-const TOO_LARGE = expect.stringContaining('larger than 128 MiB')
-const ALONE = 'fewer than two voters answer at the checked URLs'
-const OTHER = { revision: '105', raftAppliedIndex: '500' }
-
-describe("the comparison of the members' data", () => {
-  it('hashes a small database once, at the newest revision that all members have', async () => {
-    const { says, asked } = await compare({}, { statuses: [{ revision: '98', raftAppliedIndex: '498' }] }, {})
-    expect(says).toBeUndefined()
-    expect(asked).toEqual(['a hash 98', 'b hash 98', 'c hash 98'])
+describe("a routine check of the members' data", () => {
+  it('reads all keys of a small database in one request, at the newest revision of any member', async () => {
+    const [a, , c] = three(50)
+    const lagging = fakeMember('b', puts(50), { revision: '49', raftAppliedIndex: '49' })
+    expect(await check([a, lagging, c])).toEqual({ matching: ALL, keys: 50 })
+    expect(lagging.requests).toEqual(['get ~..~ at 51'])
   })
 
-  it('does not hash a large database without a sign of divergence', async () => {
-    expect(await compare({ statuses: [BIG] }, {}, {})).toEqual({
-      says: TOO_LARGE,
-      asked: [],
-      hashedAtOnce: 0,
+  it('goes by the size in use', async () =>
+    expect(await check(three(5, { ...LARGE, dbSizeInUse: 1000 }))).toEqual({ matching: ALL, keys: 5 }))
+
+  it('finds a changed value in a small database, and reveals neither key nor value', async () => {
+    const members = three(50)
+    members[2].history[7] = ['key000007', 'other']
+    expect(textOf(await check(members))).toBe(
+      'a and b have one version of the keys at revision 51, c has another',
+    )
+  })
+
+  it('reads one key of a large, idle database, and reports that it compared only a part', async () => {
+    const members = three(50, LARGE)
+    expect(await check(members)).toEqual({ matching: ALL, isPartial: true })
+    expect(members[0].requests).toEqual(['get health..health~ at 51'])
+  })
+
+  it('compares the newest change of a large, busy database', async () => {
+    const members = three(50, LARGE)
+    for (const { history } of members) history.push(...puts(3, 'new'))
+    expect(await check(members)).toEqual({ matching: ALL, isPartial: true })
+    expect(members[0].requests.at(-1)).toBe('watch 54')
+  })
+
+  describe.each([
+    ['small', {}],
+    ['large', LARGE],
+  ])('of a %s database', (_, size) => {
+    const withSkippedWrites = (): Three => {
+      const [a, b] = three(50, size)
+      return [a, b, fakeMember('c', puts(42), size)]
+    }
+
+    it('finds a member that has skipped writes, although its status only seems to lag', async () =>
+      expect(textOf(await check(withSkippedWrites()))).toBe(
+        'c has applied the whole log without reaching revision 51, a and b have reached it',
+      ))
+
+    it("finds that member after clients have written past the others' revision", async () => {
+      const members = withSkippedWrites()
+      for (const { history } of members) history.push(...puts(20, 'new'))
+      expect(textOf(await check(members))).toMatch(/^a and b have one version .*, c has another$/)
+    })
+
+    it('reports different revisions at one index without reading a key', async () => {
+      const [a, b] = three(50, size)
+      const c = fakeMember('c', puts(45), { ...size, raftAppliedIndex: '51' })
+      expect(textOf(await check([a, b, c]))).toBe(
+        'b and a are at revision 51 after 51 entries of the log, c is at revision 46 after 51 entries of the log',
+      )
+      expect(new Set(c.requests)).toEqual(new Set(['status']))
+    })
+
+    it('passes if each request comes after a write and a compaction', async () => {
+      const members = three(50, size)
+      members[0].onRead = () => {
+        for (const member of members) member.compacted = member.history.push(['busy', 'value']) - 1
+      }
+      members[0].onRead('')
+      members[0].onRead('')
+      members[0].onRead('')
+      expect(await check(members)).toMatchObject({ matching: ALL })
+    })
+
+    it('does not retry for a user who may not read every key, and does not warn', async () => {
+      const members = three(5, size)
+      for (const member of members) member.onRead = () => 'etcdserver: permission denied'
+      expect(await check(members)).toEqual({ unknown: 'a: etcdserver: permission denied' })
+      expect(members[0].requests).toHaveLength(1)
     })
   })
 
-  it('uses the in-use size of the database if the member reports it', async () => {
-    const { asked } = await compare({ statuses: [{ ...BIG, dbSizeInUse: 1000 }] }, {})
-    expect(asked).toContain('a hash 100')
+  it('does not take a change that a compaction has partly removed for a difference', async () => {
+    const members = three(50, LARGE)
+    for (const member of members) member.compacted = member.history.push(['deleted', '']) + 1
+    members[0].onRead = (request) => {
+      if (request.startsWith('watch')) members[2].history[50] = ['deleted', 'partly']
+    }
+    expect(await check(members)).toEqual({ matching: ALL, isPartial: true })
   })
 
-  it.each<[string, ScriptedAnswers[], string | undefined]>([
-    [
-      'reports hashes that always differ, although revisions and indexes agree',
-      [{ hashes: ['9'] }, {}, {}],
-      'a hashes to 9 at revision 100, b and c hash to 7 at revision 100',
-    ],
-    ['ignores hashes that differ only once', [{ hashes: ['9', '7'] }, {}, {}], undefined],
-    ['ignores hashes that differ only twice', [{ hashes: ['9', '9', '7'] }, {}, {}], undefined],
-    [
-      'waits for a compaction to reach all members',
-      [{ hashes: [{ hash: '9', compact: '40' }, '7'] }, {}, {}],
-      undefined,
-    ],
-    [
-      'is inconclusive if a compaction does not reach one member',
-      [{ hashes: [{ hash: '9', compact: '40' }] }, {}, {}],
-      'a compaction has not reached all members yet',
-    ],
-    [
-      'retries if the revision was compacted in the meantime',
-      [{ hashes: ['mvcc: required revision has been compacted', '7'] }, {}, {}],
-      undefined,
-    ],
-    ['retries if a token has expired', [{ hashes: ['etcdserver: invalid auth token', '7'] }, {}], undefined],
-    [
-      'is inconclusive if a member denies permission',
-      [{ hashes: ['etcdserver: permission denied'] }, {}],
-      'a: etcdserver: permission denied',
-    ],
-    [
-      'reports two differing members although a third does not respond',
-      [{ hashes: ['9'] }, {}, { hashes: ['no answer within 30s'] }],
-      'a hashes to 9 at revision 100, b hashes to 7 at revision 100',
-    ],
-    [
-      'reports different revisions at the same index, even without permission to hash',
-      [{ hashes: ['etcdserver: permission denied'] }, { statuses: [OTHER] }, { statuses: [OTHER] }],
-      'b and c are at revision 105 after 500 entries of the log, a is at revision 100 after 500 entries of the log',
-    ],
-    [
-      'reports different revisions at the same index in a large database',
-      [{ statuses: [BIG] }, { statuses: [{ ...BIG, ...OTHER }] }],
-      'b is at revision 105 after 500 entries of the log, a is at revision 100 after 500 entries of the log',
-    ],
-    [
-      'reports a member with entries that the leader does not have',
-      [{}, { statuses: [{ raftAppliedIndex: '600', raftIndex: '600', revision: '180' }] }],
-      'b has applied 600 entries of the log, a is the leader and has only 500 of them',
-    ],
-    [
-      'ignores a revision that was read too early once',
-      [{ statuses: [BIG] }, { statuses: [{ ...BIG, revision: '99' }, BIG] }],
-      TOO_LARGE,
-    ],
-    [
-      'does not compare a learner',
-      [{ hashes: ['9'] }, {}, { statuses: [{ isLearner: true }], hashes: ['8'] }].slice(1),
-      ALONE,
-    ],
-    [
-      'does not compare members of different clusters',
-      [{ hashes: ['9'] }, { statuses: [{ clusterId: 'c2' }] }],
-      'they belong to different clusters',
-    ],
-    [
-      'finds no difference for one member behind two endpoints',
-      [{}, { statuses: [{ memberId: 'a1' }], hashes: [{ hash: '7', memberId: 'a1' }] }],
-      undefined,
-    ],
-    [
-      'ignores a hash that a different member returned',
-      [{ hashes: [{ hash: '9', memberId: 'x1' }] }, {}],
-      undefined,
-    ],
-    [
-      'does not compare the hashes of different releases',
-      [{ statuses: [{ version: '3.6.14' }], hashes: ['9'] }, {}, {}],
-      undefined,
-    ],
-    ['is inconclusive for a single member', [{ hashes: ['9'] }], ALONE],
-  ])('%s', async (_name, scripted, says) => expect((await compare(...scripted)).says).toEqual(says))
-
-  it('compares an idle, fully compacted cluster in which one member has restarted since the compaction', async () => {
-    const now = { hash: '6', compact: '100' }
-    const { says, asked } = await compare({ hashes: [{ hash: '9', compact: '40' }, now] }, { hashes: [now] })
-    expect(says).toBeUndefined()
-    expect(asked).toEqual(['a hash 100', 'b hash 100', 'a hash 0', 'b hash 0'])
+  it('reports a member with entries that the leader does not have', async () => {
+    const leader = fakeMember('a', puts(5), { raftIndex: '6' })
+    expect(textOf(await check([leader, fakeMember('b', puts(9))]))).toBe(
+      'b has applied 10 entries of the log, a is the leader and has only 6 of them',
+    )
   })
 
-  it('compares an idle, fully compacted cluster whose release cannot hash its compact revision', async () => {
-    const member = { hashes: ['etcdserver: mvcc: required revision has been compacted', '7'] }
-    const { says, asked } = await compare(member, member)
-    expect(says).toBeUndefined()
-    expect(asked.filter((one) => one.includes('hash'))).toEqual([
-      'a hash 100',
-      'b hash 100',
-      'a hash 0',
-      'b hash 0',
+  it.each<[string, Partial<StatusEntry>, string]>([
+    ['a learner', { isLearner: true }, 'fewer than two voters answer at the checked URLs'],
+    ['a member of another cluster', { clusterId: 'c2' }, 'they belong to different clusters'],
+    ['the answer of an unexpected member', { memberId: 'f1' }, 'b: another member answers at its URL'],
+  ])('does not compare %s', async (_, changed, unknown) =>
+    expect(await check([fakeMember('a', puts(1)), fakeMember('b', puts(1, 'other'), changed)])).toEqual({
+      unknown,
+    }),
+  )
+})
+
+describe('the comparison of all keys', () => {
+  it('reads a large database in closed ranges that cover every key once', async () => {
+    const members = three(40, LARGE)
+    expect(await compareAll(members)).toEqual({ matching: ALL, keys: 40 })
+    expect(members[0].requests).toEqual([
+      'get ~..key000015 at 41',
+      'get key000015..key000031 at 41',
+      'get key000031..~ at 41',
     ])
   })
 
-  it('queries the leader last, so that it cannot appear to lag behind the others', async () => {
-    const { asked } = await compare({ statuses: [BIG] }, { statuses: [{ ...BIG, ...OTHER }] }, {})
-    expect(asked.slice(0, 3)).toEqual(['b status', 'c status', 'a status'])
+  it('continues after a full page', async () => {
+    const members = three(10_001)
+    members[1].history[10_000] = ['key010000', 'other']
+    expect(textOf(await compareAll(members))).toMatch(/b has another/)
+    expect(members[0].requests).toEqual(['get ~..~ at 10002', 'get key009999~..~ at 10002'])
   })
 
-  it('hashes a large database one member at a time if statuses suggest divergence but cannot confirm it', async () => {
-    // Simulates ongoing writes: the revision changes with every sample, and the member with more entries is
-    // always at the older revision.
-    const busy = (start: number, ahead: number) =>
-      [0, 1, 2, 3, 4].map((at) => ({
-        ...BIG,
-        revision: String(start + 100 * at),
-        raftAppliedIndex: String(500 + 100 * at + ahead),
-        raftIndex: String(500 + 100 * at + ahead),
-      }))
-    const { says, hashedAtOnce } = await compare(
-      { statuses: busy(100, 1), hashes: ['9'] },
-      { statuses: busy(105, 0), hashes: ['8'] },
+  it('finds no majority if two members are damaged in different ranges', async () => {
+    const members = three(40, LARGE)
+    members[0].history[1] = ['key000001', 'other']
+    members[1].history[39] = ['key000039', 'other']
+    const { divergence } = await compareAll(members)
+    expect(divergence?.sides.map((side) => side.members)).toEqual([['a'], ['b'], ['c']])
+  })
+
+  it('continues at a newer revision after a compaction, and still finds a difference', async () => {
+    const members = three(40, LARGE)
+    members[2].history[39] = ['key000039', 'other']
+    members[0].onRead = (request) => {
+      if (request !== 'get key000015..key000031 at 41') return
+      for (const member of members) member.compacted = member.history.push(['busy', 'value']) + 1
+    }
+    expect(textOf(await compareAll(members))).toBe(
+      'a and b have one version of the keys at revision 42, c has another',
     )
-    expect(hashedAtOnce).toBe(1)
-    expect(says).toMatch(/^a hashes to 9 at revision \d+, b hashes to 8 at revision \d+$/)
+  })
+
+  it('gives up without a warning if compactions always overtake it', async () => {
+    const members = three(5)
+    for (const member of members) member.onRead = () => COMPACTED
+    expect(await compareAll(members)).toEqual({ unknown: `a: ${COMPACTED}` })
+  })
+
+  it('retries a failed read', async () => {
+    const members = three(5)
+    failing(members[1], 'etcdserver: leader changed', 'etcdserver: invalid auth token')
+    expect(await compareAll(members)).toEqual({ matching: ALL, keys: 5 })
+  })
+
+  it('leaves out a member that keeps failing, and reports it', async () => {
+    const members = three(40, LARGE)
+    failing(members[1], 'lost', 'lost', 'lost')
+    expect(await compareAll(members)).toEqual({
+      matching: ['a', 'c'],
+      keys: 40,
+      unread: 'b: lost',
+      isUnexpected: true,
+    })
+    expect(members[1].requests).toHaveLength(3)
+  })
+
+  it("needs one member's sample, and reads no key of a large database without any", async () => {
+    const unreadable = { sample: () => Promise.reject(new Error('the file is gone')) }
+    const [a, b] = three(40, LARGE)
+    expect(
+      await compareAll([
+        { ...a, ...unreadable },
+        { ...b, ...unreadable },
+      ]),
+    ).toEqual({
+      unknown: 'the file is gone',
+      isUnexpected: true,
+    })
+    expect(a.requests).toEqual([])
+    expect(await compareAll([{ ...a, ...unreadable }, b])).toMatchObject({ keys: 40 })
+  })
+
+  it('stops at a cancel', async () => {
+    const [members, controller] = [three(40, LARGE), new AbortController()]
+    members[0].onRead = () => controller.abort(new Error('canceled'))
+    await expect(compareAllKeys(members, { signal: controller.signal })).rejects.toThrow('canceled')
+    expect(members[0].requests).toHaveLength(1)
   })
 })
 

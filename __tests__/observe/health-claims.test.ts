@@ -2,13 +2,9 @@
 import { describe, expect, it } from 'vitest'
 import type { RunEtcdctl } from '../../src/etcd/api/etcdctl.js'
 import { evaluateHealth } from '../../src/health/evaluate.js'
-import { compareData } from '../../src/observe/data.js'
-import {
-  comparableMembers,
-  dataQueries,
-  type HealthProbe,
-  probeHealth,
-} from '../../src/observe/health/probe.js'
+import { checkData } from '../../src/observe/data.js'
+import { comparableMembers, type HealthProbe, probeHealth } from '../../src/observe/health/probe.js'
+import { digestOutput } from './key-store.fixture.js'
 
 interface Server {
   readonly id?: number
@@ -32,12 +28,12 @@ const oldEtcdctl = (servers: readonly Server[]) => {
     calls.push(call)
     if (call === 'etcdctl alarm list' && writeError)
       return Promise.resolve({ code: 1, stdout: '', stderr: `Error: ${writeError}\n` })
+    if (call === 'etcdctl txn') return Promise.resolve(digestOutput(String(id), 5, [['key', String(hash)]]))
     const header = { cluster_id: 9, member_id: id, revision: 5 }
     const ids = [...new Set(servers.map((one) => one.id ?? 1))]
     const replies: Record<string, unknown> = {
       'etcdctl endpoint health': [{ endpoint, health: true, took: '2ms' }],
       'etcdctl endpoint status': [{ Endpoint: endpoint, Status: { header, version, leader: 1 } }],
-      'etcdctl endpoint hashkv': [{ Endpoint: endpoint, HashKV: { header, hash } }],
       'etcdctl member list': {
         header,
         members: ids.map((ID) => ({ ID, name: `m${ID}`, clientURLs: [advertises] })),
@@ -63,7 +59,7 @@ const probeOf = (servers: readonly Server[], mayHaveOldEtcdctl: boolean) => {
 const check = async (servers: readonly Server[], mayHaveOldEtcdctl = false) => {
   const { probe, calls } = probeOf(servers, mayHaveOldEtcdctl)
   const answers = await probeHealth(probe)
-  const data = await compareData(comparableMembers(answers), dataQueries(probe, answers), 0)
+  const data = await checkData(comparableMembers(probe, answers), 0)
   const expected = { members: undefined, maxLatencyMs: undefined, clusterId: '' }
   const { findings, rules } = evaluateHealth({ from: 'endpoints', expected, answers, data })
   return { findings, kinds: findings.map(({ kind }) => kind), rules, calls }
@@ -85,7 +81,7 @@ describe('endpoints that report the same member ID', () => {
 
   it('have their data compared, and are named by their URLs', async () => {
     expect((await check([{ hash: 7 }, { hash: 8 }])).findings).toMatchObject([
-      { kind: 'data', cause: expect.stringContaining(`${urlOf(1)} hashes to 8`) as string },
+      { kind: 'data', cause: expect.stringContaining(`${urlOf(1)} has another`) as string },
     ])
   })
 

@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest'
 import type { EtcdctlResult, RunEtcdctl } from '../../src/etcd/api/etcdctl.js'
 import { evaluateAnswers } from '../../src/health/evaluate.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
-import { comparableMembers, dataQueries, probeHealth, waitHealthy } from '../../src/observe/health/probe.js'
+import { comparableMembers, probeHealth, waitHealthy } from '../../src/observe/health/probe.js'
+import { queryEndpoint, STATUS } from '../../src/observe/query.js'
 import { unhealthy, withEndpoint, withStatus } from '../cluster/answers.fixture.js'
 import { verdictOn } from '../health/readings.fixture.js'
 
@@ -157,7 +158,9 @@ describe('the cluster health probe', () => {
     const probe = { endpoints: atHome, etcdctls: [own, second.run, third.run] }
     const answers = await probeHealth(probe)
     expect([...healthOf(answers), answers.members.ok]).toEqual([true, true, true, true])
-    const statuses = await dataQueries(probe, answers).statuses(comparableMembers(answers))
+    const statuses = await Promise.all(
+      comparableMembers(probe, answers).map(({ route }) => queryEndpoint(route, STATUS)),
+    )
     expect(statuses.map(({ ok }) => ok)).toEqual([true, true, true])
     expect(third.asked.filter((call) => call.endsWith('1'))).toEqual([])
   })

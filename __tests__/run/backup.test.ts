@@ -22,7 +22,7 @@ import { expecting, fakeCluster, STALE } from './operation.fixture.js'
 /** Returns a comparison in which the members with these indexes agree with each other. */
 const differing = (...sides: readonly (readonly number[])[]) =>
   ({
-    kind: 'differ',
+    keys: 5,
     divergence: {
       shownBy: 'hashes',
       sides: sides.map((side) => ({ members: side.map((at) => w.names[at]!), holds: 'a hash' })),
@@ -35,16 +35,16 @@ describe('a backup on the hosts', () => {
     const all = statuses().map((status) => ({ ...status, ...state }))
     const cluster = fakeCluster(changed({}, { cluster: { ...serving, statuses: all } }))
     vi.spyOn(comparison, 'compareSnapshotSource').mockResolvedValue(compared)
-    await cluster.perform({ operation: 'backup' })
-    return membersIn(cluster.applied[0]!.stages, 'snapshot')
+    await expect(cluster.perform({ operation: 'backup' })).rejects.toThrow('the members hold different data')
+    return cluster.applied.flatMap(({ stages }) => membersIn(stages, 'snapshot'))
   }
 
-  it('takes the snapshot from another member if the first choice has other data than the majority', async () => {
+  it('takes the snapshot from the majority, and then fails, if the first choice has other data', async () => {
     expect(await backUp(differing([0, 2], [1]))).toEqual([w.names[2]])
   })
 
   it('takes no snapshot if no majority has the same data', async () => {
-    await expect(backUp(differing([0], [1], [2]))).rejects.toThrow(/different data|differ/)
+    expect(await backUp(differing([0], [1], [2]))).toEqual([])
   })
 })
 
@@ -79,7 +79,7 @@ describe('a backup through endpoints', () => {
       Promise.resolve({ ok: true, value: { memberId: etcd.memberId, revision: '7' } }),
     )
     const compare = vi.spyOn(comparison, 'compareSnapshotSource')
-    compare.mockResolvedValue({ kind: 'same', members: w.names })
+    compare.mockResolvedValue({ matching: w.names, keys: 5 })
 
     const backUp = async (change: Partial<Desired> = {}, encryptTo: readonly string[] = []) => {
       const run = cluster.start({
@@ -115,6 +115,19 @@ describe('a backup through endpoints', () => {
     const decrypter = new Decrypter()
     decrypter.addIdentity(identity)
     expect(SNAPSHOT.equals(await decrypter.decrypt(readFileSync(snapshot!.copy!)))).toBe(true)
+  })
+
+  it.each([
+    ['another member', [[0, 1], [2]], [urlOf(1)]],
+    ['its source', [[0, 2], [1]], [urlOf(1), urlOf(2)]],
+  ])('keeps one snapshot of the majority, and fails, if %s has other data', async (_, sides, sources) => {
+    const { etcd, compare, backUp, filesLeft } = endpointBackup()
+    compare.mockImplementation(async () => ((etcd.memberId = IDS[2]!), differing(...sides)))
+    await expect(backUp()).rejects.toMatchObject({
+      facts: { kinds: ['data-diverged'], state: expect.stringContaining('was kept as') },
+    })
+    expect(etcd.saves.map((argv) => argv[1])).toEqual(sources.map((url) => `--endpoints=${url}`))
+    expect(filesLeft()).toEqual([expect.stringMatching(/-rev7\.db$/)])
   })
 
   it('takes no snapshot in plan mode', async () => {

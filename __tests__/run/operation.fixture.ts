@@ -122,7 +122,7 @@ export const fakeCluster = (observed: Observed) => {
     })
   })
   vi.spyOn(readLatency, 'latencyMeterOverSsh').mockReturnValue(() => Promise.resolve([]))
-  const compareData = vi.spyOn(data, 'compareData').mockResolvedValue(SAME_HASHES)
+  const compareData = vi.spyOn(data, 'checkData').mockResolvedValue(SAME_HASHES)
   const obtainRelease = vi.spyOn(release, 'obtainRelease')
   obtainRelease.mockResolvedValue({ path: import.meta.filename, sha256: 'aa' } as never)
   vi.spyOn(stages, 'applyStages').mockImplementation(async (_, list, context) => {

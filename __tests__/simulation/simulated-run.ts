@@ -189,8 +189,8 @@ export const startRun = (
       ledThen = led
       return view
     },
-    hashKv: () =>
-      call('hashKv', '', () => {
+    compareData: () =>
+      call('compareData', '', () => {
         if (cluster.hosts.some((host) => !cluster.isReady(host)))
           throw new Failure({ what: 'a member did not answer' })
         const sides = cluster.hosts.map(({ name, life }) => ({

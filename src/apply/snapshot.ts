@@ -11,25 +11,20 @@ import {
 import type { SnapshotPolicy } from '../cluster/desired.js'
 import { parentOf } from '../cluster/paths.js'
 import { inMebibytes, spaceForScratch, spaceForSnapshot, timeForBytes } from '../cluster/sizes.js'
-import type { Answer, HashKvEntry, StatusEntry } from '../cluster/status/answers.js'
+import type { Answer, StatusEntry } from '../cluster/status/answers.js'
+import { type DataCompared, describeDivergence, highestRevision } from '../cluster/status/divergence.js'
 import { compareMinors } from '../cluster/version.js'
 import {
-  endpointHashKv,
   type EtcdctlAccess,
   endpointStatus,
   endpointHealth,
+  type RunEtcdctl,
   snapshotSave,
 } from '../etcd/api/etcdctl.js'
-import {
-  toAnswer,
-  hashKvAnswer,
-  parseEndpointHashKv,
-  statusAnswer,
-  healthAnswer,
-} from '../etcd/api/replies.js'
+import { toAnswer, statusAnswer, healthAnswer } from '../etcd/api/replies.js'
 import { parseSnapshotStatus, snapshotName, snapshotStatus } from '../etcd/storage/data.js'
 import { Failure, type NextStep, RETRY, retryAfter, advisedRun } from '../failure.js'
-import { runEtcdctl, saveSnapshotPaced } from '../host/etcdctl.js'
+import { etcdctlOn, runDigest, runEtcdctl, saveSnapshotPaced } from '../host/etcdctl.js'
 import { explainStderr } from '../host/run-script.js'
 import { type ScratchStartError, withNewSnapshotRestored } from '../host/scratch-member.js'
 import type { Site } from '../host/site.js'
@@ -42,14 +37,15 @@ import {
   type SnapshotToStore,
 } from '../host/snapshot.js'
 import { MARKER_DIR } from '../host/temporary.js'
-import { LATEST_REVISION } from '../observe/query.js'
+import { COMPACTED, comparePages, hasCompactedTo } from '../observe/compare-pages.js'
+import { dataSourceOn, findRanges } from '../observe/data.js'
 
 /** A member's revisions before and after its snapshot was saved, in decimal. */
 export interface RevisionsAround {
   readonly before: string
   readonly after: string
-  /** Reads the revision that the member has compacted to. Called only if needed. */
-  readonly compacted: () => Promise<string>
+  /** Checks whether the member has compacted at least to `before`. Called only if needed. */
+  readonly isCompacted: () => Promise<boolean>
 }
 
 /**
@@ -71,14 +67,14 @@ const INITIAL_REVISION = 1n
  */
 export const checkSnapshotRevision = async (
   revision: string,
-  { before, after, compacted }: RevisionsAround,
+  { before, after, isCompacted }: RevisionsAround,
 ): Promise<Freshness> => {
   const [actual, minimum] = [BigInt(revision), BigInt(before)]
   if (actual > BigInt(after)) {
     return { wrong: `the snapshot has revision ${revision}, but its member is only at ${after}` }
   }
   if (actual >= minimum || minimum <= INITIAL_REVISION) return 'right'
-  if (BigInt(await compacted()) >= minimum) return 'unsure'
+  if (await isCompacted()) return 'unsure'
   return {
     wrong: `the snapshot is too old: it ends at revision ${revision}, but its member was already at ${before}`,
   }
@@ -91,6 +87,8 @@ export interface SnapshotToVerify {
   /** Makes the certificate and key of the temporary etcd. */
   readonly createScratchKeyPair: () => Promise<() => string>
   readonly temporaryPath: string
+  /** The member's status before the snapshot was saved. */
+  readonly status: SnapshotSource['status']
   /** The newest revision in the snapshot, in decimal. */
   readonly revision: string
   /** With `unsure`, only the member's current data can show whether the snapshot lacks something. */
@@ -113,16 +111,20 @@ export const DAMAGED_KIND = 'snapshot-damaged'
 export const DAMAGED_ADVICE =
   'the database of that member is damaged, and it would not start again either: replace that member if others are intact, and otherwise restore an earlier snapshot'
 
-/** The hash of all keys at one revision, from a member or a temporary etcd. */
-type KeyHash = Pick<HashKvEntry, 'hash' | 'compactRevision' | 'revision'>
+/** The result of a test restore on which etcd has started. */
+interface TestRestore {
+  /** The revision at which the restored keys were the same as the member's. */
+  readonly verifiedRevision?: string
+  /** What could not be checked, as a clause. */
+  readonly unchecked?: string
+}
 
 /**
- * Restores a snapshot into a temporary etcd on the same host, and compares the hash of its keys with the real
- * member's. Returns the revision compared. Throws Failure if the restore fails, cannot be tried, or has other
- * data.
+ * Restores a snapshot into a temporary etcd on the same host, and compares its keys with the real member's.
+ * Throws Failure if the restore fails, cannot be tried, or has other data.
  */
-export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Promise<string> => {
-  const { site, access, createScratchKeyPair, temporaryPath, revision, freshness, verify, stepMs } = snapshot
+export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Promise<TestRestore> => {
+  const { site, access, createScratchKeyPair, temporaryPath, status, freshness, verify, stepMs } = snapshot
   const fail = (why: string, advice: NextStep, kinds?: readonly string[]): Failure =>
     new TestRestoreFailure({
       kinds,
@@ -132,23 +134,6 @@ export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Pro
       ...advice,
       state: UNTOUCHED,
     })
-  const hashAt = async (hashRevision: string): Promise<Answer<HashKvEntry>> =>
-    hashKvAnswer(
-      await runEtcdctl(site, endpointHashKv({ ...access, commandTimeoutMs: stepMs }, hashRevision)),
-      access.endpoint,
-    )
-  // The member is queried before the restore, because it keeps compacting. It cannot hash the revision that
-  // it has compacted to (observe/data.ts), but it can always hash its latest one. So both sides are hashed at
-  // their latest revision, unless the member has hashed the snapshot's revision and has had writes since.
-  const snapshotRevisionHash = freshness === 'right' ? await hashAt(revision) : undefined
-  const hasNewerWrites = snapshotRevisionHash?.ok && snapshotRevisionHash.value.revision !== revision
-  const latestHash = hasNewerWrites ? snapshotRevisionHash : await hashAt(LATEST_REVISION)
-  const usesLatest = !snapshotRevisionHash?.ok || (latestHash.ok && latestHash.value.revision === revision)
-  const [memberHash, hashRevision] = usesLatest
-    ? [latestHash, LATEST_REVISION]
-    : [snapshotRevisionHash, revision]
-  if (!memberHash.ok) throw fail(`its member returned no hash of its keys: ${memberHash.reason}`, RETRY)
-  const { compactRevision } = memberHash.value
   const explain = ({ why, isRejected, nextStep }: ScratchStartError): Failure => {
     if (!isRejected) {
       const otherwise =
@@ -166,74 +151,51 @@ export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Pro
   }
   const tlsPair = await createScratchKeyPair()
   const request = { path: temporaryPath, tlsPair, readTimeoutMs: stepMs, explain }
-  const restored = await withNewSnapshotRestored(site, request, async (etcdctl) => {
-    // A hash covers what the last compaction left. The command fails harmlessly if that was already done.
-    if (BigInt(compactRevision) > 0n) await etcdctl(['compact', compactRevision])
-    return toAnswer(await etcdctl(['endpoint', 'hashkv', `--rev=${hashRevision}`]), parseEndpointHashKv)
+  // A compaction may have removed the snapshot's last change, but not its revision.
+  const revision = highestRevision([snapshot.revision, status.revision])
+  const member = dataSourceOn(site, { name: site.member, clientUrl: access.endpoint })
+  // etcd exits when it reads a damaged record, so the member is read only once the temporary etcd runs.
+  const compared = await withNewSnapshotRestored(site, request, async (client): Promise<DataCompared> => {
+    const ranges = await findRanges([{ ...member, status }])
+    if (!ranges.ok) return { unknown: ranges.reason }
+    const run: RunEtcdctl = (_, timeoutMs, digest) => runDigest(site, [...client, 'txn'], timeoutMs, digest!)
+    const restored = { name: 'the test restore', route: { run, access } }
+    return comparePages([member, restored], ranges.value, { revision, isRevisionFixed: true })
   })
-  const scratch = restored.ok ? restored.value[0] : undefined
-  if (scratch === undefined) {
-    const why = restored.ok ? 'the temporary etcd returned no hash' : restored.reason
-    throw explain({ why, isRejected: false, nextStep: undefined })
-  }
-  const difference = restoreDifference(memberHash.value, scratch, hashRevision)
-  if (difference !== undefined)
-    throw fail(difference, {
+  if (compared.matching) return { verifiedRevision: revision }
+  if (compared.divergence)
+    throw fail(describeDivergence(compared.divergence), {
       next: 'run again, and run health, which compares all members',
       nextRun: advisedRun('health'),
     })
-  return hashRevision === LATEST_REVISION ? scratch.revision : revision
-}
-
-/**
- * Returns how the data of a test restore differs from its member's as one clause, or undefined if it is the
- * same. With `LATEST_REVISION`, each was hashed at its own latest revision.
- */
-export const restoreDifference = (
-  member: KeyHash,
-  scratch: KeyHash,
-  hashRevision: string,
-): string | undefined => {
-  if (hashRevision === LATEST_REVISION && member.revision !== scratch.revision) {
-    return `the restored data ends at revision ${scratch.revision}, but its member is at ${member.revision} and has compacted the revisions in between`
-  }
-  if (member.compactRevision !== scratch.compactRevision) {
-    return `its member has compacted to revision ${member.compactRevision}, but the restored data to ${scratch.compactRevision}`
-  }
-  return member.hash === scratch.hash
-    ? undefined
-    : `the restored keys hash to ${scratch.hash}, and those of its member to ${member.hash}, at the same revision`
-}
-
-/** The member's revision before its snapshot was saved, and its status afterwards. */
-export interface AnswersAround {
-  readonly before: string
-  readonly after: Answer<Pick<StatusEntry, 'revision'>>
+  if (freshness === 'right' && COMPACTED.test(compared.unknown))
+    return {
+      unchecked: `etcd starts on it, but its member compacted revision ${revision} before all keys were compared`,
+    }
+  throw fail(`its keys could not be compared with its member's: ${compared.unknown}`, RETRY)
 }
 
 /**
  * Checks that a snapshot holds its member's data: by its revision, and by a test restore if that is requested
- * or the revision leaves doubt. Returns the revision of the test restore, if any. Throws Failure.
+ * or the revision leaves doubt. `after` is the member's status after the save. Returns the result of the test
+ * restore, if any. Throws Failure.
  */
 export const requireSnapshotMatchesMember = async (
   snapshot: Omit<SnapshotToVerify, 'freshness'>,
-  { before, after }: AnswersAround,
-): Promise<string | undefined> => {
-  const { site, access, temporaryPath, revision, verify, stepMs } = snapshot
+  after: Answer<Pick<StatusEntry, 'revision'>>,
+): Promise<TestRestore | undefined> => {
+  const { site, access, temporaryPath, revision, verify } = snapshot
+  const { revision: before } = snapshot.status
   const fail = (what: string, why: string, advice: NextStep): Failure =>
     new Failure({ what, where: site.member, why, state: UNTOUCHED, ...advice })
   const valueOrThrow = <T>(answer: Answer<T>): T => {
     if (answer.ok) return answer.value
     throw fail('cannot check the snapshot against the data of its member', answer.reason, RETRY)
   }
-  const compacted = async (): Promise<string> => {
-    const command = endpointHashKv({ ...access, commandTimeoutMs: stepMs }, LATEST_REVISION)
-    return valueOrThrow(hashKvAnswer(await runEtcdctl(site, command), access.endpoint)).compactRevision
-  }
   const freshness = await checkSnapshotRevision(revision, {
     before,
     after: valueOrThrow(after).revision,
-    compacted,
+    isCompacted: async () => valueOrThrow(await hasCompactedTo({ run: etcdctlOn(site), access }, before)),
   })
   if (typeof freshness !== 'object') {
     return verify === 'restore' || freshness === 'unsure'
@@ -262,7 +224,7 @@ export interface SnapshotSource {
   /** Makes the certificate and key of the temporary etcd. */
   readonly createScratchKeyPair: () => Promise<() => string>
   /** The status that the member has just reported. */
-  readonly status: Pick<StatusEntry, 'clusterId' | 'dbSize' | 'revision' | 'version'>
+  readonly status: Pick<StatusEntry, 'clusterId' | 'dbSize' | 'dbSizeInUse' | 'revision' | 'version'>
 }
 
 /** A snapshot with a verified digest, which `snapshot status` could read. */
@@ -324,16 +286,11 @@ const ONLY_NOSPACE = /^Active Alarm\(s\): (?:NOSPACE ?){1,9}$/
  * 3.6 (etcdutl/snapshot/v3_snapshot.go, Status). Returns the revision compared with the member, or why the
  * test failed. The user has not asked for the test, so only damage makes it throw Failure.
  */
-const searchForDamage = (
-  snapshot: Omit<SnapshotToVerify, 'freshness'>,
-): Promise<{ readonly verifiedRevision?: string; readonly unchecked?: string }> =>
-  requireTestRestoreMatches({ ...snapshot, freshness: 'right' }).then(
-    (verifiedRevision) => ({ verifiedRevision }),
-    (error: unknown) => {
-      if (!(error instanceof TestRestoreFailure) || error.facts.kinds?.includes(DAMAGED_KIND)) throw error
-      return { unchecked: `no test restore showed that etcd can read it (${error.facts.why})` }
-    },
-  )
+const searchForDamage = (snapshot: Omit<SnapshotToVerify, 'freshness'>): Promise<TestRestore> =>
+  requireTestRestoreMatches({ ...snapshot, freshness: 'right' }).catch((error: unknown) => {
+    if (!(error instanceof TestRestoreFailure) || error.facts.kinds?.includes(DAMAGED_KIND)) throw error
+    return { unchecked: `no test restore showed that etcd can read it (${error.facts.why})` }
+  })
 
 export interface SnapshotRequest
   extends Pick<SnapshotPolicy, 'dir' | 'verify'>, Pick<SnapshotToStore, 'pathsToDelete'> {
@@ -391,20 +348,17 @@ export const takeSnapshot = async (
       access,
       createScratchKeyPair,
       temporaryPath,
+      status,
       revision,
       verify,
       bytesForTest,
       stepMs,
     }
-    const restoredRevision = await requireSnapshotMatchesMember(snapshot, {
-      before: status.revision,
-      after: statusAfter,
-    })
     const isCompared = compared.kind === 'same'
-    const isKnownReadable =
-      restoredRevision !== undefined || isCompared || compareMinors(version, '3.6.0') >= 0
-    const damageTest = isKnownReadable ? {} : await searchForDamage(snapshot)
-    const { verifiedRevision = restoredRevision, unchecked } = damageTest
+    const isKnownReadable = isCompared || compareMinors(version, '3.6.0') >= 0
+    const { verifiedRevision, unchecked } =
+      (await requireSnapshotMatchesMember(snapshot, statusAfter)) ??
+      (isKnownReadable ? {} : await searchForDamage(snapshot))
     const name = snapshotName(status.clusterId, now, revision)
     const record = {
       ...checked,

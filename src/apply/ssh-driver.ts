@@ -36,11 +36,10 @@ import { siteDataDir, type Site } from '../host/site.js'
 import { queryFreeSpace } from '../host/snapshot.js'
 import { readMemberHistory } from '../host/start-history.js'
 import { syncDatabase } from '../host/sync-database.js'
-import { compareHashes, type DataQueries } from '../observe/data.js'
+import { compareAllKeys, dataSourceOn } from '../observe/data.js'
 import type { GatewayReader } from '../observe/gateway.js'
 import type { KeepAliveClient } from '../observe/metrics-client.js'
 import { fetchAndObserveRaft } from '../observe/raft-members.js'
-import { memberQueries } from '../observe/snapshot-source.js'
 import { untilAborted } from '../time/abort.js'
 import type { ObservationTargets } from './query-member.js'
 import { sshHealthHosts } from './health-hosts.js'
@@ -294,17 +293,18 @@ export const sshDriver = ({
     siteOf: (name) => byName.get(name),
     metricsClientOf: (name) => metricsClientOf(name)?.get,
   }
-  const queriesOf = (name: string) => memberQueries(memberOf(name), siteOf(name))
-  const dataQueries: DataQueries = {
-    statuses: (queried) => Promise.all(queried.map(({ name }) => queriesOf(name).status())),
-    hashes: (queried, revision) =>
-      Promise.all(queried.map(({ name, status }) => queriesOf(name).hash(revision, status))),
-  }
   return {
     now: () => performance.now(),
     sleep: (ms, wake) => pause(ms, undefined, wake ? { signal: wake } : {}).catch(() => undefined),
     observe: (queryHosts) => observeOverSsh({ ...targets, members: currentMembers() }, queryHosts),
-    hashKv: (revision, pace, queried) => compareHashes(queried, dataQueries, { revision, pace }),
+    compareData: async (serving, signal) => {
+      if (serving.length < 2) return { matching: serving.map(({ name }) => name) }
+      const voters = serving.map(({ name, status }) => ({
+        ...dataSourceOn(siteOf(name), memberOf(name)),
+        status,
+      }))
+      return compareAllKeys(voters, { signal })
+    },
     moveLeader: (from, to) =>
       moveLeadership(byName.get(from) ?? siteOf(to.name), memberOf(from), to, requestMs),
     startRollbackTimer: (name, seconds) => armRollbackTimer(siteOf(name), Math.ceil(seconds)),

@@ -11,7 +11,7 @@ import type { HealthBaseline } from '../cluster/roll/restarts.js'
 import type { TurnAction, UnfinishedTurn } from '../cluster/roll/turn.js'
 import type { Defragmented } from '../cluster/sizes.js'
 import type { AlarmEntry, StatusEntry, MemberListed } from '../cluster/status/answers.js'
-import type { DataCompared, HashPace } from '../cluster/status/divergence.js'
+import type { DataCompared } from '../cluster/status/divergence.js'
 import type { LinksFixedByRestart } from '../cluster/status/peer-links.js'
 import type { ExitReason } from '../etcd/exit-reason.js'
 import type { NextStep } from '../failure.js'
@@ -131,11 +131,10 @@ export interface ClusterDriver {
    * Unreachable members are included with a reason. Throws only if nothing can be queried at all.
    */
   observe(queryHosts?: readonly string[]): Promise<ClusterView>
-  /** Compares the members' key hashes as the health check does. The first try is at `revision`. */
-  hashKv(
-    revision: string,
-    pace: HashPace,
+  /** Compares every key of the members. Rejects soon after `signal` is aborted. */
+  compareData(
     members: readonly { readonly name: string; readonly status: StatusEntry }[],
+    signal: AbortSignal,
   ): Promise<DataCompared>
   /** Transfers the leadership to another voter, and resolves when etcd reports success. */
   moveLeader(from: string, to: Successor): Promise<void>

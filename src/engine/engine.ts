@@ -1,5 +1,5 @@
 // What all engines share. An engine is a procedure that changes members one at a time, between health checks.
-import { describeDivergence, DIVERGED, DIVERGED_STEP, hashPaceFor } from '../cluster/status/divergence.js'
+import { describeDivergence, DIVERGED, DIVERGED_STEP } from '../cluster/status/divergence.js'
 import { errorClause, type NextStep } from '../failure.js'
 import { checkCluster, checkMember } from './gates.js'
 import {
@@ -15,7 +15,7 @@ import {
 } from './driver.js'
 import { cancelledBefore, rolloutFailure, wordingFor } from './rollout-failure.js'
 import { moveLeadershipIfOutdated, takeTurns, type Turn } from './turns.js'
-import { findMemberId, newestRevision } from './view.js'
+import { findMemberId } from './view.js'
 import { waitFor } from './wait.js'
 import {
   describeUnhealthy,
@@ -104,12 +104,15 @@ export const waitForCluster = async (
   throw rolloutFailure(engine, { what, ...failedCheckFacts(verdict) })
 }
 
-const HASH_ATTEMPTS = 4
+const COMPARE_ATTEMPTS = 4
+
+/** Before 3.5.7, a member above its quota rejects even a transaction that only reads (etcd PR 14884). */
+const DATABASE_FULL = /database space exceeded/
 
 /**
- * Compares the HashKV of all members at one revision, with retries. Returns true if they match, and otherwise
- * throws RolloutFailure. Unless `compare` is `always`, returns false without comparing if a member is
- * unhealthy and the remaining changes may still repair it.
+ * Compares all keys of all members, with retries. Returns true if they match, and otherwise throws
+ * RolloutFailure. Unless `compare` is `always`, returns false without comparing if a member is unhealthy and
+ * the remaining changes may still repair it.
  */
 export const requireSameData = async (
   engine: EngineState,
@@ -120,7 +123,7 @@ export const requireSameData = async (
   enterPhase(engine, '', 'compare data')
   let why = ''
   let advice: NextStep | undefined
-  for (let attempt = 0; attempt < HASH_ATTEMPTS; attempt++) {
+  for (let attempt = 0; attempt < COMPARE_ATTEMPTS; attempt++) {
     if (engine.signal.aborted) throw cancelledBefore(engine, `the data was compared ${when}`)
     if (attempt > 0) await driver.sleep(policy.pollMs * attempt, engine.signal)
     try {
@@ -131,9 +134,7 @@ export const requireSameData = async (
         return false
       }
       const members = view.members.flatMap(({ name, status }) => (status ? { name, status } : []))
-      const pace = hashPaceFor(members.map(({ status }) => status))
-      const hash = () => driver.hashKv(newestRevision(view), pace, members)
-      const compared = await callKeepingCachedView(engine, hash)
+      const compared = await callKeepingCachedView(engine, () => driver.compareData(members, engine.signal))
       if (compared.divergence) {
         why = `${DIVERGED}: ${describeDivergence(compared.divergence)}`
         advice = DIVERGED_STEP
@@ -141,11 +142,17 @@ export const requireSameData = async (
       }
       const missing = view.members.find(({ name }) => !compared.matching?.includes(name))
       if (!missing) return true
-      why = compared.unknown ?? `${missing.name}: ${missing.reason || 'it returned no hash'}`
+      why = compared.unknown ?? compared.unread ?? `${missing.name}: ${missing.reason || 'it has no status'}`
+      if (DATABASE_FULL.test(why)) {
+        // The change may be what frees the space.
+        engine.listener.checkSkipped?.(`the members' data was not compared ${when}: ${why}`)
+        return true
+      }
     } catch (error) {
       why = errorClause(error)
     }
   }
+  if (engine.signal.aborted && !advice) throw cancelledBefore(engine, `the data was compared ${when}`)
   throw rolloutFailure(engine, {
     what: `could not verify that the members have the same data ${when}`,
     why,

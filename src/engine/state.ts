@@ -195,7 +195,7 @@ const watchActions = (driver: ClusterDriver, onAction: () => void): ClusterDrive
     runHook: (when, member) => driver.runHook(when, member),
     ...(driver.hasCrashed && { hasCrashed: driver.hasCrashed.bind(driver) }),
     sleep: action(driver.sleep),
-    hashKv: action(driver.hashKv),
+    compareData: action(driver.compareData),
     moveLeader: action(driver.moveLeader),
     startRollbackTimer: action(driver.startRollbackTimer),
     swapFiles: action(driver.swapFiles),

@@ -1,4 +1,3 @@
-import { highestRevision } from '../cluster/status/divergence.js'
 import type { ClusterView, MemberView, RolloutTask } from './driver.js'
 
 export const findMember = (view: ClusterView, name: string): MemberView | undefined =>
@@ -12,13 +11,6 @@ export const findMemberId = (view: ClusterView, name: string): string | undefine
 
 export const isHostUnreachable = (view: ClusterView, member: string): boolean =>
   findMember(view, member)?.activeState === ''
-
-/**
- * Returns the newest revision that any member reported, or "0" (etcd's "latest") if none did. The members'
- * data is compared at this revision, because an older one would hide lost writes.
- */
-export const newestRevision = ({ members }: ClusterView): string =>
-  highestRevision(members.flatMap(({ status }) => status?.revision ?? []))
 
 /**
  * Checks whether a member has already left or has not joined yet, so that its health does not matter. A

@@ -2,7 +2,7 @@
 
 import { PassThrough, type Readable, type Writable } from 'node:stream'
 import type { NextStep, AdvisedRun } from '../failure.js'
-import type { CommandResult } from '../ssh/host-session.js'
+import type { CommandResult, HostSession } from '../ssh/host-session.js'
 import { formatDuration } from '../time/format.js'
 import { commandOnHost, passwordLine, restoreRequestedEndpoint } from './as-member.js'
 import { type Rows, rowsByKey } from './rows.js'
@@ -31,8 +31,44 @@ export const runEtcdctl = (site: Site, { argv, timeoutMs }: TimedCommand): Promi
 
 export const etcdctlOn =
   (site: Site) =>
-  (argv: readonly string[], timeoutMs: number): Promise<CommandResult> =>
-    runEtcdctl(site, { argv, timeoutMs })
+  (argv: readonly string[], timeoutMs: number, digest?: DigestInput): Promise<CommandResult> =>
+    digest
+      ? runDigest(site, commandOnHost(site, argv), timeoutMs, {
+          ...digest,
+          stdin: passwordLine(site) + digest.stdin,
+        })
+      : runEtcdctl(site, { argv, timeoutMs })
+
+/** etcdctl's stdin, and the revision argument of sh/etcdctl/digest-keys.sh. */
+interface DigestInput {
+  readonly stdin: string
+  readonly watched: string
+}
+
+/** Returns the start of a command line that replaces the keys in etcdctl's output with a digest. */
+export const digestPrefix = ({ watched }: DigestInput, timeoutMs: number): readonly string[] => [
+  'sh',
+  '-c',
+  sh['digest-keys'],
+  'sh',
+  watched,
+  formatSeconds(timeoutMs),
+]
+
+/** Runs a complete etcdctl command line on a host for its digest. Throws Failure if the session is lost. */
+export const runDigest = (
+  session: HostSession,
+  command: readonly string[],
+  timeoutMs: number,
+  digest: DigestInput,
+): Promise<CommandResult> =>
+  session.run({
+    label: 'read a digest of the keys',
+    script: sh.etcdctl,
+    args: [formatSeconds(timeoutMs + GRACE_MS), ...digestPrefix(digest, timeoutMs), ...command],
+    stdin: digest.stdin,
+    timeoutMs: timeoutMs + 2 * GRACE_MS,
+  })
 
 /**
  * Runs etcdctl or etcdutl on the database of a stopped member. If a process has locked the database, nothing

@@ -278,16 +278,17 @@ export interface NewSnapshot extends Pick<ScratchRequest, 'tlsPair'> {
 }
 
 /**
- * Restores a snapshot that was just taken into a temporary etcd, and runs `work` with an etcdctl for that
- * etcd. Its data is next to the snapshot file, where the plan has checked the free space. Throws Failure.
+ * Restores a snapshot that was just taken into a temporary etcd, and runs `work` with the start of an
+ * etcdctl command line for it. Its data is next to the snapshot file, where the plan has checked the free
+ * space. Throws Failure.
  */
 export const withNewSnapshotRestored = <T>(
   site: Site,
   { readTimeoutMs, explain, ...snapshot }: NewSnapshot,
-  work: (etcdctl: DataEtcdctl) => Promise<T>,
+  work: (client: readonly string[]) => Promise<T>,
 ): Promise<T> => {
   const [dir, stepS] = [newScratchPath(parentOf(snapshot.path)), Math.ceil(readTimeoutMs / 1000)]
   const request = { ...snapshot, clientTools: clientToolsOf(site) ?? unprivilegedTools(site.layout.binDir) }
   const { command, client } = scratchCommands(request, { dir, kind: 'new', stepS })
-  return whileScriptRuns(site, command, () => work(dataEtcdctl(site, client, stepS)), explain)
+  return whileScriptRuns(site, command, () => work(client), explain)
 }

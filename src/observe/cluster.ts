@@ -1,7 +1,7 @@
 import type { Member } from '../cluster/member.js'
 import type { ClusterObserved, MemberStatus, SilentMember, AccessRefused } from '../cluster/observed.js'
 import { parseAlarms } from '../cluster/status/alarms.js'
-import type { Answer, MemberListed, StatusEntry } from '../cluster/status/answers.js'
+import type { MemberListed, StatusEntry } from '../cluster/status/answers.js'
 import { mostCompleteList } from '../cluster/status/raft-members.js'
 import { electionTimeoutMs, memberList, type EtcdctlCommand } from '../etcd/api/etcdctl.js'
 import { toAnswer, parseMemberList } from '../etcd/api/replies.js'
@@ -9,8 +9,8 @@ import { commonNameOf } from '../etcd/common-name.js'
 import { etcdctlOn, runEtcdctl } from '../host/etcdctl.js'
 import type { CommandResult } from '../ssh/host-session.js'
 import { pollUntil } from '../time/poll.js'
-import { queryEndpoint, type EndpointRoute, hashAt, probeRootAccess, type Query, STATUS } from './query.js'
-import { compareData, type DataMember } from './data.js'
+import { probeRootAccess, STATUS } from './query.js'
+import { checkData, dataSourceOn } from './data.js'
 import { isHostOf, type ObservedMember } from './links.js'
 
 /** A short limit: a live member answers in milliseconds, and a dead one must not hold up the others. */
@@ -63,16 +63,6 @@ export interface ClusterObservation {
 export interface ServingMember {
   readonly observed: ObservedMember
   readonly status: StatusEntry
-}
-
-export interface DataObservation {
-  /** The result of the comparison, as fields of the observed cluster. */
-  readonly data: Pick<ClusterObserved, 'divergence' | 'dataUnknown' | 'dataCompared'>
-  /**
-   * Members whose certificate was allowed to request a hash. With authentication enabled, this verifies that
-   * they have the role root.
-   */
-  readonly membersWithRootRole: readonly string[]
 }
 
 /**
@@ -150,30 +140,17 @@ export const observeMembersOutsideHosts = async (
  * once it has returned a member list: the list is linearizable since 3.5, and older releases serve no client
  * before they have applied their log (server/embed/serve.go).
  */
-export const observeData = async (members: readonly ServingMember[]): Promise<DataObservation> => {
-  const hostsByName = new Map(members.map(({ observed }) => [observed.member.name, observed]))
-  const membersWithRootRole = new Set<string>()
-  const queryAll = <T>(group: readonly DataMember[], query: Query<T>): Promise<readonly Answer<T>[]> =>
-    Promise.all(group.map(({ name }) => queryEndpoint(routeFromOwnHost(hostsByName.get(name)!), query)))
-  const dataCompared = await compareData(
-    members.map(({ observed, status }) => ({ name: observed.member.name, status })),
-    {
-      statuses: (group) => queryAll(group, STATUS),
-      hashes: async (group, revision) => {
-        const answers = await queryAll(group, hashAt(revision))
-        for (const [index, { name }] of group.entries()) if (answers[index]!.ok) membersWithRootRole.add(name)
-        return answers
-      },
-    },
+export const observeData = async (
+  members: readonly ServingMember[],
+): Promise<Pick<ClusterObserved, 'divergence' | 'dataUnknown' | 'dataCompared'>> => {
+  const dataCompared = await checkData(
+    members.map(({ observed: { site, member }, status }) => ({ ...dataSourceOn(site, member), status })),
   )
   const { divergence, unknown } = dataCompared
   return {
-    data: {
-      dataCompared,
-      ...(divergence === undefined ? {} : { divergence }),
-      ...(unknown === undefined ? {} : { dataUnknown: unknown }),
-    },
-    membersWithRootRole: [...membersWithRootRole],
+    dataCompared,
+    ...(divergence === undefined ? {} : { divergence }),
+    ...(unknown === undefined ? {} : { dataUnknown: unknown }),
   }
 }
 
@@ -189,20 +166,11 @@ const toMemberStatus = (member: string, entry: StatusEntry): MemberStatus => ({
   ...(entry.leader === '' ? {} : { raft: { term: entry.raftTerm, index: entry.raftIndex } }),
 })
 
-const routeFromOwnHost = ({ member, site }: ObservedMember): EndpointRoute => ({
-  run: etcdctlOn(site),
-  access: { endpoint: member.clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS },
-})
-
 /**
- * Finds the active members on which etcd-deploy lacks etcd's root role. Tests one member for each user name,
- * unless `membersWithRootRole` shows that the user has the role. A member that does not answer is not
- * reported.
+ * Finds the active members on which etcd-deploy lacks etcd's root role. Tests one member for each user name.
+ * A member that does not answer is not reported.
  */
-export const observeAccess = async (
-  hosts: readonly ObservedMember[],
-  membersWithRootRole: readonly string[] = [],
-): Promise<readonly AccessRefused[]> => {
+export const observeAccess = async (hosts: readonly ObservedMember[]): Promise<readonly AccessRefused[]> => {
   const byName = new Map<string, ObservedMember[]>()
   for (const observed of hosts.filter(({ host }) => host.service.activeState === 'active')) {
     const user = observed.site.login?.user ?? commonNameOf(observed.host.files.serverCertificate?.text ?? '')
@@ -210,7 +178,6 @@ export const observeAccess = async (
   }
   const refusals = await Promise.all(
     [...byName].map(async ([user, group]): Promise<readonly AccessRefused[]> => {
-      if (group.some(({ member }) => membersWithRootRole.includes(member.name))) return []
       const { member: first, site } = group[0]!
       const reason = await probeRootAccess(etcdctlOn(site), first.clientUrl)
       return reason === undefined ? [] : [{ members: group.map(({ member }) => member.name), user, reason }]

@@ -255,7 +255,6 @@ const completeObservation = async (
   members: readonly Awaited<ReturnType<typeof observeHost>>[],
   { cluster, silent: silentMembers, serving }: ClusterObservation,
 ): Promise<Observed> => {
-  const pendingData = observeData(serving)
   const pendingV2Keys = observeV2Keys(desired, members, cluster)
   const metrics = Promise.all(members.map((entry) => (isActive(entry) ? entry.metrics : undefined)))
   const pendingVersion = metrics.then((read) => observeClusterVersion(members, cluster, read))
@@ -266,7 +265,7 @@ const completeObservation = async (
   const [
     networks,
     unresolvedNames,
-    { data },
+    data,
     idsOutsideHosts,
     deniedAccess,
     upgrade,
@@ -278,9 +277,10 @@ const completeObservation = async (
   ] = await Promise.all([
     observeNetworks(desired, members, cluster),
     observeUnresolvedNames(desired, members, cluster),
-    pendingData,
+    observeData(serving),
     observeMembersOutsideHosts(members, { cluster, serving }),
-    pendingData.then(({ membersWithRootRole }) => observeAccess(members, membersWithRootRole)),
+    // Authentication cannot be enabled without users.
+    metrics.then((read) => observeAccess(members.filter((_, index) => read[index]?.hasUsers !== false))),
     observeUpgrade(desired, membersWithLayout, cluster, pendingV2Keys),
     members.some((entry) => mayGetNewMember(desired, entry)) || movesToNewAddress(members, cluster)
       ? observeLinks(desired, members)

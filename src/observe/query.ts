@@ -2,7 +2,6 @@ import {
   type AlarmEntry,
   type Answer,
   authenticationRefusal,
-  type HashKvEntry,
   type HealthEntry,
   type MemberListReply,
   type StatusEntry,
@@ -21,17 +20,15 @@ import {
 } from '../etcd/api/etcdctl.js'
 import {
   alarmEntries,
-  hashKvAnswer,
   healthAnswer,
   parseAlarmList,
   parseMemberList,
   statusAnswer,
   toAnswer,
-  toHashKvEntry,
   toMemberList,
   toStatusEntry,
 } from '../etcd/api/replies.js'
-import { ALARMS_RPC, hashKvRpc, MEMBERS_RPC, STATUS_RPC } from '../etcd/api/rpc.js'
+import { ALARMS_RPC, MEMBERS_RPC, STATUS_RPC } from '../etcd/api/rpc.js'
 import { errorSentence, withoutPeriod } from '../failure.js'
 import { RpcError, type TokenClient } from './token-client.js'
 
@@ -42,9 +39,6 @@ export interface Query<T> {
   /** Returns undefined if the client leaves this query to etcdctl. */
   readonly call: (client: TokenClient, timeoutMs: number, endpoint: string) => Promise<T> | undefined
 }
-
-/** Time limit for HashKV. Routinely hashed databases take under a second, but a busy host may need more. */
-const HASH_TIMEOUT_MS = 30_000
 
 export const HEALTH: Query<HealthEntry> = {
   command: endpointHealth,
@@ -77,14 +71,6 @@ export const WRITE_TEST: Query<unknown> = { ...ALARMS, parse: (result) => toAnsw
 /** The revision argument that means "the member's newest revision" to etcd. */
 export const LATEST_REVISION = '0'
 
-/** Returns the query for a member's hash of all keys (HashKV) at a decimal revision. */
-export const hashAt = (revision: string): Query<HashKvEntry> => ({
-  command: (access) => endpointHashKv({ ...access, commandTimeoutMs: HASH_TIMEOUT_MS }, revision),
-  parse: hashKvAnswer,
-  call: async (client, _, endpoint) =>
-    toHashKvEntry(endpoint, await client.call(hashKvRpc(revision), HASH_TIMEOUT_MS)),
-})
-
 /** An endpoint, with the etcdctl runner that reaches it. */
 export interface EndpointRoute {
   readonly run: RunEtcdctl
@@ -114,11 +100,11 @@ export const queryEndpoint = async <T>(
 /** Runs an etcdctl command and parses its result. Never rejects: an error becomes a failed answer. */
 export const runAndParse = async <T>(
   run: RunEtcdctl,
-  { argv, timeoutMs }: EtcdctlCommand,
+  { argv, timeoutMs, digest }: EtcdctlCommand,
   parse: (result: EtcdctlResult) => Answer<T>,
 ): Promise<Answer<T>> => {
   try {
-    return parse(await run(argv, timeoutMs))
+    return parse(await run(argv, timeoutMs, digest))
   } catch (error) {
     return { ok: false, reason: withoutPeriod(errorSentence(error)) }
   }

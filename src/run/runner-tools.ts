@@ -2,11 +2,15 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { EtcdLogin } from '../cluster/auth/access.js'
+import type { Bytes } from '../cluster/keys/keys.js'
 import type { MemberPems } from '../cluster/paths.js'
 import type { RunEtcdctl } from '../etcd/api/etcdctl.js'
 import { RECOMMENDED_VERSION, archOfMachine } from '../etcd/releases/release.js'
 import { snapshotTool } from '../etcd/storage/data.js'
+import { Failure } from '../failure.js'
 import { withClientFiles } from '../host/as-member.js'
+import { digestPrefix } from '../host/etcdctl.js'
+import { keySampleCommand, parseKeySample } from '../host/key-sample.js'
 import { etcdLoginOf } from '../inputs/etcd-login.js'
 import { type TokenClient, tokenClient } from '../observe/token-client.js'
 import {
@@ -19,6 +23,7 @@ import {
   whyToolUnusable,
 } from '../runner/etcdctl.js'
 import { withSecretFile } from '../runner/files.js'
+import { visibleLine } from '../text.js'
 import { endpointTls } from './certificates/client-tls.js'
 import { recordCertificateExpiry, warnOfClientCertificate } from './certificates/expiry.js'
 import { certificateAtEndpoint } from './certificates/served.js'
@@ -70,8 +75,8 @@ export const withRunnerTools = async <T>(run: Run, work: (tools: RunnerTools) =>
       const files = { ca: caFile, certificate: secrets.clientCert && certFile, key: keyFile }
       const etcdctlAs =
         (login: EtcdLogin | undefined): RunEtcdctl =>
-        ([, ...args], timeoutMs) =>
-          runLocalEtcdctl(withClientFiles([binary, ...args], files), timeoutMs, login)
+        ([, ...args], ...others) =>
+          localEtcdctl(login)(withClientFiles([binary, ...args], files), ...others)
       const attach: RunnerTools['attach'] = (args) =>
         attachLocalEtcdctl(withClientFiles([binary, ...args], files), user, run.signal)
       return work({ etcdctl: etcdctlAs(user), etcdctlAs, attach, clients, tempDir, endpointCertificates })
@@ -79,6 +84,26 @@ export const withRunnerTools = async <T>(run: Run, work: (tools: RunnerTools) =>
   } finally {
     await rm(tempDir, { recursive: true, force: true })
   }
+}
+
+/** Returns a function that runs a complete etcdctl command line on the runner. */
+export const localEtcdctl =
+  (login: EtcdLogin | undefined): RunEtcdctl =>
+  (argv, timeoutMs, digest) =>
+    digest
+      ? // The script enforces the timeout itself.
+        runLocalEtcdctl([...digestPrefix(digest, timeoutMs), ...argv], 2 * timeoutMs, login, digest.stdin)
+      : runLocalEtcdctl(argv, timeoutMs, login)
+
+/** Samples the keys in a snapshot on the runner. Throws if it cannot be read. */
+export const sampleLocalKeys = async (path: string, dbSize: number): Promise<readonly Bytes[]> => {
+  const { script, args, timeoutMs } = keySampleCommand(path, dbSize)
+  const { code, stdout, stderr } = await runLocalEtcdctl(['sh', '-c', script, 'sh', ...args], timeoutMs)
+  if (code === 0) return parseKeySample(stdout)
+  throw new Failure({
+    what: 'cannot sample the keys in the snapshot',
+    why: visibleLine(stderr) || `exit status ${code}`,
+  })
 }
 
 /** Returns the binary that reads snapshot files: etcdutl, or etcdctl with `version` 3.4. Throws Failure. */

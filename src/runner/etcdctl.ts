@@ -48,6 +48,7 @@ export const runLocalEtcdctl = async (
   argv: readonly string[],
   timeoutMs: number,
   login?: EtcdLogin,
+  stdin?: string,
 ): Promise<EtcdctlResult> => {
   const program = argv[0] ?? ''
   // @actions/exec cannot kill a process that hangs, so coreutils' timeout does.
@@ -58,6 +59,7 @@ export const runLocalEtcdctl = async (
     silent: true,
     ignoreReturnCode: true,
     env: etcdctlEnvironment(login),
+    ...(stdin && { input: Buffer.from(stdin) }),
   }).catch((cause: unknown) => {
     throw new Failure({ what: `cannot run ${program} on this machine`, why: messageOfThrown(cause), cause })
   })

@@ -6,11 +6,12 @@ import { text } from 'node:stream/consumers'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { applyStages } from '../../../src/apply/apply-stages.js'
 import type { Stage } from '../../../src/plan/stage.js'
+import { COMPACTED, digestOutput, errorOutput } from '../../observe/key-store.fixture.js'
 import {
   ALL,
   answering,
   FAILS,
-  hashReply,
+  type Call,
   healthReply,
   json,
   type Script,
@@ -25,15 +26,21 @@ const STAGES = [
 
 const fileAt = (revision: number) => json({ hash: 1, revision, totalKey: 5, totalSize: 1000 })
 
+const DIGEST = 'read a digest of the keys'
+const keysReply = ({ host }: Call, value: string) => digestOutput(String(host), 50, [['key', value]])
+const isOfRestore = ({ what, args }: Call): boolean =>
+  what === DIGEST && args.includes('--endpoints=unixs://client:0')
+
 const healthy: Script = (call) =>
   call.what.startsWith('read /backup/')
     ? { stdout: 'keys' }
     : {
         'endpoint status': statusReply(call),
         'endpoint health': healthReply(call),
-        'endpoint hashkv': hashReply(call, 7),
+        [DIGEST]: keysReply(call, 'same'),
         'prepare a snapshot': { stdout: '/backup/.etcd-deploy-snapshot-1\n' },
         'check the snapshot': { stdout: `${createHash('sha256').update('keys').digest('hex')} 4\n` },
+        'read the free space': { stdout: `${2 ** 40}\n` },
         'snapshot status': fileAt(50),
       }[call.what]
 
@@ -56,10 +63,7 @@ const withHealth =
   (call) =>
     call.what === 'endpoint health' ? healthReply(call, error) : undefined
 
-const otherRestoredHash: Script = (call) =>
-  call.what === 'endpoint hashkv' && call.args.includes('--endpoints=unixs://client:0')
-    ? hashReply(call, 8)
-    : undefined
+const otherRestoredKeys: Script = (call) => (isOfRestore(call) ? keysReply(call, 'other') : undefined)
 
 describe('a backup', () => {
   it.each([
@@ -91,7 +95,7 @@ describe('a backup', () => {
     ],
     [
       'its member has other data than the others',
-      (call) => (call.host === 2 && call.what === 'endpoint hashkv' ? hashReply(call, 8) : undefined),
+      (call) => (call.host === 2 && call.what === DIGEST ? keysReply(call, 'other') : undefined),
       'hold different data',
     ],
   ])('does not begin if %s', async (_, script, why) => {
@@ -106,7 +110,7 @@ describe('a backup', () => {
     ['cannot be read back', answering(/snapshot status/), 'cannot be read back'],
     ['is older than its member', answering(/snapshot status/, fileAt(49)), 'too old'],
     ['is newer than its member', answering(/snapshot status/, fileAt(51)), 'is only at 50'],
-    ['restores to other data', otherRestoredHash, 'keys hash to 8'],
+    ['restores to other data', otherRestoredKeys, 'the test restore has another'],
   ])('discards a snapshot that %s, and deletes nothing else', async (_, script, why) => {
     const { done, ran } = backup(script)
     await expect(done).rejects.toThrow(why)
@@ -142,8 +146,22 @@ describe('a backup', () => {
     expect(argsOf(/^keep/)[0]!.join(' ')).toMatch(/proven=true .*compared=false/)
   })
 
+  it('keeps a snapshot, as not fully tested, if its member compacts during the test restore', async () => {
+    const run = backup(({ what }) =>
+      what === DIGEST && run.ran(/temporary etcd/).length > 0 ? errorOutput(COMPACTED) : undefined,
+    )
+    await run.done
+    expect(run.argsOf(/^keep/)[0]!.join(' ')).toContain('proven=false')
+  })
+
+  it('never makes a member hash its data, which would block its writes', async () => {
+    const { done, ran } = backup(() => undefined)
+    await done
+    expect(ran(/hashkv/)).toEqual([])
+  })
+
   it('does not record a snapshot as tested if only its digest was checked', async () => {
-    const { done, argsOf } = backup(otherRestoredHash, 'digest')
+    const { done, argsOf } = backup(otherRestoredKeys, 'digest')
     await done
     expect(argsOf(/^keep/)[0]!.join(' ')).toContain('proven=false')
   })
@@ -152,7 +170,8 @@ describe('a backup', () => {
     const compacted: Script = (call) => {
       if (call.what === 'snapshot status') return fileAt(48)
       return (
-        otherRestoredHash(call) ?? (call.what === 'endpoint hashkv' ? hashReply(call, 7, 50, 50) : undefined)
+        otherRestoredKeys(call) ??
+        (String(call.stdin).includes('--rev=49') ? errorOutput(COMPACTED) : undefined)
       )
     }
     await expect(backup(compacted, 'digest').done).rejects.toThrow('the test restore of the snapshot failed')

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { RunResult } from '../../../lab/runner.js'
 import { type RunningCluster, runningCluster } from '../support/running-cluster.js'
+import { overwrite, skipWrites } from '../support/data-faults.js'
 import { fill } from '../support/fill.js'
 import { kindsOf, reportOf } from '../support/findings.js'
 import { BEST_OF_35 } from '../support/lab.js'
@@ -19,12 +20,8 @@ const go = (operation: string, more: Readonly<Record<string, string>> = {}): Pro
 const passed = (result: RunResult): void =>
   expect([result.exitCode, result.outputs['failure']], shownLog(result)).toEqual([0, ''])
 
-/** Overwrites one byte at `offset` from each place where a member's database has `text`. */
 const damage = (host: number, text: string, offset: number, byte: string): Promise<string> =>
-  at.lab.on(
-    host,
-    `f=/var/lib/etcd/member/snap/db; for o in $(grep -aob '${text}' $f | cut -d: -f1); do printf '${byte}' | dd of=$f bs=1 seek=$((o + ${offset})) conv=notrunc status=none; done`,
-  )
+  overwrite(at.lab, host, text, offset, byte)
 /** Writes a value, and waits until each member has it in its database file. */
 const putMarkerValue = async (): Promise<void> => {
   await at.lab.on(1, `${etcdctl(at.lab, 1)} put /cfg/balance CANARY-1000`)
@@ -35,7 +32,7 @@ const putMarkerValue = async (): Promise<void> => {
 const stored = async (): Promise<readonly string[]> =>
   (await at.onAll(`ls -d ${DIR}/* 2>/dev/null; true`)).join('\n').split('\n').filter(Boolean)
 
-describe('a backup of a database above 128 MiB', () => {
+describe('a database of 140 MiB', () => {
   let followers: readonly [number, number]
   beforeAll(async () => {
     at = await runningCluster(3, FOUNDED)
@@ -46,22 +43,25 @@ describe('a backup of a database above 128 MiB', () => {
   })
   afterAll(() => at.leave())
 
-  test('compares its source with one other follower, without failing a write', async () => {
+  test('has every key of every member compared for a backup, without failing a write', async () => {
     const writers = at.addresses.map((address) =>
       startWriter({ prefix: `${address}/`, addresses: [address], tls: at.client, everyMs: 10 }),
     )
     const result = await go('plan-backup')
     const written = await Promise.all(writers.map((writer) => writer.stop()))
     passed(result)
-    expect(shownLog(result)).toContain(`${followers.map(at.name).join(', ')} hold the same data`)
+    expect(shownLog(result)).toMatch(
+      new RegExp(`${at.hosts.map(at.name).join(', ')} hold the same data \\(compared \\d+ keys\\)`),
+    )
     expect(written.flatMap(({ failed }) => failed)).toEqual([])
   })
 
-  test('skips a corrupt member, and fails if no majority has the same data', async () => {
+  test('fails a backup after a changed value, which keeps a snapshot only if a majority agrees', async () => {
     const [damaged, other] = followers
     await damage(damaged, 'CANARY-1000', 7, '9')
     const result = await go('backup')
-    passed(result)
+    expect(kindsOf(result), shownLog(result)).toEqual(['data-diverged'])
+    expect(JSON.stringify(result)).not.toMatch(/CANARY|Q0FOQVJZ/)
     expect(reportOf(result).snapshot).toMatchObject({ member: at.name(other), unchecked: [] })
     expect(result.warnings).toContainEqual(expect.stringContaining(`skips ${at.name(damaged)}`))
     expect(await at.lab.on(other, `grep -ao 'CANARY-.000' ${result.outputs['snapshot']} | sort -u`)).toBe(
@@ -73,6 +73,23 @@ describe('a backup of a database above 128 MiB', () => {
     await damage(other, 'CANARY-1000', 7, '8')
     expect(kindsOf(await go('backup'))).toEqual(['data-diverged'])
     expect(await stored()).toEqual(before)
+    await damage(damaged, 'CANARY-9000', 7, '1')
+    await damage(other, 'CANARY-8000', 7, '1')
+  })
+
+  test('fails a health check under writes after a member has skipped writes', async () => {
+    const [skipping, other] = followers
+    const addresses = [at.addresses[other - 1]!]
+    const writer = startWriter({ prefix: 'busy/', addresses, tls: at.client, everyMs: 10 })
+    try {
+      const healthy = await go('health')
+      passed(healthy)
+      expect(shownLog(healthy)).toContain('their revisions and newest changes agree')
+      await skipWrites(at.lab, skipping, other, at.client)
+      expect(kindsOf(await go('health'))).toEqual(['data'])
+    } finally {
+      await writer.stop()
+    }
   })
 })
 

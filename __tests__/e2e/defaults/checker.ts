@@ -36,8 +36,15 @@ const INVENTORY = `
   find / -xdev \\( -type d -printf '%p\\tdirectory %m %u:%g\\n' \\) -o -printf '%p\\t%y %m %u:%g %s %T@ %l\\n'
   grep -H . ${LISTS.join(' ')} | sed 's/$/\\tline/'`
 
-const COUNTERS =
-  /^(process_start_time_seconds|etcd_server_(?:leader_changes_seen|proposals_failed)_total) (\S+)$/gm
+/** A member applies no write while it hashes its data, however short that is with the lab's few keys. */
+const COUNTERS = [
+  'process_start_time_seconds',
+  'etcd_server_leader_changes_seen_total',
+  'etcd_server_proposals_failed_total',
+  'etcd_mvcc_hash_duration_seconds_count',
+  'etcd_mvcc_hash_rev_duration_seconds_count',
+]
+const COUNTER_LINES = new RegExp(`^(${COUNTERS.join('|')}) (\\S+)$`, 'gm')
 
 const differences = (before: Snapshot, after: Snapshot): readonly string[] =>
   [...before]
@@ -85,7 +92,7 @@ export const newChecker = (lab: Lab, hosts: readonly number[]) => {
 
   const readCounters = (client: ClientTls): Promise<Snapshot> =>
     onAll(async (host) =>
-      [...(await metricsOf(addressOf(host), client)).matchAll(COUNTERS)].map(([, name, value]) => [
+      [...(await metricsOf(addressOf(host), client)).matchAll(COUNTER_LINES)].map(([, name, value]) => [
         name!,
         value!,
       ]),
@@ -94,7 +101,8 @@ export const newChecker = (lab: Lab, hosts: readonly number[]) => {
   /** Starts a writer on each member. The returned function stops them, and returns what they and etcd noticed. */
   const watchClients = async (client: ClientTls) => {
     const before = await readCounters(client)
-    if (before.size !== hosts.length * 3) throw new Error('a member did not report its counters')
+    if (before.size !== hosts.length * COUNTERS.length)
+      throw new Error('a member did not report its counters')
     const started = hosts.map((host) =>
       startWriter({
         prefix: `${PREFIX}${++writers}/`,

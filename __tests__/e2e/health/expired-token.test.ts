@@ -3,11 +3,12 @@ import { execFileSync } from 'node:child_process'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { queryEndpoint, hashAt, STATUS } from '../../../src/observe/query.js'
-import { compareData, type DataQueries } from '../../../src/observe/data.js'
+import type { RunEtcdctl } from '../../../src/etcd/api/etcdctl.js'
+import { queryEndpoint, STATUS } from '../../../src/observe/query.js'
+import { checkData } from '../../../src/observe/data.js'
 import { tokenClient } from '../../../src/observe/token-client.js'
 import { VERSION } from '../support/lab.js'
-import { loopbackEtcd, workingDirectory } from '../support/loopback-etcd.js'
+import { loopbackEtcd, loopbackEtcdctl, workingDirectory } from '../support/loopback-etcd.js'
 
 const NAMES = ['a', 'b']
 /** Unix sockets in the working directory, so that the peers need no free ports. */
@@ -35,12 +36,12 @@ const startCluster = async () => {
     execFileSync(join(binaries, 'etcdctl'), [`--endpoints=${endpoint}`, ...line.split(' ')])
   const routeTo = (name: string) => {
     const { endpoint } = running[NAMES.indexOf(name)]!
-    const client = tokenClient(endpoint, {}, { user: 'root', password: () => 'secret' })
-    return { run: () => Promise.reject(new Error('etcdctl was started')), access: { endpoint }, client }
-  }
-  const queries: DataQueries = {
-    statuses: (some) => Promise.all(some.map(({ name }) => queryEndpoint(routeTo(name), STATUS))),
-    hashes: (some, at) => Promise.all(some.map(({ name }) => queryEndpoint(routeTo(name), hashAt(at)))),
+    const login = { user: 'root', password: () => 'secret' }
+    return {
+      run: loopbackEtcdctl(binaries, login),
+      access: { endpoint },
+      client: tokenClient(endpoint, {}, login),
+    }
   }
   const members = await Promise.all(
     NAMES.map(async (name) => {
@@ -53,23 +54,26 @@ const startCluster = async () => {
     await running[0]!.kill()
     running[0] = await start('a', ttl)
   }
-  return { members, queries, restartFirst }
+  return { members, routeTo, restartFirst }
 }
 
 test('the data comparison reports a token that stays rejected, and retries until one is accepted', async () => {
-  const { members, queries, restartFirst } = await startCluster()
+  const { members, routeTo, restartFirst } = await startCluster()
+  const routed = () => members.map((member) => ({ ...member, route: routeTo(member.name) }))
   await restartFirst('-1h')
-  expect(await compareData(members, queries)).toEqual({
+  expect(await checkData(routed())).toEqual({
     unknown: expect.stringMatching(/^a: .*invalid auth token/),
     isUnexpected: true,
   })
 
   let rejections = 0
-  const hashes: DataQueries['hashes'] = async (some, revision) => {
-    const answers = await queries.hashes(some, revision)
-    if (!answers[0]!.ok && ++rejections === 1) await restartFirst('1h')
-    return answers
+  const run: RunEtcdctl = async (argv, ...others) => {
+    const { run, access } = routeTo('a')
+    const result = await run(argv.with(1, `--endpoints=${access.endpoint}`), ...others)
+    if (result.stderr.includes('invalid auth token') && ++rejections === 1) await restartFirst('1h')
+    return result
   }
-  expect(await compareData(members, { ...queries, hashes })).toEqual({ matching: NAMES })
+  const [a, b] = routed()
+  expect(await checkData([{ ...a!, route: { ...a!.route, run } }, b!])).toEqual({ matching: NAMES, keys: 0 })
   expect(rejections).toBe(1)
 })

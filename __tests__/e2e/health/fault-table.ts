@@ -347,9 +347,7 @@ export const ALL_FAULTS: readonly Fault[] = [
 
 /** The rows of the table in docs/health.md. Each fault that some check does not see must be in one. */
 export const PROBLEMS: Readonly<Record<string, readonly Fault[]>> = {
-  'Different data, in databases [up to 128 MiB](health-rules.md#rules-that-are-not-checked)': [
-    DATABASE_FAULTS.diverged,
-  ],
+  '[Different data](health-rules.md#how-much-data-is-compared)': [DATABASE_FAULTS.diverged],
   'Writes fail, but reads succeed': [NETWORK_FAULTS.largePacketsDropped],
   'A member that was added and never started': [DATABASE_FAULTS.unstartedLearner],
   'A stopped member that the inputs omit': [SERVICE_FAULTS.stoppedAndUnlisted],

@@ -40,16 +40,16 @@ for (const isNewest of [true, false]) {
         return cluster.cleanUp
       })
 
-      test('logs in once for each endpoint', async () => {
+      test('logs in at each endpoint once for its queries, and with one etcdctl for its keys', async () => {
         const { result, logins } = await countLogins(() => cluster.check('endpoints'))
         passed(result)
-        expect(logins).toEqual([1, 1, 1])
+        expect(logins).toEqual([2, 2, 2])
       })
 
       test('logs in on the hosts only for the commands that need it', async () => {
         const { result, logins } = await countLogins(() => cluster.check('hosts'))
         passed(result)
-        // The read and the hash. In 3.5.30 also the status, and its etcdctl logs in twice for both. Those
+        // The read and the keys. In 3.5.30 also the status, and its etcdctl logs in twice for both. Those
         // logins are raft entries. A follower that answers after the leader then seems to be ahead of it, and
         // the data comparison asks every member for its status once more.
         const counts = version === VERSION ? [5, 7] : [2]

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import type { RunEtcdctl } from '../../../src/etcd/api/etcdctl.js'
 import { SLOW_LOGIN_ADVICE } from '../../../src/health/advice.js'
 import { evaluateAnswers } from '../../../src/health/evaluate.js'
-import { ALARMS, queryEndpoint, hashAt, HEALTH, MEMBERS, STATUS } from '../../../src/observe/query.js'
+import { ALARMS, queryEndpoint, HEALTH, MEMBERS, STATUS } from '../../../src/observe/query.js'
 import { probeHealth } from '../../../src/observe/health/probe.js'
 import { tokenClient } from '../../../src/observe/token-client.js'
 import { runLocalEtcdctl } from '../../../src/runner/etcdctl.js'
@@ -52,7 +52,7 @@ for (const version of [OLD, VERSION, ...LATEST]) {
         value: { error: 'Active Alarm(s): NOSPACE' },
       })
       // The alarm list only replaces a status that is denied, which etcd 3.4 never does.
-      for (const question of [MEMBERS, ...(version === OLD ? [] : [ALARMS]), hashAt('1'), STATUS]) {
+      for (const question of [MEMBERS, ...(version === OLD ? [] : [ALARMS]), STATUS]) {
         const expected = await queryEndpoint<unknown>(byEtcdctl, question)
         expect(await queryEndpoint<unknown>(route, question)).toEqual({ ...expected, ok: true })
       }
@@ -72,7 +72,7 @@ for (const version of [OLD, VERSION, ...LATEST]) {
     // This invalidates all tokens.
     for (const line of [`--user=root:${PASSWORD} auth disable`, 'auth enable'])
       expect(await etcdctl(line)).toMatchObject({ code: 0 })
-    expect(await queryEndpoint(root, hashAt('1'))).toMatchObject({ ok: true })
+    expect(await queryEndpoint(root, MEMBERS)).toMatchObject({ ok: true })
   })
 }
 

@@ -89,10 +89,11 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
     expect(view.clusterVersion).toBe('3.5.0')
   })
 
-  test('all members return equal hashes, and leadership is transferred', async () => {
+  test('all members have the same keys, and leadership is transferred', async () => {
     const view = await driver.observe()
     const members = view.members.map((member) => ({ name: member.name, status: member.status! }))
-    expect(await driver.hashKv('0', 'one by one', members)).toEqual({ matching: HOSTS.map(name) })
+    const compared = await driver.compareData(members, new AbortController().signal)
+    expect(compared).toMatchObject({ matching: HOSTS.map(name) })
 
     const leader = view.members.find(({ status }) => status?.leader === status?.memberId)!
     const other = view.members.find((member) => member !== leader)!

@@ -6,6 +6,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished } from 'vitest'
 import { fetchBinaries } from '../../../lab/lab.js'
+import type { EtcdLogin } from '../../../src/cluster/auth/access.js'
+import type { RunEtcdctl } from '../../../src/etcd/api/etcdctl.js'
+import { localEtcdctl } from '../../../src/run/runner-tools.js'
 
 /** Returns a directory that is removed after the test. */
 export const workingDirectory = async () => {
@@ -37,3 +40,9 @@ export const loopbackEtcd = async (version: string, flags: readonly string[] = [
   await expect.poll(address, { timeout: 60_000 }).toBeDefined()
   return { binaries, endpoint: `http://${address()}`, kill }
 }
+
+/** Runs the etcdctl in `binaries` as a run with `endpoints` does. */
+export const loopbackEtcdctl =
+  (binaries: string, login?: EtcdLogin): RunEtcdctl =>
+  (argv, ...others) =>
+    localEtcdctl(login)(argv.with(0, join(binaries, 'etcdctl')), ...others)

@@ -1,8 +1,9 @@
 import { parseAlarms } from '../../../src/cluster/status/alarms.js'
 import { adviceOnAuthenticationError } from '../../../src/cluster/status/answers.js'
 import { lowestVersion, minorOf, parseVersion } from '../../../src/cluster/version.js'
+import { changeAnswer, digestAnswer } from '../../../src/etcd/api/key-digest.js'
+import { parseKeySample } from '../../../src/host/key-sample.js'
 import {
-  hashKvAnswer,
   healthAnswer,
   parseEndpointHashKv,
   parseEndpointHealth,
@@ -110,6 +111,12 @@ export const ETCD: readonly Parser[] = [
     share: 0.4,
   },
   {
+    name: 'digests and samples of keys',
+    read: (text) => [digestAnswer(result(text)), changeAnswer(result(text)), parseKeySample(text)],
+    samples: [`${'0'.repeat(64)}  -\ndigest 0 77 5 1 YQ==\n`, 'start\nrow 2 1 0 1 2 CgFhEAI=\nend 1\n'],
+    attacks: [['', 'watch was canceled (', '']],
+  },
+  {
     name: 'parseSnapshotStatus',
     read: parseSnapshotStatus,
     refuses: true,
@@ -121,7 +128,6 @@ export const ETCD: readonly Parser[] = [
     read: (text) => [
       healthAnswer(result(text), ENDPOINT),
       statusAnswer({ ...result(text), code: 0 }, ENDPOINT),
-      hashKvAnswer(result(text), ENDPOINT),
       etcdctlError(result(text)),
     ],
     samples: [...REPLIES, 'read tcp 10.0.0.1:4242->10.0.0.2:2379: connection reset by peer', 'Error: x'],

@@ -8,12 +8,8 @@ import { Failure, retryAfter } from '../../failure.js'
 import { runEtcdctl } from '../../host/etcdctl.js'
 import { fetchFile } from '../../host/snapshot.js'
 import { renderMessage } from '../../message.js'
-import {
-  sortResponsiveFirst,
-  compareSnapshotSource,
-  memberQueries,
-  queriesForUnreached,
-} from '../../observe/snapshot-source.js'
+import { dataSourceOn } from '../../observe/data.js'
+import { compareSnapshotSource, comparisonOfSource, unreachedMembers } from '../../observe/snapshot-source.js'
 import { reserveBesideSnapshots } from '../../plan/checks/space.js'
 import { membersIn, type StageItems } from '../../plan/stage.js'
 import { hostOf } from '../../plan/state/hosts.js'
@@ -45,7 +41,7 @@ export const takePlannedSnapshots = async (
  * data during its observation, and gets that result instead.
  */
 const requireSameDataAsOthers = async (
-  { desired, observed, hosts, plan }: ApplyContext,
+  { desired, observed, hosts, plan, signal }: ApplyContext,
   { member: { name }, site: sourceSite }: HostContext,
 ): Promise<SourceCompared> => {
   const { source: earlierComparison } = observed
@@ -57,16 +53,11 @@ const requireSameDataAsOthers = async (
   const voters = [
     ...hosts
       .filter(({ member }) => !joining.includes(member.name))
-      .map(({ currentMember, site }) => memberQueries(currentMember, site)),
-    ...(cluster ? queriesForUnreached(cluster, reached, sourceSite) : []),
+      .map(({ currentMember, site }) => dataSourceOn(site, currentMember)),
+    ...(cluster ? unreachedMembers(cluster, reached, sourceSite) : []),
   ]
-  const others = voters.filter((voter) => voter.name !== name)
-  const compared = await compareSnapshotSource(
-    voters.find((voter) => voter.name === name)!,
-    sortResponsiveFirst(others, observed.cluster),
-    { voters: voters.length },
-  )
-  if (compared.kind !== 'differ') return compared
+  const compared = await compareSnapshotSource(name, voters, { voters: voters.length, signal })
+  if (compared.divergence === undefined) return comparisonOfSource(name, compared)
   throw new Failure({
     what: `cannot take a snapshot: ${DIVERGED}`,
     why: describeDivergence(compared.divergence),

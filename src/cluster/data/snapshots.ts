@@ -52,8 +52,8 @@ export interface KeepSetting {
 
 /** The result of comparing the member that gives a snapshot with others, unless that refuses the snapshot. */
 export type SourceCompared =
-  /** These members have the same keys. */
-  | { readonly kind: 'same'; readonly members: readonly string[] }
+  /** These members have the same keys, whose number is `keys`. */
+  | { readonly kind: 'same'; readonly members: readonly string[]; readonly keys?: number | undefined }
   /** No comparison was possible. `reason` is one clause. */
   | { readonly kind: 'unknown'; readonly reason: string }
 

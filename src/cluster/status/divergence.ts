@@ -1,17 +1,16 @@
 /**
  * Equal IDs do not guarantee equal data: a cluster that was bootstrapped twice can share all of them.
- * Statuses that contradict each other show a divergence at no extra cost. HashKV detects the other cases.
+ * Statuses that contradict each other show a divergence at no extra cost. Their keys show the other cases.
  */
 import type { NextStep } from '../../failure.js'
-import { groupBy } from '../group-by.js'
 import type { StatusEntry } from './answers.js'
 
 /** Evidence that members hold different data. It does not show which of them is right. */
 export interface Divergence {
   /**
-   * The kind of evidence. `hashes`: HashKV differs at one revision. `revisions`: a member has applied as much
-   * as another one, but is at an older revision. `log`: a member has applied log entries that the leader does
-   * not have.
+   * The kind of evidence. `hashes`: the keys differ at one revision. `revisions`: a member has applied as
+   * much as another one, but is at an older revision. `log`: a member has applied log entries that the leader
+   * does not have.
    */
   readonly shownBy: 'hashes' | 'revisions' | 'log'
   /** Two or more groups of members. The members of a group agree. */
@@ -20,28 +19,40 @@ export interface Divergence {
   readonly historiesDiffer?: true
 }
 
+/** How much of the data a comparison has covered. */
+interface Extent {
+  /** Only the revisions and the newest change were compared. */
+  readonly isPartial?: true
+  /** The number of keys, if all were compared. */
+  readonly keys?: number
+}
+
 /** The result of a comparison of the members' data. */
-export type DataCompared =
-  | { readonly divergence: Divergence; readonly matching?: undefined; readonly unknown?: undefined }
-  | {
-      /** The members that were hashed. Those with the same release have the same hash. */
-      readonly matching: readonly string[]
-      readonly divergence?: undefined
-      readonly unknown?: undefined
-    }
-  | {
-      /** The reason why there is no result, as a clause. */
-      readonly unknown: string
-      /** A request failed that a healthy cluster answers. */
-      readonly isUnexpected?: true
-      readonly divergence?: undefined
-      readonly matching?: undefined
-    }
+export type DataCompared = Extent & {
+  /** A request failed that a healthy cluster answers. */
+  readonly isUnexpected?: true
+} & (
+    | { readonly divergence: Divergence; readonly matching?: undefined; readonly unknown?: undefined }
+    | {
+        /** The members that agree. */
+        readonly matching: readonly string[]
+        /** A further member that could not be read, and why, as a clause. */
+        readonly unread?: string
+        readonly divergence?: undefined
+        readonly unknown?: undefined
+      }
+    | {
+        /** The reason why there is no result, as a clause. */
+        readonly unknown: string
+        readonly divergence?: undefined
+        readonly matching?: undefined
+      }
+  )
 
 export interface DivergentSide {
   /** Member names, or endpoints if the name is unknown. */
   readonly members: readonly string[]
-  /** The state of their data, as a clause that follows the names: "hashes to 77 at revision 61". */
+  /** The state of their data, as a clause that follows the names: "has not reached revision 61". */
   readonly holds: string
 }
 
@@ -71,8 +82,8 @@ export const DIVERGED_NEXT =
 export const DIVERGED_STEP: NextStep = { next: DIVERGED_NEXT, nextRun: null }
 
 /**
- * Describes in one clause what each group of diverged members holds: "etcd-1 hashes to 77 at revision 61,
- * etcd-2 and etcd-3 hash to ...".
+ * Describes in one clause what each group of diverged members holds: "etcd-1 has one version of the keys at
+ * revision 61, etcd-2 and etcd-3 have another".
  */
 export const describeDivergence = ({ sides }: Divergence): string =>
   sides.map(({ members, holds }) => `${joinNames(members)} ${holds}`).join(', ')
@@ -181,74 +192,38 @@ const divergenceByLog = (rounds: readonly Round[]): Divergence | undefined => {
 const joinNames = (names: readonly string[]): string =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
 
-/**
- * The largest database that is hashed in well under a second. A member applies nothing while it hashes:
- * HashKV holds the backend's read lock, for which each write waits (server/storage/mvcc/kvstore.go hashByRev,
- * server/storage/backend/batch_tx.go Unlock).
- */
-export const FAST_HASH_BYTES = 128 * 1024 * 1024
-
-type Sizes = Partial<Pick<StatusEntry, 'dbSize' | 'dbSizeInUse'>>
-
-/** The order of hashing. With `one by one`, the other members keep serving and writes continue. */
-export type HashPace = 'together' | 'one by one'
-
-export const hashPaceFor = (statuses: readonly Sizes[]): HashPace =>
-  statuses.every(({ dbSize = 0, dbSizeInUse }) => (dbSizeInUse || dbSize) <= FAST_HASH_BYTES)
-    ? 'together'
-    : 'one by one'
-
-/** The answers are in the order of `members`, whatever the pace. */
-export const queryAtHashPace = async <M, A>(
-  members: readonly M[],
-  pace: HashPace,
-  query: (members: readonly M[]) => Promise<readonly A[]>,
-): Promise<readonly A[]> => {
-  if (pace === 'together') return query(members)
-  const answers: A[] = []
-  for (const member of members) answers.push(...(await query([member])))
-  return answers
+interface KeyDifferences {
+  /** Groups of members with the same keys. */
+  readonly sides: readonly (readonly string[])[]
+  /** The revision at which the sides differ, if there are several. */
+  readonly differedAt: string | undefined
+  /** The members that have applied their whole log without reaching `revision`. */
+  readonly behind: readonly string[]
+  readonly revision: string
 }
 
-/** The hash of one member's keys at the revision that all were asked for, as decimal text. */
-export interface MemberHash {
-  readonly name: string
-  readonly hash: string
-  readonly compactRevision: string
-  /** X.Y.Z: what goes into the hash differs between releases. */
-  readonly version: string
-}
-
-/**
- * Compares HashKV results of one revision, only among members with the same version and compact revision, and
- * returns `same`, or `differ` with the divergence. Returns `unclear` if those agree but a compaction is in
- * progress; the caller must then ask again (etcd tests/robustness/client/kvhash.go).
- */
-export const evaluateHashes = (
-  hashes: readonly MemberHash[],
-  revision: string,
-): { readonly kind: 'same' | 'unclear' } | { readonly kind: 'differ'; readonly divergence: Divergence } => {
-  const versions = groupBy(hashes, ({ version }) => version)
-  const comparable = versions.flatMap((group) => groupBy(group, ({ compactRevision }) => compactRevision))
-  const split = comparable
-    .map((group) => groupBy(group, ({ hash }) => hash))
-    .find((sides) => sides.length > 1)
-  if (split === undefined) return { kind: comparable.length > versions.length ? 'unclear' : 'same' }
+/** The result has neither a key nor a digest, because both may reveal a secret. */
+export const divergenceOfKeys = ({ sides, differedAt, behind, revision }: KeyDifferences): Divergence => {
+  const side = (members: readonly string[], what: string): DivergentSide => ({
+    members,
+    holds: `${members.length === 1 ? 'has' : 'have'} ${what}`,
+  })
+  const lagging =
+    behind.length > 0 ? [side(behind, `applied the whole log without reaching revision ${revision}`)] : []
+  if (differedAt === undefined)
+    return {
+      shownBy: 'revisions',
+      sides: [...lagging, ...sides.map((members) => side(members, 'reached it'))],
+    }
+  const versions = sides.map((members, index) =>
+    side(members, index === 0 ? `one version of the keys at revision ${differedAt}` : 'another'),
+  )
   return {
-    kind: 'differ',
-    divergence: { shownBy: 'hashes', sides: groupMembersByHash(split.flat(), revision) },
+    shownBy: 'hashes',
+    sides: [...versions, ...lagging],
+    ...(behind.length > 0 && { historiesDiffer: true }),
   }
 }
-
-/** All hashes must come from the same version and compact revision. */
-export const groupMembersByHash = (
-  hashes: readonly MemberHash[],
-  revision: string,
-): readonly DivergentSide[] =>
-  groupBy(hashes, ({ hash }) => hash).map((side) => ({
-    members: side.map(({ name }) => name),
-    holds: `${side.length === 1 ? 'hashes' : 'hash'} to ${side[0]?.hash} at revision ${revision}`,
-  }))
 
 /** Returns the highest of some decimal revisions, or "0" if there is none. */
 export const highestRevision = (revisions: readonly string[]): string =>

@@ -14,13 +14,25 @@ export interface EtcdctlResult {
  * because etcdctl exits if a flag is also set there. It must keep stdout and stderr apart, and throw Failure
  * if the process does not finish within `timeoutMs`. A non-zero exit status is a result.
  */
-export type RunEtcdctl = (argv: readonly string[], timeoutMs: number) => Promise<EtcdctlResult>
+export type RunEtcdctl = (
+  argv: readonly string[],
+  timeoutMs: number,
+  digest?: DigestInput,
+) => Promise<EtcdctlResult>
+
+/** Makes a command run inside host/sh/etcdctl/digest-keys.sh, which replaces its output with a digest. */
+export interface DigestInput {
+  readonly stdin: string
+  /** The first revision of a watch, or "0" for a read. */
+  readonly watched: string
+}
 
 export interface EtcdctlCommand {
   /** `etcdctl` or `etcdutl`, then its arguments. The caller substitutes the binary's path. */
   readonly argv: readonly string[]
   /** The limit for the whole process. It is longer than etcdctl's own limits, so that its error arrives. */
   readonly timeoutMs: number
+  readonly digest?: DigestInput
 }
 
 /** The endpoint and timeout of an etcdctl call. The code that runs the call adds its own TLS files. */
@@ -85,7 +97,7 @@ export const leaseRevoke = (access: EtcdctlAccess, lease: string): EtcdctlComman
 export const putLeased = (access: EtcdctlAccess, key: string, value: string, lease: string): EtcdctlCommand =>
   buildCommand(access, 'put', `--lease=${lease}`, '--', key, value)
 
-/** `endpoint hashkv` scans all keys at a decimal revision. "0" means the member's newest revision. */
+/** `endpoint hashkv` scans all keys at a decimal revision, and the member applies no write meanwhile. */
 export const endpointHashKv = (access: EtcdctlAccess, revision: string): EtcdctlCommand =>
   buildCommand(access, 'endpoint', 'hashkv', `--rev=${revision}`)
 

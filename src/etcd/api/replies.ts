@@ -204,7 +204,7 @@ export const parseEndpointHashKv = (stdout: string): HashKvEntry[] =>
     toHashKvEntry(asString(row['Endpoint']), asFields(row['HashKV'])),
   )
 
-export const toHashKvEntry = (endpoint: string, reply: Fields): HashKvEntry => {
+const toHashKvEntry = (endpoint: string, reply: Fields): HashKvEntry => {
   const header = asFields(reply['header'])
   return {
     endpoint,
@@ -294,13 +294,6 @@ export const statusAnswer = (result: EtcdctlResult, endpoint: string): Answer<St
 export const parseAuthenticationStatus = ({ code, stderr }: EtcdctlResult): boolean | undefined => {
   if (code === 0) return false
   return /authentication failed/.test(stderr) ? true : undefined
-}
-
-export const hashKvAnswer = (result: EtcdctlResult, endpoint: string): Answer<HashKvEntry> => {
-  const answer = toAnswer(result, parseEndpointHashKv)
-  if (!answer.ok) return answer
-  const row = answer.value.find((entry) => entry.endpoint === endpoint)
-  return row ? { ok: true, value: row } : { ok: false, reason: etcdctlError(result) }
 }
 
 /** Returns the parsed stdout of an etcdctl call, or the reason why the call or the parser failed. */

@@ -88,9 +88,3 @@ export const MEMBERS_RPC: Rpc = {
   request: encodeProtobuf(1n),
   reply: { ...HEADER, 2: ['members', MEMBER, 'repeated'] },
 }
-
-export const hashKvRpc = (revision: string): Rpc => ({
-  method: 'Maintenance/HashKV',
-  request: encodeProtobuf(BigInt(revision)),
-  reply: { ...HEADER, 2: ['hash', 'int'], 3: ['compact_revision', 'int'], 4: ['hash_revision', 'int'] },
-})

@@ -1,3 +1,4 @@
+import { ONE_RANGE_BYTES } from '../../cluster/keys/ranges.js'
 import { countVoters } from '../../cluster/status/answers.js'
 import { describeDivergence, DIVERGED, DIVERGED_STEP } from '../../cluster/status/divergence.js'
 import {
@@ -7,16 +8,21 @@ import {
   uncheckedPart,
   type RuleInput,
 } from '../rule.js'
-import { unavailable, readingOf } from '../reading.js'
+import { type MissingReading, unavailable, readingOf } from '../reading.js'
 import { describeStatusDenied } from '../state.js'
 
 const DATA = { kind: 'data', subject: 'whether the members hold the same data' } as const
 
-const DENIED = unavailable('etcd denies their hashes to a user without the role root')
+const OLDER_KEYS = { ...DATA, subject: "whether the members' older keys are the same" }
+const ONLY_NEWEST = unavailable(
+  `their revisions and newest changes agree; above ${ONE_RANGE_BYTES / 1024 ** 2} MiB, backup compares every key`,
+)
+
+const DENIED = unavailable('etcd denies their status to a user without the role root')
 
 export const SAME_DATA = clusterRule({
   ...DATA,
-  title: 'The members hold the same data',
+  title: 'The members hold the same data in every key',
   reading: ({ answers, data, state }) => {
     if (!answers) return UNAVAILABLE_AT_METRICS_PORT
     if (data === undefined) return undefined
@@ -32,27 +38,28 @@ export const SAME_DATA = clusterRule({
       divergence ? [`${DIVERGED}: ${describeDivergence(divergence)}`] : [],
       DIVERGED_STEP,
     ),
-  uncheckedParts: ({ matching }, input) =>
-    (matching ? reasonsForPartialComparison(matching, input) : []).map((reason) =>
-      uncheckedPart(DATA, unavailable(reason)),
-    ),
+  uncheckedParts: (data, input) => {
+    if (data.matching === undefined) return []
+    const { matching, unread, isPartial, isUnexpected = false } = data
+    const ofMembers =
+      unread === undefined ? missingMembers(matching, input) : [{ ...unavailable(unread), isUnexpected }]
+    return [
+      ...(isPartial ? [uncheckedPart(OLDER_KEYS, ONLY_NEWEST)] : []),
+      ...ofMembers.map((missing) => uncheckedPart(DATA, missing)),
+    ]
+  },
 })
 
-const reasonsForPartialComparison = (
+const missingMembers = (
   matching: readonly string[],
   { state, from }: RuleInput,
-): readonly string[] => {
-  const hashed = state.endpoints.filter(
+): readonly MissingReading[] => {
+  const compared = state.endpoints.filter(
     ({ name, endpoint }) => matching.includes(name) || matching.includes(endpoint),
   )
   const others = state.members
-    .filter(({ id, isLearner }) => !isLearner && !hashed.some(({ memberId }) => memberId === id))
+    .filter(({ id, isLearner }) => !isLearner && !compared.some(({ memberId }) => memberId === id))
     .map(({ name, id }) => name || id)
   const advice = from === 'endpoints' ? '; each member needs its own URL in endpoints' : ''
-  return [
-    ...(others.length > 0 ? [`there is no hash from ${others.join(', ')}${advice}`] : []),
-    ...(new Set(hashed.map(({ version }) => version)).size > 1
-      ? ['only members with the same release can be compared, so check again after the upgrade']
-      : []),
-  ]
+  return others.length > 0 ? [unavailable(`the keys of ${others.join(', ')} were not read${advice}`)] : []
 }

@@ -18,13 +18,12 @@ import {
   queryEndpoint,
   WRITE_TEST,
   type EndpointRoute,
-  hashAt,
   HEALTH,
   MEMBERS,
   type Query,
   STATUS,
 } from '../query.js'
-import type { DataQueries, DataMember } from '../data.js'
+import type { DataMember } from '../data.js'
 import { connectionError, type TokenClient } from '../token-client.js'
 
 /** A client URL, with the name of the expected member. An empty name accepts any member. */
@@ -247,31 +246,19 @@ const commandsIfHealthy = (
  * Returns the healthy members, whose data can be compared. A member's applied index is only known to match
  * its data after it has served a linearizable read.
  */
-export const comparableMembers = ({ endpoints, members }: ClusterAnswers): readonly DataMember[] =>
-  endpoints.flatMap(({ endpoint, name, health, status, listIfDuplicateId }) => {
+export const comparableMembers = (
+  probe: HealthProbe,
+  { endpoints, members }: ClusterAnswers,
+): readonly DataMember[] =>
+  endpoints.flatMap(({ endpoint, name, health, status, listIfDuplicateId, fallbackEtcdctlIndex }, index) => {
     if (!status.ok || !isHealthy(health)) return []
     // Endpoints with one member ID would get one name.
     const listed = members.ok && !listIfDuplicateId ? members.value.members : []
     const memberName = name || listed.find(({ id }) => id === status.value.memberId)?.name
-    return [{ name: memberName || endpoint, status: status.value }]
+    const target = probe.endpoints[index]!
+    const route = routeVia(probe, target, fallbackEtcdctlIndex ?? target.localEtcdctlIndex!)
+    return [{ name: memberName || endpoint, status: status.value, route }]
   })
-
-/** Returns the status and hash queries for comparing the members' data, on the routes that gave `answers`. */
-export const dataQueries = (probe: HealthProbe, answers: ClusterAnswers): DataQueries => {
-  const queryAll = <T>(members: readonly DataMember[], query: Query<T>): Promise<readonly Answer<T>[]> =>
-    Promise.all(
-      members.map(({ status }) => {
-        const index = probe.endpoints.findIndex(({ endpoint }) => endpoint === status.endpoint)
-        const target = probe.endpoints[index]!
-        const etcdctlIndex = answers.endpoints[index]!.fallbackEtcdctlIndex ?? target.localEtcdctlIndex!
-        return queryEndpoint(routeVia(probe, target, etcdctlIndex), query)
-      }),
-    )
-  return {
-    statuses: (members) => queryAll(members, STATUS),
-    hashes: (members, revision) => queryAll(members, hashAt(revision)),
-  }
-}
 
 const isHealthy = (health: Answer<HealthEntry>): boolean => health.ok && health.value.healthy
 

@@ -14,6 +14,7 @@ import { describeDivergence, DIVERGED, highestRevision } from '../../cluster/sta
 import { OUTDATED_LIST_ADVICE } from '../../cluster/status/raft-members.js'
 import { describeMixedVersions, isDowngrade, minorOf } from '../../cluster/version.js'
 import { canBumpRevision, BUMPS_SINCE } from '../../etcd/releases/upgrade.js'
+import { count } from '../../text.js'
 import { refusalOfDivergence, blocked, describeFinding } from '../blocked.js'
 import { alarmFindings } from '../checks/alarms.js'
 import { authenticationFindings, deniesAccess } from '../checks/authentication.js'
@@ -106,9 +107,14 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
   }
 }
 
+export const describeExtent = ({ keys }: { readonly keys?: number | undefined }): string =>
+  keys === undefined ? '' : ` (compared ${count(keys, 'key')})`
+
 /** Describes the result of comparing the data of the snapshot's member with that of the others. */
 export const comparisonNotes = ({ source: comparison }: Pick<Observed, 'source'>, member: string) => [
-  ...(comparison?.kind === 'same' ? [`${comparison.members.join(', ')} hold the same data`] : []),
+  ...(comparison?.kind === 'same'
+    ? [`${comparison.members.join(', ')} hold the same data${describeExtent(comparison)}`]
+    : []),
   ...(comparison?.kind === 'unknown'
     ? [`the data of ${member} cannot be compared: ${comparison.reason}`]
     : []),

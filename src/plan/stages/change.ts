@@ -1,6 +1,6 @@
 /** The stages that change existing members: corrections, certificates, snapshot and rolling restart. */
 
-import { hashPaceFor } from '../../cluster/status/divergence.js'
+import { fitsOneRange } from '../../cluster/keys/ranges.js'
 import type { TargetState } from '../../cluster/target.js'
 import type { MemberChange } from '../changes.js'
 import type { Finding } from '../plan.js'
@@ -257,9 +257,9 @@ export const verify: StageDefinition<'verify'> = {
   finishesEarlierWork: true,
   digestCovers: 'nothing',
   plan: ({ desired, observed, skipsVerify }) => {
-    // The check does not hash large databases.
-    const isHashed = hashPaceFor(observed.cluster?.statuses ?? []) === 'together'
-    const reason = `every endpoint is healthy${isHashed ? ', and all hold the same data' : ''}`
+    // In a large database, the check compares only the newest change.
+    const comparesAll = fitsOneRange(observed.cluster?.statuses ?? [])
+    const reason = `every endpoint is healthy${comparesAll ? ', and all hold the same data' : ''}`
     return skipsVerify ? [] : desired.members.map(({ name }) => ({ member: name, reason }))
   },
 }

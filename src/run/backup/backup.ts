@@ -4,12 +4,8 @@ import type { Observed } from '../../cluster/observed.js'
 import { countVoters } from '../../cluster/status/answers.js'
 import { NOTHING_CHANGED } from '../../failure.js'
 import type { Site } from '../../host/site.js'
-import {
-  sortResponsiveFirst,
-  compareSnapshotSource,
-  memberQueries,
-  queriesForUnreached,
-} from '../../observe/snapshot-source.js'
+import { dataSourceOn, observedComparison } from '../../observe/data.js'
+import { compareSnapshotSource, unreachedMembers } from '../../observe/snapshot-source.js'
 import { agreeingMajority } from '../../plan/data/backup.js'
 import { makePlan } from '../../plan/make-plan.js'
 import { membersIn } from '../../plan/stage.js'
@@ -19,6 +15,7 @@ import { findOldData, withRequestedDirectories } from '../locate/old-data.js'
 import { observeHosts } from '../observation.js'
 import { type Run, withDesired } from '../run.js'
 import { withLocatedMembers } from '../sessions.js'
+import { failIfDiverged, withComparison } from './comparison.js'
 import { backupFromRunner } from './from-runner.js'
 import { snapshotsForPlan } from './snapshots.js'
 
@@ -38,7 +35,7 @@ const decideBackup = async (initialRun: Run, run: Run, sites: readonly Site[]) =
   return run.group('Plan', async () => {
     // The stored snapshots decide which member provides the next one.
     const snapshots = await snapshotsForPlan(run, sites)
-    const [withComparison, oldData] = await Promise.all([
+    const [compared, oldData] = await Promise.all([
       withSourceCompared(run, sites, { ...hostsAndCluster, snapshots }),
       desired.removeOldDataMs === undefined
         ? undefined
@@ -47,18 +44,14 @@ const decideBackup = async (initialRun: Run, run: Run, sites: readonly Site[]) =
             sites,
           ),
     ])
-    const observed = { ...withComparison, ...(oldData && { oldData }) }
+    const observed = { ...compared, ...(oldData && { oldData }) }
     return { observed, ...decideNextStep(run, observed) }
   })
 }
 
 /**
- * Compares the data of the member that provides the snapshot with the others'. Returns `observed` with the
- * result in `source`, and with `cluster.divergence` if the data differs. Members without a session are
- * queried from the provider's host.
- *
- * `kind: 'same'` means that the listed `members` agree with each other. In a diverged cluster, they are the
- * majority, and the other members may differ.
+ * Returns `observed` with a comparison of all keys. Members without a session are queried from the host of
+ * the member that provides the snapshot.
  */
 const withSourceCompared = async (
   run: Run,
@@ -74,34 +67,31 @@ const withSourceCompared = async (
   )
   const provider = reached.find(({ member }) => member.name === name)
   if (cluster === undefined || provider === undefined) return observed
+  const earlier = observedComparison(observed)
+  if (earlier?.keys !== undefined)
+    return { ...observed, ...withComparison(cluster, provider.member.name, earlier) }
   const agreeing = agreeingMajority(cluster)
-  // The observation has already compared the members' hashes, so another comparison would add nothing.
-  if (agreeing && cluster.divergence?.shownBy === 'hashes')
-    return { ...observed, source: { kind: 'same', members: agreeing } }
-  const others = [
-    ...reached.filter((one) => one !== provider).map(({ member, site }) => memberQueries(member, site)),
-    ...queriesForUnreached(
+  const members = [
+    ...reached.map(({ member, site }) => dataSourceOn(site, member)),
+    ...unreachedMembers(
       cluster,
       reached.map(({ member }) => member),
       provider.site,
     ),
-  ].filter((other) => agreeing?.includes(other.name) ?? true)
-  const comparison = await compareSnapshotSource(
-    memberQueries(provider.member, provider.site),
-    sortResponsiveFirst(others, cluster),
-    { voters: countVoters(cluster.members) },
-  )
-  if (comparison.kind !== 'differ') return { ...observed, source: comparison }
-  const diverged = { ...cluster, divergence: comparison.divergence }
-  const members = agreeingMajority(diverged)
-  return { ...observed, cluster: diverged, ...(members && { source: { kind: 'same', members } }) }
+  ].filter((member) => agreeing?.includes(member.name) ?? true)
+  const options = { voters: countVoters(cluster.members), signal: run.signal }
+  const compared = await compareSnapshotSource(provider.member.name, members, options)
+  return { ...observed, ...withComparison(cluster, provider.member.name, compared) }
 }
 
-/** Prints the plan of `backup`, and changes nothing. Throws Failure if the plan is refused. */
+/** Prints the plan of `backup`, and changes nothing. Throws Failure wherever the backup would. */
 export const showBackupPlan = (initialRun: Run): Promise<void> =>
   initialRun.inputs.desired.endpoints.length > 0
     ? backupFromRunner(initialRun)
-    : withLocatedMembers(initialRun, async (run, sites) => void (await decideBackup(initialRun, run, sites)))
+    : withLocatedMembers(initialRun, async (run, sites) => {
+        const { observed } = await decideBackup(initialRun, run, sites)
+        failIfDiverged(run, observed.cluster)
+      })
 
 /**
  * Takes and verifies a snapshot on a healthy member's host, and deletes as planned. With `endpoints`, the
@@ -114,4 +104,5 @@ export const backup = (initialRun: Run): Promise<void> =>
         const { observed, plan } = await decideBackup(initialRun, run, sites)
         const hosts = { observed, sites, cleanupSites, rolledBack: [], unchangedState: NOTHING_CHANGED }
         await applyStages('backup', plan.stages, createApplyContext(run, plan, hosts))
+        failIfDiverged(run, observed.cluster)
       })

@@ -1,6 +1,6 @@
 /** `backup` with `endpoints`: a member streams its snapshot to the runner, which checks and encrypts it. */
 import { createReadStream } from 'node:fs'
-import { mkdir, open, symlink, unlink } from 'node:fs/promises'
+import { mkdir, open, rm, symlink, unlink } from 'node:fs/promises'
 import { machine } from 'node:os'
 import { join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
@@ -11,21 +11,22 @@ import {
   MIN_SAVE_BYTES_PER_S,
 } from '../../apply/snapshot.js'
 import { isDamagedSnapshotError, withoutQuotedRecord } from '../../cluster/data/snapshots.js'
-import { timeForBytes, timeForDatabase } from '../../cluster/sizes.js'
+import { timeForBytes } from '../../cluster/sizes.js'
 import { type Answer, countVoters, stepOnAuthenticationError } from '../../cluster/status/answers.js'
 import { compareMinors } from '../../cluster/version.js'
-import { endpointHashKv, type RunEtcdctl, snapshotSave } from '../../etcd/api/etcdctl.js'
-import { hashKvAnswer, toAnswer } from '../../etcd/api/replies.js'
+import { type RunEtcdctl, snapshotSave } from '../../etcd/api/etcdctl.js'
+import { toAnswer } from '../../etcd/api/replies.js'
 import { byteOrderMismatch } from '../../etcd/storage/byte-order.js'
 import { parseSnapshotStatus, snapshotName, snapshotStatus } from '../../etcd/storage/data.js'
 import { isBigEndianSnapshot, snapshotFileProblem } from '../../etcd/storage/snapshot-file.js'
 import { errorClause, Failure, RETRY } from '../../failure.js'
 import type { EndpointHealth } from '../../health/verdict.js'
 import { requireRunnerSpace, storeOnRunner } from '../../host/snapshot.js'
-import { queryEndpoint, LATEST_REVISION, probeRootAccess, runAndParse, STATUS } from '../../observe/query.js'
-import { compareData } from '../../observe/data.js'
-import { comparableMembers, dataQueries, probeHealth } from '../../observe/health/probe.js'
-import { compareSnapshotSource, type MemberQueries } from '../../observe/snapshot-source.js'
+import { queryEndpoint, probeRootAccess, runAndParse, STATUS } from '../../observe/query.js'
+import { hasCompactedTo } from '../../observe/compare-pages.js'
+import { checkData } from '../../observe/data.js'
+import { comparableMembers, probeHealth } from '../../observe/health/probe.js'
+import { compareSnapshotSource } from '../../observe/snapshot-source.js'
 import {
   type BackupAtEndpoints,
   endpointsWithData,
@@ -33,18 +34,19 @@ import {
   evaluateEndpoints,
   sourceEndpoint,
 } from '../../plan/data/backup-endpoints.js'
-import { agreeingMajority } from '../../plan/data/backup.js'
+import { describeExtent } from '../../plan/data/backup.js'
 import { encryptStream } from '../../runner/files.js'
 import { openSnapshotFile } from '../../runner/snapshot-file.js'
 import { untilAborted } from '../../time/abort.js'
 import { formatByteProgress } from '../../time/format.js'
 import { showPlan } from '../deploy/show-plan.js'
 import type { Run } from '../run.js'
-import { findSnapshotReader, type RunnerTools, withRunnerTools } from '../runner-tools.js'
+import { findSnapshotReader, type RunnerTools, sampleLocalKeys, withRunnerTools } from '../runner-tools.js'
+import { failIfDiverged, withComparison } from './comparison.js'
 
 /**
  * Plans a backup from `endpoints` and, unless the run only plans, takes it into `snapshot-download`. Logs in
- * to no host. Throws Failure, and leaves no file then.
+ * to no host. Throws Failure, and leaves no file then, unless the only problem is a member with other data.
  */
 export const backupFromRunner = (run: Run): Promise<void> =>
   withRunnerTools(run, async (tools) => {
@@ -59,15 +61,41 @@ export const backupFromRunner = (run: Run): Promise<void> =>
     await run.group('Check the space on this machine', () =>
       requireSpaceFor(run, tools.tempDir, source.dbSize),
     )
-    if (mode === 'plan') return
-    await run.group('Take the snapshot', () =>
-      withUnlinkedFile(tools.tempDir, (path) =>
-        streamSnapshot(run, { ...tools, readSnapshot, path }, inspected, source),
-      ),
-    )
+    if (mode === 'plan') return failIfDiverged(run, inspected.cluster)
+    const { cluster } = await backUpMajority(run, { ...tools, readSnapshot }, inspected)
+    failIfDiverged(run, cluster)
   })
 
-/** Queries the endpoints, tests the client's role, and compares the source member's data with the others'. */
+/**
+ * Saves and stores a snapshot, and returns `inspected` with the comparison of all keys. In a large database,
+ * that comparison needs a sample of the snapshot, so it can only then reveal that the source is outvoted.
+ */
+const backUpMajority = async (
+  run: Run,
+  tools: Omit<StreamingTools, 'path'>,
+  inspected: BackupAtEndpoints,
+): Promise<BackupAtEndpoints> => {
+  const source = sourceEndpoint(inspected)!
+  const compared = await withUnlinkedFile(tools.tempDir, async (path) => {
+    const saved = await run.group('Take the snapshot', () =>
+      streamSnapshot(run, { ...tools, path }, inspected, source),
+    )
+    const result = inspected.source
+      ? inspected
+      : await run.group("Compare the members' data", () =>
+          withAllKeysCompared(run, tools.etcdctl, inspected, path),
+        )
+    if (endpointsWithData(result).includes(source) && planBackupFromEndpoints(result, '').kind === 'ready')
+      await run.group('Store the snapshot', () => keepSnapshot(run, path, result, { ...saved, source }))
+    return result
+  })
+  if (run.progress.snapshot) return compared
+  const observed = { hosts: [], links: [], cluster: compared.cluster }
+  await showPlan(run, observed, planBackupFromEndpoints(compared, run.inputs.desired.snapshot.download))
+  return backUpMajority(run, tools, compared)
+}
+
+/** Queries the endpoints, tests the client's role, and checks the members' data as `health` does. */
 const observeEndpoints = async (
   { inputs: { desired } }: Run,
   etcdctl: RunEtcdctl,
@@ -76,38 +104,33 @@ const observeEndpoints = async (
   const probe = { endpoints, etcdctls: [etcdctl] }
   const answers = await probeHealth(probe)
   const first = evaluateEndpoints(answers, desired.health.expectClusterId)
-  const { endpoint } = sourceEndpoint(first) ?? {}
+  const { endpoint, name = '' } = sourceEndpoint(first) ?? {}
   if (endpoint === undefined || first.cluster.clusterId === '') return first
   const denial = await probeRootAccess(etcdctl, endpoint)
   if (denial !== undefined) return { ...first, denial }
 
-  const { divergence } = await compareData(comparableMembers(answers), dataQueries(probe, answers))
-  const inspected = { ...first, cluster: { ...first.cluster, ...(divergence && { divergence }) } }
-  if (divergence !== undefined && agreeingMajority(inspected.cluster) === undefined) return inspected
-  const source = sourceEndpoint(inspected)
-  if (source === undefined) return inspected
-  const others = endpointsWithData(inspected).filter(({ memberId }) => memberId !== source.memberId)
-  const comparison = await compareSnapshotSource(
-    dataSourceAt(etcdctl, source),
-    others.map((other) => dataSourceAt(etcdctl, other)),
-    { voters: countVoters(inspected.cluster.members) },
-  )
-  if (comparison.kind !== 'differ') return { ...inspected, source: comparison }
-  const cluster = { ...inspected.cluster, divergence: comparison.divergence }
-  const members = agreeingMajority(cluster)
-  return { ...inspected, cluster, ...(members && { source: { kind: 'same', members } }) }
+  const checked = await checkData(comparableMembers(probe, answers))
+  const { cluster, source } = withComparison(first.cluster, name, checked)
+  return { ...first, cluster, ...(checked.keys !== undefined && { source }) }
 }
 
-const dataSourceAt = (etcdctl: RunEtcdctl, { name, endpoint }: EndpointHealth): MemberQueries => ({
-  name,
-  status: () => queryEndpoint({ run: etcdctl, access: { endpoint } }, STATUS),
-  hash: (revision, { dbSize }) =>
-    runAndParse(
-      etcdctl,
-      endpointHashKv({ endpoint, commandTimeoutMs: timeForDatabase(dbSize) }, revision),
-      (result) => hashKvAnswer(result, endpoint),
-    ),
-})
+/** Compares all keys of the endpoints that can give a snapshot. `path` is the snapshot of one of them. */
+const withAllKeysCompared = async (
+  { signal }: Run,
+  etcdctl: RunEtcdctl,
+  inspected: BackupAtEndpoints,
+  path: string,
+): Promise<BackupAtEndpoints> => {
+  const source = sourceEndpoint(inspected)!
+  const members = endpointsWithData(inspected).map((one) => ({
+    name: one.name,
+    route: { run: etcdctl, access: { endpoint: one.endpoint } },
+    sample: one === source ? (dbSize: number) => sampleLocalKeys(path, dbSize) : undefined,
+  }))
+  const options = { voters: countVoters(inspected.cluster.members), signal }
+  const compared = await compareSnapshotSource(source.name, members, options)
+  return { ...inspected, ...withComparison(inspected.cluster, source.name, compared) }
+}
 
 const NO_FILE = 'no member was touched, and no file was left on this machine'
 
@@ -134,7 +157,7 @@ const withUnlinkedFile = async <T>(dir: string, work: (path: string) => Promise<
     await symlink(`/proc/${process.pid}/fd/${file.fd}`, `${path}.part`)
     return await work(path)
   } finally {
-    await file.close()
+    await Promise.all([file.close(), rm(path, { force: true })])
   }
 }
 
@@ -143,16 +166,13 @@ interface StreamingTools extends RunnerTools {
   readonly path: string
 }
 
-/**
- * Saves the snapshot of `source`, checks its digest, its structure and its revision, and stores it in
- * `snapshot-download`. Logs and records the result. Throws Failure.
- */
+/** Saves the snapshot of `source`, and checks its digest, its structure and its revision. Throws Failure. */
 const streamSnapshot = async (
   run: Run,
   { etcdctl, readSnapshot, path }: StreamingTools,
-  { cluster, source: comparison }: BackupAtEndpoints,
+  { cluster }: BackupAtEndpoints,
   source: EndpointHealth,
-): Promise<void> => {
+) => {
   const { name, endpoint, dbSize, version } = source
   const fail = (what: string, why: string, step = RETRY): Failure =>
     new Failure({ what, where: name, why, state: NO_FILE, ...step })
@@ -172,8 +192,8 @@ const streamSnapshot = async (
     'cannot save a snapshot',
     runAndParse(etcdctl, save, (result) => toAnswer(result, String)),
   )
-  const sourceQueries = dataSourceAt(etcdctl, source)
-  const after = await valueOrThrow(NOT_COMPARED, sourceQueries.status())
+  const route = { run: etcdctl, access: { endpoint } }
+  const after = await valueOrThrow(NOT_COMPARED, queryEndpoint(route, STATUS))
   if (after.memberId !== source.memberId)
     throw fail(NOT_COMPARED, `another member answers at ${endpoint} now`, {
       next: "list each member's own URL in endpoints",
@@ -194,15 +214,26 @@ const streamSnapshot = async (
       toAnswer(result, parseSnapshotStatus),
     ),
   )
+  const before = cluster.statuses!.find(({ member }) => member === name)!.revision!
   const freshness = await checkSnapshotRevision(revision, {
-    before: cluster.statuses!.find(({ member }) => member === name)!.revision!,
+    before,
     after: after.revision,
-    compacted: async () =>
-      (await valueOrThrow(NOT_COMPARED, sourceQueries.hash(LATEST_REVISION, after))).compactRevision,
+    isCompacted: () => valueOrThrow(NOT_COMPARED, hasCompactedTo(route, before)),
   })
   if (typeof freshness === 'object')
     throw fail('the snapshot does not match the data of its member', freshness.wrong)
+  return { facts, revision, freshness }
+}
 
+/** Stores a saved snapshot in `snapshot-download`, and logs and records the result. Throws Failure. */
+const keepSnapshot = async (
+  run: Run,
+  path: string,
+  { cluster, source: comparison }: BackupAtEndpoints,
+  saved: Awaited<ReturnType<typeof streamSnapshot>> & { readonly source: EndpointHealth },
+): Promise<void> => {
+  const { facts, revision, freshness } = saved
+  const { name, version } = saved.source
   const copy = await storeSnapshot(run, path, {
     ...facts,
     name: snapshotName(cluster.clusterId, run.startedAt, revision),
@@ -227,7 +258,8 @@ const streamSnapshot = async (
     unchecked,
   }
   run.ci.info(`snapshot of ${name}: ${facts.size} bytes`)
-  if (comparedWith.length > 0) run.ci.info(`${name} had the same data as ${comparedWith.join(', ')}`)
+  if (comparison?.kind === 'same')
+    run.ci.info(`${name} had the same data as ${comparedWith.join(', ')}${describeExtent(comparison)}`)
   // A single member has nothing to be compared with, so it gets no warning.
   for (const clause of unchecked)
     run.ci[cluster.members.length > 1 ? 'warning' : 'info'](`snapshot of ${name}: ${clause}`)

@@ -4,8 +4,8 @@ import type { DataCompared } from '../../cluster/status/divergence.js'
 import { canQuery } from '../../host/as-member.js'
 import { prefetchingEtcdctl, etcdctlOn } from '../../host/etcdctl.js'
 import type { Site } from '../../host/site.js'
-import { compareData } from '../../observe/data.js'
-import { dataQueries, comparableMembers, type HealthProbe, probeHealth } from '../../observe/health/probe.js'
+import { checkData } from '../../observe/data.js'
+import { comparableMembers, type HealthProbe, probeHealth } from '../../observe/health/probe.js'
 import type { Run } from '../run.js'
 import type { HealthCollector } from './check.js'
 
@@ -61,10 +61,10 @@ export const clientCollector = (
     readDetails: async (probeResult) => {
       const [others, data] = await Promise.all([
         readOtherDetails?.(probeResult),
-        // Data is compared only once: waiting does not fix a difference, and hashing all keys is expensive.
+        // Data is compared only once: waiting does not fix a difference.
         earlierComparison ??
           probeResult.detailsBeforeWait?.data ??
-          (answers && compareData(comparableMembers(answers), dataQueries(healthProbe, answers))),
+          (answers && checkData(comparableMembers(healthProbe, answers))),
       ])
       return { ...others, data }
     },

@@ -1,5 +1,6 @@
 # Prints the name and the size of every revision of every key in an etcd database, and never a value. The
-# database may be in use. Read-only, and sends no request to etcd. Argument: the database.
+# database may be in use. Read-only, and sends no request to etcd. Arguments: the database, and
+# optionally STEP. With STEP, only a random sample is printed: one row for every STEP bytes, on average.
 # Exits with 21 if it is missing, 22 if it is invalid, and 23 if it changes too fast to be read.
 # src/etcd/storage/key-sizes.ts parses the lines:
 #
@@ -41,7 +42,7 @@ run_at_low_priority() {
   "$@"
 }
 # shellcheck disable=SC2016 # awk expands it
-run_at_low_priority awk '
+run_at_low_priority awk -v step="${2:-0}" '
 # awk cannot read binary data, so the file is read in blocks of 48 KiB, as base64. `chunk` is one line of
 # that, with the 12 KiB from `chunk_start` to `chunk_end`.
 function load_chunk(offset,  block) {
@@ -119,7 +120,9 @@ function print_key_row(offset, bbolt_key_size, end,  revision, key_length, skip,
   printf "row %.0f %d %d %d %d %s\n", revision, bbolt_key_size == 18 ? -1 : value, lease, key_length, skip, name
 }
 function read_row(bucket, offset, bbolt_key_size, end,  name, root) {
-  if (bucket == "key") print_key_row(offset, bbolt_key_size, end)
+  if (bucket == "key" && step) {
+    for (gap -= 16 + end - offset; gap <= 0; gap += 2 * step * rand()) print_key_row(offset, bbolt_key_size, end)
+  } else if (bucket == "key") print_key_row(offset, bbolt_key_size, end)
   else if (bucket == "lease") {
     cursor = offset + bbolt_key_size + 1; read_varint()
     printf "lease %.0f\n", (cursor < end && read_byte(cursor++) == 16 ? read_varint() : 0)
@@ -161,12 +164,15 @@ function read_node(bucket, offset, end, depth, is_edge, first,  type, count, i, 
     else queue_page(bucket, children[i], depth + 1)
   }
 }
-function read_page(bucket, number, depth, is_edge, first,  offset, overflow) {
+function read_page(bucket, number, depth, is_edge, first,  offset, overflow, bytes) {
   offset = number * page_size
   if (number < 2 || number >= pages || read_field(offset, 8, 6) != number) return ++bad_reads
   overflow = read_field(offset + 12, 4, 4)
   if (number + overflow >= pages) return ++bad_reads
-  read_node(bucket, offset, offset + (overflow + 1) * page_size, depth, is_edge, first)
+  bytes = (overflow + 1) * page_size
+  # `gap` is the number of bytes until the next sample. Parsing a leaf costs far more than reading it.
+  if (step && bucket == "key" && !is_edge && gap > bytes && read_field(offset + 8, 2, 2) == 2) return gap -= bytes
+  read_node(bucket, offset, offset + bytes, depth, is_edge, first)
 }
 # Queues a page to be read later. Each entry of QUEUED is a bitmap of 30 pages, which saves memory.
 function queue_page(bucket, number, depth,  group, bit) {
@@ -237,7 +243,7 @@ BEGIN {
     before = compaction_revisions(); is_compacting = COMPACTION["scheduledCompactRev"] + 0 != COMPACTION["finishedCompactRev"] + 0
     printf "compacted %.0f\n", COMPACTION["finishedCompactRev"]
     # Ignore unreadable lease pages: leases change all the time, and their number need not be exact.
-    earlier_bad_reads = bad_reads; read_queued_pages("lease"); bad_reads = earlier_bad_reads
+    earlier_bad_reads = bad_reads; if (!step) read_queued_pages("lease"); bad_reads = earlier_bad_reads
     read_queued_pages("key")
     if (bad_reads) is_consistent = 0
     # Read the compaction revisions again, and retry if a commit disturbs that read.
