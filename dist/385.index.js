@@ -2178,6 +2178,7 @@ const UPLOAD_ALERT_STEP = `- name: Open an issue if the upload failed
 const BACKUP_ARTIFACT = 'etcd-backup';
 const UPLOAD_STEPS = [
 	`- uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
+  if: \${{ !cancelled() && steps.etcd.outputs.snapshot-file != '' }} # also if the members' data differs
   with:
     name: ${BACKUP_ARTIFACT}
     path: ${BACKUP_ARTIFACT}/*.age
@@ -2603,4 +2604,4 @@ const withLock = async (lock, work) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '48e770638c75a681044dd45ef397661e0c4eb21bc0a43dbdaf545a8e82a17503') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd043a910c54a18fb48f6fd4efb6853a327f31f088d582d4c101d38883a11fcea') throw new Error('etcd-deploy was updated during this run; run it again');

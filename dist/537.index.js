@@ -849,4 +849,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { ho
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '48e770638c75a681044dd45ef397661e0c4eb21bc0a43dbdaf545a8e82a17503') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd043a910c54a18fb48f6fd4efb6853a327f31f088d582d4c101d38883a11fcea') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -88,6 +88,7 @@ jobs:
           exit 1
 
       - name: Log in to Azure
+        if: ${{ !cancelled() && endsWith(steps.etcd.outputs.snapshot-file, '.age') }} # also if the members' data differs
         uses: azure/login@f5d393ae46f8fde4be8b75f32e3fc50e654ad0ca # v3.0.1
         with:
           client-id: ${{ vars.AZURE_CLIENT_ID }}
@@ -95,6 +96,7 @@ jobs:
           subscription-id: ${{ vars.AZURE_SUBSCRIPTION_ID }}
 
       - name: Upload the snapshot
+        if: ${{ !cancelled() && endsWith(steps.etcd.outputs.snapshot-file, '.age') }}
         env:
           ACCOUNT: ${{ vars.STORAGE_ACCOUNT }}
           FILE: ${{ steps.etcd.outputs.snapshot-file }}

@@ -34,6 +34,7 @@ jobs:
           github-token: ${{ github.token }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
       - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
+        if: ${{ !cancelled() && steps.etcd.outputs.snapshot-file != '' }} # also if the members' data differs
         with:
           name: etcd-backup
           path: etcd-backup/*.age

@@ -72,6 +72,7 @@ jobs:
           exit 1
 
       - name: Upload the snapshot
+        if: ${{ !cancelled() && endsWith(steps.etcd.outputs.snapshot-file, '.age') }} # also if the members' data differs
         uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
           name: etcd-backup

@@ -88,15 +88,18 @@ jobs:
           exit 1
 
       - name: Log in to Google Cloud
+        if: ${{ !cancelled() && endsWith(steps.etcd.outputs.snapshot-file, '.age') }} # also if the members' data differs
         uses: google-github-actions/auth@7c6bc770dae815cd3e89ee6cdf493a5fab2cc093 # v3.0.0
         with:
           workload_identity_provider: ${{ vars.WORKLOAD_IDENTITY_PROVIDER }}
           service_account: ${{ vars.SERVICE_ACCOUNT }}
 
       - name: Install gcloud
+        if: ${{ !cancelled() && endsWith(steps.etcd.outputs.snapshot-file, '.age') }}
         uses: google-github-actions/setup-gcloud@aa5489c8933f4cc7a4f7d45035b3b1440c9c10db # v3.0.1
 
       - name: Upload the snapshot
+        if: ${{ !cancelled() && endsWith(steps.etcd.outputs.snapshot-file, '.age') }}
         env:
           BUCKET: ${{ vars.BUCKET }}
           FILE: ${{ steps.etcd.outputs.snapshot-file }}

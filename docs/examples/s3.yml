@@ -88,12 +88,14 @@ jobs:
           exit 1
 
       - name: Log in to AWS
+        if: ${{ !cancelled() && endsWith(steps.etcd.outputs.snapshot-file, '.age') }} # also if the members' data differs
         uses: aws-actions/configure-aws-credentials@e6de054238d6b7531b4efff3b6587d9aade6a06c # v6.2.3
         with:
           role-to-assume: ${{ vars.AWS_ROLE_ARN }}
           aws-region: ${{ vars.AWS_REGION }}
 
       - name: Upload the snapshot
+        if: ${{ !cancelled() && endsWith(steps.etcd.outputs.snapshot-file, '.age') }}
         env:
           BUCKET: ${{ vars.BUCKET }}
           FILE: ${{ steps.etcd.outputs.snapshot-file }}

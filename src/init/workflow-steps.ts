@@ -78,6 +78,7 @@ export const BACKUP_ARTIFACT = 'etcd-backup'
  */
 export const UPLOAD_STEPS: readonly string[] = [
   `- uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
+  if: \${{ !cancelled() && steps.etcd.outputs.snapshot-file != '' }} # also if the members' data differs
   with:
     name: ${BACKUP_ARTIFACT}
     path: ${BACKUP_ARTIFACT}/*.age
