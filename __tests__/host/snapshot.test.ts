@@ -24,7 +24,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(tempDir, { recursive: true, force: true }))
 
-/** power-loss-leftovers.test.ts covers the marker directory. */
+/** slow/power-loss-leftovers.test.ts covers the marker directory. */
 const NO_MARKERS = ''
 
 const digest = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex')

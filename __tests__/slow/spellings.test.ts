@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../src/cluster/desired.js'
 import { Failure } from '../../src/failure.js'
 import { IS_LONG_RUN } from '../long.js'
-import { ca, defaults, knownHost, readWith, type Texts } from './setting.js'
-import { anySpelling } from './spellings.js'
+import { ca, defaults, knownHost, readWith, type Texts } from '../inputs/setting.js'
+import { anySpelling } from '../inputs/spellings.js'
 
 const RUNS = IS_LONG_RUN ? 5000 : 100
 const SEED = 20_261_224

@@ -7,9 +7,9 @@ import { uploadArchive } from '../../src/host/release.js'
 import { withScratchRelease } from '../../src/host/scratch-member.js'
 import { discardSnapshot, storeSnapshot, prepareSnapshot } from '../../src/host/snapshot.js'
 import { removeTemporaryFiles } from '../../src/host/temporary.js'
-import { SHELLS } from './local-session.js'
-import { oneMember } from './one-member.js'
-import { siteOf } from './site.js'
+import { SHELLS } from '../host/local-session.js'
+import { oneMember } from '../host/one-member.js'
+import { siteOf } from '../host/site.js'
 
 describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('after a power loss under $name', ({ argv }) => {
   let host: ReturnType<typeof oneMember>

@@ -8,7 +8,7 @@ import type { Run } from '../../src/run/run.js'
 import { metricsText } from '../health/metrics.fixture.js'
 import type { Texts } from '../inputs/setting.js'
 import { startServer, type TestServer, type TestServerOptions, userKey } from '../ssh/server.js'
-import { healthRun } from './health-run.fixture.js'
+import { healthRun } from '../run/health-run.fixture.js'
 
 const sshServer = async (options: TestServerOptions = {}): Promise<TestServer> => {
   const server = await startServer({ loginShell: ['false'], forwarding: 'allowed', ...options })

@@ -16,9 +16,9 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { armRollbackTimer } from '../../src/host/rollback-timer.js'
 import { restartService } from '../../src/host/service.js'
 import type { Command } from '../../src/ssh/host-session.js'
-import { SHELLS } from './local-session.js'
-import { NEW, NEXT, oneMember, put } from './one-member.js'
-import { siteOf } from './site.js'
+import { SHELLS } from '../host/local-session.js'
+import { NEW, NEXT, oneMember, put } from '../host/one-member.js'
+import { siteOf } from '../host/site.js'
 
 let host: ReturnType<typeof oneMember>
 afterEach(() => host.remove())

@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { parseFacts } from '../../src/host/parse-facts.js'
 import { sh } from '../../src/host/scripts.js'
-import { SHELLS } from './local-session.js'
-import { privateDirectory } from './private-directory.js'
-import { siteOf } from './site.js'
+import { SHELLS } from '../host/local-session.js'
+import { privateDirectory } from '../host/private-directory.js'
+import { siteOf } from '../host/site.js'
 
 let tempDir: string
 let etcd: ReturnType<typeof spawn>

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, describe, expect, test } from 'vitest'
-import { hostFor, type Host, withWal, WORKS } from './operations.js'
+import { hostFor, type Host, withWal, WORKS } from '../host/operations.js'
 
 /**
  * Lists the names, types, contents and times in a directory, but not modes and owners, which may be
