@@ -2723,32 +2723,46 @@ const SLOW_MS = 10;
 const startDiskCheck = ({ desired, say, warn }, { member, site }) => {
 	const { maxFsyncMs } = desired;
 	const measure = () => (0,data/* measureSyncTimes */.WR)(site).then((times) => ({ ok: true, value: (0,percentiles/* percentilesOf */.i)(times) }), (error) => ({ ok: false, reason: (0,src_failure/* errorClause */.Y7)(error) }));
-	const isRefused = (measured) => maxFsyncMs !== undefined && (!measured.ok || measured.value.p99 > maxFsyncMs);
-	const firstMeasurement = measure();
-	return async () => {
-		const first = await firstMeasurement;
-		// Other writes may have slowed down the first measurement.
-		const measured = isRefused(first) ? await measure() : first;
-		const clause = measured.ok
-			? `its disk takes ${formatMs(measured.value.p50)} (p50), ${formatMs(measured.value.p99)} (p99) for a write of etcd's log`
-			: measured.reason;
-		if (isRefused(measured)) {
+	let latest = measure();
+	const confirm = async (isBad) => {
+		if (isBad(await latest))
+			latest = measure();
+		return latest;
+	};
+	return {
+		enforceLimit: async () => {
+			if (maxFsyncMs === undefined)
+				return;
+			const isRefused = (measured) => !measured.ok || measured.value.p99 > maxFsyncMs;
+			const measured = await confirm(isRefused);
+			if (!isRefused(measured))
+				return;
 			throw new src_failure/* Failure */.HR({
 				what: measured.ok
 					? 'its disk is too slow for a member'
 					: 'the speed of its disk could not be measured',
 				where: member.name,
-				why: `${clause}, and max-fsync is ${formatMs(maxFsyncMs ?? 0)}`,
+				why: `${describe(measured)}, and max-fsync is ${formatMs(maxFsyncMs)}`,
 				next: 'put data-dir, or only wal-dir, on a faster disk, or raise max-fsync',
 			});
-		}
-		if (measured.ok && measured.value.p99 > SLOW_MS) {
-			warn((0,message/* ofMember */.mB)(member.name, `${clause}: above ${SLOW_MS} ms, load can trigger leader elections; wal-dir puts the log on a faster disk`));
-		}
-		else
-			say(`${member.name}: ${clause}`);
+		},
+		report: async () => {
+			const measured = await confirm(isSlow);
+			if (!isSlow(measured))
+				return say(`${member.name}: ${describe(measured)}`);
+			warn((0,message/* ofMember */.mB)(member.name, `${describe(measured)}: above ${SLOW_MS} ms, load can trigger leader elections; wal-dir puts the log on a faster disk`));
+		},
 	};
 };
+const checkDisk = async (context, host) => {
+	const check = startDiskCheck(context, host);
+	await check.enforceLimit();
+	await check.report();
+};
+const isSlow = (measured) => measured.ok && measured.value.p99 > SLOW_MS;
+const describe = (measured) => measured.ok
+	? `its disk takes ${formatMs(measured.value.p50)} (p50), ${formatMs(measured.value.p99)} (p99) for a write of etcd's log`
+	: measured.reason;
 const formatMs = (ms) => `${Number(ms.toPrecision(2))} ms`;
 
 ;// CONCATENATED MODULE: ./src/host/check-key-pair.ts
@@ -3130,15 +3144,15 @@ const prepareHosts = async (items, context) => {
 		if (isPlanned(host, act))
 			await PREPARATIONS[act](context, host);
 	};
+	const diskChecks = new Map();
 	const prepareHost = async (host) => {
 		const { member, site } = host;
-		let finishDiskCheck;
 		const setUp = async () => {
 			await perform(host, 'create-user');
 			await perform(host, 'make-directories');
 			await perform(host, 'clear-failed-start');
 			if (isPlanned(host, 'make-directories'))
-				finishDiskCheck = startDiskCheck(context, host);
+				diskChecks.set(host, startDiskCheck(context, host));
 			await perform(host, 'note-bootstrap');
 		};
 		let release;
@@ -3159,7 +3173,7 @@ const prepareHosts = async (items, context) => {
 		], { where: member.name, signal });
 		// The unit is written after the disk check: the next run skips the check on a host that has its files.
 		const writeUnit = async () => {
-			await finishDiskCheck?.();
+			await diskChecks.get(host)?.enforceLimit();
 			await perform(host, 'remove-old-unit');
 			await perform(host, 'write-unit');
 		};
@@ -3180,6 +3194,8 @@ const prepareHosts = async (items, context) => {
 		], { where: member.name, signal });
 	};
 	await (0,apply_context/* onAllHosts */.ko)(hosts, NOTHING_STARTED, prepareHost, signal);
+	// Virtual machines can share a disk, so the upload to one host can slow down the others too.
+	await (0,apply_context/* onAllHosts */.ko)(hosts, NOTHING_STARTED, async (host) => diskChecks.get(host)?.report(), signal);
 	await (0,apply_context/* onAllHosts */.ko)(hosts, NOTHING_STARTED, (host) => perform(host, 'place-certificates'), signal);
 };
 const requireEtcdAcceptsFirstPair = async (context, host, release) => requireEtcdAcceptsNewPair(context, host, await context.fileProvider.certificateFor(host.member), {
@@ -6409,7 +6425,7 @@ const setUpMember = async (context, host, setup) => {
 	await (0,entries/* putEntries */.a$)(host.site, dirs);
 	await (0,files/* ensureDirectories */.m5)(host.site);
 	if (dirs.length > 0)
-		await startDiskCheck(context, host)();
+		await checkDisk(context, host);
 	if (firstStart)
 		await writeFirstStartFiles(host, setup, firstStart);
 	if (installation)
@@ -6837,7 +6853,7 @@ const relocateMemberData = async (context, host, moves) => {
 	const { member, site } = host;
 	await (0,files/* ensureDirectories */.m5)(site);
 	if (moves.some(([, to]) => `${(0,cluster_paths/* effectiveWalDir */.NU)(site.layout)}/`.startsWith(`${to}/`))) {
-		await startDiskCheck(context, host)();
+		await checkDisk(context, host);
 	}
 	let failure = new src_failure/* Failure */.HR({ what: 'etcd exited right after its start in the new directories' });
 	const move = { ...dataMoveTimeLimits(context), moves, at, unit: host.unit().text };
@@ -8095,7 +8111,7 @@ const prepareRestoreHosts = (items, context) => awaitOnEachHost(context, (0,appl
 		await (0,files/* ensureUser */.yw)(site, layout.serviceUser);
 	await (0,files/* ensureDirectories */.m5)(site);
 	if (desired.maxFsyncMs !== undefined)
-		await startDiskCheck(context, host)();
+		await checkDisk(context, host);
 	const release = isPlannedAfterCommit(context, host, 'install-release')
 		? await sendRelease(context, host)
 		: undefined;
@@ -13522,4 +13538,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd043a910c54a18fb48f6fd4efb6853a327f31f088d582d4c101d38883a11fcea') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'cb52d9acfe1e670e9bf664f88245d4a01ee70be77f767eac5db2a936a6a624c1') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -506,4 +506,4 @@ function diffArrays(oldArr, newArr, options) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd043a910c54a18fb48f6fd4efb6853a327f31f088d582d4c101d38883a11fcea') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'cb52d9acfe1e670e9bf664f88245d4a01ee70be77f767eac5db2a936a6a624c1') throw new Error('etcd-deploy was updated during this run; run it again');

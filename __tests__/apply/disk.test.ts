@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { startDiskCheck } from '../../src/apply/disk.js'
+import { checkDisk } from '../../src/apply/disk.js'
 import { hostsThat } from './context.fixture.js'
 
 /** The output of dd for 100 writes, of which `slow` take 30 ms. */
@@ -14,8 +14,7 @@ const ask = async (maxFsyncMs: number | undefined, ...answers: readonly string[]
   const left = [...answers]
   const { context, said, ran } = hostsThat(() => ({ stdout: left.shift() ?? '' }))
   const desired = { ...context.desired, ...(maxFsyncMs === undefined ? {} : { maxFsyncMs }) }
-  const told = startDiskCheck({ ...context, desired }, context.hosts[0]!)
-  const failure = await told().then(
+  const failure = await checkDisk({ ...context, desired }, context.hosts[0]!).then(
     () => '',
     (error: Error) => error.message,
   )
@@ -30,11 +29,15 @@ describe('the disk latency check for a new member', () => {
       times: 1,
       said: "etcd-10.0.0.1: its disk takes 0.4 ms (p50), 0.4 ms (p99) for a write of etcd's log",
     })
-    const slow = await ask(undefined, writes(2))
-    expect(slow).toMatchObject({ failure: '', times: 1 })
+    const slow = await ask(undefined, writes(2), writes(2))
+    expect(slow).toMatchObject({ failure: '', times: 2 })
     expect(slow.said).toMatch(
       /^warning: etcd-10.0.0.1: its disk takes 0.4 ms \(p50\), 30 ms \(p99\) for a write of etcd's log.*$/,
     )
+  })
+
+  it('does not warn about a disk that was slow only during the upload', async () => {
+    expect((await ask(undefined, writes(9), writes(0))).said).not.toContain('warning')
   })
 
   it('measures again if the latency exceeds max-fsync, and fails if it still does', async () => {
@@ -42,7 +45,7 @@ describe('the disk latency check for a new member', () => {
     const refused = await ask(20, writes(2), writes(2))
     expect(refused.times).toBe(2)
     expect(refused.failure).toContain("30 ms (p99) for a write of etcd's log, and max-fsync is 20 ms")
-    expect(await ask(40, writes(2))).toMatchObject({ failure: '', times: 1 })
+    expect(await ask(40, writes(2), writes(2))).toMatchObject({ failure: '' })
   })
 
   it('tolerates a failed measurement only if max-fsync is not set', async () => {

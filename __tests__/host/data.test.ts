@@ -23,16 +23,12 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
       dataDir: join(dir, 'data'),
       walDir,
     })
-    /**
-     * The script runs at the lowest priority with a short time limit, so on a busy machine it might not write
-     * at all. This session removes the priority and extends the limit.
-     */
+    /** The script has a short time limit, so on a busy machine it might not write at all. */
     const patient = () => {
       const session = localSession(argv)
-      const run = ({ script, args = [], ...rest }: Command) =>
+      const run = ({ args = [], ...rest }: Command) =>
         session.run({
           ...rest,
-          script: script.replace('nice -n 19 ', ''),
           args: args.map((arg, at) => (at === 3 ? String(PATIENT_SECONDS) : arg)),
         })
       return { ...session, run }

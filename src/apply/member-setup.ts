@@ -7,7 +7,7 @@ import { describePaths, type EntryToPut, putEntries, reloadUnits } from '../host
 import { ensureDirectories, ensureUser, putFiles } from '../host/files.js'
 import type { CopiedInstallation, MemberSetup, NewFile } from '../plan/member-setup.js'
 import { type ApplyContext, type HostContext, itemsWithHosts } from './context.js'
-import { startDiskCheck } from './disk.js'
+import { checkDisk } from './disk.js'
 import { installRelease } from './release.js'
 
 /**
@@ -24,7 +24,7 @@ export const setUpMember = async (
   for (const user of installation?.users ?? []) await ensureUser(host.site, user)
   await putEntries(host.site, dirs)
   await ensureDirectories(host.site)
-  if (dirs.length > 0) await startDiskCheck(context, host)()
+  if (dirs.length > 0) await checkDisk(context, host)
   if (firstStart) await writeFirstStartFiles(host, setup, firstStart)
   if (installation) await installLikeModelMember(context, host, setup, installation)
   await reloadUnits(host.site)

@@ -188,8 +188,7 @@ const MAX_SECONDS = 2
 
 /**
  * Measures synchronous writes on the disk of a member's WAL, and returns the milliseconds of each: at most a
- * hundred, in two seconds, at the lowest CPU priority. The directory and the service user must exist. Leaves
- * no file. Throws Failure.
+ * hundred, in two seconds. The directory and the service user must exist. Leaves no file. Throws Failure.
  */
 export const measureSyncTimes = async (site: Site, markerDir = MARKER_DIR): Promise<readonly number[]> => {
   const { layout } = site

@@ -29,7 +29,7 @@ import {
   itemsWithHosts,
   withState,
 } from '../context.js'
-import { startDiskCheck } from '../disk.js'
+import { type DiskCheck, startDiskCheck } from '../disk.js'
 import { requireEtcdAcceptsNewPair } from '../check-key-pair.js'
 import { filesReadAtStart } from '../record-loaded.js'
 import { sendRelease, type StoredRelease } from '../release.js'
@@ -147,14 +147,14 @@ export const prepareHosts = async (
   const perform = async (host: HostContext, act: keyof typeof PREPARATIONS): Promise<void> => {
     if (isPlanned(host, act)) await PREPARATIONS[act](context, host)
   }
+  const diskChecks = new Map<HostContext, DiskCheck>()
   const prepareHost = async (host: HostContext): Promise<void> => {
     const { member, site } = host
-    let finishDiskCheck: (() => Promise<void>) | undefined
     const setUp = async (): Promise<void> => {
       await perform(host, 'create-user')
       await perform(host, 'make-directories')
       await perform(host, 'clear-failed-start')
-      if (isPlanned(host, 'make-directories')) finishDiskCheck = startDiskCheck(context, host)
+      if (isPlanned(host, 'make-directories')) diskChecks.set(host, startDiskCheck(context, host))
       await perform(host, 'note-bootstrap')
     }
     let release: StoredRelease | undefined
@@ -177,7 +177,7 @@ export const prepareHosts = async (
     )
     // The unit is written after the disk check: the next run skips the check on a host that has its files.
     const writeUnit = async (): Promise<void> => {
-      await finishDiskCheck?.()
+      await diskChecks.get(host)?.enforceLimit()
       await perform(host, 'remove-old-unit')
       await perform(host, 'write-unit')
     }
@@ -199,6 +199,8 @@ export const prepareHosts = async (
     )
   }
   await onAllHosts(hosts, NOTHING_STARTED, prepareHost, signal)
+  // Virtual machines can share a disk, so the upload to one host can slow down the others too.
+  await onAllHosts(hosts, NOTHING_STARTED, async (host) => diskChecks.get(host)?.report(), signal)
   await onAllHosts(hosts, NOTHING_STARTED, (host) => perform(host, 'place-certificates'), signal)
 }
 

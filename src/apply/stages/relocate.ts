@@ -10,7 +10,7 @@ import { largestDatabase } from '../../plan/state/database.js'
 import { hostOf } from '../../plan/state/hosts.js'
 import { type ApplyContext, type HostContext, itemsWithHosts, withState } from '../context.js'
 import { withDependentUnitChecks } from '../dependents.js'
-import { startDiskCheck } from '../disk.js'
+import { checkDisk } from '../disk.js'
 import { waitUntilActive } from '../serving.js'
 import { timeToStart } from '../start-queue.js'
 import { memberTask } from '../tasks.js'
@@ -55,7 +55,7 @@ const relocateMemberData = async (
 
   await ensureDirectories(site)
   if (moves.some(([, to]) => `${effectiveWalDir(site.layout)}/`.startsWith(`${to}/`))) {
-    await startDiskCheck(context, host)()
+    await checkDisk(context, host)
   }
   let failure: unknown = new Failure({ what: 'etcd exited right after its start in the new directories' })
   const move = { ...dataMoveTimeLimits(context), moves, at, unit: host.unit().text }

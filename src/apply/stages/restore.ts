@@ -43,7 +43,7 @@ import {
   logDuration,
   withState,
 } from '../context.js'
-import { startDiskCheck } from '../disk.js'
+import { checkDisk } from '../disk.js'
 import { requireEtcdAcceptsNewPair } from '../check-key-pair.js'
 import { etcdBinary, flagsToTry, sendRelease } from '../release.js'
 import { type RestoreSource, type RestoreContext, withTimeToLoadSnapshot } from '../restore-state.js'
@@ -123,7 +123,7 @@ export const prepareRestoreHosts: Executor = (items, context) =>
     const { layout } = site
     if (!hostOf(context.observed, member).userExists) await ensureUser(site, layout.serviceUser)
     await ensureDirectories(site)
-    if (desired.maxFsyncMs !== undefined) await startDiskCheck(context, host)()
+    if (desired.maxFsyncMs !== undefined) await checkDisk(context, host)
     const release = isPlannedAfterCommit(context, host, 'install-release')
       ? await sendRelease(context, host)
       : undefined

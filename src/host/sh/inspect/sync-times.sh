@@ -31,7 +31,7 @@ clean_up
 mark_directory "$directory"
 # In the inner shell, $1 is the test file, $2 the number of writes, and $3 is `rm` or the no-op `:`.
 # shellcheck disable=SC2016,SC2086 # expanded by that shell; word splitting is intended
-timeout "$4" nice -n 19 $run_as sh -c '
+timeout "$4" $run_as sh -c '
   exec 3>"$1"
   $3 "$1"
   # Preallocate the test file, as etcd does with its WAL.
