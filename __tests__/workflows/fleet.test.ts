@@ -69,10 +69,15 @@ describe('the fleet workflow', () => {
   it('opens issues by default, with permissions that the example grants but that no caller has to', () => {
     expect(takes.inputs['notify']).toMatchObject({ default: 'issue' })
     expect(stepOf('each', 'operation').with).toMatchObject({ notify: '${{ env.NOTIFY }}' })
-    expect(example('fleet').jobs['fleet']!.permissions).toEqual({ contents: 'read', issues: 'write' })
+    expect(example('fleet').jobs['fleet']!.permissions).toEqual({
+      actions: 'read',
+      contents: 'read',
+      issues: 'write',
+    })
     expect(fleet).not.toHaveProperty('permissions')
     for (const [id, { permissions, steps }] of jobs) {
-      if (JSON.stringify(steps).includes('env.NOTIFY')) expect(permissions, id).toBeUndefined()
+      if (id === 'approve' || JSON.stringify(steps).includes('env.NOTIFY'))
+        expect(permissions, id).toBeUndefined()
       else expect([{}, { contents: 'read' }], id).toContainEqual(permissions)
     }
   })

@@ -11,6 +11,7 @@ const scriptStepOf = (name: string): Step =>
 const runScript = (step: Step, github: object): Promise<unknown> =>
   runInNewContext(`(async () => {${step.with?.['script']}})()`, {
     github,
+    process: { env: { APPROVAL: 'approve-etcd' } },
     context: { workflow: 'etcd backup', repo: { owner: 'org', repo: 'repo' } },
   }) as Promise<unknown>
 
@@ -121,4 +122,26 @@ it.each([
   await runScript(step, github)
   await runScript(step, github)
   expect(issues).toHaveLength(1)
+})
+
+describe("the fleet's approval", () => {
+  const approveWith = (environment: Promise<object>) =>
+    runScript(example('fleet-jobs').jobs['approve']!.steps[0]!, {
+      request: (_: string, { name }: { name: string }) => {
+        expect(name).toBe('approve-etcd')
+        return environment.then((data) => ({ data }))
+      },
+    })
+  const withRules = (...rules: readonly object[]) => approveWith(Promise.resolve({ protection_rules: rules }))
+
+  it('passes if the environment has required reviewers', () =>
+    expect(withRules({ type: 'required_reviewers', reviewers: [{ type: 'User' }] })).resolves.toBeUndefined())
+
+  it.each([[[]], [[{ type: 'branch_policy' }]], [[{ type: 'required_reviewers', reviewers: [] }]]])(
+    'fails if the environment has the rules %j',
+    (rules) => expect(withRules(...rules)).rejects.toThrow('approve-etcd has no required reviewers'),
+  )
+
+  it('fails if the environment cannot be read', () =>
+    expect(approveWith(Promise.reject(new Error('HTTP 403')))).rejects.toThrow(/HTTP 403.*actions: read/))
 })

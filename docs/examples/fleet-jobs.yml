@@ -28,7 +28,7 @@ on:
         type: string
         default: self-hosted
       approval:
-        description: The environment whose reviewers approve the plans of a change.
+        description: The environment whose required reviewers approve the plans of a change, or `none` to apply them at once.
         type: string
         default: approve-etcd
       drift:
@@ -101,8 +101,8 @@ on:
       SNAPSHOT_IDENTITY:
         description: Passed to the action's `snapshot-identity` input.
 
-# A job that asked for `issues: write` would keep this workflow from starting if the caller does not grant it.
-# The jobs that open issues therefore inherit the caller's permissions, and only the other jobs set their own.
+# A job that asked for `issues: write` or `actions: read` would keep this workflow from starting if the caller does
+# not grant it. The jobs that need those therefore inherit the caller's permissions, and the others set their own.
 
 env:
   # The result of a pull request says nothing about the default branch.
@@ -349,17 +349,31 @@ jobs:
           echo "digests={$digests}" >>"$GITHUB_OUTPUT"
           echo "has-changes=$changes" >>"$GITHUB_OUTPUT"
 
-  approve:
+  approve: # zizmor: ignore[excessive-permissions]
     name: Approve the plans
     needs: plans
     if: needs.plans.outputs.has-changes == 'true'
     runs-on: *runner
     timeout-minutes: 10
-    permissions: {}
-    environment: ${{ inputs.approval }}
+    environment: ${{ inputs.approval != 'none' && inputs.approval || '' }}
     steps:
-      - name: Continue after approval
-        run: echo 'Each cluster gets exactly its plan, or is refused.'
+      # GitHub creates a missing environment without reviewers, and then starts this job at once.
+      - name: Check that the environment has required reviewers
+        if: inputs.approval != 'none'
+        uses: actions/github-script@ed597411d8f924073f98dfc5c65a23a2325f34cd # v8.0.0
+        env:
+          APPROVAL: ${{ inputs.approval }}
+        with:
+          script: |
+            const name = process.env.APPROVAL
+            const refuse = (why, next) => {
+              throw new Error(`${why}. No cluster was changed. ${next}, or pass approval: none to deploy without an approval.`)
+            }
+            const { data } = await github
+              .request('GET /repos/{owner}/{repo}/environments/{name}', { ...context.repo, name })
+              .catch(({ message }) => refuse(`The environment ${name} cannot be read (${message})`, 'Grant the calling job actions: read'))
+            if (!data.protection_rules?.some(({ type, reviewers }) => type === 'required_reviewers' && reviewers.length > 0))
+              refuse(`Nobody has approved the plans, because the environment ${name} has no required reviewers`, 'Add them under Settings -> Environments')
 
   # A job is skipped unless all of its dependencies passed, so a failed wave stops the rollout.
   # fail-fast is off, because it would cancel the wave's other clusters during a rolling restart.

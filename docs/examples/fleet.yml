@@ -4,7 +4,7 @@
 # Create these environments (Settings -> Environments), restricted to the default branch:
 #   etcd-NAME-read  one per cluster, with the secret SSH_PRIVATE_KEY
 #   etcd-NAME       one per cluster, with the secrets SSH_PRIVATE_KEY and CA_KEY
-#   approve-etcd    with required reviewers and no secrets. Without reviewers, changes start immediately.
+#   approve-etcd    with required reviewers and no secrets
 #
 # Copy fleet-jobs.yml to .github/workflows/ as well.
 name: etcd fleet
@@ -47,6 +47,7 @@ jobs:
     if: github.event_name == 'schedule' || github.ref_name == github.event.repository.default_branch
     uses: ./.github/workflows/fleet-jobs.yml
     permissions:
+      actions: read # to check that approve-etcd has required reviewers
       contents: read # to check out etcd-clusters.yml
       issues: write # to open, update and close an issue for each cluster and operation
     with:
