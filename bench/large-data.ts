@@ -4,7 +4,7 @@ import { mkdtemp, rm, stat } from 'node:fs/promises'
 import { loadavg, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { generateIdentity, identityToRecipient } from 'age-encryption'
+import { generateX25519Identity, identityToRecipient } from 'age-encryption'
 import { putMany } from '../__tests__/e2e/support/fill.js'
 import { memberGateway } from '../__tests__/e2e/support/member-gateway.js'
 import { clientCertificate } from '../__tests__/e2e/support/openssl.js'
@@ -63,7 +63,7 @@ const operationsOn = async ({ lab, bundles, version }: Setting, keys: number, di
   const [floor, etcdctl] = [floorOf(lab, HOSTS.length), etcdctlFor(addresses.slice(0, 1))]
   const inputs = await lab.inputs(HOSTS, version)
   const act = (by: Bundle, more: Record<string, string>) => bundles.act({ ...inputs, ...more }, by)
-  const recipient = await identityToRecipient(await generateIdentity())
+  const recipient = await identityToRecipient(await generateX25519Identity())
   const age = execFileSync(join(import.meta.dirname, '../script/lib/tools'), ['path', 'age'])
     .toString()
     .trim()

@@ -10695,7 +10695,7 @@ const decryptWithAge = (content, identities) => {
 	if (identities.length === 0)
 		throw new Unsupported({ why: 'it is encrypted with age', next });
 	return decodedContent(content, async function* (source) {
-		const { Decrypter } = await __webpack_require__.e(/* import() */ 253).then(__webpack_require__.bind(__webpack_require__, 24253));
+		const { Decrypter } = await __webpack_require__.e(/* import() */ 689).then(__webpack_require__.bind(__webpack_require__, 10689));
 		const decrypter = new Decrypter();
 		for (const identity of identities)
 			decrypter.addIdentity(identity);
@@ -13538,4 +13538,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'cb52d9acfe1e670e9bf664f88245d4a01ee70be77f767eac5db2a936a6a624c1') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '82cd2b2f48379df668992b017860529c33635c847d447bf0b7c098a3997d6e4a') throw new Error('etcd-deploy was updated during this run; run it again');

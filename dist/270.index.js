@@ -40281,7 +40281,7 @@ const writeNewPrivateFile = async (path, text) => {
 	}
 };
 const encryptStream = async (recipients, plain) => {
-	const { Encrypter } = await __webpack_require__.e(/* import() */ 253).then(__webpack_require__.bind(__webpack_require__, 24253));
+	const { Encrypter } = await __webpack_require__.e(/* import() */ 689).then(__webpack_require__.bind(__webpack_require__, 10689));
 	const encrypter = new Encrypter();
 	for (const recipient of recipients)
 		encrypter.addRecipient(recipient);
@@ -44509,4 +44509,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'cb52d9acfe1e670e9bf664f88245d4a01ee70be77f767eac5db2a936a6a624c1') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '82cd2b2f48379df668992b017860529c33635c847d447bf0b7c098a3997d6e4a') throw new Error('etcd-deploy was updated during this run; run it again');

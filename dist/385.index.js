@@ -309,7 +309,7 @@ const withBackupKey = async (request, { dialog, maskSecret }) => {
 	if (ci === 'none' || server !== 'github.com' || isDecided || !(await wantsUpload(dialog)))
 		return request;
 	const path = (0,external_node_path_.join)(keysDir, key_records/* KEY_FILE_NAMES */._Q['snapshot-identity']);
-	const { generateX25519Identity, identityToRecipient } = await __webpack_require__.e(/* import() */ 253).then(__webpack_require__.bind(__webpack_require__, 24253));
+	const { generateX25519Identity, identityToRecipient } = await __webpack_require__.e(/* import() */ 689).then(__webpack_require__.bind(__webpack_require__, 10689));
 	const encryptingTo = (recipient) => ({ ...givenInputs, 'snapshot-encrypt-to': recipient });
 	// Earlier backups may depend on a key that is already there.
 	if ((0,init_files/* isTaken */.Ck)(path))
@@ -2604,4 +2604,4 @@ const withLock = async (lock, work) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'cb52d9acfe1e670e9bf664f88245d4a01ee70be77f767eac5db2a936a6a624c1') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '82cd2b2f48379df668992b017860529c33635c847d447bf0b7c098a3997d6e4a') throw new Error('etcd-deploy was updated during this run; run it again');

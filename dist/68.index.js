@@ -431,4 +431,4 @@ function wrapAnsi(string, columns, options) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'cb52d9acfe1e670e9bf664f88245d4a01ee70be77f767eac5db2a936a6a624c1') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '82cd2b2f48379df668992b017860529c33635c847d447bf0b7c098a3997d6e4a') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   type DataSample,
@@ -107,13 +107,13 @@ describe('detecting divergence from member statuses', () => {
     ['is suspected if a member is ahead of the leader', round(at(61, 72), at(21, 27), at(21, 27)), true],
   ])('divergence %s', (_name, given, expected) => expect(suggestsDivergence(given)).toBe(expected))
 
-  it('never reports divergence for members that only lag, whenever they are queried', () => {
+  it('never reports divergence for members that only lag, whenever they are queried', async () => {
     const steps = fc.array(fc.nat({ max: 3 }), { minLength: 6, maxLength: 60 })
     const looks = fc.array(fc.tuple(fc.nat(40), fc.nat(40), fc.nat(40), fc.nat(3), fc.nat(3)), {
       minLength: 2,
       maxLength: 5,
     })
-    fc.assert(
+    await fc.assert(
       fc.property(steps, looks, (grown, asked) => {
         // The revision at each applied index. Some entries change no key.
         const revisions = grown.reduce<number[]>((all, by) => [...all, (all.at(-1) ?? 1) + by], [1])
@@ -137,8 +137,8 @@ describe('detecting divergence from member statuses', () => {
     )
   })
 
-  it('reports every idle cluster whose members have different revisions at the same applied index', () => {
-    fc.assert(
+  it('reports every idle cluster whose members have different revisions at the same applied index', async () => {
+    await fc.assert(
       fc.property(fc.tuple(fc.nat(), fc.nat(), fc.nat()), fc.nat(), ([x, y, z], applied) => {
         const quiet = round(at(x, applied), at(y, applied), at(z, applied))
         expect(findDivergence([quiet, quiet]) !== undefined).toBe(new Set([x, y, z]).size > 1)

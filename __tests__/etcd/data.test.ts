@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   endpointHashKv,
@@ -104,8 +104,8 @@ describe('etcdutl snapshot status', () => {
     ).toEqual({ hash: 'cf4f100b', revision: '9', totalKeys: 14, totalSize: 24576 })
   })
 
-  it('parses 64-bit numbers without losing precision', () => {
-    fc.assert(
+  it('parses 64-bit numbers without losing precision', async () => {
+    await fc.assert(
       fc.property(fc.nat({ max: 0xffffffff }), i64, (hash, revision) => {
         const text = `{"hash":${hash},"revision":${revision},"totalKey":1,"totalSize":20480}`
         const status = parseSnapshotStatus(text)
@@ -128,9 +128,9 @@ describe('snapshot names', () => {
     expect(snapshotName('cdf818194e3a8c32', at, '42')).toBe('etcd-cdf818194e3a8c32-20261123T091501Z-rev42.db')
   })
 
-  it('sort chronologically', () => {
+  it('sort chronologically', async () => {
     const time = fc.date({ min: new Date('2020-01-01'), max: new Date('2099-01-01'), noInvalidDate: true })
-    fc.assert(
+    await fc.assert(
       fc.property(time, time, i64, i64, (a, b, revisionA, revisionB) => {
         fc.pre(Math.floor(a.getTime() / 1000) < Math.floor(b.getTime() / 1000))
         const [first, second] = [
@@ -157,8 +157,8 @@ describe('etcdctl commands of a rolling change', () => {
 })
 
 describe('endpoint hashkv', () => {
-  it('parses the output of 3.4 and 3.6 without losing precision', () => {
-    fc.assert(
+  it('parses the output of 3.4 and 3.6 without losing precision', async () => {
+    await fc.assert(
       fc.property(u64, i64, i64, fc.option(i64), (member, revision, compact, hashed) => {
         const hashRevision = hashed === null ? '' : `,"hash_revision":${hashed}`
         const text = `[{"Endpoint":"https://a:2379","HashKV":{"header":{"cluster_id":1,"member_id":${member},"revision":${revision},"raft_term":2},"hash":4294967295,"compact_revision":${compact}${hashRevision}}}]\n`

@@ -133,7 +133,7 @@ describe('a slow disk on a member with a month of fast syncs', () => {
 
   it('never gets a less severe finding if its syncs take longer', () =>
     fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.tuple(SYNC_MS, SYNC_MS),
         fc.constantFrom(5, 100, 300, 1000, 5000),
         fc.record({ electionMs: fc.constantFrom(1000, 5000), pending: fc.constantFrom(0, 40) }),

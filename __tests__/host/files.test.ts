@@ -88,7 +88,7 @@ describe.each(SHELLS)('writing files to a host under $name', ({ argv }) => {
       .string({ unit: fc.constantFrom(...'ab \'"$`\\*?[]!#&;|<>(){}~-é\t'), minLength: 1, maxLength: 12 })
       .filter((text) => text !== '.' && text !== '..')
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.uniqueArray(fc.record({ name, bytes: fc.uint8Array({ maxLength: 3000 }) }), {
           selector: (file) => file.name,
           minLength: 1,

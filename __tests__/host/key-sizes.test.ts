@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, describe, expect, it, vi } from 'vitest'
 import { DEFAULT_TIMEOUTS } from '../../src/etcd/api/vital-signs.js'
 import { keySizesReader } from '../../src/etcd/storage/key-sizes.js'
@@ -44,7 +44,7 @@ describe.each(SHELLS)('key sizes read from the database file under $name', ({ ar
 
   it('are exact for any database, and no byte of a value leaves the host', () =>
     fc.assert(
-      fc.asyncProperty(
+      fc.property(
         revisions,
         fc.record({
           first: fc.constantFrom(2, 5e12),
@@ -108,7 +108,7 @@ describe.each(SHELLS)('key sizes read from the database file under $name', ({ ar
 
   it('are read in bounded time and leak no values if page headers are damaged', () =>
     fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.tuple(fc.nat(SAMPLE.length / 4096 - 1), fc.nat(90), fc.nat(200)), {
           minLength: 3,
           maxLength: 12,

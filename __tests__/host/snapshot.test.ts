@@ -170,22 +170,16 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
       const pages = fc.uint8Array({ minLength: 1, maxLength: 2000 })
       const where = fc.nat({ max: 100_000 })
       await fc.assert(
-        fc.asyncProperty(
-          pages,
-          where,
-          fc.integer({ min: 1, max: 255 }),
-          fc.boolean(),
-          async (of, at, by, cut) => {
-            const whole = asSent(Buffer.from(of).toString('latin1'))
-            writeFileSync(saved, whole)
-            expect(await checkSnapshot(session, saved)).toEqual({ sha256: digest(whole), size: whole.length })
-            const place = at % whole.length
-            const other = Buffer.from(cut ? whole.subarray(0, place) : whole)
-            if (!cut) other[place]! ^= by
-            writeFileSync(saved, other)
-            await expect(checkSnapshot(session, saved)).rejects.toThrow(/the checksum that etcd sent with it/)
-          },
-        ),
+        fc.property(pages, where, fc.integer({ min: 1, max: 255 }), fc.boolean(), async (of, at, by, cut) => {
+          const whole = asSent(Buffer.from(of).toString('latin1'))
+          writeFileSync(saved, whole)
+          expect(await checkSnapshot(session, saved)).toEqual({ sha256: digest(whole), size: whole.length })
+          const place = at % whole.length
+          const other = Buffer.from(cut ? whole.subarray(0, place) : whole)
+          if (!cut) other[place]! ^= by
+          writeFileSync(saved, other)
+          await expect(checkSnapshot(session, saved)).rejects.toThrow(/the checksum that etcd sent with it/)
+        }),
         { numRuns: IS_LONG_RUN ? 10 : 4 },
       )
     })

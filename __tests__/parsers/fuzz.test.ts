@@ -14,7 +14,7 @@ it('each parser registered for fuzzing has a unique name and samples', () => {
 describe(`fuzzing with ${CASES} mutated inputs`, () => {
   it.each(shared(PARSERS, CASES).map(([parser, cases]) => [parser.name, parser, cases] as const))(
     'finds no failure in %s',
-    (_, parser, cases) => expect(fuzz(parser, cases, SEED)).toBe(undefined),
+    async (_, parser, cases) => expect(await fuzz(parser, cases, SEED)).toBe(undefined),
   )
 
   it.each(PARSERS.map((parser) => [parser.name, parser] as const))(
@@ -44,5 +44,5 @@ describe('the fuzzer detects', () => {
       { invariant: (text) => (text.includes('"') ? 'a quote' : undefined) },
       /: a quote$/,
     ],
-  ])('%s', (_, more, report) => expect(fuzz(parser(more), 1000, 1)).toMatch(report))
+  ])('%s', async (_, more, report) => expect(await fuzz(parser(more), 1000, 1)).toMatch(report))
 })

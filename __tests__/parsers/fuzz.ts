@@ -1,5 +1,6 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Failure } from '../../src/failure.js'
+import { checkProperty } from '../check-property.js'
 import { textsFor } from './mutations.js'
 import type { Parser } from './parser.js'
 
@@ -26,8 +27,8 @@ export const wrongWith = ({ read, refuses, invariant }: Parser, text: string): s
  * Fuzzes a parser with `cases` inputs. Returns a report with the smallest failing input, or undefined if none
  * fails.
  */
-export const fuzz = (parser: Parser, cases: number, seed: number): string | undefined => {
-  const details = fc.check(
+export const fuzz = async (parser: Parser, cases: number, seed: number): Promise<string | undefined> => {
+  const details = await checkProperty(
     fc.property(textsFor(parser), (text) => {
       const wrong = wrongWith(parser, text)
       if (wrong !== undefined) throw new Error(wrong)

@@ -1,7 +1,7 @@
 /** The checks of a backup that keep a wrong or damaged snapshot from being stored. */
 import { existsSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { Decrypter, generateIdentity, identityToRecipient } from 'age-encryption'
+import { Decrypter, generateX25519Identity, identityToRecipient } from 'age-encryption'
 import { describe, expect, it, vi } from 'vitest'
 import type { Desired } from '../../src/cluster/desired.js'
 import * as hostSnapshot from '../../src/host/snapshot.js'
@@ -105,7 +105,7 @@ describe('a backup through endpoints', () => {
 
   it('verifies the endpoint against ca-cert, and leaves only the encrypted copy', async () => {
     const { etcd, backUp, filesLeft } = endpointBackup()
-    const identity = await generateIdentity()
+    const identity = await generateX25519Identity()
     const { snapshot } = await backUp({}, [await identityToRecipient(identity)])
     expect(etcd.saves).toEqual([
       expect.arrayContaining([`--endpoints=${urlOf(1)}`, expect.stringMatching(/^--cacert=.*ca\.pem$/)]),

@@ -24,8 +24,8 @@ const inputs = (recipients: string) => ({
 })
 
 it.each([
-  ['p256tag', TAG],
-  ['mlkem768p256tag', HYBRID_TAG],
+  ['p256tagv2', TAG],
+  ['mlkem768p256tagv2', HYBRID_TAG],
 ])('a snapshot can be encrypted to the age key of a hardware token: %s', async (stanza, recipient) => {
   const { encryptTo } = readWith(inputs(recipient)).desired.snapshot
   const file = await text(await encryptStream(encryptTo, new Blob(['the snapshot']).stream()))

@@ -1,7 +1,8 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { defragmentEngine, DEFRAGMENT_RULES } from '../../src/engine/defragment.js'
 import { PASSED, type RolloutResult, type RolloutTask } from '../../src/engine/driver.js'
+import { checkProperty } from '../check-property.js'
 import { simulateDefragment } from './defragment.js'
 import { playDefragmentations } from './play.js'
 import { scenarios } from './scenario.js'
@@ -61,8 +62,8 @@ describe('the simulation catches a defragmentation that breaks an invariant', ()
     '$name',
     async ({ engine, invariant }) => {
       let caught = ''
-      const { failed } = await fc.check(
-        fc.asyncProperty(scenarios, async (scenario) => {
+      const { failed } = await checkProperty(
+        fc.property(scenarios, async (scenario) => {
           // These naive engines throw on a lost connection.
           const { violations } = await simulateDefragment(scenario, engine).catch(() => ({ violations: [] }))
           caught = violations.find((violation: string) => invariant.test(violation)) ?? caught

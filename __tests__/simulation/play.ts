@@ -53,7 +53,7 @@ export const play = async <S>(
 ): Promise<void> => {
   const seen: string[] = []
   await fc.assert(
-    fc.asyncProperty(among, async (scenario) => {
+    fc.property(among, async (scenario) => {
       const simulated = await simulation(scenario)
       seen.push(...simulated.endings)
       expect(simulated.violations, simulated.story.join('\n')).toEqual([])
@@ -93,7 +93,7 @@ export const playDefragmentations = (count: number): Promise<void> =>
 
 export const playMemberChanges = (count: number): Promise<void> =>
   fc.assert(
-    fc.asyncProperty(memberScenarios, async (scenario) => {
+    fc.property(memberScenarios, async (scenario) => {
       const { violations, story } = await simulateMembers(scenario)
       expect(violations, story.join('\n')).toEqual([])
     }),

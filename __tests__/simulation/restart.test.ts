@@ -1,7 +1,8 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { PASSED } from '../../src/engine/driver.js'
 import { RESTART_RULES, restartEngine } from '../../src/engine/restart.js'
+import { checkProperty } from '../check-property.js'
 import { simulateDefragment } from './defragment.js'
 import { play } from './play.js'
 import { type Scenario, scenarios } from './scenario.js'
@@ -36,7 +37,7 @@ it('the simulation catches restarts without health checks between members', asyn
     !(await simulateRestart(scenario, 'restart', rules)).violations.some((one) =>
       one.startsWith('one voter at a time'),
     )
-  const { failed, errorInstance } = await fc.check(fc.asyncProperty(scenarios, holdsLaw2), {
+  const { failed, errorInstance } = await checkProperty(fc.property(scenarios, holdsLaw2), {
     numRuns: 500,
     endOnFailure: true,
   })

@@ -47,7 +47,7 @@ describe('the diagrams of the summary, parsed by mermaid,', () => {
       ),
     )
     await fc.assert(
-      fc.asyncProperty(name, name, async (member, label) => {
+      fc.property(name, name, async (member, label) => {
         const base = rolled(3)
         const page = renderSummary({
           ...base,

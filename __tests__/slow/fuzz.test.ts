@@ -7,6 +7,6 @@ const CASES = 30_000
 describe(`parsers neither crash nor misbehave on ${CASES} mutated inputs`, { timeout: 300_000 }, () => {
   it.each(shared(PARSERS, CASES).map(([parser, cases]) => [parser.name, parser, cases] as const))(
     '%s',
-    (_, parser, cases) => expect(fuzz(parser, cases, SEED)).toBe(undefined),
+    async (_, parser, cases) => expect(await fuzz(parser, cases, SEED)).toBe(undefined),
   )
 })

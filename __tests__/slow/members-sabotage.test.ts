@@ -1,9 +1,10 @@
 /** The simulation of membership changes must detect an engine that violates an invariant. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { Engine } from '../../src/engine/engine.js'
 import { MEMBER_RULES } from '../../src/engine/members.js'
 import { PASSED, type RolloutResult, type RolloutTask } from '../../src/engine/driver.js'
+import { checkProperty } from '../check-property.js'
 import { GOOD, type Hands } from '../simulation/members-stages.js'
 import { memberScenarios, simulateMembers } from '../simulation/members.js'
 import { SEED } from '../simulation/play.js'
@@ -81,8 +82,8 @@ it.each<[what: string, hands: Partial<Hands>, invariant: string]>([
 ])(
   'the simulation detects an engine that %s',
   async (_, hands, invariant) => {
-    const details = await fc.check(
-      fc.asyncProperty(memberScenarios, async (scenario) => {
+    const details = await checkProperty(
+      fc.property(memberScenarios, async (scenario) => {
         const { violations } = await simulateMembers(scenario, hands)
         return !violations.some((violation) => violation.startsWith(invariant))
       }),

@@ -1,8 +1,9 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { PASSED, type ClusterDriver } from '../../src/engine/driver.js'
 import { RENEW_RULES, createRenewalEngine } from '../../src/engine/renew.js'
 import { RolloutFailure } from '../../src/engine/rollout-failure.js'
+import { checkProperty } from '../check-property.js'
 import { SEED } from '../simulation/play.js'
 import { ENGINES, type Engines, renewals, simulateRenewal } from '../simulation/renew.js'
 
@@ -94,8 +95,8 @@ it.each<[what: string, engines: Partial<Engines>, invariant: RegExp]>([
 ])(
   'the simulation detects a renewal that %s',
   async (_, engines, invariant) => {
-    const { failed, errorInstance } = await fc.check(
-      fc.asyncProperty(renewals, async (renewal) => {
+    const { failed, errorInstance } = await checkProperty(
+      fc.property(renewals, async (renewal) => {
         const { violations } = await simulateRenewal(renewal, { ...ENGINES, ...engines })
         if (violations.some((violation) => invariant.test(violation))) throw new Error('caught')
       }),

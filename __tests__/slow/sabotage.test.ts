@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { DEFAULT_RULES } from '../../src/engine/engine.js'
 import { type ClusterView, PASSED, type RolloutTask, type ClusterDriver } from '../../src/engine/driver.js'
@@ -6,6 +6,7 @@ import { rollingRestartEngine } from '../../src/engine/rolling-restart.js'
 import { RolloutFailure } from '../../src/engine/rollout-failure.js'
 import { findLeader } from '../../src/engine/view.js'
 import { nextMember } from '../../src/engine/state.js'
+import { checkProperty } from '../check-property.js'
 import { type Scenario, scenarios, unguarded } from '../simulation/scenario.js'
 import { type Engine, simulate } from '../simulation/simulate.js'
 
@@ -81,8 +82,8 @@ const isCaught = async (
   among: fc.Arbitrary<Scenario> = scenarios,
 ): Promise<boolean> => {
   let caught = false
-  const { failed, errorInstance } = await fc.check(
-    fc.asyncProperty(among, async (scenario) => {
+  const { failed, errorInstance } = await checkProperty(
+    fc.property(among, async (scenario) => {
       const { violations } = await simulate(scenario, engine)
       caught = violations.some((violation) => invariant.test(violation))
       return !caught

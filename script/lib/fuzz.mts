@@ -15,10 +15,10 @@ const seed = Number(values.seed ?? Date.now() & 0x7fffffff)
 if (!(count >= 1) || !Number.isInteger(seed)) throw new Error('usage: script/fuzz [COUNT] [--seed N]')
 
 /** Runs this process's share of the cases against every parser. Each process has its own seed. */
-const runShare = (part: number, parts: number): void => {
+const runShare = async (part: number, parts: number): Promise<void> => {
   for (const [parser, cases] of shared(PARSERS, count / parts)) {
     const began = performance.now()
-    const wrong = fuzz(parser, cases, seed + part)
+    const wrong = await fuzz(parser, cases, seed + part)
     if (wrong !== undefined) {
       console.error(wrong)
       process.exitCode = 1
@@ -58,5 +58,5 @@ const runAll = async (): Promise<void> => {
 }
 
 const [part, parts] = (values.share ?? '').split('/').map(Number)
-if (part !== undefined && parts !== undefined) runShare(part, parts)
+if (part !== undefined && parts !== undefined) await runShare(part, parts)
 else await runAll()

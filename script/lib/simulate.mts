@@ -1,5 +1,5 @@
 import './uncaught-errors.js'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { renewals, simulateRenewal } from '../../__tests__/simulation/renew.js'
 import { scenarios } from '../../__tests__/simulation/scenario.js'
 import { simulate, type Simulated } from '../../__tests__/simulation/simulate.js'
@@ -20,8 +20,8 @@ const play = async <S,>(
   const start = performance.now()
   const endings = new Map<string, number>()
   let played = 0
-  const details = await fc.check(
-    fc.asyncProperty(among, async (scenario) => {
+  const checking = fc.assert(
+    fc.property(among, async (scenario) => {
       const simulated = await simulation(scenario)
       for (const ending of simulated.endings) endings.set(ending, (endings.get(ending) ?? 0) + 1)
       if (++played % 10_000 === 0) console.log(`${played} ${kind}`)
@@ -30,14 +30,14 @@ const play = async <S,>(
     }),
     { numRuns: count, seed },
   )
+  await checking.catch(({ message, cause }: Error) => {
+    console.error(message)
+    if (cause instanceof Error) console.error(cause.message)
+    process.exitCode = 1
+  })
   const seconds = ((performance.now() - start) / 1000).toFixed(1)
   const runs = [...endings].map(([ending, times]) => `${times} ${ending}`).join(', ')
-  if (details.failed) {
-    console.error(fc.defaultReportMessage(details))
-    if (details.errorInstance instanceof Error) console.error(details.errorInstance.message)
-    process.exitCode = 1
-  }
-  console.log(`${details.numRuns} ${kind} in ${seconds} s, seed ${seed}; runs in them: ${runs}`)
+  console.log(`${played} ${kind} in ${seconds} s, seed ${seed}; runs in them: ${runs}`)
 }
 
 await play('rolls', scenarios, simulate)

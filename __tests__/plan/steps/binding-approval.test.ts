@@ -198,7 +198,7 @@ describe('an approved plan digest limits what a run may change', () => {
     { timeout: 300_000 },
     async () => {
       await fc.assert(
-        fc.asyncProperty(anyWishes, fc.nat(4), async (requested, leader) => {
+        fc.property(anyWishes, fc.nat(4), async (requested, leader) => {
           const asked = inputsFor(requested)
           let model = await clusterBefore(requested)
           const { run } = runWith({ ...asked, expectPlan: digestOf(asked, observeModel(model, asked)) })
