@@ -397,9 +397,9 @@ inputs:
       Directory on the host for snapshots. Default: `/var/backups/etcd`.
   snapshot-keep:
     description: >-
-      Number of this cluster's snapshots to keep in `snapshot-dir`. Older snapshots are deleted after the new one is
-      verified. If omitted, the last value used for this cluster applies. If no value was ever set, `backup` keeps 5
-      snapshots, and other operations never delete a snapshot taken by `backup`.
+      Number of this cluster's snapshots to keep in `snapshot-dir` on each host. Older snapshots are deleted after the
+      new one is verified. If omitted, the last value used for this cluster applies. If no value was ever set, `backup`
+      keeps 5 snapshots, and other operations never delete a snapshot taken by `backup`.
   snapshot-download:
     description: >-
       Directory on the runner to download the snapshot to. The `snapshot-file` output contains the file's path. Inside a
@@ -428,8 +428,8 @@ inputs:
       The snapshot to restore. Use `latest`, or a time such as `2026-12-24T03:00Z` for the newest snapshot up to that
       time; both consider only this cluster's snapshots. You can also use the name of a snapshot or old data directory
       that `snapshots` lists, a file on a host (`/path` or `MEMBER:/path`), or a file on the runner. A file on the
-      runner can be age-encrypted, compressed or inside an archive, and you can give its directory if that contains no
-      other file.
+      runner can be age-encrypted, compressed or inside an archive, and a directory selects its only file or this
+      cluster's newest backup in it.
   snapshot-identity:
     description: >-
       Secret. The age identity that decrypts the file in `restore-from`, as written by `age-keygen` (optionally

@@ -506,4 +506,4 @@ function diffArrays(oldArr, newArr, options) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '82cd2b2f48379df668992b017860529c33635c847d447bf0b7c098a3997d6e4a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e0923dbcb368b3e947461abc516c7da17a434de3e5001b45bb055ec6e2f4269e') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -191,7 +191,7 @@ inputs:
   snapshot: '`deploy` 何时创建快照。`auto`：改变版本之前，以及增减成员之前。`always`：其他滚动更新之前也创建。`never`：不创建。'
   snapshot-dir: 主机上保存快照的目录。
   snapshot-keep: >-
-    在该目录中保留的本集群快照数量。新快照通过校验后，才会删除旧快照。不填时，沿用上一次为本集群给出的数量；如果没有，`backup` 保留 5 个，其他操作不会删除 `backup` 创建的快照。
+    在每台主机的该目录中保留的本集群快照数量。新快照通过校验后，才会删除旧快照。不填时，沿用上一次为本集群给出的数量；如果没有，`backup` 保留 5 个，其他操作不会删除 `backup` 创建的快照。
   snapshot-download: 将快照复制到 runner 上的这个目录，路径见输出 `snapshot-file`。目录位于 git 仓库内时，快照会被加入该目录的 `.gitignore`。不填时，快照只保存在主机上。`backup` 使用 `endpoints` 时必填。
   snapshot-encrypt-to: >-
     age 公钥（`age1…`，每行一个）。runner 上的快照副本会用它们加密，从不以明文落盘，因此可以作为构件（artifact）上传。使用 `endpoints` 时，快照在加密之前保存在一个没有名字的临时文件中。空值会被拒绝；`none` 表示不加密。
@@ -202,7 +202,7 @@ inputs:
   # 恢复与销毁
   restore-from: >-
     `restore` 使用的快照：`latest`；一个时间，例如 `2026-12-24T03:00Z`，表示截至该时间的最新快照；`snapshots` 列出的快照或旧数据的名称；runner 上的文件（可以用 age
-    加密、压缩或打包）或只含该文件的目录；或主机上的文件，写作 `/path` 或 `MEMBER:/path`。`latest` 和时间只在本集群的快照中选择。
+    加密、压缩或打包）或目录（使用其中唯一的文件，或本集群最新的备份）；或主机上的文件，写作 `/path` 或 `MEMBER:/path`。`latest` 和时间只在本集群的快照中选择。
   snapshot-identity: >-
     Secret。用于解密 `restore-from` 文件的 age 私钥，即 `age-keygen` 写出的文本（也接受 base64 编码）。解密后的快照从不写入 runner 的磁盘。
   allow-unhashed-snapshot: >-
