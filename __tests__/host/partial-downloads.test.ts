@@ -33,7 +33,9 @@ describe.concurrent('partial snapshots of a killed run', () => {
     const directory = mkdtempSync(join(tmpdir(), 'etcd-deploy-download-'))
     onTestFinished(() => rmSync(directory, { recursive: true }))
     let stalled!: Promise<string>
-    const content = await new Promise<Transform>((resolve) => (stalled = download(directory, 3, resolve)))
+    const content = await new Promise<Transform>(
+      (resolve) => void (stalled = download(directory, 3, resolve)),
+    )
     for (const name of [...ABANDONED, ...OTHERS]) writeFileSync(join(directory, name), 'secret')
 
     await cleanUp(directory)

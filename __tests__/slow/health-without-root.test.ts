@@ -20,8 +20,10 @@ const sshServer = async (options: TestServerOptions = {}): Promise<TestServer> =
 const metricsPort = async (peers: () => readonly string[], onRequest = (): void => {}): Promise<string> => {
   const server = createServer(({ url }, response) => {
     onRequest()
-    const self = 'etcd_server_is_leader 1\netcd_server_version{server_version="3.6.14"} 1\n'
-    response.end(url === '/metrics' ? `${metricsText({ id: 'a', peers: peers() })}\n${self}` : '{}')
+    const self = 'etcd_server_version{server_version="3.6.14"} 1\n'
+    response.end(
+      url === '/metrics' ? `${metricsText({ id: 'a', isLeader: 1, peers: peers() })}\n${self}` : '{}',
+    )
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
   onTestFinished(() => void server.close().closeAllConnections())
