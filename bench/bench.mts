@@ -10,6 +10,7 @@ import { BUNDLE } from '../lab/runner.js'
 import { bundlesOf, digestOfBundle } from './bundles.js'
 import { type Checkpoint, openCheckpoint } from './checkpoint.js'
 import { confirmedRegressions } from './comparisons.js'
+import { measureDataComparison } from './data-comparison.js'
 import { measureDiagnose } from './diagnose.js'
 import { spread } from './figures.js'
 import { checkComparison, measureGrowth, measureStatusOfAll } from './fleet.js'
@@ -18,7 +19,6 @@ import { lastRelease } from './last-release.js'
 import { measureLatency } from './latency.js'
 import { machineSpecs } from './machine.js'
 import { measureOperations } from './operations.js'
-import { findVmtouch } from './page-cache.js'
 import type { Result } from './result.js'
 import { tablesOf } from './tables.js'
 import { avoidableLossesIn, writeErrorsIn } from './upgrade-figures.js'
@@ -38,10 +38,7 @@ interface OtherBundle {
 
 const main = async (): Promise<void> => {
   const [load = 0] = loadavg()
-  const requested = readOptions(process.argv.slice(2), process.env)
-  // The first large database comes an hour into a long run, so fail now.
-  if (requested.upgrades.some(({ databaseMb }) => databaseMb > 0)) findVmtouch()
-  const options = await withAvailableUpgrades(requested)
+  const options = await withAvailableUpgrades(readOptions(process.argv.slice(2), process.env))
   const hasOperations =
     [options.cases, options.changes, options.rtts, options.upgrades].flat().length > 0 || options.restore
   const other = await otherBundle(
@@ -149,6 +146,19 @@ const checkLimits = async (options: BenchOptions, checkpoint: Checkpoint): Promi
   if (sizesMb.length > 0) {
     const sizes = sizesMb.map((mb) => ({ mb, rounds: roundsFor(options, mb) }))
     await check('diagnose', async () => measureDiagnose(await labUp(LAB, 3), VERSION, sizes))
+  }
+  if (options.comparisonMb.length > 0) {
+    await check('comparison', async () => {
+      const cases = { sizesMb: options.comparisonMb, selected: new RegExp(options.comparisonCases) }
+      const lab = await labUp(LAB, 3, [VERSION, `${UPGRADES.minor[1]}?`])
+      const requested = options.comparisonVersions
+      const versions = requested.filter((version) => version in lab.mirror.archives)
+      if (versions.length < requested.length)
+        console.error(`The lab has only ${versions.join(', ')} of ${requested.join(', ')}.`)
+      return (
+        (await measureDataComparison(lab, { versions, ...cases })) && versions.length === requested.length
+      )
+    })
   }
   if (latency) await check('latency', async () => measureLatency(await labUp(LAB, 3), VERSION))
 }

@@ -1,5 +1,6 @@
 import { FLEET_CASES, type FleetCase } from './fleet.js'
 import { type Case, CASES, type Change, CHANGES, type UpgradeCase } from './result.js'
+import { UPGRADES, VERSION } from './versions.js'
 
 /** The options of a benchmark run. */
 export interface BenchOptions {
@@ -18,6 +19,11 @@ export interface BenchOptions {
   readonly diagnoseMb: readonly number[]
   /** The database sizes for `backup`, `restore` and `restore-keys`. */
   readonly largeDataMb: readonly number[]
+  /** The database sizes for the data comparison, in ascending order. */
+  readonly comparisonMb: readonly number[]
+  readonly comparisonVersions: readonly string[]
+  /** A regular expression for the titles of its cases. */
+  readonly comparisonCases: string
   readonly rounds: number
   /** The rounds of an upgrade or of `diagnose` with a gigabyte or more, each of which takes minutes. */
   readonly largeRounds: number
@@ -72,6 +78,13 @@ export const readOptions = (args: readonly string[], env: Environment): BenchOpt
       ? numbers('BENCH_DIAGNOSE_MB', long ? '200 2000' : '200').toSorted((a, b) => a - b)
       : [],
     largeDataMb: isAsked('large-data') ? numbers('BENCH_DATA_MB', long ? '120 1200' : '120') : [],
+    comparisonMb:
+      isAsked('comparison') && (long || env['BENCH_CASES'] !== undefined)
+        ? numbers('BENCH_COMPARISON_MB', long ? '10 120 1000' : '10 120').toSorted((a, b) => a - b)
+        : [],
+    comparisonVersions:
+      env['BENCH_COMPARISON_VERSIONS']?.match(/[^\s,]+/g) ?? (long ? UPGRADES.minor : [VERSION]),
+    comparisonCases: env['BENCH_COMPARISON_CASES'] ?? '',
     rounds,
     largeRounds: numbers('BENCH_ROUNDS', '3')[0] ?? 0,
     comparesAll: !long,

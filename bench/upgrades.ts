@@ -8,7 +8,6 @@ import { type Bundle, type Bundles, expectRolled, inTurn } from './bundles.js'
 import { timed } from './cases.js'
 import { prepareClients, withClients } from './clients.js'
 import { etcdctlFor, floorOf } from './floor.js'
-import { withDatabasesInMemory } from './page-cache.js'
 import type { Upgrade, UpgradeCase } from './result.js'
 import { stopsGracefully, UPGRADES, VERSION } from './versions.js'
 
@@ -48,10 +47,7 @@ export const measureUpgrades = async (
   const byBundle = async (by: Bundle): Promise<Upgrade> => {
     await deploy(by)
     const inputs = { ...(await lab.inputs(HOSTS, to)), soak: '0s', snapshot: 'always' }
-    const measure = () => withClients(clients, () => bundles.act(inputs, by))
-    const { result, felt, fastGapAt } = await (upgrade.databaseMb > 0
-      ? withDatabasesInMemory(lab, HOSTS, measure)
-      : measure())
+    const { result, felt, fastGapAt } = await withClients(clients, () => bundles.act(inputs, by))
     expectRolled(result, HOSTS.length)
     const round = { by, ...upgrade, tookMs: result.tookMs, ...felt, gapStage: stageAt(result, fastGapAt) }
     if (by !== 'ours' || upgrade.databaseMb > 0) return round
