@@ -12,7 +12,6 @@ import { type Checkpoint, openCheckpoint } from './checkpoint.js'
 import { confirmedRegressions } from './comparisons.js'
 import { measureDataComparison } from './data-comparison.js'
 import { measureDiagnose } from './diagnose.js'
-import { spread } from './figures.js'
 import { checkComparison, measureGrowth, measureStatusOfAll } from './fleet.js'
 import { measureLargeData } from './large-data.js'
 import { lastRelease } from './last-release.js'
@@ -185,11 +184,6 @@ const print = (result: Result): void => {
   for (const text of Object.values(tablesOf(result))) if (text !== '') console.log(`${text}\n`)
   for (const error of writeErrorsIn(result.upgrades))
     console.log(`error of a write with all endpoints: ${error}`)
-  if (result.keys) {
-    const { onePrefix, manyPrefixes } = result.keys
-    console.log(`1,000 keys by one prefix: ${spread(onePrefix)} ms, by 1,000: ${spread(manyPrefixes)} ms`)
-  }
-  console.log(`post step, after the verdict: ${spread(result.posts)} ms`)
 }
 
 await main()

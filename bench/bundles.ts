@@ -15,25 +15,19 @@ export interface Bundles {
   readonly measured: readonly Bundle[]
   /** Runs the action, and throws with its log if it fails. The duration excludes the post step. */
   act(inputs: Readonly<Record<string, string>>, bundle: Bundle): Promise<MeasuredRun>
-  /** The duration of each post step of our bundle. */
-  readonly posts: readonly number[]
 }
 
 /** `against` is the baseline's `dist` directory, if any. It runs with the defaults of its own action.yml. */
 export const bundlesOf = (against: string | undefined): Bundles => {
-  const posts: number[] = []
   const other = against === undefined ? {} : { dist: against, action: resolve(against, '../action.yml') }
   return {
     measured: against === undefined ? ['ours'] : ['ours', 'against'],
-    posts,
     act: async (inputs, bundle) => {
-      const started = performance.now()
       const { pid, done } = await start(inputs, bundle === 'against' ? other : {})
       let peakMib = 0
       const sampling = setInterval(() => (peakMib = Math.max(peakMib, peakMibOf(pid))), 20)
       const result = await done.finally(() => clearInterval(sampling))
       if (result.exitCode !== 0) throw new Error(result.log)
-      if (bundle === 'ours') posts.push(Math.round(performance.now() - started - result.tookMs))
       return { ...result, peakMib }
     },
   }

@@ -8,7 +8,6 @@ import type { Checkpoint } from './checkpoint.js'
 import { PARTS } from './comparisons.js'
 import { delayed, straight } from './ssh-routes.js'
 import { floorOf } from './floor.js'
-import { measureKeys } from './keys.js'
 import { describeMachine, stolenPercent, type Ticks, watchTicks } from './machine.js'
 import { measureRestore } from './restore.js'
 import type { Measured, Result, Upgrade } from './result.js'
@@ -28,7 +27,6 @@ export interface Setting {
 interface Observations {
   readonly load: number
   readonly ticks: Ticks
-  readonly posts: readonly number[]
 }
 
 const say = (text = '.'): void => void process.stderr.write(text)
@@ -50,7 +48,7 @@ export const measureOperations = async (
     const began = performance.now()
     const { figures, ...observations } = await checkpoint(name, async () => {
       const [bundles, ticks] = [bundlesOf(isCompared ? otherDist : undefined), watchTicks()]
-      return { figures: await measure(bundles), load: machine.load, ticks: ticks(), posts: bundles.posts }
+      return { figures: await measure(bundles), load: machine.load, ticks: ticks() }
     })
     say(` ${formatDuration(performance.now() - began)}\n`)
     observed.push(observations)
@@ -76,7 +74,6 @@ export const measureOperations = async (
   const changes = await part(PARTS.changes, (bundles) => measureChanges({ ...common, bundles }, say))
   const restores = options.restore && {
     restore: await part('restore', (bundles) => measureRestore({ ...common, bundles }, say)),
-    keys: await part('restore of keys', (bundles) => measureKeys({ ...common, bundles }, say)),
   }
   for (const rttMs of options.rtts) {
     const measure = async (bundles: Bundles) => {
@@ -103,6 +100,5 @@ export const measureOperations = async (
     upgrades,
     changes,
     ...restores,
-    posts: observed.flatMap(({ posts }) => posts),
   }
 }

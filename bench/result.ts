@@ -29,10 +29,6 @@ export interface Result {
   readonly changes?: readonly Changed[]
   /** A restore over three members; absent if it was not measured. */
   readonly restore?: Pick<Measured, 'ours' | 'floor'> & { readonly downtime?: Downtime }
-  /** 1,000 keys restored by one prefix, and by a prefix for each; absent if that was not measured. */
-  readonly keys?: { readonly onePrefix: readonly number[]; readonly manyPrefixes: readonly number[] }
-  /** The durations of the post step, which runs after the result is reported. */
-  readonly posts: readonly number[]
 }
 
 /** The longest time in which an external client could not write, one value per round. */

@@ -20,7 +20,6 @@ const result: Result = {
   machine: { processor: 'Xeon', disk: 'NVMe, ext4', cores: 2, memoryGib: 8, load: 0.2, node: '20.1.0' },
   versions: ['3.5.16', '3.5.30'],
   rounds: 3,
-  posts: [],
   measured: [
     one({ floor: [500, 600, 900] }),
     one({
