@@ -25,6 +25,12 @@ describe('docs/report.schema.json', () => {
     ['a run that did not start', documentOf({ verdict: undefined, timings: [] })],
   ])('describes the report of %s', (_, document) => expect(schemaFaults(document)).toEqual([]))
 
+  it('accepts a stage that a later release adds', () => {
+    const report = documentOf({ plan: bootstrapPlan }) as { plan: { stages: object[] } }
+    report.plan.stages.push({ kind: 'later', items: [{}] })
+    expect(schemaFaults(report)).toEqual([])
+  })
+
   // The generator writes {}, which accepts anything, for a type that it cannot follow.
   it('has a type for every field', () => {
     const untyped: string[] = []

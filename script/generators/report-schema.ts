@@ -73,9 +73,23 @@ const withReleasedFields = (original: Schema): Schema => {
   return schema
 }
 
+const ANY_STAGE: Schema = {
+  type: 'object',
+  properties: { kind: { type: 'string' }, items: { type: 'array', items: {} } },
+  required: ['kind', 'items'],
+}
+
+/** Makes the schema accept stages that later releases add. */
+const withLaterStages = (original: Schema): Schema => {
+  const schema = structuredClone(original)
+  const stage = schema.definitions!['ReportedStage'] as Schema
+  stage.anyOf!.push(ANY_STAGE)
+  return schema
+}
+
 /** Returns docs/report.schema.json. It allows unknown fields, because later releases may add some. */
 export const reportSchema = (): string =>
-  `${JSON.stringify({ title: 'JSON report of etcd-deploy', ...publishedSchema(withReleasedFields(schemaOfTypes())) }, withReleasedNames, 2)}\n`
+  `${JSON.stringify({ title: 'JSON report of etcd-deploy', ...withLaterStages(publishedSchema(withReleasedFields(schemaOfTypes()))) }, withReleasedNames, 2)}\n`
 
 /** Returns the schema of `ReportDocument`, which still includes the internal fields. */
 const schemaOfTypes = (): Schema => {
@@ -108,7 +122,6 @@ const stageItemsParser = (checker: ts.TypeChecker, parser: ChainNodeParser): Sub
       const item = parser.createType(declaration.type!, context)
       return new ObjectProperty(kind, new AnnotatedType(item, { description }, false), true)
     })
-    // The type is open, so that the schema also accepts stages that later releases add.
-    return new ObjectType('StageItems', [], properties, true)
+    return new ObjectType('StageItems', [], properties, false)
   },
 })
