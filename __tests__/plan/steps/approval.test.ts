@@ -67,7 +67,7 @@ describe('an approved plan stays valid when housekeeping changes, and deletes no
   )
 
   it('and the report lists only the remaining deletions', () => {
-    const { progress } = applied(backup, { oldData: [5] }, { oldData: [5], today: 20, snapshots: [0, 3] })
+    const { progress } = applied(backup, { oldData: [5] }, { oldData: [5], today: 20, snapshots: [0, 3, 3] })
     const shown = progress.plan as ReadyPlan
     expect(shown.stages.map(({ kind }) => kind)).toEqual(['snapshot'])
     expect(deletedBy(shown)).toEqual([])
@@ -143,7 +143,7 @@ describe('a plan digest that etcd-deploy 1.3.0 has printed', () => {
     expect(countDeletions(TWO_DELETIONS, upgrade, clusterWith({ snapshots: [0, 5] }))).toBe(2))
 
   it('approves the same backup after more old data has expired', () => {
-    const observed = clusterWith({ snapshots: [0, 4], oldData: [1, 2, 5], today: 20 })
+    const observed = clusterWith({ snapshots: [0, 4, 4], oldData: [1, 2, 5], today: 20 })
     expect(countDeletions(BACKUP_ONE_DELETION_TWO_FOLDERS, backup, observed)).toBe(3)
   })
 
