@@ -1,10 +1,12 @@
 /** Measures the CPU time and disk space that work takes on the lab's hosts and on the runner. */
 import { existsSync, lstatSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { Lab } from '../lab/lab.js'
 
 const CGROUPS = existsSync('/sys/fs/cgroup/unified') ? '/sys/fs/cgroup/unified' : '/sys/fs/cgroup'
 const SAMPLE_EVERY_MS = 100
+const IDLE_MS = 5000
 
 /** The kernel counts each host's cgroup by itself, so other work on the machine is not included. */
 const cpuSecondsOfHost = (lab: Lab, host: number): number => {
@@ -42,6 +44,8 @@ const bytesOnHost = (lab: Lab, host: number): number => {
 
 export interface Usage {
   readonly hostsCpuS: number
+  /** The part of it that the hosts would have used anyway, at their rate just before the work. */
+  readonly idleCpuS: number
   /** The CPU time of the processes that the work started on this machine. */
   readonly runnerCpuS: number
   /** The largest growth on any one host. */
@@ -60,6 +64,8 @@ export const usageDuring = async <T>(
     cpuS: hosts.reduce((sum, host) => sum + cpuSecondsOfHost(lab, host), 0),
     bytes: hosts.map((host) => bytesOnHost(lab, host)),
   })
+  const idle = sample()
+  await sleep(IDLE_MS)
   const [samples, runnerBefore] = [[sample()], cpuSecondsOfChildren()]
   const timer = setInterval(() => samples.push(sample()), SAMPLE_EVERY_MS)
   const result = await work().finally(() => clearInterval(timer))
@@ -71,6 +77,7 @@ export const usageDuring = async <T>(
   return {
     result,
     hostsCpuS: cpuAt(Infinity) - cpuAt(0),
+    idleCpuS: ((cpuAt(0) - idle.cpuS) * (Date.now() - samples[0]!.at)) / (samples[0]!.at - idle.at),
     runnerCpuS: cpuSecondsOfChildren() - runnerBefore,
     peakDiskBytes: growths.reduce((most, growth) => Math.max(most, growth)),
     hostsCpuBetween: (from, to) => cpuAt(to) - cpuAt(from),

@@ -177,7 +177,9 @@ const targetsOf = (rounds: readonly Round[], bundles: readonly Bundle[], snapsho
     ],
     [
       row(['backup', 'CPU (s)', 1.5], cpuOf),
+      row(['backup', 'CPU less that of the idle cluster (s)'], (round) => cpuOf(round) - round.idleCpuS),
       row(['restore', 'CPU (s)', 2], cpuOf),
+      row(['restore', 'CPU less that of the idle cluster (s)'], (round) => cpuOf(round) - round.idleCpuS),
       row(['restore', 'no member serves (s)', 1], ({ gapMs = NaN }) => gapMs / 1000),
       row(['restore', 'disk, to the snapshot (MB)', 3], (round) => round.peakDiskBytes / 1e6, snapshotMb),
       row(['restore-keys', 'CPU (s)'], cpuOf),
