@@ -4450,11 +4450,15 @@ const requireTestRestoreMatches = async (snapshot) => {
 	});
 	if (compared.matching)
 		return { verifiedRevision: revision };
-	if (compared.divergence)
-		throw fail((0,divergence/* describeDivergence */.SB)(compared.divergence), {
+	if (compared.divergence) {
+		const why = compared.divergence.shownBy === 'revisions'
+			? `the restored data ends at revision ${snapshot.revision}, but its member was at ${revision} and has compacted the revisions in between`
+			: (0,divergence/* describeDivergence */.SB)(compared.divergence);
+		throw fail(why, {
 			next: 'run again, and run health, which compares all members',
 			nextRun: (0,src_failure/* advisedRun */.oF)('health'),
 		});
+	}
 	if (freshness === 'right' && compare_pages/* COMPACTED */.p5.test(compared.unknown))
 		return {
 			unchecked: `etcd starts on it, but its member compacted revision ${revision} before all keys were compared`,
@@ -13538,4 +13542,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e0923dbcb368b3e947461abc516c7da17a434de3e5001b45bb055ec6e2f4269e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'fc0d27a2e2e954f231837138d3a60910dfe1fe6743581038d01b4d37704e06b0') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -33541,7 +33541,8 @@ const RECORDED_FIELDS = {
 	Layout: `binDir caDir dataDir walDir serviceName serviceUser inheritsDirectories isLogInWalDir
     adopted:AdoptedPlaces`,
 	AdoptedPlaces: 'program files:AdoptedPlacesFiles clientPair serviceGroup quotaBytes metricsUrl',
-	AdoptedPlacesFiles: '*:AdoptedFile',
+	AdoptedPlacesFiles: `ca:AdoptedFile serverCertificate:AdoptedFile serverKey:AdoptedFile
+    peerCertificate:AdoptedFile peerKey:AdoptedFile peerCa:AdoptedFile`,
 	AdoptedFile: 'path mode owner group',
 	Layouts: '*:Layout',
 	GivenPlaces: `binDir caDir dataDir walDir serviceName serviceUser inheritsDirectories isLogInWalDir
@@ -44509,4 +44510,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e0923dbcb368b3e947461abc516c7da17a434de3e5001b45bb055ec6e2f4269e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'fc0d27a2e2e954f231837138d3a60910dfe1fe6743581038d01b4d37704e06b0') throw new Error('etcd-deploy was updated during this run; run it again');

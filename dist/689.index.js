@@ -12525,4 +12525,4 @@ function dist_isCryptoKey(key) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e0923dbcb368b3e947461abc516c7da17a434de3e5001b45bb055ec6e2f4269e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'fc0d27a2e2e954f231837138d3a60910dfe1fe6743581038d01b4d37704e06b0') throw new Error('etcd-deploy was updated during this run; run it again');

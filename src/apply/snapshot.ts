@@ -163,11 +163,16 @@ export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Pro
     return comparePages([member, restored], ranges.value, { revision, isRevisionFixed: true })
   })
   if (compared.matching) return { verifiedRevision: revision }
-  if (compared.divergence)
-    throw fail(describeDivergence(compared.divergence), {
+  if (compared.divergence) {
+    const why =
+      compared.divergence.shownBy === 'revisions'
+        ? `the restored data ends at revision ${snapshot.revision}, but its member was at ${revision} and has compacted the revisions in between`
+        : describeDivergence(compared.divergence)
+    throw fail(why, {
       next: 'run again, and run health, which compares all members',
       nextRun: advisedRun('health'),
     })
+  }
   if (freshness === 'right' && COMPACTED.test(compared.unknown))
     return {
       unchecked: `etcd starts on it, but its member compacted revision ${revision} before all keys were compared`,

@@ -7,7 +7,7 @@ export interface StorageRows {
   readonly mounts: Rows
   /** `mountinfo`: a line of /proc/self/mountinfo. */
   readonly lines: Rows
-  /** `storage`: "INODES FREE-INODES FREE-BLOCKS BLOCK-BYTES BLOCKS" by label. Reserved blocks are not free. */
+  /** `storage`: "INODES FREE-INODES FREE-BLOCKS BLOCK-BYTES BLOCKS" by label. Reserved ones are not free. */
   readonly storage: Rows
   /** Labels in the order of the script. */
   readonly labels: readonly string[]

@@ -43,7 +43,8 @@ export const RECORDED_FIELDS = {
   Layout: `binDir caDir dataDir walDir serviceName serviceUser inheritsDirectories isLogInWalDir
     adopted:AdoptedPlaces`,
   AdoptedPlaces: 'program files:AdoptedPlacesFiles clientPair serviceGroup quotaBytes metricsUrl',
-  AdoptedPlacesFiles: '*:AdoptedFile',
+  AdoptedPlacesFiles: `ca:AdoptedFile serverCertificate:AdoptedFile serverKey:AdoptedFile
+    peerCertificate:AdoptedFile peerKey:AdoptedFile peerCa:AdoptedFile`,
   AdoptedFile: 'path mode owner group',
   Layouts: '*:Layout',
   GivenPlaces: `binDir caDir dataDir walDir serviceName serviceUser inheritsDirectories isLogInWalDir

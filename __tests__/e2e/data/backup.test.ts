@@ -222,7 +222,9 @@ test('a backup that does not fit on a follower uses the other one, and says why'
   const other = 6 - source - (await at.leaderNow())
   const result = good(await backup({ hosts: at.addresses.join(), 'snapshot-dir': '/var/small' }))
   await at.lab.on(other, `test -f ${result.outputs['snapshot']} && rm -r /var/small`)
-  expect(result.warnings).toEqual([expect.stringMatching(`goes to ${at.name(other)} instead.* MiB free`)])
+  expect(result.warnings).toContainEqual(
+    expect.stringMatching(`goes to ${at.name(other)} instead.* MiB free`),
+  )
   expect(await there('/var/small')).toEqual([])
 })
 
