@@ -70,6 +70,7 @@ describe('empty items in any list', () => {
     'etcd-args': ['--max-wals=5', deploy],
     'snapshot-encrypt-to': [AGE, { ...deploy, operation: 'backup', 'snapshot-download': '/run/backups' }],
     'restore-keys': ['/app/', { ...deploy, operation: 'plan-restore', 'restore-from': 'latest' }],
+    'fail-on': ['certificates', healthByEndpoints],
     'gone-members': ['etcd-4', { ...deploy, operation: 'plan-destroy' }],
   }
 

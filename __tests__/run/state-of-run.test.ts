@@ -6,6 +6,7 @@ import * as operation from '../../src/run/deploy/deploy.js'
 import { failureBeforeAnyChange } from '../../src/run/locate/search.js'
 import { performOperation } from '../../src/run/operations.js'
 import type { Progress, Run } from '../../src/run/run.js'
+import { makeActivityReporter } from '../../src/time/live.js'
 import * as w from '../plan/fixtures.js'
 
 afterEach(() => void vi.restoreAllMocks())
@@ -22,6 +23,7 @@ const stateAfter = async (work: Partial<Progress>, fail: (run: Run) => unknown) 
   const ci = { info: () => {}, warning: () => {} }
   const run = {
     ci,
+    activity: makeActivityReporter(() => {}),
     inputs: { desired },
     inputDesired: desired,
     progress: { ...work },

@@ -5,6 +5,7 @@ import { type Decision, decideNextStep, planFrom } from '../../src/run/deploy/de
 import * as operation from '../../src/run/deploy/deploy.js'
 import type { Progress, Run } from '../../src/run/run.js'
 import { performAfterApproval } from '../../src/terminal/approval.js'
+import { makeActivityReporter } from '../../src/time/live.js'
 import { running } from '../plan/change/fixtures.js'
 import * as w from '../plan/fixtures.js'
 
@@ -38,7 +39,16 @@ const deployInTwoParts = async () => {
   const ci = { info: (line: string) => void lines.push(line), warning: () => {} } as unknown as Ci
   const start = (inputs: Inputs, log: Ci): Run => {
     const [progress, { signal }] = [{ changed: false }, new AbortController()]
-    runs.push({ ci: log, inputs, inputDesired: inputs.desired, progress, signal, startedAt: w.now } as Run)
+    const activity = makeActivityReporter(() => {})
+    runs.push({
+      ci: log,
+      activity,
+      inputs,
+      inputDesired: inputs.desired,
+      progress,
+      signal,
+      startedAt: w.now,
+    } as Run)
     return runs.at(-1)!
   }
   const prompt = () => (lines.push('QUESTION'), Promise.resolve('y'))

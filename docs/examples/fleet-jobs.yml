@@ -355,7 +355,7 @@ jobs:
     if: needs.plans.outputs.has-changes == 'true'
     runs-on: *runner
     timeout-minutes: 10
-    environment: ${{ inputs.approval != 'none' && inputs.approval || '' }}
+    environment: ${{ inputs.approval }}
     steps:
       # GitHub creates a missing environment without reviewers, and then starts this job at once.
       - name: Check that the environment has required reviewers
