@@ -51,11 +51,7 @@ const differences = (before: Snapshot, after: Snapshot): readonly string[] =>
     .filter(([name, value]) => after.get(name) !== value)
     .map(([name, value]) => `${name}: ${value} -> ${after.get(name) ?? 'gone'}`)
 
-/** The hosts share the machine's disk, whose speed no test controls, so this measurement can be true. */
-const SLOW_DISK = /: its disk takes [\d.]+ m?s \(p50\)/
-
-const warningsIn = (log: string): readonly string[] =>
-  (log.match(/^(?:::warning|\s*Warning\b).*/gm) ?? []).filter((line) => !SLOW_DISK.test(line))
+const warningsIn = (log: string): readonly string[] => log.match(/^(?:::warning|\s*Warning\b).*/gm) ?? []
 
 export const newChecker = (lab: Lab, hosts: readonly number[]) => {
   const addressOf = (host: number): string => lab.hosts[host - 1]!.address
