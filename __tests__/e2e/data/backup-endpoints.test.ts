@@ -82,7 +82,7 @@ test('a backup from endpoints needs no SSH, never writes an unencrypted file, an
   )
   expect([(await stat(copy)).mode & 0o777, (await stored()).length, told['snapshot']]).toEqual([0o600, 1, ''])
   const { snapshot } = reportOf(result)
-  expect(snapshot).toMatchObject({ comparedWith: [expect.any(String)], unchecked: [] })
+  expect(snapshot).toMatchObject({ comparedWith: [expect.any(String), expect.any(String)], unchecked: [] })
   expect(snapshot?.member).not.toBe(at.name(await at.leaderNow()))
   const decrypter = new Decrypter()
   decrypter.addIdentity(identity)
@@ -140,7 +140,7 @@ test('a backup from endpoints needs the root role, by certificate or password, a
 })
 
 // This one comes last, because it leaves the members with different data.
-test('a backup from endpoints skips a corrupt member, and fails if no majority has the same data', async () => {
+test('a backup from endpoints fails on a corrupt member, and keeps a snapshot only if a majority agrees', async () => {
   const leader = await at.leaderNow()
   const [first, second] = at.hosts.filter((host) => host !== leader) as [number, number]
   const db = '/var/lib/etcd/member/snap/db'
@@ -151,7 +151,8 @@ test('a backup from endpoints skips a corrupt member, and fails if no majority h
       for o in $(grep -aob CANARY-1000 ${db} | cut -d: -f1); do printf ${digit} | dd of=${db} bs=1 seek=$((o + 7)) conv=notrunc status=none; done`,
     )
   await damage(first, '9')
-  const result = succeeded(await backup())
+  const result = await backup()
+  expect([result.exitCode, kindsOf(result)]).toEqual([1, ['data-diverged']])
   expect(result.warnings).toContainEqual(expect.stringContaining(`skips ${at.name(first)}`))
   expect([await filesWith(copies, 'CANARY-1000'), await filesWith(copies, 'CANARY-9000')]).toEqual([
     [result.outputs['snapshot-file']],
