@@ -54,8 +54,11 @@ const init = async (lab: Lab, dir: string, given: Texts) => {
     [BUNDLE, 'init', ...Object.entries(flags).map(([name, value]) => `--${name}=${value}`)],
     { cwd: dir, env: { PATH: process.env['PATH'], HOME: dir } },
   )
+  // As an input, unlike in the cluster file, a recipient needs `snapshot-download` in every run.
+  const { 'snapshot-encrypt-to': recipient, ...described } = describedInputs(join(dir, 'etcd-clusters.yml'))
+  expect(recipient).toMatch(/^age1/)
   const inputs = {
-    ...describedInputs(join(dir, 'etcd-clusters.yml')),
+    ...described,
     // The hosts still trust only the lab's key.
     'ssh-private-key': await readFile(lab.ssh.keyFile, 'utf8'),
     'ca-key': await readFile(join(dir, 'keys/ca-key.pem'), 'utf8'),
