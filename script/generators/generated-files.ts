@@ -10,7 +10,7 @@ import { node24Action } from './node24.js'
 import { withBenchmarks, withHeadline, withPerformance } from './performance-page.js'
 import { reportSchema } from './report-schema.js'
 import { shellJson } from './shell-json.js'
-import { withUpgradePaths, withUpgradeRules } from './upgrade-tables.js'
+import { withFixes, withUpgradePaths, withUpgradeRules } from './upgrade-tables.js'
 
 const yaml = readFileSync('action.yml', 'utf8')
 const chinese = readTranslation(readFileSync('docs/action.zh-CN.yml', 'utf8'))
@@ -32,6 +32,7 @@ export const GENERATED_FILES: Readonly<Record<string, (present: string) => strin
   'docs/inputs.zh-CN.md': (page) => withTables(page, yaml, chinese),
   'docs/performance.md': (page) => withPerformance(page, found),
   'docs/report.schema.json': reportSchema,
+  'docs/special-cases.md': withFixes,
   'docs/upgrading.md': withUpgradePaths,
   'node24/action.yml': () => node24Action(yaml),
   'src/host/sh.json': shellJson,

@@ -17,8 +17,10 @@ const MADE = 'made from src/etcd/releases/upgrade-rules.ts by script/generate'
 const filled = (page: string, contents: Readonly<Record<string, () => string>>): string =>
   Object.entries(contents).reduce((text, [name, content]) => between(text, name, MADE, content()), page)
 
-/** Regenerates the tables of the upgrade guide from the rules that the action itself uses. */
-export const withUpgradePaths = (page: string): string => filled(page, { paths, fixes })
+/** Regenerates the path in the upgrade guide from the rules that the action itself uses. */
+export const withUpgradePaths = (page: string): string => filled(page, { paths })
+
+export const withFixes = (page: string): string => filled(page, { fixes })
 
 /** Regenerates the developer page that lists the upgrade rules. */
 export const withUpgradeRules = (page: string): string =>
@@ -64,19 +66,8 @@ const reasoned = (release: string, why: string): string =>
 const withoutIssues = (why: string): string =>
   why.replace(/(?: \(|\()etcd issue \d+(?:, )?([^)]*)\)/, ' ($1)').replace(' ()', '')
 
-/** Typical starting versions: the first release of each minor version, and some later patch releases. */
-const STARTS = ['3.4.0', '3.4.23', '3.5.0', '3.5.16', '3.6.0']
-
-const paths = (): string => {
-  const targets = ['3.5', '3.6', '3.7'].map((minor) => BEST_PATCH[minor] ?? '')
-  return table(
-    ['Current version', ...targets.map((target) => `Path to ${target}`)],
-    STARTS.map((start) => [
-      start,
-      ...targets.map((target) => pathBetween(start, target).join(' → ') || 'see [Downgrade](#downgrade)'),
-    ]),
-  )
-}
+/** The longest path, which has every intermediate release. */
+const paths = (): string => pathBetween('3.4.23', BEST_PATCH['3.7'] ?? '').join(' → ')
 
 const changes = (): string =>
   table(
