@@ -52,7 +52,7 @@ describe('a database that a full disk truncated at the first start', () => {
 })
 
 test('the documented drop-in lets a host finish booting while its member has no quorum', async () => {
-  const page = await readFile('docs/troubleshooting.md', 'utf8')
+  const page = await readFile('docs/special-cases.md', 'utf8')
   const [, dropIn] = /## A boot that does not finish[^#]*?```ini\n([^`]+)```/.exec(page)!
   await resetHosts(lab)
   passed(await deploy([1, 2]))
