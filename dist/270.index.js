@@ -24526,7 +24526,9 @@ const problemsOfCa = (certificate, now) => {
 	if (notBefore > now) {
 		problems.push(`is not valid before ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .formatTimestamp */ .Ey)(notBefore)}; check the clock of this machine, which shows ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .formatTimestamp */ .Ey)(now)}`);
 	}
-	if (isCa !== true) {
+	// Go requires basicConstraints only of version 3 (crypto/x509 CheckSignatureFrom) and of intermediate CAs.
+	const isVersion1Root = certificate.isVersion1 && certificate.selfSigned;
+	if (!(isCa ?? isVersion1Root)) {
 		problems.push(`is not the certificate of a CA (${(0,_der_js__WEBPACK_IMPORTED_MODULE_4__/* .formatName */ .nD)(certificate.subject)} ` +
 			`${isCa === undefined ? 'has no basicConstraints' : 'has CA:FALSE'}); give the certificate that signs others`);
 	}
@@ -24705,7 +24707,8 @@ const extractCertificateFacts = (x509) => {
 	const [tbs] = (0,_der_js__WEBPACK_IMPORTED_MODULE_1__/* .childrenOf */ .LU)((0,_der_js__WEBPACK_IMPORTED_MODULE_1__/* .decodeDer */ .IY)(x509.raw));
 	const fields = (0,_der_js__WEBPACK_IMPORTED_MODULE_1__/* .childrenOf */ .LU)(tbs);
 	// A certificate of version 1 has no version field.
-	const [, , issuer, , subject] = fields[0] && (0,_der_js__WEBPACK_IMPORTED_MODULE_1__/* .hasContextTag */ .cw)(fields[0], 0) ? fields.slice(1) : fields;
+	const isVersion1 = !(fields[0] && (0,_der_js__WEBPACK_IMPORTED_MODULE_1__/* .hasContextTag */ .cw)(fields[0], 0));
+	const [, , issuer, , subject] = isVersion1 ? fields : fields.slice(1);
 	const extensions = listExtensions(fields.find((field) => (0,_der_js__WEBPACK_IMPORTED_MODULE_1__/* .hasContextTag */ .cw)(field, 3)));
 	const sans = extensionValue(extensions, _der_js__WEBPACK_IMPORTED_MODULE_1__/* .EXTENSION */ .Ys.subjectAltName);
 	const usages = extensionValue(extensions, _der_js__WEBPACK_IMPORTED_MODULE_1__/* .EXTENSION */ .Ys.extendedKeyUsage);
@@ -24719,6 +24722,7 @@ const extractCertificateFacts = (x509) => {
 		subjectDer: subject === undefined ? Buffer.alloc(0) : (0,_der_js__WEBPACK_IMPORTED_MODULE_1__/* .encodeDer */ .qH)(subject),
 		issuer: (0,_der_js__WEBPACK_IMPORTED_MODULE_1__/* .decodeName */ .e4)(issuer),
 		issuerDer: issuer === undefined ? Buffer.alloc(0) : (0,_der_js__WEBPACK_IMPORTED_MODULE_1__/* .encodeDer */ .qH)(issuer),
+		isVersion1,
 		extensions,
 		serial: x509.serialNumber.toLowerCase(),
 		sans: sans === undefined ? { dns: [], ips: [] } : (0,_der_js__WEBPACK_IMPORTED_MODULE_1__/* .decodeSans */ .G4)((0,_der_js__WEBPACK_IMPORTED_MODULE_1__/* .decodeDer */ .IY)(sans)),
@@ -44510,4 +44514,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'fc0d27a2e2e954f231837138d3a60910dfe1fe6743581038d01b4d37704e06b0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '030260f86694b99fa291e46701bc79aa6abfe4da2478eb7c9190732e76596a20') throw new Error('etcd-deploy was updated during this run; run it again');

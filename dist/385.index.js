@@ -2604,4 +2604,4 @@ const withLock = async (lock, work) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'fc0d27a2e2e954f231837138d3a60910dfe1fe6743581038d01b4d37704e06b0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '030260f86694b99fa291e46701bc79aa6abfe4da2478eb7c9190732e76596a20') throw new Error('etcd-deploy was updated during this run; run it again');

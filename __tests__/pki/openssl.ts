@@ -126,3 +126,14 @@ export const verifyWithOpenssl = (
 
 export const textOfCertificate = (pem: string): string =>
   openssl(['x509', '-noout', '-text', '-nameopt', 'RFC2253,utf8,-esc_msb'], pem)
+
+/**
+ * Rewrites a P-256 certificate as X.509 version 1, which has no extensions. `openssl x509 -req -signkey`
+ * writes that version only before OpenSSL 3.2.
+ */
+export const asVersion1 = ({ certPem, keyPem }: TestCa, signerPem = keyPem): TestCa => {
+  const [body, algorithm] = childrenOf(decodeDer(readPem(certPem)[0]!.der))
+  const anew = sequence(...childrenOf(body).slice(1, 7))
+  const signature = sign('sha256', encodeDer(anew), createPrivateKey(signerPem))
+  return { certPem: writePem('CERTIFICATE', encodeDer(sequence(anew, algorithm!, bits(signature)))), keyPem }
+}

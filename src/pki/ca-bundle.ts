@@ -214,7 +214,9 @@ export const problemsOfCa = (certificate: CertificateFacts, now: Date): readonly
       `is not valid before ${formatTimestamp(notBefore)}; check the clock of this machine, which shows ${formatTimestamp(now)}`,
     )
   }
-  if (isCa !== true) {
+  // Go requires basicConstraints only of version 3 (crypto/x509 CheckSignatureFrom) and of intermediate CAs.
+  const isVersion1Root = certificate.isVersion1 && certificate.selfSigned
+  if (!(isCa ?? isVersion1Root)) {
     problems.push(
       `is not the certificate of a CA (${formatName(certificate.subject)} ` +
         `${isCa === undefined ? 'has no basicConstraints' : 'has CA:FALSE'}); give the certificate that signs others`,

@@ -93,6 +93,8 @@ export interface CertificateFacts {
   readonly subjectDer: Buffer
   readonly issuer: DistinguishedName
   readonly issuerDer: Buffer
+  /** X.509 version 1 has no extensions. */
+  readonly isVersion1: boolean
   /** All extensions in their order, repeated ones included. */
   readonly extensions: readonly Extension[]
   /** Lower-case hex. */
@@ -200,7 +202,8 @@ const extractCertificateFacts = (x509: X509Certificate): CertificateFacts => {
   const [tbs] = childrenOf(decodeDer(x509.raw))
   const fields = childrenOf(tbs)
   // A certificate of version 1 has no version field.
-  const [, , issuer, , subject] = fields[0] && hasContextTag(fields[0], 0) ? fields.slice(1) : fields
+  const isVersion1 = !(fields[0] && hasContextTag(fields[0], 0))
+  const [, , issuer, , subject] = isVersion1 ? fields : fields.slice(1)
   const extensions = listExtensions(fields.find((field) => hasContextTag(field, 3)))
   const sans = extensionValue(extensions, EXTENSION.subjectAltName)
   const usages = extensionValue(extensions, EXTENSION.extendedKeyUsage)
@@ -214,6 +217,7 @@ const extractCertificateFacts = (x509: X509Certificate): CertificateFacts => {
     subjectDer: subject === undefined ? Buffer.alloc(0) : encodeDer(subject),
     issuer: decodeName(issuer),
     issuerDer: issuer === undefined ? Buffer.alloc(0) : encodeDer(issuer),
+    isVersion1,
     extensions,
     serial: x509.serialNumber.toLowerCase(),
     sans: sans === undefined ? { dns: [], ips: [] } : decodeSans(decodeDer(sans)),
