@@ -79,7 +79,7 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
     ['bootstrap', 'defaults'],
   ],
   [/^(docs\/(other-ci\.md|examples\/gitlab\/)|__tests__\/workflows\/other-ci\.ts)/, ['gitlab']],
-  [/^docs\/secrets\.md/, ['tls-health']],
+  [/^docs\/certificates\.md/, ['tls-health']],
   [/^docs\/examples\//, ['data']],
   [/^docs\/least-privilege\.md/, ['bootstrap', 'health', 'tls-health']],
   [/^(docs\/prometheus\.md|src\/report\/prometheus\.ts)/, ['health']],

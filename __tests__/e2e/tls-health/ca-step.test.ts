@@ -13,14 +13,14 @@ import { type StepCa, startStepCa } from './step-ca.js'
 import { findTool } from '../support/tools.js'
 
 const HOSTS = [1, 2, 3]
-const TITLE = 'signing with a real step-ca, as docs/secrets.md describes'
+const TITLE = 'signing with a real step-ca, as docs/certificates.md describes'
 
 const TOOLS = ['step', 'step-ca'].map(findTool)
 const missing = TOOLS.flatMap((tool) => ('missing' in tool ? [tool.missing] : []))
 
 /** The page's code blocks: for the CA's host, for the runner before the deploy, and the inputs. */
 const [onCa = '', onRunner = '', inputs = ''] = (
-  /^#### step-ca$([\s\S]*?)^#### /m.exec(textOf('docs/secrets.md')) ?? []
+  /^### step-ca$([\s\S]*?)^### /m.exec(textOf('docs/certificates.md')) ?? []
 )
   .slice(1)
   .flatMap((section) => readPage(section).blocks.map(({ text }) => text))
