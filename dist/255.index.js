@@ -2155,7 +2155,7 @@ const requireSameData = async (engine, when, compare = 'if all are healthy') => 
 			if (DATABASE_FULL.test(why)) {
 				// The change may be what frees the space.
 				engine.listener.checkSkipped?.(`the members' data was not compared ${when}: ${why}`);
-				return true;
+				return false;
 			}
 		}
 		catch (error) {
@@ -13542,4 +13542,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '030260f86694b99fa291e46701bc79aa6abfe4da2478eb7c9190732e76596a20') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '461f2e8d3ecd2c9182dd1e9896089519871c02af94023a707675a1246571ee10') throw new Error('etcd-deploy was updated during this run; run it again');

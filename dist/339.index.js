@@ -745,4 +745,4 @@ var Decompress = /*#__PURE__*/ (function () {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '030260f86694b99fa291e46701bc79aa6abfe4da2478eb7c9190732e76596a20') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '461f2e8d3ecd2c9182dd1e9896089519871c02af94023a707675a1246571ee10') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,6 +1,6 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, realpathSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, type TestContext } from 'vitest'
@@ -266,6 +266,25 @@ describe.each(SHELLS)("the health check's readings from a host under $name", ({ 
       ok({ newer: [`${cwd}/ca.pem`, 'peer-ca.pem'], hasChanged: undefined }),
     )
   })
+
+  it.for([
+    ['notify', -100, ['peer-ca.pem']],
+    ['notify', 100, []],
+    ['simple', -100, []],
+  ] as const)(
+    'with Type=%s and readiness %i ms after a CA file was written, list %j',
+    async ([type, offsetMs, newer], context) => {
+      const flags = ['--data-dir=@/data', '--peer-trusted-ca-file=peer-ca.pem']
+      const { read, stub, unit, cwd } = await holder(context, { flags, before: 'touch peer-ca.pem' })
+      const { caFiles } = await read()
+      const writtenMs = (caFiles?.ok ? caFiles.value.etcdStartedAt.getTime() : NaN) + 1500
+      stub('stat', `echo ${Math.floor(writtenMs / 1000)}`)
+      utimesSync(join(cwd, 'peer-ca.pem'), 0, new Date(writtenMs))
+      const ready = new Date(writtenMs + offsetMs).toISOString().replace('T', ' ').replace('Z', '000 UTC')
+      unit(`Type=${type}`, `ActiveEnterTimestamp=Sat ${ready}`)
+      expect((await read()).caFiles).toMatchObject(ok({ newer, wasWritten: newer.length > 0 }))
+    },
+  )
 
   it('do not wait for a hung disk', { timeout: 30_000 }, async (context) => {
     const { read, stub, cwd } = await holder(context)

@@ -111,8 +111,8 @@ const DATABASE_FULL = /database space exceeded/
 
 /**
  * Compares all keys of all members, with retries. Returns true if they match, and otherwise throws
- * RolloutFailure. Unless `compare` is `always`, returns false without comparing if a member is unhealthy and
- * the remaining changes may still repair it.
+ * RolloutFailure. Returns false without comparing if the database is too full to be read. Unless `compare` is
+ * `always`, it also does so if a member is unhealthy and the remaining changes may still repair it.
  */
 export const requireSameData = async (
   engine: EngineState,
@@ -146,7 +146,7 @@ export const requireSameData = async (
       if (DATABASE_FULL.test(why)) {
         // The change may be what frees the space.
         engine.listener.checkSkipped?.(`the members' data was not compared ${when}: ${why}`)
-        return true
+        return false
       }
     } catch (error) {
       why = errorClause(error)

@@ -76,6 +76,8 @@ export const clusterRule = <Value>(rule: ClusterRule<Value>): HealthRule => ({
 
 export interface MemberRule<Value> extends RuleDefinition {
   readonly reading: (member: CheckedMember, input: RuleInput) => Reading<Value> | undefined
+  /** Returns the kind under which missing readings are listed, if that is not `kind`. */
+  readonly uncheckedKind?: (input: RuleInput) => Unchecked['kind']
   /** Gets only the members that have a reading. */
   readonly evaluate: (
     members: readonly (CheckedMember & { readonly reading: Value })[],
@@ -97,12 +99,16 @@ export const memberRule = <Value>(rule: MemberRule<Value>): HealthRule => ({
     return {
       title: rule.titleBySource?.[input.from] ?? rule.title,
       findings: rule.evaluate(read, input).map((finding) => ({ kind: rule.kind, ...finding })),
-      uncheckedParts: uncheckedMembers(rule, input.members, readings),
+      uncheckedParts: uncheckedMembers(
+        { ...rule, kind: rule.uncheckedKind?.(input) ?? rule.kind },
+        input.members,
+        readings,
+      ),
     }
   },
 })
 
-type RuleSubject = Pick<RuleDefinition, 'kind' | 'subject'>
+type RuleSubject = Pick<Unchecked, 'kind'> & Pick<RuleDefinition, 'subject'>
 
 export const uncheckedPart = (
   { kind, subject }: RuleSubject,

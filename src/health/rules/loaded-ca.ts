@@ -48,11 +48,13 @@ const readLoadedCa = (member: CheckedMember, input: RuleInput) => {
     : unavailable(`${paths} was touched after etcd started; if it has a new CA, run the restart operation`)
 }
 
-const RULE = memberRule({
+export const CA_IS_LOADED: HealthRule = memberRule({
   kind: 'certificates',
   title: 'No CA file is known to have changed since etcd loaded it',
   subject: 'whether etcd has loaded its CA file',
   reading: readLoadedCa,
+  // An unknown CA can last for months. Under the kind `certificates`, it would keep a resolved alert open.
+  uncheckedKind: (input) => (isDeployRunning(input) ? 'certificates' : 'loaded-ca'),
   evaluate: (members) =>
     groupBy(
       members.filter(({ reading }) => reading.evidence !== ''),
@@ -83,16 +85,3 @@ const RULE = memberRule({
       }
     }),
 })
-
-/** An unknown CA can last for months. Under the kind `certificates`, it would keep a resolved alert open. */
-export const CA_IS_LOADED: HealthRule = {
-  ...RULE,
-  check: (input) => {
-    const evaluation = RULE.check(input)
-    if (evaluation === undefined || isDeployRunning(input)) return evaluation
-    return {
-      ...evaluation,
-      uncheckedParts: evaluation.uncheckedParts.map((part) => ({ ...part, kind: 'loaded-ca' })),
-    }
-  },
-}
