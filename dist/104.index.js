@@ -41362,4 +41362,4 @@ module.exports = {"rE":"1.17.0"};
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '461f2e8d3ecd2c9182dd1e9896089519871c02af94023a707675a1246571ee10') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '739f5af3c551ef82b42307a5622de42ac006cf784f37117214a937d89e3b1b74') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -5577,9 +5577,13 @@ const disposeOfAllData = (items, context) => runDestroyStepOnHosts(items, contex
 var keys_keys = __webpack_require__(56447);
 // EXTERNAL MODULE: ./src/etcd/api/transactions.ts
 var transactions = __webpack_require__(64356);
+// EXTERNAL MODULE: ./src/cluster/keys/ranges.ts
+var keys_ranges = __webpack_require__(65549);
 // EXTERNAL MODULE: ./src/etcd/storage/snapshot-file.ts
 var snapshot_file = __webpack_require__(38177);
 ;// CONCATENATED MODULE: ./src/observe/keys.ts
+
+
 
 
 
@@ -5604,6 +5608,22 @@ const clusterKeys = (site, access) => {
 		isSerializable: false,
 		maxRanges: transactions/* MAX_OPERATIONS */.YZ,
 	};
+};
+const MAX_CHEAP_RANGES = 16;
+const servingMemberKeys = async (site, clientUrl) => {
+	const keys = clusterKeys(site, { endpoint: clientUrl });
+	const status = await readStoreStatus(keys);
+	const ranges = await (0,observe_data/* findRanges */.GM)([{ ...(0,observe_data/* dataSourceOn */.ZO)(site, { name: site.member, clientUrl }), status }]);
+	if (!ranges.ok)
+		throw new src_failure/* Failure */.HR({
+			what: `cannot read the keys of ${keys.name}`,
+			where: keys.where,
+			why: ranges.reason,
+			next: 'run again',
+			nextRun: {},
+		});
+	const maxRanges = ranges.value.length > 1 ? MAX_CHEAP_RANGES : keys.maxRanges;
+	return { status, keys: { ...keys, maxRanges, cheapRanges: ranges.value } };
 };
 const stdoutOrThrow = ({ name, where }, result) => {
 	if (result.code === 0)
@@ -5707,7 +5727,10 @@ const fittingRanges = (ranges, limit) => {
 };
 async function* scanKeys(store, options) {
 	const { ranges, withValues, maxKeys = MAX_PAGE_KEYS } = options;
-	const remaining = ranges.map((range) => ({ ...range, total: Infinity }));
+	const remaining = (0,keys_ranges/* splitRanges */.hs)(ranges, store.cheapRanges ?? []).map((range) => ({
+		...range,
+		total: Infinity,
+	}));
 	for (let pageLimit = Math.min(FIRST_PAGE_KEYS, maxKeys); remaining.length > 0;) {
 		const isCounted = remaining[0].total < Infinity;
 		const candidates = remaining.slice(0, store.maxRanges);
@@ -11938,18 +11961,18 @@ async function* scanForClients({ contents, keys }, version, counter) {
 	}
 	await countPage();
 }
-const countRestoreLoss = async ({ contents, keys }, site, access, { savedKeys, onGone } = {}) => {
+const countRestoreLoss = async ({ contents, keys }, site, clientUrl, { savedKeys, onGone } = {}) => {
 	try {
-		const cluster = { ...clusterKeys(site, access), isSerializable: true };
-		const [status, total] = await Promise.all([readStoreStatus(cluster), countKeys(cluster)]);
+		const { status, keys: cluster } = await servingMemberKeys(site, clientUrl);
 		const liveBytes = status.dbSizeInUse || status.dbSize;
 		const withValues = Math.max(contents.sizeInUseBytes, liveBytes) <= MAX_COMPARED_BYTES;
-		const scanAll = (store, keyCount, bytes) => scanKeys(store, { ranges: [keys_keys/* ALL_KEYS */.nX], withValues, maxKeys: keysPerPage(keyCount, bytes) });
+		const all = { ranges: [keys_keys/* ALL_KEYS */.nX], withValues };
+		const maxKeys = keysPerPage(contents.keys, contents.sizeInUseBytes);
 		const isSame = (a, b) => withValues
 			? a.value === b.value
 			: a.modRevision === b.modRevision && a.createRevision === b.createRevision;
 		const counter = (0,keys_keys/* lossCounter */.gC)();
-		const pairs = pairKeys(savedKeys && !withValues ? savedKeys : scanAll(keys, contents.keys, contents.sizeInUseBytes), scanAll(cluster, total, liveBytes));
+		const pairs = pairKeys(savedKeys && !withValues ? savedKeys : scanKeys(keys, { ...all, maxKeys }), scanKeys({ ...cluster, isSerializable: true }, all));
 		for await (const { saved, live } of pairs) {
 			if (!saved) {
 				counter.add(live.key, 'gone');
@@ -12568,8 +12591,10 @@ const planAndWriteKeys = async ({ run, ...hosts }, { member, site }, snapshot, {
 	const { desired } = run.inputs;
 	const { observed } = hosts;
 	run.ci.info(`${snapshot.name}: ${(0,keys_keys/* describeSnapshotContents */.s0)(contents)}`);
-	const stores = { snapshot: keys, cluster: clusterKeys(site, { endpoint: member.clientUrl }) };
-	const { unresolvedLines, surveys } = await run.group('Compare the keys', () => compareRequestedKeys(stores, desired.restore));
+	const { stores, unresolvedLines, surveys } = await run.group('Compare the keys', async () => {
+		const stores = { snapshot: keys, cluster: (await servingMemberKeys(site, member.clientUrl)).keys };
+		return { stores, ...(await compareRequestedKeys(stores, desired.restore)) };
+	});
 	const differences = surveys.map(({ prefix, added, missing, different }) => ({
 		prefix,
 		onlyInCluster: added,
@@ -13225,7 +13250,7 @@ const compareKeys = async ({ run, desired, observed, sites }, scratch, options) 
 		return { loss: [] };
 	const { clientUrl } = (0,settings_settings/* atCurrentAddress */.D2)(member, (0,state_hosts/* hostOf */.w4)(observed, member));
 	const site = sites[desired.members.indexOf(member)];
-	const loss = await countRestoreLoss(scratch, site, { endpoint: clientUrl }, options);
+	const loss = await countRestoreLoss(scratch, site, clientUrl, options);
 	if (!loss.ok)
 		return { loss: [`its keys could not be compared with those of the cluster: ${loss.reason}`] };
 	const differences = loss.value.prefixes.map((counts) => ({
@@ -13542,4 +13567,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '461f2e8d3ecd2c9182dd1e9896089519871c02af94023a707675a1246571ee10') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '739f5af3c551ef82b42307a5622de42ac006cf784f37117214a937d89e3b1b74') throw new Error('etcd-deploy was updated during this run; run it again');

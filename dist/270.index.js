@@ -993,6 +993,7 @@ const resolvePrefixes = (lines, ambiguousLines, hasKeys) => {
 /* harmony export */   Hn: function() { return /* binding */ ONE_RANGE_BYTES; },
 /* harmony export */   IY: function() { return /* binding */ rangesFromSamples; },
 /* harmony export */   X6: function() { return /* binding */ BYTES_PER_SAMPLE; },
+/* harmony export */   hs: function() { return /* binding */ splitRanges; },
 /* harmony export */   wf: function() { return /* binding */ fitsOneRange; }
 /* harmony export */ });
 /* harmony import */ var _keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56447);
@@ -1010,6 +1011,12 @@ const rangesFromSamples = (samples) => {
 	const starts = [...new Set([_keys_js__WEBPACK_IMPORTED_MODULE_0__/* .ALL_KEYS */ .nX.from, ...bounds])];
 	return starts.map((from, index) => ({ from, to: starts[index + 1] ?? _keys_js__WEBPACK_IMPORTED_MODULE_0__/* .ALL_KEYS */ .nX.to }));
 };
+const splitRanges = (ranges, cheap) => ranges.flatMap(({ from, to }) => {
+	const inside = cheap
+		.map((range) => range.from)
+		.filter((key) => key > from && (to === _keys_js__WEBPACK_IMPORTED_MODULE_0__/* .ALL_KEYS */ .nX.to || key < to));
+	return [from, ...inside].map((start, index) => ({ from: start, to: inside[index] ?? to }));
+});
 
 
 /***/ }),
@@ -44504,4 +44511,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '461f2e8d3ecd2c9182dd1e9896089519871c02af94023a707675a1246571ee10') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '739f5af3c551ef82b42307a5622de42ac006cf784f37117214a937d89e3b1b74') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -18,12 +18,9 @@ import {
 } from '../cluster/keys/keys.js'
 import type { Answer } from '../cluster/status/answers.js'
 import { compareMinors } from '../cluster/version.js'
-import type { EtcdctlAccess } from '../etcd/api/etcdctl.js'
 import { errorClause } from '../failure.js'
 import type { Site } from '../host/site.js'
 import {
-  clusterKeys,
-  countKeys,
   FIRST_PAGE_KEYS,
   scanKeys,
   type KeyStore,
@@ -31,7 +28,7 @@ import {
   MAX_PAGE_KEYS,
   readPages,
   type SnapshotServer,
-  readStoreStatus,
+  servingMemberKeys,
   valueTooLargeFailure,
 } from './keys.js'
 
@@ -119,24 +116,23 @@ export interface LossOptions {
 export const countRestoreLoss = async (
   { contents, keys }: SnapshotServer,
   site: Site,
-  access: EtcdctlAccess,
+  clientUrl: string,
   { savedKeys, onGone }: LossOptions = {},
 ): Promise<Answer<Loss>> => {
   try {
-    const cluster = { ...clusterKeys(site, access), isSerializable: true }
-    const [status, total] = await Promise.all([readStoreStatus(cluster), countKeys(cluster)])
+    const { status, keys: cluster } = await servingMemberKeys(site, clientUrl)
     const liveBytes = status.dbSizeInUse || status.dbSize
     const withValues = Math.max(contents.sizeInUseBytes, liveBytes) <= MAX_COMPARED_BYTES
-    const scanAll = (store: KeyStore, keyCount: number, bytes: number) =>
-      scanKeys(store, { ranges: [ALL_KEYS], withValues, maxKeys: keysPerPage(keyCount, bytes) })
+    const all = { ranges: [ALL_KEYS], withValues }
+    const maxKeys = keysPerPage(contents.keys, contents.sizeInUseBytes)
     const isSame = (a: StoredKey, b: StoredKey): boolean =>
       withValues
         ? a.value === b.value
         : a.modRevision === b.modRevision && a.createRevision === b.createRevision
     const counter = lossCounter()
     const pairs = pairKeys(
-      savedKeys && !withValues ? savedKeys : scanAll(keys, contents.keys, contents.sizeInUseBytes),
-      scanAll(cluster, total, liveBytes),
+      savedKeys && !withValues ? savedKeys : scanKeys(keys, { ...all, maxKeys }),
+      scanKeys({ ...cluster, isSerializable: true }, all),
     )
     for await (const { saved, live } of pairs) {
       if (!saved) {

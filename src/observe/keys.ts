@@ -3,6 +3,7 @@
  * Keys are read in pages (batches of limited size), and only one page is in memory.
  */
 import { ALL_KEYS, type KeyRange, type SnapshotContents, type StoredKey } from '../cluster/keys/keys.js'
+import { splitRanges } from '../cluster/keys/ranges.js'
 import { type StatusEntry, stepOnAuthenticationError } from '../cluster/status/answers.js'
 import { endpointStatus, type EtcdctlAccess, type EtcdctlResult } from '../etcd/api/etcdctl.js'
 import { etcdctlError, parseEndpointHashKv, parseEndpointStatus } from '../etcd/api/replies.js'
@@ -25,6 +26,7 @@ import { dataEtcdctl, type DataEtcdctl, MAX_ANSWER_BYTES, type ScratchEtcd } fro
 import type { Site } from '../host/site.js'
 import type { HostSession } from '../ssh/host-session.js'
 import { visibleLine } from '../text.js'
+import { dataSourceOn, findRanges } from './data.js'
 
 /** An etcd whose keys can be read. */
 export interface KeyStore {
@@ -39,6 +41,8 @@ export interface KeyStore {
   readonly isSerializable: boolean
   /** The maximum number of ranges in one request. */
   readonly maxRanges: number
+  /** For a cluster that serves clients: a scan never asks for more than one of these in a range. */
+  readonly cheapRanges?: readonly KeyRange[]
 }
 
 /** A temporary etcd with the data of a snapshot. */
@@ -62,6 +66,29 @@ export const clusterKeys = (site: Site, access: EtcdctlAccess): KeyStore => {
     isSerializable: false,
     maxRanges: MAX_OPERATIONS,
   }
+}
+
+/** A compaction, and the writes behind it, wait for a whole transaction. */
+const MAX_CHEAP_RANGES = 16
+
+/**
+ * Like `clusterKeys` for the member on a host, but a scan of the result blocks no write. Also returns the
+ * member's status. Throws Failure.
+ */
+export const servingMemberKeys = async (site: Site, clientUrl: string) => {
+  const keys = clusterKeys(site, { endpoint: clientUrl })
+  const status = await readStoreStatus(keys)
+  const ranges = await findRanges([{ ...dataSourceOn(site, { name: site.member, clientUrl }), status }])
+  if (!ranges.ok)
+    throw new Failure({
+      what: `cannot read the keys of ${keys.name}`,
+      where: keys.where,
+      why: ranges.reason,
+      next: 'run again',
+      nextRun: {},
+    })
+  const maxRanges = ranges.value.length > 1 ? MAX_CHEAP_RANGES : keys.maxRanges
+  return { status, keys: { ...keys, maxRanges, cheapRanges: ranges.value } }
 }
 
 const stdoutOrThrow = ({ name, where }: KeyStore, result: EtcdctlResult): string => {
@@ -228,7 +255,10 @@ const fittingRanges = (ranges: readonly CountedRange[], limit: number): readonly
  */
 export async function* scanKeys(store: KeyStore, options: ScanOptions): AsyncGenerator<StoredKey, undefined> {
   const { ranges, withValues, maxKeys = MAX_PAGE_KEYS } = options
-  const remaining = ranges.map((range) => ({ ...range, total: Infinity }))
+  const remaining = splitRanges(ranges, store.cheapRanges ?? []).map((range) => ({
+    ...range,
+    total: Infinity,
+  }))
   for (let pageLimit = Math.min(FIRST_PAGE_KEYS, maxKeys); remaining.length > 0;) {
     const isCounted = remaining[0]!.total < Infinity
     const candidates = remaining.slice(0, store.maxRanges)

@@ -117,7 +117,7 @@ etcdctl del --prefix /registry/pods/19; etcdctl put /registry/pods/100 new; etcd
         for await (const { key, value } of scanKeys(member.keys, { ranges: [ALL_KEYS], withValues: true }))
           found.push([key, value])
         expect(found).toEqual(saved)
-        const loss = await countRestoreLoss(member, siteOf(session, { binDir: '/srv/bin' }), ACCESS)
+        const loss = await countRestoreLoss(member, siteOf(session, { binDir: '/srv/bin' }), ACCESS.endpoint)
         expect(loss.ok ? [loss.value.liveRevision, ...lossLines(loss.value)] : loss).toEqual([
           '5',
           '/registry/pods: the restore sets 1 key back to an older value, brings back 10 deleted keys',

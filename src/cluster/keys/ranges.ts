@@ -29,3 +29,12 @@ export const rangesFromSamples = (samples: readonly (readonly Bytes[])[]): reado
   const starts = [...new Set([ALL_KEYS.from, ...bounds])]
   return starts.map((from, index) => ({ from, to: starts[index + 1] ?? ALL_KEYS.to }))
 }
+
+/** Splits sorted ranges wherever one of the sorted `cheap` ranges begins. */
+export const splitRanges = (ranges: readonly KeyRange[], cheap: readonly KeyRange[]): readonly KeyRange[] =>
+  ranges.flatMap(({ from, to }) => {
+    const inside = cheap
+      .map((range) => range.from)
+      .filter((key) => key > from && (to === ALL_KEYS.to || key < to))
+    return [from, ...inside].map((start, index) => ({ from: start, to: inside[index] ?? to }))
+  })

@@ -10,7 +10,7 @@ import { canQuery } from '../../host/as-member.js'
 import { withScratchDir } from '../../host/scratch-member.js'
 import type { Site } from '../../host/site.js'
 import { type KeyStores, surveyPrefixes } from '../../observe/compare-keys.js'
-import { clusterKeys, countKeysInRanges } from '../../observe/keys.js'
+import { countKeysInRanges, servingMemberKeys } from '../../observe/keys.js'
 import {
   doAllMembersServe,
   planRestoreKeys,
@@ -138,10 +138,10 @@ const planAndWriteKeys = async (
   const { desired } = run.inputs
   const { observed } = hosts
   run.ci.info(`${snapshot.name}: ${describeSnapshotContents(contents)}`)
-  const stores = { snapshot: keys, cluster: clusterKeys(site, { endpoint: member.clientUrl }) }
-  const { unresolvedLines, surveys } = await run.group('Compare the keys', () =>
-    compareRequestedKeys(stores, desired.restore!),
-  )
+  const { stores, unresolvedLines, surveys } = await run.group('Compare the keys', async () => {
+    const stores = { snapshot: keys, cluster: (await servingMemberKeys(site, member.clientUrl)).keys }
+    return { stores, ...(await compareRequestedKeys(stores, desired.restore!)) }
+  })
   const differences = surveys.map(({ prefix, added, missing, different }) => ({
     prefix,
     onlyInCluster: added,

@@ -125,7 +125,7 @@ const compareKeys = async (
   if (member === undefined) return { loss: [] }
   const { clientUrl } = atCurrentAddress(member, hostOf(observed, member))
   const site = sites[desired.members.indexOf(member)]!
-  const loss = await countRestoreLoss(scratch, site, { endpoint: clientUrl }, options)
+  const loss = await countRestoreLoss(scratch, site, clientUrl, options)
   if (!loss.ok) return { loss: [`its keys could not be compared with those of the cluster: ${loss.reason}`] }
   const differences = loss.value.prefixes.map((counts) => ({
     prefix: counts.prefix,
