@@ -7483,6 +7483,7 @@ const releaseChangeFindings = ({ desired, observed: { hosts } }, host, snapshot)
 
 
 
+
 const temporaryCopies = ({ stateDir: fact }, size) => ({
 	file: { path: cluster_paths/* SCRATCH_PARENT */.OR, fact, bytes: size, why: 'it holds a copy of the snapshot' },
 	etcd: { path: cluster_paths/* SCRATCH_PARENT */.OR, fact, bytes: (0,cluster_sizes/* spaceForScratch */.kM)(size), why: 'a temporary etcd opens it' },
@@ -7494,6 +7495,8 @@ const shortagesOn = ({ desired, observed }, member, copies, tasks = []) => (0,sp
 	tasks: new Set(tasks),
 	copies,
 }, 'free up space there');
+const isStoppedCluster = ({ hosts }) => hosts.some(({ hasMemberData }) => hasMemberData) &&
+	hosts.filter(({ service }) => service.activeState === 'active').length < (0,cluster_member/* quorumOf */.NI)(hosts.length);
 const restoreSpaceFindings = (situation, member, { size }, installsRelease) => {
 	const { layout, snapshot, members } = (0,cluster_desired/* desiredFor */.ER)(situation.desired, member);
 	const host = (0,state_hosts/* hostOf */.w4)(situation.observed, member);
@@ -7508,15 +7511,16 @@ const restoreSpaceFindings = (situation, member, { size }, installsRelease) => {
 		{ ...(walDir ?? dataDir), bytes: (0,cluster_sizes/* spaceForScratch */.kM)(0), why },
 	];
 	const { file, etcd } = temporaryCopies(host, size);
-	// The old cluster may already be stopped, so only a disk that would really fill blocks its continuation.
 	const isResumed = (0,old_cluster/* uncommittedRestore */.On)(situation) !== undefined;
-	const check = (...steps) => shortagesOn(situation, member, { steps, dbSize: size, mayUseReserve: isResumed }, (0,plan_findings/* when */.z)(installsRelease, 'install'));
-	const findings = check([file, ...newData], isFirst ? [file, etcd] : []);
+	const check = (steps, mayUseReserve = false) => shortagesOn(situation, member, { steps, dbSize: size, mayUseReserve }, (0,plan_findings/* when */.z)(installsRelease, 'install'));
+	// While the old cluster is down, only a disk that would really fill blocks the restore.
+	const isDown = isResumed || isStoppedCluster(situation.observed);
+	const findings = check([[file, ...newData], isFirst ? [file, etcd] : []], isDown);
 	if (findings.length > 0 || !isFirst || isResumed || snapshot.when === 'never')
 		return findings;
 	const bytes = (0,cluster_sizes/* spaceForSnapshot */.QR)(size, snapshot.verify);
 	const backup = { path: snapshot.dir, fact: host.snapshotDir, bytes, why: 'the restore ends with a backup' };
-	return check([...newData, backup]).map((finding) => ({
+	return check([[...newData, backup]]).map((finding) => ({
 		...finding,
 		next: `set snapshot to never to skip that backup, or ${finding.next}`,
 	}));
@@ -8904,8 +8908,8 @@ const applyStageGroup = ({ title, parallel }, stages, context, execute) => {
 
 // EXTERNAL MODULE: ./src/plan/data/backup.ts
 var backup = __webpack_require__(87924);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 28 modules
-var make_plan = __webpack_require__(10006);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 29 modules
+var make_plan = __webpack_require__(69151);
 ;// CONCATENATED MODULE: ./src/apply/turn-markers.ts
 // Stores the marker files of unfinished turns on the hosts. A turn is one member's part of a rollout.
 
@@ -13567,4 +13571,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '739f5af3c551ef82b42307a5622de42ac006cf784f37117214a937d89e3b1b74') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'cd916ea037b93ccad3802f0312455244e1249c4ecc39bf45d0bd6480d7a7ba38') throw new Error('etcd-deploy was updated during this run; run it again');

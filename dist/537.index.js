@@ -20,8 +20,8 @@ var failure = __webpack_require__(1633);
 var source = __webpack_require__(74540);
 // EXTERNAL MODULE: ./src/report/error-layout.ts + 2 modules
 var error_layout = __webpack_require__(96216);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 28 modules
-var make_plan = __webpack_require__(10006);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 29 modules
+var make_plan = __webpack_require__(69151);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/record.ts
@@ -353,8 +353,8 @@ const createLoopGuard = () => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 28 modules
-var make_plan = __webpack_require__(10006);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 29 modules
+var make_plan = __webpack_require__(69151);
 // EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
 ;// CONCATENATED MODULE: ./src/run/deploy/settle.ts
@@ -849,4 +849,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { ho
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '739f5af3c551ef82b42307a5622de42ac006cf784f37117214a937d89e3b1b74') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'cd916ea037b93ccad3802f0312455244e1249c4ecc39bf45d0bd6480d7a7ba38') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1478,7 +1478,7 @@ const withTerminalHooks = async (job, work) => {
 	const terminal = {
 		checkNewHosts,
 		afterBootstrap: async ({ ci }) => {
-			const { recordBootstrap } = await Promise.all(/* import() | init */[__webpack_require__.e(551), __webpack_require__.e(309), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 1620));
+			const { recordBootstrap } = await Promise.all(/* import() | init */[__webpack_require__.e(551), __webpack_require__.e(376), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 1620));
 			await recordBootstrap(job.source, ci);
 		},
 	};
@@ -2127,4 +2127,4 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '739f5af3c551ef82b42307a5622de42ac006cf784f37117214a937d89e3b1b74') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'cd916ea037b93ccad3802f0312455244e1249c4ecc39bf45d0bd6480d7a7ba38') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -415,8 +415,8 @@ var external_node_crypto_ = __webpack_require__(77598);
 var release_warning = __webpack_require__(48969);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 28 modules
-var make_plan = __webpack_require__(10006);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 29 modules
+var make_plan = __webpack_require__(69151);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/record.ts
@@ -692,8 +692,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./package.json
 var package_0 = __webpack_require__(8330);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 28 modules
-var make_plan = __webpack_require__(10006);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 29 modules
+var make_plan = __webpack_require__(69151);
 // EXTERNAL MODULE: ./src/plan/steps/approval.ts
 var approval = __webpack_require__(13192);
 // EXTERNAL MODULE: ./src/plan/steps/deletions.ts
@@ -1161,4 +1161,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '739f5af3c551ef82b42307a5622de42ac006cf784f37117214a937d89e3b1b74') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'cd916ea037b93ccad3802f0312455244e1249c4ecc39bf45d0bd6480d7a7ba38') throw new Error('etcd-deploy was updated during this run; run it again');

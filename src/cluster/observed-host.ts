@@ -115,6 +115,8 @@ export interface HostObserved extends HostHistory {
   readonly dataDir: DirectoryFact
   /** The data directory holds an etcd member (a WAL), wherever `wal-dir` puts it. */
   readonly hasMemberData: boolean
+  /** The size of the database file in the data directory, which a stopped member cannot report. */
+  readonly databaseBytes?: number
   /** Directories that its unit names, and that hold data; absent if its service runs, or has no unit. */
   readonly stoppedUnitDataDirs?: readonly string[]
   /** The cluster and member that the data belongs to; absent if the WAL is missing or unreadable. */

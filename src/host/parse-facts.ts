@@ -8,6 +8,7 @@ import type { EnvironmentFact, EnvironmentRow, BinaryFact, ListenerFact } from '
 import type { HostObserved } from '../cluster/observed-host.js'
 import { tlsFilePaths, type FileRole, STATE_DIR, unitName, unitPath, UNIT_DIR } from '../cluster/paths.js'
 import { visibleLine } from '../text.js'
+import { databasePath } from './data.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { parseHostHistory, withoutLeftoverUnit } from './history.js'
 import { parseEtcds } from './parse-etcds.js'
@@ -131,6 +132,7 @@ export const parseFacts = (input: FactsText): HostObserved => {
   const account = parseAccount(first('user'))
   // A database or WAL file that was deleted under etcd. It is rewritable if a defragmentation recreates it.
   const [deleted, rewritable] = first('deleted') ?? []
+  const database = output.stats.get(databasePath(layout))
   const hasStoppedUnit = process === undefined && output.texts.has('unit')
   // A `holds` row has a unit, and a directory with member data that the unit refers to.
   const unitDataDirs = all('holds').flatMap(([unit, dir = '']) => (unit === unitName(layout) ? [dir] : []))
@@ -150,6 +152,7 @@ export const parseFacts = (input: FactsText): HostObserved => {
     files: filesByRole(layout, (label, path) => parseFile(output, label, path)),
     ...(first('kubernetes') && { kubernetesCertificates: values('kubernetes') }),
     hasMemberData: first('data') !== undefined,
+    ...(database && { databaseBytes: database.bytes }),
     ...(deleted && {
       deletedOpenFile: { path: visibleLine(deleted), isRewritable: rewritable === 'rewritable' },
     }),
@@ -188,7 +191,7 @@ interface FactsOutput {
   /** Results of stat(1) by path. */
   readonly stats: ReadonlyMap<
     string | undefined,
-    Record<'mode' | 'owner' | 'type', string> & { times: FileTimes }
+    Record<'mode' | 'owner' | 'type', string> & { bytes: number; times: FileTimes }
   >
 }
 
@@ -200,12 +203,13 @@ const indexOutput = (text: string): FactsOutput => {
     values: (key) => all(key).map(([value = '']) => value),
     texts: new Map(all('text').map(([label, encoded]) => [label, fromBase64(encoded)])),
     stats: new Map(
-      all('stat').map(([mode = '', owner = '', type = '', path, changed, , modified, created]) => [
+      all('stat').map(([mode = '', owner = '', type = '', path, changed, bytes, modified, created]) => [
         path,
         {
           mode,
           owner,
           type,
+          bytes: Number(bytes),
           times: { changed: Number(changed), modified: Number(modified), created: Number(created) },
         },
       ]),

@@ -78,6 +78,18 @@ describe('a move of member data to other directories', () => {
 
   const toFast = { ...layoutOf(DATA, '/fast'), moveData: true } as const
 
+  it.each([
+    ['another disk without room for it and the reserve', '/fast', 319, 1],
+    ['another disk with room', '/fast', 320, 0],
+    ['the same nearly full disk, which is a rename', '/', 1, 0],
+  ])('budgets a move of the WAL to %s', (_, point, freeMib, refusals) => {
+    const { hosts, ...observed } = observedIn(DATA, '')
+    const mount = { device: '9:9', point, type: 'ext4', noexec: false }
+    const walDir = { ...hosts[2]!.dataDir, availableBytes: freeMib * 1024 ** 2, mount }
+    const plan = planOf({ ...observed, hosts: hosts.with(2, { ...hosts[2]!, walDir }) }, toFast)
+    expect(findingsOf(plan)).toEqual(Array(refusals).fill(finding('no-space', w.names[2]!, '320 MiB')))
+  })
+
   it('is refused if a host cannot run commands as the service user', () => {
     const { hosts, ...observed } = observedIn(DATA, '')
     const bare = { ...hosts[2]!, capabilities: { lacks: ['runuser', 'setpriv'], closed: [] } }

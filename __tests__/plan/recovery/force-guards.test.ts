@@ -49,6 +49,18 @@ it('force-new-cluster is refused if the chosen host cannot run commands as the s
   expect(findingsOf(forced(seen))).toEqual([finding('program-missing', one)])
 })
 
+it.each([
+  ['ext4', 1255, 1],
+  ['ext4', 1256, 0],
+  ['btrfs', 200, 0],
+])('force-new-cluster budgets its copy of 1000 MiB on %s with %i MiB free', (type, freeMib, refusals) => {
+  const mount = { device: '9:9', point: '/', type, noexec: false }
+  const dataDir = { ...stopped(w.members[0]!).dataDir, availableBytes: freeMib * 1024 ** 2, mount }
+  const survivor = w.but(stopped, { dataDir, databaseBytes: 1000 * 1024 ** 2 })
+  const seen = left(w.hostsOf(survivor, lost, lost), offlineData(0, '3', '120'))
+  expect(findingsOf(forced(seen))).toEqual(Array(refusals).fill(finding('no-space', one, '1256 MiB')))
+})
+
 describe('a database that is ahead of its WAL', () => {
   const ahead = offlineData(0, '3', '120', { appliedBeyondLog: '125' })
   const alone = left(w.hostsOf(stopped, lost, lost), ahead)

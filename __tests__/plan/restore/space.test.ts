@@ -39,6 +39,16 @@ describe('the disk space for a restore', () => {
     expect([onAll(3159), onAll(3160)]).toEqual([[3160, 3160, 3160], []])
   })
 
+  it('may use the reserve while the cluster is down', () => {
+    const stopped = w.butService(holding(OLD_ID), { activeState: 'failed' })
+    const desired = { snapshot: { ...w.desired.snapshot, when: 'never' as const } }
+    const onAll = (freeMib: number) => needed(preflight({ all: w.but(stopped, withFree(freeMib)), desired }))
+    expect([onAll(2287), onAll(2500)]).toEqual([
+      [expect.any(Number), expect.any(Number), expect.any(Number)],
+      [],
+    ])
+  })
+
   it('is counted for each file system by itself', () => {
     const findings = preflight({ first: { dataDir: disk('1', 100), stateDir: disk('2', 100) } })
     expect(findings.map(({ problem }) => problem)).toEqual([

@@ -12,6 +12,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'
 import { parentOf, hasForeignDirectories } from '../../cluster/paths.js'
 import { isNearQuota, NEAR_QUOTA_ADVICE, shortSize } from '../../cluster/sizes.js'
+import type { Copies } from './copies.js'
 import { databaseQuota } from '../../etcd/flags/flags.js'
 import { archOfMachine } from '../../etcd/releases/release.js'
 import { casMissingFrom } from '../../pki/trust.js'
@@ -288,6 +289,7 @@ export const dataChangeFindings = (
   desired: Desired,
   observed: Observed,
   member: Member,
+  copies: Copies,
 ): readonly Finding[] =>
   withSubject(
     aboutMembers(member.name),
@@ -296,6 +298,7 @@ export const dataChangeFindings = (
       observed,
       host: hostOf(observed, member),
       tasks: new Set(['move-or-rewrite-data']),
+      copies,
     }),
   )
 

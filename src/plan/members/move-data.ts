@@ -18,6 +18,7 @@ import { dataChangeFindings } from '../checks/checks.js'
 import { flagValueFindings } from '../checks/environment.js'
 import { foreignDataFindings, memberIdentityFindings } from '../checks/identity.js'
 import { linksFixedByRestartOf } from '../checks/links.js'
+import { copiesOfMove } from '../checks/member-copies.js'
 import { pruneAdvice } from '../checks/surplus-members.js'
 import { unitChange } from '../differences/text-diff.js'
 import { unitForExistingMember } from '../differences/unit.js'
@@ -26,6 +27,7 @@ import { when, withSubject } from '../findings.js'
 import { clusterSummary, aboutMembers, type Finding, type Plan, type Remedy } from '../plan.js'
 import { NO_WORK, type MemberDataMove } from '../stages/planned-work.js'
 import { planStages } from '../stages/planners.js'
+import { largestDatabase } from '../state/database.js'
 import { hostOf } from '../state/hosts.js'
 import { findListedMember, oldPortAdvice, matchesNameOrAddress } from '../state/member-list.js'
 import { changesOnlyScheme, type MovedMember } from '../state/moved-members.js'
@@ -142,9 +144,10 @@ export const planDataMoves = (
   const runningVersion = lowestVersion(hosts.map((host) => currentVersionOf(host, observed.cluster)))
   const findings = [
     ...hosts.flatMap((host) => missingDataFindings(desired, host)),
-    ...dataMoves.flatMap(({ member, moves }) =>
-      moves.length > 0 ? dataChangeFindings(desired, observed, member) : [],
-    ),
+    ...dataMoves.flatMap(({ member, moves }) => {
+      const copies = copiesOfMove(desired.layout, hostOf(observed, member), largestDatabase(observed), moves)
+      return moves.length > 0 ? dataChangeFindings(desired, observed, member, copies) : []
+    }),
     ...dataMoves.flatMap((one) => moveTargetExistsFindings(one, hostOf(observed, one.member))),
     ...learnerDuringMoveFindings(cluster),
     ...listedElsewhereFindings(desired, observed),

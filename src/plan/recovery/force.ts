@@ -3,12 +3,18 @@
  * sorted with the most recent data first.
  */
 
-import { type Desired, stayingAndLeavingMembers, type ForceNewCluster } from '../../cluster/desired.js'
+import {
+  type Desired,
+  layoutOf,
+  stayingAndLeavingMembers,
+  type ForceNewCluster,
+} from '../../cluster/desired.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { unitSettings } from '../../etcd/settings/settings.js'
 import { blocked } from '../blocked.js'
 import { stoppedEtcdEvidence, type Evidence, classifyHost, FINDING_KINDS } from '../bootstrap/evidence.js'
 import { dataChangeFindings } from '../checks/checks.js'
+import { copiesOfForcedCluster } from '../checks/member-copies.js'
 import { when } from '../findings.js'
 import { clusterSummary, aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
@@ -194,9 +200,12 @@ export const planForceNewCluster = (
   if (forceNewCluster === undefined || survivors === undefined) return undefined
   const findings = [
     ...survivorFindings(requested, forceNewCluster, survivors, observed),
-    ...requested.members.flatMap((member) =>
-      member.name === forceNewCluster.member ? dataChangeFindings(requested, observed, member) : [],
-    ),
+    ...requested.members
+      .filter(({ name }) => name === forceNewCluster.member)
+      .flatMap((member) => {
+        const copies = copiesOfForcedCluster(layoutOf(requested, member), hostOf(observed, member))
+        return dataChangeFindings(requested, observed, member, copies)
+      }),
     ...otherMemberFindings(requested, observed, forceNewCluster, survivors),
   ]
   if (findings.length > 0) {

@@ -1,7 +1,7 @@
 /** The disk space that `restore` and `restore-keys` need on each host. */
 import type { ChosenSnapshot } from '../../cluster/data/snapshots.js'
 import { type Desired, desiredFor } from '../../cluster/desired.js'
-import type { Member } from '../../cluster/member.js'
+import { type Member, quorumOf } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { SCRATCH_PARENT, walDirFlag } from '../../cluster/paths.js'
@@ -35,6 +35,10 @@ const shortagesOn = (
     'free up space there',
   )
 
+const isStoppedCluster = ({ hosts }: Observed): boolean =>
+  hosts.some(({ hasMemberData }) => hasMemberData) &&
+  hosts.filter(({ service }) => service.activeState === 'active').length < quorumOf(hosts.length)
+
 /**
  * Reports each file system that a restore would leave without the member's reserve. The first host tests the
  * snapshot before it builds its data, and takes a backup once the copy of the snapshot is deleted.
@@ -58,20 +62,16 @@ export const restoreSpaceFindings = (
     { ...(walDir ?? dataDir), bytes: spaceForScratch(0), why },
   ]
   const { file, etcd } = temporaryCopies(host, size)
-  // The old cluster may already be stopped, so only a disk that would really fill blocks its continuation.
   const isResumed = uncommittedRestore(situation) !== undefined
-  const check = (...steps: Copies['steps']): readonly HostFinding[] =>
-    shortagesOn(
-      situation,
-      member,
-      { steps, dbSize: size, mayUseReserve: isResumed },
-      when(installsRelease, 'install'),
-    )
-  const findings = check([file, ...newData], isFirst ? [file, etcd] : [])
+  const check = (steps: Copies['steps'], mayUseReserve = false): readonly HostFinding[] =>
+    shortagesOn(situation, member, { steps, dbSize: size, mayUseReserve }, when(installsRelease, 'install'))
+  // While the old cluster is down, only a disk that would really fill blocks the restore.
+  const isDown = isResumed || isStoppedCluster(situation.observed)
+  const findings = check([[file, ...newData], isFirst ? [file, etcd] : []], isDown)
   if (findings.length > 0 || !isFirst || isResumed || snapshot.when === 'never') return findings
   const bytes = spaceForSnapshot(size, snapshot.verify)
   const backup = { path: snapshot.dir, fact: host.snapshotDir, bytes, why: 'the restore ends with a backup' }
-  return check([...newData, backup]).map((finding) => ({
+  return check([[...newData, backup]]).map((finding) => ({
     ...finding,
     next: `set snapshot to never to skip that backup, or ${finding.next}`,
   }))

@@ -25,8 +25,10 @@ export const largestDatabase = ({ cluster }: ClusterFacts): number =>
  * Returns the milliseconds beyond `health-timeout` that a member may take to start. etcd reads its whole
  * database before it serves, which no fixed default can allow for. A limit that the user has set is exact.
  */
-export const extraTimeToStart = ({ isTimeoutOmitted }: HealthPolicy, observed: ClusterFacts): number =>
-  isTimeoutOmitted ? timeForDatabase(largestDatabase(observed)) : 0
+export const extraTimeToStart = ({ isTimeoutOmitted }: HealthPolicy, observed: Observed): number => {
+  const files = observed.hosts.map(({ databaseBytes = 0 }) => databaseBytes)
+  return isTimeoutOmitted ? timeForDatabase(largestDatabase(observed) || Math.max(0, ...files)) : 0
+}
 
 /** The space that defragmenting a database would free, and whether that is worthwhile. */
 export interface DefragGain {

@@ -25,7 +25,8 @@ report_file_content() {
 
 stats=$(
   stat -L --printf='stat\t%a\t%U\t%F\t%n\t%Z\t%s\t%Y\t%W\n' -- "$unit" "$ca_dir/ca.pem" "$ca_dir/etcd.pem" "$ca_dir/etcd-key.pem" "$bootstrap_marker" \
-    "$data_dir" "$wal_dir" "$bin_dir" "$ca_dir" "$unit_dir" "$temp_dir" "$state_dir" "$snapshot_dir" 2>/dev/null
+    "$data_dir" "$wal_dir" "$bin_dir" "$ca_dir" "$unit_dir" "$temp_dir" "$state_dir" "$snapshot_dir" \
+    "$data_dir/member/snap/db" 2>/dev/null
 )
 printf '%s\n' "$stats"
 report_file_content unit "$unit"

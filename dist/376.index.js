@@ -1,6 +1,6 @@
 "use strict";
-exports.id = 309;
-exports.ids = [309];
+exports.id = 376;
+exports.ids = [376];
 exports.modules = {
 
 /***/ 1907:
@@ -4322,11 +4322,12 @@ const CHECKS = [
 	environment/* settingsCheck */.O0,
 ];
 const checkHost = (planned) => CHECKS.filter(({ blocks }) => blocks.some((task) => planned.tasks.has(task))).flatMap(({ find }) => find(planned));
-const dataChangeFindings = (desired, observed, member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), checkHost({
+const dataChangeFindings = (desired, observed, member, copies) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), checkHost({
 	desired: (0,cluster_desired/* desiredFor */.ER)(desired, member),
 	observed,
 	host: (0,hosts/* hostOf */.w4)(observed, member),
 	tasks: new Set(['move-or-rewrite-data']),
+	copies,
 }));
 const restartFindings = (desired, observed) => [
 	...(0,authentication/* authenticationFindings */.NJ)(observed),
@@ -6199,7 +6200,7 @@ const searchCriteria = (desired, observed, explicit) => {
 
 /***/ }),
 
-/***/ 10006:
+/***/ 69151:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -6521,6 +6522,35 @@ var environment = __webpack_require__(42204);
 var identity = __webpack_require__(61591);
 // EXTERNAL MODULE: ./src/plan/checks/links.ts
 var links = __webpack_require__(19180);
+// EXTERNAL MODULE: ./src/cluster/sizes.ts
+var sizes = __webpack_require__(49024);
+;// CONCATENATED MODULE: ./src/plan/checks/member-copies.ts
+
+
+const databaseAndWal = (layout, host, dbSize, why) => {
+	const database = { path: layout.dataDir, fact: host.dataDir, bytes: dbSize, why };
+	const walDir = host.walDir ? { path: (0,paths/* walDirFlag */.iE)(layout), fact: host.walDir } : database;
+	return { database, wal: { ...walDir, bytes: sizes/* WAL_AT_START */.mJ, why } };
+};
+const copiesOfMove = (layout, host, dbSize, moves) => {
+	const { database, wal } = databaseAndWal(layout, host, dbSize, "it gets a copy of the member's data");
+	const copies = moves.flatMap(([from, to]) => {
+		const isDatabase = to === `${layout.dataDir}/member`;
+		const point = (isDatabase ? database : wal).fact?.mount?.point ?? '/';
+		if (point === '/' || from.startsWith(`${point}/`))
+			return [];
+		return isDatabase ? [database, { ...database, bytes: wal.bytes }] : [wal];
+	});
+	return { steps: [copies], dbSize };
+};
+const COPY_ON_WRITE = /^(?:xfs|btrfs|zfs|bcachefs)$/;
+const copiesOfForcedCluster = (layout, host) => {
+	const dbSize = host.databaseBytes ?? 0;
+	const { database, wal } = databaseAndWal(layout, host, dbSize, "a copy of the member's data is kept");
+	const copies = [database, wal].filter(({ fact }) => !COPY_ON_WRITE.test(fact?.mount?.type ?? ''));
+	return { steps: [copies], dbSize, mayUseReserve: true };
+};
+
 // EXTERNAL MODULE: ./src/plan/checks/surplus-members.ts
 var surplus_members = __webpack_require__(76481);
 // EXTERNAL MODULE: ./src/plan/differences/text-diff.ts
@@ -6535,6 +6565,8 @@ var plan_findings = __webpack_require__(77913);
 var planned_work = __webpack_require__(32459);
 // EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
 var planners = __webpack_require__(27191);
+// EXTERNAL MODULE: ./src/plan/state/database.ts
+var database = __webpack_require__(20460);
 // EXTERNAL MODULE: ./src/plan/state/hosts.ts
 var state_hosts = __webpack_require__(7234);
 // EXTERNAL MODULE: ./src/plan/state/moved-members.ts
@@ -6546,6 +6578,8 @@ var plan_members = __webpack_require__(12762);
 // EXTERNAL MODULE: ./src/plan/members/membership-change.ts
 var membership_change = __webpack_require__(93956);
 ;// CONCATENATED MODULE: ./src/plan/members/move-data.ts
+
+
 
 
 
@@ -6643,7 +6677,10 @@ const planDataMoves = (desired, observed, dataMoves) => {
 	const runningVersion = (0,cluster_version/* lowestVersion */.fN)(hosts.map((host) => (0,state_versions/* currentVersionOf */.dd)(host, observed.cluster)));
 	const findings = [
 		...hosts.flatMap((host) => missingDataFindings(desired, host)),
-		...dataMoves.flatMap(({ member, moves }) => moves.length > 0 ? (0,checks/* dataChangeFindings */.l$)(desired, observed, member) : []),
+		...dataMoves.flatMap(({ member, moves }) => {
+			const copies = copiesOfMove(desired.layout, (0,state_hosts/* hostOf */.w4)(observed, member), (0,database/* largestDatabase */.YW)(observed), moves);
+			return moves.length > 0 ? (0,checks/* dataChangeFindings */.l$)(desired, observed, member, copies) : [];
+		}),
 		...dataMoves.flatMap((one) => moveTargetExistsFindings(one, (0,state_hosts/* hostOf */.w4)(observed, one.member))),
 		...learnerDuringMoveFindings(cluster),
 		...listedElsewhereFindings(desired, observed),
@@ -7547,8 +7584,6 @@ const withLoginChecked = (step, observed) => {
 var backup = __webpack_require__(87924);
 // EXTERNAL MODULE: ./src/cluster/observed.ts
 var cluster_observed = __webpack_require__(96556);
-// EXTERNAL MODULE: ./src/cluster/sizes.ts
-var sizes = __webpack_require__(49024);
 // EXTERNAL MODULE: ./src/cluster/status/raft-members.ts
 var raft_members = __webpack_require__(94772);
 // EXTERNAL MODULE: ./src/message.ts
@@ -7556,7 +7591,7 @@ var message = __webpack_require__(9568);
 // EXTERNAL MODULE: ./src/plan/checks/alarms.ts
 var alarms = __webpack_require__(86439);
 // EXTERNAL MODULE: ./src/plan/checks/database.ts
-var database = __webpack_require__(5792);
+var checks_database = __webpack_require__(5792);
 // EXTERNAL MODULE: ./src/plan/checks/old-data-advice.ts
 var old_data_advice = __webpack_require__(14790);
 // EXTERNAL MODULE: ./src/plan/stage.ts
@@ -7565,8 +7600,6 @@ var stage = __webpack_require__(74445);
 var defrag = __webpack_require__(53728);
 // EXTERNAL MODULE: ./src/plan/stages/finish-turns.ts
 var finish_turns = __webpack_require__(96265);
-// EXTERNAL MODULE: ./src/plan/state/database.ts
-var state_database = __webpack_require__(20460);
 // EXTERNAL MODULE: ./src/plan/warnings/risks.ts
 var risks = __webpack_require__(49689);
 ;// CONCATENATED MODULE: ./src/plan/data/defrag.ts
@@ -7660,7 +7693,7 @@ const defragFindings = (desired, observed, toDefragment) => {
 };
 const fullDatabaseFindings = ({ defrag }, observed) => {
 	const { cluster } = observed;
-	if (defrag.recoverSpace || !(0,state_database/* hasNoSpaceAlarm */.PG)(observed))
+	if (defrag.recoverSpace || !(0,database/* hasNoSpaceAlarm */.PG)(observed))
 		return [];
 	const raised = (cluster?.alarms ?? []).filter(({ alarm }) => alarm === 'NOSPACE');
 	return raised.map(({ memberId }) => {
@@ -7693,7 +7726,7 @@ const silentFindings = ({ members }, { cluster, silentMembers = [], hosts }, don
 		problem: state === 'active'
 			? `does not answer${why === undefined ? '' : ` (${why})`}`
 			: `its service is ${state}`,
-		next: `check its journal and bring it back first: no member is ${done} while another one is down${(0,state_database/* hasNoSpaceAlarm */.PG)({ cluster }) ? MANUAL_DEFRAG_ADVICE : ''}`,
+		next: `check its journal and bring it back first: no member is ${done} while another one is down${(0,database/* hasNoSpaceAlarm */.PG)({ cluster }) ? MANUAL_DEFRAG_ADVICE : ''}`,
 		down: true,
 	};
 });
@@ -7705,14 +7738,14 @@ const defragHostFindings = (desired, observed, { name }, toDefragment) => {
 		return [];
 	// etcd may exit if it cannot create the new database file.
 	if (host.process && host.deletedOpenFile?.isRewritable === false)
-		return (0,plan_findings/* withSubject */.t)(about, (0,database/* deletedDataFindings */.EZ)(desired, observed, host));
+		return (0,plan_findings/* withSubject */.t)(about, (0,checks_database/* deletedDataFindings */.EZ)(desired, observed, host));
 	if (!host.hasMemberData) {
 		const next = 'set data-dir to its data directory: the new database is written beside the old one, and needs space there';
 		return [{ kind: 'data-missing', about, problem: `its data is not in ${layout.dataDir}`, next }];
 	}
 	// The size after a compaction is unknown, so a recovery is refused only if even an empty database cannot
 	// fit.
-	const compacts = (0,state_database/* recoversFromNoSpace */.zy)(desired, observed);
+	const compacts = (0,database/* recoversFromNoSpace */.zy)(desired, observed);
 	const [free, minBytes] = [host.dataDir.availableBytes, (0,sizes/* spaceForDefragment */.Zn)(0)];
 	const maxBytes = spaceNeededBy(observed, name);
 	if (free >= (compacts ? minBytes : maxBytes))
@@ -7759,8 +7792,8 @@ const planDefrag = (desired, observed) => {
 	const clusterName = (0,cluster_observed/* clusterNamed */.Q)(cluster?.clusterId ?? '');
 	const notes = (cluster?.statuses ?? [])
 		.filter(({ member }) => !toDefragment.includes(member))
-		.map((status) => `${status.member} is skipped: ${(0,state_database/* estimateDefragGain */.R9)(desired.defrag.threshold, status).clause}`);
-	const warnings = (0,state_database/* recoversFromNoSpace */.zy)(desired, observed)
+		.map((status) => `${status.member} is skipped: ${(0,database/* estimateDefragGain */.R9)(desired.defrag.threshold, status).clause}`);
+	const warnings = (0,database/* recoversFromNoSpace */.zy)(desired, observed)
 		? tightDiskWarnings(desired, observed)
 		: stillFullWarnings(desired, observed, toDefragment);
 	const limit = `defrag-threshold: ${(0,defrag/* describeThreshold */.d9)(desired.defrag.threshold)}`;
@@ -7769,7 +7802,7 @@ const planDefrag = (desired, observed) => {
 		stages,
 		summary: toDefragment.length === 0
 			? `${stages.length === 0 ? 'nothing to change' : (0,finish_turns/* summariseEarlierTurns */.v)(stages)}: no database of ${clusterName} has enough unused space to defragment (${limit})`
-			: `${(0,state_database/* recoversFromNoSpace */.zy)(desired, observed) ? 'recover the full database: compact, disarm the alarm NOSPACE, and ' : ''}defragment ${toDefragment.length} of ${(0,src_text/* count */.U9)(desired.members.length, 'member')} of ${clusterName}, one at a time`,
+			: `${(0,database/* recoversFromNoSpace */.zy)(desired, observed) ? 'recover the full database: compact, disarm the alarm NOSPACE, and ' : ''}defragment ${toDefragment.length} of ${(0,src_text/* count */.U9)(desired.members.length, 'member')} of ${clusterName}, one at a time`,
 		units: hosts.map(({ member, service }) => ({ member, text: service.unit?.text ?? '' })),
 		clusterId: cluster?.clusterId,
 		quorum: toDefragment.length > 0 ? defragQuorumPlan(desired.members.length) : undefined,
@@ -8316,6 +8349,7 @@ var lost_quorum = __webpack_require__(39679);
 
 
 
+
 const refusalOfUnknownSurvivor = ({ forceNewCluster, members }) => {
 	const names = members.map(({ name }) => name);
 	if (forceNewCluster === undefined || names.includes(forceNewCluster.member))
@@ -8457,7 +8491,12 @@ const planForceNewCluster = (requested, observed) => {
 		return undefined;
 	const findings = [
 		...survivorFindings(requested, forceNewCluster, survivors, observed),
-		...requested.members.flatMap((member) => member.name === forceNewCluster.member ? (0,checks/* dataChangeFindings */.l$)(requested, observed, member) : []),
+		...requested.members
+			.filter(({ name }) => name === forceNewCluster.member)
+			.flatMap((member) => {
+			const copies = copiesOfForcedCluster((0,cluster_desired/* layoutOf */.aH)(requested, member), (0,state_hosts/* hostOf */.w4)(observed, member));
+			return (0,checks/* dataChangeFindings */.l$)(requested, observed, member, copies);
+		}),
 		...otherMemberFindings(requested, observed, forceNewCluster, survivors),
 	];
 	if (findings.length > 0) {
@@ -8557,7 +8596,7 @@ const reportLostMembers = (desired, observed, evidence) => {
 		if (member === undefined)
 			return [];
 		const host = (0,state_hosts/* hostOf */.w4)(observed, member);
-		const [deletedDb] = hadData ? [] : (0,database/* deletedDataFindings */.EZ)(desired, observed, host);
+		const [deletedDb] = hadData ? [] : (0,checks_database/* deletedDataFindings */.EZ)(desired, observed, host);
 		const unusable = whyDataIsUnusable(host, cluster?.clusterId ?? survivors?.clusterId, survivors) ??
 			(deletedDb && { kind: deletedDb.kind, clause: 'runs without its database file', next: deletedDb.next });
 		const isRunning = host.process !== undefined;
@@ -9021,7 +9060,7 @@ const withStuckMembers = (plan, desired, observed, now) => {
 	const frozen = desired.operation === 'deploy' ? (0,checks_frozen/* frozenHosts */.c6)(observed).filter(isUnhandled) : [];
 	const deleted = observed.hosts
 		.filter(isUnhandled)
-		.flatMap((host) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(host.member), (0,database/* deletedDataFindings */.EZ)(desired, observed, host)));
+		.flatMap((host) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(host.member), (0,checks_database/* deletedDataFindings */.EZ)(desired, observed, host)));
 	const findings = [...frozen.map((host) => frozenMemberFinding(desired, observed, host)), ...deleted];
 	if (findings.length === 0)
 		return plan;
@@ -16280,4 +16319,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '739f5af3c551ef82b42307a5622de42ac006cf784f37117214a937d89e3b1b74') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'cd916ea037b93ccad3802f0312455244e1249c4ecc39bf45d0bd6480d7a7ba38') throw new Error('etcd-deploy was updated during this run; run it again');
