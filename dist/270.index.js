@@ -2739,7 +2739,7 @@ const runForFleet = async (job, commandLine) => {
 	if (system !== 'github')
 		for (const warning of job.source.warnings)
 			ci.warning(warning);
-	const { runFleet } = await __webpack_require__.e(/* import() | fleet */ 933).then(__webpack_require__.bind(__webpack_require__, 13337));
+	const { runFleet } = await __webpack_require__.e(/* import() | fleet */ 933).then(__webpack_require__.bind(__webpack_require__, 98505));
 	const end = await runFleet({
 		...job,
 		commandLine,
@@ -16754,9 +16754,12 @@ const selectCluster = ({ path, clusters }, name) => {
 	return { problem: { input: name === '' ? 'cluster' : 'the cluster name', value: '', rule, example: '' } };
 };
 const referencedFiles = (text) => {
+	const isFile = (line) => /^@(?!cert-authority\s|revoked\s)/.test(line);
+	// Every cluster may inherit a long value, which is not split if its first line decides.
+	if (!isFile(text.trim()))
+		return [];
 	const lines = text.trim().split('\n');
-	const areFiles = lines.every((line) => /^@(?!cert-authority\s|revoked\s)/.test(line));
-	return areFiles ? lines.map((line) => line.slice(1)) : [];
+	return lines.every(isFile) ? lines.map((line) => line.slice(1)) : [];
 };
 const leavesCheckout = (path) => {
 	const parts = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.relative)((0,node_fs__WEBPACK_IMPORTED_MODULE_0__.realpathSync)('.'), (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(path) ? (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.realpathSync)(path) : (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)(path)).split(node_path__WEBPACK_IMPORTED_MODULE_1__.sep);
@@ -17578,8 +17581,6 @@ const addressWarnings = (host, advertised, address, listen) => {
 
 // EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/etcd/settings/yaml.ts
-var yaml = __webpack_require__(90851);
 // EXTERNAL MODULE: ./src/inputs/yaml-tree.ts
 var yaml_tree = __webpack_require__(25187);
 // EXTERNAL MODULE: ./src/inputs/inventory/model.ts
@@ -17642,13 +17643,9 @@ const addHostEntry = (inventory, group, { pattern, line, variables }) => {
 
 
 
-
 const EXPORT_ADVICE = `use the output of: ${(0,advised_command/* shell */.vf) `ansible-inventory -i FILE --list --yaml`}`;
 const parseYamlInventory = (text) => {
 	const inventory = (0,model/* emptyInventory */.UO)();
-	const line = findRunawayNesting(text);
-	if (line)
-		return { ...inventory, errors: [{ line, rule: `is nested more than ${MAX_NESTING} deep` }] };
 	const { tree, errors } = (0,yaml_tree/* readYamlTree */._)(text, { isLenient: true });
 	if (tree === undefined || errors.length > 0)
 		return { ...inventory, errors: explainTemplates(text, errors).toSorted((a, b) => a.line - b.line) };
@@ -17662,26 +17659,6 @@ const parseYamlInventory = (text) => {
 const explainTemplates = (text, errors) => {
 	const hasTemplate = text.split('\n').map((line) => /^ *(?:- |[\w.-]+ *: +)\{\{/.test(line));
 	return errors.map(({ line, rule }) => ({ line, rule: hasTemplate[line - 1] ? model/* UNQUOTED_TEMPLATE */.Z0 : rule }));
-};
-const MAX_NESTING = 100;
-const findRunawayNesting = (text) => {
-	const { CST, Lexer } = (0,yaml/* yaml */.o)();
-	let [line, brackets, dashes] = [1, 0, 0];
-	for (const token of new Lexer().lex(text)) {
-		if (token === '[' || token === '{')
-			brackets++;
-		else if (token === ']' || token === '}')
-			brackets = Math.max(0, brackets - 1);
-		else if (token === CST.FLOW_END)
-			brackets = 0;
-		else if (brackets === 0 && (token === '-' || token === '?'))
-			dashes++;
-		else if (token.includes('\n'))
-			[line, dashes] = [line + token.split('\n').length - 1, 0];
-		if (brackets + dashes > MAX_NESTING)
-			return line;
-	}
-	return undefined;
 };
 const mappingEntries = (inventory, { line, value }) => {
 	if (value.kind === 'mapping')
@@ -21509,6 +21486,7 @@ const userKnownHosts = (env, readFile) => {
 /* harmony export */   FA: function() { return /* binding */ checkKnownHosts; },
 /* harmony export */   Sn: function() { return /* binding */ checkSshCertificate; },
 /* harmony export */   d4: function() { return /* binding */ readSsh; },
+/* harmony export */   fq: function() { return /* binding */ rejectUnknownHosts; },
 /* harmony export */   gR: function() { return /* binding */ readProxyCommand; },
 /* harmony export */   ns: function() { return /* binding */ cleanSshCertificate; },
 /* harmony export */   yw: function() { return /* binding */ cleanKnownHosts; }
@@ -21643,12 +21621,16 @@ const checkKnownHosts = (form, text, { targets, strict }) => {
 	if (problems.length > 0)
 		return;
 	const unknown = targets.filter(({ host, port }) => (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_2__/* .knownKeyTypes */ .C2)(entries, host, port).length === 0);
+	rejectUnknownHosts(form, unknown, authorities);
+};
+const rejectUnknownHosts = (form, unknown, authorities) => {
 	for (const { host, port } of distinctHosts(unknown)) {
 		const authority = (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_2__/* .certAuthorityLineNumber */ .bY)(authorities, host, port);
 		const scan = port === 22 ? (0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `ssh-keyscan ${host}` : (0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `ssh-keyscan -p ${port} ${host}`;
-		reject('', `has no line for ${(0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_2__/* .knownHostsName */ .on)(host, port)}${authority === undefined ? '' : ` but the certificate authority in line ${authority} (certificates of hosts are not supported)`}` +
+		const rule = `has no line for ${(0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_2__/* .knownHostsName */ .on)(host, port)}${authority === undefined ? '' : ` but the certificate authority in line ${authority} (certificates of hosts are not supported)`}` +
 			`, so that host would be refused: add what "${scan}" prints, ` +
-			'after comparing the fingerprint on the host');
+			'after comparing the fingerprint on the host';
+		form.reject('ssh-known-hosts', { value: '', rule, example: KNOWN_HOSTS_EXAMPLE });
 	}
 };
 const FINGERPRINT = /SHA256:[A-Za-z0-9+/]{43}|(?:[0-9a-f]{2}:){15}[0-9a-f]{2}/;
@@ -21872,6 +21854,7 @@ const structureError = (text, { code, message, pos }, yamlErrors, lineAt) => {
 const MAX_EXPANDED = 16 * 1024 * 1024;
 const COST_OF_VALUE = 16;
 const MAX_LENIENT_DEPTH = 100;
+const MAX_TOKENS = 600_000;
 const readYamlTree = (text, { isLenient = false } = {}) => {
 	const { LineCounter, parseDocument } = (0,_etcd_settings_yaml_js__WEBPACK_IMPORTED_MODULE_0__/* .yaml */ .o)();
 	const lineCounter = new LineCounter();
@@ -21880,15 +21863,44 @@ const readYamlTree = (text, { isLenient = false } = {}) => {
 	const conflicts = (0,_yaml_errors_js__WEBPACK_IMPORTED_MODULE_1__/* .mergeConflictsIn */ .NG)(plain);
 	if (conflicts.length > 0)
 		return { tree: undefined, errors: conflicts };
+	const maxDepth = isLenient ? MAX_LENIENT_DEPTH : _yaml_errors_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_DEPTH */ .lr;
+	const excess = findExcess(plain, maxDepth);
+	if (excess)
+		return { tree: undefined, errors: [excess] };
 	const document = parseDocument(plain, options);
 	const lineAt = (offset) => Math.max(1, lineCounter.linePos(offset).line);
 	const tags = document.warnings.filter(({ code }) => code === 'TAG_RESOLVE_FAILED' && !isLenient);
 	const yamlErrors = [...document.errors, ...tags];
 	if (yamlErrors.length > 0)
 		return { tree: undefined, errors: (0,_yaml_errors_js__WEBPACK_IMPORTED_MODULE_1__/* .explainYamlErrors */ .Ul)(plain, yamlErrors, lineAt) };
-	const walk = { lineAt, isLenient, anchors: new Map(), errors: [], size: 0 };
+	const walk = { lineAt, isLenient, maxDepth, anchors: new Map(), errors: [], size: 0 };
 	const tree = treeOfNode(document.contents, 1, 0, walk);
-	return { tree: walk.size > MAX_EXPANDED ? undefined : tree, errors: walk.errors };
+	if (walk.size <= MAX_EXPANDED)
+		return { tree, errors: walk.errors };
+	// The value that reaches the limit need not be an alias.
+	const tooLarge = { line: 1, rule: 'begins a file that expands to more than 16 MiB, the limit' };
+	return { tree: undefined, errors: walk.errors.length > 0 ? walk.errors : [tooLarge] };
+};
+const findExcess = (text, maxDepth) => {
+	const { CST, Lexer } = (0,_etcd_settings_yaml_js__WEBPACK_IMPORTED_MODULE_0__/* .yaml */ .o)();
+	let [line, tokens, brackets, dashes] = [1, 0, 0, 0];
+	for (const token of new Lexer().lex(text)) {
+		if (token === '[' || token === '{')
+			brackets++;
+		else if (token === ']' || token === '}')
+			brackets = Math.max(0, brackets - 1);
+		else if (token === CST.FLOW_END)
+			brackets = 0;
+		else if (brackets === 0 && (token === '-' || token === '?'))
+			dashes++;
+		else if (token.includes('\n'))
+			[line, dashes] = [line + token.split('\n').length - 1, 0];
+		if (brackets + dashes > MAX_LENIENT_DEPTH)
+			return { line, rule: `is nested more than ${maxDepth} deep` };
+		if (token !== CST.SCALAR && token.trim() !== '' && ++tokens > MAX_TOKENS)
+			return { line, rule: `exceeds the limit of ${MAX_TOKENS} keys, values and separators in a file` };
+	}
+	return undefined;
 };
 const treeOfNode = (node, lineAbove, depth, walk) => {
 	const { isAlias, isMap, isSeq } = (0,_etcd_settings_yaml_js__WEBPACK_IMPORTED_MODULE_0__/* .yaml */ .o)();
@@ -21900,9 +21912,8 @@ const treeOfNode = (node, lineAbove, depth, walk) => {
 	const sizeBefore = walk.size;
 	walk.size += COST_OF_VALUE;
 	let tree = { kind: 'nothing', line };
-	const maxDepth = walk.isLenient ? MAX_LENIENT_DEPTH : _yaml_errors_js__WEBPACK_IMPORTED_MODULE_1__/* .MAX_DEPTH */ .lr;
-	if (depth > maxDepth) {
-		walk.errors.push({ line, rule: `is nested more than ${maxDepth} deep` });
+	if (depth > walk.maxDepth) {
+		walk.errors.push({ line, rule: `is nested more than ${walk.maxDepth} deep` });
 	}
 	else if (isMap(node)) {
 		tree = { kind: 'mapping', line, entries: entriesOfMap(node, line, depth, walk) };
@@ -41786,7 +41797,9 @@ const parseKnownHostsLine = (line) => {
 	const matches = names.startsWith('|') ? hashedNameMatcher(names) : patternMatcher(names);
 	if (!matches)
 		return 'the hashed host name is damaged';
-	return { host: { revoked: marker === '@revoked', matches, type, blob }, marker };
+	const plainNames = /^\||[*?!]/.test(names) ? undefined : names.toLowerCase().split(',');
+	const revoked = marker === '@revoked';
+	return { host: { revoked, matches, ...(plainNames && { plainNames }), type, blob }, marker };
 };
 const hashedNameMatcher = (field) => {
 	const [, version, salt = '', hash = ''] = field.split('|');
@@ -44520,4 +44533,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'cd916ea037b93ccad3802f0312455244e1249c4ecc39bf45d0bd6480d7a7ba38') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8bd053b84435dcc357143d0fb365b6fc7bdc9a9ad868ddb403456c8a253c34c6') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -278,4 +278,4 @@ class XzReadableStream extends ReadableStream {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'cd916ea037b93ccad3802f0312455244e1249c4ecc39bf45d0bd6480d7a7ba38') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8bd053b84435dcc357143d0fb365b6fc7bdc9a9ad868ddb403456c8a253c34c6') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -17,7 +17,7 @@ const memoize = (compute) => {
 
 /***/ }),
 
-/***/ 13337:
+/***/ 98505:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -66,6 +66,60 @@ var parse_host = __webpack_require__(49329);
 var ssh = __webpack_require__(18043);
 // EXTERNAL MODULE: ./src/ssh/known-hosts.ts
 var known_hosts = __webpack_require__(62979);
+;// CONCATENATED MODULE: ./src/fleet/host-keys.ts
+
+
+
+
+const NOT_CHECKED = 'some hosts were not looked up in ssh-known-hosts, because it has too many hashed lines or patterns to search; ' +
+	'each run still checks its own hosts. To check them here, use plain names, or a file for each cluster';
+const hostKeyChecker = (given) => {
+	const text = (0,ssh/* cleanKnownHosts */.yw)(given);
+	const textForm = (0,inputs_form/* createForm */.DG)((name) => (name === 'ssh-known-hosts' ? given : ''));
+	(0,inputs_form/* rejectMisplacedSecrets */.l4)(textForm);
+	(0,ssh/* checkKnownHosts */.FA)(textForm, text, { targets: [], strict: false });
+	if (textForm.problems.length > 0)
+		return (form) => textForm.problems.forEach((problem) => form.reject('ssh-known-hosts', problem));
+	const { entries, authorities } = (0,known_hosts/* parseKnownHosts */.uJ)(text);
+	const hasKey = nameFinder(entries.filter(({ revoked }) => !revoked));
+	const hasRevokedKey = nameFinder(entries.filter(({ revoked }) => revoked));
+	// As in `knownKeyTypes`, a line without a port applies only if no line has the port.
+	const isKnown = ({ host, port }) => {
+		const name = (0,known_hosts/* knownHostsName */.on)(host, port);
+		return hasKey(port === 22 || hasRevokedKey(name) ? name : `${name} ${(0,known_hosts/* knownHostsName */.on)(host, 22)}`);
+	};
+	return (form, logins) => {
+		const unknown = logins.filter((login) => isKnown(login) === false);
+		(0,ssh/* rejectUnknownHosts */.fq)(form, unknown, authorities);
+		if (logins.some((login) => isKnown(login) === undefined))
+			form.warn(NOT_CHECKED);
+	};
+};
+const BUDGET = { initial: 200_000, perSearch: 100 };
+const nameFinder = (entries) => {
+	const plain = new Set(entries.flatMap(({ plainNames = [] }) => plainNames));
+	const others = entries.filter(({ plainNames }) => plainNames === undefined);
+	let [budget, previous] = [BUDGET.initial, 0];
+	return (0,memoize/* memoize */.B)((joined) => {
+		const names = joined.split(' ');
+		if (names.some((name) => plain.has(name)))
+			return true;
+		budget += BUDGET.perSearch;
+		for (let step = 0; step < others.length; step++) {
+			if (budget === 0)
+				return undefined;
+			budget--;
+			const offset = step % 2 === 0 ? -step / 2 : (step + 1) / 2;
+			const at = (previous + offset + others.length) % others.length;
+			if (!names.some(others[at].matches))
+				continue;
+			previous = at;
+			return true;
+		}
+		return false;
+	});
+};
+
 // EXTERNAL MODULE: ./src/cluster/sizes.ts
 var sizes = __webpack_require__(49024);
 // EXTERNAL MODULE: ./src/health/status.ts
@@ -285,6 +339,7 @@ const overviewPage = (overview) => {
 
 
 
+
 const MAX_MATRIX = 256;
 const groupByWave = (clusters) => {
 	const waves = new Map();
@@ -295,7 +350,8 @@ const groupByWave = (clusters) => {
 };
 const matrixLists = (clusters) => groupByWave(clusters).flatMap((wave) => Array.from({ length: Math.ceil(wave.length / MAX_MATRIX) }, (_, part) => wave.slice(part * MAX_MATRIX, (part + 1) * MAX_MATRIX).map(({ name }) => name)));
 const checkClusters = (file, { env, readFile, now, warn }) => {
-	const checkerFor = (0,memoize/* memoize */.B)(hostKeyChecker);
+	// The key is the value as written, such as `@known_hosts`, because comparing whole files is slow too.
+	const checkers = new Map();
 	const options = {
 		// The inputs of this run must not hide an error in the file.
 		env: Object.fromEntries(Object.entries(env).filter(([name]) => NEEDED_VARIABLE.test(name))),
@@ -316,12 +372,17 @@ const checkClusters = (file, { env, readFile, now, warn }) => {
 		const knownHosts = source.read('ssh-known-hosts');
 		const form = (0,inputs_form/* createForm */.DG)(read, table/* GENERIC_WORDING */.h8);
 		(0,inputs_read/* readDesired */.B2)(form, env, now);
-		for (const warning of [...source.warnings, ...form.warnings])
+		const keyForm = (0,inputs_form/* createForm */.DG)(() => '');
+		const written = cluster.values.get('ssh-known-hosts')?.text;
+		if (knownHosts !== '' && !checkers.has(written))
+			checkers.set(written, hostKeyChecker(knownHosts));
+		checkers.get(written)?.(keyForm, usage.verified);
+		for (const warning of [...source.warnings, ...form.warnings, ...keyForm.warnings])
 			if (clustersByWarning.get(warning)?.push(cluster.name) === undefined)
 				clustersByWarning.set(warning, [cluster.name]);
 		const inputProblems = [
 			...form.problems.filter(({ input }) => !isOmittedCredential(input, read)),
-			...(knownHosts === '' ? [] : checkerFor(knownHosts)(usage.verified)),
+			...keyForm.problems,
 			...claimResources(cluster, usage.resources, owners),
 		].map(({ input, ...problem }) => {
 			const line = cluster.values.get(input)?.line ?? cluster.line;
@@ -387,28 +448,6 @@ const claimResources = (cluster, resources, owners) => {
 			'their own client-port, peer-port, service-name and data-dir',
 		example: '',
 	}));
-};
-const hostKeyChecker = (given) => {
-	const text = (0,ssh/* cleanKnownHosts */.yw)(given);
-	const problemsOf = (check) => {
-		const form = (0,inputs_form/* createForm */.DG)(() => '');
-		check(form);
-		return form.problems;
-	};
-	const textForm = (0,inputs_form/* createForm */.DG)((name) => (name === 'ssh-known-hosts' ? given : ''));
-	(0,inputs_form/* rejectMisplacedSecrets */.l4)(textForm);
-	(0,ssh/* checkKnownHosts */.FA)(textForm, text, { targets: [], strict: false });
-	if (textForm.problems.length > 0)
-		return () => textForm.problems;
-	const { entries } = (0,known_hosts/* parseKnownHosts */.uJ)(text);
-	const plainNames = new Set(text.split(/[\r\n]+/).flatMap((line) => line.trim().toLowerCase().split(/\s/, 1)[0].split(',')));
-	const isKnown = ({ host, port }) => plainNames.has((0,known_hosts/* knownHostsName */.on)(host, port)) || (0,known_hosts/* knownKeyTypes */.C2)(entries, host, port).length > 0;
-	return (logins) => {
-		const targets = logins.filter((login) => !isKnown(login));
-		return targets.length === 0
-			? []
-			: problemsOf((form) => (0,ssh/* checkKnownHosts */.FA)(form, text, { targets, strict: true }));
-	};
 };
 
 // EXTERNAL MODULE: ./src/inputs/chosen-cluster.ts
@@ -1001,4 +1040,4 @@ const failureResult = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'cd916ea037b93ccad3802f0312455244e1249c4ecc39bf45d0bd6480d7a7ba38') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8bd053b84435dcc357143d0fb365b6fc7bdc9a9ad868ddb403456c8a253c34c6') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -3,12 +3,12 @@ import type { SshTarget } from '../cluster/member.js'
 import { memoize } from '../cluster/memoize.js'
 import type { ClustersFile, ClusterEntry } from '../inputs/clusters-file.js'
 import { readPorts } from '../inputs/etcd.js'
-import { type Form, createForm, rejectMisplacedSecrets } from '../inputs/form.js'
+import { createForm } from '../inputs/form.js'
 import { readMembers, resolveTarget } from '../inputs/members.js'
 import { parseSshTarget } from '../inputs/parse-host.js'
 import { readDesired } from '../inputs/read.js'
 import { collectInputTexts, type ReadInput } from '../inputs/source.js'
-import { checkKnownHosts, cleanKnownHosts, readSshDefaults } from '../inputs/ssh.js'
+import { readSshDefaults } from '../inputs/ssh.js'
 import {
   GENERIC_WORDING,
   type InputName,
@@ -16,7 +16,8 @@ import {
   renderProblem,
   CREDENTIAL_INPUTS,
 } from '../inputs/table.js'
-import { knownHostsName, knownKeyTypes, parseKnownHosts } from '../ssh/known-hosts.js'
+import { knownHostsName } from '../ssh/known-hosts.js'
+import { type HostKeyChecker, hostKeyChecker } from './host-keys.js'
 import { formatClusterNames } from './overview.js'
 
 /** GitHub's limit for the jobs of a matrix. */
@@ -60,7 +61,8 @@ export const checkClusters = (
   file: ClustersFile,
   { env, readFile, now, warn }: CheckOptions,
 ): InputProblem[] => {
-  const checkerFor = memoize(hostKeyChecker)
+  // The key is the value as written, such as `@known_hosts`, because comparing whole files is slow too.
+  const checkers = new Map<string | undefined, HostKeyChecker>()
   const options = {
     // The inputs of this run must not hide an error in the file.
     env: Object.fromEntries(Object.entries(env).filter(([name]) => NEEDED_VARIABLE.test(name))),
@@ -81,12 +83,16 @@ export const checkClusters = (
     const knownHosts = source.read('ssh-known-hosts')
     const form = createForm(read, GENERIC_WORDING)
     readDesired(form, env, now)
-    for (const warning of [...source.warnings, ...form.warnings])
+    const keyForm = createForm(() => '')
+    const written = cluster.values.get('ssh-known-hosts')?.text
+    if (knownHosts !== '' && !checkers.has(written)) checkers.set(written, hostKeyChecker(knownHosts))
+    checkers.get(written)?.(keyForm, usage.verified)
+    for (const warning of [...source.warnings, ...form.warnings, ...keyForm.warnings])
       if (clustersByWarning.get(warning)?.push(cluster.name) === undefined)
         clustersByWarning.set(warning, [cluster.name])
     const inputProblems = [
       ...form.problems.filter(({ input }) => !isOmittedCredential(input as InputName, read)),
-      ...(knownHosts === '' ? [] : checkerFor(knownHosts)(usage.verified)),
+      ...keyForm.problems,
       ...claimResources(cluster, usage.resources, owners),
     ].map(({ input, ...problem }) => {
       const line = cluster.values.get(input as InputName)?.line ?? cluster.line
@@ -177,30 +183,4 @@ const claimResources = (
       'their own client-port, peer-port, service-name and data-dir',
     example: '',
   }))
-}
-
-/** Parses known_hosts once. Returns a function that reports its problems for a list of logins. */
-const hostKeyChecker = (given: string): ((logins: readonly SshTarget[]) => readonly InputProblem[]) => {
-  const text = cleanKnownHosts(given)
-  const problemsOf = (check: (form: Form) => void): readonly InputProblem[] => {
-    const form = createForm(() => '')
-    check(form)
-    return form.problems
-  }
-  const textForm = createForm((name) => (name === 'ssh-known-hosts' ? given : ''))
-  rejectMisplacedSecrets(textForm)
-  checkKnownHosts(textForm, text, { targets: [], strict: false })
-  if (textForm.problems.length > 0) return () => textForm.problems
-  const { entries } = parseKnownHosts(text)
-  const plainNames = new Set(
-    text.split(/[\r\n]+/).flatMap((line) => line.trim().toLowerCase().split(/\s/, 1)[0]!.split(',')),
-  )
-  const isKnown = ({ host, port }: SshTarget): boolean =>
-    plainNames.has(knownHostsName(host, port)) || knownKeyTypes(entries, host, port).length > 0
-  return (logins) => {
-    const targets = logins.filter((login) => !isKnown(login))
-    return targets.length === 0
-      ? []
-      : problemsOf((form) => checkKnownHosts(form, text, { targets, strict: true }))
-  }
 }

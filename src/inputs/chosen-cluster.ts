@@ -108,9 +108,11 @@ export const selectCluster = (
  * including known_hosts lines that begin with `@cert-authority` or `@revoked`.
  */
 export const referencedFiles = (text: string): readonly string[] => {
+  const isFile = (line: string): boolean => /^@(?!cert-authority\s|revoked\s)/.test(line)
+  // Every cluster may inherit a long value, which is not split if its first line decides.
+  if (!isFile(text.trim())) return []
   const lines = text.trim().split('\n')
-  const areFiles = lines.every((line) => /^@(?!cert-authority\s|revoked\s)/.test(line))
-  return areFiles ? lines.map((line) => line.slice(1)) : []
+  return lines.every(isFile) ? lines.map((line) => line.slice(1)) : []
 }
 
 /**

@@ -5,6 +5,7 @@ import { proxyCommandFor, unknownTokens, unsafeTokenValues } from '../ssh/dial.j
 import {
   parseKnownHosts,
   certAuthorityLineNumber,
+  type HostAuthority,
   knownKeyTypes,
   knownHostsName,
   type KnownHostsProblem,
@@ -173,15 +174,22 @@ export const checkKnownHosts = (
     reject('', rule)
   if (problems.length > 0) return
   const unknown = targets.filter(({ host, port }) => knownKeyTypes(entries, host, port).length === 0)
+  rejectUnknownHosts(form, unknown, authorities)
+}
+
+export const rejectUnknownHosts = (
+  form: Form,
+  unknown: readonly SshTarget[],
+  authorities: readonly HostAuthority[],
+): void => {
   for (const { host, port } of distinctHosts(unknown)) {
     const authority = certAuthorityLineNumber(authorities, host, port)
     const scan = port === 22 ? shell`ssh-keyscan ${host}` : shell`ssh-keyscan -p ${port} ${host}`
-    reject(
-      '',
+    const rule =
       `has no line for ${knownHostsName(host, port)}${authority === undefined ? '' : ` but the certificate authority in line ${authority} (certificates of hosts are not supported)`}` +
-        `, so that host would be refused: add what "${scan}" prints, ` +
-        'after comparing the fingerprint on the host',
-    )
+      `, so that host would be refused: add what "${scan}" prints, ` +
+      'after comparing the fingerprint on the host'
+    form.reject('ssh-known-hosts', { value: '', rule, example: KNOWN_HOSTS_EXAMPLE })
   }
 }
 

@@ -27,6 +27,9 @@ const COST_OF_VALUE = 16
 
 const MAX_LENIENT_DEPTH = 100
 
+/** `key: value` has three tokens, so this leaves 20 lines for each of 10,000 clusters. */
+const MAX_TOKENS = 600_000
+
 /**
  * Reads one YAML document with its aliases and `<<` resolved. The tree is undefined if the text is not YAML
  * or exceeds a limit. It takes linear time, unlike the library's own checks of keys and aliases. `isLenient`
@@ -43,20 +46,47 @@ export const readYamlTree = (
   const plain = text.replace(/^\ufeff+/, '').replace(/\r\n?/g, '\n')
   const conflicts = mergeConflictsIn(plain)
   if (conflicts.length > 0) return { tree: undefined, errors: conflicts }
+  const maxDepth = isLenient ? MAX_LENIENT_DEPTH : MAX_DEPTH
+  const excess = findExcess(plain, maxDepth)
+  if (excess) return { tree: undefined, errors: [excess] }
   const document = parseDocument(plain, options)
   const lineAt = (offset: number): number => Math.max(1, lineCounter.linePos(offset).line)
   const tags = document.warnings.filter(({ code }) => code === 'TAG_RESOLVE_FAILED' && !isLenient)
   const yamlErrors = [...document.errors, ...tags]
   if (yamlErrors.length > 0) return { tree: undefined, errors: explainYamlErrors(plain, yamlErrors, lineAt) }
-  const walk: Walk = { lineAt, isLenient, anchors: new Map(), errors: [], size: 0 }
+  const walk: Walk = { lineAt, isLenient, maxDepth, anchors: new Map(), errors: [], size: 0 }
   const tree = treeOfNode(document.contents, 1, 0, walk)
-  return { tree: walk.size > MAX_EXPANDED ? undefined : tree, errors: walk.errors }
+  if (walk.size <= MAX_EXPANDED) return { tree, errors: walk.errors }
+  // The value that reaches the limit need not be an alias.
+  const tooLarge = { line: 1, rule: 'begins a file that expands to more than 16 MiB, the limit' }
+  return { tree: undefined, errors: walk.errors.length > 0 ? walk.errors : [tooLarge] }
+}
+
+/**
+ * Returns the first place where a text has too many tokens, or where brackets or dashes are nested far too
+ * deeply. The library's parser needs up to 1 KB for each token, whereas its lexer needs no memory.
+ */
+const findExcess = (text: string, maxDepth: number): LineError | undefined => {
+  const { CST, Lexer } = yaml()
+  let [line, tokens, brackets, dashes] = [1, 0, 0, 0]
+  for (const token of new Lexer().lex(text)) {
+    if (token === '[' || token === '{') brackets++
+    else if (token === ']' || token === '}') brackets = Math.max(0, brackets - 1)
+    else if (token === CST.FLOW_END) brackets = 0
+    else if (brackets === 0 && (token === '-' || token === '?')) dashes++
+    else if (token.includes('\n')) [line, dashes] = [line + token.split('\n').length - 1, 0]
+    if (brackets + dashes > MAX_LENIENT_DEPTH) return { line, rule: `is nested more than ${maxDepth} deep` }
+    if (token !== CST.SCALAR && token.trim() !== '' && ++tokens > MAX_TOKENS)
+      return { line, rule: `exceeds the limit of ${MAX_TOKENS} keys, values and separators in a file` }
+  }
+  return undefined
 }
 
 /** The state of one pass through a document. */
 interface Walk {
   readonly lineAt: (offset: number) => number
   readonly isLenient: boolean
+  readonly maxDepth: number
   /** The anchors so far, each with the size that an alias of it adds. */
   readonly anchors: Map<string, { readonly tree: Tree; readonly size: number }>
   readonly errors: LineError[]
@@ -72,9 +102,8 @@ const treeOfNode = (node: Node | null, lineAbove: number, depth: number, walk: W
   const sizeBefore = walk.size
   walk.size += COST_OF_VALUE
   let tree: Tree = { kind: 'nothing', line }
-  const maxDepth = walk.isLenient ? MAX_LENIENT_DEPTH : MAX_DEPTH
-  if (depth > maxDepth) {
-    walk.errors.push({ line, rule: `is nested more than ${maxDepth} deep` })
+  if (depth > walk.maxDepth) {
+    walk.errors.push({ line, rule: `is nested more than ${walk.maxDepth} deep` })
   } else if (isMap(node)) {
     tree = { kind: 'mapping', line, entries: entriesOfMap(node, line, depth, walk) }
   } else if (isSeq(node)) {

@@ -30,6 +30,8 @@ export interface KnownHost {
   readonly revoked: boolean
   /** Checks whether the line applies to a name (see `knownHostsName`). */
   readonly matches: (name: string) => boolean
+  /** The names in the line, in lower case. Absent if it is hashed, or has a wildcard or a negation. */
+  readonly plainNames?: readonly string[]
   readonly type: string
   /** The public key in SSH's wire form. */
   readonly blob: Buffer
@@ -147,7 +149,9 @@ const parseKnownHostsLine = (
     return `the key is not a ${type} key in base64 (cut off, or a line was broken?)`
   const matches = names.startsWith('|') ? hashedNameMatcher(names) : patternMatcher(names)
   if (!matches) return 'the hashed host name is damaged'
-  return { host: { revoked: marker === '@revoked', matches, type, blob }, marker }
+  const plainNames = /^\||[*?!]/.test(names) ? undefined : names.toLowerCase().split(',')
+  const revoked = marker === '@revoked'
+  return { host: { revoked, matches, ...(plainNames && { plainNames }), type, blob }, marker }
 }
 
 /** Returns a matcher for `|1|SALT|HASH`, the HMAC-SHA1 of a name, or undefined if the field is damaged. */

@@ -1,6 +1,5 @@
 /** Ansible's YAML format (ansible/plugins/inventory/yaml.py). */
 import { shell } from '../../advised-command.js'
-import { yaml } from '../../etcd/settings/yaml.js'
 import { type LineError, readYamlTree, type TreeEntry } from '../yaml-tree.js'
 import { addHostEntry } from './host-pattern.js'
 import {
@@ -18,8 +17,6 @@ export const EXPORT_ADVICE = `use the output of: ${shell`ansible-inventory -i FI
 
 export const parseYamlInventory = (text: string): Inventory => {
   const inventory = emptyInventory()
-  const line = findRunawayNesting(text)
-  if (line) return { ...inventory, errors: [{ line, rule: `is nested more than ${MAX_NESTING} deep` }] }
   const { tree, errors } = readYamlTree(text, { isLenient: true })
   if (tree === undefined || errors.length > 0)
     return { ...inventory, errors: explainTemplates(text, errors).toSorted((a, b) => a.line - b.line) }
@@ -34,26 +31,6 @@ export const parseYamlInventory = (text: string): Inventory => {
 const explainTemplates = (text: string, errors: readonly LineError[]): readonly LineError[] => {
   const hasTemplate = text.split('\n').map((line) => /^ *(?:- |[\w.-]+ *: +)\{\{/.test(line))
   return errors.map(({ line, rule }) => ({ line, rule: hasTemplate[line - 1] ? UNQUOTED_TEMPLATE : rule }))
-}
-
-const MAX_NESTING = 100
-
-/**
- * Returns the line where brackets or dashes exceed the nesting limit. The library's parser needs about
- * 1 KB for each level before it gives up, whereas its lexer needs no memory.
- */
-const findRunawayNesting = (text: string): number | undefined => {
-  const { CST, Lexer } = yaml()
-  let [line, brackets, dashes] = [1, 0, 0]
-  for (const token of new Lexer().lex(text)) {
-    if (token === '[' || token === '{') brackets++
-    else if (token === ']' || token === '}') brackets = Math.max(0, brackets - 1)
-    else if (token === CST.FLOW_END) brackets = 0
-    else if (brackets === 0 && (token === '-' || token === '?')) dashes++
-    else if (token.includes('\n')) [line, dashes] = [line + token.split('\n').length - 1, 0]
-    if (brackets + dashes > MAX_NESTING) return line
-  }
-  return undefined
 }
 
 const mappingEntries = (inventory: Inventory, { line, value }: TreeEntry): readonly TreeEntry[] => {
