@@ -28,6 +28,48 @@ const referencesIn = (text: string): readonly string[] =>
     return section === undefined ? path : `${path}#${slugOf(section)}`
   })
 
+/** Returns the pages that `init` passes to `manualPageUrl`, which are relative to docs/. */
+const pagesOfInit = (source: string): readonly string[] =>
+  source.includes('manualPageUrl(')
+    ? [...source.matchAll(/'([\w-]+\.md(?:#[\w-]+)?|examples\/[\w./-]+)'/g)].map(([, page]) => `docs/${page}`)
+    : []
+
+/** The pages and sections that released versions print, or have written into users' workflows. */
+const RELEASED_REFERENCES = [
+  'authentication.md#a-lost-password',
+  'backup.md#keys-of-the-v2-api',
+  'ca-rotation.md',
+  'cli.md#commands',
+  'defragmentation.md',
+  'diagnose.md',
+  'enable-tls.md',
+  'existing-clusters.md#if-the-tls-migration-fails',
+  'existing-clusters.md#rebuild-from-one-member',
+  'fleets.md',
+  'health-rules.md',
+  'health.md',
+  'hosts.md',
+  'inputs.md',
+  'least-privilege.md',
+  'lost-quorum.md',
+  'manual-setup.md',
+  'members.md#replace-a-member',
+  'other-ci.md',
+  'prometheus.md',
+  'restore.md#an-interrupted-restore',
+  'restore.md#kubernetes',
+  'restore.md#patroni',
+  'secrets.md',
+  'ssh.md#log-in-without-a-key',
+  'troubleshooting.md#a-bootstrap-with-other-inputs',
+  'troubleshooting.md#conflicting-data-or-services',
+  'troubleshooting.md#the-members-hold-different-data',
+  'upgrading.md#before-36',
+  'upgrading.md#before-37',
+  'upgrading.md#downgrade',
+  'workflows.md',
+].map((page) => `docs/${page}`)
+
 describe('the documentation', () => {
   const pages = projectPages()
   const files = new Set(projectFiles())
@@ -79,17 +121,26 @@ describe('references to the documentation in messages, inputs and workflows', ()
   const current = new Set(
     [...files]
       .filter((path) => /^src\/.*\.(?:ts|sh)$|\.yml$/.test(path) && !path.startsWith('__tests__/'))
-      .flatMap((path) => referencesIn(textOf(path))),
+      .map(textOf)
+      .flatMap((text) => [...referencesIn(text), ...pagesOfInit(text)]),
   )
 
   it('are extracted from the source and the example workflows for checking', () => {
     expect([...current]).toEqual(
-      expect.arrayContaining(['docs/members.md#replace-a-member', 'docs/examples/fleet.yml']),
+      expect.arrayContaining([
+        'docs/members.md#replace-a-member',
+        'docs/examples/fleet.yml',
+        'docs/workflows.md#choose-an-approval-gate',
+      ]),
     )
   })
 
   it('point to pages and headings that exist', () => {
     expect([...current].filter((reference) => !resolves(reference))).toEqual([])
+  })
+
+  it('still resolve for released versions', () => {
+    expect(RELEASED_REFERENCES.filter((reference) => !resolves(reference))).toEqual([])
   })
 })
 
