@@ -17,20 +17,21 @@ const COLOURS: Readonly<Record<number, string>> = {
   36: '#39c5cf',
 }
 
-/** Breaks a line at the terminal's right edge, as the terminal does. */
-const wrapAtEdge = (line: ScreenLine): readonly ScreenLine[] => {
-  const rows: Span[][] = [[]]
-  let room = COLUMNS
-  for (const span of line) {
-    let { text } = span
-    for (; text.length > room; text = text.slice(room), room = COLUMNS) {
-      rows.at(-1)!.push({ ...span, text: text.slice(0, room) })
-      rows.push([])
-    }
-    rows.at(-1)!.push({ ...span, text })
-    room -= text.length
-  }
-  return rows
+/** Returns the characters of a line from `start` up to `end`, with their styles. */
+const sliceLine = (line: ScreenLine, start: number, end = Infinity): ScreenLine =>
+  line.flatMap((span, at) => {
+    const offset = textOfLine(line.slice(0, at)).length
+    const text = span.text.slice(Math.max(start - offset, 0), Math.max(end - offset, 0))
+    return text === '' ? [] : [{ ...span, text }]
+  })
+
+/** Breaks a long line between words. A terminal would break it at its edge, even inside an address. */
+export const wrapLine = (line: ScreenLine): readonly ScreenLine[] => {
+  const text = textOfLine(line)
+  if (text.length <= COLUMNS) return [line]
+  const space = text.lastIndexOf(' ', COLUMNS)
+  const [end, next] = space > text.search(/\S/) ? [space, space + 1] : [COLUMNS, COLUMNS]
+  return [sliceLine(line, 0, end), ...wrapLine(sliceLine(line, next))]
 }
 
 const drawSpan = ({ text, weight, colour }: Span): string => {
@@ -62,7 +63,7 @@ const abridged = ({ typed, screen }: Scene, ...patterns: readonly RegExp[]): Sce
 const terminalPicture = (scenes: readonly Scene[]): string => {
   const rows = scenes
     .flatMap(({ typed, screen }) => [[{ text: `$ ${typed}`, weight: 1, colour: 36 }], ...screen])
-    .flatMap(wrapAtEdge)
+    .flatMap(wrapLine)
   const [width, height] = [Math.ceil(COLUMNS * CELL) + 2 * MARGIN, rows.length * LINE + 2 * MARGIN]
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">`,
@@ -82,17 +83,12 @@ const PLAN_STEPS = /^== Plan|^ {2}(?:Version|Restarts|Quorum|\d\. |(?: {3})?[-+~
 const QUESTION = /^Plan for[^]*?\[y\/N\]/
 const RESTARTS = /^\S+: stopped at[^]*?\)(?:;[^]*?\d\sm?s$)?/
 
-/** Returns the README's picture: a new user's first commands, with the main lines of their output. */
+/** Returns the picture on the README's first screen: a new user's first commands, with their main lines. */
 export const firstDayPicture = (day: Scenes): string =>
   terminalPicture([
-    abridged(day.init, /^(?:Name of|Addresses|Files to commit| {2}etcd-clusters)/),
-    abridged(day.create, QUESTION, /^To get a client[^]*/),
-    abridged(day.status, /^(?:MEMBER|etcd-|Cluster ID|Newest|3 of 3|$)/),
-    abridged(day.put, /^OK/),
+    abridged(day.init, /^(?:Name of|Addresses|Upload encrypted backups)/),
+    abridged(day.create, QUESTION, /^Created cluster[^]*/),
+    abridged(day.status, /^(?:MEMBER|etcd-)/),
     day.edit,
-    abridged(day.upgrade, PLAN_STEPS, QUESTION, RESTARTS, /^Upgraded[^]*/),
-    abridged(day.backup, /^Saved a snapshot[^]*/),
-    abridged(day.mishap, /^1$/),
-    abridged(day.restore, QUESTION, /^Restored 1 key[^]*/),
-    abridged(day.get, /^(?:\/shop|42)/),
+    abridged(day.upgrade, PLAN_STEPS, /^Do this\?/, RESTARTS, /^Upgraded[^]*/),
   ])
