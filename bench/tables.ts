@@ -97,16 +97,21 @@ const seconds = (milliseconds: readonly number[]): string =>
   )
 
 const delayTable = (measured: readonly Measured[]): string => {
-  const rtts = [...new Set(measured.map(({ rttMs }) => rttMs))]
+  const rtts = [...new Set(measured.map(({ rttMs }) => rttMs))].filter((rtt) => rtt !== 0)
   const cases = (Object.keys(CASES) as Case[]).filter((name) => measured.some((one) => one.case === name))
   return filled(
-    ['Operation (3 members)', ...rtts.map((rtt) => `RTT ${rtt} ms (s)`), 'Round trips (lower bound)'],
+    [
+      'Operation (3 members)',
+      ...rtts.map((rtt) => `Added by RTT ${rtt} ms (s)`),
+      'Round trips (lower bound)',
+    ],
     cases.map((name) => {
       const ofCase = measured.filter((one) => one.case === name)
       const trips = slope(ofCase.map(({ rttMs = 0, ours }) => ({ x: rttMs, y: median(ours) })))
+      const medianAt = (rtt?: number) => median(ofCase.find(({ rttMs }) => rttMs === rtt)?.ours ?? [])
       return [
         CASES[name],
-        ...rtts.map((rtt) => seconds(ofCase.find(({ rttMs }) => rttMs === rtt)?.ours ?? [])),
+        ...rtts.map((rtt) => seconds([medianAt(rtt) - medianAt(0)].filter(Number.isFinite))),
         Number.isFinite(trips) ? trips.toFixed(0) : '–',
       ]
     }),

@@ -83,6 +83,20 @@ export const fastWritesOf = (rounds: readonly Upgrade[]) => {
   }
 }
 
+/** Returns the totals of our bundle's upgrades: the writes of the client with all endpoints, and the leases. */
+export const totalsOf = (upgrades: readonly Upgrade[]) => {
+  const rounds = upgrades.filter(({ by }) => by === 'ours')
+  return {
+    rounds: rounds.length,
+    writes: sum(rounds.map(({ all }) => all.written + all.failed)),
+    failedWrites: sum(rounds.map(LOSSES['Failed writes, all endpoints'])),
+    leases: rounds.flatMap(clientsOf).length,
+    lostLeases: sum(rounds.map(LOSSES['Lost leases'])),
+    lostWrites: sum(rounds.map(LOSSES['Lost writes'])),
+    missedEvents: sum(rounds.map(LOSSES['Missed watch events'])),
+  }
+}
+
 const isSameCase = (a: UpgradeCase, b: UpgradeCase): boolean =>
   a.minor === b.minor && a.databaseMb === b.databaseMb
 
@@ -130,18 +144,12 @@ export const upgradeTables = (upgrades: readonly Upgrade[], against = 'Other bun
     })
     .join('\n\n')
 
-const describeTotals = (upgrades: readonly Upgrade[], figures: Record<string, Figure>): readonly string[] =>
-  Object.entries(figures).flatMap(([title, figure]) => {
+/** Describes each kind of loss in our bundle's upgrades that etcd does not force. Any fails the benchmark. */
+export const avoidableLossesIn = (upgrades: readonly Upgrade[]): readonly string[] =>
+  Object.entries<Figure>(AVOIDABLE_LOSSES).flatMap(([title, figure]) => {
     const total = sum(upgrades.filter(({ by }) => by === 'ours').map(figure))
     return total === 0 ? [] : `${title}: ${total}`
   })
-
-/** Describes each kind of loss that clients had during our bundle's upgrades. */
-export const lossesIn = (upgrades: readonly Upgrade[]): readonly string[] => describeTotals(upgrades, LOSSES)
-
-/** Like `lossesIn`, without the losses that etcd forces. Any of these fails the benchmark. */
-export const avoidableLossesIn = (upgrades: readonly Upgrade[]): readonly string[] =>
-  describeTotals(upgrades, AVOIDABLE_LOSSES)
 
 /** Returns the distinct errors that the clients with all endpoints got during our bundle's upgrades. */
 export const writeErrorsIn = (upgrades: readonly Upgrade[]): readonly string[] => [

@@ -59,7 +59,7 @@ describe('the benchmark tables', () => {
   })
 
   it('derive the number of round trips from how the duration grows with network delay', () => {
-    expect(rowsOf(tables.delay)).toEqual(['| run with nothing to change | 0.70 | 2.70 | 20 |'])
+    expect(rowsOf(tables.delay)).toEqual(['| run with nothing to change | 2.00 | 20 |'])
   })
 
   it('compare each membership change with the manual procedure', () => {
@@ -126,6 +126,21 @@ it("the README headline shows the current build's worst round with clients, and 
   expect(() => withHeadline(page, { ...complete, upgrades: [] }, 'en')).toThrow('no upgrade with clients')
 })
 
+it('the README headline includes the failed writes, and a large database if one was measured', () => {
+  const small = [upgrade('ours', 900, { failed: 2 }), upgrade('against', 900, { failed: 5 })]
+  const headline = (upgrades: Result['upgrades']): string =>
+    withHeadline(
+      textOf('README.md'),
+      { ...result, measured: [one({}), one({ case: 'fresh' })], upgrades },
+      'en',
+    )
+  expect(headline(small)).toContain("2 of that client's 12 writes failed")
+  expect(headline(small)).not.toContain('MB database')
+  expect(headline(result.upgrades)).toContain(
+    'With a 500 MB database, a member was unavailable for up to 6.0 s.',
+  )
+})
+
 describe('the performance page', () => {
   const page = withPerformance(textOf('docs/performance.md'), result)
 
@@ -147,12 +162,25 @@ describe('the performance page', () => {
     expect(both).toContain('2 of its 12 writes failed, 1 of them after hanging')
   })
 
-  it('states that clients lost nothing only if the measurements show that', () => {
-    expect(page).toContain('No client lost a lease')
-    const withLoss = withPerformance(page, { ...result, upgrades: [upgrade('ours', 900, { lostLeases: 1 })] })
-    expect(withLoss).toContain('Lost leases: 1.')
-    expect(withLoss).not.toContain('No client lost')
-    expect(withPerformance(page, { ...result, upgrades: [] })).not.toContain('No client lost')
+  it('gives failed writes and expired leases with their totals', () => {
+    const upgrades = [
+      upgrade('ours', 900, { failed: 2, lostLeases: 1 }),
+      upgrade('floor', 900, { failed: 9 }),
+    ]
+    expect(withPerformance(page, { ...result, upgrades })).toContain(
+      "In 1 upgrade, 2 of the 12 writes of the client with all endpoints failed, and 1 of the clients' 3 leases expired.",
+    )
+  })
+
+  it('states that no data was lost only if the measurements show that', () => {
+    expect(page).toContain('No acknowledged write or watch event was lost.')
+    const withLoss = withPerformance(page, {
+      ...result,
+      upgrades: [upgrade('ours', 900, { missedEvents: 1 })],
+    })
+    expect(withLoss).toContain('Clients lost 0 acknowledged writes and 1 watch event.')
+    expect(withLoss).not.toContain('No acknowledged write')
+    expect(withPerformance(page, { ...result, upgrades: [] })).not.toContain('No acknowledged write')
   })
 
   it("contains each figure of the README's headline", () => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { longestGap } from '../../bench/figures.js'
-import { avoidableLossesIn, lossesIn, upgradeTables } from '../../bench/upgrade-figures.js'
+import { avoidableLossesIn, totalsOf, upgradeTables } from '../../bench/upgrade-figures.js'
 import { CLIENT, upgrade } from './upgrade.fixture.js'
 
 const UPGRADES = [
@@ -21,7 +21,7 @@ it('the table of upgrades shows the worst member and client of each round, and t
 })
 
 it("the benchmark lists only what clients have lost during the current build's upgrades", () => {
-  expect(lossesIn(UPGRADES)).toEqual(['Failed writes, all endpoints: 2'])
+  expect(totalsOf(UPGRADES)).toMatchObject({ failedWrites: 2, lostLeases: 0, lostWrites: 0, missedEvents: 0 })
 })
 
 it('the longest gap between acknowledgements does not depend on their order', () => {
@@ -39,7 +39,7 @@ it('a failed or hung write fails the benchmark only if no leader change explains
 it("a lost lease fails the benchmark unless its client's only member was down for too long", () => {
   const lost = (gapMs: number) => ({ ...CLIENT, gapMs, lostLeases: 1 })
   const slowStart = { ...upgrade('ours', 11_000), one: [lost(11_000)] }
-  expect(lossesIn([slowStart])).toEqual(['Lost leases: 1'])
+  expect(totalsOf([slowStart])).toMatchObject({ failedWrites: 0, lostLeases: 1 })
   expect(avoidableLossesIn([slowStart])).toEqual([])
   expect(avoidableLossesIn([{ ...slowStart, all: lost(11_000), one: [lost(5000)] }])).toEqual([
     'Lost leases: 2',

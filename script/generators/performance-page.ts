@@ -5,8 +5,8 @@ import {
   casesIn,
   describeDatabase,
   fastWritesOf,
-  lossesIn,
   roundsOf,
+  totalsOf,
   UPGRADE_TIMES,
 } from '../../bench/upgrade-figures.js'
 import { count } from '../../src/text.js'
@@ -127,16 +127,19 @@ const describeFastWrites = ({ upgrades }: Result): readonly string[] => {
   if (rounds.length === 0) return []
   const { sent, failed, hung } = fastWritesOf(rounds)
   return [
-    `A fifth client had all endpoints and wrote as fast as it could. In ${count(rounds.length, 'upgrade')}, ${failed} of its ${sent} writes failed, ${hung} of them after hanging until a timeout.`,
+    `A fifth client with all endpoints wrote as fast as it could. In ${count(rounds.length, 'upgrade')}, ${failed} of its ${sent} writes failed, ${hung} of them after hanging until a timeout.`,
   ]
 }
 
 const describeLosses = ({ upgrades }: Result): string => {
   if (upgrades.length === 0) return 'No upgrade with clients was measured.'
-  const losses = lossesIn(upgrades)
-  return losses.length === 0
-    ? 'No client lost a lease, a watch event or an acknowledged write, and no write of the client with all endpoints failed.'
-    : `Clients had these losses over all rounds. ${losses.join('. ')}.`
+  const { rounds, writes, failedWrites, leases, lostLeases, lostWrites, missedEvents } = totalsOf(upgrades)
+  return [
+    `In ${count(rounds, 'upgrade')}, ${failedWrites} of the ${writes} writes of the client with all endpoints failed, and ${lostLeases} of the clients' ${leases} leases expired.`,
+    lostWrites + missedEvents === 0
+      ? 'No acknowledged write or watch event was lost.'
+      : `Clients lost ${count(lostWrites, 'acknowledged write')} and ${count(missedEvents, 'watch event')}.`,
+  ].join(' ')
 }
 
 const writeGapTable = ({ measured }: Result): string =>
@@ -151,19 +154,29 @@ const writeGapTable = ({ measured }: Result): string =>
       ]),
   )
 
-type Headline = Readonly<Record<'fresh' | 'nothing' | 'upgrade' | 'unavailable' | 'gap', string>>
+interface Headline extends ReturnType<typeof totalsOf> {
+  readonly fresh: string
+  readonly nothing: string
+  readonly unavailable: string
+  readonly gap: string
+  /** The largest database, if one was measured, and the longest time that a member with it was unavailable. */
+  readonly large: { readonly megabytes: number; readonly unavailable: string } | undefined
+}
 
 /** The sentences with the headline figures, for each language that has a README. */
 const HEADLINES = {
-  en: ({ fresh, nothing, upgrade, unavailable, gap }: Headline): readonly string[] => [
+  en: ({ fresh, nothing, unavailable, gap, large, rounds, writes, failedWrites }: Headline) => [
     `With three members and a small database, a new cluster takes ${fresh}, and a run with nothing to change takes ${nothing}.`,
-    `While clients write, watch and hold leases, a patch upgrade takes ${upgrade}, plus the time that it observes each restarted member (\`soak\`).`,
-    `Each member was unavailable for at most ${unavailable}, and the writes of a client with all endpoints paused for at most ${gap}.`,
+    `In a patch upgrade, each member was unavailable for at most ${unavailable}, and the writes of a client with all endpoints paused for at most ${gap}.`,
+    large &&
+      `With a ${large.megabytes} MB database, a member was unavailable for up to ${large.unavailable}.`,
+    `In all ${count(rounds, 'measured upgrade')}, ${failedWrites} of that client's ${writes} writes failed, so clients must retry.`,
   ],
-  zh: ({ fresh, nothing, upgrade, unavailable, gap }: Headline): readonly string[] => [
+  zh: ({ fresh, nothing, unavailable, gap, large, rounds, writes, failedWrites }: Headline) => [
     `三个成员且数据库较小时，新建集群需要 ${fresh}，无需改动的运行需要 ${nothing}。`,
-    `在客户端持续写入、watch 并持有租约时，补丁升级共需 ${upgrade}，另加每个成员一次 \`soak\` 等待。`,
-    `每个成员不可用的时间最长为 ${unavailable}；配置了全部端点的客户端，写入中断最长为 ${gap}。`,
+    `补丁升级时，每个成员不可用的时间最长为 ${unavailable}；配置了全部端点的客户端，写入中断最长为 ${gap}。`,
+    large && `数据库为 ${large.megabytes} MB 时，成员不可用的时间最长为 ${large.unavailable}。`,
+    `在实测的全部 ${rounds} 次升级中，该客户端的 ${writes} 次写入有 ${failedWrites} 次失败，因此客户端必须重试。`,
   ],
 } as const
 
@@ -178,16 +191,21 @@ export const withHeadline = (
     if (found === undefined) throw new Error(`nothing was measured of ${name} with three members`)
     return found
   }
-  const rounds = roundsOf(upgrades, 'ours', { databaseMb: 0 })
-  if (rounds.length === 0) throw new Error('no upgrade with clients and a small database was measured')
+  if (roundsOf(upgrades, 'ours', { databaseMb: 0 }).length === 0)
+    throw new Error('no upgrade with clients and a small database was measured')
+  const longest = (name: keyof typeof UPGRADE_TIMES, databaseMb: number): string =>
+    formatDuration(Math.max(...roundsOf(upgrades, 'ours', { databaseMb }).map(UPGRADE_TIMES[name])))
+  const patches = upgrades.filter(({ by, minor }) => by === 'ours' && !minor)
+  const megabytes = Math.max(...patches.map(({ databaseMb }) => databaseMb))
   const sentences = HEADLINES[language]({
+    ...totalsOf(upgrades),
     fresh: medianSeconds(ofThree('fresh')),
     nothing: medianSeconds(ofThree('nothing')),
-    upgrade: formatDuration(median(rounds.map(UPGRADE_TIMES['Whole upgrade']))),
-    unavailable: formatDuration(Math.max(...rounds.map(UPGRADE_TIMES['Member unavailable']))),
-    gap: formatDuration(Math.max(...rounds.map(UPGRADE_TIMES['Write gap, all endpoints']))),
+    unavailable: longest('Member unavailable', 0),
+    gap: longest('Write gap, all endpoints', 0),
+    large: megabytes > 0 ? { megabytes, unavailable: longest('Member unavailable', megabytes) } : undefined,
   })
-  return between(page, 'figures', MADE, sentences.join('\n'))
+  return between(page, 'figures', MADE, sentences.filter(Boolean).join('\n'))
 }
 
 const describeFewerRounds = (upgrades: Result['upgrades'], rounds: number): string => {

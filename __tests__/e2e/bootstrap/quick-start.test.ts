@@ -209,13 +209,16 @@ test('docs/restore-keys.md: the first example restores a deleted key', async () 
   expect(await etcdctl(`get ${key}`)).toContain('before-the-backup')
 })
 
-test('docs/restore.md: the example discards a write that followed the backup', async () => {
-  await etcdctl('put /greeting before-the-backup')
-  await paste('etcd-deploy backup production')
-  await etcdctl('put /greeting after-the-backup')
-  await paste(await withClusterId(blocksOf('docs/restore.md', 'sh')[1]!))
-  expect(await etcdctl('get /greeting')).toContain('before-the-backup')
-})
+test.each(['docs/restore.md', 'README.md'])(
+  '%s: the restore discards a write that followed the backup',
+  async (path) => {
+    await etcdctl('put /greeting before-the-backup')
+    await paste('etcd-deploy backup production')
+    await etcdctl('put /greeting after-the-backup')
+    await paste(await withClusterId(blocksOf(path, 'sh').find((text) => text.includes('--confirm'))!))
+    expect(await etcdctl('get /greeting')).toContain('before-the-backup')
+  },
+)
 
 test("README.md: the health job prints each member's latency", async () => {
   const job = await start(README_JOBS.get('health')!)
