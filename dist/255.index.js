@@ -4276,8 +4276,8 @@ const restartAll = async (engine) => {
 };
 const checkBeforeLastMember = async (engine, unhealthy) => {
 	const [last] = remainingMembers(engine);
-	engine.driver.say(`restarting ${last} completes the upgrade and cannot be undone: checking all members again first`);
-	await waitForCluster(engine, unhealthy, `${last} was not touched: its upgrade cannot be undone, and the cluster is not stable`);
+	engine.driver.say(`restarting ${last} completes the upgrade: checking all members again first`);
+	await waitForCluster(engine, unhealthy, `${last} was not touched: its restart would complete the upgrade, and the cluster is not stable`);
 	if (unhealthy.length === 0)
 		await requireSameData(engine, `before the last member`);
 };
@@ -13571,4 +13571,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8bd053b84435dcc357143d0fb365b6fc7bdc9a9ad868ddb403456c8a253c34c6') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd4c1b886df929cb96f9f1ad7c2603cbbd09c527cb3b60957757732810f02d6d2') throw new Error('etcd-deploy was updated during this run; run it again');

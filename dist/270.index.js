@@ -688,6 +688,28 @@ const isAdoptedCluster = ({ adoptedLayouts }) => adoptedLayouts !== undefined;
 
 /***/ }),
 
+/***/ 80658:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   r: function() { return /* binding */ describeEndpointChange; }
+/* harmony export */ });
+const describeEndpointChange = (before, after) => {
+	const [gone, added] = [missingIn(after, before), missingIn(before, after)];
+	if (gone === '' && added === '')
+		return [];
+	const action = !added
+		? `remove ${gone} from`
+		: !gone
+			? `add ${added} to`
+			: `replace ${gone} with ${added} in`;
+	return [`${action} the endpoints of every client, such as --etcd-servers of kube-apiserver`];
+};
+const missingIn = (list, urls) => urls.filter((url) => !list.includes(url)).join(', ');
+
+
+/***/ }),
+
 /***/ 94196:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -3569,6 +3591,7 @@ const METRICS = {
 	pendingProposals: 'etcd_server_proposals_pending',
 	failedProposals: 'etcd_server_proposals_failed_total',
 	slowReadIndexes: 'etcd_server_slow_read_indexes_total',
+	memory: 'process_resident_memory_bytes',
 	openFiles: 'process_open_fds',
 	maxFiles: 'process_max_fds',
 	startedCalls: 'grpc_server_started_total',
@@ -3689,6 +3712,7 @@ const parseVitalMetrics = (readings, { now, heartbeatMs, electionMs }) => {
 		failedProposals: counter((samples) => gaugeIn(samples, 'failedProposals') ?? 0),
 		calls: counter((samples) => countCalls(samples, 'handledCalls')),
 		failedCalls: counter((samples) => countCalls(samples, 'handledCalls', isServerError)),
+		memoryBytes: gaugeIn(last, 'memory'),
 		descriptors: { open: gaugeIn(last, 'openFiles') ?? 0, limit: gaugeIn(last, 'maxFiles') ?? 0 },
 		speed: {
 			uptimeMs: Math.max(0, Math.round(now - startTime)) * 1000,
@@ -5789,8 +5813,7 @@ const checkMinorUpgrade = ({ to, facts = {} }, members, oldest) => {
 };
 const describePointOfNoReturn = (to, moment = `once the last member runs ${to}`) => {
 	const from = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .MINOR_UPGRADES */ .YK.find((hop) => hop.to === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to))?.from ?? 'an older minor version';
-	const exception = from === '3.4' ? '' : ' except with allow-downgrade';
-	return `${moment}, none can downgrade to ${from}${exception}`;
+	return `${moment}, etcd no longer accepts members on ${from}`;
 };
 const minorUpgradeNotes = (hop, to, old, { authentication }) => [
 	describePointOfNoReturn(to),
@@ -32506,6 +32529,7 @@ const renderReportJson = (outcome, outputs) => `${JSON.stringify({ ...reportDocu
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
   BI: function() { return /* binding */ commitLatencyLines; },
+  Q2: function() { return /* binding */ endpointReminder; },
   qh: function() { return /* binding */ finalSentence; },
   Ef: function() { return /* binding */ followUpLines; },
   Pl: function() { return /* binding */ headline; },
@@ -32513,14 +32537,21 @@ __webpack_require__.d(__webpack_exports__, {
   rt: function() { return /* binding */ overviewLines; },
   WV: function() { return /* binding */ planDetailLines; },
   HN: function() { return /* binding */ planLines; },
+  MM: function() { return /* binding */ planSummary; },
+  KS: function() { return /* binding */ planTitle; },
+  gg: function() { return /* binding */ singleStepLines; },
   iZ: function() { return /* binding */ snapshotLocation; },
   rz: function() { return /* binding */ verdictLines; }
 });
 
 // UNUSED EXPORTS: healthLines
 
+// EXTERNAL MODULE: ./src/cluster/observed.ts
+var observed = __webpack_require__(96556);
 // EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
+// EXTERNAL MODULE: ./src/cluster/endpoint-change.ts
+var endpoint_change = __webpack_require__(80658);
 // EXTERNAL MODULE: ./src/cluster/status/answers.ts
 var answers = __webpack_require__(51286);
 // EXTERNAL MODULE: ./src/health/metrics-port.ts
@@ -32634,8 +32665,8 @@ const accessChangeClauses = (stages) => {
 
 // EXTERNAL MODULE: ./src/report/diagnosis.ts
 var diagnosis = __webpack_require__(12471);
-// EXTERNAL MODULE: ./src/report/overview.ts
-var overview = __webpack_require__(24707);
+// EXTERNAL MODULE: ./src/report/overview.ts + 1 modules
+var overview = __webpack_require__(48277);
 // EXTERNAL MODULE: ./src/report/snapshots.ts
 var snapshots = __webpack_require__(59171);
 // EXTERNAL MODULE: ./src/report/plan-steps.ts
@@ -32654,24 +32685,36 @@ var plan_steps = __webpack_require__(20973);
 
 
 
-const planLines = (plan, gates) => plan.kind === 'blocked'
+
+
+const planLines = (plan, context) => plan.kind === 'blocked'
 	? blockedPlanLines(plan)
-	: [plan.summary, ...overviewLines(plan, gates), ...planDetailLines(plan)];
+	: [plan.summary, ...overviewLines(plan, context), ...planDetailLines(plan)];
+const planSummary = (plan, clusterName) => {
+	if (clusterName === undefined || plan.kind === 'blocked' || plan.needsConfirm)
+		return plan.summary;
+	return plan.summary.replaceAll((0,observed/* clusterNamed */.Q)(plan.clusterId), 'the cluster').replace(/^the cluster: /, '');
+};
+const planTitle = (plan, clusterName) => clusterName === undefined ? plan.summary : `Plan for ${clusterName}: ${planSummary(plan, clusterName)}`;
 const blockedPlanLines = (plan) => [
 	plan.summary,
 	...(0,plan_steps/* obstaclesOf */._M)(plan).map(({ who, problem, next }) => `  - ${who}: ${problem}${next ? `; ${next}` : ''}`),
 ];
-const overviewLines = (plan, gates) => [
-	...(0,overview/* planOverview */.TP)(plan, gates).map(overviewLine),
-	...(0,overview/* effectsOnClients */.u8)(plan).map((effect) => `  clients will notice: ${effect}`),
+const overviewLines = (plan, context) => [
+	...(0,overview/* planOverview */.TP)(plan, context).map(overviewLine),
+	...(0,overview/* effectsOnClients */.u8)(plan, context).map((effect) => `  clients will notice: ${effect}`),
 ];
 const overviewLine = ({ about, text }) => `  ${about}: ${text}`;
 const planDetailLines = (plan) => plan.steps === undefined
 	? (0,overview/* stepsToShow */.uu)(plan).flatMap(stepLines)
 	: (0,overview/* stepsToShow */.uu)(plan).flatMap((step, index) => [
 		`  ${index + 1}. ${index === 0 ? 'first' : 'then, in the same run'}: ${step.summary}`,
-		...[...(0,plan_steps/* describeImpact */.an)(step).map(overviewLine), ...stepLines(step)].map((line) => `   ${line}`),
+		...singleStepLines(step).map((line) => `   ${line}`),
 	]);
+const singleStepLines = (step) => [
+	...(0,plan_steps/* describeImpact */.an)(step).map(overviewLine),
+	...stepLines(step),
+];
 const stageLinesForLog = ({ stages }) => {
 	const { changes, housekeeping } = (0,plan_steps/* foldHousekeeping */.Fk)((0,plan_steps/* stageLines */.io)(stages));
 	return [
@@ -32718,17 +32761,28 @@ const finalSentence = (outcome) => {
 	const text = headline(outcome) + remainingClause;
 	// A diagnosis may start with the name of a member.
 	const sentence = outcome.operation === 'diagnose' ? text : text.charAt(0).toUpperCase() + text.slice(1);
-	const result = (0,operations/* isPlanOnly */.Mr)(outcome.operation) ? `Plan: ${text}` : sentence;
+	const result = (0,operations/* isPlanOnly */.Mr)(outcome.operation)
+		? `Plan${outcome.clusterName ? ` for ${outcome.clusterName}` : ''}: ${text}`
+		: sentence;
 	return `${result} (${(0,format/* formatDuration */.a3)(total)}).${uncheckedSnapshotSentence(outcome)}${howToApplySentence(outcome)}`;
 };
 const FIRST_CLIENT = 'app=~/etcd-app';
 const followUpLines = (outcome, commandFor) => {
 	if (outcome.operation !== 'deploy' || !hasCreatedCluster(outcome))
-		return (0,snapshots/* undoOrDeleteLines */.Iz)(outcome, commandFor);
+		return [
+			...(0,snapshots/* undoOrDeleteLines */.Iz)(outcome, commandFor),
+			...endpointReminder(outcome).map((text) => `Next: ${text}.`),
+		];
 	const command = commandFor?.({ set: { operation: 'health', 'client-certificates': FIRST_CLIENT } });
 	return command
 		? ['To get a client certificate for an application, run:', `  ${command}`]
 		: ['To get a client certificate for an application, run health with client-certificates: NAME=DIRECTORY.'];
+};
+const endpointReminder = ({ planContext, verdict, failure }) => {
+	const [before = [], after = []] = [planContext?.observed?.cluster?.members, verdict?.members].map((members) => members?.flatMap(({ clientUrls }) => clientUrls));
+	return failure === undefined && after.length > 0 && before.some((url) => !after.includes(url))
+		? (0,endpoint_change/* describeEndpointChange */.r)(before, after)
+		: [];
 };
 const uncheckedSnapshotSentence = ({ snapshot }) => snapshot?.unchecked?.length ? ` The snapshot is not fully checked: ${snapshot.unchecked.join('; ')}.` : '';
 const howToApplySentence = ({ operation, plan }) => (0,operations/* isPlanOnly */.Mr)(operation) && plan?.kind === 'ready' && plan.stages.length > 0
@@ -32737,7 +32791,7 @@ const howToApplySentence = ({ operation, plan }) => (0,operations/* isPlanOnly *
 const headline = (outcome) => {
 	const { operation, mode } = (0,operations/* operationAndMode */.SQ)(outcome.operation);
 	if (mode === 'plan')
-		return outcome.plan?.summary ?? 'there is no plan';
+		return outcome.plan ? planSummary(outcome.plan, outcome.clusterName) : 'there is no plan';
 	if (operation === 'diagnose')
 		return (0,diagnosis/* diagnosisHeadline */.el)(outcome);
 	if (operation === 'backup')
@@ -32883,6 +32937,75 @@ const mermaidDiagram = (config, lines) => {
 	const { before, rows, after } = codeBlock('mermaid', ['---', 'config:', ...config, '---', ...lines]);
 	// A diagram has no `rows`, because a shortened one would be invalid.
 	return { before: [...before, ...rows, ...after], rows: [], after: [] };
+};
+
+
+/***/ }),
+
+/***/ 3573:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   MB: function() { return /* binding */ describeDuration; },
+/* harmony export */   _4: function() { return /* binding */ WITH_SOAK; },
+/* harmony export */   gw: function() { return /* binding */ describeHealth; },
+/* harmony export */   iu: function() { return /* binding */ RENEWALS; },
+/* harmony export */   nV: function() { return /* binding */ planContext; }
+/* harmony export */ });
+/* harmony import */ var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(78663);
+/* harmony import */ var _plan_findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
+/* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
+/* harmony import */ var _plan_state_database_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(20460);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
+
+
+
+
+
+const planContext = ({ roll, health }, { hosts, cluster, silentMembers = [] }, snapshotBytes) => ({
+	roll,
+	health,
+	...(hosts.length > 0 && { observed: { cluster, silentMembers } }),
+	dataBytes: snapshotBytes ?? (0,_plan_state_database_js__WEBPACK_IMPORTED_MODULE_2__/* .largestDatabase */ .YW)({ cluster }),
+});
+const describeHealth = ({ cluster, silentMembers = [], }) => {
+	if (cluster === undefined)
+		return 'not healthy (no cluster responds)';
+	const { members, statuses = [], answering = [], elsewhere = [], alarms = [], divergence } = cluster;
+	const failing = [...silentMembers, ...elsewhere].map(({ member }) => member);
+	const serving = statuses.filter(({ member, raft }) => raft && !failing.includes(member)).length;
+	const share = `${serving + answering.length} of ${(0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .count */ .U9)(members.length, 'member')} in service`;
+	const problems = [
+		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(members.some(({ isLearner }) => isLearner), 'a member is still a learner'),
+		...new Set(alarms.map(({ alarm }) => `the alarm ${alarm} is raised`)),
+		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(divergence !== undefined, _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_0__/* .DIVERGED */ .TL),
+	];
+	return serving + answering.length >= members.length && problems.length === 0
+		? `healthy (${share}, no alarms)`
+		: `not healthy (${[share, ...problems].join(', ')})`;
+};
+const WITH_SOAK = ['roll', 'restart', 'reboot', 'defragment', 'join'];
+const RENEWALS = ['certificates', 'late-certificates'];
+const COSTS = {
+	roll: [5, 12],
+	restart: [5, 12],
+	relocate: [5, 20],
+	reboot: [60, 12],
+	defragment: [5, 20],
+	join: [10, 30],
+	remove: [5, 0],
+	snapshot: [2, 20],
+	'restore-prove': [3, 50],
+	'write-keys': [0, 30],
+};
+const SECONDS_PER_STEP = 5;
+const describeDuration = (plan, { roll, dataBytes = 0 }) => {
+	const seconds = (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .allStages */ .Dk)(plan).reduce((sum, { kind, items }) => {
+		const [fixed, perGb] = COSTS[kind] ?? [0, 0];
+		const soak = [...WITH_SOAK, ...RENEWALS].includes(kind) ? roll.soakMs / 1000 : 0;
+		return sum + items.length * (fixed + (perGb * dataBytes) / 1e9 + soak);
+	}, SECONDS_PER_STEP * (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .stepsIn */ .FZ)(plan).length);
+	return seconds < 60 ? 'less than 1 min' : `about ${Math.round(seconds / 60)} min`;
 };
 
 
@@ -33192,25 +33315,97 @@ const endpointFields = (health) => ({
 
 /***/ }),
 
-/***/ 24707:
+/***/ 48277:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   TP: function() { return /* binding */ planOverview; },
-/* harmony export */   _j: function() { return /* binding */ irreversibleChanges; },
-/* harmony export */   u8: function() { return /* binding */ effectsOnClients; },
-/* harmony export */   uu: function() { return /* binding */ stepsToShow; }
-/* harmony export */ });
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(47891);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(98898);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(9568);
-/* harmony import */ var _plan_findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
-/* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48720);
-/* harmony import */ var _plan_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(66128);
-/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(74445);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
-/* harmony import */ var _plan_steps_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(20973);
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  u8: function() { return /* binding */ effectsOnClients; },
+  TP: function() { return /* binding */ planOverview; },
+  uu: function() { return /* binding */ stepsToShow; },
+  bJ: function() { return /* binding */ wayBackItems; }
+});
+
+// UNUSED EXPORTS: irreversibleChanges, pointsOfNoReturn
+
+// EXTERNAL MODULE: ./src/cluster/group-by.ts
+var group_by = __webpack_require__(47891);
+// EXTERNAL MODULE: ./src/cluster/version.ts
+var version = __webpack_require__(98898);
+// EXTERNAL MODULE: ./src/message.ts
+var message = __webpack_require__(9568);
+// EXTERNAL MODULE: ./src/plan/findings.ts
+var findings = __webpack_require__(77913);
+// EXTERNAL MODULE: ./src/plan/plan-kind.ts
+var plan_kind = __webpack_require__(93095);
+// EXTERNAL MODULE: ./src/plan/plan.ts
+var plan_plan = __webpack_require__(48720);
+// EXTERNAL MODULE: ./src/plan/release/point-of-no-return.ts
+var point_of_no_return = __webpack_require__(66128);
+// EXTERNAL MODULE: ./src/etcd/releases/upgrade-rules.ts
+var upgrade_rules = __webpack_require__(77559);
+// EXTERNAL MODULE: ./src/etcd/releases/upgrade.ts
+var releases_upgrade = __webpack_require__(74593);
+// EXTERNAL MODULE: ./src/plan/stage.ts
+var stage = __webpack_require__(74445);
+;// CONCATENATED MODULE: ./src/plan/release/undo-advice.ts
+
+
+
+
+
+const describeWayBack = (plan) => {
+	const completed = (0,plan_plan/* stepsIn */.FZ)(plan).flatMap(({ completesUpgrade, upgrade }) => completesUpgrade && !completesUpgrade.isMinorGuessed ? [{ minor: completesUpgrade.from, upgrade }] : []);
+	if (completed.some(({ minor }) => minor === '3.4'))
+		return 'restore a snapshot from before the upgrade, which loses all writes since';
+	if (completed.length > 0) {
+		const versions = completed.toReversed().map(({ minor, upgrade }) => {
+			const previous = upgrade ? versionBefore(upgrade) : '';
+			return (0,version/* minorOf */.Hs)(previous) === minor ? previous : upgrade_rules/* BEST_PATCH */.Gd[minor];
+		});
+		return `deploy version ${versions.join(' and then ')} with allow-downgrade`;
+	}
+	const upgrade = (0,plan_plan/* stepsIn */.FZ)(plan).findLast((step) => step.upgrade)?.upgrade;
+	const change = upgrade ? versionToReturnTo(upgrade) : otherChangeToUndo(plan);
+	return change && `deploy ${change}${plan.remaining?.length ? ' without stop-after' : ''}`;
+};
+const versionBefore = ({ from, to }) => (0,version/* lowestVersion */.fN)(from.map(({ version }) => version).filter((version) => version !== to));
+const versionToReturnTo = (upgrade) => {
+	const { from, to } = upgrade;
+	const previous = versionBefore(upgrade);
+	if (previous === '' || ((0,version/* isDowngrade */.qk)([previous], to) && from.some(({ version }) => version === to)))
+		return undefined;
+	const request = { from: [{ member: '', version: to }], to: previous, flags: [] };
+	return (0,version/* minorOf */.Hs)(previous) !== (0,version/* minorOf */.Hs)(to) || (0,releases_upgrade/* checkUpgrade */.l2)(request).ok ? `version ${previous}` : undefined;
+};
+const otherChangeToUndo = (plan) => {
+	const stages = (0,plan_plan/* allStages */.Dk)(plan);
+	const causes = stages
+		.flatMap((stage) => (stage.kind === 'roll' ? stage.items : []))
+		.flatMap(({ parts }) => parts);
+	const [added, removed] = [(0,stage/* membersIn */.Jp)(stages, 'join'), (0,stage/* membersIn */.Jp)(stages, 'remove')];
+	if ((0,stage/* membersIn */.Jp)(stages, 'take-out', 'force', 'relocate').length > 0)
+		return undefined;
+	if (added.length + removed.length === 0)
+		return causes.includes('unit') && causes.every((cause) => cause === 'unit' || cause === 'process')
+			? 'the previous value of each changed setting'
+			: undefined;
+	// A member whose data is replaced is added and removed under one name.
+	if (causes.length > 0 || removed.some((name) => added.includes(name)))
+		return undefined;
+	return `the previous hosts${added.length > 0 ? `, and list ${added.join(' and ')} with leave` : ''}`;
+};
+
+// EXTERNAL MODULE: ./src/text.ts
+var src_text = __webpack_require__(48992);
+// EXTERNAL MODULE: ./src/time/format.ts
+var format = __webpack_require__(56622);
+// EXTERNAL MODULE: ./src/report/outlook.ts
+var outlook = __webpack_require__(3573);
+// EXTERNAL MODULE: ./src/report/plan-steps.ts
+var plan_steps = __webpack_require__(20973);
+;// CONCATENATED MODULE: ./src/report/overview.ts
 
 
 
@@ -33221,39 +33416,55 @@ const endpointFields = (health) => ({
 
 
 
-const planOverview = (plan, gates) => [
+
+
+
+const planOverview = (plan, context) => [
 	...versionItems(plan),
+	...(context === undefined ? [] : outlookItems(plan, context)),
 	...unfinishedItems(plan),
-	...stopAfterItems(plan),
-	...overviewItem('Cannot be undone', irreversibleChanges(plan)),
-	...(plan.steps === undefined ? (0,_plan_steps_js__WEBPACK_IMPORTED_MODULE_3__/* .describeImpact */ .an)(plan) : impactOfAllSteps(plan)),
-	...(gates === undefined ? [] : [...gateItems(plan, gates), ...overviewItem('On failure', onFailure(plan))]),
+	...overviewItem('Left for a later run (stop-after)', plan.remaining?.length ? [plan.remaining.join(', ')] : []),
+	...wayBackItems(plan),
+	...(plan.steps === undefined ? (0,plan_steps/* describeImpact */.an)(plan) : impactOfAllSteps(plan)),
+	...(context === undefined
+		? []
+		: [...gateItems(plan, context), ...overviewItem('On failure', onFailure(plan))]),
 	...overviewItem('Not the whole run', plan.openEnd === undefined ? [] : [describeOpenEnd(plan.openEnd)]),
 ];
-const effectsOnClients = (plan) => (0,_plan_steps_js__WEBPACK_IMPORTED_MODULE_3__/* .mergeSentences */ .r2)([
-	...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, 'roll', 'relocate', 'restart', 'reboot'), 'each restart closes the connections to that member'),
-	...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, 'roll', 'relocate', 'restart', 'reboot', 'defragment', 'remove') &&
-		(0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).some(({ quorum }) => quorum !== undefined && quorum.voters > 1), 'etcd drops writes during a leadership transfer: they fail, or hang until they time out (7 s by default), so clients must retry'),
-	...[plan, ...(0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan)].flatMap(({ clientEffects = [] }) => clientEffects),
+const wayBackItems = (plan) => [
+	...overviewItem('Cannot be undone', irreversibleChanges(plan)),
+	...overviewItem('Cluster version', pointsOfNoReturn(plan)),
+	...overviewItem('To go back', [describeWayBack(plan) ?? []].flat()),
+];
+const effectsOnClients = (plan, context) => (0,plan_steps/* mergeSentences */.r2)([
+	...(0,findings/* when */.z)(hasStage(plan, ...RESTARTS), 'each restart closes the connections to that member'),
+	...(0,findings/* when */.z)(transfersLeadership(plan, context), 'etcd drops writes during a leadership transfer: they fail, or hang until they time out (7 s by default), so clients must retry'),
+	...[plan, ...(0,plan_plan/* stepsIn */.FZ)(plan)].flatMap(({ clientEffects = [] }) => clientEffects),
 ]);
-const stepsToShow = (plan) => (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).map(({ notes = [], ...step }, index, steps) => {
+const RESTARTS = ['roll', 'relocate', 'restart', 'reboot'];
+const transfersLeadership = (plan, context) => {
+	const leader = context?.observed?.cluster?.statuses?.find(({ isLeader }) => isLeader)?.member;
+	return ((0,stage/* membersIn */.Jp)((0,plan_plan/* allStages */.Dk)(plan), ...RESTARTS, 'defragment', 'remove').some((name) => name === (leader ?? name)) && (0,plan_plan/* stepsIn */.FZ)(plan).some(({ quorum }) => quorum !== undefined && quorum.voters > 1));
+};
+const stepsToShow = (plan) => (0,plan_plan/* stepsIn */.FZ)(plan).map(({ notes = [], ...step }, index, steps) => {
 	const shownNotes = [
 		...irreversibleChanges(plan),
+		...pointsOfNoReturn(plan),
 		...steps
 			.slice(0, index)
 			.flatMap((other) => other.notes ?? [])
-			.map(_message_js__WEBPACK_IMPORTED_MODULE_5__/* .renderMessage */ .e4),
+			.map(message/* renderMessage */.e4),
 	];
 	return {
 		...step,
 		kind: 'ready',
-		notes: notes.filter((note) => !shownNotes.includes((0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .renderMessage */ .e4)(note))),
+		notes: notes.filter((note) => !shownNotes.includes((0,message/* renderMessage */.e4)(note))),
 	};
 });
 const overviewItem = (about, clauses) => clauses.length === 0 ? [] : [{ about, text: [...new Set(clauses)].join('; ') }];
-const hasStage = (plan, ...kinds) => (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_6__/* .membersIn */ .Jp)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .allStages */ .Dk)(plan), ...kinds).length > 0;
+const hasStage = (plan, ...kinds) => (0,stage/* membersIn */.Jp)((0,plan_plan/* allStages */.Dk)(plan), ...kinds).length > 0;
 const versionItems = (plan) => {
-	const upgrades = (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).flatMap(({ upgrade }) => upgrade ?? []);
+	const upgrades = (0,plan_plan/* stepsIn */.FZ)(plan).flatMap(({ upgrade }) => upgrade ?? []);
 	const [first] = upgrades;
 	if (first === undefined)
 		return [];
@@ -33265,42 +33476,39 @@ const versionItems = (plan) => {
 	const names = upgraded.map(({ member }) => member).join(', ');
 	return [
 		{ about: 'Version', text: path.join(' -> ') },
-		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(upgraded.length > 0, {
+		...(0,findings/* when */.z)(upgraded.length > 0, {
 			about: `Already on ${first.to}`,
 			text: `${names} (${upgraded.length} of ${first.from.length} members)`,
 		}),
 	];
 };
 const unfinishedItems = ({ stages }) => overviewItem('Unfinished from an earlier run', stages.flatMap(({ kind, items }) => (kind === 'finish-turns' ? items.map(({ reason }) => reason) : [])));
-const stopAfterItems = (plan) => {
-	const { remaining = [] } = plan;
-	const { upgrade } = (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).find(({ rollout }) => rollout !== undefined) ?? {};
-	const previous = upgrade?.minor ? (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .lowestVersion */ .fN)(upgrade.from.map(({ version }) => version)) : '';
+const outlookItems = (plan, context) => {
+	const { observed, roll } = context;
+	const hasHooks = hasStage(plan, ...WITH_HOOKS) && roll.beforeMember + roll.afterMember !== '';
 	return [
-		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(remaining.length > 0, { about: 'Left for a later run (stop-after)', text: remaining.join(', ') }),
-		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(previous !== '', { about: 'To undo', text: `deploy version ${previous} without stop-after` }),
+		...overviewItem('Cluster now', observed && (0,plan_kind/* planKind */.yM)(plan) !== 'bootstrap' ? [(0,outlook/* describeHealth */.gw)(observed)] : []),
+		...overviewItem('Estimated duration', (0,findings/* when */.z)(plan.stages.length > 0, `${(0,outlook/* describeDuration */.MB)(plan, context)}${hasHooks ? ', plus the hooks' : ''}`)),
 	];
 };
+const pointsOfNoReturn = (plan) => (0,point_of_no_return/* completedUpgrades */.df)((0,plan_plan/* stepsIn */.FZ)(plan)).map(point_of_no_return/* describeCompletedUpgrade */.Ft);
 const irreversibleChanges = (plan) => {
-	const lines = (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).flatMap(({ stages }) => (0,_plan_steps_js__WEBPACK_IMPORTED_MODULE_3__/* .stageLines */ .io)(stages));
+	const lines = (0,plan_plan/* stepsIn */.FZ)(plan).flatMap(({ stages }) => (0,plan_steps/* stageLines */.io)(stages));
 	const deletions = lines.filter(({ weight }) => weight === 'deletion').length;
 	return [
-		...(0,_plan_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_1__/* .completedUpgrades */ .df)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan)).map(_plan_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_1__/* .describeCompletedUpgrade */ .Ft),
 		...lines.filter(({ weight }) => weight === 'irreversible').map(({ title }) => title),
-		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(deletions > 0, `${(0,_text_js__WEBPACK_IMPORTED_MODULE_8__/* .count */ .U9)(deletions, 'deletion')} of older snapshots or data`),
+		...(0,findings/* when */.z)(deletions > 0, `${(0,src_text/* count */.U9)(deletions, 'deletion')} of older snapshots or data`),
 	];
 };
 const impactOfAllSteps = (plan) => {
-	const steps = (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan);
-	const restarts = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_9__/* .groupBy */ .$)((0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_6__/* .membersIn */ .Jp)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .allStages */ .Dk)(plan), 'relocate', 'roll'), (name) => name).map((turns) => turns.length === 1 ? turns[0] : `${turns[0]} (${turns.length} times)`);
+	const steps = (0,plan_plan/* stepsIn */.FZ)(plan);
+	const restarts = (0,group_by/* groupBy */.$)((0,stage/* membersIn */.Jp)((0,plan_plan/* allStages */.Dk)(plan), 'relocate', 'roll'), (name) => name).map((turns) => turns.length === 1 ? turns[0] : `${turns[0]} (${turns.length} times)`);
 	return [
 		{ about: `Restarts in all ${steps.length} steps`, text: restarts.join(', ') || 'none' },
 		...overviewItem('Quorum', steps.flatMap(({ quorum }) => quorum?.note ?? [])),
 	];
 };
-const WITH_SOAK = ['roll', 'restart', 'reboot', 'defragment', 'join'];
-const RENEWALS = ['certificates', 'late-certificates'];
-const WITH_HOOKS = [...WITH_SOAK, 'relocate', 'remove', 'restore-stop', 'finish-turns'];
+const WITH_HOOKS = [...outlook/* WITH_SOAK */._4, 'relocate', 'remove', 'restore-stop', 'finish-turns'];
 const gateItems = (plan, { roll, health }) => {
 	const { soakMs, maxWriteGapMs } = roll;
 	const soak = soakMs === 0 ? 'with no soak' : `and stay so for ${formatLimit(soakMs)} (soak)`;
@@ -33309,27 +33517,27 @@ const gateItems = (plan, { roll, health }) => {
 		: `a write gap above ${formatLimit(maxWriteGapMs)} stops the run (max-write-gap)`;
 	const ifStarting = health.isTimeoutOmitted ? ', longer if it is still starting' : '';
 	const hooks = [
-		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(roll.beforeMember !== '', 'before-member'),
-		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(roll.afterMember !== '', 'after-member'),
+		...(0,findings/* when */.z)(roll.beforeMember !== '', 'before-member'),
+		...(0,findings/* when */.z)(roll.afterMember !== '', 'after-member'),
 	];
 	const clauses = [
-		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, ...WITH_SOAK, ...RENEWALS), `each member must be healthy within ${formatLimit(health.timeoutMs)} (health-timeout${ifStarting}) ${soak}; ${limit}`),
-		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, ...WITH_HOOKS), hooks.length === 0 ? 'no hooks' : `hooks: ${hooks.join(' and ')}`),
+		...(0,findings/* when */.z)(hasStage(plan, ...outlook/* WITH_SOAK */._4, ...outlook/* RENEWALS */.iu), `each member must be healthy within ${formatLimit(health.timeoutMs)} (health-timeout${ifStarting}) ${soak}; ${limit}`),
+		...(0,findings/* when */.z)(hasStage(plan, ...WITH_HOOKS), hooks.length === 0 ? 'no hooks' : `hooks: ${hooks.join(' and ')}`),
 	];
 	// The plan digest omits these settings, so the job that applies the plan may have other values.
 	return overviewItem('Gates (not in the digest)', clauses);
 };
-const formatLimit = (ms) => (0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .formatDuration */ .a3)(ms).replace('.0 s', ' s').replace('min 0 s', 'min');
+const formatLimit = (ms) => (0,format/* formatDuration */.a3)(ms).replace('.0 s', ' s').replace('min 0 s', 'min');
 const onFailure = (plan) => {
-	if (!hasStage(plan, ...WITH_SOAK, ...RENEWALS, 'relocate', 'remove'))
+	if (!hasStage(plan, ...outlook/* WITH_SOAK */._4, ...outlook/* RENEWALS */.iu, 'relocate', 'remove'))
 		return [];
-	const minors = (0,_plan_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_1__/* .completedUpgrades */ .df)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan)).flatMap(({ to, removed }) => (0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(removed.length === 0, (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(to)));
+	const minors = (0,point_of_no_return/* completedUpgrades */.df)((0,plan_plan/* stepsIn */.FZ)(plan)).flatMap(({ to, removed }) => (0,findings/* when */.z)(removed.length === 0, (0,version/* minorOf */.Hs)(to)));
 	const exception = minors.length === 0 ? '' : `, except the last one to reach ${minors.join(' or ')} once it has served`;
 	return [
 		'the run stops before the next member',
-		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, 'roll', ...RENEWALS), `a member that does not become healthy is rolled back${exception}`),
-		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, 'relocate'), 'a member that does not start with its moved data is rolled back'),
-		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, 'restart', 'reboot'), 'nothing is rolled back'),
+		...(0,findings/* when */.z)(hasStage(plan, 'roll', ...outlook/* RENEWALS */.iu), `a member that does not become healthy is rolled back${exception}`),
+		...(0,findings/* when */.z)(hasStage(plan, 'relocate'), 'a member that does not start with its moved data is rolled back'),
+		...(0,findings/* when */.z)(hasStage(plan, 'restart', 'reboot'), 'nothing is rolled back'),
 	];
 };
 const describeOpenEnd = (reason) => `other changes are planned after that, because ${reason}; with expect-plan, the run stops before them`;
@@ -34573,9 +34781,10 @@ const MEMBER_CHANGES = [
 
 // EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/report/overview.ts
-var overview = __webpack_require__(24707);
+// EXTERNAL MODULE: ./src/report/overview.ts + 1 modules
+var overview = __webpack_require__(48277);
 ;// CONCATENATED MODULE: ./src/report/summary/plan.ts
+
 
 
 
@@ -34584,9 +34793,10 @@ var overview = __webpack_require__(24707);
 
 const MAX_FILES = 40;
 const SHORT_DIFF = 30;
+const CLIENTS = 'What clients will notice';
 const planOverviewSection = (outcome) => {
 	const plan = planToReview(outcome);
-	return plan === undefined ? [] : plan_overview(plan, outcome.recorded?.desired);
+	return plan === undefined ? [] : plan_overview(plan, outcome.planContext);
 };
 const planSection = (outcome) => {
 	const { plan, changed, failure } = outcome;
@@ -34600,18 +34810,22 @@ const planSection = (outcome) => {
 	}
 	// After a failure, it is unknown which steps were applied, so the title does not call them changes.
 	const title = changed && failure === undefined ? 'What changed' : 'Plan';
+	const work = (0,markdown/* escapeMarkdown */.FV)((0,lines/* planSummary */.MM)(plan, outcome.clusterName));
 	if (plan.stages.length === 0)
-		return [(0,markdown/* block */.om)(`**Plan:** ${(0,markdown/* escapeMarkdown */.FV)(plan.summary)}`)];
+		return [(0,markdown/* block */.om)(`**Plan:** ${work}`)];
 	const steps = plan.steps ? ` (${(0,src_text/* count */.U9)(plan.steps.length, 'step')})` : '';
-	const summary = `<b>${title}</b>: ${(0,markdown/* escapeMarkdown */.FV)(plan.summary)}${steps}`;
-	return [{ title: summary, pieces: [...plan_overview(plan), ...allStepDetails(plan)] }];
+	const summary = `<b>${title}</b>: ${work}${steps}`;
+	const effects = titledList(CLIENTS, (0,overview/* effectsOnClients */.u8)(plan, outcome.planContext));
+	return [
+		{ title: summary, pieces: [...overviewList((0,overview/* planOverview */.TP)(plan)), ...effects, ...allStepDetails(plan)] },
+	];
 };
 const planToReview = ({ plan, operation, failure }) => plan?.kind === 'ready' && (0,operations/* isPlanOnly */.Mr)(operation) && failure === undefined ? plan : undefined;
 const refusedPlan = ({ plan, failure, cancelled }) => plan?.kind === 'blocked' && failure !== undefined && cancelled !== true ? plan : undefined;
 const obstacleTable = (plan) => tableIfAny(['Where', 'Problem', 'What to do'], (0,plan_steps/* obstaclesOf */._M)(plan).map(({ who, problem, next }) => [who, problem, next]));
-const plan_overview = (plan, gates) => [
-	...overviewList((0,overview/* planOverview */.TP)(plan, gates)),
-	...titledList('What clients will notice', (0,overview/* effectsOnClients */.u8)(plan)),
+const plan_overview = (plan, context) => [
+	...overviewList((0,overview/* planOverview */.TP)(plan, context)),
+	...titledList(CLIENTS, (0,overview/* effectsOnClients */.u8)(plan, context)),
 ];
 const allStepDetails = (plan) => (0,overview/* stepsToShow */.uu)(plan).flatMap((step, index) => [
 	...(plan.steps === undefined
@@ -34788,6 +35002,7 @@ const MAX_BYTES = 900 * 1024;
 const renderSummary = (outcome, maxBytes = MAX_BYTES) => (0,markdown/* layOut */.v8)([
 	...(0,heading/* summaryHeading */.h)(outcome),
 	...failureSection(outcome),
+	...(0,lines/* endpointReminder */.Q2)(outcome).map((text) => (0,markdown/* block */.om)(`**Next:** ${(0,markdown/* escapeMarkdown */.FV)(text)}.`)),
 	...serviceLog(outcome),
 	...(0,snapshots/* restoreSection */.ol)(outcome),
 	...(0,diagnosis/* diagnosisSection */.VE)(outcome),
@@ -34865,13 +35080,15 @@ const snapshotSection = ({ snapshot }) => listSection('Snapshot', snapshot && [
 ]);
 const expiryFact = (days) => days < 0 ? 'a certificate has expired' : `certificates expire in ${(0,src_text/* count */.U9)(days, 'day')}`;
 const summaryFooter = (outcome) => {
-	const { startedAt, verdict, certificateDaysLeft, runUrl, writeGap } = outcome;
+	const { startedAt, verdict, plan, clusterName, certificateDaysLeft, runUrl, writeGap } = outcome;
+	// Without a name, the heading of a plan has the ID.
+	const clusterId = verdict?.clusterId || (clusterName && plan?.kind === 'ready' && plan.clusterId);
 	const ms = (0,heading/* totalMs */.V)(outcome);
 	const facts = [
 		`Started ${startedAt.replace(/T(\d\d:\d\d).*Z$/, ' $1 UTC')}`,
 		// The heading shows the duration next to the write gap.
 		...(ms > 0 && writeGap === undefined ? [`took ${(0,format/* formatDuration */.a3)(ms)}`] : []),
-		...(verdict?.clusterId ? [`cluster ${verdict.clusterId}`] : []),
+		...(clusterId ? [`cluster ${clusterId}`] : []),
 		...(certificateDaysLeft === undefined ? [] : [expiryFact(certificateDaysLeft)]),
 	].map(markdown/* escapeMarkdown */.FV);
 	const link = runUrl !== undefined && /^https?:\/\/[\w.:/-]+$/.test(runUrl) ? [`[run](${runUrl})`] : [];
@@ -34909,7 +35126,7 @@ const summaryFooter = (outcome) => {
 
 
 const summaryHeading = (outcome) => [
-	(0,_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .block */ .om)(`## ${(0,_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .escapeMarkdown */ .FV)(`${statusIcon(outcome)} etcd ${describeResult(outcome)}`)}`),
+	(0,_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .block */ .om)(`## ${(0,_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .escapeMarkdown */ .FV)(`${statusIcon(outcome)} etcd ${outcome.clusterName ? `${outcome.clusterName} ` : ''}${describeResult(outcome)}`)}`),
 	...writeGapLine(outcome),
 	...downtimeLine(outcome),
 ];
@@ -35004,8 +35221,10 @@ const describeSuccess = (outcome) => {
 /* harmony export */   r: function() { return /* binding */ evidenceSection; }
 /* harmony export */ });
 /* harmony import */ var _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(2544);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56622);
-/* harmony import */ var _markdown_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(54285);
+/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
+/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
+/* harmony import */ var _markdown_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(54285);
+
 
 
 
@@ -35016,7 +35235,7 @@ const describeTime = ({ version, history }) => {
 	if (history === undefined)
 		return 'not yet';
 	const { upgradedAgoMs } = history;
-	const time = upgradedAgoMs === undefined ? 'at an unknown time' : `${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_1__/* .formatAge */ .nV)(upgradedAgoMs)} ago`;
+	const time = upgradedAgoMs === undefined ? 'at an unknown time' : `${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .formatAge */ .nV)(upgradedAgoMs)} ago`;
 	return history.version === version ? time : `to ${history.version} ${time} and replaced since`;
 };
 const describeMember = (evidence) => ({
@@ -35026,6 +35245,7 @@ const describeMember = (evidence) => ({
 	crashes: evidence.history && (0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .describeCrashes */ .xN)(evidence.history),
 	health: evidence.findings.join('; ') || 'no findings',
 	latency: evidence.latencyMs === undefined ? 'not measured' : `${evidence.latencyMs.toFixed(1)} ms`,
+	memory: evidence.memoryBytes === undefined ? 'not measured' : (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(evidence.memoryBytes),
 });
 const evidenceLines = (evidence) => {
 	const { title, done } = labelsFor(evidence);
@@ -35033,16 +35253,32 @@ const evidenceLines = (evidence) => {
 		`${title}:`,
 		...evidence
 			.map(describeMember)
-			.map(({ member, version, time, crashes, health, latency }) => `  ${member}: ${version}, ${crashes === undefined ? `not ${done}` : `${done} ${time}, ${crashes}`}; read latency ${latency}; ${health}`),
+			.map(({ member, version, time, crashes, health, latency, memory }) => `  ${member}: ${version}, ${crashes === undefined ? `not ${done}` : `${done} ${time}, ${crashes}`}; read latency ${latency}, memory ${memory}; ${health}`),
 	];
 };
 const evidenceSection = ({ upgradeEvidence }) => upgradeEvidence === undefined
 	? []
 	: [
-		(0,_markdown_js__WEBPACK_IMPORTED_MODULE_2__/* .block */ .om)(`### ${labelsFor(upgradeEvidence).title}`),
-		(0,_markdown_js__WEBPACK_IMPORTED_MODULE_2__/* .table */ .tp)(['Member', 'Version', labelsFor(upgradeEvidence).column, 'Since then', 'Health', 'Read latency'], upgradeEvidence
+		(0,_markdown_js__WEBPACK_IMPORTED_MODULE_3__/* .block */ .om)(`### ${labelsFor(upgradeEvidence).title}`),
+		(0,_markdown_js__WEBPACK_IMPORTED_MODULE_3__/* .table */ .tp)([
+			'Member',
+			'Version',
+			labelsFor(upgradeEvidence).column,
+			'Since then',
+			'Health',
+			'Read latency',
+			'Memory',
+		], upgradeEvidence
 			.map(describeMember)
-			.map((row) => [row.member, row.version, row.time, row.crashes ?? '', row.health, row.latency])),
+			.map((row) => [
+			row.member,
+			row.version,
+			row.time,
+			row.crashes ?? '',
+			row.health,
+			row.latency,
+			row.memory,
+		])),
 	];
 
 
@@ -44533,4 +44769,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8bd053b84435dcc357143d0fb365b6fc7bdc9a9ad868ddb403456c8a253c34c6') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd4c1b886df929cb96f9f1ad7c2603cbbd09c527cb3b60957757732810f02d6d2') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -9933,15 +9933,17 @@ const predictNewHostFacts = ({ desired, model, host, layout, flags }, { files, f
 /* harmony export */   WC: function() { return /* binding */ describeMembershipChange; },
 /* harmony export */   dJ: function() { return /* binding */ mustRestartFirst; },
 /* harmony export */   n: function() { return /* binding */ removedFirst; },
-/* harmony export */   pA: function() { return /* binding */ membershipChange; }
+/* harmony export */   pA: function() { return /* binding */ membershipChange; },
+/* harmony export */   y9: function() { return /* binding */ endpointEffects; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_endpoint_change_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(80658);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(96556);
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(48992);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(48992);
 /* harmony import */ var _adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(99422);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81199);
 /* harmony import */ var _bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(29733);
@@ -9954,6 +9956,7 @@ const predictNewHostFacts = ({ desired, model, host, layout, flags }, { files, f
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(7234);
 /* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98872);
 /* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(65644);
+
 
 
 
@@ -10194,8 +10197,11 @@ const describeMembershipChange = (memberList, change) => {
 		},
 	};
 };
+const endpointEffects = (memberList, { joining, leaving }) => (0,_cluster_endpoint_change_js__WEBPACK_IMPORTED_MODULE_18__/* .describeEndpointChange */ .r)(memberList
+	.filter((row) => leaving.some(({ id }) => id === row.id))
+	.flatMap(({ clientUrls }) => clientUrls), joining.flatMap(({ member, replaces }) => (replaces?.isListed ? [] : member.clientUrl))).map((advice) => `the members' addresses change: ${advice}`);
 const voterChangeOnRemoval = ({ isVoter }) => (isVoter ? -1 : 0);
-const describeAction = (verb, members) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(members.length > 0, `${verb} ${members.length > 3 ? (0,_text_js__WEBPACK_IMPORTED_MODULE_18__/* .count */ .U9)(members.length, 'member') : members.map(({ member }) => member.name).join(' and ')}`);
+const describeAction = (verb, members) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(members.length > 0, `${verb} ${members.length > 3 ? (0,_text_js__WEBPACK_IMPORTED_MODULE_19__/* .count */ .U9)(members.length, 'member') : members.map(({ member }) => member.name).join(' and ')}`);
 const withoutRepeats = (numbers) => numbers.filter((number, index) => number !== numbers[index - 1]);
 const mustRestartFirst = (current, observed, change, moving) => {
 	const currentAmong = (members) => current.members.filter(({ name }) => members.some((member) => member.name === name));
@@ -11298,6 +11304,7 @@ const planMembers = (requested, observed, change, now) => {
 	if (obstacles.length > 0)
 		return refuse((0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('no host can store the snapshot before the members change', { findings: obstacles }));
 	const description = (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_28__/* .describeMembershipChange */ .WC)(cluster.members, change);
+	const clientEffects = (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_28__/* .endpointEffects */ .y9)(cluster.members, change);
 	return {
 		desired,
 		plan: {
@@ -11306,6 +11313,7 @@ const planMembers = (requested, observed, change, now) => {
 			units: firstStartHosts.map(({ unit }) => unit),
 			...(files.length > 0 && { files }),
 			...(warnings.length > 0 && { warnings }),
+			...(clientEffects.length > 0 && { clientEffects }),
 			stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_21__/* .planStages */ .VC)({
 				..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_20__/* .NO_WORK */ .I,
 				desired,
@@ -16319,4 +16327,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8bd053b84435dcc357143d0fb365b6fc7bdc9a9ad868ddb403456c8a253c34c6') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd4c1b886df929cb96f9f1ad7c2603cbbd09c527cb3b60957757732810f02d6d2') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -89,9 +89,12 @@ const jsonOrMissing = (value) => (value === undefined ? 'missing' : JSON.stringi
 var json = __webpack_require__(32794);
 // EXTERNAL MODULE: ./src/report/lines.ts + 1 modules
 var lines = __webpack_require__(98774);
+// EXTERNAL MODULE: ./src/report/outlook.ts
+var outlook = __webpack_require__(3573);
 // EXTERNAL MODULE: ./src/report/recorded.ts + 1 modules
 var report_recorded = __webpack_require__(48227);
 ;// CONCATENATED MODULE: ./src/report/replay.ts
+
 
 
 
@@ -128,7 +131,7 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }) => {
 	return {
 		same,
 		lines: [
-			...(0,lines/* planLines */.HN)(shown, runDesired),
+			...(0,lines/* planLines */.HN)(shown, (0,outlook/* planContext */.nV)(runDesired, observed)),
 			...(same
 				? ['The plan is the same as in the report.']
 				: ['The plan differs from the one in the report:', ...differences.map((line) => `  ${line}`)]),
@@ -530,7 +533,7 @@ const showUpgradeEvidence = async (run, sites, observed, draft) => {
 		health: { ...desired.health, timeoutMs: 0 },
 	});
 	const memberSites = sites.filter(({ member }) => members.some(({ name }) => name === member));
-	const verdictOrError = await (0,check/* assessHealth */.XH)(singleCheck, (0,host_collector/* hostCollector */.k)(singleCheck, memberSites)).then(({ verdict }) => verdict, (error) => (0,failure/* errorClause */.Y7)(error));
+	const resultOrError = await (0,check/* assessHealth */.XH)(singleCheck, (0,host_collector/* hostCollector */.k)(singleCheck, memberSites)).catch((error) => (0,failure/* errorClause */.Y7)(error));
 	run.signal.throwIfAborted();
 	const evidence = memberVersions(observed).map(({ member, version }) => ({
 		member,
@@ -538,7 +541,7 @@ const showUpgradeEvidence = async (run, sites, observed, draft) => {
 		// Without histories of a version change, the rollout is one of settings.
 		...(observed.histories === undefined && { ofSettings: true }),
 		history: histories.find((history) => history.member === member),
-		...healthOf(member, verdictOrError),
+		...healthOf(member, resultOrError),
 	}));
 	run.progress.upgradeEvidence = evidence;
 	for (const line of (0,upgrade_evidence/* evidenceLines */.p)(evidence))
@@ -549,13 +552,14 @@ const currentMembers = (desired, { hosts, cluster }) => (0,cluster_desired/* sta
 	const isListed = cluster?.members.some(({ name }) => name === member.name) ?? true;
 	return isListed ? (host ? (0,settings_settings/* atCurrentAddress */.D2)(member, host) : member) : [];
 });
-const healthOf = (member, verdictOrError) => {
-	if (typeof verdictOrError === 'string')
-		return { findings: [`not checked: ${verdictOrError}`] };
-	const { findings, endpoints } = verdictOrError;
+const healthOf = (member, resultOrError) => {
+	if (typeof resultOrError === 'string')
+		return { findings: [`not checked: ${resultOrError}`] };
+	const { findings, endpoints } = resultOrError.verdict;
 	const endpoint = endpoints.find(({ name }) => name === member);
 	if (endpoint === undefined)
 		return { findings: ['not checked: it is not in the member list'] };
+	const metrics = resultOrError.readings.members?.[endpoints.indexOf(endpoint)]?.metrics;
 	return {
 		findings: findings
 			// An unfinished upgrade and a past outage say nothing about the release. Crashes have their own column.
@@ -563,6 +567,7 @@ const healthOf = (member, verdictOrError) => {
 			.filter(({ members }) => members.length === 0 || members.includes(member))
 			.map(finding/* causeWithEvidence */.tw),
 		latencyMs: endpoint.healthy ? endpoint.latencyMs : undefined,
+		memoryBytes: metrics?.ok ? metrics.value.memoryBytes : undefined,
 	};
 };
 
@@ -849,4 +854,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt, progress: { ho
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8bd053b84435dcc357143d0fb365b6fc7bdc9a9ad868ddb403456c8a253c34c6') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd4c1b886df929cb96f9f1ad7c2603cbbd09c527cb3b60957757732810f02d6d2') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -473,8 +473,10 @@ var blocked = __webpack_require__(81199);
 var stage = __webpack_require__(74445);
 // EXTERNAL MODULE: ./src/plan/stages/retention.ts
 var retention = __webpack_require__(51789);
-// EXTERNAL MODULE: ./src/report/overview.ts
-var overview = __webpack_require__(24707);
+// EXTERNAL MODULE: ./src/report/lines.ts + 1 modules
+var lines = __webpack_require__(98774);
+// EXTERNAL MODULE: ./src/report/overview.ts + 1 modules
+var overview = __webpack_require__(48277);
 // EXTERNAL MODULE: ./src/run/ending/state-of-run.ts
 var state_of_run = __webpack_require__(32120);
 // EXTERNAL MODULE: ./src/run/lazy.ts
@@ -484,6 +486,7 @@ var abort = __webpack_require__(2343);
 // EXTERNAL MODULE: ./src/terminal/question.ts
 var question = __webpack_require__(47170);
 ;// CONCATENATED MODULE: ./src/terminal/approval.ts
+
 
 
 
@@ -526,7 +529,7 @@ const performAfterApproval = async (inputs, approval) => {
 	if (hasWork) {
 		await (0,abort/* untilAborted */.Eu)(requireApproval(requested, plan, approval), planning.signal);
 		// The prompt has already shown the summary.
-		log.markShown(plan.summary);
+		log.markShown((0,lines/* planTitle */.KS)(plan, approval.clusterName));
 	}
 	const confirm = confirmValue(requested) || plan.needsConfirm || (requested.destroy ? ANY_CLUSTER_ID : '');
 	const approved = { ...withConfirm(requested, confirm), expectPlan: requested.expectPlan || planDigest };
@@ -587,8 +590,8 @@ const requireApproval = async (requested, shown, { prompt, clusterName }) => {
 		throw refusal('the question was cancelled');
 	});
 	// The overview may have scrolled out of sight.
-	const irreversible = (0,overview/* irreversibleChanges */._j)(shown).map((change) => `Cannot be undone: ${change}.\n`);
-	const plan = `\nPlan for ${clusterName}: ${summary}.\n${irreversible.join('')}`;
+	const wayBack = (0,overview/* wayBackItems */.bJ)(shown).map(({ about, text }) => `${about}: ${text}.\n`);
+	const plan = `\n${(0,lines/* planTitle */.KS)(shown, clusterName)}.\n${wayBack.join('')}`;
 	if (requiredAnswer === undefined) {
 		if (!(await (0,question/* askYesOrNo */.v)(ask, `${plan}Do this?`)))
 			throw refusal('the answer was no');
@@ -2127,4 +2130,4 @@ const hostKeyLines = (hop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8bd053b84435dcc357143d0fb365b6fc7bdc9a9ad868ddb403456c8a253c34c6') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd4c1b886df929cb96f9f1ad7c2603cbbd09c527cb3b60957757732810f02d6d2') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -558,11 +558,14 @@ const withOriginNotes = (plan, { asked: desired, observed, origins }) => {
 var unfinished_turns = __webpack_require__(67645);
 // EXTERNAL MODULE: ./src/report/lines.ts + 1 modules
 var lines = __webpack_require__(98774);
+// EXTERNAL MODULE: ./src/report/outlook.ts
+var outlook = __webpack_require__(3573);
 // EXTERNAL MODULE: ./src/report/plan-steps.ts
 var plan_steps = __webpack_require__(20973);
 // EXTERNAL MODULE: ./src/run/deploy/expected-plan.ts + 1 modules
 var expected_plan = __webpack_require__(12346);
 ;// CONCATENATED MODULE: ./src/run/deploy/decide.ts
+
 
 
 
@@ -627,11 +630,12 @@ const decideNextStep = (run, observed, previous, proposal = planFrom(run, observ
 		throw (0,blocked/* unapprovedStepFailure */.Fz)(comparison.differences, previous.plan);
 	return { ...decision, wasPlanPrinted: true };
 };
-const printNextStep = ({ ci }, step) => {
+const printNextStep = ({ ci, inputs }, step) => {
 	if (step.stages.length === 0)
 		return ci.info(step.summary);
-	const summary = `continuing as planned: ${step.summary}`;
-	for (const line of (0,lines/* planLines */.HN)({ ...step, kind: 'ready', summary }))
+	const plan = { ...step, kind: 'ready' };
+	ci.info(`continuing as planned: ${(0,lines/* planSummary */.MM)(plan, inputs.clusterName)}`);
+	for (const line of (0,lines/* singleStepLines */.gg)(plan))
 		ci.info(line);
 	for (const warning of (0,plan_steps/* mergeMessages */.jw)(step.warnings ?? []))
 		ci.warning(warning);
@@ -644,6 +648,7 @@ const publishPlan = (run, observed, proposal) => {
 	const withNotices = (0,host_notices/* withHostNotices */.m)(proposal.plan, runDesired, observed);
 	const plan = withOriginNotes(withNotices, { asked: runDesired, observed, origins });
 	progress.plan = (0,plan_plan/* shownPlan */.vJ)(plan);
+	progress.planContext = (0,outlook/* planContext */.nV)(runDesired, observed, progress.restored?.snapshot.size);
 	progress.recorded = (0,record/* recordFacts */.rO)(runDesired, observed, startedAt); // For `etcd-deploy replay`.
 	for (const line of proposal.logLines)
 		ci.info(line);
@@ -662,8 +667,8 @@ const publishPlan = (run, observed, proposal) => {
 	}
 	const print = runDesired.operation === 'backup' && runDesired.mode === 'do' ? ci.debug : ci.info;
 	if (runDesired.mode !== 'plan')
-		print(plan.summary);
-	for (const line of (0,lines/* overviewLines */.rt)(plan, runDesired))
+		print((0,lines/* planTitle */.KS)(plan, inputs.clusterName));
+	for (const line of (0,lines/* overviewLines */.rt)(plan, progress.planContext))
 		print(line);
 	// A deploy prints the warnings of a later step when it reaches that step.
 	const steps = runDesired.mode === 'plan' ? [plan, ...(0,plan_plan/* stepsIn */.FZ)(plan)] : [plan];
@@ -1161,4 +1166,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8bd053b84435dcc357143d0fb365b6fc7bdc9a9ad868ddb403456c8a253c34c6') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd4c1b886df929cb96f9f1ad7c2603cbbd09c527cb3b60957757732810f02d6d2') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -20,21 +20,31 @@ describe('the upgrade check allows', () => {
   it.each<[from: string[], to: string, minor: boolean, notes: RegExp[]]>([
     [['3.6.14'], '3.6.14', false, []],
     [['3.5.16', '3.5.16', '3.5.16'], '3.5.30', false, []],
-    [['3.4.23'], '3.5.16', true, [/none can downgrade to 3\.4/, /3\.4\.27 or a later/, /authentication/]],
-    [['3.4.10'], '3.5.16', true, [/none can downgrade/, /3\.4\.27/, /3\.4\.22 or later/, /authentication/]],
-    [['3.5.33'], '3.6.14', true, [/none can downgrade to 3\.5/, /v2 API/]],
-    [['3.5.26'], '3.6.5', true, [/none can downgrade/, /3\.5\.32 or later on all/, /v2 API/]],
-    [['3.6.11'], '3.7.0', true, [/none can downgrade to 3\.6/]],
-    [['3.6.11'], '3.7.10', true, [/none can downgrade to 3\.6/]],
+    [
+      ['3.4.23'],
+      '3.5.16',
+      true,
+      [/no longer accepts members on 3\.4/, /3\.4\.27 or a later/, /authentication/],
+    ],
+    [
+      ['3.4.10'],
+      '3.5.16',
+      true,
+      [/no longer accepts members/, /3\.4\.27/, /3\.4\.22 or later/, /authentication/],
+    ],
+    [['3.5.33'], '3.6.14', true, [/no longer accepts members on 3\.5/, /v2 API/]],
+    [['3.5.26'], '3.6.5', true, [/no longer accepts members/, /3\.5\.32 or later on all/, /v2 API/]],
+    [['3.6.11'], '3.7.0', true, [/no longer accepts members on 3\.6/]],
+    [['3.6.11'], '3.7.10', true, [/no longer accepts members on 3\.6/]],
     // An interrupted upgrade continues.
-    [['3.6.14', '3.5.33', '3.5.33'], '3.6.14', true, [/none can downgrade/, /v2 API/]],
+    [['3.6.14', '3.5.33', '3.5.33'], '3.6.14', true, [/no longer accepts members/, /v2 API/]],
     [['3.5.30', '3.5.16'], '3.5.30', false, []],
     // An interrupted upgrade is rolled back while one member still runs the old version.
     [['3.6.14', '3.5.33'], '3.5.33', false, [/^m1 is downgraded from 3\.6\.14, .* still runs 3\.5/]],
     [['3.6.14'], '3.6.13', false, [/^m1 is downgraded from 3\.6\.14 to 3\.6\.13: fixes/]],
     [['3.5.16'], '3.5.5', false, [/is downgraded/, /3\.5\.5 has .* bugs/]],
     // A member with an unknown version does not hide the versions of the others.
-    [['', '3.5.33'], '3.6.14', true, [/none can downgrade/, /v2 API/]],
+    [['', '3.5.33'], '3.6.14', true, [/no longer accepts members/, /v2 API/]],
   ])('members on %j to move to %s', (from, to, minor, notes) => {
     const judgement = evaluate(from, to)
     expect(judgement).toMatchObject({ ok: true, isMinorUpgrade: minor })
@@ -44,7 +54,7 @@ describe('the upgrade check allows', () => {
   })
 
   it('an upgrade with fewer notes once authentication and v2 data have been checked', () => {
-    const one = [expect.stringContaining('none can downgrade')]
+    const one = [expect.stringContaining('no longer accepts members')]
     expect(evaluate(['3.4.45'], '3.5.33', { facts: { authentication: false } })).toMatchObject({
       notes: [...one, expect.stringContaining('to return to 3.4')],
     })
@@ -129,7 +139,7 @@ describe('the upgrade check', () => {
     expect(evaluate(['3.5.30', '3.5.30', '3.5.30'], '3.6.14', { facts })).toMatchObject({
       ok: true,
       notes: [
-        expect.stringContaining('none can downgrade'),
+        expect.stringContaining('no longer accepts members'),
         expect.stringContaining('3.5.32 or later on all members'),
         expect.stringMatching(/^m1: the store has no data .* ever .* ran 3\.4\. Only etcdutl of 3\.5\.32/),
         expect.stringMatching(/^m2, m3: could not check .* \(its disk is away; nothing was checked\)/),

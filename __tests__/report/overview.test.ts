@@ -8,7 +8,7 @@ import type { ShownReadyPlan } from '../../src/report/plan-steps.js'
 import { renderSummary } from '../../src/report/summary.js'
 import { running } from '../plan/change/fixtures.js'
 import * as w from '../plan/fixtures.js'
-import { planned, PLANS } from './plans.js'
+import { planned, PLANS, withLeaderSeen } from './plans.js'
 import { rollPlan } from './samples.js'
 
 const [one, two, three] = w.names as [string, string, string]
@@ -26,7 +26,7 @@ const GATES = 'Gates (not in the digest)'
 describe('the overview of a plan', () => {
   const roll = { ...w.desired.roll, soakMs: 30_000, maxWriteGapMs: 2000, afterMember: 'undrain --token=abc' }
   const upgrade = {
-    ...planned(running('3.5.16', '3.5.16', '3.5.16'), { roll }),
+    ...planned(withLeaderSeen(running('3.5.16', '3.5.16', '3.5.16')), { roll }),
     warnings: ['the disk is slow'],
   }
 
@@ -35,7 +35,10 @@ describe('the overview of a plan', () => {
       "## ✅ etcd plan: upgrade cluster cdf818194e3a8c32 from 3.5.16 to 3.5.37: restart 3 of 3 members, one at a time; then to 3.6.14 in the same way
 
       - **Version:** 3.5.16 -> 3.5.37 -> 3.6.14
-      - **Cannot be undone:** once the last member runs 3.6.14, none can downgrade to 3.5 except with allow-downgrade
+      - **Cluster now:** healthy (3 of 3 members in service, no alarms)
+      - **Estimated duration:** about 4 min, plus the hooks
+      - **Cluster version:** once the last member runs 3.6.14, etcd no longer accepts members on 3.5
+      - **To go back:** deploy version 3.5.37 with allow-downgrade
       - **Restarts in all 2 steps:** etcd-10.0.0.2 (2 times), etcd-10.0.0.3 (2 times), etcd-10.0.0.1 (2 times)
       - **Quorum:** 3 voters, 1 down at a time, quorum 2 held
       - **Gates (not in the digest):** each member must be healthy within 1 min (health-timeout) and stay so for 30 s (soak); a write gap above 2 s stops the run (max-write-gap); hooks: after-member
@@ -57,18 +60,18 @@ describe('the overview of a plan', () => {
   })
 
   it('is the same in the log', () => {
-    const log = planLines(upgrade.plan!, { ...w.desired, roll })
+    const log = planLines(upgrade.plan!, upgrade.planContext)
     const bullets = [
       ...pageOf(upgrade)
         .split('### Changes')[0]!
         .matchAll(/^- \*\*(.*):\*\* (.*)/gm),
     ]
-    expect(bullets).toHaveLength(6)
-    expect(log.slice(1, 7)).toEqual(bullets.map(([, about, text]) => `  ${about}: ${text}`))
+    expect(bullets).toHaveLength(9)
+    expect(log.slice(1, 10)).toEqual(bullets.map(([, about, text]) => `  ${about}: ${text}`))
   })
 
   it('states the point of no return only once', () => {
-    expect(pageOf(upgrade).match(/none can downgrade/g)).toHaveLength(1)
+    expect(pageOf(upgrade).match(/no longer accepts/g)).toHaveLength(1)
   })
 
   it('does not print the command of a hook', () => {
@@ -81,14 +84,15 @@ describe('the overview of a plan', () => {
     expect(answersOf(planned(running('3.5.33', '3.6.14', '3.6.14')).plan)).toMatchObject({
       Version: '3.5.33 -> 3.6.14',
       'Already on 3.6.14': `${two}, ${three} (2 of 3 members)`,
-      'Cannot be undone': expect.stringContaining('none can downgrade to 3.5') as string,
+      'Cluster version': expect.stringContaining('no longer accepts members on 3.5') as string,
+      'To go back': 'deploy version 3.5.33 with allow-downgrade',
       Restarts: one,
     })
   })
 
   it('reports nothing irreversible for a patch upgrade', () => {
     const answers = answersOf(planned(running('3.6.13', '3.6.13', '3.6.13')).plan)
-    expect(answers).not.toHaveProperty('Cannot be undone')
+    expect(Object.keys(answers).join()).not.toMatch(/Cannot be undone|Cluster version/)
     expect(answers['On failure']).toMatch(/is rolled back$/)
   })
 
@@ -97,9 +101,9 @@ describe('the overview of a plan', () => {
     const answers = answersOf(planned(old, { stopAfter: 'all-but-one' }).plan)
     expect(answers).toMatchObject({
       'Left for a later run (stop-after)': three,
-      'To undo': 'deploy version 3.5.37 without stop-after',
+      'To go back': 'deploy version 3.5.37 without stop-after',
     })
-    expect(answers).not.toHaveProperty('Cannot be undone')
+    expect(Object.keys(answers).join()).not.toMatch(/Cannot be undone|Cluster version/)
     expect(answers['On failure']).toMatch(/is rolled back$/)
 
     const release = { ...w.desired.release, version: '3.5.33' }
@@ -147,7 +151,8 @@ describe('the overview of a plan', () => {
   it.each(['none', 'bootstrap', 'backup'] as const)(
     'says nothing about health checks or rollback for the plan "%s", which restarts no member',
     (name) => {
-      expect(Object.keys(answersOf(PLANS[name].plan)).filter((about) => about !== 'Restarts')).toEqual([])
+      const labels = Object.keys(answersOf(PLANS[name].plan))
+      expect(labels.filter((about) => !['Restarts', 'Estimated duration'].includes(about))).toEqual([])
     },
   )
 })

@@ -26,6 +26,7 @@ describe('a plan with changes', () => {
   it('is logged with its restarts, steps, notes and file differences', () => {
     expect(planLines(rollPlan)).toEqual([
       'change cluster abc: restart 1 of 3 members',
+      '  To go back: deploy the previous value of each changed setting',
       '  Restarts: m1',
       '  Quorum: 3 voters, 1 down at a time, quorum 2 held',
       '  clients will notice: each restart closes the connections to that member',
@@ -45,7 +46,7 @@ describe('a plan with changes', () => {
   it('is shown as successful on the summary page, although health was not checked', () => {
     const page = pageOf(planned)
     expect(page).toContain(
-      '## ✅ etcd plan: change cluster abc: restart 1 of 3 members\n\n- **Restarts:** m1\n',
+      '## ✅ etcd plan: change cluster abc: restart 1 of 3 members\n\n- **To go back:** deploy the previous value of each changed setting\n- **Restarts:** m1\n',
     )
     expect(page).toContain('| ~ | restart m1 (unit) |')
     // The code fence is longer than any fence in the file.

@@ -7,6 +7,7 @@ import { planRun } from '../../src/plan/make-plan.js'
 import { shownPlan } from '../../src/plan/plan.js'
 import { recordFacts } from '../../src/plan/record.js'
 import type { Outcome } from '../../src/report/outcome.js'
+import { planContext } from '../../src/report/outlook.js'
 import { changed, cluster, down, running, statuses, unit } from '../plan/change/fixtures.js'
 import { digestFor } from '../plan/digest.fixture.js'
 import { outcome } from './samples.js'
@@ -21,12 +22,22 @@ export const planned = (observed: Observed, change: Partial<Desired> = {}): Outc
     healthy: false,
     verdict: undefined,
     plan: shownPlan(plan),
+    planContext: planContext(asked, observed),
     recorded: recordFacts(asked, observed, w.now),
     warnings: plan.kind === 'ready' ? (plan.warnings ?? []) : [],
     planDigest: digestFor(plan, { ...desired, etcd: asked.etcd }) || undefined,
     failure: plan.kind === 'blocked' ? failureFacts(blockedFailure(plan)) : undefined,
   })
 }
+
+/** Gives each status the raft position that a member reports while it sees a leader. */
+export const withLeaderSeen = ({ cluster, ...observed }: Observed): Observed => ({
+  ...observed,
+  cluster: cluster && {
+    ...cluster,
+    statuses: (cluster.statuses ?? []).map((status) => ({ ...status, raft: { term: '2', index: '40' } })),
+  },
+})
 
 const MIB = 1024 ** 2
 const airy = changed(

@@ -315,13 +315,11 @@ const restartAll = async (engine: EngineState): Promise<RolloutResult> => {
 /** No member can be rolled back once the last member of a minor upgrade has restarted. */
 const checkBeforeLastMember = async (engine: EngineState, unhealthy: readonly string[]): Promise<void> => {
   const [last] = remainingMembers(engine)
-  engine.driver.say(
-    `restarting ${last} completes the upgrade and cannot be undone: checking all members again first`,
-  )
+  engine.driver.say(`restarting ${last} completes the upgrade: checking all members again first`)
   await waitForCluster(
     engine,
     unhealthy,
-    `${last} was not touched: its upgrade cannot be undone, and the cluster is not stable`,
+    `${last} was not touched: its restart would complete the upgrade, and the cluster is not stable`,
   )
   if (unhealthy.length === 0) await requireSameData(engine, `before the last member`)
 }

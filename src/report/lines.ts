@@ -1,4 +1,6 @@
+import { clusterNamed } from '../cluster/observed.js'
 import { operationAndMode, isPlanOnly, OPERATIONS } from '../cluster/operations.js'
+import { describeEndpointChange } from '../cluster/endpoint-change.js'
 import { isLockedOut } from '../cluster/status/answers.js'
 import { isPortInaccessible } from '../health/metrics-port.js'
 import type { SignalSource } from '../health/readings.js'
@@ -11,7 +13,8 @@ import { describeChangesMade, hasCreatedCluster } from './changes.js'
 import { diagnosisHeadline } from './diagnosis.js'
 import type { CommandFor } from './next-run.js'
 import type { CommitLatency, Outcome, SnapshotTaken } from './outcome.js'
-import { effectsOnClients, type GateSettings, planOverview, stepsToShow } from './overview.js'
+import type { PlanContext } from './outlook.js'
+import { effectsOnClients, planOverview, stepsToShow } from './overview.js'
 import { undoOrDeleteLines, snapshotListingLine, restoredLine } from './snapshots.js'
 import {
   allMemberNames,
@@ -29,19 +32,32 @@ import {
  * Renders a plan for the log: its overview and the work of each step, or else every obstacle. A line that is
  * the same for several members is printed once.
  */
-export const planLines = (plan: ShownPlan, gates?: GateSettings): readonly string[] =>
+export const planLines = (plan: ShownPlan, context?: PlanContext): readonly string[] =>
   plan.kind === 'blocked'
     ? blockedPlanLines(plan)
-    : [plan.summary, ...overviewLines(plan, gates), ...planDetailLines(plan)]
+    : [plan.summary, ...overviewLines(plan, context), ...planDetailLines(plan)]
+
+/**
+ * Returns a plan's summary for a reader who is also shown the cluster's name, which then replaces its ID. The
+ * ID stays if the user must confirm the plan with it.
+ */
+export const planSummary = (plan: ShownPlan, clusterName: string | undefined): string => {
+  if (clusterName === undefined || plan.kind === 'blocked' || plan.needsConfirm) return plan.summary
+  return plan.summary.replaceAll(clusterNamed(plan.clusterId), 'the cluster').replace(/^the cluster: /, '')
+}
+
+/** Returns the first line of a plan: "Plan for production: upgrade the cluster from ...". */
+export const planTitle = (plan: ShownPlan, clusterName: string | undefined): string =>
+  clusterName === undefined ? plan.summary : `Plan for ${clusterName}: ${planSummary(plan, clusterName)}`
 
 const blockedPlanLines = (plan: BlockedPlan): readonly string[] => [
   plan.summary,
   ...obstaclesOf(plan).map(({ who, problem, next }) => `  - ${who}: ${problem}${next ? `; ${next}` : ''}`),
 ]
 
-export const overviewLines = (plan: ShownReadyPlan, gates?: GateSettings): readonly string[] => [
-  ...planOverview(plan, gates).map(overviewLine),
-  ...effectsOnClients(plan).map((effect) => `  clients will notice: ${effect}`),
+export const overviewLines = (plan: ShownReadyPlan, context?: PlanContext): readonly string[] => [
+  ...planOverview(plan, context).map(overviewLine),
+  ...effectsOnClients(plan, context).map((effect) => `  clients will notice: ${effect}`),
 ]
 
 const overviewLine = ({ about, text }: OverviewItem): string => `  ${about}: ${text}`
@@ -51,8 +67,14 @@ export const planDetailLines = (plan: ShownReadyPlan): readonly string[] =>
     ? stepsToShow(plan).flatMap(stepLines)
     : stepsToShow(plan).flatMap((step, index) => [
         `  ${index + 1}. ${index === 0 ? 'first' : 'then, in the same run'}: ${step.summary}`,
-        ...[...describeImpact(step).map(overviewLine), ...stepLines(step)].map((line) => `   ${line}`),
+        ...singleStepLines(step).map((line) => `   ${line}`),
       ])
+
+/** Renders one of several steps. The overview of the whole run has everything else. */
+export const singleStepLines = (step: ShownReadyPlan): readonly string[] => [
+  ...describeImpact(step).map(overviewLine),
+  ...stepLines(step),
+]
 
 const stageLinesForLog = ({ stages }: ShownReadyPlan): readonly string[] => {
   const { changes, housekeeping } = foldHousekeeping(stageLines(stages))
@@ -112,7 +134,9 @@ export const finalSentence = (outcome: Outcome): string => {
   const text = headline(outcome) + remainingClause
   // A diagnosis may start with the name of a member.
   const sentence = outcome.operation === 'diagnose' ? text : text.charAt(0).toUpperCase() + text.slice(1)
-  const result = isPlanOnly(outcome.operation) ? `Plan: ${text}` : sentence
+  const result = isPlanOnly(outcome.operation)
+    ? `Plan${outcome.clusterName ? ` for ${outcome.clusterName}` : ''}: ${text}`
+    : sentence
   return `${result} (${formatDuration(total)}).${uncheckedSnapshotSentence(outcome)}${howToApplySentence(outcome)}`
 }
 
@@ -121,11 +145,24 @@ const FIRST_CLIENT = 'app=~/etcd-app'
 /** Returns what the user may want to do after a successful run. These lines precede the last one. */
 export const followUpLines = (outcome: Outcome, commandFor?: CommandFor): readonly string[] => {
   if (outcome.operation !== 'deploy' || !hasCreatedCluster(outcome))
-    return undoOrDeleteLines(outcome, commandFor)
+    return [
+      ...undoOrDeleteLines(outcome, commandFor),
+      ...endpointReminder(outcome).map((text) => `Next: ${text}.`),
+    ]
   const command = commandFor?.({ set: { operation: 'health', 'client-certificates': FIRST_CLIENT } })
   return command
     ? ['To get a client certificate for an application, run:', `  ${command}`]
     : ['To get a client certificate for an application, run health with client-certificates: NAME=DIRECTORY.']
+}
+
+/** Clients keep working through the other members, so nothing else shows that they list a dead address. */
+export const endpointReminder = ({ planContext, verdict, failure }: Outcome): readonly string[] => {
+  const [before = [], after = []] = [planContext?.observed?.cluster?.members, verdict?.members].map(
+    (members) => members?.flatMap(({ clientUrls }) => clientUrls),
+  )
+  return failure === undefined && after.length > 0 && before.some((url) => !after.includes(url))
+    ? describeEndpointChange(before, after)
+    : []
 }
 
 const uncheckedSnapshotSentence = ({ snapshot }: Outcome): string =>
@@ -139,7 +176,8 @@ const howToApplySentence = ({ operation, plan }: Outcome): string =>
 /** Returns the result in a few words: "3 of 3 endpoints healthy, nothing was changed". */
 export const headline = (outcome: Outcome): string => {
   const { operation, mode } = operationAndMode(outcome.operation)
-  if (mode === 'plan') return outcome.plan?.summary ?? 'there is no plan'
+  if (mode === 'plan')
+    return outcome.plan ? planSummary(outcome.plan, outcome.clusterName) : 'there is no plan'
   if (operation === 'diagnose') return diagnosisHeadline(outcome)
   if (operation === 'backup') return snapshotLine(outcome)
   if (operation === 'snapshots') return snapshotListingLine(outcome)

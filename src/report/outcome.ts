@@ -14,6 +14,7 @@ import type { Message } from '../message.js'
 import type { ShownPlan } from '../plan/plan.js'
 import type { RecordedFacts } from '../plan/record.js'
 import type { Stage } from '../plan/stage.js'
+import type { PlanContext } from './outlook.js'
 
 /** The duration of one part of the run. */
 export interface Timing {
@@ -122,6 +123,8 @@ export interface RunResults {
   readonly findings?: readonly ReportedFinding[] | undefined
   /** The plan; absent for `health`, and if the run stopped before planning. */
   readonly plan?: ShownPlan | undefined
+  /** The gates, and the state of the cluster when `plan` was made. */
+  readonly planContext?: PlanContext | undefined
   /** The history of each member, if a plan found an unfinished upgrade. */
   readonly upgradeEvidence?: readonly MemberEvidence[] | undefined
   /** The stages that `deploy` or `defrag` has applied. `plan` lacks earlier ones if the run planned again. */

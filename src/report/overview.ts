@@ -1,14 +1,16 @@
 /** Builds the overview of a plan: what a reviewer must know about the whole run before approving it. */
-import type { Desired } from '../cluster/desired.js'
 import { groupBy } from '../cluster/group-by.js'
-import { lowestVersion, minorOf } from '../cluster/version.js'
+import { minorOf } from '../cluster/version.js'
 import { renderMessage } from '../message.js'
 import { when } from '../plan/findings.js'
+import { planKind } from '../plan/plan-kind.js'
 import { allStages, stepsIn } from '../plan/plan.js'
 import { completedUpgrades, describeCompletedUpgrade } from '../plan/release/point-of-no-return.js'
+import { describeWayBack } from '../plan/release/undo-advice.js'
 import { membersIn, type StageKind } from '../plan/stage.js'
 import { count } from '../text.js'
 import { formatDuration } from '../time/format.js'
+import { describeDuration, describeHealth, type PlanContext, RENEWALS, WITH_SOAK } from './outlook.js'
 import {
   type OverviewItem,
   describeImpact,
@@ -17,40 +19,59 @@ import {
   stageLines,
 } from './plan-steps.js'
 
-/** The inputs for the gates: the health checks, soak and hooks around each member's change. */
-export type GateSettings = Pick<Desired, 'roll' | 'health'>
-
-/** Describes the run in a few labelled lines. Without `gates`, it leaves out how the run is checked. */
-export const planOverview = (plan: ShownReadyPlan, gates?: GateSettings): readonly OverviewItem[] => [
+/** Describes the run in a few labelled lines. Without `context`, it has only what the plan itself shows. */
+export const planOverview = (plan: ShownReadyPlan, context?: PlanContext): readonly OverviewItem[] => [
   ...versionItems(plan),
+  ...(context === undefined ? [] : outlookItems(plan, context)),
   ...unfinishedItems(plan),
-  ...stopAfterItems(plan),
-  ...overviewItem('Cannot be undone', irreversibleChanges(plan)),
+  ...overviewItem(
+    'Left for a later run (stop-after)',
+    plan.remaining?.length ? [plan.remaining.join(', ')] : [],
+  ),
+  ...wayBackItems(plan),
   ...(plan.steps === undefined ? describeImpact(plan) : impactOfAllSteps(plan)),
-  ...(gates === undefined ? [] : [...gateItems(plan, gates), ...overviewItem('On failure', onFailure(plan))]),
+  ...(context === undefined
+    ? []
+    : [...gateItems(plan, context), ...overviewItem('On failure', onFailure(plan))]),
   ...overviewItem('Not the whole run', plan.openEnd === undefined ? [] : [describeOpenEnd(plan.openEnd)]),
 ]
 
+/** Describes what the run makes final, and how to undo it. */
+export const wayBackItems = (plan: ShownReadyPlan): readonly OverviewItem[] => [
+  ...overviewItem('Cannot be undone', irreversibleChanges(plan)),
+  ...overviewItem('Cluster version', pointsOfNoReturn(plan)),
+  ...overviewItem('To go back', [describeWayBack(plan) ?? []].flat()),
+]
+
 /** Returns what clients will notice in any step, one sentence each. */
-export const effectsOnClients = (plan: ShownReadyPlan): readonly string[] =>
+export const effectsOnClients = (plan: ShownReadyPlan, context?: PlanContext): readonly string[] =>
   mergeSentences([
+    ...when(hasStage(plan, ...RESTARTS), 'each restart closes the connections to that member'),
     ...when(
-      hasStage(plan, 'roll', 'relocate', 'restart', 'reboot'),
-      'each restart closes the connections to that member',
-    ),
-    ...when(
-      hasStage(plan, 'roll', 'relocate', 'restart', 'reboot', 'defragment', 'remove') &&
-        stepsIn(plan).some(({ quorum }) => quorum !== undefined && quorum.voters > 1),
+      transfersLeadership(plan, context),
       'etcd drops writes during a leadership transfer: they fail, or hang until they time out (7 s by default), so clients must retry',
     ),
     ...[plan, ...stepsIn(plan)].flatMap(({ clientEffects = [] }) => clientEffects),
   ])
+
+const RESTARTS: readonly StageKind[] = ['roll', 'relocate', 'restart', 'reboot']
+
+/** If the leader is unknown, any member may be it. */
+const transfersLeadership = (plan: ShownReadyPlan, context?: PlanContext): boolean => {
+  const leader = context?.observed?.cluster?.statuses?.find(({ isLeader }) => isLeader)?.member
+  return (
+    membersIn(allStages(plan), ...RESTARTS, 'defragment', 'remove').some(
+      (name) => name === (leader ?? name),
+    ) && stepsIn(plan).some(({ quorum }) => quorum !== undefined && quorum.voters > 1)
+  )
+}
 
 /** Returns each step of a run as its own plan, without the notes of the overview or of earlier steps. */
 export const stepsToShow = (plan: ShownReadyPlan): readonly ShownReadyPlan[] =>
   stepsIn(plan).map(({ notes = [], ...step }, index, steps) => {
     const shownNotes = [
       ...irreversibleChanges(plan),
+      ...pointsOfNoReturn(plan),
       ...steps
         .slice(0, index)
         .flatMap((other) => other.notes ?? [])
@@ -94,21 +115,28 @@ const unfinishedItems = ({ stages }: ShownReadyPlan): readonly OverviewItem[] =>
     stages.flatMap(({ kind, items }) => (kind === 'finish-turns' ? items.map(({ reason }) => reason) : [])),
   )
 
-const stopAfterItems = (plan: ShownReadyPlan): readonly OverviewItem[] => {
-  const { remaining = [] } = plan
-  const { upgrade } = stepsIn(plan).find(({ rollout }) => rollout !== undefined) ?? {}
-  const previous = upgrade?.minor ? lowestVersion(upgrade.from.map(({ version }) => version)) : ''
+const outlookItems = (plan: ShownReadyPlan, context: PlanContext): readonly OverviewItem[] => {
+  const { observed, roll } = context
+  const hasHooks = hasStage(plan, ...WITH_HOOKS) && roll.beforeMember + roll.afterMember !== ''
   return [
-    ...when(remaining.length > 0, { about: 'Left for a later run (stop-after)', text: remaining.join(', ') }),
-    ...when(previous !== '', { about: 'To undo', text: `deploy version ${previous} without stop-after` }),
+    ...overviewItem(
+      'Cluster now',
+      observed && planKind(plan) !== 'bootstrap' ? [describeHealth(observed)] : [],
+    ),
+    ...overviewItem(
+      'Estimated duration',
+      when(plan.stages.length > 0, `${describeDuration(plan, context)}${hasHooks ? ', plus the hooks' : ''}`),
+    ),
   ]
 }
+
+export const pointsOfNoReturn = (plan: ShownReadyPlan): readonly string[] =>
+  completedUpgrades(stepsIn(plan)).map(describeCompletedUpgrade)
 
 export const irreversibleChanges = (plan: ShownReadyPlan): readonly string[] => {
   const lines = stepsIn(plan).flatMap(({ stages }) => stageLines(stages))
   const deletions = lines.filter(({ weight }) => weight === 'deletion').length
   return [
-    ...completedUpgrades(stepsIn(plan)).map(describeCompletedUpgrade),
     ...lines.filter(({ weight }) => weight === 'irreversible').map(({ title }) => title),
     ...when(deletions > 0, `${count(deletions, 'deletion')} of older snapshots or data`),
   ]
@@ -128,13 +156,10 @@ const impactOfAllSteps = (plan: ShownReadyPlan): readonly OverviewItem[] => {
   ]
 }
 
-/** After these stages, the engine waits for `health-timeout` and `soak`. */
-const WITH_SOAK: readonly StageKind[] = ['roll', 'restart', 'reboot', 'defragment', 'join']
-const RENEWALS: readonly StageKind[] = ['certificates', 'late-certificates']
 /** These stages run `before-member` and `after-member`. */
 const WITH_HOOKS: readonly StageKind[] = [...WITH_SOAK, 'relocate', 'remove', 'restore-stop', 'finish-turns']
 
-const gateItems = (plan: ShownReadyPlan, { roll, health }: GateSettings): readonly OverviewItem[] => {
+const gateItems = (plan: ShownReadyPlan, { roll, health }: PlanContext): readonly OverviewItem[] => {
   const { soakMs, maxWriteGapMs } = roll
   const soak = soakMs === 0 ? 'with no soak' : `and stay so for ${formatLimit(soakMs)} (soak)`
   const limit =

@@ -13,6 +13,7 @@ import { withHostNotices } from '../plan/warnings/host-notices.js'
 import { comparePlans } from './compare-plans.js'
 import { type PlanDocument, planJson, REPORT_SCHEMA, type ReportDocument } from './json.js'
 import { planLines } from './lines.js'
+import { planContext } from './outlook.js'
 import { parseRecorded, type Recorded } from './recorded.js'
 
 /** The result of planning again from the facts in a report. */
@@ -51,7 +52,7 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
   return {
     same,
     lines: [
-      ...planLines(shown, runDesired),
+      ...planLines(shown, planContext(runDesired, observed)),
       ...(same
         ? ['The plan is the same as in the report.']
         : ['The plan differs from the one in the report:', ...differences.map((line) => `  ${line}`)]),

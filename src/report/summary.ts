@@ -5,7 +5,7 @@ import { problemTexts, uncheckedItems } from '../health/verdict.js'
 import { count } from '../text.js'
 import { formatDuration } from '../time/format.js'
 import { diagnosisSection } from './diagnosis.js'
-import { snapshotLocation } from './lines.js'
+import { endpointReminder, snapshotLocation } from './lines.js'
 import { codeBlock, escapeMarkdown, list, block, layOut, type Piece, table } from './markdown.js'
 import type { Outcome } from './outcome.js'
 import { snapshotListingSection, oldDataSection, restoreSection } from './snapshots.js'
@@ -26,6 +26,7 @@ export const renderSummary = (outcome: Outcome, maxBytes = MAX_BYTES): string =>
     [
       ...summaryHeading(outcome),
       ...failureSection(outcome),
+      ...endpointReminder(outcome).map((text) => block(`**Next:** ${escapeMarkdown(text)}.`)),
       ...serviceLog(outcome),
       ...restoreSection(outcome),
       ...diagnosisSection(outcome),
@@ -127,13 +128,15 @@ const expiryFact = (days: number): string =>
   days < 0 ? 'a certificate has expired' : `certificates expire in ${count(days, 'day')}`
 
 const summaryFooter = (outcome: Outcome): Piece => {
-  const { startedAt, verdict, certificateDaysLeft, runUrl, writeGap } = outcome
+  const { startedAt, verdict, plan, clusterName, certificateDaysLeft, runUrl, writeGap } = outcome
+  // Without a name, the heading of a plan has the ID.
+  const clusterId = verdict?.clusterId || (clusterName && plan?.kind === 'ready' && plan.clusterId)
   const ms = totalMs(outcome)
   const facts = [
     `Started ${startedAt.replace(/T(\d\d:\d\d).*Z$/, ' $1 UTC')}`,
     // The heading shows the duration next to the write gap.
     ...(ms > 0 && writeGap === undefined ? [`took ${formatDuration(ms)}`] : []),
-    ...(verdict?.clusterId ? [`cluster ${verdict.clusterId}`] : []),
+    ...(clusterId ? [`cluster ${clusterId}`] : []),
     ...(certificateDaysLeft === undefined ? [] : [expiryFact(certificateDaysLeft)]),
   ].map(escapeMarkdown)
   const link = runUrl !== undefined && /^https?:\/\/[\w.:/-]+$/.test(runUrl) ? [`[run](${runUrl})`] : []

@@ -1,5 +1,6 @@
 /** Renders each member's version, crashes and health during a staged rollout, for the reviewer of a plan. */
 import { describeCrashes, type MemberEvidence } from '../cluster/roll/history.js'
+import { shortSize } from '../cluster/sizes.js'
 import { formatAge } from '../time/format.js'
 import { block, type Piece, table } from './markdown.js'
 import type { Outcome } from './outcome.js'
@@ -23,6 +24,7 @@ const describeMember = (evidence: MemberEvidence) => ({
   crashes: evidence.history && describeCrashes(evidence.history),
   health: evidence.findings.join('; ') || 'no findings',
   latency: evidence.latencyMs === undefined ? 'not measured' : `${evidence.latencyMs.toFixed(1)} ms`,
+  memory: evidence.memoryBytes === undefined ? 'not measured' : shortSize(evidence.memoryBytes),
 })
 
 export const evidenceLines = (evidence: readonly MemberEvidence[]): readonly string[] => {
@@ -32,8 +34,8 @@ export const evidenceLines = (evidence: readonly MemberEvidence[]): readonly str
     ...evidence
       .map(describeMember)
       .map(
-        ({ member, version, time, crashes, health, latency }) =>
-          `  ${member}: ${version}, ${crashes === undefined ? `not ${done}` : `${done} ${time}, ${crashes}`}; read latency ${latency}; ${health}`,
+        ({ member, version, time, crashes, health, latency, memory }) =>
+          `  ${member}: ${version}, ${crashes === undefined ? `not ${done}` : `${done} ${time}, ${crashes}`}; read latency ${latency}, memory ${memory}; ${health}`,
       ),
   ]
 }
@@ -44,9 +46,25 @@ export const evidenceSection = ({ upgradeEvidence }: Pick<Outcome, 'upgradeEvide
     : [
         block(`### ${labelsFor(upgradeEvidence).title}`),
         table(
-          ['Member', 'Version', labelsFor(upgradeEvidence).column, 'Since then', 'Health', 'Read latency'],
+          [
+            'Member',
+            'Version',
+            labelsFor(upgradeEvidence).column,
+            'Since then',
+            'Health',
+            'Read latency',
+            'Memory',
+          ],
           upgradeEvidence
             .map(describeMember)
-            .map((row) => [row.member, row.version, row.time, row.crashes ?? '', row.health, row.latency]),
+            .map((row) => [
+              row.member,
+              row.version,
+              row.time,
+              row.crashes ?? '',
+              row.health,
+              row.latency,
+              row.memory,
+            ]),
         ),
       ]

@@ -10,7 +10,8 @@ import { PLAN_NOT_APPROVED } from '../plan/blocked.js'
 import type { ReadyPlan } from '../plan/plan.js'
 import { membersIn } from '../plan/stage.js'
 import { planRetention } from '../plan/stages/retention.js'
-import { irreversibleChanges } from '../report/overview.js'
+import { planTitle } from '../report/lines.js'
+import { wayBackItems } from '../report/overview.js'
 import { withChangesOfRun } from '../run/ending/state-of-run.js'
 import { loadDeploy } from '../run/lazy.js'
 import { performOperation } from '../run/operations.js'
@@ -65,7 +66,7 @@ export const performAfterApproval = async (inputs: Inputs, approval: Approval): 
   if (hasWork) {
     await untilAborted(requireApproval(requested, plan, approval), planning.signal)
     // The prompt has already shown the summary.
-    log.markShown(plan.summary)
+    log.markShown(planTitle(plan, approval.clusterName))
   }
   const confirm = confirmValue(requested) || plan.needsConfirm || (requested.destroy ? ANY_CLUSTER_ID : '')
   const approved = { ...withConfirm(requested, confirm), expectPlan: requested.expectPlan || planDigest }
@@ -148,8 +149,8 @@ export const requireApproval = async (
       throw refusal('the question was cancelled')
     })
   // The overview may have scrolled out of sight.
-  const irreversible = irreversibleChanges(shown).map((change) => `Cannot be undone: ${change}.\n`)
-  const plan = `\nPlan for ${clusterName}: ${summary}.\n${irreversible.join('')}`
+  const wayBack = wayBackItems(shown).map(({ about, text }) => `${about}: ${text}.\n`)
+  const plan = `\n${planTitle(shown, clusterName)}.\n${wayBack.join('')}`
   if (requiredAnswer === undefined) {
     if (!(await askYesOrNo(ask, `${plan}Do this?`))) throw refusal('the answer was no')
     return

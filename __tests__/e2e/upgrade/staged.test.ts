@@ -209,7 +209,7 @@ describe.for([
 
         await pauseAndLoseLastMember()
         const forward = await deployWithDigest(cluster, { version: next })
-        expect(forward.log).toMatch(/Cannot be undone: removing \S+ completes the upgrade/)
+        expect(forward.log).toMatch(/Cluster version: removing \S+ completes the upgrade/)
         expect(await versionsOf(cluster)).toEqual([next, next, next])
       } finally {
         await cluster.leave()

@@ -140,11 +140,11 @@ describe('an upgrade', () => {
     })
   })
 
-  it('notes that a minor upgrade cannot be undone without allow-downgrade', () => {
+  it('notes that etcd rejects the old minor version after an upgrade', () => {
     const plan = planOf(running('3.5.33', '3.5.33', '3.5.33'))
     expect(readyOf(plan).upgrade?.minor).toBe(true)
     expect(readyOf(plan).notes).toContain(
-      'once the last member runs 3.6.14, none can downgrade to 3.5 except with allow-downgrade',
+      'once the last member runs 3.6.14, etcd no longer accepts members on 3.5',
     )
   })
 

@@ -6,7 +6,7 @@ import { describeStateBeforeStep } from '../../../src/plan/blocked.js'
 import { makePlan, planRun } from '../../../src/plan/make-plan.js'
 import { allStages, type Plan, stepsIn } from '../../../src/plan/plan.js'
 import { membersIn } from '../../../src/plan/stage.js'
-import { irreversibleChanges } from '../../../src/report/overview.js'
+import { pointsOfNoReturn } from '../../../src/report/overview.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { expectWording, finding, mentioning } from '../findings.js'
 import { clusterBefore, inputsFor, observeModel } from '../steps/model.js'
@@ -42,7 +42,7 @@ const paused = async (asked: Desired, versions: readonly string[], clusterVersio
 const planOf = async (asked: Desired, ...state: [readonly string[], string?]): Promise<Plan> =>
   makePlan(asked, await paused(asked, ...state), NOW)
 
-const irreversibleIn = (plan: Plan): readonly string[] => irreversibleChanges(readyOf(plan))
+const pointsOfNoReturnIn = (plan: Plan): readonly string[] => pointsOfNoReturn(readyOf(plan))
 
 /** Returns each step's version, and the members that it restarts or adds. */
 const stepsOf = (plan: Plan) =>
@@ -67,8 +67,8 @@ describe.each([
     ]))
 
   it('is completed by a deploy without a limit, whose plan says so', async () =>
-    expect(irreversibleIn(await planOf(asking(next), ...state))).toEqual([
-      mentioning(`removing ${name(3)} completes the upgrade`, `none can downgrade to ${minor}`),
+    expect(pointsOfNoReturnIn(await planOf(asking(next), ...state))).toEqual([
+      mentioning(`removing ${name(3)} completes the upgrade`, `no longer accepts members on ${minor}`),
     ]))
 
   it('is undone by rolling one member back before the lost one is replaced', async () => {
@@ -78,7 +78,7 @@ describe.each([
       [old, name(3)],
       [old, name(2)],
     ])
-    expect(irreversibleIn(plan)).toEqual([])
+    expect(pointsOfNoReturnIn(plan)).toEqual([])
     expect(readyOf(plan).quorum?.note).toContain('writes stop')
     expect(describeStateBeforeStep(readyOf(plan)).state).not.toContain('every member runs')
   })
@@ -95,7 +95,7 @@ describe.each([
 
   it('stays paused if another old member is left', async () => {
     const plan = await planOf(asking(next, { stopAfter: 1 }), [next, old, LOST], `${minor}.0`)
-    expect(irreversibleIn(plan)).toEqual([])
+    expect(pointsOfNoReturnIn(plan)).toEqual([])
     expect(planRun(asking(next), await paused(asking(next), [next, old, LOST]), NOW).target.release).toEqual(
       asking(old).release,
     )
@@ -107,7 +107,7 @@ describe('a lost member of a cluster whose other members run 3.5', () => {
   const [asked, versions] = [asking('3.5.33', { stopAfter: 'all-but-one' }), ['3.5.33', '3.5.33', LOST]]
 
   it('is replaced in spite of stop-after if the cluster version is 3.5', async () =>
-    expect(irreversibleIn(await planOf(asked, versions, '3.5.0'))).toEqual([]))
+    expect(pointsOfNoReturnIn(await planOf(asked, versions, '3.5.0'))).toEqual([]))
 
   it.each([undefined, '3.0.0'])('counts as old if the cluster version is %s', async (clusterVersion) =>
     expect(findingsOf(makePlan(asked, await paused(asked, versions, clusterVersion), NOW))).toEqual([
@@ -147,8 +147,8 @@ describe('removing the old members of a paused upgrade', () => {
     ]))
 
   it('is announced without stop-after', async () =>
-    expect(irreversibleIn(await planOf(asking(NEW, {}, 5, 3), versions))).toEqual([
-      `removing ${name(4)}, ${name(5)} completes the upgrade to 3.6: after that, none can downgrade to 3.5 except with allow-downgrade`,
+    expect(pointsOfNoReturnIn(await planOf(asking(NEW, {}, 5, 3), versions))).toEqual([
+      `removing ${name(4)}, ${name(5)} completes the upgrade to 3.6: after that, etcd no longer accepts members on 3.5`,
     ]))
 
   it('follows the rollback of one member if the run asks for the old version', async () =>
@@ -184,7 +184,7 @@ describe('a rebuild from an upgraded member with force-new-cluster', () => {
   }
 
   it('says that it completes the upgrade', async () =>
-    expect(irreversibleIn(await planRebuild(''))).toEqual([mentioning('completes the upgrade to 3.6')]))
+    expect(pointsOfNoReturnIn(await planRebuild(''))).toEqual([mentioning('completes the upgrade to 3.6')]))
 
   it('is refused with stop-after or the old version', async () => {
     const plans = await Promise.all([planRebuild('3.6.14', { stopAfter: 1 }), planRebuild('3.5.33')])

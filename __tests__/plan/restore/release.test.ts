@@ -3,7 +3,7 @@ import type { ChosenSnapshot } from '../../../src/cluster/data/snapshots.js'
 import type { Desired } from '../../../src/cluster/desired.js'
 import { releaseFindings, restoreVersion } from '../../../src/plan/restore/release.js'
 import { planRestore, preflightFindings, withRestoreTarget } from '../../../src/plan/restore/restore.js'
-import { irreversibleChanges } from '../../../src/report/overview.js'
+import { pointsOfNoReturn } from '../../../src/report/overview.js'
 import { readyOf } from '../acts.js'
 import { runs } from '../change/fixtures.js'
 import { digestFor } from '../digest.fixture.js'
@@ -42,17 +42,17 @@ describe('a restore during a paused upgrade', () => {
     [[OLD, '3.5.30', OLD], '3.5.30'],
   ])('upgrades no member of %j without version', (versions, expected) => {
     const { version, findings, plan } = restoring(versions, { stopAfter: 1 })
-    expect([version, findings, irreversibleChanges(plan)]).toEqual([expected, [], []])
+    expect([version, findings, pointsOfNoReturn(plan)]).toEqual([expected, [], []])
   })
 
   it('uses the newer release if the snapshot requires it, and says that this completes the upgrade', () => {
     const { version, plan } = restoring([NEW, OLD, OLD], {}, snapshot)
-    expect([version, irreversibleChanges(plan)]).toEqual([NEW, [mentioning('none can downgrade to 3.5')]])
+    expect([version, pointsOfNoReturn(plan)]).toEqual([NEW, [mentioning('no longer accepts members on 3.5')]])
   })
 
   it('says that the new version completes the upgrade', () =>
-    expect(irreversibleChanges(restoring([NEW, OLD, OLD], { version: NEW }).plan)).toEqual([
-      mentioning('none can downgrade to 3.5'),
+    expect(pointsOfNoReturn(restoring([NEW, OLD, OLD], { version: NEW }).plan)).toEqual([
+      mentioning('no longer accepts members on 3.5'),
     ]))
 
   it('is refused with the new version and stop-after', () => {
@@ -89,7 +89,7 @@ describe('a restore during a paused upgrade', () => {
 
 it('a restore of an older snapshot after a completed upgrade keeps the installed release', () => {
   const { version, findings, plan } = restoring([NEW, NEW, LOST], { stopAfter: 1 }, FROM_PAUSE, '3.6.0')
-  expect([version, findings, irreversibleChanges(plan)]).toEqual([NEW, [], []])
+  expect([version, findings, pointsOfNoReturn(plan)]).toEqual([NEW, [], []])
 })
 
 it('a snapshot from etcd 3.2 gets no advice to install 3.3', () =>

@@ -31,7 +31,7 @@ const goBack = (change: Change, [clause]: RegExpExecArray): RunInputs =>
 /** Advice that a message gives only in words. The rest of the clause may name further inputs. */
 const PHRASES: readonly Phrase[] = [
   { pattern: /roll back by [^,;]*(?:, and [^,;]*)?/, goal: 'back', set: goBack },
-  { pattern: /[Tt]o undo(?: it,|:) [^;]*/, goal: 'back', set: goBack },
+  { pattern: /(?:to undo it,|To go back:) [^;]*/, goal: 'back', set: goBack },
   { pattern: /to return all members to [^;]*/, goal: 'back', set: () => ({}) },
   { pattern: /to complete the upgrade, [^;]*/, goal: 'forward', set: (change) => ({ version: change.new }) },
   {

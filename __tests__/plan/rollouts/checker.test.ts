@@ -20,7 +20,7 @@ const second = roll(roll(old, 1).after, 2)
 const last = roll(second.after, 3)
 
 const ANNOUNCED = {
-  firstScreen: 'Cannot be undone: none can downgrade to 3.5',
+  firstScreen: 'Cluster version: etcd no longer accepts members on 3.5',
   isOpenEnded: false,
   foreseesRefusal: false,
   firstAction: 0,

@@ -105,7 +105,7 @@ const plansUpTo = ({ plans }: RunRecord, action: number): readonly PlanRecord[] 
 const isAnnounced = (run: RunRecord, action: number): boolean =>
   plansUpTo(run, action)
     .filter((_, index, plans) => plans[index - 1]?.isOpenEnded ?? true)
-    .some(({ firstScreen }) => /Cannot be undone: .*downgrade/.test(firstScreen))
+    .some(({ firstScreen }) => /Cluster version: .*no longer accepts members/.test(firstScreen))
 
 /** Returns the hosts of the members that have the change, or had it when they were lost. */
 const changedMembers = (change: Change, cluster: Cluster): readonly number[] =>

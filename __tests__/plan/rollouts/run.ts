@@ -139,7 +139,7 @@ const messagesOf = (plan: Plan): readonly Message[] =>
       }))
     : [
         ...[plan, ...stepsIn(plan)].flatMap(({ warnings = [] }) => warnings),
-        ...overviewLines(plan).filter((line) => line.includes('To undo')),
+        ...overviewLines(plan).filter((line) => /To go back: .* without stop-after/.test(line)),
       ].map((warning) => ({ kind: 'warning', text: renderMessage(warning) }))
 
 /** Returns what a plan with these inputs says about crashes, by host number. */

@@ -38,6 +38,7 @@ export interface MemberEvidence extends Pick<MemberHistory, 'member' | 'version'
   readonly history: MemberHistory | undefined
   readonly findings: readonly string[]
   readonly latencyMs?: number | undefined
+  readonly memoryBytes?: number | undefined
 }
 
 /** The prefixes of audit entries that later runs read. Hosts have stored them, so they must not change. */

@@ -42,6 +42,7 @@ const METRICS = {
   pendingProposals: 'etcd_server_proposals_pending',
   failedProposals: 'etcd_server_proposals_failed_total',
   slowReadIndexes: 'etcd_server_slow_read_indexes_total',
+  memory: 'process_resident_memory_bytes',
   openFiles: 'process_open_fds',
   maxFiles: 'process_max_fds',
   startedCalls: 'grpc_server_started_total',
@@ -184,6 +185,8 @@ export interface MemberMetrics extends Pick<
   /** Finished gRPC calls for keys and leases. */
   readonly calls: Watched<number>
   readonly failedCalls: Watched<number>
+  /** The resident memory, which includes the pages of the database that etcd has read. */
+  readonly memoryBytes?: number | undefined
   readonly descriptors: { readonly open: number; readonly limit: number }
 }
 
@@ -259,6 +262,7 @@ export const parseVitalMetrics = (
     failedProposals: counter((samples) => gaugeIn(samples, 'failedProposals') ?? 0),
     calls: counter((samples) => countCalls(samples, 'handledCalls')),
     failedCalls: counter((samples) => countCalls(samples, 'handledCalls', isServerError)),
+    memoryBytes: gaugeIn(last, 'memory'),
     descriptors: { open: gaugeIn(last, 'openFiles') ?? 0, limit: gaugeIn(last, 'maxFiles') ?? 0 },
     speed: {
       uptimeMs: Math.max(0, Math.round(now - startTime)) * 1000,

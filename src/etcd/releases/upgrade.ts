@@ -364,8 +364,7 @@ const checkMinorUpgrade = (
 /** Describes what becomes impossible when a minor upgrade to this release is complete. */
 export const describePointOfNoReturn = (to: string, moment = `once the last member runs ${to}`): string => {
   const from = MINOR_UPGRADES.find((hop) => hop.to === minorOf(to))?.from ?? 'an older minor version'
-  const exception = from === '3.4' ? '' : ' except with allow-downgrade'
-  return `${moment}, none can downgrade to ${from}${exception}`
+  return `${moment}, etcd no longer accepts members on ${from}`
 }
 
 /** `old` lists the members that still run the older minor. */

@@ -7,6 +7,7 @@ import {
   stayingAndLeavingMembers,
   layoutOf,
 } from '../../cluster/desired.js'
+import { describeEndpointChange } from '../../cluster/endpoint-change.js'
 import { type Member, quorumOf, faultTolerance, hasPeerAddress } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { type ClusterObserved, type Observed, clusterNamed } from '../../cluster/observed.js'
@@ -322,6 +323,18 @@ export const describeMembershipChange = (
     },
   }
 }
+
+/** A member that is replaced on its own host keeps its address, and so needs no mention. */
+export const endpointEffects = (
+  memberList: readonly MemberListed[],
+  { joining, leaving }: MembershipChange,
+): readonly string[] =>
+  describeEndpointChange(
+    memberList
+      .filter((row) => leaving.some(({ id }) => id === row.id))
+      .flatMap(({ clientUrls }) => clientUrls),
+    joining.flatMap(({ member, replaces }) => (replaces?.isListed ? [] : member.clientUrl)),
+  ).map((advice) => `the members' addresses change: ${advice}`)
 
 const voterChangeOnRemoval = ({ isVoter }: { readonly isVoter: boolean }): number => (isVoter ? -1 : 0)
 

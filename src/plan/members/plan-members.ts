@@ -57,7 +57,7 @@ import {
   unverifiedMemberFindings,
 } from './adopted.js'
 import { joinSourceFindings } from './networks.js'
-import { removedFirst, describeMembershipChange, joiningFlags } from './membership-change.js'
+import { removedFirst, describeMembershipChange, endpointEffects, joiningFlags } from './membership-change.js'
 
 interface ChangeToCheck extends MembershipChange {
   /** Leaving members that still serve. They are removed after the new ones are added. */
@@ -303,6 +303,7 @@ export const planMembers = (
       blocked('no host can store the snapshot before the members change', { findings: obstacles }),
     )
   const description = describeMembershipChange(cluster.members, change)
+  const clientEffects = endpointEffects(cluster.members, change)
   return {
     desired,
     plan: {
@@ -311,6 +312,7 @@ export const planMembers = (
       units: firstStartHosts.map(({ unit }) => unit),
       ...(files.length > 0 && { files }),
       ...(warnings.length > 0 && { warnings }),
+      ...(clientEffects.length > 0 && { clientEffects }),
       stages: planStages({
         ...NO_WORK,
         desired,

@@ -15,7 +15,9 @@ import { describePhase } from '../phases.js'
  * downtime, if measured.
  */
 export const summaryHeading = (outcome: Outcome): readonly Piece[] => [
-  block(`## ${escapeMarkdown(`${statusIcon(outcome)} etcd ${describeResult(outcome)}`)}`),
+  block(
+    `## ${escapeMarkdown(`${statusIcon(outcome)} etcd ${outcome.clusterName ? `${outcome.clusterName} ` : ''}${describeResult(outcome)}`)}`,
+  ),
   ...writeGapLine(outcome),
   ...downtimeLine(outcome),
 ]
@@ -56,7 +58,7 @@ const statusIcon = ({ operation, healthy, failure, cancelled, diagnosis }: Outco
   return diagnosis?.findings.length ? '⚠️' : '✅'
 }
 
-/** Describes how the run ended, in words that follow "etcd". */
+/** Describes how the run ended, in words that follow "etcd" and the cluster's name. */
 const describeResult = (outcome: Outcome): string => {
   const { operation, failure, cancelled, plan, verdict } = outcome
   if (cancelled) return `${operation} was cancelled: ${describeProgress(outcome)}`

@@ -2,9 +2,11 @@ import { operationAndMode, isPlanOnly } from '../../cluster/operations.js'
 import { when } from '../../plan/findings.js'
 import type { BlockedPlan } from '../../plan/plan.js'
 import { count } from '../../text.js'
+import { planSummary } from '../lines.js'
 import { codeBlock, escapeMarkdown, list, table, block, type Piece } from '../markdown.js'
 import type { Outcome } from '../outcome.js'
-import { effectsOnClients, type GateSettings, planOverview, stepsToShow } from '../overview.js'
+import type { PlanContext } from '../outlook.js'
+import { effectsOnClients, planOverview, stepsToShow } from '../overview.js'
 import {
   type OverviewItem,
   foldHousekeeping,
@@ -24,10 +26,12 @@ const MAX_FILES = 40
 /** A single diff of at most this many lines is shown unfolded. */
 const SHORT_DIFF = 30
 
+const CLIENTS = 'What clients will notice'
+
 /** Renders the overview of a successful plan operation. Warnings follow it. */
 export const planOverviewSection = (outcome: Outcome): readonly Piece[] => {
   const plan = planToReview(outcome)
-  return plan === undefined ? [] : overview(plan, outcome.recorded?.desired)
+  return plan === undefined ? [] : overview(plan, outcome.planContext)
 }
 
 /**
@@ -45,10 +49,14 @@ export const planSection = (outcome: Outcome): readonly Piece[] => {
   }
   // After a failure, it is unknown which steps were applied, so the title does not call them changes.
   const title = changed && failure === undefined ? 'What changed' : 'Plan'
-  if (plan.stages.length === 0) return [block(`**Plan:** ${escapeMarkdown(plan.summary)}`)]
+  const work = escapeMarkdown(planSummary(plan, outcome.clusterName))
+  if (plan.stages.length === 0) return [block(`**Plan:** ${work}`)]
   const steps = plan.steps ? ` (${count(plan.steps.length, 'step')})` : ''
-  const summary = `<b>${title}</b>: ${escapeMarkdown(plan.summary)}${steps}`
-  return [{ title: summary, pieces: [...overview(plan), ...allStepDetails(plan)] }]
+  const summary = `<b>${title}</b>: ${work}${steps}`
+  const effects = titledList(CLIENTS, effectsOnClients(plan, outcome.planContext))
+  return [
+    { title: summary, pieces: [...overviewList(planOverview(plan)), ...effects, ...allStepDetails(plan)] },
+  ]
 }
 
 const planToReview = ({ plan, operation, failure }: Outcome): ShownReadyPlan | undefined =>
@@ -64,9 +72,9 @@ export const obstacleTable = (plan: BlockedPlan): readonly Piece[] =>
     obstaclesOf(plan).map(({ who, problem, next }) => [who, problem, next]),
   )
 
-const overview = (plan: ShownReadyPlan, gates?: GateSettings): readonly Piece[] => [
-  ...overviewList(planOverview(plan, gates)),
-  ...titledList('What clients will notice', effectsOnClients(plan)),
+const overview = (plan: ShownReadyPlan, context?: PlanContext): readonly Piece[] => [
+  ...overviewList(planOverview(plan, context)),
+  ...titledList(CLIENTS, effectsOnClients(plan, context)),
 ]
 
 const allStepDetails = (plan: ShownReadyPlan): readonly Piece[] =>

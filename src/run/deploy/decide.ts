@@ -20,7 +20,14 @@ import { refusedDigestFailure } from '../../plan/steps/refused-digest.js'
 import { withHostNotices } from '../../plan/warnings/host-notices.js'
 import { withOriginNotes } from '../../plan/warnings/origins.js'
 import { unfinishedTurnWarnings } from '../../plan/warnings/unfinished-turns.js'
-import { overviewLines, planDetailLines, planLines } from '../../report/lines.js'
+import {
+  overviewLines,
+  planDetailLines,
+  planSummary,
+  planTitle,
+  singleStepLines,
+} from '../../report/lines.js'
+import { planContext } from '../../report/outlook.js'
 import { mergeMessages, stageLines } from '../../report/plan-steps.js'
 import type { Run } from '../run.js'
 import { approvedPlan, digestOfRun } from './expected-plan.js'
@@ -90,10 +97,11 @@ export const decideNextStep = (
   return { ...decision, wasPlanPrinted: true }
 }
 
-const printNextStep = ({ ci }: Run, step: RunStep): void => {
+const printNextStep = ({ ci, inputs }: Run, step: RunStep): void => {
   if (step.stages.length === 0) return ci.info(step.summary)
-  const summary = `continuing as planned: ${step.summary}`
-  for (const line of planLines({ ...step, kind: 'ready', summary })) ci.info(line)
+  const plan = { ...step, kind: 'ready' } as const
+  ci.info(`continuing as planned: ${planSummary(plan, inputs.clusterName)}`)
+  for (const line of singleStepLines(plan)) ci.info(line)
   for (const warning of mergeMessages(step.warnings ?? [])) ci.warning(warning)
 }
 
@@ -110,6 +118,7 @@ export const publishPlan = (run: Run, observed: Observed, proposal: PlanWithTarg
   const withNotices = withHostNotices(proposal.plan, runDesired, observed)
   const plan = withOriginNotes(withNotices, { asked: runDesired, observed, origins })
   progress.plan = shownPlan(plan)
+  progress.planContext = planContext(runDesired, observed, progress.restored?.snapshot.size)
   progress.recorded = recordFacts(runDesired, observed, startedAt) // For `etcd-deploy replay`.
   for (const line of proposal.logLines) ci.info(line)
   const running = observed.cluster?.statuses?.map(({ version }) => version) ?? []
@@ -124,8 +133,8 @@ export const publishPlan = (run: Run, observed: Observed, proposal: PlanWithTarg
     return ''
   }
   const print = runDesired.operation === 'backup' && runDesired.mode === 'do' ? ci.debug : ci.info
-  if (runDesired.mode !== 'plan') print(plan.summary)
-  for (const line of overviewLines(plan, runDesired)) print(line)
+  if (runDesired.mode !== 'plan') print(planTitle(plan, inputs.clusterName))
+  for (const line of overviewLines(plan, progress.planContext)) print(line)
   // A deploy prints the warnings of a later step when it reaches that step.
   const steps = runDesired.mode === 'plan' ? [plan, ...stepsIn(plan)] : [plan]
   for (const warning of mergeMessages(steps.flatMap(({ warnings = [] }) => warnings))) ci.warning(warning)

@@ -8,7 +8,6 @@ import { compareMinors, isDowngrade } from '../../cluster/version.js'
 import { atCurrentAddress } from '../../etcd/settings/settings.js'
 import { errorClause } from '../../failure.js'
 import { causeWithEvidence } from '../../health/finding.js'
-import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
 import { type MemberHistories, readMemberHistory } from '../../host/start-history.js'
 import { allStages, type Plan, type ReadyPlan, stepsIn } from '../../plan/plan.js'
@@ -22,7 +21,7 @@ import { membersIn } from '../../plan/stage.js'
 import { ourMemberHoldsData } from '../../plan/state/current-member.js'
 import { currentVersionOf } from '../../plan/state/versions.js'
 import { evidenceLines } from '../../report/upgrade-evidence.js'
-import { assessHealth } from '../health/check.js'
+import { assessHealth, type HealthResult } from '../health/check.js'
 import { hostCollector } from '../health/host-collector.js'
 import { type Run, withDesired } from '../run.js'
 
@@ -108,8 +107,7 @@ export const showUpgradeEvidence = async (
     health: { ...desired.health, timeoutMs: 0 },
   })
   const memberSites = sites.filter(({ member }) => members.some(({ name }) => name === member))
-  const verdictOrError = await assessHealth(singleCheck, hostCollector(singleCheck, memberSites)).then(
-    ({ verdict }) => verdict,
+  const resultOrError = await assessHealth(singleCheck, hostCollector(singleCheck, memberSites)).catch(
     (error: unknown) => errorClause(error),
   )
   run.signal.throwIfAborted()
@@ -119,7 +117,7 @@ export const showUpgradeEvidence = async (
     // Without histories of a version change, the rollout is one of settings.
     ...(observed.histories === undefined && { ofSettings: true }),
     history: histories.find((history) => history.member === member),
-    ...healthOf(member, verdictOrError),
+    ...healthOf(member, resultOrError),
   }))
   run.progress.upgradeEvidence = evidence
   for (const line of evidenceLines(evidence)) run.ci.info(line)
@@ -135,12 +133,13 @@ const currentMembers = (desired: Desired, { hosts, cluster }: Observed): readonl
 
 const healthOf = (
   member: string,
-  verdictOrError: HealthVerdict | string,
-): Pick<MemberEvidence, 'findings' | 'latencyMs'> => {
-  if (typeof verdictOrError === 'string') return { findings: [`not checked: ${verdictOrError}`] }
-  const { findings, endpoints } = verdictOrError
+  resultOrError: HealthResult | string,
+): Pick<MemberEvidence, 'findings' | 'latencyMs' | 'memoryBytes'> => {
+  if (typeof resultOrError === 'string') return { findings: [`not checked: ${resultOrError}`] }
+  const { findings, endpoints } = resultOrError.verdict
   const endpoint = endpoints.find(({ name }) => name === member)
   if (endpoint === undefined) return { findings: ['not checked: it is not in the member list'] }
+  const metrics = resultOrError.readings.members?.[endpoints.indexOf(endpoint)]?.metrics
   return {
     findings: findings
       // An unfinished upgrade and a past outage say nothing about the release. Crashes have their own column.
@@ -148,5 +147,6 @@ const healthOf = (
       .filter(({ members }) => members.length === 0 || members.includes(member))
       .map(causeWithEvidence),
     latencyMs: endpoint.healthy ? endpoint.latencyMs : undefined,
+    memoryBytes: metrics?.ok ? metrics.value.memoryBytes : undefined,
   }
 }
