@@ -73,7 +73,7 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 /***/ }),
 
-/***/ 22674:
+/***/ 78551:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -7773,71 +7773,6 @@ const adoptedRestoreFindings = ({ desired, observed }, member, now) => {
 	];
 };
 
-// EXTERNAL MODULE: external "node:http2"
-var external_node_http2_ = __webpack_require__(32467);
-// EXTERNAL MODULE: external "node:tls"
-var external_node_tls_ = __webpack_require__(41692);
-;// CONCATENATED MODULE: ./src/host/restore-leases.ts
-/*
- * Revokes many leases in a restored member over one forwarded connection. etcdctl needs a process for each
- * lease, so thousands of leases would take minutes, during which no client is served.
- */
-
-
-
-
-
-const IDLE_TIMEOUT_MS = 30_000;
-const PARALLEL_REQUESTS = 128;
-const revokeRequest = (id) => {
-	let rest = BigInt.asUintN(64, id.startsWith('-') ? -BigInt(`0x${id.slice(1)}`) : BigInt(`0x${id}`));
-	// A protobuf message whose only field has the number 1, and is encoded as a varint.
-	const message = [0x08];
-	for (; rest > 0x7fn; rest >>= 7n)
-		message.push(Number(rest & 0x7fn) | 0x80);
-	message.push(Number(rest));
-	return Buffer.from([0, 0, 0, 0, message.length, ...message]);
-};
-const sendLeaseRevoke = (client, id) => new Promise((resolve, reject) => {
-	const request = client.request({
-		':method': 'POST',
-		':path': '/etcdserverpb.Lease/LeaseRevoke',
-		'content-type': 'application/grpc',
-		te: 'trailers',
-	});
-	request.on('error', reject).on('close', resolve).resume().end(revokeRequest(id));
-});
-const revokeOverConnection = async (site, [ca, cert, key], ids, signal) => {
-	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
-		label: 'read the port of the new member',
-		script: scripts.sh['print-file'],
-		args: [`${cluster_paths/* STATE_DIR */.e$}/${site.layout.serviceName}/restore-port`],
-		timeoutMs: IDLE_TIMEOUT_MS,
-	});
-	const [host, port] = ['127.0.0.1', Number(stdout)];
-	const socket = await site.openTcp(host, port, IDLE_TIMEOUT_MS);
-	const client = (0,external_node_http2_.connect)(`https://${host}:${port}`, {
-		createConnection: () => (0,external_node_tls_.connect)({ socket, host, ca, cert, key, ALPNProtocols: ['h2'] }),
-	});
-	// The requests fail with the error of their connection.
-	client.on('error', () => undefined);
-	client.setTimeout(IDLE_TIMEOUT_MS, () => client.destroy(new Error('the member stopped answering')));
-	const remaining = ids.values();
-	const revokeRemaining = async () => {
-		for (const id of remaining) {
-			signal.throwIfAborted();
-			await sendLeaseRevoke(client, id);
-		}
-	};
-	try {
-		await Promise.all(Array.from({ length: PARALLEL_REQUESTS }, revokeRemaining));
-	}
-	finally {
-		client.destroy();
-		socket.destroy();
-	}
-};
-
 ;// CONCATENATED MODULE: ./src/apply/restore-state.ts
 
 const withTimeToLoadSnapshot = (context) => {
@@ -7869,6 +7804,46 @@ const withAllScopes = async (items, scope, work) => {
 	finally {
 		await release();
 	}
+};
+
+// EXTERNAL MODULE: ./src/etcd/api/rpc.ts
+var rpc = __webpack_require__(51462);
+// EXTERNAL MODULE: ./src/observe/token-client.ts
+var token_client = __webpack_require__(53481);
+;// CONCATENATED MODULE: ./src/apply/revoke-leases.ts
+/*
+ * Revokes many leases in a restored member over one forwarded connection. etcdctl needs a process for each
+ * lease, so thousands of leases would take minutes, during which no client is served.
+ */
+
+
+
+
+
+
+const TIMEOUT_MS = 30_000;
+const PARALLEL_REQUESTS = 128;
+const revokeOverConnection = async (site, [ca, cert, key], ids, signal) => {
+	const { stdout } = await (0,run_script/* runScript */.j3)(site, {
+		label: 'read the port of the new member',
+		script: scripts.sh['print-file'],
+		args: [`${cluster_paths/* STATE_DIR */.e$}/${site.layout.serviceName}/restore-port`],
+		timeoutMs: TIMEOUT_MS,
+	});
+	const client = (0,token_client/* tokenClient */.P3)(`https://127.0.0.1:${Number(stdout)}`, { ca, cert, key }, undefined, site);
+	const remaining = ids.values();
+	await client.withConnection(TIMEOUT_MS, (send) => {
+		const revokeRemaining = async () => {
+			for (const id of remaining) {
+				signal.throwIfAborted();
+				await send((0,rpc/* revokeLeaseRpc */.Kp)(id)).catch((error) => {
+					if (!(error instanceof token_client/* RpcError */.Qc) || error.message.endsWith(answers/* DEADLINE_EXCEEDED */.ro))
+						throw error;
+				});
+			}
+		};
+		return Promise.all(Array.from({ length: PARALLEL_REQUESTS }, revokeRemaining));
+	});
 };
 
 ;// CONCATENATED MODULE: ./src/apply/trial-start.ts
@@ -8395,8 +8370,9 @@ var host_users = __webpack_require__(52950);
 var forward = __webpack_require__(5587);
 // EXTERNAL MODULE: ./src/observe/gateway.ts
 var gateway = __webpack_require__(59594);
+// EXTERNAL MODULE: ./src/observe/user-calls.ts
+var user_calls = __webpack_require__(66893);
 ;// CONCATENATED MODULE: ./src/observe/logins.ts
-
 
 
 
@@ -8437,34 +8413,49 @@ const accessProblem = ({ action, isAllowed }, error) => {
 		return `cannot ${action}: ${error}`;
 	return (0,answers/* authenticationRefusal */.dz)(error)?.cause === 'no-role' ? undefined : `cannot try to ${action}: ${error}`;
 };
-const testLogins = async (target, credentials, caPem) => {
+const testLogins = async (target, credentials, caPem, progress = {}) => {
 	const all = credentials.map(({ user }) => user);
 	const users = credentials.map((credential) => ({
 		...credential,
 		checks: accessChecksFor(credential.user, all),
 	}));
-	const problems = await testOverGrpc(target, users).catch((error) => [(0,src_failure/* errorClause */.Y7)(error)]);
-	return problems.length > 0 ? { problems } : testOverGateway(target, users, caPem);
+	const problems = await testOverGrpc(target, users, caPem, progress).catch((error) => [
+		(0,src_failure/* errorClause */.Y7)(error),
+	]);
+	if (problems.length > 0)
+		return { problems };
+	const results = await testOverGateway(target, users, caPem, progress);
+	progress.activity?.clear(target.member.name);
+	return results;
 };
-const testOverGrpc = async ({ member, site }, users) => {
+const tlsWith = (ca, pair) => ({
+	ca,
+	...(pair && { cert: pair.certificatePem, key: pair.privateKeyPem() }),
+});
+const LABEL = 'test the logins';
+const testOverGrpc = async (target, users, ca, { activity, debug }) => {
 	const calls = users.flatMap(({ user, password, pair, checks }) => checks.map(({ keys }) => ({
-		args: keys ? ['txn'] : ['user', 'list'],
-		input: keys ? (0,transactions/* permissionTestTransaction */.qh)(keys) : '',
+		...(keys ? api_users/* AUTH */.J$.testPermissions(keys) : api_users/* AUTH */.J$.listUsers()),
 		...(password ? { login: { user: user.name, password } } : { pair }),
+		user: user.name,
 		toleratedError: '',
 	})));
+	const tlsFor = (call) => {
+		const { pair } = users.find(({ user }) => user.name === call.user);
+		return pair && tlsWith(ca, pair);
+	};
+	const run = (0,user_calls/* callRunnerOn */.U)(target, LABEL, { tlsFor, activity, debug });
 	// These calls go through raft, so the member has applied the changes before any user is tested.
-	const adminCalls = [{ args: ['user', 'list'] }, { args: ['auth', 'status'] }];
-	const where = { label: 'test the logins', endpoint: member.clientUrl };
-	const [userList, status, ...rest] = await (0,host_users/* runEtcdctlCalls */.A8)(site, where, [...adminCalls, ...calls]);
+	const [userList, status] = await run([api_users/* AUTH */.J$.listUsers(), api_users/* AUTH */.J$.status()]);
 	if (!status)
 		return [`this action cannot log in: ${userList ? (0,replies/* etcdctlError */.W3)(userList) : 'etcdctl did not run'}`];
 	const authStatus = (0,replies/* toAnswer */.Gl)(status, api_users/* parseAuthStatus */.Ih);
 	if (!authStatus.ok || !authStatus.value)
 		return [authStatus.ok ? 'authentication is off' : authStatus.reason];
+	const results = [...(await run(calls))];
 	return users.flatMap(({ user, password, checks }) => {
 		const problems = checks.flatMap((check) => {
-			const result = rest.shift();
+			const result = results.shift();
 			const error = result === undefined ? 'etcdctl did not run' : result.code === 0 ? undefined : (0,replies/* etcdctlError */.W3)(result);
 			return accessProblem(check, error) ?? [];
 		});
@@ -8483,15 +8474,15 @@ const toGatewayRequest = ({ keys }) => {
 		{ success, failure: keys.deletes.map((key) => ({ request_delete_range: range(key) })) },
 	];
 };
-const testOverGateway = async ({ member, site }, users, ca) => {
+const testOverGateway = async ({ member, site }, users, ca, { activity }) => {
 	const problems = [];
 	let servesWithoutLogin = false;
-	for (const { user, password, pair, checks } of users) {
+	for (const [done, { user, password, pair, checks }] of users.entries()) {
 		if (!password)
 			continue;
-		const tls = { ca, ...(pair && { cert: pair.certificatePem, key: pair.privateKeyPem() }) };
+		activity?.set(`${member.name}: ${LABEL} at the JSON gateway, ${done} of ${users.length} users`, member.name);
 		const { address, clientUrl } = member;
-		const agent = (0,forward/* forwardedAgent */.cH)(site, address, (0,cluster_member/* portOf */.HM)(clientUrl), clientUrl.startsWith('https:') ? tls : undefined);
+		const agent = (0,forward/* forwardedAgent */.cH)(site, address, (0,cluster_member/* portOf */.HM)(clientUrl), clientUrl.startsWith('https:') ? tlsWith(ca, pair) : undefined);
 		const post = (0,gateway/* gatewayPost */.pZ)(agent, clientUrl, undefined, { user: user.name, password });
 		try {
 			for (const check of checks) {
@@ -8530,37 +8521,35 @@ const testOverGateway = async ({ member, site }, users, ca) => {
 
 
 
+
 const callsForUserChange = (change, password) => {
 	const { user, account, addsRole, grants, revokes, gains, loses } = change;
 	const role = (0,users/* roleOfUser */.dV)(user);
-	const withPassword = (verb) => ({
-		args: ['user', verb, '--interactive=false', '--', user],
-		input: `${password}\n`,
+	const unlessExisting = (request) => ({
+		...request,
 		toleratedError: 'already exists',
 	});
+	const ifGranted = (request) => ({ ...request, toleratedError: 'not granted' });
 	const accountCalls = {
-		add: [{ args: ['user', 'add', '--no-password', '--', user], toleratedError: 'already exists' }],
-		'add-with-password': [withPassword('add')],
-		password: [withPassword('passwd')],
+		add: [unlessExisting(api_users/* AUTH */.J$.addUserWithoutPassword(user))],
+		'add-with-password': [unlessExisting(api_users/* AUTH */.J$.addUser(user, password))],
+		password: [api_users/* AUTH */.J$.setPassword(user, password)],
 		replace: [
-			{ args: ['user', 'delete', '--', user], toleratedError: 'user name not found' },
-			withPassword('add'),
+			{ ...api_users/* AUTH */.J$.deleteUser(user), toleratedError: 'user name not found' },
+			unlessExisting(api_users/* AUTH */.J$.addUser(user, password)),
 		],
 	};
 	return [
-		...(addsRole ? [{ args: ['role', 'add', '--', role], toleratedError: 'already exists' }] : []),
-		...grants.map((grant) => ({ args: (0,api_users/* grantArgs */.mi)(role, grant) })),
+		...(addsRole ? [unlessExisting(api_users/* AUTH */.J$.addRole(role))] : []),
+		...grants.map((grant) => api_users/* AUTH */.J$.grantPermission(role, grant)),
 		...(account ? accountCalls[account] : []),
-		...gains.map((gained) => ({ args: ['user', 'grant-role', '--', user, gained] })),
-		...revokes.map((range) => ({ args: (0,api_users/* revokeArgs */.ke)(role, range), toleratedError: 'not granted' })),
-		...loses.map((lost) => ({
-			args: ['user', 'revoke-role', '--', user, lost],
-			toleratedError: 'not granted',
-		})),
-	];
+		...gains.map((gained) => api_users/* AUTH */.J$.grantRole(user, gained)),
+		...revokes.map((range) => ifGranted(api_users/* AUTH */.J$.revokePermission(role, range))),
+		...loses.map((lost) => ifGranted(api_users/* AUTH */.J$.revokeRole(user, lost))),
+	].map((call) => ({ ...call, user }));
 };
-const runUserCalls = async ({ site, currentMember }, label, calls) => {
-	const results = await (0,host_users/* runEtcdctlCalls */.A8)(site, { label, endpoint: currentMember.clientUrl }, calls);
+const runUserCalls = async ({ site, currentMember: member }, label, calls, options) => {
+	const results = await (0,user_calls/* callRunnerOn */.U)({ member, site }, label, options)(calls);
 	calls.forEach(({ args, toleratedError }, at) => {
 		const result = results[at];
 		if (result?.code === 0 || (toleratedError !== undefined && result?.stderr.includes(toleratedError)))
@@ -8585,7 +8574,7 @@ const changeUsers = async (items, context) => {
 	try {
 		if (context.observed.users?.isOn && (0,stage/* membersIn */.Jp)(context.plan.stages, 'logins').length > 0)
 			await (0,files/* writeUsersMarker */.MU)(host.site);
-		await runUserCalls(host, 'change the users', items.flatMap((item) => callsForUserChange(item, passwordOf(item))));
+		await runUserCalls(host, 'change the users', items.flatMap((item) => callsForUserChange(item, passwordOf(item))), context.callOptions?.(host.site));
 	}
 	catch (error) {
 		throw (0,apply_context/* withState */.Q2)(error, 'some users may be changed already, and the next run continues from there');
@@ -8594,13 +8583,12 @@ const changeUsers = async (items, context) => {
 	context.say(`${(0,src_text/* count */.U9)(items.length, 'user')} set up: ${names}`);
 	await context.audit(host, `set up users of etcd: ${names}`);
 };
-const DISABLE = { args: ['auth', 'disable'] };
 const SECONDS_FOR_USER = 5;
 const timerSeconds = ({ desired, credentials }) => Math.ceil(desired.health.timeoutMs / 1000) + SECONDS_FOR_USER * credentials.length;
 const switchAuthentication = async (items, context) => {
 	const [{ item, host }] = (0,apply_context/* itemsWithHosts */._n)(context, items);
 	if (!item.isOn) {
-		await runUserCalls(host, 'disable authentication', [DISABLE]);
+		await runUserCalls(host, 'disable authentication', [api_users/* AUTH */.J$.disable()]);
 		context.say('authentication is off');
 		return context.audit(host, 'switched authentication off');
 	}
@@ -8628,7 +8616,7 @@ const rollBackAuthentication = async (context, host) => {
 	const { site } = withCleanupSite(context, host);
 	if (await (0,host_users/* endAuthTimer */.nz)(site, 'undo'))
 		return;
-	await Promise.any(context.hosts.map((any) => runUserCalls(withCleanupSite(context, any), 'disable authentication', [DISABLE]))).catch(({ errors }) => {
+	await Promise.any(context.hosts.map((any) => runUserCalls(withCleanupSite(context, any), 'disable authentication', [api_users/* AUTH */.J$.disable()]))).catch(({ errors }) => {
 		const next = 'bring the members back if they are down, and set etcd-user and etcd-password as the earlier run did';
 		throw errors[0] instanceof src_failure/* Failure */.HR ? errors[0].withFacts({ next }) : errors[0];
 	});
@@ -8650,7 +8638,7 @@ const requireLogins = async (hosts, context) => {
 	const results = await Promise.all(hosts.map(async ({ currentMember: member, site }) => {
 		let tries = 0;
 		// A second attempt covers a leader election.
-		const result = await (0,poll/* pollUntil */.g)(() => testLogins({ member, site }, credentials, caPem), ({ problems }) => problems.length === 0 || ++tries === 2, { timeoutMs: Infinity, everyMs: 1000, signal });
+		const result = await (0,poll/* pollUntil */.g)(() => testLogins({ member, site }, credentials, caPem, context), ({ problems }) => problems.length === 0 || ++tries === 2, { timeoutMs: Infinity, everyMs: 1000, signal });
 		return { name: member.name, ...result };
 	}));
 	signal.throwIfAborted();
@@ -11134,10 +11122,12 @@ const withSandboxRatings = async ({ ci, progress }, stages, sites, work) => {
 
 
 
+
 const applyStep = async (run, step) => {
 	const { plan, stages, sitesBefore, verify, ...hosts } = step;
 	const credentials = await (0,deploy_credentials/* credentialsFor */.O)(run, stages, hosts.unchangedState);
-	const context = { ...createApplyContext(run, plan, hosts), verify, credentials };
+	const callOptions = (site) => (0,client_tls/* userCallOptions */.Ge)(run, site);
+	const context = { ...createApplyContext(run, plan, hosts), verify, credentials, callOptions };
 	await removeAbandonedFiles(context);
 	await signCertificatesInAdvance(run, stages, context);
 	await withSandboxRatings(run, stages, { before: sitesBefore, after: hosts.sites }, () => applyStages(run.inputs.desired.operation === 'defrag' ? 'defrag' : 'deploy', stages, context));
@@ -13571,4 +13561,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd4c1b886df929cb96f9f1ad7c2603cbbd09c527cb3b60957757732810f02d6d2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '5ddab76f84d7aedec747d47c572580991cee04d2f5ed57152b3af65b5d0c8a4b') throw new Error('etcd-deploy was updated during this run; run it again');

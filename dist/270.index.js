@@ -3333,6 +3333,7 @@ const TCP_CAUSE = /(?:dial|read|write) tcp [^"\\\n]*/;
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Hr: function() { return /* binding */ READ_RPC; },
+/* harmony export */   Kp: function() { return /* binding */ revokeLeaseRpc; },
 /* harmony export */   XE: function() { return /* binding */ ALARMS_RPC; },
 /* harmony export */   Y8: function() { return /* binding */ decodeMessage; },
 /* harmony export */   Zt: function() { return /* binding */ authenticateRpc; },
@@ -3357,7 +3358,9 @@ const decodeField = (raw, type) => {
 	// A compact revision can be -1. `asHexId` makes IDs unsigned again.
 	if (typeof raw === 'bigint')
 		return type === 'bool' ? raw !== 0n : String(BigInt.asIntN(64, raw));
-	return typeof type === 'object' ? decodeMessage(raw, type) : raw.toString();
+	return typeof type === 'object'
+		? decodeMessage(raw, type)
+		: raw.toString(type === 'bytes' ? 'base64' : 'utf8');
 };
 const HEADER = {
 	1: ['header', { 1: ['cluster_id', 'int'], 2: ['member_id', 'int'], 3: ['revision', 'int'] }],
@@ -3366,6 +3369,11 @@ const authenticateRpc = (user, password) => ({
 	method: 'Auth/Authenticate',
 	request: (0,_protobuf_js__WEBPACK_IMPORTED_MODULE_0__/* .encodeProtobuf */ .EP)(user, password),
 	reply: { 2: ['token', 'string'] },
+});
+const revokeLeaseRpc = (id) => ({
+	method: 'Lease/LeaseRevoke',
+	request: (0,_protobuf_js__WEBPACK_IMPORTED_MODULE_0__/* .encodeProtobuf */ .EP)(id.startsWith('-') ? -BigInt(`0x${id.slice(1)}`) : BigInt(`0x${id}`)),
+	reply: {},
 });
 const READ_RPC = { method: 'KV/Range', request: (0,_protobuf_js__WEBPACK_IMPORTED_MODULE_0__/* .encodeProtobuf */ .EP)('health'), reply: {} };
 const ALARMS_RPC = {
@@ -3493,19 +3501,23 @@ const parseLeases = (stdout) => (0,_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .a
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Ih: function() { return /* binding */ parseAuthStatus; },
+/* harmony export */   J$: function() { return /* binding */ AUTH; },
 /* harmony export */   TN: function() { return /* binding */ parseUserNames; },
 /* harmony export */   cv: function() { return /* binding */ parsePermissions; },
-/* harmony export */   kJ: function() { return /* binding */ parseRoleNames; },
-/* harmony export */   ke: function() { return /* binding */ revokeArgs; },
-/* harmony export */   mi: function() { return /* binding */ grantArgs; }
+/* harmony export */   kJ: function() { return /* binding */ parseRoleNames; }
 /* harmony export */ });
 /* harmony import */ var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(46501);
 /* harmony import */ var _cluster_keys_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56447);
+/* harmony import */ var _protobuf_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(43978);
 /* harmony import */ var _replies_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43941);
+/* harmony import */ var _transactions_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(64356);
 
 
 
-const asText = (bytes) => Buffer.from(bytes, 'latin1').toString();
+
+
+const asBuffer = (bytes) => Buffer.from(bytes, 'latin1');
+const asText = (bytes) => asBuffer(bytes).toString();
 const rangeArgs = ({ from, to }) => {
 	if (from === _cluster_keys_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ALL_KEYS */ .nX.from && to === _cluster_keys_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ALL_KEYS */ .nX.to)
 		return [['--prefix'], ['']];
@@ -3517,18 +3529,69 @@ const rangeArgs = ({ from, to }) => {
 	// Without an end it is a single key.
 	return [[], to === '' ? [key] : [key, asText(to)]];
 };
-const grantArgs = (role, { right, prefix }) => [
-	'role',
-	'grant-permission',
-	'--prefix',
-	'--',
-	role,
-	right,
-	prefix,
-];
-const revokeArgs = (role, range) => {
-	const [flags, keys] = rangeArgs(range);
-	return ['role', 'revoke-permission', ...flags, '--', role, ...keys];
+const authRpc = (method, fields, reply = {}) => ({
+	method: `Auth/${method}`,
+	request: (0,_protobuf_js__WEBPACK_IMPORTED_MODULE_4__/* .encodeProtobuf */ .EP)(...fields),
+	reply,
+});
+const byNames = (command, method, reply) => (...names) => ({
+	args: [...command.split(' '), ...(names.length > 0 ? ['--', ...names] : [])],
+	rpc: authRpc(method, names, reply),
+});
+const withPassword = (verb, method) => (user, password) => ({
+	args: ['user', verb, '--interactive=false', '--', user],
+	input: `${password}\n`,
+	rpc: authRpc(method, [user, password]),
+	setsPassword: true,
+});
+const ROLES = { 2: ['roles', 'string', 'repeated'] };
+const AUTH = {
+	status: byNames('auth status', 'AuthStatus', { 2: ['enabled', 'bool'] }),
+	disable: byNames('auth disable', 'AuthDisable'),
+	listUsers: byNames('user list', 'UserList', { 2: ['users', 'string', 'repeated'] }),
+	getUser: byNames('user get', 'UserGet', ROLES),
+	addUser: withPassword('add', 'UserAdd'),
+	addUserWithoutPassword: (user) => ({
+		args: ['user', 'add', '--no-password', '--', user],
+		rpc: authRpc('UserAdd', [user, undefined, (0,_protobuf_js__WEBPACK_IMPORTED_MODULE_4__/* .encodeProtobuf */ .EP)(1n)]),
+	}),
+	setPassword: withPassword('passwd', 'UserChangePassword'),
+	deleteUser: byNames('user delete', 'UserDelete'),
+	grantRole: byNames('user grant-role', 'UserGrantRole'),
+	revokeRole: byNames('user revoke-role', 'UserRevokeRole'),
+	listRoles: byNames('role list', 'RoleList', ROLES),
+	getRole: byNames('role get', 'RoleGet', {
+		2: ['perm', { 1: ['permType', 'int'], 2: ['key', 'bytes'], 3: ['range_end', 'bytes'] }, 'repeated'],
+	}),
+	addRole: byNames('role add', 'RoleAdd'),
+	grantPermission: (role, { right, prefix }) => {
+		const { from, to } = (0,_cluster_keys_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .prefixRange */ .EE)(prefix);
+		const permission = (0,_protobuf_js__WEBPACK_IMPORTED_MODULE_4__/* .encodeProtobuf */ .EP)(BigInt(_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .PERMISSION_TYPES */ .CG.indexOf(right)), asBuffer(from), asBuffer(to));
+		return {
+			args: ['role', 'grant-permission', '--prefix', '--', role, right, prefix],
+			rpc: authRpc('RoleGrantPermission', [role, permission]),
+		};
+	},
+	revokePermission: (role, range) => {
+		const [flags, keys] = rangeArgs(range);
+		return {
+			args: ['role', 'revoke-permission', ...flags, '--', role, ...keys],
+			rpc: authRpc('RoleRevokePermission', [role, asBuffer(range.from), asBuffer(range.to)]),
+		};
+	},
+	testPermissions: (keys) => {
+		const onKey = (key) => (0,_protobuf_js__WEBPACK_IMPORTED_MODULE_4__/* .encodeProtobuf */ .EP)(asBuffer(key));
+		// A TxnRequest has its branches in fields 2 and 3. A RequestOp has a read in 1, and a deletion in 3.
+		const request = Buffer.concat([
+			...keys.reads.map((key) => (0,_protobuf_js__WEBPACK_IMPORTED_MODULE_4__/* .encodeProtobuf */ .EP)(undefined, (0,_protobuf_js__WEBPACK_IMPORTED_MODULE_4__/* .encodeProtobuf */ .EP)(onKey(key)))),
+			...keys.deletes.map((key) => (0,_protobuf_js__WEBPACK_IMPORTED_MODULE_4__/* .encodeProtobuf */ .EP)(undefined, undefined, (0,_protobuf_js__WEBPACK_IMPORTED_MODULE_4__/* .encodeProtobuf */ .EP)(undefined, undefined, onKey(key)))),
+		]);
+		return {
+			args: ['txn'],
+			input: (0,_transactions_js__WEBPACK_IMPORTED_MODULE_3__/* .permissionTestTransaction */ .qh)(keys),
+			rpc: { method: 'KV/Txn', request, reply: {} },
+		};
+	},
 };
 const fieldsOfReply = (stdout, what) => (0,_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .asFields */ .qI)((0,_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .parseExactJson */ .lQ)(stdout, what));
 const parseAuthStatus = (stdout) => fieldsOfReply(stdout, 'auth status')['enabled'] === true;
@@ -23978,10 +24041,18 @@ class RpcError extends Error {
 		this.failedAt = failedAt;
 	}
 }
-const tokenClient = (endpoint, tls, login) => {
+const tokenClient = (endpoint, tls, login, via) => {
 	let token;
-	const withSession = async (timeoutMs, action) => {
-		const session = await openHttp2(endpoint, tls, timeoutMs);
+	const withConnection = async (timeoutMs, action) => {
+		const tunnel = await via?.openTcp((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_8__/* .bareHost */ .n0)(new URL(endpoint).hostname), (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_8__/* .portOf */ .HM)(endpoint), timeoutMs);
+		try {
+			return await useAndClose(await openHttp2(endpoint, tls, timeoutMs, tunnel), timeoutMs, action);
+		}
+		finally {
+			tunnel?.destroy();
+		}
+	};
+	const useAndClose = async (session, timeoutMs, action) => {
 		const logIn = () => (token ??= requestToken(session, login, timeoutMs).catch((error) => {
 			// Cache only the error of a wrong password. Other errors, as during an election, may be temporary.
 			if (refusalCauseOf(error) !== 'password')
@@ -24006,7 +24077,7 @@ const tokenClient = (endpoint, tls, login) => {
 	};
 	const health = async (timeoutMs) => {
 		try {
-			return await withSession(timeoutMs, (send) => checkReadAndAlarms(endpoint, send));
+			return await withConnection(timeoutMs, (send) => checkReadAndAlarms(endpoint, send));
 		}
 		catch (error) {
 			if (!(error instanceof RpcError))
@@ -24015,7 +24086,8 @@ const tokenClient = (endpoint, tls, login) => {
 			return { endpoint, healthy: false, took: '', tookMs: undefined, error: message, cause: '', failedAt };
 		}
 	};
-	return { call: (rpc, timeoutMs) => withSession(timeoutMs, (send) => send(rpc)), ...(login && { health }) };
+	const call = (rpc, timeoutMs) => withConnection(timeoutMs, (send) => send(rpc));
+	return { call, withConnection, ...(login && { health }) };
 };
 const connectionError = (client, timeoutMs) => client.call(_etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_6__/* .STATUS_RPC */ .dX, timeoutMs).then(() => '', ({ code, syscall, reason, message }) => {
 	if (code === undefined || code.startsWith('ERR_HTTP2'))
@@ -24054,14 +24126,14 @@ const requestToken = async (session, login, timeoutMs) => {
 		throw new RpcError(error.message.endsWith(_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_4__/* .DEADLINE_EXCEEDED */ .ro) ? _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_4__/* .DEADLINE_EXCEEDED */ .ro : error.message, 'login');
 	}
 };
-const openHttp2 = (endpoint, tls, timeoutMs) => new Promise((resolve, reject) => {
+const openHttp2 = (endpoint, tls, timeoutMs, tunnel) => new Promise((resolve, reject) => {
 	const url = new URL(endpoint);
 	const address = { host: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_8__/* .bareHost */ .n0)(url.hostname), port: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_8__/* .portOf */ .HM)(url) };
 	// An IP address is not allowed in SNI (RFC 6066). The certificate is still checked against it.
 	const name = (0,node_net__WEBPACK_IMPORTED_MODULE_1__.isIP)(address.host) === 0 && { servername: address.host };
 	const socket = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_8__/* .isPlainUrl */ .Aj)(endpoint)
-		? (0,node_net__WEBPACK_IMPORTED_MODULE_1__.connect)(address)
-		: (0,node_tls__WEBPACK_IMPORTED_MODULE_3__.connect)({ ...tls, ...address, ...name, ALPNProtocols: ['h2'] });
+		? (tunnel ?? (0,node_net__WEBPACK_IMPORTED_MODULE_1__.connect)(address))
+		: (0,node_tls__WEBPACK_IMPORTED_MODULE_3__.connect)({ ...tls, ...address, ...name, socket: tunnel, ALPNProtocols: ['h2'] });
 	const session = (0,node_http2__WEBPACK_IMPORTED_MODULE_0__.connect)(url, { createConnection: () => socket });
 	const fail = (error) => {
 		clearTimeout(timer);
@@ -24074,7 +24146,8 @@ const openHttp2 = (endpoint, tls, timeoutMs) => new Promise((resolve, reject) =>
 	session.once('remoteSettings', () => {
 		clearTimeout(timer);
 		// From here on, the timer of each request keeps the process alive.
-		socket.unref();
+		if (socket instanceof node_net__WEBPACK_IMPORTED_MODULE_1__.Socket)
+			socket.unref();
 		resolve(session);
 	});
 });
@@ -24119,29 +24192,148 @@ const sendRpc = async (session, { method, request, reply }, token, timeoutMs) =>
 
 /***/ }),
 
+/***/ 66893:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   U: function() { return /* binding */ callRunnerOn; }
+/* harmony export */ });
+/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(47891);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+/* harmony import */ var _host_users_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52950);
+/* harmony import */ var _ssh_tls_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(30979);
+/* harmony import */ var _token_client_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(53481);
+
+
+
+
+
+
+const BATCH_CALLS = 16;
+const PARALLEL = { grpc: 8, etcdctl: 4, passwords: 2 };
+const REQUEST_MS = 10_000;
+const callRunnerOn = (target, label, { tlsFor, activity, debug } = {}) => async (calls) => {
+	const { member, site } = target;
+	const withEtcdctl = (batch) => (0,_host_users_js__WEBPACK_IMPORTED_MODULE_1__/* .runEtcdctlCalls */ .A8)(site, { label, endpoint: member.clientUrl }, batch);
+	if (calls.length <= BATCH_CALLS)
+		return withEtcdctl(calls);
+	const batches = splitIntoBatches(calls);
+	const results = new Map();
+	const hashes = calls.some(({ login, setsPassword }) => login ?? setsPassword);
+	const runRemaining = (run, parallel) => whileTrue(batches.filter((batch) => !results.has(batch)), hashes ? PARALLEL.passwords : parallel, async (batch) => {
+		results.set(batch, await run(batch));
+		const done = [...results.values()].reduce((sum, { length }) => sum + length, 0);
+		activity?.set(`${member.name}: ${label}, ${done} of ${calls.length} requests`, member.name);
+		return results.get(batch).length === batch.length;
+	});
+	try {
+		await runRemaining(grpcRunner(target, tlsFor), PARALLEL.grpc).catch((error) => debug?.(`${member.name}: using etcdctl to ${label}: ${(0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .errorClause */ .Y7)(error)}`));
+		await runRemaining(withEtcdctl, site.login ? PARALLEL.passwords : PARALLEL.etcdctl);
+	}
+	finally {
+		activity?.clear(member.name);
+	}
+	const failedAt = batches.findIndex((batch) => results.get(batch)?.length !== batch.length);
+	return batches.slice(0, failedAt < 0 ? undefined : failedAt + 1).flatMap((one) => results.get(one) ?? []);
+};
+const splitIntoBatches = (calls) => {
+	const batches = [];
+	for (const call of calls) {
+		const last = batches.at(-1);
+		const continuesUser = call.user !== undefined && call.user === last?.at(-1)?.user;
+		if (last && (last.length < BATCH_CALLS || continuesUser))
+			last.push(call);
+		else
+			batches.push([call]);
+	}
+	return batches;
+};
+const whileTrue = async (items, parallel, work) => {
+	const workers = Array.from({ length: parallel }, async () => {
+		try {
+			while (items.length > 0 && (await work(items.shift())))
+				;
+		}
+		finally {
+			items.length = 0;
+		}
+	});
+	await Promise.allSettled(workers);
+	await Promise.all(workers);
+};
+const grpcRunner = ({ member: { clientUrl }, site }, tlsFor) => {
+	const identityOf = ({ login, pair }) => login?.user ?? pair?.certificatePem ?? '';
+	const newClient = async (call) => {
+		const login = call.pair ? undefined : (call.login ?? site.login);
+		if ((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .isPlainUrl */ .Aj)(clientUrl))
+			return (0,_token_client_js__WEBPACK_IMPORTED_MODULE_3__/* .tokenClient */ .P3)(clientUrl, {}, login, site);
+		const tls = await tlsFor?.(call);
+		if (!tls)
+			throw new Error('this machine has no client certificate for that');
+		return (0,_token_client_js__WEBPACK_IMPORTED_MODULE_3__/* .tokenClient */ .P3)(clientUrl, { secureContext: (0,_ssh_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .cachedTlsContext */ .Hy)(tls) }, login, site);
+	};
+	// A client keeps its token, so each user logs in only once.
+	const clients = new Map();
+	return async (batch) => {
+		const results = new Map();
+		for (const calls of (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(batch, identityOf)) {
+			const identity = identityOf(calls[0]);
+			if (!clients.has(identity))
+				clients.set(identity, newClient(calls[0]));
+			const answers = await sendInOrder(await clients.get(identity), calls);
+			calls.forEach((call, index) => results.set(call, answers[index]));
+		}
+		return batch.map((call) => results.get(call));
+	};
+};
+const sendInOrder = (client, calls) => client
+	.withConnection(REQUEST_MS, async (send) => {
+	const results = [];
+	for (const call of calls) {
+		const result = await send(call.rpc).then((reply) => ({ code: 0, stdout: JSON.stringify(reply), stderr: '' }), (error) => toleratedResult(call, error));
+		results.push(result);
+	}
+	return results;
+})
+	.catch((error) => {
+	if (!(error instanceof _token_client_js__WEBPACK_IMPORTED_MODULE_3__/* .RpcError */ .Qc && error.failedAt === 'login'))
+		throw error;
+	return calls.map((call) => toleratedResult(call, error));
+});
+const toleratedResult = ({ toleratedError }, error) => {
+	if (error instanceof _token_client_js__WEBPACK_IMPORTED_MODULE_3__/* .RpcError */ .Qc && toleratedError !== undefined && error.message.includes(toleratedError))
+		return { code: 1, stdout: '', stderr: `Error: ${error.message}\n` };
+	throw error;
+};
+
+
+/***/ }),
+
 /***/ 88512:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   JF: function() { return /* binding */ observeUnmanagedUsers; },
 /* harmony export */   R5: function() { return /* binding */ withObservedUsers; },
-/* harmony export */   U4: function() { return /* binding */ callRunnerOn; },
 /* harmony export */   bY: function() { return /* binding */ queryAccounts; },
+/* harmony export */   c4: function() { return /* binding */ READ_USERS; },
 /* harmony export */   cG: function() { return /* binding */ queryAuthEnabled; }
 /* harmony export */ });
 /* harmony import */ var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(46501);
-/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(49427);
+/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(49427);
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(43941);
-/* harmony import */ var _etcd_api_users_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(70333);
-/* harmony import */ var _etcd_common_name_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34293);
-/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(729);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(1633);
-/* harmony import */ var _host_as_member_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(2831);
-/* harmony import */ var _host_users_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(52950);
+/* harmony import */ var _etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(51462);
+/* harmony import */ var _etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(70333);
+/* harmony import */ var _etcd_common_name_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(34293);
+/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(729);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42445);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(1633);
+/* harmony import */ var _host_as_member_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(2831);
 /* harmony import */ var _gateway_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(59594);
+/* harmony import */ var _user_calls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(66893);
 
 
 
@@ -24155,12 +24347,13 @@ const sendRpc = async (session, { method, request, reply }, token, timeoutMs) =>
 
 
 
-const callRunnerOn = ({ member, site }) => (calls) => (0,_host_users_js__WEBPACK_IMPORTED_MODULE_8__/* .runEtcdctlCalls */ .A8)(site, { label: 'read the users', endpoint: member.clientUrl }, calls);
+
+const READ_USERS = 'read the users';
 const mayHave34 = (hosts, cluster, clusterVersion = '') => [
 	clusterVersion,
 	...hosts.map(({ binaries }) => binaries.etcd?.version ?? ''),
 	...(cluster?.statuses ?? []).map(({ version }) => version),
-].some((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(version) === '3.4');
+].some((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorOf */ .Hs)(version) === '3.4');
 const observeUnmanagedUsers = async (desired, { hosts: members, serving, metrics, cluster, clusterVersion }) => {
 	const hosts = members.map(({ host }) => host);
 	if (desired.operation !== 'deploy' || (0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .managesUsers */ .F8)(desired) || !hosts.some(({ process }) => process))
@@ -24172,7 +24365,7 @@ const observeUnmanagedUsers = async (desired, { hosts: members, serving, metrics
 	if (!voter)
 		return { usersUnread: 'no member answers' };
 	try {
-		const { roleNames, ...accounts } = await queryUsers(callRunnerOn(voter.observed), {
+		const { roleNames, ...accounts } = await queryUsers((0,_user_calls_js__WEBPACK_IMPORTED_MODULE_10__/* .callRunnerOn */ .U)(voter.observed, READ_USERS), {
 			names: relevantUserNames(desired, hosts),
 			isOn34: mayHave34(hosts, cluster, clusterVersion),
 		});
@@ -24180,16 +24373,16 @@ const observeUnmanagedUsers = async (desired, { hosts: members, serving, metrics
 		return { users: { ...accounts, roles: [], withOtherPair } };
 	}
 	catch (error) {
-		return { usersUnread: (0,_failure_js__WEBPACK_IMPORTED_MODULE_6__/* .errorClause */ .Y7)(error) };
+		return { usersUnread: (0,_failure_js__WEBPACK_IMPORTED_MODULE_7__/* .errorClause */ .Y7)(error) };
 	}
 };
 const mayIssueNewName = (desired, hosts) => {
 	const { clients = [], subject } = desired.certificates;
-	const getsNewName = (host) => !(0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_11__/* .staysInForeignLayout */ .m)(desired, host) &&
-		(!host.hasMemberData || (0,_etcd_common_name_js__WEBPACK_IMPORTED_MODULE_4__/* .commonNameOf */ .K)(host.files.serverCertificate?.text ?? '') !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__/* .commonNameIn */ .cp)(subject));
+	const getsNewName = (host) => !(0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_12__/* .staysInForeignLayout */ .m)(desired, host) &&
+		(!host.hasMemberData || (0,_etcd_common_name_js__WEBPACK_IMPORTED_MODULE_5__/* .commonNameOf */ .K)(host.files.serverCertificate?.text ?? '') !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_13__/* .commonNameIn */ .cp)(subject));
 	return clients.length > 0 || hosts.some(getsNewName);
 };
-const withObservedUsers = async (desired, { sites, observed }, passwords) => {
+const withObservedUsers = async (desired, { sites, observed }, passwords, optionsFor) => {
 	const { cluster, hosts, silentMembers = [] } = observed;
 	if (!(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .managesUsers */ .F8)(desired) || cluster === undefined)
 		return observed;
@@ -24198,12 +24391,12 @@ const withObservedUsers = async (desired, { sites, observed }, passwords) => {
 		const host = hosts.find((candidate) => candidate.member === member.name);
 		const serves = host?.process && !isLearner(member.name) && !silentMembers.some((one) => one.member === member.name);
 		return serves && host.service.activeState === 'active'
-			? { member: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .atCurrentAddress */ .D2)(member, host), site }
+			? { member: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__/* .atCurrentAddress */ .D2)(member, host), site }
 			: [];
 	});
 	if (!serving)
 		return { ...observed, usersUnread: silentMembers[0]?.reason ?? 'no member answers' };
-	const run = callRunnerOn(serving);
+	const run = (0,_user_calls_js__WEBPACK_IMPORTED_MODULE_10__/* .callRunnerOn */ .U)(serving, READ_USERS, optionsFor?.(serving.site));
 	const isOn34 = mayHave34(hosts, cluster, observed.clusterVersion);
 	try {
 		const names = relevantUserNames(desired, hosts);
@@ -24216,7 +24409,7 @@ const withObservedUsers = async (desired, { sites, observed }, passwords) => {
 		return { ...observed, users: { ...accounts, users, roles, withOtherPair: membersWithOtherPair(sites) } };
 	}
 	catch (error) {
-		return { ...observed, usersUnread: (0,_failure_js__WEBPACK_IMPORTED_MODULE_6__/* .errorClause */ .Y7)(error) };
+		return { ...observed, usersUnread: (0,_failure_js__WEBPACK_IMPORTED_MODULE_7__/* .errorClause */ .Y7)(error) };
 	}
 };
 const relevantUserNames = ({ users = [], etcdUser, certificates }, hosts) => {
@@ -24225,15 +24418,15 @@ const relevantUserNames = ({ users = [], etcdUser, certificates }, hosts) => {
 		...(certificates.clients ?? []).flatMap(({ name, usesPassword }) => (usesPassword ? name : [])),
 		_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .ROOT */ .Dl,
 		etcdUser ?? '',
-		(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__/* .commonNameIn */ .cp)(certificates.subject),
-		...hosts.flatMap(({ files }) => [files.serverCertificate, files.peerCertificate].map((file) => (0,_etcd_common_name_js__WEBPACK_IMPORTED_MODULE_4__/* .commonNameOf */ .K)(file?.text ?? ''))),
+		(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_13__/* .commonNameIn */ .cp)(certificates.subject),
+		...hosts.flatMap(({ files }) => [files.serverCertificate, files.peerCertificate].map((file) => (0,_etcd_common_name_js__WEBPACK_IMPORTED_MODULE_5__/* .commonNameOf */ .K)(file?.text ?? ''))),
 	];
 	return [...new Set(names)].filter((name) => name !== '').sort();
 };
 const membersWithOtherPair = (sites) => sites.flatMap((site) => {
 	const { files, clientPair } = site.layout.adopted ?? {};
 	const pairCertificate = files && clientPair && files[`${clientPair}Certificate`].path;
-	return pairCertificate !== undefined && pairCertificate !== (0,_host_as_member_js__WEBPACK_IMPORTED_MODULE_7__/* .clientToolsOf */ .KS)(site)?.tls?.certificate
+	return pairCertificate !== undefined && pairCertificate !== (0,_host_as_member_js__WEBPACK_IMPORTED_MODULE_8__/* .clientToolsOf */ .KS)(site)?.tls?.certificate
 		? site.member
 		: [];
 });
@@ -24244,42 +24437,42 @@ const stdoutOrThrow = (result) => {
 };
 const INVALID_LOGIN = {
 	args: ['member', 'list'],
+	rpc: _etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS_RPC */ .ys,
 	login: { user: 'etcd-deploy-nobody', password: () => 'nothing' },
 	toleratedError: 'authentication failed',
 };
-const AUTH_STATUS = { args: ['auth', 'status'] };
 const queryAuthEnabled = async (run) => {
 	const [login] = await run([INVALID_LOGIN]);
-	return (login && (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .parseAuthenticationStatus */ .s_)(login)) ?? (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_3__/* .parseAuthStatus */ .Ih)(stdoutOrThrow(login));
+	return (login && (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .parseAuthenticationStatus */ .s_)(login)) ?? (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseAuthStatus */ .Ih)(stdoutOrThrow(login));
 };
 const accountCalls = (names) => [
-	{ args: ['user', 'list'] },
-	...names.map((name) => ({ args: ['user', 'get', '--', name], toleratedError: 'user name not found' })),
+	_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .AUTH */ .J$.listUsers(),
+	...names.map((name) => ({ ..._etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .AUTH */ .J$.getUser(name), toleratedError: 'user name not found' })),
 ];
 const parseAccountResults = (names, [list, ...userResults]) => {
-	const all = (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUserNames */ .TN)(stdoutOrThrow(list));
-	const users = names.flatMap((name, index) => all.includes(name) ? { name, roles: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_3__/* .parseRoleNames */ .kJ)(stdoutOrThrow(userResults[index])) } : []);
+	const all = (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseUserNames */ .TN)(stdoutOrThrow(list));
+	const users = names.flatMap((name, index) => all.includes(name) ? { name, roles: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseRoleNames */ .kJ)(stdoutOrThrow(userResults[index])) } : []);
 	return { names: all, users };
 };
 const queryAccounts = async (run, names) => parseAccountResults(names, await run(accountCalls(names)));
 const queryUsers = async (run, { names, isOn34 }) => {
 	const [status, roleList, ...accounts] = await run([
-		isOn34 ? INVALID_LOGIN : AUTH_STATUS,
-		{ args: ['role', 'list'] },
+		isOn34 ? INVALID_LOGIN : _etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .AUTH */ .J$.status(),
+		_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .AUTH */ .J$.listRoles(),
 		...accountCalls(names),
 	]);
-	const isOn = (isOn34 && status && (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .parseAuthenticationStatus */ .s_)(status)) || (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_3__/* .parseAuthStatus */ .Ih)(stdoutOrThrow(status));
-	return { isOn, roleNames: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_3__/* .parseRoleNames */ .kJ)(stdoutOrThrow(roleList)), ...parseAccountResults(names, accounts) };
+	const isOn = (isOn34 && status && (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .parseAuthenticationStatus */ .s_)(status)) || (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseAuthStatus */ .Ih)(stdoutOrThrow(status));
+	return { isOn, roleNames: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseRoleNames */ .kJ)(stdoutOrThrow(roleList)), ...parseAccountResults(names, accounts) };
 };
 const queryRoles = async (run, names) => {
-	const answers = await run(names.map((role) => ({ args: ['role', 'get', '--', role] })));
-	return names.map((name, index) => ({ name, permissions: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_3__/* .parsePermissions */ .cv)(stdoutOrThrow(answers[index])) }));
+	const answers = await run(names.map((role) => _etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .AUTH */ .J$.getRole(role)));
+	return names.map((name, index) => ({ name, permissions: (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parsePermissions */ .cv)(stdoutOrThrow(answers[index])) }));
 };
 const comparePasswords = async (run, users, passwords) => {
 	const names = users.map(({ name }) => name).filter((name) => passwords.has(name));
 	const answers = await run(names.map((name) => ({
 		// Every user may read its own account.
-		args: ['user', 'get', '--', name],
+		..._etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .AUTH */ .J$.getUser(name),
 		login: { user: name, password: () => passwords.get(name) },
 		toleratedError: 'authentication failed',
 	})));
@@ -35561,15 +35754,18 @@ const issueClientFiles = async (run, { name, folder: directory, usesPassword }, 
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   B6: function() { return /* binding */ endpointTls; },
+/* harmony export */   Ge: function() { return /* binding */ userCallOptions; },
 /* harmony export */   lR: function() { return /* binding */ clientTls; },
 /* harmony export */   w3: function() { return /* binding */ readMemberCas; }
 /* harmony export */ });
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
-/* harmony import */ var _host_files_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(73285);
-/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79863);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
-/* harmony import */ var _ssh_trust_anchors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(60439);
+/* harmony import */ var _etcd_common_name_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(34293);
+/* harmony import */ var _host_files_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(73285);
+/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79863);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+/* harmony import */ var _ssh_trust_anchors_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(60439);
+
 
 
 
@@ -35577,20 +35773,21 @@ const issueClientFiles = async (run, { name, folder: directory, usesPassword }, 
 
 
 const CERTIFICATE_HOURS = 1;
-const clientTls = async ({ inputs, startedAt, maskSecret }, memberCas, sites) => {
+const clientTls = async ({ inputs, startedAt, maskSecret }, memberCas, sites, name) => {
 	const { authority, secrets, desired } = inputs;
-	if (desired.members.some(({ clientUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .isPlainUrl */ .Aj)(clientUrl)))
+	if (desired.members.some(({ clientUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .isPlainUrl */ .Aj)(clientUrl)))
 		return undefined;
 	// Members with auto-tls have no certificate that `ca-cert` could verify.
 	if (sites.some(({ discovery }) => discovery?.pems.autoTlsCertDir))
 		return undefined;
 	const { caPem } = desired.certificates;
-	const ca = [caPem, ...(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .otherCasInAll */ .o$)(memberCas, caPem).map(({ pem }) => pem)].join('');
-	const isAcceptedByAll = (certificate) => memberCas.every((trusted) => trusted === '' || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(certificate, trusted));
+	const ca = [caPem, ...(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .otherCasInAll */ .o$)(memberCas, caPem).map(({ pem }) => pem)].join('');
+	const isAcceptedByAll = (certificate) => memberCas.every((trusted) => trusted === '' || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(certificate, trusted));
 	if (authority) {
-		const { certificatePem, privateKeyPem } = await (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_2__/* .issueClientCertificate */ .wU)(authority, {
+		const { certificatePem, privateKeyPem } = await (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_3__/* .issueClientCertificate */ .wU)(authority, {
 			hours: CERTIFICATE_HOURS,
 			now: startedAt,
+			...(name !== undefined && { name }),
 			usesPassword: desired.etcdUser !== undefined,
 		});
 		maskSecret(privateKeyPem());
@@ -35601,9 +35798,24 @@ const clientTls = async ({ inputs, startedAt, maskSecret }, memberCas, sites) =>
 		? undefined
 		: { ca, cert: secrets.clientCert, key: secrets.clientKey };
 };
-const readMemberCas = (sites) => Promise.all(sites.map(async (site) => site.discovery?.pems.ca ?? (0,_host_files_js__WEBPACK_IMPORTED_MODULE_1__/* .readPublicFile */ .un)(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(site.layout).ca)));
+const userCallOptions = (run, site) => {
+	let tls;
+	return { tlsFor: () => (tls ??= tlsAsMember(run, site)), activity: run.activity, debug: run.ci.debug };
+};
+const tlsAsMember = async (run, site) => {
+	const memberCas = await readMemberCas([site]);
+	const issue = (name) => clientTls({ ...run, startedAt: new Date() }, memberCas, [site], name);
+	if (site.login)
+		return issue();
+	const { serverCertificate } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(site.layout);
+	const name = (0,_etcd_common_name_js__WEBPACK_IMPORTED_MODULE_1__/* .commonNameOf */ .K)(site.discovery?.pems.certificate ?? (await (0,_host_files_js__WEBPACK_IMPORTED_MODULE_2__/* .readPublicFile */ .un)(site, serverCertificate)));
+	const tls = name === '' ? undefined : await issue(name);
+	// `client-cert` may belong to another user.
+	return (0,_etcd_common_name_js__WEBPACK_IMPORTED_MODULE_1__/* .commonNameOf */ .K)(tls?.cert ?? '') === name ? tls : undefined;
+};
+const readMemberCas = (sites) => Promise.all(sites.map(async (site) => site.discovery?.pems.ca ?? (0,_host_files_js__WEBPACK_IMPORTED_MODULE_2__/* .readPublicFile */ .un)(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(site.layout).ca)));
 const endpointTls = ({ desired, secrets }) => ({
-	ca: (0,_ssh_trust_anchors_js__WEBPACK_IMPORTED_MODULE_4__/* .withTrustAnchors */ .X)(desired.certificates.caPem),
+	ca: (0,_ssh_trust_anchors_js__WEBPACK_IMPORTED_MODULE_5__/* .withTrustAnchors */ .X)(desired.certificates.caPem),
 	cert: secrets.clientCert,
 	key: secrets.clientKey,
 });
@@ -37770,7 +37982,7 @@ const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require_
 /* harmony export */ });
 // The bundler puts the executors into separate files, which neither a health check nor a deploy with nothing
 // to change loads. The deploy loop calls this loader, so it cannot be in lazy.ts, which loads that loop.
-const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(551), __webpack_require__.e(376), __webpack_require__.e(799), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 22674));
+const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(551), __webpack_require__.e(376), __webpack_require__.e(799), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 78551));
 
 
 /***/ }),
@@ -38189,6 +38401,8 @@ var as_member = __webpack_require__(2831);
 var network = __webpack_require__(26256);
 // EXTERNAL MODULE: ./src/observe/gateway.ts
 var gateway = __webpack_require__(59594);
+// EXTERNAL MODULE: ./src/observe/user-calls.ts
+var user_calls = __webpack_require__(66893);
 // EXTERNAL MODULE: ./src/observe/users.ts
 var observe_users = __webpack_require__(88512);
 // EXTERNAL MODULE: ./src/plan/findings.ts
@@ -38200,6 +38414,7 @@ var client_auth = __webpack_require__(90128);
 // EXTERNAL MODULE: ./src/run/certificates/client-files.ts + 1 modules
 var client_files = __webpack_require__(85904);
 ;// CONCATENATED MODULE: ./src/run/certificates/auth-reading.ts
+
 
 
 
@@ -38236,7 +38451,7 @@ const readAuthConfig = async (site) => {
 const startReadingAuth = ({ inputs: { desired } }, sites) => {
 	const [queryHost] = (0,gateway/* memberSites */.$f)(desired, sites.filter(as_member/* canQuery */.Nt));
 	const read = async () => queryHost
-		? readAuth(desired, (0,observe_users/* callRunnerOn */.U4)(queryHost), () => Promise.all(sites.map(readAuthConfig)))
+		? readAuth(desired, (0,user_calls/* callRunnerOn */.U)(queryHost, observe_users/* READ_USERS */.c4), () => Promise.all(sites.map(readAuthConfig)))
 		: { unread: 'no host has etcdctl' };
 	const firstAttempt = read();
 	return () => firstAttempt.then((auth) => (auth && 'unread' in auth ? read() : auth));
@@ -44769,4 +44984,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd4c1b886df929cb96f9f1ad7c2603cbbd09c527cb3b60957757732810f02d6d2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '5ddab76f84d7aedec747d47c572580991cee04d2f5ed57152b3af65b5d0c8a4b') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1020,7 +1020,7 @@ const finalChecks = (run, { plan, observed, sites: all }) => {
 /* harmony export */   Bq: function() { return /* binding */ withCluster; }
 /* harmony export */ });
 /* unused harmony export clusterLines */
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(96556);
 /* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
@@ -1028,11 +1028,13 @@ const finalChecks = (run, { plan, observed, sites: all }) => {
 /* harmony import */ var _observe_users_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(88512);
 /* harmony import */ var _plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(68763);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56622);
-/* harmony import */ var _ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(67443);
-/* harmony import */ var _locate_for_changes_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38470);
-/* harmony import */ var _locate_sites_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(33680);
-/* harmony import */ var _run_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19240);
-/* harmony import */ var _sessions_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(62853);
+/* harmony import */ var _certificates_client_tls_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(51055);
+/* harmony import */ var _ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(67443);
+/* harmony import */ var _locate_for_changes_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38470);
+/* harmony import */ var _locate_sites_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(33680);
+/* harmony import */ var _run_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(19240);
+/* harmony import */ var _sessions_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(62853);
+
 
 
 
@@ -1050,42 +1052,43 @@ const withCluster = (initialRun, work) => {
 	const { operation, mode } = initialRun.inputs.desired;
 	// Only the service and its files show whether a member would start again.
 	if (!_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .OPERATIONS */ .xb[operation].configuresMembers && !(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isRestartOperation */ .fp)(operation)) {
-		return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_11__/* .withLocatedMembers */ .uA)(initialRun, (run, sites, cleanupSites) => work(async () => ({ run, sites, cleanupSites, observed: await observeHosts(run, sites) })));
+		return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_12__/* .withLocatedMembers */ .uA)(initialRun, (run, sites, cleanupSites) => work(async () => ({ run, sites, cleanupSites, observed: await observeHosts(run, sites) })));
 	}
-	return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_11__/* .withSessions */ .sH)(initialRun, (sessions, cleanupSessions) => {
-		const find = (0,_locate_for_changes_js__WEBPACK_IMPORTED_MODULE_8__/* .createMemberFinder */ .T)(initialRun, sessions);
+	return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_12__/* .withSessions */ .sH)(initialRun, (sessions, cleanupSessions) => {
+		const find = (0,_locate_for_changes_js__WEBPACK_IMPORTED_MODULE_9__/* .createMemberFinder */ .T)(initialRun, sessions);
 		const observeCluster = () => initialRun.group(TITLE, async () => {
 			const { desired, ...found } = await find();
 			const { sites } = found;
-			const observed = await (0,_observe_users_js__WEBPACK_IMPORTED_MODULE_4__/* .withObservedUsers */ .R5)(desired, found, initialRun.inputs.secrets.userPasswords);
+			const run = (0,_run_js__WEBPACK_IMPORTED_MODULE_11__/* .withDesired */ .Be)(initialRun, desired);
+			const observed = await (0,_observe_users_js__WEBPACK_IMPORTED_MODULE_4__/* .withObservedUsers */ .R5)(desired, found, run.inputs.secrets.userPasswords, (site) => (0,_certificates_client_tls_js__WEBPACK_IMPORTED_MODULE_7__/* .userCallOptions */ .Ge)(run, site));
 			logHosts(initialRun, observed);
 			logCluster(initialRun, observed);
 			return {
-				run: (0,_run_js__WEBPACK_IMPORTED_MODULE_10__/* .withDesired */ .Be)(initialRun, desired),
+				run,
 				sites,
-				cleanupSites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_9__/* .overSessions */ .ok)(sites, cleanupSessions),
+				cleanupSites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_10__/* .overSessions */ .ok)(sites, cleanupSessions),
 				observed,
 			};
 		});
-		const guess = { run: initialRun, sites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_9__/* .locatedByInputs */ .r1)(initialRun.inputs.desired, sessions).sites };
+		const guess = { run: initialRun, sites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_10__/* .locatedByInputs */ .r1)(initialRun.inputs.desired, sessions).sites };
 		return mode === 'plan' ? work(observeCluster) : runWithLocks(guess, observeCluster, work);
 	});
 };
 const TITLE = 'Inspect the hosts';
-const requiredLocks = ({ run, sites }) => (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_9__/* .locksToTake */ .Rw)({ desired: run.inputs.desired, sites });
+const requiredLocks = ({ run, sites }) => (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_10__/* .locksToTake */ .Rw)({ desired: run.inputs.desired, sites });
 const lockNames = (lockable) => requiredLocks(lockable)
 	.map(({ serviceName }) => serviceName)
 	.join();
 const runWithLocks = async (guess, observeCluster, work, isFirstGuess = true) => {
 	const state = { wasLocked: false };
-	const corrected = await (0,_sessions_js__WEBPACK_IMPORTED_MODULE_11__/* .withLocks */ .X6)(guess.run, requiredLocks(guess), async () => {
+	const corrected = await (0,_sessions_js__WEBPACK_IMPORTED_MODULE_12__/* .withLocks */ .X6)(guess.run, requiredLocks(guess), async () => {
 		state.wasLocked = true;
 		const first = await observeCluster();
 		if (lockNames(first) !== lockNames(guess))
 			return first;
 		// `work` gets this observation on its first call, and a new one on each later call.
 		const reusable = [first];
-		await (0,_ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_7__/* .withFailureExplained */ .jz)(first.run, first.sites, () => work(async () => reusable.pop() ?? observeCluster()));
+		await (0,_ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_8__/* .withFailureExplained */ .jz)(first.run, first.sites, () => work(async () => reusable.pop() ?? observeCluster()));
 		return undefined;
 	}).catch(async (error) => {
 		// If only a port identifies the cluster, the refused lock may be another cluster's: observe without it.
@@ -1140,7 +1143,7 @@ const clusterLines = ({ cluster, silentMembers = [], }) => {
 	const noCluster = refusing.length > 0 ? 'the cluster denies access to this action' : unanswered;
 	return [
 		...silentMembers.map((one) => `${one.member}: its etcd ${refusing.includes(one) ? 'refuses the login' : 'does not answer'}: ${one.reason}`),
-		cluster ? `${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_12__/* .clusterNamed */ .Q)(cluster.clusterId)} answers` : noCluster,
+		cluster ? `${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_13__/* .clusterNamed */ .Q)(cluster.clusterId)} answers` : noCluster,
 	];
 };
 const describeMissingData = (host) => host.isMovingData
@@ -1166,4 +1169,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd4c1b886df929cb96f9f1ad7c2603cbbd09c527cb3b60957757732810f02d6d2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '5ddab76f84d7aedec747d47c572580991cee04d2f5ed57152b3af65b5d0c8a4b') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -58,7 +58,6 @@ const WRITES = [
   'resumeDependents',
   'rollBackNow',
   'revokeLeasesWithEtcdctl',
-  'revokeOverConnection',
   'retireRemovedMember',
   'saveSnapshotPaced',
   'sendPart',

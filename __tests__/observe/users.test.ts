@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Observed } from '../../src/cluster/observed.js'
-import type { EtcdctlCall } from '../../src/host/users.js'
+import type { UserCall } from '../../src/observe/user-calls.js'
 import { observeUnmanagedUsers, queryAuthEnabled, withObservedUsers } from '../../src/observe/users.js'
 import type { HostSession } from '../../src/ssh/host-session.js'
 import { statusOf } from '../engine/views.fixture.js'
@@ -63,7 +63,7 @@ describe('auth status, which crashes every 3.4 member,', () => {
   ])(
     'is not needed to find that authentication is %s on members of unknown versions',
     async (isOn, result) => {
-      const calls: EtcdctlCall[] = []
+      const calls: UserCall[] = []
       expect(await queryAuthEnabled((asked) => (calls.push(...asked), Promise.resolve([result])))).toBe(isOn)
       expect(calls.map(({ args }) => args)).toEqual([['member', 'list']])
     },

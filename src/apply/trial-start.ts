@@ -23,7 +23,6 @@ import { parseLeases } from '../etcd/api/transactions.js'
 import { mainLoggedError } from '../etcd/exit-reason.js'
 import { listenPeerUrls } from '../etcd/flags/flags.js'
 import { errorClause, Failure, RETRY, retryAfter, retryWithOtherInputs } from '../failure.js'
-import { revokeOverConnection } from '../host/restore-leases.js'
 import {
   queryIsolatedMember,
   EXIT_ETCD_STOPPED,
@@ -37,6 +36,7 @@ import { count, visibleLine } from '../text.js'
 import { pollUntil } from '../time/poll.js'
 import { type ApplyContext, awaitAllThenThrowFirst } from './context.js'
 import { type RestoreSource, withAllScopes } from './restore-state.js'
+import { revokeOverConnection } from './revoke-leases.js'
 
 export interface TrialMember {
   readonly member: Member

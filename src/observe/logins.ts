@@ -8,12 +8,11 @@ import { type Bytes, prefixRange, showPrefix } from '../cluster/keys/keys.js'
 import { portOf } from '../cluster/member.js'
 import { authenticationRefusal } from '../cluster/status/answers.js'
 import { etcdctlError, toAnswer } from '../etcd/api/replies.js'
-import { permissionTestTransaction } from '../etcd/api/transactions.js'
-import { parseAuthStatus } from '../etcd/api/users.js'
+import { AUTH, parseAuthStatus } from '../etcd/api/users.js'
 import { errorClause } from '../failure.js'
-import { type EtcdctlCall, runEtcdctlCalls } from '../host/users.js'
-import { forwardedAgent } from '../ssh/forward.js'
+import { forwardedAgent, type ForwardedTls } from '../ssh/forward.js'
 import { gatewayPost, type MemberSite } from './gateway.js'
+import { type CallOptions, callRunnerOn, type UserCall } from './user-calls.js'
 
 /** A request that a user sends, and whether etcd must allow it. */
 export interface AccessCheck {
@@ -80,43 +79,64 @@ export const testLogins = async (
   target: MemberSite,
   credentials: readonly Credential[],
   caPem: string,
+  progress: Progress = {},
 ): Promise<LoginResults> => {
   const all = credentials.map(({ user }) => user)
   const users = credentials.map((credential) => ({
     ...credential,
     checks: accessChecksFor(credential.user, all),
   }))
-  const problems = await testOverGrpc(target, users).catch((error: unknown) => [errorClause(error)])
-  return problems.length > 0 ? { problems } : testOverGateway(target, users, caPem)
+  const problems = await testOverGrpc(target, users, caPem, progress).catch((error: unknown) => [
+    errorClause(error),
+  ])
+  if (problems.length > 0) return { problems }
+  const results = await testOverGateway(target, users, caPem, progress)
+  progress.activity?.clear(target.member.name)
+  return results
 }
+
+type Progress = Pick<CallOptions, 'activity' | 'debug'>
+
+const tlsWith = (ca: string, pair: Credential['pair']): ForwardedTls => ({
+  ca,
+  ...(pair && { cert: pair.certificatePem, key: pair.privateKeyPem() }),
+})
 
 type UserChecks = Credential & { readonly checks: readonly AccessCheck[] }
 
-/** Runs the checks with the host's etcdctl, and returns the first problem of each user. */
+const LABEL = 'test the logins'
+
+/** Runs the checks as a gRPC client, and returns the first problem of each user. */
 const testOverGrpc = async (
-  { member, site }: MemberSite,
+  target: MemberSite,
   users: readonly UserChecks[],
+  ca: string,
+  { activity, debug }: Progress,
 ): Promise<readonly string[]> => {
   const calls = users.flatMap(({ user, password, pair, checks }) =>
-    checks.map(({ keys }): EtcdctlCall => ({
-      args: keys ? ['txn'] : ['user', 'list'],
-      input: keys ? permissionTestTransaction(keys) : '',
+    checks.map(({ keys }): UserCall => ({
+      ...(keys ? AUTH.testPermissions(keys) : AUTH.listUsers()),
       ...(password ? { login: { user: user.name, password } } : { pair }),
+      user: user.name,
       toleratedError: '',
     })),
   )
+  const tlsFor = (call: UserCall) => {
+    const { pair } = users.find(({ user }) => user.name === call.user)!
+    return pair && tlsWith(ca, pair)
+  }
+  const run = callRunnerOn(target, LABEL, { tlsFor, activity, debug })
   // These calls go through raft, so the member has applied the changes before any user is tested.
-  const adminCalls = [{ args: ['user', 'list'] }, { args: ['auth', 'status'] }]
-  const where = { label: 'test the logins', endpoint: member.clientUrl }
-  const [userList, status, ...rest] = await runEtcdctlCalls(site, where, [...adminCalls, ...calls])
+  const [userList, status] = await run([AUTH.listUsers(), AUTH.status()])
   if (!status)
     return [`this action cannot log in: ${userList ? etcdctlError(userList) : 'etcdctl did not run'}`]
   const authStatus = toAnswer(status, parseAuthStatus)
   if (!authStatus.ok || !authStatus.value)
     return [authStatus.ok ? 'authentication is off' : authStatus.reason]
+  const results = [...(await run(calls))]
   return users.flatMap(({ user, password, checks }) => {
     const problems = checks.flatMap((check) => {
-      const result = rest.shift()
+      const result = results.shift()
       const error =
         result === undefined ? 'etcdctl did not run' : result.code === 0 ? undefined : etcdctlError(result)
       return accessProblem(check, error) ?? []
@@ -145,18 +165,22 @@ const testOverGateway = async (
   { member, site }: MemberSite,
   users: readonly UserChecks[],
   ca: string,
+  { activity }: Progress,
 ): Promise<LoginResults> => {
   const problems: string[] = []
   let servesWithoutLogin = false
-  for (const { user, password, pair, checks } of users) {
+  for (const [done, { user, password, pair, checks }] of users.entries()) {
     if (!password) continue
-    const tls = { ca, ...(pair && { cert: pair.certificatePem, key: pair.privateKeyPem() }) }
+    activity?.set(
+      `${member.name}: ${LABEL} at the JSON gateway, ${done} of ${users.length} users`,
+      member.name,
+    )
     const { address, clientUrl } = member
     const agent = forwardedAgent(
       site,
       address,
       portOf(clientUrl),
-      clientUrl.startsWith('https:') ? tls : undefined,
+      clientUrl.startsWith('https:') ? tlsWith(ca, pair) : undefined,
     )
     const post = gatewayPost(agent, clientUrl, undefined, { user: user.name, password })
     try {

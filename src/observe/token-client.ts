@@ -5,9 +5,10 @@
  * rejects client certificates that have a common name.
  */
 import { type ClientHttp2Session, connect, type IncomingHttpHeaders } from 'node:http2'
-import { connect as connectTcp, isIP } from 'node:net'
+import { connect as connectTcp, isIP, Socket } from 'node:net'
 import { unescape } from 'node:querystring'
-import { connect as connectTls, type SecureContextOptions } from 'node:tls'
+import type { Duplex } from 'node:stream'
+import { type ConnectionOptions, connect as connectTls } from 'node:tls'
 import type { EtcdLogin } from '../cluster/auth/access.js'
 import { bareHost, isPlainUrl, portOf } from '../cluster/member.js'
 import {
@@ -26,6 +27,7 @@ import {
   STATUS_RPC,
 } from '../etcd/api/rpc.js'
 import { healthError } from '../health/state.js'
+import type { HostSession } from '../ssh/host-session.js'
 
 /** An error that etcd returned, or a timeout. Any other error is a connection error. */
 export class RpcError extends Error {
@@ -45,14 +47,33 @@ export interface TokenClient {
    */
   health?(timeoutMs: number): Promise<HealthEntry>
   call(rpc: Rpc, timeoutMs: number): Promise<Fields>
+  /** Makes several requests over one connection. Repeats `action` if it rejects because of the token. */
+  withConnection<T>(timeoutMs: number, action: (send: Send) => Promise<T>): Promise<T>
 }
 
 type Send = (rpc: Rpc) => Promise<Fields>
 
-export const tokenClient = (endpoint: string, tls: SecureContextOptions, login?: EtcdLogin): TokenClient => {
+/** Connects from this machine, or from the host `via` through SSH forwarding. */
+export const tokenClient = (
+  endpoint: string,
+  tls: ConnectionOptions,
+  login?: EtcdLogin,
+  via?: Pick<HostSession, 'openTcp'>,
+): TokenClient => {
   let token: Promise<string> | undefined
-  const withSession = async <T>(timeoutMs: number, action: (send: Send) => Promise<T>): Promise<T> => {
-    const session = await openHttp2(endpoint, tls, timeoutMs)
+  const withConnection: TokenClient['withConnection'] = async (timeoutMs, action) => {
+    const tunnel = await via?.openTcp(bareHost(new URL(endpoint).hostname), portOf(endpoint), timeoutMs)
+    try {
+      return await useAndClose(await openHttp2(endpoint, tls, timeoutMs, tunnel), timeoutMs, action)
+    } finally {
+      tunnel?.destroy()
+    }
+  }
+  const useAndClose = async <T>(
+    session: ClientHttp2Session,
+    timeoutMs: number,
+    action: (send: Send) => Promise<T>,
+  ): Promise<T> => {
     const logIn = (): Promise<string> =>
       (token ??= requestToken(session, login, timeoutMs).catch((error: unknown) => {
         // Cache only the error of a wrong password. Other errors, as during an election, may be temporary.
@@ -75,14 +96,15 @@ export const tokenClient = (endpoint: string, tls: SecureContextOptions, login?:
   }
   const health = async (timeoutMs: number): Promise<HealthEntry> => {
     try {
-      return await withSession(timeoutMs, (send) => checkReadAndAlarms(endpoint, send))
+      return await withConnection(timeoutMs, (send) => checkReadAndAlarms(endpoint, send))
     } catch (error) {
       if (!(error instanceof RpcError)) throw error
       const { message, failedAt } = error
       return { endpoint, healthy: false, took: '', tookMs: undefined, error: message, cause: '', failedAt }
     }
   }
-  return { call: (rpc, timeoutMs) => withSession(timeoutMs, (send) => send(rpc)), ...(login && { health }) }
+  const call: TokenClient['call'] = (rpc, timeoutMs) => withConnection(timeoutMs, (send) => send(rpc))
+  return { call, withConnection, ...(login && { health }) }
 }
 
 /** Opens a connection, and returns its error worded like a Go error. Empty if it opens or times out. */
@@ -136,8 +158,9 @@ const requestToken = async (
 
 const openHttp2 = (
   endpoint: string,
-  tls: SecureContextOptions,
+  tls: ConnectionOptions,
   timeoutMs: number,
+  tunnel: Duplex | undefined,
 ): Promise<ClientHttp2Session> =>
   new Promise((resolve, reject) => {
     const url = new URL(endpoint)
@@ -145,8 +168,8 @@ const openHttp2 = (
     // An IP address is not allowed in SNI (RFC 6066). The certificate is still checked against it.
     const name = isIP(address.host) === 0 && { servername: address.host }
     const socket = isPlainUrl(endpoint)
-      ? connectTcp(address)
-      : connectTls({ ...tls, ...address, ...name, ALPNProtocols: ['h2'] })
+      ? (tunnel ?? connectTcp(address))
+      : connectTls({ ...tls, ...address, ...name, socket: tunnel, ALPNProtocols: ['h2'] })
     const session = connect(url, { createConnection: () => socket })
     const fail = (error: Error): void => {
       clearTimeout(timer)
@@ -162,7 +185,7 @@ const openHttp2 = (
     session.once('remoteSettings', () => {
       clearTimeout(timer)
       // From here on, the timer of each request keeps the process alive.
-      socket.unref()
+      if (socket instanceof Socket) socket.unref()
       resolve(session)
     })
   })

@@ -13,26 +13,21 @@ import { authenticationRefusal } from '../cluster/status/answers.js'
 import { minorOf } from '../cluster/version.js'
 import type { EtcdctlResult } from '../etcd/api/etcdctl.js'
 import { etcdctlError, parseAuthenticationStatus } from '../etcd/api/replies.js'
-import { parseAuthStatus, parsePermissions, parseRoleNames, parseUserNames } from '../etcd/api/users.js'
+import { MEMBERS_RPC } from '../etcd/api/rpc.js'
+import { AUTH, parseAuthStatus, parsePermissions, parseRoleNames, parseUserNames } from '../etcd/api/users.js'
 import { commonNameOf } from '../etcd/common-name.js'
 import { commonNameIn } from '../etcd/settings/peer-names.js'
 import { atCurrentAddress } from '../etcd/settings/settings.js'
 import { errorClause } from '../failure.js'
 import { clientToolsOf } from '../host/as-member.js'
 import type { Site } from '../host/site.js'
-import { type EtcdctlCall, runEtcdctlCalls } from '../host/users.js'
 import type { ServingMember } from './cluster.js'
-import { type MemberSite, memberSites } from './gateway.js'
+import { memberSites } from './gateway.js'
 import type { ObservedMember } from './links.js'
 import type { MemberMetrics } from './metrics-client.js'
+import { type CallOptions, type CallRunner, callRunnerOn, type UserCall } from './user-calls.js'
 
-/** Runs a batch of etcdctl calls. The results may end at the first call that fails. */
-export type CallRunner = (calls: readonly EtcdctlCall[]) => Promise<readonly EtcdctlResult[]>
-
-export const callRunnerOn =
-  ({ member, site }: MemberSite): CallRunner =>
-  (calls) =>
-    runEtcdctlCalls(site, { label: 'read the users', endpoint: member.clientUrl }, calls)
+export const READ_USERS = 'read the users'
 
 interface InitialFacts {
   readonly hosts: readonly ObservedMember[]
@@ -68,7 +63,7 @@ export const observeUnmanagedUsers = async (
   const voter = serving.find(({ status }) => !status.isLearner)
   if (!voter) return { usersUnread: 'no member answers' }
   try {
-    const { roleNames, ...accounts } = await queryUsers(callRunnerOn(voter.observed), {
+    const { roleNames, ...accounts } = await queryUsers(callRunnerOn(voter.observed, READ_USERS), {
       names: relevantUserNames(desired, hosts),
       isOn34: mayHave34(hosts, cluster, clusterVersion),
     })
@@ -97,6 +92,7 @@ export const withObservedUsers = async (
   desired: Desired,
   { sites, observed }: { readonly sites: readonly Site[]; readonly observed: Observed },
   passwords: ReadonlyMap<string, string>,
+  optionsFor?: (site: Site) => CallOptions,
 ): Promise<Observed> => {
   const { cluster, hosts, silentMembers = [] } = observed
   if (!managesUsers(desired) || cluster === undefined) return observed
@@ -113,7 +109,7 @@ export const withObservedUsers = async (
     },
   )
   if (!serving) return { ...observed, usersUnread: silentMembers[0]?.reason ?? 'no member answers' }
-  const run = callRunnerOn(serving)
+  const run = callRunnerOn(serving, READ_USERS, optionsFor?.(serving.site))
   const isOn34 = mayHave34(hosts, cluster, observed.clusterVersion)
   try {
     const names = relevantUserNames(desired, hosts)
@@ -168,14 +164,12 @@ const stdoutOrThrow = (result: EtcdctlResult | undefined): string => {
 }
 
 /** etcd 3.4 has no `auth status`, but rejects a made-up login only if authentication is on. */
-const INVALID_LOGIN: EtcdctlCall = {
+const INVALID_LOGIN: UserCall = {
   args: ['member', 'list'],
+  rpc: MEMBERS_RPC,
   login: { user: 'etcd-deploy-nobody', password: () => 'nothing' },
   toleratedError: 'authentication failed',
 }
-
-/** This goes through raft, and every 3.4 member panics when it applies it (etcdserver/apply.go of 3.4). */
-const AUTH_STATUS: EtcdctlCall = { args: ['auth', 'status'] }
 
 /** Reads whether authentication is enabled, on any release. Throws Error if the answer is unclear. */
 export const queryAuthEnabled = async (run: CallRunner): Promise<boolean> => {
@@ -185,9 +179,9 @@ export const queryAuthEnabled = async (run: CallRunner): Promise<boolean> => {
 
 type Accounts = Pick<AuthObserved, 'names' | 'users'>
 
-const accountCalls = (names: readonly string[]): readonly EtcdctlCall[] => [
-  { args: ['user', 'list'] },
-  ...names.map((name) => ({ args: ['user', 'get', '--', name], toleratedError: 'user name not found' })),
+const accountCalls = (names: readonly string[]): readonly UserCall[] => [
+  AUTH.listUsers(),
+  ...names.map((name) => ({ ...AUTH.getUser(name), toleratedError: 'user name not found' })),
 ]
 
 const parseAccountResults = (
@@ -211,8 +205,8 @@ const queryUsers = async (
   { names, isOn34 }: { readonly names: readonly string[]; readonly isOn34: boolean },
 ): Promise<Accounts & { readonly isOn: boolean; readonly roleNames: readonly string[] }> => {
   const [status, roleList, ...accounts] = await run([
-    isOn34 ? INVALID_LOGIN : AUTH_STATUS,
-    { args: ['role', 'list'] },
+    isOn34 ? INVALID_LOGIN : AUTH.status(),
+    AUTH.listRoles(),
     ...accountCalls(names),
   ])
   const isOn =
@@ -221,7 +215,7 @@ const queryUsers = async (
 }
 
 const queryRoles = async (run: CallRunner, names: readonly string[]): Promise<AuthObserved['roles']> => {
-  const answers = await run(names.map((role) => ({ args: ['role', 'get', '--', role] })))
+  const answers = await run(names.map((role) => AUTH.getRole(role)))
   return names.map((name, index) => ({ name, permissions: parsePermissions(stdoutOrThrow(answers[index])) }))
 }
 
@@ -234,7 +228,7 @@ const comparePasswords = async (
   const answers = await run(
     names.map((name) => ({
       // Every user may read its own account.
-      args: ['user', 'get', '--', name],
+      ...AUTH.getUser(name),
       login: { user: name, password: () => passwords.get(name)! },
       toleratedError: 'authentication failed',
     })),

@@ -9,6 +9,7 @@ import { observe } from '../observe/observe.js'
 import { withObservedUsers } from '../observe/users.js'
 import { ourMemberHoldsData, currentMemberOn } from '../plan/state/current-member.js'
 import { formatDuration } from '../time/format.js'
+import { userCallOptions } from './certificates/client-tls.js'
 import { withFailureExplained } from './ending/why-it-failed.js'
 import { createMemberFinder } from './locate/for-changes.js'
 import { overSessions, locatedByInputs, locksToTake } from './locate/sites.js'
@@ -45,11 +46,14 @@ export const withCluster = (initialRun: Run, work: ClusterWork): Promise<void> =
       initialRun.group(TITLE, async () => {
         const { desired, ...found } = await find()
         const { sites } = found
-        const observed = await withObservedUsers(desired, found, initialRun.inputs.secrets.userPasswords)
+        const run = withDesired(initialRun, desired)
+        const observed = await withObservedUsers(desired, found, run.inputs.secrets.userPasswords, (site) =>
+          userCallOptions(run, site),
+        )
         logHosts(initialRun, observed)
         logCluster(initialRun, observed)
         return {
-          run: withDesired(initialRun, desired),
+          run,
           sites,
           cleanupSites: overSessions(sites, cleanupSessions),
           observed,

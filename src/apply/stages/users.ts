@@ -1,13 +1,15 @@
 /** The stages that set up users, enable or disable authentication, and verify the logins. */
 import { type Credential, roleOfUser } from '../../cluster/auth/users.js'
 import { etcdctlError, parseMemberList, toAnswer } from '../../etcd/api/replies.js'
-import { grantArgs, revokeArgs } from '../../etcd/api/users.js'
+import { AUTH, type AuthRequest } from '../../etcd/api/users.js'
 import { errorClause, Failure, retryAfter, retryWithOtherInputs, listOfProblems } from '../../failure.js'
 import { removeUsersMarker, writeUsersMarker } from '../../host/files.js'
 import { describeHost } from '../../host/run-script.js'
-import { type EtcdctlCall, endAuthTimer, runEtcdctlCalls, enableAuthWithTimer } from '../../host/users.js'
+import type { Site } from '../../host/site.js'
+import { endAuthTimer, runEtcdctlCalls, enableAuthWithTimer } from '../../host/users.js'
 import { ofMember } from '../../message.js'
 import { testLogins } from '../../observe/logins.js'
+import { type CallOptions, callRunnerOn, type UserCall } from '../../observe/user-calls.js'
 import { type Item, membersIn } from '../../plan/stage.js'
 import type { AuthenticationSwitch, UnprovenSwitch, UserChange } from '../../plan/stages/users.js'
 import { count } from '../../text.js'
@@ -25,45 +27,44 @@ import {
 export interface UsersContext extends VerifyingContext {
   /** One for each declared user; empty if the step has no work on users. */
   readonly credentials: readonly Credential[]
+  readonly callOptions?: (site: Site) => CallOptions
 }
 
-/** Returns the etcdctl calls that change a user. Each tolerates work that an interrupted run already did. */
-export const callsForUserChange = (change: UserChange, password: string): readonly EtcdctlCall[] => {
+/** Returns the calls that change a user. Each tolerates work that an interrupted run already did. */
+export const callsForUserChange = (change: UserChange, password: string): readonly UserCall[] => {
   const { user, account, addsRole, grants, revokes, gains, loses } = change
   const role = roleOfUser(user)
-  const withPassword = (verb: string): EtcdctlCall => ({
-    args: ['user', verb, '--interactive=false', '--', user],
-    input: `${password}\n`,
+  const unlessExisting = (request: AuthRequest): UserCall => ({
+    ...request,
     toleratedError: 'already exists',
   })
+  const ifGranted = (request: AuthRequest): UserCall => ({ ...request, toleratedError: 'not granted' })
   const accountCalls = {
-    add: [{ args: ['user', 'add', '--no-password', '--', user], toleratedError: 'already exists' }],
-    'add-with-password': [withPassword('add')],
-    password: [withPassword('passwd')],
+    add: [unlessExisting(AUTH.addUserWithoutPassword(user))],
+    'add-with-password': [unlessExisting(AUTH.addUser(user, password))],
+    password: [AUTH.setPassword(user, password)],
     replace: [
-      { args: ['user', 'delete', '--', user], toleratedError: 'user name not found' },
-      withPassword('add'),
+      { ...AUTH.deleteUser(user), toleratedError: 'user name not found' },
+      unlessExisting(AUTH.addUser(user, password)),
     ],
   }
   return [
-    ...(addsRole ? [{ args: ['role', 'add', '--', role], toleratedError: 'already exists' }] : []),
-    ...grants.map((grant) => ({ args: grantArgs(role, grant) })),
+    ...(addsRole ? [unlessExisting(AUTH.addRole(role))] : []),
+    ...grants.map((grant) => AUTH.grantPermission(role, grant)),
     ...(account ? accountCalls[account] : []),
-    ...gains.map((gained) => ({ args: ['user', 'grant-role', '--', user, gained] })),
-    ...revokes.map((range) => ({ args: revokeArgs(role, range), toleratedError: 'not granted' })),
-    ...loses.map((lost) => ({
-      args: ['user', 'revoke-role', '--', user, lost],
-      toleratedError: 'not granted',
-    })),
-  ]
+    ...gains.map((gained) => AUTH.grantRole(user, gained)),
+    ...revokes.map((range) => ifGranted(AUTH.revokePermission(role, range))),
+    ...loses.map((lost) => ifGranted(AUTH.revokeRole(user, lost))),
+  ].map((call) => ({ ...call, user }))
 }
 
 const runUserCalls = async (
-  { site, currentMember }: HostContext,
+  { site, currentMember: member }: HostContext,
   label: string,
-  calls: readonly EtcdctlCall[],
+  calls: readonly UserCall[],
+  options?: CallOptions,
 ): Promise<void> => {
-  const results = await runEtcdctlCalls(site, { label, endpoint: currentMember.clientUrl }, calls)
+  const results = await callRunnerOn({ member, site }, label, options)(calls)
   calls.forEach(({ args, toleratedError }, at) => {
     const result = results[at]
     if (result?.code === 0 || (toleratedError !== undefined && result?.stderr.includes(toleratedError)))
@@ -98,6 +99,7 @@ export const changeUsers = async (items: readonly UserChange[], context: UsersCo
       host,
       'change the users',
       items.flatMap((item) => callsForUserChange(item, passwordOf(item))),
+      context.callOptions?.(host.site),
     )
   } catch (error) {
     throw withState(error, 'some users may be changed already, and the next run continues from there')
@@ -106,8 +108,6 @@ export const changeUsers = async (items: readonly UserChange[], context: UsersCo
   context.say(`${count(items.length, 'user')} set up: ${names}`)
   await context.audit(host, `set up users of etcd: ${names}`)
 }
-
-const DISABLE: EtcdctlCall = { args: ['auth', 'disable'] }
 
 /** The time that the verification of the logins gets for each user, in addition to `health-timeout`. */
 const SECONDS_FOR_USER = 5
@@ -124,7 +124,7 @@ export const switchAuthentication = async (
     { item: AuthenticationSwitch; host: HostContext },
   ]
   if (!item.isOn) {
-    await runUserCalls(host, 'disable authentication', [DISABLE])
+    await runUserCalls(host, 'disable authentication', [AUTH.disable()])
     context.say('authentication is off')
     return context.audit(host, 'switched authentication off')
   }
@@ -158,7 +158,7 @@ const rollBackAuthentication = async (context: UsersContext, host: HostContext):
   if (await endAuthTimer(site, 'undo')) return
   await Promise.any(
     context.hosts.map((any) =>
-      runUserCalls(withCleanupSite(context, any), 'disable authentication', [DISABLE]),
+      runUserCalls(withCleanupSite(context, any), 'disable authentication', [AUTH.disable()]),
     ),
   ).catch(({ errors }: AggregateError) => {
     const next =
@@ -205,7 +205,7 @@ const requireLogins = async (hosts: readonly HostContext[], context: UsersContex
       let tries = 0
       // A second attempt covers a leader election.
       const result = await pollUntil(
-        () => testLogins({ member, site }, credentials, caPem),
+        () => testLogins({ member, site }, credentials, caPem, context),
         ({ problems }) => problems.length === 0 || ++tries === 2,
         { timeoutMs: Infinity, everyMs: 1000, signal },
       )

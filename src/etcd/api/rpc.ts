@@ -1,4 +1,4 @@
-/** The gRPC requests of a health check (etcd api/etcdserverpb/rpc.proto). */
+/** gRPC requests, and the decoding of their replies (etcd api/etcdserverpb/rpc.proto). */
 import { decodeProtobuf, encodeProtobuf } from './protobuf.js'
 import type { Fields } from './replies.js'
 
@@ -6,7 +6,7 @@ import type { Fields } from './replies.js'
 interface Schema {
   readonly [field: number]: readonly [name: string, type: FieldType, repeated?: 'repeated']
 }
-type FieldType = 'int' | 'bool' | 'string' | Schema
+type FieldType = 'int' | 'bool' | 'string' | 'bytes' | Schema
 
 export interface Rpc {
   readonly method: string
@@ -14,7 +14,7 @@ export interface Rpc {
   readonly reply: Schema
 }
 
-/** Decodes a message, with integers as decimal strings. Skips unknown fields. Throws if it is invalid. */
+/** Decodes a message, with integers in decimal and bytes in base64. Skips unknown fields. May throw. */
 export const decodeMessage = (message: Buffer, schema: Schema): Fields => {
   const fields = decodeProtobuf(message)
   if (fields === undefined) throw new Error('the reply is not a protocol buffer')
@@ -32,7 +32,9 @@ export const decodeMessage = (message: Buffer, schema: Schema): Fields => {
 const decodeField = (raw: bigint | Buffer, type: FieldType): unknown => {
   // A compact revision can be -1. `asHexId` makes IDs unsigned again.
   if (typeof raw === 'bigint') return type === 'bool' ? raw !== 0n : String(BigInt.asIntN(64, raw))
-  return typeof type === 'object' ? decodeMessage(raw, type) : raw.toString()
+  return typeof type === 'object'
+    ? decodeMessage(raw, type)
+    : raw.toString(type === 'bytes' ? 'base64' : 'utf8')
 }
 
 const HEADER: Schema = {
@@ -43,6 +45,13 @@ export const authenticateRpc = (user: string, password: string): Rpc => ({
   method: 'Auth/Authenticate',
   request: encodeProtobuf(user, password),
   reply: { 2: ['token', 'string'] },
+})
+
+/** `id` is in signed hex. */
+export const revokeLeaseRpc = (id: string): Rpc => ({
+  method: 'Lease/LeaseRevoke',
+  request: encodeProtobuf(id.startsWith('-') ? -BigInt(`0x${id.slice(1)}`) : BigInt(`0x${id}`)),
+  reply: {},
 })
 
 /** The linearizable read of `etcdctl endpoint health`. */

@@ -12,7 +12,8 @@ import { canQuery } from '../../host/as-member.js'
 import { readRunningFacts } from '../../host/network.js'
 import type { Site } from '../../host/site.js'
 import { memberSites } from '../../observe/gateway.js'
-import { type CallRunner, callRunnerOn, queryAccounts, queryAuthEnabled } from '../../observe/users.js'
+import { type CallRunner, callRunnerOn } from '../../observe/user-calls.js'
+import { queryAccounts, queryAuthEnabled, READ_USERS } from '../../observe/users.js'
 import { when } from '../../plan/findings.js'
 import { checkClientAccess } from '../../plan/users/client-access.js'
 import {
@@ -62,7 +63,7 @@ export const startReadingAuth = (
   const [queryHost] = memberSites(desired, sites.filter(canQuery))
   const read = async (): Promise<AuthReading> =>
     queryHost
-      ? readAuth(desired, callRunnerOn(queryHost), () => Promise.all(sites.map(readAuthConfig)))
+      ? readAuth(desired, callRunnerOn(queryHost, READ_USERS), () => Promise.all(sites.map(readAuthConfig)))
       : { unread: 'no host has etcdctl' }
   const firstAttempt = read()
   return () => firstAttempt.then((auth) => (auth && 'unread' in auth ? read() : auth))

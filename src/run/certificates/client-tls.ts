@@ -1,7 +1,9 @@
 import { isPlainUrl } from '../../cluster/member.js'
 import { tlsFilePaths } from '../../cluster/paths.js'
+import { commonNameOf } from '../../etcd/common-name.js'
 import { readPublicFile } from '../../host/files.js'
 import type { Site } from '../../host/site.js'
+import type { CallOptions } from '../../observe/user-calls.js'
 import { issueClientCertificate } from '../../pki/issue.js'
 import { otherCasInAll, isTrustedBy } from '../../pki/trust.js'
 import type { ForwardedTls } from '../../ssh/forward.js'
@@ -20,6 +22,7 @@ export const clientTls = async (
   { inputs, startedAt, maskSecret }: Pick<Run, 'inputs' | 'startedAt' | 'maskSecret'>,
   memberCas: readonly string[],
   sites: readonly Site[],
+  name?: string,
 ): Promise<ForwardedTls | undefined> => {
   const { authority, secrets, desired } = inputs
   if (desired.members.some(({ clientUrl }) => isPlainUrl(clientUrl))) return undefined
@@ -33,6 +36,7 @@ export const clientTls = async (
     const { certificatePem, privateKeyPem } = await issueClientCertificate(authority, {
       hours: CERTIFICATE_HOURS,
       now: startedAt,
+      ...(name !== undefined && { name }),
       usesPassword: desired.etcdUser !== undefined,
     })
     maskSecret(privateKeyPem())
@@ -41,6 +45,26 @@ export const clientTls = async (
   return secrets.clientKey === '' || ca === '' || !isAcceptedByAll(secrets.clientCert)
     ? undefined
     : { ca, cert: secrets.clientCert, key: secrets.clientKey }
+}
+
+/** Returns the options for requests about users, whose certificate is issued when it is first needed. */
+export const userCallOptions = (run: Run, site: Site): CallOptions => {
+  let tls: Promise<ForwardedTls | undefined> | undefined
+  return { tlsFor: () => (tls ??= tlsAsMember(run, site)), activity: run.activity, debug: run.ci.debug }
+}
+
+/** Returns credentials for the etcd user of a host's etcdctl: `etcd-user`, or else the member's CN. */
+const tlsAsMember = async (run: Run, site: Site): Promise<ForwardedTls | undefined> => {
+  const memberCas = await readMemberCas([site])
+  const issue = (name?: string) => clientTls({ ...run, startedAt: new Date() }, memberCas, [site], name)
+  if (site.login) return issue()
+  const { serverCertificate } = tlsFilePaths(site.layout)
+  const name = commonNameOf(
+    site.discovery?.pems.certificate ?? (await readPublicFile(site, serverCertificate)),
+  )
+  const tls = name === '' ? undefined : await issue(name)
+  // `client-cert` may belong to another user.
+  return commonNameOf(tls?.cert ?? '') === name ? tls : undefined
 }
 
 /** Reads each member's CA file as PEM; empty if it has none. */

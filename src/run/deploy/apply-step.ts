@@ -2,6 +2,7 @@ import { applyStages, removeAbandonedFiles } from '../../apply/apply-stages.js'
 import type { Site } from '../../host/site.js'
 import type { ReadyPlan } from '../../plan/plan.js'
 import type { Stage } from '../../plan/stage.js'
+import { userCallOptions } from '../certificates/client-tls.js'
 import { createApplyContext, type StepContext } from '../context/context.js'
 import { signCertificatesInAdvance } from '../context/file-provider.js'
 import type { Run } from '../run.js'
@@ -22,7 +23,8 @@ export interface StepToApply extends StepContext {
 export const applyStep = async (run: Run, step: StepToApply): Promise<void> => {
   const { plan, stages, sitesBefore, verify, ...hosts } = step
   const credentials = await credentialsFor(run, stages, hosts.unchangedState)
-  const context = { ...createApplyContext(run, plan, hosts), verify, credentials }
+  const callOptions = (site: Site) => userCallOptions(run, site)
+  const context = { ...createApplyContext(run, plan, hosts), verify, credentials, callOptions }
   await removeAbandonedFiles(context)
   await signCertificatesInAdvance(run, stages, context)
   await withSandboxRatings(run, stages, { before: sitesBefore, after: hosts.sites }, () =>
